@@ -3,7 +3,9 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
 import { processAdvice, seemsToFitSandbox } from "../../src/main/maelstrom/run-advice.ts";
 import { parseLastJson, runCli } from "../support/command-line.ts";
+import { buildGoProgram, goSkipReason } from "../support/go.ts";
 import { TempFolder } from "../support/temp-folder.ts";
+import { echoModule } from "../support/wasm-echo.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());
@@ -66,3 +68,26 @@ test("a program to which the sandbox is recommended passes there", async () => {
 	expect(seemsToFitSandbox(file)).toBe(true);
 	expect(await testEcho(file)).toMatchObject({ status: "passed" });
 });
+
+test("--bin is not recommended to a module with an error of its own", async () => {
+	writeFileSync(folder.file("aborts.wasm"), echoModule({ beforeReply: "unreachable" }));
+	expect(await testEcho(folder.file("aborts.wasm"))).toMatchObject({ status: "failed", hint: null });
+});
+
+test.skipIf(goSkipReason !== null)(
+	"a Go program that needs files is sent to --bin, except in an exercise",
+	async () => {
+		const main = `package main
+import "os"
+func main() {
+	if _, err := os.ReadDir("."); err != nil { panic(err) }
+}`;
+		const module = buildGoProgram(folder.file("go"), { main });
+		expect(await testEcho(module)).toMatchObject({ status: "failed", hint: expect.stringContaining("--bin") });
+
+		const exercise = ["--exercise", "exercise-broadcast", "--seeds", "1", "--library", folder.file("library")];
+		const { out } = await runCli(["test", module, ...exercise]);
+		expect(out).toContain("no files or sockets");
+		expect(out).not.toContain("--bin");
+	},
+);

@@ -59,7 +59,16 @@ func main() {
 	on("late", func() { time.Sleep(time.Millisecond); panic("late") })
 	on("unlock", func() { var mutex sync.Mutex; mutex.Unlock() })
 	on("exit", func() { log.Fatal("no handler") })
-	on("file", func() { if _, err := os.Create("node.log"); err != nil { panic(err) } })
+	on("file", func() { if _, err := os.Create("node.db"); err != nil { panic(err) } })
+	on("home", func() { if _, err := os.UserHomeDir(); err != nil { panic(err) } })
+	on("log", func() {
+		for _, path := range []string{"node.log", "/tmp/node.log"} {
+			file, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE|os.O_APPEND, 0666)
+			if err != nil { panic(err) }
+			log.New(file, "", 0).Println(path, file.Sync())
+			file.Close()
+		}
+	})
 	on("spin", func() { go func() { isSet = true }(); for !isSet {} })
 	on("clock", func() { for time.Since(start) < time.Second {} })
 	on("signal", func() { signal.Notify(make(chan os.Signal, 1), os.Interrupt) })
@@ -112,6 +121,18 @@ describe.skipIf(goSkipReason !== null)("a Go program", () => {
 		await executor.closed;
 	});
 
+	test("has one digest under both executors through pauses and clock faults", async () => {
+		const story = ["10ms drift n1 250000ppm", "600ms pause n1", "1200ms resume n1", "1300ms clock n1 -5s"];
+		const run = request("tick", { story });
+		const executor = new ThreadsExecutor({ files: builtThreads });
+		expect(runPlan(run.plan, 1, { executor }).fingerprint).toContain(run.digest);
+		await executor.closed;
+	});
+
+	test("writes its log files to the node's log", () => {
+		expect(request("log").log("n1")).toEqual(["node.log <nil>", "/tmp/node.log <nil>"]);
+	});
+
 	test("may collect garbage with a large heap in one step", () => {
 		const run = request("collect");
 		expect([run.crashes, run.sent("n1").length]).toEqual([[], 1]);
@@ -120,7 +141,8 @@ describe.skipIf(goSkipReason !== null)("a Go program", () => {
 	test.each([
 		["panic", "panic: assignment to entry in nil map"],
 		["unlock", "fatal error: sync: unlock of unlocked mutex"],
-		["file", expect.stringMatching(/^panic: open node.log.*no files.*--bin/)],
+		["file", expect.stringMatching(/^panic: open node.db.*no files/)],
+		["home", expect.stringMatching(/HOME.*no environment variables/)],
 	])("is blamed for %s at its line, in the step of the request", (type, message) => {
 		const { error, list } = request(type);
 		const context = expect.stringContaining(`while handling ${type} from c1`);

@@ -14,7 +14,7 @@ import { echoModule } from "./wasm-echo.ts";
 function callEveryImport(): string {
 	const imports = Object.entries(wasiSignatures).filter(([name]) => name !== "proc_exit" && name !== "fd_close");
 	const calls = imports.flatMap(([name, signature]) =>
-		[0, 1, 2, 3].map((first) => {
+		[0, 1, 2, 3, 4, 5].map((first) => {
 			const types = [...(signature.split(":")[0] as string)];
 			const values = types.map((type, index) => (type === "I" ? 0n : index === 0 ? first : 600 + 8 * index));
 			return callImport(name, ...values);

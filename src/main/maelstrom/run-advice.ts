@@ -1,12 +1,13 @@
 /**
- * Tells the user of `quorate test` when a JavaScript program needs real processes, and when it does not. The errors
+ * Tells the user of `quorate test` when a program needs real processes, and when it does not. The errors
  * themselves cannot say so: they are events of saved runs, and appear in exercises and labs, which have no `--bin`.
  */
 import { QuorateError } from "../../shared/errors.ts";
 import type { SourceFiles } from "../../shared/program/attached-files.ts";
-import { isScriptPath, isTypeScriptPath } from "../../shared/program/source-path.ts";
+import { isScriptPath, isTypeScriptPath, isWasmPath } from "../../shared/program/source-path.ts";
 import { joinShellWords } from "../../shared/text/shell-words.ts";
 import { readProgram } from "../run/program-files.ts";
+import { restrictions, workMessage } from "../sandbox/wasi/limit-messages.ts";
 
 /** The refusals of src/os/program/guest. */
 const refusalPattern =
@@ -22,12 +23,20 @@ const otherRuntimes: ReadonlyMap<string, readonly string[]> = new Map([
 const matchesAny = (files: SourceFiles, pattern: RegExp): boolean =>
 	[...files.values()].some((source) => pattern.test(source));
 
+function nativeBuildAdvice(error: string): string | null {
+	const advice = "Build the program for this computer, and give that file to --bin.";
+	if (error.includes(workMessage)) return `If the program needs that much computing, use real processes. ${advice}`;
+	const isRestricted = Object.values(restrictions).some((sentence) => error.includes(sentence));
+	return isRestricted ? `Real processes do not have this limit. ${advice}` : null;
+}
+
 /**
  * @param file the program as the user named it
  * @param error why a node stopped in a test with a workload
  * @returns a sentence, or null if a real process would not help
  */
 export function processAdvice({ file, files }: { file: string; files: SourceFiles }, error: string): string | null {
+	if (isWasmPath(file)) return nativeBuildAdvice(error);
 	// A program for Quorate's own API does not speak the protocol of a process.
 	if (!isScriptPath(file) || !matchesAny(files, readsStdinPattern)) return null;
 	const missingGlobal = missingGlobalPattern.exec(error)?.[1] ?? "";

@@ -39,11 +39,11 @@ test.each([
 	expect(describeStderr(text)).toMatchObject({ message: "panic: no such key", stack: "    at main.rs:9" });
 });
 
-test("Rust's panic for a thread names the ways that work, and no line of the standard library", () => {
+test("Rust's panic for a thread names the way that works, and no line of the standard library", () => {
 	const { message, stack } = describeStderr(
 		"thread 'main' panicked at /usr/src/rustc-1.85.0/library/std/src/thread/mod.rs:729:29:\nfailed to spawn thread: Error { kind: Unsupported }",
 	);
-	expect(message).toMatch(/only one thread.*--bin/);
+	expect(message).toMatch(/only one thread.*one loop/);
 	expect(stack).toBe("");
 });
 
@@ -51,4 +51,14 @@ test("without a report, the last line is quoted without Go's date", () => {
 	expect(describeStderr("a\n2026/01/01 00:00:03 no handler\n").message).toBe(
 		"it ended. Its last line on stderr was: no handler",
 	);
+});
+
+test.each([
+	["panic: $HOME is not defined", "no environment variables"],
+	["Error: NotPresent", "no environment variables"],
+	["panic: seek wal.log: Illegal seek", "no files"],
+	['Error: Os { code: 8, kind: Uncategorized, message: "Bad file descriptor" }', "no files"],
+	['Error: Error { kind: Unsupported, message: "operation not supported on this platform" }', "sockets"],
+])("%s is explained by what the sandbox lacks", (text, explanation) => {
+	expect(describeStderr(text).message).toContain(explanation);
 });

@@ -3,45 +3,30 @@
  * or Rust, or else its last line. Pure.
  */
 import type { SandboxStop } from "../../../core/sandbox/sandbox-api.ts";
+import { isGoLibraryFunction } from "./go-libraries.ts";
+import { restrictions } from "./limit-messages.ts";
 
 const reportLinesMax = 200;
 const rustTextLengthMax = 2_000;
 const reportStart = /^(?:panic: |fatal error: |thread '.*panicked at |memory allocation of \d+ bytes failed)/;
 
-/** The first path segments of Go's standard library. */
-const goStandardPackages = new Set(
-	`archive bufio bytes cmp compress container context crypto database debug embed encoding errors expvar flag fmt go
-	hash html image index internal io iter log maps math mime net os panic path reflect regexp runtime slices sort strconv
-	strings sync syscall testing text time unicode unique unsafe weak`.split(/\s+/),
-);
 const dependencyPath = /@v\d|\/vendor\/|^\/rustc\/|\blibrary\/(?:std|core|alloc)\/src\/|\/\.cargo\/|\/rustlib\//;
 
 const goLogPrefix = /^\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d(?:\.\d+)? /;
 
 /** For errors that only the sandbox causes. */
 const advice: readonly (readonly [error: RegExp, sentences: string])[] = [
-	[
-		/failed to spawn thread|can't spawn (?:a new )?worker thread|condvar wait not supported/,
-		"A WebAssembly program has only one thread. Read stdin in one loop, or test a native build with --bin.",
-	],
-	[
-		/Bad file number|Not implemented on wasip1|pre-opened file descriptor/,
-		"A WebAssembly program has no files or sockets. Log to stderr, or test a native build with --bin.",
-	],
+	[/failed to spawn thread|can't spawn (?:a new )?worker thread|condvar wait not supported/, restrictions.threads],
+	[/Bad file (?:number|descriptor)|(?:Illegal|Invalid) seek|Not implemented on wasip1/, restrictions.files],
+	[/\$\w+ (?:is not|are) defined|\bNotPresent\b/, restrictions.environment],
+	[/not supported on this platform|kind: Unsupported/, restrictions.systemCalls],
 ];
 
 /** The sandbox's format of a frame. The folders are those of the computer that built the module, and are left out. */
 const formatFrame = (path: string, line: string): string => `    at ${path.split(/[\\/]/).at(-1)}:${line}`;
 
-function isGoLibrary(functionLine: string, path: string): boolean {
-	const name = functionLine.replace(/^created by /, "");
-	const [firstSegment = ""] = /^[^/(]*(?=\/)|^[^.(]*/.exec(name) ?? [];
-	return (
-		goStandardPackages.has(firstSegment) ||
-		name.startsWith("github.com/jepsen-io/maelstrom/") ||
-		dependencyPath.test(path)
-	);
-}
+const isGoLibrary = (functionLine: string, path: string): boolean =>
+	isGoLibraryFunction(functionLine.replace(/^created by /, "")) || dependencyPath.test(path);
 
 /** The program's own frames in the first goroutine, which is the one that failed. */
 function findGoFrames(lines: readonly string[]): readonly string[] {

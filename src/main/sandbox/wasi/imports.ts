@@ -1,16 +1,13 @@
 /**
- * Every function of WASI preview 1, for a process that has three standard streams, two clocks and random bytes. No
- * directory is open, so no path can be named, and there is no socket to accept.
+ * Every function of WASI preview 1, for a process that has three standard streams, two clocks and random bytes. It can
+ * open nothing but its log, and there is no socket to accept.
  */
 import { type WasiFunction, wasiSignatures } from "../wasm/wasi-signatures.ts";
 import { badAddress, errno } from "./guest-memory.ts";
+import { logFileImports } from "./log-files.ts";
 import { pollOnce } from "./poll.ts";
-import { descriptors, type System } from "./system.ts";
+import { descriptors, type Import, type Imports, type System } from "./system.ts";
 import { clockIds } from "./virtual-clocks.ts";
-
-/** Arguments of 32 bits arrive unsigned. No implemented function reads one of 64 bits. */
-type Import = (...values: number[]) => number;
-type Imports = { readonly [name in WasiFunction]?: Import };
 
 const programName = Buffer.from("node\0");
 const nonBlockingFlag = 4;
@@ -33,6 +30,8 @@ function readVectors(system: System, { address, count }: { address: number; coun
 		),
 	);
 }
+
+const sync: Import = (descriptor) => (descriptor === descriptors.logFile ? errno.success : errno.invalid);
 
 function streamImports(system: System): Imports {
 	const flagsByDescriptor = new Map<number, number>(Object.values(descriptors).map((descriptor) => [descriptor, 0]));
@@ -60,7 +59,7 @@ function streamImports(system: System): Imports {
 			return errno.success;
 		}),
 		fd_write: ifOpen((descriptor, address, count, resultAddress) => {
-			if (descriptor === descriptors.stdin) return errno.badDescriptor;
+			if (descriptor === descriptors.stdin || descriptor === descriptors.root) return errno.badDescriptor;
 			if (count > vectorsMax) return errno.invalid;
 			const result = system.memory.at(resultAddress, 4);
 			let written = 0;
@@ -92,11 +91,11 @@ function streamImports(system: System): Imports {
 			return errno.success;
 		}),
 		fd_close: ifOpen((descriptor) => {
-			flagsByDescriptor.delete(descriptor);
+			if (descriptor !== descriptors.logFile) flagsByDescriptor.delete(descriptor);
 			return errno.success;
 		}),
-		fd_sync: ifOpen(() => errno.invalid),
-		fd_datasync: ifOpen(() => errno.invalid),
+		fd_sync: ifOpen(sync),
+		fd_datasync: ifOpen(sync),
 		fd_seek: ifOpen(() => errno.notSeekable),
 		fd_tell: ifOpen(() => errno.notSeekable),
 	};
@@ -151,7 +150,7 @@ function processImports(system: System): Imports {
 }
 
 export function createImports(system: System): { readonly [name: string]: Import } {
-	const implemented: Imports = { ...streamImports(system), ...processImports(system) };
+	const implemented: Imports = { ...streamImports(system), ...logFileImports(system), ...processImports(system) };
 	const wrap =
 		// All other functions need the descriptor of a file, a directory or a socket.
 			(action: Import = () => errno.badDescriptor): Import =>

@@ -8,8 +8,18 @@ const loopCallsMin = 1_000;
 /** Higher, because Go's garbage collector reads the clock too. */
 const loopClockReadsMin = 100_000;
 
+/** What a real process has. No text names `--bin`, which labs and exercises lack: maelstrom/run-advice.ts adds that. */
+export const restrictions = {
+	threads: "A WebAssembly program has only one thread. Read stdin in one loop.",
+	files: "A WebAssembly program has no files or sockets. Log to stderr, and keep data in memory or in a service.",
+	environment: "A WebAssembly program has no environment variables.",
+	systemCalls: "A WebAssembly program has no threads, sockets or processes.",
+	signals: "In Go, signal.Notify does that in WebAssembly: remove it.",
+} as const;
+
 export const workMessage =
 	"The program is busy all the time. Look for long loops, and for timers or messages that repeat without a pause.";
+export const channelMessage = `The program waits on a channel. ${restrictions.threads}`;
 export const stackMessage = "The program's calls are nested too deeply. Look for an endless recursion.";
 export const outputMessage = "The program wrote too much to stdout without waiting. Look for a loop that sends.";
 export const unreadMessage = "The program has stopped reading stdin, and too many messages are waiting there.";
@@ -22,7 +32,7 @@ export function memoryMessage({ memoryBytes, labMemoryBytes }: HostLimits): stri
 
 export function fuelMessage({ clockReads, yields, emptyReads }: System["counts"]): string {
 	if (yields >= loopCallsMin)
-		return "The program yields again and again without waiting, so no time passes and no message arrives. In Go, signal.Notify does that in WebAssembly: remove it, or test a native build with --bin.";
+		return `The program yields again and again without waiting, so no time passes and no message arrives. ${restrictions.signals}`;
 	if (emptyReads >= loopCallsMin)
 		return "The program tries to read stdin again and again without waiting. No message arrives until it waits for one.";
 	if (clockReads >= loopClockReadsMin)

@@ -106,14 +106,23 @@ describe("isolation", () => {
 		expect(draws.map((draw) => draws.indexOf(draw))).toEqual([0, 0, 2, 3]);
 	});
 
-	test("there is no environment, directory or socket", () => {
+	test("there is no environment, file or socket", () => {
 		const data = { 600: "dirtydirty" };
 		expect([...run(callImport("environ_sizes_get", 600, 604), {}, { data }).memory(600, 8)]).toEqual(Array(8).fill(0));
 		for (const descriptor of [0, 3]) {
-			expect(resultOf(callImport("fd_prestat_get", descriptor, 600))).toBe(badDescriptor);
 			expect(resultOf(callImport("path_open", descriptor, 0, 600, 1, 1, -1n, -1n, 0, 700))).toBe(badDescriptor);
 			expect(resultOf(callImport("sock_accept", descriptor, 0, 600))).toBe(badDescriptor);
 		}
+	});
+
+	test("a log file is the node's log, and cannot be read", () => {
+		const data = { 600: "tmp/a.log", 1024: "hello\n" };
+		const open = (flags: number) => callImport("path_open", 3, 0, 600, 9, flags, -1n, -1n, 0, 700);
+		const code = `${open(1)} ${callImport("fd_close", 4)} ${open(1)} ${write(4, 1024, 6)} ${keepResult(open(0))}`;
+		const { steps, memory } = run(code, {}, { data });
+		expect([memory(700, 4).readUInt32LE(), memory(100, 4).readUInt32LE()]).toEqual([4, badDescriptor]);
+		expect(steps[0]?.effects.slice(1)).toEqual([["log", "info", "hello"]]);
+		expect(resultOf(callImport("fd_read", 4, 0, 1, 8))).toBe(badDescriptor);
 	});
 
 	test("an address outside the memory is an error number", () => {

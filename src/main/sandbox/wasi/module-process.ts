@@ -23,7 +23,7 @@ import { GuestMemory } from "./guest-memory.ts";
 import type { HostLimits } from "./host-limits.ts";
 import { createImports } from "./imports.ts";
 import { fuelMessage, memoryMessage, outputMessage, stackMessage, unreadMessage } from "./limit-messages.ts";
-import { findStoppedFunction } from "./stopped-function.ts";
+import { explainStop } from "./stopped-function.ts";
 import { countLines, LineQueue, LineSplitter } from "./streams.ts";
 import { descriptors, type System } from "./system.ts";
 import { VirtualClocks } from "./virtual-clocks.ts";
@@ -117,10 +117,8 @@ export class ModuleProcess implements System {
 		} catch (error) {
 			const stop = error instanceof Stopped ? error.stop : this.#describeTrap(error);
 			const isCodeAtFault = stop.reason === "fuel" || stop.reason === "stack";
-			const name = isCodeAtFault ? findStoppedFunction(this.#module, (error as Error).stack ?? "") : null;
-			return this.#stepResult(
-				name === null ? stop : { ...stop, message: `${stop.message} It was stopped in ${name}.` },
-			);
+			const message = isCodeAtFault ? explainStop(stop, this.#module, (error as Error).stack ?? "") : stop.message;
+			return this.#stepResult({ ...stop, message });
 		}
 	}
 
@@ -132,7 +130,7 @@ export class ModuleProcess implements System {
 	}
 
 	write(descriptor: number, bytes: Buffer): void {
-		if (descriptor === descriptors.stderr) {
+		if (descriptor !== descriptors.stdout) {
 			// An empty line is one byte for the module, and much more work for the host.
 			this.charge({ items: countLines(bytes) });
 			this.#stderr.write(bytes);

@@ -1,7 +1,10 @@
 /** Names the program's function that was running when it reached a limit, from the module's name section. */
+import type { SandboxStop } from "../../../core/sandbox/sandbox-api.ts";
 import { ModuleRefusal } from "../wasm/module-problem.ts";
 import { Reader } from "../wasm/wasm-binary.ts";
 import type { CompiledModule } from "../wasm/web-assembly.ts";
+import { isGoLibraryFunction } from "./go-libraries.ts";
+import { channelMessage } from "./limit-messages.ts";
 
 declare const WebAssembly: { readonly Module: { customSections(module: CompiledModule, name: string): ArrayBuffer[] } };
 
@@ -10,8 +13,16 @@ export const searchedFramesMax = 32;
 const functionNamesId = 1;
 const nameLengthMax = 100;
 
-/** Go's package main, or a Rust path outside the standard library. */
-const ownFunction = /^(?:main\.[\w.]+|(?!(?:std|core|alloc|dlmalloc|__rustc)::)\w+(?:::\w+)+)$/;
+/** Without threads, Rust's channels spin instead of blocking. Matches both of its mangling schemes. */
+const rustChannelWait = /3std4sync4mpmc.{0,60}(?:4recv|7Context)/;
+const ownRustFunction = /^(?!(?:std|core|alloc|dlmalloc|__rustc)::)\w+(?:::\w+)+$/;
+const goFunction = /^[A-Za-z]\w*(?:\.\w+)+$/;
+
+const isOwnFunction = (name: string): boolean =>
+	ownRustFunction.test(name) || (goFunction.test(name) && !isGoLibraryFunction(name));
+
+/** Go's linker writes `main.(*server).run` as `main.__server_.run`. */
+const restoreGoReceiver = (name: string): string => name.replace(/\.__(\w+)_\./, ".(*$1).");
 
 /** Turns Rust's `_ZN4node4deep17h3daaa86c2fe128e0E` into `node::deep`. Some linkers have done half of that. */
 function demangle(name: string): string {
@@ -42,14 +53,24 @@ function readFunctionNames(module: CompiledModule): ReadonlyMap<number, string> 
 	return new Map();
 }
 
-/** Only the functions' indexes are taken from `stack`, because the rest of its text differs between versions of V8. */
-export function findStoppedFunction(module: CompiledModule, stack: string): string | null {
+/**
+ * Innermost first. Only the functions' indexes are taken from `stack`, because the rest of its text differs between
+ * versions of V8.
+ */
+function readCallStack(module: CompiledModule, stack: string): readonly string[] {
 	const names = readFunctionNames(module);
 	const frames = [...stack.matchAll(/wasm-function\[(\d+)\]:0x[\da-f]+\)?$/gm)].slice(0, searchedFramesMax);
-	for (const [, index] of frames) {
-		const name = names.get(Number(index)) ?? "";
-		const shortName = name.length <= nameLengthMax ? demangle(name) : "";
-		if (ownFunction.test(shortName)) return shortName;
-	}
-	return null;
+	return frames.map(([, index]) => names.get(Number(index)) ?? "");
+}
+
+/** The message of a stop for fuel or depth, with what the error's `stack` shows about its cause. */
+export function explainStop({ reason, message }: SandboxStop, module: CompiledModule, stack: string): string {
+	const names = readCallStack(module, stack);
+	const isChannelWait = reason === "fuel" && names.some((name) => rustChannelWait.test(name));
+	const cause = isChannelWait ? channelMessage : message;
+	const ownName = names
+		.filter(({ length }) => length <= nameLengthMax)
+		.map(demangle)
+		.find(isOwnFunction);
+	return ownName === undefined ? cause : `${cause} It was stopped in ${restoreGoReceiver(ownName)}.`;
 }

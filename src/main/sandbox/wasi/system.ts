@@ -1,9 +1,15 @@
 /** What the imports of a module may use. Nothing here leads to a file, a socket, the environment or a real clock. */
+import type { WasiFunction } from "../wasm/wasi-signatures.ts";
 import type { GuestMemory } from "./guest-memory.ts";
 import type { LineQueue } from "./streams.ts";
 import type { VirtualClocks } from "./virtual-clocks.ts";
 
-export const descriptors = { stdin: 0, stdout: 1, stderr: 2 } as const;
+/** Arguments of 32 bits arrive unsigned. No implemented function reads one of 64 bits. */
+export type Import = (...values: number[]) => number;
+export type Imports = { readonly [name in WasiFunction]?: Import };
+
+/** All log files share one descriptor: see log-files.ts. */
+export const descriptors = { stdin: 0, stdout: 1, stderr: 2, root: 3, logFile: 4 } as const;
 
 export interface System {
 	readonly memory: GuestMemory;
