@@ -70,7 +70,7 @@ const settings = [
 	{
 		key: "patience",
 		label: "Patience",
-		help: "The maximum duration of a request.",
+		help: "The time after which a request gives up. A call to the store that has begun still runs to its end.",
 		type: { kind: "duration", from: "1ms", to: "1h" },
 		default: "20s",
 	},
