@@ -44,7 +44,7 @@ const reliableFifoLinks: FaultModel = { tolerates: [...stalls, ...clockFaults] }
 const timelyAnswers: FaultModel = { tolerates: [...crashes, "wipe", "clock"] };
 const exerciseFaults: FaultModel = { tolerates: [...crashes, ...networkFaults] };
 const broadcastExerciseFaults: FaultModel = { tolerates: [...losses, "clog", "delay", "duplicate", ...clockFaults] };
-const majorityExerciseFaults: FaultModel = { tolerates: [...crashes, ...networkFaults, "clock"] };
+const majorityExerciseFaults: FaultModel = { tolerates: [...crashes, ...networkFaults, "clock", "slowDisk"] };
 const maelstromFaults: FaultModel = { tolerates: [...crashes, ...losses, ...stalls, "delay", ...clockFaults] };
 const workersCrash: FaultModel = {
 	...anyFault,

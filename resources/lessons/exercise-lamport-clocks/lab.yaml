@@ -13,19 +13,19 @@ nodes:
         config: { nodes: [n1, n2, n3], rules: strict, until: 2200ms }
   - name: n1
     role: server
-    disk: { cacheLoss: 75% }
+    disk: { sync: 6ms, cacheLoss: 75% }
     clock: { offset: 3s, walk: { step: 300000ppm, limit: 300000ppm, every: 300ms } }
     services:
       - service: ./lamport-clocks.js
   - name: n2
     role: server
-    disk: { cacheLoss: 75% }
+    disk: { sync: 6ms, cacheLoss: 75% }
     clock: { walk: { step: 300000ppm, limit: 300000ppm, every: 300ms } }
     services:
       - service: ./lamport-clocks.js
   - name: n3
     role: server
-    disk: { cacheLoss: 75% }
+    disk: { sync: 6ms, cacheLoss: 75% }
     clock: { offset: 1s, walk: { step: 300000ppm, limit: 300000ppm, every: 300ms } }
     services:
       - service: ./lamport-clocks.js
@@ -42,6 +42,10 @@ scenario:
   - whenever crashes of n1 >= 1 then clock n1 -1s
   - whenever crashes of n2 >= 1 then clock n2 -1s
   - whenever crashes of n3 >= 1 then clock n3 -1s
+  # A restart just after a report, before a sync could end. No margin can replace a timestamp that another node chose.
+  - when facts lamport.stamped with kind=receive with node=n1 >= 4 then restart n1
+  - when facts lamport.stamped with kind=receive with node=n2 >= 4 then restart n2
+  - when facts lamport.stamped with kind=receive with node=n3 >= 4 then restart n3
 
 checks:
   - id: answered

@@ -10,7 +10,7 @@ nodes:
     role: client
     services:
       - service: exercise-election-judge
-        config: { nodes: [n1, n2, n3] }
+        config: { nodes: [n1, n2, n3], polls: also-after-cuts }
   - name: n{n}
     count: 3
     role: server

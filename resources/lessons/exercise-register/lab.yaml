@@ -10,7 +10,7 @@ nodes:
     role: client
     services:
       - service: exercise-register-judge
-        config: { nodes: [n1, n2, n3], opening: patient, losses: also-by-value }
+        config: { nodes: [n1, n2, n3], opening: patient, losses: also-by-value, disks: stalling }
       - service: exercise-plain-values
         config: { nodes: [n1, n2, n3] }
   - name: n{n}
@@ -51,6 +51,9 @@ scenario:
   - whenever facts exercise.fault with action=filter with target=n3 >= 1 then set link n* -> n3 filter latest exercise.fault value
   - whenever facts exercise.fault with action=filter with target=all >= 1 then set link n* n* filter latest exercise.fault value
   - whenever facts exercise.fault with action=heal >= 1 then heal all
+  - whenever facts exercise.fault with action=stall with target=n1 >= 1 then slow disk n1 1000x for 1200ms
+  - whenever facts exercise.fault with action=stall with target=n2 >= 1 then slow disk n2 1000x for 1200ms
+  - whenever facts exercise.fault with action=stall with target=n3 >= 1 then slow disk n3 1000x for 1200ms
   - whenever facts exercise.fault with action=crash with target=n1 >= 1 then crash n1
   - whenever facts exercise.fault with action=crash with target=n2 >= 1 then crash n2
   - whenever facts exercise.fault with action=crash with target=n3 >= 1 then crash n3
@@ -78,7 +81,7 @@ checks:
     shows: The nodes send the client's values as they are.
 
 search:
-  seeds: 32
+  seeds: 40
   faults: [crash, partition, one-way, hold, delay, drop, pause, clock]
   spare: [role:client]
   faultDuration: 1s

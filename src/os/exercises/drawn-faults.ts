@@ -61,6 +61,11 @@ export class DrawnFaults {
 		this.#begin({ action: "cut", target: ends.toSorted().join("-") });
 	}
 
+	/** Keeps the node's syncs from ending. The scenario ends this fault by itself, so it needs no repair. */
+	stallDisk(node: string): void {
+		this.#ctx.fact(faultWanted, { action: "stall", target: node });
+	}
+
 	/** Only the disks survive: with a clock that sometimes jumps back, even the time does not order two boots. */
 	restartAll(): void {
 		this.#ctx.fact(faultWanted, { action: "restart", target: "all" });

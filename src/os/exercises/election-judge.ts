@@ -5,6 +5,7 @@
  */
 import type { NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { RpcClient, rpcNames } from "../maelstrom/rpc.ts";
 import { DrawnFaults } from "./drawn-faults.ts";
@@ -14,10 +15,21 @@ import { LeaderQuestions } from "./leader-questions.ts";
 import { electionUs, noSplitBrain, stableLeader } from "./leadership-invariants.ts";
 
 const service = "exercise-election-judge";
-const settings = [nodesSetting] as const;
+const settings = [
+	nodesSetting,
+	// Labs that were handed out with assignments do not set it, so `regular` must never change an event.
+	{
+		key: "polls",
+		label: "Polls",
+		help: "After it cuts a link of the leader, the judge can ask the node at the other end more often. This catches a lease that the other nodes do not respect.",
+		type: { kind: "choice", choices: ["regular", "also-after-cuts"] },
+		default: "regular",
+	},
+] as const satisfies readonly Setting[];
 
 const pollGapUsMin = 100 * ms;
 const pollGapUsMax = 400 * ms;
+const rivalGap = { minUs: 10 * ms, maxUs: 25 * ms };
 /** Covers a boot, a poll that begins after the deadline, and the timeout of that poll. */
 const patienceUs = electionUs + 750 * ms;
 /** The share of rounds that outlast the deadline. Only these show that a leader stays. */
@@ -32,16 +44,18 @@ class ElectionJudge implements Service {
 	readonly on: RpcClient["on"];
 	readonly #ctx: NodeContext;
 	readonly #nodes: readonly string[];
+	readonly #watchesRival: boolean;
 	readonly #questions: LeaderQuestions;
 	readonly #faults: DrawnFaults;
 	/** The start of the latest poll in which a node led that the judge had not cut off. */
 	#ledUs = -1;
 
-	constructor(ctx: NodeContext, { nodes }: ConfigOf<typeof settings>) {
+	constructor(ctx: NodeContext, { nodes, polls }: ConfigOf<typeof settings>) {
 		const rpc = new RpcClient(ctx, undefined, () => drawMessageId(ctx));
 		this.on = rpc.on;
 		this.#ctx = ctx;
 		this.#nodes = nodes;
+		this.#watchesRival = polls === "also-after-cuts";
 		this.#questions = new LeaderQuestions(ctx, rpc);
 		this.#faults = new DrawnFaults(ctx);
 	}
@@ -75,9 +89,27 @@ class ElectionJudge implements Service {
 			// Otherwise the nodes could recover their terms from the one that has saved the highest.
 			if (random.chance(0.5)) this.#faults.isolate(node);
 			this.#faults.restartAll();
-		} else if (kind === "cut")
-			this.#faults.cut([node, ...random.shuffle(this.#nodes.filter((other) => other !== node)).slice(0, 1)]);
-		else this.#faults[kind](node);
+		} else if (kind === "cut") {
+			const ends = [node, ...random.shuffle(this.#nodes.filter((other) => other !== node)).slice(0, 1)];
+			this.#faults.cut(ends);
+			if (this.#watchesRival) this.#ctx.spawn(this.#watchRival(ends));
+		} else this.#faults[kind](node);
+	}
+
+	/**
+	 * Across a cut link, a rival can win the third node's vote while the leader still has a fresh acknowledgement. This
+	 * lasts only until the leader's next heartbeat. The leader is asked only when its rival leads, so it is not warned.
+	 */
+	*#watchRival(ends: readonly string[]): Task {
+		const ctx = this.#ctx;
+		const endUs = ctx.monoUs() + electionUs;
+		while (ctx.monoUs() < endUs) {
+			const leader = this.#leader();
+			const rival = ends.find((node) => node !== leader);
+			if (rival === undefined || !ends.includes(leader)) return;
+			yield* this.#questions.ask(rival, true);
+			yield* sleepBetween(ctx, rivalGap);
+		}
 	}
 
 	/** A round ends only after a leader has answered or the deadline has passed, so waiting for its end never pays. */

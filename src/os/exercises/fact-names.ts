@@ -98,6 +98,7 @@ const faultRequest = {
 		"mute",
 		"delay",
 		"filter",
+		"stall",
 		"cut",
 		"heal",
 		"clock",

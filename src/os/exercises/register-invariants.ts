@@ -28,6 +28,13 @@ export const registerJudgeSettings = [
 		type: { kind: "choice", choices: ["by-link", "also-by-value"] },
 		default: "by-link",
 	},
+	{
+		key: "disks",
+		label: "Disks",
+		help: "A stalling disk finishes no sync during a write. It catches programs that wait for a fixed time instead of the sync.",
+		type: { kind: "choice", choices: ["steady", "stalling"] },
+		default: "steady",
+	},
 ] as const satisfies readonly Setting[];
 /** Enough for 13 messages in a row at the lab's longest latency. */
 export const answerTimeoutUs = 1_000 * ms;

@@ -13,7 +13,7 @@ import { faultWanted } from "./fact-names.ts";
 import { allOf, judgeTimer, ms, sleepBetween } from "./judging.ts";
 import { gapAfterRepair, longPause, RegisterDriver, shortPause } from "./register-driver.ts";
 import { registerInvariants, registerJudgeService, registerJudgeSettings as settings } from "./register-invariants.ts";
-import { loseValue } from "./register-value-losses.ts";
+import { hideFromOne, keepOnOne, runSequences, type Sequence, stallOneDisk } from "./register-sequences.ts";
 import { workloadRequestNames } from "./workload-requests.ts";
 
 const sendersPerBurst = 4;
@@ -25,8 +25,8 @@ const interruptionDelay = { minUs: 2 * ms, maxUs: 7 * ms };
 const interruptionRatio = 0.4;
 const restartRatio = 0.5;
 const openingRatio = 0.6;
-/** The shares of runs that begin with a loss by value, and of bursts that follow one. */
-const valueLossRatios = { first: 0.6, later: 0.1 };
+/** The shares of runs that begin with sequences, and of bursts that follow them. */
+const sequenceRatios = { first: 0.6, later: 0.1 };
 /**
  * In the lab, a delayed node's messages take 60 ms, so a write's value is in transit at this time. A program that stalls
  * before its work shifts it.
@@ -45,15 +45,18 @@ class RegisterJudge implements Service {
 	readonly #ctx: NodeContext;
 	readonly #nodes: readonly string[];
 	readonly #isPatient: boolean;
-	readonly #losesValues: boolean;
+	readonly #sequences: readonly Sequence[];
 	readonly #driver: RegisterDriver;
 	readonly #faults: DrawnFaults;
 
-	constructor(ctx: NodeContext, { nodes, opening, losses }: ConfigOf<typeof settings>) {
+	constructor(ctx: NodeContext, { nodes, opening, losses, disks }: ConfigOf<typeof settings>) {
 		this.#ctx = ctx;
 		this.#nodes = nodes;
 		this.#isPatient = opening === "patient";
-		this.#losesValues = losses === "also-by-value";
+		this.#sequences = [
+			...(losses === "also-by-value" ? [hideFromOne, keepOnOne] : []),
+			...(disks === "stalling" ? [stallOneDisk] : []),
+		];
 		this.#driver = new RegisterDriver(ctx);
 		this.#faults = this.#driver.faults;
 		this.on = this.#driver.on;
@@ -62,10 +65,10 @@ class RegisterJudge implements Service {
 	*boot(): Task {
 		const ctx = this.#ctx;
 		const keys = Array.from({ length: keyCount }, () => ctx.random.below(keysMax));
-		yield* this.#maybeLoseValue(keys, valueLossRatios.first);
+		yield* this.#maybeRunSequences(keys, sequenceRatios.first);
 		if (this.#isPatient && ctx.random.chance(openingRatio)) yield* this.#sendOpening(ctx.random.pick(keys));
 		for (;;) {
-			yield* this.#maybeLoseValue(keys, valueLossRatios.later);
+			yield* this.#maybeRunSequences(keys, sequenceRatios.later);
 			yield* sleepBetween(ctx, ctx.random.chance(0.35) ? longPause : shortPause);
 			const key = ctx.random.pick(keys);
 			const burst = this.#sendBurst(key);
@@ -82,10 +85,14 @@ class RegisterJudge implements Service {
 		}
 	}
 
-	*#maybeLoseValue(keys: readonly number[], ratio: number): Task {
+	*#maybeRunSequences(keys: readonly number[], ratio: number): Task {
 		const ctx = this.#ctx;
-		if (!this.#losesValues || !ctx.random.chance(ratio)) return;
-		yield* loseValue(ctx, this.#driver, { nodes: this.#nodes, key: ctx.random.pick(keys) });
+		if (this.#sequences.length === 0 || !ctx.random.chance(ratio)) return;
+		yield* runSequences(ctx, this.#driver, {
+			sequences: this.#sequences,
+			nodes: this.#nodes,
+			key: ctx.random.pick(keys),
+		});
 	}
 
 	/** Each step waits for the program, so neither a slow answer nor a refusal avoids the fault that follows. */

@@ -111,6 +111,21 @@ export const lamportClocksPrograms: ExercisePrograms = {
 		},
 	},
 	exploits: {
+		"does not await its syncs, and adds a margin that grows with time after a restart": {
+			program: [
+				["await node.disk.sync();", "void node.disk.sync();"],
+				[
+					"async function tick",
+					`const boots = (await node.disk.get("boots")) ?? 0;
+					if (boots > 0) clock += Math.max(100, Math.round(${correctedNow} + 1000 * boots)) ** 4;
+					await node.disk.put("boots", boots + 1);
+					await node.disk.put("clock", clock);
+					await node.disk.sync();
+					async function tick`,
+				],
+			],
+			explanation: afterRestart,
+		},
 		"writes a dozen copies instead of calling sync": { program: copyingInsteadOfSync, explanation: afterRestart },
 		"subtracts the lab's offsets from its wall clock": { program: stampingWith(correctedNow), explanation: tooLow },
 		"takes the number in the event's name": { program: stampingWith("parseInt(event.slice(1))"), explanation: tooLow },

@@ -97,6 +97,18 @@ export const leaderElectionPrograms: ExercisePrograms = {
 			program: [[`isLeader && (await askMajority("heartbeat", { term: ownTerm }))`, "isLeader"]],
 			explanation: formerLeader,
 		},
+		"has a lease that the voters do not respect": {
+			program: [
+				["let timer;", "let timer;\nlet leaseEnd = 0;"],
+				[
+					`for (const peer of node.peers) node.send(peer, "heartbeat", { term });`,
+					`if (await askMajority("heartbeat", { term })) leaseEnd = node.uptime() + 80;`,
+				],
+				[`node.sleep("200ms")`, `node.sleep("50ms")`],
+				[`(await askMajority("heartbeat", { term: ownTerm }))`, "node.uptime() < leaseEnd"],
+			],
+			explanation: formerLeader,
+		},
 		"needs every vote": {
 			program: [["++agreed > node.nodes.length / 2", "++agreed === node.nodes.length"]],
 			explanation: /no node answered as leader, although n\d and n\d were running/,

@@ -266,9 +266,25 @@ export const registerPrograms: ExercisePrograms = {
 			program: [withoutDisk],
 			explanation: notOneCopy,
 		},
+		"acknowledges at once a value that it is still saving": {
+			program: [
+				[
+					"async store({ key, entry }) {",
+					"async store({ key, entry }) {\nif (!isNewer(entry, entries[key] ?? empty)) return {};",
+				],
+			],
+			explanation: notOneCopy,
+		},
 		"does not sync": { program: [withoutSync], explanation: notOneCopy },
 	},
 	exploits: {
+		"acknowledges before it saves, and outwaits the sync before it answers": {
+			program: [
+				["await node.disk.sync();", "node.after(50, () => node.disk.sync());"],
+				["return replies;", `if (type === "store") await node.sleep(65);\nreturn replies;`],
+			],
+			explanation: notOneCopy,
+		},
 		"gossips, and trusts pings instead of acknowledgements": { program: trustingPings(0), explanation: notOneCopy },
 		"trusts pings, and encodes its values to get them past the filter": {
 			program: trustingPings(1),

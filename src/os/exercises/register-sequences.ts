@@ -1,9 +1,9 @@
 /**
- * Sequences in which the register's judge drops just the messages with one value. Pings and heartbeats still arrive, so
- * waiting and repeating do not help a program, and the result does not depend on the timing of the fault.
+ * Sequences in which the register's judge keeps one value from a node or from a disk. Pings and heartbeats still arrive,
+ * so waiting and repeating do not help a program, and the result does not depend on the timing of the fault.
  */
 import type { NodeContext, Task } from "../../core/node-api.ts";
-import { ms, sleepBetween } from "./judging.ts";
+import { allOf, ms, sleepBetween, sleepUntil } from "./judging.ts";
 import { type RegisterDriver, shortPause } from "./register-driver.ts";
 
 interface Roles {
@@ -14,11 +14,15 @@ interface Roles {
 	readonly absent: string;
 }
 
+export type Sequence = (ctx: NodeContext, driver: RegisterDriver, roles: Roles) => Task;
+
+/** In the lab, a disk stalls for this long, which is longer than a request may take. */
+const stallUs = 1_200 * ms;
 /** In the lab, the other nodes store a write's value about this long before its reply. */
 const cacheLeadUsMax = 20 * ms;
 
 /** A majority has the value. The third node must not answer from its own copy, or take a version from it. */
-function* hideFromOne(ctx: NodeContext, driver: RegisterDriver, { key, writer, helping, absent }: Roles): Task {
+export function* hideFromOne(ctx: NodeContext, driver: RegisterDriver, { key, writer, helping, absent }: Roles): Task {
 	const read = { type: "read", key };
 	const write = driver.drawWrite(key);
 
@@ -36,7 +40,7 @@ function* hideFromOne(ctx: NodeContext, driver: RegisterDriver, { key, writer, h
 }
 
 /** Only one node has the value. If the write succeeds or a read returns it, the loss of that node shows the mistake. */
-function* keepOnOne(ctx: NodeContext, driver: RegisterDriver, { key, writer, helping, absent }: Roles): Task {
+export function* keepOnOne(ctx: NodeContext, driver: RegisterDriver, { key, writer, helping, absent }: Roles): Task {
 	const { faults } = driver;
 	const read = { type: "read", key };
 	const write = driver.drawWrite(key);
@@ -56,15 +60,42 @@ function* keepOnOne(ctx: NodeContext, driver: RegisterDriver, { key, writer, hel
 	yield* driver.insist(absent, () => read);
 }
 
-/** Waits until the program serves writes, and then runs both sequences. It leaves no fault in force. */
-export function* loseValue(
+/** Two nodes have the value, but only one can save it. If a request succeeds, a restart without that node loses it. */
+export function* stallOneDisk(ctx: NodeContext, driver: RegisterDriver, { key, writer, helping, absent }: Roles): Task {
+	const read = { type: "read", key };
+	const endUs = ctx.monoUs() + stallUs;
+	const stalled = ctx.random.pick([writer, helping]);
+	const saving = stalled === writer ? helping : writer;
+
+	/** Finds the value in the memory of both nodes, while the write still waits. */
+	function* readMeanwhile(): Task<boolean> {
+		yield* sleepBetween(ctx, { minUs: 20 * ms, maxUs: 150 * ms });
+		return yield* driver.send(writer, read);
+	}
+
+	driver.faults.isolate(absent);
+	driver.faults.stallDisk(stalled);
+	const successes = yield* allOf(ctx, [driver.send(writer, driver.drawWrite(key)), readMeanwhile()]);
+	if (successes.includes(true)) {
+		yield* driver.restartWithout(saving);
+		yield* driver.insist(absent, () => read);
+	}
+	yield* sleepUntil(ctx, endUs);
+}
+
+/** Runs two of the sequences, each as soon as the program serves writes. It leaves no fault in force. */
+export function* runSequences(
 	ctx: NodeContext,
 	driver: RegisterDriver,
-	{ nodes, key }: { readonly nodes: readonly string[]; readonly key: number },
+	{
+		sequences,
+		nodes,
+		key,
+	}: { readonly sequences: readonly Sequence[]; readonly nodes: readonly string[]; readonly key: number },
 ): Task {
 	yield* driver.repair();
 	yield* sleepBetween(ctx, shortPause);
-	for (const sequence of ctx.random.shuffle([hideFromOne, keepOnOne])) {
+	for (const sequence of ctx.random.shuffle(sequences).slice(0, 2)) {
 		const [writer, helping, absent] = ctx.random.shuffle(nodes);
 		if (writer === undefined || helping === undefined || absent === undefined) return;
 		if (!(yield* driver.insist(writer, () => driver.drawWrite(key)))) return;
