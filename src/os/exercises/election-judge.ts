@@ -24,6 +24,7 @@ const settings = [
 		help: "After it cuts a link of the leader, the judge can ask the node at the other end more often. This catches a lease that the other nodes do not respect.",
 		type: { kind: "choice", choices: ["regular", "also-after-cuts"] },
 		default: "regular",
+		isBasic: true,
 	},
 ] as const satisfies readonly Setting[];
 

@@ -10,6 +10,7 @@ import { historyFacts } from "../maelstrom/fact-names.ts";
 import { History, type Operation } from "../maelstrom/history.ts";
 import { noFaults } from "./calm-periods.ts";
 import { nodesSetting } from "./judging.ts";
+import { hasReply } from "./register-invariants.ts";
 
 const service = "exercise-plain-values";
 const settings = [nodesSetting] as const;
@@ -31,6 +32,7 @@ function startPlainValues(cluster: ClusterView): InvariantFold {
 	const history = new History();
 	let faults = noFaults;
 	let hidden: readonly HiddenValue[] = [];
+	let isDecided = false;
 	const isFiltered = ({ node, value }: HiddenValue): boolean =>
 		nodes.every((sender) => sender === node || faults.filterBetween(sender, node) === value);
 
@@ -50,11 +52,13 @@ function startPlainValues(cluster: ClusterView): InvariantFold {
 			const operation = history.add(fact);
 			if (operation === null) return null;
 			if (operation.outcome === null) onRequest(operation);
+			isDecided ||= hasReply(operation);
 			const leaked = hidden.find((candidate) => hasReturned(operation, candidate));
 			if (leaked === undefined) return null;
 			const { node, value } = leaked;
 			return `at ${timeText(fact.atUs)}, ${node} returned ${value}, although no message with this number could reach it. Send values as they are, without encoding them`;
 		},
+		undecided: () => (isDecided ? null : "no request has got a reply"),
 	};
 }
 

@@ -41,7 +41,7 @@ export const answerTimeoutUs = 1_000 * ms;
 /** Enough to elect a primary, for solutions that have one. */
 export const recoveryUs = 2_000 * ms;
 
-const hasReply = ({ outcome }: Operation): boolean =>
+export const hasReply = ({ outcome }: Operation): boolean =>
 	outcome !== null && (outcome.kind === "ok" || outcome.code !== null);
 
 function startLinearizable(): InvariantFold {
