@@ -25,8 +25,10 @@ export class Store<State extends object> {
 	}
 
 	subscribe = (listener: () => void): (() => void) => {
-		this.#listeners.add(listener);
-		return () => this.#listeners.delete(listener);
+		// Drawings share one listener, and each must end only its own subscription.
+		const subscription = (): void => listener();
+		this.#listeners.add(subscription);
+		return () => this.#listeners.delete(subscription);
 	};
 }
 
