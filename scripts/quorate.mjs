@@ -5,9 +5,9 @@
  */
 import "./needed-node.mjs";
 import module from "node:module";
-import { join } from "node:path";
+import { join, sep } from "node:path";
 import { pathToFileURL } from "node:url";
-import { compileCacheDirectory, outDirectory } from "./build-state.mjs";
+import { compileCacheDirectory, outDirectory, rootDirectory } from "./build-state.mjs";
 import { ensureBuilt, isCheckout } from "./ensure-built.mjs";
 import { exitWithNpm, restoreWorkingDirectory } from "./under-npm.mjs";
 
@@ -16,6 +16,12 @@ const cliPath = join(outDirectory, "main", "cli.js");
 /** The CLI's exit code for internal errors. */
 const exitInternal = 70;
 
+/** npm and npx find Quorate only below the checkout, or below the project in whose node_modules it is. */
+function isInsideProject() {
+	const project = isCheckout ? rootDirectory : join(rootDirectory, "..", "..");
+	return join(process.cwd(), sep).startsWith(join(project, sep));
+}
+
 exitWithNpm();
 if (ensureBuilt()) {
 	restoreWorkingDirectory();
@@ -23,7 +29,8 @@ if (ensureBuilt()) {
 	// Does nothing where the folder cannot be written. Worker threads find the cache through the variable.
 	const { directory } = module.enableCompileCache(compileCacheDirectory);
 	if (directory !== undefined) process.env.NODE_COMPILE_CACHE ??= compileCacheDirectory;
-	if (!isCheckout) process.env.QUORATE_COMMAND ??= "npx quorate";
+	if (!isInsideProject()) process.env.QUORATE_SCRIPT = join(rootDirectory, "scripts", "quorate.mjs");
+	else if (!isCheckout) process.env.QUORATE_COMMAND ??= "npx quorate";
 	await import(pathToFileURL(cliPath).href);
 } else {
 	process.exitCode = exitInternal;
