@@ -48,6 +48,6 @@ export function changeText(property: LinkProperty, value: number): string {
 		case "bitsPerSecond":
 			return formatBitsPerSecond(value);
 		case "filter":
-			return `drops ${value}`;
+			return `drops messages with ${value}`;
 	}
 }

@@ -1,4 +1,4 @@
-/** Label texts of links: current latency and loss ratio. Pure. */
+/** Label texts of links: current latency, loss ratio and filter. Pure. */
 
 import type { LinkView } from "../../events/snapshot.ts";
 import type { Plan } from "../../plan/plan.ts";
@@ -21,9 +21,11 @@ function changedValue(view: LinkView | undefined, property: string): number | un
 function linkLabel({ forward }: Link, view?: LinkView): string {
 	const latencyUs = changedValue(view, "floorUs") ?? forward.floorUs;
 	const lossRatio = changedValue(view, "lossRatio") ?? forward.lossRatio;
-	return lossRatio > 0
-		? `${shortDuration(latencyUs)} · loss ${Math.round(lossRatio * 1_000) / 10}%`
-		: shortDuration(latencyUs);
+	const filter = changedValue(view, "filter") ?? 0;
+	const parts = [shortDuration(latencyUs)];
+	if (lossRatio > 0) parts.push(`loss ${Math.round(lossRatio * 1_000) / 10}%`);
+	if (filter > 0) parts.push(`filter ${filter}`);
+	return parts.join(" · ");
 }
 
 /** The label that most links share, if there are too many links to repeat it; otherwise empty. */
