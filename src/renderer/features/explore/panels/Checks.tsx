@@ -61,9 +61,7 @@ export function Checks(): ReactElement {
 									{labels.moreEvidence(others.length)}
 								</button>
 							)}
-							<code>
-								{check.id}: {check.expression}
-							</code>
+							<code>{labels.requirement(check)}</code>
 						</li>
 					);
 				})}

@@ -191,6 +191,8 @@ export const inspectionStrings = {
 		none: "This lab has no checks.",
 		observed: "Observed",
 		undecidedBecause: "Not decided because",
+		requirement: ({ id, expression }: { readonly id: string; readonly expression: string }) =>
+			`Check ${id} requires: ${expression}`,
 		moreEvidence: (count: number) => plural(count, "more event"),
 		/** By the most urgent status among the checks. */
 		summaries: {
