@@ -151,6 +151,7 @@ function viewLines({ anomaly, picture, saved, command }: TestReport): readonly s
 		),
 		...labelled("window", [
 			saved === null ? `Add --save failure.quorate, and then run: ${serve("failure.quorate")}` : serve(saved),
+			...(anomaly === null ? [] : ["To see the picture there, go to the end of the run and open Checks."]),
 		]),
 	];
 }
