@@ -7,6 +7,7 @@ import { type ScenarioFault, scenarioFaults, storyWith } from "../../core/fault-
 import { minimise, type Shrinking, shrinkFaults } from "../../core/fault-search/shrink.ts";
 import { isMessageFault, messageSubstitutes } from "../../core/fault-search/shrink-messages.ts";
 import { isInsideModel } from "../../os/fault-models.ts";
+import { parseRule } from "../../shared/command/command-rule.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { Fault } from "../../shared/search/fault-kinds.ts";
 import { isTest, type SearchFailure, type SearchProgress } from "../../shared/search/search-spec.ts";
@@ -40,12 +41,31 @@ const startOf = (fault: NeededFault): number => ("added" in fault ? fault.added.
 
 const hasFailed = (run: CheckedRun | null): boolean => failedVerdicts(run).length > 0;
 
+function violationWords(run: CheckedRun | null): readonly string[] {
+	const text = failedVerdicts(run)[0]?.observed ?? "";
+	return text.replaceAll(/"[^"]*"/g, "").split(/[\s,.:;()]+/);
+}
+
+/** The nodes that a violation names, in its order. */
+function violationNodes(run: CheckedRun | null, { nodes }: Plan): string {
+	const names = new Set(nodes.map(({ name }) => name));
+	return violationWords(run)
+		.filter((word) => names.has(word))
+		.join(" ");
+}
+
+/** A filter names a value that other seeds do not have, so they say nothing about its timing. */
+function isFilter({ command }: ScenarioFault, plan: Plan): boolean {
+	const { template } = parseRule(command.line, plan);
+	return template.kind === "setLink" && template.property === "filter";
+}
+
 /** The words of a violation, without its numbers, names and values. */
 function violationPattern(run: CheckedRun | null, { nodes }: Plan): string {
-	const text = failedVerdicts(run)[0]?.observed ?? "";
 	const variable = new Set([...nodes.map(({ name }) => name), "and", "us", "ms", "s"]);
-	const words = text.replaceAll(/"[^"]*"/g, "").split(/[\s,.:;()]+/);
-	return words.filter((word) => /^[a-z]+$/i.test(word) && !variable.has(word)).join(" ");
+	return violationWords(run)
+		.filter((word) => /^[a-z]+$/i.test(word) && !variable.has(word))
+		.join(" ");
 }
 
 /** Lists with one fault in place of all message faults. A test reports only faults that it drew. */
@@ -212,11 +232,32 @@ class CauseFinder {
 			story: storyWith(story, { all, kept }),
 		});
 		const earlier = all.filter(({ command }) => command.atUs < this.#failedByUs);
-		const kept = yield* follow(minimise(earlier), (lists) => this.#firstIndex(lists.map(trialOf), isSameFailure));
+		const fewest = yield* follow(minimise(earlier), (lists) => this.#firstIndex(lists.map(trialOf), isSameFailure));
+		const kept = yield* this.#matchNodes({ faults, kept: fewest, trialOf, isSameFailure }, earlier, whole);
 
 		const experiment = { faults, kept, trialOf, isSameFailure };
 		const cause = yield* this.#testTiming(experiment, kept.length < earlier.length);
 		return isTest(this.#setup.spec) ? yield* this.#testLastFaults(experiment, cause) : cause;
+	}
+
+	/**
+	 * One line can hit several links or nodes at once, and each of these faults can cause a similar failure. Of such
+	 * faults, this selects those that cause it on the nodes that the report names.
+	 */
+	*#matchNodes(
+		{ kept, trialOf, isSameFailure }: Experiment,
+		candidates: readonly ScenarioFault[],
+		reported: CheckedRun,
+	): Trials<readonly ScenarioFault[]> {
+		const { plan } = this.#setup;
+		const times = new Set(kept.map(({ command }) => command.atUs));
+		const simultaneous = candidates.filter(({ command }) => times.has(command.atUs));
+		if (simultaneous.length === kept.length) return kept;
+		const hasSameNodes = (run: CheckedRun | null): boolean =>
+			isSameFailure(run) && violationNodes(run, plan) === violationNodes(reported, plan);
+		const lists = [kept, simultaneous];
+		if (lists[yield* this.#firstIndex(lists.map(trialOf), hasSameNodes)] !== simultaneous) return kept;
+		return yield* follow(minimise(simultaneous), (fewer) => this.#firstIndex(fewer.map(trialOf), hasSameNodes));
 	}
 
 	/**
@@ -256,7 +297,8 @@ class CauseFinder {
 		const needed = trialOf(kept);
 		const otherSeeds = Array.from({ length: otherSeedCount }, (_, index) => nthOtherSeed(seed, index + 1));
 		const count = faults.length + kept.length;
-		const unaffected = yield* this.#firstSeed(needed, count === 0 ? [] : otherSeeds, (run) => !hasFailed(run));
+		const fitsOtherSeeds = count > 0 && !kept.some((fault) => isFilter(fault, this.#setup.plan));
+		const unaffected = yield* this.#firstSeed(needed, fitsOtherSeeds ? otherSeeds : [], (run) => !hasFailed(run));
 		const isTested = count <= timingTestsMax;
 		const listed: NeededFault[] = [];
 		for (const fault of faults) {
