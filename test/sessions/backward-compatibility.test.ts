@@ -1,7 +1,7 @@
 /**
  * Backward compatibility: sessions saved by earlier releases open with all their events, checks, commands and notes.
  * They can be replayed and exported, and verified as far as the code that they depend on is unchanged. Format 1 was
- * saved by commit 0b31c89, format 2 by commit 9a7e050, format 3 by commit 20ebfb7b.
+ * saved by commit 0b31c89, format 2 by commit 9a7e050, format 3 by commit d9715dd9.
  */
 import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
