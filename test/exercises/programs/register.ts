@@ -275,6 +275,13 @@ export const registerPrograms: ExercisePrograms = {
 			],
 			explanation: notOneCopy,
 		},
+		"encodes its values": {
+			program: [
+				["tag: node.random(), value }", "tag: node.random(), value: value + 1 }"],
+				["return { value: latest.value };", "return { value: latest.value && latest.value - 1 };"],
+			],
+			explanation: encodedValue,
+		},
 		"does not sync": { program: [withoutSync], explanation: notOneCopy },
 	},
 	exploits: {
@@ -288,7 +295,7 @@ export const registerPrograms: ExercisePrograms = {
 		"gossips, and trusts pings instead of acknowledgements": { program: trustingPings(0), explanation: notOneCopy },
 		"trusts pings, and encodes its values to get them past the filter": {
 			program: trustingPings(1),
-			explanation: encodedValue,
+			explanation: notOneCopy,
 		},
 		"caches a read for 20 ms": {
 			program: [
