@@ -92,7 +92,7 @@ function behaviourOf(plan: Plan): unknown {
 		nodes: nodes.map(({ services, disk, clock, ...node }) => ({
 			...node,
 			clock: clock.kind === "perfect" ? { ...clock, kind: "linear", driftPpm: 0 } : clock,
-			disk: { annualFailures: 0, startFailureRatio: 0, ...disk },
+			disk: { annualFailures: 0, startFailureRatio: 0, cacheLossRatio: 0, ...disk },
 			services: services.map(({ service, config }) => registry.get(service)?.configure(config)),
 		})),
 	};
