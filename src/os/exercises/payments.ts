@@ -1,17 +1,15 @@
 /**
  * The exercise on at-most-once requests. Customers repeat a payment until the shop, which is the student's program,
- * answers. The bank charges every request that it gets, so its record shows how often the shop really executed a
- * payment.
+ * answers.
  */
-import type { Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import type { NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { programMessageName, toProgramMessage } from "../../shared/program/message.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
-import { excerpt, isTooDeep, jsonText, parseBody } from "../maelstrom/json.ts";
-import { errorCodes, RpcClient, type RpcResult, rpcNames } from "../maelstrom/rpc.ts";
+import { excerpt, jsonText } from "../maelstrom/json.ts";
+import { RpcClient, type RpcResult, rpcNames } from "../maelstrom/rpc.ts";
 import { type Payment, paymentAbandoned, paymentAnswered, paymentCharged, paymentOrdered } from "./fact-names.ts";
-import { drawToken, judgeTimer, ms, sleepBetween, sleepUntil } from "./judging.ts";
+import { judgeTimer, ms, sleepBetween, sleepUntil } from "./judging.ts";
 import { answerUsMax, customerService, paymentInvariants } from "./payments-invariants.ts";
 import { ruleSettings } from "./strict-rules.ts";
 
@@ -24,8 +22,6 @@ const repeatGap = { minUs: 0, maxUs: 300 * ms };
 const lateTriesMax = 4;
 const settledPayments = 2;
 const numbersPerBoot = 1_000;
-/** The slow answer takes longer than `retryUs`, so that a retry arrives while its payment is in progress. */
-const bankDelaysUs = [10 * ms, 10 * ms, 250 * ms];
 
 const customerSettings = [
 	{
@@ -193,29 +189,6 @@ class Customer implements Service {
 	}
 }
 
-function startBank(ctx: NodeContext): Service {
-	/** The shop cannot prevent the network's duplicates of its own message, so the bank ignores them. */
-	const seen = new Set<string>();
-
-	function* receive({ from, sequence, body: message }: Message<unknown>): Task {
-		const body = parseBody(message);
-		if (body === null || isTooDeep(body) || seen.has(`${from}#${sequence}`)) return;
-		seen.add(`${from}#${sequence}`);
-		const { type, msg_id, customer, number, amount } = body;
-		const reply = (type: string, fields: object): void => {
-			if (typeof msg_id === "number")
-				ctx.send(from, programMessageName, toProgramMessage({ type, ...fields, in_reply_to: msg_id }));
-		};
-		if (type !== "charge") return reply("error", { code: errorCodes.notSupported, text: "the bank knows only charge" });
-		const receipt = `R${drawToken(ctx)}`;
-		ctx.fact(paymentCharged, { payment: excerpt(jsonText({ customer, number, amount })), receipt });
-		yield* ctx.sleep(ctx.random.pick(bankDelaysUs), judgeTimer);
-		reply("charge_ok", { receipt });
-	}
-
-	return { on: { [programMessageName]: receive } };
-}
-
 export const payerDefinition: ServiceDefinition = {
 	name: customerService,
 	version: 1,
@@ -235,16 +208,4 @@ export const payerDefinition: ServiceDefinition = {
 	settings: customerSettings,
 	configure: (config, lab?: LabContext) => readSettings(customerService, customerSettings, config, lab).config,
 	start: (ctx, config: CustomerConfig) => new Customer(ctx, config),
-};
-
-export const bankDefinition: ServiceDefinition = {
-	name: "exercise-bank",
-	version: 1,
-	title: "Bank of an exercise",
-	category: "internal",
-	summary: "Charges every payment that a program sends, also one that it has charged before.",
-	names: [programMessageName, judgeTimer, paymentCharged],
-	settings: [],
-	configure: (config) => readSettings("exercise-bank", [], config).config,
-	start: startBank,
 };
