@@ -67,12 +67,10 @@ function expectPass(label: string, lab: LabText, level: Level | undefined): void
 
 function expectFailure(label: string, lab: LabText, level: Level | undefined): void {
 	const { status, summary, explanation, commands } = testInline(lab, {}, level);
-	// The share matters only for a mistake that needs a fault.
 	const setup = prepareSearch(lab, levelSpec(testSpec(describeLab(lab.text).search), level));
 	const fails = (_: unknown, index: number): boolean => hasFailure(executeInline(runSeed(setup, index + 1)));
-	const share =
-		commands.length === 0 ? "" : ` ${Array.from({ length: seeds }).filter(fails).length} of ${seeds} seeds fail.`;
-	print([`${label}:${share} ${summary}`, explanation || [], commands].flat());
+	const share = `${Array.from({ length: seeds }).filter(fails).length} of ${seeds} seeds fail.`;
+	print([`${label}: ${share} ${summary}`, explanation || [], commands].flat());
 	if (status !== "failed" && status !== "overLimit" && level?.test == null) process.exitCode = 1;
 }
 
