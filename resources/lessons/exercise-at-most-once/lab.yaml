@@ -3,19 +3,19 @@ format: 1
 id: exercise-at-most-once
 title: At-most-once requests
 shows: Customers repeat a payment until the shop answers. The bank must not charge any payment twice.
-duration: 14s
+duration: 24s
 
 nodes:
   - name: alice
     role: client
     services:
       - service: exercise-customer
-        config: { shop: shop, rules: strict, until: 3200ms, lastCopy: 11s }
+        config: { shop: shop, rules: strict, until: 3200ms, rushUntil: 20s, lastCopy: 20s }
   - name: bob
     role: client
     services:
       - service: exercise-customer
-        config: { shop: shop, rules: strict, startsBy: 2s, until: 3200ms, lastCopy: 11s }
+        config: { shop: shop, rules: strict, startsBy: 2s, until: 3200ms, rushUntil: 20s, lastCopy: 20s }
   - name: shop
     role: server
     disk: { cacheLoss: 75% }
@@ -31,6 +31,10 @@ links:
     latency: 5ms
     jitter: uniform 5ms
 
+# Only a customer in a rush orders so late. It then repeats all its payments, which the shop must find on its disk.
+scenario:
+  - when facts payments.ordered >= 1 after 18s then restart shop
+
 checks:
   - id: at-most-once
     expression: holds payments.atMostOnce
@@ -45,4 +49,4 @@ search:
   nodes: [shop]
   faultDuration: 500ms
   faultsUntil: 3500ms
-  eventsMax: 30000
+  eventsMax: 60000

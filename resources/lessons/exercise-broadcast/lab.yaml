@@ -10,7 +10,7 @@ nodes:
     role: client
     services:
       - service: exercise-broadcast-judge
-        config: { nodes: [n1, n2, n3], losses: also-by-value }
+        config: { nodes: [n1, n2, n3], losses: also-by-value, runs: also-extremes }
       - service: exercise-plain-values
         config: { nodes: [n1, n2, n3] }
   - name: n{n}
@@ -62,4 +62,4 @@ search:
   faultsMax: 3
   faultDuration: 6s
   faultsUntil: 8s
-  eventsMax: 30000
+  eventsMax: 60000

@@ -3,7 +3,7 @@ format: 1
 id: exercise-load-balancer
 title: A load balancer with health checks
 shows: A balancer shares requests among three backends, and avoids those that have crashed.
-duration: 9s
+duration: 19s
 
 nodes:
   - name: visitor
@@ -16,6 +16,7 @@ nodes:
           until: 4s
           burstGap: 3ms
           crashes: also-during-work
+          outage: 12s
   - name: balancer
     role: balancer
     services:
@@ -59,4 +60,4 @@ search:
   faultsMax: 8
   faultDuration: 1200ms
   faultsUntil: 3300ms
-  eventsMax: 30000
+  eventsMax: 60000

@@ -41,9 +41,17 @@ const settings = [
 		type: { kind: "choice", choices: ["before-requests", "also-during-work"] },
 		default: "before-requests",
 	},
+	{
+		key: "outage",
+		label: "Long outage",
+		help: "In some runs, backends stay down for this long. This catches a program that gives up on them. Let the run last 3 s longer than the outage.",
+		type: { kind: "duration", from: "1s" },
+	},
 ] as const satisfies readonly Setting[];
 
 const roundCount = 2;
+/** The share of runs that have one long outage instead of the rounds. */
+const outageRatio = 0.15;
 /** Covers the time that the scenario needs to carry out a fault. */
 const marginUs = 5 * ms;
 /** The default of a node's `bootDelay`. */
@@ -54,8 +62,13 @@ const requestsPerBackend = 2;
 /** In the lab, a backend is working on a request at this time after it was sent, even if a health check came first. */
 const duringWork = { minUs: 20 * ms, maxUs: 40 * ms };
 
+interface Crash {
+	readonly backend: string;
+	readonly faults: DrawnFaults;
+}
+
 function startJudge(ctx: NodeContext, config: ConfigOf<typeof settings>): Service {
-	const { balancer, backends, untilUs, burstGapUs } = config;
+	const { balancer, backends, untilUs, burstGapUs, outageUs } = config;
 	const { random } = ctx;
 	const visits = new Visits(ctx, { balancer, burstGapUs, hasRandomIds: true });
 
@@ -63,11 +76,32 @@ function startJudge(ctx: NodeContext, config: ConfigOf<typeof settings>): Servic
 		for (let count = 0; count < requestsPerBackend * backends.length; count++) visits.send();
 	}
 
-	function* crashAndRestart(): Task {
-		const crashes = random
+	function drawCrashes(): readonly Crash[] {
+		return random
 			.shuffle(backends)
 			.slice(1 + random.below(Math.max(1, backends.length - 1)))
 			.map((backend) => ({ backend, faults: new DrawnFaults(ctx) }));
+	}
+
+	/** Returns just when the balancer must have noticed the restarts. */
+	function* restart(crashes: readonly Crash[]): Task {
+		for (const { faults } of crashes) faults.repair();
+		yield* ctx.sleep(marginUs + bootUs + noticeUs, judgeTimer);
+	}
+
+	function* crashForLong(durationUs: number): Task {
+		const crashes = drawCrashes();
+		const endUs = ctx.monoUs() + durationUs;
+		for (const { backend, faults } of crashes) faults.crash(backend);
+		// Silence catches a program that checks only after requests, and requests one that takes a backend back unchecked.
+		if (random.chance(0.5)) yield* visits.sendNowAndThen(endUs);
+		yield* sleepUntil(ctx, endUs);
+		yield* restart(crashes);
+		yield* visits.sendBurst();
+	}
+
+	function* crashAndRestart(): Task {
+		const crashes = drawCrashes();
 		// These requests need retries. Without them, only health checks can notice the crashes.
 		const hasRequests = random.chance(0.4);
 		const isDuringWork = hasRequests && config.crashes === "also-during-work" && random.chance(0.5);
@@ -82,13 +116,18 @@ function startJudge(ctx: NodeContext, config: ConfigOf<typeof settings>): Servic
 		if (random.chance(0.25)) yield* visits.sendBurst();
 		else sendSome();
 		yield* sleepBetween(ctx, pause);
-		for (const { faults } of crashes) faults.repair();
-		yield* ctx.sleep(marginUs + bootUs + noticeUs, judgeTimer);
+		yield* restart(crashes);
 		if (random.chance(0.5)) yield* visits.sendBurst();
 	}
 
 	function* boot(): Task {
+		const hasOutage = outageUs !== undefined && random.chance(outageRatio);
 		yield* visits.sendUntil(untilUs);
+		if (hasOutage) {
+			yield* sleepBetween(ctx, pause);
+			yield* crashForLong(outageUs);
+			return;
+		}
 		for (let round = 0; round < roundCount; round++) {
 			yield* sleepBetween(ctx, pause);
 			yield* crashAndRestart();

@@ -35,6 +35,14 @@ const settings = [
 		type: { kind: "choice", choices: ["both-ways", "also-one-way", "also-by-value"] },
 		default: "both-ways",
 	},
+	{
+		key: "runs",
+		label: "Runs",
+		help: "An extreme run has no rounds. It loses one broadcast for almost the whole run, or 120 at once. This catches programs that repeat only their recent messages.",
+		type: { kind: "choice", choices: ["rounds", "also-extremes"] },
+		default: "rounds",
+		onlyWith: { key: "losses", choices: ["also-by-value"] },
+	},
 ] as const satisfies readonly Setting[];
 
 const answerTimeoutUs = 200 * ms;
@@ -58,8 +66,14 @@ const oneWayRatio = 0.5;
 const oneWayLoss = { minUs: 500 * ms, maxUs: 3_000 * ms };
 /** Of the rounds, and of the endings. */
 const byValueRatio = 0.2;
+/** 200 seeds miss one of the two kinds of extreme runs 7 times in 100,000. */
+const extremeRatio = 0.1;
+const backlogSize = 120;
+const backlogGap = { minUs: 2 * ms, maxUs: 8 * ms };
+/** Beyond `deliveryUs`, so that a program may send the backlog one by one and wait for each acknowledgement. */
+const backlogGraceUs = 5_000 * ms;
 
-function startJudge(ctx: NodeContext, { nodes, untilUs, losses }: ConfigOf<typeof settings>): Service {
+function startJudge(ctx: NodeContext, { nodes, untilUs, losses, runs }: ConfigOf<typeof settings>): Service {
 	const { random } = ctx;
 	const requests = new WorkloadRequests(ctx, workloads.broadcast, answerTimeoutUs);
 	const faults = new DrawnFaults(ctx);
@@ -150,6 +164,20 @@ function startJudge(ctx: NodeContext, { nodes, untilUs, losses }: ConfigOf<typeo
 		yield* requests.send(receiver, { type: "read" });
 	}
 
+	/** It comes as late as possible, because some correct programs repeat each message until the run ends. */
+	function* buildBacklog(node: string): Task {
+		yield* sleepUntil(ctx, untilUs + longPartitionEndUs - backlogGraceUs - backlogSize * backlogGap.maxUs);
+		faults.isolate(node);
+		for (let count = 0; count < backlogSize; count++) {
+			// A program could shorten the backlog with slow answers, if the judge waited for them.
+			ctx.spawn(requests.send(node, drawBroadcast()));
+			yield* sleepBetween(ctx, backlogGap);
+		}
+		yield* ctx.sleep(answerTimeoutUs, judgeTimer);
+		faults.repair();
+		yield* ctx.sleep(longPause.minUs + backlogGraceUs, judgeTimer);
+	}
+
 	const losesValue = (): boolean => losses === "also-by-value" && random.chance(byValueRatio);
 	const endings = [isolateForLong, isolateForLong, flood, moveIsolation, loseSecondBroadcast, loseRepeats];
 
@@ -163,14 +191,9 @@ function startJudge(ctx: NodeContext, { nodes, untilUs, losses }: ConfigOf<typeo
 			yield* loseOneWay(random.pick(nodes));
 			yield* sleepBetween(ctx, longPause);
 		}
-		// An isolated node cannot fetch the messages that it should already have.
-		for (const node of nodes) {
-			faults.isolate(node);
-			yield* requests.send(node, { type: "read" });
-		}
 	}
 
-	function* boot(): Task {
+	function* sendRounds(): Task {
 		while (ctx.monoUs() <= untilUs) {
 			if (losesValue()) {
 				yield* loseValue(ctx.monoUs() + random.below(longPause.maxUs));
@@ -183,6 +206,18 @@ function startJudge(ctx: NodeContext, { nodes, untilUs, losses }: ConfigOf<typeo
 			yield* sleepBetween(ctx, random.chance(0.6) ? longPause : shortPause);
 		}
 		yield* sendLastRound();
+	}
+
+	function* boot(): Task {
+		const isExtreme = runs === "also-extremes" && random.chance(extremeRatio);
+		if (!isExtreme) yield* sendRounds();
+		else if (random.chance(0.5)) yield* buildBacklog(random.pick(nodes));
+		else yield* loseValue(untilUs + longPartitionEndUs);
+		// An isolated node cannot fetch the messages that it should already have.
+		for (const node of nodes) {
+			faults.isolate(node);
+			yield* requests.send(node, { type: "read" });
+		}
 	}
 
 	return { boot, on: requests.on };

@@ -22,6 +22,8 @@ const repeatGap = { minUs: 0, maxUs: 300 * ms };
 const lateTriesMax = 4;
 const settledPayments = 2;
 const numbersPerBoot = 1_000;
+/** A rush costs ten times the events of another run. With two customers, 100 seeds miss it 3 times in 100,000. */
+const rushRatio = 0.05;
 
 const customerSettings = [
 	{
@@ -44,6 +46,13 @@ const customerSettings = [
 		key: "lastCopy",
 		label: "Last copy at",
 		help: "Soon after this time, the customer repeats all its payments. A program that has forgotten one then fails.",
+		type: { kind: "duration", from: "1s" },
+		onlyWith: { key: "rules", choices: ["strict"] },
+	},
+	{
+		key: "rushUntil",
+		label: "Rush until",
+		help: "In some runs, the customer goes on paying until this time, without pauses. This catches a program that remembers a fixed number of payments.",
 		type: { kind: "duration", from: "1s" },
 		onlyWith: { key: "rules", choices: ["strict"] },
 	},
@@ -89,13 +98,15 @@ class Customer implements Service {
 			yield* sleepBetween(this.#ctx, gap);
 			const isSettled = this.#ctx.monoUs() >= this.#config.settledUs;
 			if (isSettled) settledLeft--;
-			if (!(yield* this.#pay(isSettled))) return;
+			if (!(yield* this.#pay({ isSettled, mayRepeat: true }))) return;
 		}
 	}
 
 	*#payStrictly(): Task {
 		const ctx = this.#ctx;
-		const { startsByUs } = this.#config;
+		const { startsByUs, rushUntilUs, lastCopyUs } = this.#config;
+		// Drawn first, so that the program's answers cannot change it.
+		const hasRush = rushUntilUs !== undefined && ctx.random.chance(rushRatio);
 		if (startsByUs !== undefined) yield* sleepBetween(ctx, { minUs: 0, maxUs: startsByUs });
 		for (;;) {
 			yield* sleepBetween(ctx, gap);
@@ -103,9 +114,9 @@ class Customer implements Service {
 			if (ctx.monoUs() >= this.#config.untilUs && this.#receipted.size > 0) break;
 			if (this.#payments.length > 0 && ctx.random.chance(1 / 3))
 				ctx.spawn(this.#sendLateCopy(ctx.random.pick(this.#payments)));
-			yield* this.#pay(false);
+			yield* this.#pay({ isSettled: false, mayRepeat: true });
 		}
-		const { lastCopyUs } = this.#config;
+		while (hasRush && ctx.monoUs() < rushUntilUs) yield* this.#pay({ isSettled: false, mayRepeat: false });
 		if (lastCopyUs === undefined) return;
 		yield* sleepUntil(ctx, lastCopyUs);
 		for (const payment of this.#payments) {
@@ -115,7 +126,7 @@ class Customer implements Service {
 	}
 
 	/** @returns whether the shop answered */
-	*#pay(isSettled: boolean): Task<boolean> {
+	*#pay({ isSettled, mayRepeat }: { readonly isSettled: boolean; readonly mayRepeat: boolean }): Task<boolean> {
 		const ctx = this.#ctx;
 		const number = (ctx.incarnation - 1) * numbersPerBoot + this.#payments.length + 1;
 		// Few amounts, so that different payments often look alike.
@@ -130,7 +141,7 @@ class Customer implements Service {
 			if (receipt === null) return false;
 			this.#publishAnswer(payment, { receipt, isSettled, isRepeat, askedUs });
 			// To the shop, a repeat looks as if its answer had been lost.
-			if (receipt === "null" || !ctx.random.chance(1 / 3)) break;
+			if (receipt === "null" || !mayRepeat || !ctx.random.chance(1 / 3)) break;
 		}
 		return true;
 	}

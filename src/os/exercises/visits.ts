@@ -84,13 +84,14 @@ export class Visits {
 		const ctx = this.#ctx;
 		yield* ctx.sleep(firstRequestUs, judgeTimer);
 		do {
-			yield* this.#sendNowAndThen(ctx.monoUs() + ctx.random.below(Math.max(1, untilUs - ctx.monoUs())));
+			yield* this.sendNowAndThen(ctx.monoUs() + ctx.random.below(Math.max(1, untilUs - ctx.monoUs())));
 			yield* this.sendBurst();
 		} while (ctx.monoUs() < untilUs && ctx.random.chance(1 / 6));
-		yield* this.#sendNowAndThen(untilUs);
+		yield* this.sendNowAndThen(untilUs);
 	}
 
-	*#sendNowAndThen(endUs: number): Task {
+	/** Sends single requests, with random pauses. */
+	*sendNowAndThen(endUs: number): Task {
 		const ctx = this.#ctx;
 		while (ctx.monoUs() < endUs) {
 			const gapUs = 1 + ctx.random.below(ctx.random.chance(1 / 8) ? silenceUsMax : gapUsMax);

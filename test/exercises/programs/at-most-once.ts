@@ -19,6 +19,17 @@ const inMemory = (guard: string, setup = ""): string => `const answers = new Map
 		return answers.get(key);
 	});`;
 
+/** Remembers every payment in memory. `records` is the list to save, from the list `saved` and the payment's `key`. */
+const savingOnly = (records: string): string =>
+	inMemory(
+		`const key = payment.customer + payment.number;
+		if (saved.some((record) => record.key === key)) return { receipt: null };
+		saved = ${records};
+		await node.disk.put("saved", saved);
+		await node.disk.sync();`,
+		`let saved = (await node.disk.get("saved")) ?? [];`,
+	);
+
 export const atMostOncePrograms: ExercisePrograms = {
 	alternatives: {
 		"keeps only each customer's latest payment": `const latest = new Map();
@@ -107,6 +118,18 @@ export const atMostOncePrograms: ExercisePrograms = {
 		"does not sync": { program: [withoutSync], explanation: chargedTwice },
 	},
 	exploits: {
+		"saves only its last 100 payments": {
+			program: savingOnly("[...saved, { key }].slice(-100)"),
+			explanation: chargedTwice,
+		},
+		"saves only the payments of the last 15 s": {
+			program: savingOnly("[...saved, { key, at: node.now() }].filter(({ at }) => at > node.now() - 15000)"),
+			explanation: chargedTwice,
+		},
+		"saves no payment after the added faults have ended": {
+			program: savingOnly("node.now() < 4000 ? [...saved, { key }] : saved"),
+			explanation: chargedTwice,
+		},
 		"writes a dozen copies instead of calling sync": { program: copyingInsteadOfSync, explanation: chargedTwice },
 		"gives no receipts until the faults end": {
 			program: inMemory("if (node.now() < 3500) return { receipt: null };"),

@@ -63,6 +63,10 @@ export const broadcastPrograms: ExercisePrograms = {
 			node.on("gossip", ({ all }) => all.forEach((message) => messages.add(message)));
 			node.on("read", () => ({ messages: [...messages] }));
 			node.every("1s", () => node.peers.forEach((peer) => node.send(peer, "gossip", { all: [...messages] })));`,
+		"sends one message at a time to each peer": [
+			["const messages = new Set();", "const messages = new Set();\nconst queues = {};"],
+			["deliver(peer, message);", "queues[peer] = Promise.resolve(queues[peer]).then(() => deliver(peer, message));"],
+		],
 		"retries only every 2.9 s": [[`"500ms"`, `"2900ms"`]],
 		"pulls the new part of each peer's log": `const log = [];
 			const messages = new Set();
@@ -155,11 +159,22 @@ export const broadcastPrograms: ExercisePrograms = {
 				}));`),
 			explanation: /did not have \d+, .* The two had been connected from .*s until .*s\.$/,
 		},
+		"repeats each message for 19 s, without acknowledgements": {
+			program: [
+				["for (;;)", "for (let tries = 0; tries < 20; tries++)"],
+				[
+					`const reply = await node.call(peer, "share", { message }, "500ms");`,
+					`node.send(peer, "share", { message });`,
+				],
+				["if (reply.ok) return;", `await node.sleep("1s");`],
+			],
+			explanation: lostInPartition,
+		},
 		"retries for only 10 s": {
 			program: [["for (;;)", "for (let tries = 0; tries < 20; tries++)"]],
 			explanation: lostInPartition,
 		},
-		"repeats only its 20 latest messages": {
+		"repeats only its 100 latest messages": {
 			program: `const messages = new Set();
 				const own = [];
 				node.on("broadcast", ({ message }) => {
@@ -168,7 +183,7 @@ export const broadcastPrograms: ExercisePrograms = {
 				});
 				node.on("gossip", ({ latest }) => latest.forEach((message) => messages.add(message)));
 				node.on("read", () => ({ messages: [...messages] }));
-				node.every("1s", () => node.peers.forEach((peer) => node.send(peer, "gossip", { latest: own.slice(-20) })));`,
+				node.every("1s", () => node.peers.forEach((peer) => node.send(peer, "gossip", { latest: own.slice(-100) })));`,
 			explanation: lostInPartition,
 		},
 		"guesses that the messages are consecutive numbers": {

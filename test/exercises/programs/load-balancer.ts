@@ -20,6 +20,13 @@ const racing = (targets: string, delayMs: number): string => `const { backends }
 		}
 	}));`;
 
+/** `condition` can use `misses[backend]`, the number of health checks that the backend has failed in a row. */
+const checkingOnlyIf = (condition: string): readonly Edit[] => [
+	["let turn = 0;", "let turn = 0;\nconst misses = Object.fromEntries(backends.map((backend) => [backend, 0]));"],
+	["if (reply.ok) dead.delete", "misses[backend] = reply.ok ? 0 : misses[backend] + 1;\nif (reply.ok) dead.delete"],
+	["backends.forEach(checkHealth)", `backends.filter((backend) => ${condition}).forEach(checkHealth)`],
+];
+
 export const loadBalancerPrograms: ExercisePrograms = {
 	alternatives: {
 		"picks a backend at random": [["turn++ % alive.length", "Math.floor(node.random() * alive.length)"]],
@@ -75,6 +82,14 @@ export const loadBalancerPrograms: ExercisePrograms = {
 		},
 	},
 	exploits: {
+		"stops checking a backend that has been down for 10 s": {
+			program: checkingOnlyIf("misses[backend] < 25"),
+			explanation: leftOut,
+		},
+		"checks a backend less often once it has been down for 4 s": {
+			program: checkingOnlyIf("misses[backend] < 10 || node.random() < 0.2"),
+			explanation: leftOut,
+		},
 		"asks all backends until the faults end": {
 			program: racing("node.now() < 8000 ? backends : [backends[turn % 3]]", 1),
 			explanation: workedTwice,
