@@ -91,7 +91,7 @@ test("a lab that fails without added faults says so, and names only the scenario
 test("of a repeated command, the firing that matters is listed", async () => {
 	const story = ["every 2s from 0s to 8s restart server"];
 	const failure = await checkedFailure(tickets, { ...inMemory, withoutScenario: true, story });
-	expect(causeLines(failure)).toEqual(["2s restart server (scenario)"]);
+	expect(causeLines(failure)).toEqual(["2s restart server (your command)"]);
 });
 
 test("a failure that needs an added fault and the scenario lists both", async () => {

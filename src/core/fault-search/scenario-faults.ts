@@ -11,10 +11,15 @@ import type { Plan, ScheduledCommand } from "../../shared/plan/plan.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import type { Firing } from "../kernel/rule-runner.ts";
 
+export interface StoryCommand extends ScheduledCommand {
+	/** The line of the plan's story whose rule gave this command. Unset for such a line itself. */
+	readonly source?: ScheduledCommand;
+}
+
 export interface ScenarioFault {
-	readonly command: ScheduledCommand;
+	readonly command: StoryCommand;
 	/** A repair such as `heal all` can belong to several faults. */
-	readonly repairs: readonly ScheduledCommand[];
+	readonly repairs: readonly StoryCommand[];
 }
 
 interface OpenFault {
@@ -47,7 +52,7 @@ function leftAfter({ template: repair }: Rule, { rule: { template }, vertices }:
 }
 
 /** A repair that ends none of the scenario's faults counts as a fault itself. @param story in order of time */
-export function scenarioFaults(story: readonly ScheduledCommand[], plan: Plan): readonly ScenarioFault[] {
+export function scenarioFaults(story: readonly StoryCommand[], plan: Plan): readonly ScenarioFault[] {
 	const faults: ScenarioFault[] = [];
 	let open: OpenFault[] = [];
 	for (const command of story) {
@@ -91,8 +96,7 @@ export class FiredCommands {
 	readonly #plan: Plan;
 	/** By the rule's canonical text. */
 	readonly #dynamicLines: ReadonlyMap<ScheduledCommand, string>;
-	readonly #ruleTexts: ReadonlySet<string>;
-	readonly #fired: ScheduledCommand[] = [];
+	readonly #fired: StoryCommand[] = [];
 
 	constructor(plan: Plan) {
 		this.#plan = plan;
@@ -102,7 +106,6 @@ export class FiredCommands {
 				return isFault(rule) && isDynamic(rule) ? [[command, this.#textOf(rule)] as const] : [];
 			}),
 		);
-		this.#ruleTexts = new Set(this.#dynamicLines.values());
 	}
 
 	#textOf(rule: Rule): string {
@@ -110,13 +113,18 @@ export class FiredCommands {
 	}
 
 	add({ rule, atUs, commands }: Firing): void {
-		if (this.#fired.length > firedCommandsMax || !this.#ruleTexts.has(this.#textOf(rule))) return;
+		if (this.#fired.length > firedCommandsMax) return;
+		const ruleText = this.#textOf(rule);
+		// A story can give the same rule at several times.
+		const [source] = [...this.#dynamicLines].findLast(([line, text]) => text === ruleText && line.atUs <= atUs) ?? [];
+		if (source === undefined) return;
 		const duration = rule.durationUs === null ? "" : ` for ${formatDurationUs(rule.durationUs)}`;
-		for (const command of commands) this.#fired.push({ atUs, line: formatCommand(command, this.#plan) + duration });
+		for (const command of commands)
+			this.#fired.push({ atUs, line: formatCommand(command, this.#plan) + duration, source });
 	}
 
 	/** The story with these commands in place of their rules; null if it has no such rule, or they fired too often. */
-	story(): readonly ScheduledCommand[] | null {
+	story(): readonly StoryCommand[] | null {
 		if (this.#dynamicLines.size === 0 || this.#fired.length > firedCommandsMax) return null;
 		const fixed = this.#plan.story.filter((command) => !this.#dynamicLines.has(command));
 		return [...fixed, ...this.#fired].sort((a, b) => a.atUs - b.atUs);

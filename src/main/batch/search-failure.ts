@@ -4,10 +4,11 @@ import { isInsideModel } from "../../os/fault-models.ts";
 import type { AnchorKeyword, CheckInterval } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
 import type { CommandKind } from "../../shared/command/command.ts";
-import { scenarioLine } from "../../shared/command/command-grammar.ts";
+import { parseScheduled, scenarioLine } from "../../shared/command/command-grammar.ts";
 import { targetsOf } from "../../shared/command/command-resolution.ts";
 import { parseRule } from "../../shared/command/command-rule.ts";
 import { verticesOf } from "../../shared/command/command-targets.ts";
+import { isHiddenFault } from "../../shared/command/hidden-fault.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { Plan, ScheduledCommand } from "../../shared/plan/plan.ts";
 import {
@@ -18,7 +19,8 @@ import {
 	faultLine,
 	scheduledFaultLine,
 } from "../../shared/search/fault-kinds.ts";
-import { type CauseFault, isTest, type SearchFailure } from "../../shared/search/search-spec.ts";
+import { type CauseFault, isTest, type SearchFailure, type SearchSpec } from "../../shared/search/search-spec.ts";
+import { contentLines } from "../../shared/text/typed-text.ts";
 import { type CheckedRun, failedVerdicts } from "./search-job.ts";
 import type { SearchSetup, WatchedCheck } from "./search-setup.ts";
 
@@ -52,8 +54,21 @@ interface ListedFault extends CauseFault {
 	readonly nodes: readonly string[];
 }
 
-function listFault(needed: NeededFault, { from }: CheckInterval, plan: Plan): ListedFault {
+/** The commands from `--at` or the window's additional commands, as typed. */
+const userCommands = ({ story, levelCommandCount }: SearchSpec): readonly string[] =>
+	story.slice(levelCommandCount).flatMap(contentLines);
+
+function userLinesOf({ command, repairs }: ScenarioFault, { spec, plan }: SearchSetup): string[] {
+	const given = userCommands(spec)
+		.filter((line) => !isHiddenFault(line))
+		.map((line) => scenarioLine(parseScheduled(line, plan)));
+	return [command, ...repairs].filter((line) => given.includes(scenarioLine(line.source ?? line))).map(scenarioLine);
+}
+
+function listFault(needed: NeededFault, { from }: CheckInterval, setup: SearchSetup): ListedFault {
+	const { plan } = setup;
 	const isAdded = "added" in needed;
+	const userLines = isAdded ? [] : userLinesOf(needed.scenario, setup);
 	const command: ScheduledCommand = isAdded
 		? { atUs: needed.added.atUs, line: faultLine(needed.added) }
 		: needed.scenario.command;
@@ -67,6 +82,7 @@ function listFault(needed: NeededFault, { from }: CheckInterval, plan: Plan): Li
 		line: scenarioLine(command),
 		origin: isAdded ? "added" : "scenario",
 		repairs: isAdded ? [] : needed.scenario.repairs.map(scenarioLine),
+		...(userLines.length > 0 && { userLines }),
 		startsCheck,
 		failsWithoutSeed: needed.failsWithoutSeed,
 		atUs: command.atUs,
@@ -94,7 +110,7 @@ function kindsOutsideModel(faults: readonly ListedFault[], { invariant }: Watche
  * @throws QuorateError `usage` if the check does not fail in this run
  */
 export function describeFailure(
-	{ plan, spec }: SearchSetup,
+	setup: SearchSetup,
 	{ seed, check, faults }: Candidate,
 	{
 		run,
@@ -102,6 +118,7 @@ export function describeFailure(
 		cause,
 	}: { readonly run: CheckedRun | null; readonly drawnFaults: number; readonly cause?: Cause },
 ): SearchFailure {
+	const { plan, spec } = setup;
 	const verdict = failedVerdicts(run).find(({ id }) => id === check.id);
 	if (run === null || verdict === undefined)
 		throw new QuorateError("usage", `Seed ${seed} failed, but not when it was repeated`, {
@@ -110,7 +127,7 @@ export function describeFailure(
 	const { when } = parseCheck(check.expression, plan);
 	const needed = cause?.faults ?? faults.map((added) => ({ added, failsWithoutSeed: null }));
 	const listed = withOneStart(
-		needed.map((fault) => listFault(fault, when, plan)).sort((a, b) => a.atUs - b.atUs),
+		needed.map((fault) => listFault(fault, when, setup)).sort((a, b) => a.atUs - b.atUs),
 		when,
 	);
 	// A check that tolerates a few slow or failed requests can have evidence from before the faults.
@@ -127,6 +144,7 @@ export function describeFailure(
 		atUs: evidence?.atUs ?? run.untilUs,
 		eventIndex: evidence?.index ?? null,
 		commands: faults.map(scheduledFaultLine),
+		...(userCommands(spec).length > 0 && { hasUserCommands: true }),
 		drawnFaults,
 		...(cause !== undefined && {
 			cause: {

@@ -3,7 +3,7 @@ import { LRUCache } from "lru-cache";
 import type { CheckVerdict } from "../../core/checks/check-fold.ts";
 import { CheckSet, createCheckFold } from "../../core/checks/check-set.ts";
 import { AppliedFaults } from "../../core/fault-search/applied-faults.ts";
-import { FiredCommands } from "../../core/fault-search/scenario-faults.ts";
+import { FiredCommands, type StoryCommand } from "../../core/fault-search/scenario-faults.ts";
 import { type PlannedRun, replayOf, runsOfSeed } from "../../core/fault-search/seed-runs.ts";
 import { withoutSoleNodes } from "../../core/fault-search/sole-nodes.ts";
 import { StrayMessages } from "../../core/fault-search/stray-messages.ts";
@@ -35,7 +35,7 @@ export interface CheckedRun {
 	/** Whether a known fault hit a message that the search must spare. */
 	readonly hasStrayFault: boolean;
 	/** See `RunOptions.recordsRules`. */
-	readonly firedStory?: readonly ScheduledCommand[];
+	readonly firedStory?: readonly StoryCommand[];
 	/** Those of the watched checks, in their order. The built-in check has none if it passes. */
 	readonly verdicts: readonly CheckVerdict[];
 }

@@ -82,8 +82,11 @@ function limitLines({
 
 function resultLines({ status, failure, tried, checks, command, saved, ...report }: SearchReport): readonly string[] {
 	if (failure !== null) {
+		const otherCommands = failure.hasUserCommands === true ? "other --at commands, " : "";
 		const advice =
-			tried.seeds === 0 ? ["To search for other failures, use --no-scenario, or --check with another check."] : [];
+			tried.seeds === 0
+				? [`To search for other failures, use ${otherCommands}--no-scenario, or --check with another check.`]
+				: [];
 		const savedLines = saved === null ? [] : [`  saved     ${saved}`];
 		return [
 			...failureLines(failure),
@@ -109,7 +112,7 @@ function resultLines({ status, failure, tried, checks, command, saved, ...report
 
 export function searchReportLines(report: SearchReport): readonly string[] {
 	const leftOut = report.alreadyViolated.map(
-		(name) => `Note: ${name} was left out. The lab does not check it, and it fails without any added fault.`,
+		(name) => `Note: ${name} was left out. The lab does not check it, and it fails before the search adds a fault.`,
 	);
 	// Labs and parts can come from strangers.
 	return [...leftOut, ...resultLines(report)].map(printable);

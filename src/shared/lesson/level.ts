@@ -53,6 +53,7 @@ export function levelSpec(full: SearchSpec, testedLevel: Level | undefined): Sea
 		withoutAddedFaults: test.kinds.length === 0,
 		withoutScenario: true,
 		story: [...test.scenario, ...full.story],
+		levelCommandCount: test.scenario.length,
 		checks: test.checks ?? full.checks,
 		faultsMax: test.faultsMax ?? full.faultsMax,
 		faultDurationUsMax: test.faultDurationUsMax ?? full.faultDurationUsMax,

@@ -11,13 +11,38 @@ function listedFaults({ cause, commands }: SearchFailure): readonly CauseFault[]
 	);
 }
 
+const isFromUser = ({ line, userLines = [] }: CauseFault): boolean => userLines.includes(line);
+
+/** Whether the failing run is that of the lab alone: neither the search nor the user has added a command. */
+export const failsUnchanged = ({ commands, hasUserCommands }: SearchFailure): boolean =>
+	commands.length === 0 && hasUserCommands !== true;
+
 /** `Seed 2 fails with 3 faults, 1 of them from the scenario` */
 export function failureHeadline(failure: SearchFailure): string {
-	const { seed, commands } = failure;
-	if (commands.length === 0) return `Seed ${seed} fails without any added fault`;
-	const { length } = listedFaults(failure);
-	const fromScenario = length > commands.length ? `, ${length - commands.length} of them from the scenario` : "";
-	return `Seed ${seed} fails with ${formatCount(length, "fault")}${fromScenario}`;
+	const { seed, commands, cause, hasUserCommands } = failure;
+	if (failsUnchanged(failure)) return `Seed ${seed} fails without any added fault`;
+	const faults = listedFaults(failure);
+	const userCount = faults.filter(isFromUser).length;
+	if (commands.length + userCount === 0) return `Seed ${seed} fails with nothing added but your commands`;
+	const headline = `Seed ${seed} fails with ${formatCount(faults.length, "fault")}`;
+	if (cause === undefined && hasUserCommands === true) return `${headline} and your commands`;
+	if (userCount === faults.length) return `${headline} from your commands`;
+	const shares = [
+		{ count: faults.length - commands.length - userCount, source: "the scenario" },
+		{ count: userCount, source: "your commands" },
+	]
+		.filter(({ count }) => count > 0)
+		.map(({ count, source }, index) => `${count}${index === 0 ? " of them" : ""} from ${source}`);
+	return shares.length === 0 ? headline : `${headline}, ${shares.join(" and ")}`;
+}
+
+function originRemark(fault: CauseFault): string | false {
+	const { origin, repairs, userLines = [] } = fault;
+	if (origin === "added") return false;
+	if (!isFromUser(fault)) return userLines.length === 0 ? "scenario" : "scenario, with your repair";
+	return repairs.every((repair) => userLines.includes(repair))
+		? "your command"
+		: "your command, with the scenario's repair";
 }
 
 function timingRemark({ failsWithoutSeed }: CauseFault, seed: number): string | false {
@@ -27,8 +52,8 @@ function timingRemark({ failsWithoutSeed }: CauseFault, seed: number): string | 
 		: `may only shift the timing: seed ${failsWithoutSeed} fails without it`;
 }
 
-function withRemarks(text: string, { origin, startsCheck }: CauseFault, timing: string | false): string {
-	const remarks = [origin === "scenario" && "scenario", startsCheck && "the check counts from here", timing].filter(
+function withRemarks(text: string, fault: CauseFault, timing: string | false): string {
+	const remarks = [originRemark(fault), fault.startsCheck && "the check counts from here", timing].filter(
 		(remark) => remark !== false,
 	);
 	return remarks.length === 0 ? text : `${text} (${remarks.join("; ")})`;

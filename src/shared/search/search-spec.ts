@@ -12,6 +12,8 @@ export const searchSpec = z.strictObject({
 	settings: list(z.strictObject({ name: text(200), value: text(100_000) }), 200),
 	/** Commands added to the scenario of every run. They are never removed. */
 	story: list(text(100_000), 10_000),
+	/** This many entries at the start of `story` are the scenario of a level. The user gave the others. */
+	levelCommandCount: count.optional(),
 	withoutScenario: z.boolean(),
 	untilUs: timeUs.nullable(),
 	exploreRaces: z.boolean(),
@@ -115,6 +117,8 @@ const causeFault = z.strictObject({
 	origin: z.enum(["added", "scenario"]),
 	/** The scenario's lines that end it. */
 	repairs: list(text(100_000), 10_000),
+	/** Those of `line` and `repairs` that come from the user's commands. Unset if none does. */
+	userLines: list(text(100_000), 10_001).optional(),
 	/** The check's interval begins at an event of this fault, as in `after restart server`. */
 	startsCheck: z.boolean(),
 	/** A seed with which the other faults cause the failure without this one, which may then only shift the timing. */
@@ -148,6 +152,8 @@ const searchFailure = z.strictObject({
 	eventIndex: count.nullable(),
 	/** Scenario lines, none of which can be removed. Empty if the check fails without an added fault. */
 	commands: list(text(100_000), searchLimits.faults),
+	/** Set if the run also has commands that the user gave, whether the failure needs them or not. */
+	hasUserCommands: z.boolean().optional(),
 	/** The number of faults before shrinking. */
 	drawnFaults: count,
 	/** Unset if the failure was not shrunk. */

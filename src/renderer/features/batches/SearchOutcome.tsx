@@ -2,7 +2,7 @@
 import type { ReactElement } from "react";
 import type { SearchView } from "../../../shared/contract/batch-calls.ts";
 import { turningPointTime } from "../../../shared/overview/turning-point-text.ts";
-import { causeLines, causeNotes, failureHeadline } from "../../../shared/search/cause-text.ts";
+import { causeLines, causeNotes, failsUnchanged, failureHeadline } from "../../../shared/search/cause-text.ts";
 import { faultKindInfo } from "../../../shared/search/fault-kinds.ts";
 import type { SearchFailure, SearchResult } from "../../../shared/search/search-spec.ts";
 import { formatThousands } from "../../../shared/units.ts";
@@ -52,7 +52,7 @@ function Failure({ failure }: { readonly failure: SearchFailure }): ReactElement
 			<FailedCheck {...failure} />
 			<p>{labels.observed(turningPointTime(atUs), observed)}</p>
 			<p>
-				{failureHeadline(failure)}. {commands.length === 0 && faults.length > 0 && labels.scenarioFaults}
+				{failureHeadline(failure)}. {failsUnchanged(failure) && faults.length > 0 && labels.scenarioFaults}
 				{commands.length > 0 && drawnFaults > commands.length && labels.shrunk(drawnFaults)}
 			</p>
 			{faults.length > 0 && <pre className="mono">{faults.join("\n")}</pre>}
@@ -61,7 +61,7 @@ function Failure({ failure }: { readonly failure: SearchFailure }): ReactElement
 					{note}
 				</p>
 			))}
-			{commands.length === 0 && <p>{labels.noFaultsAdvice}</p>}
+			{commands.length === 0 && <p>{failsUnchanged(failure) ? labels.noFaultsAdvice : labels.userCommandsAdvice}</p>}
 			<button type="button" className="button" onClick={() => void batches.openFailure()}>
 				{labels.open}
 			</button>

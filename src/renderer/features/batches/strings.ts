@@ -123,6 +123,8 @@ export const batchStrings = {
 		scenarioFaults: "It needs these faults of the scenario:",
 		noFaults: "It fails without any added fault.",
 		noFaultsAdvice: "To search for other failures, select another check, or leave out the lab’s scenario.",
+		userCommandsAdvice:
+			"To search for other failures, select another check, change your commands, or leave out the lab’s scenario.",
 		open: "Open the failure",
 		opened: (check: string) => `This check fails: ${check}`,
 		openedFaults: (commands: readonly string[]) => `Faults: ${commands.join("; ")}.`,
@@ -135,7 +137,7 @@ export const batchStrings = {
 		noneDrawn: "none",
 		undecided: (runs: number) => `${plural(runs, "run")} had a check that was not decided.`,
 		neverDecided: (checks: string) => `No run decided these checks, so they were not tested: ${checks}.`,
-		alreadyViolated: (checks: string) => `Left out, because they fail without any fault: ${checks}.`,
+		alreadyViolated: (checks: string) => `Left out, because they fail before the search adds a fault: ${checks}.`,
 		withoutFaultsOnly: (checks: string) =>
 			`Not meant for added faults, and tested only without them: ${checks}. Select one as the check to include it.`,
 		soleNodes: (nodes: string) => `Not redundant, so their faults count only for invariants: ${nodes}.`,

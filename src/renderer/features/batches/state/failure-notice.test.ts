@@ -19,6 +19,10 @@ test("the notice of an opened failure names the check and the faults", () => {
 	expect(noticeOf({ commands: [] }).advice).toBe("It fails without any added fault.");
 });
 
+test("the notice does not deny the faults that the user added", () => {
+	expect(noticeOf({ commands: [], hasUserCommands: true }).advice).not.toContain("without any added fault");
+});
+
 test("the notice says if no service promises the check under these faults", () => {
 	expect(noticeOf({ hasNoModel: true }).advice).toMatch(/web-2\. This check is a goal of the lab, not an invariant\./);
 	expect(noticeOf({ outsideModel: ["crash"] }).advice).toContain("the service does not promise this");

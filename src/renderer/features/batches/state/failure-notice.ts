@@ -1,5 +1,5 @@
 /** The notice on the run that opens from the failure of a search. Pure. */
-import { causeLines, causeNotes } from "../../../../shared/search/cause-text.ts";
+import { causeLines, causeNotes, failsUnchanged } from "../../../../shared/search/cause-text.ts";
 import type { SearchFailure } from "../../../../shared/search/search-spec.ts";
 import { strings } from "../../../strings.ts";
 
@@ -9,7 +9,7 @@ const labels = strings.search;
 export function failureNotice(failure: SearchFailure): { readonly text: string; readonly advice: string } {
 	const faults = causeLines(failure);
 	const sentences = [
-		...(failure.commands.length === 0 ? [labels.noFaults] : []),
+		...(failsUnchanged(failure) ? [labels.noFaults] : []),
 		...(faults.length === 0 ? [] : [labels.openedFaults(faults)]),
 		...causeNotes(failure),
 	];
