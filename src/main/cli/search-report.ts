@@ -1,5 +1,6 @@
 /** The text that `quorate search` prints: the failure and how to repeat it, or what was tried. */
 
+import { longTimeUsMin, turningPointTime } from "../../shared/overview/turning-point-text.ts";
 import { formatTime } from "../../shared/projection/event-text.ts";
 import { causeLines, causeNotes, failureHeadline } from "../../shared/search/cause-text.ts";
 import { faultKindInfo, faultKindWords } from "../../shared/search/fault-kinds.ts";
@@ -49,7 +50,8 @@ const labelled = (label: string, lines: readonly string[]): readonly string[] =>
 
 function failureLines(failure: SearchFailure): readonly string[] {
 	const { check, shows, expression, observed, evidence, atUs, eventIndex, commands, drawnFaults } = failure;
-	const when = eventIndex === null ? "at the end of the run" : `event ${eventIndex}, ${formatTime(atUs).trim()}`;
+	const time = atUs < longTimeUsMin ? formatTime(atUs) : turningPointTime(atUs);
+	const when = eventIndex === null ? "at the end of the run" : `event ${eventIndex}, ${time}`;
 	// The observed value can be a total or the worst of the whole run, and then does not belong to the event.
 	const result = `${expression}; observed: ${observed}`;
 	const details = evidence === undefined ? [`${result} (${when})`] : [result, `${evidence} (${when})`];

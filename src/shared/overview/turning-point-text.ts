@@ -7,11 +7,14 @@ const usPerMinute = 60 * usPerSecond;
 const usPerHour = 60 * usPerMinute;
 const usPerDay = 24 * usPerHour;
 
+/** Shorter times are written in seconds. */
+export const longTimeUsMin = 10 * usPerMinute;
+
 /** Each unit is used from this duration on. */
 const durationUnits = [
 	{ fromUs: 2 * usPerDay, unitUs: usPerDay, name: "days" },
 	{ fromUs: 2 * usPerHour, unitUs: usPerHour, name: "h" },
-	{ fromUs: 10 * usPerMinute, unitUs: usPerMinute, name: "min" },
+	{ fromUs: longTimeUsMin, unitUs: usPerMinute, name: "min" },
 	{ fromUs: usPerSecond, unitUs: usPerSecond, name: "s" },
 	{ fromUs: 1_000, unitUs: 1_000, name: "ms" },
 ] as const;

@@ -47,3 +47,23 @@ test("the headline counts the faults of the scenario and of the user separately"
 	expect(causeLines(failure)).toContain("3s cut a c, 4s heal all (your command, with the scenario's repair)");
 	expect(failureHeadline({ ...failure, cause: undefined })).toBe("Seed 1 fails with 1 fault and your commands");
 });
+
+const fiftyNames = Array.from({ length: 50 }, (_, index) => `db-${index + 2}`).join(" ");
+
+test.each([
+	[
+		`16881383s partition {db-1} {${fiftyNames}} for 1728000s`,
+		"195.3 days: partition {db-1} {db-2, db-3, db-4, db-5, db-6 and 45 more nodes} for 20 days",
+	],
+	[`600s crash ${fiftyNames} for 5s`, "10.0 min: crash db-2, db-3, db-4, db-5, db-6 and 45 more nodes for 5s"],
+	["1s clock a -7200s", "1s clock a -2 h"],
+])("long times and lists are shortened (%#)", (line, expected) => {
+	expect(causeLines(failureOf([fault(line, "added", null)]))).toEqual([expected]);
+});
+
+test.each(["599.000001s partition {n1 n2} {n3 n4 n5} for 1.5ms", `1s filter a b "x 7200s {${fiftyNames}}"`])(
+	"short times, short lists and quoted texts stay exact (%#)",
+	(line) => {
+		expect(causeLines(failureOf([fault(line, "added", null)]))).toEqual([line]);
+	},
+);

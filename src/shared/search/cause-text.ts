@@ -1,5 +1,6 @@
 /** The words for the cause of a failure, shared by the command line, the window and feedback. Pure. */
-import { formatCount } from "../units.ts";
+import { listText, longTimeUsMin, spanText, turningPointTime } from "../overview/turning-point-text.ts";
+import { formatCount, tryParseDurationUs } from "../units.ts";
 import { faultKindWords } from "./fault-kinds.ts";
 import type { CauseFault, SearchFailure } from "./search-spec.ts";
 
@@ -67,9 +68,33 @@ function withShortTime(line: string): string {
 	);
 }
 
-/** An added fault stays exact, as in the command that repeats the run. */
-const commandsText = ({ line, repairs, origin }: CauseFault): string =>
-	origin === "added" ? line : [line, ...repairs].map(withShortTime).join(", ");
+/** Commands count in seconds, even in a run of a year. */
+function withLongTimes(line: string): string {
+	return line.replaceAll(/"(?:[^"\\]|\\.)*"|\S+/g, (word, offset: number) => {
+		const us = tryParseDurationUs(word);
+		if (us === undefined || Math.abs(us) < longTimeUsMin) return word;
+		return offset === 0 ? `${turningPointTime(us)}:` : `${/^[+-]/.exec(word)?.[0] ?? ""}${spanText(Math.abs(us))}`;
+	});
+}
+
+const namesShownMax = 8;
+/** A quoted text, a group of a partition, or a series of numbered names such as `web-1 web-2`. */
+const quoteOrNames = /"(?:[^"\\]|\\.)*"|(?<=\{)[^{}]+(?=\})|(?<= )[a-z][\w-]*\d(?: [a-z][\w-]*\d)+(?= |$)/g;
+
+function withShortLists(line: string): string {
+	return line.replaceAll(quoteOrNames, (text) => {
+		const names = text.split(" ");
+		// `leader of web-*` is one target.
+		const isList = !text.startsWith('"') && !names.includes("of");
+		return isList && names.length > namesShownMax ? listText(names) : text;
+	});
+}
+
+/** An added fault reads as in the command that repeats the run, except for long times and lists. */
+function commandsText({ line, repairs, origin }: CauseFault): string {
+	const lines = origin === "added" ? [line] : [line, ...repairs].map(withShortTime);
+	return lines.map(withLongTimes).map(withShortLists).join(", ");
+}
 
 /** One line for each fault, such as `4s crash a, 8s restart a (scenario)`. */
 export function causeLines(failure: SearchFailure): readonly string[] {
