@@ -188,6 +188,7 @@ describe("exercises", () => {
 		expect(out).toMatch(
 			/Passed 1 of 3 levels: 20% of the points\.\n +passed +No faults \(20%\)\n +failed +One restart \(20%\)\n.*\n.*got 1 after/,
 		);
+		expect(out).toContain("Each level is a separate test");
 		const again = /again: quorate (.*--level restart.*)/.exec(out)![1]!;
 		expect(await report(`${again} --threads 1`)).toMatchObject({
 			code: 1,

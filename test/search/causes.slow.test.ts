@@ -114,7 +114,7 @@ test("a fault that only shifts the timing is marked", async () => {
 		nodes: ["client-1"],
 	});
 	expect(failure.commands.length).toBeGreaterThan(0);
-	expect(causeLines(failure).join()).toMatch(/may only shift the timing: seed \d+ fails without it/);
+	expect(causeLines(failure).join()).toMatch(/may only shift the timing: a control run with seed \d+ fails without it/);
 });
 
 test("of a judge's faults, only the one that takes a replica away has no remark on timing", async () => {

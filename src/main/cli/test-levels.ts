@@ -86,5 +86,7 @@ export function levelLines(levels: readonly LevelReport[]): readonly string[] {
 			...details.map((line) => `  ${"".padEnd(statusWidth)}  ${line}`),
 		];
 	});
-	return [describeLevels(levels), ...lines];
+	const hasOwnSeeds = levels.slice(0, -1).some(({ command }) => command !== null);
+	const notes = hasOwnSeeds ? ["Each level is a separate test, and names the first seed that fails in it."] : [];
+	return [describeLevels(levels), ...lines, ...notes];
 }

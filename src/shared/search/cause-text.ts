@@ -50,7 +50,7 @@ function timingRemark({ failsWithoutSeed }: CauseFault, seed: number): string | 
 	if (failsWithoutSeed === null) return false;
 	return failsWithoutSeed === seed
 		? "only shifts the timing: the other listed faults alone also cause the failure"
-		: `may only shift the timing: seed ${failsWithoutSeed} fails without it`;
+		: `may only shift the timing: a control run with seed ${failsWithoutSeed} fails without it`;
 }
 
 function withRemarks(text: string, fault: CauseFault, timing: string | false): string {
@@ -132,7 +132,7 @@ export function causeNotes({ cause, outsideModel, hasNoModel }: SearchFailure): 
 		hasNoModel === true &&
 			"This check is a goal of the lab, not an invariant. No service promises it under added faults.",
 		unaffectedSeed !== null &&
-			`With seed ${unaffectedSeed}, the same faults do not cause this failure. So timing matters, and a fault may only shift it.`,
+			`In a control run with seed ${unaffectedSeed}, the same faults do not cause this failure. So timing matters, and a fault may only shift it.`,
 		cause?.hasHiddenFault === true && "The run also has a hidden fault, which is not listed.",
 	].filter((note) => note !== false);
 }
