@@ -6,12 +6,12 @@ import { failureOverrides } from "../../src/main/batch/search-session.ts";
 import { labOverridesOf, prepareSearch } from "../../src/main/batch/search-setup.ts";
 import { searchReportLines } from "../../src/main/cli/search-report.ts";
 import { type LabText, readLab } from "../../src/main/run/lab-catalog.ts";
+import { causeLines, causeNotes } from "../../src/shared/batch/cause-text.ts";
 import { testSpec } from "../../src/shared/batch/test-spec.ts";
 import { decode } from "../../src/shared/codec.ts";
 import { parseScheduled } from "../../src/shared/command/command-grammar.ts";
 import { bodyOf, kindId, readUs, recordAtWord } from "../../src/shared/events/event-record.ts";
 import { describeLab } from "../../src/shared/lab/compile.ts";
-import { causeLines, causeNotes } from "../../src/shared/search/cause-text.ts";
 import {
 	type CauseFault,
 	type SearchFailure,

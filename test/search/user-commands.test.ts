@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 import { findFailure } from "../../src/main/batch/search.ts";
 import { prepareSearch } from "../../src/main/batch/search-setup.ts";
 import { readLab } from "../../src/main/run/lab-catalog.ts";
+import { causeLines, failureHeadline } from "../../src/shared/batch/cause-text.ts";
 import { levelSpec } from "../../src/shared/lesson/level.ts";
-import { causeLines, failureHeadline } from "../../src/shared/search/cause-text.ts";
 import { type SearchSpec, searchResult, searchSpecDefault } from "../../src/shared/search/search-spec.ts";
 import { inlinePool } from "./search-lab.ts";
 

@@ -1,8 +1,8 @@
 /** The text that `quorate search` prints: the failure and how to repeat it, or what was tried. */
 
+import { causeLines, causeNotes, failureHeadline } from "../../shared/batch/cause-text.ts";
 import { longTimeUsMin, turningPointTime } from "../../shared/overview/turning-point-text.ts";
 import { formatTime } from "../../shared/projection/event-text.ts";
-import { causeLines, causeNotes, failureHeadline } from "../../shared/search/cause-text.ts";
 import { faultKindInfo, faultKindWords } from "../../shared/search/fault-kinds.ts";
 import type { SearchFailure, SearchProgress, SearchResult, SearchTried } from "../../shared/search/search-spec.ts";
 import { formatCount, pluralise, printable, printableJson } from "./format.ts";

@@ -1,8 +1,8 @@
 /** Tells a student the outcome of a test. Pure. */
 import { programErrorsCheck } from "../check/check.ts";
-import { causeLines, causeNotes, failureHeadline } from "../search/cause-text.ts";
 import type { SearchFailure, SearchResult, SearchSpec } from "../search/search-spec.ts";
 import { formatThousands } from "../units.ts";
+import { causeLines, causeNotes, failureHeadline } from "./cause-text.ts";
 import { eventLimitReason } from "./search-tally.ts";
 import { describeSurvivedFaults } from "./survived-faults.ts";
 

@@ -1,7 +1,7 @@
 /** The progress of the workbench's test, and its result. */
 import type { ReactElement } from "react";
+import { causeGroups } from "../../../shared/batch/cause-text.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
-import { causeGroups } from "../../../shared/search/cause-text.ts";
 import type { SearchProgress } from "../../../shared/search/search-spec.ts";
 import { useApp } from "../../parts/context.ts";
 import { NoWrapUnits } from "../../parts/NoWrapUnits.tsx";

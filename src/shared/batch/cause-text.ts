@@ -1,8 +1,8 @@
 /** The words for the cause of a failure, shared by the command line, the window and feedback. Pure. */
 import { listText, longTimeUsMin, spanText, turningPointTime } from "../overview/turning-point-text.ts";
+import { faultKindWords } from "../search/fault-kinds.ts";
+import type { CauseFault, SearchFailure } from "../search/search-spec.ts";
 import { formatCount, tryParseDurationUs } from "../units.ts";
-import { faultKindWords } from "./fault-kinds.ts";
-import type { CauseFault, SearchFailure } from "./search-spec.ts";
 
 /** A failure that was not shrunk lists all its added faults. */
 function listedFaults({ cause, commands }: SearchFailure): readonly CauseFault[] {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import type { CauseFault, SearchFailure } from "../search/search-spec.ts";
 import { causeGroups, causeLines, failureHeadline } from "./cause-text.ts";
-import type { CauseFault, SearchFailure } from "./search-spec.ts";
 
 const fault = (line: string, origin: CauseFault["origin"], failsWithoutSeed: number | null): CauseFault => ({
 	line,
