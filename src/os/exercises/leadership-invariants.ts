@@ -29,7 +29,7 @@ function startNoSplitBrain(): InvariantFold {
 				return `term ${term} has two leaders: ${first.node} at ${timeText(first.atUs)}, and ${node} at ${timeText(fact.atUs)}`;
 			const newer = [...claims.values()].find((claim) => claim.term > term && claim.atUs <= askedUs);
 			if (newer === undefined) return null;
-			return `at ${timeText(newer.atUs)}, ${claimText(newer)}. Asked afterwards, at ${timeText(askedUs)}, ${node} answered as leader of the older term ${term}`;
+			return `at ${timeText(newer.atUs)}, ${claimText(newer)}. Asked afterwards, ${node} answered as leader of the older term ${term} at ${timeText(fact.atUs)}`;
 		},
 	};
 }

@@ -2,7 +2,7 @@
 import { copyingInsteadOfSync, type Edit, type ExercisePrograms, withoutSync } from "../exercise-programs.ts";
 
 const formerLeader =
-	/^at .*s, n\d answered as leader of term \d+\. Asked afterwards, at .*s, n\d answered as leader of the older term \d+\.$/;
+	/^at .*s, n\d answered as leader of term \d+\. Asked afterwards, n\d answered as leader of the older term \d+ at .*s\.$/;
 
 const reusedTerm = /has two leaders|leader of the older term/;
 const noLeader = /^at .*s, no node answered as leader, although .* were running and connected/;
