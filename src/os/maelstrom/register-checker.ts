@@ -1,9 +1,15 @@
 /** Checks the workload `lin-kv`: the history of each key is linearizable. Pure. */
 import type { CallHistory } from "../../shared/check/call-history.ts";
-import { type ClientCall, conflictHistory, conflictSentence } from "../store/conflict-report.ts";
+import {
+	type ClientCall,
+	conflictHistory,
+	conflictSentence,
+	observationText,
+	observedValue,
+} from "../store/conflict-report.ts";
 import { explain } from "../store/linearizability.ts";
 import type { RegisterOperation } from "../store/linearizability-model.ts";
-import { type Checker, isAnswer, type Operation } from "./history.ts";
+import { type Checker, isAnswer, type Operation, problemText } from "./history.ts";
 import { excerpt } from "./json.ts";
 import { errorCodes } from "./rpc.ts";
 
@@ -27,13 +33,15 @@ function registerOperation(operation: Operation): RegisterOperation | null {
 		: null;
 }
 
+const keyText = ({ request }: Operation): string => `key ${request.key}`;
+
 function callsByKey(operations: readonly Operation[]): ReadonlyMap<string, readonly ClientCall[]> {
 	const byKey = new Map<string, ClientCall[]>();
 	for (const recorded of operations) {
 		const operation = registerOperation(recorded);
 		if (operation === null) continue;
-		const { client, server, request, calledUs, completedUs } = recorded;
-		const key = `key ${request.key}`;
+		const { client, server, calledUs, completedUs } = recorded;
+		const key = keyText(recorded);
 		const calls = byKey.get(key) ?? [];
 		calls.push({
 			client,
@@ -45,6 +53,20 @@ function callsByKey(operations: readonly Operation[]): ReadonlyMap<string, reado
 		byKey.set(key, calls);
 	}
 	return byKey;
+}
+
+/**
+ * The calls leave out refused changes, so their values seem to come from no client.
+ * @returns null unless the observer found the value of such a change
+ */
+function describeRefusedChange(key: string, observer: ClientCall, operations: readonly Operation[]): string | null {
+	const refused = operations.findLast((operation) => {
+		const { request, outcome, calledUs } = operation;
+		if (keyText(operation) !== key || outcome?.kind !== "failed" || calledUs > observer.answeredUs) return false;
+		return String(request.type === "cas" ? request.to : request.value) === observedValue(observer);
+	});
+	if (refused === undefined) return null;
+	return `${key} has the value of a refused request: ${observationText(observer)}, but ${problemText(refused)}, which promises that it had no effect`;
 }
 
 export function registerChecker(): Checker {
@@ -61,8 +83,11 @@ export function registerChecker(): Checker {
 				if (explanation.kind === "undecided")
 					undecided = `the search for an order of the requests to ${key} took too long`;
 				if (explanation.kind !== "impossible") continue;
-				history = conflictHistory(key, explanation.conflict, calls);
-				return conflictSentence(key, explanation.conflict, calls);
+				const { conflict } = explanation;
+				history = conflictHistory(key, conflict, calls);
+				const observer = conflict.kind === "unwritten" ? calls[conflict.observer] : undefined;
+				const refusal = observer === undefined ? null : describeRefusedChange(key, observer, operations);
+				return refusal ?? conflictSentence(key, conflict, calls);
 			}
 			return null;
 		},

@@ -27,7 +27,7 @@ function requestText({ operation }: Call): string {
 }
 
 /** The value that the call's answer shows the key to have had, if it shows one. */
-function observedValue({ operation }: Call): string | null | undefined {
+export function observedValue({ operation }: Call): string | null | undefined {
 	if (operation.kind === "read") return operation.value;
 	return operation.kind === "swap" && operation.succeeded === true ? operation.expected : operation.found;
 }
@@ -44,6 +44,10 @@ function answerText(call: ClientCall): string {
 /** Number of calls that a sentence names. */
 const callsNamed = 3;
 
+export function observationText(observer: ClientCall): string {
+	return `${callText(observer)} found ${valueText(observedValue(observer) ?? null)}`;
+}
+
 function reasonText(conflict: Conflict, calls: readonly ClientCall[]): string {
 	const at = (index: number): ClientCall => calls[index] as ClientCall;
 	if (conflict.kind === "unordered") {
@@ -52,8 +56,7 @@ function reasonText(conflict: Conflict, calls: readonly ClientCall[]): string {
 		const last = conflict.calls.length > callsNamed ? `${conflict.calls.length - callsNamed} more` : texts.pop();
 		return `no order of the requests explains ${texts.join(", ")} and ${last} together`;
 	}
-	const observer = at(conflict.observer);
-	const observation = `${callText(observer)} found ${valueText(observedValue(observer) ?? null)}`;
+	const observation = observationText(at(conflict.observer));
 	if (conflict.kind === "unwritten") return `${observation}, which no client had written`;
 	const overwriter = at(conflict.overwriter);
 	const change = `${conflict.source === null ? "" : "later "}${requestText(overwriter)} by ${callerText(overwriter)}`;
