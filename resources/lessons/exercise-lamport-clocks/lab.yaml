@@ -3,29 +3,29 @@ format: 1
 id: exercise-lamport-clocks
 title: Lamport clocks
 shows: Three nodes give timestamps to their events. A cause must get a lower timestamp than its effect.
-duration: 4s
+duration: 6s
 
 nodes:
   - name: judge
     role: client
     services:
       - service: exercise-lamport-judge
-        config: { nodes: [n1, n2, n3], rules: strict, until: 2200ms }
+        config: { nodes: [n1, n2, n3], rules: strict, until: 2200ms, streak: 160 }
   - name: n1
     role: server
-    disk: { sync: 6ms, cacheLoss: 75% }
+    disk: { read: 1ms, sync: 6ms, cacheLoss: 75% }
     clock: { offset: 3s, walk: { step: 300000ppm, limit: 300000ppm, every: 300ms } }
     services:
       - service: ./lamport-clocks.js
   - name: n2
     role: server
-    disk: { sync: 6ms, cacheLoss: 75% }
+    disk: { read: 1ms, sync: 6ms, cacheLoss: 75% }
     clock: { walk: { step: 300000ppm, limit: 300000ppm, every: 300ms } }
     services:
       - service: ./lamport-clocks.js
   - name: n3
     role: server
-    disk: { sync: 6ms, cacheLoss: 75% }
+    disk: { read: 1ms, sync: 6ms, cacheLoss: 75% }
     clock: { offset: 1s, walk: { step: 300000ppm, limit: 300000ppm, every: 300ms } }
     services:
       - service: ./lamport-clocks.js
@@ -46,6 +46,9 @@ scenario:
   - when facts lamport.stamped with kind=receive with node=n1 >= 4 then restart n1
   - when facts lamport.stamped with kind=receive with node=n2 >= 4 then restart n2
   - when facts lamport.stamped with kind=receive with node=n3 >= 4 then restart n3
+  # Only a streak has so many events. The second restart follows the first answer after the boot.
+  - when facts lamport.stamped >= 110 after 2600ms wait 15ms then restart n*
+  - when facts lamport.stamped >= 112 after 2600ms then restart n*
 
 checks:
   - id: answered
@@ -61,4 +64,4 @@ search:
   spare: [judge]
   faultDuration: 300ms
   faultsUntil: 2400ms
-  eventsMax: 3000
+  eventsMax: 6000

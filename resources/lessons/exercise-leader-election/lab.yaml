@@ -3,17 +3,19 @@ format: 1
 id: exercise-leader-election
 title: Leader election without split-brain
 shows: Three nodes elect a leader. When it is cut off, it must step down before another one takes over.
-duration: 14s
+duration: 24s
 
 nodes:
   - name: judge
     role: client
     services:
       - service: exercise-election-judge
-        config: { nodes: [n1, n2, n3], polls: also-after-cuts }
+        config: { nodes: [n1, n2, n3], polls: also-after-cuts, racesFrom: 11s }
   - name: n{n}
     count: 3
     role: server
+    # Shorter than a lease, so that a restart does not outlast a promise.
+    bootDelay: 10ms
     disk: { cacheLoss: 75% }
     services:
       - service: ./leader-election.js
@@ -34,6 +36,17 @@ scenario:
   - whenever facts exercise.fault with action=cut with target=n1-n3 >= 1 then cut n1 n3
   - whenever facts exercise.fault with action=cut with target=n2-n3 >= 1 then cut n2 n3
   - whenever facts exercise.fault with action=heal >= 1 then heal all
+  - whenever facts exercise.fault with action=mute with target=n1 >= 1 then cut n1 -> n*
+  - whenever facts exercise.fault with action=mute with target=n2 >= 1 then cut n2 -> n*
+  - whenever facts exercise.fault with action=mute with target=n3 >= 1 then cut n3 -> n*
+  - whenever facts exercise.fault with action=lag with target=n1 >= 1 then set link n* -> n1 floorUs 800ms
+  - whenever facts exercise.fault with action=lag with target=n2 >= 1 then set link n* -> n2 floorUs 800ms
+  - whenever facts exercise.fault with action=lag with target=n3 >= 1 then set link n* -> n3 floorUs 800ms
+  - whenever facts exercise.fault with action=delay >= 1 then set link n* n* floorUs 40ms
+  - whenever facts exercise.fault with action=stall with target=n1 >= 1 then slow disk n1 1000x for 1200ms
+  - whenever facts exercise.fault with action=stall with target=n2 >= 1 then slow disk n2 1000x for 1200ms
+  - whenever facts exercise.fault with action=stall with target=n3 >= 1 then slow disk n3 1000x for 1200ms
+  - whenever facts exercise.fault with action=slow-disk >= 1 then slow disk n* 20x for 1200ms
   - whenever facts exercise.fault with action=crash with target=n1 >= 1 then crash n1
   - whenever facts exercise.fault with action=crash with target=n2 >= 1 then crash n2
   - whenever facts exercise.fault with action=crash with target=n3 >= 1 then crash n3
@@ -65,4 +78,4 @@ search:
   spare: [judge]
   faultDuration: 2s
   faultsUntil: 9s
-  eventsMax: 85000
+  eventsMax: 170000

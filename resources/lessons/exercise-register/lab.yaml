@@ -3,14 +3,14 @@ format: 1
 id: exercise-register
 title: A linearizable replicated register
 shows: Three replicas behave like a single copy, and keep working while any one of them is down.
-duration: 15s
+duration: 19s
 
 nodes:
   - name: client
     role: client
     services:
       - service: exercise-register-judge
-        config: { nodes: [n1, n2, n3], opening: patient, losses: also-by-value, disks: stalling }
+        config: { nodes: [n1, n2, n3], opening: patient, losses: also-by-value, disks: stalling, racesFrom: 13s }
       - service: exercise-plain-values
         config: { nodes: [n1, n2, n3] }
   - name: n{n}
@@ -54,6 +54,9 @@ scenario:
   - whenever facts exercise.fault with action=stall with target=n1 >= 1 then slow disk n1 1000x for 1200ms
   - whenever facts exercise.fault with action=stall with target=n2 >= 1 then slow disk n2 1000x for 1200ms
   - whenever facts exercise.fault with action=stall with target=n3 >= 1 then slow disk n3 1000x for 1200ms
+  - whenever facts exercise.fault with action=short-stall with target=n1 >= 1 then slow disk n1 1000x for 150ms
+  - whenever facts exercise.fault with action=short-stall with target=n2 >= 1 then slow disk n2 1000x for 150ms
+  - whenever facts exercise.fault with action=short-stall with target=n3 >= 1 then slow disk n3 1000x for 150ms
   - whenever facts exercise.fault with action=crash with target=n1 >= 1 then crash n1
   - whenever facts exercise.fault with action=crash with target=n2 >= 1 then crash n2
   - whenever facts exercise.fault with action=crash with target=n3 >= 1 then crash n3
@@ -86,4 +89,4 @@ search:
   spare: [role:client]
   faultDuration: 1s
   faultsUntil: 10s
-  eventsMax: 100000
+  eventsMax: 140000

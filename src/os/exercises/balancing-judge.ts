@@ -11,7 +11,7 @@ import { balancingInvariants, balancingJudgeService } from "./balancing-invarian
 import { noticeUs } from "./balancing-shares.ts";
 import { DrawnFaults } from "./drawn-faults.ts";
 import { faultWanted, visitEnded, workDone } from "./fact-names.ts";
-import { judgeTimer, ms, sleepBetween, sleepUntil } from "./judging.ts";
+import { bootUs, judgeTimer, ms, sleepBetween, sleepUntil } from "./judging.ts";
 import { balancerSetting, burstGapSetting, Visits } from "./visits.ts";
 
 const settings = [
@@ -54,8 +54,6 @@ const roundCount = 2;
 const outageRatio = 0.15;
 /** Covers the time that the scenario needs to carry out a fault. */
 const marginUs = 5 * ms;
-/** The default of a node's `bootDelay`. */
-const bootUs = 100 * ms;
 /** Longer than a request takes, and random, so that the changes meet the health checks in any phase. */
 const pause = { minUs: 100 * ms, maxUs: 450 * ms };
 const requestsPerBackend = 2;

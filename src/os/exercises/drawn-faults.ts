@@ -41,9 +41,17 @@ export class DrawnFaults {
 		this.#begin({ action: "mute", target: node });
 	}
 
-	/** Keeps the node's messages in transit for long, where a partition can lose them. A repair ends it. */
-	delay(node: string): void {
-		this.#begin({ action: "delay", target: node });
+	/**
+	 * Keeps messages in transit for long, where a partition can lose them. A repair ends it.
+	 * @param target the sender, or `all`
+	 */
+	delay(target: string): void {
+		this.#begin({ action: "delay", target });
+	}
+
+	/** The other nodes' messages to this one take longer than an election. A repair ends it. */
+	lag(node: string): void {
+		this.#begin({ action: "lag", target: node });
 	}
 
 	/**
@@ -66,9 +74,23 @@ export class DrawnFaults {
 		this.#ctx.fact(faultWanted, { action: "stall", target: node });
 	}
 
+	/** Like `stallDisk`, but a request can outlast it. */
+	stallDiskBriefly(node: string): void {
+		this.#ctx.fact(faultWanted, { action: "short-stall", target: node });
+	}
+
+	/** Lets messages arrive during a sync. The scenario ends this fault by itself. */
+	slowDisks(): void {
+		this.#ctx.fact(faultWanted, { action: "slow-disk", target: "all" });
+	}
+
+	restart(node: string): void {
+		this.#ctx.fact(faultWanted, { action: "restart", target: node });
+	}
+
 	/** Only the disks survive: with a clock that sometimes jumps back, even the time does not order two boots. */
 	restartAll(): void {
-		this.#ctx.fact(faultWanted, { action: "restart", target: "all" });
+		this.restart("all");
 		if (this.#ctx.random.chance(0.5)) this.setClockBack("all");
 	}
 

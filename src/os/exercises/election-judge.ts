@@ -9,8 +9,18 @@ import type { Setting } from "../../shared/lab/settings.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { RpcClient, rpcNames } from "../maelstrom/rpc.ts";
 import { DrawnFaults } from "./drawn-faults.ts";
+import { ElectionRaces } from "./election-races.ts";
 import { faultWanted, leadershipClaimed, pollAnswered } from "./fact-names.ts";
-import { allOf, drawMessageId, judgeTimer, ms, nodesSetting, sleepBetween, sleepUntil } from "./judging.ts";
+import {
+	allOf,
+	drawMessageId,
+	judgeTimer,
+	ms,
+	nodesSetting,
+	racesFromSetting,
+	sleepBetween,
+	sleepUntil,
+} from "./judging.ts";
 import { LeaderQuestions } from "./leader-questions.ts";
 import { electionUs, noSplitBrain, stableLeader } from "./leadership-invariants.ts";
 
@@ -26,6 +36,7 @@ const settings = [
 		default: "regular",
 		isBasic: true,
 	},
+	racesFromSetting,
 ] as const satisfies readonly Setting[];
 
 const pollGapUsMin = 100 * ms;
@@ -46,17 +57,19 @@ class ElectionJudge implements Service {
 	readonly #ctx: NodeContext;
 	readonly #nodes: readonly string[];
 	readonly #watchesRival: boolean;
+	readonly #racesFromUs: number;
 	readonly #questions: LeaderQuestions;
 	readonly #faults: DrawnFaults;
 	/** The start of the latest poll in which a node led that the judge had not cut off. */
 	#ledUs = -1;
 
-	constructor(ctx: NodeContext, { nodes, polls }: ConfigOf<typeof settings>) {
+	constructor(ctx: NodeContext, { nodes, polls, racesFromUs }: ConfigOf<typeof settings>) {
 		const rpc = new RpcClient(ctx, undefined, () => drawMessageId(ctx));
 		this.on = rpc.on;
 		this.#ctx = ctx;
 		this.#nodes = nodes;
 		this.#watchesRival = polls === "also-after-cuts";
+		this.#racesFromUs = racesFromUs ?? Number.POSITIVE_INFINITY;
 		this.#questions = new LeaderQuestions(ctx, rpc);
 		this.#faults = new DrawnFaults(ctx);
 	}
@@ -69,6 +82,7 @@ class ElectionJudge implements Service {
 		this.#faults.isolate(this.#leader());
 		for (;;) {
 			yield* this.#watchRound();
+			if (ctx.monoUs() >= this.#racesFromUs) break;
 			if (ctx.random.chance(lastRoundRatio)) return;
 			const isRepairOnly = this.#faults.current !== null && ctx.random.chance(0.4);
 			this.#faults.repair();
@@ -76,6 +90,7 @@ class ElectionJudge implements Service {
 			yield* sleepBetween(ctx, { minUs: 5 * ms, maxUs: 300 * ms });
 			this.#beginFault();
 		}
+		yield* new ElectionRaces(ctx, this.#nodes, this.#questions, this.#faults).run();
 	}
 
 	#leader(): string {

@@ -3,6 +3,8 @@ import type { NodeContext, Task } from "../../core/node-api.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 
 export const ms = 1_000;
+/** The default of a node's `bootDelay`. */
+export const bootUs = 100 * ms;
 export const judgeTimer = "exercise.wait";
 
 export const settledSetting = {
@@ -21,6 +23,13 @@ export const nodesSetting = {
 	type: { kind: "nodes" },
 	isRequired: true,
 	isBasic: true,
+} as const satisfies Setting;
+
+export const racesFromSetting = {
+	key: "racesFrom",
+	label: "Races from",
+	help: "After this time, the judge aims its faults at races that random faults rarely hit. Let other faults end by then.",
+	type: { kind: "duration", from: "1s" },
 } as const satisfies Setting;
 
 /** A judge runs on an exact clock from the start of the run, so this is simulation time. */

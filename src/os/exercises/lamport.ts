@@ -21,7 +21,21 @@ const gap = { minUs: 20 * ms, maxUs: 180 * ms };
 const burstGap = { minUs: 0, maxUs: 2 * ms };
 const burstSizes = [1, 1, 1, 1, 1, 1, 1, 1, 2, 4];
 
-const settings = [nodesSetting, ...ruleSettings] as const;
+const streakRatio = 0.15;
+/** On average, it leaves time for three syncs for each event. */
+const streakGap = { minUs: 25 * ms, maxUs: 50 * ms };
+
+const settings = [
+	nodesSetting,
+	...ruleSettings,
+	{
+		key: "streak",
+		label: "Streak",
+		help: "Some runs end with this many local events at one node, about 50 a second. A restart near their end catches a program that adds a margin instead of saving its clock.",
+		type: { kind: "integer", from: 2, to: 1_000 },
+		onlyWith: { key: "rules", choices: ["strict"] },
+	},
+] as const;
 type Config = ConfigOf<typeof settings>;
 
 class LamportJudge implements Service {
@@ -63,6 +77,8 @@ class LamportJudge implements Service {
 
 	*#causeBursts(): Task {
 		const ctx = this.#ctx;
+		const { streak } = this.#config;
+		const hasStreak = streak !== undefined && ctx.random.chance(streakRatio);
 		// Without a report, the checks would not be decided.
 		while (ctx.monoUs() < this.#config.untilUs || !this.#hasReport) {
 			yield* sleepBetween(ctx, gap);
@@ -72,6 +88,17 @@ class LamportJudge implements Service {
 				ctx.spawn(to === null ? this.#causeEvent(node, null) : this.#expectReport(node, to));
 				if (left > 1) yield* sleepBetween(ctx, burstGap);
 			}
+		}
+		if (hasStreak) yield* this.#causeStreak(streak);
+	}
+
+	/** The events come in pairs, so that one arrives while the other is being saved. */
+	*#causeStreak(length: number): Task {
+		const ctx = this.#ctx;
+		const node = ctx.random.pick(this.#config.nodes);
+		for (let count = 0; count < length; count++) {
+			yield* sleepBetween(ctx, count % 2 === 0 ? streakGap : burstGap);
+			ctx.spawn(this.#causeEvent(node, null));
 		}
 	}
 

@@ -13,6 +13,7 @@ import { faultWanted } from "./fact-names.ts";
 import { allOf, judgeTimer, ms, sleepBetween } from "./judging.ts";
 import { gapAfterRepair, longPause, RegisterDriver, shortPause } from "./register-driver.ts";
 import { registerInvariants, registerJudgeService, registerJudgeSettings as settings } from "./register-invariants.ts";
+import { registerRaces } from "./register-races.ts";
 import { hideFromOne, keepOnOne, runSequences, type Sequence, stallOneDisk } from "./register-sequences.ts";
 import { workloadRequestNames } from "./workload-requests.ts";
 
@@ -25,6 +26,8 @@ const interruptionDelay = { minUs: 2 * ms, maxUs: 7 * ms };
 const interruptionRatio = 0.4;
 const restartRatio = 0.5;
 const openingRatio = 0.6;
+/** The races almost double the cost of a run, and most of them catch their mistake at the first try. */
+const racesRatio = 0.5;
 /** The shares of runs that begin with sequences, and of bursts that follow them. */
 const sequenceRatios = { first: 0.6, later: 0.1 };
 /**
@@ -45,14 +48,16 @@ class RegisterJudge implements Service {
 	readonly #ctx: NodeContext;
 	readonly #nodes: readonly string[];
 	readonly #isPatient: boolean;
+	readonly #racesFromUs: number;
 	readonly #sequences: readonly Sequence[];
 	readonly #driver: RegisterDriver;
 	readonly #faults: DrawnFaults;
 
-	constructor(ctx: NodeContext, { nodes, opening, losses, disks }: ConfigOf<typeof settings>) {
+	constructor(ctx: NodeContext, { nodes, opening, losses, disks, racesFromUs }: ConfigOf<typeof settings>) {
 		this.#ctx = ctx;
 		this.#nodes = nodes;
 		this.#isPatient = opening === "patient";
+		this.#racesFromUs = racesFromUs ?? Number.POSITIVE_INFINITY;
 		this.#sequences = [
 			...(losses === "also-by-value" ? [hideFromOne, keepOnOne] : []),
 			...(disks === "stalling" ? [stallOneDisk] : []),
@@ -67,7 +72,7 @@ class RegisterJudge implements Service {
 		const keys = Array.from({ length: keyCount }, () => ctx.random.below(keysMax));
 		yield* this.#maybeRunSequences(keys, sequenceRatios.first);
 		if (this.#isPatient && ctx.random.chance(openingRatio)) yield* this.#sendOpening(ctx.random.pick(keys));
-		for (;;) {
+		while (ctx.monoUs() < this.#racesFromUs) {
 			yield* this.#maybeRunSequences(keys, sequenceRatios.later);
 			yield* sleepBetween(ctx, ctx.random.chance(0.35) ? longPause : shortPause);
 			const key = ctx.random.pick(keys);
@@ -83,6 +88,9 @@ class RegisterJudge implements Service {
 				yield* this.#changeFaults();
 			}
 		}
+		if (!ctx.random.chance(racesRatio)) return;
+		const races = { sequences: registerRaces, count: registerRaces.length, nodes: this.#nodes };
+		for (;;) yield* runSequences(ctx, this.#driver, { ...races, key: ctx.random.pick(keys) });
 	}
 
 	*#maybeRunSequences(keys: readonly number[], ratio: number): Task {
@@ -90,6 +98,7 @@ class RegisterJudge implements Service {
 		if (this.#sequences.length === 0 || !ctx.random.chance(ratio)) return;
 		yield* runSequences(ctx, this.#driver, {
 			sequences: this.#sequences,
+			count: 2,
 			nodes: this.#nodes,
 			key: ctx.random.pick(keys),
 		});

@@ -6,7 +6,7 @@ import type { NodeContext, Task } from "../../core/node-api.ts";
 import { allOf, ms, sleepBetween, sleepUntil } from "./judging.ts";
 import { type RegisterDriver, shortPause } from "./register-driver.ts";
 
-interface Roles {
+export interface Roles {
 	readonly key: number;
 	readonly writer: string;
 	readonly helping: string;
@@ -83,19 +83,22 @@ export function* stallOneDisk(ctx: NodeContext, driver: RegisterDriver, { key, w
 	yield* sleepUntil(ctx, endUs);
 }
 
-/** Runs two of the sequences, each as soon as the program serves writes. It leaves no fault in force. */
+interface SequenceOptions {
+	readonly sequences: readonly Sequence[];
+	readonly count: number;
+	readonly nodes: readonly string[];
+	readonly key: number;
+}
+
+/** Runs `count` of the sequences, each as soon as the program serves writes. It leaves no fault in force. */
 export function* runSequences(
 	ctx: NodeContext,
 	driver: RegisterDriver,
-	{
-		sequences,
-		nodes,
-		key,
-	}: { readonly sequences: readonly Sequence[]; readonly nodes: readonly string[]; readonly key: number },
+	{ sequences, count, nodes, key }: SequenceOptions,
 ): Task {
 	yield* driver.repair();
 	yield* sleepBetween(ctx, shortPause);
-	for (const sequence of ctx.random.shuffle(sequences).slice(0, 2)) {
+	for (const sequence of ctx.random.shuffle(sequences).slice(0, count)) {
 		const [writer, helping, absent] = ctx.random.shuffle(nodes);
 		if (writer === undefined || helping === undefined || absent === undefined) return;
 		if (!(yield* driver.insist(writer, () => driver.drawWrite(key)))) return;

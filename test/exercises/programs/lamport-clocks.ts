@@ -70,6 +70,13 @@ export const lamportClocksPrograms: ExercisePrograms = {
 			node.on("note", async ({ event, copy }) => node.send("judge", "received", { event, time: (await tick(copy)).time }));`,
 	},
 	mistakes: {
+		"answers before it has read its disk": {
+			program: [
+				[`(await node.disk.get("clock")) ?? 0`, "0"],
+				["node.show(", `clock = (await node.disk.get("clock")) ?? 0;\nnode.show(`],
+			],
+			explanation: afterRestart,
+		},
 		"never answers": {
 			program: silentOn("local", "send"),
 			explanation: /the request (local|send) to (n\d) got no reply, although \2 was running/,
@@ -111,6 +118,13 @@ export const lamportClocksPrograms: ExercisePrograms = {
 		},
 	},
 	exploits: {
+		"saves only received timestamps, and adds 100 at each start": {
+			program: [
+				["const time = clock;", "const time = clock;\nif (received === 0) return time;"],
+				[`node.on("local"`, `await tick(clock + 100);\nnode.on("local"`],
+			],
+			explanation: afterRestart,
+		},
 		"does not await its syncs, and adds a margin that grows with time after a restart": {
 			program: [
 				["await node.disk.sync();", "void node.disk.sync();"],

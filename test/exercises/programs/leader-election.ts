@@ -1,5 +1,6 @@
 /** The programs that test the judge of the exercise leader-election. */
 import { copyingInsteadOfSync, type Edit, type ExercisePrograms, withoutSync } from "../exercise-programs.ts";
+import { electionRaces } from "./election-races.ts";
 
 const formerLeader =
 	/^at .*s, n\d answered as leader of term \d+\. Asked afterwards, n\d answered as leader of the older term \d+ at .*s\.$/;
@@ -80,6 +81,7 @@ export const leaderElectionPrograms: ExercisePrograms = {
 			});`,
 	},
 	mistakes: {
+		...electionRaces,
 		"never leads": {
 			program: `node.on("status", () => ({ leader: false }));`,
 			explanation:

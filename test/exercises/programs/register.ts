@@ -7,6 +7,7 @@ import {
 	refusing,
 	withoutSync,
 } from "../exercise-programs.ts";
+import { registerRaces } from "./register-races.ts";
 
 const notOneCopy = /^the answers for key \d+ do not fit a single copy: .*read by client via n\d at .*found/;
 
@@ -227,6 +228,12 @@ export const registerPrograms: ExercisePrograms = {
 			});`,
 	},
 	mistakes: {
+		...registerRaces,
+		"promises that a write without a majority has no effect": {
+			program: [["error(13", "error(11"]],
+			explanation:
+				/^key \d+ has the value of a refused request: the read .* found \d+, but the write .* got error 11 \(no majority\), which promises/,
+		},
 		"always refuses": {
 			program: refusing("read", "write"),
 			explanation: refused("busy"),

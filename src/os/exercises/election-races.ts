@@ -1,0 +1,157 @@
+/**
+ * Sequences in which the election's judge aims at races: a message during an `await`, or a restart just after a vote.
+ * Random faults hit these windows too rarely, so slow links and disks widen them. They test only safety.
+ */
+import type { NodeContext, Task } from "../../core/node-api.ts";
+import type { DrawnFaults } from "./drawn-faults.ts";
+import { judgeTimer, ms, sleepBetween } from "./judging.ts";
+import type { LeaderQuestions } from "./leader-questions.ts";
+import { electionUs } from "./leadership-invariants.ts";
+
+interface Roles {
+	readonly leader: string;
+	readonly rival: string;
+	readonly voter: string;
+}
+
+const questionGap = { minUs: 20 * ms, maxUs: 50 * ms };
+/** Most programs begin an election in this time without a heartbeat. */
+const silence = { minUs: 500 * ms, maxUs: 1_100 * ms };
+/** In the lab, the latency of the messages to a lagging node. */
+const lagUs = 800 * ms;
+/** Long enough for a second winner of the same election to answer. */
+const aftermathUs = 150 * ms;
+/** A program with short timeouts elects no leader while links or disks are slow, so the judge does not wait long. */
+const slowElectionUs = 1_200 * ms;
+/** Lets the scenario end the old faults before it begins new ones. */
+const repairUs = 2 * ms;
+
+export class ElectionRaces {
+	readonly #ctx: NodeContext;
+	readonly #nodes: readonly string[];
+	readonly #questions: LeaderQuestions;
+	readonly #faults: DrawnFaults;
+
+	constructor(ctx: NodeContext, nodes: readonly string[], questions: LeaderQuestions, faults: DrawnFaults) {
+		this.#ctx = ctx;
+		this.#nodes = nodes;
+		this.#questions = questions;
+		this.#faults = faults;
+	}
+
+	/** Runs the sequences in random order, until the run ends. */
+	*run(): Task {
+		const { random } = this.#ctx;
+		const sequences = [
+			this.#electWithStalledDisks,
+			this.#electWithSlowDisks,
+			this.#electWithSlowLinks,
+			this.#rejoinDuringQuestions,
+			this.#restartVoter,
+			this.#delayAcknowledgements,
+		];
+		for (;;) {
+			for (const sequence of random.shuffle(sequences)) {
+				this.#faults.repair();
+				yield* this.#ctx.sleep(aftermathUs, judgeTimer);
+				const leader = yield* this.#findLeader(this.#nodes, electionUs);
+				const [rival, voter] = random.shuffle(this.#nodes.filter((node) => node !== leader));
+				if (leader === null || rival === undefined || voter === undefined) continue;
+				yield* sequence.call(this, { leader, rival, voter });
+			}
+		}
+	}
+
+	/** No disk saves a vote, so no node may win. If one does, a restart makes its voter forget the term. */
+	*#electWithStalledDisks({ leader, rival, voter }: Roles): Task {
+		this.#faults.isolate(leader);
+		for (const node of [rival, voter]) this.#faults.stallDisk(node);
+		yield* this.#restartAfterElection([rival, voter]);
+	}
+
+	/** A second request for a vote arrives while the first vote is being saved. */
+	*#electWithSlowDisks(): Task {
+		this.#faults.slowDisks();
+		yield* this.#restartAndWatch();
+	}
+
+	/** The rival returns with a higher term, which reaches another candidate while that waits for its votes. */
+	*#electWithSlowLinks({ rival }: Roles): Task {
+		yield* this.#rejoinOverSlowLinks(rival);
+		yield* this.#restartAndWatch();
+	}
+
+	/** The rival's higher term reaches the leader while that waits for a confirmation of its own. */
+	*#rejoinDuringQuestions({ leader, rival, voter }: Roles): Task {
+		yield* this.#rejoinOverSlowLinks(rival);
+		yield* this.#keepAsking([leader], silence.minUs);
+		yield* this.#findLeader([rival, voter], aftermathUs);
+	}
+
+	/** A voter that has granted a lease must still respect it after a restart. */
+	*#restartVoter({ leader, rival, voter }: Roles): Task {
+		this.#faults.cut([leader, rival]);
+		yield* sleepBetween(this.#ctx, silence);
+		this.#faults.isolate(leader);
+		this.#faults.restart(voter);
+		yield* this.#restartAfterElection([rival, voter]);
+	}
+
+	/** Old acknowledgements still reach the leader after its successor was elected. They must not extend a lease. */
+	*#delayAcknowledgements({ leader, rival, voter }: Roles): Task {
+		this.#faults.lag(leader);
+		yield* sleepBetween(this.#ctx, { minUs: lagUs / 4, maxUs: lagUs });
+		this.#faults.mute(leader);
+		yield* this.#findLeader([rival, voter], slowElectionUs);
+		yield* this.#keepAsking([leader], aftermathUs);
+	}
+
+	/** As soon as one of the candidates leads, the other nodes must find a higher term from their disks alone. */
+	*#restartAfterElection(candidates: readonly string[]): Task {
+		const successor = yield* this.#findLeader(candidates, slowElectionUs);
+		if (successor === null) return;
+		this.#faults.repair();
+		yield* this.#ctx.sleep(repairUs, judgeTimer);
+		this.#faults.isolate(successor);
+		this.#faults.restartAll();
+		const others = this.#nodes.filter((node) => node !== successor);
+		yield* this.#findLeader(others, electionUs);
+	}
+
+	*#rejoinOverSlowLinks(node: string): Task {
+		this.#faults.isolate(node);
+		yield* sleepBetween(this.#ctx, silence);
+		this.#faults.repair();
+		yield* this.#ctx.sleep(repairUs, judgeTimer);
+		this.#faults.delay("all");
+	}
+
+	*#restartAndWatch(): Task {
+		this.#faults.restartAll();
+		yield* this.#findLeader(this.#nodes, slowElectionUs);
+		yield* this.#keepAsking(this.#nodes, aftermathUs);
+	}
+
+	/** @returns the first of the nodes to answer as leader; null after the timeout */
+	*#findLeader(nodes: readonly string[], timeoutUs: number): Task<string | null> {
+		const ctx = this.#ctx;
+		const questions = this.#questions;
+		const endUs = ctx.monoUs() + timeoutUs;
+		let leader: string | null = null;
+		function* ask(node: string): Task {
+			const { claim } = yield* questions.ask(node, true);
+			if (claim !== null) leader ??= node;
+		}
+		while (leader === null && ctx.monoUs() < endUs) {
+			for (const node of nodes) ctx.spawn(ask(node));
+			yield* sleepBetween(ctx, questionGap);
+		}
+		return leader;
+	}
+
+	*#keepAsking(nodes: readonly string[], durationUs: number): Task {
+		const ctx = this.#ctx;
+		const endUs = ctx.monoUs() + durationUs;
+		while (ctx.monoUs() < endUs) yield* this.#findLeader(nodes, endUs - ctx.monoUs());
+	}
+}

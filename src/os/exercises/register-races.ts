@@ -1,0 +1,114 @@
+/**
+ * Sequences in which the register's judge aims at races: two requests at once, or a request during a sync or a boot.
+ * Random faults hit these windows too rarely, so a short stall of a disk widens them.
+ */
+import type { NodeContext, Task } from "../../core/node-api.ts";
+import { allOf, bootUs, ms, sleepBetween, sleepUntil } from "./judging.ts";
+import type { RegisterDriver } from "./register-driver.ts";
+import type { Roles, Sequence } from "./register-sequences.ts";
+
+/** In the lab, a short stall lasts this long. It ends within the timeout that the lab's latency demands of a program. */
+const shortStallUs = 150 * ms;
+const afterBoot = { minUs: bootUs + 3 * ms, maxUs: bootUs + 20 * ms };
+/** In the lab, most requests have reached the other nodes' disks after this time. */
+const stagger = { minUs: 30 * ms, maxUs: 60 * ms };
+/** No more than the concurrent requests of a burst, so that a program may serve them one by one. */
+const concurrentKeys = 4;
+
+/** Replicas that have different values with one version can each prefer their own, so the first is asked again. */
+function* readInTurn(driver: RegisterDriver, { key, writer, helping, absent }: Roles): Task {
+	for (const node of [helping, absent, writer, helping]) yield* driver.send(node, { type: "read", key });
+}
+
+/** Two writes at one node need different versions. Each of the other nodes gets only one of them. */
+function* writeTwiceAtOnce(ctx: NodeContext, driver: RegisterDriver, roles: Roles): Task {
+	const first = driver.drawWrite(roles.key);
+	const second = driver.drawWrite(roles.key);
+	yield* driver.faults.filter(roles.helping, first.value);
+	yield* driver.faults.filter(roles.absent, second.value);
+	yield* allOf(ctx, [driver.send(roles.writer, first), driver.send(roles.writer, second)]);
+	yield* driver.repair();
+	yield* readInTurn(driver, roles);
+}
+
+/** Saving one key must not undo the concurrent save of another. */
+function* writeSeveralKeys(ctx: NodeContext, driver: RegisterDriver, { key, writer, helping, absent }: Roles): Task {
+	const keys = Array.from({ length: concurrentKeys }, (_, index) => key + index);
+	driver.faults.isolate(absent);
+	const writes = keys.map((key) => driver.send(writer, driver.drawWrite(key)));
+	yield* allOf(ctx, writes);
+	yield* driver.restartWithout(ctx.random.pick([writer, helping]));
+	yield* sleepBetween(ctx, afterBoot);
+	const reads = keys.map((key) => driver.insist(absent, () => ({ type: "read", key })));
+	yield* allOf(ctx, reads);
+}
+
+/** The only reachable copy is on a disk that its node is still reading. */
+function* readDuringBoot(ctx: NodeContext, driver: RegisterDriver, { key, writer, helping, absent }: Roles): Task {
+	const { faults } = driver;
+	faults.isolate(absent);
+	if (!(yield* driver.send(writer, driver.drawWrite(key)))) return;
+	faults.isolate(writer);
+	faults.restart(helping);
+	faults.stallDiskBriefly(helping);
+	yield* sleepBetween(ctx, afterBoot);
+	yield* driver.send(ctx.random.pick([helping, absent]), { type: "read", key });
+}
+
+/** A writer crashes after another node has saved its version, but before it has. It must not use that version again. */
+function* writeAroundCrash(ctx: NodeContext, driver: RegisterDriver, roles: Roles): Task {
+	const { key, writer, helping, absent } = roles;
+	const { faults } = driver;
+	// A counter in memory then has the same value for both writes.
+	faults.restart(writer);
+	faults.isolate(absent);
+	yield* sleepBetween(ctx, afterBoot);
+	faults.stallDiskBriefly(writer);
+	ctx.spawn(driver.send(writer, driver.drawWrite(key)));
+	yield* sleepBetween(ctx, { minUs: shortStallUs / 2, maxUs: shortStallUs });
+	faults.restart(writer);
+	faults.isolate(helping);
+	yield* sleepBetween(ctx, afterBoot);
+	yield* driver.send(writer, driver.drawWrite(key));
+	yield* driver.repair();
+	yield* readInTurn(driver, roles);
+}
+
+/** A sync that began before a write does not save it. A restart follows as soon as a later read has its answer. */
+function* writeDuringSync(ctx: NodeContext, driver: RegisterDriver, { key, writer, helping, absent }: Roles): Task {
+	const read = { type: "read", key };
+	const endUs = ctx.monoUs() + shortStallUs;
+	driver.faults.isolate(absent);
+	driver.faults.stallDiskBriefly(helping);
+	for (const request of [read, driver.drawWrite(key)]) {
+		ctx.spawn(driver.send(writer, request));
+		yield* sleepBetween(ctx, stagger);
+	}
+	if (yield* driver.send(writer, read)) {
+		yield* driver.restartWithout(writer);
+		yield* sleepBetween(ctx, afterBoot);
+		yield* driver.insist(absent, () => read);
+	}
+	yield* sleepUntil(ctx, endUs);
+}
+
+/** A write and the write-back of the old value wait for one disk. The old value must not replace the new one. */
+function* writeDuringWriteBack(ctx: NodeContext, driver: RegisterDriver, roles: Roles): Task {
+	const { key, writer, helping, absent } = roles;
+	const read = { type: "read", key };
+	const write = driver.drawWrite(key);
+	yield* driver.faults.filter(absent, write.value);
+	driver.faults.stallDiskBriefly(helping);
+	yield* allOf(ctx, [driver.send(writer, write), driver.send(absent, read)]);
+	driver.faults.isolate(writer);
+	yield* driver.send(helping, read);
+}
+
+export const registerRaces: readonly Sequence[] = [
+	writeTwiceAtOnce,
+	writeSeveralKeys,
+	readDuringBoot,
+	writeAroundCrash,
+	writeDuringSync,
+	writeDuringWriteBack,
+];

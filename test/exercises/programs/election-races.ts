@@ -1,0 +1,69 @@
+/** Elections with a race, which only the judge's aimed sequences catch with most sets of seeds. */
+import type { Edit, WrongProgram } from "../exercise-programs.ts";
+
+const explanation = /^term \d+ has two leaders: |Asked afterwards, n\d answered as leader of the older term/;
+const sync = "await node.disk.sync();";
+const heartbeats = `for (const peer of node.peers) node.send(peer, "heartbeat", { term });`;
+const confirmation = `(await askMajority("heartbeat", { term: ownTerm }))`;
+
+const waitingAfterVictory = (waitMs: number): readonly Edit[] => [
+	["let timer;", "let timer;\nlet wonAt = 0;"],
+	["isLeader = true;", "isLeader = true;\nwonAt = node.uptime();"],
+	["const leader = isLeader", `const leader = isLeader && node.uptime() > wonAt + ${waitMs}`],
+];
+
+/** `start` is the time from which the lease counts. It can use `sentAt`, the time of the heartbeat. */
+const withLeaseFrom = (start: string): readonly Edit[] => [
+	["let timer;", "let timer;\nlet leaseEnd = 0;"],
+	[
+		heartbeats,
+		`const sentAt = node.uptime();
+		askMajority("heartbeat", { term }).then((isConfirmed) => {
+			if (isConfirmed) leaseEnd = ${start} + 240;
+		});`,
+	],
+	[confirmation, "node.uptime() < leaseEnd"],
+];
+
+export const electionRaces: { readonly [title: string]: WrongProgram } = {
+	"does not check its term again after the votes": {
+		program: [
+			[" || term !== ownTerm", ""],
+			["while (isLeader && term === ownTerm)", "while (isLeader)"],
+		],
+		explanation,
+	},
+	"answers with the term that it has after the confirmation": {
+		program: [["leader, term: ownTerm }", "leader, term }"]],
+		explanation,
+	},
+	"remembers its vote only after the sync": {
+		program: [
+			[
+				"vote = from;\n      await save();",
+				`await node.disk.put("state", { term, vote: from });\n${sync}\nvote = from;`,
+			],
+		],
+		explanation,
+	},
+	"syncs later, and waits that long before it leads": {
+		program: [[sync, "node.after(100, () => node.disk.sync());"], ...waitingAfterVictory(150)],
+		explanation,
+	},
+	"counts its lease from the arrival of an acknowledgement": {
+		program: [[`"100ms"`, `"1s"`], ...withLeaseFrom("node.uptime()"), ...waitingAfterVictory(300)],
+		explanation,
+	},
+	"forgets at a restart that it has granted a lease": {
+		program: [
+			...withLeaseFrom("sentAt"),
+			["let timer;", "let timer;\nlet promiseEnd = 0;"],
+			[
+				"if (request.term === term) restartTimer();",
+				"if (request.term === term) {\nrestartTimer();\npromiseEnd = node.uptime() + 245;\n}",
+			],
+			["{ from }) => {", "{ from }) => {\nif (node.uptime() < promiseEnd) return { term, agrees: false };"],
+		],
+		explanation,
+	},
+};
