@@ -78,11 +78,13 @@ class AvoidsCrashed implements InvariantFold {
 			return null;
 		this.#isDecided = true;
 		if (ageUs <= directUsMax) return null;
-		const down = crashes.find(([node]) => (this.#cluster.bootOf(node)?.atUs ?? fact.atUs) > askedUs);
+		const down = crashes.filter(([node]) => (this.#cluster.bootOf(node)?.atUs ?? fact.atUs) > askedUs);
+		// The judge cannot see which of them the request waited for.
+		const outages = down.map(([node, atUs]) => `${node} had been down since ${timeText(atUs)}`);
 		const state =
-			down === undefined
+			down.length === 0
 				? "All backends were running"
-				: `${down[0]} had been down since ${timeText(down[1])}, long enough for a health check to notice`;
+				: `${outages.join(" and ")}, long enough for a health check to notice`;
 		return `request ${id}, sent at ${timeText(askedUs)}, took ${timeText(ageUs)}; the limit is ${timeText(directUsMax)}. ${state}`;
 	}
 
