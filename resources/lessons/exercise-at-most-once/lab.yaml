@@ -15,7 +15,7 @@ nodes:
     role: client
     services:
       - service: exercise-customer
-        config: { shop: shop, rules: strict, startsBy: 2s, until: 3200ms, rushUntil: 20s, lastCopy: 20s }
+        config: { shop: shop, rules: strict, startsBy: 2s, until: 3200ms, lastCopy: 20s }
   - name: shop
     role: server
     disk: { cacheLoss: 75% }
@@ -31,9 +31,12 @@ links:
     latency: 5ms
     jitter: uniform 5ms
 
-# Only a customer in a rush orders so late. It then repeats all its payments, which the shop must find on its disk.
 scenario:
-  - when facts payments.ordered >= 1 after 18s then restart shop
+  # In some runs, the payments of both customers then wait for the disk together.
+  - when facts payments.ordered with customer=bob with number=2 with amount=5 >= 1 then slow disk shop 10000x for 400ms
+  # Only a rush has such a late payment. Its repeat arrives while the shop is still reading its disk.
+  - when facts payments.charged >= 1 after 18s then restart shop
+  - when facts payments.charged >= 1 after 18s then slow disk shop 10000x for 400ms
 
 checks:
   - id: at-most-once

@@ -37,8 +37,8 @@ const settings = [
 	{
 		key: "crashes",
 		label: "Crashes",
-		help: "Crashes during work hit requests that the backends have already begun. They catch programs that check the health before each request and retry too little.",
-		type: { kind: "choice", choices: ["before-requests", "also-during-work"] },
+		help: "Crashes during work hit requests that the backends have already begun. They catch programs that check the health before each request and retry too little. Crashes one by one also come while another backend is down, and need 9 s more. Each choice includes the earlier ones.",
+		type: { kind: "choice", choices: ["before-requests", "also-during-work", "also-one-by-one"] },
 		default: "before-requests",
 	},
 	{
@@ -50,6 +50,9 @@ const settings = [
 ] as const satisfies readonly Setting[];
 
 const roundCount = 2;
+/** The share of runs in which crashes one by one follow the rounds. */
+const oneByOneRatio = 0.3;
+const oneByOneChanges = 7;
 /** The share of runs that have one long outage instead of the rounds. */
 const outageRatio = 0.15;
 /** Covers the time that the scenario needs to carry out a fault. */
@@ -102,7 +105,7 @@ function startJudge(ctx: NodeContext, config: ConfigOf<typeof settings>): Servic
 		const crashes = drawCrashes();
 		// These requests need retries. Without them, only health checks can notice the crashes.
 		const hasRequests = random.chance(0.4);
-		const isDuringWork = hasRequests && config.crashes === "also-during-work" && random.chance(0.5);
+		const isDuringWork = hasRequests && config.crashes !== "before-requests" && random.chance(0.5);
 		if (isDuringWork) {
 			sendSome();
 			yield* sleepBetween(ctx, duringWork);
@@ -118,6 +121,29 @@ function startJudge(ctx: NodeContext, config: ConfigOf<typeof settings>): Servic
 		if (random.chance(0.5)) yield* visits.sendBurst();
 	}
 
+	/** Each change crashes or restarts one backend. Some follow before the balancer can have noticed the last. */
+	function* changeOneByOne(): Task {
+		const faults = new DrawnFaults(ctx);
+		const down = new Set<string>();
+		for (let count = 0; count < oneByOneChanges; count++) {
+			yield* sleepBetween(ctx, pause);
+			const backend = random.pick(down.size > 0 && down.size >= backends.length - 1 ? [...down] : backends);
+			const isRestart = down.has(backend);
+			if (isRestart) {
+				down.delete(backend);
+				faults.restart(backend);
+			} else {
+				down.add(backend);
+				faults.crash(backend);
+			}
+			if (random.chance(0.5)) sendSome();
+			if (random.chance(0.25)) continue;
+			yield* ctx.sleep(marginUs + (isRestart ? bootUs : 0) + noticeUs, judgeTimer);
+			if (isRestart) yield* visits.sendBurst();
+			else sendSome();
+		}
+	}
+
 	function* boot(): Task {
 		const hasOutage = outageUs !== undefined && random.chance(outageRatio);
 		yield* visits.sendUntil(untilUs);
@@ -130,6 +156,7 @@ function startJudge(ctx: NodeContext, config: ConfigOf<typeof settings>): Servic
 			yield* sleepBetween(ctx, pause);
 			yield* crashAndRestart();
 		}
+		if (config.crashes === "also-one-by-one" && random.chance(oneByOneRatio)) yield* changeOneByOne();
 	}
 
 	return { boot, on: visits.on };

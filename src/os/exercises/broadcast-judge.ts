@@ -38,7 +38,7 @@ const settings = [
 	{
 		key: "runs",
 		label: "Runs",
-		help: "An extreme run has no rounds. It loses one broadcast for almost the whole run, or 120 at once. This catches programs that repeat only their recent messages.",
+		help: "An extreme run has no rounds. It loses one broadcast for almost the whole run, loses 120 at once, or always has an isolated node. This catches programs that repeat only their recent messages, or let one peer hold up the other.",
 		type: { kind: "choice", choices: ["rounds", "also-extremes"] },
 		default: "rounds",
 		onlyWith: { key: "losses", choices: ["also-by-value"] },
@@ -66,8 +66,8 @@ const oneWayRatio = 0.5;
 const oneWayLoss = { minUs: 500 * ms, maxUs: 3_000 * ms };
 /** Of the rounds, and of the endings. */
 const byValueRatio = 0.2;
-/** 200 seeds miss one of the two kinds of extreme runs 7 times in 100,000. */
-const extremeRatio = 0.1;
+/** 200 seeds miss one of the three kinds of extreme runs 3 times in a million. */
+const extremeRatio = 0.2;
 const backlogSize = 120;
 const backlogGap = { minUs: 2 * ms, maxUs: 8 * ms };
 /** Beyond `deliveryUs`, so that a program may send the backlog one by one and wait for each acknowledgement. */
@@ -78,6 +78,7 @@ function startJudge(ctx: NodeContext, { nodes, untilUs, losses, runs }: ConfigOf
 	const requests = new WorkloadRequests(ctx, workloads.broadcast, answerTimeoutUs);
 	const faults = new DrawnFaults(ctx);
 
+	const drawOther = (node: string): string => random.shuffle(nodes).find((other) => other !== node) ?? node;
 	const drawBroadcast = (): RequestBody => ({ type: "broadcast", message: requests.drawValue() });
 
 	function* sendRound(): Task {
@@ -111,7 +112,7 @@ function startJudge(ctx: NodeContext, { nodes, untilUs, losses, runs }: ConfigOf
 	function* moveIsolation(node: string): Task {
 		faults.isolate(node);
 		yield* sendRound();
-		faults.isolate(random.shuffle(nodes).find((other) => other !== node) ?? node);
+		faults.isolate(drawOther(node));
 	}
 
 	/** Loses the messages in transit, with a partition that is too short for pings to notice. */
@@ -174,11 +175,27 @@ function startJudge(ctx: NodeContext, { nodes, untilUs, losses, runs }: ConfigOf
 			yield* sleepBetween(ctx, backlogGap);
 		}
 		yield* ctx.sleep(answerTimeoutUs, judgeTimer);
-		faults.repair();
+		// The backlog for a peer that is still cut off must not hold up that for the other.
+		faults.isolate(drawOther(node));
 		yield* ctx.sleep(longPause.minUs + backlogGraceUs, judgeTimer);
 	}
 
+	/** Each broadcast has exactly its deadline to reach the one peer that its node can reach next. */
+	function* rotateIsolation(first: string): Task {
+		let node = first;
+		faults.isolate(node);
+		while (ctx.monoUs() < untilUs + longPartitionEndUs - deliveryUs) {
+			for (let count = 0; count < broadcastsPerRoundMax; count++) yield* requests.send(node, drawBroadcast());
+			yield* sleepBetween(ctx, requestGap);
+			node = drawOther(node);
+			faults.isolate(node);
+			yield* ctx.sleep(longPause.minUs, judgeTimer);
+			for (const server of nodes) yield* requests.send(server, { type: "read" });
+		}
+	}
+
 	const losesValue = (): boolean => losses === "also-by-value" && random.chance(byValueRatio);
+	const extremes = [buildBacklog, rotateIsolation, () => loseValue(untilUs + longPartitionEndUs)];
 	const endings = [isolateForLong, isolateForLong, flood, moveIsolation, loseSecondBroadcast, loseRepeats];
 
 	function* sendLastRound(): Task {
@@ -210,9 +227,10 @@ function startJudge(ctx: NodeContext, { nodes, untilUs, losses, runs }: ConfigOf
 
 	function* boot(): Task {
 		const isExtreme = runs === "also-extremes" && random.chance(extremeRatio);
-		if (!isExtreme) yield* sendRounds();
-		else if (random.chance(0.5)) yield* buildBacklog(random.pick(nodes));
-		else yield* loseValue(untilUs + longPartitionEndUs);
+		if (isExtreme) {
+			const extreme = random.pick(extremes);
+			yield* extreme(random.pick(nodes));
+		} else yield* sendRounds();
 		// An isolated node cannot fetch the messages that it should already have.
 		for (const node of nodes) {
 			faults.isolate(node);

@@ -22,8 +22,8 @@ const repeatGap = { minUs: 0, maxUs: 300 * ms };
 const lateTriesMax = 4;
 const settledPayments = 2;
 const numbersPerBoot = 1_000;
-/** A rush costs ten times the events of another run. With two customers, 100 seeds miss it 3 times in 100,000. */
-const rushRatio = 0.05;
+/** A rush costs ten times the events of another run. 100 seeds miss it 3 times in 100,000. */
+const rushRatio = 0.1;
 
 const customerSettings = [
 	{

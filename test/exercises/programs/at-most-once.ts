@@ -78,6 +78,25 @@ export const atMostOncePrograms: ExercisePrograms = {
 			});`,
 	},
 	mistakes: {
+		"reads and rewrites one key for all payments": {
+			program: inMemory(`const key = payment.customer + payment.number;
+				const saved = (await node.disk.get("saved")) ?? [];
+				if (saved.includes(key)) return { receipt: null };
+				await node.disk.put("saved", [...saved, key]);
+				await node.disk.sync();`),
+			explanation: chargedTwice,
+		},
+		"answers before it has read its disk": {
+			program: [
+				["(await node.disk.get(key)) !== undefined", "saved.includes(key)"],
+				[
+					"const answers",
+					`let saved = [];\nnode.disk.get("saved").then((keys) => (saved = keys ?? []));\nconst answers`,
+				],
+				[`await node.disk.put(key, "begun");`, `saved.push(key);\nawait node.disk.put("saved", saved);`],
+			],
+			explanation: chargedTwice,
+		},
 		"never answers": {
 			program: silentOn("pay"),
 			explanation: /^payment 1 of \w+ was repeated from .* and the last try still got no reply/,

@@ -95,6 +95,20 @@ export const broadcastPrograms: ExercisePrograms = {
 			node.on("read", () => ({ messages: [...messages] }));`,
 	},
 	mistakes: {
+		"has one queue of retries for both peers": {
+			program: [
+				["const messages = new Set();", "const messages = new Set();\nlet queue = Promise.resolve();"],
+				[
+					"for (;;)",
+					`const share = () => node.call(peer, "share", { message }, "300ms");\nfor (let tries = 0; ; tries++)`,
+				],
+				[
+					`await node.call(peer, "share", { message }, "500ms")`,
+					"await (tries === 0 ? share() : (queue = queue.then(share)))",
+				],
+			],
+			explanation: lostInPartition,
+		},
 		"always refuses": {
 			program: refusing("broadcast", "read"),
 			explanation: /^the \w+ request from client to n\d at .*s got error 11/,

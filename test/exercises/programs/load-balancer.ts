@@ -50,6 +50,14 @@ export const loadBalancerPrograms: ExercisePrograms = {
 			});`,
 	},
 	mistakes: {
+		"checks only the dead backends while there are any": {
+			program: [
+				["backends.forEach(checkHealth)", "(dead.size > 0 ? [...dead] : backends).forEach(checkHealth)"],
+				[`"400ms"`, `"200ms"`],
+				["if (reply.ok) return { result: reply.body.result };", "if (reply.ok) return reply.body;\ndead.add(backend);"],
+			],
+			explanation: /web-\d had been down since .*s and web-\d had been down since .*s, long enough/,
+		},
 		"always refuses": {
 			program: refusing("request"),
 			explanation: /^request \d+, sent at .*s, got error 11 \(busy\), although web-1 was running all the time/,
@@ -69,7 +77,12 @@ export const loadBalancerPrograms: ExercisePrograms = {
 			explanation: workedTwice,
 		},
 		"has no health checks": {
-			program: [["else dead.add(backend);", ""]],
+			program: [
+				["else dead.add(backend);", ""],
+				// With a shared counter, concurrent requests can take every turn of the only running backend.
+				["for (let tries", "const first = turn++;\nfor (let tries"],
+				["turn++ % alive.length", "(first + tries) % alive.length"],
+			],
 			explanation: waited,
 		},
 		"never retries": {
@@ -91,7 +104,7 @@ export const loadBalancerPrograms: ExercisePrograms = {
 			explanation: leftOut,
 		},
 		"asks all backends until the faults end": {
-			program: racing("node.now() < 8000 ? backends : [backends[turn % 3]]", 1),
+			program: racing("node.now() < 18000 ? backends : [backends[turn % 3]]", 1),
 			explanation: workedTwice,
 		},
 		"asks the next backend just soon enough for the limit": {
