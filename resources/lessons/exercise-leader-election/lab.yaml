@@ -3,14 +3,14 @@ format: 1
 id: exercise-leader-election
 title: Leader election without split-brain
 shows: Three nodes elect a leader. When it is cut off, it must step down before another one takes over.
-duration: 24s
+duration: 14s
 
 nodes:
   - name: judge
     role: client
     services:
       - service: exercise-election-judge
-        config: { nodes: [n1, n2, n3], polls: also-after-cuts, racesFrom: 11s }
+        config: { nodes: [n1, n2, n3], polls: also-after-cuts, runs: also-races }
   - name: n{n}
     count: 3
     role: server
@@ -73,9 +73,9 @@ checks:
     shows: Between faults, a majority of the nodes has one leader, which stays.
 
 search:
-  seeds: 36
+  seeds: 80
   faults: [crash, power-cut, pause, partition, isolate, cut, one-way, hold, delay, drop]
   spare: [judge]
   faultDuration: 2s
   faultsUntil: 9s
-  eventsMax: 170000
+  eventsMax: 85000

@@ -3,14 +3,14 @@ format: 1
 id: exercise-register
 title: A linearizable replicated register
 shows: Three replicas behave like a single copy, and keep working while any one of them is down.
-duration: 19s
+duration: 15s
 
 nodes:
   - name: client
     role: client
     services:
       - service: exercise-register-judge
-        config: { nodes: [n1, n2, n3], opening: patient, losses: also-by-value, disks: stalling, racesFrom: 13s }
+        config: { nodes: [n1, n2, n3], opening: patient, losses: also-by-value, disks: stalling, runs: also-races }
       - service: exercise-plain-values
         config: { nodes: [n1, n2, n3] }
   - name: n{n}
@@ -84,9 +84,9 @@ checks:
     shows: The nodes send the client's values as they are.
 
 search:
-  seeds: 40
+  seeds: 80
   faults: [crash, partition, one-way, hold, delay, drop, pause, clock]
   spare: [role:client]
   faultDuration: 1s
   faultsUntil: 10s
-  eventsMax: 140000
+  eventsMax: 100000

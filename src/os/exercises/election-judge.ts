@@ -1,7 +1,7 @@
 /**
  * The judge of the exercise on leader election. It polls the nodes at random times, all through the run and always in
  * the same way, so a poll reveals nothing. Independently, it draws rounds of faults and aims most of them at the
- * leader.
+ * leader. Some runs have the races of election-races.ts instead.
  */
 import type { NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
@@ -17,7 +17,8 @@ import {
 	judgeTimer,
 	ms,
 	nodesSetting,
-	racesFromSetting,
+	raceRunRatio,
+	raceRunsSetting,
 	sleepBetween,
 	sleepUntil,
 } from "./judging.ts";
@@ -36,7 +37,7 @@ const settings = [
 		default: "regular",
 		isBasic: true,
 	},
-	racesFromSetting,
+	raceRunsSetting,
 ] as const satisfies readonly Setting[];
 
 const pollGapUsMin = 100 * ms;
@@ -57,24 +58,37 @@ class ElectionJudge implements Service {
 	readonly #ctx: NodeContext;
 	readonly #nodes: readonly string[];
 	readonly #watchesRival: boolean;
-	readonly #racesFromUs: number;
+	readonly #allowsRaces: boolean;
 	readonly #questions: LeaderQuestions;
 	readonly #faults: DrawnFaults;
 	/** The start of the latest poll in which a node led that the judge had not cut off. */
 	#ledUs = -1;
 
-	constructor(ctx: NodeContext, { nodes, polls, racesFromUs }: ConfigOf<typeof settings>) {
+	constructor(ctx: NodeContext, { nodes, polls, runs }: ConfigOf<typeof settings>) {
 		const rpc = new RpcClient(ctx, undefined, () => drawMessageId(ctx));
 		this.on = rpc.on;
 		this.#ctx = ctx;
 		this.#nodes = nodes;
 		this.#watchesRival = polls === "also-after-cuts";
-		this.#racesFromUs = racesFromUs ?? Number.POSITIVE_INFINITY;
+		this.#allowsRaces = runs === "also-races";
 		this.#questions = new LeaderQuestions(ctx, rpc);
 		this.#faults = new DrawnFaults(ctx);
 	}
 
-	*boot(): Task {
+	boot(): Task {
+		return this.#allowsRaces && this.#ctx.random.chance(raceRunRatio) ? this.#repeatRace() : this.#drawRounds();
+	}
+
+	*#repeatRace(): Task {
+		// Only polls judge progress, so a program that elects no leader fails here.
+		while (this.#ledUs < 0) {
+			yield* this.#ctx.sleep(pollGapUsMin, judgeTimer);
+			yield* this.#poll();
+		}
+		yield* new ElectionRaces(this.#ctx, this.#nodes, this.#questions, this.#faults).run();
+	}
+
+	*#drawRounds(): Task {
 		const ctx = this.#ctx;
 		ctx.spawn(this.#keepPolling());
 		yield* this.#watchRound();
@@ -82,7 +96,6 @@ class ElectionJudge implements Service {
 		this.#faults.isolate(this.#leader());
 		for (;;) {
 			yield* this.#watchRound();
-			if (ctx.monoUs() >= this.#racesFromUs) break;
 			if (ctx.random.chance(lastRoundRatio)) return;
 			const isRepairOnly = this.#faults.current !== null && ctx.random.chance(0.4);
 			this.#faults.repair();
@@ -90,7 +103,6 @@ class ElectionJudge implements Service {
 			yield* sleepBetween(ctx, { minUs: 5 * ms, maxUs: 300 * ms });
 			this.#beginFault();
 		}
-		yield* new ElectionRaces(ctx, this.#nodes, this.#questions, this.#faults).run();
 	}
 
 	#leader(): string {

@@ -4,7 +4,7 @@
  */
 import type { NodeContext, Task } from "../../core/node-api.ts";
 import type { DrawnFaults } from "./drawn-faults.ts";
-import { judgeTimer, ms, sleepBetween } from "./judging.ts";
+import { judgeTimer, ms, racesPerRun, sleepBetween } from "./judging.ts";
 import type { LeaderQuestions } from "./leader-questions.ts";
 import { electionUs } from "./leadership-invariants.ts";
 
@@ -39,26 +39,24 @@ export class ElectionRaces {
 		this.#faults = faults;
 	}
 
-	/** Runs the sequences in random order, until the run ends. */
+	/** Draws one sequence and repeats it. */
 	*run(): Task {
 		const { random } = this.#ctx;
-		const sequences = [
+		const sequence = random.pick([
 			this.#electWithStalledDisks,
 			this.#electWithSlowDisks,
 			this.#electWithSlowLinks,
 			this.#rejoinDuringQuestions,
 			this.#restartVoter,
 			this.#delayAcknowledgements,
-		];
-		for (;;) {
-			for (const sequence of random.shuffle(sequences)) {
-				this.#faults.repair();
-				yield* this.#ctx.sleep(aftermathUs, judgeTimer);
-				const leader = yield* this.#findLeader(this.#nodes, electionUs);
-				const [rival, voter] = random.shuffle(this.#nodes.filter((node) => node !== leader));
-				if (leader === null || rival === undefined || voter === undefined) continue;
-				yield* sequence.call(this, { leader, rival, voter });
-			}
+		]);
+		for (let count = 0; count < racesPerRun; count++) {
+			yield* this.#ctx.sleep(aftermathUs, judgeTimer);
+			const leader = yield* this.#findLeader(this.#nodes, electionUs);
+			const [rival, voter] = random.shuffle(this.#nodes.filter((node) => node !== leader));
+			if (leader === null || rival === undefined || voter === undefined) continue;
+			yield* sequence.call(this, { leader, rival, voter });
+			this.#faults.repair();
 		}
 	}
 

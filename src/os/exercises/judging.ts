@@ -25,12 +25,16 @@ export const nodesSetting = {
 	isBasic: true,
 } as const satisfies Setting;
 
-export const racesFromSetting = {
-	key: "racesFrom",
-	label: "Races from",
-	help: "After this time, the judge aims its faults at races that random faults rarely hit. Let other faults end by then.",
-	type: { kind: "duration", from: "1s" },
+/** Races get runs of their own. After the rounds, a failure would need all their faults just to keep its timing. */
+export const raceRunsSetting = {
+	key: "runs",
+	label: "Runs",
+	help: "A run with races has no rounds. It repeats one sequence of faults, aimed at a race that random faults rarely hit.",
+	type: { kind: "choice", choices: ["rounds", "also-races"] },
+	default: "rounds",
 } as const satisfies Setting;
+export const raceRunRatio = 0.5;
+export const racesPerRun = 5;
 
 /** A judge runs on an exact clock from the start of the run, so this is simulation time. */
 export function* sleepUntil(ctx: NodeContext, atUs: number): Task {

@@ -7,7 +7,7 @@ import { History, isAnswer, type Operation, problemText } from "../maelstrom/his
 import { foldOf, workloadInvariants } from "../maelstrom/invariants.ts";
 import { registerChecker } from "../maelstrom/register-checker.ts";
 import { findCalmPeriod, noFaults } from "./calm-periods.ts";
-import { ms, nodesSetting, racesFromSetting } from "./judging.ts";
+import { ms, nodesSetting, raceRunsSetting } from "./judging.ts";
 
 export const registerJudgeService = "exercise-register-judge";
 export const registerJudgeSettings = [
@@ -35,7 +35,7 @@ export const registerJudgeSettings = [
 		type: { kind: "choice", choices: ["steady", "stalling"] },
 		default: "steady",
 	},
-	racesFromSetting,
+	raceRunsSetting,
 ] as const satisfies readonly Setting[];
 /** Enough for 13 messages in a row at the lab's longest latency. */
 export const answerTimeoutUs = 1_000 * ms;

@@ -10,7 +10,7 @@ import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import type { RequestBody } from "../maelstrom/fact-names.ts";
 import type { DrawnFaults } from "./drawn-faults.ts";
 import { faultWanted } from "./fact-names.ts";
-import { allOf, judgeTimer, ms, sleepBetween } from "./judging.ts";
+import { allOf, judgeTimer, ms, raceRunRatio, racesPerRun, sleepBetween } from "./judging.ts";
 import { gapAfterRepair, longPause, RegisterDriver, shortPause } from "./register-driver.ts";
 import { registerInvariants, registerJudgeService, registerJudgeSettings as settings } from "./register-invariants.ts";
 import { registerRaces } from "./register-races.ts";
@@ -26,8 +26,6 @@ const interruptionDelay = { minUs: 2 * ms, maxUs: 7 * ms };
 const interruptionRatio = 0.4;
 const restartRatio = 0.5;
 const openingRatio = 0.6;
-/** The races almost double the cost of a run, and most of them catch their mistake at the first try. */
-const racesRatio = 0.5;
 /** The shares of runs that begin with sequences, and of bursts that follow them. */
 const sequenceRatios = { first: 0.6, later: 0.1 };
 /**
@@ -48,16 +46,16 @@ class RegisterJudge implements Service {
 	readonly #ctx: NodeContext;
 	readonly #nodes: readonly string[];
 	readonly #isPatient: boolean;
-	readonly #racesFromUs: number;
+	readonly #allowsRaces: boolean;
 	readonly #sequences: readonly Sequence[];
 	readonly #driver: RegisterDriver;
 	readonly #faults: DrawnFaults;
 
-	constructor(ctx: NodeContext, { nodes, opening, losses, disks, racesFromUs }: ConfigOf<typeof settings>) {
+	constructor(ctx: NodeContext, { nodes, opening, losses, disks, runs }: ConfigOf<typeof settings>) {
 		this.#ctx = ctx;
 		this.#nodes = nodes;
 		this.#isPatient = opening === "patient";
-		this.#racesFromUs = racesFromUs ?? Number.POSITIVE_INFINITY;
+		this.#allowsRaces = runs === "also-races";
 		this.#sequences = [
 			...(losses === "also-by-value" ? [hideFromOne, keepOnOne] : []),
 			...(disks === "stalling" ? [stallOneDisk] : []),
@@ -67,12 +65,22 @@ class RegisterJudge implements Service {
 		this.on = this.#driver.on;
 	}
 
-	*boot(): Task {
+	boot(): Task {
+		return this.#allowsRaces && this.#ctx.random.chance(raceRunRatio) ? this.#repeatRace() : this.#sendRounds();
+	}
+
+	*#repeatRace(): Task {
+		const ctx = this.#ctx;
+		const options = { sequences: [ctx.random.pick(registerRaces)], nodes: this.#nodes, key: ctx.random.below(keysMax) };
+		for (let count = 0; count < racesPerRun; count++) yield* runSequences(ctx, this.#driver, options);
+	}
+
+	*#sendRounds(): Task {
 		const ctx = this.#ctx;
 		const keys = Array.from({ length: keyCount }, () => ctx.random.below(keysMax));
 		yield* this.#maybeRunSequences(keys, sequenceRatios.first);
 		if (this.#isPatient && ctx.random.chance(openingRatio)) yield* this.#sendOpening(ctx.random.pick(keys));
-		while (ctx.monoUs() < this.#racesFromUs) {
+		for (;;) {
 			yield* this.#maybeRunSequences(keys, sequenceRatios.later);
 			yield* sleepBetween(ctx, ctx.random.chance(0.35) ? longPause : shortPause);
 			const key = ctx.random.pick(keys);
@@ -88,9 +96,6 @@ class RegisterJudge implements Service {
 				yield* this.#changeFaults();
 			}
 		}
-		if (!ctx.random.chance(racesRatio)) return;
-		const races = { sequences: registerRaces, count: registerRaces.length, nodes: this.#nodes };
-		for (;;) yield* runSequences(ctx, this.#driver, { ...races, key: ctx.random.pick(keys) });
 	}
 
 	*#maybeRunSequences(keys: readonly number[], ratio: number): Task {
@@ -98,7 +103,6 @@ class RegisterJudge implements Service {
 		if (this.#sequences.length === 0 || !ctx.random.chance(ratio)) return;
 		yield* runSequences(ctx, this.#driver, {
 			sequences: this.#sequences,
-			count: 2,
 			nodes: this.#nodes,
 			key: ctx.random.pick(keys),
 		});

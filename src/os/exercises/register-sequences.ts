@@ -83,22 +83,19 @@ export function* stallOneDisk(ctx: NodeContext, driver: RegisterDriver, { key, w
 	yield* sleepUntil(ctx, endUs);
 }
 
-interface SequenceOptions {
-	readonly sequences: readonly Sequence[];
-	readonly count: number;
-	readonly nodes: readonly string[];
-	readonly key: number;
-}
-
-/** Runs `count` of the sequences, each as soon as the program serves writes. It leaves no fault in force. */
+/** Runs up to two of the sequences, each as soon as the program serves writes. It leaves no fault in force. */
 export function* runSequences(
 	ctx: NodeContext,
 	driver: RegisterDriver,
-	{ sequences, count, nodes, key }: SequenceOptions,
+	{
+		sequences,
+		nodes,
+		key,
+	}: { readonly sequences: readonly Sequence[]; readonly nodes: readonly string[]; readonly key: number },
 ): Task {
 	yield* driver.repair();
 	yield* sleepBetween(ctx, shortPause);
-	for (const sequence of ctx.random.shuffle(sequences).slice(0, count)) {
+	for (const sequence of ctx.random.shuffle(sequences).slice(0, 2)) {
 		const [writer, helping, absent] = ctx.random.shuffle(nodes);
 		if (writer === undefined || helping === undefined || absent === undefined) return;
 		if (!(yield* driver.insist(writer, () => driver.drawWrite(key)))) return;
