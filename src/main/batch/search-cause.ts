@@ -10,7 +10,7 @@ import { isInsideModel } from "../../os/fault-models.ts";
 import { parseRule } from "../../shared/command/command-rule.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { Fault } from "../../shared/search/fault-kinds.ts";
-import { isTest, type SearchFailure, type SearchProgress } from "../../shared/search/search-spec.ts";
+import { isTest, type SearchFailure, type SearchProgress, timingTestsMax } from "../../shared/search/search-spec.ts";
 import { type Candidate, type Cause, describeFailure, type NeededFault } from "./search-failure.ts";
 import { type CheckedRun, failedVerdicts, type Trial } from "./search-job.ts";
 import type { SearchSetup } from "./search-setup.ts";
@@ -31,8 +31,6 @@ type Trials<Result> = Generator<TrialStep, Result, TrialResults>;
 const timeToleranceRatio = 0.1;
 /** Seeds that test whether a failure depends on the exact timing. */
 const otherSeedCount = 3;
-/** A longer list of faults gets only the general note on timing. */
-const timingTestsMax = 6;
 /** In a test, up to this many of the last faults are tried alone, each time with this many other seeds. */
 const lastFaultsMax = 2;
 const lastFaultsSeedCount = 8;

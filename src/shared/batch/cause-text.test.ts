@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { CauseFault, SearchFailure } from "../search/search-spec.ts";
-import { causeGroups, causeLines, failureHeadline } from "./cause-text.ts";
+import { causeGroups, causeLines, causeNotes, failureHeadline } from "./cause-text.ts";
 
 const fault = (line: string, origin: CauseFault["origin"], failsWithoutSeed: number | null): CauseFault => ({
 	line,
@@ -67,3 +67,16 @@ test.each(["599.000001s partition {n1 n2} {n3 n4 n5} for 1.5ms", `1s filter a b 
 		expect(causeLines(failureOf([fault(line, "added", null)]))).toEqual([line]);
 	},
 );
+
+test("a list that is too long for control runs warns that its early faults may be harmless", () => {
+	const notesOf = (count: number) => {
+		const faults = Array.from({ length: count }, (_, index) => fault(`${index}s restart a`, "scenario", null));
+		const failure: Partial<SearchFailure> = {
+			cause: { faults, unaffectedSeed: null, hasHiddenFault: false },
+			outsideModel: [],
+		};
+		return causeNotes(failure as SearchFailure);
+	};
+	expect(notesOf(6)).toEqual([]);
+	expect(notesOf(7)).toEqual([expect.stringContaining("early faults often only shift the timing")]);
+});

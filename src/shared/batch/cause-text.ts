@@ -1,7 +1,7 @@
 /** The words for the cause of a failure, shared by the command line, the window and feedback. Pure. */
 import { listText, longTimeUsMin, spanText, turningPointTime } from "../overview/turning-point-text.ts";
 import { faultKindWords } from "../search/fault-kinds.ts";
-import type { CauseFault, SearchFailure } from "../search/search-spec.ts";
+import { type CauseFault, type SearchFailure, timingTestsMax } from "../search/search-spec.ts";
 import { formatCount, tryParseDurationUs } from "../units.ts";
 
 /** A failure that was not shrunk lists all its added faults. */
@@ -126,6 +126,7 @@ export function causeGroups(failure: SearchFailure, describe: (fault: CauseFault
 /** What a reader must know besides the faults. Each note is one or two sentences. */
 export function causeNotes({ cause, outsideModel, hasNoModel }: SearchFailure): readonly string[] {
 	const unaffectedSeed = cause?.unaffectedSeed ?? null;
+	const needed = cause?.faults.filter(({ failsWithoutSeed }) => failsWithoutSeed === null) ?? [];
 	return [
 		outsideModel.length > 0 &&
 			`With its settings in this run, the service does not promise this under these faults: ${faultKindWords(outsideModel)}.`,
@@ -133,6 +134,8 @@ export function causeNotes({ cause, outsideModel, hasNoModel }: SearchFailure): 
 			"This check is a goal of the lab, not an invariant. No service promises it under added faults.",
 		unaffectedSeed !== null &&
 			`In a control run with seed ${unaffectedSeed}, the same faults do not cause this failure. So timing matters, and a fault may only shift it.`,
+		needed.length > timingTestsMax &&
+			"In such a long list, early faults often only shift the timing. Look at the last ones first.",
 		cause?.hasHiddenFault === true && "The run also has a hidden fault, which is not listed.",
 	].filter((note) => note !== false);
 }

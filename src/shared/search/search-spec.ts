@@ -194,3 +194,6 @@ export const searchProgress = z.strictObject({
 	found: searchFailure.pick({ seed: true, check: true, shows: true }).optional(),
 });
 export type SearchProgress = Infer<typeof searchProgress>;
+
+/** In a longer cause, no control run tests whether a single fault only shifts the timing. */
+export const timingTestsMax = 6;
