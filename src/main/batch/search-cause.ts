@@ -52,6 +52,12 @@ function violationNodes(run: CheckedRun | null, { nodes }: Plan): string {
 		.join(" ");
 }
 
+/** The nodes and values that a violation names, without its times. */
+function violationSubjects(run: CheckedRun | null, plan: Plan): string {
+	const withoutTimes = (failedVerdicts(run)[0]?.observed ?? "").replaceAll(/[\d.]+ ?(us|ms|s)\b/g, "");
+	return [violationNodes(run, plan), ...(withoutTimes.match(/\b\d+\b/g) ?? [])].join(" ");
+}
+
 /** A filter names a value that other seeds do not have, so they say nothing about its timing. */
 function isFilter({ command }: ScenarioFault, plan: Plan): boolean {
 	const { template } = parseRule(command.line, plan);
@@ -231,11 +237,30 @@ class CauseFinder {
 		});
 		const earlier = all.filter(({ command }) => command.atUs < this.#failedByUs);
 		const fewest = yield* follow(minimise(earlier), (lists) => this.#firstIndex(lists.map(trialOf), isSameFailure));
-		const kept = yield* this.#matchNodes({ faults, kept: fewest, trialOf, isSameFailure }, earlier, whole);
+		const similar = { faults, kept: fewest, trialOf, isSameFailure };
+		const kept =
+			(yield* this.#matchSingleFault(similar, earlier, whole)) ?? (yield* this.#matchNodes(similar, earlier, whole));
 
 		const experiment = { faults, kept, trialOf, isSameFailure };
 		const cause = yield* this.#testTiming(experiment, kept.length < earlier.length);
 		return isTest(this.#setup.spec) ? yield* this.#testLastFaults(experiment, cause) : cause;
+	}
+
+	/**
+	 * Several faults can each cause a similar failure, as when two partitions each lose a message.
+	 * @returns the fault that alone causes it with the nodes and values of the report; null if there is none
+	 */
+	*#matchSingleFault(
+		{ kept, trialOf, isSameFailure }: Experiment,
+		candidates: readonly ScenarioFault[],
+		reported: CheckedRun,
+	): Trials<readonly ScenarioFault[] | null> {
+		if (kept.length !== 1 || candidates.length === 1) return null;
+		const { plan } = this.#setup;
+		const hasSameSubjects = (run: CheckedRun | null): boolean =>
+			isSameFailure(run) && violationSubjects(run, plan) === violationSubjects(reported, plan);
+		const lists = [kept, ...candidates.filter((fault) => !kept.includes(fault)).map((fault) => [fault])];
+		return lists[yield* this.#firstIndex(lists.map(trialOf), hasSameSubjects)] ?? null;
 	}
 
 	/**
