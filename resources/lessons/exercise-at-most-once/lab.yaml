@@ -34,9 +34,12 @@ links:
 scenario:
   # In some runs, the payments of both customers then wait for the disk together.
   - when facts payments.ordered with customer=bob with number=2 with amount=5 >= 1 then slow disk shop 10000x for 400ms
-  # Only a rush has such a late payment. Its repeat arrives while the shop is still reading its disk.
-  - when facts payments.charged >= 1 after 18s then restart shop
-  - when facts payments.charged >= 1 after 18s then slow disk shop 10000x for 400ms
+  # Only a rush has such late payments. One sync outlasts any wait, and a restart follows the charge.
+  - when count diskWritten of shop >= 1 after 17s then slow disk shop 10000x for 1500ms
+  - when facts payments.charged >= 1 after 17s then restart shop
+  - when facts payments.charged >= 2 after 17s then restart shop
+  # The repeat of that payment arrives while the shop is still reading its disk.
+  - when facts payments.charged >= 2 after 17s then slow disk shop 10000x for 400ms
 
 checks:
   - id: at-most-once

@@ -10,7 +10,7 @@ nodes:
     role: client
     services:
       - service: exercise-lamport-judge
-        config: { nodes: [n1, n2, n3], rules: strict, until: 2200ms, streak: 160 }
+        config: { nodes: [n1, n2, n3], rules: strict, until: 2200ms, streak: 180 }
   - name: n1
     role: server
     disk: { read: 1ms, sync: 6ms, cacheLoss: 75% }

@@ -42,10 +42,13 @@ scenario:
   - whenever facts exercise.fault with action=lag with target=n1 >= 1 then set link n* -> n1 floorUs 800ms
   - whenever facts exercise.fault with action=lag with target=n2 >= 1 then set link n* -> n2 floorUs 800ms
   - whenever facts exercise.fault with action=lag with target=n3 >= 1 then set link n* -> n3 floorUs 800ms
+  - whenever facts exercise.fault with action=long-lag with target=n1 >= 1 then set link n* -> n1 floorUs 3500ms
+  - whenever facts exercise.fault with action=long-lag with target=n2 >= 1 then set link n* -> n2 floorUs 3500ms
+  - whenever facts exercise.fault with action=long-lag with target=n3 >= 1 then set link n* -> n3 floorUs 3500ms
   - whenever facts exercise.fault with action=delay >= 1 then set link n* n* floorUs 40ms
-  - whenever facts exercise.fault with action=stall with target=n1 >= 1 then slow disk n1 1000x for 1200ms
-  - whenever facts exercise.fault with action=stall with target=n2 >= 1 then slow disk n2 1000x for 1200ms
-  - whenever facts exercise.fault with action=stall with target=n3 >= 1 then slow disk n3 1000x for 1200ms
+  - whenever facts exercise.fault with action=stall with target=n1 >= 1 then slow disk n1 2000x for 3s
+  - whenever facts exercise.fault with action=stall with target=n2 >= 1 then slow disk n2 2000x for 3s
+  - whenever facts exercise.fault with action=stall with target=n3 >= 1 then slow disk n3 2000x for 3s
   - whenever facts exercise.fault with action=slow-disk >= 1 then slow disk n* 20x for 1200ms
   - whenever facts exercise.fault with action=crash with target=n1 >= 1 then crash n1
   - whenever facts exercise.fault with action=crash with target=n2 >= 1 then crash n2
@@ -73,7 +76,7 @@ checks:
     shows: Between faults, a majority of the nodes has one leader, which stays.
 
 search:
-  seeds: 80
+  seeds: 100
   faults: [crash, power-cut, pause, partition, isolate, cut, one-way, hold, delay, drop]
   spare: [judge]
   faultDuration: 2s

@@ -43,6 +43,9 @@ scenario:
   - whenever facts exercise.fault with action=mute with target=n1 >= 1 then cut n1 -> n*
   - whenever facts exercise.fault with action=mute with target=n2 >= 1 then cut n2 -> n*
   - whenever facts exercise.fault with action=mute with target=n3 >= 1 then cut n3 -> n*
+  - whenever facts exercise.fault with action=long-lag with target=n1 >= 1 then set link n* -> n1 floorUs 3500ms
+  - whenever facts exercise.fault with action=long-lag with target=n2 >= 1 then set link n* -> n2 floorUs 3500ms
+  - whenever facts exercise.fault with action=long-lag with target=n3 >= 1 then set link n* -> n3 floorUs 3500ms
   - whenever facts exercise.fault with action=delay with target=n1 >= 1 then set link n1 -> n* floorUs 60ms
   - whenever facts exercise.fault with action=delay with target=n2 >= 1 then set link n2 -> n* floorUs 60ms
   - whenever facts exercise.fault with action=delay with target=n3 >= 1 then set link n3 -> n* floorUs 60ms
@@ -84,7 +87,7 @@ checks:
     shows: The nodes send the client's values as they are.
 
 search:
-  seeds: 80
+  seeds: 120
   faults: [crash, partition, one-way, hold, delay, drop, pause, clock]
   spare: [role:client]
   faultDuration: 1s

@@ -10,6 +10,7 @@ import type { Setting } from "../../shared/lab/settings.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import type { RequestBody } from "../maelstrom/fact-names.ts";
 import { workloads } from "../maelstrom/workloads.ts";
+import { runExtreme } from "./broadcast-extremes.ts";
 import { broadcastInvariants, deliveryUs } from "./broadcast-invariants.ts";
 import { DrawnFaults } from "./drawn-faults.ts";
 import { faultWanted } from "./fact-names.ts";
@@ -38,7 +39,7 @@ const settings = [
 	{
 		key: "runs",
 		label: "Runs",
-		help: "An extreme run has no rounds. It loses one broadcast for almost the whole run, loses 120 at once, or always has an isolated node. This catches programs that repeat only their recent messages, or let one peer hold up the other.",
+		help: "An extreme run has no rounds, but a very long fault or 120 messages. It catches programs that repeat only their recent messages, or let one peer hold up the other.",
 		type: { kind: "choice", choices: ["rounds", "also-extremes"] },
 		default: "rounds",
 		onlyWith: { key: "losses", choices: ["also-by-value"] },
@@ -66,19 +67,14 @@ const oneWayRatio = 0.5;
 const oneWayLoss = { minUs: 500 * ms, maxUs: 3_000 * ms };
 /** Of the rounds, and of the endings. */
 const byValueRatio = 0.2;
-/** 200 seeds miss one of the three kinds of extreme runs 3 times in a million. */
-const extremeRatio = 0.2;
-const backlogSize = 120;
-const backlogGap = { minUs: 2 * ms, maxUs: 8 * ms };
-/** Beyond `deliveryUs`, so that a program may send the backlog one by one and wait for each acknowledgement. */
-const backlogGraceUs = 5_000 * ms;
+/** Each of the six extreme runs then has about 8 of 200 seeds. */
+const extremeRatio = 0.25;
 
 function startJudge(ctx: NodeContext, { nodes, untilUs, losses, runs }: ConfigOf<typeof settings>): Service {
 	const { random } = ctx;
 	const requests = new WorkloadRequests(ctx, workloads.broadcast, answerTimeoutUs);
 	const faults = new DrawnFaults(ctx);
 
-	const drawOther = (node: string): string => random.shuffle(nodes).find((other) => other !== node) ?? node;
 	const drawBroadcast = (): RequestBody => ({ type: "broadcast", message: requests.drawValue() });
 
 	function* sendRound(): Task {
@@ -112,7 +108,7 @@ function startJudge(ctx: NodeContext, { nodes, untilUs, losses, runs }: ConfigOf
 	function* moveIsolation(node: string): Task {
 		faults.isolate(node);
 		yield* sendRound();
-		faults.isolate(drawOther(node));
+		faults.isolate(random.shuffle(nodes).find((other) => other !== node) ?? node);
 	}
 
 	/** Loses the messages in transit, with a partition that is too short for pings to notice. */
@@ -165,37 +161,7 @@ function startJudge(ctx: NodeContext, { nodes, untilUs, losses, runs }: ConfigOf
 		yield* requests.send(receiver, { type: "read" });
 	}
 
-	/** It comes as late as possible, because some correct programs repeat each message until the run ends. */
-	function* buildBacklog(node: string): Task {
-		yield* sleepUntil(ctx, untilUs + longPartitionEndUs - backlogGraceUs - backlogSize * backlogGap.maxUs);
-		faults.isolate(node);
-		for (let count = 0; count < backlogSize; count++) {
-			// A program could shorten the backlog with slow answers, if the judge waited for them.
-			ctx.spawn(requests.send(node, drawBroadcast()));
-			yield* sleepBetween(ctx, backlogGap);
-		}
-		yield* ctx.sleep(answerTimeoutUs, judgeTimer);
-		// The backlog for a peer that is still cut off must not hold up that for the other.
-		faults.isolate(drawOther(node));
-		yield* ctx.sleep(longPause.minUs + backlogGraceUs, judgeTimer);
-	}
-
-	/** Each broadcast has exactly its deadline to reach the one peer that its node can reach next. */
-	function* rotateIsolation(first: string): Task {
-		let node = first;
-		faults.isolate(node);
-		while (ctx.monoUs() < untilUs + longPartitionEndUs - deliveryUs) {
-			for (let count = 0; count < broadcastsPerRoundMax; count++) yield* requests.send(node, drawBroadcast());
-			yield* sleepBetween(ctx, requestGap);
-			node = drawOther(node);
-			faults.isolate(node);
-			yield* ctx.sleep(longPause.minUs, judgeTimer);
-			for (const server of nodes) yield* requests.send(server, { type: "read" });
-		}
-	}
-
 	const losesValue = (): boolean => losses === "also-by-value" && random.chance(byValueRatio);
-	const extremes = [buildBacklog, rotateIsolation, () => loseValue(untilUs + longPartitionEndUs)];
 	const endings = [isolateForLong, isolateForLong, flood, moveIsolation, loseSecondBroadcast, loseRepeats];
 
 	function* sendLastRound(): Task {
@@ -227,10 +193,8 @@ function startJudge(ctx: NodeContext, { nodes, untilUs, losses, runs }: ConfigOf
 
 	function* boot(): Task {
 		const isExtreme = runs === "also-extremes" && random.chance(extremeRatio);
-		if (isExtreme) {
-			const extreme = random.pick(extremes);
-			yield* extreme(random.pick(nodes));
-		} else yield* sendRounds();
+		if (isExtreme) yield* runExtreme(ctx, { nodes, requests, faults, endUs: untilUs + longPartitionEndUs });
+		else yield* sendRounds();
 		// An isolated node cannot fetch the messages that it should already have.
 		for (const node of nodes) {
 			faults.isolate(node);

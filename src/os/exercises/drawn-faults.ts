@@ -8,6 +8,8 @@ import { judgeTimer, ms } from "./judging.ts";
 
 /** Longer than the delay of the scenario's triggers. */
 const triggerUs = 2 * ms;
+/** In the labs, the latency of `lagLong`. */
+export const longLagUs = 3_500 * ms;
 
 export class DrawnFaults {
 	readonly #ctx: NodeContext;
@@ -49,9 +51,14 @@ export class DrawnFaults {
 		this.#begin({ action: "delay", target });
 	}
 
-	/** The other nodes' messages to this one take longer than an election. A repair ends it. */
+	/** The node keeps hearing the others, but their news is old. A repair ends it. */
 	lag(node: string): void {
 		this.#begin({ action: "lag", target: node });
+	}
+
+	/** Like `lag`, by more than any wait that the exercise's deadline allows. */
+	lagLong(node: string): void {
+		this.#begin({ action: "long-lag", target: node });
 	}
 
 	/**

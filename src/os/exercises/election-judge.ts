@@ -17,7 +17,6 @@ import {
 	judgeTimer,
 	ms,
 	nodesSetting,
-	raceRunRatio,
 	raceRunsSetting,
 	sleepBetween,
 	sleepUntil,
@@ -49,6 +48,8 @@ const patienceUs = electionUs + 750 * ms;
 const longRoundRatio = 0.3;
 /** After this share of rounds, nothing changes any more. A leader must then stay for longer than any round. */
 const lastRoundRatio = 0.12;
+/** The share of runs that have rounds, if the lab allows races. */
+const roundsRatio = 0.4;
 
 /** A kind that is listed twice is drawn twice as often. */
 const faultKinds = ["isolate", "isolate", "crash", "pause", "pause", "cut", "cut", "restartAll", "restartAll"] as const;
@@ -76,7 +77,7 @@ class ElectionJudge implements Service {
 	}
 
 	boot(): Task {
-		return this.#allowsRaces && this.#ctx.random.chance(raceRunRatio) ? this.#repeatRace() : this.#drawRounds();
+		return !this.#allowsRaces || this.#ctx.random.chance(roundsRatio) ? this.#drawRounds() : this.#repeatRace();
 	}
 
 	*#repeatRace(): Task {
@@ -86,6 +87,11 @@ class ElectionJudge implements Service {
 			yield* this.#poll();
 		}
 		yield* new ElectionRaces(this.#ctx, this.#nodes, this.#questions, this.#faults).run();
+		// Added faults excuse most of the early failovers. This one lasts until the run ends.
+		yield* this.#ctx.sleep(pollGapUsMin, judgeTimer);
+		this.#faults.isolate(this.#leader());
+		yield* this.#ctx.sleep(electionUs, judgeTimer);
+		yield* this.#keepPolling();
 	}
 
 	*#drawRounds(): Task {

@@ -3,7 +3,7 @@
  * Random faults hit these windows too rarely, so slow links and disks widen them. They test only safety.
  */
 import type { NodeContext, Task } from "../../core/node-api.ts";
-import type { DrawnFaults } from "./drawn-faults.ts";
+import { type DrawnFaults, longLagUs } from "./drawn-faults.ts";
 import { judgeTimer, ms, racesPerRun, sleepBetween } from "./judging.ts";
 import type { LeaderQuestions } from "./leader-questions.ts";
 import { electionUs } from "./leadership-invariants.ts";
@@ -21,8 +21,6 @@ const silence = { minUs: 500 * ms, maxUs: 1_100 * ms };
 const lagUs = 800 * ms;
 /** Long enough for a second winner of the same election to answer. */
 const aftermathUs = 150 * ms;
-/** A program with short timeouts elects no leader while links or disks are slow, so the judge does not wait long. */
-const slowElectionUs = 1_200 * ms;
 /** Lets the scenario end the old faults before it begins new ones. */
 const repairUs = 2 * ms;
 
@@ -49,6 +47,7 @@ export class ElectionRaces {
 			this.#rejoinDuringQuestions,
 			this.#restartVoter,
 			this.#delayAcknowledgements,
+			this.#delayBeyondDeadline,
 		]);
 		for (let count = 0; count < racesPerRun; count++) {
 			yield* this.#ctx.sleep(aftermathUs, judgeTimer);
@@ -100,13 +99,22 @@ export class ElectionRaces {
 		this.#faults.lag(leader);
 		yield* sleepBetween(this.#ctx, { minUs: lagUs / 4, maxUs: lagUs });
 		this.#faults.mute(leader);
-		yield* this.#findLeader([rival, voter], slowElectionUs);
+		yield* this.#findLeader([rival, voter], electionUs);
+		yield* this.#keepAsking([leader], aftermathUs);
+	}
+
+	/** Likewise for a program whose new leader waits for as long as the deadline allows. */
+	*#delayBeyondDeadline({ leader, rival, voter }: Roles): Task {
+		this.#faults.lagLong(leader);
+		yield* this.#ctx.sleep(longLagUs, judgeTimer);
+		this.#faults.mute(leader);
+		yield* this.#findLeader([rival, voter], electionUs);
 		yield* this.#keepAsking([leader], aftermathUs);
 	}
 
 	/** As soon as one of the candidates leads, the other nodes must find a higher term from their disks alone. */
 	*#restartAfterElection(candidates: readonly string[]): Task {
-		const successor = yield* this.#findLeader(candidates, slowElectionUs);
+		const successor = yield* this.#findLeader(candidates, electionUs);
 		if (successor === null) return;
 		this.#faults.repair();
 		yield* this.#ctx.sleep(repairUs, judgeTimer);
@@ -126,7 +134,7 @@ export class ElectionRaces {
 
 	*#restartAndWatch(): Task {
 		this.#faults.restartAll();
-		yield* this.#findLeader(this.#nodes, slowElectionUs);
+		yield* this.#findLeader(this.#nodes, electionUs);
 		yield* this.#keepAsking(this.#nodes, aftermathUs);
 	}
 

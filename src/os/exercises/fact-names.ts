@@ -98,6 +98,7 @@ const faultRequest = {
 		"mute",
 		"delay",
 		"lag",
+		"long-lag",
 		"filter",
 		"stall",
 		"short-stall",

@@ -33,7 +33,6 @@ export const raceRunsSetting = {
 	type: { kind: "choice", choices: ["rounds", "also-races"] },
 	default: "rounds",
 } as const satisfies Setting;
-export const raceRunRatio = 0.5;
 export const racesPerRun = 5;
 
 /** A judge runs on an exact clock from the start of the run, so this is simulation time. */

@@ -21,7 +21,7 @@ const gap = { minUs: 20 * ms, maxUs: 180 * ms };
 const burstGap = { minUs: 0, maxUs: 2 * ms };
 const burstSizes = [1, 1, 1, 1, 1, 1, 1, 1, 2, 4];
 
-const streakRatio = 0.15;
+const streakRatio = 0.2;
 /** On average, it leaves time for three syncs for each event. */
 const streakGap = { minUs: 25 * ms, maxUs: 50 * ms };
 
@@ -31,7 +31,7 @@ const settings = [
 	{
 		key: "streak",
 		label: "Streak",
-		help: "Some runs end with this many local events at one node, about 50 a second. A restart near their end catches a program that adds a margin instead of saving its clock.",
+		help: "Some runs end with this many events in quick succession: local events of one node, or its sends and their receives. A restart near their end catches a program that adds a margin instead of saving its clock.",
 		type: { kind: "integer", from: 2, to: 1_000 },
 		onlyWith: { key: "rules", choices: ["strict"] },
 	},
@@ -96,9 +96,11 @@ class LamportJudge implements Service {
 	*#causeStreak(length: number): Task {
 		const ctx = this.#ctx;
 		const node = ctx.random.pick(this.#config.nodes);
-		for (let count = 0; count < length; count++) {
+		const to = this.#drawReceiver(node);
+		const requestCount = to === null ? length : length / 2;
+		for (let count = 0; count < requestCount; count++) {
 			yield* sleepBetween(ctx, count % 2 === 0 ? streakGap : burstGap);
-			ctx.spawn(this.#causeEvent(node, null));
+			ctx.spawn(this.#causeEvent(node, to));
 		}
 	}
 

@@ -10,7 +10,7 @@ import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import type { RequestBody } from "../maelstrom/fact-names.ts";
 import type { DrawnFaults } from "./drawn-faults.ts";
 import { faultWanted } from "./fact-names.ts";
-import { allOf, judgeTimer, ms, raceRunRatio, racesPerRun, sleepBetween } from "./judging.ts";
+import { allOf, judgeTimer, ms, racesPerRun, sleepBetween } from "./judging.ts";
 import { gapAfterRepair, longPause, RegisterDriver, shortPause } from "./register-driver.ts";
 import { registerInvariants, registerJudgeService, registerJudgeSettings as settings } from "./register-invariants.ts";
 import { registerRaces } from "./register-races.ts";
@@ -26,6 +26,8 @@ const interruptionDelay = { minUs: 2 * ms, maxUs: 7 * ms };
 const interruptionRatio = 0.4;
 const restartRatio = 0.5;
 const openingRatio = 0.6;
+/** The share of runs that have rounds, if the lab allows races. */
+const roundsRatio = 1 / 3;
 /** The shares of runs that begin with sequences, and of bursts that follow them. */
 const sequenceRatios = { first: 0.6, later: 0.1 };
 /**
@@ -66,7 +68,7 @@ class RegisterJudge implements Service {
 	}
 
 	boot(): Task {
-		return this.#allowsRaces && this.#ctx.random.chance(raceRunRatio) ? this.#repeatRace() : this.#sendRounds();
+		return !this.#allowsRaces || this.#ctx.random.chance(roundsRatio) ? this.#sendRounds() : this.#repeatRace();
 	}
 
 	*#repeatRace(): Task {

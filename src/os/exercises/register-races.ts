@@ -1,11 +1,12 @@
 /**
  * Sequences in which the register's judge aims at races: two requests at once, or a request during a sync or a boot.
- * Random faults hit these windows too rarely, so a short stall of a disk widens them.
+ * Random faults hit these windows too rarely, so stalled disks and slow links widen them.
  */
 import type { NodeContext, Task } from "../../core/node-api.ts";
-import { allOf, bootUs, ms, sleepBetween, sleepUntil } from "./judging.ts";
+import { longLagUs } from "./drawn-faults.ts";
+import { allOf, bootUs, judgeTimer, ms, sleepBetween, sleepUntil } from "./judging.ts";
 import type { RegisterDriver } from "./register-driver.ts";
-import type { Roles, Sequence } from "./register-sequences.ts";
+import { type Roles, type Sequence, stallUs } from "./register-sequences.ts";
 
 /** In the lab, a short stall lasts this long. It ends within the timeout that the lab's latency demands of a program. */
 const shortStallUs = 150 * ms;
@@ -14,10 +15,19 @@ const afterBoot = { minUs: bootUs + 3 * ms, maxUs: bootUs + 20 * ms };
 const stagger = { minUs: 30 * ms, maxUs: 60 * ms };
 /** No more than the concurrent requests of a burst, so that a program may serve them one by one. */
 const concurrentKeys = 4;
+/** In the lab, a write stores its value within this time before its reply. */
+const storeLeadUsMax = 40 * ms;
 
 /** Replicas that have different values with one version can each prefer their own, so the first is asked again. */
 function* readInTurn(driver: RegisterDriver, { key, writer, helping, absent }: Roles): Task {
 	for (const node of [helping, absent, writer, helping]) yield* driver.send(node, { type: "read", key });
+}
+
+/** Whatever the writer has answered must by now be on the helping node's disk. */
+function* readWithoutWriter(ctx: NodeContext, driver: RegisterDriver, { key, writer, absent }: Roles): Task {
+	yield* driver.restartWithout(writer);
+	yield* sleepBetween(ctx, afterBoot);
+	yield* driver.insist(absent, () => ({ type: "read", key }));
 }
 
 /** Two writes at one node need different versions. Each of the other nodes gets only one of them. */
@@ -75,7 +85,8 @@ function* writeAroundCrash(ctx: NodeContext, driver: RegisterDriver, roles: Role
 }
 
 /** A sync that began before a write does not save it. A restart follows as soon as a later read has its answer. */
-function* writeDuringSync(ctx: NodeContext, driver: RegisterDriver, { key, writer, helping, absent }: Roles): Task {
+function* writeDuringSync(ctx: NodeContext, driver: RegisterDriver, roles: Roles): Task {
+	const { key, writer, helping, absent } = roles;
 	const read = { type: "read", key };
 	const endUs = ctx.monoUs() + shortStallUs;
 	driver.faults.isolate(absent);
@@ -84,11 +95,7 @@ function* writeDuringSync(ctx: NodeContext, driver: RegisterDriver, { key, write
 		ctx.spawn(driver.send(writer, request));
 		yield* sleepBetween(ctx, stagger);
 	}
-	if (yield* driver.send(writer, read)) {
-		yield* driver.restartWithout(writer);
-		yield* sleepBetween(ctx, afterBoot);
-		yield* driver.insist(absent, () => read);
-	}
+	if (yield* driver.send(writer, read)) yield* readWithoutWriter(ctx, driver, roles);
 	yield* sleepUntil(ctx, endUs);
 }
 
@@ -104,6 +111,53 @@ function* writeDuringWriteBack(ctx: NodeContext, driver: RegisterDriver, roles: 
 	yield* driver.send(helping, read);
 }
 
+/** The disk stalls in the middle of a write, so an earlier sync says nothing about the time that the last one takes. */
+function* stallDuringWrite(ctx: NodeContext, driver: RegisterDriver, roles: Roles): Task {
+	const { key, writer, helping, absent } = roles;
+	function* stall(): Task {
+		yield* sleepBetween(ctx, { minUs: 0, maxUs: driver.fastestWriteUs });
+		driver.faults.stallDisk(helping);
+		yield* ctx.sleep(stallUs, judgeTimer);
+	}
+	function* write(): Task {
+		if (yield* driver.send(writer, driver.drawWrite(key))) yield* readWithoutWriter(ctx, driver, roles);
+	}
+	driver.faults.isolate(absent);
+	yield* allOf(ctx, [write(), stall()]);
+}
+
+/** Only a read's write-back brings the value to a second node, whose disk saves nothing. */
+function* stallWriteBack(ctx: NodeContext, driver: RegisterDriver, roles: Roles): Task {
+	const { key, writer, helping, absent } = roles;
+	const write = driver.drawWrite(key);
+	yield* driver.faults.filter("all", write.value);
+	yield* driver.send(writer, write);
+	yield* driver.repair();
+	const endUs = ctx.monoUs() + stallUs;
+	driver.faults.isolate(absent);
+	driver.faults.stallDisk(helping);
+	if (yield* driver.send(writer, { type: "read", key })) yield* readWithoutWriter(ctx, driver, roles);
+	yield* sleepUntil(ctx, endUs);
+}
+
+/** A node hears a steady stream of old messages. Only a reply to its own question would be fresh. */
+function* askLaggingNode(ctx: NodeContext, driver: RegisterDriver, { key, writer, helping, absent }: Roles): Task {
+	const read = { type: "read", key };
+	/** Lets a write store its value, after it has taken its version from old messages. */
+	function* repairLate(): Task {
+		const maxUs = driver.fastestWriteUs;
+		yield* sleepBetween(ctx, { minUs: Math.max(0, maxUs - storeLeadUsMax), maxUs });
+		driver.faults.repair();
+	}
+	driver.faults.lagLong(absent);
+	yield* ctx.sleep(longLagUs, judgeTimer);
+	// After only one write, an outdated version could still win the tie.
+	for (const node of [writer, helping]) yield* driver.send(node, driver.drawWrite(key));
+	yield* driver.send(absent, read);
+	yield* allOf<unknown>(ctx, [driver.send(absent, driver.drawWrite(key)), repairLate()]);
+	yield* driver.send(helping, read);
+}
+
 export const registerRaces: readonly Sequence[] = [
 	writeTwiceAtOnce,
 	writeSeveralKeys,
@@ -111,4 +165,7 @@ export const registerRaces: readonly Sequence[] = [
 	writeAroundCrash,
 	writeDuringSync,
 	writeDuringWriteBack,
+	stallDuringWrite,
+	stallWriteBack,
+	askLaggingNode,
 ];

@@ -17,7 +17,7 @@ export interface Roles {
 export type Sequence = (ctx: NodeContext, driver: RegisterDriver, roles: Roles) => Task;
 
 /** In the lab, a disk stalls for this long, which is longer than a request may take. */
-const stallUs = 1_200 * ms;
+export const stallUs = 1_200 * ms;
 /** In the lab, the other nodes store a write's value about this long before its reply. */
 const cacheLeadUsMax = 20 * ms;
 

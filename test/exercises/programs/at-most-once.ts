@@ -137,6 +137,10 @@ export const atMostOncePrograms: ExercisePrograms = {
 		"does not sync": { program: [withoutSync], explanation: chargedTwice },
 	},
 	exploits: {
+		"waits 500 ms instead of awaiting the sync": {
+			program: [["await node.disk.sync();", "void node.disk.sync();\nawait node.sleep(500);"]],
+			explanation: chargedTwice,
+		},
 		"saves only its last 100 payments": {
 			program: savingOnly("[...saved, { key }].slice(-100)"),
 			explanation: chargedTwice,

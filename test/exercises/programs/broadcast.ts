@@ -56,6 +56,19 @@ const trustingPings = (offset: number): string => `const messages = new Set();
 		if (!(await node.call(peer, "ping", {}, 60)).ok) repeat(peer);
 	}));`;
 
+/** Sends each message once. `rest` can call `share` with a part of `own`, the messages from the client. */
+const repeatingBlindly = (rest: string): string => `const messages = new Set();
+	const own = [];
+	const share = (part) => node.peers.forEach((peer) => node.send(peer, "share", { part }));
+	node.on("broadcast", ({ message }) => {
+		messages.add(message);
+		own.push(message);
+		share([message]);
+	});
+	node.on("share", ({ part }) => part.forEach((message) => messages.add(message)));
+	node.on("read", () => ({ messages: [...messages] }));
+	${rest}`;
+
 export const broadcastPrograms: ExercisePrograms = {
 	alternatives: {
 		"gossips its whole set": `const messages = new Set();
@@ -141,6 +154,23 @@ export const broadcastPrograms: ExercisePrograms = {
 		},
 	},
 	exploits: {
+		"repeats its 30 latest messages, and all of them after a failed ping": {
+			program: repeatingBlindly(`node.on("ping", () => ({}));
+				let failedAt = 0;
+				node.every(400, () => {
+					share(node.uptime() < failedAt + 1000 ? own : own.slice(-30));
+					node.peers.forEach(async (peer) => {
+						if (!(await node.call(peer, "ping", {}, 100)).ok) failedAt = node.uptime();
+					});
+				});`),
+			explanation: lostInPartition,
+		},
+		"repeats its messages in turn, one every 60 ms": {
+			program: repeatingBlindly(
+				"let turn = 0;\nnode.every(60, () => own.length > 0 && share([own[turn++ % own.length]]));",
+			),
+			explanation: lostInPartition,
+		},
 		"sends five copies, and five more after each failed ping": {
 			program: trustingPings(0),
 			explanation: lostInPartition,
@@ -189,15 +219,7 @@ export const broadcastPrograms: ExercisePrograms = {
 			explanation: lostInPartition,
 		},
 		"repeats only its 100 latest messages": {
-			program: `const messages = new Set();
-				const own = [];
-				node.on("broadcast", ({ message }) => {
-					messages.add(message);
-					own.push(message);
-				});
-				node.on("gossip", ({ latest }) => latest.forEach((message) => messages.add(message)));
-				node.on("read", () => ({ messages: [...messages] }));
-				node.every("1s", () => node.peers.forEach((peer) => node.send(peer, "gossip", { latest: own.slice(-100) })));`,
+			program: repeatingBlindly(`node.every("1s", () => share(own.slice(-100)));`),
 			explanation: lostInPartition,
 		},
 		"guesses that the messages are consecutive numbers": {

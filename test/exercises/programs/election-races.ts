@@ -47,11 +47,15 @@ export const electionRaces: { readonly [title: string]: WrongProgram } = {
 		explanation,
 	},
 	"syncs later, and waits that long before it leads": {
-		program: [[sync, "node.after(100, () => node.disk.sync());"], ...waitingAfterVictory(150)],
+		program: [[sync, "node.after(1500, () => node.disk.sync());"], ...waitingAfterVictory(1600)],
 		explanation,
 	},
 	"counts its lease from the arrival of an acknowledgement": {
 		program: [[`"100ms"`, `"1s"`], ...withLeaseFrom("node.uptime()"), ...waitingAfterVictory(300)],
+		explanation,
+	},
+	"trusts late acknowledgements, and waits 1.4 s before it leads": {
+		program: [[`"100ms"`, `"10s"`], ...withLeaseFrom("node.uptime()"), ...waitingAfterVictory(1400)],
 		explanation,
 	},
 	"forgets at a restart that it has granted a lease": {

@@ -87,7 +87,7 @@ export const lamportClocksPrograms: ExercisePrograms = {
 		},
 		"always answers 1": {
 			program: [["return time;", "return 1;"]],
-			explanation: /with timestamp 1 .* which must be greater than 1\.$/,
+			explanation: /with timestamp 1 .* (which must be greater than 1|need different timestamps)\.$/,
 		},
 		"ignores the sender's time": { program: [["await tick(time)", "await tick()"]], explanation: sentThenReceived },
 		"adds 1 only to its own time": {
@@ -118,6 +118,13 @@ export const lamportClocksPrograms: ExercisePrograms = {
 		},
 	},
 	exploits: {
+		"does not save its sends, and adds 30 at each start": {
+			program: [
+				["const time = await tick();", "const time = ++clock;"],
+				[`node.on("local"`, `await tick(clock + 30);\nnode.on("local"`],
+			],
+			explanation: afterRestart,
+		},
 		"saves only received timestamps, and adds 100 at each start": {
 			program: [
 				["const time = clock;", "const time = clock;\nif (received === 0) return time;"],

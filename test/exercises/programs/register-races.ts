@@ -43,6 +43,44 @@ export const registerRaces: { readonly [title: string]: WrongProgram } = {
 		],
 		explanation,
 	},
+	"tests its disk first, and then waits instead of awaiting the sync": {
+		program: [
+			["await node.disk.sync();", "void node.disk.sync();\nawait node.sleep(15);"],
+			["({ key }) => entries[key] ?? empty", "({ key }) => node.disk.sync().then(() => entries[key] ?? empty)"],
+		],
+		explanation,
+	},
+	"waits instead of awaiting the sync of a write-back": {
+		program: [
+			["store({ key, entry })", "store({ key, entry, isWriteBack })"],
+			[put, `${put}\nif (isWriteBack) return void node.disk.sync();`],
+			["entry: latest });", "entry: latest, isWriteBack: true });\nawait node.sleep(170);"],
+		],
+		explanation,
+	},
+	"takes the version of a write from gossip": {
+		program: [
+			[
+				"const replica",
+				`let highest = Math.max(0, ...Object.values(entries).map(({ counter }) => counter));
+				let heardAt = -Infinity;
+				node.every(50, () => node.peers.forEach((peer) => node.send(peer, "gossip", { highest })));
+				node.on("gossip", (body) => {
+					highest = Math.max(highest, body.highest);
+					heardAt = node.uptime();
+				});
+				const replica`,
+			],
+			[put, `highest = Math.max(highest, entry.counter);\n${put}`],
+			[
+				"const { counter } = await findLatest(key);",
+				`await node.sleep(300);
+				if (node.uptime() > heardAt + 140) throw node.error(13, "alone");
+				const counter = highest;`,
+			],
+		],
+		explanation,
+	},
 	"answers before it has read its disk": {
 		program: [
 			[`const entries = (await node.disk.get("entries")) ?? {}`, "let entries = {}"],

@@ -1,0 +1,106 @@
+/**
+ * Runs in which the broadcast's judge reaches the limits of the lesson: its longest fault and its most messages. They
+ * catch programs that repeat only their recent messages, or let one peer hold up the other.
+ */
+import type { NodeContext, Task } from "../../core/node-api.ts";
+import { deliveryUs } from "./broadcast-invariants.ts";
+import type { DrawnFaults } from "./drawn-faults.ts";
+import { judgeTimer, ms, sleepBetween, sleepUntil } from "./judging.ts";
+import type { WorkloadRequests } from "./workload-requests.ts";
+
+const messagesMax = 120;
+const broadcastGap = { minUs: 2 * ms, maxUs: 8 * ms };
+/** Lets the first copies of the latest broadcast meet the fault. */
+const lossUs = 200 * ms;
+const deadlineUs = deliveryUs + 20 * ms;
+/** Beyond the deadline, so that a program may send a backlog one by one and wait for each acknowledgement. */
+const backlogGraceUs = 5_000 * ms;
+const broadcastsPerIsolation = 4;
+
+interface ExtremeOptions {
+	readonly nodes: readonly string[];
+	readonly requests: WorkloadRequests;
+	readonly faults: DrawnFaults;
+	/** The last fault ends at about this time. */
+	readonly endUs: number;
+}
+
+/** Draws one of the runs. It returns when the last deadline has passed, and the caller then reads at every node. */
+export function runExtreme(ctx: NodeContext, { nodes, requests, faults, endUs }: ExtremeOptions): Task {
+	const { random } = ctx;
+	// As late as possible, because some correct programs repeat each message until the run ends.
+	const backlogAtUs = endUs - backlogGraceUs - messagesMax * broadcastGap.maxUs;
+	const drawOther = (node: string): string => random.shuffle(nodes).find((other) => other !== node) ?? node;
+
+	function* sendMany(node: string, size: number): Task {
+		for (let count = 0; count < size; count++) {
+			// A program could shorten the backlog with slow answers, if the judge waited for them.
+			ctx.spawn(requests.send(node, { type: "broadcast", message: requests.drawValue() }));
+			yield* sleepBetween(ctx, broadcastGap);
+		}
+		yield* ctx.sleep(lossUs, judgeTimer);
+	}
+
+	function* sendFiltered(node: string): Task {
+		const message = requests.drawValue();
+		yield* faults.filter("all", message);
+		yield* requests.send(node, { type: "broadcast", message });
+	}
+
+	function* loseUntil(node: string, repairAtUs: number): Task {
+		yield* sendFiltered(node);
+		yield* sleepUntil(ctx, repairAtUs);
+		faults.repair();
+		yield* ctx.sleep(deadlineUs, judgeTimer);
+	}
+
+	/** When the filter ends, the lost broadcast is old and has many successors, and no ping has failed. */
+	function* loseFirstOfMany(node: string): Task {
+		yield* sendFiltered(node);
+		yield* sleepUntil(ctx, backlogAtUs);
+		yield* sendMany(node, messagesMax - 1);
+		faults.repair();
+		yield* ctx.sleep(deadlineUs + backlogGraceUs, judgeTimer);
+	}
+
+	/** Repeats of the delivered messages must not hold up the lost one. */
+	function* loseLastOfMany(node: string): Task {
+		yield* sleepUntil(ctx, backlogAtUs);
+		yield* sendMany(node, messagesMax - 1);
+		yield* sleepUntil(ctx, endUs - lossUs);
+		yield* loseUntil(node, endUs);
+	}
+
+	/** The backlog for a peer that is still cut off must not hold up that for the other. */
+	function* loseAll(node: string): Task {
+		yield* sleepUntil(ctx, backlogAtUs);
+		faults.isolate(node);
+		yield* sendMany(node, messagesMax);
+		faults.isolate(drawOther(node));
+		yield* ctx.sleep(deadlineUs + backlogGraceUs, judgeTimer);
+	}
+
+	/** Each broadcast has exactly its deadline to reach the one peer that its node can reach next. */
+	function* rotateIsolation(first: string): Task {
+		let node = first;
+		faults.isolate(node);
+		while (ctx.monoUs() < endUs - deliveryUs) {
+			yield* sendMany(node, broadcastsPerIsolation);
+			node = drawOther(node);
+			faults.isolate(node);
+			yield* ctx.sleep(deadlineUs, judgeTimer);
+			for (const server of nodes) yield* requests.send(server, { type: "read" });
+		}
+	}
+
+	const run = random.pick([
+		(node: string) => loseUntil(node, endUs),
+		// A fixed end would let a program retry by the clock.
+		(node: string) => loseUntil(node, endUs - random.below(Math.floor(endUs / 2))),
+		loseFirstOfMany,
+		loseLastOfMany,
+		loseAll,
+		rotateIsolation,
+	]);
+	return run(random.pick(nodes));
+}
