@@ -14,6 +14,7 @@ import { isTest, type SearchFailure, type SearchProgress, timingTestsMax } from 
 import { type Candidate, type Cause, describeFailure, type NeededFault } from "./search-failure.ts";
 import { type CheckedRun, failedVerdicts, type Trial } from "./search-job.ts";
 import type { SearchSetup } from "./search-setup.ts";
+import { violationNodes, violationPattern, violationValues } from "./violation-parts.ts";
 
 /** Asks for the first of these runs for which `isWanted` is true. Only the failed check is watched. */
 export interface TrialStep {
@@ -39,37 +40,10 @@ const startOf = (fault: NeededFault): number => ("added" in fault ? fault.added.
 
 const hasFailed = (run: CheckedRun | null): boolean => failedVerdicts(run).length > 0;
 
-function violationWords(run: CheckedRun | null): readonly string[] {
-	const text = failedVerdicts(run)[0]?.observed ?? "";
-	return text.replaceAll(/"[^"]*"/g, "").split(/[\s,.:;()]+/);
-}
-
-/** The nodes that a violation names, in its order. */
-function violationNodes(run: CheckedRun | null, { nodes }: Plan): string {
-	const names = new Set(nodes.map(({ name }) => name));
-	return violationWords(run)
-		.filter((word) => names.has(word))
-		.join(" ");
-}
-
-/** The nodes and values that a violation names, without its times. */
-function violationSubjects(run: CheckedRun | null, plan: Plan): string {
-	const withoutTimes = (failedVerdicts(run)[0]?.observed ?? "").replaceAll(/[\d.]+ ?(us|ms|s)\b/g, "");
-	return [violationNodes(run, plan), ...(withoutTimes.match(/\b\d+\b/g) ?? [])].join(" ");
-}
-
 /** A filter names a value that other seeds do not have, so they say nothing about its timing. */
 function isFilter({ command }: ScenarioFault, plan: Plan): boolean {
 	const { template } = parseRule(command.line, plan);
 	return template.kind === "setLink" && template.property === "filter";
-}
-
-/** The words of a violation, without its numbers, names and values. */
-function violationPattern(run: CheckedRun | null, { nodes }: Plan): string {
-	const variable = new Set([...nodes.map(({ name }) => name), "and", "us", "ms", "s"]);
-	return violationWords(run)
-		.filter((word) => /^[a-z]+$/i.test(word) && !variable.has(word))
-		.join(" ");
 }
 
 /** Lists with one fault in place of all message faults. A test reports only faults that it drew. */
@@ -251,14 +225,16 @@ class CauseFinder {
 	 * @returns the fault that alone causes it with the nodes and values of the report; null if there is none
 	 */
 	*#matchSingleFault(
-		{ kept, trialOf, isSameFailure }: Experiment,
+		{ kept, trialOf }: Experiment,
 		candidates: readonly ScenarioFault[],
 		reported: CheckedRun,
 	): Trials<readonly ScenarioFault[] | null> {
-		if (kept.length !== 1 || candidates.length === 1) return null;
+		const namesValues = this.#found.check.invariant !== null && violationValues(reported) !== "";
+		if (!namesValues || kept.length !== 1 || candidates.length === 1) return null;
 		const { plan } = this.#setup;
+		// The values identify the failure, even if it shows sooner without the other faults.
 		const hasSameSubjects = (run: CheckedRun | null): boolean =>
-			isSameFailure(run) && violationSubjects(run, plan) === violationSubjects(reported, plan);
+			[violationPattern, violationNodes, violationValues].every((part) => part(run, plan) === part(reported, plan));
 		const lists = [kept, ...candidates.filter((fault) => !kept.includes(fault)).map((fault) => [fault])];
 		return lists[yield* this.#firstIndex(lists.map(trialOf), hasSameSubjects)] ?? null;
 	}
