@@ -34,6 +34,8 @@ links:
 scenario:
   # In some runs, the payments of both customers then wait for the disk together.
   - when facts payments.ordered with customer=bob with number=2 with amount=5 >= 1 then slow disk shop 10000x for 400ms
+  # The amounts are random, so a rush has restarts at random times, each just after the shop has asked the bank.
+  - whenever facts payments.ordered with amount=5 >= 20 wait 15ms then restart shop
   # Only a rush has such late payments. One sync outlasts any wait, and a restart follows the charge.
   - when count diskWritten of shop >= 1 after 17s then slow disk shop 10000x for 1500ms
   - when facts payments.charged >= 1 after 17s then restart shop

@@ -15,6 +15,10 @@ const lossUs = 200 * ms;
 const deadlineUs = deliveryUs + 20 * ms;
 /** Beyond the deadline, so that a program may send a backlog one by one and wait for each acknowledgement. */
 const backlogGraceUs = 5_000 * ms;
+/** The lesson gives no grace to a backlog of up to 40 messages. */
+const successorsMax = 39;
+/** A backlog comes late, because some correct programs repeat each message until the run ends. */
+const backlogSpreadUs = 5_000 * ms;
 const broadcastsPerIsolation = 4;
 
 interface ExtremeOptions {
@@ -28,8 +32,8 @@ interface ExtremeOptions {
 /** Draws one of the runs. It returns when the last deadline has passed, and the caller then reads at every node. */
 export function runExtreme(ctx: NodeContext, { nodes, requests, faults, endUs }: ExtremeOptions): Task {
 	const { random } = ctx;
-	// As late as possible, because some correct programs repeat each message until the run ends.
-	const backlogAtUs = endUs - backlogGraceUs - messagesMax * broadcastGap.maxUs;
+	const backlogAtUsMax = endUs - backlogGraceUs - messagesMax * broadcastGap.maxUs;
+	const backlogAtUs = backlogAtUsMax - random.below(backlogSpreadUs);
 	const drawOther = (node: string): string => random.shuffle(nodes).find((other) => other !== node) ?? node;
 
 	function* sendMany(node: string, size: number): Task {
@@ -63,12 +67,16 @@ export function runExtreme(ctx: NodeContext, { nodes, requests, faults, endUs }:
 		yield* ctx.sleep(deadlineUs + backlogGraceUs, judgeTimer);
 	}
 
-	/** Repeats of the delivered messages must not hold up the lost one. */
-	function* loseLastOfMany(node: string): Task {
+	/** The lost broadcast has a random position and time. Repeats of the delivered ones must not hold it up. */
+	function* loseOneOfMany(node: string): Task {
+		const successorCount = random.below(successorsMax + 1);
 		yield* sleepUntil(ctx, backlogAtUs);
-		yield* sendMany(node, messagesMax - 1);
-		yield* sleepUntil(ctx, endUs - lossUs);
-		yield* loseUntil(node, endUs);
+		yield* sendMany(node, messagesMax - 1 - successorCount);
+		yield* ctx.sleep(backlogGraceUs, judgeTimer);
+		yield* sendFiltered(node);
+		yield* sendMany(node, successorCount);
+		faults.repair();
+		yield* ctx.sleep(deadlineUs, judgeTimer);
 	}
 
 	/** The backlog for a peer that is still cut off must not hold up that for the other. */
@@ -98,7 +106,7 @@ export function runExtreme(ctx: NodeContext, { nodes, requests, faults, endUs }:
 		// A fixed end would let a program retry by the clock.
 		(node: string) => loseUntil(node, endUs - random.below(Math.floor(endUs / 2))),
 		loseFirstOfMany,
-		loseLastOfMany,
+		loseOneOfMany,
 		loseAll,
 		rotateIsolation,
 	]);

@@ -41,7 +41,7 @@ export class ElectionRaces {
 	*run(): Task {
 		const { random } = this.#ctx;
 		const sequence = random.pick([
-			this.#electWithStalledDisks,
+			this.#electWithStalledDisk,
 			this.#electWithSlowDisks,
 			this.#electWithSlowLinks,
 			this.#rejoinDuringQuestions,
@@ -59,11 +59,11 @@ export class ElectionRaces {
 		}
 	}
 
-	/** No disk saves a vote, so no node may win. If one does, a restart makes its voter forget the term. */
-	*#electWithStalledDisks({ leader, rival, voter }: Roles): Task {
+	/** Only one of the two disks saves a vote, so no node may win. If one does, the other disk forgets the term. */
+	*#electWithStalledDisk({ leader, rival, voter }: Roles): Task {
 		this.#faults.isolate(leader);
-		for (const node of [rival, voter]) this.#faults.stallDisk(node);
-		yield* this.#restartAfterElection([rival, voter]);
+		this.#faults.stallDisk(voter);
+		yield* this.#restartAfterElection({ leader, rival, voter });
 	}
 
 	/** A second request for a vote arrives while the first vote is being saved. */
@@ -91,7 +91,7 @@ export class ElectionRaces {
 		yield* sleepBetween(this.#ctx, silence);
 		this.#faults.isolate(leader);
 		this.#faults.restart(voter);
-		yield* this.#restartAfterElection([rival, voter]);
+		yield* this.#restartAfterElection({ leader, rival, voter });
 	}
 
 	/** Old acknowledgements still reach the leader after its successor was elected. They must not extend a lease. */
@@ -112,16 +112,15 @@ export class ElectionRaces {
 		yield* this.#keepAsking([leader], aftermathUs);
 	}
 
-	/** As soon as one of the candidates leads, the other nodes must find a higher term from their disks alone. */
-	*#restartAfterElection(candidates: readonly string[]): Task {
-		const successor = yield* this.#findLeader(candidates, electionUs);
+	/** As soon as the rival or the voter leads, the voter's disk alone must keep that term from being used again. */
+	*#restartAfterElection({ leader, rival, voter }: Roles): Task {
+		const successor = yield* this.#findLeader([rival, voter], electionUs);
 		if (successor === null) return;
 		this.#faults.repair();
 		yield* this.#ctx.sleep(repairUs, judgeTimer);
-		this.#faults.isolate(successor);
+		this.#faults.isolate(rival);
 		this.#faults.restartAll();
-		const others = this.#nodes.filter((node) => node !== successor);
-		yield* this.#findLeader(others, electionUs);
+		yield* this.#findLeader([leader, voter], electionUs);
 	}
 
 	*#rejoinOverSlowLinks(node: string): Task {

@@ -68,18 +68,22 @@ class RegisterJudge implements Service {
 	}
 
 	boot(): Task {
-		return !this.#allowsRaces || this.#ctx.random.chance(roundsRatio) ? this.#sendRounds() : this.#repeatRace();
+		const { random } = this.#ctx;
+		const keys = Array.from({ length: keyCount }, () => random.below(keysMax));
+		const hasRounds = !this.#allowsRaces || random.chance(roundsRatio);
+		return hasRounds ? this.#sendRounds(keys) : this.#repeatRace(random.pick(keys));
 	}
 
-	*#repeatRace(): Task {
+	*#repeatRace(key: number): Task {
 		const ctx = this.#ctx;
-		const options = { sequences: [ctx.random.pick(registerRaces)], nodes: this.#nodes, key: ctx.random.below(keysMax) };
+		const options = { sequences: [ctx.random.pick(registerRaces)], nodes: this.#nodes, key };
 		for (let count = 0; count < racesPerRun; count++) yield* runSequences(ctx, this.#driver, options);
+		// In some sequences, a correct program answers no read.
+		yield* this.#driver.insist(ctx.random.pick(this.#nodes), () => ({ type: "read", key }));
 	}
 
-	*#sendRounds(): Task {
+	*#sendRounds(keys: readonly number[]): Task {
 		const ctx = this.#ctx;
-		const keys = Array.from({ length: keyCount }, () => ctx.random.below(keysMax));
 		yield* this.#maybeRunSequences(keys, sequenceRatios.first);
 		if (this.#isPatient && ctx.random.chance(openingRatio)) yield* this.#sendOpening(ctx.random.pick(keys));
 		for (;;) {

@@ -149,8 +149,8 @@ export const atMostOncePrograms: ExercisePrograms = {
 			program: savingOnly("[...saved, { key, at: node.now() }].filter(({ at }) => at > node.now() - 15000)"),
 			explanation: chargedTwice,
 		},
-		"saves no payment after the added faults have ended": {
-			program: savingOnly("node.now() < 4000 ? [...saved, { key }] : saved"),
+		"saves no payment between the added faults and the last restarts": {
+			program: savingOnly("node.now() < 4000 || node.now() > 16900 ? [...saved, { key }] : saved"),
 			explanation: chargedTwice,
 		},
 		"writes a dozen copies instead of calling sync": { program: copyingInsteadOfSync, explanation: chargedTwice },

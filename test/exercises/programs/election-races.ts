@@ -46,6 +46,10 @@ export const electionRaces: { readonly [title: string]: WrongProgram } = {
 		],
 		explanation,
 	},
+	"awaits the sync as a candidate, but not as a voter": {
+		program: [["vote = from;\n      await save();", "vote = from;\nvoid save();"]],
+		explanation,
+	},
 	"syncs later, and waits that long before it leads": {
 		program: [[sync, "node.after(1500, () => node.disk.sync());"], ...waitingAfterVictory(1600)],
 		explanation,
