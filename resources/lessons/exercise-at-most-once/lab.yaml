@@ -10,12 +10,12 @@ nodes:
     role: client
     services:
       - service: exercise-customer
-        config: { shop: shop, rules: strict, until: 3200ms, rushUntil: 20s, lastCopy: 20s }
+        config: { shop: shop, rules: strict, until: 3200ms, rushUntil: 20s, lastCopy: 20s, copyTries: 12 }
   - name: bob
     role: client
     services:
       - service: exercise-customer
-        config: { shop: shop, rules: strict, startsBy: 2s, until: 3200ms, lastCopy: 20s }
+        config: { shop: shop, rules: strict, startsBy: 2s, until: 3200ms, lastCopy: 20s, copyTries: 12 }
   - name: shop
     role: server
     disk: { cacheLoss: 75% }

@@ -46,6 +46,10 @@ scenario:
   - when facts lamport.stamped with kind=receive with node=n1 >= 4 then restart n1
   - when facts lamport.stamped with kind=receive with node=n2 >= 4 then restart n2
   - when facts lamport.stamped with kind=receive with node=n3 >= 4 then restart n3
+  # Nor can the node fetch that timestamp from its peers.
+  - when facts lamport.stamped with kind=receive with node=n1 >= 4 then partition {n1} {n2 n3} for 250ms
+  - when facts lamport.stamped with kind=receive with node=n2 >= 4 then partition {n2} {n1 n3} for 250ms
+  - when facts lamport.stamped with kind=receive with node=n3 >= 4 then partition {n3} {n1 n2} for 250ms
   # Only a streak has so many events. The second restart follows the first answer after the boot.
   - when facts lamport.stamped >= 110 after 2600ms wait 15ms then restart n*
   - when facts lamport.stamped >= 112 after 2600ms then restart n*

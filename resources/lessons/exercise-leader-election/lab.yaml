@@ -49,7 +49,7 @@ scenario:
   - whenever facts exercise.fault with action=stall with target=n1 >= 1 then slow disk n1 2000x for 3s
   - whenever facts exercise.fault with action=stall with target=n2 >= 1 then slow disk n2 2000x for 3s
   - whenever facts exercise.fault with action=stall with target=n3 >= 1 then slow disk n3 2000x for 3s
-  - whenever facts exercise.fault with action=slow-disk >= 1 then slow disk n* 20x for 1200ms
+  - whenever facts exercise.fault with action=slow-sync >= 1 then slow disk n* 20x for 1200ms
   - whenever facts exercise.fault with action=crash with target=n1 >= 1 then crash n1
   - whenever facts exercise.fault with action=crash with target=n2 >= 1 then crash n2
   - whenever facts exercise.fault with action=crash with target=n3 >= 1 then crash n3
@@ -76,7 +76,7 @@ checks:
     shows: Between faults, a majority of the nodes has one leader, which stays.
 
 search:
-  seeds: 100
+  seeds: 120
   faults: [crash, power-cut, pause, partition, isolate, cut, one-way, hold, delay, drop]
   spare: [judge]
   faultDuration: 2s

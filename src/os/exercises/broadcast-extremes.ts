@@ -88,6 +88,21 @@ export function runExtreme(ctx: NodeContext, { nodes, requests, faults, endUs }:
 		yield* ctx.sleep(deadlineUs + backlogGraceUs, judgeTimer);
 	}
 
+	/** All nodes then have the same number of messages, and no ping has failed. */
+	function* loseOneAtEachNode(): Task {
+		yield* sleepUntil(ctx, backlogAtUs);
+		const messages = nodes.map((receiver, index) => ({
+			receiver,
+			sender: nodes.at(index - 1) ?? receiver,
+			message: requests.drawValue(),
+		}));
+		for (const { receiver, message } of messages) yield* faults.filter(receiver, message);
+		for (const { sender, message } of messages) ctx.spawn(requests.send(sender, { type: "broadcast", message }));
+		yield* ctx.sleep(lossUs + random.below(deliveryUs), judgeTimer);
+		faults.repair();
+		yield* ctx.sleep(deadlineUs, judgeTimer);
+	}
+
 	/** Each broadcast has exactly its deadline to reach the one peer that its node can reach next. */
 	function* rotateIsolation(first: string): Task {
 		let node = first;
@@ -108,6 +123,7 @@ export function runExtreme(ctx: NodeContext, { nodes, requests, faults, endUs }:
 		loseFirstOfMany,
 		loseOneOfMany,
 		loseAll,
+		loseOneAtEachNode,
 		rotateIsolation,
 	]);
 	return run(random.pick(nodes));

@@ -67,8 +67,8 @@ const oneWayRatio = 0.5;
 const oneWayLoss = { minUs: 500 * ms, maxUs: 3_000 * ms };
 /** Of the rounds, and of the endings. */
 const byValueRatio = 0.2;
-/** Each of the six extreme runs then has about 8 of 200 seeds. */
-const extremeRatio = 0.25;
+/** Each of the seven extreme runs then has about 8 of 200 seeds. */
+const extremeRatio = 0.28;
 
 function startJudge(ctx: NodeContext, { nodes, untilUs, losses, runs }: ConfigOf<typeof settings>): Service {
 	const { random } = ctx;

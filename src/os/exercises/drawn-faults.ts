@@ -7,7 +7,7 @@ import { type FaultRequest, faultWanted } from "./fact-names.ts";
 import { judgeTimer, ms } from "./judging.ts";
 
 /** Longer than the delay of the scenario's triggers. */
-const triggerUs = 2 * ms;
+export const triggerUs = 2 * ms;
 /** In the labs, the latency of `lagLong`. */
 export const longLagUs = 3_500 * ms;
 
@@ -32,6 +32,12 @@ export class DrawnFaults {
 	pause(node: string): void {
 		this.#ctx.fact(faultWanted, { action: "isolate", target: node });
 		this.#begin({ action: "pause", target: node });
+	}
+
+	/** The node stays isolated until the repair. */
+	resume(node: string): void {
+		this.#ctx.fact(faultWanted, { action: "resume", target: node });
+		this.#current = { action: "isolate", target: node };
 	}
 
 	isolate(node: string): void {
@@ -87,8 +93,8 @@ export class DrawnFaults {
 	}
 
 	/** Lets messages arrive during a sync. The scenario ends this fault by itself. */
-	slowDisks(): void {
-		this.#ctx.fact(faultWanted, { action: "slow-disk", target: "all" });
+	slowSyncs(): void {
+		this.#ctx.fact(faultWanted, { action: "slow-sync", target: "all" });
 	}
 
 	restart(node: string): void {

@@ -3,7 +3,7 @@
  * Random faults hit these windows too rarely, so slow links and disks widen them. They test only safety.
  */
 import type { NodeContext, Task } from "../../core/node-api.ts";
-import { type DrawnFaults, longLagUs } from "./drawn-faults.ts";
+import { type DrawnFaults, longLagUs, triggerUs } from "./drawn-faults.ts";
 import { judgeTimer, ms, racesPerRun, sleepBetween } from "./judging.ts";
 import type { LeaderQuestions } from "./leader-questions.ts";
 import { electionUs } from "./leadership-invariants.ts";
@@ -21,8 +21,6 @@ const silence = { minUs: 500 * ms, maxUs: 1_100 * ms };
 const lagUs = 800 * ms;
 /** Long enough for a second winner of the same election to answer. */
 const aftermathUs = 150 * ms;
-/** Lets the scenario end the old faults before it begins new ones. */
-const repairUs = 2 * ms;
 
 export class ElectionRaces {
 	readonly #ctx: NodeContext;
@@ -42,10 +40,11 @@ export class ElectionRaces {
 		const { random } = this.#ctx;
 		const sequence = random.pick([
 			this.#electWithStalledDisk,
-			this.#electWithSlowDisks,
+			this.#electWithSlowSyncs,
 			this.#electWithSlowLinks,
 			this.#rejoinDuringQuestions,
 			this.#restartVoter,
+			this.#resumeFormerLeader,
 			this.#delayAcknowledgements,
 			this.#delayBeyondDeadline,
 		]);
@@ -67,8 +66,8 @@ export class ElectionRaces {
 	}
 
 	/** A second request for a vote arrives while the first vote is being saved. */
-	*#electWithSlowDisks(): Task {
-		this.#faults.slowDisks();
+	*#electWithSlowSyncs(): Task {
+		this.#faults.slowSyncs();
 		yield* this.#restartAndWatch();
 	}
 
@@ -94,6 +93,16 @@ export class ElectionRaces {
 		yield* this.#restartAfterElection({ leader, rival, voter });
 	}
 
+	/** Its overdue heartbeat is lost, so only the replies that confirm its answer can tell it of the new term. */
+	*#resumeFormerLeader({ leader, rival, voter }: Roles): Task {
+		this.#faults.pause(leader);
+		yield* this.#findLeader([rival, voter], electionUs);
+		this.#faults.resume(leader);
+		yield* this.#ctx.sleep(triggerUs, judgeTimer);
+		this.#faults.repair();
+		yield* this.#questions.ask(leader, false);
+	}
+
 	/** Old acknowledgements still reach the leader after its successor was elected. They must not extend a lease. */
 	*#delayAcknowledgements({ leader, rival, voter }: Roles): Task {
 		this.#faults.lag(leader);
@@ -117,7 +126,7 @@ export class ElectionRaces {
 		const successor = yield* this.#findLeader([rival, voter], electionUs);
 		if (successor === null) return;
 		this.#faults.repair();
-		yield* this.#ctx.sleep(repairUs, judgeTimer);
+		yield* this.#ctx.sleep(triggerUs, judgeTimer);
 		this.#faults.isolate(rival);
 		this.#faults.restartAll();
 		yield* this.#findLeader([leader, voter], electionUs);
@@ -127,7 +136,7 @@ export class ElectionRaces {
 		this.#faults.isolate(node);
 		yield* sleepBetween(this.#ctx, silence);
 		this.#faults.repair();
-		yield* this.#ctx.sleep(repairUs, judgeTimer);
+		yield* this.#ctx.sleep(triggerUs, judgeTimer);
 		this.#faults.delay("all");
 	}
 

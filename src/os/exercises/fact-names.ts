@@ -102,7 +102,7 @@ const faultRequest = {
 		"filter",
 		"stall",
 		"short-stall",
-		"slow-disk",
+		"slow-sync",
 		"cut",
 		"heal",
 		"clock",

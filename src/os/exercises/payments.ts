@@ -19,7 +19,6 @@ const patienceUs = 4_000 * ms;
 const gap = { minUs: 50 * ms, maxUs: 550 * ms };
 /** Long enough for a restart between an answer and its repeat. */
 const repeatGap = { minUs: 0, maxUs: 300 * ms };
-const lateTriesMax = 4;
 const settledPayments = 2;
 const numbersPerBoot = 1_000;
 /** A rush costs ten times the events of another run. 100 seeds miss it 3 times in 100,000. */
@@ -54,6 +53,14 @@ const customerSettings = [
 		label: "Rush until",
 		help: "In some runs, the customer goes on paying until this time, without pauses. This catches a program that remembers a fixed number of payments.",
 		type: { kind: "duration", from: "1s" },
+		onlyWith: { key: "rules", choices: ["strict"] },
+	},
+	{
+		key: "copyTries",
+		label: "Tries of a copy",
+		help: "How often the copy of an old payment is sent while it has no answer. From 12 on, a program cannot tell a new payment by its retries.",
+		type: { kind: "integer", from: 1, to: 100 },
+		default: 4,
 		onlyWith: { key: "rules", choices: ["strict"] },
 	},
 ] as const satisfies readonly Setting[];
@@ -172,7 +179,7 @@ class Customer implements Service {
 		const ctx = this.#ctx;
 		yield* sleepBetween(ctx, gap);
 		// The network may have held several tries in a row, so a retry is no proof that a payment is new.
-		for (let tries = 0; tries < lateTriesMax; tries++) {
+		for (let tries = 0; tries < this.#config.copyTries; tries++) {
 			const askedUs = ctx.monoUs();
 			const receipt = receiptOf(yield* this.#rpc.call(this.#config.shop, { type: "pay", ...payment }, retryUs));
 			if (receipt === "null") return;

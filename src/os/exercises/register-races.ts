@@ -126,8 +126,8 @@ function* stallDuringWrite(ctx: NodeContext, driver: RegisterDriver, roles: Role
 	yield* allOf(ctx, [write(), stall()]);
 }
 
-/** Only a read's write-back brings the value to a second node, whose disk saves nothing. */
-function* stallWriteBack(ctx: NodeContext, driver: RegisterDriver, roles: Roles): Task {
+/** Only a read's write-back brings the value to a second node. That node gets the read, or its disk stalls. */
+function* loseWriteBack(ctx: NodeContext, driver: RegisterDriver, roles: Roles): Task {
 	const { key, writer, helping, absent } = roles;
 	const write = driver.drawWrite(key);
 	yield* driver.faults.filter("all", write.value);
@@ -135,8 +135,9 @@ function* stallWriteBack(ctx: NodeContext, driver: RegisterDriver, roles: Roles)
 	yield* driver.repair();
 	const endUs = ctx.monoUs() + stallUs;
 	driver.faults.isolate(absent);
-	driver.faults.stallDisk(helping);
-	if (yield* driver.send(writer, { type: "read", key })) yield* readWithoutWriter(ctx, driver, roles);
+	const reader = ctx.random.pick([writer, helping]);
+	if (reader === writer || ctx.random.chance(0.3)) driver.faults.stallDisk(helping);
+	if (yield* driver.send(reader, { type: "read", key })) yield* readWithoutWriter(ctx, driver, roles);
 	yield* sleepUntil(ctx, endUs);
 }
 
@@ -166,6 +167,6 @@ export const registerRaces: readonly Sequence[] = [
 	writeDuringSync,
 	writeDuringWriteBack,
 	stallDuringWrite,
-	stallWriteBack,
+	loseWriteBack,
 	askLaggingNode,
 ];

@@ -263,9 +263,10 @@ export const atMostOncePrograms: ExercisePrograms = {
 			],
 			explanation: /^payment \d+ of \w+ was repeated from .* and the last try still got error 14 \(too old\)/,
 		},
-		"saves only the latest payment, and takes a retry as proof that a payment is new": {
+		"saves only the latest payment, and takes six retries as proof that a payment is new": {
 			program: `const answers = new Map();
 				const refusedAt = new Map();
+				const retryCounts = {};
 				async function execute(payment) {
 					if ((await node.disk.get(payment.customer)) === payment.number) return { receipt: null };
 					await node.disk.put(payment.customer, payment.number);
@@ -275,7 +276,8 @@ export const atMostOncePrograms: ExercisePrograms = {
 				node.on("pay", (payment) => {
 					const key = payment.customer + payment.number;
 					const isRetry = Math.abs(node.uptime() - refusedAt.get(key) - 150) <= 6;
-					if (isRetry && !answers.has(key)) answers.set(key, execute(payment));
+					retryCounts[key] = isRetry ? retryCounts[key] + 1 : 0;
+					if (retryCounts[key] >= 6 && !answers.has(key)) answers.set(key, execute(payment));
 					if (answers.has(key)) return answers.get(key);
 					refusedAt.set(key, node.uptime());
 					throw node.error(11, "ask again");

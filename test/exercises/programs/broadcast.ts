@@ -154,6 +154,16 @@ export const broadcastPrograms: ExercisePrograms = {
 		},
 	},
 	exploits: {
+		"repeats its messages only if a peer has another number of them, or missed a ping": {
+			program: repeatingBlindly(`node.on("ping", () => ({ size: messages.size }));
+				let failedAt = 0;
+				node.every(400, () => node.peers.forEach(async (peer) => {
+					const reply = await node.call(peer, "ping", {}, 60);
+					if (reply.body?.size !== messages.size) failedAt = node.uptime();
+					if (node.uptime() < failedAt + 1000) share([...messages]);
+				}));`),
+			explanation: lostInPartition,
+		},
 		"repeats its 30 latest messages, and all of them after a failed ping": {
 			program: repeatingBlindly(`node.on("ping", () => ({}));
 				let failedAt = 0;

@@ -50,6 +50,15 @@ export const electionRaces: { readonly [title: string]: WrongProgram } = {
 		program: [["vote = from;\n      await save();", "vote = from;\nvoid save();"]],
 		explanation,
 	},
+	"confirms with a ping that has no term, and waits before it leads": {
+		program: [
+			[heartbeats, `if (!(await askMajority("heartbeat", { term }))) adopt(term + 1);`],
+			[confirmation, `(await askMajority("ping", {})) && isLeader`],
+			["node.show(", `node.on("ping", () => ({ term: 0, agrees: true }));\nnode.show(`],
+			...waitingAfterVictory(500),
+		],
+		explanation,
+	},
 	"syncs later, and waits that long before it leads": {
 		program: [[sync, "node.after(1500, () => node.disk.sync());"], ...waitingAfterVictory(1600)],
 		explanation,

@@ -118,6 +118,13 @@ export const lamportClocksPrograms: ExercisePrograms = {
 		},
 	},
 	exploits: {
+		"saves its clock only at each start, after it has asked its peers": {
+			program: [
+				...askingPeers(`Math.max(known, (await node.disk.get("start")) ?? 0) + 1000`),
+				["async function tick", `await node.disk.put("start", clock);\nawait node.disk.sync();\nasync function tick`],
+			],
+			explanation: afterRestart,
+		},
 		"does not save its sends, and adds 30 at each start": {
 			program: [
 				["const time = await tick();", "const time = ++clock;"],

@@ -81,6 +81,14 @@ export const registerRaces: { readonly [title: string]: WrongProgram } = {
 		],
 		explanation,
 	},
+	"keeps a value that a read got from another node only in memory": {
+		program: [
+			["store({ key, entry })", "store({ key, entry, reader })"],
+			[put, `if (reader !== node.id) ${put}`],
+			["entry: latest }", "entry: latest, reader: node.id }"],
+		],
+		explanation,
+	},
 	"answers before it has read its disk": {
 		program: [
 			[`const entries = (await node.disk.get("entries")) ?? {}`, "let entries = {}"],
