@@ -23,7 +23,7 @@ import {
 	linkProperties,
 	takeLinkProperty,
 } from "../link-properties.ts";
-import { percentText } from "../wording.ts";
+import { percentText, timeText } from "../wording.ts";
 
 type Item = MenuItem<LinkAddress & LinkSetting>;
 
@@ -174,6 +174,7 @@ const setLink: CommandDescriptor<"link", LinkSetting, "linkChanged"> = {
 	active: { link: findChangedSettings },
 	describe(link, { property, value }) {
 		if (property === "filter" && value !== null && value !== 0) return `${link} drops ${filteredMessages(value)}`;
+		if (property === "floorUs" && value !== null) return `${link} gets a latency of ${timeText(value)}`;
 		if (value === null || (property !== "lossRatio" && property !== "duplicateRatio")) return null;
 		return `${link} ${property === "lossRatio" ? "loses" : "duplicates"} ${percentText(value)} of its messages`;
 	},

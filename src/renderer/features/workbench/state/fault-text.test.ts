@@ -11,6 +11,7 @@ test.each([
 	["250ms crash a", "At 250 ms, a crashes and stays down."],
 	["1s cut a -> b", "At 1 s, the link from a to b is cut."],
 	["1s set link a b lossRatio 0.3 for 1s", "At 1 s, the link between a and b loses 30% of its messages for 1 s."],
+	["1s set link a -> b floorUs 800ms", "At 1 s, the link from a to b gets a latency of 800 ms."],
 	["1s clock a -2s", "At 1 s, the clock of a jumps 2 s back."],
 	["1s delay a#4 300ms", "At 1 s, message #4 from a is delayed by 300 ms."],
 	["1s heal all", "At 1 s, the network is healed."],
