@@ -45,12 +45,15 @@ function FailedCheck({ check, shows }: Pick<SearchFailure, "check" | "shows">): 
 
 function Failure({ failure }: { readonly failure: SearchFailure }): ReactElement {
 	const { batches } = useApp();
-	const { observed, atUs, commands, drawnFaults } = failure;
+	const { observed, evidence, atUs, commands, drawnFaults } = failure;
+	const time = turningPointTime(atUs);
 	const faults = causeLines(failure);
 	return (
 		<>
 			<FailedCheck {...failure} />
-			<p>{labels.observed(turningPointTime(atUs), observed)}</p>
+			<p>
+				{evidence === undefined ? labels.observed(time, observed) : labels.observedInRun({ time, evidence, observed })}
+			</p>
 			<p>
 				{failureHeadline(failure)}. {failsUnchanged(failure) && faults.length > 0 && labels.scenarioFaults}
 				{commands.length > 0 && drawnFaults > commands.length && labels.shrunk(drawnFaults)}

@@ -119,6 +119,8 @@ export const batchStrings = {
 		outcome: "Outcome of the search",
 		found: "Failure found",
 		observed: (time: string, observed: string) => `Failed at ${time}. Observed: ${observed}`,
+		observedInRun: ({ time, evidence, observed }: Readonly<Record<"time" | "evidence" | "observed", string>>) =>
+			`At ${time}: ${evidence}. Observed by the end of the run: ${observed}`,
 		shrunk: (drawn: number) => `The first failing run had ${plural(drawn, "added fault")}.`,
 		scenarioFaults: "It needs these faults of the scenario:",
 		noFaults: "It fails without any added fault.",
