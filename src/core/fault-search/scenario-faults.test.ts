@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { labPlan } from "../../../test/support/lab-run.ts";
 import { parseScheduled } from "../../shared/command/command-grammar.ts";
-import { scenarioFaults, storyWith } from "./scenario-faults.ts";
+import { findInterruption, scenarioFaults, storyWith } from "./scenario-faults.ts";
 
 const plan = labPlan("tickets");
 const storyOf = (lines: readonly string[]) => lines.map((line, index) => parseScheduled(`${index}s ${line}`, plan));
@@ -32,4 +32,19 @@ test("a repair stays while one of its faults does, and a question to a node alwa
 	]);
 	const all = scenarioFaults(story, plan);
 	expect(storyWith(story, { all, kept: all.slice(2) }).map((one) => story.indexOf(one))).toEqual([2, 3, 5]);
+});
+
+test.each<[readonly string[], ReturnType<typeof findInterruption>]>([
+	[
+		["partition {server} {client-1}", "partition {server} {client-2}", "heal all"],
+		{ atUs: 1_000_000, by: "partition" },
+	],
+	[["partition {server} {client-1}", "heal all", "partition {server} {client-2}"], undefined],
+	[["cut client-1 server for 3s", "crash server", "heal all"], { atUs: 2_000_000, by: "repair" }],
+	[["cut client-1 server for 1s", "heal all"], undefined],
+	[["crash server for 5s", "heal all", "restart client-1", "restart server"], { atUs: 3_000_000, by: "repair" }],
+	[["crash server client-1 for 5s", "restart server"], undefined],
+])("the first fault of %j has the interruption %j", (lines, expected) => {
+	const story = storyOf(lines);
+	expect(findInterruption(scenarioFaults(story, plan)[0]!, story, plan)).toEqual(expected);
 });

@@ -8,6 +8,7 @@ import { targetsOf } from "../../shared/command/command-resolution.ts";
 import { formatRule, parseRule, type Rule } from "../../shared/command/command-rule.ts";
 import { verticesOf } from "../../shared/command/command-targets.ts";
 import type { Plan, ScheduledCommand } from "../../shared/plan/plan.ts";
+import type { CauseFault } from "../../shared/search/search-spec.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import type { Firing } from "../kernel/rule-runner.ts";
 
@@ -74,6 +75,32 @@ export function scenarioFaults(story: readonly StoryCommand[], plan: Plan): read
 			open.push({ rule, repairs, vertices: verticesOf(targetsOf(rule.template)) });
 	}
 	return faults;
+}
+
+/**
+ * The first command that ends a fault before its own duration or repairs do. A new partition replaces the old one, and
+ * the `heal all` of one fault also ends the others.
+ * @param commands all those of the run, in order of time
+ */
+export function findInterruption(
+	{ command, repairs }: ScenarioFault,
+	commands: readonly ScheduledCommand[],
+	plan: Plan,
+): CauseFault["interruption"] {
+	const rule = parseRule(command.line, plan);
+	if (isDynamic(rule)) return undefined;
+	const repairedUs = repairs.at(-1)?.atUs ?? plan.untilUs;
+	const endUs = rule.durationUs === null ? repairedUs : command.atUs + rule.durationUs;
+	const fault = { rule, repairs: [], vertices: verticesOf(targetsOf(rule.template)) };
+	for (const { atUs, line } of commands) {
+		if (atUs <= command.atUs || atUs >= endUs) continue;
+		const later = parseRule(line, plan);
+		// A `heal` can leave one direction cut.
+		if (isDynamic(later) || later.template.kind === "heal") continue;
+		if (rule.template.kind === "partition" && later.template.kind === "partition") return { atUs, by: "partition" };
+		if (leftAfter(later, fault)?.length === 0) return { atUs, by: "repair" };
+	}
+	return undefined;
 }
 
 /** The story without the faults that are not `kept`, and without their repairs. */

@@ -1,5 +1,5 @@
 /** Describes the failure that a search or a test has found. Pure. */
-import type { ScenarioFault } from "../../core/fault-search/scenario-faults.ts";
+import { findInterruption, type ScenarioFault } from "../../core/fault-search/scenario-faults.ts";
 import { isInsideModel } from "../../os/fault-models.ts";
 import type { AnchorKeyword, CheckInterval } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
@@ -65,13 +65,20 @@ function userLinesOf({ command, repairs }: ScenarioFault, { spec, plan }: Search
 	return [command, ...repairs].filter((line) => given.includes(scenarioLine(line.source ?? line))).map(scenarioLine);
 }
 
-function listFault(needed: NeededFault, { from }: CheckInterval, setup: SearchSetup): ListedFault {
+const commandOf = (fault: Fault): ScheduledCommand => ({ atUs: fault.atUs, line: faultLine(fault) });
+
+/** @param commands all those of the reported run, in order of time */
+function listFault(
+	needed: NeededFault,
+	{ from }: CheckInterval,
+	setup: SearchSetup,
+	commands: readonly ScheduledCommand[],
+): ListedFault {
 	const { plan } = setup;
 	const isAdded = "added" in needed;
 	const userLines = isAdded ? [] : userLinesOf(needed.scenario, setup);
-	const command: ScheduledCommand = isAdded
-		? { atUs: needed.added.atUs, line: faultLine(needed.added) }
-		: needed.scenario.command;
+	const { command, repairs } = isAdded ? { command: commandOf(needed.added), repairs: [] } : needed.scenario;
+	const interruption = findInterruption({ command, repairs }, commands, plan);
 	const { template } = parseRule(command.line, plan);
 	const vertices = verticesOf(targetsOf(template));
 	const startsCheck =
@@ -81,7 +88,8 @@ function listFault(needed: NeededFault, { from }: CheckInterval, setup: SearchSe
 	return {
 		line: scenarioLine(command),
 		origin: isAdded ? "added" : "scenario",
-		repairs: isAdded ? [] : needed.scenario.repairs.map(scenarioLine),
+		repairs: repairs.map(scenarioLine),
+		...(interruption !== undefined && { interruption }),
 		...(userLines.length > 0 && { userLines }),
 		startsCheck,
 		failsWithoutSeed: needed.failsWithoutSeed,
@@ -126,8 +134,9 @@ export function describeFailure(
 		});
 	const { when } = parseCheck(check.expression, plan);
 	const needed = cause?.faults ?? faults.map((added) => ({ added, failsWithoutSeed: null }));
+	const commands = [...(run.firedStory ?? plan.story), ...faults.map(commandOf)].sort((a, b) => a.atUs - b.atUs);
 	const listed = withOneStart(
-		needed.map((fault) => listFault(fault, when, setup)).sort((a, b) => a.atUs - b.atUs),
+		needed.map((fault) => listFault(fault, when, setup, commands)).sort((a, b) => a.atUs - b.atUs),
 		when,
 	);
 	// A check that tolerates a few slow or failed requests can have evidence from before the faults.

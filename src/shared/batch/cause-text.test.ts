@@ -80,3 +80,14 @@ test("a list that is too long for control runs warns that its early faults may b
 	expect(notesOf(6)).toEqual([]);
 	expect(notesOf(7)).toEqual([expect.stringContaining("early faults often only shift the timing")]);
 });
+
+test("a fault that ends before its listed end says when and why", () => {
+	const faults: CauseFault[] = [
+		{ ...fault("1s cut a b for 3s", "added", null), interruption: { atUs: 2_189_000, by: "repair" } },
+		{ ...fault("3s partition {a} {b}", "scenario", null), interruption: { atUs: 3_500_000, by: "partition" } },
+	];
+	expect(groupsOf({ cause: { faults, unaffectedSeed: null, hasHiddenFault: false } }).needed).toEqual([
+		"1s cut a b for 3s (a repair ends it early, at 2.189 s)",
+		"3s partition {a} {b} (scenario; another partition replaces it at 3.5 s)",
+	]);
+});

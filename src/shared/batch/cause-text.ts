@@ -1,4 +1,5 @@
 /** The words for the cause of a failure, shared by the command line, the window and feedback. Pure. */
+import { timeText } from "../command/wording.ts";
 import { listText, longTimeUsMin, spanText, turningPointTime } from "../overview/turning-point-text.ts";
 import { faultKindWords } from "../search/fault-kinds.ts";
 import { type CauseFault, type SearchFailure, timingTestsMax } from "../search/search-spec.ts";
@@ -46,6 +47,13 @@ function originRemark(fault: CauseFault): string | false {
 		: "your command, with the scenario's repair";
 }
 
+function interruptionRemark({ interruption }: CauseFault): string | false {
+	if (interruption === undefined) return false;
+	const { atUs, by } = interruption;
+	const time = atUs < longTimeUsMin ? timeText(atUs) : turningPointTime(atUs);
+	return by === "partition" ? `another partition replaces it at ${time}` : `a repair ends it early, at ${time}`;
+}
+
 function timingRemark({ failsWithoutSeed }: CauseFault, seed: number): string | false {
 	if (failsWithoutSeed === null) return false;
 	return failsWithoutSeed === seed
@@ -54,9 +62,12 @@ function timingRemark({ failsWithoutSeed }: CauseFault, seed: number): string | 
 }
 
 function withRemarks(text: string, fault: CauseFault, timing: string | false): string {
-	const remarks = [originRemark(fault), fault.startsCheck && "the check counts from here", timing].filter(
-		(remark) => remark !== false,
-	);
+	const remarks = [
+		originRemark(fault),
+		interruptionRemark(fault),
+		fault.startsCheck && "the check counts from here",
+		timing,
+	].filter((remark) => remark !== false);
 	return remarks.length === 0 ? text : `${text} (${remarks.join("; ")})`;
 }
 

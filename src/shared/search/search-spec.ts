@@ -119,6 +119,8 @@ const causeFault = z.strictObject({
 	repairs: list(text(100_000), 10_000),
 	/** Those of `line` and `repairs` that come from the user's commands. Unset if none does. */
 	userLines: list(text(100_000), 10_001).optional(),
+	/** Set if another command of the reported run ends it sooner than `line` and `repairs` say. */
+	interruption: z.strictObject({ atUs: timeUs, by: z.enum(["partition", "repair"]) }).optional(),
 	/** The check's interval begins at an event of this fault, as in `after restart server`. */
 	startsCheck: z.boolean(),
 	/** A seed with which the other faults cause the failure without this one, which may then only shift the timing. */
