@@ -19,6 +19,7 @@ const backlogGraceUs = 5_000 * ms;
 const successorsMax = 39;
 /** A backlog comes late, because some correct programs repeat each message until the run ends. */
 const backlogSpreadUs = 5_000 * ms;
+const predecessorsMax = 15;
 const broadcastsPerIsolation = 4;
 
 interface ExtremeOptions {
@@ -59,16 +60,18 @@ export function runExtreme(ctx: NodeContext, { nodes, requests, faults, endUs }:
 	}
 
 	/** When the filter ends, the lost broadcast is old and has many successors, and no ping has failed. */
-	function* loseFirstOfMany(node: string): Task {
+	function* loseEarlyOfMany(node: string): Task {
+		const predecessorCount = random.below(predecessorsMax + 1);
+		yield* sendMany(node, predecessorCount);
 		yield* sendFiltered(node);
 		yield* sleepUntil(ctx, backlogAtUs);
-		yield* sendMany(node, messagesMax - 1);
+		yield* sendMany(node, messagesMax - 1 - predecessorCount);
 		faults.repair();
 		yield* ctx.sleep(deadlineUs + backlogGraceUs, judgeTimer);
 	}
 
 	/** The lost broadcast has a random position and time. Repeats of the delivered ones must not hold it up. */
-	function* loseOneOfMany(node: string): Task {
+	function* loseLateOfMany(node: string): Task {
 		const successorCount = random.below(successorsMax + 1);
 		yield* sleepUntil(ctx, backlogAtUs);
 		yield* sendMany(node, messagesMax - 1 - successorCount);
@@ -98,6 +101,9 @@ export function runExtreme(ctx: NodeContext, { nodes, requests, faults, endUs }:
 		}));
 		for (const { receiver, message } of messages) yield* faults.filter(receiver, message);
 		for (const { sender, message } of messages) ctx.spawn(requests.send(sender, { type: "broadcast", message }));
+		// The lost message is then not the latest of its sender.
+		const successorCount = random.below(broadcastsPerIsolation);
+		for (const node of nodes) yield* sendMany(node, successorCount);
 		yield* ctx.sleep(lossUs + random.below(deliveryUs), judgeTimer);
 		faults.repair();
 		yield* ctx.sleep(deadlineUs, judgeTimer);
@@ -120,8 +126,8 @@ export function runExtreme(ctx: NodeContext, { nodes, requests, faults, endUs }:
 		(node: string) => loseUntil(node, endUs),
 		// A fixed end would let a program retry by the clock.
 		(node: string) => loseUntil(node, endUs - random.below(Math.floor(endUs / 2))),
-		loseFirstOfMany,
-		loseOneOfMany,
+		loseEarlyOfMany,
+		loseLateOfMany,
 		loseAll,
 		loseOneAtEachNode,
 		rotateIsolation,
