@@ -64,7 +64,7 @@ function project(
  * Without timings from an earlier run, Vitest starts the largest files first. These are small but long, and would run
  * alone at the end.
  */
-const longFiles = /(every-lesson|all-labs|student-model|views|documented-commands|teacher|tasks)\.slow\.test/;
+const longFiles = /(exercises|every-lesson|all-labs|student-model|views|documented-commands|teacher|tasks)\.slow\.test/;
 
 class LongFirstSequencer extends BaseSequencer {
 	override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
