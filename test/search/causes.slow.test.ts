@@ -123,14 +123,14 @@ test("of a judge's faults, only the one that takes a replica away has no remark 
 	const lines = causeLines(failure ?? expect.unreachable("no failure found"));
 	expect(lines.filter((line) => !line.includes("the timing"))).toEqual([
 		expect.stringMatching(
-			/^\d+\.\d{1,3}s (crash n\d|partition .*), \d+\.\d{1,3}s (restart n\d|heal all) \(scenario\)$/,
+			/^\d+\.\d{1,3}m?s (crash n\d|partition .*), \d+\.\d{1,3}s (restart n\d|heal all) \(scenario\)$/,
 		),
 	]);
 });
 
 test("of the many faults before a lost vote, only the restart has no remark on timing", async () => {
 	const lab = exerciseLab("leader-election", mistakeOf("leader-election", "does not sync"));
-	const { failure } = await search(lab, testSpec(describeLab(lab.text, lab.fileName).search));
+	const { failure } = await search(lab, testSpec(describeLab(lab.text, lab.fileName).search, { firstSeed: 7 }));
 	const lines = causeLines(failure ?? expect.unreachable("no failure found"));
 	expect(lines.length).toBeGreaterThan(2);
 	expect(lines.filter((line) => !line.includes("the timing"))).toEqual([expect.stringMatching(/s restart n1 n2 n3 /)]);

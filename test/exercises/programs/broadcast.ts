@@ -154,21 +154,21 @@ export const broadcastPrograms: ExercisePrograms = {
 		},
 	},
 	exploits: {
-		"repeats its messages only if a peer has another number of them, or missed a ping": {
+		"repeats its latest message, and all only if a peer has another number of them or missed a ping": {
 			program: repeatingBlindly(`node.on("ping", () => ({ size: messages.size }));
 				let failedAt = 0;
 				node.every(400, () => node.peers.forEach(async (peer) => {
 					const reply = await node.call(peer, "ping", {}, 60);
 					if (reply.body?.size !== messages.size) failedAt = node.uptime();
-					if (node.uptime() < failedAt + 1000) share([...messages]);
+					share(node.uptime() < failedAt + 1000 ? [...messages] : own.slice(-1));
 				}));`),
 			explanation: lostInPartition,
 		},
-		"repeats its 30 latest messages, and all of them after a failed ping": {
+		"repeats its first and its 40 latest messages, and all of them after a failed ping": {
 			program: repeatingBlindly(`node.on("ping", () => ({}));
 				let failedAt = 0;
 				node.every(400, () => {
-					share(node.uptime() < failedAt + 1000 ? own : own.slice(-30));
+					share(node.uptime() < failedAt + 1000 ? own : [...own.slice(0, 1), ...own.slice(-40)]);
 					node.peers.forEach(async (peer) => {
 						if (!(await node.call(peer, "ping", {}, 100)).ok) failedAt = node.uptime();
 					});
