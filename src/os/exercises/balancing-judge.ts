@@ -44,7 +44,7 @@ const settings = [
 	{
 		key: "outage",
 		label: "Long outage",
-		help: "In some runs, backends stay down for this long. This catches a program that gives up on them. Let the run last 3 s longer than the outage.",
+		help: "In some runs, backends stay down for this long. This catches a program that gives up on them. Let the run last 3 s beyond the end of the outage.",
 		type: { kind: "duration", from: "1s" },
 	},
 ] as const satisfies readonly Setting[];
