@@ -3,10 +3,18 @@
  * clause. An event-based bound opens or closes an interval on every occurrence; if both bounds use the same event, each
  * occurrence opens one fixed-length interval. Events logged at the same time but before the opening event are outside.
  */
-import { anchorEvents, type CheckInterval, type TimePoint } from "../../shared/check/check.ts";
+import {
+	anchorEvents,
+	type CheckInterval,
+	type EventPoint,
+	isSameEvent,
+	type TimePoint,
+} from "../../shared/check/check.ts";
 import { kindId, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { formatDurationUs } from "../../shared/units.ts";
+import { factMatcher } from "./fact-matcher.ts";
+import type { Matcher } from "./matcher.ts";
 import { NodeMask } from "./node-mask.ts";
 
 interface Interval {
@@ -19,19 +27,28 @@ const intervalsMax = 256;
 /** Longer node lists are described by their count. */
 const namedNodesMax = 3;
 
+function eventMatcher(point: EventPoint, plan: Plan): Matcher {
+	if (point.word === "fact") return factMatcher(point, plan);
+	const mask = new NodeMask(point.nodes, plan.nodes.length);
+	return {
+		kindId: kindId(anchorEvents[point.word]),
+		matches: (words, start) => mask.has(words[start + recordNodeWord] as number),
+	};
+}
+
 /** An interval bound that is tied to an event, such as "crash of web-3 + 500ms". */
 class EventBound {
 	readonly kindId: number;
 	/** `heal` also stands for the end of a partition alone; otherwise equal to `kindId`. */
 	readonly otherKindId: number;
 	readonly offsetUs: number;
-	readonly #mask: NodeMask;
+	readonly #matcher: Matcher;
 
-	constructor(timePoint: Extract<TimePoint, { kind: "event" }>, plan: Plan) {
-		this.kindId = kindId(anchorEvents[timePoint.word]);
+	constructor(timePoint: EventPoint, plan: Plan) {
+		this.#matcher = eventMatcher(timePoint, plan);
+		this.kindId = this.#matcher.kindId;
 		this.otherKindId = timePoint.word === "heal" ? kindId("partitionHealed") : this.kindId;
 		this.offsetUs = timePoint.offsetUs;
-		this.#mask = new NodeMask(timePoint.nodes, plan.nodes.length);
 	}
 
 	hasKind(kind: number): boolean {
@@ -39,7 +56,7 @@ class EventBound {
 	}
 
 	matches(words: Int32Array, start: number): boolean {
-		return this.hasKind(words[start] as number) && this.#mask.has(words[start + recordNodeWord] as number);
+		return this.hasKind(words[start] as number) && this.#matcher.matches(words, start);
 	}
 }
 
@@ -47,8 +64,17 @@ function fixedTimeUs(timePoint: TimePoint): number {
 	return timePoint.kind === "at" ? timePoint.us : Number.POSITIVE_INFINITY;
 }
 
+/** `crash`, `fact raft.server with role=leader`. */
+function describeKind(point: EventPoint, plan: Plan): string {
+	if (point.word !== "fact") return point.word;
+	const conditions = point.fields.map(({ field, value }) => (value === null ? field : `${field}=${value}`));
+	return [`fact ${plan.names[point.name]}`, ...conditions].join(" with ");
+}
+
 /** `crash of web-3`, `cut`, `restart of any of 5 nodes`. */
-function describeEvent({ word, nodes }: Extract<TimePoint, { kind: "event" }>, plan: Plan): string {
+function describeEvent(point: EventPoint, plan: Plan): string {
+	const { nodes } = point;
+	const word = describeKind(point, plan);
 	if (nodes === null) return word;
 	if (nodes.length > namedNodesMax) return `${word} of any of ${nodes.length} nodes`;
 	return `${word} of ${nodes.map((node) => plan.nodes[node]?.name ?? "?").join(" or ")}`;
@@ -60,14 +86,6 @@ function describeBound(timePoint: TimePoint, plan: Plan): string {
 	return timePoint.offsetUs === 0
 		? describeEvent(timePoint, plan)
 		: `${describeEvent(timePoint, plan)} + ${formatDurationUs(timePoint.offsetUs)}`;
-}
-
-function isSameEvent({ from, to }: CheckInterval): boolean {
-	if (from.kind !== "event" || to.kind !== "event" || from.word !== to.word) return false;
-	return (
-		from.nodes === null ||
-		(from.nodes.length === to.nodes?.length && from.nodes.every((node, index) => node === to.nodes?.[index]))
-	);
 }
 
 export class ActiveIntervals {
@@ -90,7 +108,8 @@ export class ActiveIntervals {
 		this.#openingEvent = clause.from.kind === "event" ? new EventBound(clause.from, plan) : null;
 		this.#closingEvent = clause.to.kind === "event" ? new EventBound(clause.to, plan) : null;
 		this.#toUs = fixedTimeUs(clause.to);
-		this.#isSameEvent = isSameEvent(clause);
+		this.#isSameEvent =
+			clause.from.kind === "event" && clause.to.kind === "event" && isSameEvent(clause.from, clause.to);
 		this.kindIds = new Set(
 			[this.#openingEvent, this.#closingEvent].flatMap((bound) =>
 				bound === null ? [] : [bound.kindId, bound.otherKindId],

@@ -40,6 +40,43 @@ function twoLeaders(): { readonly log: LogBuilder; readonly secondLeaderIndex: n
 	return { log, secondLeaderIndex };
 }
 
+describe("a fact as the bound of an interval", () => {
+	test.each([
+		["crashes after fact role with token=2", 1],
+		["crashes after fact role with token=2 + 4s", 0],
+		["crashes before fact role of web-2 with role=active", 0],
+		["crashes between fact role with token=1 and fact role with token=2", 0],
+		["crashes between fact role with token=1 and fact role with token=2 + 3s", 1],
+		["crashes between fact role with role=active and fact role with role=active + 2s", 0],
+		["crashes between fact role with token with role=active + 3s and fact role with role=active with token + 3s", 1],
+		["facts role after fact role with role=active", 3],
+		["facts role after last fact role with role=active", 1],
+	])("%s is %i", (expression, count) => {
+		expect(readValue(expression, twoLeaders().log).number).toBe(count);
+	});
+
+	test("limits a check of the same fact", () => {
+		const { log } = twoLeaders();
+		expect(evaluate("nodes role with role=active == 1 after fact role with token=2", log).result).toBe("failed");
+		expect(evaluate("nodes role with role=active == 1 after fact role with token=2 + 3s", log).result).toBe("passed");
+	});
+
+	test("leaves the check undecided if no fact matches", () => {
+		expect(evaluate("crashes == 0 after fact role of web-1 with token=2", twoLeaders().log)).toMatchObject({
+			result: "undecided",
+			reason: "no fact role with token=2 of web-1 happened",
+		});
+	});
+
+	test.each([
+		["crashes after fact rolle", "role"],
+		["crashes after facts role", "fact"],
+		["crashes between fact role + 2s and fact role + 1s", "the first time is later than the second"],
+	])("%s is refused", (expression, hint) => {
+		expect(() => parseValueExpression(expression, plan)).toThrow(new RegExp(`${hint}\\b`));
+	});
+});
+
 describe("counts of nodes by fact", () => {
 	test("use each node's latest fact and exclude crashed nodes", () => {
 		const { log } = twoLeaders();

@@ -83,6 +83,7 @@ function listFault(
 	const vertices = verticesOf(targetsOf(template));
 	const startsCheck =
 		from.kind === "event" &&
+		from.word !== "fact" &&
 		anchorsOf[template.kind]?.includes(from.word) === true &&
 		(from.nodes?.some((node) => vertices.includes(node)) ?? true);
 	return {

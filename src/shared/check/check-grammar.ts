@@ -19,19 +19,17 @@
  *     holds raft.electionSafety                  an invariant that a service defines and evaluates
  *
  * Optionally followed by `after T`, `before T` or `between T and T`, where T is `6s`, `end`, or an event with an
- * offset: `crash web-3 + 600ms`. Pure.
+ * offset: `crash web-3 + 600ms`, `fact raft.server with role=leader + 1s`. Pure.
  */
 
 import { dropReasons, type EventKind, eventKinds } from "../events/event-schema.ts";
-import { normaliseType, programMessageIndex, visibleNames } from "../events/program-messages.ts";
+import { normaliseType, programMessageIndex } from "../events/program-messages.ts";
 import type { Plan } from "../plan/plan.ts";
 import { tryParseRatio } from "../text/quantities.ts";
 import { Cursor } from "../text/scanner.ts";
 import { tryParseDurationUs } from "../units.ts";
 import {
 	type Check,
-	type FactFilter,
-	type FieldCondition,
 	type MessageFilter,
 	type NameFilter,
 	type NodeFilter,
@@ -41,6 +39,7 @@ import {
 	type Unit,
 	type ValueExpression,
 } from "./check.ts";
+import { takeFactFilter, takeFactName, takeField, takeName } from "./check-names.ts";
 import { selectNodes, takeNodes, takeNodesAfter, timeWords } from "./check-nodes.ts";
 import { takeInterval, wholeRun } from "./check-times.ts";
 
@@ -60,13 +59,6 @@ const windowUsDefault = 1_000_000;
 /** The window slides in steps of 1/100 of its length; see docs/reference/lab-format.md. */
 const windowStepUs = 100;
 const windowUsMax = 3_600_000_000;
-
-function takeName(cursor: Cursor, plan: Plan, expected: string): NameFilter {
-	const token = cursor.expectWord(expected, visibleNames(plan));
-	const name = plan.names.indexOf(token.text);
-	if (name < 0) cursor.fail(token, expected, visibleNames(plan));
-	return name;
-}
 
 /**
  * Programs compute their message types, so in a lab with programs any word that is not one of the plan's names is a
@@ -133,28 +125,6 @@ const countRule = (event: EventKind, usage: string): SubjectRule => ({
 		unit: "count",
 	}),
 });
-
-/** `[of NODES] [with FIELD] [with FIELD=VALUE]`, in any order. */
-function takeFactFilter(cursor: Cursor, plan: Plan, name: NameFilter): FactFilter {
-	const fields: FieldCondition[] = [];
-	let nodes: NodeFilter = null;
-	for (;;) {
-		if (cursor.takeWord("with")) {
-			const field = takeField(cursor);
-			const value = cursor.takeWord("=")
-				? (cursor.take("text") ?? cursor.expectWord("a value such as active")).text
-				: null;
-			fields.push({ field, value });
-		} else if (nodes === null && cursor.takeWord("of")) nodes = takeNodes(cursor, plan);
-		else return { name, nodes, fields };
-	}
-}
-
-function takeField(cursor: Cursor): string {
-	return cursor.expectWord("a field of the fact, such as role").text;
-}
-
-const takeFactName = (cursor: Cursor, plan: Plan): NameFilter => takeName(cursor, plan, "the name of a fact");
 
 const equalsZero = { operator: "==", value: 0 } as const;
 

@@ -2,7 +2,8 @@
 import type { Plan } from "../plan/plan.ts";
 import type { Cursor } from "../text/scanner.ts";
 import { tryParseDurationUs, usMax } from "../units.ts";
-import { type AnchorKeyword, anchorEvents, type CheckInterval, type TimePoint } from "./check.ts";
+import { type AnchorKeyword, anchorEvents, type CheckInterval, isSameEvent, type TimePoint } from "./check.ts";
+import { takeFactFilter, takeFactName } from "./check-names.ts";
 import { takeNodes, timeWords } from "./check-nodes.ts";
 
 /** Parses the optional offset after an event: `+ 600ms` or `+600ms`. */
@@ -27,8 +28,12 @@ function takeTimePoint(cursor: Cursor, plan: Plan): TimePoint {
 		if (us < 0 || us > usMax) cursor.fail(token, expected);
 		return { kind: "at", us };
 	}
+	if (token.text === "fact") {
+		const filter = takeFactFilter(cursor, plan, takeFactName(cursor, plan));
+		return { kind: "event", word: "fact", ...filter, offsetUs: takeOffset(cursor) };
+	}
 	const word = keywords.find((candidate) => candidate === token.text);
-	if (word === undefined) cursor.fail(token, expected, [...keywords, "end"]);
+	if (word === undefined) cursor.fail(token, expected, [...keywords, "fact", "end"]);
 	cursor.takeWord("of");
 	const hasNodes = word !== "cut" && word !== "partition" && word !== "heal";
 	const nodes = hasNodes ? takeNodes(cursor, plan) : null;
@@ -60,12 +65,10 @@ export function takeInterval(cursor: Cursor, plan: Plan): CheckInterval {
 	const from = takeTimePoint(cursor, plan);
 	if (!cursor.takeWord("and")) cursor.fail(cursor.peek(), "and, and the second time");
 	const to = takeTimePoint(cursor, plan);
-	const isSameEvent =
-		from.kind === "event" && to.kind === "event" && from.word === to.word && String(from.nodes) === String(to.nodes);
 	const isBackwards =
 		from.kind === "end" ||
 		(from.kind === "at" && to.kind === "at" && to.us < from.us) ||
-		(isSameEvent && to.offsetUs < from.offsetUs);
+		(from.kind === "event" && to.kind === "event" && isSameEvent(from, to) && to.offsetUs < from.offsetUs);
 	if (isBackwards) cursor.failAt(at, "the first time is later than the second");
 	return { from, to };
 }

@@ -90,11 +90,22 @@ export const anchorEvents = {
 } as const satisfies { readonly [word: string]: EventKind };
 export type AnchorKeyword = keyof typeof anchorEvents;
 
-export type TimePoint =
-	| { readonly kind: "at"; readonly us: number }
-	| { readonly kind: "end" }
-	/** `offsetUs` after an event of this kind at one of the nodes. */
-	| { readonly kind: "event"; readonly word: AnchorKeyword; readonly nodes: NodeFilter; readonly offsetUs: number };
+/** `offsetUs` after an event of this kind at one of the nodes, or after a matching fact. */
+export type EventPoint = { readonly kind: "event"; readonly offsetUs: number } & (
+	| { readonly word: AnchorKeyword; readonly nodes: NodeFilter }
+	| ({ readonly word: "fact" } & FactFilter)
+);
+
+export type TimePoint = { readonly kind: "at"; readonly us: number } | { readonly kind: "end" } | EventPoint;
+
+function eventKey(point: EventPoint): string {
+	if (point.word !== "fact") return JSON.stringify([point.word, point.nodes]);
+	const fields = point.fields.map(({ field, value }) => JSON.stringify([field, value]));
+	return JSON.stringify([point.name, point.nodes, fields.sort()]);
+}
+
+/** Whether the two points differ at most in their offsets. */
+export const isSameEvent = (a: EventPoint, b: EventPoint): boolean => eventKey(a) === eventKey(b);
 
 /** A closed interval. If it is relative to events, it recurs with each occurrence. */
 export interface CheckInterval {
