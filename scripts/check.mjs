@@ -92,7 +92,7 @@ async function runTests(projects) {
 				"run",
 				...projects.flatMap((name) => ["--project", name]),
 				"--reporter=default",
-				"--reporter=json",
+				"--reporter=./scripts/json-reporter.mjs",
 				`--outputFile=${reportPath}`,
 				...args.map(toVitestArgument),
 			],
@@ -101,7 +101,7 @@ async function runTests(projects) {
 		const report = readReport(reportPath);
 		return ok || report.failed.length > 0
 			? report
-			: { ...report, failed: ["the test runner (an unhandled error, or no test file matched; see above)"] };
+			: { ...report, failed: ["the test runner (perhaps no test file matched; see above)"] };
 	} finally {
 		rmSync(directory, { recursive: true, force: true });
 	}

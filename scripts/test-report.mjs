@@ -9,6 +9,7 @@ import { rootDirectory } from "./build-state.mjs";
 
 const slowestFileCount = 10;
 const reasonLengthMax = 200;
+const unhandledLinesMax = 3;
 
 /**
  * @typedef {object} TestReport
@@ -31,6 +32,15 @@ const reasonLengthMax = 200;
  */
 
 /**
+ * @typedef {object} UnhandledError
+ * @property {string} stack
+ * @property {string} [file] the test file that was running. An earlier file of the same process may have caused the error.
+ */
+
+/** @param {string} path */
+const projectPath = (path) => relative(rootDirectory, path).replaceAll("\\", "/");
+
+/**
  * The first line of an error, and the line of the test file that raised it.
  * @param {string} stack
  * @param {string} path of the test file
@@ -49,8 +59,12 @@ function describeFailure(stack, path) {
 export function readReport(reportPath) {
 	/** @type {readonly VitestFile[]} */
 	let results;
+	/** @type {readonly UnhandledError[]} */
+	let unhandledErrors;
 	try {
-		results = JSON.parse(readFileSync(reportPath, "utf8")).testResults;
+		const report = JSON.parse(readFileSync(reportPath, "utf8"));
+		results = report.testResults;
+		unhandledErrors = report.unhandledErrors ?? [];
 	} catch {
 		return {
 			passed: 0,
@@ -67,7 +81,7 @@ export function readReport(reportPath) {
 	const skipped = [];
 	const files = [];
 	for (const file of results) {
-		const path = relative(rootDirectory, file.name).replaceAll("\\", "/");
+		const path = projectPath(file.name);
 		files.push({ path, seconds: (file.endTime - file.startTime) / 1000 });
 		for (const { status, ancestorTitles, title, failureMessages } of file.assertionResults) {
 			const name = [path, ...ancestorTitles, title].join(" > ").replaceAll("\n", " ");
@@ -81,6 +95,12 @@ export function readReport(reportPath) {
 			failed.push(name);
 			if (file.message) reasons.set(name, describeFailure(file.message, path));
 		}
+	}
+	for (const [index, { stack, file }] of unhandledErrors.entries()) {
+		const name = `unhandled error ${index + 1}${file === undefined ? "" : `, during ${projectPath(file)}`}`;
+		const lines = stripVTControlCharacters(stack).split("\n", unhandledLinesMax);
+		failed.push(name);
+		reasons.set(name, lines.map((line) => line.trim().slice(0, reasonLengthMax)).join(" "));
 	}
 	return { passed, failed, reasons, skipped, files };
 }

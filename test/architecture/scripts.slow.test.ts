@@ -161,6 +161,22 @@ describe("the summary of a test run", () => {
 		]);
 	});
 
+	test("gives the file and the text of a rejection that no test handled", () => {
+		const source = `test("passes", async () => {
+			Promise.reject(new Error("left behind"));
+			await new Promise(setImmediate);
+		});`;
+		write("stray.test.js", source);
+		const reportPath = join(directory, "report.json");
+		const vitest = join(rootDirectory, "node_modules", "vitest", "vitest.mjs");
+		const reporter = join(rootDirectory, "scripts", "json-reporter.mjs");
+		const options = ["--globals", `--reporter=${reporter}`, `--outputFile=${reportPath}`];
+		spawnSync(process.execPath, [vitest, "run", ...options], { cwd: directory });
+		expect(formatSummary(readReport(reportPath), [], 1)).toMatch(
+			/FAILED {2}unhandled error 1, during .*stray\.test\.js\n +Error: left behind at .*\n1 passed, 1 failed/,
+		);
+	});
+
 	test("a missing or truncated report is a failure", () => {
 		expect(readReport(join(directory, "nothing.json")).failed).toHaveLength(1);
 		expect(readReport(write("half.json", `{"numPassedTests": 3`)).failed).toHaveLength(1);

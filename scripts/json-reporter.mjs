@@ -1,0 +1,21 @@
+/** Vitest's JSON report, with the errors outside any test. They fail a run, but its own report omits them. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { JsonReporter } from "vitest/node";
+
+// biome-ignore lint/style/noDefaultExport: Vitest loads a reporter from its default export.
+export default class JsonReporterWithErrors extends JsonReporter {
+	/**
+	 * @override
+	 * @param {readonly import("vitest/node").TestModule[]} modules
+	 * @param {readonly import("vitest/node").SerializedError[]} errors
+	 */
+	async onTestRunEnd(modules, errors = []) {
+		await super.onTestRunEnd(modules);
+		const path = String(this.ctx.config.outputFile);
+		const unhandledErrors = errors.map(({ message, stack, VITEST_TEST_PATH }) => ({
+			stack: stack ?? message,
+			file: VITEST_TEST_PATH,
+		}));
+		writeFileSync(path, JSON.stringify({ ...JSON.parse(readFileSync(path, "utf8")), unhandledErrors }));
+	}
+}
