@@ -53,3 +53,15 @@ test.each([
 	expect(n2).toEqual(others);
 	expect(list.of("commandRefused")).toHaveLength(1);
 });
+
+test("a latency can come from a fact, too", () => {
+	const { list } = run('ask n1 "250000"', "set link n1 -> n2 latency latest chosen value");
+	const [sent] = list.of("messageSent");
+	expect(list.of("messageDelivered").at(-1)?.atUs).toBe(Number(sent?.atUs) + 250_000);
+});
+
+test.each(["0", "1.5", "1e15"])("the latency %s from a fact is refused", (value) => {
+	const { n2, list } = run(`ask n1 "${value}"`, "set link n1 n2 latency latest chosen value");
+	expect(n2).toEqual(all);
+	expect(list.of("commandRefused")).toHaveLength(1);
+});

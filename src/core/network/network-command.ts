@@ -2,7 +2,7 @@
 
 import type { LinkDirection as CommandDirection } from "../../shared/command/addresses.ts";
 import type { Command } from "../../shared/command/command.ts";
-import { type LinkProperty, linkProperties } from "../../shared/command/link-properties.ts";
+import { delayUsMax, type LinkProperty, linkProperties } from "../../shared/command/link-properties.ts";
 import { unreachable } from "../../shared/errors.ts";
 import type { LinkModel, Plan } from "../../shared/plan/plan.ts";
 import type { LinkDirection } from "./link-direction.ts";
@@ -21,6 +21,7 @@ export function setLinkRejectionReason(plan: Plan, command: Extract<Command, { k
 	if (value === null) return null;
 	switch (property) {
 		case "floorUs":
+			if (value > delayUsMax) return `floorUs is ${value}; it must be at most a day`;
 			return Number.isSafeInteger(value) && value >= 1
 				? null
 				: `floorUs is ${value}; it must be a whole number of microseconds, 1 at least`;

@@ -116,7 +116,7 @@ export function takeLinkProperty(cursor: Cursor, plan: Plan): LinkSetting {
 		(Object.hasOwn(propertyAliases, token.text) ? propertyAliases[token.text] : undefined);
 	if (property === undefined) cursor.fail(token, "a property of the link", linkProperties);
 	if (cursor.takeWord("default")) return { property, value: null };
-	if (property === "filter" && cursor.takeWord("latest"))
+	if ((property === "filter" || property === "floorUs") && cursor.takeWord("latest"))
 		return { property, value: null, source: takeFactField(cursor, plan) };
 	const rule = propertyRules[property];
 	const valueToken = cursor.peek();
