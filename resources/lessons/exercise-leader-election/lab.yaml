@@ -39,16 +39,19 @@ scenario:
   - whenever facts exercise.fault with action=mute with target=n1 >= 1 then cut n1 -> n*
   - whenever facts exercise.fault with action=mute with target=n2 >= 1 then cut n2 -> n*
   - whenever facts exercise.fault with action=mute with target=n3 >= 1 then cut n3 -> n*
-  - whenever facts exercise.fault with action=lag with target=n1 >= 1 then set link n* -> n1 floorUs 800ms
-  - whenever facts exercise.fault with action=lag with target=n2 >= 1 then set link n* -> n2 floorUs 800ms
-  - whenever facts exercise.fault with action=lag with target=n3 >= 1 then set link n* -> n3 floorUs 800ms
-  - whenever facts exercise.fault with action=long-lag with target=n1 >= 1 then set link n* -> n1 floorUs 3500ms
-  - whenever facts exercise.fault with action=long-lag with target=n2 >= 1 then set link n* -> n2 floorUs 3500ms
-  - whenever facts exercise.fault with action=long-lag with target=n3 >= 1 then set link n* -> n3 floorUs 3500ms
+  - whenever facts exercise.fault with action=lag with target=n1 >= 1 then set link n* -> n1 floorUs latest exercise.fault value
+  - whenever facts exercise.fault with action=lag with target=n2 >= 1 then set link n* -> n2 floorUs latest exercise.fault value
+  - whenever facts exercise.fault with action=lag with target=n3 >= 1 then set link n* -> n3 floorUs latest exercise.fault value
+  - whenever facts exercise.fault with action=filter with target=n1 >= 1 then set link n* -> n1 filter latest exercise.fault value
+  - whenever facts exercise.fault with action=filter with target=n2 >= 1 then set link n* -> n2 filter latest exercise.fault value
+  - whenever facts exercise.fault with action=filter with target=n3 >= 1 then set link n* -> n3 filter latest exercise.fault value
   - whenever facts exercise.fault with action=delay >= 1 then set link n* n* floorUs 40ms
-  - whenever facts exercise.fault with action=stall with target=n1 >= 1 then slow disk n1 2000x for 3s
-  - whenever facts exercise.fault with action=stall with target=n2 >= 1 then slow disk n2 2000x for 3s
-  - whenever facts exercise.fault with action=stall with target=n3 >= 1 then slow disk n3 2000x for 3s
+  - whenever count diskWritten of n1 >= 1 between fact exercise.fault with action=stall-at-write with target=n1 with value=1 and heal then slow disk n1 10000x for 3s
+  - whenever count diskWritten of n2 >= 1 between fact exercise.fault with action=stall-at-write with target=n2 with value=1 and heal then slow disk n2 10000x for 3s
+  - whenever count diskWritten of n3 >= 1 between fact exercise.fault with action=stall-at-write with target=n3 with value=1 and heal then slow disk n3 10000x for 3s
+  - whenever count diskWritten of n1 >= 2 between fact exercise.fault with action=stall-at-write with target=n1 with value=2 and heal then slow disk n1 10000x for 3s
+  - whenever count diskWritten of n2 >= 2 between fact exercise.fault with action=stall-at-write with target=n2 with value=2 and heal then slow disk n2 10000x for 3s
+  - whenever count diskWritten of n3 >= 2 between fact exercise.fault with action=stall-at-write with target=n3 with value=2 and heal then slow disk n3 10000x for 3s
   - whenever facts exercise.fault with action=slow-sync >= 1 then slow disk n* 20x for 1200ms
   - whenever facts exercise.fault with action=crash with target=n1 >= 1 then crash n1
   - whenever facts exercise.fault with action=crash with target=n2 >= 1 then crash n2

@@ -38,6 +38,9 @@ scenario:
   - whenever facts exercise.fault with action=crash with target=web-1 >= 1 then crash web-1
   - whenever facts exercise.fault with action=crash with target=web-2 >= 1 then crash web-2
   - whenever facts exercise.fault with action=crash with target=web-3 >= 1 then crash web-3
+  - whenever delivered work to web-1 >= 1 between fact exercise.fault with action=crash-at-work with target=web-1 and restart web-1 then crash web-1
+  - whenever delivered work to web-2 >= 1 between fact exercise.fault with action=crash-at-work with target=web-2 and restart web-2 then crash web-2
+  - whenever delivered work to web-3 >= 1 between fact exercise.fault with action=crash-at-work with target=web-3 and restart web-3 then crash web-3
   - whenever facts exercise.fault with action=restart with target=web-1 >= 1 then restart web-1
   - whenever facts exercise.fault with action=restart with target=web-2 >= 1 then restart web-2
   - whenever facts exercise.fault with action=restart with target=web-3 >= 1 then restart web-3

@@ -43,9 +43,9 @@ scenario:
   - whenever facts exercise.fault with action=mute with target=n1 >= 1 then cut n1 -> n*
   - whenever facts exercise.fault with action=mute with target=n2 >= 1 then cut n2 -> n*
   - whenever facts exercise.fault with action=mute with target=n3 >= 1 then cut n3 -> n*
-  - whenever facts exercise.fault with action=long-lag with target=n1 >= 1 then set link n* -> n1 floorUs 3500ms
-  - whenever facts exercise.fault with action=long-lag with target=n2 >= 1 then set link n* -> n2 floorUs 3500ms
-  - whenever facts exercise.fault with action=long-lag with target=n3 >= 1 then set link n* -> n3 floorUs 3500ms
+  - whenever facts exercise.fault with action=lag with target=n1 >= 1 then set link n* -> n1 floorUs latest exercise.fault value
+  - whenever facts exercise.fault with action=lag with target=n2 >= 1 then set link n* -> n2 floorUs latest exercise.fault value
+  - whenever facts exercise.fault with action=lag with target=n3 >= 1 then set link n* -> n3 floorUs latest exercise.fault value
   - whenever facts exercise.fault with action=delay with target=n1 >= 1 then set link n1 -> n* floorUs 60ms
   - whenever facts exercise.fault with action=delay with target=n2 >= 1 then set link n2 -> n* floorUs 60ms
   - whenever facts exercise.fault with action=delay with target=n3 >= 1 then set link n3 -> n* floorUs 60ms

@@ -7,7 +7,7 @@ import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { rpcNames } from "../maelstrom/rpc.ts";
-import { balancingInvariants, balancingJudgeService } from "./balancing-invariants.ts";
+import { answerUsMax, balancingInvariants, balancingJudgeService } from "./balancing-invariants.ts";
 import { noticeUs } from "./balancing-shares.ts";
 import { DrawnFaults } from "./drawn-faults.ts";
 import { faultWanted, visitEnded, workDone } from "./fact-names.ts";
@@ -53,6 +53,9 @@ const roundCount = 2;
 /** The share of runs in which crashes one by one follow the rounds. */
 const oneByOneRatio = 0.3;
 const oneByOneChanges = 7;
+/** The share of the other runs in which a single request crashes one backend after another. */
+const atWorkRatio = 0.5;
+const atWorkRounds = 4;
 /** The share of runs that have one long outage instead of the rounds. */
 const outageRatio = 0.15;
 /** Covers the time that the scenario needs to carry out a fault. */
@@ -144,6 +147,20 @@ function startJudge(ctx: NodeContext, config: ConfigOf<typeof settings>): Servic
 		}
 	}
 
+	/** A retry meets a second crash, however late it comes and whatever a health check said just before. */
+	function* crashAtWork(): Task {
+		const faults = new DrawnFaults(ctx);
+		for (let round = 0; round < atWorkRounds; round++) {
+			yield* sleepBetween(ctx, pause);
+			const doomed = random.shuffle(backends).slice(1);
+			for (const backend of doomed) faults.crashAtWork(backend);
+			visits.send();
+			yield* ctx.sleep(answerUsMax + marginUs, judgeTimer);
+			for (const backend of doomed) faults.restart(backend);
+			yield* ctx.sleep(marginUs + bootUs + noticeUs, judgeTimer);
+		}
+	}
+
 	function* boot(): Task {
 		const hasOutage = outageUs !== undefined && random.chance(outageRatio);
 		yield* visits.sendUntil(untilUs);
@@ -156,7 +173,9 @@ function startJudge(ctx: NodeContext, config: ConfigOf<typeof settings>): Servic
 			yield* sleepBetween(ctx, pause);
 			yield* crashAndRestart();
 		}
-		if (config.crashes === "also-one-by-one" && random.chance(oneByOneRatio)) yield* changeOneByOne();
+		if (config.crashes !== "also-one-by-one") return;
+		if (random.chance(oneByOneRatio)) yield* changeOneByOne();
+		else if (random.chance(atWorkRatio)) yield* crashAtWork();
 	}
 
 	return { boot, on: visits.on };

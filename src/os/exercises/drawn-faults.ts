@@ -8,7 +8,7 @@ import { judgeTimer, ms } from "./judging.ts";
 
 /** Longer than the delay of the scenario's triggers. */
 export const triggerUs = 2 * ms;
-/** In the labs, the latency of `lagLong`. */
+/** Longer than any wait that the exercises' deadlines allow. */
 export const longLagUs = 3_500 * ms;
 
 export class DrawnFaults {
@@ -26,6 +26,11 @@ export class DrawnFaults {
 
 	crash(node: string): void {
 		this.#begin({ action: "crash", target: node });
+	}
+
+	/** The backend answers health checks until it gets work. The caller must restart it. */
+	crashAtWork(backend: string): void {
+		this.#ctx.fact(faultWanted, { action: "crash-at-work", target: backend });
 	}
 
 	/** Also isolates the node. Otherwise the waiting messages of its peers would tell it first what it has missed. */
@@ -57,14 +62,10 @@ export class DrawnFaults {
 		this.#begin({ action: "delay", target });
 	}
 
-	/** The node keeps hearing the others, but their news is old. A repair ends it. */
-	lag(node: string): void {
-		this.#begin({ action: "lag", target: node });
-	}
-
-	/** Like `lag`, by more than any wait that the exercise's deadline allows. */
-	lagLong(node: string): void {
-		this.#begin({ action: "long-lag", target: node });
+	/** The node keeps hearing the others, but their news is old. A repair ends it. It waits like `filter`. */
+	*lag(node: string, latencyUs: number): Task {
+		this.#begin({ action: "lag", target: node, value: latencyUs });
+		yield* this.#ctx.sleep(triggerUs, judgeTimer);
 	}
 
 	/**
@@ -85,6 +86,14 @@ export class DrawnFaults {
 	/** Keeps the node's syncs from ending. The scenario ends this fault by itself, so it needs no repair. */
 	stallDisk(node: string): void {
 		this.#ctx.fact(faultWanted, { action: "stall", target: node });
+	}
+
+	/**
+	 * Like `stallDisk`, but it begins between a write and the end of its sync, so no earlier operation gives it away.
+	 * @param write which of the node's next writes, from 1
+	 */
+	stallDiskAtWrite(node: string, write: number): void {
+		this.#ctx.fact(faultWanted, { action: "stall-at-write", target: node, value: write });
 	}
 
 	/** Like `stallDisk`, but a request can outlast it. */

@@ -17,8 +17,13 @@ interface Roles {
 const questionGap = { minUs: 20 * ms, maxUs: 50 * ms };
 /** Most programs begin an election in this time without a heartbeat. */
 const silence = { minUs: 500 * ms, maxUs: 1_100 * ms };
-/** In the lab, the latency of the messages to a lagging node. */
 const lagUs = 800 * ms;
+/** A lag that grows by this much at a time leaves no gap that a timeout would notice. */
+const lagStepUs = 100 * ms;
+/** In the lab, a disk stalls for this long. */
+const stallUs = 3_000 * ms;
+/** A program may write something else first. A number that is listed twice is drawn twice as often. */
+const stalledWrites = [1, 1, 2];
 /** Long enough for a second winner of the same election to answer. */
 const aftermathUs = 150 * ms;
 
@@ -45,6 +50,7 @@ export class ElectionRaces {
 			this.#rejoinDuringQuestions,
 			this.#restartVoter,
 			this.#resumeFormerLeader,
+			this.#hideNewTerm,
 			this.#delayAcknowledgements,
 			this.#delayBeyondDeadline,
 		]);
@@ -61,8 +67,12 @@ export class ElectionRaces {
 	/** Only one of the two disks saves a vote, so no node may win. If one does, the other disk forgets the term. */
 	*#electWithStalledDisk({ leader, rival, voter }: Roles): Task {
 		this.#faults.isolate(leader);
-		this.#faults.stallDisk(voter);
-		yield* this.#restartAfterElection({ leader, rival, voter });
+		this.#faults.stallDiskAtWrite(voter, this.#ctx.random.pick(stalledWrites));
+		if ((yield* this.#findLeader([rival, voter], electionUs)) === null) return;
+		// A stall outlasts a restart. The former leader would use up terms while it waits for the voter.
+		for (const node of [leader, voter]) this.#faults.crash(node);
+		yield* this.#ctx.sleep(stallUs, judgeTimer);
+		yield* this.#restartWithoutRival({ leader, rival, voter });
 	}
 
 	/** A second request for a vote arrives while the first vote is being saved. */
@@ -90,7 +100,10 @@ export class ElectionRaces {
 		yield* sleepBetween(this.#ctx, silence);
 		this.#faults.isolate(leader);
 		this.#faults.restart(voter);
-		yield* this.#restartAfterElection({ leader, rival, voter });
+		if ((yield* this.#findLeader([rival, voter], electionUs)) === null) return;
+		this.#faults.repair();
+		yield* this.#ctx.sleep(triggerUs, judgeTimer);
+		yield* this.#restartWithoutRival({ leader, rival, voter });
 	}
 
 	/** Its overdue heartbeat is lost, so only the replies that confirm its answer can tell it of the new term. */
@@ -103,30 +116,39 @@ export class ElectionRaces {
 		yield* this.#questions.ask(leader, false);
 	}
 
+	/** The former leader gets replies to its pings, but no message with the new term. */
+	*#hideNewTerm({ leader, rival, voter }: Roles): Task {
+		this.#faults.pause(leader);
+		yield* this.#findLeader([rival, voter], electionUs);
+		const term = this.#questions.latest?.term;
+		if (term === undefined || !Number.isSafeInteger(term) || term <= 0) return;
+		this.#faults.repair();
+		yield* this.#faults.filter(leader, term);
+		yield* this.#keepAsking([leader], silence.minUs);
+	}
+
 	/** Old acknowledgements still reach the leader after its successor was elected. They must not extend a lease. */
 	*#delayAcknowledgements({ leader, rival, voter }: Roles): Task {
-		this.#faults.lag(leader);
+		yield* this.#faults.lag(leader, lagUs);
 		yield* sleepBetween(this.#ctx, { minUs: lagUs / 4, maxUs: lagUs });
 		this.#faults.mute(leader);
 		yield* this.#findLeader([rival, voter], electionUs);
 		yield* this.#keepAsking([leader], aftermathUs);
 	}
 
-	/** Likewise for a program whose new leader waits for as long as the deadline allows. */
+	/** Likewise for a program whose new leader waits for as long as the deadline allows, or that resigns after a gap. */
 	*#delayBeyondDeadline({ leader, rival, voter }: Roles): Task {
-		this.#faults.lagLong(leader);
-		yield* this.#ctx.sleep(longLagUs, judgeTimer);
+		for (let latencyUs = lagStepUs; latencyUs <= longLagUs; latencyUs += lagStepUs) {
+			yield* this.#faults.lag(leader, latencyUs);
+			yield* this.#ctx.sleep(lagStepUs, judgeTimer);
+		}
 		this.#faults.mute(leader);
 		yield* this.#findLeader([rival, voter], electionUs);
 		yield* this.#keepAsking([leader], aftermathUs);
 	}
 
-	/** As soon as the rival or the voter leads, the voter's disk alone must keep that term from being used again. */
-	*#restartAfterElection({ leader, rival, voter }: Roles): Task {
-		const successor = yield* this.#findLeader([rival, voter], electionUs);
-		if (successor === null) return;
-		this.#faults.repair();
-		yield* this.#ctx.sleep(triggerUs, judgeTimer);
+	/** The voter's disk alone must keep the latest term from being used again. */
+	*#restartWithoutRival({ leader, rival, voter }: Roles): Task {
 		this.#faults.isolate(rival);
 		this.#faults.restartAll();
 		yield* this.#findLeader([leader, voter], electionUs);

@@ -8,7 +8,8 @@ import { factName } from "../../shared/fact.ts";
 export type Payment = SchemaType<typeof payment>;
 const payment = { customer: is.string, number: is.number, amount: is.number };
 
-export const paymentOrdered = factName("payments.ordered", payment);
+/** `stalledWrite` tells the lab's scenario after which of the shop's next writes its disk stalls, from 1. */
+export const paymentOrdered = factName("payments.ordered", { ...payment, stalledWrite: is.optional(is.number) });
 /** `payment` is the canonical JSON of the fields that the bank received. */
 export const paymentCharged = factName("payments.charged", { payment: is.string, receipt: is.string });
 /**
@@ -91,6 +92,7 @@ export type FaultRequest = SchemaType<typeof faultRequest>;
 const faultRequest = {
 	action: is.literal(
 		"crash",
+		"crash-at-work",
 		"restart",
 		"pause",
 		"resume",
@@ -98,9 +100,9 @@ const faultRequest = {
 		"mute",
 		"delay",
 		"lag",
-		"long-lag",
 		"filter",
 		"stall",
+		"stall-at-write",
 		"short-stall",
 		"slow-sync",
 		"cut",
@@ -110,7 +112,7 @@ const faultRequest = {
 	target: is.string,
 	/** Of a clock's jump. */
 	size: is.optional(is.literal("small", "large")),
-	/** Of a filter. */
+	/** The number of a filter, the microseconds of a lag, or which of the next writes stalls. */
 	value: is.optional(is.number),
 };
 

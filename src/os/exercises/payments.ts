@@ -23,6 +23,11 @@ const settledPayments = 2;
 const numbersPerBoot = 1_000;
 /** A rush costs ten times the events of another run. 100 seeds miss it 3 times in 100,000. */
 const rushRatio = 0.1;
+/** The share of the other runs that end with stalled payments, and the number of these. */
+const stallRatio = 0.2;
+const stalledPayments = 6;
+/** A program may write something else first. A number that is listed twice is drawn twice as often. */
+const stalledWrites = [1, 1, 2, 3];
 
 const customerSettings = [
 	{
@@ -51,7 +56,7 @@ const customerSettings = [
 	{
 		key: "rushUntil",
 		label: "Rush until",
-		help: "In some runs, the customer goes on paying until this time, without pauses. This catches a program that remembers a fixed number of payments.",
+		help: "In some runs, the customer goes on paying until this time, without pauses or with stalls of the shop's disk. This catches a program that remembers a fixed number of payments, or waits instead of awaiting its sync.",
 		type: { kind: "duration", from: "1s" },
 		onlyWith: { key: "rules", choices: ["strict"] },
 	},
@@ -64,6 +69,12 @@ const customerSettings = [
 		onlyWith: { key: "rules", choices: ["strict"] },
 	},
 ] as const satisfies readonly Setting[];
+
+interface PayOptions {
+	readonly isSettled: boolean;
+	readonly mayRepeat: boolean;
+	readonly stalledWrite?: number;
+}
 
 interface Answer {
 	/** JSON. */
@@ -124,6 +135,7 @@ class Customer implements Service {
 			yield* this.#pay({ isSettled: false, mayRepeat: true });
 		}
 		while (hasRush && ctx.monoUs() < rushUntilUs) yield* this.#pay({ isSettled: false, mayRepeat: false });
+		if (rushUntilUs !== undefined && ctx.random.chance(stallRatio)) yield* this.#payWithStalls(rushUntilUs);
 		if (lastCopyUs === undefined) return;
 		yield* sleepUntil(ctx, lastCopyUs);
 		for (const payment of this.#payments) {
@@ -132,14 +144,22 @@ class Customer implements Service {
 		}
 	}
 
+	*#payWithStalls(untilUs: number): Task {
+		const ctx = this.#ctx;
+		for (let count = 0; count < stalledPayments && ctx.monoUs() < untilUs - patienceUs; count++) {
+			yield* this.#pay({ isSettled: false, mayRepeat: false, stalledWrite: ctx.random.pick(stalledWrites) });
+			yield* sleepBetween(ctx, gap);
+		}
+	}
+
 	/** @returns whether the shop answered */
-	*#pay({ isSettled, mayRepeat }: { readonly isSettled: boolean; readonly mayRepeat: boolean }): Task<boolean> {
+	*#pay({ isSettled, mayRepeat, stalledWrite }: PayOptions): Task<boolean> {
 		const ctx = this.#ctx;
 		const number = (ctx.incarnation - 1) * numbersPerBoot + this.#payments.length + 1;
 		// Few amounts, so that different payments often look alike.
 		const payment = { customer: ctx.self.name, number, amount: ctx.random.pick([5, 20]) };
 		this.#payments.push(payment);
-		ctx.fact(paymentOrdered, payment);
+		ctx.fact(paymentOrdered, { ...payment, ...(stalledWrite !== undefined && { stalledWrite }) });
 		for (const isRepeat of [false, true]) {
 			if (isRepeat && this.#isStrict) yield* sleepBetween(ctx, repeatGap);
 			const askedUs = ctx.monoUs();

@@ -3,7 +3,7 @@
  * Random faults hit these windows too rarely, so stalled disks and slow links widen them.
  */
 import type { NodeContext, Task } from "../../core/node-api.ts";
-import { longLagUs } from "./drawn-faults.ts";
+import { longLagUs, triggerUs } from "./drawn-faults.ts";
 import { allOf, bootUs, judgeTimer, ms, sleepBetween, sleepUntil } from "./judging.ts";
 import type { RegisterDriver } from "./register-driver.ts";
 import { type Roles, type Sequence, stallUs } from "./register-sequences.ts";
@@ -17,6 +17,10 @@ const stagger = { minUs: 30 * ms, maxUs: 60 * ms };
 const concurrentKeys = 4;
 /** In the lab, a write stores its value within this time before its reply. */
 const storeLeadUsMax = 40 * ms;
+/** In the lab, a message and its reply take less than this, unless they are reordered. */
+const roundTripUs = 5 * ms;
+/** Most of them let some gossip through. */
+const briefConnections = 3;
 
 /** Replicas that have different values with one version can each prefer their own, so the first is asked again. */
 function* readInTurn(driver: RegisterDriver, { key, writer, helping, absent }: Roles): Task {
@@ -141,22 +145,45 @@ function* loseWriteBack(ctx: NodeContext, driver: RegisterDriver, roles: Roles):
 	yield* sleepUntil(ctx, endUs);
 }
 
+/** Lets the write that was sent at `askedUs` store its value, after it has taken its version. */
+function* repairBeforeStore(ctx: NodeContext, driver: RegisterDriver, askedUs: number): Task {
+	const leadUs = ctx.random.below(Math.min(storeLeadUsMax, driver.fastestWriteUs));
+	yield* sleepUntil(ctx, askedUs + driver.fastestWriteUs - leadUs);
+	driver.faults.repair();
+}
+
 /** A node hears a steady stream of old messages. Only a reply to its own question would be fresh. */
 function* askLaggingNode(ctx: NodeContext, driver: RegisterDriver, { key, writer, helping, absent }: Roles): Task {
 	const read = { type: "read", key };
-	/** Lets a write store its value, after it has taken its version from old messages. */
-	function* repairLate(): Task {
-		const maxUs = driver.fastestWriteUs;
-		yield* sleepBetween(ctx, { minUs: Math.max(0, maxUs - storeLeadUsMax), maxUs });
-		driver.faults.repair();
-	}
-	driver.faults.lagLong(absent);
+	yield* driver.faults.lag(absent, longLagUs);
 	yield* ctx.sleep(longLagUs, judgeTimer);
 	// After only one write, an outdated version could still win the tie.
 	for (const node of [writer, helping]) yield* driver.send(node, driver.drawWrite(key));
 	yield* driver.send(absent, read);
-	yield* allOf<unknown>(ctx, [driver.send(absent, driver.drawWrite(key)), repairLate()]);
+	yield* allOf<unknown>(ctx, [
+		driver.send(absent, driver.drawWrite(key)),
+		repairBeforeStore(ctx, driver, ctx.monoUs()),
+	]);
 	yield* driver.send(helping, read);
+}
+
+/** A node that has missed writes is connected only at the start and the end of its own. Pings pass, but gossip does not. */
+function* connectBriefly(ctx: NodeContext, driver: RegisterDriver, { key, writer, helping, absent }: Roles): Task {
+	const { faults } = driver;
+	function* interrupt(): Task {
+		const askedUs = ctx.monoUs();
+		yield* ctx.sleep(roundTripUs, judgeTimer);
+		faults.isolate(absent);
+		yield* ctx.sleep(triggerUs, judgeTimer);
+		yield* repairBeforeStore(ctx, driver, askedUs);
+	}
+	for (let count = 0; count < briefConnections; count++) {
+		faults.isolate(absent);
+		for (const node of [writer, helping]) yield* driver.send(node, driver.drawWrite(key));
+		faults.repair();
+		yield* allOf<unknown>(ctx, [driver.send(absent, driver.drawWrite(key)), interrupt()]);
+		yield* driver.send(helping, { type: "read", key });
+	}
 }
 
 export const registerRaces: readonly Sequence[] = [
@@ -169,4 +196,5 @@ export const registerRaces: readonly Sequence[] = [
 	stallDuringWrite,
 	loseWriteBack,
 	askLaggingNode,
+	connectBriefly,
 ];

@@ -248,6 +248,16 @@ export const atMostOncePrograms: ExercisePrograms = {
 			],
 			explanation: chargedTwice,
 		},
+		"syncs a decoy to test its disk, and then waits instead of the real sync": {
+			program: [
+				[`put(key, "begun")`, `put("decoy", 1)`],
+				[
+					"const reply",
+					`await node.disk.put(key, "begun");\nvoid node.disk.sync();\nawait node.sleep(450);\nconst reply`,
+				],
+			],
+			explanation: chargedTwice,
+		},
 		"forgets a receipt after 1.5 s": {
 			program: [
 				["return { receipt: reply.ok", `node.after("1500ms", () => answers.delete(key));\nreturn { receipt: reply.ok`],

@@ -25,6 +25,14 @@ const withLeaseFrom = (start: string): readonly Edit[] => [
 	[confirmation, "node.uptime() < leaseEnd"],
 ];
 
+/** `handler` is the code for a message with another node's term, `body.term`. */
+const withGossip = (handler: string): Edit => [
+	"node.show(",
+	`node.every(50, () => node.peers.forEach((peer) => node.send(peer, "gossip", { term })));
+	node.on("gossip", (body) => {\n${handler}\n});
+	node.show(`,
+];
+
 export const electionRaces: { readonly [title: string]: WrongProgram } = {
 	"does not check its term again after the votes": {
 		program: [
@@ -56,6 +64,41 @@ export const electionRaces: { readonly [title: string]: WrongProgram } = {
 			[confirmation, `(await askMajority("ping", {})) && isLeader`],
 			["node.show(", `node.on("ping", () => ({ term: 0, agrees: true }));\nnode.show(`],
 			...waitingAfterVictory(500),
+		],
+		explanation,
+	},
+	"learns terms from gossip, and checks its connection with pings": {
+		program: [
+			withGossip("adopt(body.term);"),
+			["node.show(", `node.on("ping", () => ({ term: 0, agrees: true }));\nnode.show(`],
+			[
+				confirmation,
+				`(await askMajority("ping", {})) && (await node.sleep(120).then(() => askMajority("ping", {}))) && isLeader`,
+			],
+		],
+		explanation,
+	},
+	"resigns after a gap in the gossip, and waits before it leads": {
+		program: [
+			[
+				"let timer;",
+				`let timer;
+				let heardAt = 0;
+				function stillLeads() {
+					if (isLeader && node.uptime() > heardAt + 180) adopt(term + 1);
+					return isLeader;
+				}`,
+			],
+			withGossip("stillLeads();\nadopt(body.term);\nheardAt = node.uptime();"),
+			[confirmation, "stillLeads()"],
+			...waitingAfterVictory(700),
+		],
+		explanation,
+	},
+	"measures a sync before it writes, and then waits that long": {
+		program: [
+			[sync, "void node.disk.sync();\nawait node.sleep(node.uptime() - startedAt + 5);"],
+			["async function save() {", `async function save() {\nconst startedAt = node.uptime();\n${sync}`],
 		],
 		explanation,
 	},

@@ -213,6 +213,16 @@ export const loadBalancerPrograms: ExercisePrograms = {
 				});`,
 			explanation: /got error 11 \(no backend answers\), although web-\d was running all the time/,
 		},
+		"retries only once, but late and after a health check": {
+			program: [
+				["tries < 8", "tries < 2"],
+				[
+					"if (reply.ok) return { result: reply.body.result };",
+					"if (reply.ok) return reply.body;\nawait node.sleep(200);\nawait Promise.all(backends.map(checkHealth));",
+				],
+			],
+			explanation: /got error 11 \(no backend answers\), although web-\d was running all the time/,
+		},
 		"checks the health a little too rarely": { program: [[`"400ms"`, `"550ms"`]], explanation: waited },
 		"does not share the requests during the judge's own crashes": {
 			program: [["turn++ % alive.length", "dead.size > 0 && node.now() > 4100 ? 0 : turn++ % alive.length"]],

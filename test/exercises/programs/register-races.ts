@@ -1,9 +1,24 @@
 /** Registers with a race, which only the judge's aimed sequences catch with most sets of seeds. */
-import type { WrongProgram } from "../exercise-programs.ts";
+import type { Edit, WrongProgram } from "../exercise-programs.ts";
 
 const explanation = /^the answers for key \d+ do not fit a single copy: /;
 const put = `await node.disk.put("entries", entries);`;
 const call = `await node.call(peer, type, body, "200ms")`;
+
+const withGossip: readonly Edit[] = [
+	[
+		"const replica",
+		`let highest = Math.max(0, ...Object.values(entries).map(({ counter }) => counter));
+				let heardAt = -Infinity;
+				node.every(50, () => node.peers.forEach((peer) => node.send(peer, "gossip", { highest })));
+				node.on("gossip", (body) => {
+					highest = Math.max(highest, body.highest);
+					heardAt = node.uptime();
+				});
+				const replica`,
+	],
+	[put, `highest = Math.max(highest, entry.counter);\n${put}`],
+];
 
 export const registerRaces: { readonly [title: string]: WrongProgram } = {
 	"gives two concurrent writes of one node the same version": {
@@ -60,22 +75,24 @@ export const registerRaces: { readonly [title: string]: WrongProgram } = {
 	},
 	"takes the version of a write from gossip": {
 		program: [
-			[
-				"const replica",
-				`let highest = Math.max(0, ...Object.values(entries).map(({ counter }) => counter));
-				let heardAt = -Infinity;
-				node.every(50, () => node.peers.forEach((peer) => node.send(peer, "gossip", { highest })));
-				node.on("gossip", (body) => {
-					highest = Math.max(highest, body.highest);
-					heardAt = node.uptime();
-				});
-				const replica`,
-			],
-			[put, `highest = Math.max(highest, entry.counter);\n${put}`],
+			...withGossip,
 			[
 				"const { counter } = await findLatest(key);",
 				`await node.sleep(300);
 				if (node.uptime() > heardAt + 140) throw node.error(13, "alone");
+				const counter = highest;`,
+			],
+		],
+		explanation,
+	},
+	"takes the version of a write from the gossip between two pings": {
+		program: [
+			...withGossip,
+			[
+				"const { counter } = await findLatest(key);",
+				`await askMajority("get", { key: -1 });
+				await node.sleep(160);
+				await askMajority("get", { key: -1 });
 				const counter = highest;`,
 			],
 		],
