@@ -142,6 +142,21 @@ describe("levels", () => {
 		await close();
 	});
 
+	test("the failure of the full test is available while each level runs", async () => {
+		const { workbench, close } = await open(once, exercise);
+		const verdicts = new Map<string, unknown>();
+		workbench.test.store.subscribe(() => {
+			const { state } = workbench.test;
+			if (state.kind === "running" && state.level !== undefined)
+				verdicts.set(state.level.title, state.level.full.verdict);
+		});
+		await workbench.runTest();
+		const { verdict } = workbench.test.state as FinishedTest;
+		expect(verdict.status).toBe("failed");
+		expect([...new Set(verdicts.values())]).toEqual([verdict]);
+		await close();
+	});
+
 	test("cancelling during the levels keeps the result of the full test", async () => {
 		const { workbench, close } = await open(once, exercise);
 		workbench.test.store.subscribe(() => {

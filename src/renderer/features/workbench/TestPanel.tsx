@@ -10,7 +10,14 @@ import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { useIsOutdated, useWorkbench } from "./context.ts";
 import { LevelList, statusLooks } from "./LevelList.tsx";
-import { type FinishedTest, failingScenario, shownLevelOf, shownOutcome, type TestOutcome } from "./state/code-test.ts";
+import {
+	type FinishedTest,
+	failingScenario,
+	type RunningLevel,
+	shownLevelOf,
+	shownOutcome,
+	type TestOutcome,
+} from "./state/code-test.ts";
 import { asSentence, causeText } from "./state/fault-text.ts";
 
 const labels = strings.workbench.test;
@@ -35,14 +42,20 @@ function Progress({
 	level,
 }: {
 	readonly progress: SearchProgress | null;
-	readonly level: string | undefined;
+	readonly level: RunningLevel | undefined;
 }): ReactElement {
 	const text = progress === null ? labels.starting : strings.search[progress.phase](progress.done, progress.total);
 	return (
 		<>
-			{level !== undefined && <p>{labels.testingLevel(level)}</p>}
+			{level !== undefined && <p>{labels.testingLevel(level.title)}</p>}
 			<p className="number">{text}</p>
 			<progress max={Math.max(1, progress?.total ?? 1)} value={progress?.done ?? 0} aria-label={text} />
+			{level !== undefined && (
+				<>
+					<h2>{labels.fullTest}</h2>
+					<Details outcome={level.full} plan={level.plan} />
+				</>
+			)}
 		</>
 	);
 }
@@ -97,7 +110,7 @@ function Result({ test }: { readonly test: FinishedTest }): ReactElement {
 }
 
 function Details({
-	outcome: { verdict, result },
+	outcome: { verdict, result, level },
 	plan,
 }: {
 	readonly outcome: TestOutcome;
@@ -106,6 +119,7 @@ function Details({
 	const { status, summary, explanation } = verdict;
 	const { failure } = result;
 	const faults = failure === null ? null : causeGroups(failure, (fault) => causeText(fault, plan));
+	const mayOmitFaults = failure?.cause?.hasHiddenFault === false && (level ?? plan).story.length > 0;
 	return (
 		<>
 			<p>{summary}</p>
@@ -113,6 +127,7 @@ function Details({
 			<FaultList title={labels.needed} faults={faults?.needed ?? []} />
 			<FaultList title={labels.untested} faults={faults?.untested ?? []} />
 			<FaultList title={labels.timing} faults={faults?.timing ?? []} className="soft" />
+			{mayOmitFaults && <p className="soft">{labels.unlisted}</p>}
 			{verdict.cause?.notes.map((note) => (
 				<p key={note} className="soft">
 					{note}

@@ -120,6 +120,8 @@ export const workbenchStrings = {
 				incomplete: "not completed",
 			},
 			testingLevel: (title: string) => `The full test did not pass. Testing the level “${title}”.`,
+			fullTest: "Full test",
+			unlisted: "Faults of the run that the failure does not need are not listed.",
 			earlierCode: "This result is for earlier code. Test again.",
 			needed: (count: number) => `The failure needs ${count === 1 ? "this fault" : "these faults"}:`,
 			untested: (count: number) => `The test added ${count === 1 ? "this fault" : "these faults"}:`,

@@ -59,10 +59,17 @@ export function failingScenario(test: FinishedTest): Scenario | null {
 	return { seed, faults: commands, invariants: failure?.isAddedInvariant === true ? [failure.check] : [], ...level };
 }
 
+/** A level that is being tested, because the full test has not passed. */
+export interface RunningLevel {
+	readonly title: string;
+	readonly full: TestOutcome;
+	readonly plan: Plan;
+}
+
 export type TestState =
 	| { readonly kind: "none" | "cancelled" }
-	/** The progress is null until the job has started. `level` is the title of a level after the full test. */
-	| { readonly kind: "running"; readonly progress: SearchProgress | null; readonly level?: string | undefined }
+	/** The progress is null until the job has started. */
+	| { readonly kind: "running"; readonly progress: SearchProgress | null; readonly level?: RunningLevel | undefined }
 	/** `isBusy`: another batch is running. */
 	| { readonly kind: "refused"; readonly reason: string; readonly isBusy: boolean }
 	| FinishedTest;
@@ -126,14 +133,14 @@ export class CodeTest {
 			return { kind: "refused", reason: errorSentences(job.error).join(" "), isBusy: false };
 		if (result === null) return { kind: "cancelled" };
 		const verdict = testVerdict(result, spec);
-		const levels = await this.#testLevels({ batch, spec, verdict }, signal);
+		const levels = await this.#testLevels({ batch, spec, plan, verdict, result }, signal);
 		const shown = levels.find(({ status }) => status !== "passed" && status !== "incomplete") ?? levels.at(-1);
 		return { kind: "finished", inputs, plan, verdict, result, levels, shownLevel: shown?.id ?? null };
 	}
 
 	/** A level that is cancelled or refused ends the test, which keeps the results so far. */
 	async #testLevels(
-		full: { readonly batch: string; readonly spec: SearchSpec; readonly verdict: TestVerdict },
+		full: TestOutcome & { readonly batch: string; readonly spec: SearchSpec; readonly plan: Plan },
 		signal: AbortSignal,
 	): Promise<readonly TestedLevel[]> {
 		const outcomes = new Map<string, TestOutcome>();
@@ -145,7 +152,7 @@ export class CodeTest {
 				.call("tests.startAnother", { batch: full.batch, spec })
 				.catch(reportUnless("too-busy"));
 			if (started === undefined) break;
-			const { result } = await this.#follow(started.test, signal, level.title);
+			const { result } = await this.#follow(started.test, signal, { title: level.title, full, plan: full.plan });
 			if (result === null) break;
 			const scenario = { title: level.title, story: level.test?.scenario ?? [] };
 			outcomes.set(level.id, { verdict: testVerdict(result, spec), result, level: scenario });
@@ -158,7 +165,7 @@ export class CodeTest {
 	}
 
 	/** Reads the test after each change of its job, until that has ended. */
-	async #follow({ batch, job: { jobId } }: SearchView, signal: AbortSignal, level?: string): Promise<SearchView> {
+	async #follow({ batch, job: { jobId } }: SearchView, signal: AbortSignal, level?: RunningLevel): Promise<SearchView> {
 		let changed = Promise.withResolvers<void>();
 		const unsubscribe = this.#client.on("job", (push) => push.job.id === jobId && changed.resolve());
 		const cancelJob = (): void =>
