@@ -56,7 +56,7 @@ test("a student sees a broadcast without retries fail under a partition, fixes i
 	expect(failure).toContain("have each other's acknowledged messages");
 	expect(failure).toMatch(/did not have \d+.*connected from/);
 	await driver.button(/Any partitions/).click();
-	await page.getByText(/^Seed 1 fails without any added fault/).waitFor();
+	await page.getByText(/^Seed 1 fails with 1 fault from the scenario/).waitFor();
 	expect(await driver.axe()).toEqual([]);
 	await leave();
 	await page.getByText("This program does not pass the test.").waitFor();

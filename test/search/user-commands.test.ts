@@ -43,7 +43,7 @@ test("the user's repair of a fault of the scenario is marked", async () => {
 test("the commands of a level are not the user's", async () => {
 	const level = { id: "restart", title: "", text: "", weight: 1, test: { kinds: [], scenario: ["2s restart server"] } };
 	expect(await report(levelSpec(inMemory, level))).toEqual([
-		"Seed 1 fails without any added fault",
+		"Seed 1 fails with 1 fault from the scenario",
 		"2s restart server (scenario)",
 	]);
 });

@@ -22,11 +22,12 @@ export const failsUnchanged = ({ commands, hasUserCommands }: SearchFailure): bo
 /** `Seed 2 fails with 3 faults, 1 of them from the scenario` */
 export function failureHeadline(failure: SearchFailure): string {
 	const { seed, commands, cause, hasUserCommands } = failure;
-	if (failsUnchanged(failure)) return `Seed ${seed} fails without any added fault`;
 	const faults = listedFaults(failure);
+	const headline = `Seed ${seed} fails with ${formatCount(faults.length, "fault")}`;
+	if (failsUnchanged(failure))
+		return faults.length === 0 ? `Seed ${seed} fails without any added fault` : `${headline} from the scenario`;
 	const userCount = faults.filter(isFromUser).length;
 	if (commands.length + userCount === 0) return `Seed ${seed} fails with nothing added but your commands`;
-	const headline = `Seed ${seed} fails with ${formatCount(faults.length, "fault")}`;
 	if (cause === undefined && hasUserCommands === true) return `${headline} and your commands`;
 	if (userCount === faults.length) return `${headline} from your commands`;
 	const shares = [

@@ -55,8 +55,7 @@ function Failure({ failure }: { readonly failure: SearchFailure }): ReactElement
 				{evidence === undefined ? labels.observed(time, observed) : labels.observedInRun({ time, evidence, observed })}
 			</p>
 			<p>
-				{failureHeadline(failure)}. {failsUnchanged(failure) && faults.length > 0 && labels.scenarioFaults}
-				{commands.length > 0 && drawnFaults > commands.length && labels.shrunk(drawnFaults)}
+				{failureHeadline(failure)}. {commands.length > 0 && drawnFaults > commands.length && labels.shrunk(drawnFaults)}
 			</p>
 			{faults.length > 0 && <pre className="mono">{faults.join("\n")}</pre>}
 			{causeNotes(failure).map((note) => (

@@ -122,7 +122,6 @@ export const batchStrings = {
 		observedInRun: ({ time, evidence, observed }: Readonly<Record<"time" | "evidence" | "observed", string>>) =>
 			`At ${time}: ${evidence}. Observed by the end of the run: ${observed}`,
 		shrunk: (drawn: number) => `The first failing run had ${plural(drawn, "added fault")}.`,
-		scenarioFaults: "It needs these faults of the scenario:",
 		noFaults: "It fails without any added fault.",
 		noFaultsAdvice: "To search for other failures, select another check, or leave out the lab’s scenario.",
 		userCommandsAdvice:
