@@ -176,6 +176,17 @@ test("a repeating trigger whose condition stays true waits for the next event", 
 	]);
 });
 
+test("a fact arms a repeating trigger for one command", () => {
+	const rule = "whenever count diskWritten >= 1 after fact raft.leader then clock server-1 +1us";
+	const { list } = run([rule, "1500ms crash leader of server-*"], labPlan("leader-election"), 4_000_000);
+	const writes = list.of("diskWritten");
+	const dueUs = list
+		.facts("raft.leader")
+		.map((victory) => Number(writes.find(({ atUs }) => atUs > victory.atUs)?.atUs) + 1_000);
+	expect(dueUs.length).toBeGreaterThan(1);
+	expect(list.of("clockStepped").map(({ atUs }) => atUs)).toEqual(dueUs);
+});
+
 describe("leader of", () => {
 	const raft = labPlan("leader-election");
 	const leadersOf = (list: EventList): string[] => list.facts("raft.leader").map(({ node }) => node);

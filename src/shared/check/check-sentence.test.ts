@@ -53,3 +53,8 @@ test("a measured value has a title with its nodes and its period", () => {
 	expect(valueTitle("errors of visit at a after 14s")).toBe("Number of failed visits at a, from 14 s on");
 	expect(valueTitle("errors of visit >= 1")).toBe("errors of visit >= 1");
 });
+
+test("a check whose period begins at a fact stands for itself", () => {
+	const expression = "errors of visit == 0 after fact raft.leader + 1s";
+	expect(checkSentence(expression, new Map())).toBe(expression);
+});
