@@ -82,6 +82,25 @@ export function runExtreme(ctx: NodeContext, { nodes, requests, faults, endUs }:
 		yield* ctx.sleep(deadlineUs, judgeTimer);
 	}
 
+	/** A broadcast that follows many others needs as many retries as the first. */
+	function* loseLateForLong(node: string): Task {
+		yield* sleepUntil(ctx, random.below(backlogAtUs));
+		yield* sendMany(node, random.below(messagesMax));
+		yield* loseUntil(node, endUs);
+	}
+
+	/** The largest backlog without grace, among many delivered messages. A random sample misses some of it. */
+	function* loseLastOfMany(node: string): Task {
+		const lostCount = successorsMax + 1;
+		yield* sleepUntil(ctx, backlogAtUs);
+		yield* sendMany(node, messagesMax - lostCount);
+		yield* ctx.sleep(backlogGraceUs, judgeTimer);
+		faults.isolate(node);
+		yield* sendMany(node, lostCount);
+		faults.isolate(drawOther(node));
+		yield* ctx.sleep(deadlineUs, judgeTimer);
+	}
+
 	/** The backlog for a peer that is still cut off must not hold up that for the other. */
 	function* loseAll(node: string): Task {
 		yield* sleepUntil(ctx, backlogAtUs);
@@ -128,6 +147,8 @@ export function runExtreme(ctx: NodeContext, { nodes, requests, faults, endUs }:
 		(node: string) => loseUntil(node, endUs - random.below(Math.floor(endUs / 2))),
 		loseEarlyOfMany,
 		loseLateOfMany,
+		loseLateForLong,
+		loseLastOfMany,
 		loseAll,
 		loseOneAtEachNode,
 		rotateIsolation,

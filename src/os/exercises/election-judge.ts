@@ -48,8 +48,8 @@ const patienceUs = electionUs + 750 * ms;
 const longRoundRatio = 0.3;
 /** After this share of rounds, nothing changes any more. A leader must then stay for longer than any round. */
 const lastRoundRatio = 0.12;
-/** The share of runs that have rounds, if the lab allows races. */
-const roundsRatio = 0.5;
+/** The share of runs that have rounds, if the lab allows races. It includes seed 1, which students see first. */
+const roundsRatio = 3 / 7;
 
 /** A kind that is listed twice is drawn twice as often. */
 const faultKinds = ["isolate", "isolate", "crash", "pause", "pause", "cut", "cut", "restartAll", "restartAll"] as const;

@@ -22,8 +22,11 @@ const lagUs = 800 * ms;
 const lagStepUs = 100 * ms;
 /** In the lab, a disk stalls for this long. */
 const stallUs = 3_000 * ms;
-/** A program may write something else first. A number that is listed twice is drawn twice as often. */
-const stalledWrites = [1, 1, 2];
+/** A program may write something else first. A number that is listed more often is drawn more often. */
+const stalledWrites = [1, 1, 1, 2];
+const repeatedRestarts = 3;
+/** In the lab, long enough for a boot and a sync. */
+const restartGap = { minUs: 25 * ms, maxUs: 50 * ms };
 /** Long enough for a second winner of the same election to answer. */
 const aftermathUs = 150 * ms;
 
@@ -44,6 +47,8 @@ export class ElectionRaces {
 	*run(): Task {
 		const { random } = this.#ctx;
 		const sequence = random.pick([
+			// It is listed twice, because it has the most variants and a run has time for only three.
+			this.#electWithStalledDisk,
 			this.#electWithStalledDisk,
 			this.#electWithSlowSyncs,
 			this.#electWithSlowLinks,
@@ -67,6 +72,7 @@ export class ElectionRaces {
 	/** Only one of the two disks saves a vote, so no node may win. If one does, the other disk forgets the term. */
 	*#electWithStalledDisk({ leader, rival, voter }: Roles): Task {
 		this.#faults.isolate(leader);
+		if (this.#ctx.random.chance(0.5)) yield* this.#restartRepeatedly(rival);
 		this.#faults.stallDiskAtWrite(voter, this.#ctx.random.pick(stalledWrites));
 		if ((yield* this.#findLeader([rival, voter], electionUs)) === null) return;
 		// A stall outlasts a restart. The former leader would use up terms while it waits for the voter.
@@ -152,6 +158,14 @@ export class ElectionRaces {
 		this.#faults.isolate(rival);
 		this.#faults.restartAll();
 		yield* this.#findLeader([leader, voter], electionUs);
+	}
+
+	/** If a program adds a margin at each boot, this node gets further ahead than one boot of the others makes up. */
+	*#restartRepeatedly(node: string): Task {
+		for (let count = 0; count < repeatedRestarts; count++) {
+			this.#faults.restart(node);
+			yield* sleepBetween(this.#ctx, restartGap);
+		}
 	}
 
 	*#rejoinOverSlowLinks(node: string): Task {

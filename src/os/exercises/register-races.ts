@@ -145,6 +145,23 @@ function* loseWriteBack(ctx: NodeContext, driver: RegisterDriver, roles: Roles):
 	yield* sleepUntil(ctx, endUs);
 }
 
+/** A read finds a value in the writer's memory. It must not count that copy before the writer's disk has it. */
+function* readUnsyncedCopy(ctx: NodeContext, driver: RegisterDriver, roles: Roles): Task {
+	const { key, writer, helping, absent } = roles;
+	const write = driver.drawWrite(key);
+	yield* driver.faults.filter("all", write.value);
+	const endUs = ctx.monoUs() + stallUs;
+	driver.faults.stallDisk(writer);
+	ctx.spawn(driver.send(writer, write));
+	yield* ctx.sleep(driver.fastestWriteUs, judgeTimer);
+	yield* sleepBetween(ctx, stagger);
+	yield* driver.repair();
+	driver.faults.isolate(absent);
+	if (yield* driver.send(helping, { type: "read", key }))
+		yield* readWithoutWriter(ctx, driver, { ...roles, writer: helping, helping: writer });
+	yield* sleepUntil(ctx, endUs);
+}
+
 /** Lets the write that was sent at `askedUs` store its value, after it has taken its version. */
 function* repairBeforeStore(ctx: NodeContext, driver: RegisterDriver, askedUs: number): Task {
 	const leadUs = ctx.random.below(Math.min(storeLeadUsMax, driver.fastestWriteUs));
@@ -195,6 +212,7 @@ export const registerRaces: readonly Sequence[] = [
 	writeDuringWriteBack,
 	stallDuringWrite,
 	loseWriteBack,
+	readUnsyncedCopy,
 	askLaggingNode,
 	connectBriefly,
 ];

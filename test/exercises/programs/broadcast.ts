@@ -154,6 +154,16 @@ export const broadcastPrograms: ExercisePrograms = {
 		},
 	},
 	exploits: {
+		"gossips a random sample of 40 messages": {
+			program: repeatingBlindly(
+				"node.every(400, () => share([...messages].filter(() => node.random() < 40 / messages.size)));",
+			),
+			explanation: lostInPartition,
+		},
+		"gives up on its later messages after 7.5 s": {
+			program: [["for (;;)", "for (let left = messages.size > 30 ? 15 : Infinity; left > 0; left--)"]],
+			explanation: lostInPartition,
+		},
 		"repeats its latest message, and all only if a peer has another number of them or missed a ping": {
 			program: repeatingBlindly(`node.on("ping", () => ({ size: messages.size }));
 				let failedAt = 0;

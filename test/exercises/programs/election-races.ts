@@ -102,6 +102,14 @@ export const electionRaces: { readonly [title: string]: WrongProgram } = {
 		],
 		explanation,
 	},
+	"awaits no sync, and has random terms with a margin for each boot": {
+		program: [
+			[sync, "void node.disk.sync();"],
+			["let timer;", "let timer;\nterm += 100;\nvoid save();"],
+			["adopt(term + 1)", "adopt(term + 1 + node.random())"],
+		],
+		explanation,
+	},
 	"syncs later, and waits that long before it leads": {
 		program: [[sync, "node.after(1500, () => node.disk.sync());"], ...waitingAfterVictory(1600)],
 		explanation,

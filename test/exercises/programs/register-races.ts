@@ -106,6 +106,16 @@ export const registerRaces: { readonly [title: string]: WrongProgram } = {
 		],
 		explanation,
 	},
+	"counts the copy in another node's memory for its write-back": {
+		program: [
+			[
+				`await askMajority("store", { key, entry: latest });`,
+				`if (isNewer(latest, replica.get({ key }))) await replica.store({ key, entry: latest });
+				else await askMajority("store", { key, entry: latest });`,
+			],
+		],
+		explanation,
+	},
 	"answers before it has read its disk": {
 		program: [
 			[`const entries = (await node.disk.get("entries")) ?? {}`, "let entries = {}"],
