@@ -36,10 +36,10 @@ scenario:
   - when facts payments.ordered with customer=bob with number=2 with amount=5 >= 1 then slow disk shop 10000x for 400ms
   # The amounts are random, so a rush has restarts at random times, each just after the shop has asked the bank.
   - whenever facts payments.ordered with amount=5 >= 20 wait 15ms then restart shop
-  # The stall begins during a sync, so no earlier operation gives it away. It outlasts any wait, and a restart follows the charge.
-  - whenever count diskWritten of shop >= 1 after fact payments.ordered with stalledWrite=1 then slow disk shop 10000x for 1500ms
-  - whenever count diskWritten of shop >= 2 after fact payments.ordered with stalledWrite=2 then slow disk shop 10000x for 1500ms
-  - whenever count diskWritten of shop >= 3 after fact payments.ordered with stalledWrite=3 then slow disk shop 10000x for 1500ms
+  # The stall begins during a sync, so no earlier operation gives it away. It outlasts a customer, and a restart follows the charge.
+  - whenever count diskWritten of shop >= 1 after fact payments.ordered with stalledWrite=1 then slow disk shop 10000x for 5s
+  - whenever count diskWritten of shop >= 2 after fact payments.ordered with stalledWrite=2 then slow disk shop 10000x for 5s
+  - whenever count diskWritten of shop >= 3 after fact payments.ordered with stalledWrite=3 then slow disk shop 10000x for 5s
   - whenever facts payments.charged >= 1 after fact payments.ordered with stalledWrite then restart shop
   # Only a rush has such late payments.
   - when facts payments.charged >= 1 after 17s then restart shop

@@ -17,6 +17,8 @@ interface Roles {
 const questionGap = { minUs: 20 * ms, maxUs: 50 * ms };
 /** Most programs begin an election in this time without a heartbeat. */
 const silence = { minUs: 500 * ms, maxUs: 1_100 * ms };
+/** In this time, a node with a long timeout also begins more than one election. */
+const absence = { minUs: silence.minUs, maxUs: 2 * silence.maxUs };
 const lagUs = 800 * ms;
 /** A lag that grows by this much at a time leaves no gap that a timeout would notice. */
 const lagStepUs = 100 * ms;
@@ -87,10 +89,14 @@ export class ElectionRaces {
 		yield* this.#restartAndWatch();
 	}
 
-	/** The rival returns with a higher term, which reaches another candidate while that waits for its votes. */
-	*#electWithSlowLinks({ rival }: Roles): Task {
-		yield* this.#rejoinOverSlowLinks(rival);
+	/**
+	 * The rival returns with a higher term, which reaches another candidate while that waits for its votes. If the
+	 * candidate then leads in that term, no majority has saved it.
+	 */
+	*#electWithSlowLinks(roles: Roles): Task {
+		yield* this.#rejoinOverSlowLinks(roles.rival);
 		yield* this.#restartAndWatch();
+		if (this.#questions.latest?.node !== roles.rival) yield* this.#restartWithoutRival(roles);
 	}
 
 	/** The rival's higher term reaches the leader while that waits for a confirmation of its own. */
@@ -170,7 +176,7 @@ export class ElectionRaces {
 
 	*#rejoinOverSlowLinks(node: string): Task {
 		this.#faults.isolate(node);
-		yield* sleepBetween(this.#ctx, silence);
+		yield* sleepBetween(this.#ctx, absence);
 		this.#faults.repair();
 		yield* this.#ctx.sleep(triggerUs, judgeTimer);
 		this.#faults.delay("all");

@@ -258,6 +258,10 @@ export const atMostOncePrograms: ExercisePrograms = {
 			],
 			explanation: chargedTwice,
 		},
+		"stops waiting for its sync after 1.6 s": {
+			program: [["await node.disk.sync();", "await Promise.race([node.disk.sync(), node.sleep(1600)]);"]],
+			explanation: chargedTwice,
+		},
 		"forgets a receipt after 1.5 s": {
 			program: [
 				["return { receipt: reply.ok", `node.after("1500ms", () => answers.delete(key));\nreturn { receipt: reply.ok`],

@@ -6,6 +6,11 @@ const sync = "await node.disk.sync();";
 const heartbeats = `for (const peer of node.peers) node.send(peer, "heartbeat", { term });`;
 const confirmation = `(await askMajority("heartbeat", { term: ownTerm }))`;
 
+const withoutTermCheck: readonly Edit[] = [
+	[" || term !== ownTerm", ""],
+	["while (isLeader && term === ownTerm)", "while (isLeader)"],
+];
+
 const waitingAfterVictory = (waitMs: number): readonly Edit[] => [
 	["let timer;", "let timer;\nlet wonAt = 0;"],
 	["isLeader = true;", "isLeader = true;\nwonAt = node.uptime();"],
@@ -35,10 +40,11 @@ const withGossip = (handler: string): Edit => [
 
 export const electionRaces: { readonly [title: string]: WrongProgram } = {
 	"does not check its term again after the votes": {
-		program: [
-			[" || term !== ownTerm", ""],
-			["while (isLeader && term === ownTerm)", "while (isLeader)"],
-		],
+		program: withoutTermCheck,
+		explanation,
+	},
+	"does not check its term again after the votes, and has long timeouts": {
+		program: [...withoutTermCheck, ["250 + 250 *", "400 + 400 *"]],
 		explanation,
 	},
 	"answers with the term that it has after the confirmation": {
