@@ -19,6 +19,8 @@ const questionGap = { minUs: 20 * ms, maxUs: 50 * ms };
 const silence = { minUs: 500 * ms, maxUs: 1_100 * ms };
 /** In this time, a node with a long timeout also begins more than one election. */
 const absence = { minUs: silence.minUs, maxUs: 2 * silence.maxUs };
+/** Few programs begin an election sooner. */
+const timeoutUsMin = 250 * ms;
 const lagUs = 800 * ms;
 /** A lag that grows by this much at a time leaves no gap that a timeout would notice. */
 const lagStepUs = 100 * ms;
@@ -86,17 +88,26 @@ export class ElectionRaces {
 	/** A second request for a vote arrives while the first vote is being saved. */
 	*#electWithSlowSyncs(): Task {
 		this.#faults.slowSyncs();
-		yield* this.#restartAndWatch();
+		this.#faults.restartAll();
+		yield* this.#findLeader(this.#nodes, electionUs);
+		yield* this.#keepAsking(this.#nodes, aftermathUs);
 	}
 
 	/**
 	 * The rival returns with a higher term, which reaches another candidate while that waits for its votes. If the
 	 * candidate then leads in that term, no majority has saved it.
 	 */
-	*#electWithSlowLinks(roles: Roles): Task {
-		yield* this.#rejoinOverSlowLinks(roles.rival);
-		yield* this.#restartAndWatch();
-		if (this.#questions.latest?.node !== roles.rival) yield* this.#restartWithoutRival(roles);
+	*#electWithSlowLinks({ leader, rival, voter }: Roles): Task {
+		yield* this.#rejoinOverSlowLinks(rival);
+		this.#faults.restartAll();
+		const previous = this.#questions.latest;
+		const endUs = this.#ctx.monoUs() + electionUs;
+		while (this.#ctx.monoUs() < endUs) {
+			yield* this.#findLeader([leader, voter], timeoutUsMin);
+			if (this.#questions.latest !== previous) return yield* this.#restartWithoutRival({ leader, rival, voter });
+			// Otherwise the rival would usually win an election of its own first.
+			this.#faults.restart(rival);
+		}
 	}
 
 	/** The rival's higher term reaches the leader while that waits for a confirmation of its own. */
@@ -180,12 +191,6 @@ export class ElectionRaces {
 		this.#faults.repair();
 		yield* this.#ctx.sleep(triggerUs, judgeTimer);
 		this.#faults.delay("all");
-	}
-
-	*#restartAndWatch(): Task {
-		this.#faults.restartAll();
-		yield* this.#findLeader(this.#nodes, electionUs);
-		yield* this.#keepAsking(this.#nodes, aftermathUs);
 	}
 
 	/** @returns the first of the nodes to answer as leader; null after the timeout */
