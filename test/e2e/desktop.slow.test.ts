@@ -491,6 +491,22 @@ describe("shutdown", () => {
 		await expectSessionClosedCleanly();
 	});
 
+	test.skipIf(process.platform === "win32")(
+		"a page's request fails if the application exits before it answers",
+		async () => {
+			await page.locator(".card").first().waitFor();
+			desktop.kill("SIGSTOP");
+			const routed = Promise.withResolvers<void>();
+			await page.route("**/late.png", (route) => route.fallback().then(routed.resolve));
+			const outcome = page.evaluate(
+				`Object.assign(new Image(), { src: "/late.png" }).decode().then(() => "loaded", () => "failed")`,
+			);
+			await routed.promise;
+			desktop.kill("SIGKILL");
+			expect(await outcome).toBe("failed");
+		},
+	);
+
 	test("a crashed renderer reloads and shows the live run, up to a retry limit", async () => {
 		await driver.startSlowly("ping");
 		const pageLoad = page.waitForEvent("load");

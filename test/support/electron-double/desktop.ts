@@ -232,8 +232,12 @@ export class DesktopStandIn {
 
 	/** Quits the application if it is still running, and closes the browser context. */
 	async close(): Promise<void> {
-		if (this.#child.exitCode === null && this.#child.signalCode === null) await this.quit();
-		else await this.#context.close();
+		if (this.#hasExited()) await this.#context.close();
+		else await this.quit();
+	}
+
+	#hasExited(): boolean {
+		return this.#child.exitCode !== null || this.#child.signalCode !== null;
 	}
 
 	kill(signal: NodeJS.Signals): void {
@@ -272,6 +276,7 @@ export class DesktopStandIn {
 		method: Name,
 		params: AppRequests[Name]["params"],
 	): Promise<AppRequests[Name]["reply"]> {
+		if (this.#hasExited()) return Promise.reject(new Error(`the application exited before ${method}`));
 		const requestId = ++this.#lastRequestId;
 		return new Promise((resolve, reject) => {
 			this.#pending.set(requestId, { resolve: resolve as (value: unknown) => void, reject });
@@ -350,6 +355,7 @@ export class DesktopStandIn {
 		const owner: PageOwner = {
 			serve: (url, method) => this.#request("request", { url, method }),
 			isPrevented: (name, url) => this.#request("isPrevented", { window: id, event: name, url }),
+			hasExited: () => this.#hasExited(),
 			onNavigating: (url) => event("navigating", url),
 			onNavigated: (url) => event("navigated", url),
 			onCloseCancelled: () => {

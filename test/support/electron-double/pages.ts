@@ -35,6 +35,7 @@ export interface PageOwner {
 		readonly body: Uint8Array;
 	}>;
 	isPrevented(event: string, url: string): Promise<boolean>;
+	hasExited(): boolean;
 	onNavigating(url: string): void;
 	onNavigated(url: string): void;
 	onCloseCancelled(): void;
@@ -166,7 +167,7 @@ export class WindowPage {
 		const cdp = this.#cdp;
 		await page.route("**/*", (route) => this.#handleRoute(route));
 		page.on("close", () => this.#owner.onGone());
-		page.on("dialog", (dialog) => this.#answerDialog(dialog));
+		page.on("dialog", (dialog) => this.#answerDialog(dialog).catch((error) => this.#throwUnlessGone(error)));
 		page.on("crash", () => this.#owner.onCrashed());
 		this.#listen();
 		await cdp.send("Page.enable");
@@ -222,8 +223,14 @@ export class WindowPage {
 				await route.fulfill({ status, headers: { ...headers }, body: Buffer.from(body) });
 			}
 		} catch (error) {
-			if (!this.page.isClosed()) throw error;
+			this.#throwUnlessGone(error);
+			await route.abort("failed").catch((abortError) => this.#throwUnlessGone(abortError));
 		}
+	}
+
+	/** Electron's windows end with the application. These pages outlive it, and may still be waiting for it. */
+	#throwUnlessGone(error: unknown): void {
+		if (!this.#isClosing && !this.page.isClosed() && !this.#owner.hasExited()) throw error;
 	}
 
 	/** As in Electron, the application can prevent a navigation that the page starts, after it has started. */
