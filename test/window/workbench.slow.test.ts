@@ -23,9 +23,9 @@ beforeEach(() => {
 	Object.assign(globalThis, { cancelAnimationFrame: () => {} });
 });
 afterEach(async () => {
+	await lab.close();
 	Reflect.deleteProperty(globalThis, "cancelAnimationFrame");
 	vi.unstubAllGlobals();
-	await lab.close();
 	expect(errors).toEqual([]);
 });
 
