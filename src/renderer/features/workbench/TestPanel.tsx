@@ -51,10 +51,11 @@ function Progress({
 			<p className="number">{text}</p>
 			<progress max={Math.max(1, progress?.total ?? 1)} value={progress?.done ?? 0} aria-label={text} />
 			{level !== undefined && (
-				<>
+				<div className="workbench-full-test">
 					<h2>{labels.fullTest}</h2>
+					{level.full.verdict.seed !== null && <p className="soft">{labels.opensLater}</p>}
 					<Details outcome={level.full} plan={level.plan} />
-				</>
+				</div>
 			)}
 		</>
 	);
