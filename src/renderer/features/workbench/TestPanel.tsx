@@ -18,7 +18,7 @@ import {
 	shownOutcome,
 	type TestOutcome,
 } from "./state/code-test.ts";
-import { asSentence, causeText } from "./state/fault-text.ts";
+import { asSentence, causeText, isRestart } from "./state/fault-text.ts";
 
 const labels = strings.workbench.test;
 
@@ -128,6 +128,7 @@ function Details({
 			<FaultList title={labels.needed} faults={faults?.needed ?? []} />
 			<FaultList title={labels.untested} faults={faults?.untested ?? []} />
 			<FaultList title={labels.timing} faults={faults?.timing ?? []} className="soft" />
+			{failure?.cause?.faults.some(isRestart) === true && <p>{labels.restart}</p>}
 			{mayOmitFaults && <p className="soft">{labels.unlisted}</p>}
 			{verdict.cause?.notes.map((note) => (
 				<p key={note} className="soft">

@@ -122,6 +122,7 @@ export const workbenchStrings = {
 			testingLevel: (title: string) => `The full test did not pass. Testing the level “${title}”.`,
 			fullTest: "Full test",
 			opensLater: "You can open this failure when the test ends. Until then, you see your last run.",
+			restart: "A restart begins with a crash. The node loses its memory, and can lose writes that are not synced.",
 			unlisted: "Faults of the run that the failure does not need are not listed.",
 			earlierCode: "This result is for earlier code. Test again.",
 			needed: (count: number) => `The failure needs ${count === 1 ? "this fault" : "these faults"}:`,

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { tinyPlan } from "../../../../../test/support/tiny-plan.ts";
-import { asSentence, faultText } from "./fault-text.ts";
+import { asSentence, faultText, isRestart } from "./fault-text.ts";
 
 const idle = { services: [] };
 const plan = tinyPlan({ nodes: { a: idle, b: idle, c: idle }, links: [{ a: "a", b: "b" }] }, new Map());
@@ -18,6 +18,11 @@ test.each([
 	["1s ask a status", "1s ask a status"],
 	["1s crash gone", "1s crash gone"],
 ])("%s", (line, text) => expect(faultText(line, plan)).toBe(text));
+
+test("only a restart counts as one", () => {
+	const lines = ["3.8s restart a b", "1s crash a for 1s", "1s cut restart a"];
+	expect(lines.map((line) => isRestart({ line }))).toEqual([true, false, false]);
+});
 
 test("an explanation begins with a capital, unless it begins with a name", () => {
 	const texts = ["the bank charged twice.", "b never got 0.", "main.js:3: wrong"];

@@ -23,6 +23,9 @@ export function causeText({ line, repairs }: CauseFault, plan: Plan): string {
 	return [faultText(line, plan, repairs.length > 0), ...repairs.map((repair) => faultText(repair, plan))].join(" ");
 }
 
+/** Whether the fault itself is a restart, and not only its repair. */
+export const isRestart = ({ line }: Pick<CauseFault, "line">): boolean => /^\S+ restart /.test(line);
+
 /** Capitalises the first word, unless it is the name of a node or a file. */
 export function asSentence(text: string, plan: Plan): string {
 	const word = /^[a-z]+(?= )/.exec(text)?.[0];
