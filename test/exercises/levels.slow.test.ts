@@ -21,7 +21,7 @@ import {
 } from "./exercise-cases.ts";
 
 /** Every expected failure occurs with one of these. */
-const seeds = [1, 2, 3, 4, 8, 24];
+const seeds = [1, 2, 3, 4, 6, 8, 24, 28];
 
 /** Runs only the seeds, because shrinking the failures would take most of the time. */
 function earnedLevels(name: ExerciseName, source: string): readonly string[] {

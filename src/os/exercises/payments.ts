@@ -23,7 +23,7 @@ const settledPayments = 2;
 const numbersPerBoot = 1_000;
 /** A rush costs ten times the events of another run. 100 seeds miss it 3 times in 100,000. */
 const rushRatio = 0.1;
-/** The share of the other runs that end with stalled payments, and the number of these. */
+/** The share of runs that end with stalled payments, and the number of these. */
 const stallRatio = 0.2;
 const stalledPayments = 6;
 /** A program may write something else first. A number that is listed twice is drawn twice as often. */
@@ -124,7 +124,7 @@ class Customer implements Service {
 		const ctx = this.#ctx;
 		const { startsByUs, rushUntilUs, lastCopyUs } = this.#config;
 		// Drawn first, so that the program's answers cannot change it.
-		const hasRush = rushUntilUs !== undefined && ctx.random.chance(rushRatio);
+		const ending = rushUntilUs === undefined ? null : this.#drawEnding(rushUntilUs);
 		if (startsByUs !== undefined) yield* sleepBetween(ctx, { minUs: 0, maxUs: startsByUs });
 		for (;;) {
 			yield* sleepBetween(ctx, gap);
@@ -134,14 +134,23 @@ class Customer implements Service {
 				ctx.spawn(this.#sendLateCopy(ctx.random.pick(this.#payments)));
 			yield* this.#pay({ isSettled: false, mayRepeat: true });
 		}
-		while (hasRush && ctx.monoUs() < rushUntilUs) yield* this.#pay({ isSettled: false, mayRepeat: false });
-		if (rushUntilUs !== undefined && ctx.random.chance(stallRatio)) yield* this.#payWithStalls(rushUntilUs);
+		if (ending !== null) yield* ending;
 		if (lastCopyUs === undefined) return;
 		yield* sleepUntil(ctx, lastCopyUs);
 		for (const payment of this.#payments) {
 			const needsAnswer = payment === this.#payments.at(-1) && this.#receipted.has(payment);
 			ctx.spawn(needsAnswer ? this.#repeatLatest(payment) : this.#sendLateCopy(payment));
 		}
+	}
+
+	#drawEnding(untilUs: number): Task | null {
+		const draw = this.#ctx.random.ratio();
+		if (draw < rushRatio) return this.#rush(untilUs);
+		return draw < rushRatio + stallRatio ? this.#payWithStalls(untilUs) : null;
+	}
+
+	*#rush(untilUs: number): Task {
+		while (this.#ctx.monoUs() < untilUs) yield* this.#pay({ isSettled: false, mayRepeat: false });
 	}
 
 	*#payWithStalls(untilUs: number): Task {
