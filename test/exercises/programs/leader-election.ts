@@ -133,7 +133,7 @@ export const leaderElectionPrograms: ExercisePrograms = {
 					if (node.id === "n1" && time > 3000 && time < 5500) return { leader: true, term: 1 };
 					return { leader: node.id === "n2" && time > 6000, term: 2 };
 				});`,
-			explanation: formerLeader,
+			explanation: noLeader,
 		},
 		"passes the lead on by the clock, just within the deadline": {
 			program: `node.on("status", () => {
