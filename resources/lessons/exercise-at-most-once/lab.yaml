@@ -41,7 +41,7 @@ scenario:
   - whenever count diskWritten of shop >= 2 after fact payments.ordered with stalledWrite=2 then slow disk shop 10000x for 5s
   - whenever count diskWritten of shop >= 3 after fact payments.ordered with stalledWrite=3 then slow disk shop 10000x for 5s
   - whenever facts payments.charged >= 1 after fact payments.ordered with stalledWrite then restart shop
-  # Only a rush has such late payments.
+  # Only a rush or a stalled payment has such late charges.
   - when facts payments.charged >= 1 after 17s then restart shop
   - when facts payments.charged >= 2 after 17s then restart shop
   # The repeat of that payment arrives while the shop is still reading its disk.
