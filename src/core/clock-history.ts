@@ -5,13 +5,16 @@
 
 import type { Command } from "../shared/command/command.ts";
 import { parseRule, plainCommand } from "../shared/command/command-rule.ts";
-import type { clockView } from "../shared/contract/views.ts";
-import type { Infer } from "../shared/encoding/schema.ts";
 import type { Plan } from "../shared/plan/plan.ts";
 import { NodeClock } from "./clock.ts";
 import { Philox } from "./random.ts";
 
-export type ClockReading = Infer<typeof clockView>;
+export interface ClockReading {
+	/** The node's wall clock reading. */
+	readonly wallUs: number;
+	/** Difference from simulation time. */
+	readonly skewUs: number;
+}
 
 type ClockCommand = (Command & { readonly kind: "clockStep" | "clockDrift" }) & { readonly atUs: number };
 

@@ -6,11 +6,11 @@
  * any event of the next window.
  */
 
-import type { ThreadUsage } from "../shared/contract/thread-usage.ts";
 import type { ByteRange } from "../shared/encoding/byte-range.ts";
 import type { RecordBuffer } from "../shared/events/event-record.ts";
 import type { NodeFaults } from "../shared/events/node-faults.ts";
 import type { NodePlan, Plan } from "../shared/plan/plan.ts";
+import type { ThreadUsage } from "../shared/thread-usage.ts";
 import type { ClockState } from "./clock.ts";
 import type { Inspection } from "./node-api.ts";
 

@@ -13,7 +13,7 @@ const sharedLevels: Levels = [
 	["program", "text"],
 	["program-check", "units.ts"],
 	["encoding"],
-	["codec.ts", "search"],
+	["codec.ts", "search", "thread-usage.ts"],
 	["fact.ts", "plan"],
 	["events", "network"],
 	["check"],

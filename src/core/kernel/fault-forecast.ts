@@ -9,8 +9,8 @@ import { type Command, type CommandKind, type CommandTemplate, descriptors } fro
 import { resolveTemplate, targetsOf } from "../../shared/command/command-resolution.ts";
 import { parseRule, type Repetition, type Rule } from "../../shared/command/command-rule.ts";
 import { nodeName, verticesOf } from "../../shared/command/command-targets.ts";
+import { plannedMarkOf } from "../../shared/command/control-marks.ts";
 import { isFromHiddenFault } from "../../shared/command/hidden-fault.ts";
-import { plannedMarkOf } from "../../shared/drawing/timeline/control-marks.ts";
 import type { EventKind } from "../../shared/events/event-schema.ts";
 import { type PlannedFault, plannedFaultsMax } from "../../shared/events/planned-fault.ts";
 import type { NodeStatusView } from "../../shared/events/snapshot.ts";

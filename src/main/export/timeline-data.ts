@@ -1,7 +1,7 @@
 /** Reads the data of a timeline drawing from a log. Above a limit, a density map replaces the individual events. */
 import { registry } from "../../os/registry.ts";
+import { ControlMarkFold } from "../../shared/command/control-marks.ts";
 import { type Band, BandFold } from "../../shared/drawing/bands.ts";
-import { ControlMarkFold } from "../../shared/drawing/timeline/control-marks.ts";
 import { isLaneEvent } from "../../shared/drawing/timeline/timeline-layout.ts";
 import type {
 	DiagramArrow,

@@ -3,10 +3,11 @@
  * widen as it grows. Long ranges are answered from these buckets, short ones from the events. Memory depends only on
  * the node count.
  */
+
+import { ControlMarkFold } from "../../shared/command/control-marks.ts";
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { bandsMax } from "../../shared/contract/log-calls.ts";
 import { BandFold } from "../../shared/drawing/bands.ts";
-import { ControlMarkFold } from "../../shared/drawing/timeline/control-marks.ts";
 import { decodeRecord, offsetOf } from "../../shared/events/event-record.ts";
 import { eventKindById, eventSchema } from "../../shared/events/event-schema.ts";
 import type { Plan } from "../../shared/plan/plan.ts";

@@ -9,7 +9,6 @@ import type { RecordedCommand } from "../../core/kernel.ts";
 import type { InFlightSummary } from "../../core/network/network.ts";
 import type { Inspection, PlainValue } from "../../core/node-api.ts";
 import type { RecordedRun, Verification } from "../../core/verify.ts";
-import type { ThreadUsage } from "../../shared/contract/thread-usage.ts";
 import type { SerialisedError } from "../../shared/errors.ts";
 import type { EventKind } from "../../shared/events/event-schema.ts";
 import type { PlannedFault } from "../../shared/events/planned-fault.ts";
@@ -18,6 +17,7 @@ import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { FactQueryResult } from "../../shared/projection/latest-facts.ts";
 import type { NoteChange } from "../../shared/session/session.ts";
+import type { ThreadUsage } from "../../shared/thread-usage.ts";
 import type { RecordingTarget } from "../session-store/recording.ts";
 import type { LostMessage } from "./recent-losses.ts";
 

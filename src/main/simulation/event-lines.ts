@@ -4,7 +4,7 @@
  */
 
 import type { EventObserver } from "../../core/log-sink.ts";
-import { controlMarkOf } from "../../shared/drawing/timeline/control-marks.ts";
+import { controlMarkOf } from "../../shared/command/control-marks.ts";
 import { type DecodedEvent, decodeRecord, readUs, recordAtWord } from "../../shared/events/event-record.ts";
 import { eventKinds, eventSchema } from "../../shared/events/event-schema.ts";
 import { decodeOrNull } from "../../shared/events/preview.ts";

@@ -5,10 +5,10 @@
  */
 import type { BootInput, Delivery, Executor, NodeControl, NodeInspection, WindowResult } from "../../core/executor.ts";
 import { Kernel } from "../../core/kernel.ts";
-import type { ThreadUsage } from "../../shared/contract/thread-usage.ts";
 import { assert } from "../../shared/errors.ts";
 import type { RecordBuffer } from "../../shared/events/event-record.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
+import type { ThreadUsage } from "../../shared/thread-usage.ts";
 import { sha256 } from "../files/hash.ts";
 import { OverloadMonitor, type Slice } from "./overload-monitor.ts";
 

@@ -1,6 +1,6 @@
 /** The identity and the CPU time of the calling thread. */
 import { threadId } from "node:worker_threads";
-import type { ThreadUsage } from "../../shared/contract/thread-usage.ts";
+import type { ThreadUsage } from "../../shared/thread-usage.ts";
 
 export type ThreadSample = Pick<ThreadUsage, "threadId" | "cpuUs">;
 

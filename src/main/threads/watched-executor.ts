@@ -5,9 +5,9 @@
 import type { BootInput, Delivery, Executor, NodeControl, NodeInspection, WindowResult } from "../../core/executor.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
-import type { ThreadUsage } from "../../shared/contract/thread-usage.ts";
 import type { RecordBuffer } from "../../shared/events/event-record.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
+import type { ThreadUsage } from "../../shared/thread-usage.ts";
 import { sampleCurrentThread } from "./current-thread.ts";
 import type { HandlerProgress } from "./handler-progress.ts";
 import { findModuleNodes } from "./module-nodes.ts";

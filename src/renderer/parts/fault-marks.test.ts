@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { controlMarkOf } from "../../shared/drawing/timeline/control-marks.ts";
+import { controlMarkOf } from "../../shared/command/control-marks.ts";
 import type { EventKind } from "../../shared/events/event-schema.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { centredLayout, type LabelLayout, labelAllMarks, labelMarks, tickTimes, toBarMarks } from "./fault-marks.ts";

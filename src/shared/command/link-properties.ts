@@ -1,5 +1,5 @@
 /** The link properties that `set link` can change at run time, with their grammar. Pure. */
-import type { Plan } from "../plan/plan.ts";
+import type { LinkModel, Plan } from "../plan/plan.ts";
 import { formatBitsPerSecond, formatRatio, tryParseBitsPerSecond, tryParseRatio } from "../text/quantities.ts";
 import type { Cursor } from "../text/scanner.ts";
 import { formatDurationUs, tryParseDurationUs } from "../units.ts";
@@ -138,4 +138,18 @@ export function completeLinkProperty(words: readonly string[]): readonly string[
 	if (property === "filter") return ["482913", "0"];
 	if (property === "bitsPerSecond") return ["10Mbit/s", "100Mbit/s", "unlimited"];
 	return property === "floorUs" || property === "jitterUs" ? ["1ms", "10ms", "100ms"] : ["0", "0.01", "0.1", "1"];
+}
+
+export function parseLinkProperty(name: unknown): LinkProperty | undefined {
+	return linkProperties.find((property) => property === name);
+}
+
+/** Whether `value` is the link's planned value, so that setting it is a repair. */
+export function isPlannedValue(model: LinkModel, property: LinkProperty, value: number): boolean {
+	if (property !== "jitterUs") return (model[property] ?? 0) === value;
+	const { jitter } = model;
+	return (
+		(jitter.kind === "uniform" && jitter.maxUs === value) ||
+		(jitter.kind === "constant" && jitter.us === 0 && value === 0)
+	);
 }

@@ -28,6 +28,7 @@ import { kind } from "../events/event-kind.ts";
 import { plannedFaultsMax } from "../events/planned-fault.ts";
 import { attachedSourceCharsMax } from "../program/attached-files.ts";
 import { exportFormats } from "../session/export-formats.ts";
+import { threadUsage } from "../thread-usage.ts";
 import { assignmentCalls } from "./assignment-calls.ts";
 import { batchCalls } from "./batch-calls.ts";
 import { editorCalls, guideCharsMax } from "./editor-calls.ts";
@@ -36,7 +37,6 @@ import { branchView, jobView, labDescription, labSummary, noteView, sessionView 
 import { kindFilter, logCalls, nodeFilter } from "./log-calls.ts";
 import { ownLabCalls, ownLabId, ownLabView } from "./own-lab-calls.ts";
 import { progressCalls } from "./progress-calls.ts";
-import { threadUsage } from "./thread-usage.ts";
 import { detail, messageShapes, messageType, plan, runView, speed } from "./views.ts";
 
 export const contractVersion = 5;

@@ -207,7 +207,7 @@ export const flightView = z.strictObject({
 });
 export const flightsMax = 2_000;
 
-export const clockView = z.strictObject({
+const clockView = z.strictObject({
 	/** The node's wall clock reading. */
 	wallUs: signedUs,
 	/** Difference from simulation time. */

@@ -1,6 +1,5 @@
 /** Short labels for the magnitude of a fault, shown on fault bands. Pure. */
-import { type LinkProperty, linkProperties } from "../command/link-properties.ts";
-import type { LinkModel } from "../plan/plan.ts";
+import type { LinkProperty } from "../command/link-properties.ts";
 import { formatBitsPerSecond } from "../text/quantities.ts";
 import { shortDuration } from "./time-scale.ts";
 
@@ -15,20 +14,6 @@ export function driftText(driftPpm: number): string {
 
 function percentText(ratio: number): string {
 	return `${Math.round(ratio * 1_000) / 10}%`;
-}
-
-export function parseLinkProperty(name: unknown): LinkProperty | undefined {
-	return linkProperties.find((property) => property === name);
-}
-
-/** Whether `value` is the link's planned value; setting it ends a `changed` band. */
-export function isPlannedValue(model: LinkModel, property: LinkProperty, value: number): boolean {
-	if (property !== "jitterUs") return (model[property] ?? 0) === value;
-	const { jitter } = model;
-	return (
-		(jitter.kind === "uniform" && jitter.maxUs === value) ||
-		(jitter.kind === "constant" && jitter.us === 0 && value === 0)
-	);
 }
 
 export function changeText(property: LinkProperty, value: number): string {

@@ -5,12 +5,13 @@
  */
 import type { LinkDirection } from "../command/addresses.ts";
 import { describeFaults } from "../command/fault-events.ts";
+import { isPlannedValue, parseLinkProperty } from "../command/link-properties.ts";
 import type { DecodedEvent } from "../events/event-record.ts";
 import type { EventKind } from "../events/event-schema.ts";
 import { faultChangeOf } from "../events/node-faults.ts";
 import { decodeOrNull } from "../events/preview.ts";
 import type { Plan } from "../plan/plan.ts";
-import { changeText, driftText, factorText, isPlannedValue, parseLinkProperty } from "./band-amounts.ts";
+import { changeText, driftText, factorText } from "./band-amounts.ts";
 
 export const bandKinds = ["down", "paused", "slow", "drift", "partition", "cut", "clogged", "changed"] as const;
 export type BandKind = (typeof bandKinds)[number];

@@ -3,9 +3,9 @@
  * construct a failure if the thread stops responding.
  */
 import type { BootInput, NodeFailure, NodeInspection } from "../../../core/executor.ts";
-import type { ThreadUsage } from "../../../shared/contract/thread-usage.ts";
 import { assert } from "../../../shared/errors.ts";
 import { RecordBuffer, recordLamportWord, recordLengthWord } from "../../../shared/events/event-record.ts";
+import type { ThreadUsage } from "../../../shared/thread-usage.ts";
 import {
 	appendRecords,
 	messageTags,

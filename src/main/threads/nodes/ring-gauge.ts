@@ -1,5 +1,5 @@
 /** The latest and the highest fill level of one ring buffer. Sampled on the kernel's thread. */
-import type { RingUsage } from "../../../shared/contract/thread-usage.ts";
+import type { RingUsage } from "../../../shared/thread-usage.ts";
 
 export class RingGauge {
 	readonly #capacityBytes: number;

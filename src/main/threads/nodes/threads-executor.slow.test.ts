@@ -9,7 +9,7 @@ import { faultyRegistry } from "../../../../test/support/faulty-services.ts";
 import { type TinyPlan, tinyPlan } from "../../../../test/support/tiny-plan.ts";
 import { InlineExecutor } from "../../../core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../../core/kernel.ts";
-import type { ThreadUsage } from "../../../shared/contract/thread-usage.ts";
+import type { ThreadUsage } from "../../../shared/thread-usage.ts";
 import { ThreadsExecutor, type ThreadsExecutorOptions } from "./threads-executor.ts";
 
 let bundle: BundledThread;

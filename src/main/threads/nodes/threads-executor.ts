@@ -15,10 +15,10 @@ import type {
 	NodeInspection,
 	WindowResult,
 } from "../../../core/executor.ts";
-import type { ThreadUsage } from "../../../shared/contract/thread-usage.ts";
 import { assert, QuorateError } from "../../../shared/errors.ts";
 import type { RecordBuffer } from "../../../shared/events/event-record.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
+import type { ThreadUsage } from "../../../shared/thread-usage.ts";
 import { findModuleNodes } from "../module-nodes.ts";
 import { StandbyWorker } from "../standby-worker.ts";
 import { encodeBoot, encodeControl, encodeDeliver, encodeInspect, encodeRun } from "./node-protocol.ts";

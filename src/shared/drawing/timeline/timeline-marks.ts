@@ -2,9 +2,10 @@
  * Draws the timeline's events: one mark each, groups of local events as a circle with a count, and vector clocks in
  * vector time. Pure.
  */
+
+import { controlMarkOf } from "../../command/control-marks.ts";
 import type { Plan } from "../../plan/plan.ts";
 import { type Surface, textWithBackground } from "../surface.ts";
-import { controlMarkOf } from "./control-marks.ts";
 import { groupLocalEvents } from "./local-event-groups.ts";
 import { drawHighlightRing, groupHighlight } from "./timeline-highlight.ts";
 import { isLaneEvent, type TimelineLayout } from "./timeline-layout.ts";

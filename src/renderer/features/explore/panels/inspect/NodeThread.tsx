@@ -1,6 +1,6 @@
 /** The inspector's section on the real thread that runs a node. */
 import type { ReactElement } from "react";
-import type { ThreadUsage } from "../../../../../shared/contract/thread-usage.ts";
+import type { ThreadUsage } from "../../../../../shared/thread-usage.ts";
 import { useRunState } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";
 import { KeyValue } from "../../../../views/parts/KeyValue.tsx";

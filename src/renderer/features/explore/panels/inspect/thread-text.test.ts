@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import type { ThreadUsage } from "../../../../../shared/contract/thread-usage.ts";
+import type { ThreadUsage } from "../../../../../shared/thread-usage.ts";
 import type { RunView } from "../../../../state/contract-types.ts";
 import { describeThread, threadSituationOf } from "./thread-text.ts";
 

@@ -1,13 +1,14 @@
 /** Tells faults, repairs and starts apart. One kind of event can be either: `slow web-1 1x` is a repair. Pure. */
-import type { Command, CommandTemplate } from "../../command/command.ts";
-import { faultEvents } from "../../command/fault-events.ts";
-import { ClockSteps } from "../../events/clock-steps.ts";
-import type { ControlMark } from "../../events/control-mark.ts";
-import type { DecodedEvent } from "../../events/event-record.ts";
-import { faultChangeOf, type NodeFaults, noNodeFaults } from "../../events/node-faults.ts";
-import { decodeOrNull } from "../../events/preview.ts";
-import type { Plan } from "../../plan/plan.ts";
-import { isPlannedValue, parseLinkProperty } from "../band-amounts.ts";
+
+import { ClockSteps } from "../events/clock-steps.ts";
+import type { ControlMark } from "../events/control-mark.ts";
+import type { DecodedEvent } from "../events/event-record.ts";
+import { faultChangeOf, type NodeFaults, noNodeFaults } from "../events/node-faults.ts";
+import { decodeOrNull } from "../events/preview.ts";
+import type { Plan } from "../plan/plan.ts";
+import type { Command, CommandTemplate } from "./command.ts";
+import { faultEvents } from "./fault-events.ts";
+import { isPlannedValue, parseLinkProperty } from "./link-properties.ts";
 
 type ControlEvent = Pick<DecodedEvent, "kind" | "node"> & Partial<Pick<DecodedEvent, "fields" | "body">>;
 

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { EventList } from "../../../test/support/event-list.ts";
-import { registryOf, service, tinyPlan } from "../../../test/support/tiny-plan.ts";
-import { BandFold } from "../../shared/drawing/bands.ts";
-import { decodeRecord } from "../../shared/events/event-record.ts";
-import { InlineExecutor } from "../inline-executor.ts";
-import { Kernel } from "../kernel.ts";
+import { InlineExecutor } from "../../src/core/inline-executor.ts";
+import { Kernel } from "../../src/core/kernel.ts";
+import { BandFold } from "../../src/shared/drawing/bands.ts";
+import { decodeRecord } from "../../src/shared/events/event-record.ts";
+import { EventList } from "../support/event-list.ts";
+import { registryOf, service, tinyPlan } from "../support/tiny-plan.ts";
 
 const sender = service("sender", ["word", "sender.next"], (ctx) => ({
 	boot: () => void ctx.every(1_000, "sender.next", () => ctx.send("b", "word", null)),

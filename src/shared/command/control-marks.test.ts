@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { labPlan } from "../../../../test/support/lab-run.ts";
+import { labPlan } from "../../../test/support/lab-run.ts";
 import { ControlMarkFold } from "./control-marks.ts";
 
 const plan = labPlan("ping");

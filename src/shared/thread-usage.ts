@@ -1,5 +1,5 @@
 /** Measurements of the real thread that runs a node. They describe this computer, and are never part of a run. Pure. */
-import { count, type Infer, z } from "../encoding/schema.ts";
+import { count, type Infer, z } from "./encoding/schema.ts";
 
 const ringUsage = z.strictObject({
 	/** Written, but not yet read. */
