@@ -23,29 +23,29 @@ const otherTier = [
 ];
 
 /** These tests need no build. If there is one anyway, they share the processes and the loaded code of the others. */
-const pureTests = ["src/{shared,core,os}/**/*"];
+const pureTests = ["src/{shared,application,core,os}/**/*"];
 const isBuilt = process.env.QUORATE_IS_BUILT === "1";
 
-const needsBuild = { globalSetup: ["test/setup/build-once.ts"] };
-const needsBrowser = { globalSetup: [...needsBuild.globalSetup, "test/setup/browser-once.ts"] };
+const needsBuild = { globalSetup: ["test/support/setup/build-once.ts"] };
+const needsBrowser = { globalSetup: [...needsBuild.globalSetup, "test/support/setup/browser-once.ts"] };
 /** Node runs the sources up to a third faster than Vite's transform of them. */
 const nativeLoader = { experimental: { viteModuleRunner: false } };
 /** Reuses worker processes: loading the same modules again for each file would take half of the time. */
 const sharedWorker = { experimental: { ...nativeLoader.experimental, nodeLoader: false }, isolate: false };
 /** Where Vite is needed, it still leaves the layers without JSX and style sheets to Node. */
-const viteLoader = { server: { deps: { external: [/\/src\/(shared|core|os|main)\//, /\/scripts\//] } } };
+const viteLoader = { server: { deps: { external: [/\/src\/(shared|application|core|os|main)\//, /\/scripts\//] } } };
 
 /** Only Vite can load these. */
 const mocksElectron = "test/hosts/fuzz-hosts";
-const rendersViews = "test/window/view-highlighting";
-const rendersTables = "test/pictures/pictures";
+const rendersViews = "test/browser/window/view-highlighting";
+const rendersTables = "test/simulator/pictures/pictures";
 const viteOnly = [mocksElectron, rendersViews, rendersTables];
 /** Files that replace modules, or leave writes unsaved in the window's registry, get a process of their own. */
 const findMocking = (folder: string): string[] =>
 	globSync(`${folder}/**/*.test.{ts,tsx}`, { cwd: root })
 		.filter((path) => /\bvi\.mock\(/.test(readFileSync(join(root, path), "utf8")))
 		.map((path) => path.replaceAll("\\", "/").replace(/(\.slow)?\.test\.tsx?$/, ""));
-const isolated = [...["test", "src/main"].flatMap(findMocking), "test/window/unsaved-work"];
+const isolated = [...["test", "src/main"].flatMap(findMocking), "test/browser/window/unsaved-work"];
 const webMocking = findMocking("src/renderer");
 
 /** `include` and `exclude` are globs without the file suffix. */
@@ -79,7 +79,7 @@ const timeoutMs = 300_000;
 export default defineConfig({
 	test: {
 		pool: "forks",
-		setupFiles: ["test/setup/each-file.ts"],
+		setupFiles: ["test/support/setup/each-file.ts"],
 		// The slow tier's browser tests spend part of their time waiting. Otherwise a further process only compiles the
 		// same code again.
 		maxWorkers: Math.min(4, availableParallelism() + (hasSlowTests ? 1 : 0)),

@@ -9,10 +9,10 @@ import { parseArgs } from "node:util";
 import { replayOf } from "../src/core/fault-search/seed-runs.ts";
 import type { Fault } from "../src/shared/search/fault-kinds.ts";
 import { tryParseDurationUs } from "../src/shared/units.ts";
-import type { ServiceUnderTest } from "../test/faults/cluster.ts";
-import { runUnderFaults } from "../test/faults/run.ts";
-import { type Failure, problemKind, reproCommand, search, shrink } from "../test/faults/search.ts";
-import { servicesNotTested, servicesUnderTest } from "../test/faults/services.ts";
+import type { ServiceUnderTest } from "../test/simulator/faults/cluster.ts";
+import { runUnderFaults } from "../test/simulator/faults/run.ts";
+import { type Failure, problemKind, reproCommand, search, shrink } from "../test/simulator/faults/search.ts";
+import { servicesNotTested, servicesUnderTest } from "../test/simulator/faults/services.ts";
 
 const usage = `npm run faults -- SERVICE... [--seeds 2000] [--from 1] [--parts 1]
 npm run faults -- SERVICE --seed 7 [--at '120ms crash n1 for 1s']...

@@ -1,6 +1,7 @@
 /** Generates docs/reference/events.md from the event schema. A test compares the file with `eventDocs`. */
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { type SessionDetail, sessionDetails, storedKinds } from "../src/application/session/session.ts";
 import { headerWords, layoutOf } from "../src/shared/events/event-record.ts";
 import {
 	type EventClass,
@@ -11,7 +12,6 @@ import {
 	eventSchemaVersion,
 	type FieldType,
 } from "../src/shared/events/event-schema.ts";
-import { type SessionDetail, sessionDetails, storedKinds } from "../src/shared/session/session.ts";
 
 export const eventDocsPath = fileURLToPath(new URL("../docs/reference/events.md", import.meta.url));
 

@@ -1,5 +1,5 @@
 /**
- * `node scripts/keep-fixed-runs.ts` updates the fixed runs, whose expected events are stored in test/fixed-runs. A
+ * `node scripts/keep-fixed-runs.ts` updates the fixed runs, whose expected events are stored in test/fixtures/fixed-runs. A
  * changed run is accepted only if the responsible part (the kernel or a service) has a new version. `--part NAME`
  * overrides the part inferred from the first differing event. `--release` records the current versions as released.
  */

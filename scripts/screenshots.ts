@@ -6,8 +6,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
-import { openWeb } from "../test/e2e/targets.ts";
-import { WindowDriver } from "../test/e2e/window-driver.ts";
+import { openWeb } from "../test/browser/e2e/targets.ts";
+import { WindowDriver } from "../test/browser/e2e/window-driver.ts";
 import { openBrowser } from "../test/support/browser.ts";
 import { ensureBuilt } from "./ensure-built.mjs";
 import {

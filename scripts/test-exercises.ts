@@ -7,14 +7,14 @@
  */
 import "./sandbox/install-from-source.ts";
 import { parseArgs } from "node:util";
+import { testSpec } from "../src/application/batch/test-spec.ts";
+import { type Level, levelSpec } from "../src/application/lesson/level.ts";
 import { executeInline } from "../src/main/batch/headless-run.ts";
 import { testInline } from "../src/main/batch/inline-test.ts";
 import { runSeed } from "../src/main/batch/search-job.ts";
 import { prepareSearch } from "../src/main/batch/search-setup.ts";
 import type { LabText } from "../src/main/run/lab-catalog.ts";
-import { testSpec } from "../src/shared/batch/test-spec.ts";
 import { describeLab } from "../src/shared/lab/compile.ts";
-import { type Level, levelSpec } from "../src/shared/lesson/level.ts";
 import { hasFailure } from "../src/shared/search/search-spec.ts";
 import {
 	type ExerciseName,
@@ -24,7 +24,7 @@ import {
 	programs,
 	solutionOf,
 	sourceOf,
-} from "../test/exercises/exercise-cases.ts";
+} from "../test/programs/exercises/exercise-cases.ts";
 
 const { values, positionals } = parseArgs({
 	allowPositionals: true,

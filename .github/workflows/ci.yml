@@ -62,7 +62,7 @@ jobs:
       - name: Run the lesson in Electron
         if: matrix.task == 'electron'
         run: |
-          lesson=(npx vitest run test/e2e/classroom-workflow.slow.test.ts -t "Electron itself" --reporter=default --reporter=json --outputFile=lesson.json)
+          lesson=(npx vitest run test/browser/e2e/classroom-workflow.slow.test.ts -t "Electron itself" --reporter=default --reporter=json --outputFile=lesson.json)
           if [ "$RUNNER_OS" = Linux ]; then xvfb-run --auto-servernum "${lesson[@]}"; else "${lesson[@]}"; fi
           node scripts/require-passed.mjs lesson.json "Electron itself"
 

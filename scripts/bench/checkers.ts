@@ -3,7 +3,7 @@ import { readClientConfig, type WorkloadName, workloadNames } from "../../src/os
 import type { Operation } from "../../src/os/maelstrom/history.ts";
 import { checkers } from "../../src/os/maelstrom/invariants.ts";
 import { assert } from "../../src/shared/errors.ts";
-import { type Design, simulateDatabase } from "../../test/transactions/databases.ts";
+import { type Design, simulateDatabase } from "../../test/simulator/transactions/databases.ts";
 import { roundsOf } from "./checker-histories.ts";
 import { type BenchResult, rounded } from "./result.ts";
 

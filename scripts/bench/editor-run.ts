@@ -1,6 +1,6 @@
 /** Time from a click on "Run the lab" in the editor until the clock of a lab with ten nodes has moved. */
-import { EditorDriver } from "../../test/e2e/editor-driver.ts";
-import { WindowDriver } from "../../test/e2e/window-driver.ts";
+import { EditorDriver } from "../../test/browser/e2e/editor-driver.ts";
+import { WindowDriver } from "../../test/browser/e2e/window-driver.ts";
 import { withTempFolder } from "./lab-child.ts";
 import { type BenchResult, rounded } from "./result.ts";
 import { withWindow } from "./window.ts";

@@ -87,7 +87,7 @@ export function benchPrograms(): Promise<BenchResult> {
 
 export async function benchExercise(): Promise<BenchResult> {
 	const { name, seeds, secondsMax } = exercise;
-	const solution = join(root, "test", "exercises", "solutions", `${name}.js`);
+	const solution = join(root, "test", "programs", "exercises", "solutions", `${name}.js`);
 	const startMs = performance.now();
 	const { code, lastLine, cpuMs } = await runProgram(cli, [
 		"test",

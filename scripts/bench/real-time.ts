@@ -5,7 +5,7 @@ import type { Page } from "playwright-core";
 import { describeLabs } from "../../src/main/run/lab-catalog.ts";
 import { initialSpeed } from "../../src/renderer/maths/speed-scale.ts";
 import type { LabDescription } from "../../src/shared/lab/describe.ts";
-import { WindowDriver } from "../../test/e2e/window-driver.ts";
+import { WindowDriver } from "../../test/browser/e2e/window-driver.ts";
 import { withTempFolder } from "./lab-child.ts";
 import { endRun } from "./lab-start.ts";
 import { peakMb } from "./processes.ts";

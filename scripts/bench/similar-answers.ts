@@ -10,7 +10,7 @@ import {
 	reportOn,
 	score,
 	writers,
-} from "../../test/marking/similarity/generated-class.ts";
+} from "../../test/teaching/marking/similarity/generated-class.ts";
 import { type BenchResult, median, rounded } from "./result.ts";
 
 const firstSeed = 100;

@@ -4,16 +4,16 @@
  * table is the same on every computer. docs/development/sandbox-limits.md derives the limits from it.
  */
 import { join } from "node:path";
+import { testVerdict } from "../../src/application/batch/test-verdict.ts";
 import type { SandboxScript } from "../../src/core/sandbox/sandbox-api.ts";
 import { installSandboxEngine, type OpenSandbox, type SandboxOptions } from "../../src/core/sandbox/sandbox-engine.ts";
-import { parseSpecOverrides, parseWorkloadOptions, type TestFlags } from "../../src/main/cli/test-flags.ts";
+import { parseSpecOverrides, parseWorkloadOptions, type TestFlags } from "../../src/main/cli/test/test-flags.ts";
 import { testInTurn } from "../../src/main/maelstrom/test-run.ts";
 import { prepareWorkloadTest } from "../../src/main/maelstrom/workload-lab.ts";
 import { readProgram } from "../../src/main/run/program-files.ts";
 import { sandboxLimits } from "../../src/main/sandbox/limits.ts";
 import { QuickJsEngine } from "../../src/main/sandbox/quickjs-engine.ts";
 import { workOf } from "../../src/main/sandbox/work-budget.ts";
-import { testVerdict } from "../../src/shared/batch/test-verdict.ts";
 import { latestSandboxVersion } from "../../src/shared/program/sandbox-version.ts";
 import { formatThousands, usPerSecond } from "../../src/shared/units.ts";
 import { instrumentedQuickJs } from "./instrument.ts";

@@ -4,15 +4,15 @@
  * every computer. docs/development/webassembly-host.md derives the limits from them.
  */
 import { basename } from "node:path";
+import { testVerdict } from "../../src/application/batch/test-verdict.ts";
 import { installModuleEngine, type ModuleEngine } from "../../src/core/sandbox/sandbox-engine.ts";
-import { parseSpecOverrides, parseWorkloadOptions, type TestFlags } from "../../src/main/cli/test-flags.ts";
+import { parseSpecOverrides, parseWorkloadOptions, type TestFlags } from "../../src/main/cli/test/test-flags.ts";
 import { testInTurn } from "../../src/main/maelstrom/test-run.ts";
 import { prepareWorkloadTest } from "../../src/main/maelstrom/workload-lab.ts";
 import { readProgram } from "../../src/main/run/program-files.ts";
 import { WasiEngine } from "../../src/main/sandbox/module-engine.ts";
 import { hostLimits } from "../../src/main/sandbox/wasi/host-limits.ts";
 import { workOf } from "../../src/main/sandbox/work-budget.ts";
-import { testVerdict } from "../../src/shared/batch/test-verdict.ts";
 import { formatThousands, usPerSecond } from "../../src/shared/units.ts";
 
 const challenge3d = { workload: "broadcast", nodeCount: "25", timeLimit: "20", rate: "100", latency: "100" };

@@ -3,7 +3,7 @@
  * exposing `ipcRenderer`. Both ends validate the frames' content.
  */
 import { contextBridge, type IpcRendererEvent, ipcRenderer } from "electron";
-import { labFrameBytesMax, windowFrameBytesMax } from "../shared/contract/limits.ts";
+import { labFrameBytesMax, windowFrameBytesMax } from "../application/contract/limits.ts";
 
 const frameChannel = "quorate:frame";
 const ackChannel = "quorate:taken";

@@ -2,7 +2,7 @@
  * Dispatches keyboard shortcuts to window actions. Shortcuts match the typed character; those without Ctrl are ignored
  * in text fields.
  */
-import { type WindowActionId, windowActions } from "../shared/contract/window-actions.ts";
+import { type WindowActionId, windowActions } from "../application/contract/window-actions.ts";
 import type { AppController } from "./app/app-controller.ts";
 import { runWindowAction } from "./features/explore/actions/window-actions.ts";
 

@@ -2,8 +2,8 @@
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import { expect, test } from "vitest";
+import { parseTimeLink } from "../../src/application/lesson/lesson-text.ts";
 import { exitCodes } from "../../src/main/cli/exit-codes.ts";
-import { parseTimeLink } from "../../src/shared/lesson/lesson-text.ts";
 import { readTree, rootDirectory } from "./files.ts";
 
 const documents = readTree(rootDirectory, ["."], [".md"]);
@@ -90,7 +90,7 @@ test("repository paths in inline code exist", () => {
 test("docs/reference/command-line.md has every command, every exit code, and only options that exist", () => {
 	const page = documents.get("docs/reference/command-line.md") ?? "";
 	const program = [...readTree(rootDirectory, ["src/main/cli"], [".ts"]).values()]
-		.filter((text) => /from "(commander|.\/command-context.ts)"/.test(text))
+		.filter((text) => /from "(commander|\.+\/command-context.ts)"/.test(text))
 		.join("\n");
 	const commands = [...program.matchAll(/\bprogram\s*\.command\("(\w+)"\)/g)].map(([, name = ""]) => name);
 	expect(commands.length).toBeGreaterThan(5);

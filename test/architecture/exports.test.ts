@@ -8,7 +8,7 @@ import { readTree, rootDirectory } from "./files.ts";
  */
 const isUsedImplicitly = (path: string, name: string): boolean =>
 	(path.endsWith(".view.tsx") && name === "view") ||
-	path.startsWith("test/setup/") ||
+	path.startsWith("test/support/setup/") ||
 	path === "src/main/threads/nodes/sandbox-part.ts" ||
 	path === "test/support/electron-double/electron.ts";
 

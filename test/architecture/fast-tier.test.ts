@@ -13,9 +13,9 @@ type Need = "browser" | "child process" | "wall clock" | "retry";
 const exceptions: { readonly [path: string]: readonly Need[] } = {
 	"src/main/run/program-files.test.ts": ["child process"], // mkfifo
 	"src/main/session-store/copy.test.ts": ["child process"], // file locks belong to a process
-	"test/cli/process.test.ts": ["child process"],
-	"test/e2e/main-path.test.ts": ["browser", "child process", "wall clock"],
-	"test/exports/lessons.test.ts": ["child process"], // validators, only on request
+	"test/hosts/cli/process.test.ts": ["child process"],
+	"test/browser/e2e/main-path.test.ts": ["browser", "child process", "wall clock"],
+	"test/hosts/exports/lessons.test.ts": ["child process"], // validators, only on request
 	"src/renderer/features/explore/export/png-text.test.ts": ["child process"], // pngcheck, if installed
 };
 

@@ -39,6 +39,13 @@ const layers: readonly Layer[] = [
 		packages: purePackages,
 	},
 	{
+		name: "src/application",
+		mayImport: ["src/shared"],
+		reason: "the window loads it, and must not depend on the kernel or the host",
+		forbidsNodeBuiltins: true,
+		packages: purePackages,
+	},
+	{
 		name: "src/core",
 		mayImport: ["src/shared"],
 		reason: "the kernel is independent of services (entry points inject the registry) and of the host",
@@ -68,13 +75,13 @@ const layers: readonly Layer[] = [
 	},
 	{
 		name: "src/main",
-		mayImport: ["src/os", "src/core", "src/shared"],
+		mayImport: ["src/os", "src/core", "src/application", "src/shared"],
 		reason: "the renderer and the preload script run in other processes",
 		forbidsNodeBuiltins: false,
 	},
 	{
 		name: "src/preload",
-		mayImport: ["src/shared"],
+		mayImport: ["src/application", "src/shared"],
 		reason: "it exposes the transport and nothing else",
 		forbidsNodeBuiltins: true,
 		packages: ["electron"],
@@ -82,6 +89,7 @@ const layers: readonly Layer[] = [
 	{
 		name: "src/renderer",
 		mayImport: [
+			"src/application",
 			"src/shared",
 			"src/os/*/fact-names.ts",
 			"src/os/role-facts.ts",

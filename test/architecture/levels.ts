@@ -11,7 +11,7 @@ type Levels = readonly (readonly string[])[];
 const sharedLevels: Levels = [
 	["errors.ts"],
 	["program", "text"],
-	["program-check", "units.ts"],
+	["units.ts"],
 	["encoding"],
 	["codec.ts", "search", "thread-usage.ts"],
 	["fact.ts", "plan"],
@@ -20,6 +20,10 @@ const sharedLevels: Levels = [
 	["command"],
 	["lab", "projection"],
 	["overview"],
+];
+
+const applicationLevels: Levels = [
+	["program-check"],
 	["batch", "drawing", "lab-editor", "lesson", "session"],
 	["assignment"],
 	["marking"],
@@ -83,6 +87,7 @@ const rendererLevels: Levels = [
 
 const levelsByLayer: Readonly<Record<string, Levels>> = {
 	"src/shared": sharedLevels,
+	"src/application": applicationLevels,
 	"src/main": mainLevels,
 	"src/renderer": rendererLevels,
 };

@@ -79,7 +79,7 @@ interface LintReport {
 	}[];
 }
 
-describe("lint in shared, core and os", () => {
+describe("lint in the deterministic layers", () => {
 	const directory = mkdtempSync(join(tmpdir(), "quorate-lint-"));
 	const errorsByFile = new Map<string, string[]>();
 
@@ -94,7 +94,8 @@ describe("lint in shared, core and os", () => {
 		cpSync(join(rootDirectory, "biome.json"), join(directory, "biome.json"));
 		cpSync(join(rootDirectory, "scripts/lint"), join(directory, "scripts/lint"), { recursive: true });
 		for (const [index, [, snippet]] of bannedSnippets.entries()) {
-			for (const layer of ["shared", "core", "os", "main"]) write(snippetPath(layer, index), `${snippet}\n`);
+			for (const layer of ["shared", "application", "core", "os", "main"])
+				write(snippetPath(layer, index), `${snippet}\n`);
 			write(`src/core/ban-${index}.test.ts`, `${snippet}\n`);
 		}
 		write("src/core/allowed.ts", allowedSnippet);
@@ -122,7 +123,7 @@ describe("lint in shared, core and os", () => {
 	test.each(bannedSnippets.map(([name, , diagnostic], index) => ({ name, diagnostic, index })))(
 		"forbids $name",
 		({ diagnostic, index }) => {
-			for (const layer of ["shared", "core", "os"])
+			for (const layer of ["shared", "application", "core", "os"])
 				expect((errorsByFile.get(snippetPath(layer, index)) ?? []).join("\n"), layer).toMatch(diagnostic);
 		},
 	);

@@ -77,7 +77,7 @@ describe.each(papers.map(({ service, prefixes }) => [service, prefixes] as const
 			expect(rules.length).toBeGreaterThan(5);
 			const untested = rules.filter(({ name }) => {
 				const script = /^`(.*\.txt)`$/.exec(name)?.[1];
-				if (script !== undefined) return !existsSync(new URL(`test/scenarios/${service}/${script}`, root));
+				if (script !== undefined) return !existsSync(new URL(`test/simulator/scenarios/${service}/${script}`, root));
 				return testSources.split(`"${name}"`).length + testSources.split(`"${name}: `).length !== 3;
 			});
 			expect(untested.map(({ name }) => name)).toEqual([]);

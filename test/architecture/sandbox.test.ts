@@ -27,6 +27,6 @@ test("only the command quorate test can reach the code that starts users' proces
 	const importers = importersOf((target) => target.kind === "file" && target.path.startsWith(folder)).filter(
 		(path) => !path.startsWith(folder),
 	);
-	expect(importers.filter((path) => !/^src\/main\/(cli\/test-|maelstrom\/)/.test(path))).toEqual([]);
+	expect(importers.filter((path) => !/^src\/main\/(cli\/test\/|maelstrom\/)/.test(path))).toEqual([]);
 	expect(entryPoints.filter((entry) => entry !== "src/main/cli.ts" && reaches(entry, `${folder}child.ts`))).toEqual([]);
 });

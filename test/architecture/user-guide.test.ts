@@ -5,6 +5,11 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { listKeys, windowActions } from "../../src/application/contract/window-actions.ts";
+import { fieldGroups } from "../../src/application/lab-editor/forms/fields.ts";
+import { readOutline } from "../../src/application/lab-editor/outline.ts";
+import { paletteEntries } from "../../src/application/lab-editor/palette/palette-entries.ts";
+import { labTemplates } from "../../src/application/lab-editor/palette/templates.ts";
 import {
 	groupActions,
 	linkActions,
@@ -12,16 +17,11 @@ import {
 	nodeActions,
 } from "../../src/renderer/features/explore/actions/menus.ts";
 import { strings } from "../../src/renderer/strings.ts";
-import { listKeys, windowActions } from "../../src/shared/contract/window-actions.ts";
 import { noNodeFaults } from "../../src/shared/events/node-faults.ts";
 import { type LinkView, type NodeView, unchangedHardware } from "../../src/shared/events/snapshot.ts";
-import { fieldGroups } from "../../src/shared/lab-editor/fields.ts";
-import { readOutline } from "../../src/shared/lab-editor/outline.ts";
-import { paletteEntries } from "../../src/shared/lab-editor/palette-entries.ts";
-import { labTemplates } from "../../src/shared/lab-editor/templates.ts";
 import { listActiveFaults } from "../../src/shared/overview/active-faults.ts";
-import { catalogue } from "../lab-editor/editing.ts";
 import { tinyPlan } from "../support/tiny-plan.ts";
+import { catalogue } from "../teaching/lab-editor/editing.ts";
 import { isTestFile, readTree, rootDirectory } from "./files.ts";
 
 const pages = readTree(rootDirectory, ["docs/students", "docs/teachers"], [".md"]);
@@ -169,7 +169,7 @@ test("error messages quoted in the guide exist in the source", () => {
 		([, message = ""]) => message,
 	);
 	expect(quotedMessages.length).toBeGreaterThan(3);
-	const sources = [...readTree(rootDirectory, ["src/main", "src/shared"], [".ts"])]
+	const sources = [...readTree(rootDirectory, ["src/main", "src/shared", "src/application"], [".ts"])]
 		.filter(([path]) => !isTestFile(path))
 		.map(([, text]) => text);
 	expect(quotedMessages.filter((message) => !sources.some((text) => text.includes(message)))).toEqual([]);

@@ -9,7 +9,7 @@ const read = (path: string): string => readFileSync(join(rootDirectory, path), "
 
 test("the CI workflow names the real Electron test target as required", () => {
 	const title = /require-passed\.mjs \S+ (".+")/.exec(read(".github/workflows/ci.yml"))?.[1];
-	expect(read("test/e2e/targets.ts")).toContain(`name: ${title}`);
+	expect(read("test/browser/e2e/targets.ts")).toContain(`name: ${title}`);
 });
 
 test.each([

@@ -3,7 +3,7 @@
  * lesson answers.
  */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { lessonFormats } from "../../src/shared/lesson/lesson-formats.ts";
+import { lessonFormats } from "../../src/application/lesson/lesson-formats.ts";
 import { runCli } from "../support/command-line.ts";
 import { type TestLab, testLab } from "../support/lab-window.ts";
 

@@ -1,10 +1,10 @@
 /** Validation, rate limits and backpressure of a window's connection. Invalid requests never reach the handler. */
 import { describe, expect, onTestFinished, test } from "vitest";
+import { contractVersion } from "../../src/application/contract/calls.ts";
+import { type LabFrame, readLabFrame, writeFrame } from "../../src/application/contract/frames.ts";
+import { windowFrameBytesMax } from "../../src/application/contract/limits.ts";
 import { Connection } from "../../src/main/lab-service/connection/connection.ts";
 import { encode, type PlainValue } from "../../src/shared/codec.ts";
-import { contractVersion } from "../../src/shared/contract/calls.ts";
-import { type LabFrame, readLabFrame, writeFrame } from "../../src/shared/contract/frames.ts";
-import { windowFrameBytesMax } from "../../src/shared/contract/limits.ts";
 import { serialiseError } from "../../src/shared/errors.ts";
 
 interface HandledCall {

@@ -4,7 +4,7 @@ import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import type { CallReply } from "../../src/shared/contract/calls.ts";
+import type { CallReply } from "../../src/application/contract/calls.ts";
 import { nextPush, startRequest } from "../support/lab-window.ts";
 import { killHosts, startHost } from "../support/web-host-process.ts";
 

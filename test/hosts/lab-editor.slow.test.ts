@@ -2,9 +2,9 @@
 import { lstatSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import type { LabClient } from "../../src/application/contract/client.ts";
+import { type LabDocument, type LabOrigin, newLabDocument } from "../../src/application/contract/editor-calls.ts";
 import { labIds, labsFolder, readLab } from "../../src/main/run/lab-catalog.ts";
-import type { LabClient } from "../../src/shared/contract/client.ts";
-import { type LabDocument, type LabOrigin, newLabDocument } from "../../src/shared/contract/editor-calls.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
 const ping = readLab("ping").text;

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import type { LabClient } from "../../src/shared/contract/client.ts";
+import type { LabClient } from "../../src/application/contract/client.ts";
 import { nextPush, startRequest, type TestLab } from "../support/lab-window.ts";
 import { type RunView, readAllEvents, runToEnd } from "../support/run-to-end.ts";
 import { shareLab } from "../support/shared-lab.ts";

@@ -2,11 +2,11 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import { readKey } from "../../src/application/assignment/assignment.ts";
+import type { LabClient } from "../../src/application/contract/client.ts";
 import { workerTasks } from "../../src/main/assignment/worker-tasks.ts";
 import { labIds, readLab } from "../../src/main/run/lab-catalog.ts";
 import { lessonIds } from "../../src/main/run/lesson-catalog.ts";
-import { readKey } from "../../src/shared/assignment/assignment.ts";
-import type { LabClient } from "../../src/shared/contract/client.ts";
 import { createHandIn, pingLesson } from "../support/assignment.ts";
 import { parseLastJson, runCli } from "../support/command-line.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";

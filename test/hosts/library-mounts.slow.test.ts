@@ -7,7 +7,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import type { LabClient } from "../../src/shared/contract/client.ts";
+import type { LabClient } from "../../src/application/contract/client.ts";
 import { nextPush, startRequest } from "../support/lab-window.ts";
 import { killHosts, startHost } from "../support/web-host-process.ts";
 

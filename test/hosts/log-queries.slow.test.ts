@@ -1,8 +1,8 @@
 /** Log queries against an in-process lab service. */
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import type { LabClient } from "../../src/shared/contract/client.ts";
-import { readEventPage } from "../../src/shared/contract/event-page.ts";
-import type { Push } from "../../src/shared/contract/pushes.ts";
+import type { LabClient } from "../../src/application/contract/client.ts";
+import { readEventPage } from "../../src/application/contract/event-page.ts";
+import type { Push } from "../../src/application/contract/pushes.ts";
 import { decodeOrNull } from "../../src/shared/events/preview.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 import { readAllEvents, runToEnd } from "../support/run-to-end.ts";

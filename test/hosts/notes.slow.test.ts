@@ -1,8 +1,8 @@
 /** Notes on a live run are written to the session file at once. */
 
 import { expect, test } from "vitest";
+import type { LabClient } from "../../src/application/contract/client.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
-import type { LabClient } from "../../src/shared/contract/client.ts";
 import { nextPush, startRequest, type TestLab } from "../support/lab-window.ts";
 import { shareLab } from "../support/shared-lab.ts";
 

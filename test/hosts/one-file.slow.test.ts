@@ -4,8 +4,8 @@
  */
 import { copyFileSync, readdirSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import type { LabClient } from "../../src/application/contract/client.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
-import type { LabClient } from "../../src/shared/contract/client.ts";
 import { CliProcess } from "../support/cli-process.ts";
 import { runCli } from "../support/command-line.ts";
 import { nextPush, startRequest } from "../support/lab-window.ts";

@@ -2,8 +2,8 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import type { LabClient } from "../../src/application/contract/client.ts";
 import { readLab } from "../../src/main/run/lab-catalog.ts";
-import type { LabClient } from "../../src/shared/contract/client.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
 const validText = readLab("ping").text.replace(/^title: .*$/m, "title: My own pings");

@@ -1,12 +1,12 @@
 /** A session of a custom lab keeps using that lab, even if a built-in lab has the same id. */
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import type { LabClient } from "../../src/application/contract/client.ts";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
 import { readLab } from "../../src/main/run/lab-catalog.ts";
 import { newSession } from "../../src/main/run/options.ts";
 import { registry } from "../../src/os/registry.ts";
-import type { LabClient } from "../../src/shared/contract/client.ts";
 import { DirectRecorder } from "../support/direct-recorder.ts";
 import { labPlan } from "../support/lab-run.ts";
 import { startRequest, type TestLab, testLab } from "../support/lab-window.ts";

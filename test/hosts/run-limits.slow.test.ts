@@ -1,8 +1,8 @@
 /** Limits on the number of runs, eviction of idle runs, and responses to rejected commands. */
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import type { LabClient } from "../../src/application/contract/client.ts";
+import { readEventPage } from "../../src/application/contract/event-page.ts";
 import { liveRunsMax, runsMax } from "../../src/main/lab-service/runs/run-limit.ts";
-import type { LabClient } from "../../src/shared/contract/client.ts";
-import { readEventPage } from "../../src/shared/contract/event-page.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
 let lab: TestLab;

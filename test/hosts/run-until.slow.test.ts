@@ -1,8 +1,8 @@
 /** Running until a leader is elected. */
 
 import { expect, test } from "vitest";
+import type { LabClient } from "../../src/application/contract/client.ts";
 import { roleResolver } from "../../src/os/role-facts.ts";
-import type { LabClient } from "../../src/shared/contract/client.ts";
 import { nextPush, startRequest } from "../support/lab-window.ts";
 import { shareLab } from "../support/shared-lab.ts";
 

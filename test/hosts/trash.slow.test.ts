@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from "node:fs
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import type { LabClient } from "../../src/application/contract/client.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
-import type { LabClient } from "../../src/shared/contract/client.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 import { killHosts, startHost } from "../support/web-host-process.ts";
 

@@ -5,10 +5,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { WebSocket } from "ws";
+import { contractVersion } from "../../src/application/contract/calls.ts";
+import { type LabFrame, readLabFrame, writeFrame } from "../../src/application/contract/frames.ts";
+import { windowFrameBytesMax } from "../../src/application/contract/limits.ts";
 import { openWebLab, type WebLab } from "../../src/main/web/web-lab.ts";
-import { contractVersion } from "../../src/shared/contract/calls.ts";
-import { type LabFrame, readLabFrame, writeFrame } from "../../src/shared/contract/frames.ts";
-import { windowFrameBytesMax } from "../../src/shared/contract/limits.ts";
 
 let folder: string;
 let lab: WebLab;

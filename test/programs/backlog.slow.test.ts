@@ -1,4 +1,4 @@
-/** What a program makes its host retain is limited by count. test/sandbox compares the executors. */
+/** What a program makes its host retain is limited by count. test/programs/sandbox compares the executors. */
 import { expect, test } from "vitest";
 import { runApi, runProgram } from "./program-run.ts";
 

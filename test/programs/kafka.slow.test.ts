@@ -1,7 +1,7 @@
 /** The Kafka challenges of Gossip Glomers at their rate, with programs in the sandbox. */
 import { writeFileSync } from "node:fs";
 import { afterAll, beforeEach, expect, test, vi } from "vitest";
-import type { TestReport } from "../../src/main/cli/test-report.ts";
+import type { TestReport } from "../../src/main/cli/test/test-report.ts";
 import { parseLastJson, runCli } from "../support/command-line.ts";
 import { kafkaPrograms } from "../support/kafka-programs.ts";
 import { TempFolder } from "../support/temp-folder.ts";

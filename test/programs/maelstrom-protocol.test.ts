@@ -1,7 +1,7 @@
 /** What programs rely on because Maelstrom's source does it, although its documents are silent. */
 import { Command } from "commander";
 import { describe, expect, test } from "vitest";
-import { addTestOptions, parseWorkloadOptions, type TestFlags } from "../../src/main/cli/test-flags.ts";
+import { addTestOptions, parseWorkloadOptions, type TestFlags } from "../../src/main/cli/test/test-flags.ts";
 import { workloadLab } from "../../src/main/maelstrom/workload-lab.ts";
 import { EventList } from "../support/event-list.ts";
 import { labPlan, runPlan } from "../support/lab-run.ts";

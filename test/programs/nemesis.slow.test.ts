@@ -5,7 +5,7 @@ import { drawNemesisFaults } from "../../src/core/fault-search/nemesis.ts";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
 import type { Message, NodeContext, Service } from "../../src/core/node-api.ts";
-import { parseWorkloadOptions } from "../../src/main/cli/test-flags.ts";
+import { parseWorkloadOptions } from "../../src/main/cli/test/test-flags.ts";
 import { prepareWorkloadTest } from "../../src/main/maelstrom/workload-lab.ts";
 import { compile } from "../../src/main/run/lab-catalog.ts";
 import { processDefinition } from "../../src/os/process/process.ts";

@@ -1,7 +1,7 @@
 import { Command } from "commander";
 import { expect, test } from "vitest";
 import { testInline } from "../../src/main/batch/inline-test.ts";
-import { addTestOptions, parseWorkloadOptions, type TestFlags } from "../../src/main/cli/test-flags.ts";
+import { addTestOptions, parseWorkloadOptions, type TestFlags } from "../../src/main/cli/test/test-flags.ts";
 import { workloadLab } from "../../src/main/maelstrom/workload-lab.ts";
 import { withNode } from "./program-run.ts";
 

@@ -1,6 +1,10 @@
 /** Builds a small assignment and hand-ins for it with the same code that the CLI uses. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import type { AssignmentKey } from "../../src/application/assignment/assignment.ts";
+import { type HandInHeader, handInFileName } from "../../src/application/assignment/hand-in.ts";
+import { assignCases, type Student } from "../../src/application/assignment/student.ts";
+import { stableHash } from "../../src/application/lesson/shuffle.ts";
 import { AnswerSheet } from "../../src/main/assignment/answer-sheet.ts";
 import { makeAssignment, type SeedTester } from "../../src/main/assignment/new-assignment.ts";
 import { saveHandIn } from "../../src/main/assignment/save-hand-in.ts";
@@ -8,10 +12,6 @@ import { applyAnswerSheet } from "../../src/main/assignment/work-through.ts";
 import { workerTasks } from "../../src/main/assignment/worker-tasks.ts";
 import { createPlanCache } from "../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../src/main/run/lesson-simulator.ts";
-import type { AssignmentKey } from "../../src/shared/assignment/assignment.ts";
-import { type HandInHeader, handInFileName } from "../../src/shared/assignment/hand-in.ts";
-import { assignCases, type Student } from "../../src/shared/assignment/student.ts";
-import { stableHash } from "../../src/shared/lesson/shuffle.ts";
 
 const simulator = new LessonSimulator(createPlanCache());
 

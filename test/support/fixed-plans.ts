@@ -7,7 +7,7 @@ import { registry } from "../../src/os/registry.ts";
 import type { PlainValue } from "../../src/shared/codec.ts";
 import type { LabOverrides } from "../../src/shared/lab/compile.ts";
 import type { Plan } from "../../src/shared/plan/plan.ts";
-import { type ExerciseName, exerciseLab, solutionOf } from "../exercises/exercise-cases.ts";
+import { type ExerciseName, exerciseLab, solutionOf } from "../programs/exercises/exercise-cases.ts";
 import { labPlan } from "./lab-run.ts";
 import { processPlan } from "./process-plan.ts";
 import { programPlan } from "./program-plan.ts";
@@ -54,7 +54,7 @@ const fromExercise = (name: ExerciseName): Plan => ({
 
 /** For services and settings that no built-in lab uses any more: the plan that is stored with the run. */
 const fromStoredRun = (run: string): Plan =>
-	JSON.parse(readFileSync(new URL(`../fixed-runs/${run}.json`, import.meta.url), "utf8")).plan;
+	JSON.parse(readFileSync(new URL(`../fixtures/fixed-runs/${run}.json`, import.meta.url), "utf8")).plan;
 
 const ms = 1_000;
 const crashAndRestart = (node: string): Scenario => [

@@ -1,5 +1,5 @@
 /**
- * Fixed runs are golden-file tests: short runs whose expected events are stored in test/fixed-runs, one file each.
+ * Fixed runs are golden-file tests: short runs whose expected events are stored in test/fixtures/fixed-runs, one file each.
  * Rerunning them detects a behaviour change and attributes it to the part (the kernel or a service) that caused the
  * first differing event. The plan is stored too, because a saved session is verified against its own plan.
  */
@@ -23,7 +23,7 @@ import { eventText, formatTime } from "../../src/shared/projection/event-text.ts
 import { eventsMax, fixedPlans } from "./fixed-plans.ts";
 import { runPlan } from "./lab-run.ts";
 
-const folder = new URL("../fixed-runs/", import.meta.url);
+const folder = new URL("../fixtures/fixed-runs/", import.meta.url);
 const seed = 1;
 const alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 /** An event's signature has two characters: its node, and a hash of its record. */
@@ -57,7 +57,7 @@ export const versions: Versions = {
 	...Object.fromEntries([...registry.values()].map(({ name, version }) => [name, version])),
 };
 
-const releasedFile = new URL("../fixed-runs-released.json", import.meta.url);
+const releasedFile = new URL("../fixtures/fixed-runs-released.json", import.meta.url);
 /** Versions in the latest release. A higher version is unreleased, so its behaviour may still change. */
 const releasedVersions = JSON.parse(readFileSync(releasedFile, "utf8")) as Versions;
 

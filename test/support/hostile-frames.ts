@@ -4,8 +4,8 @@
  */
 import fc from "fast-check";
 import type { z } from "zod";
+import { type CallName, callNames, calls } from "../../src/application/contract/calls.ts";
 import { encode, type PlainValue } from "../../src/shared/codec.ts";
-import { type CallName, callNames, calls } from "../../src/shared/contract/calls.ts";
 
 /** Candidate strings: existing and unknown IDs and names, commands, filters and edge cases. */
 const texts = [

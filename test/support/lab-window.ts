@@ -4,11 +4,11 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { CallRequest } from "../../src/application/contract/calls.ts";
+import { type ByteTransport, LabClient } from "../../src/application/contract/client.ts";
+import type { Push, PushName } from "../../src/application/contract/pushes.ts";
 import { LabService, type LabServiceOptions } from "../../src/main/lab-service/lab-service.ts";
 import type { HostCapabilities } from "../../src/main/lab-service/transfers/host-capabilities.ts";
-import type { CallRequest } from "../../src/shared/contract/calls.ts";
-import { type ByteTransport, LabClient } from "../../src/shared/contract/client.ts";
-import type { Push, PushName } from "../../src/shared/contract/pushes.ts";
 
 /** In-process transport between a client and the service. Each frame arrives on a later turn of the event loop. */
 class DirectTransport implements ByteTransport {

@@ -3,6 +3,7 @@
  * keeps tests fast.
  */
 
+import type { SessionDetail } from "../../src/application/session/session.ts";
 import { CheckSet } from "../../src/core/checks/check-set.ts";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
@@ -18,7 +19,6 @@ import {
 	programMessageName,
 	toProgramMessage,
 } from "../../src/shared/program/message.ts";
-import type { SessionDetail } from "../../src/shared/session/session.ts";
 import { DirectRecorder } from "./direct-recorder.ts";
 import { registryOf, service, type TinyPlan, tinyPlan } from "./tiny-plan.ts";
 

@@ -18,7 +18,7 @@ import {
 import { releasedSandboxVersion } from "./fixed-runs.ts";
 import { describeModuleHost } from "./module-fingerprint.ts";
 
-const file = new URL("../fixed-sandbox.json", import.meta.url);
+const file = new URL("../fixtures/fixed-sandbox.json", import.meta.url);
 
 const readStored = (): { readonly [version: string]: string } => JSON.parse(readFileSync(file, "utf8"));
 

@@ -1,8 +1,8 @@
 /** Checks a topology layout geometrically. It samples the links instead of using the layout's own intersection code. */
-import { type Box, contains, overlapArea } from "../../src/shared/drawing/boxes.ts";
-import { distance, interpolate, type Point } from "../../src/shared/drawing/message-path.ts";
-import { displayName, estimateWidth } from "../../src/shared/drawing/topology/item-sizes.ts";
-import type { TopologyLayout } from "../../src/shared/drawing/topology/topology-layout.ts";
+import { type Box, contains, overlapArea } from "../../src/application/drawing/boxes.ts";
+import { distance, interpolate, type Point } from "../../src/application/drawing/message-path.ts";
+import { displayName, estimateWidth } from "../../src/application/drawing/topology/item-sizes.ts";
+import type { TopologyLayout } from "../../src/application/drawing/topology/topology-layout.ts";
 
 const sampleStepPx = 2;
 

@@ -13,8 +13,8 @@
  */
 
 import { dirname, resolve } from "node:path";
+import { lessonLimits } from "../../application/lesson/lesson.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { lessonLimits } from "../../shared/lesson/lesson.ts";
 import { normaliseSource } from "../../shared/program/source-path.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { readTextFile } from "../files/text-file.ts";

@@ -3,11 +3,11 @@
  * flags (warnings for the teacher). The "seal" is the file's checksum of its answers. Simulates nothing.
  */
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
-import { type HandIn, handInField, handInSchema, handInVersion } from "../../shared/assignment/hand-in.ts";
-import type { Flag } from "../../shared/assignment/marked-hand-in.ts";
+import { type HandIn, handInField, handInSchema, handInVersion } from "../../application/assignment/hand-in.ts";
+import type { Flag } from "../../application/assignment/marked-hand-in.ts";
+import type { DamagedPart } from "../../application/session/session.ts";
 import type { JsonValue } from "../../shared/encoding/canonical-json.ts";
 import { errorSentences, QuorateError } from "../../shared/errors.ts";
-import type { DamagedPart } from "../../shared/session/session.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
 import { applicationId, schemaVersionMax } from "../session-store/schema.ts";
 

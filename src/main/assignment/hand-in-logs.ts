@@ -4,13 +4,13 @@
  * here.
  */
 
-import type { LoggedLesson } from "../../shared/assignment/answers.ts";
-import { readFormat1Number } from "../../shared/assignment/format-1-marks.ts";
-import type { HandIn } from "../../shared/assignment/hand-in.ts";
-import type { AssignedCase } from "../../shared/assignment/student.ts";
+import type { LoggedLesson } from "../../application/assignment/answers.ts";
+import { readFormat1Number } from "../../application/assignment/format-1-marks.ts";
+import type { HandIn } from "../../application/assignment/hand-in.ts";
+import type { AssignedCase } from "../../application/assignment/student.ts";
+import type { ActionOf, RecoveredRun } from "../../application/lesson/action-log.ts";
+import type { LessonBlock } from "../../application/lesson/lesson.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { ActionOf, RecoveredRun } from "../../shared/lesson/action-log.ts";
-import type { LessonBlock } from "../../shared/lesson/lesson.ts";
 import { recoverRun } from "../run/recovered-run.ts";
 import { atUsOf } from "../session-store/log-location.ts";
 import { openSession, type Session } from "../session-store/reader.ts";

@@ -4,14 +4,14 @@
  * exactly. Discrepancies become flags, which are warnings for the teacher.
  */
 
+import type { Flag } from "../../application/assignment/marked-hand-in.ts";
+import type { RunPoint } from "../../application/lesson/simulation.ts";
 import { DigestChain, toHex } from "../../core/digest.ts";
 import { registry } from "../../os/registry.ts";
-import type { Flag } from "../../shared/assignment/marked-hand-in.ts";
 import { decode } from "../../shared/codec.ts";
 import { canonicalLine } from "../../shared/command/command-grammar.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { bodyOf, offsetOf, recordLengthWord } from "../../shared/events/event-record.ts";
-import type { RunPoint } from "../../shared/lesson/simulation.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { runIdentity } from "../../shared/plan/run-identity.ts";
 import { formatDurationText } from "../../shared/units.ts";

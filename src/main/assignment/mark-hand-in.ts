@@ -4,18 +4,23 @@
  * for the teacher. A "run point" is a simulation run and a time in it.
  */
 
-import { deriveAnswers, type StudentAnswer } from "../../shared/assignment/answers.ts";
-import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
-import { applyFormat1Rules } from "../../shared/assignment/format-1-marks.ts";
-import type { HandIn } from "../../shared/assignment/hand-in.ts";
-import type { Flag, MarkedHandIn } from "../../shared/assignment/marked-hand-in.ts";
-import { defaultPoints, markAnswer, type QuestionMark } from "../../shared/assignment/points.ts";
-import { type GradableBlock, isGradable, qualifiedQuestionId, questionsOf } from "../../shared/assignment/questions.ts";
-import { type AssignedCase, assignCases } from "../../shared/assignment/student.ts";
+import { deriveAnswers, type StudentAnswer } from "../../application/assignment/answers.ts";
+import type { AssignmentKey } from "../../application/assignment/assignment.ts";
+import { applyFormat1Rules } from "../../application/assignment/format-1-marks.ts";
+import type { HandIn } from "../../application/assignment/hand-in.ts";
+import type { Flag, MarkedHandIn } from "../../application/assignment/marked-hand-in.ts";
+import { defaultPoints, markAnswer, type QuestionMark } from "../../application/assignment/points.ts";
+import {
+	type GradableBlock,
+	isGradable,
+	qualifiedQuestionId,
+	questionsOf,
+} from "../../application/assignment/questions.ts";
+import { type AssignedCase, assignCases } from "../../application/assignment/student.ts";
+import { expressionsInLesson } from "../../application/lesson/expressions.ts";
+import type { Lesson } from "../../application/lesson/lesson.ts";
+import { defaultLessonSeed } from "../../application/lesson/simulation.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { expressionsInLesson } from "../../shared/lesson/expressions.ts";
-import type { Lesson } from "../../shared/lesson/lesson.ts";
-import { defaultLessonSeed } from "../../shared/lesson/simulation.ts";
 import type { LessonSimulator } from "../run/lesson-simulator.ts";
 import { openHandIn } from "./hand-in-file.ts";
 import { type HandInLog, type HandInSource, readHandInLog } from "./hand-in-logs.ts";

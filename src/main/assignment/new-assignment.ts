@@ -10,18 +10,18 @@ import {
 	assignmentLimits,
 	readKey,
 	requiredVersion,
-} from "../../shared/assignment/assignment.ts";
+} from "../../application/assignment/assignment.ts";
 import {
 	forAnswerKey,
 	qualifiedQuestionId,
 	questionsOf,
 	withoutAnswers,
 	withQuestions,
-} from "../../shared/assignment/questions.ts";
+} from "../../application/assignment/questions.ts";
+import { programBlocksOf } from "../../application/lesson/exercise.ts";
+import type { Lesson } from "../../application/lesson/lesson.ts";
+import { readNumberRows, substituteNumbers } from "../../application/lesson/numbers.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { programBlocksOf } from "../../shared/lesson/exercise.ts";
-import type { Lesson } from "../../shared/lesson/lesson.ts";
-import { readNumberRows, substituteNumbers } from "../../shared/lesson/numbers.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { checkFileSize } from "../../shared/text/text-decoding.ts";
 import { programVersion } from "../files/program-folder.ts";

@@ -3,13 +3,13 @@
  * gets the same verdict.
  */
 
-import { levelsToTest, levelVerdicts, type ProgramVerdict } from "../../shared/assignment/program-verdict.ts";
-import type { TestVerdict } from "../../shared/batch/test-verdict.ts";
+import { levelsToTest, levelVerdicts, type ProgramVerdict } from "../../application/assignment/program-verdict.ts";
+import type { TestVerdict } from "../../application/batch/test-verdict.ts";
+import { type ProgramBlock, starterCode } from "../../application/lesson/exercise.ts";
+import type { Lesson } from "../../application/lesson/lesson.ts";
+import type { Level } from "../../application/lesson/level.ts";
+import type { ParsedLesson } from "../../application/lesson/parse-lesson.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { type ProgramBlock, starterCode } from "../../shared/lesson/exercise.ts";
-import type { Lesson } from "../../shared/lesson/lesson.ts";
-import type { Level } from "../../shared/lesson/level.ts";
-import type { ParsedLesson } from "../../shared/lesson/parse-lesson.ts";
 import type { SearchSpec } from "../../shared/search/search-spec.ts";
 import { testInline } from "../batch/inline-test.ts";
 import { labWithCode } from "../run/lesson-exercise.ts";

@@ -11,14 +11,14 @@ import {
 	findCoveringRuns,
 	type LoggedLesson,
 	renderQuestionAndAnswer,
-} from "../../shared/assignment/answers.ts";
-import { type HandIn, type HandInHeader, handInField } from "../../shared/assignment/hand-in.ts";
+} from "../../application/assignment/answers.ts";
+import { type HandIn, type HandInHeader, handInField } from "../../application/assignment/hand-in.ts";
+import { expressionsInLesson } from "../../application/lesson/expressions.ts";
+import { compactLog } from "../../application/lesson/lesson-work.ts";
+import { canContinueTo, type RunPoint } from "../../application/lesson/simulation.ts";
+import { personField, sessionLimits } from "../../application/session/session.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { expressionsInLesson } from "../../shared/lesson/expressions.ts";
-import { compactLog } from "../../shared/lesson/lesson-work.ts";
-import { canContinueTo, type RunPoint } from "../../shared/lesson/simulation.ts";
-import { personField, sessionLimits } from "../../shared/session/session.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { prepareLessonLab } from "../run/lesson-catalog.ts";
 import { LessonRun } from "../run/lesson-run.ts";

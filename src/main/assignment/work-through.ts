@@ -4,26 +4,26 @@
  * runs, questions and tasks.
  */
 
-import type { LoggedLesson } from "../../shared/assignment/answers.ts";
-import { describeLevels } from "../../shared/assignment/program-verdict.ts";
-import { isGradable, qualifiedQuestionId } from "../../shared/assignment/questions.ts";
-import type { AssignedCase } from "../../shared/assignment/student.ts";
+import type { LoggedLesson } from "../../application/assignment/answers.ts";
+import { describeLevels } from "../../application/assignment/program-verdict.ts";
+import { isGradable, qualifiedQuestionId } from "../../application/assignment/questions.ts";
+import type { AssignedCase } from "../../application/assignment/student.ts";
+import { type ActionLog, type LessonAction, logLimits } from "../../application/lesson/action-log.ts";
+import { parseDelayedCommand } from "../../application/lesson/delay.ts";
+import { deriveProgress } from "../../application/lesson/engine.ts";
+import { type ProgramBlock, starterCode } from "../../application/lesson/exercise.ts";
+import { expressionsInLesson } from "../../application/lesson/expressions.ts";
+import type { PlanCompiler } from "../../application/lesson/lab-validator.ts";
+import { type Lesson, type LessonBlock, lessonLimits } from "../../application/lesson/lesson.ts";
+import { foldLog } from "../../application/lesson/lesson-work.ts";
+import { isRight } from "../../application/lesson/marking.ts";
+import { type BlockProgress, type StepProgress, stepAt } from "../../application/lesson/progress.ts";
+import { parseSelected } from "../../application/lesson/selection.ts";
+import { fillPlaceholdersAt, type Simulated } from "../../application/lesson/simulation.ts";
+import { scriptToMoves } from "../../application/lesson/tasks.ts";
+import { formatNumberWithUnit, readTypedNumber } from "../../application/lesson/typed-number.ts";
 import { parseRule } from "../../shared/command/command-rule.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { type ActionLog, type LessonAction, logLimits } from "../../shared/lesson/action-log.ts";
-import { parseDelayedCommand } from "../../shared/lesson/delay.ts";
-import { deriveProgress } from "../../shared/lesson/engine.ts";
-import { type ProgramBlock, starterCode } from "../../shared/lesson/exercise.ts";
-import { expressionsInLesson } from "../../shared/lesson/expressions.ts";
-import type { PlanCompiler } from "../../shared/lesson/lab-validator.ts";
-import { type Lesson, type LessonBlock, lessonLimits } from "../../shared/lesson/lesson.ts";
-import { foldLog } from "../../shared/lesson/lesson-work.ts";
-import { isRight } from "../../shared/lesson/marking.ts";
-import { type BlockProgress, type StepProgress, stepAt } from "../../shared/lesson/progress.ts";
-import { parseSelected } from "../../shared/lesson/selection.ts";
-import { fillPlaceholdersAt, type Simulated } from "../../shared/lesson/simulation.ts";
-import { scriptToMoves } from "../../shared/lesson/tasks.ts";
-import { formatNumberWithUnit, readTypedNumber } from "../../shared/lesson/typed-number.ts";
 import { normaliseLine } from "../../shared/text/typed-text.ts";
 import type { LessonSimulator } from "../run/lesson-simulator.ts";
 import type { AnswerSheet } from "./answer-sheet.ts";

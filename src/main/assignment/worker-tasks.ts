@@ -3,10 +3,10 @@
  * files). Each depends only on its input.
  */
 
-import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
-import type { MarkedHandIn } from "../../shared/assignment/marked-hand-in.ts";
-import type { SimulationRequest, SimulationResult } from "../../shared/lesson/simulation.ts";
-import { compareAnswers } from "../../shared/marking/similarity/compare-answers.ts";
+import type { AssignmentKey } from "../../application/assignment/assignment.ts";
+import type { MarkedHandIn } from "../../application/assignment/marked-hand-in.ts";
+import type { SimulationRequest, SimulationResult } from "../../application/lesson/simulation.ts";
+import { compareAnswers } from "../../application/marking/similarity/compare-answers.ts";
 import { createPlanCache, type LessonText, parseWithLabs } from "../run/lesson-catalog.ts";
 import { LessonSimulator } from "../run/lesson-simulator.ts";
 import { type Finding, walkLesson } from "../run/lesson-walk.ts";

@@ -2,12 +2,13 @@
  * Tests a lab synchronously on the calling thread, for marking. Its only limits are counts, so every computer gets the
  * same verdict, which is also that of `findFailure` on a pool.
  */
+
+import { addSeed, nothingTried } from "../../application/batch/search-tally.ts";
+import { testSpec } from "../../application/batch/test-spec.ts";
+import { type TestVerdict, testVerdict } from "../../application/batch/test-verdict.ts";
+import { type Level, levelSpec } from "../../application/lesson/level.ts";
 import { registry } from "../../os/registry.ts";
-import { addSeed, nothingTried } from "../../shared/batch/search-tally.ts";
-import { testSpec } from "../../shared/batch/test-spec.ts";
-import { type TestVerdict, testVerdict } from "../../shared/batch/test-verdict.ts";
 import { assert, QuorateError } from "../../shared/errors.ts";
-import { type Level, levelSpec } from "../../shared/lesson/level.ts";
 import type { SearchFailure, SearchResult, SearchSpec } from "../../shared/search/search-spec.ts";
 import { compile, type LabText } from "../run/lab-catalog.ts";
 import { executeInline } from "./headless-run.ts";

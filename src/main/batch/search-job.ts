@@ -1,5 +1,6 @@
 /** The work of a search that pool threads do: the runs of one seed, and the replay of a list of faults. */
 import { LRUCache } from "lru-cache";
+import { eventLimitReason, sumByKind } from "../../application/batch/search-tally.ts";
 import type { CheckVerdict } from "../../core/checks/check-fold.ts";
 import { CheckSet, createCheckFold } from "../../core/checks/check-set.ts";
 import { AppliedFaults } from "../../core/fault-search/applied-faults.ts";
@@ -9,7 +10,6 @@ import { withoutSoleNodes } from "../../core/fault-search/sole-nodes.ts";
 import { StrayMessages } from "../../core/fault-search/stray-messages.ts";
 import type { Kernel } from "../../core/kernel.ts";
 import { registry } from "../../os/registry.ts";
-import { eventLimitReason, sumByKind } from "../../shared/batch/search-tally.ts";
 import { parseScheduled } from "../../shared/command/command-grammar.ts";
 import type { Plan, ScheduledCommand } from "../../shared/plan/plan.ts";
 import { type Fault, scheduledFaultLine } from "../../shared/search/fault-kinds.ts";

@@ -1,6 +1,6 @@
 /** Searches a lab for a failure on a pool, and shrinks it. Shared by the command line and the window. Thread: main. */
-import { indexInBatch, type Part, partSize, wholeBatch } from "../../shared/batch/part.ts";
-import { addSeed, nothingTried } from "../../shared/batch/search-tally.ts";
+import { indexInBatch, type Part, partSize, wholeBatch } from "../../application/batch/part.ts";
+import { addSeed, nothingTried } from "../../application/batch/search-tally.ts";
 import { assert, QuorateError } from "../../shared/errors.ts";
 import {
 	endsSearch,

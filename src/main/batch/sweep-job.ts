@@ -1,16 +1,16 @@
 /** The work of a sweep that pool threads do: compiling a combination, and executing one run. */
 import { LRUCache } from "lru-cache";
-import { CheckSet } from "../../core/checks/check-set.ts";
-import { ValueFold } from "../../core/checks/value-fold.ts";
-import { registry } from "../../os/registry.ts";
-import type { SweepLayout, SweepRow } from "../../shared/batch/sweep-row.ts";
+import type { SweepLayout, SweepRow } from "../../application/batch/sweep-row.ts";
 import {
 	combinationAt,
 	combinationLabel,
 	runAt,
 	type SweepGrid,
 	type SweepSpec,
-} from "../../shared/batch/sweep-spec.ts";
+} from "../../application/batch/sweep-spec.ts";
+import { CheckSet } from "../../core/checks/check-set.ts";
+import { ValueFold } from "../../core/checks/value-fold.ts";
+import { registry } from "../../os/registry.ts";
 import { type ParsedValue, parseValueExpression } from "../../shared/check/value-expression.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";

@@ -1,8 +1,15 @@
 /** Prepares a sweep and runs it on a pool. Shared by the command line and the window. Thread: main. */
+
+import { indexInBatch, type Part, partSize, wholeBatch } from "../../application/batch/part.ts";
+import type { SweepLayout, SweepRow } from "../../application/batch/sweep-row.ts";
+import {
+	combinationCount,
+	resolveGrid,
+	runCount,
+	type SweepSpec,
+	sweepLimits,
+} from "../../application/batch/sweep-spec.ts";
 import { builtInCheck } from "../../core/checks/program-errors.ts";
-import { indexInBatch, type Part, partSize, wholeBatch } from "../../shared/batch/part.ts";
-import type { SweepLayout, SweepRow } from "../../shared/batch/sweep-row.ts";
-import { combinationCount, resolveGrid, runCount, type SweepSpec, sweepLimits } from "../../shared/batch/sweep-spec.ts";
 import { QuorateError, required } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
 import type { LabText } from "../run/lab-catalog.ts";

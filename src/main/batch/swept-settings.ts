@@ -1,10 +1,11 @@
 /** Lets a sweep in the window vary settings that are no parameters of its lab. Thread: reader. */
+
+import { resolveGrid, type SweepGrid, type SweepSpec } from "../../application/batch/sweep-spec.ts";
+import { withSettingsAsParameters } from "../../application/lab-editor/forms/sweep-settings.ts";
 import { registry } from "../../os/registry.ts";
-import { resolveGrid, type SweepGrid, type SweepSpec } from "../../shared/batch/sweep-spec.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
-import { withSettingsAsParameters } from "../../shared/lab-editor/sweep-settings.ts";
 import type { LabText } from "../run/lab-catalog.ts";
 import { compileCombination } from "./sweep-job.ts";
 

@@ -3,9 +3,9 @@
  * outcomes, node roles and clock skew. Memory is bounded by the messages in flight.
  */
 
+import type { TopologyMessage } from "../../application/drawing/topology/topology-svg.ts";
 import { ClockHistory } from "../../core/clock-history.ts";
 import { roleResolver } from "../../os/role-facts.ts";
-import type { TopologyMessage } from "../../shared/drawing/topology/topology-svg.ts";
 import { readUs, recordAtWord, recordKindWord } from "../../shared/events/event-record.ts";
 import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
 import { type FlightList, FlightTracker } from "../../shared/projection/flight-tracker.ts";

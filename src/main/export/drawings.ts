@@ -1,15 +1,15 @@
 /** SVG exports: the topology at a given time, and the timeline (space-time diagram). */
 
-import { drawingLabels } from "../../shared/drawing/labels.ts";
-import type { Point } from "../../shared/drawing/message-path.ts";
-import { type DrawingTheme, palettes } from "../../shared/drawing/palette.ts";
-import { type Heading, withMetadata } from "../../shared/drawing/svg.ts";
-import { timelineSvg } from "../../shared/drawing/timeline/timeline-svg.ts";
-import type { TimelineTimeBase } from "../../shared/drawing/timeline/timeline-types.ts";
-import { layOutForExport, topologySvg } from "../../shared/drawing/topology/topology-svg.ts";
+import { drawingLabels } from "../../application/drawing/labels.ts";
+import type { Point } from "../../application/drawing/message-path.ts";
+import { type DrawingTheme, palettes } from "../../application/drawing/palette.ts";
+import { type Heading, withMetadata } from "../../application/drawing/svg.ts";
+import { timelineSvg } from "../../application/drawing/timeline/timeline-svg.ts";
+import type { TimelineTimeBase } from "../../application/drawing/timeline/timeline-types.ts";
+import { layOutForExport, topologySvg } from "../../application/drawing/topology/topology-svg.ts";
+import { type ExportMetadata, serialiseMetadataAscii } from "../../application/session/export-metadata.ts";
 import { branchLabel } from "../../shared/projection/common-labels.ts";
 import { formatTime } from "../../shared/projection/event-text.ts";
-import { type ExportMetadata, serialiseMetadataAscii } from "../../shared/session/export-metadata.ts";
 import { snapshotAt } from "./cluster-snapshots.ts";
 import { buildMetadata, describeOmissions } from "./metadata.ts";
 import type { ExportFilter, ExportSource } from "./source.ts";

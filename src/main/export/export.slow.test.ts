@@ -6,13 +6,13 @@ import { checkShivizLog } from "../../../test/support/shiviz-validator.ts";
 import { parseCsv, splitLikeSpreadsheet } from "../../../test/support/strict-csv.ts";
 import { logEvent, playSyntheticRun, syntheticPlan } from "../../../test/support/synthetic-run.ts";
 import { checkTrace } from "../../../test/support/trace-validator.ts";
+import { storedKinds } from "../../application/session/session.ts";
 import { type EventKind, eventKinds, eventSchema } from "../../shared/events/event-schema.ts";
-import { storedKinds } from "../../shared/session/session.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
-import { csvColumns, excelColumns } from "./csv.ts";
 import { type ExportFilter, type ExportFormat, type ExportSource, exportFormats, exportSession } from "./export.ts";
+import { csvColumns, excelColumns } from "./formats/csv.ts";
+import { VectorClocks } from "./formats/vector-clocks.ts";
 import { decodeEvent } from "./source.ts";
-import { VectorClocks } from "./vector-clocks.ts";
 
 function syntheticSource(eventCount: number): MemorySource {
 	const source = new MemorySource();
@@ -98,7 +98,7 @@ describe("every export", () => {
 				expect(checkTrace(text).filter(({ ph }) => ph !== "M").length).toBeGreaterThanOrEqual(eventKinds.length - 1);
 				return;
 			default:
-				// test/exports validates the message, span and drawing formats with external programs.
+				// test/hosts/exports validates the message, span and drawing formats with external programs.
 				expect(text.length).toBeGreaterThan(200);
 		}
 	});

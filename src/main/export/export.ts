@@ -3,20 +3,20 @@
  * report are built in memory from a bounded part of the log.
  */
 
-import type { ExportFormat } from "../../shared/session/export-formats.ts";
+import type { ExportFormat } from "../../application/session/export-formats.ts";
 import type { ByteSink } from "../files/output-file.ts";
-import { csvText, excelBytes } from "./csv.ts";
 import { type DrawingOptions, timelineFile, topologyFile } from "./drawings.ts";
-import { jsonlText } from "./jsonl.ts";
-import { otlpText } from "./otlp.ts";
-import { pcapngBytes } from "./pcapng.ts";
-import { reportPage } from "./report.ts";
-import { shivizText } from "./shiviz.ts";
+import { csvText, excelBytes } from "./formats/csv.ts";
+import { jsonlText } from "./formats/jsonl.ts";
+import { otlpText } from "./formats/otlp.ts";
+import { pcapngBytes } from "./formats/pcapng.ts";
+import { shivizText } from "./formats/shiviz.ts";
+import { traceText } from "./formats/trace.ts";
+import { reportPage } from "./report/report.ts";
 import type { ExportFilter, ExportSource, Piece } from "./source.ts";
-import { traceText } from "./trace.ts";
 import { wellFormedSource } from "./well-formed.ts";
 
-export { type ExportFormat, exportFormats } from "../../shared/session/export-formats.ts";
+export { type ExportFormat, exportFormats } from "../../application/session/export-formats.ts";
 export type { DrawingOptions } from "./drawings.ts";
 export type { ExportFilter, ExportSource } from "./source.ts";
 

@@ -1,11 +1,12 @@
 /** Reads the three answers of the Overview from a session, for the report and for `quorate replay --summary`. */
+
+import type { RecordedCheckResult } from "../../application/session/session.ts";
 import { registry } from "../../os/registry.ts";
 import { checkDescription } from "../../shared/check/check.ts";
 import { type CheckStatus, checkStatusOf, readStoredResult } from "../../shared/check/result.ts";
 import { type ActiveFault, listActiveFaults } from "../../shared/overview/active-faults.ts";
 import type { TurningPoint } from "../../shared/overview/turning-point.ts";
 import { Projection } from "../../shared/projection/projection.ts";
-import type { RecordedCheckResult } from "../../shared/session/session.ts";
 import { RunAccount } from "../run/run-account.ts";
 import { rangeEndUs } from "./drawings.ts";
 import type { ExportFilter, ExportSource } from "./source.ts";

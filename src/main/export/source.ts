@@ -1,11 +1,5 @@
 /** Input and filter of an export. Events are streamed, so memory does not grow with the log. */
 
-import { QuorateError } from "../../shared/errors.ts";
-import { type DecodedEvent, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
-import { type EventKind, eventKindById } from "../../shared/events/event-schema.ts";
-import { matchesSearch as matches, type SearchQuery } from "../../shared/events/search-query.ts";
-import type { Plan } from "../../shared/plan/plan.ts";
-import { eventText } from "../../shared/projection/event-text.ts";
 import type {
 	RecordedCommand,
 	SessionBranch,
@@ -13,7 +7,13 @@ import type {
 	SessionHead,
 	SessionHeader,
 	SessionNote,
-} from "../../shared/session/session.ts";
+} from "../../application/session/session.ts";
+import { QuorateError } from "../../shared/errors.ts";
+import { type DecodedEvent, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
+import { type EventKind, eventKindById } from "../../shared/events/event-schema.ts";
+import { matchesSearch as matches, type SearchQuery } from "../../shared/events/search-query.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import { eventText } from "../../shared/projection/event-text.ts";
 import type { EventQuery, StoredEvent } from "../session-store/reader.ts";
 import { decodeStoredEvent } from "../session-store/stored-event.ts";
 

@@ -1,14 +1,15 @@
 /** Reads the data of a timeline drawing from a log. Above a limit, a density map replaces the individual events. */
-import { registry } from "../../os/registry.ts";
-import { ControlMarkFold } from "../../shared/command/control-marks.ts";
-import { type Band, BandFold } from "../../shared/drawing/bands.ts";
-import { isLaneEvent } from "../../shared/drawing/timeline/timeline-layout.ts";
+
+import { type Band, BandFold } from "../../application/drawing/bands.ts";
+import { isLaneEvent } from "../../application/drawing/timeline/timeline-layout.ts";
 import type {
 	DiagramArrow,
 	DiagramDensity,
 	DiagramEvent,
 	DiagramFault,
-} from "../../shared/drawing/timeline/timeline-types.ts";
+} from "../../application/drawing/timeline/timeline-types.ts";
+import { registry } from "../../os/registry.ts";
+import { ControlMarkFold } from "../../shared/command/control-marks.ts";
 import { offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
 import { dropReasons, eventKindById, eventSchema } from "../../shared/events/event-schema.ts";
 import type { TurningPoint } from "../../shared/overview/turning-point.ts";

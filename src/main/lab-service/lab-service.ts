@@ -4,13 +4,13 @@
  */
 
 import { writeFile } from "node:fs/promises";
+import type { CallName } from "../../application/contract/calls.ts";
+import type { OwnLabView } from "../../application/contract/own-lab-calls.ts";
+import type { Push } from "../../application/contract/pushes.ts";
+import { lessonFormatInfo } from "../../application/lesson/lesson-formats.ts";
+import { exportFormatInfo } from "../../application/session/export-formats.ts";
 import { engineVersion } from "../../core/event-log.ts";
-import type { CallName } from "../../shared/contract/calls.ts";
-import type { OwnLabView } from "../../shared/contract/own-lab-calls.ts";
-import type { Push } from "../../shared/contract/pushes.ts";
 import type { SerialisedError } from "../../shared/errors.ts";
-import { lessonFormatInfo } from "../../shared/lesson/lesson-formats.ts";
-import { exportFormatInfo } from "../../shared/session/export-formats.ts";
 import { WorkPool } from "../assignment/work-pool.ts";
 import type { StoredLab } from "../log-queries/labs.ts";
 import { ReaderClient } from "../log-queries/reader-client.ts";

@@ -1,8 +1,9 @@
 /** Exports lessons in the formats for teachers. Simulates each lesson, which takes a second or more. */
+
+import { programBlocksOf } from "../../application/lesson/exercise.ts";
+import type { LessonFormat } from "../../application/lesson/lesson-formats.ts";
+import type { ParsedLesson } from "../../application/lesson/parse-lesson.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { programBlocksOf } from "../../shared/lesson/exercise.ts";
-import type { LessonFormat } from "../../shared/lesson/lesson-formats.ts";
-import type { ParsedLesson } from "../../shared/lesson/parse-lesson.ts";
 import { createPlanCache } from "../run/lesson-catalog.ts";
 import { exportableQuestions, type FilledLesson, fillLesson } from "./filled-lesson.ts";
 import { moodleXml } from "./moodle-xml.ts";

@@ -3,18 +3,18 @@
  * Simulates on the calling thread.
  */
 
+import { isExpression } from "../../application/lesson/expressions.ts";
+import type { PlanCompiler } from "../../application/lesson/lab-validator.ts";
+import type { BlockOf, Lesson, LessonBlock, LessonStep } from "../../application/lesson/lesson.ts";
+import { fillPlaceholders, findPlaceholders } from "../../application/lesson/lesson-text.ts";
+import { expectedNumber, findCorrectSelection } from "../../application/lesson/marking.ts";
+import type { ParsedLesson } from "../../application/lesson/parse-lesson.ts";
+import type { BlockProgress } from "../../application/lesson/progress.ts";
+import { asksForHiddenFault } from "../../application/lesson/selection.ts";
+import { defaultLessonSeed, type RunPoint, type Simulated, valuesAt } from "../../application/lesson/simulation.ts";
+import type { TeacherNotes } from "../../application/lesson/teacher-notes.ts";
+import { formatNumberWithUnit } from "../../application/lesson/typed-number.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { isExpression } from "../../shared/lesson/expressions.ts";
-import type { PlanCompiler } from "../../shared/lesson/lab-validator.ts";
-import type { BlockOf, Lesson, LessonBlock, LessonStep } from "../../shared/lesson/lesson.ts";
-import { fillPlaceholders, findPlaceholders } from "../../shared/lesson/lesson-text.ts";
-import { expectedNumber, findCorrectSelection } from "../../shared/lesson/marking.ts";
-import type { ParsedLesson } from "../../shared/lesson/parse-lesson.ts";
-import type { BlockProgress } from "../../shared/lesson/progress.ts";
-import { asksForHiddenFault } from "../../shared/lesson/selection.ts";
-import { defaultLessonSeed, type RunPoint, type Simulated, valuesAt } from "../../shared/lesson/simulation.ts";
-import type { TeacherNotes } from "../../shared/lesson/teacher-notes.ts";
-import { formatNumberWithUnit } from "../../shared/lesson/typed-number.ts";
 import { walkLesson } from "../run/lesson-walk.ts";
 
 /** A question that can be answered without a run. `context` is the text that precedes it in its step. */

@@ -6,8 +6,8 @@
  */
 import type { Element } from "@xmldom/xmldom";
 import { strToU8, zipSync } from "fflate";
-import type { BlockOf } from "../../shared/lesson/lesson.ts";
-import { refersToOtherOptions } from "../../shared/lesson/shuffle.ts";
+import type { BlockOf } from "../../application/lesson/lesson.ts";
+import { refersToOtherOptions } from "../../application/lesson/shuffle.ts";
 import { exportableQuestions, type FilledLesson, plainNumber, type Question } from "./filled-lesson.ts";
 import { questionName } from "./question-name.ts";
 import { renderBlocks, renderInline } from "./rich-text.ts";

@@ -4,11 +4,11 @@
  */
 
 import type { Element } from "@xmldom/xmldom";
-import { levelShareText } from "../../shared/assignment/level-credit.ts";
-import type { BlockOf, LessonBlock } from "../../shared/lesson/lesson.ts";
-import { inflectNoun } from "../../shared/lesson/noun-after-number.ts";
-import type { TeacherNotes } from "../../shared/lesson/teacher-notes.ts";
-import { text } from "../export/report-html.ts";
+import { levelShareText } from "../../application/assignment/level-credit.ts";
+import type { BlockOf, LessonBlock } from "../../application/lesson/lesson.ts";
+import { inflectNoun } from "../../application/lesson/noun-after-number.ts";
+import type { TeacherNotes } from "../../application/lesson/teacher-notes.ts";
+import { text } from "../export/report/report-html.ts";
 import type { FilledLesson } from "./filled-lesson.ts";
 import { renderBlocks, renderInline } from "./rich-text.ts";
 import { teacherPageStyle } from "./teacher-page-style.ts";

@@ -2,9 +2,10 @@
  * The account of a recorded log, for the query `log.turningPoints`. Each event is read once, so a live run costs only
  * its new events. Runs on the reader thread.
  */
+
+import type { CallReply } from "../../application/contract/calls.ts";
+import { turningPointCharsMax, turningPointsMax } from "../../application/contract/turning-point-views.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
-import type { CallReply } from "../../shared/contract/calls.ts";
-import { turningPointCharsMax, turningPointsMax } from "../../shared/contract/turning-point-views.ts";
 import { oneLine } from "../../shared/events/preview.ts";
 import type { TurningPoint } from "../../shared/overview/turning-point.ts";
 import { mostImportant } from "../../shared/overview/turning-point-selection.ts";

@@ -1,9 +1,9 @@
 /** Evaluates expressions per time period of a log, for charts. Runs on the reader thread. */
 
+import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
 import { ValueFold } from "../../core/checks/value-fold.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { type ParsedValue, parseValueExpression } from "../../shared/check/value-expression.ts";
-import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { MessageTypes } from "../../shared/projection/message-types.ts";
 import { GrammarError } from "../../shared/text/scanner.ts";

@@ -1,6 +1,6 @@
 /** Reduces a plan's topology to the size of a thumbnail. */
-import type { CallReply } from "../../shared/contract/calls.ts";
-import { thumbnailLinksMax, thumbnailNodesMax } from "../../shared/contract/library-views.ts";
+import type { CallReply } from "../../application/contract/calls.ts";
+import { thumbnailLinksMax, thumbnailNodesMax } from "../../application/contract/library-views.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 
 type ClusterThumbnail = CallReply<"labs.list">["labs"][number]["cluster"];

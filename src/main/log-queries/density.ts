@@ -4,10 +4,10 @@
  * the node count.
  */
 
+import type { CallReply } from "../../application/contract/calls.ts";
+import { bandsMax } from "../../application/contract/log-calls.ts";
+import { BandFold } from "../../application/drawing/bands.ts";
 import { ControlMarkFold } from "../../shared/command/control-marks.ts";
-import type { CallReply } from "../../shared/contract/calls.ts";
-import { bandsMax } from "../../shared/contract/log-calls.ts";
-import { BandFold } from "../../shared/drawing/bands.ts";
 import { decodeRecord, offsetOf } from "../../shared/events/event-record.ts";
 import { eventKindById, eventSchema } from "../../shared/events/event-schema.ts";
 import type { Plan } from "../../shared/plan/plan.ts";

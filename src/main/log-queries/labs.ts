@@ -1,7 +1,7 @@
 /** Lists and describes labs for the window. Only reads files. */
 import { basename } from "node:path";
+import type { CallReply } from "../../application/contract/calls.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
-import type { CallReply } from "../../shared/contract/calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
 import { mapLabModules, toReference } from "../../shared/program/module-references.ts";

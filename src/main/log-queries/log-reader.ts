@@ -3,9 +3,9 @@
  * Independent of live runs and windows.
  */
 
+import { pageBytesMax } from "../../application/contract/views.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { scenarioLine } from "../../shared/command/command-grammar.ts";
-import { pageBytesMax } from "../../shared/contract/views.ts";
 import { QuorateError, type SerialisedError, serialiseError } from "../../shared/errors.ts";
 import { questionsToAssign } from "../assignment/new-assignment.ts";
 import { extractRun } from "../assignment/save-hand-in.ts";

@@ -3,13 +3,13 @@
  * for the thread that serves the window.
  */
 
-import type { SweepSpec } from "../../shared/batch/sweep-spec.ts";
-import type { CallName, CallReply, CallRequest } from "../../shared/contract/calls.ts";
-import type { CouplingReport } from "../../shared/contract/coupling.ts";
+import type { SweepSpec } from "../../application/batch/sweep-spec.ts";
+import type { CallName, CallReply, CallRequest } from "../../application/contract/calls.ts";
+import type { CouplingReport } from "../../application/contract/coupling.ts";
+import type { NoteChange, RecordedCommand, SessionBranch, SessionHeader } from "../../application/session/session.ts";
 import type { SerialisedError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { SearchSpec } from "../../shared/search/search-spec.ts";
-import type { NoteChange, RecordedCommand, SessionBranch, SessionHeader } from "../../shared/session/session.ts";
 import type { AssignedLesson, LessonQuestions } from "../assignment/new-assignment.ts";
 import type { SavedBatch } from "../batch/saved-batch.ts";
 import type { SearchSetup } from "../batch/search-setup.ts";

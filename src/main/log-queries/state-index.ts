@@ -3,11 +3,12 @@
  * log. The leading folds, which have advanced furthest, save checkpoints at intervals. A backward seek resumes from the
  * nearest checkpoint, so it reads a bounded part of the log.
  */
+
+import type { CallReply } from "../../application/contract/calls.ts";
+import { flightsMax } from "../../application/contract/views.ts";
 import { CheckSet } from "../../core/checks/check-set.ts";
 import { ClockHistory } from "../../core/clock-history.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
-import type { CallReply } from "../../shared/contract/calls.ts";
-import { flightsMax } from "../../shared/contract/views.ts";
 import { recordKindWord } from "../../shared/events/event-record.ts";
 import { countInTransit } from "../../shared/events/snapshot.ts";
 import type { Plan } from "../../shared/plan/plan.ts";

@@ -1,9 +1,10 @@
 /** Summarises a session for the library without scanning its log. */
+
+import type { CallReply } from "../../application/contract/calls.ts";
+import { lessonTitleFile } from "../../application/session/session.ts";
 import { readStoredResult } from "../../shared/check/result.ts";
-import type { CallReply } from "../../shared/contract/calls.ts";
 import { labIdentity } from "../../shared/plan/lab-identity.ts";
 import { mapLabModules, toReference } from "../../shared/program/module-references.ts";
-import { lessonTitleFile } from "../../shared/session/session.ts";
 import type { Session } from "../session-store/reader.ts";
 import type { QueryResult } from "./reader-protocol.ts";
 import { buildThumbnail } from "./thumbnails.ts";

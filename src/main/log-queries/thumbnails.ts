@@ -2,10 +2,11 @@
  * Builds a session's thumbnail for the library: topology, event counts over time and command marks. Long logs are
  * sampled by block start times, so the cost is about constant.
  */
+
+import type { CallReply } from "../../application/contract/calls.ts";
+import { thumbnailBuckets, thumbnailMarksMax } from "../../application/contract/library-views.ts";
 import { blockEvents } from "../../core/log-sink.ts";
 import { isFromHiddenFault } from "../../shared/command/hidden-fault.ts";
-import type { CallReply } from "../../shared/contract/calls.ts";
-import { thumbnailBuckets, thumbnailMarksMax } from "../../shared/contract/library-views.ts";
 import { atUsOf } from "../session-store/log-location.ts";
 import type { Session } from "../session-store/reader.ts";
 import { buildClusterThumbnail } from "./cluster-thumbnail.ts";

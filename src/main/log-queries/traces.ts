@@ -1,7 +1,7 @@
 /** Lists request traces and reconstructs the spans and messages of one trace. Scans are bounded. */
 
-import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
-import type { arrowView, spanView, traceSummary } from "../../shared/contract/views.ts";
+import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
+import type { arrowView, spanView, traceSummary } from "../../application/contract/views.ts";
 import type { Infer } from "../../shared/encoding/schema.ts";
 import { bodyOf, offsetOf, readUs } from "../../shared/events/event-record.ts";
 import { dropReasons, spanStatuses } from "../../shared/events/event-schema.ts";

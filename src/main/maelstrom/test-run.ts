@@ -1,10 +1,11 @@
 /** Runs a test, and observes the one run that its report describes: the failing run, or else the last. Thread: main. */
+
+import { addSeed, nothingTried, sumByKind } from "../../application/batch/search-tally.ts";
+import { testVerdict } from "../../application/batch/test-verdict.ts";
 import { AppliedFaults } from "../../core/fault-search/applied-faults.ts";
 import { type PlannedRun, replayOf, runsOfSeed } from "../../core/fault-search/seed-runs.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
 import { registry } from "../../os/registry.ts";
-import { addSeed, nothingTried, sumByKind } from "../../shared/batch/search-tally.ts";
-import { testVerdict } from "../../shared/batch/test-verdict.ts";
 import { assert } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { scheduledFaultLine } from "../../shared/search/fault-kinds.ts";

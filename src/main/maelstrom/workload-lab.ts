@@ -1,12 +1,12 @@
 /** Builds the lab and the test for a Maelstrom workload from the options of `quorate test`. */
 import { stringify } from "yaml";
+import { testEventsMaxDefault, testSpec } from "../../application/batch/test-spec.ts";
 import { clientService, keyPoolWorkloads, type WorkloadName } from "../../os/maelstrom/config.ts";
 import { workloadInvariants } from "../../os/maelstrom/invariants.ts";
 import { finalPatienceUs } from "../../os/maelstrom/kafka/driver.ts";
 import type { TopologyName } from "../../os/maelstrom/topology.ts";
 import type { ConsistencyModel } from "../../os/maelstrom/transactions/models.ts";
 import { latestProtocolVersion } from "../../os/program/stdio-protocol.ts";
-import { testEventsMaxDefault, testSpec } from "../../shared/batch/test-spec.ts";
 import { attachFiles, type SourceFiles } from "../../shared/program/attached-files.ts";
 import type { FaultKind } from "../../shared/search/fault-kinds.ts";
 import { type SearchSpec, searchLimits } from "../../shared/search/search-spec.ts";

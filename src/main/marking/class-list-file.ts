@@ -1,6 +1,7 @@
 /** Reads a class list from a CSV file or an Excel workbook, for the window and the command line. */
+
+import { type ClassList, findClassList, noStudentsError, readClassList } from "../../application/marking/class-list.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { type ClassList, findClassList, noStudentsError, readClassList } from "../../shared/marking/class-list.ts";
 import { decodeText } from "../../shared/text/text-decoding.ts";
 import { readBytes } from "../files/text-file.ts";
 import { parseTable, tableBytesMax } from "./tables.ts";

@@ -5,15 +5,12 @@
  */
 import { existsSync, mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
-import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
-import { type MarkedHandIn, markedHandIn } from "../../shared/assignment/marked-hand-in.ts";
-import { isInPart, type Part } from "../../shared/batch/part.ts";
-import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
-import { z } from "../../shared/encoding/schema.ts";
-import { QuorateError } from "../../shared/errors.ts";
-import { type ClassResults, deriveClassResults, studentLabel } from "../../shared/marking/class-results.ts";
-import { withDownloads } from "../../shared/marking/downloads.ts";
-import { parseUploader } from "../../shared/marking/platform-names.ts";
+import type { AssignmentKey } from "../../application/assignment/assignment.ts";
+import { type MarkedHandIn, markedHandIn } from "../../application/assignment/marked-hand-in.ts";
+import { isInPart, type Part } from "../../application/batch/part.ts";
+import { type ClassResults, deriveClassResults, studentLabel } from "../../application/marking/class-results.ts";
+import { withDownloads } from "../../application/marking/downloads.ts";
+import { parseUploader } from "../../application/marking/platform-names.ts";
 import {
 	type Decision,
 	type MarkingRecords,
@@ -22,7 +19,10 @@ import {
 	type Roster,
 	receivedFile,
 	type TotalChange,
-} from "../../shared/marking/records.ts";
+} from "../../application/marking/records.ts";
+import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
+import { z } from "../../shared/encoding/schema.ts";
+import { QuorateError } from "../../shared/errors.ts";
 import type { WorkPool } from "../assignment/work-pool.ts";
 import { runBatch } from "../batch/runner.ts";
 import { replaceFileSync } from "../files/atomic-file.ts";

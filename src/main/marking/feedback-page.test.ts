@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import type { MarkedHandIn } from "../../shared/assignment/marked-hand-in.ts";
-import { deriveClassResults } from "../../shared/marking/class-results.ts";
-import type { MarkingRecords } from "../../shared/marking/records.ts";
+import type { MarkedHandIn } from "../../application/assignment/marked-hand-in.ts";
+import { deriveClassResults } from "../../application/marking/class-results.ts";
+import type { MarkingRecords } from "../../application/marking/records.ts";
 import { generateFeedbackFiles } from "./feedback-page.ts";
 
 const passed = { summary: "Passed 20 seeds.", explanation: "", failure: null };

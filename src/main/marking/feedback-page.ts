@@ -3,15 +3,20 @@
  * points and the teacher's comment. An "attempt" is one submitted file; the page shows the one that counts.
  */
 import { Marked } from "marked";
-import { levelShareText, levelsSummary } from "../../shared/assignment/level-credit.ts";
-import type { MarkedLevel, MarkState, ProgramTest } from "../../shared/assignment/points.ts";
-import type { Mark } from "../../shared/marking/attempts.ts";
-import { type ClassResults, type StudentResult, studentLabel } from "../../shared/marking/class-results.ts";
-import { explainTotal, type FeedbackOptions, showsPoints, type TableOptions } from "../../shared/marking/gradebooks.ts";
-import { sanitiseMoodleName } from "../../shared/marking/platform-names.ts";
+import { levelShareText, levelsSummary } from "../../application/assignment/level-credit.ts";
+import type { MarkedLevel, MarkState, ProgramTest } from "../../application/assignment/points.ts";
+import type { Mark } from "../../application/marking/attempts.ts";
+import { type ClassResults, type StudentResult, studentLabel } from "../../application/marking/class-results.ts";
+import {
+	explainTotal,
+	type FeedbackOptions,
+	showsPoints,
+	type TableOptions,
+} from "../../application/marking/gradebooks.ts";
+import { sanitiseMoodleName } from "../../application/marking/platform-names.ts";
 import { formatCount } from "../../shared/units.ts";
-import { htmlElement, section, text } from "../export/report-html.ts";
-import { reportStyle } from "../export/report-style.ts";
+import { htmlElement, section, text } from "../export/report/report-html.ts";
+import { reportStyle } from "../export/report/report-style.ts";
 
 const stateLabels: { readonly [state in MarkState]: readonly [label: string, className: string] } = {
 	right: ["Right", "good"],

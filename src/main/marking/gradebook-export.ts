@@ -1,13 +1,13 @@
 /** Exports the results of a class as a plain CSV table, or as a gradebook file for Moodle, Canvas or Gradescope. */
-import { QuorateError } from "../../shared/errors.ts";
-import { readClassList } from "../../shared/marking/class-list.ts";
+
+import { readClassList } from "../../application/marking/class-list.ts";
 import {
 	type ClassResults,
 	deriveClassResults,
 	type StudentResult,
 	studentLabel,
-} from "../../shared/marking/class-results.ts";
-import { fillGradebook } from "../../shared/marking/gradebook-fill.ts";
+} from "../../application/marking/class-results.ts";
+import { fillGradebook } from "../../application/marking/gradebook-fill.ts";
 import {
 	type FeedbackOptions,
 	type Gradebook,
@@ -17,11 +17,12 @@ import {
 	moodleGradebook,
 	newPlatformTable,
 	scalePoints,
-} from "../../shared/marking/gradebooks.ts";
-import { modifiedTimes, repeatedUploadWarning } from "../../shared/marking/moodle-import.ts";
-import { type PlatformTable, readPlatformTable, type Table } from "../../shared/marking/platform-tables.ts";
-import type { Platform, Roster } from "../../shared/marking/records.ts";
-import { penaltyChangeWarnings } from "../../shared/marking/worksheet-age.ts";
+} from "../../application/marking/gradebooks.ts";
+import { modifiedTimes, repeatedUploadWarning } from "../../application/marking/moodle-import.ts";
+import { type PlatformTable, readPlatformTable, type Table } from "../../application/marking/platform-tables.ts";
+import type { Platform, Roster } from "../../application/marking/records.ts";
+import { penaltyChangeWarnings } from "../../application/marking/worksheet-age.ts";
+import { QuorateError } from "../../shared/errors.ts";
 import type { ClassMarking } from "./class-marking.ts";
 import { byteOrderMark, type CsvTable, escapeFormulaCell, escapePlatformCell, formatCsvTable } from "./tables.ts";
 

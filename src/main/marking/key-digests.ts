@@ -1,9 +1,9 @@
 /** Digests of the parts of an answer key, from which marking finds the questions that a correction has changed. */
-import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
-import { defaultPoints } from "../../shared/assignment/points.ts";
-import { isGradable, qualifiedQuestionId, questionsOf } from "../../shared/assignment/questions.ts";
+import type { AssignmentKey } from "../../application/assignment/assignment.ts";
+import { defaultPoints } from "../../application/assignment/points.ts";
+import { isGradable, qualifiedQuestionId, questionsOf } from "../../application/assignment/questions.ts";
+import type { Lesson } from "../../application/lesson/lesson.ts";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
-import type { Lesson } from "../../shared/lesson/lesson.ts";
 import { hashJson, simulatorVersions } from "../batch/identity.ts";
 
 export const keyDigests = z.strictObject({

@@ -3,15 +3,15 @@
  * the previous key as `NAME.before-N.json`.
  */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { type AssignmentKey, readKey } from "../../shared/assignment/assignment.ts";
-import { isGradable, qualifiedQuestionId } from "../../shared/assignment/questions.ts";
+import { type AssignmentKey, readKey } from "../../application/assignment/assignment.ts";
+import { isGradable, qualifiedQuestionId } from "../../application/assignment/questions.ts";
+import { isExpression } from "../../application/lesson/expressions.ts";
+import type { Lesson } from "../../application/lesson/lesson.ts";
+import { parseSelectionCondition } from "../../application/lesson/selection.ts";
+import { correctKey, type KeyCorrection } from "../../application/marking/key-correction.ts";
 import { parseValue } from "../../shared/check/check-grammar.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { isExpression } from "../../shared/lesson/expressions.ts";
-import type { Lesson } from "../../shared/lesson/lesson.ts";
-import { parseSelectionCondition } from "../../shared/lesson/selection.ts";
-import { correctKey, type KeyCorrection } from "../../shared/marking/key-correction.ts";
 import { GrammarError } from "../../shared/text/scanner.ts";
 import { replaceFileSync } from "../files/atomic-file.ts";
 import { renameDurablySync } from "../files/durable-folder.ts";

@@ -4,12 +4,12 @@
  */
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
-import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
-import type { CallReply } from "../../shared/contract/calls.ts";
+import type { AssignmentKey } from "../../application/assignment/assignment.ts";
+import type { CallReply } from "../../application/contract/calls.ts";
+import { deriveClassResults } from "../../application/marking/class-results.ts";
+import { type KeyCorrection, listCorrectableQuestions } from "../../application/marking/key-correction.ts";
+import type { MarkingRecords } from "../../application/marking/records.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { deriveClassResults } from "../../shared/marking/class-results.ts";
-import { type KeyCorrection, listCorrectableQuestions } from "../../shared/marking/key-correction.ts";
-import type { MarkingRecords } from "../../shared/marking/records.ts";
 import { makeFolderSync } from "../files/durable-folder.ts";
 import { hashFile } from "../files/hash.ts";
 import { ClassMarking, isEveryFileMarked, type MarkOptions } from "./class-marking.ts";

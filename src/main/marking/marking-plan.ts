@@ -2,11 +2,11 @@
  * Plans the marking of a hand-in that has a result under an earlier version of the answer key. Only the lessons with a
  * changed question are replayed, and no tested program is tested again.
  */
-import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
-import type { MarkedHandIn } from "../../shared/assignment/marked-hand-in.ts";
-import { type QuestionMark, withProgramPointsMax } from "../../shared/assignment/points.ts";
-import { qualifiedQuestionId } from "../../shared/assignment/questions.ts";
-import { assignCases } from "../../shared/assignment/student.ts";
+import type { AssignmentKey } from "../../application/assignment/assignment.ts";
+import type { MarkedHandIn } from "../../application/assignment/marked-hand-in.ts";
+import { type QuestionMark, withProgramPointsMax } from "../../application/assignment/points.ts";
+import { qualifiedQuestionId } from "../../application/assignment/questions.ts";
+import { assignCases } from "../../application/assignment/student.ts";
 import type { KeyDigests } from "./key-digests.ts";
 import type { EarlierResult } from "./result-cache.ts";
 

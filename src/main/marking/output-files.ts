@@ -5,9 +5,9 @@
  */
 import { accessSync, constants, existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join, parse, relative, resolve } from "node:path";
-import type { ClassResults } from "../../shared/marking/class-results.ts";
-import { type FeedbackOptions, reconciliationTable } from "../../shared/marking/gradebooks.ts";
-import type { MarkTarget } from "../../shared/marking/records.ts";
+import type { ClassResults } from "../../application/marking/class-results.ts";
+import { type FeedbackOptions, reconciliationTable } from "../../application/marking/gradebooks.ts";
+import type { MarkTarget } from "../../application/marking/records.ts";
 import { replaceFileSync } from "../files/atomic-file.ts";
 import { sha256Hex } from "../files/hash.ts";
 import type { ClassMarking } from "./class-marking.ts";

@@ -2,23 +2,24 @@
  * Marks the programs of hand-ins: tests the code against the key's lab with the key's secret seeds. Identical code is
  * tested once.
  */
-import { registry } from "../../os/registry.ts";
-import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
-import { type Flag, type MarkedHandIn, programTestLimits } from "../../shared/assignment/marked-hand-in.ts";
+
+import type { AssignmentKey } from "../../application/assignment/assignment.ts";
+import { type Flag, type MarkedHandIn, programTestLimits } from "../../application/assignment/marked-hand-in.ts";
 import {
 	type MarkedLevel,
 	type QuestionMark,
 	type TestOutcome,
 	withProgramPointsMax,
-} from "../../shared/assignment/points.ts";
-import { isConclusive, type LevelVerdict, type ProgramVerdict } from "../../shared/assignment/program-verdict.ts";
-import { qualifiedQuestionId } from "../../shared/assignment/questions.ts";
-import { assignCases } from "../../shared/assignment/student.ts";
-import { testSpec } from "../../shared/batch/test-spec.ts";
-import type { TestVerdict } from "../../shared/batch/test-verdict.ts";
+} from "../../application/assignment/points.ts";
+import { isConclusive, type LevelVerdict, type ProgramVerdict } from "../../application/assignment/program-verdict.ts";
+import { qualifiedQuestionId } from "../../application/assignment/questions.ts";
+import { assignCases } from "../../application/assignment/student.ts";
+import { testSpec } from "../../application/batch/test-spec.ts";
+import type { TestVerdict } from "../../application/batch/test-verdict.ts";
+import { programBlocksOf } from "../../application/lesson/exercise.ts";
+import { levelSpec } from "../../application/lesson/level.ts";
+import { registry } from "../../os/registry.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { programBlocksOf } from "../../shared/lesson/exercise.ts";
-import { levelSpec } from "../../shared/lesson/level.ts";
 import { type CodeToTest, testOverrides } from "../assignment/program-tests.ts";
 import { hashJson } from "../batch/identity.ts";
 import { failureOverrides, saveFailure } from "../batch/search-session.ts";

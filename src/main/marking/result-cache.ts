@@ -6,8 +6,8 @@
 
 import { appendFileSync, existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
-import { type MarkedHandIn, markedHandIn } from "../../shared/assignment/marked-hand-in.ts";
+import type { AssignmentKey } from "../../application/assignment/assignment.ts";
+import { type MarkedHandIn, markedHandIn } from "../../application/assignment/marked-hand-in.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { simulatorVersions } from "../batch/identity.ts";
 import { sha256Hex } from "../files/hash.ts";

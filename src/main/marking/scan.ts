@@ -5,9 +5,9 @@
  */
 import { closeSync, openSync, readdirSync, readSync, rmSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
+import { parseUploader } from "../../application/marking/platform-names.ts";
+import { markingLimits, type ReceivedFile } from "../../application/marking/records.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { parseUploader } from "../../shared/marking/platform-names.ts";
-import { markingLimits, type ReceivedFile } from "../../shared/marking/records.ts";
 import { sanitiseText } from "../../shared/text/sanitise-text.ts";
 import { hashFile } from "../files/hash.ts";
 import { applicationId } from "../session-store/schema.ts";

@@ -5,9 +5,9 @@ import {
 	type SimilarPair,
 	similarityText,
 	splitAtMatches,
-} from "../../shared/marking/similarity/report.ts";
-import { htmlElement, section, text } from "../export/report-html.ts";
-import { reportStyle } from "../export/report-style.ts";
+} from "../../application/marking/similarity/report.ts";
+import { htmlElement, section, text } from "../export/report/report-html.ts";
+import { reportStyle } from "../export/report/report-style.ts";
 
 const policy = "default-src 'none'; style-src 'unsafe-inline'";
 const style = `

@@ -3,8 +3,8 @@
  * injection.
  */
 import { parse } from "csv-parse/sync";
+import type { Table } from "../../application/marking/platform-tables.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { Table } from "../../shared/marking/platform-tables.ts";
 import { escapeFormulas, formulaStart, quoteIfNeeded } from "../export/csv-cells.ts";
 import { readTextFile } from "../files/text-file.ts";
 

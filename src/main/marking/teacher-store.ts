@@ -4,8 +4,7 @@
  * value is ever erased.
  */
 import { randomBytes } from "node:crypto";
-import { type Infer, z } from "../../shared/encoding/schema.ts";
-import { mergeEdit } from "../../shared/marking/mark-merge.ts";
+import { mergeEdit } from "../../application/marking/mark-merge.ts";
 import {
 	type Decision,
 	decision,
@@ -14,7 +13,8 @@ import {
 	roster,
 	type TeacherMark,
 	teacherMark,
-} from "../../shared/marking/records.ts";
+} from "../../application/marking/records.ts";
+import { type Infer, z } from "../../shared/encoding/schema.ts";
 import type { Database, Row } from "../database/database.ts";
 import { type DatabaseFormat, TransactionalDatabase } from "../database/transactional-database.ts";
 

@@ -4,13 +4,19 @@
  * export time, and has the automatic result that the row's points replace. So a row can be moved or copied to another computer, and a stale row is not mistaken for an edit.
  */
 import { existsSync, statSync } from "node:fs";
+import { type Attempt, type Mark, toMarkTarget } from "../../application/marking/attempts.ts";
+import type { ClassResults } from "../../application/marking/class-results.ts";
+import { extraCell } from "../../application/marking/mark-merge.ts";
+import { compareText } from "../../application/marking/names.ts";
+import { isBlank, normaliseHeading, type Row } from "../../application/marking/platform-tables.ts";
+import {
+	type Basis,
+	emptyMark,
+	type MarkTarget,
+	type MarkValue,
+	parsePoints,
+} from "../../application/marking/records.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { type Attempt, type Mark, toMarkTarget } from "../../shared/marking/attempts.ts";
-import type { ClassResults } from "../../shared/marking/class-results.ts";
-import { extraCell } from "../../shared/marking/mark-merge.ts";
-import { compareText } from "../../shared/marking/names.ts";
-import { isBlank, normaliseHeading, type Row } from "../../shared/marking/platform-tables.ts";
-import { type Basis, emptyMark, type MarkTarget, type MarkValue, parsePoints } from "../../shared/marking/records.ts";
 import {
 	byteOrderMark,
 	escapeCustomCell,

@@ -2,14 +2,14 @@
  * Imports the teacher's edits from texts.csv (the "sheet"), which has one row of points and comment per free-text
  * answer. A row's "target" is the answer that it marks. Importing the same file again changes nothing.
  */
-import type { MarkedHandIn } from "../../shared/assignment/marked-hand-in.ts";
-import { qualifiedQuestionId } from "../../shared/assignment/questions.ts";
+import type { MarkedHandIn } from "../../application/assignment/marked-hand-in.ts";
+import { qualifiedQuestionId } from "../../application/assignment/questions.ts";
+import type { ClassResults } from "../../application/marking/class-results.ts";
+import { extraCell } from "../../application/marking/mark-merge.ts";
+import { parseUploader } from "../../application/marking/platform-names.ts";
+import { emptyMark, type MarkTarget, type MarkValue } from "../../application/marking/records.ts";
+import { answerDigest, uploadId } from "../../application/marking/uploads.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { ClassResults } from "../../shared/marking/class-results.ts";
-import { extraCell } from "../../shared/marking/mark-merge.ts";
-import { parseUploader } from "../../shared/marking/platform-names.ts";
-import { emptyMark, type MarkTarget, type MarkValue } from "../../shared/marking/records.ts";
-import { answerDigest, uploadId } from "../../shared/marking/uploads.ts";
 import type { TeacherTables } from "./teacher-store.ts";
 import type { TextRow, TextsSheet } from "./texts-file.ts";
 

@@ -3,9 +3,9 @@ import { buffer } from "node:stream/consumers";
 import { zipSync } from "fflate/browser";
 import readXlsxFile from "read-excel-file/universal";
 import yauzl from "yauzl";
+import type { Table } from "../../application/marking/platform-tables.ts";
+import { markingLimits } from "../../application/marking/records.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { Table } from "../../shared/marking/platform-tables.ts";
-import { markingLimits } from "../../shared/marking/records.ts";
 import { checkFileSize } from "../../shared/text/text-decoding.ts";
 import { formatThousands } from "../../shared/units.ts";
 

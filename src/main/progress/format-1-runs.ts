@@ -3,9 +3,9 @@
  * can have too.
  */
 import { join } from "node:path";
+import type { RecoveredRun } from "../../application/lesson/action-log.ts";
 import { sessionId } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { RecoveredRun } from "../../shared/lesson/action-log.ts";
 import { recoverRun } from "../run/recovered-run.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
 import { convertFormat1, type Format1File, type RunReference } from "./format-1.ts";

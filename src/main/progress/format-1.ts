@@ -1,11 +1,11 @@
 /** Progress format 1, which stored a snapshot per lesson, and its conversion to logs. */
 
-import { assignmentId } from "../../shared/assignment/assignment.ts";
-import { studentSchema } from "../../shared/assignment/hand-in.ts";
-import { hexId, lessonKey, people } from "../../shared/contract/progress-calls.ts";
+import { assignmentId } from "../../application/assignment/assignment.ts";
+import { studentSchema } from "../../application/assignment/hand-in.ts";
+import { hexId, lessonKey, people } from "../../application/contract/progress-calls.ts";
+import { type RecoveredRun, votes } from "../../application/lesson/action-log.ts";
+import { lessonLimits } from "../../application/lesson/lesson.ts";
 import { type Infer, list, text, timeUs, z } from "../../shared/encoding/schema.ts";
-import { type RecoveredRun, votes } from "../../shared/lesson/action-log.ts";
-import { lessonLimits } from "../../shared/lesson/lesson.ts";
 import { sha256Hex } from "../files/hash.ts";
 import type { LearnerRecord, LessonLogs } from "./learner-record.ts";
 import { type LogEntry, wallMs } from "./log-entries.ts";

@@ -1,7 +1,7 @@
 /** Everything that is stored about one learner. This is the content of a format 2 or 3 progress file. Pure. */
-import { assignedWorkView, learnerView, lessonKey, progressLimits } from "../../shared/contract/progress-calls.ts";
+import { assignedWorkView, learnerView, lessonKey, progressLimits } from "../../application/contract/progress-calls.ts";
+import { logLimits } from "../../application/lesson/action-log.ts";
 import { type Infer, list, z } from "../../shared/encoding/schema.ts";
-import { logLimits } from "../../shared/lesson/action-log.ts";
 import { logEntry, wallMs } from "./log-entries.ts";
 
 const lessons = list(

@@ -2,11 +2,16 @@
  * Reads and writes the rows of learners, works and logs, within the caller's transaction. A work is one student's
  * attempt at an assignment. Validates rows and enforces the limits.
  */
-import { identityOf, type Student } from "../../shared/assignment/student.ts";
-import { type LearnerView, type LogKey, learnerView, progressLimits } from "../../shared/contract/progress-calls.ts";
+import { identityOf, type Student } from "../../application/assignment/student.ts";
+import {
+	type LearnerView,
+	type LogKey,
+	learnerView,
+	progressLimits,
+} from "../../application/contract/progress-calls.ts";
+import { logLimits } from "../../application/lesson/action-log.ts";
+import { foldLog } from "../../application/lesson/lesson-work.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { logLimits } from "../../shared/lesson/action-log.ts";
-import { foldLog } from "../../shared/lesson/lesson-work.ts";
 import type { Database, Row } from "../database/database.ts";
 import { savedWorkIsSafe } from "../database/transactional-database.ts";
 import type { LearnerRecord, LessonLogs } from "./learner-record.ts";

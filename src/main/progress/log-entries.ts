@@ -2,9 +2,9 @@
  * The stored form of an action log: a set of timestamped entries, so that copies from several computers merge by union.
  * Pure.
  */
-import { hexId } from "../../shared/contract/progress-calls.ts";
+import { hexId } from "../../application/contract/progress-calls.ts";
+import { type ActionLog, isProgramAction, lessonAction, logLimits } from "../../application/lesson/action-log.ts";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
-import { type ActionLog, isProgramAction, lessonAction, logLimits } from "../../shared/lesson/action-log.ts";
 
 /** The range of `Date`. */
 export const wallMsMax = 8.64e15;

@@ -1,8 +1,8 @@
 /** Merges a progress file into the database, within the caller's transaction. Never deletes work. */
 import { randomBytes } from "node:crypto";
-import { identityOf } from "../../shared/assignment/student.ts";
-import type { LearnerView } from "../../shared/contract/progress-calls.ts";
-import { isProgramAction } from "../../shared/lesson/action-log.ts";
+import { identityOf } from "../../application/assignment/student.ts";
+import type { LearnerView } from "../../application/contract/progress-calls.ts";
+import { isProgramAction } from "../../application/lesson/action-log.ts";
 import type { Database } from "../database/database.ts";
 import { allLogs, type LearnerRecord, type LessonLogs } from "./learner-record.ts";
 import {

@@ -1,9 +1,9 @@
 /** Reads and writes the file that moves a learner to another computer. See docs/reference/progress-format.md. */
-import { progressLimits } from "../../shared/contract/progress-calls.ts";
+import { progressLimits } from "../../application/contract/progress-calls.ts";
+import { isProgramAction, logLimits } from "../../application/lesson/action-log.ts";
 import { exceededJsonLimit } from "../../shared/encoding/json-limits.ts";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { isProgramAction, logLimits } from "../../shared/lesson/action-log.ts";
 import { sanitiseText } from "../../shared/text/sanitise-text.ts";
 import { readTextFile } from "../files/text-file.ts";
 import { format1File } from "./format-1.ts";

@@ -3,7 +3,7 @@
  * not wait.
  */
 import { join } from "node:path";
-import { type LearnerView, progressLimits, type UnreadableFile } from "../../shared/contract/progress-calls.ts";
+import { type LearnerView, progressLimits, type UnreadableFile } from "../../application/contract/progress-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { Database } from "../database/database.ts";
 import { type Format1File, shortHash } from "./format-1.ts";

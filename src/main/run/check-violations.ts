@@ -2,6 +2,8 @@
  * The failed checks, for the account of a run. Only checks that a single event violates permanently are tracked: any
  * other result depends on later events, so it is taken from the results of the finished run.
  */
+
+import type { RecordedCheckResult } from "../../application/session/session.ts";
 import { type CheckFold, isUpperBound } from "../../core/checks/check-fold.ts";
 import { createFoldForCheck } from "../../core/checks/check-set.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
@@ -16,7 +18,6 @@ import { toOccurrence } from "../../shared/overview/occurrence-list.ts";
 import type { Occurrence } from "../../shared/overview/turning-point.ts";
 import { quoted } from "../../shared/overview/turning-point-text.ts";
 import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
-import type { RecordedCheckResult } from "../../shared/session/session.ts";
 
 const highestRankMilli = 100_000;
 const sentenceCharsMax = 200;

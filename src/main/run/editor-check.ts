@@ -1,11 +1,11 @@
 /** Checks the text of the lab editor with its programs, which are partly on disk and partly unsaved. */
 
-import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
-import { labProblemsMax, type ProgramFile } from "../../shared/contract/editor-calls.ts";
+import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
+import { labProblemsMax, type ProgramFile } from "../../application/contract/editor-calls.ts";
+import { checkLab } from "../../application/lab-editor/advice/check-lab.ts";
+import type { LabProblem } from "../../application/lab-editor/model.ts";
 import { findProgramEntries } from "../../shared/lab/program-references.ts";
 import type { ServiceInfo } from "../../shared/lab/services.ts";
-import { checkLab } from "../../shared/lab-editor/check-lab.ts";
-import type { LabProblem } from "../../shared/lab-editor/model.ts";
 import { attachFiles } from "../../shared/program/attached-files.ts";
 import { mapFileModules, toReference } from "../../shared/program/module-references.ts";
 import type { FindSource } from "../../shared/program/resolve-import.ts";

@@ -1,12 +1,12 @@
 /** Finds, reads and compiles labs: shipped ones and those of the library by id, and others by path. */
 import { existsSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
+import { guideFile } from "../../application/session/session.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type CompiledLab, compileLab, describeLab, type LabOverrides } from "../../shared/lab/compile.ts";
 import type { LabDescription } from "../../shared/lab/describe.ts";
 import { isEntryPath } from "../../shared/program/source-path.ts";
-import { guideFile } from "../../shared/session/session.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { normaliseText } from "../../shared/text/typed-text.ts";
 import { readTextFile } from "../files/text-file.ts";

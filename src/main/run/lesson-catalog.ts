@@ -5,19 +5,19 @@
 import { existsSync, lstatSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { LRUCache } from "lru-cache";
-import { registry } from "../../os/registry.ts";
-import type { CallReply } from "../../shared/contract/calls.ts";
-import { QuorateError } from "../../shared/errors.ts";
-import { programBlocksOf } from "../../shared/lesson/exercise.ts";
-import type { PlanCompiler, RunSetup } from "../../shared/lesson/lab-validator.ts";
-import type { EarlierQuestion, Lesson } from "../../shared/lesson/lesson.ts";
+import type { CallReply } from "../../application/contract/calls.ts";
+import { programBlocksOf } from "../../application/lesson/exercise.ts";
+import type { PlanCompiler, RunSetup } from "../../application/lesson/lab-validator.ts";
+import type { EarlierQuestion, Lesson } from "../../application/lesson/lesson.ts";
 import {
 	type EarlierQuestionLookup,
 	type LessonFile,
 	type ParsedLesson,
 	parseLesson,
-} from "../../shared/lesson/parse-lesson.ts";
-import { requiredStepCount } from "../../shared/lesson/step-count.ts";
+} from "../../application/lesson/parse-lesson.ts";
+import { requiredStepCount } from "../../application/lesson/step-count.ts";
+import { registry } from "../../os/registry.ts";
+import { QuorateError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { normaliseText } from "../../shared/text/typed-text.ts";

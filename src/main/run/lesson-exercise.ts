@@ -1,11 +1,11 @@
 /** Finds a programming exercise, which is a `program` block of a lesson, by the name that a command line gives. */
 import { lstatSync } from "node:fs";
-import { levelShareText } from "../../shared/assignment/level-credit.ts";
+import { levelShareText } from "../../application/assignment/level-credit.ts";
+import { labTextWithCode, type ProgramBlock, programBlocksOf, starterCode } from "../../application/lesson/exercise.ts";
+import type { Lesson } from "../../application/lesson/lesson.ts";
+import { fillPlaceholders } from "../../application/lesson/lesson-text.ts";
+import type { Level } from "../../application/lesson/level.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { labTextWithCode, type ProgramBlock, programBlocksOf, starterCode } from "../../shared/lesson/exercise.ts";
-import type { Lesson } from "../../shared/lesson/lesson.ts";
-import { fillPlaceholders } from "../../shared/lesson/lesson-text.ts";
-import type { Level } from "../../shared/lesson/level.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import type { LabText } from "./lab-catalog.ts";
 import { allLessonIds, embeddedLab, listLessons, parseWithLabs, readNamedLessonText } from "./lesson-catalog.ts";

@@ -4,11 +4,11 @@
  */
 import { lstatSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { solutionNamePattern } from "../../application/lesson/directives.ts";
+import type { LabFiles } from "../../application/lesson/lab-validator.ts";
+import { lessonLimits } from "../../application/lesson/lesson.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { findProgramEntries } from "../../shared/lab/program-references.ts";
-import { solutionNamePattern } from "../../shared/lesson/directives.ts";
-import type { LabFiles } from "../../shared/lesson/lab-validator.ts";
-import { lessonLimits } from "../../shared/lesson/lesson.ts";
 import { attachFiles, detachFiles } from "../../shared/program/attached-files.ts";
 import { isWasmPath } from "../../shared/program/source-path.ts";
 import { normaliseText } from "../../shared/text/typed-text.ts";

@@ -2,13 +2,14 @@
  * A headless simulation that evaluates a lesson's expressions. Its position is a `RunPoint`: the lab setup, seed,
  * commands and time, which together determine the state. It only moves forward. All nodes run on the calling thread.
  */
+
+import type { BlockOf } from "../../application/lesson/lesson.ts";
+import type { RunPoint, RunValue } from "../../application/lesson/simulation.ts";
 import { ValueFold } from "../../core/checks/value-fold.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel } from "../../core/kernel.ts";
 import { registry } from "../../os/registry.ts";
 import { parseValueExpression } from "../../shared/check/value-expression.ts";
-import type { BlockOf } from "../../shared/lesson/lesson.ts";
-import type { RunPoint, RunValue } from "../../shared/lesson/simulation.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { GrammarError } from "../../shared/text/scanner.ts";
 import { usMax } from "../../shared/units.ts";

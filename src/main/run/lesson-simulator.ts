@@ -5,12 +5,14 @@
  */
 import { hash } from "node:crypto";
 import { LRUCache } from "lru-cache";
-import { parseRule } from "../../shared/command/command-rule.ts";
-import { QuorateError } from "../../shared/errors.ts";
-import { decodeRecord, kindId } from "../../shared/events/event-record.ts";
-import { conditionParts } from "../../shared/lesson/expressions.ts";
-import type { PlanCompiler } from "../../shared/lesson/lab-validator.ts";
-import { formatSelected, matchesEvent, parseSelected, parseSelectionCondition } from "../../shared/lesson/selection.ts";
+import { conditionParts } from "../../application/lesson/expressions.ts";
+import type { PlanCompiler } from "../../application/lesson/lab-validator.ts";
+import {
+	formatSelected,
+	matchesEvent,
+	parseSelected,
+	parseSelectionCondition,
+} from "../../application/lesson/selection.ts";
 import {
 	canContinueTo,
 	type RunPoint,
@@ -19,7 +21,10 @@ import {
 	type SimulationQuery,
 	type SimulationRequest,
 	type SimulationResult,
-} from "../../shared/lesson/simulation.ts";
+} from "../../application/lesson/simulation.ts";
+import { parseRule } from "../../shared/command/command-rule.ts";
+import { QuorateError } from "../../shared/errors.ts";
+import { decodeRecord, kindId } from "../../shared/events/event-record.ts";
 import { LessonRun } from "./lesson-run.ts";
 
 type QueryOf<Kind extends SimulationQuery["kind"]> = Extract<SimulationQuery, { readonly kind: Kind }>;

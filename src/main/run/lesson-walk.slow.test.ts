@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parseLesson } from "../../shared/lesson/parse-lesson.ts";
+import { parseLesson } from "../../application/lesson/parse-lesson.ts";
 import { createPlanCache } from "./lesson-catalog.ts";
 import { walkLesson } from "./lesson-walk.ts";
 

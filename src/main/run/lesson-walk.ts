@@ -2,20 +2,20 @@
  * Checks a lesson against its runs: drives the engine like a student who asks for every solution, and tests each claim
  * and value.
  */
-import type { LessonAction } from "../../shared/lesson/action-log.ts";
-import { deriveProgress } from "../../shared/lesson/engine.ts";
+import type { LessonAction } from "../../application/lesson/action-log.ts";
+import { deriveProgress } from "../../application/lesson/engine.ts";
 import {
 	blockTexts,
 	conditionParts,
 	expressionsInLesson,
 	expressionsInTexts,
-} from "../../shared/lesson/expressions.ts";
-import type { PlanCompiler } from "../../shared/lesson/lab-validator.ts";
-import { foldLog } from "../../shared/lesson/lesson-work.ts";
-import { expectedNumber, findCorrectSelection } from "../../shared/lesson/marking.ts";
-import type { ParsedLesson } from "../../shared/lesson/parse-lesson.ts";
-import { type BlockProgress, isRunBlock, type StepProgress, stepAt } from "../../shared/lesson/progress.ts";
-import { type RunPoint, type RunValue, type Simulated, valuesAt } from "../../shared/lesson/simulation.ts";
+} from "../../application/lesson/expressions.ts";
+import type { PlanCompiler } from "../../application/lesson/lab-validator.ts";
+import { foldLog } from "../../application/lesson/lesson-work.ts";
+import { expectedNumber, findCorrectSelection } from "../../application/lesson/marking.ts";
+import type { ParsedLesson } from "../../application/lesson/parse-lesson.ts";
+import { type BlockProgress, isRunBlock, type StepProgress, stepAt } from "../../application/lesson/progress.ts";
+import { type RunPoint, type RunValue, type Simulated, valuesAt } from "../../application/lesson/simulation.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import { LessonSimulator } from "./lesson-simulator.ts";
 

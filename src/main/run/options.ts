@@ -4,6 +4,14 @@
  */
 import { randomInt } from "node:crypto";
 import { availableParallelism } from "node:os";
+import {
+	guideFile,
+	lessonTitleFile,
+	moduleSessionFormatVersion,
+	type SessionDetail,
+	type SessionHeader,
+	sessionFormatVersion,
+} from "../../application/session/session.ts";
 import { digestHeader, engineVersion } from "../../core/event-log.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { processService } from "../../os/process/recording.ts";
@@ -14,14 +22,6 @@ import { eventSchemaVersion } from "../../shared/events/event-schema.ts";
 import type { LabDescription } from "../../shared/lab/describe.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { programService } from "../../shared/program/program.ts";
-import {
-	guideFile,
-	lessonTitleFile,
-	moduleSessionFormatVersion,
-	type SessionDetail,
-	type SessionHeader,
-	sessionFormatVersion,
-} from "../../shared/session/session.ts";
 import { normaliseNumber, normaliseQuantity } from "../../shared/text/typed-text.ts";
 import { separateModules } from "../session-store/modules.ts";
 import type { NewSession } from "../session-store/recording.ts";

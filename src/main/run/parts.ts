@@ -2,13 +2,14 @@
  * Versions of the "parts" (kernel and services) that a run uses, and which have changed since a session was recorded.
  * An unchanged part reproduces its events.
  */
+
+import type { SessionHeader } from "../../application/session/session.ts";
 import { engineVersion } from "../../core/event-log.ts";
 import { checkRuleDiffers, kernelDiffers } from "../../core/kernel-changes.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { programErrorsCheck } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
-import type { SessionHeader } from "../../shared/session/session.ts";
 import type { Session } from "../session-store/reader.ts";
 
 export const kernelPart = "kernel";

@@ -2,6 +2,8 @@
  * The account of one branch: the turning points that the faults and the services give, and the failed checks.
  * Feed it the log once, in order; it then answers for any time up to there.
  */
+
+import type { SessionHead } from "../../application/session/session.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { narrators } from "../../os/narrators.ts";
@@ -10,7 +12,6 @@ import type { Occurrence, TurningPoint } from "../../shared/overview/turning-poi
 import { TurningPointFold } from "../../shared/overview/turning-point-fold.ts";
 import { turningPointsAt } from "../../shared/overview/turning-point-selection.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
-import type { SessionHead } from "../../shared/session/session.ts";
 import { CheckViolations } from "./check-violations.ts";
 
 export type RunEnd = Pick<SessionHead, "eventCount" | "untilUs" | "finished" | "verdicts">;

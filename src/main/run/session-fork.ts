@@ -5,11 +5,11 @@
 import { hash } from "node:crypto";
 import { basename } from "node:path";
 import { LRUCache } from "lru-cache";
+import type { SessionDetail } from "../../application/session/session.ts";
 import { blockEvents } from "../../core/log-sink.ts";
 import { registry } from "../../os/registry.ts";
 import { parseScheduled } from "../../shared/command/command-grammar.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { SessionDetail } from "../../shared/session/session.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
 import type { ForkPoint, RunTask, Speed } from "../simulation/cluster-protocol.ts";

@@ -1,7 +1,8 @@
 /** "Run again with this version": the lab, seed and commands of a saved branch, as the input of a new run. */
+
+import type { SessionDetail } from "../../application/session/session.ts";
 import type { RecordedCommand } from "../../core/kernel.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
-import type { SessionDetail } from "../../shared/session/session.ts";
 import { openSession } from "../session-store/reader.ts";
 import { externalCommands } from "./external-commands.ts";
 import { compileLabText, recoverOverrides } from "./recover-overrides.ts";

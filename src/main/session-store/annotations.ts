@@ -2,15 +2,16 @@
  * Storage of annotations: notes, answers, lab files and fields (key-value metadata). Rows are validated on read, as in
  * rows.ts, and one hash over all of them is part of the file's seal (see seal.ts).
  */
-import { sameBytes } from "../../shared/encoding/bytes.ts";
-import { canonicalJson, type JsonValue } from "../../shared/encoding/canonical-json.ts";
+
 import {
 	type LabFile,
 	type SessionAnswer,
 	type SessionFieldKey,
 	type SessionNote,
 	sessionLimits,
-} from "../../shared/session/session.ts";
+} from "../../application/session/session.ts";
+import { sameBytes } from "../../shared/encoding/bytes.ts";
+import { canonicalJson, type JsonValue } from "../../shared/encoding/canonical-json.ts";
 import type { Database, Row } from "../database/database.ts";
 import { sha256 } from "../files/hash.ts";
 import { anyNaN, isHash, isIntegerInRange, isText, readIntegerColumn, storedBranch } from "./rows.ts";

@@ -1,7 +1,8 @@
 /** Recorder that writes synchronously on the kernel's thread. */
+
+import type { NoteChange, RecordedCommand } from "../../application/session/session.ts";
 import type { LogBlock } from "../../core/log-sink.ts";
 import type { QuorateError } from "../../shared/errors.ts";
-import type { NoteChange, RecordedCommand } from "../../shared/session/session.ts";
 import { BlockSelector, type RecordingEnd, type RecordingTarget, type SessionRecorder } from "./recording.ts";
 import { asQuorateError, RecordingJob } from "./recording-job.ts";
 

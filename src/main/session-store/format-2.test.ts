@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { DirectRecorder } from "../../../test/support/direct-recorder.ts";
 import { playSyntheticRun, syntheticLog, syntheticSession } from "../../../test/support/synthetic-run.ts";
+import { personField } from "../../application/session/session.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
-import { personField } from "../../shared/session/session.ts";
 import { Database } from "../database/database.ts";
 import { annotationsDigest } from "./annotations.ts";
 import { openSession, type Session } from "./reader.ts";
@@ -244,7 +244,7 @@ describe("a session of format 1", () => {
 		return version;
 	};
 
-	beforeEach(() => copyFileSync(join(import.meta.dirname, "../../../test/sessions/format-1.quorate"), path));
+	beforeEach(() => copyFileSync(join(import.meta.dirname, "../../../test/fixtures/sessions/format-1.quorate"), path));
 
 	it("is migrated on the first write and keeps its content", () => {
 		const readContent = (session: Session) => [

@@ -6,17 +6,17 @@
  * (header, lab and plan), so an intact link authenticates everything before it.
  */
 
-import { blockEvents } from "../../core/log-sink.ts";
-import { sameBytes } from "../../shared/encoding/bytes.ts";
-import { QuorateError } from "../../shared/errors.ts";
-import { eventSchemaVersion } from "../../shared/events/event-schema.ts";
-import type { Plan } from "../../shared/plan/plan.ts";
 import {
 	type DamagedPart,
 	moduleSessionFormatVersion,
 	type SessionHeader,
 	sessionLimits,
-} from "../../shared/session/session.ts";
+} from "../../application/session/session.ts";
+import { blockEvents } from "../../core/log-sink.ts";
+import { sameBytes } from "../../shared/encoding/bytes.ts";
+import { QuorateError } from "../../shared/errors.ts";
+import { eventSchemaVersion } from "../../shared/events/event-schema.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { sanitiseText } from "../../shared/text/sanitise-text.ts";
 import type { Database } from "../database/database.ts";
 import { sha256 } from "../files/hash.ts";

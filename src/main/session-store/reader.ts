@@ -6,10 +6,6 @@
  */
 
 import { statSync } from "node:fs";
-import type { JsonValue } from "../../shared/encoding/canonical-json.ts";
-import { QuorateError } from "../../shared/errors.ts";
-import { programMessageIndex } from "../../shared/events/program-messages.ts";
-import type { Plan } from "../../shared/plan/plan.ts";
 import {
 	type DamagedPart,
 	guideFile,
@@ -21,7 +17,11 @@ import {
 	type SessionHead,
 	type SessionHeader,
 	type SessionNote,
-} from "../../shared/session/session.ts";
+} from "../../application/session/session.ts";
+import type { JsonValue } from "../../shared/encoding/canonical-json.ts";
+import { QuorateError } from "../../shared/errors.ts";
+import { programMessageIndex } from "../../shared/events/program-messages.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import type { Database } from "../database/database.ts";
 import { incompleteError, type MissingData, openReadable, type ReadableFile } from "../database/readable-file.ts";
 import { answerRow, fieldValue, labFilePaths, labFileRow, noteRow } from "./annotations.ts";

@@ -3,8 +3,9 @@
  * returned for reuse, so recording barely allocates in the steady state. Consecutive blocks share a batch, because a
  * message costs more than a copy.
  */
+
+import type { NoteChange, RecordedCommand } from "../../application/session/session.ts";
 import type { SerialisedError } from "../../shared/errors.ts";
-import type { NoteChange, RecordedCommand } from "../../shared/session/session.ts";
 import type { BlockInput, RecordingEnd, RecordingTarget } from "./recording.ts";
 
 /** Word indices in the shared control block. */

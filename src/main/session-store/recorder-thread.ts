@@ -5,8 +5,8 @@
  */
 import { once } from "node:events";
 import { type MessagePort, parentPort } from "node:worker_threads";
+import { sessionDetails } from "../../application/session/session.ts";
 import { assert, serialiseError } from "../../shared/errors.ts";
-import { sessionDetails } from "../../shared/session/session.ts";
 import {
 	control,
 	type FromRecorder,

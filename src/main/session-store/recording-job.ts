@@ -2,8 +2,9 @@
  * The file side of a recording: compresses and writes blocks, and commits periodically. Used by both the recorder
  * thread and the direct recorder.
  */
+
+import type { NoteChange, RecordedCommand } from "../../application/session/session.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { NoteChange, RecordedCommand } from "../../shared/session/session.ts";
 import { packRecords } from "./compression.ts";
 import type { BlockInput, RecordingEnd, RecordingTarget } from "./recording.ts";
 import { translateError } from "./session-errors.ts";

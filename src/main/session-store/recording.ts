@@ -3,10 +3,7 @@
  * direct-recorder.ts implements the interface on the caller's thread. session-store/recorder-client.ts makes one copy
  * and leaves the rest to the recorder thread. Must not import SQLite, because the cluster thread imports this module.
  */
-import type { LogBlock, LogSink } from "../../core/log-sink.ts";
-import type { QuorateError } from "../../shared/errors.ts";
-import { RecordBuffer, readUs, recordAtWord, recordLengthWord } from "../../shared/events/event-record.ts";
-import type { PackedModule } from "../../shared/program/program.ts";
+
 import {
 	type LabFile,
 	type NoteChange,
@@ -15,7 +12,11 @@ import {
 	type SessionDetail,
 	type SessionHeader,
 	storedKinds,
-} from "../../shared/session/session.ts";
+} from "../../application/session/session.ts";
+import type { LogBlock, LogSink } from "../../core/log-sink.ts";
+import type { QuorateError } from "../../shared/errors.ts";
+import { RecordBuffer, readUs, recordAtWord, recordLengthWord } from "../../shared/events/event-record.ts";
+import type { PackedModule } from "../../shared/program/program.ts";
 
 /** The inputs that define a new session. */
 export interface NewSession {

@@ -3,10 +3,10 @@
  * (indices and bounds); the lab compiler has checked its meaning.
  */
 import { z } from "zod";
+import { type RecordedCheckResult, type SessionHeader, sessionDetails } from "../../application/session/session.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { nodesMax, type Plan } from "../../shared/plan/plan.ts";
 import { sandboxVersions } from "../../shared/program/sandbox-version.ts";
-import { type RecordedCheckResult, type SessionHeader, sessionDetails } from "../../shared/session/session.ts";
 import { sanitiseText } from "../../shared/text/sanitise-text.ts";
 
 const us = z.int();

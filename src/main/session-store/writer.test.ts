@@ -16,7 +16,7 @@ import {
 	withIndices,
 } from "../../../test/support/recorded-run.ts";
 import { logEvent, playSyntheticRun, syntheticLog, syntheticSession } from "../../../test/support/synthetic-run.ts";
-import { sessionDetails, storedKinds } from "../../shared/session/session.ts";
+import { sessionDetails, storedKinds } from "../../application/session/session.ts";
 import { Database } from "../database/database.ts";
 import { openSession } from "./reader.ts";
 import type { RecordingTarget } from "./recording.ts";

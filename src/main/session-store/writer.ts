@@ -5,11 +5,11 @@
  * Thread: the recorder thread, or the caller's in tests and for short tasks.
  */
 import { existsSync } from "node:fs";
+import type { RecordedCheckResult, RecordedCommand, SessionHeader } from "../../application/session/session.ts";
+import { sessionLimits } from "../../application/session/session.ts";
 import { blockEvents } from "../../core/log-sink.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { assert, QuorateError } from "../../shared/errors.ts";
-import type { RecordedCheckResult, RecordedCommand, SessionHeader } from "../../shared/session/session.ts";
-import { sessionLimits } from "../../shared/session/session.ts";
 import { type Database, pageBytes } from "../database/database.ts";
 import type { FileLock } from "../database/file-lock.ts";
 import { sha256 } from "../files/hash.ts";

@@ -3,6 +3,7 @@
  * Plain data for `postMessage`. Must not depend on threads, files or views.
  */
 
+import type { NoteChange } from "../../application/session/session.ts";
 import type { CheckVerdict } from "../../core/checks/check-fold.ts";
 import type { PendingTimer } from "../../core/executor.ts";
 import type { RecordedCommand } from "../../core/kernel.ts";
@@ -16,7 +17,6 @@ import type { NamedMessage } from "../../shared/events/program-messages.ts";
 import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { FactQueryResult } from "../../shared/projection/latest-facts.ts";
-import type { NoteChange } from "../../shared/session/session.ts";
 import type { ThreadUsage } from "../../shared/thread-usage.ts";
 import type { RecordingTarget } from "../session-store/recording.ts";
 import type { LostMessage } from "./recent-losses.ts";

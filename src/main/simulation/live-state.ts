@@ -3,10 +3,10 @@
  * runs skip it. Read-only; runs on the cluster thread.
  */
 
+import { sampleFastFlights } from "../../application/drawing/fast-flights.ts";
 import type { Executor } from "../../core/executor.ts";
 import type { Kernel } from "../../core/kernel.ts";
 import { type InFlightSummary, summariseFlight } from "../../core/network/network.ts";
-import { sampleFastFlights } from "../../shared/drawing/fast-flights.ts";
 import { readMessageType } from "../../shared/events/program-messages.ts";
 import { programMessageName } from "../../shared/program/message.ts";
 import { type FactQueryResult, LatestFacts } from "../../shared/projection/latest-facts.ts";

@@ -3,6 +3,8 @@
  * between slices handles requests, paces the run, reports status and flushes the recording. Wall time is not used below
  * this layer, and here it affects only when the run is observed, never its events.
  */
+
+import type { RecordedCommand as FileCommand, RecordedCheckResult } from "../../application/session/session.ts";
 import { CheckSet } from "../../core/checks/check-set.ts";
 import type { Executor } from "../../core/executor.ts";
 import { Kernel, type RecordedCommand } from "../../core/kernel.ts";
@@ -10,7 +12,6 @@ import type { ServiceRegistry } from "../../core/node-api.ts";
 import { roleResolver } from "../../os/role-facts.ts";
 import { type SerialisedError, serialiseError } from "../../shared/errors.ts";
 import { Projection } from "../../shared/projection/projection.ts";
-import type { RecordedCommand as FileCommand, RecordedCheckResult } from "../../shared/session/session.ts";
 import { sha256 } from "../files/hash.ts";
 import { toQuorateError } from "../files/unknown-error.ts";
 import type { RecordingTarget, SessionRecorder } from "../session-store/recording.ts";

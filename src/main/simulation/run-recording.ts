@@ -2,9 +2,10 @@
  * Connects a run to its recorder: from the first event, from the branch point, or not at all. Flushes periodically
  * while running, and completely on a pause. Runs on the cluster thread; the recorder does the writing.
  */
+
+import type { NoteChange, RecordedCommand } from "../../application/session/session.ts";
 import type { Kernel } from "../../core/kernel.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { NoteChange, RecordedCommand } from "../../shared/session/session.ts";
 import type { RecordingEnd, RecordingTarget, SessionRecorder } from "../session-store/recording.ts";
 import type { FromCluster, RunTask } from "./cluster-protocol.ts";
 import { ReplaySink } from "./replay-sink.ts";

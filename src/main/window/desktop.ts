@@ -4,7 +4,7 @@
  */
 import { join } from "node:path";
 import { app, BrowserWindow, session as electronSession, shell } from "electron";
-import type { Push } from "../../shared/contract/pushes.ts";
+import type { Push } from "../../application/contract/pushes.ts";
 import { LabService } from "../lab-service/lab-service.ts";
 import { isLabFile } from "../lab-service/library/session-files.ts";
 import { guardWorkerHeaps } from "../threads/heap-guard.ts";

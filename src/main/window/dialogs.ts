@@ -2,7 +2,7 @@
 import { copyFile } from "node:fs/promises";
 import { basename, extname, join } from "node:path";
 import { app, BrowserWindow, dialog } from "electron";
-import type { CallReply } from "../../shared/contract/calls.ts";
+import type { CallReply } from "../../application/contract/calls.ts";
 import type { Download } from "../lab-service/transfers/file-transfers.ts";
 
 export async function showOpenDialog(): Promise<string | null> {

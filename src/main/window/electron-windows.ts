@@ -3,8 +3,8 @@
  * our own windows while it shows our page.
  */
 import { type IpcMainEvent, ipcMain, type WebContents } from "electron";
-import { labFrameBytesMax } from "../../shared/contract/limits.ts";
-import type { Push, PushName } from "../../shared/contract/pushes.ts";
+import { labFrameBytesMax } from "../../application/contract/limits.ts";
+import type { Push, PushName } from "../../application/contract/pushes.ts";
 import type { Connection } from "../lab-service/connection/connection.ts";
 import type { LabService } from "../lab-service/lab-service.ts";
 

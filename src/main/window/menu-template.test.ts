@@ -1,6 +1,6 @@
 import type { MenuItemConstructorOptions } from "electron";
 import { expect, test } from "vitest";
-import { menuActions } from "../../shared/contract/pushes.ts";
+import { menuActions } from "../../application/contract/pushes.ts";
 import { menuTemplate } from "./menu-template.ts";
 
 const noop = (): void => {};

@@ -1,7 +1,7 @@
 /** The desktop app's menus, built from the window's action table and Electron's roles. */
 import { basename } from "node:path";
 import type { MenuItemConstructorOptions } from "electron";
-import { type MenuActionId, type MenuEntry, menuEntries } from "../../shared/contract/window-actions.ts";
+import { type MenuActionId, type MenuEntry, menuEntries } from "../../application/contract/window-actions.ts";
 
 export interface MenuActions {
 	readonly isMac: boolean;

@@ -1,6 +1,6 @@
 /**
  * The rules behind Raft's five properties, each as a predicate. Without one of them, a property fails:
- * test/services/raft-mutations.slow.test.ts removes them one by one. Pure and without state.
+ * test/simulator/services/raft-mutations.slow.test.ts removes them one by one. Pure and without state.
  *
  * @source thesis figures 3.1 (the rules) and 3.2 (the properties)
  */

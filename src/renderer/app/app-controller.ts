@@ -2,10 +2,10 @@
  * Top-level controller of the window: selects the screen, dialog and run to show, and owns the other controllers. No
  * rendering.
  */
-import type { CallRequest } from "../../shared/contract/calls.ts";
-import { LabClient } from "../../shared/contract/client.ts";
-import type { OwnLabView } from "../../shared/contract/own-lab-calls.ts";
-import type { Push } from "../../shared/contract/pushes.ts";
+import type { CallRequest } from "../../application/contract/calls.ts";
+import { LabClient } from "../../application/contract/client.ts";
+import type { OwnLabView } from "../../application/contract/own-lab-calls.ts";
+import type { Push } from "../../application/contract/pushes.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { connectToLab } from "../connection/transport.ts";
 import { AssignmentMaker } from "../features/assignments/state/assignment-maker.ts";

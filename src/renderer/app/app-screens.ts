@@ -1,5 +1,5 @@
 /** Translates between the window's state and routes. */
-import { assignCases } from "../../shared/assignment/student.ts";
+import { assignCases } from "../../application/assignment/student.ts";
 import type { Editors } from "../features/editor/state/editors.ts";
 import type { Marking } from "../features/marking/state/marking.ts";
 import type { AppHost } from "../shell/app-host.ts";

@@ -1,5 +1,5 @@
 /** Imports a learner's progress file from another computer and makes that learner current. */
-import { progressLimits } from "../../shared/contract/progress-calls.ts";
+import { progressLimits } from "../../application/contract/progress-calls.ts";
 import type { Learners } from "../features/learners/state/learner.ts";
 import type { Route } from "../shell/route.ts";
 import { strings } from "../strings.ts";

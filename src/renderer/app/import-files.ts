@@ -1,5 +1,5 @@
 /** Opens files that were dropped on the window or picked. */
-import { assignmentLimits, readAssignment } from "../../shared/assignment/assignment.ts";
+import { assignmentLimits, readAssignment } from "../../application/assignment/assignment.ts";
 import { readFileText } from "../state/file-text.ts";
 import { uploadFile } from "../state/upload.ts";
 import { strings } from "../strings.ts";

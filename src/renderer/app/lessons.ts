@@ -1,8 +1,8 @@
 /** Opens lessons and assignments, and switches between a lesson and its run in the full workspace. */
-import type { Assignment } from "../../shared/assignment/assignment.ts";
-import type { AssignedCase } from "../../shared/assignment/student.ts";
-import { withApplicableOpening } from "../../shared/lesson/earlier-question.ts";
-import { defaultLessonSeed } from "../../shared/lesson/simulation.ts";
+import type { Assignment } from "../../application/assignment/assignment.ts";
+import type { AssignedCase } from "../../application/assignment/student.ts";
+import { withApplicableOpening } from "../../application/lesson/earlier-question.ts";
+import { defaultLessonSeed } from "../../application/lesson/simulation.ts";
 import { AssignmentCache } from "../features/assignments/state/assignment-cache.ts";
 import { flushJournals } from "../features/lessons/state/action-journal.ts";
 import { LessonController } from "../features/lessons/state/lesson-controller.ts";

@@ -1,5 +1,5 @@
 /** Uploads a user's lab files to the lab service and polls them for changes, if the browser allows it. No rendering. */
-import { type OwnLabView, ownLabBytesMax } from "../../shared/contract/own-lab-calls.ts";
+import { type OwnLabView, ownLabBytesMax } from "../../application/contract/own-lab-calls.ts";
 import { reportRejection } from "../state/ignore-rejection.ts";
 import { strings } from "../strings.ts";
 import type { AppController } from "./app-controller.ts";

@@ -2,7 +2,7 @@
  * Byte transport to the lab service: Electron's preload bridge if present, otherwise a WebSocket to the page's origin.
  * Does not parse frames.
  */
-import type { ByteTransport } from "../../shared/contract/client.ts";
+import type { ByteTransport } from "../../application/contract/client.ts";
 import { strings } from "../strings.ts";
 
 /** The API that the preload script exposes. Only functions and bytes cross it. */

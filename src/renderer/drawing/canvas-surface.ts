@@ -10,7 +10,7 @@ import type {
 	Stroke,
 	Surface,
 	TextStyle,
-} from "../../shared/drawing/surface.ts";
+} from "../../application/drawing/surface.ts";
 import { monoFont, sansFont } from "./fonts.ts";
 
 type FontStyle = Pick<TextStyle, "sizePx" | "weight" | "isMono">;

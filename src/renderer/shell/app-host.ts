@@ -1,6 +1,6 @@
 /** The part of `AppController` that its sub-controllers depend on. Types only. */
 
-import type { CallRequest } from "../../shared/contract/calls.ts";
+import type { CallRequest } from "../../application/contract/calls.ts";
 import type { RunHost } from "../features/explore/state/run-host.ts";
 import type { Learners } from "../features/learners/state/learner.ts";
 import type { StoredRuns } from "../features/library/state/stored-runs.ts";

@@ -1,9 +1,9 @@
 /** Top-level state of the window and its initial value. Pure. */
-import type { Assignment } from "../../shared/assignment/assignment.ts";
-import type { CallReply } from "../../shared/contract/calls.ts";
-import type { OwnLabView } from "../../shared/contract/own-lab-calls.ts";
+import type { Assignment } from "../../application/assignment/assignment.ts";
+import type { CallReply } from "../../application/contract/calls.ts";
+import type { OwnLabView } from "../../application/contract/own-lab-calls.ts";
+import type { Platform } from "../../application/marking/records.ts";
 import type { RunOptions } from "../../shared/lab/run-flags.ts";
-import type { Platform } from "../../shared/marking/records.ts";
 import type { RunComparison } from "../features/explore/state/run-comparison.ts";
 import type { RunController } from "../features/explore/state/run-controller.ts";
 import type { Point, StageView } from "../features/explore/state/run-state.ts";

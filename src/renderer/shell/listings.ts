@@ -1,5 +1,5 @@
 /** Loads the lists of labs, lessons, sessions and runs from the lab service. No rendering. */
-import type { LabClient } from "../../shared/contract/client.ts";
+import type { LabClient } from "../../application/contract/client.ts";
 import type { Store } from "../state/store.ts";
 import { userLanguage } from "../state/user-language.ts";
 import type { AppState } from "./app-state.ts";

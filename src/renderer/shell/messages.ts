@@ -1,6 +1,6 @@
 /** User notifications: notices, errors and inline rejections. No rendering. */
-import { errorStackCharsMax } from "../../shared/contract/calls.ts";
-import type { LabClient } from "../../shared/contract/client.ts";
+import { errorStackCharsMax } from "../../application/contract/calls.ts";
+import type { LabClient } from "../../application/contract/client.ts";
 import { isUnloggedBug, QuorateError } from "../../shared/errors.ts";
 import type { Point } from "../features/explore/state/run-state.ts";
 import { isBrief, type Notice, withNotice } from "../state/notices.ts";

@@ -1,7 +1,7 @@
 /** Type aliases for the schemas of the lab service contract. */
-import type { CallReply } from "../../shared/contract/calls.ts";
-import type { branchView, jobView, noteView, sessionView } from "../../shared/contract/library-views.ts";
-import type { Push } from "../../shared/contract/pushes.ts";
+import type { CallReply } from "../../application/contract/calls.ts";
+import type { branchView, jobView, noteView, sessionView } from "../../application/contract/library-views.ts";
+import type { Push } from "../../application/contract/pushes.ts";
 import type {
 	arrowView,
 	checkResultView,
@@ -11,7 +11,7 @@ import type {
 	spanView,
 	stateView,
 	traceSummary,
-} from "../../shared/contract/views.ts";
+} from "../../application/contract/views.ts";
 import type { Infer } from "../../shared/encoding/schema.ts";
 import type { EventKind } from "../../shared/events/event-schema.ts";
 

@@ -2,10 +2,10 @@
  * Handles the window's calls for sweeps, searches and tests. Labs are compiled on a reader thread, and run on a batch
  * pool.
  */
-import { wholeBatch } from "../../../shared/batch/part.ts";
-import { combinationAt, differsOnlyInSeeds, runAt, runCount } from "../../../shared/batch/sweep-spec.ts";
-import { requireSearchFitsWindow, requireSweepFitsWindow } from "../../../shared/batch/window-limits.ts";
-import { type batchCalls, type SearchView, sweepPageRowsMax } from "../../../shared/contract/batch-calls.ts";
+import { wholeBatch } from "../../../application/batch/part.ts";
+import { combinationAt, differsOnlyInSeeds, runAt, runCount } from "../../../application/batch/sweep-spec.ts";
+import { requireSearchFitsWindow, requireSweepFitsWindow } from "../../../application/batch/window-limits.ts";
+import { type batchCalls, type SearchView, sweepPageRowsMax } from "../../../application/contract/batch-calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { earlierSweepsMax, type SearchState, type SweepState } from "../../batch/saved-batch.ts";
 import { SavedRuns } from "../../batch/saved-runs.ts";

@@ -3,8 +3,8 @@
  * window that shows a run of that lab finds it.
  */
 
+import type { BatchJobView } from "../../../application/contract/batch-calls.ts";
 import { isHiddenFault } from "../../../shared/command/hidden-fault.ts";
-import type { BatchJobView } from "../../../shared/contract/batch-calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { contentLines } from "../../../shared/text/typed-text.ts";
 import { BatchPool } from "../../batch/batch-pool.ts";

@@ -3,16 +3,16 @@
  * calls generically. All input is untrusted.
  */
 
-import { type CallName, callNames, calls, contractVersion } from "../../../shared/contract/calls.ts";
+import { type CallName, callNames, calls, contractVersion } from "../../../application/contract/calls.ts";
 import {
 	describeZodError,
 	type LabFrame,
 	readWindowFrame,
 	type Welcome,
 	writeFrame,
-} from "../../../shared/contract/frames.ts";
-import { labFrameBytesMax } from "../../../shared/contract/limits.ts";
-import type { Push, PushName } from "../../../shared/contract/pushes.ts";
+} from "../../../application/contract/frames.ts";
+import { labFrameBytesMax } from "../../../application/contract/limits.ts";
+import type { Push, PushName } from "../../../application/contract/pushes.ts";
 import { QuorateError, type SerialisedError } from "../../../shared/errors.ts";
 
 /** The transport to one window. */

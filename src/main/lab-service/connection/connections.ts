@@ -1,5 +1,5 @@
 /** The connected windows, and pushes to several of them. */
-import type { Push, PushName } from "../../../shared/contract/pushes.ts";
+import type { Push, PushName } from "../../../application/contract/pushes.ts";
 import type { Connection } from "./connection.ts";
 
 export class Connections {

@@ -4,7 +4,7 @@
  */
 import { readdir, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
-import type { CallReply, CallRequest } from "../../../shared/contract/calls.ts";
+import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
 import {
 	draftId,
 	type LabDocument,
@@ -12,7 +12,7 @@ import {
 	listedDraftsMax,
 	programFilesOf,
 	withFiles,
-} from "../../../shared/contract/editor-calls.ts";
+} from "../../../application/contract/editor-calls.ts";
 import { type Infer, labId, text, z } from "../../../shared/encoding/schema.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { programLimits } from "../../../shared/program/source-path.ts";

@@ -1,5 +1,5 @@
 /** Converts between a lab file's bytes and the editor's document, so that an unchanged text gives the same bytes. */
-import { type LabDocument, labCharsMax } from "../../../shared/contract/editor-calls.ts";
+import { type LabDocument, labCharsMax } from "../../../application/contract/editor-calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { type DecodedText, decodeTextFile, type TextEncoding } from "../../../shared/text/text-decoding.ts";
 

@@ -3,14 +3,14 @@
  * threads.
  */
 import { zipSync } from "fflate/browser";
-import { registry } from "../../../os/registry.ts";
-import type { CallName, CallReply } from "../../../shared/contract/calls.ts";
+import type { CallName, CallReply } from "../../../application/contract/calls.ts";
 import {
 	guideCharsMax,
 	type LabDocument,
 	type LabOrigin,
 	newLabDocument,
-} from "../../../shared/contract/editor-calls.ts";
+} from "../../../application/contract/editor-calls.ts";
+import { registry } from "../../../os/registry.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { detachFiles } from "../../../shared/program/attached-files.ts";
 import { programMessageName } from "../../../shared/program/message.ts";

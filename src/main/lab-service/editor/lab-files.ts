@@ -2,17 +2,17 @@
 import { constants } from "node:fs";
 import { access, lstat, mkdir, realpath, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
-import type { CallReply } from "../../../shared/contract/calls.ts";
+import type { CallReply } from "../../../application/contract/calls.ts";
 import {
 	guideCharsMax,
 	type LabDocument,
 	type ProgramFile,
 	toNewFiles,
 	withFiles,
-} from "../../../shared/contract/editor-calls.ts";
+} from "../../../application/contract/editor-calls.ts";
+import { guideFile } from "../../../application/session/session.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { detachFiles } from "../../../shared/program/attached-files.ts";
-import { guideFile } from "../../../shared/session/session.ts";
 import { decodeText } from "../../../shared/text/text-decoding.ts";
 import { replaceFile } from "../../files/atomic-file.ts";
 import { makeFolder, renameDurably, syncFolder } from "../../files/durable-folder.ts";

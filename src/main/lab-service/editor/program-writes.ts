@@ -2,9 +2,9 @@
 import { constants } from "node:fs";
 import { access, lstat, realpath } from "node:fs/promises";
 import { dirname, join, sep } from "node:path";
-import type { ProgramFile } from "../../../shared/contract/editor-calls.ts";
+import type { ProgramFile } from "../../../application/contract/editor-calls.ts";
+import { toFileText } from "../../../application/lab-editor/text/code-mirror-text.ts";
 import { QuorateError } from "../../../shared/errors.ts";
-import { toFileText } from "../../../shared/lab-editor/code-mirror-text.ts";
 import { isWasmPath } from "../../../shared/program/source-path.ts";
 import { decodeTextFile } from "../../../shared/text/text-decoding.ts";
 import { replaceFile } from "../../files/atomic-file.ts";

@@ -4,7 +4,7 @@
  */
 
 import { rmSync } from "node:fs";
-import type { jobView } from "../../../shared/contract/library-views.ts";
+import type { jobView } from "../../../application/contract/library-views.ts";
 import type { Infer } from "../../../shared/encoding/schema.ts";
 import { QuorateError, type SerialisedError } from "../../../shared/errors.ts";
 import { partialPathOf } from "../../files/output-file.ts";

@@ -4,7 +4,7 @@
  */
 import { lstat, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
-import type { CallReply } from "../../../shared/contract/calls.ts";
+import type { CallReply } from "../../../application/contract/calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { sidecarSuffixes } from "../../session-store/sidecar-files.ts";
 import type { Library } from "./library.ts";

@@ -1,7 +1,7 @@
 /** Call handlers for creating, handing in and marking assignments. */
-import type { CallName, CallReply, CallRequest } from "../../../shared/contract/calls.ts";
+import type { CallName, CallReply, CallRequest } from "../../../application/contract/calls.ts";
+import { foldLog } from "../../../application/lesson/lesson-work.ts";
 import { QuorateError } from "../../../shared/errors.ts";
-import { foldLog } from "../../../shared/lesson/lesson-work.ts";
 import type { WorkPool } from "../../assignment/work-pool.ts";
 import type { CallHandlers } from "../connection/call-handlers.ts";
 import type { Runs } from "../runs/runs.ts";

@@ -4,8 +4,8 @@
  */
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { handInFileName } from "../../../shared/assignment/hand-in.ts";
-import type { CallReply, CallRequest } from "../../../shared/contract/calls.ts";
+import { handInFileName } from "../../../application/assignment/hand-in.ts";
+import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { type AssignedLesson, createSeedTester, makeAssignment } from "../../assignment/new-assignment.ts";
 import { WorkPool } from "../../assignment/work-pool.ts";

@@ -3,12 +3,12 @@
 import { randomUUID } from "node:crypto";
 import { join } from "node:path";
 import { zipSync } from "fflate/browser";
-import { readKey } from "../../../shared/assignment/assignment.ts";
-import { handInFileName } from "../../../shared/assignment/hand-in.ts";
-import type { CallName, CallReply, CallRequest } from "../../../shared/contract/calls.ts";
-import { matchingColumns } from "../../../shared/marking/gradebook-fill.ts";
-import { reconciliationTable } from "../../../shared/marking/gradebooks.ts";
-import { readPlatformTable } from "../../../shared/marking/platform-tables.ts";
+import { readKey } from "../../../application/assignment/assignment.ts";
+import { handInFileName } from "../../../application/assignment/hand-in.ts";
+import type { CallName, CallReply, CallRequest } from "../../../application/contract/calls.ts";
+import { matchingColumns } from "../../../application/marking/gradebook-fill.ts";
+import { reconciliationTable } from "../../../application/marking/gradebooks.ts";
+import { readPlatformTable } from "../../../application/marking/platform-tables.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
 import { parseClassList } from "../../marking/class-list-file.ts";
 import type { ClassMarking } from "../../marking/class-marking.ts";

@@ -1,6 +1,6 @@
 /** Compares a class's answers for the window, on a thread of its own, so that marks can be saved meanwhile. */
-import { collectAnswers } from "../../../shared/marking/similarity/class-answers.ts";
-import type { SimilarityReport } from "../../../shared/marking/similarity/report.ts";
+import { collectAnswers } from "../../../application/marking/similarity/class-answers.ts";
+import type { SimilarityReport } from "../../../application/marking/similarity/report.ts";
 import { WorkPool } from "../../assignment/work-pool.ts";
 import type { ClassMarking } from "../../marking/class-marking.ts";
 

@@ -3,7 +3,7 @@
  */
 import { access } from "node:fs/promises";
 import { join } from "node:path";
-import type { progressCalls, UnreadableFile } from "../../../shared/contract/progress-calls.ts";
+import type { progressCalls, UnreadableFile } from "../../../application/contract/progress-calls.ts";
 import { format1Folder } from "../../progress/format-1-folder.ts";
 import { ProgressClient } from "../../progress/progress-client.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";

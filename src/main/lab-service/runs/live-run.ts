@@ -3,11 +3,11 @@
  * requests. Never blocks.
  */
 
+import type { Push } from "../../../application/contract/pushes.ts";
+import type { NoteChange } from "../../../application/session/session.ts";
 import type { RecordedCommand } from "../../../core/kernel.ts";
-import type { Push } from "../../../shared/contract/pushes.ts";
 import { deserialiseError, QuorateError } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
-import type { NoteChange } from "../../../shared/session/session.ts";
 import { LabRun } from "../../run/lab-run.ts";
 import type {
 	EventLine,

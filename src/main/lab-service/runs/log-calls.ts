@@ -1,5 +1,5 @@
 /** Handlers of the `log.*` calls, which the reader thread answers from a run's session file. */
-import type { CallName, CallReply, CallRequest } from "../../../shared/contract/calls.ts";
+import type { CallName, CallReply, CallRequest } from "../../../application/contract/calls.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
 import type { LogCall, QueryParams } from "../../log-queries/reader-protocol.ts";
 import type { RequestOptions } from "../../threads/worker-client.ts";

@@ -1,6 +1,6 @@
 /** Inspects a node's state. For a past time, a temporary run replays the simulation up to that time. Caches nothing. */
 
-import type { CallReply, CallRequest } from "../../../shared/contract/calls.ts";
+import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { formatDurationUs } from "../../../shared/units.ts";

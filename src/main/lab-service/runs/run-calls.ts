@@ -1,6 +1,6 @@
 /** Handlers of the `runs.*` calls. */
 
-import type { CallName } from "../../../shared/contract/calls.ts";
+import type { CallName } from "../../../application/contract/calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { mapPlanModules, toReference } from "../../../shared/program/module-references.ts";
 import type { StoredLab } from "../../log-queries/labs.ts";

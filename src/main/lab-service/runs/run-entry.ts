@@ -1,10 +1,10 @@
 /** The service's record of a live or recorded run, and its view for windows. */
 
-import type { runView } from "../../../shared/contract/views.ts";
+import type { runView } from "../../../application/contract/views.ts";
+import type { SessionDetail } from "../../../application/session/session.ts";
 import type { Infer } from "../../../shared/encoding/schema.ts";
 import { QuorateError, serialiseError } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
-import type { SessionDetail } from "../../../shared/session/session.ts";
 import type { OpenedBranch } from "../../log-queries/reader-protocol.ts";
 import type { LiveRun } from "./live-run.ts";
 

@@ -2,7 +2,7 @@
  * Starts the threads and the recording of a prepared task, registers the run, and forwards its events to the listener.
  */
 import { availableParallelism } from "node:os";
-import { statusIntervalMs } from "../../../shared/contract/pushes.ts";
+import { statusIntervalMs } from "../../../application/contract/pushes.ts";
 import type { RunTask } from "../../simulation/cluster-protocol.ts";
 import { FileWatch } from "./file-watch.ts";
 import { LiveRun } from "./live-run.ts";

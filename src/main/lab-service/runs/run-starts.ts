@@ -1,6 +1,6 @@
 /** Prepares and starts a run from a lab, from the result of a batch or from a saved session. */
 import { randomInt } from "node:crypto";
-import type { CallRequest } from "../../../shared/contract/calls.ts";
+import type { CallRequest } from "../../../application/contract/calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { LabOverrides } from "../../../shared/lab/compile.ts";
 import { usMax } from "../../../shared/units.ts";

@@ -3,9 +3,9 @@
  * start them. Runs on the service's thread and never blocks it.
  */
 
-import type { CallReply, CallRequest } from "../../../shared/contract/calls.ts";
+import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
+import type { NoteChange } from "../../../application/session/session.ts";
 import { QuorateError } from "../../../shared/errors.ts";
-import type { NoteChange } from "../../../shared/session/session.ts";
 import type { StoredLab } from "../../log-queries/labs.ts";
 import { fingerprintOf, type LogLocation } from "../../session-store/log-location.ts";
 import { LiveRenames } from "./live-renames.ts";

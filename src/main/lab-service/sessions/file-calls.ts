@@ -1,7 +1,7 @@
 /** Handlers of the `files.*` and `uploads.*` calls. */
 import { basename } from "node:path";
-import type { CallName } from "../../../shared/contract/calls.ts";
-import type { OwnLabView } from "../../../shared/contract/own-lab-calls.ts";
+import type { CallName } from "../../../application/contract/calls.ts";
+import type { OwnLabView } from "../../../application/contract/own-lab-calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { readTextFile } from "../../files/text-file.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";

@@ -1,6 +1,6 @@
 /** The interface between the lab service and its host. */
-import type { CallReply } from "../../../shared/contract/calls.ts";
-import type { HostName } from "../../../shared/contract/frames.ts";
+import type { CallReply } from "../../../application/contract/calls.ts";
+import type { HostName } from "../../../application/contract/frames.ts";
 import type { Download } from "./file-transfers.ts";
 
 /** Platform features that the host (Electron or web) provides. */

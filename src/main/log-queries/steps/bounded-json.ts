@@ -1,6 +1,7 @@
 /** Serialises a program's state or message body within a length limit. Pure. */
+
+import { stepJsonCharsMax } from "../../../application/contract/step-views.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
-import { stepJsonCharsMax } from "../../../shared/contract/step-views.ts";
 import { preview } from "../../../shared/events/preview.ts";
 import { hasFields } from "../../../shared/events/program-messages.ts";
 import { formatCount } from "../../../shared/units.ts";

@@ -8,15 +8,20 @@ import {
 } from "../../../../test/support/program-session.ts";
 import { TempFolder } from "../../../../test/support/temp-folder.ts";
 import { registryOf, service, tinyPlan } from "../../../../test/support/tiny-plan.ts";
+import type { CallReply } from "../../../application/contract/calls.ts";
+import {
+	type StepReply,
+	type StepView,
+	stepJsonCharsMax,
+	stepReply,
+} from "../../../application/contract/step-views.ts";
+import type { SessionDetail } from "../../../application/session/session.ts";
 import type { ServiceRegistry } from "../../../core/node-api.ts";
 import { registry as realRegistry } from "../../../os/registry.ts";
-import type { CallReply } from "../../../shared/contract/calls.ts";
-import { type StepReply, type StepView, stepJsonCharsMax, stepReply } from "../../../shared/contract/step-views.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { attachFiles } from "../../../shared/program/attached-files.ts";
 import { programMessageName } from "../../../shared/program/message.ts";
-import type { SessionDetail } from "../../../shared/session/session.ts";
 import { compileLabText } from "../../run/recover-overrides.ts";
 import type { LogLocation } from "../../session-store/log-location.ts";
 import { OpenLogs } from "../open-logs.ts";

@@ -2,9 +2,10 @@
  * Answers `log.step` and `log.stepChange` for one branch. Caches the steps' positions and one replay for each, which
  * later queries continue.
  */
+
+import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
+import type { EventPlace, StepReply } from "../../../application/contract/step-views.ts";
 import type { ServiceRegistry } from "../../../core/node-api.ts";
-import type { CallReply, CallRequest } from "../../../shared/contract/calls.ts";
-import type { EventPlace, StepReply } from "../../../shared/contract/step-views.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { runsModule, runsOnlyModules, runsProcess } from "../../../shared/projection/program-nodes.ts";

@@ -1,8 +1,8 @@
 /** The student's view of an assignment: name form, lessons, and a preview of the hand-in. */
 import { CircleCheck, CircleDashed, Download, LoaderCircle } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
-import type { Assignment } from "../../../shared/assignment/assignment.ts";
-import { assignCases } from "../../../shared/assignment/student.ts";
+import type { Assignment } from "../../../application/assignment/assignment.ts";
+import { assignCases } from "../../../application/assignment/student.ts";
 import { CodeListing } from "../../parts/CodeText.tsx";
 import { useApp } from "../../parts/context.ts";
 import { NoticeRows } from "../../parts/Notices.tsx";

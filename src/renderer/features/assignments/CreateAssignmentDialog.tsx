@@ -1,7 +1,7 @@
 /** Dialog that creates an assignment from lessons: the students' file and the answer key. */
 import { Check, Download, FilePlus2, LoaderCircle } from "lucide-react";
 import { type ReactElement, useRef } from "react";
-import { lessonLimits } from "../../../shared/lesson/lesson.ts";
+import { lessonLimits } from "../../../application/lesson/lesson.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { readFileText } from "../../state/file-text.ts";

@@ -1,9 +1,9 @@
 /** Lets the teacher override the default points of each question in a new assignment. */
 import { type ReactElement, useEffect, useState } from "react";
-import { assignmentLimits } from "../../../shared/assignment/assignment.ts";
-import { defaultPoints } from "../../../shared/assignment/points.ts";
-import { qualifiedQuestionId } from "../../../shared/assignment/questions.ts";
-import type { CallReply, CallRequest } from "../../../shared/contract/calls.ts";
+import { assignmentLimits } from "../../../application/assignment/assignment.ts";
+import { defaultPoints } from "../../../application/assignment/points.ts";
+import { qualifiedQuestionId } from "../../../application/assignment/questions.ts";
+import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 import type { Points } from "./state/assignment-maker.ts";

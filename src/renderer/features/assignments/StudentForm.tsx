@@ -1,7 +1,7 @@
 /** Asks for the student's name and number. If either is known, offers to continue the earlier work. */
 import { Play } from "lucide-react";
 import { type ReactElement, useState } from "react";
-import type { Assignment } from "../../../shared/assignment/assignment.ts";
+import type { Assignment } from "../../../application/assignment/assignment.ts";
 import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";

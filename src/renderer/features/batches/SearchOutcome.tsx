@@ -1,7 +1,7 @@
 /** The progress of a search, the failure that it found, or what it tried. */
 import type { ReactElement } from "react";
-import { causeLines, causeNotes, failsUnchanged, failureHeadline } from "../../../shared/batch/cause-text.ts";
-import type { SearchView } from "../../../shared/contract/batch-calls.ts";
+import { causeLines, causeNotes, failsUnchanged, failureHeadline } from "../../../application/batch/cause-text.ts";
+import type { SearchView } from "../../../application/contract/batch-calls.ts";
 import { turningPointTime } from "../../../shared/overview/turning-point-text.ts";
 import { faultKindInfo } from "../../../shared/search/fault-kinds.ts";
 import type { SearchFailure, SearchResult } from "../../../shared/search/search-spec.ts";

@@ -1,7 +1,7 @@
 /** The sweep dialog: runs the open run's lab with many seeds and values of its settings. */
 import { type ReactElement, useEffect, useMemo, useState } from "react";
-import { differsOnlyInSeeds, type SweepSpec } from "../../../shared/batch/sweep-spec.ts";
-import type { Catalogue } from "../../../shared/lab-editor/model.ts";
+import { differsOnlyInSeeds, type SweepSpec } from "../../../application/batch/sweep-spec.ts";
+import type { Catalogue } from "../../../application/lab-editor/model.ts";
 import { useApp, useRun } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { useStore } from "../../state/store.ts";

@@ -1,11 +1,11 @@
 /** The results of a sweep so far: a summary line, and the plot or the table. */
 import { Download, Plus } from "lucide-react";
 import { type ReactElement, useMemo, useState } from "react";
-import { rowResultLabels } from "../../../shared/batch/sweep-row.ts";
-import { combinationCount, runCount, type SweepSpec } from "../../../shared/batch/sweep-spec.ts";
-import { windowLimits } from "../../../shared/batch/window-limits.ts";
+import { rowResultLabels } from "../../../application/batch/sweep-row.ts";
+import { combinationCount, runCount, type SweepSpec } from "../../../application/batch/sweep-spec.ts";
+import { windowLimits } from "../../../application/batch/window-limits.ts";
+import type { SweepView } from "../../../application/contract/batch-calls.ts";
 import { valueTitle } from "../../../shared/check/check-sentence.ts";
-import type { SweepView } from "../../../shared/contract/batch-calls.ts";
 import { useApp } from "../../parts/context.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { useStore } from "../../state/store.ts";

@@ -5,8 +5,8 @@
 import "../../drawing/language.ts";
 import uPlot from "uplot";
 import "uplot/dist/uPlot.min.css";
-import type { RowResult } from "../../../shared/batch/sweep-row.ts";
-import { formatShare } from "../../../shared/batch/sweep-summary.ts";
+import type { RowResult } from "../../../application/batch/sweep-row.ts";
+import { formatShare } from "../../../application/batch/sweep-summary.ts";
 import { readPalette, withOpacity } from "../../state/theme.ts";
 import { strings } from "../../strings.ts";
 import type { Point } from "../explore/state/run-state.ts";

@@ -4,7 +4,7 @@
  */
 import { ArrowRight, FolderOpen } from "lucide-react";
 import { type ReactElement, useId, useState } from "react";
-import { labTemplates } from "../../../shared/lab-editor/templates.ts";
+import { labTemplates } from "../../../application/lab-editor/palette/templates.ts";
 import { uploadOwnLab } from "../../app/own-labs.ts";
 import { useApp } from "../../parts/context.ts";
 import { NoticeRows } from "../../parts/Notices.tsx";

@@ -3,13 +3,13 @@
  * below it. A field whose value is a parameter shows and edits the parameter's default.
  */
 import { type KeyboardEvent, type ReactElement, type ReactNode, useEffect, useId, useRef, useState } from "react";
-import { completeField } from "../../../shared/lab-editor/completion.ts";
-import { isJitter, quantityOf } from "../../../shared/lab-editor/field-quantity.ts";
-import type { Field, Outline } from "../../../shared/lab-editor/model.ts";
-import { entryOfPath } from "../../../shared/lab-editor/outline.ts";
-import { adjustableField, defaultField } from "../../../shared/lab-editor/parameter-edits.ts";
-import { asList, isRawMap, rawAt, stringsAt } from "../../../shared/lab-editor/raw-data.ts";
-import { targetOptions } from "../../../shared/lab-editor/target-options.ts";
+import { adjustableField, defaultField } from "../../../application/lab-editor/edits/parameter-edits.ts";
+import { isJitter, quantityOf } from "../../../application/lab-editor/forms/field-quantity.ts";
+import { targetOptions } from "../../../application/lab-editor/forms/target-options.ts";
+import type { Field, Outline } from "../../../application/lab-editor/model.ts";
+import { entryOfPath } from "../../../application/lab-editor/outline.ts";
+import { asList, isRawMap, rawAt, stringsAt } from "../../../application/lab-editor/raw-data.ts";
+import { completeField } from "../../../application/lab-editor/text/completion.ts";
 import { QuantityInput } from "../../parts/QuantityInput.tsx";
 import { strings } from "../../strings.ts";
 import { useEditing, useEditingState } from "./context.ts";

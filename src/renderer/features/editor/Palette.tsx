@@ -18,17 +18,17 @@ import {
 	Vote,
 } from "lucide-react";
 import { type KeyboardEvent, type ReactElement, useMemo, useState } from "react";
-import { palettes } from "../../../shared/drawing/palette.ts";
-import { nodeSymbolUrl } from "../../../shared/drawing/topology/node-symbol.ts";
-import { serviceCategories } from "../../../shared/lab/service-categories.ts";
-import { paletteParts } from "../../../shared/lab-editor/palette.ts";
+import { palettes } from "../../../application/drawing/palette.ts";
+import { nodeSymbolUrl } from "../../../application/drawing/topology/node-symbol.ts";
+import { paletteParts } from "../../../application/lab-editor/palette/palette.ts";
 import {
 	type PaletteEntry,
 	type PaletteItem,
 	type PaletteSection,
 	paletteEntries,
-} from "../../../shared/lab-editor/palette-entries.ts";
-import { searchPalette } from "../../../shared/lab-editor/palette-search.ts";
+} from "../../../application/lab-editor/palette/palette-entries.ts";
+import { searchPalette } from "../../../application/lab-editor/palette/palette-search.ts";
+import { serviceCategories } from "../../../shared/lab/service-categories.ts";
 import { useActiveTheme } from "../../drawing/use-theme.ts";
 import { strings } from "../../strings.ts";
 import { useEditing, useEditingState } from "./context.ts";

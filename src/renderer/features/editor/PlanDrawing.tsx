@@ -3,11 +3,11 @@
  * input.
  */
 import type { ReactElement } from "react";
-import type { Point } from "../../../shared/drawing/message-path.ts";
-import { shapeForRole } from "../../../shared/drawing/node-state.ts";
-import { palettes } from "../../../shared/drawing/palette.ts";
-import { displayName, labelSides, lineHeight, notePx } from "../../../shared/drawing/topology/item-sizes.ts";
-import { nodeOutlines, nodeSymbolUrl, symbolImageRatio } from "../../../shared/drawing/topology/node-symbol.ts";
+import type { Point } from "../../../application/drawing/message-path.ts";
+import { shapeForRole } from "../../../application/drawing/node-state.ts";
+import { palettes } from "../../../application/drawing/palette.ts";
+import { displayName, labelSides, lineHeight, notePx } from "../../../application/drawing/topology/item-sizes.ts";
+import { nodeOutlines, nodeSymbolUrl, symbolImageRatio } from "../../../application/drawing/topology/node-symbol.ts";
 import { useActiveTheme } from "../../drawing/use-theme.ts";
 import { strings } from "../../strings.ts";
 import { useEditingState } from "./context.ts";

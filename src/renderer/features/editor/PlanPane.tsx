@@ -1,7 +1,7 @@
 /** The plan: its tools, the drawing, and a line that says what to do next or why an edit was refused. */
 import { Cable, type LucideIcon, MousePointer2, Trash2 } from "lucide-react";
 import { type DragEvent, type ReactElement, type RefObject, useEffect, useMemo, useRef, useState } from "react";
-import type { Size } from "../../../shared/drawing/boxes.ts";
+import type { Size } from "../../../application/drawing/boxes.ts";
 import { textScale } from "../../state/text-size.ts";
 import { strings } from "../../strings.ts";
 import { useEditing, useEditingState } from "./context.ts";

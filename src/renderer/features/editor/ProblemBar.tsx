@@ -2,11 +2,11 @@
 import { ArrowRightCircle, ChevronRight, CircleAlert, CircleCheck, type LucideIcon, TriangleAlert } from "lucide-react";
 import { type ReactElement, useMemo, useState } from "react";
 import { flushSync } from "react-dom";
-import type { Catalogue } from "../../../shared/lab-editor/model.ts";
-import { findEmptyRegion, findNextSteps, type NextStep } from "../../../shared/lab-editor/next-steps.ts";
-import { findOrphan } from "../../../shared/lab-editor/orphans.ts";
-import { entryOfPath } from "../../../shared/lab-editor/outline.ts";
-import { listNames } from "../../../shared/lab-editor/path-needs.ts";
+import { findEmptyRegion, findNextSteps, type NextStep } from "../../../application/lab-editor/advice/next-steps.ts";
+import { findOrphan } from "../../../application/lab-editor/advice/orphans.ts";
+import { listNames } from "../../../application/lab-editor/advice/path-needs.ts";
+import type { Catalogue } from "../../../application/lab-editor/model.ts";
+import { entryOfPath } from "../../../application/lab-editor/outline.ts";
 import { strings } from "../../strings.ts";
 import { useEditing, useEditingState } from "./context.ts";
 import { isError, type PlacedProblem, pathKey } from "./state/editing-state.ts";

@@ -1,8 +1,9 @@
 /** The palette item that a drag carries to the plan, and the edit that adds it. */
-import type { OutlineEntry, Point } from "../../../shared/lab-editor/model.ts";
-import { paletteParts } from "../../../shared/lab-editor/palette.ts";
-import type { PaletteItem } from "../../../shared/lab-editor/palette-entries.ts";
-import { joinNoteOf } from "../../../shared/lab-editor/part-facts.ts";
+
+import { joinNoteOf } from "../../../application/lab-editor/forms/part-facts.ts";
+import type { OutlineEntry, Point } from "../../../application/lab-editor/model.ts";
+import { paletteParts } from "../../../application/lab-editor/palette/palette.ts";
+import type { PaletteItem } from "../../../application/lab-editor/palette/palette-entries.ts";
 import type { Drop } from "./state/editing-state.ts";
 import type { LabEditing } from "./state/lab-editing.ts";
 

@@ -2,11 +2,11 @@
  * Converts between a lab's positions and points on the plan, and finds points for the symbols that have no position of
  * their own. Pure.
  */
-import { type Box, boxAround, contains, inflate, type Size } from "../../../shared/drawing/boxes.ts";
-import { distance, type Point } from "../../../shared/drawing/message-path.ts";
-import { toCanvas, toUnit } from "../../../shared/drawing/topology/topology-layout.ts";
-import { centroid } from "../../../shared/drawing/topology/topology-model.ts";
-import type { OutlineEdge, OutlineVertex, Point as Position } from "../../../shared/lab-editor/model.ts";
+import { type Box, boxAround, contains, inflate, type Size } from "../../../application/drawing/boxes.ts";
+import { distance, type Point } from "../../../application/drawing/message-path.ts";
+import { toCanvas, toUnit } from "../../../application/drawing/topology/topology-layout.ts";
+import { centroid } from "../../../application/drawing/topology/topology-model.ts";
+import type { OutlineEdge, OutlineVertex, Point as Position } from "../../../application/lab-editor/model.ts";
 
 /** One vertex, or in a large lab the members of a group that share a region. */
 export type Members = readonly [OutlineVertex, ...OutlineVertex[]];

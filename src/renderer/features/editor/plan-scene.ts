@@ -8,20 +8,25 @@ import {
 	inflate,
 	overlapArea,
 	type Size,
-} from "../../../shared/drawing/boxes.ts";
-import { distance, type Point, pointAlong } from "../../../shared/drawing/message-path.ts";
-import { displayName, estimateWidth, labelSides, lineHeight } from "../../../shared/drawing/topology/item-sizes.ts";
-import { placeLinkLabels } from "../../../shared/drawing/topology/link-annotations.ts";
-import { plainLine } from "../../../shared/drawing/topology/link-lines.ts";
+} from "../../../application/drawing/boxes.ts";
+import { distance, type Point, pointAlong } from "../../../application/drawing/message-path.ts";
+import {
+	displayName,
+	estimateWidth,
+	labelSides,
+	lineHeight,
+} from "../../../application/drawing/topology/item-sizes.ts";
+import { placeLinkLabels } from "../../../application/drawing/topology/link-annotations.ts";
+import { plainLine } from "../../../application/drawing/topology/link-lines.ts";
 import {
 	type LayoutRequest,
 	layOutTopology,
 	type PlacedVertex,
 	type TopologyLayout,
 	toUnit,
-} from "../../../shared/drawing/topology/topology-layout.ts";
-import { centroid, namedNodesMax } from "../../../shared/drawing/topology/topology-model.ts";
-import type { Outline, OutlineEdge, OutlineVertex } from "../../../shared/lab-editor/model.ts";
+} from "../../../application/drawing/topology/topology-layout.ts";
+import { centroid, namedNodesMax } from "../../../application/drawing/topology/topology-model.ts";
+import type { Outline, OutlineEdge, OutlineVertex } from "../../../application/lab-editor/model.ts";
 import { type Members, minus, placeSymbols, type SymbolPlace, smallestFrame, toPoint } from "./plan-places.ts";
 import type { PlanTarget } from "./state/editing-state.ts";
 import type { LinkEnds } from "./state/plan-picking.ts";

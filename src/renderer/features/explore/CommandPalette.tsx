@@ -1,9 +1,9 @@
 /** The command palette: cluster commands with completion and live validation, and window actions. */
 import { type KeyboardEvent, type ReactElement, type ReactNode, useState } from "react";
+import type { WindowActionId } from "../../../application/contract/window-actions.ts";
 import { completeCommand } from "../../../shared/command/command-completion.ts";
 import { commandUsage, parseLiveLine, stripListBullet } from "../../../shared/command/command-grammar.ts";
 import { formatRule, plainCommand, type Rule } from "../../../shared/command/command-rule.ts";
-import type { WindowActionId } from "../../../shared/contract/window-actions.ts";
 import { isUnloggedBug, QuorateError } from "../../../shared/errors.ts";
 import type { NodeView } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";

@@ -14,8 +14,8 @@ import {
 	StepForward,
 } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
+import { clockText, shortDuration } from "../../../application/drawing/time-scale.ts";
 import { roleResolver } from "../../../os/role-facts.ts";
-import { clockText, shortDuration } from "../../../shared/drawing/time-scale.ts";
 import { positionMax, positionToSpeed, speedText, speedToPosition } from "../../maths/speed-scale.ts";
 import { useApp, useRun, useRunState } from "../../parts/context.ts";
 import type { WaitFor } from "../../state/contract-types.ts";

@@ -1,6 +1,6 @@
 /** Shows two runs side by side in the selected view, at the same time, below a summary of their differences. */
 import type { ReactElement, ReactNode } from "react";
-import { clockText } from "../../../shared/drawing/time-scale.ts";
+import { clockText } from "../../../application/drawing/time-scale.ts";
 import { RunContext, useRunState } from "../../parts/context.ts";
 import { NoWrapUnits } from "../../parts/NoWrapUnits.tsx";
 import { useStore } from "../../state/store.ts";

@@ -27,7 +27,7 @@ import {
 	X,
 } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
-import { type WindowActionEntry, windowActions } from "../../../shared/contract/window-actions.ts";
+import { type WindowActionEntry, windowActions } from "../../../application/contract/window-actions.ts";
 import { useApp, useRun, useRunState } from "../../parts/context.ts";
 import { comparisonStages } from "../../shell/app-state.ts";
 import { useStore } from "../../state/store.ts";

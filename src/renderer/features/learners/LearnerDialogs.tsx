@@ -1,8 +1,8 @@
 /** Dialogs to identify the learner, reset their progress, and remove it from this computer. */
 import { Play } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
-import { progressLimits } from "../../../shared/contract/progress-calls.ts";
-import { lessonLimits } from "../../../shared/lesson/lesson.ts";
+import { progressLimits } from "../../../application/contract/progress-calls.ts";
+import { lessonLimits } from "../../../application/lesson/lesson.ts";
 import { saveLearnerFile } from "../../app/learner-transfer.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";

@@ -1,8 +1,8 @@
 /** Renders lesson Markdown with run values, clickable glossary terms, and links to times in the run. */
 import { createContext, type KeyboardEvent, type ReactElement, type ReactNode, useContext } from "react";
-import { programBlocksOf } from "../../../shared/lesson/exercise.ts";
-import { parseTimeLink } from "../../../shared/lesson/lesson-text.ts";
-import type { StepProgress } from "../../../shared/lesson/progress.ts";
+import { programBlocksOf } from "../../../application/lesson/exercise.ts";
+import { parseTimeLink } from "../../../application/lesson/lesson-text.ts";
+import type { StepProgress } from "../../../application/lesson/progress.ts";
 import { CodeText } from "../../parts/CodeText.tsx";
 import { Markdown } from "../../parts/Markdown.tsx";
 import { strings } from "../../strings.ts";

@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import { lessonViews } from "../../../shared/lesson/views.ts";
+import { lessonViews } from "../../../application/lesson/views.ts";
 import { viewsByName } from "../../views/registry.ts";
 
 vi.mock("uplot", () => ({ default: {} }));

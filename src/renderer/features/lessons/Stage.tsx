@@ -1,9 +1,9 @@
 /** The right side of a lesson: the drawings of the run, each under its heading. */
 import { CirclePause, CirclePlay } from "lucide-react";
 import { type MouseEvent, type ReactElement, type ReactNode, useMemo, useRef, useState } from "react";
-import type { BlockOf } from "../../../shared/lesson/lesson.ts";
-import { findOpenBlock, type StepProgress } from "../../../shared/lesson/progress.ts";
-import { isSameState, type RunPoint } from "../../../shared/lesson/simulation.ts";
+import type { BlockOf } from "../../../application/lesson/lesson.ts";
+import { findOpenBlock, type StepProgress } from "../../../application/lesson/progress.ts";
+import { isSameState, type RunPoint } from "../../../application/lesson/simulation.ts";
 import { RunContext } from "../../parts/context.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { timeText } from "../../parts/time-text.ts";

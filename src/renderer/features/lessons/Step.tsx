@@ -1,9 +1,9 @@
 /** The current step's text, questions and main button: in the left pane of a lesson, or inside the workbench. */
 import { ArrowLeft, X } from "lucide-react";
 import { type ReactElement, useContext, useEffect, useRef } from "react";
-import { type ProgramBlock, programBlocksOf } from "../../../shared/lesson/exercise.ts";
-import { type BlockProgress, isRunBlock } from "../../../shared/lesson/progress.ts";
-import { requiredStepCount } from "../../../shared/lesson/step-count.ts";
+import { type ProgramBlock, programBlocksOf } from "../../../application/lesson/exercise.ts";
+import { type BlockProgress, isRunBlock } from "../../../application/lesson/progress.ts";
+import { requiredStepCount } from "../../../application/lesson/step-count.ts";
 import { isFocusLost } from "../../parts/focus.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { strings } from "../../strings.ts";

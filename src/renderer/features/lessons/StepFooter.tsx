@@ -1,8 +1,8 @@
 /** The footer of a step: its main button, and the buttons that skip or restart a task. */
 import { ArrowRight, Check, Hand, LoaderCircle, type LucideIcon, Play, RotateCcw, SkipForward } from "lucide-react";
 import type { ReactElement } from "react";
-import type { LessonBlock } from "../../../shared/lesson/lesson.ts";
-import { findOpenBlock, isTaskBlock } from "../../../shared/lesson/progress.ts";
+import type { LessonBlock } from "../../../application/lesson/lesson.ts";
+import { findOpenBlock, isTaskBlock } from "../../../application/lesson/progress.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 import { useLesson, useLessonState } from "./context.ts";

@@ -4,7 +4,7 @@
  */
 import { ArrowLeft, ArrowRight, Check } from "lucide-react";
 import { type ReactElement, useContext, useEffect, useRef } from "react";
-import { programBlocksOf } from "../../../shared/lesson/exercise.ts";
+import { programBlocksOf } from "../../../application/lesson/exercise.ts";
 import { useApp } from "../../parts/context.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { useStore } from "../../state/store.ts";

@@ -3,9 +3,9 @@
  * Symptoms, such as unanswered messages, stay visible.
  */
 
+import { asksForHiddenFault } from "../../../application/lesson/selection.ts";
 import { noNodeFaults } from "../../../shared/events/node-faults.ts";
 import { ratePeriodAt, unchangedHardware } from "../../../shared/events/snapshot.ts";
-import { asksForHiddenFault } from "../../../shared/lesson/selection.ts";
 import type { Store } from "../../state/store.ts";
 import type { RunController } from "../explore/state/run-controller.ts";
 import type { RunState } from "../explore/state/run-state.ts";

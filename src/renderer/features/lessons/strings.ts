@@ -1,6 +1,6 @@
 /** UI strings for the lesson page. */
 
-import type { Selected } from "../../../shared/lesson/selection.ts";
+import type { Selected } from "../../../application/lesson/selection.ts";
 import { formatCount } from "../../../shared/units.ts";
 import { plural } from "../../strings/words.ts";
 

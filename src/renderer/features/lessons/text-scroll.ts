@@ -1,7 +1,7 @@
 /** Scrolls a step's text, so that the open question and new feedback are on the screen. */
 import { type RefObject, useLayoutEffect, useRef } from "react";
+import type { StepProgress } from "../../../application/lesson/progress.ts";
 import { assert } from "../../../shared/errors.ts";
-import type { StepProgress } from "../../../shared/lesson/progress.ts";
 import { openBlockIndex } from "./state/step-view.ts";
 
 export function scrollerOf(element: Element): Element {

@@ -3,7 +3,7 @@
  */
 import { Columns2, Play } from "lucide-react";
 import type { ReactElement } from "react";
-import { shortDuration } from "../../../shared/drawing/time-scale.ts";
+import { shortDuration } from "../../../application/drawing/time-scale.ts";
 import { useApp } from "../../parts/context.ts";
 import { LabOptionsButton } from "../../parts/LabOptionsButton.tsx";
 import type { LabSummary } from "../../state/contract-types.ts";

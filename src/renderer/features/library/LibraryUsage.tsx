@@ -1,6 +1,6 @@
 /** The library's size, and the button that empties its trash. */
 import { type ReactElement, useEffect, useState } from "react";
-import type { CallReply } from "../../../shared/contract/calls.ts";
+import type { CallReply } from "../../../application/contract/calls.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 

@@ -1,7 +1,7 @@
 /** List of live runs, including those that no window shows, with buttons to show or end each. */
 import { CirclePause, CirclePlay, Eye, Square } from "lucide-react";
 import { type ReactElement, useEffect } from "react";
-import { shortDuration } from "../../../shared/drawing/time-scale.ts";
+import { shortDuration } from "../../../application/drawing/time-scale.ts";
 import { useApp } from "../../parts/context.ts";
 import type { RunView } from "../../state/contract-types.ts";
 import { useStore } from "../../state/store.ts";

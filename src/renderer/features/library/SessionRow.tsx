@@ -2,7 +2,7 @@
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { Check, CirclePause, CirclePlay, CircleQuestionMark, MoreHorizontal, TriangleAlert } from "lucide-react";
 import type { KeyboardEvent, ReactElement } from "react";
-import { shortDuration } from "../../../shared/drawing/time-scale.ts";
+import { shortDuration } from "../../../application/drawing/time-scale.ts";
 import type { AppController } from "../../app/app-controller.ts";
 import { useApp } from "../../parts/context.ts";
 import type { SessionView } from "../../state/contract-types.ts";

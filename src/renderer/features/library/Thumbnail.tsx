@@ -3,7 +3,7 @@
  * markers.
  */
 import type { ReactElement } from "react";
-import { type NodeShape, shapeForRole } from "../../../shared/drawing/node-state.ts";
+import { type NodeShape, shapeForRole } from "../../../application/drawing/node-state.ts";
 import type { LabSummary, SessionView } from "../../state/contract-types.ts";
 import { strings } from "../../strings.ts";
 

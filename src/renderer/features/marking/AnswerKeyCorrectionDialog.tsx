@@ -3,7 +3,7 @@
  * changed.
  */
 import { type ReactElement, useState } from "react";
-import type { CorrectableQuestion, KeyCorrection } from "../../../shared/marking/key-correction.ts";
+import type { CorrectableQuestion, KeyCorrection } from "../../../application/marking/key-correction.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { useStore } from "../../state/store.ts";

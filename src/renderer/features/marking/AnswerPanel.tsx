@@ -1,10 +1,10 @@
 /** One answer of one student, with the model answer beside it, and the points that the teacher gives. */
 import { ArrowRight } from "lucide-react";
 import { type ReactElement, useEffect, useId, useRef, useState } from "react";
-import type { MarkFields as ChangedFields, Mark } from "../../../shared/marking/attempts.ts";
-import { studentLabel } from "../../../shared/marking/class-results.ts";
-import { describeLateness } from "../../../shared/marking/lateness.ts";
-import { markingLimits } from "../../../shared/marking/records.ts";
+import type { MarkFields as ChangedFields, Mark } from "../../../application/marking/attempts.ts";
+import { studentLabel } from "../../../application/marking/class-results.ts";
+import { describeLateness } from "../../../application/marking/lateness.ts";
+import { markingLimits } from "../../../application/marking/records.ts";
 import { CodeListing } from "../../parts/CodeText.tsx";
 import { useApp } from "../../parts/context.ts";
 import { isFocusLost } from "../../parts/focus.ts";

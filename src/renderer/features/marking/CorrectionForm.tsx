@@ -5,7 +5,7 @@ import {
 	correctionCharsMax,
 	type KeyCorrection,
 	type QuestionVersion,
-} from "../../../shared/marking/key-correction.ts";
+} from "../../../application/marking/key-correction.ts";
 import { PlainText } from "../../parts/PlainText.tsx";
 import { strings } from "../../strings.ts";
 

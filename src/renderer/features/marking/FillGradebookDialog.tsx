@@ -1,7 +1,7 @@
 /** Dialog that writes marks into a gradebook CSV that the teacher downloaded from a learning platform. */
 import { type ReactElement, useState } from "react";
-import type { CallReply, CallRequest } from "../../../shared/contract/calls.ts";
-import { markingLimits, type Platform } from "../../../shared/marking/records.ts";
+import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
+import { markingLimits, type Platform } from "../../../application/marking/records.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { PickButton } from "../../parts/PickButton.tsx";

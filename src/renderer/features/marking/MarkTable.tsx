@@ -2,7 +2,7 @@
 
 import { Check, CircleDot, TriangleAlert, X } from "lucide-react";
 import { memo, type ReactElement, useEffect, useRef } from "react";
-import type { QuestionMark } from "../../../shared/assignment/points.ts";
+import type { QuestionMark } from "../../../application/assignment/points.ts";
 import {
 	type ClassResults,
 	fileStatuses,
@@ -10,10 +10,10 @@ import {
 	type QuestionSummary,
 	type StudentResult,
 	studentLabel,
-} from "../../../shared/marking/class-results.ts";
-import type { Lateness } from "../../../shared/marking/lateness.ts";
-import { describeRules } from "../../../shared/marking/rules.ts";
-import { hasUnusedClassList } from "../../../shared/marking/worksheet-age.ts";
+} from "../../../application/marking/class-results.ts";
+import type { Lateness } from "../../../application/marking/lateness.ts";
+import { describeRules } from "../../../application/marking/rules.ts";
+import { hasUnusedClassList } from "../../../application/marking/worksheet-age.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 import { ReviewSummary } from "./Reviews.tsx";

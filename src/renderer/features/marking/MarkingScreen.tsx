@@ -1,8 +1,8 @@
 /** The marking screen: a table of all students, with the selected answer beside it. */
 import { KeyRound, LoaderCircle } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
-import { assignmentLimits } from "../../../shared/assignment/assignment.ts";
-import type { CallReply } from "../../../shared/contract/calls.ts";
+import { assignmentLimits } from "../../../application/assignment/assignment.ts";
+import type { CallReply } from "../../../application/contract/calls.ts";
 import { useApp } from "../../parts/context.ts";
 import { NoticeRows } from "../../parts/Notices.tsx";
 import { PickButton } from "../../parts/PickButton.tsx";

@@ -1,6 +1,6 @@
 /** The test result of a student's program: its levels, or the one verdict of an exercise without levels. */
 import type { ReactElement } from "react";
-import type { ProgramTest } from "../../../shared/assignment/points.ts";
+import type { ProgramTest } from "../../../application/assignment/points.ts";
 import { CodeText } from "../../parts/CodeText.tsx";
 import { strings } from "../../strings.ts";
 import { LevelResults } from "./LevelResults.tsx";

@@ -1,8 +1,8 @@
 /** The teacher's overrides that have returned for review: a summary for the class, and the choices for one student. */
 import { TriangleAlert } from "lucide-react";
 import type { ReactElement } from "react";
-import type { StudentResult } from "../../../shared/marking/class-results.ts";
-import { needsReview, type Override } from "../../../shared/marking/overrides.ts";
+import type { StudentResult } from "../../../application/marking/class-results.ts";
+import { needsReview, type Override } from "../../../application/marking/overrides.ts";
 import { strings } from "../../strings.ts";
 import type { Marking, MarkingState } from "./state/marking.ts";
 

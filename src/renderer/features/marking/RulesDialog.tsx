@@ -1,9 +1,14 @@
 /** Dialog for the late penalty, extensions, and the attempt that counts. Each change is saved at once. */
 import { type ReactElement, useState } from "react";
-import { type StudentResult, studentLabel } from "../../../shared/marking/class-results.ts";
-import { describeLateness } from "../../../shared/marking/lateness.ts";
-import { type AttemptRule, attemptRules, type LatePenalty, markingLimits } from "../../../shared/marking/records.ts";
-import type { MarkingRules } from "../../../shared/marking/rules.ts";
+import { type StudentResult, studentLabel } from "../../../application/marking/class-results.ts";
+import { describeLateness } from "../../../application/marking/lateness.ts";
+import {
+	type AttemptRule,
+	attemptRules,
+	type LatePenalty,
+	markingLimits,
+} from "../../../application/marking/records.ts";
+import type { MarkingRules } from "../../../application/marking/rules.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { useStore } from "../../state/store.ts";

@@ -2,7 +2,7 @@
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { Download } from "lucide-react";
 import { type ReactElement, useState } from "react";
-import type { Gradebook } from "../../../shared/marking/gradebooks.ts";
+import type { Gradebook } from "../../../application/marking/gradebooks.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 import type { Marking } from "./state/marking.ts";

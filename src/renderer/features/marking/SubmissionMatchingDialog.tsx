@@ -10,8 +10,8 @@ import {
 	formatStatusCounts,
 	studentLabel,
 	studentStatuses,
-} from "../../../shared/marking/class-results.ts";
-import { markingLimits, type Student } from "../../../shared/marking/records.ts";
+} from "../../../application/marking/class-results.ts";
+import { markingLimits, type Student } from "../../../application/marking/records.ts";
 import { checkFileSize } from "../../../shared/text/text-decoding.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";

@@ -1,5 +1,5 @@
 /** UI strings for marking hand-ins. */
-import { assignmentLimits } from "../../../shared/assignment/assignment.ts";
+import { assignmentLimits } from "../../../application/assignment/assignment.ts";
 import { formatCount } from "../../../shared/units.ts";
 
 export const markingStrings = {

@@ -1,8 +1,8 @@
 /** Lists the lessons, and shows the teacher's page of the selected one for printing or saving. */
 import { Code, Download, LoaderCircle, Printer } from "lucide-react";
 import { type ReactElement, useRef, useState } from "react";
-import type { LessonSummary } from "../../../shared/lesson/lesson.ts";
-import type { LessonFormat } from "../../../shared/lesson/lesson-formats.ts";
+import type { LessonSummary } from "../../../application/lesson/lesson.ts";
+import type { LessonFormat } from "../../../application/lesson/lesson-formats.ts";
 import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
 import { userLanguage } from "../../state/user-language.ts";

@@ -1,6 +1,6 @@
 /** The progress of the workbench's test, and its result. */
 import type { ReactElement } from "react";
-import { causeGroups } from "../../../shared/batch/cause-text.ts";
+import { causeGroups } from "../../../application/batch/cause-text.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { SearchProgress } from "../../../shared/search/search-spec.ts";
 import { useApp } from "../../parts/context.ts";

@@ -4,9 +4,9 @@ import { javascript, javascriptLanguage, scopeCompletionSource } from "@codemirr
 import { syntaxTree } from "@codemirror/language";
 import type { EditorState, Extension } from "@codemirror/state";
 import { hoverTooltip } from "@codemirror/view";
-import { Inference } from "../../../shared/program-check/inference.ts";
-import { type ApiMember, parameterNames } from "../../../shared/program-check/program-api.ts";
-import { parseFile } from "../../../shared/program-check/syntax.ts";
+import { Inference } from "../../../application/program-check/inference.ts";
+import { type ApiMember, parameterNames } from "../../../application/program-check/program-api.ts";
+import { parseFile } from "../../../application/program-check/syntax.ts";
 import { api } from "./api.ts";
 
 /** Without a prototype, whose members would be offered as globals. */

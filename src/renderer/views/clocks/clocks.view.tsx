@@ -4,7 +4,7 @@
  */
 
 import type { ReactElement, ReactNode } from "react";
-import { shortDuration } from "../../../shared/drawing/time-scale.ts";
+import { shortDuration } from "../../../application/drawing/time-scale.ts";
 import { ClocksDrawing } from "./ClocksDrawing.tsx";
 import { clockStrings as labels } from "./strings.ts";
 import "./clocks.css";

@@ -1,7 +1,7 @@
 /** Atomic commit view: each member's state in each transaction, with blocked members marked. */
 
 import type { ReactElement } from "react";
-import { shortDuration } from "../../../shared/drawing/time-scale.ts";
+import { shortDuration } from "../../../application/drawing/time-scale.ts";
 import { commitCaptions } from "./captions.ts";
 import { commitStrings as labels } from "./strings.ts";
 import "./commit.css";

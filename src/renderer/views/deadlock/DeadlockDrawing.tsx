@@ -1,10 +1,10 @@
 /** Lesson drawing of a wait-for graph: an arrow from each waiting node to the lock holder, and the progress. */
 import { type ReactElement, useId, useMemo, useRef } from "react";
-import type { Point } from "../../../shared/drawing/message-path.ts";
-import { pagePalette } from "../../../shared/drawing/palette.ts";
-import { estimateWidth } from "../../../shared/drawing/topology/item-sizes.ts";
-import { paintNode } from "../../../shared/drawing/topology/node-painter.ts";
-import type { PlacedVertex } from "../../../shared/drawing/topology/topology-layout.ts";
+import type { Point } from "../../../application/drawing/message-path.ts";
+import { pagePalette } from "../../../application/drawing/palette.ts";
+import { estimateWidth } from "../../../application/drawing/topology/item-sizes.ts";
+import { paintNode } from "../../../application/drawing/topology/node-painter.ts";
+import type { PlacedVertex } from "../../../application/drawing/topology/topology-layout.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { Painted } from "../../drawing/Painted.tsx";
 import { layOutLesson } from "../drawing/lesson-layout.ts";

@@ -1,7 +1,7 @@
 /** Deadlock view: the wait-for graph with its cycles, held and requested resources, and the probes' detections. */
 
 import type { ReactElement } from "react";
-import { shortDuration } from "../../../shared/drawing/time-scale.ts";
+import { shortDuration } from "../../../application/drawing/time-scale.ts";
 import { DeadlockDrawing } from "./DeadlockDrawing.tsx";
 import { deadlockStrings as labels } from "./strings.ts";
 import "./deadlock.css";

@@ -5,16 +5,16 @@
  */
 import { type KeyboardEvent, type ReactElement, useMemo, useRef, useState } from "react";
 import { createPortal } from "react-dom";
-import { type Box, boundingBox, inflate } from "../../../shared/drawing/boxes.ts";
-import { pagePalette } from "../../../shared/drawing/palette.ts";
-import { polylinePath } from "../../../shared/drawing/svg.ts";
-import { summariseGroup } from "../../../shared/drawing/topology/group-painter.ts";
-import { estimateWidth } from "../../../shared/drawing/topology/item-sizes.ts";
-import { legendOf } from "../../../shared/drawing/topology/legend.ts";
-import type { TopologyLayout } from "../../../shared/drawing/topology/topology-layout.ts";
-import { toggleExpanded } from "../../../shared/drawing/topology/topology-model.ts";
-import { paintTopology } from "../../../shared/drawing/topology/topology-painter.ts";
-import type { NodeLook, TopologyScene } from "../../../shared/drawing/topology/topology-scene.ts";
+import { type Box, boundingBox, inflate } from "../../../application/drawing/boxes.ts";
+import { pagePalette } from "../../../application/drawing/palette.ts";
+import { polylinePath } from "../../../application/drawing/svg.ts";
+import { summariseGroup } from "../../../application/drawing/topology/group-painter.ts";
+import { estimateWidth } from "../../../application/drawing/topology/item-sizes.ts";
+import { legendOf } from "../../../application/drawing/topology/legend.ts";
+import type { TopologyLayout } from "../../../application/drawing/topology/topology-layout.ts";
+import { toggleExpanded } from "../../../application/drawing/topology/topology-model.ts";
+import { paintTopology } from "../../../application/drawing/topology/topology-painter.ts";
+import type { NodeLook, TopologyScene } from "../../../application/drawing/topology/topology-scene.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { LegendSymbol } from "../../drawing/LegendSymbol.tsx";
 import { Painted } from "../../drawing/Painted.tsx";

@@ -1,8 +1,8 @@
 /** The recent traffic in a lesson's cluster drawing: icons on the links, and crosses where messages were lost. */
 import type { ReactElement } from "react";
-import type { Point } from "../../../shared/drawing/message-path.ts";
-import { lossSpot } from "../../../shared/drawing/topology/message-marks.ts";
-import type { TopologyLayout } from "../../../shared/drawing/topology/topology-layout.ts";
+import type { Point } from "../../../application/drawing/message-path.ts";
+import { lossSpot } from "../../../application/drawing/topology/message-marks.ts";
+import type { TopologyLayout } from "../../../application/drawing/topology/topology-layout.ts";
 import type { RunController } from "../../features/explore/state/run-controller.ts";
 import { isPlaying } from "../../features/explore/state/run-state.ts";
 import { useStore } from "../../state/store.ts";

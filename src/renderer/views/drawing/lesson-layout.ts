@@ -2,8 +2,8 @@
  * The shared topology layout with a lesson's options: larger nodes, and nothing that does not help to follow the
  * lesson. Pure.
  */
-import type { Size } from "../../../shared/drawing/boxes.ts";
-import { layOutTopology, type TopologyLayout } from "../../../shared/drawing/topology/topology-layout.ts";
+import type { Size } from "../../../application/drawing/boxes.ts";
+import { layOutTopology, type TopologyLayout } from "../../../application/drawing/topology/topology-layout.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 

@@ -1,12 +1,12 @@
 /** The topology's scene as a lesson shows it: with captions and highlights, and without latencies and queues. Pure. */
-import { type LinkState, shapeForRole } from "../../../shared/drawing/node-state.ts";
+import { type LinkState, shapeForRole } from "../../../application/drawing/node-state.ts";
 import {
 	describeScene,
 	hasOwnFault,
 	type LinkLook,
 	type NodeLook,
 	type TopologyScene,
-} from "../../../shared/drawing/topology/topology-scene.ts";
+} from "../../../application/drawing/topology/topology-scene.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { formatThousands } from "../../../shared/units.ts";

@@ -1,5 +1,5 @@
 /** View model for a grid of web servers: individual and mean load. Pure. */
-import { loadTone } from "../../../shared/drawing/node-state.ts";
+import { loadTone } from "../../../application/drawing/node-state.ts";
 import type { NodeView } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { strings } from "../../strings.ts";

@@ -4,7 +4,7 @@
  */
 import { Flame } from "lucide-react";
 import type { CSSProperties, ReactElement } from "react";
-import { clockText } from "../../../shared/drawing/time-scale.ts";
+import { clockText } from "../../../application/drawing/time-scale.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { Badge, type BadgeProps, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";

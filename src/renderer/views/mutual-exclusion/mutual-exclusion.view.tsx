@@ -3,7 +3,7 @@
  */
 
 import type { ReactElement } from "react";
-import { shortDuration } from "../../../shared/drawing/time-scale.ts";
+import { shortDuration } from "../../../application/drawing/time-scale.ts";
 import { PrinterDrawing } from "./PrinterDrawing.tsx";
 import { mutexStrings as labels } from "./strings.ts";
 import "./mutual-exclusion.css";

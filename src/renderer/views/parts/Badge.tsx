@@ -26,7 +26,7 @@ import {
 	Vote,
 } from "lucide-react";
 import type { ReactElement } from "react";
-import type { Tone } from "../../../shared/drawing/node-state.ts";
+import type { Tone } from "../../../application/drawing/node-state.ts";
 import type { ViewProps } from "../view.ts";
 import { viewStrings } from "./strings.ts";
 

@@ -1,6 +1,6 @@
 /** Placeholder for a view that has no data yet. */
 import { createContext, type ReactElement, useContext } from "react";
-import { shortDuration } from "../../../shared/drawing/time-scale.ts";
+import { shortDuration } from "../../../application/drawing/time-scale.ts";
 import { viewStrings } from "./strings.ts";
 
 /** While the facts for the displayed time are loading: the time up to which they have been read. Otherwise null. */

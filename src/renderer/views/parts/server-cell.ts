@@ -1,5 +1,5 @@
 /** View model of one cell in a `ServerGrid`. */
-import type { Tone } from "../../../shared/drawing/node-state.ts";
+import type { Tone } from "../../../application/drawing/node-state.ts";
 
 export interface ServerCell {
 	readonly name: string;

@@ -1,5 +1,5 @@
 /** UI strings shared by several views. */
-import { drawingLabels } from "../../../shared/drawing/labels.ts";
+import { drawingLabels } from "../../../application/drawing/labels.ts";
 import { plural } from "../../strings/words.ts";
 
 export const viewStrings = {

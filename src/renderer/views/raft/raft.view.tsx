@@ -4,7 +4,7 @@
  */
 
 import type { CSSProperties, ReactElement } from "react";
-import { shortDuration } from "../../../shared/drawing/time-scale.ts";
+import { shortDuration } from "../../../application/drawing/time-scale.ts";
 import { Badge, type BadgeProps, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { Legend, type LegendItem } from "../parts/Legend.tsx";

@@ -1,7 +1,7 @@
 /** Trace summary of a request, queried from the event log: which machines served it, when, and with which resources. */
 import { type CSSProperties, type ReactElement, useEffect, useState } from "react";
-import type { CallReply } from "../../../shared/contract/calls.ts";
-import { shortDuration } from "../../../shared/drawing/time-scale.ts";
+import type { CallReply } from "../../../application/contract/calls.ts";
+import { shortDuration } from "../../../application/drawing/time-scale.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { useRun } from "../../parts/context.ts";
 import { Grid } from "../parts/Grid.tsx";

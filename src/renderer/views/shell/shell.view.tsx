@@ -4,7 +4,7 @@
  */
 
 import { type ReactElement, useEffect, useRef, useState } from "react";
-import { clockText } from "../../../shared/drawing/time-scale.ts";
+import { clockText } from "../../../application/drawing/time-scale.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";

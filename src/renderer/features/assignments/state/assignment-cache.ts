@@ -1,7 +1,7 @@
 /**
  * The assignments that were opened in this tab, for Back, Forward and reload. They are too large for history entries.
  */
-import { type Assignment, readAssignment } from "../../../../shared/assignment/assignment.ts";
+import { type Assignment, readAssignment } from "../../../../application/assignment/assignment.ts";
 
 const storageKey = (id: string): string => `quorate.assignment.${id}`;
 

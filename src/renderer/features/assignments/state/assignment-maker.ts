@@ -2,8 +2,8 @@
  * Creates an assignment. Outlives its dialog, so that closing that loses neither the form nor the two files. No
  * rendering.
  */
-import type { CallReply, CallRequest } from "../../../../shared/contract/calls.ts";
-import type { LabClient } from "../../../../shared/contract/client.ts";
+import type { CallReply, CallRequest } from "../../../../application/contract/calls.ts";
+import type { LabClient } from "../../../../application/contract/client.ts";
 import { Store } from "../../../state/store.ts";
 import type { UnsavedItem } from "../../../state/unsaved-work.ts";
 import { strings } from "../../../strings.ts";

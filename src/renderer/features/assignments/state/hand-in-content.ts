@@ -4,19 +4,19 @@ import {
 	type LoggedLesson,
 	renderQuestionAndAnswer,
 	type StudentAnswer,
-} from "../../../../shared/assignment/answers.ts";
-import type { Assignment } from "../../../../shared/assignment/assignment.ts";
-import { qualifiedQuestionId } from "../../../../shared/assignment/questions.ts";
-import { assignCases } from "../../../../shared/assignment/student.ts";
-import type { CallRequest } from "../../../../shared/contract/calls.ts";
-import type { LabClient } from "../../../../shared/contract/client.ts";
+} from "../../../../application/assignment/answers.ts";
+import type { Assignment } from "../../../../application/assignment/assignment.ts";
+import { qualifiedQuestionId } from "../../../../application/assignment/questions.ts";
+import { assignCases } from "../../../../application/assignment/student.ts";
+import type { CallRequest } from "../../../../application/contract/calls.ts";
+import type { LabClient } from "../../../../application/contract/client.ts";
+import type { LessonLogStore } from "../../../../application/lesson/action-log.ts";
+import { type CodeStatus, codeStatus, programBlocksOf, starterCode } from "../../../../application/lesson/exercise.ts";
+import type { Lesson } from "../../../../application/lesson/lesson.ts";
+import { foldLog } from "../../../../application/lesson/lesson-work.ts";
+import { isRight } from "../../../../application/lesson/marking.ts";
+import { readTypedNumber } from "../../../../application/lesson/typed-number.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
-import type { LessonLogStore } from "../../../../shared/lesson/action-log.ts";
-import { type CodeStatus, codeStatus, programBlocksOf, starterCode } from "../../../../shared/lesson/exercise.ts";
-import type { Lesson } from "../../../../shared/lesson/lesson.ts";
-import { foldLog } from "../../../../shared/lesson/lesson-work.ts";
-import { isRight } from "../../../../shared/lesson/marking.ts";
-import { readTypedNumber } from "../../../../shared/lesson/typed-number.ts";
 import type { AssignedWork, Learners } from "../../learners/state/learner.ts";
 import { flushJournals } from "../../lessons/state/action-journal.ts";
 import { SimulationClient } from "../../lessons/state/simulation-client.ts";

@@ -2,8 +2,8 @@
  * Groups the files that a teacher picks for an assignment by lesson. Lessons often use the same names, such as
  * lab.yaml, so each has its own. Pure.
  */
-import type { LabFiles } from "../../../../shared/lesson/lab-validator.ts";
-import { lessonIdFor } from "../../../../shared/lesson/lesson-id.ts";
+import type { LabFiles } from "../../../../application/lesson/lab-validator.ts";
+import { lessonIdFor } from "../../../../application/lesson/lesson-id.ts";
 
 export interface PickedFile {
 	readonly fileName: string;

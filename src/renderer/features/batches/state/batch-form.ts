@@ -2,8 +2,8 @@
  * The fields that the sweep and search forms share, as typed, and their conversion to a specification and a command.
  * Pure.
  */
-import type { SweepSpec } from "../../../../shared/batch/sweep-spec.ts";
-import type { CallReply } from "../../../../shared/contract/calls.ts";
+import type { SweepSpec } from "../../../../application/batch/sweep-spec.ts";
+import type { CallReply } from "../../../../application/contract/calls.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import type { LabDescription } from "../../../../shared/lab/describe.ts";
 import { contentLines, normaliseLine } from "../../../../shared/text/typed-text.ts";

@@ -1,6 +1,6 @@
 /** Says in words with which values the runs of a finished sweep pass their checks. Pure. */
-import type { SweepRow } from "../../../../shared/batch/sweep-row.ts";
-import { runCount } from "../../../../shared/batch/sweep-spec.ts";
+import type { SweepRow } from "../../../../application/batch/sweep-row.ts";
+import { runCount } from "../../../../application/batch/sweep-spec.ts";
 import { programErrorsCheck } from "../../../../shared/check/check.ts";
 import { strings } from "../../../strings.ts";
 import type { Distribution } from "./sweep-distribution.ts";

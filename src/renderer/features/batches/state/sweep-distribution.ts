@@ -1,10 +1,10 @@
 /** The distribution of one value over the runs of a sweep, for the plot and the table. Pure. */
 
-import { type RowResult, rowResult, type SweepLayout, type SweepRow } from "../../../../shared/batch/sweep-row.ts";
-import { combinationCount } from "../../../../shared/batch/sweep-spec.ts";
+import { type RowResult, rowResult, type SweepLayout, type SweepRow } from "../../../../application/batch/sweep-row.ts";
+import { combinationCount } from "../../../../application/batch/sweep-spec.ts";
+import { tickLabel, tickStepsUs } from "../../../../application/drawing/time-scale.ts";
 import type { Unit } from "../../../../shared/check/check.ts";
 import { valueText } from "../../../../shared/check/value-text.ts";
-import { tickLabel, tickStepsUs } from "../../../../shared/drawing/time-scale.ts";
 import type { ParameterDescription } from "../../../../shared/lab/describe.ts";
 import { decimalSteps } from "../../../maths/tick-steps.ts";
 import { type VariedAxis, variedAxes } from "./sweep-axes.ts";

@@ -5,8 +5,8 @@ import {
 	runCount,
 	type SweepSpec,
 	sweepLimits,
-} from "../../../../shared/batch/sweep-spec.ts";
-import { requireSweepFitsWindow } from "../../../../shared/batch/window-limits.ts";
+} from "../../../../application/batch/sweep-spec.ts";
+import { requireSweepFitsWindow } from "../../../../application/batch/window-limits.ts";
 import { formatCheckForm } from "../../../../shared/check/check-form.ts";
 import { offeredMeasures } from "../../../../shared/check/offered-measures.ts";
 import { parseValueExpression } from "../../../../shared/check/value-expression.ts";

@@ -1,16 +1,16 @@
 /** What a sweep can vary in a lab, and the sentences of the lab's checks within a sweep. Pure. */
-import type { SweepLayout } from "../../../../shared/batch/sweep-row.ts";
-import { programErrorsCheck } from "../../../../shared/check/check.ts";
-import type { LabDescription, ParameterDescription } from "../../../../shared/lab/describe.ts";
-import { referencePattern } from "../../../../shared/lab/parameters.ts";
-import type { Catalogue } from "../../../../shared/lab-editor/model.ts";
-import { readOutline } from "../../../../shared/lab-editor/outline.ts";
-import { asText, mapsAt } from "../../../../shared/lab-editor/raw-data.ts";
+import type { SweepLayout } from "../../../../application/batch/sweep-row.ts";
 import {
 	type SweepSetting,
 	sweepSettings,
 	withSettingsAsParameters,
-} from "../../../../shared/lab-editor/sweep-settings.ts";
+} from "../../../../application/lab-editor/forms/sweep-settings.ts";
+import type { Catalogue } from "../../../../application/lab-editor/model.ts";
+import { readOutline } from "../../../../application/lab-editor/outline.ts";
+import { asText, mapsAt } from "../../../../application/lab-editor/raw-data.ts";
+import { programErrorsCheck } from "../../../../shared/check/check.ts";
+import type { LabDescription, ParameterDescription } from "../../../../shared/lab/describe.ts";
+import { referencePattern } from "../../../../shared/lab/parameters.ts";
 import { detachFiles } from "../../../../shared/program/attached-files.ts";
 
 export interface SweepLab {

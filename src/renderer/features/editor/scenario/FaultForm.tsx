@@ -1,11 +1,11 @@
 /** The form for the command that is selected on the time track, or for a new one that waits for its target. */
 import { Trash2 } from "lucide-react";
 import type { ReactElement } from "react";
+import { capitalise, commandLabel, type FaultOffer } from "../../../../application/lab-editor/scenario/fault-offers.ts";
+import { canEditPart, type Track, type TrackRow } from "../../../../application/lab-editor/scenario/track.ts";
+import { snapStepUs } from "../../../../application/lab-editor/scenario/track-edits.ts";
+import { valueFieldOf } from "../../../../application/lab-editor/scenario/value-field.ts";
 import { descriptors } from "../../../../shared/command/command.ts";
-import { capitalise, commandLabel, type FaultOffer } from "../../../../shared/lab-editor/scenario/fault-offers.ts";
-import { canEditPart, type Track, type TrackRow } from "../../../../shared/lab-editor/scenario/track.ts";
-import { snapStepUs } from "../../../../shared/lab-editor/scenario/track-edits.ts";
-import { valueFieldOf } from "../../../../shared/lab-editor/scenario/value-field.ts";
 import { strings } from "../../../strings.ts";
 import { useEditing, useEditingState } from "../context.ts";
 import { ProblemLine } from "../settings/FieldFrame.tsx";

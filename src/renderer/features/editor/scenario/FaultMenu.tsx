@@ -2,8 +2,6 @@
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { ChevronRight, Plus } from "lucide-react";
 import { Fragment, type ReactElement, useRef } from "react";
-import { descriptors } from "../../../../shared/command/command.ts";
-import type { MenuSection, TargetKind } from "../../../../shared/command/descriptor.ts";
 import {
 	type CommandOffers,
 	commandLabel,
@@ -11,8 +9,10 @@ import {
 	faultOffers,
 	flattenOffers,
 	type OfferItem,
-} from "../../../../shared/lab-editor/scenario/fault-offers.ts";
-import type { Track } from "../../../../shared/lab-editor/scenario/track.ts";
+} from "../../../../application/lab-editor/scenario/fault-offers.ts";
+import type { Track } from "../../../../application/lab-editor/scenario/track.ts";
+import { descriptors } from "../../../../shared/command/command.ts";
+import type { MenuSection, TargetKind } from "../../../../shared/command/descriptor.ts";
 import { strings } from "../../../strings.ts";
 import { ActionGlyph } from "../../explore/actions/ActionGlyph.tsx";
 import { focusPlan } from "../PlanHandles.tsx";

@@ -3,18 +3,18 @@ import * as Menu from "@radix-ui/react-dropdown-menu";
 import { ChevronDown, MousePointerClick, Plus, X } from "lucide-react";
 import { type ReactElement, type ReactNode, useId } from "react";
 import { flushSync } from "react-dom";
-import type { Target } from "../../../../shared/command/addresses.ts";
-import type { CommandTemplate } from "../../../../shared/command/command.ts";
-import { formatTarget } from "../../../../shared/command/command-format.ts";
-import { targetsOf } from "../../../../shared/command/command-resolution.ts";
 import {
 	type LinkEnds,
 	membersFor,
 	type PickedTarget,
 	pickedTargetOf,
-} from "../../../../shared/lab-editor/scenario/picked-target.ts";
-import type { Scenario } from "../../../../shared/lab-editor/scenario/scenario.ts";
-import { canEditPart, type TrackRow } from "../../../../shared/lab-editor/scenario/track.ts";
+} from "../../../../application/lab-editor/scenario/picked-target.ts";
+import type { Scenario } from "../../../../application/lab-editor/scenario/scenario.ts";
+import { canEditPart, type TrackRow } from "../../../../application/lab-editor/scenario/track.ts";
+import type { Target } from "../../../../shared/command/addresses.ts";
+import type { CommandTemplate } from "../../../../shared/command/command.ts";
+import { formatTarget } from "../../../../shared/command/command-format.ts";
+import { targetsOf } from "../../../../shared/command/command-resolution.ts";
 import { strings } from "../../../strings.ts";
 import { focusPlan } from "../PlanHandles.tsx";
 import { CommittedField } from "./CommittedField.tsx";

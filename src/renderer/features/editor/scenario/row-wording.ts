@@ -1,16 +1,16 @@
 /** The words for a row of the time track. Pure. */
 
+import { hasStanding } from "../../../../application/lab-editor/scenario/dry-run.ts";
+import { capitalise, commandLabel } from "../../../../application/lab-editor/scenario/fault-offers.ts";
+import type { Scenario } from "../../../../application/lab-editor/scenario/scenario.ts";
+import { hasParameter, type LineMeaning } from "../../../../application/lab-editor/scenario/scenario-line.ts";
+import type { Track, TrackRow } from "../../../../application/lab-editor/scenario/track.ts";
+import { formatTime } from "../../../../application/lab-editor/scenario/track-edits.ts";
+import { valueFieldOf } from "../../../../application/lab-editor/scenario/value-field.ts";
 import type { Target } from "../../../../shared/command/addresses.ts";
 import { formatTarget } from "../../../../shared/command/command-format.ts";
 import { targetsOf } from "../../../../shared/command/command-resolution.ts";
 import { nodeName, verticesOf } from "../../../../shared/command/command-targets.ts";
-import { hasStanding } from "../../../../shared/lab-editor/scenario/dry-run.ts";
-import { capitalise, commandLabel } from "../../../../shared/lab-editor/scenario/fault-offers.ts";
-import type { Scenario } from "../../../../shared/lab-editor/scenario/scenario.ts";
-import { hasParameter, type LineMeaning } from "../../../../shared/lab-editor/scenario/scenario-line.ts";
-import type { Track, TrackRow } from "../../../../shared/lab-editor/scenario/track.ts";
-import { formatTime } from "../../../../shared/lab-editor/scenario/track-edits.ts";
-import { valueFieldOf } from "../../../../shared/lab-editor/scenario/value-field.ts";
 import { abbreviateList } from "../../../../shared/text/nearest.ts";
 import { strings } from "../../../strings.ts";
 

@@ -1,5 +1,5 @@
 /** Shows the times of a lab's commands as numbers in one unit, which suits the length of its run. Pure. */
-import { withUnitOf } from "../../../../shared/lab-editor/scenario/value-field.ts";
+import { withUnitOf } from "../../../../application/lab-editor/scenario/value-field.ts";
 import { parseDurationUs, tryParseDurationUs } from "../../../../shared/units.ts";
 import { exactTimeText } from "./row-wording.ts";
 

@@ -2,20 +2,20 @@
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { Check, ChevronDown, ChevronRight, Plus } from "lucide-react";
 import { type ReactElement, useEffect, useRef, useState } from "react";
-import { type CheckForm, formatCheckForm, readCheckForm } from "../../../../shared/check/check-form.ts";
-import { type OfferedMeasure, offeredMeasures } from "../../../../shared/check/offered-measures.ts";
-import { required } from "../../../../shared/errors.ts";
+import { findOrphan } from "../../../../application/lab-editor/advice/orphans.ts";
 import {
 	generatedSentence,
 	hasGeneratedSentence,
 	newCheckEdits,
 	offeredInvariants,
-} from "../../../../shared/lab-editor/check-edits.ts";
-import type { Field, Outline, OutlineEntry } from "../../../../shared/lab-editor/model.ts";
-import { findOrphan } from "../../../../shared/lab-editor/orphans.ts";
-import { outlinePlan } from "../../../../shared/lab-editor/outline-plan.ts";
-import { defaultSentence, removeCheckEdits } from "../../../../shared/lab-editor/parameter-edits.ts";
-import { asMap, asText, rawAt } from "../../../../shared/lab-editor/raw-data.ts";
+} from "../../../../application/lab-editor/edits/check-edits.ts";
+import { defaultSentence, removeCheckEdits } from "../../../../application/lab-editor/edits/parameter-edits.ts";
+import type { Field, Outline, OutlineEntry } from "../../../../application/lab-editor/model.ts";
+import { outlinePlan } from "../../../../application/lab-editor/outline-plan.ts";
+import { asMap, asText, rawAt } from "../../../../application/lab-editor/raw-data.ts";
+import { type CheckForm, formatCheckForm, readCheckForm } from "../../../../shared/check/check-form.ts";
+import { type OfferedMeasure, offeredMeasures } from "../../../../shared/check/offered-measures.ts";
+import { required } from "../../../../shared/errors.ts";
 import { strings } from "../../../strings.ts";
 import { useEditing, useEditingState } from "../context.ts";
 import { FormField } from "../FormField.tsx";

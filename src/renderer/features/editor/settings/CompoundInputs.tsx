@@ -1,10 +1,10 @@
 /** The controls of settings that consist of several values: a jitter, the ends of a link, and weights. */
 import { Plus, X } from "lucide-react";
 import { type ReactElement, useState } from "react";
+import { targetOptions } from "../../../../application/lab-editor/forms/target-options.ts";
+import type { Field } from "../../../../application/lab-editor/model.ts";
+import { asMap, asText, rawAt, stringsAt } from "../../../../application/lab-editor/raw-data.ts";
 import type { PlainValue } from "../../../../shared/codec.ts";
-import type { Field } from "../../../../shared/lab-editor/model.ts";
-import { asMap, asText, rawAt, stringsAt } from "../../../../shared/lab-editor/raw-data.ts";
-import { targetOptions } from "../../../../shared/lab-editor/target-options.ts";
 import { tryParseNumber } from "../../../../shared/text/typed-text.ts";
 import { QuantityInput } from "../../../parts/QuantityInput.tsx";
 import { strings } from "../../../strings.ts";

@@ -1,5 +1,13 @@
 /** The fields of a check's condition: its nodes, its limit and its period. */
 import { type ReactElement, useId, useState } from "react";
+import {
+	type Adjustable,
+	adjustableLimit,
+	defaultField,
+} from "../../../../application/lab-editor/edits/parameter-edits.ts";
+import { quantityOf } from "../../../../application/lab-editor/forms/field-quantity.ts";
+import type { Field, Outline, OutlineEntry } from "../../../../application/lab-editor/model.ts";
+import { outlinePlan } from "../../../../application/lab-editor/outline-plan.ts";
 import { type Operator, operators } from "../../../../shared/check/check.ts";
 import {
 	everyNode,
@@ -18,10 +26,6 @@ import {
 	readCheckForm,
 } from "../../../../shared/check/check-form.ts";
 import { eventWords, operatorWords, statisticText } from "../../../../shared/check/check-sentence.ts";
-import { quantityOf } from "../../../../shared/lab-editor/field-quantity.ts";
-import type { Field, Outline, OutlineEntry } from "../../../../shared/lab-editor/model.ts";
-import { outlinePlan } from "../../../../shared/lab-editor/outline-plan.ts";
-import { type Adjustable, adjustableLimit, defaultField } from "../../../../shared/lab-editor/parameter-edits.ts";
 import type { QuantityKind } from "../../../../shared/text/quantity-input.ts";
 import { QuantityInput } from "../../../parts/QuantityInput.tsx";
 import { strings } from "../../../strings.ts";

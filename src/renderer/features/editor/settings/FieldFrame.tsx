@@ -1,14 +1,14 @@
 /** What every field of the settings pane has around its control: a label, a problem, help and the parameter button. */
 import { Check, CircleAlert, Plus, TriangleAlert } from "lucide-react";
 import type { ReactElement, ReactNode } from "react";
-import type { LabProblem } from "../../../../shared/lab-editor/model.ts";
 import {
 	type Adjustable,
 	declareParameter,
 	fixValueEdits,
 	makeParameterEdits,
 	parameterOf,
-} from "../../../../shared/lab-editor/parameter-edits.ts";
+} from "../../../../application/lab-editor/edits/parameter-edits.ts";
+import type { LabProblem } from "../../../../application/lab-editor/model.ts";
 import { strings } from "../../../strings.ts";
 import { useEditing, useEditingState } from "../context.ts";
 

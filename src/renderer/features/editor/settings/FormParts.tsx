@@ -1,9 +1,9 @@
 /** Parts that the forms of the settings pane share. */
 import { Trash2 } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
+import { fieldGroups } from "../../../../application/lab-editor/forms/fields.ts";
+import type { Field, FieldGroup, Outline, OutlineEntry } from "../../../../application/lab-editor/model.ts";
 import type { Path } from "../../../../shared/lab/problems.ts";
-import { fieldGroups } from "../../../../shared/lab-editor/fields.ts";
-import type { Field, FieldGroup, Outline, OutlineEntry } from "../../../../shared/lab-editor/model.ts";
 import { useEditing, useEditingState } from "../context.ts";
 import { isWithin } from "../state/editing-state.ts";
 import { ProblemLine } from "./FieldFrame.tsx";

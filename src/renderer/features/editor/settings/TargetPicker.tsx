@@ -2,7 +2,7 @@
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { ChevronDown, Square, SquareCheck } from "lucide-react";
 import type { ReactElement } from "react";
-import { type TargetScope, targetOptions } from "../../../../shared/lab-editor/target-options.ts";
+import { type TargetScope, targetOptions } from "../../../../application/lab-editor/forms/target-options.ts";
 import { strings } from "../../../strings.ts";
 import { useEditingState } from "../context.ts";
 

@@ -1,6 +1,7 @@
 /** What the editor shows of a lab, and the values derived from it. Pure. */
+
+import type { LabEdit, LabProblem, Outline, OutlineEntry } from "../../../../application/lab-editor/model.ts";
 import type { Path } from "../../../../shared/lab/problems.ts";
-import type { LabEdit, LabProblem, Outline, OutlineEntry } from "../../../../shared/lab-editor/model.ts";
 import { isMarked, type PickedPart, type PlanMarks, type PlanPicker } from "./plan-picking.ts";
 
 const titleCharsMax = 200;

@@ -2,14 +2,14 @@
  * Connects the lab that is being edited to the lab service: checks, the draft, saving and changes by other programs. No
  * rendering.
  */
-import type { CallRequest } from "../../../../shared/contract/calls.ts";
-import { type LabDocument, labCharsMax, withFiles } from "../../../../shared/contract/editor-calls.ts";
+import type { CallRequest } from "../../../../application/contract/calls.ts";
+import { type LabDocument, labCharsMax, withFiles } from "../../../../application/contract/editor-calls.ts";
+import type { Catalogue } from "../../../../application/lab-editor/model.ts";
+import { outlinePlan } from "../../../../application/lab-editor/outline-plan.ts";
+import { starterFor } from "../../../../application/lab-editor/palette/program-template.ts";
+import { asMap, asText } from "../../../../application/lab-editor/raw-data.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import { mayHavePrograms, missingProgramMessage } from "../../../../shared/lab/program-references.ts";
-import type { Catalogue } from "../../../../shared/lab-editor/model.ts";
-import { outlinePlan } from "../../../../shared/lab-editor/outline-plan.ts";
-import { starterFor } from "../../../../shared/lab-editor/program-template.ts";
-import { asMap, asText } from "../../../../shared/lab-editor/raw-data.ts";
 import { attachFiles } from "../../../../shared/program/attached-files.ts";
 import { isScriptPath } from "../../../../shared/program/source-path.ts";
 import { initialSpeed } from "../../../maths/speed-scale.ts";

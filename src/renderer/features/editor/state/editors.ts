@@ -2,7 +2,7 @@
  * Opens and closes the lab editor, moves between it and its runs, and manages the library's labs and drafts. No
  * rendering.
  */
-import type { CallReply, CallRequest } from "../../../../shared/contract/calls.ts";
+import type { CallReply, CallRequest } from "../../../../application/contract/calls.ts";
 import type { AppHost } from "../../../shell/app-host.ts";
 import type { EditorRoute, LabSource } from "../../../shell/editor-route.ts";
 import type { RunView } from "../../../state/contract-types.ts";

@@ -3,8 +3,8 @@
  * I/O, no rendering.
  */
 import type { Transaction } from "@codemirror/state";
-import type { Path } from "../../../../shared/lab/problems.ts";
-import { applyEdit } from "../../../../shared/lab-editor/apply-edit.ts";
+import { isUnfinished } from "../../../../application/lab-editor/advice/next-steps.ts";
+import { applyEdit } from "../../../../application/lab-editor/edits/apply-edit.ts";
 import type {
 	Catalogue,
 	Field,
@@ -12,9 +12,9 @@ import type {
 	LabProblem,
 	OutlineEntry,
 	OutlineVertex,
-} from "../../../../shared/lab-editor/model.ts";
-import { isUnfinished } from "../../../../shared/lab-editor/next-steps.ts";
-import { entryAt, readOutline } from "../../../../shared/lab-editor/outline.ts";
+} from "../../../../application/lab-editor/model.ts";
+import { entryAt, readOutline } from "../../../../application/lab-editor/outline.ts";
+import type { Path } from "../../../../shared/lab/problems.ts";
 import { EditorDocument } from "../../../state/editor-document.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";

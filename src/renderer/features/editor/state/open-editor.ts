@@ -2,8 +2,8 @@
  * Loads a lab or a draft and creates its editor. Loaded on demand, because it brings CodeMirror and the YAML parser. No
  * rendering.
  */
-import { type LabDocument, newLabDocument } from "../../../../shared/contract/editor-calls.ts";
-import { labTemplates, newLabText } from "../../../../shared/lab-editor/templates.ts";
+import { type LabDocument, newLabDocument } from "../../../../application/contract/editor-calls.ts";
+import { labTemplates, newLabText } from "../../../../application/lab-editor/palette/templates.ts";
 import type { LabSource } from "../../../shell/editor-route.ts";
 import { strings } from "../../../strings.ts";
 import { newDraft } from "./draft-keeper.ts";

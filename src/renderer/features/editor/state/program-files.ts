@@ -2,9 +2,9 @@
  * The program files of the lab that is being edited: their versions on disk, and the unsaved edits of them. No I/O, no
  * rendering.
  */
-import type { CallReply } from "../../../../shared/contract/calls.ts";
-import { type ProgramFile, toNewFiles } from "../../../../shared/contract/editor-calls.ts";
-import { starterPath, starterSource } from "../../../../shared/lab-editor/program-template.ts";
+import type { CallReply } from "../../../../application/contract/calls.ts";
+import { type ProgramFile, toNewFiles } from "../../../../application/contract/editor-calls.ts";
+import { starterPath, starterSource } from "../../../../application/lab-editor/palette/program-template.ts";
 import type { SourceFiles } from "../../../../shared/program/attached-files.ts";
 
 type CheckedPrograms = CallReply<"editor.check">["programs"];

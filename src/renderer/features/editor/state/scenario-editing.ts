@@ -2,13 +2,10 @@
  * Edits a lab's scenario by pointing: holds the time track, the selected command and the picking of its targets. The
  * lab's text stays the only source; the track is derived from it again after every change. No rendering.
  */
-import { descriptors } from "../../../../shared/command/command.ts";
-import { targetsOf } from "../../../../shared/command/command-resolution.ts";
-import { nodeName, verticesOf } from "../../../../shared/command/command-targets.ts";
-import type { Path } from "../../../../shared/lab/problems.ts";
-import { matching } from "../../../../shared/lab-editor/lab-graph.ts";
-import type { Outline } from "../../../../shared/lab-editor/model.ts";
-import type { FaultOffer } from "../../../../shared/lab-editor/scenario/fault-offers.ts";
+
+import { matching } from "../../../../application/lab-editor/lab-graph.ts";
+import type { Outline } from "../../../../application/lab-editor/model.ts";
+import type { FaultOffer } from "../../../../application/lab-editor/scenario/fault-offers.ts";
 import {
 	endsFor,
 	isStanding,
@@ -18,10 +15,14 @@ import {
 	type PickedTarget,
 	pickedTargetOf,
 	toggleMembers,
-} from "../../../../shared/lab-editor/scenario/picked-target.ts";
-import { readScenario } from "../../../../shared/lab-editor/scenario/scenario.ts";
-import { buildTrack, type Track, type TrackRow } from "../../../../shared/lab-editor/scenario/track.ts";
-import { editsFor, type TrackAction } from "../../../../shared/lab-editor/scenario/track-edits.ts";
+} from "../../../../application/lab-editor/scenario/picked-target.ts";
+import { readScenario } from "../../../../application/lab-editor/scenario/scenario.ts";
+import { buildTrack, type Track, type TrackRow } from "../../../../application/lab-editor/scenario/track.ts";
+import { editsFor, type TrackAction } from "../../../../application/lab-editor/scenario/track-edits.ts";
+import { descriptors } from "../../../../shared/command/command.ts";
+import { targetsOf } from "../../../../shared/command/command-resolution.ts";
+import { nodeName, verticesOf } from "../../../../shared/command/command-targets.ts";
+import type { Path } from "../../../../shared/lab/problems.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { pathKey } from "./editing-state.ts";

@@ -2,13 +2,14 @@
  * The menus of a node, a group, a link and a message. The command descriptors provide the items; this module arranges
  * their sections and adds the actions that are not commands. Pure.
  */
+
+import { isLost } from "../../../../application/drawing/flights.ts";
 import type { LinkDirection } from "../../../../shared/command/addresses.ts";
 import { type Command, type CommandKind, commandKinds, descriptors } from "../../../../shared/command/command.ts";
 import { formatCommand } from "../../../../shared/command/command-format.ts";
 import { nodeName } from "../../../../shared/command/command-targets.ts";
 import { commandHead } from "../../../../shared/command/command-verbs.ts";
 import type { MenuContexts, MenuItem, MenuItems, MenuSection } from "../../../../shared/command/descriptor.ts";
-import { isLost } from "../../../../shared/drawing/flights.ts";
 import { required } from "../../../../shared/errors.ts";
 import { noNodeFaults } from "../../../../shared/events/node-faults.ts";
 import type { LinkView, NodeView } from "../../../../shared/events/snapshot.ts";

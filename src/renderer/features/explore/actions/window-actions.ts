@@ -1,11 +1,11 @@
-/** Handlers of the window actions. Their labels, shortcuts and menus are in src/shared/contract/window-actions.ts. */
+/** Handlers of the window actions. Their labels, shortcuts and menus are in src/application/contract/window-actions.ts. */
 
 import {
 	type WindowActionEntry,
 	type WindowActionId,
 	windowActions,
-} from "../../../../shared/contract/window-actions.ts";
-import { isLost } from "../../../../shared/drawing/flights.ts";
+} from "../../../../application/contract/window-actions.ts";
+import { isLost } from "../../../../application/drawing/flights.ts";
 import type { AppController } from "../../../app/app-controller.ts";
 import { openFileDialog } from "../../../app/import-files.ts";
 import { nextSpeed } from "../../../maths/speed-scale.ts";

@@ -1,8 +1,8 @@
 /** The export dialog: selects the format and the scope (the whole run or the visible part). */
 import { type ReactElement, useMemo, useState } from "react";
-import type { DrawingTheme } from "../../../../shared/drawing/palette.ts";
-import { shortDuration } from "../../../../shared/drawing/time-scale.ts";
-import type { ExportFormat } from "../../../../shared/session/export-formats.ts";
+import type { DrawingTheme } from "../../../../application/drawing/palette.ts";
+import { shortDuration } from "../../../../application/drawing/time-scale.ts";
+import type { ExportFormat } from "../../../../application/session/export-formats.ts";
 import type { AppController } from "../../../app/app-controller.ts";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
 import { Dialog } from "../../../parts/Dialog.tsx";

@@ -1,7 +1,7 @@
 /** Builds the `jobs.export` request. */
-import type { CallRequest } from "../../../../shared/contract/calls.ts";
-import type { DrawingTheme } from "../../../../shared/drawing/palette.ts";
-import type { ExportFormat } from "../../../../shared/session/export-formats.ts";
+import type { CallRequest } from "../../../../application/contract/calls.ts";
+import type { DrawingTheme } from "../../../../application/drawing/palette.ts";
+import type { ExportFormat } from "../../../../application/session/export-formats.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { shownUs } from "../state/run-state.ts";
 import { fullScope, type Scope } from "./scope.ts";

@@ -3,18 +3,18 @@
  * report. Loads its own data, so the view need not be open.
  */
 
-import { drawingLabels } from "../../../../shared/drawing/labels.ts";
-import { type DrawingTheme, palettes } from "../../../../shared/drawing/palette.ts";
-import { type Heading, withMetadata } from "../../../../shared/drawing/svg.ts";
-import { timelineSvg, timelineWidthPx } from "../../../../shared/drawing/timeline/timeline-svg.ts";
-import { layOutForExport, topologySvg } from "../../../../shared/drawing/topology/topology-svg.ts";
-import { branchLabel } from "../../../../shared/projection/common-labels.ts";
-import { formatTime } from "../../../../shared/projection/event-text.ts";
+import { drawingLabels } from "../../../../application/drawing/labels.ts";
+import { type DrawingTheme, palettes } from "../../../../application/drawing/palette.ts";
+import { type Heading, withMetadata } from "../../../../application/drawing/svg.ts";
+import { timelineSvg, timelineWidthPx } from "../../../../application/drawing/timeline/timeline-svg.ts";
+import { layOutForExport, topologySvg } from "../../../../application/drawing/topology/topology-svg.ts";
 import {
 	buildExportMetadata,
 	type ExportScope,
 	serialiseMetadataAscii,
-} from "../../../../shared/session/export-metadata.ts";
+} from "../../../../application/session/export-metadata.ts";
+import { branchLabel } from "../../../../shared/projection/common-labels.ts";
+import { formatTime } from "../../../../shared/projection/event-text.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isLoadKnown, shownUs } from "../state/run-state.ts";
 import { TimelineLoader } from "../timeline/timeline-loader.ts";

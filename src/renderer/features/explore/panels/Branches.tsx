@@ -1,7 +1,7 @@
 /** The branches view: the session's branches as a tree over time, with buttons to open or compare them. */
 import { CircleCheck, CircleDashed, CircleQuestionMark, CircleX, Eye, GitCompare } from "lucide-react";
 import { type ReactElement, useEffect } from "react";
-import { shortDuration } from "../../../../shared/drawing/time-scale.ts";
+import { shortDuration } from "../../../../application/drawing/time-scale.ts";
 import { labIdentity } from "../../../../shared/plan/lab-identity.ts";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
 import type { BranchView } from "../../../state/contract-types.ts";

@@ -1,11 +1,11 @@
 /** The transactions behind a failed check, as a picture with its sentences: in the side panel, and larger in a dialog. */
 import { Maximize2 } from "lucide-react";
 import { type ReactElement, useMemo, useState } from "react";
+import { layOutAnomaly } from "../../../../application/drawing/anomaly-layout.ts";
+import { paintAnomaly } from "../../../../application/drawing/anomaly-paint.ts";
+import { anomalyLegend, anomalyTitle, transactionText } from "../../../../application/drawing/anomaly-text.ts";
+import { pagePalette } from "../../../../application/drawing/palette.ts";
 import type { AnomalyExcerpt, TransactionExcerpt } from "../../../../shared/check/anomaly-excerpt.ts";
-import { layOutAnomaly } from "../../../../shared/drawing/anomaly-layout.ts";
-import { paintAnomaly } from "../../../../shared/drawing/anomaly-paint.ts";
-import { anomalyLegend, anomalyTitle, transactionText } from "../../../../shared/drawing/anomaly-text.ts";
-import { pagePalette } from "../../../../shared/drawing/palette.ts";
 import { Painted } from "../../../drawing/Painted.tsx";
 import { useRun, useRunState } from "../../../parts/context.ts";
 import { Dialog } from "../../../parts/Dialog.tsx";

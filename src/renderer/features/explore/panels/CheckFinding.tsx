@@ -1,7 +1,7 @@
 /** Shows what a check measured, or why it is undecided. */
 import type { ReactElement } from "react";
+import { anomalyHeadline } from "../../../../application/drawing/anomaly-text.ts";
 import type { CheckStatus } from "../../../../shared/check/result.ts";
-import { anomalyHeadline } from "../../../../shared/drawing/anomaly-text.ts";
 import { findingText } from "../../../../shared/overview/finding-text.ts";
 import { useRun } from "../../../parts/context.ts";
 import type { CheckResultView } from "../../../state/contract-types.ts";

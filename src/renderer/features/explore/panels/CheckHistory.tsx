@@ -1,15 +1,15 @@
 /** The requests behind a failed check: the conflicting ones in the side panel, and all of that period in a dialog. */
 import { Maximize2 } from "lucide-react";
 import { type ReactElement, useState } from "react";
-import type { CallHistory, HistoryCall } from "../../../../shared/check/call-history.ts";
 import {
 	historyCallText,
 	historyTimeText,
 	layOutHistory,
 	paintHistory,
 	type TimeText,
-} from "../../../../shared/drawing/call-history.ts";
-import { pagePalette } from "../../../../shared/drawing/palette.ts";
+} from "../../../../application/drawing/call-history.ts";
+import { pagePalette } from "../../../../application/drawing/palette.ts";
+import type { CallHistory, HistoryCall } from "../../../../shared/check/call-history.ts";
 import { Painted } from "../../../drawing/Painted.tsx";
 import { useRun, useRunState } from "../../../parts/context.ts";
 import { Dialog } from "../../../parts/Dialog.tsx";

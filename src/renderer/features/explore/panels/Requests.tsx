@@ -2,8 +2,8 @@
 
 import { CircleCheck, CircleDashed, CircleX } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
-import { traceOrders } from "../../../../shared/contract/log-calls.ts";
-import { shortDuration } from "../../../../shared/drawing/time-scale.ts";
+import { traceOrders } from "../../../../application/contract/log-calls.ts";
+import { shortDuration } from "../../../../application/drawing/time-scale.ts";
 import { messageLabel } from "../../../../shared/events/program-messages.ts";
 import type { ConeSide } from "../../../../shared/projection/causal-cone.ts";
 import { ConeSign } from "../../../parts/ConeSign.tsx";

@@ -1,6 +1,6 @@
 /** What the tables and the inspectors say about nodes, groups, links and messages. Pure. */
-import { isLost } from "../../../../shared/drawing/flights.ts";
-import { shortDuration } from "../../../../shared/drawing/time-scale.ts";
+import { isLost } from "../../../../application/drawing/flights.ts";
+import { shortDuration } from "../../../../application/drawing/time-scale.ts";
 import {
 	type LinkSide,
 	type LinkView,

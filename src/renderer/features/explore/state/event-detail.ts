@@ -1,7 +1,8 @@
 /** Loads an event with its causal neighbours and its causal past and future. */
+
+import type { LabClient } from "../../../../application/contract/client.ts";
+import { readEventPage } from "../../../../application/contract/event-page.ts";
 import { isInjected } from "../../../../shared/command/fault-events.ts";
-import type { LabClient } from "../../../../shared/contract/client.ts";
-import { readEventPage } from "../../../../shared/contract/event-page.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { deserialiseCone } from "../../../../shared/projection/causal-cone.ts";
 import { coneRings } from "../../../../shared/projection/cone-rings.ts";

@@ -2,8 +2,8 @@
  * Data source of the event list for one search: a contiguous, bounded window of the log around a target. Extends by a
  * page in either direction on request, and reloads when the target is outside it. No rendering.
  */
-import type { CallRequest } from "../../../../shared/contract/calls.ts";
-import { type EventPage, type PagedEvent, readEventPage } from "../../../../shared/contract/event-page.ts";
+import type { CallRequest } from "../../../../application/contract/calls.ts";
+import { type EventPage, type PagedEvent, readEventPage } from "../../../../application/contract/event-page.ts";
 import { matchesSearch, type SearchQuery } from "../../../../shared/events/search-query.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { eventText } from "../../../../shared/projection/event-text.ts";

@@ -2,8 +2,8 @@
  * Fetches the latest published facts at the displayed time, for service views. Keeps one request in flight and is
  * throttled below the rate of status pushes. No rendering.
  */
-import type { LabClient } from "../../../../shared/contract/client.ts";
-import { statusIntervalMs } from "../../../../shared/contract/pushes.ts";
+import type { LabClient } from "../../../../application/contract/client.ts";
+import { statusIntervalMs } from "../../../../application/contract/pushes.ts";
 import type { FactEntry } from "../../../../shared/projection/latest-facts.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 

@@ -1,5 +1,5 @@
 /** Offers "Run again with this version" when a session of another version cannot be continued. */
-import type { CallRequest } from "../../../../shared/contract/calls.ts";
+import type { CallRequest } from "../../../../application/contract/calls.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import { strings } from "../../../strings.ts";
 import type { RunHost } from "./run-host.ts";

@@ -1,8 +1,9 @@
 /** Formats and compares the JSON that programs show and send. Pure. */
+
+import { inflectNoun } from "../../../../application/lesson/noun-after-number.ts";
 import type { PlainValue } from "../../../../shared/codec.ts";
 import { oneLine, preview } from "../../../../shared/events/preview.ts";
 import { hasFields, type JsonFields } from "../../../../shared/events/program-messages.ts";
-import { inflectNoun } from "../../../../shared/lesson/noun-after-number.ts";
 
 const valueCharsMax = 200;
 const depthMax = 4;

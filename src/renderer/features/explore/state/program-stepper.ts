@@ -1,6 +1,6 @@
 /** Moves between program steps by setting the displayed time and the selection, so every view follows. No rendering. */
-import type { CallRequest } from "../../../../shared/contract/calls.ts";
-import type { EventPlace, StepReply } from "../../../../shared/contract/step-views.ts";
+import type { CallRequest } from "../../../../application/contract/calls.ts";
+import type { EventPlace, StepReply } from "../../../../application/contract/step-views.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import { strings } from "../../../strings.ts";
 import type { ProgramStepFeed, ProgramStepSource } from "./program-step-feed.ts";

@@ -2,8 +2,9 @@
  * User operations on a run: send a command, branch, undo, end and continue. Rejections are shown where the user acted,
  * or else as a notice. No rendering.
  */
+
+import { readEventPage } from "../../../../application/contract/event-page.ts";
 import { abridgedCommand, commandNotice } from "../../../../shared/command/command-notices.ts";
-import { readEventPage } from "../../../../shared/contract/event-page.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import type { EventKind } from "../../../../shared/events/event-schema.ts";
 import { decodeOrNull } from "../../../../shared/events/preview.ts";

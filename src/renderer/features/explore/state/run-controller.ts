@@ -3,9 +3,9 @@
  * and replies into `RunState`, which views read. No rendering.
  */
 
-import type { CallName, CallReply, CallRequest } from "../../../../shared/contract/calls.ts";
-import type { LabClient } from "../../../../shared/contract/client.ts";
-import { readEventPage } from "../../../../shared/contract/event-page.ts";
+import type { CallName, CallReply, CallRequest } from "../../../../application/contract/calls.ts";
+import type { LabClient } from "../../../../application/contract/client.ts";
+import { readEventPage } from "../../../../application/contract/event-page.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import type { EventKind } from "../../../../shared/events/event-schema.ts";
 import type { MessageShapes } from "../../../../shared/plan/body-shape.ts";

@@ -2,11 +2,12 @@
  * Finds what differs between two runs: their set-up, their commands and the results of their checks. It never sees the
  * time or target of a hidden fault, because it reads the lab's commands from the plan and not from the log. Pure.
  */
+
+import type { CallReply } from "../../../../application/contract/calls.ts";
+import { shortDuration } from "../../../../application/drawing/time-scale.ts";
 import { checkDescription } from "../../../../shared/check/check.ts";
 import { type CheckStatus, checkStatusOf } from "../../../../shared/check/result.ts";
 import { commandClause } from "../../../../shared/command/command-sentence.ts";
-import type { CallReply } from "../../../../shared/contract/calls.ts";
-import { shortDuration } from "../../../../shared/drawing/time-scale.ts";
 import { canonicalJson } from "../../../../shared/encoding/canonical-json.ts";
 import { isUnloggedBug, QuorateError } from "../../../../shared/errors.ts";
 import { findingText } from "../../../../shared/overview/finding-text.ts";

@@ -1,5 +1,5 @@
 /** The part of the window that a `RunController` depends on. Types only. */
-import type { LabClient } from "../../../../shared/contract/client.ts";
+import type { LabClient } from "../../../../application/contract/client.ts";
 import type { RunView } from "../../../state/contract-types.ts";
 import type { Notice } from "../../../state/notices.ts";
 import type { Point } from "./run-state.ts";

@@ -1,5 +1,5 @@
 /** Lists, adds, edits and deletes the notes in the current run's session. */
-import type { LabClient } from "../../../../shared/contract/client.ts";
+import type { LabClient } from "../../../../application/contract/client.ts";
 import type { NoteView } from "../../../state/contract-types.ts";
 import type { Store } from "../../../state/store.ts";
 import type { RunState } from "./run-state.ts";

@@ -1,6 +1,6 @@
 /** The window's state for one run (time cursor, snapshots, selection and layout) with pure selectors. */
-import type { PagedEvent } from "../../../../shared/contract/event-page.ts";
-import { initialOrder, type LaneOrder } from "../../../../shared/drawing/timeline/lanes.ts";
+import type { PagedEvent } from "../../../../application/contract/event-page.ts";
+import { initialOrder, type LaneOrder } from "../../../../application/drawing/timeline/lanes.ts";
 import type { ControlMark } from "../../../../shared/events/control-mark.ts";
 import type { PlannedFault } from "../../../../shared/events/planned-fault.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";

@@ -3,8 +3,9 @@
  * throttled list snapshot and the node roles. Keeps one request in flight; the latest seek wins and cancels a slow
  * request. No rendering.
  */
+
+import type { LabClient } from "../../../../application/contract/client.ts";
 import { roleResolver } from "../../../../os/role-facts.ts";
-import type { LabClient } from "../../../../shared/contract/client.ts";
 import type { StateSnapshot } from "../../../state/contract-types.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import type { Store } from "../../../state/store.ts";

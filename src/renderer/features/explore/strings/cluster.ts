@@ -1,5 +1,5 @@
 /** UI strings for nodes, links and messages: states, properties and actions. */
-import { drawingLabels } from "../../../../shared/drawing/labels.ts";
+import { drawingLabels } from "../../../../application/drawing/labels.ts";
 import { plural } from "../../../strings/words.ts";
 
 export const clusterStrings = {

@@ -3,7 +3,7 @@
  * keyboard shortcuts.
  */
 
-import { shortDuration } from "../../../../shared/drawing/time-scale.ts";
+import { shortDuration } from "../../../../application/drawing/time-scale.ts";
 import { turningPointTime } from "../../../../shared/overview/turning-point-text.ts";
 import { branchLabel } from "../../../../shared/projection/common-labels.ts";
 import { plural } from "../../../strings/words.ts";

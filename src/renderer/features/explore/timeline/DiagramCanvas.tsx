@@ -9,9 +9,9 @@ import {
 	useRef,
 	useState,
 } from "react";
-import { arrowSentence } from "../../../../shared/drawing/timeline/arrow-labels.ts";
-import { bandSentence } from "../../../../shared/drawing/timeline/band-labels.ts";
-import { axisPx, nameColumnPx } from "../../../../shared/drawing/timeline/timeline-scene.ts";
+import { arrowSentence } from "../../../../application/drawing/timeline/arrow-labels.ts";
+import { bandSentence } from "../../../../application/drawing/timeline/band-labels.ts";
+import { axisPx, nameColumnPx } from "../../../../application/drawing/timeline/timeline-scene.ts";
 import { errorSentences } from "../../../../shared/errors.ts";
 import { useRun } from "../../../parts/context.ts";
 import { textScale } from "../../../state/text-size.ts";

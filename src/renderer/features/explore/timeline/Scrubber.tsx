@@ -3,7 +3,7 @@
  * the past; moving it ahead runs to that time.
  */
 import { type KeyboardEvent, type PointerEvent, type ReactElement, useEffect, useRef, useState } from "react";
-import { clockText } from "../../../../shared/drawing/time-scale.ts";
+import { clockText } from "../../../../application/drawing/time-scale.ts";
 import { frameScheduler } from "../../../drawing/page-frames.ts";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
 import { useStore } from "../../../state/store.ts";

@@ -4,9 +4,9 @@
  */
 import { Maximize, ZoomIn, ZoomOut } from "lucide-react";
 import { memo, type ReactElement, useEffect, useRef, useState } from "react";
-import type { Band } from "../../../../shared/drawing/bands.ts";
-import { bandSentence } from "../../../../shared/drawing/timeline/band-labels.ts";
-import { nameColumnPx } from "../../../../shared/drawing/timeline/timeline-scene.ts";
+import type { Band } from "../../../../application/drawing/bands.ts";
+import { bandSentence } from "../../../../application/drawing/timeline/band-labels.ts";
+import { nameColumnPx } from "../../../../application/drawing/timeline/timeline-scene.ts";
 import { useActiveTheme } from "../../../drawing/use-theme.ts";
 import { useRun, useRunState } from "../../../parts/context.ts";
 import { textScale } from "../../../state/text-size.ts";

@@ -2,14 +2,14 @@
 import * as Dialog from "@radix-ui/react-dialog";
 import { Info } from "lucide-react";
 import { memo, type ReactElement, useEffect, useRef } from "react";
-import { palettes } from "../../../../shared/drawing/palette.ts";
+import { palettes } from "../../../../application/drawing/palette.ts";
 import {
 	drawSample,
 	legendEntries,
 	sampleHeightPx,
 	sampleWidthPx,
-} from "../../../../shared/drawing/timeline/timeline-legend.ts";
-import type { TimelineSymbol } from "../../../../shared/drawing/timeline/timeline-symbols.ts";
+} from "../../../../application/drawing/timeline/timeline-legend.ts";
+import type { TimelineSymbol } from "../../../../application/drawing/timeline/timeline-symbols.ts";
 import { measureTextWidth, prepareCanvas } from "../../../drawing/canvas.ts";
 import { CanvasSurface } from "../../../drawing/canvas-surface.ts";
 import { useActiveTheme } from "../../../drawing/use-theme.ts";

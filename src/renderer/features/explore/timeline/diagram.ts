@@ -2,8 +2,8 @@
  * Viewport and paint loop of the timeline: zoom, pan, following the time cursor, data requests and hit testing. No
  * React.
  */
-import type { PagedEvent } from "../../../../shared/contract/event-page.ts";
-import type { Band } from "../../../../shared/drawing/bands.ts";
+import type { PagedEvent } from "../../../../application/contract/event-page.ts";
+import type { Band } from "../../../../application/drawing/bands.ts";
 import {
 	clampScale,
 	panBy,
@@ -13,7 +13,7 @@ import {
 	usAt,
 	xOf,
 	zoomAt,
-} from "../../../../shared/drawing/time-scale.ts";
+} from "../../../../application/drawing/time-scale.ts";
 import {
 	type BandStrip,
 	emptyStrip,
@@ -21,19 +21,19 @@ import {
 	logicalTimeStrip,
 	stripHeightPx,
 	stripRowPx,
-} from "../../../../shared/drawing/timeline/band-strip.ts";
-import type { LocalClocks } from "../../../../shared/drawing/timeline/local-clocks.ts";
-import { cutSentence } from "../../../../shared/drawing/timeline/timeline-cut.ts";
-import { drawTimeline } from "../../../../shared/drawing/timeline/timeline-drawing.ts";
-import { TimelineLayout } from "../../../../shared/drawing/timeline/timeline-layout.ts";
+} from "../../../../application/drawing/timeline/band-strip.ts";
+import type { LocalClocks } from "../../../../application/drawing/timeline/local-clocks.ts";
+import { cutSentence } from "../../../../application/drawing/timeline/timeline-cut.ts";
+import { drawTimeline } from "../../../../application/drawing/timeline/timeline-drawing.ts";
+import { TimelineLayout } from "../../../../application/drawing/timeline/timeline-layout.ts";
 import {
 	axisPx,
 	type EventMark,
 	isLogicalTimeBase,
 	nameColumnPx,
 	type TimelineScene,
-} from "../../../../shared/drawing/timeline/timeline-scene.ts";
-import type { TimelineSymbol } from "../../../../shared/drawing/timeline/timeline-symbols.ts";
+} from "../../../../application/drawing/timeline/timeline-scene.ts";
+import type { TimelineSymbol } from "../../../../application/drawing/timeline/timeline-symbols.ts";
 import { measureTextWidth, prepareCanvas, scaledCanvasSize } from "../../../drawing/canvas.ts";
 import { CanvasSurface } from "../../../drawing/canvas-surface.ts";
 import { ChangeDetector } from "../../../drawing/change-detector.ts";

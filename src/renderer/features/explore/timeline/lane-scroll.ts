@@ -1,5 +1,5 @@
 /** Vertical scrolling of the timeline's lanes: offset, hit testing and counts of off-screen lanes. No canvas access. */
-import { countOffscreenLanes, type LaneLayout, layOutLanes } from "../../../../shared/drawing/timeline/lanes.ts";
+import { countOffscreenLanes, type LaneLayout, layOutLanes } from "../../../../application/drawing/timeline/lanes.ts";
 import type { RunController } from "../state/run-controller.ts";
 
 export interface LaneViewport {

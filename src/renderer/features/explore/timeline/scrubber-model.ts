@@ -1,5 +1,5 @@
 /** The scrubber's marks as plain data, their descriptions, and the time that a slider position stands for. Pure. */
-import { shortDuration } from "../../../../shared/drawing/time-scale.ts";
+import { shortDuration } from "../../../../application/drawing/time-scale.ts";
 import { toBarMarks } from "../../../parts/fault-marks.ts";
 import { type BarMark, describeKind, phraseKeyOf, withoutConsequences } from "../../../parts/fault-wording.ts";
 import { strings } from "../../../strings.ts";

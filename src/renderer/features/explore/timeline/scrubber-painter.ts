@@ -3,7 +3,7 @@
  * Repaints once something has moved by half a pixel.
  */
 
-import { computeTicks, xOf } from "../../../../shared/drawing/time-scale.ts";
+import { computeTicks, xOf } from "../../../../application/drawing/time-scale.ts";
 import type { ControlMark } from "../../../../shared/events/control-mark.ts";
 import { measureTextWidth, monoFont, prepareCanvas, sansFont, scaledCanvasSize } from "../../../drawing/canvas.ts";
 import type { Drawing } from "../../../drawing/frame-scheduler.ts";

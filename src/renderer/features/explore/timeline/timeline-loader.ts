@@ -2,13 +2,13 @@
  * Fetches the data for the timeline's visible range: individual events and messages if there are few, density buckets
  * otherwise. No canvas access.
  */
-import type { LabClient } from "../../../../shared/contract/client.ts";
-import { type EventPage, type PagedEvent, readEventPage } from "../../../../shared/contract/event-page.ts";
-import type { Band } from "../../../../shared/drawing/bands.ts";
-import type { TimeScale } from "../../../../shared/drawing/time-scale.ts";
-import { LocalClocks } from "../../../../shared/drawing/timeline/local-clocks.ts";
-import { isLogicalTimeBase } from "../../../../shared/drawing/timeline/timeline-scene.ts";
-import type { DiagramFault } from "../../../../shared/drawing/timeline/timeline-types.ts";
+import type { LabClient } from "../../../../application/contract/client.ts";
+import { type EventPage, type PagedEvent, readEventPage } from "../../../../application/contract/event-page.ts";
+import type { Band } from "../../../../application/drawing/bands.ts";
+import type { TimeScale } from "../../../../application/drawing/time-scale.ts";
+import { LocalClocks } from "../../../../application/drawing/timeline/local-clocks.ts";
+import { isLogicalTimeBase } from "../../../../application/drawing/timeline/timeline-scene.ts";
+import type { DiagramFault } from "../../../../application/drawing/timeline/timeline-types.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { ArrowView } from "../../../state/contract-types.ts";
 import type { TimeBase } from "../state/run-state.ts";

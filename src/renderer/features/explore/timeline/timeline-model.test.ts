@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { syntheticPlan } from "../../../../../test/support/synthetic-run.ts";
-import type { LabClient } from "../../../../shared/contract/client.ts";
+import type { LabClient } from "../../../../application/contract/client.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import { TimelineModel } from "./timeline-model.ts";
 

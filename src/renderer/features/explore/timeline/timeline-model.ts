@@ -1,5 +1,5 @@
 /** Holds the data of the timeline's visible range, or the reason why it could not be loaded. No canvas access. */
-import type { LocalClocks } from "../../../../shared/drawing/timeline/local-clocks.ts";
+import type { LocalClocks } from "../../../../application/drawing/timeline/local-clocks.ts";
 import { isUnloggedBug, QuorateError, type SerialisedError, serialiseError } from "../../../../shared/errors.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import { type LoadedRun, TimelineLoader, type TimelineRequest, type VisibleData } from "./timeline-loader.ts";

@@ -1,7 +1,7 @@
 /** The button on the boundary of a partition. It ends the partition, and leaves cut and held links as they are. */
 import type { MouseEvent, ReactElement } from "react";
+import type { Point } from "../../../../application/drawing/message-path.ts";
 import { formatCommand } from "../../../../shared/command/command-grammar.ts";
-import type { Point } from "../../../../shared/drawing/message-path.ts";
 import { useRun } from "../../../parts/context.ts";
 import { strings } from "../../../strings.ts";
 

@@ -3,7 +3,7 @@
  * click without movement toggles one node.
  */
 import { type PointerEvent, type ReactElement, useEffect, useRef, useState } from "react";
-import type { Point } from "../../../../shared/drawing/message-path.ts";
+import type { Point } from "../../../../application/drawing/message-path.ts";
 import { useRun } from "../../../parts/context.ts";
 import { strings } from "../../../strings.ts";
 import type { TopologyGraph } from "./graph.ts";

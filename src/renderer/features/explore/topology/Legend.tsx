@@ -1,8 +1,8 @@
 /** The topology's legend. The bar has room for two lines of it; a button shows the rest. */
 import { ChevronDown } from "lucide-react";
 import { type ReactElement, useLayoutEffect, useMemo, useRef, useState } from "react";
-import type { LegendEntry, TopologyLegend } from "../../../../shared/drawing/topology/legend.ts";
-import { commonLinkLabel } from "../../../../shared/drawing/topology/link-labels.ts";
+import type { LegendEntry, TopologyLegend } from "../../../../application/drawing/topology/legend.ts";
+import { commonLinkLabel } from "../../../../application/drawing/topology/link-labels.ts";
 import { LegendSymbol } from "../../../drawing/LegendSymbol.tsx";
 import { useRun, useRunState } from "../../../parts/context.ts";
 import { strings } from "../../../strings.ts";

@@ -22,8 +22,8 @@ import {
 	useRef,
 	useState,
 } from "react";
-import { type Point, pointAlong } from "../../../../shared/drawing/message-path.ts";
-import { toggleExpanded } from "../../../../shared/drawing/topology/topology-model.ts";
+import { type Point, pointAlong } from "../../../../application/drawing/message-path.ts";
+import { toggleExpanded } from "../../../../application/drawing/topology/topology-model.ts";
 import { frameScheduler } from "../../../drawing/page-frames.ts";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
 import { strings } from "../../../strings.ts";

@@ -1,11 +1,11 @@
 /** Paints the nodes and links. That is expensive, so it is repeated only when their appearance has changed. */
-import { paintTopology } from "../../../../shared/drawing/topology/topology-painter.ts";
+import { paintTopology } from "../../../../application/drawing/topology/topology-painter.ts";
 import {
 	describeScene,
 	describeStartingScene,
 	type Emphasis,
 	type TopologyScene,
-} from "../../../../shared/drawing/topology/topology-scene.ts";
+} from "../../../../application/drawing/topology/topology-scene.ts";
 import type { ConeSide } from "../../../../shared/projection/causal-cone.ts";
 import { type CanvasSize, measureTextWidth, prepareCanvas } from "../../../drawing/canvas.ts";
 import { CanvasSurface } from "../../../drawing/canvas-surface.ts";

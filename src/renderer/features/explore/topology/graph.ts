@@ -5,16 +5,16 @@
  */
 
 import type { Core, ElementDefinition, NodeSingular, StylesheetJson } from "cytoscape";
-import { type Box, centreOf } from "../../../../shared/drawing/boxes.ts";
-import type { Point } from "../../../../shared/drawing/message-path.ts";
-import { type PartitionGroups, partitionKey } from "../../../../shared/drawing/topology/partition-groups.ts";
+import { type Box, centreOf } from "../../../../application/drawing/boxes.ts";
+import type { Point } from "../../../../application/drawing/message-path.ts";
+import { type PartitionGroups, partitionKey } from "../../../../application/drawing/topology/partition-groups.ts";
 import {
 	fromSavedPositions,
 	layOutTopology,
 	type TopologyLayout,
 	toSavedPosition,
 	toUnit,
-} from "../../../../shared/drawing/topology/topology-layout.ts";
+} from "../../../../application/drawing/topology/topology-layout.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { programNodesOf } from "../../../../shared/projection/program-nodes.ts";
 import { createCytoscape } from "../../../drawing/cytoscape.ts";

@@ -1,11 +1,11 @@
 /** Geometry for clicks and arrow key navigation. Pure. */
-import { boxAround, contains, inflate } from "../../../../shared/drawing/boxes.ts";
-import { distance, interpolate, type Point } from "../../../../shared/drawing/message-path.ts";
+import { boxAround, contains, inflate } from "../../../../application/drawing/boxes.ts";
+import { distance, interpolate, type Point } from "../../../../application/drawing/message-path.ts";
 import {
 	busGapPx,
 	type PlacedVertex,
 	type TopologyLayout,
-} from "../../../../shared/drawing/topology/topology-layout.ts";
+} from "../../../../application/drawing/topology/topology-layout.ts";
 
 export type Hit =
 	| { readonly kind: "node"; readonly node: number }

@@ -1,12 +1,12 @@
 /** Paints the messages in flight, in every frame in which one of them moves. */
-import { isTooFastToFollow } from "../../../../shared/drawing/fast-flights.ts";
-import { InFlightPositions, isCopy } from "../../../../shared/drawing/flights.ts";
-import type { Point } from "../../../../shared/drawing/message-path.ts";
-import { linkPaths } from "../../../../shared/drawing/topology/link-lines.ts";
-import { type MessageMark, placeMessages } from "../../../../shared/drawing/topology/message-marks.ts";
-import { messageSizePx } from "../../../../shared/drawing/topology/small-symbols.ts";
-import type { TopologyLayout } from "../../../../shared/drawing/topology/topology-layout.ts";
-import type { TopologyScene } from "../../../../shared/drawing/topology/topology-scene.ts";
+import { isTooFastToFollow } from "../../../../application/drawing/fast-flights.ts";
+import { InFlightPositions, isCopy } from "../../../../application/drawing/flights.ts";
+import type { Point } from "../../../../application/drawing/message-path.ts";
+import { linkPaths } from "../../../../application/drawing/topology/link-lines.ts";
+import { type MessageMark, placeMessages } from "../../../../application/drawing/topology/message-marks.ts";
+import { messageSizePx } from "../../../../application/drawing/topology/small-symbols.ts";
+import type { TopologyLayout } from "../../../../application/drawing/topology/topology-layout.ts";
+import type { TopologyScene } from "../../../../application/drawing/topology/topology-scene.ts";
 import { coneSideOfMessage } from "../../../../shared/projection/causal-cone.ts";
 import { type CanvasSize, prepareCanvas } from "../../../drawing/canvas.ts";
 import { ChangeDetector } from "../../../drawing/change-detector.ts";

@@ -1,9 +1,9 @@
 /** Paints the cluster and its messages on two stacked canvases over the graph. Driven by the shared frame loop. */
-import { centreOf } from "../../../../shared/drawing/boxes.ts";
-import type { MessageStyle } from "../../../../shared/drawing/flights.ts";
-import type { Point } from "../../../../shared/drawing/message-path.ts";
-import { legendOf, type TopologyLegend } from "../../../../shared/drawing/topology/legend.ts";
-import type { NodeLook } from "../../../../shared/drawing/topology/topology-scene.ts";
+import { centreOf } from "../../../../application/drawing/boxes.ts";
+import type { MessageStyle } from "../../../../application/drawing/flights.ts";
+import type { Point } from "../../../../application/drawing/message-path.ts";
+import { legendOf, type TopologyLegend } from "../../../../application/drawing/topology/legend.ts";
+import type { NodeLook } from "../../../../application/drawing/topology/topology-scene.ts";
 import { ChangeDetector } from "../../../drawing/change-detector.ts";
 import type { Drawing } from "../../../drawing/frame-scheduler.ts";
 import type { RunController } from "../state/run-controller.ts";

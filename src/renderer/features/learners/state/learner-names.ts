@@ -1,7 +1,7 @@
 /** Finds learners by the names that students type. Pure. */
-import { identityOf, type Student } from "../../../../shared/assignment/student.ts";
-import { type LearnerView, progressLimits } from "../../../../shared/contract/progress-calls.ts";
-import { lessonLimits } from "../../../../shared/lesson/lesson.ts";
+import { identityOf, type Student } from "../../../../application/assignment/student.ts";
+import { type LearnerView, progressLimits } from "../../../../application/contract/progress-calls.ts";
+import { lessonLimits } from "../../../../application/lesson/lesson.ts";
 
 /** Trims names, and drops empty and repeated ones. */
 export function normaliseNames(names: readonly string[]): readonly string[] {

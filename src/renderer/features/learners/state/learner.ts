@@ -3,16 +3,16 @@
  * of truth.
  */
 
-import type { Student } from "../../../../shared/assignment/student.ts";
-import type { LabClient } from "../../../../shared/contract/client.ts";
+import type { Student } from "../../../../application/assignment/student.ts";
+import type { LabClient } from "../../../../application/contract/client.ts";
 import type {
 	LearnerView,
 	LessonProgress,
 	LogKey,
 	UnreadableFile,
-} from "../../../../shared/contract/progress-calls.ts";
+} from "../../../../application/contract/progress-calls.ts";
+import type { ActionLog, LessonLogStore } from "../../../../application/lesson/action-log.ts";
 import { assert } from "../../../../shared/errors.ts";
-import type { ActionLog, LessonLogStore } from "../../../../shared/lesson/action-log.ts";
 import { randomHex } from "../../../state/random-hex.ts";
 import { Store } from "../../../state/store.ts";
 import { uploadParts } from "../../../state/upload.ts";

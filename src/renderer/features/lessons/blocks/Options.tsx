@@ -2,9 +2,9 @@
 
 import { CircleCheck, CircleX, MessagesSquare, Minus, Plus } from "lucide-react";
 import { type ReactElement, useId } from "react";
-import type { BlockOf } from "../../../../shared/lesson/lesson.ts";
-import { stripMarkdown } from "../../../../shared/lesson/lesson-text.ts";
-import { shuffledOptions } from "../../../../shared/lesson/shuffle.ts";
+import type { BlockOf } from "../../../../application/lesson/lesson.ts";
+import { stripMarkdown } from "../../../../application/lesson/lesson-text.ts";
+import { shuffledOptions } from "../../../../application/lesson/shuffle.ts";
 import { strings } from "../../../strings.ts";
 import { useLesson, useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";

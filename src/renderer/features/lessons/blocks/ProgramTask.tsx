@@ -3,9 +3,9 @@
  */
 import { CircleCheck } from "lucide-react";
 import type { ReactElement } from "react";
-import { levelShareText } from "../../../../shared/assignment/level-credit.ts";
-import { isTestCurrent } from "../../../../shared/lesson/exercise.ts";
-import type { Level } from "../../../../shared/lesson/level.ts";
+import { levelShareText } from "../../../../application/assignment/level-credit.ts";
+import { isTestCurrent } from "../../../../application/lesson/exercise.ts";
+import type { Level } from "../../../../application/lesson/level.ts";
 import { CodeText } from "../../../parts/CodeText.tsx";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";

@@ -1,6 +1,6 @@
 /** Props common to all block components. */
-import type { BlockOf, LessonBlock } from "../../../../shared/lesson/lesson.ts";
-import type { BlockProgress } from "../../../../shared/lesson/progress.ts";
+import type { BlockOf, LessonBlock } from "../../../../application/lesson/lesson.ts";
+import type { BlockProgress } from "../../../../application/lesson/progress.ts";
 
 export interface BlockProps<Kind extends LessonBlock["kind"]> {
 	readonly block: BlockOf<Kind>;

@@ -1,9 +1,9 @@
 /** A bar chart of a run's values over time. Counts and rates are stacked; other series are drawn side by side. */
 
 import { type ReactElement, useEffect, useMemo, useRef, useState } from "react";
-import type { CallReply } from "../../../../shared/contract/calls.ts";
-import type { BlockOf } from "../../../../shared/lesson/lesson.ts";
-import { stripMarkdown } from "../../../../shared/lesson/lesson-text.ts";
+import type { CallReply } from "../../../../application/contract/calls.ts";
+import type { BlockOf } from "../../../../application/lesson/lesson.ts";
+import { stripMarkdown } from "../../../../application/lesson/lesson-text.ts";
 import { formatThousands } from "../../../../shared/units.ts";
 import { measureTextWidth, sansFont } from "../../../drawing/canvas.ts";
 import { labelMarks } from "../../../parts/fault-marks.ts";

@@ -3,7 +3,7 @@
  * selects that node.
  */
 import type { CSSProperties, ReactElement } from "react";
-import type { BlockOf } from "../../../../shared/lesson/lesson.ts";
+import type { BlockOf } from "../../../../application/lesson/lesson.ts";
 import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
 import { timeText } from "../../../parts/time-text.ts";
 import { useStore } from "../../../state/store.ts";

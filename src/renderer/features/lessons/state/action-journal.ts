@@ -2,9 +2,10 @@
  * Write-behind buffer for a student's action log (the append-only record of their input in one lesson). Exposes the
  * stored actions followed by those not written yet, and retries failed writes.
  */
+
+import type { ActionLog, ActionOf, LessonAction, LessonLogStore } from "../../../../application/lesson/action-log.ts";
+import type { Lesson } from "../../../../application/lesson/lesson.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
-import type { ActionLog, ActionOf, LessonAction, LessonLogStore } from "../../../../shared/lesson/action-log.ts";
-import type { Lesson } from "../../../../shared/lesson/lesson.ts";
 import { type UnsavedItem, unsavedWriters } from "../../../state/unsaved-work.ts";
 import { describeUnsavedActions } from "./unsaved-actions.ts";
 

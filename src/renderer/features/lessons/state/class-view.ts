@@ -3,7 +3,7 @@
  * text or its drawing, and lets the teacher record show-of-hands votes on a question, before and after a class
  * discussion.
  */
-import type { ActionLog } from "../../../../shared/lesson/action-log.ts";
+import type { ActionLog } from "../../../../application/lesson/action-log.ts";
 import type { Store } from "../../../state/store.ts";
 import { mostVotedOption, type VoteCount, withVoteCount } from "./class-votes.ts";
 import type { LessonState } from "./lesson-state.ts";

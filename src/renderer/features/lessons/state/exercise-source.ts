@@ -1,7 +1,7 @@
 /**
  * Stores the workbench's code for a `program` block in the student's action log, and polls its copy for other editors.
  */
-import type { ActionLog, LessonLogStore } from "../../../../shared/lesson/action-log.ts";
+import type { ActionLog, LessonLogStore } from "../../../../application/lesson/action-log.ts";
 import {
 	codeDigest,
 	currentCode,
@@ -9,10 +9,10 @@ import {
 	type ProgramBlock,
 	starterCode,
 	testDigest,
-} from "../../../../shared/lesson/exercise.ts";
-import { lessonLimits } from "../../../../shared/lesson/lesson.ts";
-import { foldLog } from "../../../../shared/lesson/lesson-work.ts";
-import type { LessonCase } from "../../../../shared/lesson/progress.ts";
+} from "../../../../application/lesson/exercise.ts";
+import { lessonLimits } from "../../../../application/lesson/lesson.ts";
+import { foldLog } from "../../../../application/lesson/lesson-work.ts";
+import type { LessonCase } from "../../../../application/lesson/progress.ts";
 import type { SourceFiles } from "../../../../shared/program/attached-files.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";

@@ -12,11 +12,11 @@ import {
 	type AnswerInput,
 	isProgramAction,
 	type LessonLogStore,
-} from "../../../../shared/lesson/action-log.ts";
-import { deriveProgress } from "../../../../shared/lesson/engine.ts";
-import { codeStatus, type ProgramBlock, programBlocksOf } from "../../../../shared/lesson/exercise.ts";
-import { foldLog } from "../../../../shared/lesson/lesson-work.ts";
-import { findCorrectSelection } from "../../../../shared/lesson/marking.ts";
+} from "../../../../application/lesson/action-log.ts";
+import { deriveProgress } from "../../../../application/lesson/engine.ts";
+import { codeStatus, type ProgramBlock, programBlocksOf } from "../../../../application/lesson/exercise.ts";
+import { foldLog } from "../../../../application/lesson/lesson-work.ts";
+import { findCorrectSelection } from "../../../../application/lesson/marking.ts";
 import {
 	type BlockProgress,
 	findOpenBlock,
@@ -25,13 +25,13 @@ import {
 	type LessonProgress,
 	type StepProgress,
 	stepAt,
-} from "../../../../shared/lesson/progress.ts";
-import { expectedKind, formatSelected, parseSelected } from "../../../../shared/lesson/selection.ts";
+} from "../../../../application/lesson/progress.ts";
+import { expectedKind, formatSelected, parseSelected } from "../../../../application/lesson/selection.ts";
 import {
 	buildCommandActions,
 	buildPassedExerciseActions,
 	buildRestartActions,
-} from "../../../../shared/lesson/student-actions.ts";
+} from "../../../../application/lesson/student-actions.ts";
 import type { RunView } from "../../../state/contract-types.ts";
 import { ignoreEndedRun } from "../../../state/ignore-rejection.ts";
 import { Store } from "../../../state/store.ts";

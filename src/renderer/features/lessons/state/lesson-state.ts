@@ -5,8 +5,8 @@
  * the first one that still needs input. A prediction is a question about a simulation run that the student answers
  * before seeing the run.
  */
-import type { AnswerInput } from "../../../../shared/lesson/action-log.ts";
-import type { LessonWork } from "../../../../shared/lesson/lesson-work.ts";
+import type { AnswerInput } from "../../../../application/lesson/action-log.ts";
+import type { LessonWork } from "../../../../application/lesson/lesson-work.ts";
 import {
 	type BlockProgress,
 	findOpenBlock,
@@ -14,10 +14,10 @@ import {
 	type LessonCase,
 	type LessonProgress,
 	type StepProgress,
-} from "../../../../shared/lesson/progress.ts";
-import type { Selected } from "../../../../shared/lesson/selection.ts";
-import { shuffledItems } from "../../../../shared/lesson/shuffle.ts";
-import { readTypedNumber } from "../../../../shared/lesson/typed-number.ts";
+} from "../../../../application/lesson/progress.ts";
+import type { Selected } from "../../../../application/lesson/selection.ts";
+import { shuffledItems } from "../../../../application/lesson/shuffle.ts";
+import { readTypedNumber } from "../../../../application/lesson/typed-number.ts";
 import type { LessonRun } from "./lesson-run.ts";
 import { openBlockIndex, type StepValues } from "./step-view.ts";
 

@@ -1,7 +1,7 @@
 /** Translates a press of a step's main button into actions for the student's log. Pure. */
-import type { ActionLog, LessonAction } from "../../../../shared/lesson/action-log.ts";
-import type { BlockProgress } from "../../../../shared/lesson/progress.ts";
-import { buildNextStepActions, buildRestartActions } from "../../../../shared/lesson/student-actions.ts";
+import type { ActionLog, LessonAction } from "../../../../application/lesson/action-log.ts";
+import type { BlockProgress } from "../../../../application/lesson/progress.ts";
+import { buildNextStepActions, buildRestartActions } from "../../../../application/lesson/student-actions.ts";
 import { currentInput, type LessonState, type MainAction } from "./lesson-state.ts";
 
 /** Empty if there is nothing to submit. */

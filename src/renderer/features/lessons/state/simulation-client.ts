@@ -3,10 +3,10 @@
  * class sends them to the lab service (the simulation backend) and caches the results.
  */
 import { LRUCache } from "lru-cache";
-import type { LabClient } from "../../../../shared/contract/client.ts";
-import { expressionsInLesson } from "../../../../shared/lesson/expressions.ts";
-import type { Lesson } from "../../../../shared/lesson/lesson.ts";
-import type { Simulated, SimulationResult } from "../../../../shared/lesson/simulation.ts";
+import type { LabClient } from "../../../../application/contract/client.ts";
+import { expressionsInLesson } from "../../../../application/lesson/expressions.ts";
+import type { Lesson } from "../../../../application/lesson/lesson.ts";
+import type { Simulated, SimulationResult } from "../../../../application/lesson/simulation.ts";
 
 export class SimulationClient {
 	readonly #client: LabClient;

@@ -3,11 +3,11 @@
  * texts. A step is a list of blocks (texts, questions, tasks, run buttons). A run point (`RunPoint`) identifies a
  * simulation state by lab setup, seed, commands and time. Pure.
  */
-import type { ProgramBlock } from "../../../../shared/lesson/exercise.ts";
-import { expressionsInLesson } from "../../../../shared/lesson/expressions.ts";
-import type { Lesson } from "../../../../shared/lesson/lesson.ts";
-import { fillPlaceholders } from "../../../../shared/lesson/lesson-text.ts";
-import { expectedNumber } from "../../../../shared/lesson/marking.ts";
+import type { ProgramBlock } from "../../../../application/lesson/exercise.ts";
+import { expressionsInLesson } from "../../../../application/lesson/expressions.ts";
+import type { Lesson } from "../../../../application/lesson/lesson.ts";
+import { fillPlaceholders } from "../../../../application/lesson/lesson-text.ts";
+import { expectedNumber } from "../../../../application/lesson/marking.ts";
 import {
 	type BlockProgress,
 	findOpenBlock,
@@ -17,15 +17,15 @@ import {
 	type LessonCase,
 	type LessonProgress,
 	type StepProgress,
-} from "../../../../shared/lesson/progress.ts";
+} from "../../../../application/lesson/progress.ts";
 import {
 	isSameState,
 	type RunPoint,
 	type RunValues,
 	type Simulated,
 	valuesAt,
-} from "../../../../shared/lesson/simulation.ts";
-import type { TypedNumber } from "../../../../shared/lesson/typed-number.ts";
+} from "../../../../application/lesson/simulation.ts";
+import type { TypedNumber } from "../../../../application/lesson/typed-number.ts";
 
 export interface StepValues {
 	/** The values of the lesson's expressions before each visible block, and after the last. */

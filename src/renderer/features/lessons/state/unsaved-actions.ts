@@ -1,6 +1,6 @@
 /** Describes the actions of a lesson that are not stored, for a student who must repeat them. Pure. */
-import type { ActionLog } from "../../../../shared/lesson/action-log.ts";
-import type { Lesson } from "../../../../shared/lesson/lesson.ts";
+import type { ActionLog } from "../../../../application/lesson/action-log.ts";
+import type { Lesson } from "../../../../application/lesson/lesson.ts";
 import type { UnsavedItem } from "../../../state/unsaved-work.ts";
 import { strings } from "../../../strings.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import type { ActionLog } from "../../../../shared/lesson/action-log.ts";
-import type { Lesson } from "../../../../shared/lesson/lesson.ts";
-import { foldLog } from "../../../../shared/lesson/lesson-work.ts";
+import type { ActionLog } from "../../../../application/lesson/action-log.ts";
+import type { Lesson } from "../../../../application/lesson/lesson.ts";
+import { foldLog } from "../../../../application/lesson/lesson-work.ts";
 import { findBlockingLesson } from "./blocking-lesson.ts";
 
 /**

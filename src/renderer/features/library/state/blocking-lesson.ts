@@ -2,11 +2,11 @@
  * Finds the lesson with an unanswered question about a run's hidden fault. Until it is answered, the run cannot be
  * opened outside of the lesson.
  */
-import type { LearnerView, LogKey } from "../../../../shared/contract/progress-calls.ts";
-import type { ActionLog } from "../../../../shared/lesson/action-log.ts";
-import type { Lesson } from "../../../../shared/lesson/lesson.ts";
-import { emptyBlockWork, foldLog } from "../../../../shared/lesson/lesson-work.ts";
-import { asksForHiddenFault } from "../../../../shared/lesson/selection.ts";
+import type { LearnerView, LogKey } from "../../../../application/contract/progress-calls.ts";
+import type { ActionLog } from "../../../../application/lesson/action-log.ts";
+import type { Lesson } from "../../../../application/lesson/lesson.ts";
+import { emptyBlockWork, foldLog } from "../../../../application/lesson/lesson-work.ts";
+import { asksForHiddenFault } from "../../../../application/lesson/selection.ts";
 import type { RunView } from "../../../state/contract-types.ts";
 
 export interface BlockingLesson {

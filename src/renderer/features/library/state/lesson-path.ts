@@ -1,5 +1,5 @@
 /** Orders the lessons for the start screen's lesson path. Pure. */
-import type { LessonSummary } from "../../../../shared/lesson/lesson.ts";
+import type { LessonSummary } from "../../../../application/lesson/lesson.ts";
 
 type OrderedLesson = Pick<LessonSummary, "number"> & {
 	readonly isOwn?: true | undefined;

@@ -2,13 +2,13 @@
  * Controls the marking of a class's submissions (hand-ins): the records, the open answer and unsaved input. Outlives
  * the marking screen.
  */
-import { type CallReply, uploadPartBytesMax } from "../../../../shared/contract/calls.ts";
-import type { LabClient } from "../../../../shared/contract/client.ts";
-import { type Attempt, editMark, type Mark, type MarkFields } from "../../../../shared/marking/attempts.ts";
-import { type ClassResults, deriveClassResults } from "../../../../shared/marking/class-results.ts";
-import type { KeyCorrection } from "../../../../shared/marking/key-correction.ts";
-import { type Change, type NewDecision, withBasis } from "../../../../shared/marking/overrides.ts";
-import { hasOutgrownWorksheet } from "../../../../shared/marking/worksheet-age.ts";
+import { type CallReply, uploadPartBytesMax } from "../../../../application/contract/calls.ts";
+import type { LabClient } from "../../../../application/contract/client.ts";
+import { type Attempt, editMark, type Mark, type MarkFields } from "../../../../application/marking/attempts.ts";
+import { type ClassResults, deriveClassResults } from "../../../../application/marking/class-results.ts";
+import type { KeyCorrection } from "../../../../application/marking/key-correction.ts";
+import { type Change, type NewDecision, withBasis } from "../../../../application/marking/overrides.ts";
+import { hasOutgrownWorksheet } from "../../../../application/marking/worksheet-age.ts";
 import { randomHex } from "../../../state/random-hex.ts";
 import { Store } from "../../../state/store.ts";
 import type { UnsavedItem } from "../../../state/unsaved-work.ts";

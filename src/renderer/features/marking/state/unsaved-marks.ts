@@ -1,6 +1,6 @@
 /** Describes the marks and decisions that are not stored, for a teacher who must repeat them. Pure. */
-import { type ClassResults, studentLabel } from "../../../../shared/marking/class-results.ts";
-import type { Decision, MarkEdit } from "../../../../shared/marking/records.ts";
+import { type ClassResults, studentLabel } from "../../../../application/marking/class-results.ts";
+import type { Decision, MarkEdit } from "../../../../application/marking/records.ts";
 import type { UnsavedItem } from "../../../state/unsaved-work.ts";
 import { strings } from "../../../strings.ts";
 

@@ -2,12 +2,12 @@
  * The problems that the editor marks: those of the compiler, the errors that stopped a node in the run shown, and
  * warnings about likely mistakes. Pure.
  */
-import { toEditorText } from "../../../../shared/lab-editor/code-mirror-text.ts";
+import { toEditorText } from "../../../../application/lab-editor/text/code-mirror-text.ts";
+import type { ProgramApi } from "../../../../application/program-check/program-api.ts";
+import { findWarnings, mainPathsOf } from "../../../../application/program-check/warnings.ts";
 import type { SourceFiles } from "../../../../shared/program/attached-files.ts";
 import { findProblems, type ProgramProblem } from "../../../../shared/program/bundle.ts";
 import type { Program } from "../../../../shared/program/program.ts";
-import type { ProgramApi } from "../../../../shared/program-check/program-api.ts";
-import { findWarnings, mainPathsOf } from "../../../../shared/program-check/warnings.ts";
 import { strings } from "../../../strings.ts";
 import type { NodeError } from "./workbench-run.ts";
 

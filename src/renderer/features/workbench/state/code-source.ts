@@ -1,5 +1,5 @@
 /** Where the workbench's code is stored: a lesson's action log, or the files of a library lab. Types only. */
-import type { Level } from "../../../../shared/lesson/level.ts";
+import type { Level } from "../../../../application/lesson/level.ts";
 import type { SourceFiles } from "../../../../shared/program/attached-files.ts";
 import type { Store } from "../../../state/store.ts";
 

@@ -2,9 +2,10 @@
  * Connects the workbench's files, run and test: Save repeats the run, and a failed test replaces its scenario. No
  * rendering.
  */
+
+import type { ProgramApi } from "../../../../application/program-check/program-api.ts";
 import { scenarioLine } from "../../../../shared/command/command-grammar.ts";
 import { attachFiles, detachFiles, isSameFiles, type SourceFiles } from "../../../../shared/program/attached-files.ts";
-import type { ProgramApi } from "../../../../shared/program-check/program-api.ts";
 import { serviceNamesOf } from "../../../../shared/projection/program-nodes.ts";
 import { initialSpeed } from "../../../maths/speed-scale.ts";
 import type { RunView } from "../../../state/contract-types.ts";

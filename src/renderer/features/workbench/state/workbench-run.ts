@@ -3,7 +3,7 @@
  * recording. No rendering.
  */
 
-import { readEventPage } from "../../../../shared/contract/event-page.ts";
+import { readEventPage } from "../../../../application/contract/event-page.ts";
 import { decodeOrNull } from "../../../../shared/events/preview.ts";
 import type { SourceFiles } from "../../../../shared/program/attached-files.ts";
 import { type ProgramError, parseProgramError } from "../../../../shared/program/program-error.ts";

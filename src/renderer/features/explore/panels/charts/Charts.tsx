@@ -3,7 +3,7 @@
  * drawn by uPlot and has a table alternative.
  */
 import { type ReactElement, useMemo } from "react";
-import { clockText, tickLabel, tickStepsUs } from "../../../../../shared/drawing/time-scale.ts";
+import { clockText, tickLabel, tickStepsUs } from "../../../../../application/drawing/time-scale.ts";
 import { formatTime } from "../../../../../shared/projection/event-text.ts";
 import { LinePlot } from "../../../../drawing/LinePlot.tsx";
 import { useApp, useRun, useRunState } from "../../../../parts/context.ts";

@@ -1,5 +1,5 @@
 /** Turns a run's series into its charts, and gives the charts of several runs the same value axes. Pure. */
-import { shortDuration } from "../../../../../shared/drawing/time-scale.ts";
+import { shortDuration } from "../../../../../application/drawing/time-scale.ts";
 import { usPerSecond } from "../../../../../shared/units.ts";
 import type { LineChart } from "../../../../drawing/line-chart.ts";
 import type { SeriesView } from "../../../../state/contract-types.ts";

@@ -1,8 +1,8 @@
 /** The view "Differences": the set-up, commands and checks of two compared runs in a table, above their charts. */
 import { FastForward, Locate } from "lucide-react";
 import type { ReactElement, ReactNode } from "react";
+import { shortDuration } from "../../../../../application/drawing/time-scale.ts";
 import { checkStatusLabels } from "../../../../../shared/check/result.ts";
-import { shortDuration } from "../../../../../shared/drawing/time-scale.ts";
 import { turningPointTime } from "../../../../../shared/overview/turning-point-text.ts";
 import { useApp } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";

@@ -4,7 +4,7 @@
  */
 import { Play } from "lucide-react";
 import { type ReactElement, type ReactNode, useEffect, useState } from "react";
-import type { CallReply } from "../../../../../shared/contract/calls.ts";
+import type { CallReply } from "../../../../../application/contract/calls.ts";
 import { useApp, useRun } from "../../../../parts/context.ts";
 import { Markdown } from "../../../../parts/Markdown.tsx";
 import { Scroll } from "../../../../parts/Scroll.tsx";

@@ -1,7 +1,7 @@
 /** Fallback for a lab without a guide: lists its lessons, and its variants with the check that each fails. */
 import { ArrowRight, Play } from "lucide-react";
 import type { ReactElement } from "react";
-import type { CallReply } from "../../../../../shared/contract/calls.ts";
+import type { CallReply } from "../../../../../application/contract/calls.ts";
 import { useApp, useRun } from "../../../../parts/context.ts";
 import { useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";

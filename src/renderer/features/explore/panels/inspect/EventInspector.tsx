@@ -2,7 +2,7 @@
 
 import { GitFork, Locate, StickyNote } from "lucide-react";
 import type { ReactElement } from "react";
-import type { PagedEvent } from "../../../../../shared/contract/event-page.ts";
+import type { PagedEvent } from "../../../../../application/contract/event-page.ts";
 import { decodeEventBody, formatTime } from "../../../../../shared/projection/event-text.ts";
 import { NameResolver } from "../../../../../shared/projection/named-fields.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";

@@ -3,7 +3,7 @@
  * sections are omitted.
  */
 import { type ReactElement, useEffect, useState } from "react";
-import { type PagedEvent, readEventPage } from "../../../../../shared/contract/event-page.ts";
+import { type PagedEvent, readEventPage } from "../../../../../application/contract/event-page.ts";
 import type { EventKind } from "../../../../../shared/events/event-schema.ts";
 import { decodeEventBody, eventText } from "../../../../../shared/projection/event-text.ts";
 import { useRun } from "../../../../parts/context.ts";

@@ -1,8 +1,8 @@
 /** Inspector for a message in flight: route, arrival time, actions and, once its send event is in the log, its body. */
 import { type ReactElement, useEffect, useState } from "react";
-import { type PagedEvent, readEventPage } from "../../../../../shared/contract/event-page.ts";
-import { isCopy, isLost } from "../../../../../shared/drawing/flights.ts";
-import { shortDuration } from "../../../../../shared/drawing/time-scale.ts";
+import { type PagedEvent, readEventPage } from "../../../../../application/contract/event-page.ts";
+import { isCopy, isLost } from "../../../../../application/drawing/flights.ts";
+import { shortDuration } from "../../../../../application/drawing/time-scale.ts";
 import { decodeEventBody, dropText, formatTime } from "../../../../../shared/projection/event-text.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";

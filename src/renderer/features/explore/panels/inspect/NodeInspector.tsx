@@ -1,10 +1,10 @@
 /** Inspector for a node: memory and drives with changes marked, timers, inbox and thread. */
 
 import { type ReactElement, useEffect, useRef, useState } from "react";
+import { factorText } from "../../../../../application/drawing/band-amounts.ts";
+import { nodeStateOf } from "../../../../../application/drawing/node-state.ts";
+import { clockText, shortDuration } from "../../../../../application/drawing/time-scale.ts";
 import { describeFaults } from "../../../../../shared/command/fault-events.ts";
-import { factorText } from "../../../../../shared/drawing/band-amounts.ts";
-import { nodeStateOf } from "../../../../../shared/drawing/node-state.ts";
-import { clockText, shortDuration } from "../../../../../shared/drawing/time-scale.ts";
 import { messageLabel } from "../../../../../shared/events/program-messages.ts";
 import type { NodeView } from "../../../../../shared/events/snapshot.ts";
 import { turningPointTime } from "../../../../../shared/overview/turning-point-text.ts";

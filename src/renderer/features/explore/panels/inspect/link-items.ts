@@ -1,7 +1,7 @@
 /** The properties of a link direction as the inspector lists them: the current values, and those of the lab. Pure. */
 
+import { shortDuration } from "../../../../../application/drawing/time-scale.ts";
 import { percentText } from "../../../../../shared/command/wording.ts";
-import { shortDuration } from "../../../../../shared/drawing/time-scale.ts";
 import type { LinkSide, LinkView } from "../../../../../shared/events/snapshot.ts";
 import type { JitterModel, LinkModel, LinkPlan } from "../../../../../shared/plan/plan.ts";
 import { currentLinkModel } from "../../../../../shared/projection/network-state.ts";

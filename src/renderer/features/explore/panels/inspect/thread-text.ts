@@ -1,6 +1,6 @@
 /** Describes the real thread of a node, or says why it has none. Pure. */
 
-import { shortDuration } from "../../../../../shared/drawing/time-scale.ts";
+import { shortDuration } from "../../../../../application/drawing/time-scale.ts";
 import type { RingUsage, ThreadUsage } from "../../../../../shared/thread-usage.ts";
 import { strings } from "../../../../strings.ts";
 import type { RunState } from "../../state/run-state.ts";

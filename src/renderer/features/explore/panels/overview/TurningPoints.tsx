@@ -1,7 +1,7 @@
 /** "What happened?": the turning points up to the displayed time and, in the past of a run, the later ones. */
 import { CircleCheck, Dot, type LucideIcon, TriangleAlert, Wrench, Zap } from "lucide-react";
 import { type ReactElement, useEffect, useMemo, useState } from "react";
-import { shortDuration } from "../../../../../shared/drawing/time-scale.ts";
+import { shortDuration } from "../../../../../application/drawing/time-scale.ts";
 import type { Cause, TurningPoint, TurningPointTone } from "../../../../../shared/overview/turning-point.ts";
 import { turningPointTime } from "../../../../../shared/overview/turning-point-text.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";

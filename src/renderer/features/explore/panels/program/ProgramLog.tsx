@@ -3,8 +3,8 @@
  * its parent.
  */
 import { type ReactElement, useEffect, useMemo, useRef, useState } from "react";
+import { type PagedEvent, readEventPage } from "../../../../../application/contract/event-page.ts";
 import { timeText } from "../../../../../shared/command/wording.ts";
-import { type PagedEvent, readEventPage } from "../../../../../shared/contract/event-page.ts";
 import { decodeOrNull } from "../../../../../shared/events/preview.ts";
 import { eventText } from "../../../../../shared/projection/event-text.ts";
 import { runsOnlyModules } from "../../../../../shared/projection/program-nodes.ts";

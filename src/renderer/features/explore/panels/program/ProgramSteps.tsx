@@ -1,8 +1,8 @@
 /** Steps through the programs of the run in `RunContext`. Fills its parent, from about 480 by 250 pixels. */
 import { ChevronLeft, ChevronRight, LoaderCircle } from "lucide-react";
 import { type KeyboardEvent, type ReactElement, type ReactNode, useRef } from "react";
+import type { StepReply } from "../../../../../application/contract/step-views.ts";
 import { timeText } from "../../../../../shared/command/wording.ts";
-import type { StepReply } from "../../../../../shared/contract/step-views.ts";
 import { runsModule } from "../../../../../shared/projection/program-nodes.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";

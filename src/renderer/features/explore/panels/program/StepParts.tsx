@@ -1,7 +1,7 @@
 /** The three parts of a step: what came in, how the state changed, and what went out. */
 import { CornerDownRight, CornerLeftUp, X } from "lucide-react";
 import type { ReactElement } from "react";
-import type { StepCause, StepMessage, StepReply, StepView } from "../../../../../shared/contract/step-views.ts";
+import type { StepCause, StepMessage, StepReply, StepView } from "../../../../../application/contract/step-views.ts";
 import { dropText } from "../../../../../shared/projection/event-text.ts";
 import { useRun } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";

@@ -1,6 +1,6 @@
 /** Table of nodes with their state, load and incoming message rate. */
 import { memo, type ReactElement } from "react";
-import { nodeStateOf } from "../../../../../shared/drawing/node-state.ts";
+import { nodeStateOf } from "../../../../../application/drawing/node-state.ts";
 import type { NodeView } from "../../../../../shared/events/snapshot.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";

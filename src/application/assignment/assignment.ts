@@ -1,0 +1,149 @@
+/**
+ * Schemas of an assignment's two JSON files: the students' file, without answers, and the teacher's answer key. An
+ * assignment has one "part" per lesson. A part has one "case" per set of numbers that students can get; a case is the
+ * lesson with those numbers filled in. See docs/teachers/assignments.md. Pure.
+ */
+
+import { exceededJsonLimit } from "../../shared/encoding/json-limits.ts";
+import { type Infer, list, text, z } from "../../shared/encoding/schema.ts";
+import { QuorateError } from "../../shared/errors.ts";
+import { programBlocksOf, usesPrograms } from "../lesson/exercise.ts";
+import { type Lesson, lesson } from "../lesson/lesson.ts";
+
+export const assignmentLimits = {
+	parts: 20,
+	cases: 50,
+	seeds: 1_000,
+	fileBytes: 33_554_432,
+	fileValues: 1_000_000,
+	titleChars: 200,
+	pointsMax: 100,
+} as const;
+
+/**
+ * Version 2 adds optional fields to lessons: `turnUs`, `recap` and `labs`. Version 3 adds `program` blocks, program
+ * files in `labs`, and the key's `firstTestSeed`. Version 4 adds the `deadEnds` of tasks. Version 5 adds the `levels`
+ * of `program` blocks.
+ */
+const assignmentVersion = 5;
+
+const hasDeadEnds = ({ steps }: Lesson): boolean =>
+	steps.some(({ blocks }) => blocks.some((block) => "deadEnds" in block));
+
+const hasLevels = ({ steps }: Lesson): boolean => programBlocksOf(steps).some(({ levels }) => levels !== undefined);
+
+/** The lowest version that can hold these lessons, so that earlier releases can open as many assignments as possible. */
+export function requiredVersion(lessons: readonly Lesson[]): 2 | 3 | 4 | 5 {
+	if (lessons.some(hasLevels)) return 5;
+	if (lessons.some(hasDeadEnds)) return 4;
+	return lessons.some(usesPrograms) ? 3 : 2;
+}
+
+export const assignmentId = z.string().regex(/^[0-9a-f]{16}$/);
+const seed = z.int().min(0);
+const title = z.string().min(1).max(assignmentLimits.titleChars);
+const programVersion = text(64);
+
+/** One case, and the random seeds for which the lesson's statements about its runs were verified. */
+const assignedCase = z.strictObject({ lesson, seeds: list(seed, assignmentLimits.seeds).min(1) });
+
+const assignmentSchema = z.strictObject({
+	format: z.literal("quorate-assignment"),
+	version: z.literal([1, 2, 3, 4, assignmentVersion]),
+	id: assignmentId,
+	title,
+	/** The version of Quorate that created the file. */
+	quorate: programVersion,
+	parts: list(z.strictObject({ cases: list(assignedCase, assignmentLimits.cases).min(1) }), assignmentLimits.parts).min(
+		1,
+	),
+});
+export type Assignment = Infer<typeof assignmentSchema>;
+
+const answerKeySchema = z.strictObject({
+	format: z.literal("quorate-key"),
+	version: z.literal([1, 2, 3, 4, assignmentVersion]),
+	assignment: assignmentSchema,
+	parts: list(
+		z.strictObject({
+			/** True for a built-in lesson, whose answers are public. */
+			isOpen: z.boolean(),
+			/** The cases of the corresponding part of `assignment`, with their answers. */
+			cases: list(lesson, assignmentLimits.cases).min(1),
+		}),
+		assignmentLimits.parts,
+	).min(1),
+	/** By `lesson/question`; missing entries get `defaultPoints`. */
+	points: z.record(text(200), z.number().min(0).max(assignmentLimits.pointsMax)),
+	/** Programs are marked with consecutive seeds from this secret one. Present if a lesson has a `program` block. */
+	firstTestSeed: seed.optional(),
+});
+export type AssignmentKey = Infer<typeof answerKeySchema>;
+
+const formatDescriptions = {
+	"quorate-assignment": "an assignment for students",
+	"quorate-key": "the key of an assignment",
+} as const;
+
+interface ReadOptions<Schema extends z.ZodType> {
+	readonly format: keyof typeof formatDescriptions;
+	readonly schema: Schema;
+	/** For messages. */
+	readonly fileName: string;
+}
+
+function parseFile<Schema extends z.ZodType>(
+	json: string,
+	{ format, schema, fileName }: ReadOptions<Schema>,
+): Infer<Schema> {
+	const exceededLimit = exceededJsonLimit(json, assignmentLimits.fileValues);
+	if (exceededLimit !== null) throw new QuorateError("usage", `${fileName} ${exceededLimit}`);
+	const value = tryParseJson(json);
+	if (value === undefined && json.includes(format)) throw damagedError(fileName, "it is incomplete, or not valid JSON");
+	const { format: actualFormat, version } = (typeof value === "object" && value !== null ? value : {}) as {
+		readonly format?: unknown;
+		readonly version?: unknown;
+	};
+	if (actualFormat !== format) {
+		const description =
+			typeof actualFormat === "string" && Object.hasOwn(formatDescriptions, actualFormat)
+				? `${fileName} is ${formatDescriptions[actualFormat as keyof typeof formatDescriptions]}`
+				: `${fileName} is another file`;
+		throw new QuorateError("usage", `${description}; expected ${formatDescriptions[format]}`);
+	}
+	if (typeof version === "number" && version > assignmentVersion)
+		throw new QuorateError("usage", `${fileName} was made with a newer version of Quorate`, {
+			advice: "Open it with that version.",
+		});
+	try {
+		const result = schema.safeParse(value);
+		if (result.success) return result.data as Infer<Schema>;
+		const [issue] = result.error.issues;
+		throw damagedError(fileName, `${issue?.message ?? "unreadable"} at ${issue?.path.join(".") ?? ""}`);
+	} catch (error) {
+		// The validator overflows the stack when it has collected very many issues.
+		throw error instanceof RangeError ? damagedError(fileName, "many of its values are not valid") : error;
+	}
+}
+
+function damagedError(fileName: string, issue: string): QuorateError {
+	return new QuorateError("usage", `${fileName} is damaged: ${issue}`, {
+		advice: "Use the file as Quorate has saved it.",
+	});
+}
+
+function tryParseJson(json: string): unknown {
+	try {
+		return JSON.parse(json.replace(/^\ufeff/, ""));
+	} catch {
+		return undefined;
+	}
+}
+
+/** @throws QuorateError `usage` */
+export const readAssignment = (json: string, fileName: string): Assignment =>
+	parseFile(json, { format: "quorate-assignment", schema: assignmentSchema, fileName });
+
+/** @throws QuorateError `usage` */
+export const readKey = (json: string, fileName: string): AssignmentKey =>
+	parseFile(json, { format: "quorate-key", schema: answerKeySchema, fileName });

@@ -1,0 +1,187 @@
+/**
+ * Marks one answer: computes its credit (the fraction that is correct) and converts that to points. Free-text (`write`)
+ * answers are left to the teacher. A `RunPoint` is unrelated to points: it is the simulation run and time that an
+ * answer refers to. Pure.
+ */
+import { required } from "../../shared/errors.ts";
+import type { AnswerInput } from "../lesson/action-log.ts";
+import type { Level } from "../lesson/level.ts";
+import { checkAnswer, expectedNumber, type Verdict } from "../lesson/marking.ts";
+import { fillPlaceholdersAt, type RunPoint, type Simulated } from "../lesson/simulation.ts";
+import { formatNumberWithUnit } from "../lesson/typed-number.ts";
+import { answerText, renderQuestionAndAnswer, type StudentAnswer } from "./answers.ts";
+import { levelPoints } from "./level-credit.ts";
+import type { GradableBlock } from "./questions.ts";
+
+/** `none`: unanswered. `toMark`: the teacher has to mark the answer. */
+export const markStates = ["right", "partly", "wrong", "none", "toMark"] as const;
+export type MarkState = (typeof markStates)[number];
+
+export interface QuestionMark {
+	readonly lesson: string;
+	readonly question: string;
+	readonly kind: GradableBlock["kind"];
+	/** The question text. Markdown, like `answer` and `expected`. */
+	readonly asked: string;
+	readonly answer: string;
+	readonly expected: string;
+	/** Marking criteria for a free-text answer. */
+	readonly criteria: readonly string[];
+	readonly state: MarkState;
+	/** Null if the teacher has to mark the answer. */
+	readonly points: number | null;
+	readonly pointsMax: number;
+	/** Index of the recorded run, in the student's file, that the question is about; null if there is none. */
+	readonly run: number | null;
+	readonly branch: number;
+	readonly atUs: number;
+	/** For a program, once it is tested with the key's seeds. */
+	readonly test?: ProgramTest | undefined;
+}
+
+/** The outcome of one test of a student's program. The texts are plain, and can contain text that it produced. */
+export interface TestOutcome {
+	readonly summary: string;
+	readonly explanation: string;
+	/** The seed and the shrunk faults, as scenario lines, of a run in which a check failed. */
+	readonly failure: { readonly seed: number; readonly commands: readonly string[] } | null;
+	/** A line for each fault that the failure needs, the scenario's included, and notes on them. */
+	readonly cause?: { readonly faults: readonly string[]; readonly notes: readonly string[] } | undefined;
+}
+
+export interface MarkedLevel extends TestOutcome, Pick<Level, "id" | "title" | "weight"> {
+	readonly isPassed: boolean;
+}
+
+/** The outcome of the full test. */
+export interface ProgramTest extends TestOutcome {
+	/** Absent if the exercise has none, or the test did not finish. The last level is the full test. */
+	readonly levels?: readonly MarkedLevel[] | undefined;
+}
+
+export const defaultPoints = 2;
+
+function programPoints({ state, test }: QuestionMark, pointsMax: number): number | null {
+	switch (state) {
+		case "right":
+			return pointsMax;
+		case "partly":
+			return levelPoints(required(test?.levels, "the levels of a partly right program"), pointsMax);
+		case "wrong":
+		case "none":
+			return 0;
+		case "toMark":
+			return null;
+	}
+}
+
+/** Computes the points of a program for another maximum, without a new test. Its state does not depend on that. */
+export function withProgramPointsMax(mark: QuestionMark, pointsMax: number): QuestionMark {
+	return { ...mark, pointsMax, points: programPoints(mark, pointsMax) };
+}
+
+const verdictToCredit = (verdict: Verdict | null): number | undefined =>
+	verdict === null || "problem" in verdict ? undefined : Number(verdict.isRight);
+
+/** Credit for an answer, from 0 to 1; undefined if the teacher has to decide. */
+function* computeCredit(
+	question: GradableBlock,
+	{ question: displayedQuestion, point, verdict }: StudentAnswer,
+	answer: AnswerInput,
+): Simulated<number | undefined> {
+	switch (question.kind) {
+		case "choice": {
+			const correctOptionCount = question.options.filter(({ isRight }) => isRight).length;
+			const chosen = new Set(answer.chosen);
+			const correctChosenCount = [...chosen].filter((option) => question.options[option]?.isRight === true).length;
+			// A corrected answer key can accept several options of a single-choice question.
+			if (!question.severalRight) return chosen.size === 1 ? correctChosenCount : 0;
+			return Math.max(0, correctChosenCount - (chosen.size - correctChosenCount)) / Math.max(1, correctOptionCount);
+		}
+		case "number":
+		case "select":
+			return verdictToCredit(yield* checkAnswer(question, answer, point));
+		case "order": {
+			const items =
+				displayedQuestion.kind === "order" ? answer.chosen.map((item) => displayedQuestion.items[item]) : [];
+			const { items: correctOrder } = question;
+			if (correctOrder.every((item, index) => items[index] === item)) return 1;
+			return (
+				correctOrder.slice(1).filter((item, index) => items.indexOf(item) === items.indexOf(correctOrder[index]) + 1)
+					.length / correctOrder.length
+			);
+		}
+		case "write":
+			return undefined;
+		case "program":
+			// Tested afterwards, once for all students with the same code.
+			return undefined;
+		case "task":
+		case "try":
+			return verdictToCredit(verdict);
+	}
+}
+
+/** Rounds down to half points. Only a fully correct answer gets the maximum. */
+function creditToPoints(credit: number, pointsMax: number): number {
+	return credit === 1 ? pointsMax : Math.min(Math.floor(credit * pointsMax * 2) / 2, Math.max(0, pointsMax - 0.5));
+}
+
+function* formatExpectedAnswer(question: GradableBlock, point: RunPoint | null): Simulated<string> {
+	switch (question.kind) {
+		case "choice":
+			return question.options.flatMap(({ text, isRight }) => (isRight ? [text] : [])).join("\n\n");
+		case "number": {
+			const expected = yield* expectedNumber(question, point);
+			return expected === null ? "…" : formatNumberWithUnit(expected);
+		}
+		case "order":
+			return answerText({ question, input: { chosen: [...question.items.keys()], text: "" } });
+		case "write":
+			return question.model;
+		case "select":
+			return question.condition;
+		case "task":
+			return question.solution.join("; ");
+		case "try":
+			return `${question.solution} ${question.unit}`.trim();
+		case "program":
+			return "";
+	}
+}
+
+/** @param question the version from the answer key, with its solution */
+export function* markAnswer(
+	question: GradableBlock,
+	studentAnswer: StudentAnswer,
+	pointsMax: number,
+): Simulated<Omit<QuestionMark, "lesson" | "run" | "branch">> {
+	const { input, point, before } = studentAnswer;
+	const credit = input === null ? 0 : yield* computeCredit(question, studentAnswer, input);
+	const state: MarkState =
+		input === null
+			? "none"
+			: credit === undefined
+				? "toMark"
+				: credit === 1
+					? "right"
+					: credit === 0
+						? "wrong"
+						: "partly";
+	const rendered = yield* renderQuestionAndAnswer(studentAnswer);
+	const criteria: string[] = [];
+	for (const criterion of question.kind === "write" ? question.criteria : [])
+		criteria.push(yield* fillPlaceholdersAt(criterion, before));
+	return {
+		question: question.id,
+		kind: question.kind,
+		asked: rendered.question,
+		answer: rendered.answer,
+		expected: yield* fillPlaceholdersAt(yield* formatExpectedAnswer(question, point), before),
+		criteria,
+		state,
+		points: credit === undefined ? null : creditToPoints(credit, pointsMax),
+		pointsMax,
+		atUs: point?.atUs ?? 0,
+	};
+}

@@ -1,0 +1,51 @@
+/** Adds up what a search has tried. Pure. */
+
+import { type FaultKind, faultKinds, scheduledFaultLine } from "../../shared/search/fault-kinds.ts";
+import type { SearchTried, SeedResult } from "../../shared/search/search-spec.ts";
+import { formatThousands } from "../../shared/units.ts";
+
+export const nothingTried: SearchTried = {
+	seeds: 0,
+	runs: 0,
+	faults: [],
+	undecidedRuns: 0,
+	neverDecided: [],
+	overLimit: 0,
+	errors: 0,
+	firstProblem: "",
+};
+
+export const eventLimitReason = (eventsMax: number): string => `It has more than ${formatThousands(eventsMax)} events`;
+
+/** Sums the counts of each kind, in the order of `faultKinds`. */
+export function sumByKind(
+	counts: readonly { readonly kind: FaultKind | null; readonly count: number }[],
+): SearchTried["faults"] {
+	return faultKinds
+		.map((kind) => ({ kind, count: counts.reduce((sum, entry) => sum + (entry.kind === kind ? entry.count : 0), 0) }))
+		.filter(({ count }) => count > 0);
+}
+
+export function addSeed(tried: SearchTried, result: SeedResult, seed: number): SearchTried {
+	const seeds = tried.seeds + 1;
+	if (result.status !== "finished") {
+		const counter = result.status === "error" ? "errors" : "overLimit";
+		const commands = result.faults && { overLimitCommands: result.faults.map(scheduledFaultLine) };
+		return {
+			...tried,
+			...commands,
+			seeds,
+			[counter]: tried[counter] + 1,
+			firstProblem: tried.firstProblem || `seed ${seed}: ${result.reason}`,
+		};
+	}
+	return {
+		...tried,
+		seeds,
+		runs: tried.runs + result.runs,
+		faults: sumByKind([...tried.faults, ...result.faults]),
+		undecidedRuns: tried.undecidedRuns + result.undecidedRuns,
+		neverDecided:
+			tried.runs === 0 ? result.undecided : tried.neverDecided.filter((id) => result.undecided.includes(id)),
+	};
+}

@@ -1,0 +1,100 @@
+/** Tells a student the outcome of a test. Pure. */
+import { programErrorsCheck } from "../../shared/check/check.ts";
+import type { SearchFailure, SearchResult, SearchSpec } from "../../shared/search/search-spec.ts";
+import { formatThousands } from "../../shared/units.ts";
+import { causeLines, causeNotes, failureHeadline } from "./cause-text.ts";
+import { eventLimitReason } from "./search-tally.ts";
+import { describeSurvivedFaults } from "./survived-faults.ts";
+
+export interface TestVerdict {
+	/** Only `passed` counts. `incomplete` (cancelled, or a bug in Quorate) says nothing about the program. */
+	readonly status: "passed" | "failed" | "overLimit" | "undecided" | "incomplete";
+	/** One sentence. */
+	readonly summary: string;
+	/** What happened, with nodes, values and times; for a pass, the faults that occurred. May be empty. */
+	readonly explanation: string;
+	/** The seed that failed or did not finish. */
+	readonly seed: number | null;
+	/** Scenario lines that repeat the failure with this seed. */
+	readonly commands: readonly string[];
+	/** For a failure in a run: a line for each fault that it needs, the scenario's included, and notes on them. */
+	readonly cause?: { readonly faults: readonly string[]; readonly notes: readonly string[] };
+}
+
+const withFullStop = (text: string): string => (/[.!?]$/.test(text) ? text : `${text}.`);
+
+/** `1,532 faults`. `formatCount` cannot group digits, because its text is part of events, and so of digests. */
+function formatGroupedCount(count: number, noun: string): string {
+	return `${formatThousands(count)} ${noun}${count === 1 ? "" : "s"}`;
+}
+
+function failureVerdict(failure: SearchFailure): TestVerdict {
+	const { seed, commands, check, shows, expression, observed, evidence } = failure;
+	const when = failureHeadline(failure);
+	const cause = { faults: causeLines(failure), notes: causeNotes(failure) };
+	const failed = { status: "failed", seed, commands, cause } as const;
+	if (check === programErrorsCheck.id)
+		return {
+			...failed,
+			summary: `${when}: the program has an error.`,
+			explanation: withFullStop(evidence ?? observed),
+		};
+	// An invariant describes its own violation. Other checks observe only a value.
+	const details = /^\s*holds\b/i.test(expression)
+		? [observed]
+		: [`Observed ${observed}, expected ${expression}`, evidence ?? []].flat();
+	return {
+		...failed,
+		summary: `${when}. Failed check: ${withFullStop(shows || check)}`,
+		explanation: details.map(withFullStop).join(" "),
+	};
+}
+
+function unfinishedVerdict({ tried }: SearchResult, { firstSeed, testEventsMax = 0 }: SearchSpec): TestVerdict {
+	// A test ends at the first seed that does not finish.
+	const seed = firstSeed + tried.seeds - 1;
+	const reason = tried.firstProblem.replace(/^seed \d+: /, "");
+	const unfinished = { seed, commands: [], explanation: withFullStop(reason) };
+	if (tried.errors > 0)
+		return {
+			...unfinished,
+			status: "incomplete",
+			summary: `Seed ${seed} could not be run. That is not the program's fault.`,
+		};
+	if (reason !== eventLimitReason(testEventsMax))
+		return { ...unfinished, status: "overLimit", summary: `Seed ${seed} did not finish.` };
+	return {
+		...unfinished,
+		status: "overLimit",
+		summary: `Seed ${seed} was stopped after ${formatThousands(testEventsMax)} events.`,
+		explanation:
+			"The program does too much. Look for messages that nodes pass around forever, retries without a pause, and very short timers.",
+	};
+}
+
+/** A test passes only if every seed finished, and every check of the lab was decided and passed in every run. */
+export function testVerdict(result: SearchResult, spec: SearchSpec): TestVerdict {
+	const { status, failure, tried } = result;
+	const withoutSeed = { explanation: "", seed: null, commands: [] };
+	if (failure !== null) return failureVerdict(failure);
+	if (tried.overLimit + tried.errors > 0) return unfinishedVerdict(result, spec);
+	if (status !== "notFound" || tried.seeds < spec.seeds)
+		return {
+			...withoutSeed,
+			status: "incomplete",
+			summary: `The test stopped after ${formatThousands(tried.seeds)} of ${formatGroupedCount(spec.seeds, "seed")}.`,
+		};
+	if (tried.undecidedRuns > 0) {
+		const summary = `A check was not decided in ${formatThousands(tried.undecidedRuns)} of ${formatGroupedCount(tried.runs, "run")}.`;
+		const names = tried.neverDecided.length === 0 ? "" : `Never decided: ${tried.neverDecided.join(", ")}. `;
+		return {
+			...withoutSeed,
+			status: "undecided",
+			summary,
+			explanation: `${names}A check needs something to judge, such as an answered request.`,
+		};
+	}
+	const faults = tried.faults.reduce((sum, { count }) => sum + count, 0);
+	const summary = `Passed ${formatGroupedCount(tried.seeds, "seed")}: ${formatGroupedCount(tried.runs, "run")} with ${formatGroupedCount(faults, "fault")}.`;
+	return { ...withoutSeed, status: "passed", summary, explanation: describeSurvivedFaults(result) };
+}

@@ -1,0 +1,172 @@
+/** Schemas of the calls for creating, handing in and marking assignments. Pure. */
+
+import { bytes, count, emptyObject, list, sessionId, text, ticket, uploadId, z } from "../../shared/encoding/schema.ts";
+import { assignmentId, assignmentLimits } from "../assignment/assignment.ts";
+import { handInHeader } from "../assignment/hand-in.ts";
+import { actionLog } from "../lesson/action-log.ts";
+import { lesson, lessonLimits } from "../lesson/lesson.ts";
+import { gradebookNames } from "../marking/gradebooks.ts";
+import { correctableQuestion, keyCorrection } from "../marking/key-correction.ts";
+import { decision, markEdit, markingLimits, markingRecords, totalChange } from "../marking/records.ts";
+import { similarityReport } from "../marking/similarity/report.ts";
+
+const fileName = text(255);
+const generatedFile = z.strictObject({ ticket, name: fileName, bytes: count });
+const fileText = text(assignmentLimits.fileBytes);
+const messages = z.array(z.string());
+const openedMarking = z.strictObject({
+	assignment: assignmentId,
+	title: text(200),
+	records: markingRecords,
+	questions: z.array(correctableQuestion),
+	isCorrected: z.boolean(),
+	changes: z.array(totalChange),
+	warnings: messages,
+	/** False if `marking.run` has work: new files, a new key, or failures to retry. */
+	isComplete: z.boolean(),
+});
+/**
+ * Shipped or library lessons by id (`text` is null), or the teacher's own files with their lab and program files. Empty
+ * `questions` selects all.
+ */
+const lessonsToAssign = list(
+	z.strictObject({
+		lesson: text(63),
+		text: text(65_536).nullable(),
+		labFiles: z.record(fileName, text(lessonLimits.fileChars)).optional(),
+		questions: list(text(63), 200),
+	}),
+	assignmentLimits.parts,
+);
+/** Path of a hand-in relative to the selected folder: `group-07/Week 3 - Ada.quorate`. */
+const handInPath = z
+	.string()
+	.min(1)
+	.max(1_024)
+	.refine(
+		(value) => value.split("/").every((part) => !/^\.*$/.test(part) && !/[\\\0]/.test(part)),
+		"is no path within a folder",
+	);
+
+export const assignmentCalls = {
+	/**
+	 * Creates the file that a student hands in. `missingSessions` counts the sessions explored from these lessons that
+	 * are not in this library.
+	 */
+	"assignments.handIn": {
+		request: z.strictObject({
+			header: handInHeader.omit({ quorate: true }),
+			lessons: list(z.strictObject({ lesson, seed: z.int().min(0), log: actionLog }), assignmentLimits.parts),
+		}),
+		reply: z.strictObject({ file: generatedFile, missingSessions: count }),
+	},
+	/** Lists the marked questions of these lessons. */
+	"assignments.questions": {
+		request: z.strictObject({ lessons: lessonsToAssign }),
+		reply: z.strictObject({
+			lessons: list(
+				z.strictObject({
+					lesson: text(63),
+					title: text(200),
+					questions: list(z.strictObject({ question: text(63), text: text(20_000) }), 200),
+				}),
+				assignmentLimits.parts,
+			),
+		}),
+	},
+	/** Creates the assignment and its key. Testing seeds is slow, so `assignmentProgress` pushes report progress. */
+	"assignments.make": {
+		request: z.strictObject({
+			title: z.string().min(1).max(200),
+			lessons: lessonsToAssign,
+			seeds: z.int().min(1).max(assignmentLimits.seeds),
+			points: z.record(text(200), z.number().min(0).max(assignmentLimits.pointsMax)),
+		}),
+		reply: z.strictObject({ assignment: generatedFile, key: generatedFile }),
+	},
+	/**
+	 * Opens an assignment for marking with the text of its key file, and restores the hand-ins that were added earlier.
+	 */
+	"marking.open": { request: z.strictObject({ key: fileText }), reply: openedMarking },
+	/** Assignments whose keys were opened on this computer, most recent first. */
+	"marking.list": {
+		request: emptyObject,
+		reply: z.strictObject({
+			assignments: list(z.strictObject({ assignment: assignmentId, title: text(200) }), 10_000),
+		}),
+	},
+	/** Reopens an assignment from `marking.list`. */
+	"marking.continue": { request: z.strictObject({ assignment: assignmentId }), reply: openedMarking },
+	/** Adds an uploaded file to the hand-ins. `download` is a random id, shared by the files that were opened together. */
+	"marking.add": {
+		request: z.strictObject({ assignment: assignmentId, upload: uploadId, path: handInPath, download: text(64) }),
+		reply: emptyObject,
+	},
+	/** Marks new hand-ins; `assignmentProgress` pushes report progress. */
+	"marking.run": { request: z.strictObject({ assignment: assignmentId }), reply: openedMarking },
+	/** Stores the teacher's input in one transaction. The reply includes the input of other windows. */
+	"marking.save": {
+		request: z.strictObject({ assignment: assignmentId, changes: list(z.union([markEdit, decision]), 10_000) }),
+		reply: markingRecords.pick({ marks: true, decisions: true }).extend({ conflicts: messages }),
+	},
+	/** Replaces the roster with the students of a CSV or .xlsx file. `notes` say how the file was understood. */
+	"marking.roster": {
+		request: z.strictObject({
+			assignment: assignmentId,
+			table: z.union([fileText, bytes(markingLimits.windowFileBytes)]),
+		}),
+		reply: z.strictObject({ notes: messages }),
+	},
+	/** Corrects the stored key; null undoes the last correction. */
+	"marking.correct": {
+		request: z.strictObject({ assignment: assignmentId, correction: keyCorrection.nullable() }),
+		reply: emptyObject,
+	},
+	/**
+	 * Exports the table or gradebook. `fill` is a downloaded gradebook; if its grade column is ambiguous, the reply asks
+	 * for `column`.
+	 */
+	"marking.table": {
+		request: z.strictObject({
+			assignment: assignmentId,
+			gradebook: z.enum(gradebookNames),
+			fill: fileText.nullable(),
+			column: text(1_024).nullable(),
+			overwrite: z.boolean(),
+			withoutAnswers: z.boolean().optional(),
+		}),
+		reply: z.discriminatedUnion("kind", [
+			z.strictObject({ kind: z.literal("exported"), file: generatedFile, filled: count, warnings: messages }),
+			z.strictObject({ kind: z.literal("askColumn"), columns: messages }),
+		]),
+	},
+	/** An archive with a page for each student, the list of all files, or the current key. */
+	"marking.download": {
+		request: z.strictObject({
+			assignment: assignmentId,
+			kind: z.enum(["feedback", "feedbackWithoutAnswers", "reconciliation", "key"]),
+		}),
+		reply: z.strictObject({ file: generatedFile }),
+	},
+	/** Copies one run of a hand-in into the library as a session. */
+	"marking.importRun": {
+		request: z.strictObject({ assignment: assignmentId, hash: text(64), run: z.int().min(0).max(1_023) }),
+		reply: z.strictObject({ session: sessionId }),
+	},
+	/**
+	 * Repeats the run in which a hand-in's program failed, as a session in the library. `question` is `lesson/question`.
+	 */
+	"marking.failingRun": {
+		request: z.strictObject({
+			assignment: assignmentId,
+			hash: text(64),
+			question: text(200),
+			level: text(63).optional(),
+		}),
+		reply: z.strictObject({ session: sessionId }),
+	},
+	/** Compares the programs and written answers of the class, on a worker thread. Changes nothing. */
+	"marking.similarAnswers": { request: z.strictObject({ assignment: assignmentId }), reply: similarityReport },
+	/** Removes all hand-ins and marks of an assignment from this computer. */
+	"marking.remove": { request: z.strictObject({ assignment: assignmentId }), reply: emptyObject },
+} as const;

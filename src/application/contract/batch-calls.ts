@@ -1,0 +1,87 @@
+/**
+ * Calls for sweeps, searches and tests, together called batches. Each works on the lab of an open run, and runs as a
+ * job, which `jobs.cancel` stops. Pure.
+ */
+
+import { count, type Infer, index, jobId, list, runId, text, ticket, z } from "../../shared/encoding/schema.ts";
+import { faultKinds } from "../../shared/search/fault-kinds.ts";
+import { searchProgress, searchResult, searchSpec } from "../../shared/search/search-spec.ts";
+import { sweepLayout, sweepRow } from "../batch/sweep-row.ts";
+import { sweepSpec } from "../batch/sweep-spec.ts";
+import { jobView } from "./library-views.ts";
+import { runView, speed } from "./views.ts";
+
+export const sweepPageRowsMax = 1_000;
+
+/** A hash of the lab, the specification and the simulator. Batches with the same id have the same results. */
+const batchId = z.string().regex(/^[0-9a-f]{64}$/);
+/** The latest job that worked on a batch. It has no id if it ran before Quorate was last closed. */
+const batchJobView = jobView.pick({ state: true, error: true }).extend({ jobId: jobId.nullable() });
+export type BatchJobView = Infer<typeof batchJobView>;
+
+const batchFields = { batch: batchId, job: batchJobView, warnings: list(text(100_000), 1_000) };
+
+const sweepView = z.strictObject({ ...batchFields, spec: sweepSpec, layout: sweepLayout, rowCount: count });
+export type SweepView = Infer<typeof sweepView>;
+
+/** `result` is null until the search has found a failure or tried all seeds. */
+const searchView = z.strictObject({
+	...batchFields,
+	spec: searchSpec,
+	progress: searchProgress,
+	result: searchResult.nullable(),
+});
+export type SearchView = Infer<typeof searchView>;
+
+const startReply = z.strictObject({ batch: batchId });
+
+export const batchCalls = {
+	/** The same sweep again joins the running job, continues after the finished runs, or has its results at once. */
+	"sweeps.start": { request: z.strictObject({ runId, spec: sweepSpec }), reply: startReply },
+	/**
+	 * The latest sweep of the run's lab, with one page of rows. The page follows the `known` rows if they are of this
+	 * sweep.
+	 */
+	"sweeps.read": {
+		request: z.strictObject({ runId, known: z.strictObject({ batch: batchId, rowCount: count }).nullable() }),
+		reply: z.strictObject({ sweep: sweepView.nullable(), rows: list(sweepRow, sweepPageRowsMax) }),
+	},
+	/** Repeats one run of a sweep to its end, in a new session. */
+	"sweeps.open": { request: z.strictObject({ batch: batchId, index, speed }), reply: z.strictObject({ run: runView }) },
+	/** The CSV file of a finished sweep, for `files.save`. */
+	"sweeps.export": { request: z.strictObject({ batch: batchId }), reply: z.strictObject({ ticket }) },
+
+	/** The checks and kinds of faults that this search would use, with its defaults resolved. */
+	"searches.preview": {
+		request: z.strictObject({ runId, spec: searchSpec }),
+		reply: z.strictObject({
+			checks: list(z.strictObject({ id: text(1_024), shows: text(100_000) }), 10_000),
+			kinds: list(z.enum(faultKinds), faultKinds.length),
+		}),
+	},
+	/** Repeated like `sweeps.start`. */
+	"searches.start": { request: z.strictObject({ runId, spec: searchSpec }), reply: startReply },
+	/** The latest search of the run's lab. */
+	"searches.read": {
+		request: z.strictObject({ runId }),
+		reply: z.strictObject({ search: searchView.nullable() }),
+	},
+	/** Repeats the failure in a new session, and pauses just after the violation. */
+	"searches.open": { request: z.strictObject({ batch: batchId, speed }), reply: z.strictObject({ run: runView }) },
+
+	/**
+	 * The workbench's search. Its results are not saved, so the same test again joins the running job or starts from the
+	 * first seed.
+	 */
+	"tests.start": {
+		request: z.strictObject({ runId, spec: searchSpec }),
+		reply: z.strictObject({ test: searchView }),
+	},
+	/** Tests the lab of an earlier test, such as at a level of an exercise. Works after the run has been replaced. */
+	"tests.startAnother": {
+		request: z.strictObject({ batch: batchId, spec: searchSpec }),
+		reply: z.strictObject({ test: searchView }),
+	},
+	/** Works after the run has been replaced. */
+	"tests.read": { request: z.strictObject({ batch: batchId }), reply: z.strictObject({ test: searchView }) },
+} as const;

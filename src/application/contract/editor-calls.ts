@@ -1,0 +1,210 @@
+/** Calls of the lab editor: the service catalogue, checks, lab files and drafts. Pure. */
+
+import { count, emptyObject, type Infer, labId, list, runId, text, ticket, z } from "../../shared/encoding/schema.ts";
+import { serviceCategories } from "../../shared/lab/service-categories.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import type { SourceFiles } from "../../shared/program/attached-files.ts";
+import { findPathProblem, isWasmPath, programLimits } from "../../shared/program/source-path.ts";
+import { isWasmText } from "../../shared/program/wasm-text.ts";
+import { textEncodings } from "../../shared/text/text-decoding.ts";
+import { ownLabId } from "./own-lab-calls.ts";
+
+/** The compiler's limit for a lab file. */
+export const labCharsMax = 1_048_576;
+export const guideCharsMax = 1_048_576;
+export const labProblemsMax = 200;
+export const listedDraftsMax = 200;
+
+/** SHA-256 of a file's bytes. */
+const fileVersion = z.string().regex(/^[0-9a-f]{64}$/);
+/** Becomes part of a file name. Lower case only, because some file systems ignore case. */
+export const draftId = z.string().regex(/^[a-z0-9-]{8,64}$/);
+const trashId = z.string().regex(/^[a-z0-9][a-z0-9-]{0,62}\.[0-9a-f]{12}$/);
+
+const libraryPlace = z.strictObject({ kind: z.literal("library"), lab: labId });
+/** A file that was opened with `ownLabs.open` or through the host. */
+const filePlace = z.strictObject({ kind: z.literal("file"), own: ownLabId });
+const place = z.discriminatedUnion("kind", [libraryPlace, filePlace]);
+const labOrigin = z.discriminatedUnion("kind", [
+	libraryPlace,
+	filePlace,
+	/** A lab of `labs.list`, shipped or from the library. */
+	z.strictObject({ kind: z.literal("listed"), lab: labId }),
+	/** The lab stored with a run or an opened session. */
+	z.strictObject({ kind: z.literal("run"), runId }),
+]);
+
+const programPath = text(programLimits.pathChars).refine((path) => findPathProblem(path) === undefined);
+const programFileOf = (charsMax: number) =>
+	z
+		.strictObject({
+			path: programPath,
+			/** With line feeds only. For a WebAssembly module, a reference (program/module-references.ts). */
+			text: text(charsMax),
+			/** Of the file on disk that the text is based on, whatever its encoding and line ends. Null for a new file. */
+			version: fileVersion.nullable(),
+		})
+		.refine(({ path, text }) => !isWasmPath(path) || isWasmText(text));
+const sourceCharsMax = 2 * programLimits.chars + 2;
+const programFile = programFileOf(sourceCharsMax);
+export type ProgramFile = Infer<typeof programFile>;
+/** Leaves room for edited files that the lab no longer uses. */
+export const programFilesOf = (charsMax: number) => list(programFileOf(charsMax), 4 * programLimits.files);
+const programFiles = programFilesOf(sourceCharsMax);
+
+export const labDocument = z.strictObject({
+	/** The file's text with its own line ends, without a byte-order mark. It need not be a valid lab. */
+	text: text(labCharsMax),
+	/** Markdown, or empty. Saved only with a new lab. */
+	guide: text(guideCharsMax),
+	encoding: z.enum(textEncodings),
+	hasBom: z.boolean(),
+	/**
+	 * The file that Save replaces, and the version that the edits are based on. Null until the lab has a file of its own.
+	 */
+	base: z.strictObject({ place, version: fileVersion }).nullable(),
+	/** The program files that are not on disk beside the base in this form. Absent if there are none. */
+	files: programFiles.optional(),
+});
+export type LabDocument = Infer<typeof labDocument>;
+export type LabOrigin = Infer<typeof labOrigin>;
+
+/** A document for a text that comes from no file, such as a template. */
+export function newLabDocument(labText: string, guide = "", sources: SourceFiles = new Map()): LabDocument {
+	return withFiles({ text: labText, guide, encoding: "utf-8", hasBom: false, base: null }, toNewFiles(sources));
+}
+
+export const toNewFiles = (sources: SourceFiles): readonly ProgramFile[] =>
+	[...sources].map(([path, source]) => ({ path, text: source, version: null }));
+
+export function withFiles({ files: _, ...document }: LabDocument, files: readonly ProgramFile[]): LabDocument {
+	return files.length === 0 ? document : { ...document, files: [...files] };
+}
+
+const setting = z.looseObject({
+	key: z.string(),
+	label: z.string(),
+	help: z.string(),
+	type: z.looseObject({ kind: z.string() }),
+}) as unknown as z.ZodType<Setting>;
+const serviceView = z.strictObject({
+	name: text(63),
+	title: text(200),
+	category: z.enum(serviceCategories),
+	keywords: list(text(200), 100),
+	summary: text(4_096),
+	settings: list(setting, 1_000),
+	/** The message, fact and measurement names that checks may use. */
+	names: list(text(200), 10_000),
+	invariants: list(text(200), 1_000),
+	/** By invariant. */
+	invariantSentences: z.record(text(200), text(4_096)),
+});
+
+/** `LabProblem` of lab-editor/model.ts. */
+const labProblem = z.strictObject({
+	severity: z.enum(["error", "warning"]),
+	message: text(4_096),
+	from: count,
+	to: count,
+	line: count,
+	column: count,
+	variant: text(1_024),
+});
+
+const draftVersion = z.strictObject({ draft: draftId, version: fileVersion });
+
+export const editorCalls = {
+	"editor.services": { request: emptyObject, reply: z.strictObject({ services: list(serviceView, 1_000) }) },
+	/**
+	 * Errors first, then warnings. Cancel a check whose text is outdated. Programs come from `files`, or else from the
+	 * folder of `place`.
+	 */
+	"editor.check": {
+		request: z.strictObject({ text: text(labCharsMax), place: place.optional(), files: programFiles.optional() }),
+		reply: z.strictObject({
+			problems: list(labProblem, labProblemsMax),
+			/** Absent for a lab without programs. */
+			programs: z
+				.strictObject({
+					/** The files that the lab runs or imports. */
+					used: list(programPath, programLimits.files),
+					/** The programs that the lab names and that do not exist. */
+					missing: list(programPath, 1_000),
+					/** The disk's version of the used files and of the request's. */
+					saved: list(programFile, 5 * programLimits.files),
+				})
+				.optional(),
+		}),
+	},
+	/** Reads the current text, valid or not. */
+	"editor.read": { request: z.strictObject({ origin: labOrigin }), reply: z.strictObject({ document: labDocument }) },
+	/**
+	 * Replaces the document's base file, unless that has changed: `current` is then the file on disk, or null if it is
+	 * gone. To overwrite it, save again with the base of `current`. Writes the document's `files` too, unless one of them
+	 * has changed (`changedFiles`).
+	 *
+	 * With `newName` or without a base, adds a lab to the library instead. Its id derives from `newName`, which may be
+	 * any text, and differs from that of every other lab. A text that the encoding cannot hold is saved as UTF-8.
+	 */
+	"editor.save": {
+		request: z.strictObject({ document: labDocument, newName: text(1_024).nullable() }),
+		reply: z.discriminatedUnion("kind", [
+			z.strictObject({ kind: z.literal("saved"), document: labDocument, written: programFiles.optional() }),
+			z.strictObject({
+				kind: z.literal("conflict"),
+				current: labDocument.nullable(),
+				changedFiles: list(programPath, 1_000).optional(),
+			}),
+		]),
+	},
+	/** Prepares the lab's folder for another editor. @returns the absolute path of the program file */
+	"editor.locateProgram": {
+		request: z.strictObject({ place, path: programPath }),
+		reply: z.strictObject({ path: text(32_768) }),
+	},
+	/** A ticket for `files.save`: the lab file, or a ZIP archive if the document has `files`. */
+	"editor.export": {
+		request: z.strictObject({ document: labDocument, name: text(1_024) }),
+		reply: z.strictObject({ ticket }),
+	},
+	/** Moves a library lab to the library's trash. */
+	"editor.trash": { request: z.strictObject({ lab: labId }), reply: z.strictObject({ trashed: trashId }) },
+	/** Undoes `editor.trash`. The lab gets another id if its own was taken meanwhile. */
+	"editor.restore": { request: z.strictObject({ trashed: trashId }), reply: z.strictObject({ lab: labId }) },
+	/** The commands that users gave in a run and that took effect, as scenario lines such as `6.25s crash web-3`. */
+	"editor.scenario": {
+		request: z.strictObject({ runId }),
+		reply: z.strictObject({ lines: list(text(65_536), 100_000) }),
+	},
+
+	/** Newest first. */
+	"drafts.list": {
+		request: emptyObject,
+		reply: z.strictObject({
+			drafts: list(
+				draftVersion.extend({ title: text(200), changedMs: z.number(), lab: labId.nullable() }),
+				listedDraftsMax,
+			),
+		}),
+	},
+	"drafts.read": {
+		request: z.strictObject({ draft: draftId }),
+		reply: z.strictObject({ found: draftVersion.extend({ document: labDocument }).nullable() }),
+	},
+	/**
+	 * Replies when the draft is on disk. `version` is that of the last read or write, or null for a new draft. If another
+	 * window has written the draft since, both are kept, and the reply has a new id to continue with.
+	 */
+	"drafts.write": {
+		request: z.strictObject({
+			draft: draftId,
+			version: fileVersion.nullable(),
+			title: text(200),
+			document: labDocument,
+		}),
+		reply: draftVersion,
+	},
+	/** Does nothing if another window has written the draft since that version. */
+	"drafts.discard": { request: draftVersion, reply: emptyObject },
+} as const;

@@ -1,0 +1,284 @@
+/**
+ * Calls that query a run's log: event pages, causality, density, and the state at a given time. For a live run, a query
+ * sees all events up to the time of the call. Pure.
+ */
+
+import { bytes, count, index, list, nodeIndex, runId, text, timeUs, z } from "../../shared/encoding/schema.ts";
+import { controlMarks } from "../../shared/events/control-mark.ts";
+import { kind } from "../../shared/events/event-kind.ts";
+import { coneMessageSides, coneSides } from "../../shared/projection/causal-cone.ts";
+import { queryEntriesMax } from "../../shared/projection/latest-facts.ts";
+import { bandKinds } from "../drawing/bands.ts";
+import { eventPlace, stepJsonCharsMax, stepReply } from "./step-views.ts";
+import { turningPointList } from "./turning-point-views.ts";
+import {
+	arrowView,
+	eventPage,
+	factEntryView,
+	messageType,
+	nodesMax,
+	spanView,
+	stateView,
+	traceSummary,
+} from "./views.ts";
+
+export const manualCommandsMax = 100_000;
+
+/** Sort orders of `log.traces`. */
+export const traceOrders = ["latest", "slowest", "failed"] as const;
+
+/** Inclusive. */
+const range = { fromUs: timeUs, toUs: timeUs };
+export const nodeFilter = list(nodeIndex, nodesMax).nullable();
+export const kindFilter = list(kind, 256).nullable();
+
+const pageEventsMax = 2_000;
+const bucketsMax = 4_096;
+const pointsMax = 4_096;
+/** Maximum number of links in a plan. */
+const linksMax = 20_000;
+export const bandsMax = 400;
+
+const bandView = z.strictObject({
+	kind: z.enum(bandKinds),
+	node: z.int().min(-1),
+	link: z.int().min(-1),
+	direction: z.enum(["both", "forward", "backward"]),
+	detail: text(100),
+	groups: list(list(nodeIndex, nodesMax), nodesMax),
+	fromUs: timeUs,
+	toUs: timeUs.nullable(),
+	index,
+});
+
+export const logCalls = {
+	/**
+	 * A page of events, in reverse order if `backwards`. Bounds are inclusive; null is unbounded. `text` is a
+	 * case-insensitive substring of the event's description.
+	 */
+	"log.events": {
+		request: z.strictObject({
+			runId,
+			fromIndex: index.nullable(),
+			toIndex: index.nullable(),
+			fromUs: timeUs.nullable(),
+			toUs: timeUs.nullable(),
+			kinds: kindFilter,
+			nodes: nodeFilter,
+			text: text(200).nullable(),
+			limit: z.int().min(1).max(pageEventsMax),
+			backwards: z.boolean(),
+		}),
+		reply: eventPage,
+	},
+	/** One event and its immediate causal neighbours. */
+	"log.event": {
+		request: z.strictObject({ runId, index }),
+		reply: z.strictObject({
+			page: eventPage,
+			neighbours: list(
+				z.strictObject({
+					index,
+					atUs: timeUs,
+					/** Relation to the requested event. */
+					relation: z.enum(["before", "after", "sending", "delivery", "loss", "request", "reply", "command"]),
+					text: text(1_024),
+				}),
+				64,
+			),
+		}),
+	},
+	/**
+	 * The causal past and future of an event, nearest first, and the nodes, links and messages involved; see
+	 * projection/causal-cone.ts.
+	 */
+	"log.causality": {
+		request: z.strictObject({ runId, index, limit: z.int().min(1).max(20_000) }),
+		reply: z.strictObject({
+			past: list(index, 20_000),
+			future: list(index, 20_000),
+			nodes: list(z.strictObject({ node: nodeIndex, side: z.enum(coneSides) }), nodesMax),
+			links: list(z.strictObject({ link: index, side: z.enum(coneSides) }), linksMax),
+			messages: list(z.strictObject({ from: nodeIndex, sequence: z.int(), side: z.enum(coneMessageSides) }), 20_000),
+			nearest: z.strictObject({ past: list(nodeIndex, nodesMax), future: list(nodeIndex, nodesMax) }),
+			truncated: z.boolean(),
+		}),
+	},
+	/**
+	 * Event counts per node and time bucket. `counts` is a matrix of 32-bit integers with one row per node, in the
+	 * requested order.
+	 */
+	"log.density": {
+		request: z.strictObject({ runId, ...range, buckets: z.int().min(1).max(bucketsMax), nodes: nodeFilter }),
+		reply: z.strictObject({
+			fromUs: timeUs,
+			/** May be a fraction. */
+			bucketUs: z.number().min(0),
+			buckets: count,
+			nodes: list(nodeIndex, nodesMax),
+			counts: bytes(33_554_432),
+			/** Lost messages by their receiver, laid out like `counts`. */
+			lost: bytes(33_554_432),
+			/** Faults and commands, for markers; the most recent if there are too many. */
+			faults: list(
+				z.strictObject({
+					index,
+					atUs: timeUs,
+					kind,
+					node: z.int(),
+					mark: z.enum(controlMarks).nullable(),
+					text: text(1_024),
+				}),
+				1_000,
+			),
+			faultsOmitted: count,
+			/** Fault intervals that overlap the range (see drawing/bands.ts); the longest if there are too many. */
+			bands: list(bandView, bandsMax),
+			bandsOmitted: count,
+		}),
+	},
+	/** The account of the range in `points`, and that of the rest of the log in `later`. */
+	"log.turningPoints": {
+		request: z.strictObject({ runId, ...range }),
+		reply: z.strictObject({ points: turningPointList, later: turningPointList }),
+	},
+	/** Messages that were in flight at any time within the range. */
+	"log.messages": {
+		request: z.strictObject({ runId, ...range, nodes: nodeFilter, limit: z.int().min(1).max(5_000) }),
+		reply: z.strictObject({ messages: list(arrowView, 5_000), truncated: z.boolean() }),
+	},
+	/** The state after all events up to and including `atUs`. */
+	"log.view": { request: z.strictObject({ runId, atUs: timeUs }), reply: stateView },
+	/**
+	 * The fact table at `atUs`: the latest value per name, node and key, oldest first. Null means the end of the log, or
+	 * the present of a live run.
+	 */
+	"log.facts": {
+		request: z.strictObject({ runId, atUs: timeUs.nullable(), names: list(index, 256) }),
+		reply: z.strictObject({ atUs: timeUs, entries: list(factEntryView, queryEntriesMax), omitted: count }),
+	},
+	/**
+	 * The latest step of a program at `atUs`, on `node` or on any node, and the states of all programs. If `index` names
+	 * an event at that time, later events at the same time are ignored. The first call for a time repeats the run up to
+	 * it. With `messageType`, only the steps that receive or send such a message count.
+	 */
+	"log.step": {
+		request: z.strictObject({
+			runId,
+			atUs: timeUs,
+			index: index.nullable(),
+			node: nodeIndex.nullable(),
+			messageType: messageType.nullable().optional(),
+		}),
+		reply: stepReply,
+	},
+	/**
+	 * The nearest step before or after the step `from` that changes a program's state, or one `field` of it. `from` is
+	 * null before the first step.
+	 */
+	"log.stepChange": {
+		request: z.strictObject({
+			runId,
+			from: eventPlace.nullable(),
+			direction: z.enum(["previous", "next"]),
+			node: nodeIndex.nullable(),
+			messageType: messageType.nullable(),
+			field: text(stepJsonCharsMax).nullable(),
+		}),
+		reply: z.strictObject({ step: eventPlace.nullable(), stateProblem: stepReply.shape.stateProblem }),
+	},
+	"log.traces": {
+		/**
+		 * Selects requests that started in the range. `order` sorts them or restricts them to failed ones. Events after
+		 * `asOfUs` are ignored.
+		 */
+		request: z.strictObject({
+			runId,
+			...range,
+			order: z.enum(traceOrders),
+			limit: z.int().min(1).max(500),
+			asOfUs: timeUs.optional(),
+		}),
+		/** @property count total including omitted traces; a lower bound if `truncated` */
+		reply: z.strictObject({ traces: list(traceSummary, 500), count, truncated: z.boolean() }),
+	},
+	"log.spans": {
+		/** Events after `asOfUs` are ignored. */
+		request: z.strictObject({ runId, traceNode: z.int(), traceSequence: z.int(), asOfUs: timeUs.optional() }),
+		/** @property messages the trace's messages, in send order */
+		reply: z.strictObject({ spans: list(spanView, 2_000), messages: list(arrowView, 2_000), truncated: z.boolean() }),
+	},
+	/** The nodes involved in a request and the work that each did for it, up to `toUs`. */
+	"log.xray": {
+		request: z.strictObject({ runId, traceNode: z.int(), traceSequence: z.int(), ...range }),
+		reply: z.strictObject({
+			/** In order of first involvement. */
+			machines: list(
+				z.strictObject({
+					node: nodeIndex,
+					firstUs: timeUs,
+					lastUs: timeUs,
+					received: count,
+					sent: count,
+					/** CPU time. */
+					computeUs: count,
+					diskWrites: count,
+					diskSyncs: count,
+					diskReads: count,
+				}),
+				nodesMax,
+			),
+			hops: list(z.strictObject({ from: nodeIndex, to: nodeIndex, messages: count }), 2_000),
+			/** The scan hit its limit. */
+			truncated: z.boolean(),
+		}),
+	},
+	/** Time series for charts, with `points` samples each. NaN marks a sample without data. */
+	"log.series": {
+		request: z.strictObject({ runId, ...range, points: z.int().min(1).max(pointsMax), nodes: nodeFilter }),
+		reply: z.strictObject({
+			fromUs: timeUs,
+			stepUs: z.number().min(0),
+			points: count,
+			/** The end of the log. A sample that extends beyond it is incomplete. */
+			reachUs: timeUs,
+			nodes: list(nodeIndex, nodesMax),
+			/** 0..1 as 32-bit floats, one row per node. */
+			utilisation: bytes(33_554_432),
+			/** Durations of finished requests (root spans) in microseconds, as 32-bit floats. */
+			p50Us: bytes(65_536),
+			p99Us: bytes(65_536),
+			spansOk: bytes(65_536),
+			spansFailed: bytes(65_536),
+			delivered: bytes(65_536),
+			lost: bytes(65_536),
+		}),
+	},
+	/** Each node's wall clock at the times `fromUs + i * stepUs`: 64-bit floats, one row per node. */
+	"log.clocks": {
+		request: z.strictObject({ runId, ...range, points: z.int().min(2).max(512), nodes: nodeFilter }),
+		reply: z.strictObject({
+			fromUs: timeUs,
+			stepUs: z.number().min(0),
+			points: count,
+			nodes: list(nodeIndex, nodesMax),
+			wallUs: bytes(8_388_608),
+		}),
+	},
+	/** The commands that users gave and that took effect, in order, including those inherited from the parent branch. */
+	"log.commands": {
+		request: z.strictObject({ runId }),
+		reply: z.strictObject({ commands: list(z.strictObject({ atUs: timeUs, line: text(65_536) }), manualCommandsMax) }),
+	},
+	/** Finds the first event in which two runs differ. */
+	"log.compare": {
+		request: z.strictObject({ runId, otherRunId: runId }),
+		reply: z.strictObject({
+			/** Length of the common prefix. */
+			sameEvents: count,
+			/** The differing event of each run; null if that run has no more events. */
+			event: z.strictObject({ index, atUs: timeUs, text: text(1_024) }).nullable(),
+			otherEvent: z.strictObject({ index, atUs: timeUs, text: text(1_024) }).nullable(),
+		}),
+	},
+} as const;

@@ -1,0 +1,97 @@
+/** Learners and their lesson logs, as the library stores them. See docs/reference/progress-format.md. Pure. */
+
+import { count, emptyObject, type Infer, list, text, ticket, uploadId, z } from "../../shared/encoding/schema.ts";
+import { assignmentId } from "../assignment/assignment.ts";
+import { studentSchema } from "../assignment/hand-in.ts";
+import { actionLog, codeSyncRequest, codeSyncResult } from "../lesson/action-log.ts";
+import { lessonLimits } from "../lesson/lesson.ts";
+
+export const progressLimits = {
+	learners: 10_000,
+	nameChars: 60,
+	/** Maximum number of assigned works per learner; see `assignedWorkView`. */
+	works: 200,
+	/** Maximum number of lessons, in a learner's practice and in each assigned work. */
+	lessons: 1_000,
+	logChars: 4_000_000,
+	fileBytes: 16_000_000,
+	fileValues: 300_000,
+	unreadableFiles: 100,
+} as const;
+
+export const learnerId = z.string().regex(/^[a-z0-9-]{1,64}$/);
+/** Identifies an assigned work, or the writer of log entries. */
+export const hexId = z.string().regex(/^[0-9a-f]{16}$/);
+export const lessonKey = text(100);
+/** Names of the people who work together as one learner; empty for an anonymous learner. */
+export const people = list(text(progressLimits.nameChars).min(1), lessonLimits.people);
+
+const lessonProgress = z.strictObject({ lesson: lessonKey, step: z.int(), isDone: z.boolean() });
+export type LessonProgress = Infer<typeof lessonProgress>;
+
+/** One student's work on an assignment. A learner can have several, because the name or number decides the seed. */
+export const assignedWorkView = z.strictObject({
+	assignment: assignmentId,
+	work: hexId,
+	student: studentSchema,
+	/** The assignment opens with this work. At most one per learner and assignment. */
+	isActive: z.boolean(),
+	lessons: list(lessonProgress, progressLimits.lessons),
+});
+
+export const learnerView = z.strictObject({
+	id: learnerId,
+	people,
+	/** The practice lesson that was changed last. */
+	lesson: lessonKey.nullable(),
+	savedMs: count,
+	lessons: list(lessonProgress, progressLimits.lessons),
+	works: list(assignedWorkView, progressLimits.works),
+});
+export type LearnerView = Infer<typeof learnerView>;
+
+/** Identifies one lesson log. `work` is null for practice, outside any assignment. */
+const logKey = z.strictObject({ learner: learnerId, work: hexId.nullable(), lesson: lessonKey });
+export type LogKey = Infer<typeof logKey>;
+
+const unreadableFile = z.strictObject({ file: text(1_024), problem: text(4_096) });
+export type UnreadableFile = Infer<typeof unreadableFile>;
+
+const learnerRequest = z.strictObject({ learner: learnerId });
+const learnerReply = z.strictObject({ learner: learnerView });
+
+export const progressCalls = {
+	/** Most recently saved first. `unreadable`: format 1 files in the library that could not be migrated. */
+	"progress.list": {
+		request: emptyObject,
+		reply: z.strictObject({
+			learners: list(learnerView, progressLimits.learners),
+			unreadable: list(unreadableFile, progressLimits.unreadableFiles),
+		}),
+	},
+	/** Changes nothing if the learner exists. */
+	"progress.create": { request: learnerRequest.extend({ people }), reply: learnerReply },
+	"progress.rename": { request: learnerRequest.extend({ people }), reply: learnerReply },
+	/** Deletes the practice logs. */
+	"progress.reset": { request: learnerRequest, reply: learnerReply },
+	"progress.remove": { request: learnerRequest, reply: emptyObject },
+	/** Activates this student's work, and creates it if necessary. Null leaves no work active. Never deletes a log. */
+	"progress.selectWork": {
+		request: learnerRequest.extend({ assignment: assignmentId, student: studentSchema.nullable() }),
+		reply: learnerReply,
+	},
+	"progress.read": { request: logKey, reply: z.strictObject({ log: actionLog }) },
+	/** Replies once the transaction is synced, with the entries of all writers. */
+	"progress.append": {
+		request: logKey.extend({ writer: hexId, actions: actionLog }),
+		reply: learnerReply.extend({ log: actionLog }),
+	},
+	/** Synchronises the code of a `program` block with its copy for other editors. */
+	"progress.syncCode": { request: logKey.extend(codeSyncRequest.shape), reply: codeSyncResult },
+	"progress.export": { request: learnerRequest.extend({ name: text(255) }), reply: z.strictObject({ ticket }) },
+	/** Merges an uploaded progress file into the library. `current`: the learner who is working in this window. */
+	"progress.import": {
+		request: z.strictObject({ upload: uploadId, current: learnerId.nullable() }),
+		reply: learnerReply,
+	},
+} as const;

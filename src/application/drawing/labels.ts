@@ -1,0 +1,108 @@
+/** All user-facing text of the drawings. */
+import { nodeStatusLabels } from "../../shared/projection/common-labels.ts";
+import type { BandKind } from "./bands.ts";
+import type { LinkState, NodeState } from "./node-state.ts";
+
+export const drawingLabels = {
+	nodeStates: {
+		...nodeStatusLabels,
+		leader: "leader",
+		slow: "slow",
+		draining: "draining",
+		drained: "drained",
+		suspected: "suspected",
+	} satisfies {
+		readonly [state in NodeState]: string;
+	},
+	linkStates: {
+		up: "up",
+		changed: "changed",
+		oneWay: "cut one way",
+		clogged: "holds messages",
+		cut: "cut",
+		blocked: "blocked",
+		lossy: "loses all",
+	} satisfies {
+		readonly [state in LinkState]: string;
+	},
+	request: "message",
+	reply: "reply",
+	lost: "lost",
+	held: "held",
+	copy: "duplicate",
+	queue: (count: number) => `queue ${count}`,
+	suspectedBy: (count: number) => `suspected by ${count}`,
+	faultyLinks: (count: number, fault: string) => `${count} ${count === 1 ? "link" : "links"} ${fault}`,
+	linkFaults: { cut: "cut", blocked: "blocked", lossy: "losing all", clogged: "holding" },
+	via: (names: string) => `detour via ${names}`,
+	ungrouped: "In no group: can reach all groups",
+	partitionGroups: (groups: readonly string[]) => `partition: ${groups.join(" | ")}`,
+	topologyLegend: {
+		links: {
+			up: "link",
+			changed: "changed link",
+			clogged: "holds messages",
+			lossy: "loses all",
+			blocked: "blocked",
+			cut: "cut",
+		},
+		oneWay: "one direction",
+		detour: "detour",
+		bundle: "several links",
+		letter: "group of the partition",
+		load: "load: low, over 60%, over 80%",
+		titledLeader: (title: string) => `${title} (leader)`,
+		tile: "node, filled by its load",
+		collapsedGroup: "collapsed group",
+		expandedGroup: "expanded group",
+		queue: "waiting",
+		clock: "clock offset",
+		selected: "selected",
+		marked: "selected for a partition",
+		causes: "causes",
+		effects: "effects",
+		/** Used when all nodes are among the causes or effects. */
+		nearestCauses: "nearest causes",
+		nearestEffects: "nearest effects",
+	},
+	skewedClocks: (count: number) => (count === 1 ? "1 clock off" : `${count} clocks off`),
+	commonLatency: (text: string) => `most links: ${text}`,
+	partition: "partition",
+	/** Labels of fault bands. */
+	bands: {
+		down: "down",
+		paused: "paused",
+		slow: "slow",
+		drift: "clock",
+		partition: "partition",
+		cut: "cut",
+		clogged: "held",
+		changed: "changed",
+	} satisfies {
+		readonly [kind in BandKind]: string;
+	},
+	bandActive: (title: string, from: string, length: string) => `${title} since ${from}, for ${length} so far`,
+	bandEnded: (title: string, from: string, length: string) => `${title} from ${from} for ${length}`,
+	groupSize: (count: number) => `${count} nodes`,
+	network: "network",
+	moreBands: (count: number) => `${count} more`,
+	/** Explains why network faults are missing when the axis shows logical time. */
+	faultsNotShown: (count: number) =>
+		count === 1 ? "1 network fault is not shown in this order" : `${count} network faults are not shown in this order`,
+	faultsNotShownShort: (count: number) => `${count} not shown in this order`,
+	/** Label of the time axis. */
+	axes: { true: "simulation time", local: "node clocks", causal: "L  Lamport time", vector: "Σ  sum of vector clock" },
+	simulationTime: (time: string) => `simulation time ${time}`,
+	consistentCut: (time: string, lanes: string) =>
+		`Consistent cut at ${time}: ${lanes}. All causes of an event before the cut are before it, too.`,
+	clockReadings: (time: string, lanes: string) => `Clocks at simulation time ${time}: ${lanes}.`,
+	cutAfter: (name: string, event: string) => `${name} after ${event}`,
+	cutBefore: (name: string) => `${name} before its first event here`,
+	cutReading: (name: string, reading: string) => `${name} ${reading}`,
+	cutMore: (count: number) => `and ${count} more`,
+	seed: (seed: number) => `seed ${seed}`,
+	at: (time: string) => `at ${time}`,
+	between: (from: string, to: string) => `${from} to ${to}`,
+	linkChange: (link: string, state: string) => `${link}: ${state}`,
+	omitted: (count: number) => `${count} messages are not drawn`,
+} as const;

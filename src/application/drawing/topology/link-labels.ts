@@ -1,0 +1,50 @@
+/** Label texts of links: current latency, loss ratio and filter. Pure. */
+
+import type { LinkView } from "../../../shared/events/snapshot.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
+import { shortDuration } from "../time-scale.ts";
+
+/** With more links than this, only changed ones are labelled. */
+const labelledLinksMax = 60;
+/** With more links than this, the most common label is shown once instead of on each link. */
+const repeatedLabelsMax = 4;
+
+type Link = Plan["links"][number];
+
+/** Reads a value that a command has set from `changes`, such as `floorUs 30000` or `floorUs forward 30000`. */
+function changedValue(view: LinkView | undefined, property: string): number | undefined {
+	const change = view?.changes.find((text) => text.startsWith(`${property} `));
+	const value = Number(change?.split(" ").at(-1));
+	return change === undefined || !Number.isFinite(value) ? undefined : value;
+}
+
+function linkLabel({ forward }: Link, view?: LinkView): string {
+	const latencyUs = changedValue(view, "floorUs") ?? forward.floorUs;
+	const lossRatio = changedValue(view, "lossRatio") ?? forward.lossRatio;
+	const filter = changedValue(view, "filter") ?? 0;
+	const parts = [shortDuration(latencyUs)];
+	if (lossRatio > 0) parts.push(`loss ${Math.round(lossRatio * 1_000) / 10}%`);
+	if (filter > 0) parts.push(`filter ${filter}`);
+	return parts.join(" · ");
+}
+
+/** The label that most links share, if there are too many links to repeat it; otherwise empty. */
+export function commonLinkLabel({ links }: Pick<Plan, "links">): string {
+	if (links.length <= repeatedLabelsMax) return "";
+	const counts = new Map<string, number>();
+	for (const link of links) counts.set(linkLabel(link), (counts.get(linkLabel(link)) ?? 0) + 1);
+	const [label = "", count = 0] = [...counts].sort(([, a], [, b]) => b - a)[0] ?? [];
+	return count > links.length / 2 ? label : "";
+}
+
+/** One label per link; empty for none. Changed links are always labelled. */
+export function linkTexts(plan: Pick<Plan, "links">, views: readonly LinkView[] = []): readonly string[] {
+	const common = commonLinkLabel(plan);
+	const isCrowded = plan.links.length > labelledLinksMax;
+	return plan.links.map((link, index) => {
+		const view = views[index];
+		const text = linkLabel(link, view);
+		const isChanged = view !== undefined && view.changes.length > 0;
+		return !isChanged && (isCrowded || text === common) ? "" : text;
+	});
+}

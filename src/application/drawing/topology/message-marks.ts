@@ -1,0 +1,69 @@
+/** Where a topology draws its messages, in the window and in exports. Plain data. Pure. */
+import type { NodeView } from "../../../shared/events/snapshot.ts";
+import type { FlightInfo, InFlightPositions, MessageStyle } from "../flights.ts";
+import type { Point } from "../message-path.ts";
+import { noGroup } from "./partition-groups.ts";
+import type { TopologyLayout } from "./topology-layout.ts";
+
+export interface MessageMark<Flight> {
+	readonly flight: Flight;
+	readonly style: MessageStyle;
+	/** In the layout's coordinates. */
+	readonly at: Point;
+}
+
+export interface MessagePlacement<Flight> {
+	readonly layout: TopologyLayout;
+	readonly nodes: readonly Pick<NodeView, "status">[];
+	readonly positions: InFlightPositions;
+	/** See `linkPaths`. */
+	pathOf(link: number): readonly Point[];
+	/** The time at which to draw a message. */
+	timeOf(flight: Flight): number;
+}
+
+/** The cross of a node is at the corner opposite its badge, this share of its radius from the centre. */
+const nodeCornerRatio = 0.95;
+
+/**
+ * Where a message that was lost on no link gets its cross: at a receiver that is down, or on the sender's side of a
+ * partition. Undefined if the drawing does not show that fault, as when it has ended or is hidden.
+ */
+export function lossSpot(
+	{ vertices, boundary }: TopologyLayout,
+	nodes: readonly Pick<NodeView, "status">[],
+	{ from, to, reason }: Pick<FlightInfo, "from" | "to" | "reason">,
+): Point | undefined {
+	if (reason === "partition") {
+		const [ofSender, ofReceiver = noGroup] = [from, to].map((node) => vertices[node]?.item.partitionGroup);
+		const isSeparated = ofReceiver !== noGroup && ofReceiver !== ofSender;
+		return isSeparated ? boundary?.zones.find(({ group }) => group === ofSender)?.lossAt : undefined;
+	}
+	const receiver = vertices[to];
+	const isDown = nodes[to]?.status === "down" || nodes[to]?.status === "booting";
+	if (reason !== "nodeDown" || !isDown || receiver === undefined) return undefined;
+	const offsetPx = receiver.radius * nodeCornerRatio;
+	return { x: receiver.x - offsetPx, y: receiver.y + offsetPx };
+}
+
+/** All messages that are lost at one spot share a cross, which stands for the latest. */
+export function placeMessages<Flight extends FlightInfo>(
+	flights: readonly Flight[],
+	{ layout, nodes, positions, pathOf, timeOf }: MessagePlacement<Flight>,
+): readonly MessageMark<Flight>[] {
+	const onLinks: MessageMark<Flight>[] = [];
+	const atSpots = new Map<string, MessageMark<Flight>>();
+	for (const flight of flights) {
+		const style = positions.styleOf(flight);
+		const spot = style.form === "lost" ? lossSpot(layout, nodes, flight) : undefined;
+		if (spot !== undefined) {
+			atSpots.set(`${spot.x} ${spot.y}`, { flight, style: { ...style, isCopy: false }, at: spot });
+			continue;
+		}
+		// The partition that stopped it has ended, and its link is usable again.
+		if (style.form === "lost" && flight.reason === "partition") continue;
+		const at = positions.at(flight, pathOf, timeOf(flight));
+		if (at !== undefined) onLinks.push({ flight, style, at });
+	}
+	return [...onLinks, ...atSpots.values()];
+}

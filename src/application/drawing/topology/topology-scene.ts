@@ -1,0 +1,184 @@
+/** What a topology shows at one time: the state of each node and link, independent of the layout. Plain data. Pure. */
+
+import type { LinkSide, LinkView, ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
+import { planIndexOf } from "../../../shared/plan/plan-index.ts";
+import type { ConeSide } from "../../../shared/projection/causal-cone.ts";
+import { type NodeRoles, noNodeRoles } from "../../../shared/projection/node-roles.ts";
+import { programNodesOf } from "../../../shared/projection/program-nodes.ts";
+import { Projection } from "../../../shared/projection/projection.ts";
+import { linksOfRoute } from "../../../shared/projection/routes.ts";
+import { drawingLabels } from "../labels.ts";
+import {
+	estimateQueueLength,
+	type LinkState,
+	linkStateOf,
+	type NodeState,
+	nodeStateOf,
+	shapeForRole,
+	type Tone,
+} from "../node-state.ts";
+import { shortDuration } from "../time-scale.ts";
+import { displayName } from "./item-sizes.ts";
+import { linkTexts } from "./link-labels.ts";
+import { busyRole } from "./topology-model.ts";
+
+/** Ways in which a node or link stands out. */
+export interface Emphasis {
+	readonly isSelected?: boolean;
+	/** Picked for a partition, or pointed out by a lesson. */
+	readonly isMarked?: boolean;
+	readonly isDimmed?: boolean;
+	/** Its side of the selected event's causal cone. */
+	readonly cone?: ConeSide | undefined;
+}
+
+export interface NodeLook extends Emphasis {
+	readonly name: string;
+	readonly role: string;
+	readonly state: NodeState;
+	/** Replaces the word "leader". */
+	readonly leaderTitle?: string | undefined;
+	/** Rounded to percent; null if no load is shown. */
+	readonly loadRatio: number | null;
+	readonly queueLength: number;
+	readonly suspicionCount: number;
+	/** Offset of its clock; empty if there is none. */
+	readonly skew: string;
+	readonly caption?: { readonly text: string; readonly tone: Tone | "soft" } | undefined;
+	/** The state of a user's program: fields separated by " · ", of which as many are shown as fit. */
+	readonly programState?: string | undefined;
+}
+
+/** From the best. A message can cross in the first two. */
+export const directionStates = ["up", "changed", "clogged", "lossy", "blocked", "cut"] as const;
+export type DirectionState = (typeof directionStates)[number];
+
+export interface LinkLook extends Emphasis {
+	/** Sums up both directions. */
+	readonly state: LinkState;
+	/** From end a to end b. */
+	readonly forward: DirectionState;
+	readonly backward: DirectionState;
+	readonly text: string;
+	/** Drawn faintly while it is up. */
+	readonly isBackground?: boolean;
+}
+
+/** A link direction that messages take because another link is cut. */
+export interface DetourHop {
+	readonly link: number;
+	readonly isBackward: boolean;
+}
+
+export interface TopologyScene {
+	readonly nodes: readonly NodeLook[];
+	readonly links: readonly LinkLook[];
+	readonly detours: readonly DetourHop[];
+	readonly partition: ProjectionSnapshot["partition"];
+}
+
+export interface SceneSource {
+	readonly plan: Plan;
+	readonly view: ProjectionSnapshot;
+	readonly nodeRoles: NodeRoles;
+	/** Clock skew of each node; empty if unknown. */
+	readonly skewsUs: readonly number[];
+	/** False if `view` comes from a log without CPU events, where every load reads 0. */
+	readonly isLoadKnown?: boolean;
+}
+
+/** Smaller skews are not shown. */
+const shownSkewUsMin = 500;
+/** A role shows load bars while one of its nodes has this much. */
+const shownLoadRatioMin = 0.02;
+/** With more faulty links, only their marks are drawn. */
+const namedFaultsMax = 3;
+const denseLinksMin = 24;
+
+export function skewText(skewUs: number): string {
+	return Math.abs(skewUs) < shownSkewUsMin ? "" : `${skewUs > 0 ? "+" : "−"}${shortDuration(Math.abs(skewUs))}`;
+}
+
+/** A fault of the link itself. The boundary explains the links that a partition blocks. */
+export const hasOwnFault = (state: LinkState): boolean => state !== "up" && state !== "changed" && state !== "blocked";
+
+function directionState(view: LinkView, direction: LinkSide): DirectionState {
+	const isChanged = Object.keys(view.overrides?.[direction] ?? {}).length > 0;
+	return view[direction] === "up" && isChanged ? "changed" : view[direction];
+}
+
+function detourHops(plan: Plan, links: readonly LinkView[]): readonly DetourHop[] {
+	const hops = new Map<string, DetourHop>();
+	for (const { route } of links.flatMap(({ detours = [] }) => detours))
+		for (const [hop, link] of linksOfRoute(plan, route).entries()) {
+			const isBackward = plan.links[link]?.b === route[hop];
+			hops.set(`${link} ${isBackward}`, { link, isBackward });
+		}
+	return [...hops.values()];
+}
+
+/** Such as "cut · detour via lan". */
+function faultText(plan: Plan, link: number, view: LinkView): string {
+	const { vertexNames } = planIndexOf(plan);
+	const state = drawingLabels.linkStates[linkStateOf(view)];
+	const ends = plan.links[link];
+	const via = view.detours?.[0]?.route.slice(1, -1).find((vertex) => vertex !== ends?.a && vertex !== ends?.b);
+	return via === undefined ? state : `${state} · ${drawingLabels.via(displayName(vertexNames[via] ?? ""))}`;
+}
+
+export function describeScene({ plan, view, nodeRoles, skewsUs, isLoadKnown = true }: SceneSource): TopologyScene {
+	const busyRoles = new Set([
+		busyRole,
+		...view.nodes.flatMap(({ role, utilisationRatio }) => (utilisationRatio >= shownLoadRatioMin ? [role] : [])),
+	]);
+	const nodes = view.nodes.map((nodeView, node): NodeLook => {
+		const { name, role, utilisationRatio } = nodeView;
+		const state = nodeStateOf(nodeView, {
+			isLeader: nodeRoles.leaders.has(node),
+			isSuspected: nodeRoles.suspicionCounts.has(node),
+		});
+		const hasLoad =
+			isLoadKnown &&
+			nodeView.hasRates &&
+			(shapeForRole(role) === "circle" ? utilisationRatio >= shownLoadRatioMin : busyRoles.has(role));
+		return {
+			name,
+			role,
+			state,
+			leaderTitle: state === "leader" ? nodeRoles.leaderTitles?.get(node) : undefined,
+			loadRatio: hasLoad ? Math.round(utilisationRatio * 100) / 100 : null,
+			queueLength: estimateQueueLength(nodeView),
+			suspicionCount: nodeRoles.suspicionCounts.get(node) ?? 0,
+			skew: state === "down" ? "" : skewText(skewsUs[node] ?? 0),
+		};
+	});
+	const texts = linkTexts(plan, view.links);
+	const namesFaults = view.links.filter((link) => hasOwnFault(linkStateOf(link))).length <= namedFaultsMax;
+	// In a dense lab, the links between programs matter more than those to clients and stores.
+	const programNodes = new Set(plan.links.length >= denseLinksMin ? programNodesOf(plan) : []);
+	const isBackground = ({ a, b }: Plan["links"][number]): boolean =>
+		programNodes.size > 1 && !(programNodes.has(a) && programNodes.has(b));
+	const links = view.links.map((linkView, link): LinkLook => {
+		const state = linkStateOf(linkView);
+		const isUsable = state === "up" || state === "changed";
+		const text = hasOwnFault(state) && namesFaults ? faultText(plan, link, linkView) : "";
+		const look = {
+			state,
+			forward: directionState(linkView, "forward"),
+			backward: directionState(linkView, "backward"),
+			text: isUsable ? (texts[link] ?? "") : text,
+		};
+		return state === "up" && isBackground(plan.links[link] as Plan["links"][number])
+			? { ...look, text: "", isBackground: true }
+			: look;
+	});
+	return { nodes, links, detours: detourHops(plan, view.links), partition: view.partition };
+}
+
+/** The cluster before its first event: every node is about to boot. */
+export function describeStartingScene(plan: Plan): TopologyScene {
+	const view = new Projection(plan).snapshot();
+	const nodes = view.nodes.map((node) => ({ ...node, status: "booting" as const }));
+	return describeScene({ plan, view: { ...view, nodes }, nodeRoles: noNodeRoles, skewsUs: [] });
+}

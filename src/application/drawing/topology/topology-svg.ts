@@ -1,0 +1,133 @@
+/**
+ * Renders the cluster at one point in time as an SVG document, with a heading, the messages in flight and a legend.
+ * Pure.
+ */
+import type { Plan } from "../../../shared/plan/plan.ts";
+import { type FlightInfo, InFlightPositions } from "../flights.ts";
+import { drawingLabels } from "../labels.ts";
+import type { Point } from "../message-path.ts";
+import type { DrawingPalette } from "../palette.ts";
+import { element, type Heading, headingPx, headingSvg, svgDocument } from "../svg.ts";
+import { SvgSurface } from "../svg-surface.ts";
+import { type LegendEntry, legendOf } from "./legend.ts";
+import { commonLinkLabel } from "./link-labels.ts";
+import { linkPaths } from "./link-lines.ts";
+import { placeMessages } from "./message-marks.ts";
+import { messageSizePx, paintMessage } from "./small-symbols.ts";
+import { fromSavedPositions, layOutTopology, type TopologyLayout } from "./topology-layout.ts";
+import { paintTopology } from "./topology-painter.ts";
+import { describeScene, type SceneSource, type TopologyScene } from "./topology-scene.ts";
+
+export type TopologyMessage = FlightInfo;
+
+export interface TopologySvgInput extends SceneSource {
+	readonly layout: TopologyLayout;
+	readonly flights: readonly TopologyMessage[];
+	readonly heading: Heading;
+	readonly palette: DrawingPalette;
+	readonly isInline?: boolean;
+	readonly id?: string;
+}
+
+/** Fonts that are no wider than the layout assumes, unlike some systems' default. */
+const drawingFonts = "'IBM Plex Sans', Arial, 'Liberation Sans', Helvetica, sans-serif";
+const exportSize = { width: 860, height: 480 };
+const widthPxMin = 860;
+const marginPx = 14;
+const legend = { marginPx: 20, paddingPx: 9, rowPx: 22, fontPx: 12, symbolGapPx: 6, entryGapPx: 14 };
+const flightsDrawnMax = 400;
+
+/**
+ * The layout for a file. All groups are expanded, because nobody can click them there.
+ * @param positions as saved with a session
+ */
+export function layOutForExport(plan: Plan, positions: ReadonlyMap<number, Point> = new Map()): TopologyLayout {
+	return layOutTopology({
+		plan,
+		size: exportSize,
+		hasLoad: true,
+		expanded: new Set(plan.nodes.keys()),
+		pinned: fromSavedPositions(positions),
+	});
+}
+
+/** Accessible description of the drawing. */
+function describe({ plan, heading }: TopologySvgInput, scene: TopologyScene): string {
+	const nodes = scene.nodes.map(({ name, state }) => `${name} ${drawingLabels.nodeStates[state]}`);
+	const links = scene.links.flatMap(({ state }, link) =>
+		state === "up"
+			? []
+			: [drawingLabels.linkChange(plan.links[link]?.name ?? `#${link}`, drawingLabels.linkStates[state])],
+	);
+	const groups = scene.partition?.map((members) => members.map((node) => plan.nodes[node]?.name).join(" "));
+	const partition = groups === undefined ? "" : drawingLabels.partitionGroups(groups);
+	return [heading.details.join(", "), nodes.join(", "), partition, links.join(", ")]
+		.filter((part) => part !== "")
+		.join(". ");
+}
+
+/** Wraps the entries and the notes after them into rows. @param top of the first row */
+function legendSvg(
+	entries: readonly LegendEntry[],
+	{ plan, palette, id = "topology" }: TopologySvgInput,
+	{ top, widthPx }: { readonly top: number; readonly widthPx: number },
+): { readonly markup: string; readonly bottom: number } {
+	const surface = new SvgSurface(id);
+	const latency = commonLinkLabel(plan);
+	const notes = latency === "" ? [] : [{ text: drawingLabels.commonLatency(latency), widthPx: 0, paint: () => {} }];
+	let x = legend.marginPx;
+	let y = top + legend.rowPx / 2;
+	const parts = [...entries, ...notes].map(({ text, widthPx: symbolPx, paint }) => {
+		const textX = symbolPx + legend.symbolGapPx;
+		const entryPx = textX + surface.widthOf(text, { sizePx: legend.fontPx });
+		if (x + entryPx > widthPx - legend.marginPx) {
+			x = legend.marginPx;
+			y += legend.rowPx;
+		}
+		const transform = `translate(${Math.round(x + symbolPx / 2)} ${Math.round(y)})`;
+		x += entryPx + legend.entryGapPx;
+		paint(surface, palette);
+		surface.text(text, { x: textX - symbolPx / 2, y: 4, sizePx: legend.fontPx, fill: palette.soft });
+		return element("g", { transform }, surface.take());
+	});
+	return { markup: parts.join(""), bottom: y + legend.rowPx / 2 };
+}
+
+/** @returns a document, or with `isInline` an element for a page */
+export function topologySvg(input: TopologySvgInput): string {
+	const { plan, view, flights, heading, palette, isInline, id = "topology" } = input;
+	const layout = input.layout.withPartition(view.partition);
+	const widthPx = Math.max(widthPxMin, layout.size.width) + marginPx * 2;
+	const surface = new SvgSurface(id);
+	const scene = describeScene(input);
+	const positions = new InFlightPositions(plan);
+	paintTopology({ surface, palette, layout }, scene);
+	const messages = placeMessages(flights.slice(0, flightsDrawnMax), {
+		layout,
+		nodes: view.nodes,
+		positions,
+		pathOf: linkPaths(layout, scene),
+		timeOf: () => view.virtualUs,
+	});
+	for (const { at, style } of messages)
+		paintMessage(surface, style, { ...at, sizePx: messageSizePx(layout.style) }, palette);
+	const drawing = element(
+		"g",
+		{
+			transform: `translate(${Math.round((widthPx - layout.size.width) / 2)} ${headingPx + marginPx})`,
+			"font-family": drawingFonts,
+		},
+		surface.take(),
+	);
+	const ruleY = Math.round(headingPx + layout.size.height + marginPx * 2);
+	surface.lines([[legend.marginPx, ruleY, widthPx - legend.marginPx, ruleY]], { stroke: palette.line });
+	const { notable, ordinary } = legendOf({ layout, scene, messages: messages.map(({ style }) => style) });
+	const { markup, bottom } = legendSvg([...notable, ...ordinary], input, { top: ruleY + legend.paddingPx, widthPx });
+	const heightPx = bottom + legend.paddingPx;
+	const content = [headingSvg(heading, palette, widthPx), drawing, surface.take(), markup].join("\n");
+	return svgDocument(
+		{ widthPx, heightPx, title: heading.title, description: describe(input, scene), background: palette.paper, id },
+		content,
+		isInline,
+	);
+}

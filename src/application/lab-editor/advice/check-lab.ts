@@ -1,0 +1,105 @@
+/**
+ * Compiles a lab and all of its variants, and reports errors and traps with their positions. Serves the editor and
+ * `quorate lab check`. Pure.
+ */
+import { compileLab } from "../../../shared/lab/compile.ts";
+import { type LabProblem as CompilerProblem, LabProblemsError } from "../../../shared/lab/problems.ts";
+import { entriesMax } from "../../../shared/lab/schema.ts";
+import type { ServiceInfo } from "../../../shared/lab/services.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
+import { detachFiles } from "../../../shared/program/attached-files.ts";
+import type { LabProblem, Outline } from "../model.ts";
+import { readOutline } from "../outline.ts";
+import { asText, mapsAt } from "../raw-data.ts";
+import { columnOf } from "../text/yaml-tree.ts";
+import { findIdleFaults, findOverloads } from "./load-trap.ts";
+import { findUnreachableReceivers } from "./path-needs.ts";
+import { findUnmetNeeds } from "./service-needs.ts";
+import { findFifoJitter, findLateCommands, type Trap, type TrapContext } from "./traps.ts";
+
+export interface LabCheck {
+	/** Errors first, each kind in the order of the file. */
+	readonly problems: readonly LabProblem[];
+	/** The base lab; undefined if it has errors. */
+	readonly plan: Plan | undefined;
+}
+
+type Finding = Omit<LabProblem, "variant">;
+
+function toFinding(
+	severity: Finding["severity"],
+	{ message, offset, endOffset, line, column }: CompilerProblem,
+): Finding {
+	return { severity, message, from: offset, to: endOffset, line, column };
+}
+
+function locateTrap(text: string, outline: Outline, { path, message }: Trap): Finding {
+	const { from, to } = outline.rangeOf(path);
+	return {
+		severity: "warning",
+		message,
+		from,
+		to,
+		line: text.slice(0, from).split(/\r\n?|\n/).length,
+		column: columnOf(text, from) + 1,
+	};
+}
+
+function findTraps(context: TrapContext): readonly Trap[] {
+	// A variant that is meant to break a check may well do so by overload or delay.
+	const isMeantToFail = context.variant?.value.breaks !== undefined;
+	return [
+		...findUnmetNeeds(context),
+		...findUnreachableReceivers(context),
+		...findLateCommands(context),
+		...findIdleFaults(context),
+		...(isMeantToFail ? [] : [...findOverloads(context), ...findFifoJitter(context)]),
+	];
+}
+
+/**
+ * Parameters have their default values, or those of the variant.
+ * @param input.text with the files of its programs attached
+ */
+export function checkLab({
+	text: labText,
+	services: catalogue,
+}: {
+	readonly text: string;
+	readonly services: Iterable<ServiceInfo>;
+}): LabCheck {
+	const services = [...catalogue];
+	const { text } = detachFiles(labText);
+	const outline = readOutline(text);
+	const variants = mapsAt(outline?.data ?? null, ["variants"]).slice(0, entriesMax.variants);
+	const problems: LabProblem[] = [];
+	let basePlan: Plan | undefined;
+	for (const variant of [undefined, ...variants.filter(({ value }) => typeof value.id === "string")]) {
+		const id = asText(variant?.value.id);
+		let findings: readonly Finding[];
+		try {
+			const { plan, locatedWarnings } = compileLab({
+				text: labText,
+				fileName: "",
+				services,
+				isSaved: false,
+				overrides: { variant: id },
+			});
+			if (variant === undefined) basePlan = plan;
+			const traps =
+				outline === undefined
+					? []
+					: findTraps({ outline, plan, variant, services }).map((trap) => locateTrap(text, outline, trap));
+			findings = [...locatedWarnings.map((warning) => toFinding("warning", warning)), ...traps];
+		} catch (error) {
+			if (!(error instanceof LabProblemsError)) throw error;
+			findings = error.problems.map((problem) => toFinding("error", problem));
+		}
+		// Variants inherit the problems of the base lab, sometimes with other numbers in the message.
+		const isNew = ({ from, severity }: Finding): boolean =>
+			!problems.some((known) => known.from === from && known.severity === severity);
+		problems.push(...findings.filter(isNew).map((finding) => ({ ...finding, variant: id })));
+	}
+	const rank = ({ severity }: LabProblem): number => (severity === "error" ? 0 : 1);
+	return { problems: problems.sort((a, b) => rank(a) - rank(b) || a.from - b.from), plan: basePlan };
+}

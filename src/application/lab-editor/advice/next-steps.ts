@@ -1,0 +1,187 @@
+/**
+ * Tells a lab that is unfinished from one that is wrong, and proposes the edit that brings it closer to running. Pure.
+ */
+import type { Path } from "../../../shared/lab/problems.ts";
+import { isProgramReference } from "../../../shared/lab/program-references.ts";
+import { guardsByHelper } from "../edits/wiring.ts";
+import { type LabGraph, readGraph, type Vertex } from "../lab-graph.ts";
+import type { Catalogue, LabEdit, Outline, PartKind } from "../model.ts";
+import { asMap, asText, mapsAt, rawAt } from "../raw-data.ts";
+import { componentsOf } from "../reachability.ts";
+import { findMissingPaths, findPathNeeds, namesNodes, type PathNeed, type ServiceNode } from "./path-needs.ts";
+
+type Names = readonly string[];
+
+export type NextStep = { readonly edit: LabEdit } & (
+	| { readonly kind: "addFirstNode" | "addBalancer" | "addClient" }
+	| { readonly kind: "addServer"; readonly node: string }
+	/** No node runs `provider`, without which the service at `path` cannot work. */
+	| { readonly kind: "addProvider"; readonly node: string; readonly provider: string; readonly path: Path }
+	/** `path` is the service that needs the link, if there is one. */
+	| { readonly kind: "link"; readonly node: string; readonly to: Names; readonly path?: Path }
+);
+
+const connectivityPattern = / has no links, | cannot be reached from /;
+const guardPattern = /: guard: \w+ needs a node that runs /;
+const unsetPattern = /: (\w+) (?:is missing;|must .* no other node fits )/;
+
+/**
+ * Whether a compiler error only says that something has not been added yet: a node, a link, the server of a client
+ * or the helper of a pair's guard.
+ * @param path the key or value at which the error is
+ */
+export function isUnfinished(
+	{ data }: Outline,
+	catalogue: Catalogue,
+	{ path, message }: { readonly path: Path; readonly message: string },
+): boolean {
+	if (message.startsWith('"nodes" is missing')) return mapsAt(data, ["nodes"]).length === 0;
+	if (path[0] !== "nodes") return false;
+	if (connectivityPattern.test(message) || guardPattern.test(message)) return true;
+	const key = unsetPattern.exec(message)?.[1];
+	const { service, config } = asMap(rawAt(data, path.slice(0, 4)));
+	const setting = catalogue.find(({ name }) => name === service)?.settings?.find((other) => other.key === key);
+	return setting !== undefined && namesNodes(setting) && asMap(config)[setting.key] === undefined;
+}
+
+interface Lab {
+	readonly graph: LabGraph;
+	readonly nodes: readonly Vertex[];
+	readonly serviceNodes: readonly ServiceNode[];
+	readonly needs: readonly PathNeed[];
+	running(service: string): readonly Vertex[];
+}
+
+function serviceNodeOf({ data }: Outline, graph: LabGraph, { name, role, path, number }: Vertex): ServiceNode {
+	const services = mapsAt(data, [...path, "services"]).map(({ value }) => {
+		const resolve = (text: string): string => graph.resolve(text).replaceAll("{n}", String(number));
+		const config = Object.entries(asMap(value.config)).map(([key, item]) => [
+			key,
+			Array.isArray(item) ? item.map((part) => resolve(asText(part))) : resolve(asText(item)),
+		]);
+		return { service: graph.resolve(value.service), config: Object.fromEntries(config) };
+	});
+	return { name, role, services };
+}
+
+const namesOf = (vertices: readonly Vertex[]): Names => vertices.map(({ name }) => name);
+const addPart = (part: PartKind): LabEdit => ({ kind: "addPart", part });
+
+function link(node: string, to: Names): NextStep {
+	return { kind: "link", node, to, edit: { kind: "addPaths", from: [node], to } };
+}
+
+/** By service: the service that it cannot work without. */
+const providers: ReadonlyMap<string, string> = new Map([
+	["audience", "name-service"],
+	["coupling-lead", "coupling-worker"],
+	["coupling-worker", "coupling-lead"],
+	["drives", "drives-coordinator"],
+	["edge", "origin"],
+	["files-steward", "store"],
+	["files-user", "store"],
+	["jobs", "store"],
+	["pair", "pair-database"],
+	["pair-customer", "pair"],
+	["player", "name-service"],
+	["quorum-client", "quorum-store"],
+	["search", "search-server"],
+	["shoppers", "cart-server"],
+	["store-load", "store"],
+	["ticket-client", "ticket-server"],
+]);
+
+function providerSteps({ graph, needs, running }: Lab): readonly NextStep[] {
+	const missing = new Set([...providers.values()].filter((provider) => running(provider).length === 0));
+	return needs.flatMap(({ node, service, serviceIndex, receivers }): NextStep | readonly NextStep[] => {
+		const provider = providers.get(service) ?? "";
+		// A setting may name a program that stands in for the provider.
+		const isNamed = receivers.some((name) => graph.vertex(name)?.services.some(isProgramReference));
+		if (!missing.has(provider) || isNamed) return [];
+		const path = [...(graph.vertex(node) as Vertex).path, "services", serviceIndex, "service"];
+		return { kind: "addProvider", node, provider, path, edit: { kind: "addServiceNode", service: provider } };
+	});
+}
+
+function guardSteps({ graph, serviceNodes, running }: Lab): readonly NextStep[] {
+	const missing = [...guardsByHelper].filter(([helper]) => running(helper).length === 0);
+	return missing.flatMap(([provider, guards]): NextStep | readonly NextStep[] => {
+		const isGuarded = ({ service, config }: ServiceNode["services"][number]): boolean =>
+			service === "pair" && guards.includes(asText(asMap(config).guard));
+		const server = serviceNodes.find(({ services }) => services.some(isGuarded));
+		if (server === undefined) return [];
+		const path = [...(graph.vertex(server.name) as Vertex).path, "services", server.services.findIndex(isGuarded)];
+		const edit: LabEdit = { kind: "addServiceNode", service: provider };
+		return { kind: "addProvider", node: server.name, provider, path, edit };
+	});
+}
+
+function serverSteps({ needs, running }: Lab): readonly NextStep[] {
+	return needs.flatMap(({ node, service, receivers }): NextStep | readonly NextStep[] => {
+		if (receivers.length > 0 || (service !== "crowd" && service !== "balancer")) return [];
+		const [server] = service === "crowd" ? [...running("balancer"), ...running("web-server")] : [];
+		if (server !== undefined) return link(node, [server.name]);
+		// A link turns the palette's client into a client of the database.
+		if (service === "crowd" && running("store").length > 0) return link(node, namesOf(running("store")));
+		return { kind: "addServer", node, edit: addPart("server") };
+	});
+}
+
+function balancerSteps({ graph, running }: Lab): readonly NextStep[] {
+	const servers = running("web-server");
+	const isUnlinked = ({ name }: Vertex): boolean => !graph.edges.some(({ between }) => between.includes(name));
+	const isMissing = servers.length > 1 && running("balancer").length === 0 && servers.some(isUnlinked);
+	return isMissing ? [{ kind: "addBalancer", edit: addPart("balancer") }] : [];
+}
+
+function pathSteps({ graph, needs, running }: Lab): readonly NextStep[] {
+	return findMissingPaths(graph, needs).map(({ path, service, node, unreachable, senders, receivers }) => {
+		// A client that was added before the balancer still names a server. The link makes it use the balancer.
+		const [balancer] = running("balancer");
+		const isBypass = service === "crowd" && running("web-server").some(({ name }) => name === unreachable[0]);
+		if (isBypass && balancer !== undefined && graph.edge(node, balancer.name) === undefined)
+			return { ...link(node, [balancer.name]), path };
+		return { kind: "link", node, to: unreachable, path, edit: { kind: "addPaths", from: senders, to: receivers } };
+	});
+}
+
+/** Every node needs a path of links to all others, even if they exchange no messages. */
+function islandSteps({ graph, nodes }: Lab): readonly NextStep[] {
+	const componentOf = componentsOf(graph.edges.map(({ between }) => between));
+	const [main = [], ...islands] = [...Map.groupBy(nodes, ({ name }) => componentOf(name)).values()].sort(
+		(a, b) => b.length - a.length,
+	);
+	const hub = main.find(({ role }) => role !== "client") ?? main[0];
+	return hub === undefined ? [] : islands.map(([node]) => link((node as Vertex).name, [hub.name]));
+}
+
+const passiveServices: Names = ["balancer", "web-server", "store"];
+
+function clientSteps({ nodes }: Lab): readonly NextStep[] {
+	const isPassive = ({ services }: Vertex): boolean =>
+		services.length > 0 && services.every((service) => passiveServices.includes(service));
+	return nodes.every(isPassive) ? [{ kind: "addClient", edit: addPart("client") }] : [];
+}
+
+/** It does no harm, and only the author knows which nodes belong in it, so there is no edit for it. */
+export function findEmptyRegion({ vertices }: Outline): string | undefined {
+	const used = new Set(vertices.flatMap(({ kind, region }) => (kind === "region" ? [] : [region])));
+	return vertices.find(({ kind, name }) => kind === "region" && !used.has(name))?.name;
+}
+
+/** The most urgent step comes first. Later ones may become unnecessary through it. */
+export function findNextSteps(outline: Outline, catalogue: Catalogue): readonly NextStep[] {
+	const graph = readGraph(outline.data);
+	const nodes = graph.vertices.filter(({ kind }) => kind === "node");
+	if (nodes.length === 0) return [{ kind: "addFirstNode", edit: addPart("server") }];
+	const serviceNodes = nodes.map((node) => serviceNodeOf(outline, graph, node));
+	const lab: Lab = {
+		graph,
+		nodes,
+		serviceNodes,
+		needs: findPathNeeds(serviceNodes, catalogue),
+		running: (service) => nodes.filter(({ services }) => services.includes(service)),
+	};
+	const finders = [providerSteps, guardSteps, serverSteps, balancerSteps, pathSteps, islandSteps, clientSteps];
+	return finders.flatMap((find) => find(lab));
+}

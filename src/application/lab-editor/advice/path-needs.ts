@@ -1,0 +1,211 @@
+/**
+ * Knows the nodes to which each built-in service sends messages, and finds those to which its node has no path. What a
+ * program sends is unknown. Pure.
+ */
+import type { PlainValue } from "../../../shared/codec.ts";
+import type { Path } from "../../../shared/lab/problems.ts";
+import type { Setting } from "../../../shared/lab/settings.ts";
+import { globMatches } from "../../../shared/plan/plan-index.ts";
+import { type LabGraph, readGraph } from "../lab-graph.ts";
+import { asMap, asText, type RawMap, stringsWithin } from "../raw-data.ts";
+import { reachabilityOf } from "../reachability.ts";
+import type { Trap, TrapContext } from "./traps.ts";
+
+/** The part of a `NodePlan` that decides whom the node talks to. */
+export interface ServiceNode {
+	readonly name: string;
+	readonly role: string;
+	readonly services: readonly { readonly service: string; readonly config: PlainValue }[];
+}
+
+type Declarations = readonly { readonly name: string; readonly settings?: readonly Setting[] | undefined }[];
+type Names = readonly string[];
+
+interface Instance {
+	readonly node: string;
+	/** With the declared defaults. */
+	readonly config: RawMap;
+	/** The nodes that run a service, in the lab's order. */
+	running(service: string): Names;
+	/** The nodes that the `servers` setting of every instance of a service selects. */
+	serversOf(service: string): Names;
+}
+
+type Rule = (instance: Instance) => Names;
+
+const every =
+	(...services: Names): Rule =>
+	({ running }) =>
+		([] as Names).concat(...services.map(running));
+const first =
+	(service: string): Rule =>
+	({ running }) =>
+		running(service).slice(0, 1);
+
+/** Members of these groups send to all other members. */
+const meshServices: Names = [
+	"broadcast",
+	"commit",
+	"deadlock",
+	"drives",
+	"elections",
+	"gossip",
+	"logical-clocks",
+	"membership",
+	"quorum-store",
+	"snapshot",
+	"store",
+];
+
+function mutualExclusionPeers({ node, config, running }: Instance): Names {
+	const members = running("mutual-exclusion");
+	if (config.algorithm === "central") return members.slice(0, 1);
+	return config.algorithm === "token-ring"
+		? [members[(members.indexOf(node) + 1) % members.length] as string]
+		: members;
+}
+
+function pairPeers({ config, running }: Instance): Names {
+	const witnesses = config.guard === "quorum" || config.guard === "lease" ? running("pair-witness") : [];
+	const powerSwitches = config.guard === "stonith" ? running("power-switch") : [];
+	return [...running("pair"), ...running("pair-database").slice(0, 1), ...witnesses, ...powerSwitches.slice(0, 1)];
+}
+
+function shellPeers(instance: Instance): Names {
+	const shop = instance.running("cart-server").length > 0 ? first("balancer")(instance) : [];
+	return [...every("store", "files-blocks", "jobs")(instance), ...shop];
+}
+
+const viewerPeers: Rule = ({ running, serversOf }) => [...running("name-service"), ...serversOf("name-service")];
+
+/** The receivers that a service finds by their services. Those that its settings name are added to these. */
+const rules: ReadonlyMap<string, Rule> = new Map<string, Rule>([
+	...meshServices.map((service) => [service, every(service)] as const),
+	["audience", viewerPeers],
+	["bmc", ({ node, running }) => running("power-supply").filter((_, index) => running("bmc")[index] === node)],
+	["cart-server", ({ config, running }) => (config.carts === "memory" ? [] : running("store"))],
+	["coupling-lead", every("coupling-worker")],
+	["edge", every("origin")],
+	["files-blocks", every("files-blocks", "files-steward")],
+	["files-steward", every("store", "files-blocks")],
+	["files-user", every("store", "files-blocks")],
+	["jobs", every("store", "files-blocks", "jobs")],
+	["mutual-exclusion", mutualExclusionPeers],
+	["pair", pairPeers],
+	["pair-customer", every("pair")],
+	["player", viewerPeers],
+	["power-switch", every("bmc")],
+	["quorum-client", every("quorum-store")],
+	["shell", shellPeers],
+	["store-load", every("store")],
+	["time-sync", first("time-sync")],
+]);
+
+/** A judge only reads the facts of the nodes that it names. */
+const isJudge = (service: string): boolean => service.endsWith("-judge");
+
+export const namesNodes = ({ type }: Setting): boolean => ["node", "nodes", "servers"].includes(type.kind);
+
+/** The nodes that a setting's names, patterns and roles select. */
+function selectedBy(nodes: readonly ServiceNode[], value: PlainValue | undefined): Names {
+	const targets = stringsWithin(value).map((target) => target.value);
+	const isSelected = ({ name, role }: ServiceNode): boolean =>
+		targets.some((target) => target === `role:${role}` || globMatches(target, name));
+	return targets.length === 0 ? [] : nodes.filter(isSelected).map(({ name }) => name);
+}
+
+/** The receivers of one service on one node. */
+export interface PathNeed {
+	readonly node: string;
+	readonly service: string;
+	/** Index into the node's services. */
+	readonly serviceIndex: number;
+	readonly receivers: Names;
+}
+
+export function findPathNeeds(nodes: readonly ServiceNode[], declarations: Declarations): readonly PathNeed[] {
+	const settingsByService = new Map(declarations.map(({ name, settings = [] }) => [name, settings]));
+	const instances = nodes.flatMap(({ name: node, services }) =>
+		services.map(({ service, config }, serviceIndex) => {
+			const settings = settingsByService.get(service) ?? [];
+			const defaults = Object.fromEntries(settings.map((setting) => [setting.key, setting.default ?? null]));
+			return { node, service, serviceIndex, settings, config: { ...defaults, ...asMap(config) } };
+		}),
+	);
+	const byService = Map.groupBy(instances, ({ service }) => service);
+	const nodesByService = new Map([...byService].map(([service, all]) => [service, all.map(({ node }) => node)]));
+	const running = (service: string): Names => nodesByService.get(service) ?? [];
+	const serversOf = (service: string): Names =>
+		selectedBy(nodes, byService.get(service)?.map(({ config }) => config.servers ?? null) ?? []);
+	return instances.map(({ node, service, serviceIndex, settings, config }) => {
+		const named = isJudge(service)
+			? []
+			: selectedBy(
+					nodes,
+					settings.filter(namesNodes).map(({ key }) => config[key] ?? null),
+				);
+		// The chatter talks to any node.
+		const found =
+			service === "chatter"
+				? nodes.map(({ name }) => name)
+				: (rules.get(service)?.({ node, config, running, serversOf }) ?? []);
+		return { node, service, serviceIndex, receivers: named.length === 0 ? found : [...named, ...found] };
+	});
+}
+
+/** The missing paths of one service of an entry. */
+export interface MissingPaths {
+	/** The name of the service in the file. */
+	readonly path: Path;
+	readonly service: string;
+	/** The first node that lacks a path, and the receivers that it cannot reach. */
+	readonly node: string;
+	readonly unreachable: Names;
+	/** The entry's nodes that need the same receivers, and these receivers. */
+	readonly senders: Names;
+	readonly receivers: Names;
+}
+
+export function findMissingPaths(graph: LabGraph, needs: readonly PathNeed[]): readonly MissingPaths[] {
+	const { canReach, isComplete } = reachabilityOf(graph);
+	if (isComplete) return [];
+	const entryOf = (node: string): Path => graph.vertex(node)?.path ?? ["nodes"];
+	const byEntry = Map.groupBy(needs, ({ node, serviceIndex }) => `${entryOf(node)} ${serviceIndex}`);
+	return [...byEntry.values()].flatMap((group) => {
+		const need = group.find(({ node, receivers }) => receivers.some((receiver) => !canReach(node, receiver)));
+		if (need === undefined) return [];
+		const { node, service, serviceIndex } = need;
+		const unreachable = [...new Set(need.receivers.filter((receiver) => !canReach(node, receiver)))];
+		// Whole groups keep a link right when their size changes.
+		const entries = new Set(unreachable.map(entryOf));
+		const receivers = [...new Set(need.receivers)].filter((receiver) => entries.has(entryOf(receiver)));
+		const key = need.receivers.join();
+		const senders = group.filter((other) => other.receivers.join() === key).map((other) => other.node);
+		return [
+			{ path: [...entryOf(node), "services", serviceIndex, "service"], service, node, unreachable, senders, receivers },
+		];
+	});
+}
+
+const listedNamesMax = 3;
+
+/** Such as "db-1, db-2 and 3 more nodes". */
+export function listNames(names: Names): string {
+	const parts =
+		names.length > listedNamesMax
+			? [...names.slice(0, listedNamesMax - 1), `${names.length - listedNamesMax + 1} more nodes`]
+			: names;
+	return [parts.slice(0, -1).join(", "), asText(parts.at(-1))].filter(Boolean).join(" and ");
+}
+
+export function findUnreachableReceivers({ outline, plan, services }: TrapContext): readonly Trap[] {
+	const graph = readGraph(outline.data, plan.parameters);
+	// The graph of a lab with a huge number of links is incomplete.
+	if (graph.edges.length !== plan.links.length) return [];
+	return findMissingPaths(graph, findPathNeeds(plan.nodes, services)).map(({ path, service, node, unreachable }) => ({
+		path,
+		message:
+			`${node} cannot reach ${listNames(unreachable)}, so the messages that its service ${service} sends there are lost. ` +
+			"Link the nodes directly or through a switch; other nodes do not forward messages",
+	}));
+}

@@ -1,0 +1,146 @@
+/** Applies an edit to a lab's text. Comments, order, quoting, parameters and all other lines stay as they are. Pure. */
+import type { PlainValue } from "../../../shared/codec.ts";
+import { unreachable } from "../../../shared/errors.ts";
+import type { Path } from "../../../shared/lab/problems.ts";
+import { formatInput, parseInput } from "../forms/field-input.ts";
+import { membersAt } from "../lab-graph.ts";
+import type { Catalogue, EditResult, LabEdit } from "../model.ts";
+import { asText, isSameValue } from "../raw-data.ts";
+import { addReadyPart, addServiceNode } from "../recipes/add-recipe.ts";
+import { addCheck, addParameter, addPart, addScenario, addService } from "./add-edits.ts";
+import { followCheckSentences } from "./check-edits.ts";
+import { Draft } from "./draft.ts";
+import { connect, disconnect } from "./link-edits.ts";
+import { moveVertex, removeValue, removeVertex, setCount } from "./node-edits.ts";
+import { addPaths } from "./path-edits.ts";
+import { Refusal, refuseMissing } from "./refusal.ts";
+import { joinRegion, setRegion, setRegionOfEntry } from "./region-edits.ts";
+import { nameKeyOf, renameEntry } from "./rename-edits.ts";
+import { completeSettings, joinClusters, updateGuards } from "./wiring.ts";
+
+/** Removes a value, and the maps such as `config` or `clock` that it leaves empty. */
+function clear(draft: Draft, path: Path, catalogue: Catalogue): void {
+	removeValue(draft, path, catalogue);
+	for (
+		let parent = path.slice(0, -1);
+		typeof parent.at(-1) === "string" && isSameValue(draft.get(parent), {});
+		parent = parent.slice(0, -1)
+	)
+		draft.remove(parent);
+}
+
+function resize(draft: Draft, path: Path, count: number | string, catalogue: Catalogue): void {
+	const wasSingle = membersAt(draft.graph, path).length === 1;
+	setCount(draft, path, count, catalogue);
+	const members = membersAt(draft.graph, path);
+	if (wasSingle && members.length > 1) joinClusters(draft, path, members[0]?.services ?? []);
+}
+
+/** Other input, such as a parameter, is written as it is. */
+const isRegionChoice = ({ graph }: Draft, value: PlainValue | undefined): boolean =>
+	value === undefined || graph.vertex(asText(value))?.kind === "region";
+
+function setField(
+	draft: Draft,
+	{ path, input, type }: Extract<LabEdit, { readonly kind: "setField" }>,
+	catalogue: Catalogue,
+): void {
+	const old = draft.get(path);
+	if (input === formatInput(old, type)) return;
+	const entryPath = path.slice(0, 2);
+	const key = path.length === 3 ? path[2] : undefined;
+	const value = input.trim() === "" ? undefined : parseInput(input, type, old);
+	if (key !== undefined && key === nameKeyOf(path[0])) renameEntry(draft, entryPath, input.trim(), catalogue);
+	else if (key === "count" && path[0] === "nodes")
+		resize(draft, entryPath, typeof value === "number" ? value : input.trim() || 1, catalogue);
+	else if (key === "region" && isRegionChoice(draft, value))
+		setRegionOfEntry(draft, entryPath, input.trim() || undefined);
+	else if (value === undefined) clear(draft, path, catalogue);
+	else draft.set(path, value);
+}
+
+/** @returns the path of a new entry */
+function perform(draft: Draft, edit: LabEdit, catalogue: Catalogue): Path | undefined {
+	const wired = (change: () => Path): Path => {
+		const before = draft.graph;
+		const path = change();
+		completeSettings(draft, before);
+		return path;
+	};
+	switch (edit.kind) {
+		case "addPart":
+			return wired(() => addPart(draft, edit));
+		case "addReadyPart":
+			return wired(() => addReadyPart(draft, edit));
+		case "addServiceNode":
+			return wired(() => addServiceNode(draft, edit));
+		case "addService":
+			return wired(() => addService(draft, edit));
+		case "connect":
+			return wired(() => joinRegion(draft, edit.between) ?? connect(draft, edit.between));
+		case "addPaths":
+			return wired(() => addPaths(draft, edit.from, edit.to));
+		case "addParameter":
+			return addParameter(draft, edit);
+		case "addCheck":
+			return addCheck(draft, edit);
+		case "addScenario":
+			return addScenario(draft, edit);
+		case "set":
+			if (edit.path.length === 0) refuseMissing();
+			draft.set(edit.path, edit.value);
+			break;
+		case "setField":
+			setField(draft, edit, catalogue);
+			break;
+		case "remove":
+		case "removeVertex": {
+			const before = draft.graph;
+			if (edit.kind === "remove") removeValue(draft, edit.path, catalogue);
+			else removeVertex(draft, edit.name, catalogue);
+			updateGuards(draft, before);
+			break;
+		}
+		case "reorder":
+			draft.reorder(edit.path, edit.toIndex);
+			break;
+		case "rename":
+			renameEntry(draft, edit.path, edit.name, catalogue);
+			break;
+		case "setCount":
+			resize(draft, edit.path, edit.count, catalogue);
+			break;
+		case "move":
+			moveVertex(draft, edit);
+			break;
+		case "setRegion":
+			setRegion(draft, edit.names, edit.region);
+			break;
+		case "disconnect":
+			disconnect(draft, edit.between);
+			break;
+		default:
+			unreachable(edit);
+	}
+	return undefined;
+}
+
+/**
+ * Edits are applied completely or not at all. Each one of a list sees the result of those before it.
+ * @param catalogue says which settings name nodes; without it, a rename leaves these for the compiler to report
+ */
+export function applyEdit(text: string, edits: LabEdit | readonly LabEdit[], catalogue: Catalogue = []): EditResult {
+	try {
+		const draft = new Draft(text);
+		let added: Path | undefined;
+		for (const edit of [edits].flat()) {
+			const before = draft.data;
+			added = perform(draft, edit, catalogue) ?? added;
+			followCheckSentences(draft, before, catalogue);
+		}
+		return { isApplied: true, text: draft.text, changes: draft.changes, ...(added === undefined ? {} : { added }) };
+	} catch (error) {
+		if (!(error instanceof Refusal)) throw error;
+		return { isApplied: false, code: error.code, message: error.message };
+	}
+}

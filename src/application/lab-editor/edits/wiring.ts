@@ -1,0 +1,191 @@
+/**
+ * Completes the settings that follow from the drawing, so that a lab built by mouse runs without typing. A setting that
+ * works is never replaced. Pure.
+ */
+import type { Path } from "../../../shared/lab/problems.ts";
+import { type LabGraph, matching, membersAt, reachableNodes, targetsFor, type Vertex } from "../lab-graph.ts";
+import { serverSettings } from "../palette/palette.ts";
+import { asMap, asText, mapsAt, type RawMap, stringsAt } from "../raw-data.ts";
+import { isLinkEnd, serviceLinks } from "../service-links.ts";
+import type { Draft } from "./draft.ts";
+import { connect } from "./link-edits.ts";
+
+interface Instance {
+	/** The first node of the entry. */
+	readonly node: Vertex;
+	readonly service: string;
+	readonly configPath: Path;
+}
+
+function instancesOf(draft: Draft): readonly Instance[] {
+	return mapsAt(draft.data, ["nodes"]).flatMap(({ path }) => {
+		const [node] = membersAt(draft.graph, path);
+		if (node === undefined) return [];
+		return mapsAt(draft.data, [...path, "services"]).map((entry) => ({
+			node,
+			service: asText(entry.value.service),
+			configPath: [...entry.path, "config"],
+		}));
+	});
+}
+
+/** Gives a client a server if it has none, or if it cannot reach its server but can reach another. */
+function chooseServer(draft: Draft, { node, service, configPath }: Instance): void {
+	const setting = serverSettings.get(service);
+	if (setting === undefined) return;
+	const path = [...configPath, setting.key];
+	const current = asText(draft.get(path));
+	const reachable = reachableNodes(draft.graph, node.name);
+	if (current.includes("{") || reachable.some(({ name }) => name === current)) return;
+	const bestOf = (nodes: readonly Vertex[]): Vertex | undefined =>
+		setting.services.flatMap((wanted) =>
+			nodes.filter((other) => other.template !== node.template && other.services.includes(wanted)),
+		)[0];
+	const server = bestOf(reachable) ?? (current === "" ? bestOf(draft.graph.vertices) : undefined);
+	if (server !== undefined) draft.set(path, server.name);
+}
+
+/**
+ * In a lab without web servers, the palette's unchanged client becomes a client of the carts, or of a database that it
+ * reaches.
+ */
+function adaptClient(draft: Draft, { node, service, configPath }: Instance): void {
+	const isDefault =
+		service === "crowd" &&
+		node.role === "client" &&
+		Object.keys(asMap(draft.get(configPath))).every((key) => key === "target");
+	const isChecked = mapsAt(draft.data, ["checks"]).some(({ value }) => /\bvisit\b/.test(asText(value.expression)));
+	const runs = (nodes: readonly Vertex[], wanted: string): boolean =>
+		nodes.some(({ services }) => services.includes(wanted));
+	const { vertices } = draft.graph;
+	if (!isDefault || isChecked || node.services.length > 1 || runs(vertices, "web-server")) return;
+	const servicePath = [...configPath.slice(0, -1), "service"];
+	if (runs(vertices, "cart-server")) draft.set(servicePath, "shoppers");
+	else if (!runs(vertices, "balancer") && runs(reachableNodes(draft.graph, node.name), "store")) {
+		draft.set(servicePath, "store-load");
+		draft.remove(configPath);
+	}
+}
+
+/** Makes a monitor ping the nodes that it could not reach before, and makes these answer. */
+function monitorNewNeighbours(draft: Draft, { node, configPath }: Instance, before: LabGraph): void {
+	if (node.role !== "monitor" || asMap(draft.get(configPath)).peer !== undefined) return;
+	const peers = stringsAt(draft.data, [...configPath, "peers"]).map(({ value }) => value);
+	const known = new Set([...peers, ...reachableNodes(before, node.name).map(({ name }) => name)]);
+	const added = reachableNodes(draft.graph, node.name).filter(
+		({ name, template }) => !known.has(name) && template !== node.template,
+	);
+	if (added.length === 0) return;
+	draft.set([...configPath, "peers"], [...peers, ...added.map(({ name }) => name)]);
+	const silent = added.filter(({ services }) => !services.includes("echo") && !services.includes("ping"));
+	for (const path of new Set(silent.map((peer) => peer.path))) draft.insert([...path, "services"], { service: "echo" });
+}
+
+/** By the service that has a list of `servers`: the services that belong on it. */
+const listedServices: ReadonlyMap<string, readonly string[]> = new Map([
+	["balancer", ["web-server", "cart-server", "edge"]],
+	["search", ["search-server"]],
+]);
+
+/** Adds the servers that were just linked to a node to its own list, if it has one. */
+function listNewServers(draft: Draft, { node, service, configPath }: Instance, before: LabGraph): void {
+	const wanted = listedServices.get(service);
+	const path = [...configPath, "servers"];
+	const listed = stringsAt(draft.data, path).map(({ value }) => value);
+	if (wanted === undefined || listed.length === 0) return;
+	const { graph } = draft;
+	const isListed = (server: Vertex): boolean =>
+		listed
+			.map(graph.resolve)
+			.some((target) => target === `role:${server.role}` || matching([server], target).length > 0);
+	const added = graph.vertices.filter(
+		(server) =>
+			graph.edge(node.name, server.name) !== undefined &&
+			before.edge(node.name, server.name) === undefined &&
+			server.services.some((other) => wanted.includes(other)) &&
+			!isListed(server),
+	);
+	if (added.length > 0) draft.set(path, [...listed, ...targetsFor(graph.vertices, added)]);
+}
+
+/** By service: the guards of a pair that depend on it, the preferred one first. */
+export const guardsByHelper: ReadonlyMap<string, readonly [string, ...string[]]> = new Map([
+	["pair-witness", ["quorum", "lease"]],
+	["power-switch", ["stonith"]],
+]);
+
+/** A pair without a guard uses its new witness or power switch, and a pair that loses it does without. */
+function followGuardHelpers(draft: Draft, { configPath }: Instance, before: LabGraph): void {
+	const path = [...configPath, "guard"];
+	for (const [helper, guards] of guardsByHelper) {
+		const [wasThere, isThere] = [before, draft.graph].map(({ vertices }) =>
+			vertices.some(({ services }) => services.includes(helper)),
+		);
+		const guard = asText(draft.get(path)) || "none";
+		if (isThere && !wasThere && guard === "none") draft.set(path, guards[0]);
+		if (wasThere && !isThere && guards.includes(guard)) draft.set(path, "none");
+	}
+}
+
+/** @param before the graph before the edit */
+export function completeSettings(draft: Draft, before: LabGraph): void {
+	for (const instance of instancesOf(draft)) adaptClient(draft, instance);
+	for (const instance of instancesOf(draft)) {
+		if (instance.service === "ping") monitorNewNeighbours(draft, instance, before);
+		else chooseServer(draft, instance);
+		listNewServers(draft, instance, before);
+	}
+	updateGuards(draft, before);
+}
+
+/** The only settings that follow a removal. */
+export function updateGuards(draft: Draft, before: LabGraph): void {
+	for (const instance of instancesOf(draft))
+		if (instance.service === "pair") followGuardHelpers(draft, instance, before);
+}
+
+/** By default a balancer uses every node with the role web. Keeps it from using those of a part that was just added. */
+export function keepBalancersApart(draft: Draft, before: LabGraph): void {
+	const isWeb = ({ role }: Vertex): boolean => role === "web";
+	const own = before.vertices.filter(isWeb);
+	for (const { node, service, configPath } of instancesOf(draft)) {
+		const path = [...configPath, "servers"];
+		if (service !== "balancer" || draft.get(path) !== undefined || own.length === 0) continue;
+		const reachable = reachableNodes(draft.graph, node.name);
+		const isForeign = (vertex: Vertex): boolean =>
+			before.vertex(vertex.name) === undefined && !reachable.includes(vertex);
+		if (draft.graph.vertices.filter(isWeb).some(isForeign)) draft.set(path, targetsFor(draft.graph.vertices, own));
+	}
+}
+
+/** Links each node of one end to those of the other that it cannot reach yet. */
+export function linkAll(
+	draft: Draft,
+	[first, second]: readonly [readonly Vertex[], readonly Vertex[]],
+	settings: RawMap = {},
+): void {
+	for (const { name } of first) {
+		const reachedNames = (): ReadonlySet<string> =>
+			new Set([name, ...reachableNodes(draft.graph, name).map((other) => other.name)]);
+		let reached = reachedNames();
+		for (const other of second) {
+			if (reached.has(other.name)) continue;
+			const link = connect(draft, [name, other.name]);
+			for (const [key, value] of Object.entries(settings)) draft.set([...link, key], value);
+			reached = reachedNames();
+		}
+	}
+}
+
+/** Links the nodes of the entry at `path` to all nodes that these of its services, or its role, work with. */
+export function joinClusters(draft: Draft, path: Path, services: readonly string[]): void {
+	const { graph } = draft;
+	const nodes = membersAt(graph, path);
+	for (const { between, settings } of serviceLinks) {
+		const own = (end: string): readonly Vertex[] => nodes.filter((node) => isLinkEnd({ ...node, services }, end));
+		const all = (end: string): readonly Vertex[] => graph.vertices.filter((vertex) => isLinkEnd(vertex, end));
+		const [a, b] = between;
+		linkAll(draft, [own(a), all(b)], settings);
+		if (a !== b && own(b).length > 0) linkAll(draft, [all(a), own(b)], settings);
+	}
+}

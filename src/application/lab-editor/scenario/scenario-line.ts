@@ -1,0 +1,159 @@
+/**
+ * Reads one line of a scenario, and splits it into parts as they are written. An edit replaces one part, so the
+ * patterns and parameters of the others stay. Pure.
+ */
+import type { Target } from "../../../shared/command/addresses.ts";
+import { type CommandTemplate, descriptors } from "../../../shared/command/command.ts";
+import { stripListBullet } from "../../../shared/command/command-grammar.ts";
+import { targetsOf } from "../../../shared/command/command-resolution.ts";
+import {
+	parseRule,
+	type Repetition,
+	type Rule,
+	rejectHalt,
+	timingWords,
+} from "../../../shared/command/command-rule.ts";
+import { takeDurationUs } from "../../../shared/command/command-targets.ts";
+import { isTriggerWord } from "../../../shared/command/command-trigger.ts";
+import { joinWords, verbs } from "../../../shared/command/command-verbs.ts";
+import { isHiddenFault, parseHiddenFault } from "../../../shared/command/hidden-fault.ts";
+import { referencePattern } from "../../../shared/lab/parameters.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
+import { Cursor, GrammarError, type Token } from "../../../shared/text/scanner.ts";
+
+export interface LineContext {
+	readonly plan: Plan;
+	/** Substitutes the parameters of a text. */
+	resolve(text: string): string;
+}
+
+/** In the order of the line. */
+const partNames = ["time", "timing", "head", "target", "values", "duration"] as const;
+export type PartName = (typeof partNames)[number];
+/** `6s`, `every 2s 3 times`, `slow disk`, `web-*`, `10x` and `for 1s`. A missing part is empty. */
+export type LineParts = { readonly [name in PartName]: string };
+
+export type LineTiming =
+	| { readonly kind: "once" }
+	| Repetition
+	/** `text` is the whole clause, as in `when crashes >= 1 then`. */
+	| { readonly kind: "trigger"; readonly text: string }
+	/** A hidden fault begins at a time from the line's to this one. */
+	| { readonly kind: "hidden"; readonly toUs: number };
+
+export interface LineMeaning {
+	/** When the line is given. */
+	readonly atUs: number;
+	readonly timing: LineTiming;
+	readonly template: CommandTemplate;
+	readonly durationUs: number | null;
+}
+
+export interface LineReading {
+	/** Null if the line has an error. */
+	readonly meaning: LineMeaning | null;
+	/** Null if the line cannot be split, for example because one parameter spans two parts. */
+	readonly parts: LineParts | null;
+	/** The grammar's complaint; empty if there is none. */
+	readonly complaint: string;
+}
+
+/** Bounds the attempts to find the command after a condition. */
+const verbsTriedMax = 16;
+/** `leader of web-*`. */
+const standingTokenCount = 3;
+
+export const joinParts = (parts: LineParts): string => joinWords(...partNames.map((name) => parts[name]));
+
+export const hasParameter = (text: string): boolean => text.search(referencePattern) >= 0;
+
+function remainingTokens(cursor: Cursor): readonly Token[] {
+	const tokens = [cursor.next()];
+	while (tokens.at(-1)?.kind !== "end") tokens.push(cursor.next());
+	return tokens;
+}
+
+function countTargetTokens(template: CommandTemplate): number {
+	const countOf = ({ standing }: Target): number => (standing === null ? 1 : standingTokenCount);
+	const count = targetsOf(template).reduce((sum, target) => sum + countOf(target), 0);
+	if ("groups" in template) return count + 2 * template.groups.length;
+	if ("isOneWay" in template) return count + Number(template.isOneWay);
+	return "sequence" in template ? 1 : count;
+}
+
+/**
+ * Finds the command after `every` or `when`. A condition is not parsed, because it can name the messages and facts of a
+ * user's program, which only the compiler knows.
+ */
+function findCommand(line: string, tokens: readonly Token[], plan: Plan): readonly [index: number, rule: Rule] {
+	const isVerb = ({ kind, text }: Token): boolean => kind === "word" && verbs.has(text.toLowerCase());
+	let error = new GrammarError("command-invalid", "expected a command", line.length, "");
+	for (const token of tokens.filter(isVerb).slice(0, verbsTriedMax)) {
+		try {
+			return [tokens.indexOf(token), parseRule(line.slice(token.at), plan)];
+		} catch (thrown) {
+			if (!(thrown instanceof GrammarError)) throw thrown;
+			error = thrown;
+		}
+	}
+	throw error;
+}
+
+/** @returns with the offsets at which the parts after the time begin; null for a line with two times */
+function parseLine(line: string, plan: Plan): { readonly meaning: LineMeaning; readonly starts: number[] | null } {
+	const cursor = new Cursor(line, "command-invalid");
+	cursor.takeWord("at");
+	const givenUs = timingWords.includes(cursor.peek().text) ? 0 : takeDurationUs(cursor, "a time such as 6s", 0);
+	const hasSecondTime = cursor.takeWord("at");
+	const atUs = hasSecondTime ? takeDurationUs(cursor, "a time such as 6s", givenUs) : givenUs;
+	rejectHalt(cursor);
+	const tokens = remainingTokens(cursor);
+	const offsetOf = (index: number): number => tokens[index]?.at ?? line.length;
+	const firstWord = tokens[0]?.text ?? "";
+	const whole = isTriggerWord(firstWord) ? null : parseRule(line.slice(offsetOf(0)), plan);
+	const [headIndex, { template, durationUs }] = whole?.timing === null ? [0, whole] : findCommand(line, tokens, plan);
+	const targetIndex = headIndex + (descriptors[template.kind].grammar.keyword === undefined ? 1 : 2);
+	const durationIndex = tokens.length - 1 - (durationUs === null ? 0 : 2);
+	const starts = [0, headIndex, targetIndex, targetIndex + countTargetTokens(template), durationIndex].map(offsetOf);
+	const trigger = { kind: "trigger", text: line.slice(offsetOf(0), offsetOf(headIndex)).trim() } as const;
+	const timing = whole === null ? trigger : whole.timing?.kind === "every" ? whole.timing : ({ kind: "once" } as const);
+	return { meaning: { atUs, timing, template, durationUs }, starts: hasSecondTime ? null : starts };
+}
+
+/** @returns undefined if the offset is inside the value of a parameter */
+function toWrittenOffset(offset: number, written: string, { resolve }: LineContext): number | undefined {
+	let shift = 0;
+	for (const { 0: reference, index } of written.matchAll(referencePattern)) {
+		const { length } = resolve(reference);
+		if (offset <= index + shift) break;
+		if (offset < index + shift + length) return undefined;
+		shift += length - reference.length;
+	}
+	return offset - shift;
+}
+
+function splitLine(written: string, starts: readonly number[], context: LineContext): LineParts | null {
+	const offsets = [0, ...starts.map((start) => toWrittenOffset(start, written, context)), written.length];
+	if (offsets.includes(undefined)) return null;
+	const parts = partNames.map((name, index) => [name, written.slice(offsets[index], offsets[index + 1]).trim()]);
+	return Object.fromEntries(parts) as LineParts;
+}
+
+function readHiddenFault(line: string, plan: Plan): LineMeaning {
+	const { fromUs, toUs, line: command } = parseHiddenFault(line, plan);
+	const { template, durationUs } = parseRule(command, plan);
+	return { atUs: fromUs, timing: { kind: "hidden", toUs }, template, durationUs };
+}
+
+export function readLine(text: string, context: LineContext): LineReading {
+	const written = stripListBullet(text);
+	const line = context.resolve(written);
+	try {
+		if (isHiddenFault(line)) return { meaning: readHiddenFault(line, context.plan), parts: null, complaint: "" };
+		const { meaning, starts } = parseLine(line, context.plan);
+		return { meaning, parts: starts === null ? null : splitLine(written, starts, context), complaint: "" };
+	} catch (error) {
+		if (!(error instanceof GrammarError)) throw error;
+		return { meaning: null, parts: null, complaint: error.complaint };
+	}
+}

@@ -1,0 +1,188 @@
+/**
+ * Turns the actions of the time track into edits of the lab's text. Each new line is parsed first and compared with what
+ * was picked, so an action can be refused but cannot write a wrong line. Pure.
+ */
+import { descriptors } from "../../../shared/command/command.ts";
+import { formatTarget } from "../../../shared/command/command-format.ts";
+import { targetsOf } from "../../../shared/command/command-resolution.ts";
+import { commandHead } from "../../../shared/command/command-verbs.ts";
+import { required } from "../../../shared/errors.ts";
+import { formatDurationUs } from "../../../shared/units.ts";
+import { Refusal, refuse } from "../edits/refusal.ts";
+import type { LabEdit } from "../model.ts";
+import { hasStanding } from "./dry-run.ts";
+import { capitalise, commandLabel, type FaultOffer } from "./fault-offers.ts";
+import { formatPickedTarget, isSameTarget, type PickedTarget, pickedTargetOf } from "./picked-target.ts";
+import type { Scenario, ScenarioLine } from "./scenario.ts";
+import { hasParameter, joinParts, type LineParts, type PartName, readLine } from "./scenario-line.ts";
+import { canEditPart, type Track, type TrackRow } from "./track.ts";
+
+export type TrackAction =
+	| { readonly kind: "add"; readonly offer: FaultOffer; readonly target: PickedTarget }
+	| { readonly kind: "move"; readonly row: TrackRow; readonly atUs: number }
+	/** Null lets the fault last. */
+	| { readonly kind: "setDuration"; readonly row: TrackRow; readonly durationUs: number | null }
+	| { readonly kind: "setTarget"; readonly row: TrackRow; readonly target: PickedTarget }
+	| { readonly kind: "setValues"; readonly row: TrackRow; readonly values: string }
+	| { readonly kind: "delete"; readonly row: TrackRow };
+
+/** The edits are one undo step. The refusal is a sentence for the user. */
+export type TrackEdits = { readonly edits: readonly LabEdit[] } | { readonly refusal: string };
+
+const clockUnits = [
+	["d", 86_400_000_000],
+	["h", 3_600_000_000],
+	["min", 60_000_000],
+] as const;
+const decimalSteps = [1, 10, 100, 1_000, 10_000, 100_000, 1_000_000, 10_000_000];
+/** A lab has at least this many steps. */
+const stepCountMin = 60;
+/** As fractions of the run: a new fault leaves time for the cluster to start before it, and to recover after it. */
+const newFault = { start: 0.3, duration: 0.25, gap: 0.1, endMax: 0.85 } as const;
+
+/** The exact time, in minutes, hours or days if it is a whole number of several. */
+export function formatTime(us: number): string {
+	if (us === 0) return "0s";
+	const unit = clockUnits.find(([, scale]) => us >= 2 * scale && us % scale === 0);
+	return unit === undefined ? formatDurationUs(us) : `${us / unit[1]}${unit[0]}`;
+}
+
+/** The round step to which a drag snaps, and by which an arrow key moves. */
+export function snapStepUs(untilUs: number): number {
+	const steps = [...decimalSteps, ...clockUnits.map(([, scale]) => scale).toReversed()];
+	return steps.findLast((step) => step * stepCountMin <= untilUs) ?? 1;
+}
+
+/** After the other commands if there is room, so that faults do not overlap by accident. */
+function placeNewFault({ rows, untilUs }: Track): { readonly atUs: number; readonly durationUs: number } {
+	const stepUs = snapStepUs(untilUs);
+	const snap = (us: number): number => Math.max(stepUs, Math.round(us / stepUs) * stepUs);
+	const busyUntilUs = rows.reduce((lastUs, row) => Math.max(lastUs, (row.startUs ?? 0) + (row.durationUs ?? 0)), 0);
+	const freeUs = Math.max(newFault.start * untilUs, busyUntilUs + newFault.gap * untilUs);
+	const roomUs = newFault.endMax * untilUs - freeUs;
+	if (roomUs < newFault.gap * untilUs)
+		return { atUs: snap(newFault.start * untilUs), durationUs: snap(newFault.duration * untilUs) };
+	return { atUs: snap(freeUs), durationUs: snap(Math.min(roomUs, newFault.duration * untilUs)) };
+}
+
+function targetText(target: PickedTarget, scenario: Scenario, preferred: readonly string[] = []): string {
+	if (target.kind === "nodes" && target.members.length === 0)
+		refuse("invalid-value", "A fault needs at least one node. Select another node first.");
+	if (target.kind === "groups" && target.groups.length < 2)
+		refuse("invalid-value", "A partition needs at least two groups. Leave some nodes on the other side.");
+	return formatPickedTarget(target, scenario, preferred);
+}
+
+/** @param expected what the line must mean; words that the grammar reserves, such as a node `for`, could change it */
+function checkedLine(
+	parts: LineParts,
+	scenario: Scenario,
+	expected: { readonly kind: FaultOffer["kind"]; readonly target: PickedTarget },
+): string {
+	const line = joinParts(parts);
+	const { meaning, complaint, parts: parsed } = readLine(line, scenario);
+	if (meaning === null) refuse("invalid-value", `${capitalise(complaint).replace(/[^?]$/, "$&.")}`);
+	const { template } = meaning;
+	if (parsed?.values !== parts.values || parsed.duration !== parts.duration)
+		refuse("invalid-value", `This is not a value for "${commandLabel(expected.kind)}".`);
+	if (template.kind !== expected.kind || !isSameTarget(pickedTargetOf(template, scenario.plan), expected.target))
+		refuse("unsupported", "A name of these nodes is also a word of the command. Rename the node first.");
+	return line;
+}
+
+function changeLine(
+	line: ScenarioLine,
+	scenario: Scenario,
+	changes: Partial<LineParts>,
+	target?: PickedTarget,
+): LabEdit {
+	const { meaning, parts } = line;
+	const isLocked = Object.keys(changes).some((name) => !canEditPart(line, name as PartName));
+	if (meaning === null || parts === null || isLocked) refuse("parameterised", "Change this line as text.");
+	const { template } = meaning;
+	const expected = { kind: template.kind, target: target ?? pickedTargetOf(template, scenario.plan) };
+	return { kind: "set", path: line.path, value: checkedLine({ ...parts, ...changes }, scenario, expected) };
+}
+
+function add(track: Track, { kind, values }: FaultOffer, target: PickedTarget): LabEdit {
+	const { scenario } = track;
+	const { atUs, durationUs } = placeNewFault(track);
+	const head = descriptors[kind].grammar.alias ?? commandHead(kind, scenario.plan);
+	const lasting = {
+		time: formatTime(atUs),
+		timing: "",
+		head,
+		target: targetText(target, scenario),
+		values,
+		duration: "",
+	};
+	const timed = { ...lasting, duration: `for ${formatTime(durationUs)}` };
+	const canEnd = descriptors[kind].inverse !== null && readLine(joinParts(timed), scenario).meaning !== null;
+	const line = checkedLine(canEnd ? timed : lasting, scenario, { kind, target });
+	return { kind: "addScenario", lines: [line], variant: scenario.variant };
+}
+
+function setTime(line: ScenarioLine, scenario: Scenario, atUs: number): readonly LabEdit[] {
+	return atUs === line.meaning?.atUs ? [] : [changeLine(line, scenario, { time: formatTime(atUs) })];
+}
+
+function move({ line, ending, durationUs, canMove }: TrackRow, scenario: Scenario, atUs: number): readonly LabEdit[] {
+	if (!canMove) refuse("parameterised", "Change the time of this line as text.");
+	const ofEnding = ending === null ? [] : setTime(ending, scenario, atUs + required(durationUs, "an ended duration"));
+	return [...setTime(line, scenario, atUs), ...ofEnding];
+}
+
+function setDuration(row: TrackRow, scenario: Scenario, durationUs: number | null): readonly LabEdit[] {
+	const { line, ending, startUs } = row;
+	if (durationUs === row.durationUs) return [];
+	if (durationUs !== null && durationUs <= 0) refuse("invalid-value", "A duration must be more than 0.");
+	if (ending === null)
+		return [changeLine(line, scenario, { duration: durationUs === null ? "" : `for ${formatTime(durationUs)}` })];
+	if (durationUs === null) return [{ kind: "remove", path: ending.path }];
+	return setTime(ending, scenario, required(startUs, "the start of an ended fault") + durationUs);
+}
+
+function setTarget({ line, ending }: TrackRow, scenario: Scenario, target: PickedTarget): readonly LabEdit[] {
+	const written = line.meaning === null ? [] : targetsOf(line.meaning.template).map(formatTarget);
+	const changes = { target: targetText(target, scenario, written) };
+	const edit = changeLine(line, scenario, changes, target);
+	if (ending === null || ending.parts?.target === "") return [edit];
+	// A later line would look for the leader again, so only a duration ends the fault on the same node.
+	const { meaning } = readLine(joinParts({ ...required(line.parts, "the parts of a line"), ...changes }), scenario);
+	if (meaning === null || !hasStanding(meaning.template)) return [edit, changeLine(ending, scenario, changes, target)];
+	const duration = `for ${formatTime(required(ending.meaning, "the meaning of a repair").atUs - meaning.atUs)}`;
+	return [changeLine(line, scenario, { ...changes, duration }, target), { kind: "remove", path: ending.path }];
+}
+
+function perform(track: Track, action: TrackAction): readonly LabEdit[] {
+	const { scenario } = track;
+	if (action.kind !== "add" && action.row.line.isInherited)
+		refuse("unsupported", "This line belongs to the lab. Change it in the lab’s scenario.");
+	switch (action.kind) {
+		case "add":
+			return [add(track, action.offer, action.target)];
+		case "move":
+			return move(action.row, scenario, action.atUs);
+		case "setDuration":
+			return setDuration(action.row, scenario, action.durationUs);
+		case "setTarget":
+			return setTarget(action.row, scenario, action.target);
+		case "setValues":
+			if (hasParameter(action.values)) refuse("parameterised", "Write a parameter in the text of the line.");
+			return [changeLine(action.row.line, scenario, { values: action.values.trim() })];
+		case "delete":
+			// The ending comes later in the file, so removing it first keeps the fault's path valid.
+			return [action.row.ending, action.row.line].flatMap((line) =>
+				line === null ? [] : [{ kind: "remove", path: line.path }],
+			);
+	}
+}
+
+export function editsFor(track: Track, action: TrackAction): TrackEdits {
+	try {
+		return { edits: perform(track, action) };
+	} catch (error) {
+		if (!(error instanceof Refusal)) throw error;
+		return { refusal: error.message };
+	}
+}

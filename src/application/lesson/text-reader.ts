@@ -1,0 +1,124 @@
+/**
+ * Extracts the texts of a lesson file and validates their placeholders. A placeholder contains an expression to
+ * evaluate on the simulation run (`{errors of visit}`), or a "named value": an alias that the front matter (`head`)
+ * defines under `values`. Errors are reported at the file offset (`at`) where the expression is written. Pure.
+ */
+
+import { suggestionHint } from "../../shared/text/nearest.ts";
+import type { LessonHead } from "./directives.ts";
+import type { LabValidator } from "./lab-validator.ts";
+import { lessonLimits } from "./lesson.ts";
+import type { LessonSource } from "./lesson-source.ts";
+import { createCodeTest, escapeBracesInCode, findPlaceholders, mapPlaceholders } from "./lesson-text.ts";
+
+export class TextReader {
+	readonly #source: LessonSource;
+	readonly #head: LessonHead;
+	readonly #validator: LabValidator;
+	/**
+	 * An exercise quotes JavaScript, so braces in its code are literal. In other lessons, code can contain placeholders.
+	 */
+	readonly #isExercise: boolean;
+
+	constructor(source: LessonSource, head: LessonHead, validator: LabValidator) {
+		this.#source = source;
+		this.#head = head;
+		this.#validator = validator;
+		this.#isExercise = source.body.some((node) => node.type === "containerDirective" && node.name === "program");
+	}
+
+	/** Returns a range of the file as Markdown, with named values expanded and without list or block quote markers. */
+	readMarkdown(at: number, end: number): string {
+		const rawText = this.#source.text.slice(at, end);
+		const isLiteral = this.#isExercise ? createCodeTest(rawText) : () => false;
+		for (const placeholder of findPlaceholders(rawText))
+			if (!isLiteral(placeholder.at)) this.validateValue(placeholder.expression, at + placeholder.at);
+		if (rawText.length > lessonLimits.textChars)
+			this.#source.report(at, `expected at most ${lessonLimits.textChars} characters`);
+		const markdown = stripBlockMarkers(rawText);
+		return mapPlaceholders(this.#isExercise ? escapeBracesInCode(markdown) : markdown, (name) =>
+			this.expandNamedValue(name),
+		);
+	}
+
+	/** Replaces a named value with its expression, keeping any comparison that follows it, as in `lost orders >= 1`. */
+	expandNamedValue(rawText: string): string {
+		const name = stripComparison(rawText);
+		const { values = {} } = this.#head;
+		return Object.hasOwn(values, name) ? `${values[name]}${rawText.slice(name.length)}` : rawText;
+	}
+
+	/** Validates an expression or a named value. */
+	validateValue(rawText: string, at: number): void {
+		const { report, head } = this.#source;
+		const { values = {} } = this.#head;
+		if (!this.#validator.hasRun) report(at, "there is no value before the first run");
+		else if (Object.hasOwn(values, rawText))
+			this.#validator.validateValue(values[rawText] as string, (position, message) =>
+				head.reportWithin(["values", rawText], values[rawText] as string, position, message),
+			);
+		else
+			this.#validator.validateValue(rawText, (position, message) =>
+				report(
+					at + position,
+					Object.keys(values).length === 0
+						? message
+						: `${message} (or one of the values in the head${suggestionHint(rawText, Object.keys(values))})`,
+				),
+			);
+	}
+
+	/** Expands the named values in plain text, such as a button label. */
+	readPlainText(rawText: string): string {
+		return mapPlaceholders(rawText.trim(), (name) => this.expandNamedValue(name));
+	}
+
+	/** Validates a condition. @param report takes positions relative to the condition */
+	validateCondition(rawText: string, report: (position: number, message: string) => void): void {
+		const expression = this.expandNamedValue(rawText);
+		if (expression === rawText) this.#validator.validateCondition(expression, report);
+		else if (this.#validateNamedValue(rawText))
+			this.#validator.validateCondition(expression, (_, message) => report(0, message));
+	}
+
+	/**
+	 * Returns whether a named value's expression is valid. Reports an error at its definition, so that the error appears
+	 * once however often the name is used.
+	 */
+	#validateNamedValue(rawText: string): boolean {
+		const { values = {} } = this.#head;
+		const name = stripComparison(rawText);
+		const expression = values[name] as string;
+		let isValid = true;
+		this.#validator.validateValue(expression, (position, message) => {
+			isValid = false;
+			this.#source.head.reportWithin(["values", name], expression, position, message);
+		});
+		return isValid;
+	}
+}
+
+/** The text before the comparison operator, if any. */
+function stripComparison(rawText: string): string {
+	return rawText.replace(/\s*[<>=!≤≥≠].*$/s, "");
+}
+
+/** Strips a list or block quote marker and its indentation. */
+function stripBlockMarkers(rawText: string): string {
+	const lines = rawText.replace(/\r\n/g, "\n").split("\n");
+	const listMarker = /^ {0,3}(?:[-*+]|\d{1,9}[.)])[ \t]+/.exec(lines[0] ?? "")?.[0];
+	const isQuote = /^ {0,3}>/.test(lines[0] ?? "");
+	if (isQuote)
+		return lines
+			.map((line) => line.replace(/^ {0,3}> ?/, ""))
+			.join("\n")
+			.trim();
+	if (listMarker === undefined) return lines.join("\n").trim();
+	const indentPattern = new RegExp(`^ {0,${listMarker.length}}`);
+	return [
+		(lines[0] as string).slice(listMarker.length),
+		...lines.slice(1).map((line) => line.replace(indentPattern, "")),
+	]
+		.join("\n")
+		.trim();
+}

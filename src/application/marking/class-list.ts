@@ -1,0 +1,203 @@
+/**
+ * Reads the roster (the list of enrolled students) from a platform's gradebook or from a plain table, and reports how
+ * the table was understood. Pure.
+ */
+import { QuorateError } from "../../shared/errors.ts";
+import { formatCount } from "../../shared/units.ts";
+import { nameKey, namesAgree } from "./names.ts";
+import { cellAt, findPlatformTable, isBlank, type PlatformTable, type Row, type Table } from "./platform-tables.ts";
+import { markingLimits, type Roster, type RosterEntry } from "./records.ts";
+import { readListedNumber } from "./student-numbers.ts";
+import { shortDigest } from "./uploads.ts";
+
+export interface ClassList {
+	readonly roster: Roster;
+	/** For the teacher: the columns that were used, and the rows that were not. */
+	readonly notes: readonly string[];
+}
+
+/** Lower-case letters and digits only: `Matr.-Nr.` is `matrnr`. */
+const headingKey = (heading: string): string =>
+	heading
+		.slice(0, markingLimits.nameChars)
+		.normalize("NFKD")
+		.toLowerCase()
+		.replaceAll(/[^\p{L}\p{N}#]/gu, "");
+
+/** For each field, the patterns of its heading, most specific first. */
+const headingPatterns = {
+	name: [
+		/^(fullname|studentname|vollstandigername|nomcomplet|nombrecompleto|lastnamefirstname|namevorname)$/,
+		/^(lastname|surname|familyname|nachname|familienname|nomdefamille|apellidos?|cognome|achternaam)$/,
+		/^(name|nom|nombre|nome|naam)$/,
+		/^student$/,
+	],
+	givenName: [/^(firstnames?|givennames?|forenames?|vornamen?|prenom|voornaam)$/, /^(nombre|nome)$/],
+	number: [
+		/^(student|matriculation|matric|registration|reg|roll|id)(number|num|no|nr|#)$/,
+		/^(student(id|idnumber|nummer)|sid|sisuserid|idnummer|(matrikel|matr|mat|mtk)(nummer|nr)?|matri(cule|cula|cola))$/,
+		/^(id|(user|university|campus)id|uid|(numero|no?)d?etudiant)$/,
+		/^(number|nummer|numero|no|nr)$/,
+	],
+	group: [/^(group|gruppe|groupe|grupo|gruppo|groep)$/, /^team$/],
+} as const;
+type Field = keyof typeof headingPatterns;
+/** -1 if the table has no such column. */
+type Columns = { readonly [field in Field]: number };
+
+const fieldLabels = { name: "name", givenName: "first name", number: "student number", group: "group" } as const;
+/** Titles and notes can precede the headings. */
+const headerRowsMax = 100;
+
+function findColumns(header: Row): Columns {
+	const keys = header.map(headingKey);
+	const find = (patterns: readonly RegExp[], takenColumn = -1): number =>
+		patterns
+			.map((pattern) => keys.findIndex((key, column) => column !== takenColumn && pattern.test(key)))
+			.find((column) => column >= 0) ?? -1;
+	const name = find(headingPatterns.name);
+	return {
+		name,
+		givenName: find(headingPatterns.givenName, name),
+		number: find(headingPatterns.number),
+		group: find(headingPatterns.group),
+	};
+}
+
+/** The index of the first row with the most known headings, one of them a name; -1 if there is none. */
+function findHeaderIndex(table: Table): number {
+	const scores = table
+		.slice(0, headerRowsMax)
+		.map(findColumns)
+		.map((columns) => (columns.name < 0 ? 0 : Object.values(columns).filter((column) => column >= 0).length));
+	const bestScore = Math.max(0, ...scores);
+	return bestScore === 0 ? -1 : scores.indexOf(bestScore);
+}
+
+function readName(row: Row, columns: Columns): string {
+	const listedName = cellAt(row, columns.name);
+	const givenName = cellAt(row, columns.givenName);
+	const includesGivenName = namesAgree(givenName, listedName) && nameKey(givenName) !== nameKey(listedName);
+	return (includesGivenName ? listedName : `${givenName} ${listedName}`).trim().slice(0, markingLimits.nameChars);
+}
+
+const summaryLabelPattern =
+	/^((grand|sub|class)?totals?|sum|average|mean|median|count|(gesamt)?summe|(ins)?gesamt|anzahl|durchschnitt|mittelwert|moyenne|totale|totaal|numberof)?\d*(students?|studierende|participants|teilnehmende)?\d*$/;
+
+/** `Total`, `Total: 13 students` and `13` are no names. `Anna Sum` and `Student 13` are. */
+function isSummaryRow(row: Row, name: string, columns: Columns): boolean {
+	const isLabel = (text: string): boolean =>
+		/\p{L}/u.test(text) && !/^student\d*$/.test(headingKey(text)) && summaryLabelPattern.test(headingKey(text));
+	return isLabel(name) || /^[\d.,\s]+$/.test(name) || isLabel(cellAt(row, columns.number));
+}
+
+/** A column `No.` with 1, 2, 3 counts the rows. */
+function isRowCounter(heading: string, cells: readonly string[]): boolean {
+	return /^n[or]$/.test(headingKey(heading)) && cells.every((cell, index) => Number(cell) === index + 1);
+}
+
+function toEntries(rows: Table, columns: Columns): Roster {
+	const occurrences = new Map<string, number>();
+	return rows.map((row): RosterEntry => {
+		const name = readName(row, columns);
+		const number = readListedNumber(cellAt(row, columns.number)) ?? "";
+		const key = `${nameKey(name)}\n${number}`;
+		occurrences.set(key, (occurrences.get(key) ?? 0) + 1);
+		const id = `student-${shortDigest(number === "" ? `${key}\n${occurrences.get(key)}` : key).slice(0, 10)}`;
+		return { student: { id, name, number, account: null }, alias: "", labels: [cellAt(row, columns.group)] };
+	});
+}
+
+function describeColumns(header: Row, columns: Columns): string {
+	const used = (Object.keys(fieldLabels) as Field[])
+		.filter((field) => columns[field] >= 0)
+		.map((field) => `“${cellAt(header, columns[field])}” (${fieldLabels[field]})`);
+	return `Columns used: ${used.join(", ")}.${columns.number < 0 ? " No column of student numbers was found." : ""}`;
+}
+
+function roundedNumberNotes(rows: Table, numberColumn: number): readonly string[] {
+	const rounded = rows.map((row) => cellAt(row, numberColumn)).filter((cell) => readListedNumber(cell) === null);
+	if (rounded.length === 0) return [];
+	return [
+		`A spreadsheet has rounded ${formatCount(rounded.length, "student number")}, such as ${rounded[0]}. Only the name identifies these students.`,
+	];
+}
+
+function readPlainList([header = [], ...body]: Table): ClassList {
+	const found = findColumns(header);
+	const isRepeatedHeader = (row: Row): boolean =>
+		[found.name, found.number].every((column) => cellAt(row, column) === cellAt(header, column));
+	const filledRows = body.filter((row) => !isBlank(row) && !isRepeatedHeader(row));
+	const rows = filledRows.filter((row) => {
+		const name = readName(row, found);
+		return /[\p{L}\p{N}]/u.test(name) && !isSummaryRow(row, name, found);
+	});
+	const numberCells = rows.map((row) => cellAt(row, found.number));
+	const columns = isRowCounter(cellAt(header, found.number), numberCells) ? { ...found, number: -1 } : found;
+	const skippedCount = filledRows.length - rows.length;
+	return {
+		roster: toEntries(rows, columns),
+		notes: [
+			describeColumns(header, columns),
+			...(skippedCount === 0 ? [] : [`Left out: ${formatCount(skippedCount, "row")} with a total or without a name.`]),
+			...roundedNumberNotes(rows, columns.number),
+		],
+	};
+}
+
+function readPlatformList(platformTable: PlatformTable): ClassList {
+	const { platform, header, rows, nameColumns, numberColumn, statusColumn } = platformTable;
+	const studentRows = rows.flatMap(({ cells, entry }) => (entry === null ? [] : [cells]));
+	const describe = (column: number, label: string): readonly string[] =>
+		column < 0 ? [] : [`“${cellAt(header, column)}” (${label})`];
+	const used = [
+		platform === "moodle" ? "Moodle's identifier" : "Canvas's ID",
+		...nameColumns.flatMap((column) => describe(column, fieldLabels.name)),
+		...describe(numberColumn, fieldLabels.number),
+		...describe(statusColumn, "lateness"),
+	];
+	const lacksStatus = platform === "moodle" && statusColumn < 0;
+	return {
+		roster: rows.flatMap(({ entry }) => entry ?? []),
+		notes: [
+			`Columns used: ${used.join(", ")}.`,
+			...(lacksStatus ? ["No status column was found, so Quorate cannot tell who handed in late."] : []),
+			...roundedNumberNotes(studentRows, numberColumn),
+		],
+	};
+}
+
+/** @returns null if the table lists no students */
+export function findClassList(table: Table): ClassList | null {
+	const headerIndex = findHeaderIndex(table);
+	const platformTable = findPlatformTable(table, { hasPlainHeadings: headerIndex >= 0 });
+	if (platformTable === null && headerIndex < 0) return null;
+	const { roster, notes } =
+		platformTable === null ? readPlainList(table.slice(headerIndex)) : readPlatformList(platformTable);
+	if (roster.length > markingLimits.students)
+		throw new QuorateError(
+			"usage",
+			`The class list has ${roster.length} students; the limit is ${markingLimits.students}`,
+		);
+	const distinct = [...new Map(roster.map((entry) => [entry.student.id, entry])).values()];
+	const repeatedCount = roster.length - distinct.length;
+	const repeatedNotes =
+		repeatedCount === 0 ? [] : [`Left out: ${formatCount(repeatedCount, "row")} with a repeated student.`];
+	if (distinct.length === 0) return null;
+	return {
+		roster: distinct,
+		notes: [`The class list has ${formatCount(distinct.length, "student")}.`, ...notes, ...repeatedNotes],
+	};
+}
+
+export const noStudentsError = (): QuorateError =>
+	new QuorateError("usage", "This file lists no students", {
+		advice: "Use a Moodle grading worksheet, a Canvas gradebook, or a table with the columns name and number.",
+	});
+
+/** @throws QuorateError `usage` */
+export function readClassList(table: Table): ClassList {
+	const classList = findClassList(table);
+	if (classList === null) throw noStudentsError();
+	return classList;
+}

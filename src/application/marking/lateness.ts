@@ -1,0 +1,93 @@
+/**
+ * Works out how late an attempt is, and its penalty. Lateness comes from the platform or the teacher, never from the
+ * student's file: from `LATE` in Canvas's file name, or from the status in Moodle's worksheet. Pure.
+ */
+import { formatCount } from "../../shared/units.ts";
+import { daySeconds, parseMoodleStatus } from "./moodle-status.ts";
+import type { LatePenalty } from "./records.ts";
+import type { DecisionOf } from "./rules.ts";
+
+export type Extension = DecisionOf<"extension">["days"];
+
+/** What the platform says about one attempt. */
+export interface PlatformReport {
+	/** `text` reads on from "Handed in". `days` is null if the platform does not say how late. */
+	readonly late: { readonly text: string; readonly days: number | null } | null;
+	/** Warnings for the teacher. */
+	readonly notes: readonly string[];
+}
+
+export interface Lateness {
+	/** Reads on from "Handed in": `late`, `6 days 2 hours late`. */
+	readonly text: string;
+	/** Null if unknown; it then counts as one day. */
+	readonly days: number | null;
+	readonly extension: Extension;
+	/** Whether the extension covers the lateness. */
+	readonly isExcused: boolean;
+	/** Points that the rule deducts, which can be more than the attempt has. */
+	readonly penalty: number;
+}
+
+interface ReportSources {
+	readonly isLateInCanvas: boolean;
+	/** The status cell of the uploader in Moodle's worksheet. */
+	readonly status: string | undefined;
+	/** The worksheet describes only the newest download. */
+	readonly isInNewestDownload: boolean;
+}
+
+export function readPlatformReport({ isLateInCanvas, status, isInNewestDownload }: ReportSources): PlatformReport {
+	if (isLateInCanvas) return { late: { text: "late", days: null }, notes: [] };
+	const { state, late } = parseMoodleStatus(status ?? "");
+	if (!isInNewestDownload) {
+		const note = `Moodle says “${late?.text}” about a newer file. It does not say whether this one was late.`;
+		return { late: null, notes: late === null ? [] : [note] };
+	}
+	if (state === "none")
+		return { late: null, notes: ["Moodle's worksheet has no submission. Download it and the files again."] };
+	const notes = state === "draft" ? ["This is a draft in Moodle: it was not submitted for grading."] : [];
+	if (late === null) return { late, notes };
+	const text = late.text.endsWith(" late") ? late.text : `late (${late.text})`;
+	return { late: { text, days: late.seconds === null ? null : late.seconds / daySeconds }, notes };
+}
+
+interface LatenessOptions {
+	/** The days late that the teacher has entered; they replace the platform's. */
+	readonly enteredDays: number | null;
+	readonly extension: Extension;
+	readonly rule: LatePenalty | null;
+	readonly pointsMax: number;
+}
+
+/** @returns null if the attempt is on time */
+export function assessLateness(
+	report: PlatformReport,
+	{ enteredDays, extension, rule, pointsMax }: LatenessOptions,
+): Lateness | null {
+	const late =
+		enteredDays === null ? report.late : { text: `${formatCount(enteredDays, "day")} late`, days: enteredDays };
+	if (late === null || enteredDays === 0) return null;
+	const extensionDays = extension === "unlimited" ? Infinity : (extension ?? 0);
+	// Rounded, because 2.2 - 1.2 is more than 1 in binary.
+	const startedDays = Math.max(0, Math.ceil(Number(((late.days ?? 1) - extensionDays).toFixed(9))));
+	const lateness = { ...late, extension, isExcused: startedDays === 0 };
+	if (rule === null || startedDays === 0) return { ...lateness, penalty: 0 };
+	const points = rule.unit === "percent" ? (rule.amount * pointsMax) / 100 : rule.amount;
+	return { ...lateness, penalty: Number((points * (rule.per === "day" ? startedDays : 1)).toFixed(6)) };
+}
+
+/** Warns if the penalty depends on days that nobody has given. */
+export function unknownDaysNotes(lateness: Lateness | null, rule: LatePenalty | null): readonly string[] {
+	if (lateness === null || lateness.days !== null || rule === null || lateness.extension === "unlimited") return [];
+	if (rule.per !== "day" && !lateness.isExcused) return [];
+	return ["Quorate cannot tell how late this is, and counts one day. Enter the days late."];
+}
+
+/** Sentences for the teacher and the student alike. */
+export function describeLateness({ text, extension, isExcused, penalty }: Lateness): string {
+	if (isExcused) return `Handed in ${text}, within an extension.`;
+	const extensionText =
+		typeof extension === "number" && extension > 0 ? `, with an extension of ${formatCount(extension, "day")}` : "";
+	return `Handed in ${text}${extensionText}.${penalty > 0 ? ` Late penalty: ${formatCount(penalty, "point")}.` : ""}`;
+}

@@ -1,0 +1,162 @@
+/**
+ * Schemas of the stored marking data: received files, automatic results, the roster (class list) and the teacher's
+ * marks and decisions. Everything else is derived. A hand-in is a student's submitted file; an attempt is a hand-in
+ * together with its sender. Pure.
+ */
+
+import { type Infer, list, text, z } from "../../shared/encoding/schema.ts";
+import { markedHandIn } from "../assignment/marked-hand-in.ts";
+
+export const markingLimits = {
+	files: 20_000,
+	students: 20_000,
+	groupSize: 100,
+	commentChars: 32_768,
+	/** The window sends a table file in a single message. */
+	windowFileBytes: 4_000_000,
+	pathChars: 1_024,
+	nameChars: 200,
+	points: 1_000_000,
+	days: 1_000,
+} as const;
+
+export const platforms = ["moodle", "canvas"] as const;
+export type Platform = (typeof platforms)[number];
+
+const id = text(200);
+const name = text(markingLimits.nameChars);
+const points = z.number().min(0).max(markingLimits.points).nullable();
+
+const account = z.strictObject({ platform: z.enum(platforms), id: text(60) });
+export type Account = Infer<typeof account>;
+export const accountKey = ({ platform, id }: Account): string => `${platform}-${id}`;
+
+/**
+ * The account that uploaded a file, parsed from the file's name. In Moodle it can be a group, whose id is unrelated to
+ * participant ids.
+ */
+const uploader = account.extend({ name });
+export type Uploader = Infer<typeof uploader>;
+
+export const receivedFile = z.strictObject({
+	/** Unique display path, including the names of enclosing archives. It identifies neither a student nor a mark. */
+	file: text(markingLimits.pathChars),
+	/** Where to read the file: a path on disk (`stored`), then the entry index in each nested archive. */
+	source: z.strictObject({ stored: text(4_096), entries: list(z.int().min(0), 16) }),
+	uploader: uploader.nullable(),
+	/** Orders the downloads from a platform: a later one has a larger value. Absent if the order is unknown. */
+	download: z.number().optional(),
+	/** True if the window has opened a newer download that replaces this file. */
+	isReplaced: z.boolean().optional(),
+	content: z.discriminatedUnion("kind", [
+		z.strictObject({ kind: z.literal("handIn"), hash: text(64) }),
+		z.strictObject({ kind: z.enum(["skipped", "unreadable"]), reason: text(2_000) }),
+	]),
+});
+export type ReceivedFile = Infer<typeof receivedFile>;
+
+const student = z.strictObject({ id, name, number: name, account: account.nullable() });
+export type Student = Infer<typeof student>;
+
+const rosterEntry = z.strictObject({
+	student,
+	/** Moodle's name for the student in anonymous marking. */
+	alias: name,
+	/**
+	 * Other cells that can identify the student, such as group, ID number and email address. Unnamed, because their
+	 * headings may be translated.
+	 */
+	labels: list(name, 50),
+	/** The status cell of a Moodle worksheet, such as `Submitted for grading - 6 days late`. */
+	status: name.optional(),
+});
+export type RosterEntry = Infer<typeof rosterEntry>;
+export const roster = list(rosterEntry, markingLimits.students);
+export type Roster = Infer<typeof roster>;
+
+/**
+ * The automatic result that the teacher saw when overriding it. The override returns for review when the result changes.
+ * `digest` covers the rest of what the teacher judged: the model answer of a text, or the file behind a total.
+ */
+const basis = z.strictObject({ points, pointsMax: z.number().min(0), digest: text(16) });
+export type Basis = Infer<typeof basis>;
+
+/**
+ * The teacher's points and comment for one answer. `extra` has the cells of columns that the teacher added to the
+ * marking spreadsheet, texts.csv.
+ */
+export const markValue = z.strictObject({
+	points,
+	comment: z.string(),
+	extra: z.array(z.strictObject({ column: z.string(), cell: z.string() })),
+	/** Absent in marks of format 2. */
+	basis: basis.optional(),
+});
+export type MarkValue = Infer<typeof markValue>;
+export const emptyMark: MarkValue = { points: null, comment: "", extra: [] };
+
+/**
+ * The answer that a mark belongs to. `question` is `lesson/question`; `answer` is a digest of the answer that the
+ * teacher saw.
+ */
+const markTarget = z.strictObject({ attempt: id, question: id, answer: id });
+export type MarkTarget = Infer<typeof markTarget>;
+
+export const teacherMark = z.strictObject({ target: markTarget, value: markValue, revision: id });
+export type TeacherMark = Infer<typeof teacherMark>;
+
+/** Only the fields that differ between `before` and `after` are written, so concurrent edits merge. */
+export const markEdit = z.strictObject({ target: markTarget, before: markValue, after: markValue });
+export type MarkEdit = Infer<typeof markEdit>;
+
+export const attemptRules = ["best", "latest"] as const;
+export type AttemptRule = (typeof attemptRules)[number];
+
+/** A percentage is one of the assignment's maximum. A day counts as soon as it has begun. */
+const latePenalty = z.strictObject({
+	amount: z.number().min(0).max(markingLimits.points),
+	unit: z.enum(["percent", "points"]),
+	per: z.enum(["handIn", "day"]),
+});
+export type LatePenalty = Infer<typeof latePenalty>;
+
+const days = z.number().min(0).max(markingLimits.days);
+
+/** A rule or an override by the teacher. The last one of its kind and subject counts, and null withdraws it. */
+export const decision = z.discriminatedUnion("kind", [
+	z.strictObject({ kind: z.literal("attemptRule"), rule: z.enum(attemptRules) }),
+	z.strictObject({ kind: z.literal("latePenalty"), penalty: latePenalty.nullable() }),
+	z.strictObject({ kind: z.literal("replacedFiles"), areCounted: z.boolean() }),
+	z.strictObject({ kind: z.literal("extension"), student, days: z.union([days, z.literal("unlimited")]).nullable() }),
+	/** Replaces the platform's lateness. `basis` is a digest of the files and the lateness that the teacher saw. */
+	z.strictObject({ kind: z.literal("daysLate"), student, days: days.nullable(), basis: text(16) }),
+	z.strictObject({ kind: z.literal("total"), student, points, basis: basis.optional() }),
+	/** An empty list of students excludes the attempt. `basis` is a digest of the automatic match. */
+	z.strictObject({
+		kind: z.literal("authors"),
+		attempt: id,
+		students: list(student, markingLimits.groupSize).nullable(),
+		basis: text(16).optional(),
+	}),
+]);
+export type Decision = Infer<typeof decision>;
+
+export const markingRecords = z.strictObject({
+	files: z.array(receivedFile),
+	/** One result per distinct file content. */
+	results: z.array(markedHandIn),
+	roster: roster.nullable(),
+	/** Oldest first, like `decisions`. */
+	marks: z.array(teacherMark),
+	decisions: z.array(decision),
+});
+export type MarkingRecords = Infer<typeof markingRecords>;
+
+/** The effect of a corrected answer key on one student's total. */
+export const totalChange = z.strictObject({ student: text(500), before: points, after: points });
+export type TotalChange = Infer<typeof totalChange>;
+
+/** Parses `1.5` and `1,5`. @returns undefined if the text is not a valid number of points */
+export function parsePoints(typed: string): number | undefined {
+	return /^(\d{1,6}([.,]\d+)?|[.,]\d+)$/.test(typed.trim()) ? Number(typed.replace(",", ".")) : undefined;
+}

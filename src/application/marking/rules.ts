@@ -1,0 +1,40 @@
+/** The rules for lateness and attempts that the teacher has chosen. The defaults change no mark. Pure. */
+import { formatCount } from "../../shared/units.ts";
+import type { AttemptRule, Decision, LatePenalty } from "./records.ts";
+
+export interface MarkingRules {
+	readonly attemptRule: AttemptRule;
+	readonly latePenalty: LatePenalty | null;
+	/** Whether files that a newer download has replaced are attempts too. */
+	readonly countsReplacedFiles: boolean;
+}
+
+export type DecisionOf<Kind extends Decision["kind"]> = Extract<Decision, { readonly kind: Kind }>;
+
+export function decisionsOf<Kind extends Decision["kind"]>(
+	decisions: readonly Decision[],
+	kind: Kind,
+): readonly DecisionOf<Kind>[] {
+	return decisions.filter((decision): decision is DecisionOf<Kind> => decision.kind === kind);
+}
+
+export function readRules(decisions: readonly Decision[]): MarkingRules {
+	return {
+		attemptRule: decisionsOf(decisions, "attemptRule").at(-1)?.rule ?? "best",
+		latePenalty: decisionsOf(decisions, "latePenalty").at(-1)?.penalty ?? null,
+		countsReplacedFiles: decisionsOf(decisions, "replacedFiles").at(-1)?.areCounted ?? false,
+	};
+}
+
+/** The rules that differ from the defaults, as sentences. */
+export function describeRules({ attemptRule, latePenalty, countsReplacedFiles }: MarkingRules): readonly string[] {
+	const sentences: string[] = [];
+	if (latePenalty !== null) {
+		const { amount, unit, per } = latePenalty;
+		const cost = unit === "percent" ? `${amount}% of the maximum` : formatCount(amount, "point");
+		sentences.push(per === "day" ? `Each day late costs ${cost}.` : `A late hand-in costs ${cost}.`);
+	}
+	if (attemptRule === "latest") sentences.push("The latest attempt counts.");
+	if (countsReplacedFiles) sentences.push("Files of earlier downloads are attempts too.");
+	return sentences;
+}

@@ -1,0 +1,107 @@
+/** `quorate lessons`: lists the lessons, or checks a lesson's claims against its runs. */
+
+import { programBlocksOf } from "../../../application/lesson/exercise.ts";
+import { lessonFormatInfo, lessonFormats } from "../../../application/lesson/lesson-formats.ts";
+import { defaultLessonSeed } from "../../../application/lesson/simulation.ts";
+import { requiredStepCount } from "../../../application/lesson/step-count.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import { formatCount } from "../../../shared/units.ts";
+import { checkExercises } from "../../assignment/program-tests.ts";
+import { requireAnswersOn } from "../../run/answer-policy.ts";
+import { createPlanCache, listLessons, parseWithLabs } from "../../run/lesson-catalog.ts";
+import { type Finding, walkLesson } from "../../run/lesson-walk.ts";
+import type { CommandContext } from "../command-context.ts";
+import { type ExitCode, exitCodes } from "../exit-codes.ts";
+import { type LibraryFlag, libraryOf, libraryOption } from "../library-flag.ts";
+import type { Terminal } from "../terminal.ts";
+import { readLessonArgument } from "./lesson-argument.ts";
+import { exportLessonsCommand, type LessonExportFlags } from "./lesson-export-command.ts";
+
+export interface LessonsFlags extends LibraryFlag {
+	readonly seeds?: string;
+	readonly json?: boolean;
+}
+
+const defaultSeedCount = 3;
+const seedsMax = 1_000;
+
+export function addLessonsCommand({ program, terminal, finish }: CommandContext): void {
+	program
+		.command("lessons")
+		.argument("[file]", "a lesson's name or file: check it, and compare what it says with its runs")
+		.description("list the lessons, check a lesson of your own, or export lessons for teachers")
+		.option("--seeds <n>", "number of seeds of a check (default: 3)")
+		.option("--json", "print JSON")
+		.option(
+			"--format <name>",
+			`export it as ${lessonFormats.map((format) => `${format}: ${lessonFormatInfo[format].summary}`).join("; ")}`,
+		)
+		.option("--out <file>", "file of the export (default: standard output)")
+		.option("--force", "replace an existing file")
+		.option(...libraryOption)
+		.hook("preAction", (command) => {
+			// A check's findings can reveal answers, as an export does.
+			if (command.args.length > 0 || command.opts().format !== undefined) requireAnswersOn();
+		})
+		.action(async (file: string | undefined, { format, ...flags }: LessonsFlags & Partial<LessonExportFlags>) =>
+			finish(
+				format === undefined
+					? lessonsCommand(file, flags, terminal)
+					: await exportLessonsCommand(file, { format, ...flags }, terminal),
+			),
+		);
+}
+
+export function lessonsCommand(file: string | undefined, flags: LessonsFlags, terminal: Terminal): ExitCode {
+	return file === undefined ? printLessonList(flags, terminal) : checkLesson(file, flags, terminal);
+}
+
+function printLessonList({ json, ...flags }: LessonsFlags, terminal: Terminal): ExitCode {
+	const { lessons, invalid } = listLessons("en", { library: libraryOf(flags) });
+	if (json === true) terminal.line(JSON.stringify({ lessons, invalid }));
+	else
+		for (const { id, title, minutes, summary, isOwn } of lessons)
+			terminal.line(
+				`${terminal.style(id, "bold")}  ${title} (${minutes} min${isOwn ? ", in your library" : ""})\n    ${summary}`,
+			);
+	if (json !== true)
+		for (const { file, problem } of invalid)
+			terminal.note(`quorate: ${file} cannot be used:\n  ${problem.replaceAll("\n", "\n  ")}`);
+	return exitCodes.ok;
+}
+
+function parseSeedsOption(text: string | undefined): readonly number[] {
+	const count = text === undefined ? defaultSeedCount : /^\d{1,4}$/.test(text) ? Number(text) : 0;
+	if (count < 1 || count > seedsMax)
+		throw new QuorateError("usage", `"${text}" is not a number of seeds; write 1 to ${seedsMax}`);
+	return Array.from({ length: count }, (_, index) => (index === 0 ? defaultLessonSeed : index));
+}
+
+/** @throws QuorateError `lab-invalid` listing the errors in the file */
+function checkLesson(name: string, { seeds: seedCount, json, ...flags }: LessonsFlags, terminal: Terminal): ExitCode {
+	const seeds = parseSeedsOption(seedCount);
+	const text = readLessonArgument(name, flags, terminal);
+	const parsed = parseWithLabs(text);
+	const { steps } = parsed.lesson;
+	const planOf = createPlanCache();
+	const findings: (Finding & { readonly seed?: number })[] = [...checkExercises(parsed)];
+	for (const seed of seeds)
+		findings.push(...walkLesson(parsed, { seed, planOf }).map((finding) => ({ ...finding, seed })));
+	if (json === true)
+		terminal.line(JSON.stringify({ steps: steps.length, words: parsed.requiredWords, seeds, findings }));
+	else {
+		for (const { line, message, seed } of findings)
+			terminal.line(`${text.fileName}:${line}: ${message}${seed === undefined ? "" : ` (seed ${seed})`}`);
+		const size = `${formatCount(requiredStepCount(steps), "step")}, ${formatCount(parsed.requiredWords, "word")} before the optional part`;
+		if (findings.length === 0)
+			terminal.line(`PASS: ${size}; every claim is true with ${formatCount(seeds.length, "seed")}`);
+		for (const { id, file, levels } of findings.length === 0 ? programBlocksOf(steps) : []) {
+			const solution = parsed.solutions.get(id)?.fileName;
+			const starter = levels === undefined ? "does not pass" : `earns no points at its ${levels.length} levels`;
+			terminal.line(
+				`  ${file}: the starter code ${starter}; ${solution === undefined ? "there is no solution to test" : `${solution} passes`}`,
+			);
+		}
+	}
+	return findings.length === 0 ? exitCodes.ok : exitCodes.checkFailed;
+}

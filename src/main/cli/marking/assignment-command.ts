@@ -1,0 +1,234 @@
+/** `quorate assignment`: creates an assignment, prints it for a student, and builds a hand-in without the window. */
+
+import { randomBytes } from "node:crypto";
+import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { basename, dirname, join, resolve } from "node:path";
+import { type AssignmentKey, assignmentLimits, readAssignment } from "../../../application/assignment/assignment.ts";
+import { type HandInHeader, handInFileName, studentSchema } from "../../../application/assignment/hand-in.ts";
+import { questionsOf } from "../../../application/assignment/questions.ts";
+import { assignCases, identityOf } from "../../../application/assignment/student.ts";
+import { lessonIdFor } from "../../../application/lesson/lesson-id.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import { formatCount } from "../../../shared/units.ts";
+import { AnswerSheet } from "../../assignment/answer-sheet.ts";
+import { openHandIn } from "../../assignment/hand-in-file.ts";
+import {
+	type AssignedLesson,
+	createSeedTester,
+	makeAssignment,
+	questionsToAssign,
+} from "../../assignment/new-assignment.ts";
+import { backUp, makeOutputFolder, writeJson } from "../../assignment/output-files.ts";
+import { saveHandIn } from "../../assignment/save-hand-in.ts";
+import { WorkPool } from "../../assignment/work-pool.ts";
+import { applyAnswerSheet } from "../../assignment/work-through.ts";
+import { renameDurablySync } from "../../files/durable-folder.ts";
+import { programVersion } from "../../files/program-folder.ts";
+import { readTextFile } from "../../files/text-file.ts";
+import { createPlanCache, lessonIds } from "../../run/lesson-catalog.ts";
+import { LessonSimulator } from "../../run/lesson-simulator.ts";
+import { type ExitCode, exitCodes } from "../exit-codes.ts";
+import { readLessonArgument } from "../library/lesson-argument.ts";
+import type { LibraryFlag } from "../library-flag.ts";
+import { Progress } from "../progress.ts";
+import type { Terminal } from "../terminal.ts";
+
+export interface NewAssignmentFlags extends LibraryFlag {
+	readonly title?: string;
+	readonly seeds: string;
+	readonly points: readonly string[];
+	readonly out: string;
+	readonly force?: boolean;
+}
+
+/**
+ * Parses a lesson argument: `load-balancer`, `./mine/lesson.md`, or either with questions:
+ * `load-balancer:spare,balancer`.
+ */
+function parseLessonArgument(argument: string, flags: LibraryFlag, terminal: Terminal): AssignedLesson {
+	const [, name = argument, list = ""] = /^(.+?)(?::([a-z0-9,-]+))?$/.exec(argument) ?? [];
+	const isOpen = lessonIds().includes(name);
+	const text = readLessonArgument(name, flags, terminal);
+	return { text, isOpen, questions: list.split(",").filter((question) => question !== "") };
+}
+
+/**
+ * A lesson file's id is its folder name. If different files would share an id, each gets a unique id derived from its
+ * path.
+ */
+function withDistinctIds(lessons: readonly AssignedLesson[]): readonly AssignedLesson[] {
+	const collides = ({ text, isOpen }: AssignedLesson): boolean =>
+		!isOpen &&
+		lessons.some((other) => other.text.id === text.id && resolve(other.text.fileName) !== resolve(text.fileName));
+	const usedIds = lessons.filter((lesson) => !collides(lesson)).map(({ text }) => text.id);
+	return lessons.map((lesson) => {
+		if (!collides(lesson)) return lesson;
+		const path = resolve(lesson.text.fileName);
+		const id = lessonIdFor(basename(basename(path) === "lesson.md" ? dirname(path) : path), usedIds);
+		usedIds.push(id);
+		return { ...lesson, text: { ...lesson.text, id } };
+	});
+}
+
+function resolveTitle(lessons: readonly AssignedLesson[], titleOption: string | undefined): string {
+	const title =
+		titleOption ??
+		questionsToAssign(lessons)
+			.map((lesson) => lesson.title)
+			.join(", ");
+	if (title.trim() === "" || title.length > assignmentLimits.titleChars)
+		throw new QuorateError("usage", `The title needs 1 to ${assignmentLimits.titleChars} characters`, {
+			advice: "Give another one with --title.",
+		});
+	return title;
+}
+
+function parseIntegerOption(option: string, argument: string, max: number): number {
+	const number = /^\d{1,9}$/.test(argument) ? Number(argument) : 0;
+	if (number < 1 || number > max)
+		throw new QuorateError("usage", `"${argument}" is not possible for ${option}; write 1 to ${max}`);
+	return number;
+}
+
+function parsePointsOption(argument: readonly string[]): AssignmentKey["points"] {
+	return Object.fromEntries(
+		argument.map((entry) => {
+			const [, name = "", points = ""] = /^([^=]+)=(\d{1,3}(?:\.5)?)$/.exec(entry) ?? [];
+			if (name === "" || Number(points) > 100)
+				throw new QuorateError("usage", `"${entry}" is not possible for --points; write load-balancer/spare=3`);
+			return [name, Number(points)];
+		}),
+	);
+}
+
+const slugify = (title: string): string =>
+	title
+		.normalize("NFC")
+		.toLowerCase()
+		.replaceAll(/[^\p{L}\p{N}]+/gu, "-")
+		.replaceAll(/^-|-$/g, "")
+		.slice(0, 60) || "assignment";
+
+/** @throws QuorateError `usage`, `lab-invalid` */
+export async function newAssignmentCommand(
+	names: readonly string[],
+	flags: NewAssignmentFlags,
+	terminal: Terminal,
+): Promise<ExitCode> {
+	const lessons = withDistinctIds(names.map((name) => parseLessonArgument(name, flags, terminal)));
+	const seeds = parseIntegerOption("--seeds", flags.seeds, 1_000);
+	const title = resolveTitle(lessons, flags.title);
+	const [assignmentFile, keyFile] = ["assignment", "key"].map((kind) =>
+		join(flags.out, `${slugify(title)}.${kind}.json`),
+	) as [string, string];
+	const existing = [assignmentFile, keyFile].find((path) => existsSync(path));
+	if (existing !== undefined && flags.force !== true)
+		throw new QuorateError("usage", `${existing} already exists`, {
+			advice:
+				"Use another title. Or use --force for a new assignment with this title; the old files are kept as backups.",
+		});
+	makeOutputFolder(flags.out);
+	const pool = new WorkPool();
+	const progress = new Progress(terminal, "seeds tested");
+	try {
+		const key = await makeAssignment(
+			{ title, lessons, seeds, points: parsePointsOption(flags.points) },
+			createSeedTester(pool, (done, total) => progress.show(done, total)),
+		);
+		progress.end();
+		const backups = backUp([keyFile, assignmentFile]);
+		// The key comes first: an assignment without its key could not be marked.
+		await writeJson(keyFile, key);
+		await writeJson(assignmentFile, key.assignment);
+		const questions = key.parts.flatMap(({ cases }) => questionsOf(cases[0] ?? { steps: [] }));
+		terminal.line(`${title}: ${formatCount(questions.length, "question")}, ${formatCount(seeds, "different run")}`);
+		terminal.line(`  ${assignmentFile}  for students; it has no answers`);
+		terminal.line(`  ${keyFile}  your key; keep it`);
+		if (backups.length > 0)
+			terminal.note(
+				`quorate: this is a new assignment. Hand-ins for the old one need the old key. Kept: ${backups.join(", ")}`,
+			);
+		const builtInTitles = key.parts.filter(({ isOpen }) => isOpen).map(({ cases }) => cases[0]?.title);
+		if (builtInTitles.length > 0)
+			terminal.note(
+				`quorate: for practice only, because everybody can read the answers in Quorate: ${builtInTitles.join(", ")}`,
+			);
+		return exitCodes.ok;
+	} finally {
+		progress.end();
+		await pool.close();
+	}
+}
+
+export interface WorkFlags {
+	readonly name: string;
+	readonly number: string;
+	readonly answers?: string;
+	readonly out?: string;
+}
+
+/**
+ * Prints the assignment with the answers so far; with `--out`, writes the hand-in instead.
+ * @throws QuorateError `usage`
+ */
+export function workCommand(path: string, { name, number, answers, out }: WorkFlags, terminal: Terminal): ExitCode {
+	const assignment = readAssignment(readTextFile(path, { fileName: path, bytesMax: assignmentLimits.fileBytes }), path);
+	const student = studentSchema.safeParse({ name: name.trim(), number: number.trim() });
+	if (!student.success) throw new QuorateError("usage", "Expected your name after --name");
+	const sheet = answers === undefined ? AnswerSheet.empty : AnswerSheet.read(answers);
+	const simulator = new LessonSimulator(createPlanCache());
+	const print = (text: string): void => {
+		if (out === undefined) terminal.line(text.replaceAll(/[^\t\n\P{Cc}]/gu, " "));
+	};
+	const { lessons, missing, unsolved, failedTests } = applyAnswerSheet({
+		cases: assignCases(assignment, student.data),
+		sheet,
+		simulator,
+		print,
+	});
+	sheet.rejectUnknownQuestions();
+	if (unsolved.length > 0) terminal.note(`quorate: the goal is not reached: ${unsolved.join(", ")}`);
+	for (const failedTest of failedTests) terminal.note(`quorate: ${failedTest}`);
+	if (out === undefined) return exitCodes.ok;
+	const header = {
+		assignment: assignment.id,
+		title: assignment.title,
+		quorate: programVersion(),
+		student: student.data,
+		work: randomBytes(8).toString("hex"),
+	};
+	const target = join(out, handInFileName(header));
+	makeOutputFolder(out);
+	const work = existsSync(target) ? existingWorkId(target, header) : header.work;
+	const staging = mkdtempSync(join(out, ".hand-in-"));
+	try {
+		const staged = join(staging, "partial");
+		const counts = saveHandIn(
+			staged,
+			{ header: { ...header, work }, lessons, attachments: [], nowMs: Date.now() },
+			simulator,
+		);
+		const [backup] = backUp([target]);
+		renameDurablySync(staged, target);
+		terminal.line(`${target}: ${formatCount(counts.answers, "answer")}, ${formatCount(counts.runs, "run")}`);
+		if (backup !== undefined) terminal.note(`quorate: your earlier hand-in is now ${backup}`);
+	} finally {
+		rmSync(staging, { recursive: true, force: true });
+	}
+	if (missing.length > 0) terminal.note(`quorate: without an answer: ${missing.join(", ")}`);
+	return exitCodes.ok;
+}
+
+/**
+ * The work id of the hand-in that is about to be replaced.
+ * @throws QuorateError `usage` if the file is anything else
+ */
+function existingWorkId(path: string, { assignment, student }: HandInHeader): string {
+	const { session, handIn } = openHandIn(path);
+	session?.close();
+	if (handIn?.assignment === assignment && identityOf(handIn.student) === identityOf(student)) return handIn.work;
+	throw new QuorateError("usage", `${path} already exists, and is not your hand-in for this assignment`, {
+		kept: "It was not changed.",
+		advice: "Move it, or give another folder after --out.",
+	});
+}

@@ -1,0 +1,94 @@
+/** Declares the arguments and options of `quorate assignment` and `quorate mark`. */
+
+import { gradebookNames } from "../../../application/marking/gradebooks.ts";
+import { requireAnswersOn } from "../../run/answer-policy.ts";
+import type { CommandContext } from "../command-context.ts";
+import { libraryOption } from "../library-flag.ts";
+import { addPoolOptions } from "../pool-flags.ts";
+import { collect } from "../run-flags.ts";
+import { type NewAssignmentFlags, newAssignmentCommand, type WorkFlags, workCommand } from "./assignment-command.ts";
+import { type CorrectFlags, correctCommand } from "./correct-command.ts";
+import { type MarkFlags, markCommand } from "./mark-command.ts";
+
+export function addAssignmentCommands({ program, terminal, finish }: CommandContext): void {
+	const assignment = program.command("assignment").description("make an assignment, or work on one without the window");
+	assignment
+		.command("new")
+		.argument(
+			"<lessons...>",
+			"names of lessons, or your own lesson files; with :question,question for some of their questions",
+		)
+		.description("make the file for students, and the key")
+		.option("--title <text>", "title (default: that of the lessons)")
+		.option("--seeds <n>", "how many different runs there are", "30")
+		.option(
+			"--points <name=n>",
+			"points of a question, such as load-balancer/spare=3 (default: 2); can be repeated",
+			collect,
+			[],
+		)
+		.option("--out <folder>", "folder for the two files", ".")
+		.option("--force", "replace existing files, and keep them as backups")
+		.option(...libraryOption)
+		.hook("preAction", requireAnswersOn)
+		.action(async (lessons: readonly string[], flags: NewAssignmentFlags) =>
+			finish(await newAssignmentCommand(lessons, flags, terminal)),
+		);
+	assignment
+		.command("work")
+		.argument("<file>", "the file of the assignment")
+		.description("read the assignment, and hand in answers from a text file")
+		.requiredOption("--name <name>", "your name; with commas between the names of a group")
+		.option("--number <number>", "your student number", "")
+		.option("--answers <file>", "your answers (YAML)")
+		.option("--out <folder>", "make the file to hand in")
+		.action((file: string, flags: WorkFlags) => finish(workCommand(file, flags, terminal)));
+	assignment
+		.command("correct")
+		.argument("<key>", "the key of the assignment")
+		.argument("[question]", "such as load-balancer/spare; without it, all questions are listed")
+		.description("correct a key after handing the assignment out")
+		.option("--answer <text>", "the right answer; for choices and orders, the listed numbers, such as 2,3")
+		.option("--tolerance <n>", "how far a number may be from the answer")
+		.option("--points <n>", "points of the question")
+		.option("--drop", "remove the question from all marks")
+		.option("--case <n>", "only for students with this set of the lesson's numbers", Number)
+		.action((key: string, question: string | undefined, flags: CorrectFlags) =>
+			finish(correctCommand(key, question, flags, terminal)),
+		);
+}
+
+export function addMarkCommand({ program, terminal, finish }: CommandContext): void {
+	const mark = program
+		.command("mark")
+		.argument("[folder]", "folder or archive with hand-ins")
+		.description("run hand-ins again and mark them")
+		.requiredOption("--key <file>", "the key of the assignment")
+		.requiredOption("--out <file>", "the table of marks; everything else is put into a folder beside it")
+		.option("--for <name>", gradebookNames.join(", "), "table")
+		.option("--fill <file>", "a gradebook that you have downloaded, to fill in the marks")
+		.option("--column <heading>", "the column of --fill that gets the points")
+		.option("--overwrite", "replace points that were entered by hand in --fill")
+		.option("--roster <file>", "the class list: a downloaded gradebook, or a CSV or .xlsx table with name and number")
+		.option("--without-answers", "write feedback that gives no answer away, while some students still work")
+		.option("--assign <file=student>", "say whose hand-in a file is; can be repeated", collect, [])
+		.option(
+			"--set <student=points>",
+			"override a total, or with student:lesson/question one answer; can be repeated",
+			collect,
+			[],
+		)
+		.option(
+			"--keep <student>",
+			"keep your decisions that wait for review; a student or all; can be repeated",
+			collect,
+			[],
+		)
+		.option("--late-penalty <amount>", "such as 10%, 10%/day, 2 or 2/day (points); none removes it")
+		.option("--extend <student=days>", "give an extension, in days or unlimited; can be repeated", collect, [])
+		.option("--late <student=days>", "say how many days late a hand-in is; can be repeated", collect, [])
+		.option("--attempt <rule>", "the attempt that counts: best (at first) or latest");
+	addPoolOptions(mark, "hand-in")
+		.hook("preAction", requireAnswersOn)
+		.action(async (folder: string | undefined, flags: MarkFlags) => finish(await markCommand(folder, flags, terminal)));
+}

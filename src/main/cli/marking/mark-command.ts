@@ -1,0 +1,218 @@
+/** `quorate mark`: replays every hand-in in a folder and writes the marks. */
+
+import { join, parse, resolve } from "node:path";
+import { type Part, parsePart } from "../../../application/batch/part.ts";
+import { readClassList } from "../../../application/marking/class-list.ts";
+import {
+	type ClassResults,
+	fileStatuses,
+	formatStatusCounts,
+	studentLabel,
+	studentStatuses,
+} from "../../../application/marking/class-results.ts";
+import { gradebookNames } from "../../../application/marking/gradebooks.ts";
+import { describeLateness } from "../../../application/marking/lateness.ts";
+import { needsReview } from "../../../application/marking/overrides.ts";
+import { readPlatformTable } from "../../../application/marking/platform-tables.ts";
+import { platforms } from "../../../application/marking/records.ts";
+import { describeRules } from "../../../application/marking/rules.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import { formatCount } from "../../../shared/units.ts";
+import { WorkPool } from "../../assignment/work-pool.ts";
+import { readClassListFile } from "../../marking/class-list-file.ts";
+import { ClassMarking, type MarkOptions } from "../../marking/class-marking.ts";
+import { exportGradebook } from "../../marking/gradebook-export.ts";
+import { readKeyFile } from "../../marking/key-file.ts";
+import { locateDatabase, writeOutputs } from "../../marking/output-files.ts";
+import { readTable } from "../../marking/tables.ts";
+import type { WorkLimits } from "../../threads/task-pool.ts";
+import { withBatchControls } from "../batch/batch-flags.ts";
+import { reportCrash } from "../crash-report.ts";
+import { type ExitCode, exitCodes } from "../exit-codes.ts";
+import { type PoolFlags, parseWorkLimits } from "../pool-flags.ts";
+import { parseChoice } from "../run-flags.ts";
+import type { Terminal } from "../terminal.ts";
+import { applyDecisions, type DecisionFlags, hasDecisions } from "./mark-decisions.ts";
+import { parseRuleFlags, type RuleFlags } from "./mark-rules.ts";
+import { reportSimilarAnswers } from "./mark-similarity.ts";
+
+export interface MarkFlags extends PoolFlags, DecisionFlags, RuleFlags {
+	readonly key: string;
+	readonly out: string;
+	readonly for: string;
+	readonly fill?: string;
+	readonly column?: string;
+	readonly overwrite?: boolean;
+	readonly roster?: string;
+	readonly withoutAnswers?: boolean;
+}
+
+export type PoolFactory = (limits: WorkLimits) => MarkOptions["pool"] & Pick<WorkPool, "close">;
+
+/** Names are untrusted, so control and bidirectional characters are removed before printing. */
+const printable = (text: string): string => text.replaceAll(/[\p{Cc}\u202a-\u202e\u2066-\u2069]+/gu, " ");
+
+/** The folder for all other output: `marks` next to `marks.csv`. */
+function detailsFolderOf(out: string): string {
+	const { dir, name, ext } = parse(out);
+	return join(dir, ext === "" ? `${name}-details` : name);
+}
+
+/** @throws QuorateError `usage`, `session-not-found` */
+export async function markCommand(
+	path: string | undefined,
+	flags: MarkFlags,
+	terminal: Terminal,
+	createPool: PoolFactory = (limits) => new WorkPool(limits),
+): Promise<ExitCode> {
+	const key = readKeyFile(flags.key);
+	const gradebook = parseChoice("for", flags.for, gradebookNames);
+	const part = flags.part === undefined ? null : parsePart(flags.part);
+	if (flags.merge !== true && path === undefined) throw new QuorateError("usage", "Expected a folder with hand-ins");
+	const rules = parseRuleFlags(flags);
+	if (part !== null && (hasDecisions(flags) || rules.length > 0))
+		throw new QuorateError(
+			"usage",
+			"Give rules and decisions, such as --assign and --set, with --merge, not with --part",
+		);
+	if ([flags.key, path].some((input) => input !== undefined && resolve(input) === resolve(flags.out)))
+		throw new QuorateError("usage", `--out ${flags.out} would replace the key or the hand-ins`, {
+			advice: "Name a new table, such as marks.csv.",
+		});
+	const warn = (warnings: readonly string[]): void => {
+		for (const warning of warnings) terminal.note(`quorate: ${printable(warning)}`);
+	};
+	// Tables are checked first, because marking can take long.
+	const gradebookFile = flags.fill === undefined ? null : readTable(flags.fill);
+	const platform = platforms.find((candidate) => candidate === gradebook);
+	if (gradebookFile !== null && platform !== undefined) readPlatformTable(gradebookFile.table, platform);
+	else if (gradebookFile !== null) warn(["--fill has no effect without --for moodle or --for canvas."]);
+	const classList = flags.roster === undefined ? null : await readClassListFile(flags.roster);
+	if (classList !== null) terminal.line(printable(`${flags.roster}: ${classList.notes.join(" ")}`));
+	const folder = detailsFolderOf(flags.out);
+	const { database, warnings } = locateDatabase(key.assignment.id, { keyPath: flags.key, folder });
+	const marking = new ClassMarking(key, { folder, database });
+	if (flags.merge !== true) {
+		const count = await markInput(marking, { path: path ?? "", part, flags, createPool }, terminal);
+		if (count === null) return exitCodes.interrupted;
+		if (part !== null) {
+			terminal.line(
+				`Part ${part.part} of ${part.parts}: ${formatCount(count, "hand-in")} marked. When all parts are done: quorate mark --merge`,
+			);
+			return exitCodes.ok;
+		}
+	} else if (marking.records().results.length === 0)
+		throw new QuorateError("usage", `Nothing in ${folder} was marked with this key and this version of Quorate`, {
+			advice: "Mark all parts with the same --key and --out first.",
+		});
+	const imported = marking.importSheets();
+	warn([...warnings, ...imported.warnings]);
+	const previousRoster = classList?.roster ?? marking.records().roster;
+	if (classList !== null) marking.setRoster(classList.roster);
+	else if (gradebookFile !== null && platform !== undefined && hasDecisions(flags))
+		marking.setRoster(readClassList(gradebookFile.table).roster);
+	if (rules.length > 0) marking.store.write((tables) => rules.map((rule) => tables.apply(rule)));
+	applyDecisions(marking, flags);
+	marking.rememberBases();
+	const withoutAnswers = flags.withoutAnswers === true;
+	const exported = exportGradebook(marking, {
+		gradebook,
+		fill: gradebookFile,
+		previousRoster,
+		column: flags.column ?? null,
+		overwrite: flags.overwrite === true,
+		withoutAnswers,
+	});
+	const outputWarnings = writeOutputs(marking, { ...exported, out: flags.out, imported, withoutAnswers });
+	printSummary(marking, exported.results, flags.out, terminal);
+	terminal.line(
+		`${join(folder, "feedback")}: a page for each student, ${withoutAnswers ? "without" : "with"} the answers`,
+	);
+	if (exported.results.isAnonymous) terminal.line("The marking is anonymous, so names and student numbers are hidden.");
+	reportSimilarAnswers(marking, exported.results, terminal);
+	warn([...exported.results.warnings, ...exported.warnings, ...outputWarnings]);
+	return exitCodes.ok;
+}
+
+interface MarkInputOptions {
+	readonly path: string;
+	readonly part: Part | null;
+	readonly flags: MarkFlags;
+	readonly createPool: PoolFactory;
+}
+
+/** @returns the number of hand-ins; null if interrupted */
+function markInput(
+	marking: ClassMarking,
+	{ path, part, flags, createPool }: MarkInputOptions,
+	terminal: Terminal,
+): Promise<number | null> {
+	const pool = createPool(parseWorkLimits(flags));
+	return withBatchControls({ terminal, label: "marked", pool }, async ({ signal, progress }) => {
+		const { done, total } = await marking.mark(path, {
+			pool,
+			part,
+			ownPaths: [flags.key, flags.out, flags.fill, flags.roster].filter((ownPath) => ownPath !== undefined),
+			signal,
+			onProgress: (done, total) => progress.show(done, total),
+			onBug: (error) => terminal.note(`quorate: ${reportCrash(error)}`),
+		});
+		progress.end();
+		if (signal.aborted) {
+			terminal.note(`Stopped: ${done} of ${total} are marked. To continue, give the same command again.`);
+			return null;
+		}
+		if (marking.scannedFiles()?.some(({ content, uploader }) => content.kind !== "skipped" || uploader !== null))
+			return total;
+		throw new QuorateError("session-not-found", `No hand-ins in ${path}`, {
+			advice: "Their names usually end in .quorate.",
+		});
+	});
+}
+
+function printSummary(marking: ClassMarking, results: ClassResults, out: string, terminal: Terminal): void {
+	const { students, files, toMark } = results;
+	const printNotice = (tag: string, text: string): void =>
+		void terminal.line(`${terminal.style(tag, "yellow")} ${printable(text)}`);
+	for (const result of students) {
+		if (result.status === "no submission") printNotice("NO SUBMISSION", studentLabel(result));
+		else if (result.notes.length > 0)
+			printNotice(
+				"LOOK",
+				`${studentLabel(result)} (${result.attempts[0]?.files[0] ?? "no file"}): ${result.notes.join(" ")}`,
+			);
+	}
+	for (const result of students)
+		if (result.lateness !== null) printNotice("LATE", `${studentLabel(result)}: ${describeLateness(result.lateness)}`);
+	for (const { student, before, after } of marking.trackTotals(results))
+		printNotice("CHANGED", `${student}: ${before} -> ${after} points since the key was corrected`);
+	const correctRates = results.questions.flatMap(({ name, rightRatio }) =>
+		rightRatio === null ? [] : `${name} ${Math.round(rightRatio * 100)}%`,
+	);
+	if (correctRates.length > 0) terminal.line(`Right answers: ${correctRates.join(", ")}`);
+	terminal.line(
+		`${out}: ${formatCount(students.length, "student")} (${formatStatusCounts(students, studentStatuses)})`,
+	);
+	terminal.line(
+		`${join(marking.folder, "reconciliation.csv")}: ${formatCount(files.length, "file")} (${formatStatusCounts(files, fileStatuses)})`,
+	);
+	const rules = describeRules(results.rules);
+	if (rules.length > 0) terminal.line(`Your rules: ${rules.join(" ")}`);
+	if (results.rules.latePenalty === null && students.some(({ lateness }) => lateness?.isExcused === false))
+		terminal.line("Late hand-ins keep all their points. To change that, use --late-penalty.");
+	const reviewCount = students.filter(needsReview).length;
+	if (reviewCount > 0)
+		terminal.line(
+			`Review your decisions about ${formatCount(reviewCount, "student")} (see LOOK). They still count. Keep them with --keep STUDENT or --keep all, or give them again with a new value, or with none after the =.`,
+		);
+	if (students.some(({ status }) => status === "unmatched"))
+		terminal.line(
+			marking.records().roster === null
+				? "To match students, give the class list with --roster, or use --assign FILE=STUDENT."
+				: "To say whose an unmatched file is, use --assign FILE=STUDENT.",
+		);
+	if (toMark > 0)
+		terminal.line(
+			`${join(marking.folder, "texts.csv")}: ${formatCount(toMark, "text")} to mark. Fill in the points, then give the same command again.`,
+		);
+}

@@ -1,0 +1,157 @@
+/**
+ * The options of `quorate mark` that store a decision about a student or a file. All values of an option are checked
+ * before any is stored.
+ */
+
+import { editMark } from "../../../application/marking/attempts.ts";
+import type { ClassResults, StudentResult } from "../../../application/marking/class-results.ts";
+import { nameKey } from "../../../application/marking/names.ts";
+import { type Change, withBasis } from "../../../application/marking/overrides.ts";
+import { type Decision, markingLimits, parsePoints } from "../../../application/marking/records.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import { suggestionHint } from "../../../shared/text/nearest.ts";
+import type { ClassMarking } from "../../marking/class-marking.ts";
+
+export interface DecisionFlags {
+	readonly assign: readonly string[];
+	readonly set: readonly string[];
+	readonly late?: readonly string[];
+	readonly extend?: readonly string[];
+	readonly keep?: readonly string[];
+}
+
+function findStudent({ students }: ClassResults, studentText: string): StudentResult {
+	const query = studentText.trim();
+	// Students choose their names and numbers, so an id takes precedence.
+	const byId = students.filter(({ student }) => student.id === query);
+	const matches =
+		byId.length > 0
+			? byId
+			: students.filter(
+					({ student }) => (query !== "" && student.number === query) || nameKey(student.name) === nameKey(query),
+				);
+	const [match, ...others] = matches;
+	if (match === undefined)
+		throw new QuorateError(
+			"usage",
+			`There is no student "${query}"${suggestionHint(
+				query,
+				students.map(({ student }) => student.name),
+			)}`,
+		);
+	if (others.length === 0) return match;
+	const choices = matches.map(
+		({ student, attempts: [best] }) => `${student.id} (${best?.files[0] ?? "no submission"})`,
+	);
+	throw new QuorateError("usage", `"${query}" fits ${matches.length} students`, {
+		advice: `Use an id: ${choices.join(", ")}`,
+	});
+}
+
+function parseAssign(results: ClassResults, argument: string): Decision {
+	const [, path, studentText] = /^(.+)=([^=]*)$/s.exec(argument) ?? [];
+	if (path === undefined || studentText === undefined)
+		throw new QuorateError("usage", `Expected FILE=STUDENT for --assign; found "${argument}"`);
+	const normalisedPath = path.normalize("NFC").replaceAll("\\", "/");
+	// Shell completion prefixes the path with the hand-in folder.
+	const matchers = [
+		(file: string) => file === normalisedPath,
+		(file: string) => file.endsWith(`/${normalisedPath}`),
+		(file: string) => normalisedPath.endsWith(`/${file}`),
+	];
+	const matches =
+		matchers.map((isMatch) => results.files.filter(({ file }) => isMatch(file))).find((files) => files.length > 0) ??
+		[];
+	const [attempt, ...others] = new Set(matches.map((match) => match.attempt.id));
+	if (attempt === undefined || others.length > 0)
+		throw new QuorateError("usage", `"${path}" fits ${attempt === undefined ? "no file" : "several files"}`, {
+			advice: "Use its name in reconciliation.csv.",
+		});
+	const students =
+		studentText === ""
+			? null
+			: studentText === "nobody"
+				? []
+				: studentText.split("+").map((name) => findStudent(results, name).student);
+	return withBasis({ kind: "authors", attempt, students }, results);
+}
+
+function parseSet(results: ClassResults, argument: string): Change {
+	const [, studentText, question, value = ""] = /^(.+?)(?::([a-z0-9-]+\/[a-z0-9-]+))?=([^=]*)$/s.exec(argument) ?? [];
+	const points = value === "" ? null : parsePoints(value);
+	if (studentText === undefined || points === undefined)
+		throw new QuorateError(
+			"usage",
+			`Expected STUDENT=POINTS or STUDENT:LESSON/QUESTION=POINTS for --set; found "${argument}"`,
+		);
+	const {
+		student,
+		attempts: [best],
+	} = findStudent(results, studentText);
+	if (question === undefined) return withBasis({ kind: "total", student, points }, results);
+	const mark = best?.marks.find(({ name }) => name === question);
+	if (best === undefined || mark === undefined)
+		throw new QuorateError("usage", `${student.name} has no marked question "${question}"`);
+	if ((points ?? 0) > mark.pointsMax)
+		throw new QuorateError("usage", `${question} gives at most ${mark.pointsMax} points; found ${value}`);
+	return editMark(best, mark, { points });
+}
+
+function splitDays(option: string, argument: string): readonly [student: string, days: number | null] {
+	const [, studentText, value = ""] = /^(.+)=([^=]*)$/s.exec(argument) ?? [];
+	const days = value === "" ? null : parsePoints(value.replace(/ ?(d|days?)$/, ""));
+	if (studentText === undefined || days === undefined || (days ?? 0) > markingLimits.days)
+		throw new QuorateError(
+			"usage",
+			`Expected STUDENT=DAYS for --${option}, with at most ${markingLimits.days} days; found "${argument}"`,
+		);
+	return [studentText, days];
+}
+
+function parseLate(results: ClassResults, argument: string): Decision {
+	const [studentText, days] = splitDays("late", argument);
+	return withBasis({ kind: "daysLate", student: findStudent(results, studentText).student, days }, results);
+}
+
+function parseExtend(results: ClassResults, argument: string): Decision {
+	const [, unlimitedFor] = /^(.+)=unlimited$/s.exec(argument) ?? [];
+	const [studentText, days] =
+		unlimitedFor === undefined ? splitDays("extend", argument) : ([unlimitedFor, "unlimited"] as const);
+	return { kind: "extension", student: findStudent(results, studentText).student, days };
+}
+
+function parseKeep(results: ClassResults, argument: string): readonly Change[] {
+	const students = argument === "all" ? results.students : [findStudent(results, argument)];
+	return students.flatMap(({ overrides }) => overrides.flatMap(({ review, keep }) => (review === null ? [] : keep)));
+}
+
+export const hasDecisions = ({ assign, set, late = [], extend = [], keep = [] }: DecisionFlags): boolean =>
+	[assign, set, late, extend, keep].some((values) => values.length > 0);
+
+const isTotal = (change: Change): boolean => "kind" in change && change.kind === "total";
+
+/** @throws QuorateError `usage` */
+export function applyDecisions(
+	marking: ClassMarking,
+	{ assign, set, late = [], extend = [], keep = [] }: DecisionFlags,
+): void {
+	const store = (changes: readonly Change[]): unknown =>
+		marking.store.write((tables) => changes.flatMap((change) => tables.apply(change)));
+	for (const [values, parse] of [
+		[assign, parseAssign],
+		[late, parseLate],
+		[extend, parseExtend],
+		[set, parseSet],
+		[keep, parseKeep],
+	] as const) {
+		if (values.length === 0) continue;
+		const parseAll = (): readonly Change[] => {
+			const results = marking.results();
+			return values.flatMap((argument) => parse(results, argument));
+		};
+		const changes = parseAll();
+		store(changes.filter((change) => !isTotal(change)));
+		// A total overrides the points as they are after the other changes of this command.
+		if (changes.some(isTotal)) store(parseAll().filter(isTotal));
+	}
+}

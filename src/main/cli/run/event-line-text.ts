@@ -1,0 +1,23 @@
+/** Formats an event for the terminal as time, marker and text. The marker conveys the severity without colour. */
+import { formatTime } from "../../../shared/projection/event-text.ts";
+import type { EventLine } from "../../simulation/cluster-protocol.ts";
+import { printable } from "../format.ts";
+import type { Terminal } from "../terminal.ts";
+
+const markers: { readonly [tone in EventLine["tone"]]: string } = { fault: "x", warning: "!", note: "·" };
+
+export function eventLineText(terminal: Terminal, { atUs, tone, text }: EventLine): string {
+	const line = `${formatTime(atUs).padStart(13)}  ${markers[tone]} ${printable(text)}`;
+	switch (tone) {
+		case "fault":
+			return terminal.style(line, "red");
+		case "warning":
+			return terminal.style(line, "yellow");
+		default:
+			return line;
+	}
+}
+
+export function omittedText(omitted: number): string {
+	return `${" ".repeat(15)}… ${omitted} more. To list every event, save the run and use \`quorate replay\`.`;
+}

@@ -1,0 +1,339 @@
+/** `quorate run`: builds a run from the options, shows it live and reports the result. Thread: main. */
+
+import { sessionDetails } from "../../../application/session/session.ts";
+import { registry } from "../../../os/registry.ts";
+import { watchdogNotice } from "../../../shared/command/command-notices.ts";
+import { deserialiseError, QuorateError } from "../../../shared/errors.ts";
+import { type LabOverrides, lateCommandWarnings } from "../../../shared/lab/compile.ts";
+import { joinShellWords } from "../../../shared/text/shell-words.ts";
+import { formatDurationUs, parseDurationUs } from "../../../shared/units.ts";
+import { compile, readLab, resolveLabName, takenLabNameWarnings } from "../../run/lab-catalog.ts";
+import { LabRun } from "../../run/lab-run.ts";
+import { defaultTask, newSession, parseSeed, parseSpeed } from "../../run/options.ts";
+import { requireNewSessionPath } from "../../run/session-file.ts";
+import { prepareFork } from "../../run/session-fork.ts";
+import { prepareRerun } from "../../run/session-rerun.ts";
+import type { ExecutorName, RunOutcome, RunTask } from "../../simulation/cluster-protocol.ts";
+import type { CommandContext } from "../command-context.ts";
+import { type CrashContext, printRunError } from "../crash-report.ts";
+import { printError } from "../errors.ts";
+import { type ExitCode, exitCodeOf, exitCodeOfChecks, exitCodes } from "../exit-codes.ts";
+import { printableJson } from "../format.ts";
+import { Interrupts } from "../interrupts.ts";
+import { type LibraryFlag, libraryOf, libraryOption } from "../library-flag.ts";
+import { ownCommand } from "../own-command.ts";
+import {
+	collect,
+	parseChoice,
+	parseExecutorOptions,
+	parsePositiveDuration,
+	parseSettings,
+	parseWholeNumber,
+	type RunFlags,
+} from "../run-flags.ts";
+import type { Terminal } from "../terminal.ts";
+import { LiveView } from "./live-view.ts";
+import { type RunIdentity, reportLines, reportObject } from "./report.ts";
+import { PlainView, type RunView, SilentView } from "./run-view.ts";
+
+interface PreparedRun {
+	readonly task: RunTask;
+	readonly title: string;
+	readonly identity: RunIdentity;
+	/** Warnings, such as commands scheduled after the end of the run. */
+	readonly warnings: readonly string[];
+	/** Session file that the run will create, if any. */
+	readonly newSessionPath: string | null;
+}
+
+const executorText: { readonly [name in ExecutorName]: string } = {
+	inline: "all nodes on one thread (fastest)",
+	threads: "a thread for each node (isolated)",
+};
+const fallbackNote =
+	"Note: a thread for each node is too slow for this speed, so all nodes run on one thread. The result is the same.";
+
+export function addRunCommand({ program, terminal, finish }: CommandContext): void {
+	program
+		.command("run")
+		.argument("[lab]", "name of a lab, or path of your own lab file")
+		.description("run a lab")
+		.option("--variant <name>", "variant of the lab, with a change that makes one check fail")
+		.option("--seed <n>", "whole number or random (default: 1)")
+		.option("--until <duration>", "simulation time at which the run ends, such as 30s")
+		.option("--executor <name>", "inline (one thread for all nodes) or threads (one for each node); same result")
+		.option("--speed <factor>", "0.01x to 100x of real time, or max", "max")
+		.option("--set <name=value>", "set a parameter of the lab; can be repeated", collect, [])
+		.option("--at <line>", 'add a command with its time, such as "6s crash web-3"; can be repeated', collect, [])
+		.option("--no-scenario", "leave out the commands of the lab's scenario")
+		.option("--invariant <name>", "also check this invariant of the lab's services; can be repeated", collect, [])
+		.option("--detail <level>", "events that --save stores: full, messages or summary (default: full)")
+		.option("--save <file>", "save the run in a file")
+		.option("--force", "replace an existing session")
+		.option("--json", "print the result as JSON")
+		.option("--explore-races", "let the seed order events that happen at the same time, to find races")
+		.option("--fork <file>", "continue a saved run from --from, as a new branch (with --save, in a new file)")
+		.option("--from <time>", "time at which the new branch begins, such as 6s")
+		.option("--again <file>", "run the lab, seed and commands of a saved run with this version")
+		.option("--branch <n>", "branch to continue or run again (default: 0, the main branch)")
+		.option("--watchdog <duration>", "stop a node whose program does not respond for this time (default: 5s)")
+		.option(
+			"--heap-mb <n>",
+			"memory of each node with --executor threads (default: 64, with programs 512), or of each thread that nodes share (default: 512)",
+		)
+		.option("--ring-bytes <n>", "size of the buffers between threads, a power of two; only changes the speed")
+		.option(...libraryOption)
+		.action(async (lab: string | undefined, flags: RunFlags) => finish(await runCommand(lab, flags, terminal)));
+}
+
+async function runCommand(lab: string | undefined, flags: RunFlags, terminal: Terminal): Promise<ExitCode> {
+	const view = createView(flags, terminal);
+	const { task, title, identity, newSessionPath, warnings } = await prepareRun(lab, flags);
+	if (newSessionPath !== null && flags.force !== true) requireNewSessionPath(newSessionPath);
+	view.begin(title);
+	for (const warning of warnings) view.note(`Note: ${warning}`);
+	if (task.executor.isFallback === true) view.note(fallbackNote);
+	const run = new LabRun(
+		{ ...task, statusEveryMs: view.statusEveryMs, reportsLines: view.wantsLines },
+		{
+			onStatus: (status) => view.onStatus(status),
+			onLines: (lines, omitted) => view.onLines(lines, omitted),
+			onWatchdogHalt: (line) => view.note(watchdogNotice(line, task.plan)),
+			onExecutorChanged: () => view.note(fallbackNote),
+		},
+	);
+	const interrupts = new Interrupts(
+		terminal,
+		() => run.send({ kind: "stop" }),
+		(text) => view.note(text),
+	);
+	try {
+		const outcome = await run.outcome;
+		view.end();
+		const finalIdentity = { ...identity, executor: run.executor.name };
+		if (flags.json === true) terminal.line(printableJson(reportObject(finalIdentity, outcome)));
+		else for (const line of reportLines(terminal, finalIdentity, outcome)) terminal.line(line);
+		return exitCodeFor(outcome, interrupts.count > 0, terminal);
+	} catch (error) {
+		view.end();
+		return printRunError(error, crashContext(lab, flags, task, identity), terminal);
+	} finally {
+		interrupts.release();
+	}
+}
+
+function exitCodeFor(outcome: RunOutcome, isInterrupted: boolean, terminal: Terminal): ExitCode {
+	if (outcome.recordingFailure !== null) {
+		const failure = deserialiseError(outcome.recordingFailure);
+		printError(failure, terminal);
+		return exitCodeOf(failure.code);
+	}
+	if (isInterrupted) return exitCodes.interrupted;
+	return exitCodeOfChecks(outcome.verdicts);
+}
+
+function crashContext(lab: string | undefined, flags: RunFlags, task: RunTask, identity: RunIdentity): CrashContext {
+	return {
+		lab: lab ?? `branch of ${flags.fork}`,
+		variant: task.plan.variant,
+		seed: task.seed,
+		again: identity.reproCommand,
+		saved: identity.savedPath,
+	};
+}
+
+function createView({ json }: RunFlags, terminal: Terminal): RunView {
+	if (json === true) return new SilentView(terminal);
+	return terminal.isInteractive ? new LiveView(terminal) : new PlainView(terminal);
+}
+
+async function prepareRun(lab: string | undefined, flags: RunFlags): Promise<PreparedRun> {
+	if (flags.again !== undefined) {
+		if (lab !== undefined) throw new QuorateError("usage", "--again uses the lab of the session; do not give a lab");
+		return prepareFromSession(flags, flags.again);
+	}
+	if (flags.fork !== undefined) {
+		if (lab !== undefined) throw new QuorateError("usage", "--fork uses the lab of the session; do not give a lab");
+		return prepareBranch(flags, flags.fork);
+	}
+	if (lab === undefined)
+		throw new QuorateError("usage", "No lab given", {
+			advice: "To list the labs: quorate labs. Example: quorate run front-door",
+		});
+	if (flags.from !== undefined || flags.branch !== undefined)
+		throw new QuorateError("usage", "--from and --branch need --fork FILE");
+	return prepareFromLab(lab, flags);
+}
+
+function prepareFromLab(name: string, flags: RunFlags & LibraryFlag): PreparedRun {
+	const seed = parseSeed(flags.seed);
+	const detail = parseChoice("detail", flags.detail ?? "full", sessionDetails);
+	const untilUs = flags.until === undefined ? undefined : parsePositiveDuration("--until", flags.until);
+	const library = libraryOf(flags);
+	const overrides: LabOverrides = {
+		variant: flags.variant,
+		parameters: parseSettings(flags.set),
+		untilUs,
+		story: flags.at,
+		exploreRaces: flags.exploreRaces,
+		withoutScenario: flags.scenario === false,
+		invariants: flags.invariant,
+	};
+	const lab = readLab(resolveLabName(name, library));
+	const { plan, warnings } = compile(lab, registry, overrides);
+	const savedPath = flags.save ?? null;
+	const base = defaultTask({ plan, seed, executor: parseExecutorOptions(flags), speed: parseSpeed(flags.speed) });
+	const executor = base.executor.name;
+	const session = () =>
+		newSession({ plan, seed, labText: lab.text, guide: lab.guide, detail, executor, createdMs: Date.now() });
+	const task: RunTask = {
+		...base,
+		recording:
+			savedPath === null
+				? null
+				: {
+						kind: "at-once",
+						target: { kind: "create", path: savedPath, session: session(), replaces: flags.force === true },
+					},
+	};
+	const { variant } = plan;
+	const title = `${plan.title}${variant === "" ? "" : ` (${variant})`}: seed ${seed}, ${formatDurationUs(plan.untilUs)}, ${executorText[executor]}${savedPath === null ? "" : `, saved in ${savedPath}`}`;
+	const reproCommand = joinShellWords([...ownCommand(), "run", name, ...reproArgs(flags, seed)]);
+	return {
+		task,
+		title,
+		warnings: [...takenLabNameWarnings(name, library), ...warnings],
+		identity: { lab: plan.labId, variant, seed, executor, checks: plan.checks, savedPath, reproCommand },
+		newSessionPath: savedPath,
+	};
+}
+
+/** The arguments that determine the run's events; display and recording options are left out. */
+function reproArgs(flags: RunFlags, seed: number): string[] {
+	return [
+		"--seed",
+		String(seed),
+		...(flags.variant === undefined ? [] : ["--variant", flags.variant]),
+		...(flags.until === undefined ? [] : ["--until", flags.until]),
+		...flags.set.flatMap((setting) => ["--set", setting]),
+		...(flags.scenario === false ? ["--no-scenario"] : []),
+		...(flags.invariant ?? []).flatMap((name) => ["--invariant", name]),
+		...flags.at.flatMap((line) => ["--at", line]),
+		...(flags.exploreRaces === true ? ["--explore-races"] : []),
+	];
+}
+
+/** Rejects the options that configure a lab, plus `others`, because the session determines them. */
+function rejectSetupOptions(
+	mode: "--fork" | "--again",
+	flags: RunFlags,
+	others: { readonly [option: string]: string | undefined },
+): void {
+	const options = {
+		"--seed": flags.seed,
+		"--variant": flags.variant,
+		"--explore-races": flags.exploreRaces,
+		"--set": flags.set[0],
+		"--no-scenario": flags.scenario === false ? true : undefined,
+		"--invariant": flags.invariant?.[0],
+		...others,
+	};
+	for (const [name, value] of Object.entries(options))
+		if (value !== undefined)
+			throw new QuorateError("usage", `${name} cannot be used with ${mode}: the session decides it`);
+}
+
+const parseBranch = ({ branch }: RunFlags): number =>
+	branch === undefined ? 0 : parseWholeNumber("--branch", branch, { min: 0 });
+
+const rerunCommand = (path: string, branch: number): string =>
+	joinShellWords([...ownCommand(), "run", "--again", path, ...(branch === 0 ? [] : ["--branch", String(branch)])]);
+
+function prepareFromSession(flags: RunFlags, path: string): PreparedRun {
+	rejectSetupOptions("--again", flags, {
+		"--fork": flags.fork,
+		"--from": flags.from,
+		"--until": flags.until,
+		"--at": flags.at[0],
+	});
+	const branch = parseBranch(flags);
+	const rerun = prepareRerun(path, branch);
+	const { plan, seed, commands, untilUs } = rerun;
+	const base = defaultTask({ plan, seed, executor: parseExecutorOptions(flags), speed: parseSpeed(flags.speed) });
+	const executor = base.executor.name;
+	const savedPath = flags.save ?? null;
+	const session = newSession({
+		...rerun,
+		detail: parseChoice("detail", flags.detail ?? rerun.detail, sessionDetails),
+		executor,
+		createdMs: Date.now(),
+	});
+	const recording: RunTask["recording"] =
+		savedPath === null
+			? null
+			: { kind: "at-once", target: { kind: "create", path: savedPath, session, replaces: flags.force === true } };
+	const title = `${plan.title}: ${path} again, seed ${seed}, ${formatDurationUs(untilUs)}, ${executorText[executor]}${savedPath === null ? "" : `, saved in ${savedPath}`}`;
+	const identity: RunIdentity = {
+		lab: plan.labId,
+		variant: plan.variant,
+		seed,
+		executor,
+		checks: plan.checks,
+		savedPath,
+		reproCommand: rerunCommand(path, branch),
+	};
+	return { task: { ...base, commands, untilUs, recording }, title, identity, warnings: [], newSessionPath: savedPath };
+}
+
+async function prepareBranch(flags: RunFlags, path: string): Promise<PreparedRun> {
+	rejectSetupOptions("--fork", flags, { "--detail": flags.save === undefined ? flags.detail : undefined });
+	if (flags.from === undefined)
+		throw new QuorateError("usage", "--fork needs the time at which the new branch begins, such as --from 6s");
+	const savedPath = flags.save ?? path;
+	const branch = parseBranch(flags);
+	const fork = await prepareFork({
+		path,
+		branch,
+		atUs: parseDurationUs(flags.from),
+		untilUs: flags.until === undefined ? undefined : parsePositiveDuration("--until", flags.until),
+		story: flags.at,
+		save:
+			flags.save === undefined
+				? null
+				: {
+						path: flags.save,
+						detail: parseChoice("detail", flags.detail ?? "full", sessionDetails),
+						createdMs: Date.now(),
+						replaces: flags.force === true,
+					},
+		executor: parseExecutorOptions(flags),
+		speed: parseSpeed(flags.speed),
+	}).catch((error: unknown) => {
+		if (!(error instanceof QuorateError) || error.code !== "session-outdated") throw error;
+		const advice = `To run it again with this version: ${rerunCommand(path, branch)} --save again.quorate`;
+		throw new QuorateError(error.code, error.message, { kept: error.kept, advice });
+	});
+	const { plan, seed } = fork;
+	const executor = fork.executor.name;
+	const title = `${plan.title}: branch of ${path} from ${flags.from}, seed ${seed}, ${formatDurationUs(fork.untilUs)}, ${executorText[executor]}, saved in ${savedPath}`;
+	const reproCommand = joinShellWords([
+		...ownCommand(),
+		"run",
+		"--fork",
+		path,
+		"--from",
+		flags.from,
+		...flags.at.flatMap((line) => ["--at", line]),
+	]);
+	const identity: RunIdentity = {
+		lab: plan.labId,
+		variant: plan.variant,
+		seed,
+		executor,
+		checks: plan.checks,
+		savedPath,
+		reproCommand,
+	};
+	const warnings = lateCommandWarnings({ story: fork.initialCommands, untilUs: fork.untilUs });
+	return { task: fork, title, identity, warnings, newSessionPath: flags.save ?? null };
+}

@@ -1,0 +1,223 @@
+/** `quorate export`: converts a session to another tool's format, to a file or stdout. */
+
+import { mkdirSync } from "node:fs";
+import { dirname, join, parse } from "node:path";
+import { setImmediate as turn } from "node:timers/promises";
+import { type DrawingTheme, drawingThemes } from "../../../application/drawing/palette.ts";
+import { type ExportFormat, exportFormatInfo, exportFormats } from "../../../application/session/export-formats.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import { isSearchError, parseSearch } from "../../../shared/events/search-query.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
+import { parseDurationUs } from "../../../shared/units.ts";
+import { type DrawingOptions, type ExportSource, exportSession } from "../../export/export.ts";
+import { progressSource } from "../../export/progress-source.ts";
+import type { ExportFilter } from "../../export/source.ts";
+import type { ByteSink } from "../../files/output-file.ts";
+import { writeOutputFile } from "../../files/output-file.ts";
+import type { Session } from "../../session-store/reader.ts";
+import type { CommandContext } from "../command-context.ts";
+import { type ExitCode, exitCodes } from "../exit-codes.ts";
+import { Interrupts } from "../interrupts.ts";
+import { rejectBinaryOnTerminal, requireNoOverwrite } from "../output-file.ts";
+import { collect, parseChoice } from "../run-flags.ts";
+import type { Terminal } from "../terminal.ts";
+import { forEachSession } from "./session-batch.ts";
+import { type FilterFlags, parseBranch, parseFilterFlags, type ReadFlags } from "./sessions.ts";
+
+interface ExportFlags extends FilterFlags, ReadFlags {
+	readonly format: string;
+	readonly out?: string;
+	readonly force?: boolean;
+	readonly search?: string;
+	readonly at?: string;
+	readonly theme?: string;
+	readonly order?: string;
+}
+
+/** Thrown when the reader closes the pipe or the user cancels. */
+class ExportAborted extends Error {}
+
+const orders = ["time", "causal", "vector"] as const;
+const timeBases = { time: "true", causal: "causal", vector: "vector" } as const;
+const progressIntervalMs = 2_000;
+
+export function addExportCommand({ program, terminal, finish }: CommandContext): void {
+	program
+		.command("export")
+		.argument("<files...>", "session files, or folders with session files")
+		.description("export a saved run for other programs")
+		.requiredOption(
+			"--format <name>",
+			exportFormats.map((format) => `${format}: ${exportFormatInfo[format].summary}`).join("; "),
+		)
+		.option("--out <file>", "file, or folder for several runs (default: standard output)")
+		.option("--force", "replace an existing file")
+		.option("--from <time>", "first time, such as 5s")
+		.option("--to <time>", "last time")
+		.option("--node <name>", "only events of this node; also web-* or @region; can be repeated", collect, [])
+		.option("--kind <kind>", "only this kind of event, or control, network or node; can be repeated", collect, [])
+		.option("--search <line>", "only events that match, such as 'node=web-3 kind=message text~/503/'")
+		.option("--at <time>", "time to draw in svg-topology and html (default: the end), or to mark in svg-timeline")
+		.option("--theme <name>", "colours of drawings: light or dark (default: light)")
+		.option(
+			"--order <name>",
+			"order of svg-timeline: time, causal (Lamport time) or vector (vector clocks) (default: time)",
+		)
+		.option("--branch <n>", "branch (default: 0, the main branch)")
+		.option("--salvage", "read the undamaged part of a damaged file")
+		.action(async (files: readonly string[], flags: ExportFlags) =>
+			finish(await exportCommand(files, flags, terminal)),
+		);
+}
+
+async function exportCommand(paths: readonly string[], flags: ExportFlags, terminal: Terminal): Promise<ExitCode> {
+	const format = parseChoice("format", flags.format, exportFormats);
+	const drawing = parseDrawingOptions(flags);
+	const usedPaths = new Set<string>();
+	return forEachSession(paths, flags, terminal, async (session, batchItem) => {
+		const branch = parseBranch(session, flags.branch);
+		const filter: ExportFilter = {
+			...parseFilterFlags(flags, session.plan),
+			...parseSearchFlag(flags.search, session.plan),
+			branch,
+		};
+		const write = (sink: ByteSink, source: ExportSource = session): Promise<void> =>
+			exportSession(source, format, sink, { filter, drawing });
+		const fileOptions = { force: flags.force === true, session, branch, format, terminal, write };
+		if (batchItem !== null) {
+			const out = uniqueOutputPath(flags.out, `${batchItem.name}.${exportFormatInfo[format].extension}`, usedPaths);
+			return exportToFile(out, { ...fileOptions, onSaved: () => terminal.line(`${batchItem.label}: saved as ${out}`) });
+		}
+		if (flags.out === undefined) return exportToStdout(format, terminal, write);
+		return exportToFile(flags.out, { ...fileOptions, onSaved: () => terminal.note(`Saved as ${flags.out}`) });
+	});
+}
+
+/** Returns a unique path in `folder` for one export of a batch. */
+function uniqueOutputPath(folder: string | undefined, name: string, usedPaths: Set<string>): string {
+	if (folder === undefined)
+		throw new QuorateError("usage", "Several sessions cannot be written to standard output", {
+			advice: "Use --out FOLDER: each session gets a file there.",
+		});
+	const { dir, base } = parse(name);
+	const dot = base.indexOf(".", 1);
+	for (let suffixNumber = 1; ; suffixNumber++) {
+		const path = join(
+			folder,
+			dir,
+			suffixNumber === 1 ? base : `${base.slice(0, dot)}-${suffixNumber}${base.slice(dot)}`,
+		);
+		// Some file systems are case-insensitive.
+		if (usedPaths.has(path.toLowerCase())) continue;
+		usedPaths.add(path.toLowerCase());
+		mkdirSync(dirname(path), { recursive: true });
+		return path;
+	}
+}
+
+function parseDrawingOptions({ at, theme, order }: ExportFlags): DrawingOptions {
+	return {
+		...(at === undefined ? {} : { atUs: parseDurationUs(at) }),
+		...(theme === undefined ? {} : { theme: parseChoice<DrawingTheme>("theme", theme, drawingThemes) }),
+		...(order === undefined ? {} : { timeBase: timeBases[parseChoice("order", order, orders)] }),
+	};
+}
+
+function parseSearchFlag(line: string | undefined, plan: Plan): Pick<ExportFilter, "search" | "searchLine"> {
+	if (line === undefined) return {};
+	const search = parseSearch(line, plan);
+	if (isSearchError(search))
+		throw new QuorateError(
+			"usage",
+			`Error in --search at "${line.slice(search.at, search.at + 40)}": ${search.message}`,
+		);
+	return { search, searchLine: line.trim() };
+}
+
+async function exportToStdout(
+	format: ExportFormat,
+	terminal: Terminal,
+	write: (sink: ByteSink) => Promise<void>,
+): Promise<ExitCode> {
+	if (exportFormatInfo[format].isBinary) rejectBinaryOnTerminal(format, terminal);
+	const sink: ByteSink = {
+		async write(bytes) {
+			terminal.write(bytes);
+			await terminal.drained();
+			if (terminal.isPipeClosed) throw new ExportAborted();
+		},
+	};
+	try {
+		await write(sink);
+	} catch (error) {
+		if (!(error instanceof ExportAborted)) throw error;
+	}
+	return exitCodes.ok;
+}
+
+interface ExportFileOptions {
+	readonly force: boolean;
+	readonly session: Session;
+	readonly branch: number;
+	readonly format: ExportFormat;
+	readonly terminal: Terminal;
+	readonly write: (sink: ByteSink, source: ExportSource) => Promise<void>;
+	readonly onSaved: () => void;
+}
+
+async function exportToFile(path: string, options: ExportFileOptions): Promise<ExitCode> {
+	const { force, terminal, write } = options;
+	requireNoOverwrite(path, force);
+	let isCancelled = false;
+	const interrupts = new Interrupts(
+		terminal,
+		() => {
+			isCancelled = true;
+		},
+		() => terminal.note("Export cancelled. Press Ctrl-C again to quit now."),
+	);
+	const progress = new Progress(options);
+	const onYield = async (): Promise<void> => {
+		await turn(); // yield to the event loop, so that Ctrl-C is handled
+		if (isCancelled) throw new ExportAborted();
+		progress.print();
+	};
+	try {
+		await writeOutputFile(path, (sink) => write(sink, progress.source), { onYield });
+		options.onSaved();
+		return exitCodes.ok;
+	} catch (error) {
+		if (error instanceof ExportAborted) return exitCodes.interrupted;
+		throw error;
+	} finally {
+		interrupts.release();
+	}
+}
+
+/** Prints throttled progress to an interactive terminal. */
+class Progress {
+	readonly source: ExportSource;
+	readonly #terminal: Terminal;
+	#ratio = 0;
+	#lastPrintedMs = performance.now();
+
+	constructor({ session, branch, format, terminal }: ExportFileOptions) {
+		this.#terminal = terminal;
+		this.source = progressSource({
+			session,
+			branch,
+			eventCount: session.head(branch).eventCount,
+			format,
+			onProgress: (done, total) => {
+				this.#ratio = done / total;
+			},
+		});
+	}
+
+	print(): void {
+		const nowMs = performance.now();
+		if (!this.#terminal.isInteractive || nowMs - this.#lastPrintedMs < progressIntervalMs) return;
+		this.#lastPrintedMs = nowMs;
+		this.#terminal.note(`Exporting: ${Math.floor(this.#ratio * 100)}%`);
+	}
+}

@@ -1,0 +1,50 @@
+/** `quorate replay --summary`: prints the account that the window's Overview shows. */
+import { checkStatusLabels } from "../../../shared/check/result.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import { turningPointTime } from "../../../shared/overview/turning-point-text.ts";
+import { readCheckResults } from "../../export/report/report-data.ts";
+import { faultLine, type RunOverview, readRunOverview } from "../../export/run-overview.ts";
+import type { Session } from "../../session-store/reader.ts";
+import { checkStatusStyles, checkStatusWidth } from "../check-status-style.ts";
+import { printable } from "../format.ts";
+import type { Terminal } from "../terminal.ts";
+import type { EventSelection } from "./sessions.ts";
+
+function complete<Result>(steps: Generator<"", Result>): Result {
+	for (;;) {
+		const step = steps.next();
+		if (step.done === true) return step.value;
+	}
+}
+
+function turningPointLines({ turningPoints }: RunOverview): readonly string[] {
+	const timeWidth = Math.max(0, ...turningPoints.map(({ atUs }) => turningPointTime(atUs).length));
+	return turningPoints.map(({ atUs, text }) => `${turningPointTime(atUs).padStart(timeWidth)}  ${printable(text)}`);
+}
+
+/** @throws QuorateError `usage` if the selection has nodes or kinds */
+export function printSummary(session: Session, branch: number, selection: EventSelection, terminal: Terminal): void {
+	if (selection.nodes !== undefined || selection.kinds !== undefined)
+		throw new QuorateError("usage", "--summary cannot be combined with --node or --kind", {
+			advice: "Use --from and --to to summarise a part of the run.",
+		});
+	const head = session.head(branch);
+	const checkResults = complete(readCheckResults(session, { branch, head }));
+	const overview = complete(readRunOverview(session, { ...selection, branch }, checkResults));
+	const checkLines = overview.checks.map(({ status, description }) => {
+		const label = terminal.style(checkStatusLabels[status].padEnd(checkStatusWidth), ...checkStatusStyles[status]);
+		return `${label}  ${printable(description)}`;
+	});
+	const part = (heading: string, lines: readonly string[], emptyText: string): string =>
+		[terminal.style(heading, "bold"), ...(lines.length === 0 ? [emptyText] : lines)].join("\n  ");
+	const parts = [
+		part("What happened?", turningPointLines(overview), "There were no turning points."),
+		part(
+			`What is broken at ${turningPointTime(overview.atUs)}?`,
+			overview.faults.map(faultLine).map(printable),
+			"No faults are active.",
+		),
+		part(`Does it still work at ${turningPointTime(head.untilUs)}?`, checkLines, "There are no check results."),
+	];
+	terminal.write(`${parts.join("\n\n")}\n`);
+}

@@ -1,0 +1,55 @@
+/** `quorate exercise`: lists the programming exercises, or writes the starter files of one into a folder. */
+
+import { join } from "node:path";
+import { joinShellWords } from "../../../shared/text/shell-words.ts";
+import { listExercises, readExercise } from "../../run/lesson-exercise.ts";
+import type { CommandContext } from "../command-context.ts";
+import { exitCodes } from "../exit-codes.ts";
+import { printable } from "../format.ts";
+import { type LibraryFlag, libraryOf, libraryOption } from "../library-flag.ts";
+import { ownCommand } from "../own-command.ts";
+import { starterFiles, writeNewFiles } from "./exercise-files.ts";
+
+export function addExerciseCommand({ program, terminal, finish }: CommandContext): void {
+	program
+		.command("exercise")
+		.argument("[name]", "name of an exercise, or a lesson file")
+		.argument("[folder]", "folder for the files (default: the current folder)")
+		.description("list the programming exercises, or get the starter code of one; never replaces a file")
+		.option(...libraryOption)
+		.action((name: string | undefined, folder: string | undefined, flags: LibraryFlag) => {
+			const lines =
+				name === undefined ? listLines(libraryOf(flags)) : startExercise({ name, folder: folder ?? "." }, flags);
+			for (const line of lines) terminal.line(printable(line));
+			finish(exitCodes.ok);
+		});
+}
+
+function listLines(library: string): readonly string[] {
+	const exercises = listExercises(library);
+	const width = Math.max(...exercises.map(({ name }) => name.length));
+	return [
+		...exercises.map(({ name, title }) => `${name.padEnd(width)}  ${title}`),
+		"",
+		"To get the starter code: quorate exercise NAME FOLDER",
+	];
+}
+
+function startExercise(
+	{ name, folder }: { readonly name: string; readonly folder: string },
+	flags: LibraryFlag,
+): readonly string[] {
+	const exercise = readExercise(name, libraryOf(flags));
+	const files = starterFiles(exercise);
+	const existingPaths = writeNewFiles(folder, files);
+	const library = flags.library === undefined ? [] : ["--library", flags.library];
+	return [
+		exercise.title,
+		...[...files.keys()].map((path) =>
+			existingPaths.includes(path)
+				? `  kept   ${join(folder, path)} (it already exists)`
+				: `  wrote  ${join(folder, path)}`,
+		),
+		`To test your program: ${joinShellWords([...ownCommand(), "test", join(folder, exercise.file), "--exercise", name, ...library])}`,
+	];
+}

@@ -1,0 +1,182 @@
+/**
+ * The text that `quorate test` prints: the verdict, the errors of programs, the statistics of one run, and how to
+ * repeat it.
+ */
+
+import type { TestVerdict } from "../../../application/batch/test-verdict.ts";
+import { transactionText } from "../../../application/drawing/anomaly-text.ts";
+import type { CheckVerdict } from "../../../core/checks/check-fold.ts";
+import { timeText } from "../../../os/common/time-text.ts";
+import type { Latencies } from "../../../os/maelstrom/statistics.ts";
+import type { AnomalyExcerpt } from "../../../shared/check/anomaly-excerpt.ts";
+import { joinShellWords } from "../../../shared/text/shell-words.ts";
+import { formatDurationText } from "../../../shared/units.ts";
+import type { NodeError, RunStatistics } from "../../maelstrom/run-summary.ts";
+import type { Lag } from "../../processes/pace.ts";
+import { formatCount, pluralise, printable } from "../format.ts";
+import { ownCommand } from "../own-command.ts";
+import { anomalySentences } from "./test-anomaly.ts";
+import { type LevelReport, levelLines } from "./test-levels.ts";
+
+/** Also the `--json` output. Its fields are documented: add, but never change or remove. */
+export interface TestReport extends Pick<TestVerdict, "status" | "summary" | "explanation"> {
+	readonly seedsTried: number;
+	/** After a pass of transactions: what the checker cannot see in this workload, if anything. */
+	readonly caveat: string | null;
+	/** After a pass, the faults that took effect in all runs. */
+	readonly survived: readonly { readonly kind: string; readonly count: number }[];
+	/** The remaining fields describe the run with this seed: the failing run, or else the last. */
+	readonly seed: number | null;
+	readonly faults: readonly string[];
+	/** Set if simulation time fell behind real processes. */
+	readonly lag: Lag | null;
+	/** For a failure: the faults that it needs, the scenario's included, and notes on them. */
+	readonly cause: NonNullable<TestVerdict["cause"]> | null;
+	readonly checks: readonly CheckVerdict[];
+	/** For failed transactions: the smallest evidence. */
+	readonly anomaly: AnomalyExcerpt | null;
+	readonly errors: readonly NodeError[];
+	/** Another way to run the program that avoids the first error. */
+	readonly hint: string | null;
+	/** Null if the run did not finish, or has no clients of a workload. */
+	readonly statistics: RunStatistics | null;
+	readonly digest: string | null;
+	readonly saved: string | null;
+	/** The SVG file of the anomaly. */
+	readonly picture: string | null;
+	/** The shell command that repeats the run. */
+	readonly command: string | null;
+	/** Null unless all levels of an exercise were to be tested. The other fields are about the full test. */
+	readonly levels: readonly LevelReport[] | null;
+}
+
+const labelWidth = 14;
+const certainFailureText = "Simulation time fell behind the processes' clocks, but that cannot cause this failure.";
+
+/** Only the first line has the label. */
+const labelled = (label: string, lines: readonly string[]): readonly string[] =>
+	lines.map((line, index) => `  ${(index === 0 ? label : "").padEnd(labelWidth)}${line}`);
+
+const optional = (text: string | null): readonly string[] => (text === null || text === "" ? [] : [text]);
+
+const millisecondsText = (us: number): string =>
+	`${us < 10_000 ? Number((us / 1_000).toFixed(1)) : formatCount(us / 1_000)} ms`;
+
+function latencyLines(latencies: Latencies | null, meaning: string): readonly string[] {
+	return latencies === null
+		? []
+		: [`median ${millisecondsText(latencies.medianUs)}, maximum ${millisecondsText(latencies.maxUs)} ${meaning}`];
+}
+
+function statisticsLines({
+	operations,
+	succeeded,
+	availability,
+	latency,
+	stableLatency,
+	messages,
+	messagesPerOperation,
+}: RunStatistics): readonly string[] {
+	const perOperation = (kind: "all" | "servers"): string => `${messagesPerOperation?.[kind].toFixed(2)} per operation`;
+	// Rounded down, so that 100% means all.
+	const share = availability === null ? "" : ` (availability ${Math.floor(availability * 1_000) / 10}%)`;
+	return [
+		...labelled("operations", [`${formatCount(operations)}, of which ${formatCount(succeeded)} succeeded${share}`]),
+		...labelled("messages", [
+			`${perOperation("servers")} between servers (${formatCount(messages.servers)})`,
+			`${perOperation("all")} in all (${formatCount(messages.all)})`,
+		]),
+		...labelled("latency", [
+			...latencyLines(latency, "until the reply"),
+			...latencyLines(stableLatency, "until the last read that lacks a value (stable latency)"),
+		]),
+	];
+}
+
+function errorLines([first, ...others]: readonly NodeError[]): readonly string[] {
+	if (first === undefined) return [];
+	// The error of a process already ends with its stderr.
+	const log = first.log.filter((line) => !first.error.includes(`\n${line}`));
+	const later =
+		others.length === 0
+			? []
+			: [`${pluralise(others.length, "other node")} stopped too: ${others.map(({ node }) => node).join(", ")}`];
+	return [
+		...labelled("error", [
+			`${first.node} stopped at ${timeText(first.atUs)}`,
+			...first.error.trimEnd().split("\n"),
+			...later,
+		]),
+		...labelled(
+			`log of ${first.node} `,
+			log.flatMap((line) => line.split("\n")),
+		),
+	];
+}
+
+/** The calls that no order explains. The window draws them. */
+function historyLines(checks: readonly CheckVerdict[]): readonly string[] {
+	const calls =
+		checks.find(({ history }) => history !== undefined)?.history?.calls.filter(({ isConflicting }) => isConflicting) ??
+		[];
+	return calls.map(({ client, label, calledUs, answeredUs }) => {
+		return `${client}: ${label}, from ${formatDurationText(calledUs)} ${answeredUs === null ? "without a reply" : `to ${formatDurationText(answeredUs)}`}`;
+	});
+}
+
+function reasonLines({ status, summary, explanation, anomaly, checks }: TestReport): readonly string[] {
+	if (anomaly !== null) {
+		return [
+			// The rest of the explanation is in the following lines.
+			...labelled("reason", explanation.split(/(?<=\.) /, 1)),
+			...labelled("transactions", anomaly.transactions.map(transactionText)),
+			...labelled("why", anomalySentences(anomaly)),
+		];
+	}
+	const undecided = status === "undecided" ? checks.filter(({ result }) => result === "undecided") : [];
+	const reasons = new Set(undecided.map(({ reason }) => reason).filter((reason) => !summary.includes(reason)));
+	return [
+		...labelled(status === "passed" ? "faults" : "reason", optional(explanation)),
+		...labelled("not decided", [...reasons]),
+	];
+}
+
+/** Where to see more of a failure. */
+function viewLines({ anomaly, picture, saved, command }: TestReport): readonly string[] {
+	if (command === null) return [];
+	const serve = (file: string): string => joinShellWords([...ownCommand(), "serve", file]);
+	return [
+		...labelled(
+			"picture",
+			anomaly === null ? [] : [picture ?? "Add --picture anomaly.svg to draw these transactions."],
+		),
+		...labelled("window", [
+			saved === null ? `Add --save failure.quorate, and then run: ${serve("failure.quorate")}` : serve(saved),
+			...(anomaly === null ? [] : ["To see the picture there, go to the end of the run and open Checks."]),
+		]),
+	];
+}
+
+/** @param isProgramError the verdict's explanation is an error, which `errors` has in full */
+export function testReportLines(report: TestReport, isProgramError: boolean): readonly string[] {
+	const { status, summary, seed, faults, checks, errors, statistics, digest, saved, command } = report;
+	const isFailure = status === "failed" || status === "overLimit";
+	return [
+		summary,
+		...(isProgramError && errors.length > 0 ? [] : reasonLines(report)),
+		...labelled("note", optional(report.caveat)),
+		...labelled("lag", status === "failed" && report.lag !== null ? [certainFailureText] : []),
+		...labelled("requests", historyLines(checks)),
+		...errorLines(errors),
+		...labelled("hint", optional(report.hint)),
+		...(isFailure
+			? [...labelled("faults", report.cause?.faults ?? faults), ...labelled("note", report.cause?.notes ?? [])]
+			: labelled("last run", digest === null ? [] : [`seed ${seed}`])),
+		...(statistics === null || isProgramError ? [] : statisticsLines(statistics)),
+		...labelled("digest", optional(digest)),
+		...labelled("saved", optional(saved)),
+		...labelled("again", isFailure ? optional(command) : []),
+		...(isFailure ? viewLines(report) : []),
+		...(report.levels === null ? [] : ["", ...levelLines(report.levels)]),
+	].map(printable);
+}

@@ -1,0 +1,201 @@
+/** Prepares what `quorate test` runs: an exercise, or a workload in the sandbox or with real processes. */
+import { availableParallelism, totalmem } from "node:os";
+import { processService } from "../../../os/process/recording.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import { isWasmPath } from "../../../shared/program/source-path.ts";
+import { joinShellWords } from "../../../shared/text/shell-words.ts";
+import { usPerSecond } from "../../../shared/units.ts";
+import type { SearchSetup } from "../../batch/search-setup.ts";
+import { processAdvice, seemsToFitSandbox } from "../../maelstrom/run-advice.ts";
+import type { RecordRun } from "../../maelstrom/test-run.ts";
+import { prepareWorkloadTest, type WorkloadOptions } from "../../maelstrom/workload-lab.ts";
+import { savedRecordingBytesMax } from "../../processes/node-process.ts";
+import { recordProcesses } from "../../processes/record-processes.ts";
+import { readExercise } from "../../run/lesson-exercise.ts";
+import { readProgram } from "../../run/program-files.ts";
+import { pluralise } from "../format.ts";
+import { libraryOf } from "../library-flag.ts";
+import { ownCommand } from "../own-command.ts";
+import { isCompleteTest, prepareExerciseTest } from "./exercise-files.ts";
+import {
+	labArguments,
+	nemesisArguments,
+	optionNotes,
+	parseSpecOverrides,
+	parseWorkloadOptions,
+	type TestFlags,
+	withImpliedFlags,
+} from "./test-flags.ts";
+import { type ExerciseLevels, findLevel, prepareLevelTest } from "./test-levels.ts";
+
+interface RunToRepeat {
+	readonly seed: number;
+	readonly faults: readonly string[];
+}
+
+export interface Test {
+	readonly setup: SearchSetup;
+	readonly title: string;
+	/** The program's file, unless it runs as real processes. */
+	readonly file?: string;
+	/** Unset for an exercise. */
+	readonly options?: WorkloadOptions;
+	/** The default of `--threads`, if that is not one for each core. */
+	readonly threads?: number;
+	/** Remarks on the options, each to follow "Note:". */
+	readonly notes?: readonly string[];
+	/** Only for the complete test of an exercise that has levels. */
+	readonly levels?: ExerciseLevels;
+	/** Only with `--bin`. */
+	readonly record?: (
+		run: Parameters<RecordRun>[0] & { readonly signal: AbortSignal | undefined },
+	) => ReturnType<RecordRun>;
+	/** Names another way to run the program, if that would avoid this error of a node. */
+	readonly adviceOn?: (error: string) => string | null;
+	/** The arguments that repeat one run. */
+	repeatArguments(run: RunToRepeat): readonly string[];
+}
+
+const atArguments = (lines: readonly string[]): readonly string[] => lines.flatMap((line) => ["--at", line]);
+
+function workloadArguments(flags: TestFlags, { seed, faults }: RunToRepeat): readonly string[] {
+	return [...labArguments(flags), "--seed", String(seed), ...atArguments([...flags.at, ...faults])];
+}
+
+function requireOneFile(args: readonly string[]): string {
+	const [file, other] = args;
+	if (file === undefined)
+		throw new QuorateError("usage", "No program given", { advice: "Example: quorate test echo.js --workload echo" });
+	if (other !== undefined)
+		throw new QuorateError("usage", `Give one program; found ${args.join(", ")}`, {
+			advice: "The files that it imports are found without naming them.",
+		});
+	return file;
+}
+
+function exerciseTest(args: readonly string[], name: string, flags: TestFlags): Test {
+	const [option] = [...labArguments(flags), ...nemesisArguments(flags), ...(flags.bin === undefined ? [] : ["--bin"])];
+	if (option !== undefined)
+		throw new QuorateError(
+			"usage",
+			`${option} cannot be used with --exercise, which has its own lab and runs in the sandbox`,
+		);
+	const file = requireOneFile(args);
+	const exercise = readExercise(name, libraryOf(flags));
+	const library = flags.library === undefined ? [] : ["--library", flags.library];
+	const overrides = parseSpecOverrides(flags);
+	const fullSetup = prepareExerciseTest(exercise, file, overrides);
+	const title = `Testing ${file} against the exercise "${exercise.title}"`;
+	const seedArguments = (levelId: string | undefined, seed: number): readonly string[] => [
+		file,
+		"--exercise",
+		name,
+		...(levelId === undefined ? [] : ["--level", levelId]),
+		...library,
+		"--seed",
+		String(seed),
+		"--seeds",
+		"1",
+		...atArguments(flags.at),
+	];
+	if (flags.level !== undefined) {
+		const level = findLevel(exercise, flags.level);
+		return {
+			setup: prepareLevelTest(fullSetup, level),
+			file,
+			title: `${title}, level "${level.title}"`,
+			repeatArguments: ({ seed }) => seedArguments(level.id, seed),
+		};
+	}
+	const test: Test = { setup: fullSetup, file, title, repeatArguments: ({ seed }) => seedArguments(undefined, seed) };
+	// An easier or different test says nothing about the points.
+	if (exercise.levels === undefined || !isCompleteTest(exercise, overrides)) return test;
+	const repeatCommand = (levelId: string, seed: number): string =>
+		joinShellWords([...ownCommand(), "test", ...seedArguments(levelId, seed)]);
+	return { ...test, levels: { all: exercise.levels, repeatCommand } };
+}
+
+/** Maelstrom has only `--bin`, so a pasted command would miss the sandbox. */
+function sandboxHints(command: string, args: readonly string[]): readonly string[] {
+	return args.length === 0 && seemsToFitSandbox(command)
+		? [`without --bin, ${command} runs in the sandbox, which is faster and repeats a failure exactly.`]
+		: [];
+}
+
+function processTest(args: readonly string[], command: string, flags: TestFlags): Test {
+	const options = parseWorkloadOptions(flags);
+	const limits = flags.save === undefined ? {} : { recordingBytes: savedRecordingBytesMax };
+	return {
+		setup: prepareWorkloadTest(options, { service: processService, files: new Map() }, parseSpecOverrides(flags)),
+		title: `Testing ${joinShellWords([command, ...args])} in real time with the workload ${options.workload} on ${pluralise(options.nodes.length, "node")}`,
+		options,
+		notes: [...optionNotes(flags, options), ...sandboxHints(command, args)],
+		record: (run) => recordProcesses({ ...run, command, args, limits }),
+		repeatArguments: (run) => [
+			"--bin",
+			command,
+			...workloadArguments(flags, run),
+			...(args.length === 0 ? [] : ["--", ...args]),
+		],
+	};
+}
+
+/** Requests times nodes. A run of this size takes several seconds. */
+const largeTestSize = 20_000;
+
+function sizeHints({ seeds, testCount }: TestFlags, options: WorkloadOptions): readonly string[] {
+	const { nemesis, nodes, ratePerSecond, timeLimitUs } = options;
+	const size = (nodes.length * ratePerSecond * timeLimitUs) / usPerSecond;
+	return nemesis !== null && (seeds ?? testCount) === undefined && size >= largeTestSize
+		? ["this test is large and tries several seeds. For a single run, as in Maelstrom, add --seeds 1."]
+		: [];
+}
+
+/** About what a node of a Go program takes. */
+const wasmNodeBytes = 32 * 1_048_576;
+
+/** Every thread runs a whole cluster, and together they should leave half of the memory free. */
+function wasmThreadsDefault({ nodes }: WorkloadOptions): number {
+	const clusterCount = Math.floor(totalmem() / 2 / (nodes.length * wasmNodeBytes));
+	return Math.max(1, Math.min(availableParallelism(), clusterCount));
+}
+
+function workloadTest(args: readonly string[], flags: TestFlags): Test {
+	if (flags.level !== undefined) throw new QuorateError("usage", "--level needs --exercise");
+	if (flags.bin !== undefined) return processTest(args, flags.bin, flags);
+	const file = requireOneFile(args);
+	const options = parseWorkloadOptions(flags);
+	const { entry, files } = readProgram(file, { root: flags.root });
+	const root = flags.root === undefined ? [] : ["--root", flags.root];
+	return {
+		setup: prepareWorkloadTest(options, { service: `./${entry}`, files }, parseSpecOverrides(flags)),
+		title: `Testing ${file} with the workload ${options.workload} on ${pluralise(options.nodes.length, "node")}`,
+		file,
+		options,
+		notes: [...optionNotes(flags, options), ...sizeHints(flags, options)],
+		...(isWasmPath(entry) && { threads: wasmThreadsDefault(options) }),
+		adviceOn: (error) => processAdvice({ file, files }, error),
+		repeatArguments: (run) => [file, ...root, ...workloadArguments(flags, run)],
+	};
+}
+
+export interface TestRequest {
+	/** The program's file; with `--bin`, the arguments of the command. */
+	readonly args: readonly string[];
+	readonly flags: TestFlags;
+}
+
+/** Maelstrom names every program with `--bin`, and a WebAssembly module can run only in the sandbox. */
+export function resolveRequest({ args, flags }: TestRequest): TestRequest {
+	const { bin, ...others } = flags;
+	if (bin === undefined || !isWasmPath(bin)) return { args, flags: withImpliedFlags(flags) };
+	if (args.length > 0)
+		throw new QuorateError("usage", `A WebAssembly module gets no arguments; found ${joinShellWords(args)}`, {
+			advice: "Build a module that needs none, or give --bin a program that was built for this computer.",
+		});
+	return { args: [bin], flags: withImpliedFlags(others) };
+}
+
+/** @throws QuorateError `usage`, `lab-not-found`, `lab-invalid`, `command-invalid` */
+export const prepareTest = ({ args, flags }: TestRequest): Test =>
+	flags.exercise === undefined ? workloadTest(args, flags) : exerciseTest(args, flags.exercise, flags);

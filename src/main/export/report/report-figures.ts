@@ -1,0 +1,194 @@
+/** The drawings and charts of the report. */
+import { chartLinesMax, chartSvg } from "../../../application/drawing/chart-svg.ts";
+import { drawingLabels } from "../../../application/drawing/labels.ts";
+import { pagePalette } from "../../../application/drawing/palette.ts";
+import { shortDuration } from "../../../application/drawing/time-scale.ts";
+import { timelineSvg } from "../../../application/drawing/timeline/timeline-svg.ts";
+import { layOutForExport, topologySvg } from "../../../application/drawing/topology/topology-svg.ts";
+import { formatTime } from "../../../shared/projection/event-text.ts";
+import { formatCount } from "../../../shared/units.ts";
+import { buildHeading, type DrawingOptions, filteredNodes } from "../drawings.ts";
+import { computeSeries } from "../series.ts";
+import type { TimelineData } from "../timeline-data.ts";
+import type { ReportData } from "./report-data.ts";
+import { captioned, figure, htmlElement, section, text } from "./report-html.ts";
+import { hasMessageEvents } from "./report-statistics.ts";
+
+const chartPoints = 120;
+/** Drawings of larger clusters need the full page width. */
+const sideBySideNodesMax = 40;
+/** With more lanes, a timeline is taller than half a page. */
+const tallTimelineLanes = 14;
+
+function timelineFigure(data: ReportData, timeline: TimelineData, id: string): string {
+	const { source, lanes, notes } = data;
+	const pins = notes.flatMap(({ event }, i) =>
+		event === null || event.atUs < timeline.fromUs || event.atUs > timeline.toUs
+			? []
+			: [{ atUs: event.atUs, node: event.node, label: String(i + 1) }],
+	);
+	const range = drawingLabels.between(formatTime(timeline.fromUs), formatTime(timeline.toUs));
+	return timelineSvg({
+		...timeline,
+		plan: source.plan,
+		nodes: lanes,
+		timeBase: "true",
+		clocks: null,
+		shownUs: null,
+		pins,
+		heading: buildHeading(source, range),
+		palette: pagePalette,
+		widthPx: 1_180,
+		isInline: true,
+		id,
+	});
+}
+
+export function drawingSections(data: ReportData, options: DrawingOptions): string {
+	const { overview, focus } = data;
+	return [snapshotFigures(data, options), timelinesSection(data, overview, focus)].join("\n");
+}
+
+/** Topology drawings before, at and after the faults. */
+function snapshotFigures({ source, keySnapshots, undrawnFaultCount }: ReportData, options: DrawingOptions): string {
+	const layout = layOutForExport(source.plan, options.positions);
+	const figures = keySnapshots.map(({ atUs, title, description, snapshot }, i) => {
+		const heading = buildHeading(source, drawingLabels.at(formatTime(atUs)));
+		const svg = topologySvg({
+			...snapshot,
+			plan: source.plan,
+			layout,
+			heading,
+			palette: pagePalette,
+			isInline: true,
+			id: `moment-${i + 1}`,
+		});
+		return captioned(
+			svg,
+			`<strong>${i + 1}. ${text(title)}</strong>, <span class="mono">${formatTime(atUs)}</span>${description === "" ? "" : `: ${text(description)}`}`,
+		);
+	});
+	const omissionNote =
+		undrawnFaultCount === 0
+			? ""
+			: htmlElement(
+					"p",
+					`${formatCount(undrawnFaultCount, "more fault")} without a drawing: see “Commands and faults”.`,
+					"shows",
+				);
+	return section(
+		"The cluster over time",
+		`<div class="moments${figures.length === 1 || source.plan.nodes.length > sideBySideNodesMax ? " one" : ""}">${figures.join("\n")}</div>`,
+		omissionNote,
+	);
+}
+
+function timelinesSection(data: ReportData, overview: TimelineData, focus: TimelineData | null): string {
+	// Lanes have a fixed height, so a tall timeline may get its own printed page.
+	const { lanes, source, filter } = data;
+	const className = lanes.length > tallTimelineLanes ? "tall" : "";
+	const { length: nodeCount } = filteredNodes(source, filter);
+	const laneNote =
+		lanes.length === nodeCount
+			? ""
+			: ` ${lanes.length} of ${nodeCount} nodes are shown: those that crashed, and the busiest.`;
+	return section(
+		"Events and messages",
+		figure(
+			timelineFigure(data, overview, "timeline"),
+			`${overview.density === null ? "All events and messages." : "Number of events on each node. Crosses above a lane are lost messages for that node."}${laneNote}`,
+			className,
+		),
+		focus === null
+			? ""
+			: figure(
+					timelineFigure(data, focus, "focus"),
+					"Detail: around the first failed check or the first fault.",
+					className,
+				),
+	);
+}
+
+const toFloats = (bytes: Uint8Array): Float32Array => new Float32Array(bytes.slice().buffer, 0, bytes.length >>> 2);
+const formatPercent = (value: number): string => `${Math.round(value * 1_000) / 10}%`;
+const formatNumber = (value: number): string => String(Math.round(value * 100) / 100);
+
+export function chartsSection({ source, filter, branch, overview }: ReportData): string {
+	const { fromUs, toUs } = overview;
+	const nodes = filteredNodes(source, filter);
+	const series = computeSeries(
+		{ session: source, branch: branch.branch, eventCount: branch.head.eventCount },
+		{ fromUs, toUs, points: chartPoints, nodes },
+	);
+	const loads = toFloats(series.utilisation);
+	const lines = series.nodes
+		.map((node, lane) => ({
+			name: source.plan.nodes[node]?.name ?? `#${node}`,
+			values: loads.subarray(lane * chartPoints, (lane + 1) * chartPoints),
+		}))
+		.map((line) => ({ ...line, sum: line.values.reduce((sum, value) => sum + value, 0) }))
+		.filter(({ sum }) => sum > 0)
+		.sort((a, b) => b.sum - a.sum);
+	const perSecond = 1_000_000 / Math.max(1, series.stepUs);
+	const rate = (bytes: Uint8Array): Float32Array => toFloats(bytes).map((value) => value * perSecond);
+	const p50 = toFloats(series.p50Us);
+	const p99 = toFloats(series.p99Us);
+	const common = { fromUs, toUs, palette: pagePalette };
+	const figures = [
+		lines.length === 0
+			? ""
+			: figure(
+					chartSvg({
+						...common,
+						id: "load",
+						title: "Load of the nodes",
+						description: `Share of processor time in use, one line per node: ${lines
+							.slice(0, chartLinesMax)
+							.map(({ name }) => name)
+							.join(", ")}.`,
+						lines,
+						valueMin: 1,
+						valueText: formatPercent,
+						limit: { value: 0.8, name: "80%" },
+					}),
+					lines.length > chartLinesMax
+						? `Load: the ${chartLinesMax} busiest of ${lines.length} nodes.`
+						: "Load of the nodes.",
+				),
+		p50.every((value) => !Number.isFinite(value))
+			? ""
+			: figure(
+					chartSvg({
+						...common,
+						id: "latency",
+						title: "Duration of requests",
+						description: "Median (p50) and 99th percentile (p99) of finished requests.",
+						lines: [
+							{ name: "p50", values: p50 },
+							{ name: "p99", values: p99 },
+						],
+						valueMin: 1,
+						valueText: shortDuration,
+					}),
+					"Duration of requests: half took at most p50, and 99% at most p99. In a gap, no request finished.",
+				),
+		!hasMessageEvents({ source })
+			? ""
+			: figure(
+					chartSvg({
+						...common,
+						id: "messages",
+						title: "Messages",
+						description: "Messages delivered and lost per second of simulation time.",
+						lines: [
+							{ name: "delivered", values: rate(series.delivered) },
+							{ name: "lost", values: rate(series.lost) },
+						],
+						valueMin: 1,
+						valueText: formatNumber,
+					}),
+					"Messages per second.",
+				),
+	];
+	return figures.every((chart) => chart === "") ? "" : section("Charts", ...figures);
+}

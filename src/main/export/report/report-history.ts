@@ -1,0 +1,127 @@
+/**
+ * Chronological history for the report: commands with their effects, and faults without a command. Entries beyond a
+ * limit are only counted.
+ */
+import { countedEvents, faultEvents } from "../../../shared/command/fault-events.ts";
+import { readUs, recordAtWord, recordKindWord } from "../../../shared/events/event-record.ts";
+import { eventKindById, eventSchema } from "../../../shared/events/event-schema.ts";
+import { decodeOrNull, oneLine } from "../../../shared/events/preview.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
+import { eventText } from "../../../shared/projection/event-text.ts";
+import type { StoredEvent } from "../../session-store/reader.ts";
+import { decodeEvent, type IndexedEvent } from "../source.ts";
+import { rowsMax } from "./report-html.ts";
+
+export interface HistoryEntry {
+	readonly atUs: number;
+	/** Canonical command line; empty if there is no command. */
+	readonly command: string;
+	/** `lab`, `user` or `watchdog`; empty if there is no command. */
+	readonly origin: string;
+	/** Describes the events at this time, which are the command's effects if there is one. */
+	readonly sentences: readonly string[];
+}
+
+export interface FaultTime {
+	readonly atUs: number;
+	readonly sentences: readonly string[];
+}
+
+interface OpenEntry extends HistoryEntry {
+	readonly sentences: string[];
+}
+
+const sentencesMax = 40;
+const faultTimesMax = 500;
+const lineCharsMax = 2_000;
+
+export class RunHistory {
+	readonly #plan: Plan;
+	readonly #entries: OpenEntry[] = [];
+	readonly #countsByKind = new Map<string, number>();
+	#currentEntry: OpenEntry | null = null;
+	#omittedCount = 0;
+	readonly #faultTimes: { readonly atUs: number; readonly sentences: string[] }[] = [];
+	#omittedFaultTimeCount = 0;
+	#lastFaultUs = -1;
+
+	constructor(plan: Plan) {
+		this.#plan = plan;
+	}
+
+	/** Decodes only control events; others are skipped by their record header. */
+	apply(stored: StoredEvent): void {
+		const kind = eventKindById[stored.words[stored.start + recordKindWord] as number];
+		if (kind === undefined || eventSchema[kind].class !== "control") return;
+		if (kind === "nodeBooted" && readUs(stored.words, stored.start + recordAtWord) === 0) return;
+		const event = decodeEvent(stored);
+		if (kind === "commandApplied" || kind === "commandRefused") this.#addCommand(event, kind === "commandRefused");
+		else this.#addEffect(event);
+	}
+
+	get entries(): readonly HistoryEntry[] {
+		return this.#entries;
+	}
+
+	/** Number of entries beyond the limit. */
+	get omittedCount(): number {
+		return this.#omittedCount;
+	}
+
+	/** Fault counts as text: `1 crash`, `2 partitions`. */
+	get faults(): readonly string[] {
+		return countedEvents.flatMap(([kind, { noun }]) => {
+			const [singular, plural] = noun;
+			const count = this.#countsByKind.get(kind) ?? 0;
+			return count === 0 ? [] : [`${count} ${count === 1 ? singular : plural}`];
+		});
+	}
+
+	/** The first `faultTimesMax` times at which faults occurred, in time order. */
+	get faultTimes(): readonly FaultTime[] {
+		return this.#faultTimes;
+	}
+
+	/** Number of fault times beyond the limit. */
+	get omittedFaultTimeCount(): number {
+		return this.#omittedFaultTimeCount;
+	}
+
+	#addCommand(event: IndexedEvent, isRejected: boolean): void {
+		const body = decodeOrNull(event.body);
+		const line = typeof body === "string" ? oneLine(body, lineCharsMax) : "";
+		const origin = String(event.fields.origin);
+		// The event after a rejected command gives the reason.
+		this.#addEntry({
+			atUs: event.atUs,
+			command: isRejected ? "" : line,
+			origin,
+			sentences: isRejected ? [`No effect: ${line}.`] : [],
+		});
+	}
+
+	#addEffect(event: IndexedEvent): void {
+		const { kind, atUs } = event;
+		this.#countsByKind.set(kind, (this.#countsByKind.get(kind) ?? 0) + 1);
+		const sentence = `${eventText(event, this.#plan)}.`;
+		if (faultEvents.get(kind)?.role === "fault") this.#addFault(atUs, sentence);
+		if (this.#currentEntry === null || this.#currentEntry.atUs !== atUs)
+			this.#addEntry({ atUs, command: "", origin: "", sentences: [sentence] });
+		else if (this.#currentEntry.sentences.length < sentencesMax) this.#currentEntry.sentences.push(sentence);
+	}
+
+	#addFault(atUs: number, sentence: string): void {
+		const last = this.#faultTimes.at(-1);
+		if (last?.atUs === atUs) {
+			if (last.sentences.length < sentencesMax) last.sentences.push(sentence);
+		} else if (this.#faultTimes.length < faultTimesMax) this.#faultTimes.push({ atUs, sentences: [sentence] });
+		else if (this.#lastFaultUs !== atUs) this.#omittedFaultTimeCount++;
+		this.#lastFaultUs = atUs;
+	}
+
+	#addEntry(entry: OpenEntry): void {
+		this.#currentEntry = entry;
+		if (this.#entries.length < rowsMax) this.#entries.push(entry);
+		else this.#omittedCount++;
+	}
+}

@@ -1,0 +1,42 @@
+/** HTML building blocks of the report. Text from files is escaped as it is inserted. */
+import { escapeXml } from "../../../application/drawing/svg.ts";
+import { formatTime } from "../../../shared/projection/event-text.ts";
+import { closeBidiControls } from "../well-formed.ts";
+
+/** Row limit of tables and lists. */
+export const rowsMax = 500;
+
+export function htmlElement(name: string, content: string, className = ""): string {
+	return `<${name}${className === "" ? "" : ` class="${className}"`}>${content}</${name}>`;
+}
+
+/** Escapes text and closes its bidirectional controls, so that they cannot affect the text after it. */
+export const text = (value: string): string => escapeXml(closeBidiControls(value));
+export const timeCell = (us: number): string => `<td class="instant mono">${formatTime(us)}</td>`;
+
+export function section(title: string, ...content: readonly string[]): string {
+	return `<section>\n<h2>${text(title)}</h2>\n${content.join("\n")}\n</section>`;
+}
+
+export function table(
+	columns: readonly { readonly name: string; readonly isNumber?: boolean }[],
+	rows: readonly string[],
+	emptyText: string,
+): string {
+	if (rows.length === 0) return htmlElement("p", text(emptyText), "shows");
+	const cells = columns
+		.map(({ name, isNumber }) => `<th scope="col"${isNumber === true ? ' class="number"' : ""}>${text(name)}</th>`)
+		.join("");
+	const omissionNote =
+		rows.length > rowsMax ? htmlElement("p", `${rows.length - rowsMax} more rows are in the session.`, "shows") : "";
+	return `<div class="wide"><table><thead><tr>${cells}</tr></thead><tbody>\n${rows.slice(0, rowsMax).join("\n")}\n</tbody></table></div>${omissionNote}`;
+}
+
+export function figure(svg: string, caption: string, className = ""): string {
+	return captioned(svg, text(caption), className);
+}
+
+/** @param caption already escaped */
+export function captioned(svg: string, caption: string, className = ""): string {
+	return htmlElement("figure", `${svg}<figcaption>${caption}</figcaption>`, className);
+}

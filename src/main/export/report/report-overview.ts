@@ -1,0 +1,47 @@
+/** The first section of the report: the same account as the window's Overview. */
+import { checkStatusLabels } from "../../../shared/check/result.ts";
+import type { TurningPoint } from "../../../shared/overview/turning-point.ts";
+import { turningPointTime } from "../../../shared/overview/turning-point-text.ts";
+import { faultLine, type RunOverview } from "../run-overview.ts";
+import { htmlElement, rowsMax, section, text } from "./report-html.ts";
+
+/** @param items already escaped */
+function list(items: readonly string[], emptyText: string, className = ""): string {
+	if (items.length === 0) return htmlElement("p", text(emptyText), "shows");
+	const omitted = items.length > rowsMax ? [`and ${items.length - rowsMax} more`] : [];
+	const rows = [...items.slice(0, rowsMax), ...omitted].map((item) => htmlElement("li", item));
+	return htmlElement("ul", rows.join("\n"), className);
+}
+
+function turningPointItem({ atUs, text: sentence, cause }: TurningPoint): string {
+	const causeNote =
+		cause === null
+			? ""
+			: ` ${htmlElement("span", text(`(cause: ${turningPointTime(cause.atUs)} ${cause.text})`), "shows")}`;
+	return `${htmlElement("span", turningPointTime(atUs), "mono")} ${htmlElement("span", `${text(sentence)}${causeNote}`)}`;
+}
+
+/** The section "Checks" has all of them. */
+function checksList({ checks }: RunOverview): string {
+	const notable = checks.filter(({ status }) => status !== "passed" && status !== "soFar");
+	const isFinal = checks.every(({ status }) => status === "passed");
+	const allGood = isFinal ? "Yes: every check passed." : "Every check is OK so far.";
+	return list(
+		notable.map(
+			({ status, description }) => `${htmlElement("strong", `${checkStatusLabels[status]}:`)} ${text(description)}`,
+		),
+		checks.length === 0 ? "There are no check results." : allGood,
+	);
+}
+
+export function overviewSection(overview: RunOverview): string {
+	return section(
+		"Overview",
+		htmlElement("h3", "What happened?"),
+		list(overview.turningPoints.map(turningPointItem), "There were no turning points.", "account"),
+		htmlElement("h3", `What is broken at ${turningPointTime(overview.atUs)}?`),
+		list(overview.faults.map(faultLine).map(text), "No faults are active."),
+		htmlElement("h3", "Does it still work?"),
+		checksList(overview),
+	);
+}

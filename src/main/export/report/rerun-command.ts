@@ -1,0 +1,45 @@
+/**
+ * Builds the shell command that reproduces a recorded run. A command is returned only if the lab is identical to the
+ * built-in one, the run had no manual commands, and the command's options compile to the session's plan.
+ */
+import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import { joinShellWords } from "../../../shared/text/shell-words.ts";
+import { labIds, readLab } from "../../run/lab-catalog.ts";
+import { compileLabText, recoverOverrides } from "../../run/recover-overrides.ts";
+import { runArguments } from "../../run/run-arguments.ts";
+import type { ExportSource } from "../source.ts";
+
+/** Null if the run can only be reproduced from the session file. */
+export function rerunCommand(source: ExportSource, branch: number): string | null {
+	const { plan, header, labText } = source;
+	if (labText === undefined || !isReproducible(source, branch)) return null;
+	return nullOnError(() => {
+		if (!labIds().includes(plan.labId) || readLab(plan.labId).text !== labText) return null;
+		const setup = recoverOverrides(plan, labText);
+		return canonicalJson(compileLabText(labText, setup)) === canonicalJson(plan)
+			? joinShellWords(["quorate", ...runArguments({ lab: plan.labId, seed: header.seed, overrides: setup })])
+			: null;
+	});
+}
+
+/**
+ * Manual commands have another origin than scenario commands, and a branch has its own history. The command line can
+ * express neither.
+ */
+function isReproducible(source: ExportSource, branch: number): boolean {
+	const { finished, untilUs } = source.head(branch);
+	if (branch !== 0 || !finished || untilUs !== source.plan.untilUs || (source.damage ?? null) !== null) return false;
+	for (const { origin } of source.commands(branch)) if (origin !== "lab" && origin !== "rule") return false;
+	return true;
+}
+
+/** Returns null if the lab does not compile: the file is forged, or from another Quorate version. */
+function nullOnError<Result>(action: () => Result): Result | null {
+	try {
+		return action();
+	} catch (error) {
+		if (error instanceof QuorateError) return null;
+		throw error;
+	}
+}

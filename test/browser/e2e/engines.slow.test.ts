@@ -1,0 +1,123 @@
+/** Runs the first lesson and the full run screen in Firefox and WebKit. */
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import type { LessonBlock, LessonStep } from "../../../src/application/lesson/lesson.ts";
+import { readLesson } from "../../../src/main/run/lesson-catalog.ts";
+import { openWebLab, type WebLab } from "../../../src/main/web/web-lab.ts";
+import { describeLab } from "../../../src/shared/lab/compile.ts";
+import { browserEngines } from "../../support/browser-engines.ts";
+import { labText } from "../../support/lab-run.ts";
+import { TempFolder } from "../../support/temp-folder.ts";
+import { EngineDriver } from "./engine-driver.ts";
+
+const { lesson } = readLesson("who-has-my-file");
+const primaryButtonSelector = ".lesson-foot .go.is-ready:not([aria-disabled=true])";
+
+/** The rendered text of Markdown, up to its first placeholder. */
+const plainText = (markdown: string): string => markdown.replace(/\{.*/s, "").replaceAll(/[*`]/g, "").trim();
+
+/**
+ * Presses the step's primary button. Uses the keyboard, because the page ignores the second click of a double click.
+ */
+async function pressPrimaryButton(driver: EngineDriver): Promise<void> {
+	await driver.waitFor(primaryButtonSelector);
+	await driver.session.evaluate(`document.querySelector("${primaryButtonSelector}").focus()`);
+	await driver.session.type("\n");
+}
+
+/** Performs one command of a task's solution, by typing it into the shell or by clicking a node and its action. */
+async function performCommand(driver: EngineDriver, command: string): Promise<void> {
+	const shellCommand = /ask \S+ "(.+)"$/.exec(command)?.[1];
+	if (shellCommand === undefined) {
+		const [action, node] = command.split(" ");
+		await driver.click(".spot-hit", node);
+		await driver.click(".lesson-acts button:not([aria-disabled=true])", new RegExp(`^${action}`, "i"));
+		return;
+	}
+	await driver.click(".shell-form input");
+	const countBefore = await driver.count(".shell-asked", shellCommand);
+	// One Enter must be enough, although the list of suggestions is open.
+	await driver.session.type(`${shellCommand}\n`);
+	await expect
+		.poll(() => driver.count(".shell-asked", shellCommand), { message: `the shell ran "${shellCommand}"` })
+		.toBe(countBefore + 1);
+}
+
+async function answerBlock(driver: EngineDriver, block: LessonBlock): Promise<void> {
+	if (block.kind === "predict" || block.kind === "choice") {
+		for (const { text, isRight } of block.options)
+			if (isRight) await driver.click(".lesson-words label.choice:has(input:enabled)", plainText(text));
+		if (block.kind === "choice") await pressPrimaryButton(driver);
+	} else if (block.kind === "write") {
+		await driver.click(".lesson-words textarea");
+		await driver.session.type("the name contains the place of the file.");
+		await pressPrimaryButton(driver);
+		await driver.waitFor(".lesson-words", plainText(block.model));
+	} else if (block.kind === "wait" || block.kind === "task") {
+		await driver.waitFor(".lesson-words", plainText(block.text));
+		for (const command of block.solution) await performCommand(driver, command);
+	}
+}
+
+async function completeStep(driver: EngineDriver, { heading, blocks }: LessonStep): Promise<void> {
+	await driver.waitFor(".lesson-words h2", plainText(heading));
+	for (const block of blocks) await answerBlock(driver, block);
+	await pressPrimaryButton(driver);
+}
+
+for (const { name, skipReason, open } of browserEngines) {
+	describe.skipIf(skipReason)(skipReason === null ? name : `${name} [NOT RUN: ${skipReason}]`, () => {
+		let folder: TempFolder;
+		let webLab: WebLab;
+		let driver: EngineDriver;
+
+		beforeEach(async () => {
+			folder = new TempFolder();
+			webLab = await openWebLab({ libraryFolder: folder.file("library"), executor: "inline" });
+			driver = new EngineDriver(await open(folder.path));
+			await driver.open(webLab.host.url);
+		});
+		// After-hooks run in reverse order.
+		afterEach(async () => {
+			await Promise.all([driver?.session.close(), webLab.close()]);
+			folder.remove();
+		});
+		afterEach(async ({ task }) => {
+			const [error] = task.result?.errors ?? [];
+			if (error !== undefined) error.message += `\nThe page: ${(await driver.text("body")).replaceAll(/\s+/g, " ")}`;
+			expect(await driver.errors()).toEqual([]);
+		});
+
+		test("a student completes the first lesson, and each shell command needs only one Enter press", async () => {
+			await driver.click(".stop", lesson.title);
+			await driver.click("[role=dialog] input");
+			await driver.session.type("student\n");
+			for (const step of lesson.steps) if (!step.isOptional) await completeStep(driver, step);
+			await driver.waitFor(".lesson-summary");
+		});
+
+		test("a user starts a lab, crashes a node, steps back, creates a branch and verifies the session", async () => {
+			await driver.click(".to-labs");
+			await driver.click(`[aria-label="Options of ${describeLab(labText("ping")).title}"]`);
+			await driver.click("button", /^Start paused$/);
+			await driver.waitFor(".topology-graph canvas");
+			await driver.session.type("/");
+			await driver.waitFor("[role=combobox]:focus");
+			await driver.session.type("crash server-1\n");
+			await driver.waitFor(".fault-row", /^server-1 is down/);
+			await driver.session.type("n");
+			await driver.waitFor("tr", /server-1.*down/);
+			// WebKit draws its scrollbar over the content.
+			const gutterPx = `innerWidth - Math.max(...[...document.querySelectorAll(".workspace .row-more")].map((button) => button.getBoundingClientRect().right))`;
+			expect(await driver.session.evaluate(gutterPx)).toBeGreaterThanOrEqual(14);
+			await driver.click("button", /^Go to end$/);
+			await driver.waitFor(".lab *", /^Ended$/);
+			await driver.session.type(",");
+			await driver.waitFor(".clock", /^00:09/);
+			await driver.session.type("f");
+			await driver.waitFor(".chip", "branch 1");
+			await driver.click("button", /^Branches/);
+			await driver.click("button", "Verify session");
+			await driver.waitFor(".notice", "Verified: all events match.");
+		});
+	});
+}

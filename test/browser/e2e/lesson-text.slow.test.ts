@@ -1,0 +1,58 @@
+/** A step whose text does not fit its column, and the way back to it after a restart. */
+import { expect, test } from "vitest";
+import { readLesson } from "../../../src/main/run/lesson-catalog.ts";
+import { findHiddenInput } from "./open-question.ts";
+import { eventually } from "./window-driver.ts";
+import { resetWindow, setUpWindow } from "./window-fixture.ts";
+
+const fixture = setUpWindow({ perTest: "folder" });
+const { driver } = fixture;
+
+/** Opens the second step of a lesson that has an extra part. The step shows a result and asks for a number. */
+async function openNumberQuestion(): Promise<void> {
+	await driver.openLesson(readLesson("fifty-servers").lesson.title);
+	await driver.page.getByRole("radio").first().check();
+	await driver.page.locator(".lesson-foot .go.is-ready").click();
+	await driver.button("Enter a number").waitFor();
+}
+
+test("in a low window the field and its feedback scroll into view, and the main button leads back to the field", async () => {
+	const { page } = driver;
+	const expectInView = (): Promise<void> => expect.poll(() => findHiddenInput(page), eventually).toEqual([]);
+	await page.setViewportSize({ width: 1024, height: 480 });
+	await openNumberQuestion();
+	await expectInView();
+
+	await page.getByText("More above").click();
+	await page.getByText("More below").waitFor();
+	expect(await findHiddenInput(page)).not.toEqual([]);
+	await driver.button("Enter a number").click();
+	await expectInView();
+	await page.getByText("More below").waitFor({ state: "detached" });
+
+	await driver.keyboard.type("1\n");
+	await page.getByText("Your number is too low.").waitFor();
+	const hiddenBelowPx = `(({ scrollHeight, scrollTop, clientHeight }) => scrollHeight - scrollTop - clientHeight)(
+		document.querySelector(".lesson-words"))`;
+	await expect.poll(() => page.evaluate(hiddenBelowPx), eventually).toBeLessThanOrEqual(1);
+	expect(await driver.axe()).toEqual([]);
+});
+
+test("a new window offers the latest learner, and then counts the steps as the lesson does", async () => {
+	const { page } = driver;
+	await driver.button("Who is working?").click();
+	await page.getByLabel("Name 1").fill("Ada");
+	await driver.button("Begin").click();
+	await openNumberQuestion();
+	const position = await page.getByText(/^Step 2 of \d+$/).innerText();
+
+	await resetWindow(fixture.lab, "light");
+	await driver.button("Continue as Ada").waitFor();
+	await driver.button("Who is working?").waitFor();
+	expect(await page.getByText(/lessons done/).count()).toBe(0);
+	expect(await driver.axe()).toEqual([]);
+	await driver.button("Continue as Ada").press("Enter");
+	expect(await page.getByText(/^Lesson \d+, step/).innerText()).toMatch(new RegExp(`, ${position}$`, "i"));
+	await driver.keyboard.press("Enter");
+	await driver.button("Enter a number").waitFor();
+});

@@ -1,0 +1,40 @@
+/** The library's trash and the `QUORATE_ANSWERS` setting in the window. */
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, expect, test, vi } from "vitest";
+import { startRoute } from "../../../src/renderer/shell/route.ts";
+import { record } from "../../support/command-line.ts";
+import { setUpWindow } from "./window-fixture.ts";
+
+const fixture = setUpWindow({
+	async prepare({ library }) {
+		vi.stubEnv("QUORATE_ANSWERS", "off");
+		await record(join(library, "old.quorate"), ["ping"]);
+	},
+});
+const { driver } = fixture;
+
+afterAll(() => void vi.unstubAllEnvs());
+
+test("with QUORATE_ANSWERS=off, neither a button nor an old history entry leads to the teacher's page", async () => {
+	await driver.page.locator(".to-labs").waitFor();
+	await driver.page.evaluate(`history.replaceState(${JSON.stringify({ ...startRoute, page: "teacher" })}, "")`);
+	await fixture.lab.reload();
+	await driver.page.locator(".stop").first().waitFor();
+	expect(await driver.button(/For teachers/).count()).toBe(0);
+});
+
+test("the trash is emptied only after confirmation", async () => {
+	const listTrash = (): string[] => readdirSync(join(fixture.library, ".trash"));
+	await driver.toLabs();
+	await driver.page.getByText(/^Size: [1-9]/).waitFor();
+	await driver.page.locator(".session-open").press("Delete");
+	await driver.button("Empty trash…").click();
+	await driver.page.getByText("This deletes 1 session (").waitFor();
+	await driver.button("Cancel").click();
+	expect(listTrash()).toHaveLength(1);
+	await driver.button("Empty trash…").click();
+	await driver.button("Empty trash").click();
+	await driver.page.getByText(/^Trash:/).waitFor({ state: "detached" });
+	expect(listTrash()).toEqual([]);
+});

@@ -1,0 +1,46 @@
+/** A lab with a WebAssembly module in the window: Steps, the editor and the workbench. */
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { moduleLab, moduleVersion } from "../../support/module-lab.ts";
+import { echoModule } from "../../support/wasm-echo.ts";
+import { setUpWindow } from "./window-fixture.ts";
+import { WorkbenchDriver } from "./workbench-driver.ts";
+
+let modulePath = "";
+const { driver } = setUpWindow({
+	prepare({ library }) {
+		const folder = join(library, "labs", "echoes");
+		mkdirSync(folder, { recursive: true });
+		writeFileSync(join(folder, "lab.yaml"), moduleLab());
+		modulePath = join(folder, "node.wasm");
+		writeFileSync(modulePath, moduleVersion(1));
+	},
+});
+
+test("a student steps through a module, and the workbench runs its next build", async () => {
+	const { page } = driver;
+	const steps = page.getByRole("region", { name: "Steps", exact: true });
+	await driver.start("Echoes", "Start paused");
+	await driver.runUntil("2s");
+	await driver.button("Steps").click();
+	await steps.getByText("answered").waitFor();
+	expect(await steps.innerText()).toMatch(/echo from c1.*echo_ok to c1/s);
+	await page.locator(".program-log").getByText("answered").first().waitFor();
+	expect(await driver.pageText()).not.toMatch(/State change|node\.show/);
+	expect(await steps.getByLabel("Skip unchanged").count()).toBe(0);
+	await driver.endRun();
+
+	await driver.home();
+	await driver.button("Edit Echoes").click();
+	await driver.button("Edit the program").click();
+	const workbench = new WorkbenchDriver(page);
+	await page.getByText("node.wasm is a WebAssembly module").waitFor();
+	await workbench.runStatus.getByText(/passed/).waitFor();
+	expect(await workbench.editor.count()).toBe(0);
+	expect(await driver.axe()).toEqual([]);
+
+	writeFileSync(modulePath, echoModule({ beforeReply: "unreachable" }));
+	await workbench.problem.getByText(/^node\.wasm: /).waitFor();
+	await workbench.runStatus.getByText(/failed/).waitFor();
+});

@@ -1,0 +1,56 @@
+/** A sweep in the window: the form, the plot, and the runs behind its points. */
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { describeLab } from "../../../src/shared/lab/compile.ts";
+import { findClipped } from "../../support/clipping.ts";
+import { labText } from "../../support/lab-run.ts";
+import { eventually } from "./window-driver.ts";
+import { setUpWindow } from "./window-fixture.ts";
+
+const fixture = setUpWindow();
+const { driver } = fixture;
+const tokensTitle = describeLab(labText("split-brain")).parameters.find(({ name }) => name === "tokens")?.title ?? "";
+
+test("a sweep is plotted, its points open their runs by pointer and keyboard, and it is found again after a reload", async () => {
+	const { page } = driver;
+	const dialog = page.getByRole("dialog");
+	const plot = dialog.getByRole("slider", { name: "Run in the plot" });
+	await driver.start("split-brain", "Start paused");
+	await driver.button("Sweep").click();
+	await driver.button("Vary a setting").click();
+	await page.getByRole("menuitem", { name: tokensTitle }).click();
+	await dialog.getByLabel("Seeds", { exact: true }).fill("15000");
+	await dialog.getByText("This sweep has 30,000 runs; the limit in the window is 20,000.").waitFor();
+	await dialog.getByLabel("Seeds", { exact: true }).fill("3");
+	await dialog.getByText("6 runs: 2 combinations with 3 seeds").waitFor();
+	await dialog.getByText("quorate sweep split-brain --seeds 3 --set tokens=checked,ignored").waitFor();
+	await driver.button("Start sweep").click();
+	await dialog.getByText("3 of 6 runs failed.").waitFor();
+
+	await driver.button("Next failed run").click();
+	expect(await plot.getAttribute("aria-valuetext")).toMatch(/: ignored, seed 1: .*failed \(.*one-writer/);
+	expect(await driver.axe()).toEqual([]);
+	expect(await findClipped(page)).toEqual([]);
+	const point = await dialog.locator(".sweep-ring").boundingBox();
+	if (point === null) throw new Error("the selected point has no ring");
+	await plot.press("Home");
+	await page.mouse.click(point.x + point.width / 2, point.y + point.height / 2);
+	await page.locator(".check.bad", { hasText: "one-writer" }).waitFor();
+	expect(await page.locator(".seed").textContent()).toBe("1");
+
+	await fixture.lab.reload();
+	await driver.button("Sweep").click();
+	await dialog.getByText("3 of 6 runs failed.").waitFor();
+	const csv = readFileSync(await fixture.lab.saveFile(() => driver.button("Save as CSV").click()), "utf8");
+	expect(csv.trimEnd().split("\r\n")).toHaveLength(7);
+	await driver.button("Table").click();
+	await dialog.getByRole("row", { name: /^ignored 3 3 \(100%\)/ }).waitFor();
+	await driver.button("Plot").click();
+	for (const key of ["ArrowRight", "Enter"]) await plot.press(key);
+	await expect.poll(() => page.locator(".seed").textContent(), eventually).toBe("2");
+
+	await driver.button("Sweep").click();
+	await driver.button("More seeds").click();
+	await dialog.getByText("6 of 12 runs failed.").waitFor();
+	expect(await dialog.getByLabel("Seeds", { exact: true }).inputValue()).toBe("6");
+});

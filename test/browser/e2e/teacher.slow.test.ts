@@ -1,0 +1,82 @@
+/** Each lesson's teacher page fits on one A4 or Letter sheet, and the window shows, prints and saves it. */
+import { execFileSync } from "node:child_process";
+import { cpSync, readFileSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { fillLesson } from "../../../src/main/lesson-export/filled-lesson.ts";
+import { moodleXml } from "../../../src/main/lesson-export/moodle-xml.ts";
+import { teacherDocument } from "../../../src/main/lesson-export/teacher-page.ts";
+import { createPlanCache, lessonIds, listLessons, readLesson } from "../../../src/main/run/lesson-catalog.ts";
+import { rootDirectory } from "../../architecture/files.ts";
+import { openBrowser } from "../../support/browser.ts";
+import { exerciseIds } from "../../support/lesson-ids.ts";
+import { TempFolder } from "../../support/temp-folder.ts";
+import { setUpWindow } from "./window-fixture.ts";
+
+const folder = new TempFolder();
+afterAll(() => folder.remove());
+
+async function countPages(page: Page, format: "A4" | "Letter"): Promise<number> {
+	const pdf = await page.pdf({ format });
+	return pdf.toString("latin1").match(/\/Type\s*\/Page\b(?!s)/g)?.length ?? 0;
+}
+
+describe("on paper", () => {
+	let browser: Browser;
+	let page: Page;
+	beforeAll(async () => {
+		browser = await openBrowser();
+		page = await browser.newPage();
+	});
+	afterAll(() => browser.close());
+
+	test.each(lessonIds())(
+		"the lesson %s has only true claims, questions for Moodle, and a teacher page of one A4 or Letter sheet",
+		async (id) => {
+			// Throws if a claim is false.
+			const lesson = fillLesson(readLesson(id), createPlanCache());
+			if (!exerciseIds().includes(id)) expect(moodleXml([lesson])).toMatch(/<question type="(?!category)/);
+			await page.setContent(teacherDocument([lesson]));
+			// The review asks about every term, and needs both sides of the sheet to stay legible.
+			const pageCount = id === "review" ? 2 : 1;
+			expect([await countPages(page, "A4"), await countPages(page, "Letter")]).toEqual([pageCount, pageCount]);
+		},
+	);
+});
+
+test("without a lesson's name, the command line exports all lessons into one file", () => {
+	// A copy of the program with only two lessons, because an export simulates each of them.
+	const lessons = listLessons("en").lessons.slice(0, 2);
+	const root = folder.file("program");
+	for (const path of [
+		"package.json",
+		"out/main",
+		"resources/labs",
+		...lessons.map(({ id }) => `resources/lessons/${id}`),
+	])
+		cpSync(join(rootDirectory, path), join(root, path), { recursive: true });
+	symlinkSync(join(rootDirectory, "node_modules"), join(root, "node_modules"), "junction");
+	const xml = execFileSync(process.execPath, [join(root, "out/main/cli.js"), "lessons", "--format", "moodle"], {
+		encoding: "utf8",
+	});
+	expect(xml).toBe(moodleXml(lessons.map(({ id }) => fillLesson(readLesson(id), createPlanCache()))));
+});
+
+describe("in the window", () => {
+	const fixture = setUpWindow();
+
+	test("the window shows a lesson's teacher page, prints it without controls, and saves the questions", async () => {
+		const { page } = fixture.driver;
+		await page.getByRole("button", { name: "For teachers" }).click();
+		await page.getByRole("button", { name: /Split-brain$/ }).click();
+		await page.getByText("The usual wrong idea").waitFor();
+		expect(await countPages(page, "A4")).toBe(1);
+		await page.emulateMedia({ media: "print" });
+		expect(await page.getByRole("button").count()).toBe(0);
+		await page.emulateMedia({ media: "screen" });
+		const path = await fixture.lab.saveFile(() => page.getByRole("button", { name: "Questions for Moodle…" }).click());
+		expect(path).toMatch(/split-brain\.moodle\.xml$/);
+		expect(readFileSync(path, "utf8")).toContain('<question type="multichoice">');
+	});
+});

@@ -1,0 +1,354 @@
+/**
+ * Page object for the window, on any target. Uses only mouse, keyboard and visible text, and waits for page states,
+ * never for a fixed time.
+ */
+import { existsSync, readFileSync } from "node:fs";
+import type { Locator, Page } from "playwright-core";
+import { type AxeFinding, runAxe } from "../../support/axe.ts";
+
+/** Timeout for every wait. Long enough for a busy computer. */
+const waitMsMax = 90_000;
+
+const pageTextLengthMax = 3_000;
+
+/** Options for `expect.poll(getter, eventually)`. */
+export const eventually = { timeout: waitMsMax };
+
+/** Limit on Tab presses. A page with more tab stops is unusable by keyboard. */
+const tabsMax = 200;
+
+function isAnyFocused(elements: readonly unknown[]): boolean {
+	return elements.includes(
+		(globalThis as unknown as { readonly document: { readonly activeElement: unknown } }).document.activeElement,
+	);
+}
+
+interface Point {
+	readonly x: number;
+	readonly y: number;
+}
+
+/**
+ * Formats a time as the prefix of the clock's text.
+ * @param time whole days, or a time in the first minute: `3d`, `2s`, `300ms`
+ */
+function formatClockPrefix(time: string): string {
+	const [, number, unit] = /^(\d+)(ms|s|d)$/.exec(time) ?? [];
+	if (unit === "d") return `${number} d 00:00:00`;
+	const ms = unit === "s" ? Number(number) * 1_000 : Number(number);
+	if (!(ms < 60_000)) throw new Error(`${time} is not a time in the first minute`);
+	return `00:${(ms / 1_000).toFixed(3).padStart(6, "0")}`;
+}
+
+/** Reads the title of a bundled lab, so that tests can refer to it by id. Returns any other string unchanged. */
+function resolveLabTitle(lab: string): string {
+	const path = new URL(`../../../resources/labs/${lab}/lab.yaml`, import.meta.url);
+	return existsSync(path) ? (/^title: (.+)$/m.exec(readFileSync(path, "utf8"))?.[1] ?? lab) : lab;
+}
+
+export class WindowDriver {
+	#page: Page | undefined;
+	#pageErrors: string[] = [];
+
+	/** @param page omit it to `attach` a page later */
+	constructor(page?: Page) {
+		if (page !== undefined) this.attach(page);
+	}
+
+	/** Switches to another page and discards the errors of the previous one. */
+	attach(page: Page): void {
+		const pageErrors: string[] = [];
+		this.#page = page;
+		this.#pageErrors = pageErrors;
+		page.setDefaultTimeout(waitMsMax);
+		page.on("pageerror", (error) => pageErrors.push(String(error)));
+		page.on("console", (message) => {
+			// Ignore Chromium's warnings about unknown policy features.
+			if (message.type() === "error" && !message.text().includes("Permissions-Policy")) pageErrors.push(message.text());
+		});
+	}
+
+	get page(): Page {
+		if (this.#page === undefined) throw new Error("no page is attached");
+		return this.#page;
+	}
+
+	/** Uncaught errors and console errors, including CSP violations. */
+	get pageErrors(): readonly string[] {
+		return this.#pageErrors;
+	}
+
+	get keyboard(): Page["keyboard"] {
+		return this.page.keyboard;
+	}
+
+	/** The button with exactly this accessible name. */
+	button(name: string | RegExp): Locator {
+		return this.page.getByRole("button", { name, exact: true });
+	}
+
+	get clock(): Locator {
+		return this.page.locator(".clock");
+	}
+
+	/** Leaves a run for the list of labs and sessions. */
+	async home(): Promise<void> {
+		await this.page.locator(".home").click();
+		await this.toLabs();
+	}
+
+	/** Navigates to the list of labs and sessions from any screen. */
+	async toLabs(): Promise<void> {
+		await this.page.locator(".to-labs, .labs-page, .lab").first().waitFor();
+		if ((await this.page.locator(".lab").count()) > 0) await this.page.locator(".home").click();
+		await this.page.locator(".to-labs, .labs-page").first().waitFor();
+		if ((await this.page.locator(".labs-page").count()) === 0) await this.page.locator(".to-labs").click();
+	}
+
+	/** Opens a lesson from the start page, anonymously unless a learner is already selected. */
+	async openLesson(title: string): Promise<void> {
+		await this.page.locator(".stop", { has: this.page.getByText(title, { exact: true }) }).click();
+		const anonymousButton = this.button("Work without a name");
+		await this.page.locator("[role=dialog], .lesson").first().waitFor();
+		if ((await anonymousButton.count()) > 0) await anonymousButton.click();
+	}
+
+	/** Opens the options of a bundled or own lab: the new-run dialog. @param lab its id, or its title */
+	async selectLab(lab: string): Promise<void> {
+		await this.toLabs();
+		await this.button(`Options of ${resolveLabTitle(lab)}`).click();
+	}
+
+	/**
+	 * Starts a lab with its default settings. With "Start", the run may end at any step of the test; see `startSlowly`.
+	 * @param lab its id, or its title
+	 */
+	async start(lab: string, buttonName: "Start" | "Start paused"): Promise<void> {
+		await this.selectLab(lab);
+		await this.button(buttonName).click();
+		await this.page.locator(".lab").waitFor();
+	}
+
+	/**
+	 * Runs a lab to its first second, then plays it at a tenth of real time, so that it outlasts the test on a slow
+	 * computer.
+	 */
+	async startSlowly(lab: string): Promise<void> {
+		await this.start(lab, "Start paused");
+		await this.runUntil("1s");
+		for (const speed of ["0.5×", "0.2×", "0.1×"]) {
+			await this.keyboard.press("<");
+			await this.page.locator(".speed output").getByText(speed, { exact: true }).waitFor();
+		}
+		await this.button("Play").click();
+		await this.button("Pause").waitFor();
+	}
+
+	/** Opens a session from the library. @param name default: the latest */
+	async openSession(name?: string): Promise<void> {
+		await this.toLabs();
+		const sessions = this.page.locator(".session-open");
+		await (name === undefined
+			? sessions.first()
+			: sessions.filter({ has: this.page.getByText(name, { exact: true }) })
+		).click();
+		await this.page.locator(".lab").waitFor();
+	}
+
+	/** Selects the timeline's time base, e.g. `Lamport time`. */
+	async orderBy(timeBase: string): Promise<void> {
+		await this.page.locator(".time-base").first().selectOption({ label: timeBase });
+	}
+
+	/** Runs a paused run until a time. @param time as typed: `2s`, `300ms` */
+	async runUntil(time: string): Promise<void> {
+		await this.button("Run until…").click();
+		await this.page.getByRole("menuitem", { name: "a time" }).click();
+		const dialog = this.page.getByRole("dialog");
+		await dialog.getByLabel("Run until").fill(time);
+		await this.keyboard.press("Enter");
+		await dialog.waitFor({ state: "detached" });
+		await this.clock.filter({ hasText: formatClockPrefix(time) }).waitFor();
+		await this.button("Play").waitFor();
+	}
+
+	/** Ends the run with its keyboard shortcut. */
+	async endRun(): Promise<void> {
+		await this.keyboard.press("Q");
+		await this.page.getByText("Ended early", { exact: true }).waitFor();
+	}
+
+	/** The latest live session in the session list. */
+	liveSession(): Locator {
+		return this.page
+			.locator(".session")
+			.filter({ has: this.page.locator(".chip", { hasText: /^ ?(running|paused)$/ }) })
+			.first();
+	}
+
+	/** Waits for the Nodes panel, and switches to it from the Overview, with which a run opens. */
+	async showNodes(): Promise<void> {
+		await this.page.locator(".overview, .workspace").first().waitFor({ state: "attached" });
+		if (await this.page.locator(".overview").isVisible())
+			await this.page.getByRole("tab", { name: "Nodes", exact: true }).click();
+	}
+
+	/** The row of a node or a link in the Nodes panel; see `showNodes`. */
+	row(name: string): Locator {
+		return this.page.locator("tr", { has: this.button(name) });
+	}
+
+	/** Waits until the row shows this state. */
+	async waitForRowState(name: string, state: string): Promise<void> {
+		await this.showNodes();
+		await this.row(name).getByText(state, { exact: true }).waitFor();
+	}
+
+	/** Waits until the row's incoming message rate matches the pattern. */
+	async waitForRowRate(name: string, ratePattern: RegExp): Promise<void> {
+		await this.showNodes();
+		await this.row(name).locator("td.number").filter({ hasText: ratePattern }).waitFor();
+	}
+
+	/** Page coordinates of a node, after pending layout and drawing. */
+	async positionOf(node: string): Promise<Point> {
+		const names = await this.nodeNames();
+		const index = names.indexOf(node);
+		// The graph is fitted to its container in the frame after a resize.
+		await this.waitForFrames(2);
+		if (index < 0) throw new Error(`no node is called ${node}: ${names.join(" ")}`);
+		return this.page.locator(".topology-graph").evaluate((element, id) => {
+			// Cytoscape stores its instance on the container element.
+			interface GraphContainer {
+				readonly _cyreg: { readonly cy: { getElementById(id: string): { renderedPosition(): Point } } };
+				getBoundingClientRect(): Point;
+			}
+			const container = element as unknown as GraphContainer;
+			const box = container.getBoundingClientRect();
+			const { x, y } = container._cyreg.cy.getElementById(id).renderedPosition();
+			return { x: box.x + x, y: box.y + y };
+		}, `n${index}`);
+	}
+
+	/** The page's visible text, for failure messages. Never throws. */
+	async pageText(): Promise<string> {
+		const text = await this.page
+			.locator("body")
+			.innerText({ timeout: 5_000 })
+			.catch(() => "cannot be read");
+		return text.replaceAll(/\s*\n\s*/g, " · ").slice(0, pageTextLengthMax);
+	}
+
+	/** Waits for animation frames, so that pending drawing has finished. */
+	async waitForFrames(count: number): Promise<void> {
+		await this.page.evaluate(async (count) => {
+			const { requestAnimationFrame } = globalThis as unknown as { requestAnimationFrame(callback: () => void): void };
+			for (let frames = 0; frames < count; frames++)
+				await new Promise<void>((resolve) => requestAnimationFrame(() => resolve()));
+		}, count);
+	}
+
+	/** Node names in table order. */
+	async nodeNames(): Promise<readonly string[]> {
+		await this.showNodes();
+		const rows = this.page
+			.locator("table", { has: this.page.getByText("Nodes", { exact: true }) })
+			.locator(".row-name");
+		await rows.first().waitFor();
+		return rows.allTextContents();
+	}
+
+	/** Clicks an item of a node's context menu. */
+	async clickNodeMenu(node: string, item: string): Promise<void> {
+		const { x, y } = await this.positionOf(node);
+		await this.page.mouse.click(x, y, { button: "right" });
+		await this.page.getByRole("menu", { name: node, exact: true }).getByRole("menuitem", { name: item }).click();
+	}
+
+	/** Selects the nodes with the lasso tool. */
+	async lasso(...nodes: readonly string[]): Promise<void> {
+		const positions = await Promise.all(nodes.map((node) => this.positionOf(node)));
+		const marginPx = 34;
+		const left = Math.min(...positions.map(({ x }) => x)) - marginPx;
+		const right = Math.max(...positions.map(({ x }) => x)) + marginPx;
+		const top = Math.min(...positions.map(({ y }) => y)) - marginPx;
+		const bottom = Math.max(...positions.map(({ y }) => y)) + marginPx;
+		await this.page.getByRole("button", { name: "Lasso" }).click();
+		const { mouse } = this.page;
+		await mouse.move(left, top);
+		await mouse.down();
+		await mouse.move(right, top, { steps: 4 });
+		await mouse.move(right, bottom, { steps: 4 });
+		await mouse.move(left, bottom, { steps: 4 });
+		await mouse.move(left, top + 4, { steps: 4 });
+		await mouse.up();
+	}
+
+	/** Presses Tab until the button has the focus. */
+	async tabTo(name: string): Promise<void> {
+		const target = this.button(name);
+		for (let tabCount = 0; tabCount < tabsMax; tabCount++) {
+			if ((await target.evaluateAll(isAnyFocused)) === true) return;
+			await this.keyboard.press("Tab");
+		}
+		throw new Error(`${tabsMax} Tab presses did not reach ${name}`);
+	}
+
+	/** Class names of the elements that have a CSS animation or transition. */
+	animatedClasses(): Promise<readonly string[]> {
+		return this.page.evaluate(() => {
+			interface Element {
+				readonly className: unknown;
+			}
+			interface BrowserGlobals {
+				readonly document: { querySelectorAll(selector: string): Iterable<Element> };
+				getComputedStyle(element: Element): { readonly transitionDuration: string; readonly animationName: string };
+			}
+			const { document, getComputedStyle } = globalThis as unknown as BrowserGlobals;
+			return [...document.querySelectorAll("*")]
+				.filter((element) => {
+					const { transitionDuration, animationName } = getComputedStyle(element);
+					return /[1-9]/.test(transitionDuration) || animationName !== "none";
+				})
+				.map(({ className }) => String(className));
+		});
+	}
+
+	/** Enters a command using only the keyboard. */
+	async command(commandLine: string): Promise<void> {
+		await this.keyboard.press("/");
+		const field = this.page.getByRole("combobox", { name: "Command" });
+		await field.waitFor();
+		// Typing would render the suggestions for every prefix.
+		await this.keyboard.insertText(commandLine);
+		await this.keyboard.press("Enter");
+		await field.waitFor({ state: "detached" });
+	}
+
+	/** Drops a file on the element that matches the selector. */
+	async drop(file: { readonly name: string; readonly bytes: Uint8Array }, selector: string): Promise<void> {
+		const transfer = await this.page.evaluateHandle(
+			({ name, base64 }) => {
+				interface Transfer {
+					readonly items: { add(file: unknown): void };
+				}
+				interface BrowserGlobals {
+					readonly DataTransfer: new () => Transfer;
+					readonly File: new (parts: readonly unknown[], name: string) => unknown;
+					atob(text: string): string;
+				}
+				const { DataTransfer, File, atob } = globalThis as unknown as BrowserGlobals;
+				const dataTransfer = new DataTransfer();
+				dataTransfer.items.add(new File([Uint8Array.from(atob(base64), (character) => character.charCodeAt(0))], name));
+				return dataTransfer;
+			},
+			{ name: file.name, base64: Buffer.from(file.bytes).toString("base64") },
+		);
+		await this.page.dispatchEvent(selector, "drop", { dataTransfer: transfer });
+	}
+
+	/** Runs axe and returns the serious and critical violations. @param ruleIds default: all rules */
+	axe(ruleIds?: readonly string[], { within = "html" } = {}): Promise<readonly AxeFinding[]> {
+		return runAxe(this.page, { ruleIds, within });
+	}
+}

@@ -1,0 +1,163 @@
+/** Exports from the window: PNG images, the visible range only, and cancellation. */
+import { execFileSync } from "node:child_process";
+import { once } from "node:events";
+import { constants, cpSync, openSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { Socket } from "node:net";
+import { basename, dirname, join } from "node:path";
+import { decode } from "fast-png";
+import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from "vitest";
+import { palettes } from "../../../src/application/drawing/palette.ts";
+import { record } from "../../support/command-line.ts";
+import { TempFolder } from "../../support/temp-folder.ts";
+import { setUpWindow } from "../e2e/window-fixture.ts";
+
+const recordings = new TempFolder();
+beforeAll(() => record(recordings.file("front-door run.quorate"), ["front-door"]));
+afterAll(() => recordings.remove());
+
+const fixture = setUpWindow({ prepare: ({ library }) => cpSync(recordings.path, library, { recursive: true }) });
+const { driver } = fixture;
+/** The lab service's temporary folder. */
+const serviceTempFolder = (): string => join(fixture.folder, "tmp");
+
+beforeEach(async () => {
+	await driver.openSession();
+	await driver.keyboard.press("End");
+	await driver.clock.filter({ hasText: "00:20.000" }).waitFor();
+	await driver.page.locator(".timeline-bar [role=status]", { hasText: /[1-9]/ }).waitFor();
+});
+
+async function saveSessionFile(): Promise<string> {
+	await driver.button("Export…").click();
+	return fixture.lab.saveFile(() => driver.page.getByRole("button", { name: "Session file: the whole run" }).click());
+}
+
+async function openDialog(format: string): Promise<void> {
+	await driver.page.getByRole("button", { name: "Export…" }).click();
+	await driver.page.locator(`input[name=format][value=${format}]`).check();
+}
+
+const clickExport = (): Promise<void> => driver.page.getByRole("button", { name: "Export", exact: true }).click();
+
+test("the export dialog fits a 1280 by 720 screen without scrolling", async () => {
+	await openDialog("html");
+	const overflowPx = await driver.page
+		.locator(".export-dialog")
+		.evaluate((dialog: { readonly scrollHeight: number; readonly clientHeight: number }) => {
+			return dialog.scrollHeight - dialog.clientHeight;
+		});
+	expect([driver.page.viewportSize(), overflowPx]).toEqual([{ width: 1_280, height: 720 }, 0]);
+	await driver.keyboard.press("Escape");
+});
+
+test.each(["png-topology", "png-timeline"])("%s is a large enough image with metadata", async (format) => {
+	// Neither a dark window nor a closed view matters to the picture.
+	await driver.page.emulateMedia({ colorScheme: "dark" });
+	await driver.button("Charts").click();
+	await openDialog(format);
+	const bytes = readFileSync(await fixture.lab.saveFile(clickExport));
+	await driver.page.emulateMedia({ colorScheme: "light" });
+	expect(bytes.subarray(1, 4).toString("latin1")).toBe("PNG");
+	expect(bytes.readUInt32BE(16)).toBeGreaterThan(1_200);
+	expect(bytes.length).toBeGreaterThan(20_000);
+	const { width, height, corners, colours } = analyseImage(bytes);
+	expect([width, height]).toEqual([bytes.readUInt32BE(16), bytes.readUInt32BE(20)]);
+	const { light } = palettes;
+	const background = format === "png-topology" ? light.paper : light.surface;
+	expect(corners).toEqual([background, background]);
+	// Node names, links and events appear in their theme colours.
+	for (const colour of [light.ink, light.line, light.good]) expect(colours[colour] ?? 0, colour).toBeGreaterThan(50);
+	expect(colours[background] ?? 0).toBeGreaterThan(width * height * 0.2);
+	const { text } = decode(bytes, { checkCrc: true });
+	expect(text.Title).toBe("Load balancing");
+	const { quorate } = JSON.parse(text.quorate ?? "") as { readonly quorate: { readonly [name: string]: unknown } };
+	expect(quorate).toMatchObject({ program: "Quorate", format, lab: "front-door", sessionFinished: true });
+	expect(quorate.session).toMatch(/^front-door /);
+	expect(quorate.holds).toMatch(format === "png-topology" ? /^the cluster at \d+\.\d{6}s$/ : /^everything$/);
+});
+
+test("an export can be limited to the visible range", async () => {
+	await openDialog("jsonl");
+	await driver.page.locator("input[name=scope][value=shown]").check();
+	const scopeLabel = (await driver.page.locator(".export-dialog small").textContent()) ?? "";
+	expect(scopeLabel).toMatch(/^[\d.]+ (s|ms|µs|min).* to .*, all nodes$/);
+	const job = driver.page.locator(".jobs .notice");
+	const path = await fixture.lab.saveFile(clickExport);
+	const lines = readFileSync(path, "utf8")
+		.trimEnd()
+		.split("\n")
+		.slice(1)
+		.map((line) => JSON.parse(line) as { readonly atUs: number });
+	const first = lines[0]?.atUs ?? 0;
+	const last = lines.at(-1)?.atUs ?? 0;
+	expect(last - first).toBeLessThan(20_000_000);
+	expect(lines.length).toBeLessThan(20_000);
+	await job.getByRole("button", { name: "Dismiss" }).click();
+});
+
+test.runIf(process.platform !== "win32")("a cancelled export leaves no file", async () => {
+	// The first download creates the folder.
+	await saveSessionFile();
+	await driver.keyboard.press("Escape");
+	const before = temporaryFiles();
+	const nextNumber = Math.max(...before.map((path) => Number(basename(path)))) + 1;
+	// The partial file is a FIFO that is never drained, so the export blocks until it is cancelled.
+	const partialPath = join(serviceTempFolder(), dirname(before[0] ?? ""), `${nextNumber}.partial`);
+	execFileSync("mkfifo", [partialPath]);
+	const pipe = new Socket({ fd: openSync(partialPath, constants.O_RDWR | constants.O_NONBLOCK), writable: false });
+	const started = once(pipe, "readable");
+	await openDialog("trace");
+	await clickExport();
+	await started;
+	await driver.page.locator(".jobs").getByRole("button", { name: "Cancel" }).click();
+	// The service handles calls in order, so a response to a later call proves that it received the cancellation.
+	await driver.keyboard.press("Home");
+	await driver.waitForRowRate("web-1", /^–$/);
+	pipe.destroy();
+	await driver.page.locator(".jobs").getByText("Cancelled").waitFor();
+	expect(temporaryFiles()).toEqual(before);
+	expect(driver.pageErrors).toEqual([]);
+});
+
+test("a failed download is reported at once in the page", async () => {
+	const { library } = fixture;
+	onTestFinished(() => cpSync(recordings.path, library, { recursive: true }));
+	for (const name of readdirSync(library).filter((file) => file.endsWith(".quorate"))) rmSync(join(library, name));
+	await expect(saveSessionFile()).rejects.toThrow(/the page shows an error: Session not found: "front-door .*"/);
+});
+
+interface ImageStats {
+	readonly width: number;
+	readonly height: number;
+	/** Colours of the first and last pixel of the top row. */
+	readonly corners: readonly string[];
+	/** Pixel count by colour. */
+	readonly colours: { readonly [colour: string]: number };
+}
+
+/** Decodes with a third-party library, independently of the browser. */
+function analyseImage(bytes: Buffer): ImageStats {
+	const { width, height, channels, data } = decode(bytes);
+	const hexAt = (pixel: number): string =>
+		`#${[0, 1, 2].map((channel) => (data[pixel * channels + channel] ?? 0).toString(16).padStart(2, "0")).join("")}`;
+	const counts = new Map<number, number>();
+	const firstPixelByColour = new Map<number, number>();
+	for (let pixel = 0; pixel < width * height; pixel++) {
+		const offset = pixel * channels;
+		const colour = ((data[offset] ?? 0) << 16) | ((data[offset + 1] ?? 0) << 8) | (data[offset + 2] ?? 0);
+		counts.set(colour, (counts.get(colour) ?? 0) + 1);
+		if (!firstPixelByColour.has(colour)) firstPixelByColour.set(colour, pixel);
+	}
+	const colours = Object.fromEntries(
+		[...counts].map(([colour, count]) => [hexAt(firstPixelByColour.get(colour) ?? 0), count]),
+	);
+	return { width, height, corners: [hexAt(0), hexAt(width - 1)], colours };
+}
+
+/** The service's temporary export files, complete and partial. */
+function temporaryFiles(): readonly string[] {
+	return readdirSync(serviceTempFolder())
+		.filter((name) => name.startsWith("quorate-files-"))
+		.flatMap((name) => readdirSync(join(serviceTempFolder(), name)).map((file) => `${name}/${file}`))
+		.sort();
+}

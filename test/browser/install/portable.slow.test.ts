@@ -1,0 +1,103 @@
+/** The portable (USB stick) distribution: the contents for every system, and an end-to-end run on Linux. */
+import { chmodSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { portableContents, portableSystems } from "../../../scripts/portable/contents.ts";
+import { rootDirectory } from "../../architecture/files.ts";
+import { runAsUser, serveAsUser } from "../../hosts/install/user-environment.ts";
+import { openBrowser } from "../../support/browser.ts";
+
+const root = mkdtempSync(join(tmpdir(), "quorate-portable-"));
+afterAll(() => rmSync(root, { recursive: true, force: true }));
+
+describe.each(Object.keys(portableSystems))("the portable folder for %s", (system) => {
+	const files = portableContents({
+		system,
+		version: "1.2.3",
+		node: Buffer.from("node"),
+		nodeLicense: Buffer.from("licence"),
+	});
+	const textOf = (path: string): string =>
+		Buffer.from(files.find((file) => file.path === path)?.bytes ?? []).toString("utf8");
+	const isWindows = system.startsWith("win32");
+
+	test("contains Node, only this system's SQLite binary, the program, the page and the labs", () => {
+		const paths = files.map(({ path }) => path);
+		expect(paths.filter((path) => path.endsWith(".node"))).toEqual([
+			`program/node_modules/better-sqlite3/prebuilds/${system}.node`,
+		]);
+		expect(paths).toEqual(
+			expect.arrayContaining([
+				isWindows ? "program/node.exe" : "program/node",
+				...[
+					"out/main/web.js",
+					"out/main/cli.js",
+					"out/main/quickjs-1.wasm",
+					"out/main/quickjs-2.wasm",
+					"out/renderer/index.html",
+					"resources/labs/front-door/lab.yaml",
+					"package.json",
+				].map((path) => `program/${path}`),
+			]),
+		);
+	});
+
+	test("has an executable launcher, named in the README, and plain ASCII text files", () => {
+		const launcher =
+			{ linux: "Quorate.desktop", darwin: "Quorate.command", win32: "Quorate.cmd" }[system.split("-")[0] ?? ""] ??
+			"none";
+		expect(files.find(({ path }) => path === launcher)?.isExecutable).toBe(true);
+		expect(textOf("README.txt")).toContain(launcher);
+		for (const { path } of files.filter((file) => !file.path.startsWith("program/"))) {
+			expect(textOf(path), path).not.toMatch(/@[A-Z_]+@/);
+			// Windows reads .cmd files in the local code page.
+			expect(textOf(path), path).toMatch(/^[\x20-\x7e\r\n\t]+$/);
+			expect(textOf(path).match(/\r\n/g)?.length ?? 0, path).toBe(isWindows ? textOf(path).match(/\n/g)?.length : 0);
+		}
+	});
+});
+
+const isLinux = process.platform === "linux" && process.arch === "x64";
+
+describe.runIf(isLinux)("the unpacked portable folder for Linux", () => {
+	const folder = join(root, "USB stick é & 'co'");
+	const home = join(root, "home");
+	const tools = join(root, "tools");
+	const env = { HOME: home, PATH: tools };
+	let installFolder = "";
+
+	beforeAll(() => {
+		for (const path of [folder, home, tools]) mkdirSync(path);
+		for (const name of ["sh", "dirname", "uname", "mkdir", "cp", "chmod", "mv", "rm"])
+			symlinkSync(join("/bin", name), join(tools, name));
+		const zip = runAsUser(rootDirectory, process.execPath, ["scripts/portable/make.ts", "linux-x64"]).trim();
+		runAsUser(folder, "unzip", ["-q", zip]);
+		installFolder = join(folder, readdirSync(folder)[0] ?? "");
+	});
+
+	test("runs a lab, tests a program and serves the window with an empty home and no Node or npm on the path", async () => {
+		expect(runAsUser(home, join(installFolder, "Quorate.sh"), ["run", "ping"], env)).toMatch(
+			/again +sh Quorate\.sh run ping/,
+		);
+		const example = join(installFolder, "program/resources/programs/examples/g-counter.js");
+		const testArguments = ["test", example, "--workload", "g-counter", "--time-limit", "1", "--seeds", "2"];
+		expect(runAsUser(home, join(installFolder, "Quorate.sh"), testArguments, env)).toMatch(/pass/i);
+
+		const server = await serveAsUser(home, join(installFolder, "Quorate.sh"), [], env);
+		const browser = await openBrowser();
+		const page = await browser.newPage();
+		await page.goto(server.address);
+		await page.locator(".card").first().waitFor();
+		await browser.close();
+		expect(await server.stop()).toBe(0);
+	});
+
+	test("runs from a stick without execute permission", () => {
+		const node = join(installFolder, "program/node");
+		chmodSync(node, 0o644);
+		onTestFinished(() => chmodSync(node, 0o755));
+		expect(runAsUser(home, "/bin/sh", [join(installFolder, "Quorate.sh"), "labs"], env)).toContain("front-door");
+		expect(readdirSync(join(home, ".cache/quorate"))).toHaveLength(1);
+	});
+});

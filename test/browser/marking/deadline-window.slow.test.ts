@@ -1,0 +1,45 @@
+import { zipSync } from "fflate/browser";
+import { expect, test } from "vitest";
+import { findClipped } from "../../support/clipping.ts";
+import { buildHandIn, key } from "../../teaching/marking/course.ts";
+import { setUpWindow } from "../e2e/window-fixture.ts";
+
+const { driver } = setUpWindow();
+
+test("a teacher sets a late penalty and an extension, opens a newer download, and reviews a total", async () => {
+	const { page } = driver;
+	const chooseFile = (label: string, content: Uint8Array | string) =>
+		page
+			.getByLabel(label)
+			.last()
+			.setInputFiles({ name: "download.zip", mimeType: "", buffer: Buffer.from(content) });
+	const download = (firstAnswer: string): Uint8Array =>
+		zipSync({
+			[`student1_1_90${firstAnswer}_a.quorate`]: buildHandIn("Student 1", { who: firstAnswer }),
+			"student2_LATE_2_910_a.quorate": buildHandIn("Student 2"),
+		});
+	const totals = async () => (await page.locator(".marking-sum").allInnerTexts()).map((text) => text.split(" ")[0]);
+	await driver.button(/For teachers/).click();
+	await driver.button("Mark hand-ins").click();
+	await chooseFile("Open the key…", JSON.stringify(key));
+	await chooseFile("Open files…", download("2"));
+	await page.getByText("Files: 2 marked.").waitFor();
+	await page.getByLabel("Override total").fill("7");
+
+	await driver.button("Deadline and attempts…").click();
+	await page.getByRole("combobox", { name: "Late penalty" }).selectOption("day");
+	await page.getByLabel("Override days late").fill("3");
+	await page.getByLabel("Extension in days").fill("1");
+	await page.getByText("Handed in 3 days late, with an extension of 1 day. Late penalty: 2 points.").waitFor();
+	expect([...(await findClipped(page)), ...(await driver.axe())]).toEqual([]);
+	await driver.button("Done").click();
+	expect(await totals()).toEqual(["7", "2"]);
+
+	await chooseFile("Open files…", download("1"));
+	await page.getByText("Files: 2 marked, 2 replaced.").waitFor();
+	await driver.button("Show the next").click();
+	await page.getByText("You set the total to 7 when the hand-in had 4 of 10. Now it has 2 of 10.").waitFor();
+	await driver.button("Withdraw my decision").click();
+	await page.getByText("Review your decisions").waitFor({ state: "detached" });
+	expect(await totals()).toEqual(["2", "2"]);
+});

@@ -1,0 +1,45 @@
+/** Branching from a saved session. */
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { record } from "../../support/command-line.ts";
+import { eventually } from "../e2e/window-driver.ts";
+import { setUpWindow } from "../e2e/window-fixture.ts";
+
+const { driver } = setUpWindow({
+	async prepare({ library }) {
+		const args = ["front-door", "--seed", "1", "--set", "ratePerSecond=100", "--until", "3s", "--at", "1s crash web-2"];
+		await record(join(library, "first.quorate"), args);
+	},
+});
+
+test("a command in a saved session starts a new branch and leaves the main branch unchanged", async () => {
+	await driver.openSession("first");
+	await driver.waitForRowState("web-1", "up");
+	await driver.page.getByRole("slider", { name: "Time in the run" }).fill("500000");
+	await driver.waitForRowState("web-2", "up");
+	await driver.command("crash web-4");
+	await driver.page.locator(".lab-head").getByText("branch 1", { exact: true }).waitFor();
+	await driver.waitForRowState("web-4", "down");
+	await driver.waitForRowState("web-2", "up");
+	await driver.endRun();
+	await driver.keyboard.press("5");
+	const rows = driver.page.locator(".branch-row");
+	await expect.poll(() => rows.count(), eventually).toBe(2);
+	await rows.filter({ hasText: "main branch" }).getByRole("button", { name: "Show main branch" }).click();
+	await driver.page.locator(".lab-head").getByText("main branch", { exact: true }).waitFor();
+	await driver.keyboard.press("End");
+	await driver.waitForRowState("web-2", "down");
+	await driver.waitForRowState("web-4", "up");
+	// Branch again, without a command.
+	await driver.page.getByRole("slider", { name: "Time in the run" }).fill("700000");
+	await driver.waitForRowState("web-2", "up");
+	await driver.button(/^New branch here/).click();
+	await driver.page.locator(".lab-head").getByText("branch 2", { exact: true }).waitFor();
+	// The branch is live: the scenario's fault is still planned, and a click ahead runs past it without a new branch.
+	const slider = driver.page.getByRole("slider", { name: "Time in the run" });
+	await expect.poll(() => slider.getAttribute("aria-description"), eventually).toContain("1 s: web-2 crashes");
+	const { width = 0, height = 0 } = (await slider.boundingBox()) ?? {};
+	await slider.click({ position: { x: width * 0.4, y: height / 2 } });
+	await driver.waitForRowState("web-2", "down");
+	await driver.page.getByText("Paused", { exact: true }).waitFor();
+});

@@ -1,0 +1,295 @@
+/** The topology, timeline and scrubber canvases show the same state as the tables, using shapes and text. */
+import { beforeEach, expect, test } from "vitest";
+import { nodeIcons } from "../../../src/application/drawing/node-icons.ts";
+import { palettes } from "../../../src/application/drawing/palette.ts";
+import { type CanvasFrame, lastCanvasFrame } from "../../support/canvas-recorder.ts";
+import { eventually } from "../e2e/window-driver.ts";
+import { setUpWindow } from "../e2e/window-fixture.ts";
+
+const colours = palettes.light;
+const { driver } = setUpWindow({ recordsCanvas: true });
+beforeEach(async () => {
+	await driver.start("front-door", "Start paused");
+	await driver.keyboard.press("m");
+	await driver.keyboard.press("2");
+	await driver.page.locator(".topology-graph").waitFor();
+});
+
+const staticLayer = (): Promise<CanvasFrame> => lastCanvasFrame(driver.page, ".topology-canvas", 0);
+const animatedLayer = (): Promise<CanvasFrame> => lastCanvasFrame(driver.page, ".topology-canvas", 1);
+const scrubber = (): Promise<CanvasFrame> => lastCanvasFrame(driver.page, ".scrubber canvas");
+const timeline = (): Promise<CanvasFrame> => lastCanvasFrame(driver.page, ".timeline-canvas");
+const countOccurrences = <Value>(values: readonly Value[], target: Value): number =>
+	values.filter((value) => value === target).length;
+const textsOf = ({ words }: CanvasFrame): readonly string[] => words.map(({ text }) => text);
+
+/** The texts drawn at and below a node's name. */
+async function readNodeLabels(node: string): Promise<readonly string[]> {
+	const { words } = await staticLayer();
+	const nameLabel = words.find(({ text }) => text === node);
+	if (nameLabel === undefined) return [];
+	return words
+		.filter(({ x, y }) => Math.abs(y - nameLabel.y - 12) < 16 && Math.abs(x - nameLabel.x) < 170)
+		.map(({ text }) => text);
+}
+
+test("each node is drawn with its name, state, clock offset and state icon", async () => {
+	for (const command of ["crash web-1", "pause web-2", "slow web-3 4x", "clock web-4 +2s"])
+		await driver.command(command);
+	await driver.waitForRowState("web-3", "slow");
+	for (const [node, state] of [
+		["web-1", "down"],
+		["web-2", "paused"],
+		["web-3", "slow"],
+		["web-4", "+2 s"],
+	] as const)
+		await expect.poll(() => readNodeLabels(node), eventually).toContain(state);
+	expect(await readNodeLabels("web-5")).toEqual(["web-5"]);
+	const { icons } = await staticLayer();
+	expect(
+		[nodeIcons.down, nodeIcons.paused, nodeIcons.slow, nodeIcons.up].map((icon) => countOccurrences(icons, icon)),
+	).toEqual([1, 1, 1, 4]);
+});
+
+test("a busy node shows its queue length, and its load bar turns red above the threshold", async () => {
+	await driver.command("slow web-2 20x");
+	await driver.keyboard.press("/");
+	await driver.keyboard.press("Escape");
+	const redBarCount = async (): Promise<number> => countOccurrences((await staticLayer()).fills, colours.bad);
+	expect(await redBarCount()).toBe(0);
+	await driver.runUntil("2s");
+	await expect
+		.poll(() => readNodeLabels("web-2"), eventually)
+		.toEqual(expect.arrayContaining(["slow", expect.stringMatching(/^queue [1-9]/)]));
+	await expect.poll(redBarCount, eventually).toBeGreaterThan(0);
+});
+
+test("a link shows its latency and loss, and its dash pattern shows its state", async () => {
+	const linkCases = [
+		["cut balancer web-1", "balancer – web-1", "cut", `${colours.bad} 9,6`],
+		["clog balancer web-2", "balancer – web-2", "holds messages", `${colours.warning} 2,5`],
+		["set link balancer web-4 lossRatio 10%", "balancer – web-4", "changed", `${colours.warning} 12,4,3,4`],
+	] as const;
+	const linesBefore = (await staticLayer()).lines;
+	for (const [, , , lineStyle] of linkCases) expect(linesBefore).not.toContain(lineStyle);
+	for (const [command, row, state, lineStyle] of linkCases) {
+		await driver.command(command);
+		await driver.waitForRowState(row, state);
+		await expect.poll(async () => countOccurrences((await staticLayer()).lines, lineStyle), eventually).toBe(1);
+	}
+	await driver.command("cut balancer -> web-3");
+	await driver.waitForRowState("balancer – web-3", "cut one way");
+	await expect
+		.poll(async () => countOccurrences((await staticLayer()).lines, `${colours.bad} 9,6`), eventually)
+		.toBe(2);
+	await driver.command("set link balancer web-5 floorUs 30ms");
+	const drawnTexts = async (): Promise<readonly string[]> => [
+		...textsOf(await staticLayer()),
+		...textsOf(await animatedLayer()),
+	];
+	await expect.poll(drawnTexts, eventually).toEqual(expect.arrayContaining(["1 ms · loss 10%", "30 ms"]));
+	await driver.command("heal all");
+	await expect
+		.poll(async () => countOccurrences((await staticLayer()).lines, `${colours.bad} 9,6`), eventually)
+		.toBe(0);
+});
+
+test("a partition moves its groups apart, and the button on its boundary heals only the partition", async () => {
+	const readLetters = async () => textsOf(await staticLayer()).filter((text) => /^[A-D]$/.test(text));
+	const before = await driver.positionOf("web-2");
+	await driver.command("cut balancer web-5");
+	await driver.command("partition {web-2 web-4} {crowd balancer web-1 web-3 web-5}");
+	await expect.poll(async () => (await readLetters()).sort(), eventually).toEqual(["A", "B"]);
+	expect(await driver.positionOf("web-2")).not.toEqual(before);
+	await driver.page.locator(".topology .legend", { hasText: /partition.*blocked.*cut/ }).waitFor();
+	await driver.page.locator(".topology").getByRole("button", { name: "Heal partition" }).press("Enter");
+	await expect.poll(readLetters, eventually).toEqual([]);
+	await driver.waitForRowState("balancer – web-2", "up");
+	await driver.waitForRowState("balancer – web-5", "cut");
+	expect(await driver.positionOf("web-2")).toEqual(before);
+});
+
+test("an in-flight message is drawn as an envelope, becomes a cross when dropped, and arrives later when delayed", async () => {
+	await driver.runUntil("30ms");
+	const crossCount = async (): Promise<number> =>
+		(await animatedLayer()).stamps.filter((stamp) => stamp.includes(colours.bad)).length;
+	const envelopeCount = async (): Promise<number> =>
+		(await animatedLayer()).stamps.filter((stamp) => stamp.includes(colours.message)).length;
+	expect(await crossCount()).toBe(0);
+	const envelopesBefore = await envelopeCount();
+	expect(envelopesBefore).toBeGreaterThan(0);
+	await driver.showNodes();
+	await driver.page.getByText(/^Messages in transit: /).click();
+	const rows = driver.page.locator(".messages-under-way tbody tr");
+	const inFlightRows = rows.filter({ hasText: "→ in transit" });
+	const droppedMessageName = (await inFlightRows.last().locator(".row-name").textContent()) ?? "";
+	await inFlightRows.last().locator(".row-name").press("Shift+F10");
+	await driver.page.getByRole("menuitem", { name: "Drop message" }).press("Enter");
+	await driver.page.locator(".messages-under-way tr", { hasText: droppedMessageName }).getByText("✕ lost").waitFor();
+	await expect.poll(crossCount, eventually).toBe(1);
+
+	const row = inFlightRows.first();
+	const messageName = (await row.locator(".row-name").textContent()) ?? "";
+	await row.locator(".row-name").press("Enter");
+	await driver.page.locator(".inspect-head", { hasText: messageName }).waitFor();
+	const arrivalMs = async (): Promise<number> => {
+		const text =
+			(await driver.page.locator(".view-facts div", { hasText: "Arrives" }).locator("dd").textContent()) ?? "";
+		return Number(/^([\d.]+)s/.exec(text)?.[1]) * 1_000;
+	};
+	const arrivalBeforeMs = await arrivalMs();
+	await driver.page
+		.locator(".inspect-actions")
+		.getByTitle(/^All actions for/)
+		.click();
+	await driver.page.getByRole("menuitem", { name: "Delay by 200 ms" }).click();
+	await expect.poll(async () => Math.round((await arrivalMs()) - arrivalBeforeMs), eventually).toBe(200);
+});
+
+test("a duplicate message has its own symbol and is labelled in the legend, the list and the inspector", async () => {
+	const legend = driver.page.locator(".legend", { hasText: "duplicate" });
+	const duplicateCount = async (): Promise<number> =>
+		(await animatedLayer()).stamps.filter((stamp) => stamp.includes(colours.warning)).length;
+	await driver.runUntil("30ms");
+	await expect.poll(async () => (await animatedLayer()).stamps.length, eventually).toBeGreaterThan(0);
+	expect([await duplicateCount(), await legend.count()]).toEqual([0, 0]);
+	await driver.command("set link crowd balancer duplicateRatio 100%");
+	await driver.runUntil("34ms");
+	await legend.waitFor();
+	await driver.showNodes();
+	await driver.page.getByText(/^Messages in transit: /).click();
+	const duplicateRows = driver.page.locator(".messages-under-way tbody tr", { hasText: /#\d+ \(copy \d+\)/ });
+	await duplicateRows.first().waitFor();
+	await expect.poll(duplicateCount, eventually).toBe(await duplicateRows.count());
+	expect((await animatedLayer()).stamps.length).toBeGreaterThan(await duplicateCount());
+	await duplicateRows.first().locator(".row-name").press("Enter");
+	await driver.page
+		.locator(".inspect-head", { hasText: /\(copy \d+\)/ })
+		.getByText("duplicate", { exact: true })
+		.waitFor();
+	await driver.button("Timeline").click();
+	await driver.page.locator(".timeline-legend", { hasText: "duplicate" }).waitFor();
+});
+
+test("the scrubber has labels and different marks for faults and repairs", async () => {
+	const readMarkCounts = async () => {
+		const { fills, lines } = await scrubber();
+		return { faults: countOccurrences(fills, colours.bad), repairs: countOccurrences(lines, colours.good) };
+	};
+	expect(await readMarkCounts()).toEqual({ faults: 0, repairs: 0 });
+	await driver.command("crash web-3");
+	await expect.poll(readMarkCounts, eventually).toEqual({ faults: 1, repairs: 0 });
+	expect(textsOf(await scrubber())).toContain("web-3 crashes");
+	await driver.command("restart web-3");
+	await expect.poll(async () => (await readMarkCounts()).repairs, eventually).toBeGreaterThan(0);
+	await driver.command("cut balancer web-1");
+	await expect.poll(async () => (await readMarkCounts()).faults, eventually).toBe(2);
+});
+
+/** The timeline's lane names, top to bottom. */
+async function readLaneNames(): Promise<readonly string[]> {
+	const names = await driver.nodeNames();
+	const { words } = await timeline();
+	return words
+		.filter(({ text, x }) => names.includes(text) && x < 104)
+		.sort((a, b) => a.y - b.y)
+		.map(({ text }) => text);
+}
+
+test("the timeline's axis switches between simulation time, node clocks, Lamport time and vector clocks", async () => {
+	await driver.command("clock web-1 +1s");
+	await driver.runUntil("300ms");
+	await driver.keyboard.press("3");
+	await expect
+		.poll(readLaneNames, eventually)
+		.toEqual(["crowd", "balancer", "web-1", "web-2", "web-3", "web-4", "web-5"]);
+	const selectedTimeBase = () => driver.page.locator(".time-base option:checked").innerText();
+	const readAxisLabelKinds = async () => {
+		const axisLabels = (await timeline()).words.filter(({ x, y }) => y < 24 && x > 104).map(({ text }) => text);
+		const hasLabels = (pattern: RegExp): boolean => axisLabels.filter((text) => pattern.test(text)).length > 1;
+		return { stamps: hasLabels(/^L\d+$/), weights: hasLabels(/^Σ\d+$/), ticks: hasLabels(/^\d/) };
+	};
+	await expect.poll(readAxisLabelKinds, eventually).toEqual({ stamps: false, weights: false, ticks: true });
+	await driver.keyboard.press("b");
+	await expect.poll(selectedTimeBase, eventually).toBe("node clocks");
+	await expect.poll(readAxisLabelKinds, eventually).toEqual({ stamps: false, weights: false, ticks: true });
+	await driver.keyboard.press("b");
+	await expect.poll(selectedTimeBase, eventually).toBe("Lamport time");
+	await expect.poll(readAxisLabelKinds, eventually).toEqual({ stamps: true, weights: false, ticks: false });
+	await driver.orderBy("vector clocks");
+	await expect.poll(readAxisLabelKinds, eventually).toEqual({ stamps: false, weights: true, ticks: false });
+	await driver.orderBy("simulation time");
+	await expect.poll(readAxisLabelKinds, eventually).toEqual({ stamps: false, weights: false, ticks: true });
+});
+
+test("lanes are reordered and zoomed by keyboard, and every view highlights the selected event's causes and effects", async () => {
+	await driver.runUntil("300ms");
+	await driver.keyboard.press("1");
+	await driver.button("Lanes").press("Enter");
+	await driver.button("Move web-1 up").press("Enter");
+	await driver.keyboard.press("Escape");
+	await expect
+		.poll(readLaneNames, eventually)
+		.toEqual(["crowd", "web-1", "balancer", "web-2", "web-3", "web-4", "web-5"]);
+
+	// The status is empty while a new range loads.
+	const status = driver.page.locator(".timeline-bar [role=status]", { hasText: "event" });
+	const visibleEventCount = async (): Promise<number> =>
+		Number(((await status.textContent()) ?? "").replaceAll(/[^\d]/g, ""));
+	const canvas = driver.page.locator(".timeline-canvas");
+	const showAll = driver.page.locator(".timeline-bar").getByRole("button", { name: "Show all", exact: true });
+	await showAll.click();
+	// 500 visitors per second, with about a dozen events each.
+	await expect.poll(visibleEventCount, eventually).toBeGreaterThan(1_200);
+	const totalCount = await visibleEventCount();
+	await canvas.focus();
+	for (let presses = 0; presses < 3; presses++) await driver.keyboard.press("+");
+	await expect.poll(visibleEventCount, eventually).toBeLessThan(totalCount / 2);
+
+	const readHighlights = async () => {
+		const topologyLines = (await staticLayer()).lines;
+		const timelineLines = (await timeline()).lines;
+		const hasLine = (lines: readonly string[], colour: string, isDashed: boolean): boolean =>
+			lines.some((line) => line.startsWith(colour) && line.includes(" ") === isDashed);
+		return {
+			topology: [hasLine(topologyLines, colours.past, true), hasLine(topologyLines, colours.future, false)],
+			timeline: [hasLine(timelineLines, colours.past, true), hasLine(timelineLines, colours.future, false)],
+		};
+	};
+	expect(await readHighlights()).toEqual({ topology: [false, false], timeline: [false, false] });
+	await driver.page.getByRole("tab", { name: "Events" }).click();
+	await driver.page.locator("#event-search").fill("kind=messageDelivered node=balancer");
+	await driver.page.locator(".event-row", { hasNotText: "balancer" }).first().waitFor({ state: "detached" });
+	await driver.page.locator(".event-row").nth(4).click();
+	await driver.page.locator('.event-row[aria-selected="true"]').waitFor();
+	await expect.poll(readHighlights, eventually).toEqual({ topology: [true, true], timeline: [true, true] });
+	await driver.page.locator("#event-search").fill("");
+	for (const side of ["past", "future"]) await driver.page.locator(`.event-row.${side}`).first().waitFor();
+	await driver.page.getByRole("tab", { name: "Nodes", exact: true }).click();
+	await driver.page.locator("tr .cone-sign").first().waitFor();
+	for (const label of [
+		/a cause of the selected event|a cause and an effect/,
+		/an effect of the selected event|a cause and an effect/,
+	])
+		await driver.page.locator("tr").filter({ hasText: label }).first().waitFor();
+	await driver.keyboard.press("Escape");
+	await expect.poll(readHighlights, eventually).toEqual({ topology: [false, false], timeline: [false, false] });
+});
+
+test("the leader has a crown and a label, and a suspected node has a badge", async () => {
+	await driver.home();
+	await driver.start("leader-election", "Start paused");
+	await driver.keyboard.press("2");
+	expect(textsOf(await staticLayer())).not.toContain("leader");
+	await driver.runUntil("1s");
+	await expect.poll(async () => countOccurrences(textsOf(await staticLayer()), "leader"), eventually).toBe(1);
+	expect(countOccurrences((await staticLayer()).icons, nodeIcons.leader)).toBe(1);
+
+	await driver.home();
+	await driver.start("failure-detectors", "Start paused");
+	await driver.keyboard.press("2");
+	await driver.command("pause node-3");
+	await driver.runUntil("4s");
+	await expect.poll(async () => countOccurrences((await staticLayer()).icons, nodeIcons.suspected), eventually).toBe(1);
+	expect(await readNodeLabels("node-3")).toContain("paused");
+});

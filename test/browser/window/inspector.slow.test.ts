@@ -1,0 +1,151 @@
+/**
+ * The inspector for nodes, messages and failed checks, and the highlighting of a selected event's causes and effects.
+ */
+import { join } from "node:path";
+import type { Locator } from "playwright-core";
+import { expect, test } from "vitest";
+import { record } from "../../support/command-line.ts";
+import { eventually } from "../e2e/window-driver.ts";
+import { setUpWindow } from "../e2e/window-fixture.ts";
+
+const { driver } = setUpWindow({
+	async prepare({ library }) {
+		await record(join(library, "votes.quorate"), ["leader-election", "--until", "700ms"]);
+		await record(join(library, "carts.quorate"), ["shopping-cart", "--variant", "in-memory", "--until", "8s"]);
+		await record(join(library, "stale.quorate"), [
+			"leader-election",
+			"--variant",
+			"stale-reads",
+			"--set",
+			"think=20ms",
+			"--until",
+			"11s",
+		]);
+	},
+});
+
+async function openAtEnd(session: string): Promise<void> {
+	if ((await driver.page.locator(".lab").count()) > 0) await driver.home();
+	await driver.openSession(session);
+	await driver.keyboard.press("End");
+	await driver.button("Step back").waitFor();
+}
+
+test("the inspected node stays selected across steps, and changed state is marked", async () => {
+	await openAtEnd("votes");
+	await driver.showNodes();
+	await driver.row("server-2").getByRole("button", { name: "server-2", exact: true }).dblclick();
+	const memorySection = driver.page.locator(".block.ram");
+	await memorySection.locator(".tree-row").first().waitFor();
+	expect(await driver.page.locator(".tree-mark").count()).toBe(0);
+	// A step moves back by one event of any node, so repeat until it reaches an event of this node.
+	for (let steps = 0; steps < 60 && (await driver.page.locator(".tree-mark").count()) === 0; steps++) {
+		const clockBefore = await driver.clock.innerText();
+		await driver.button("Step back").click();
+		await driver.page.waitForFunction(clockDiffersFrom, clockBefore);
+		await driver.page.locator(".inspect-head", { hasText: "server-2" }).waitFor();
+	}
+	await driver.page.locator(".tree-mark", { hasText: "changed" }).first().waitFor();
+	expect(await driver.axe()).toEqual([]);
+});
+
+/** Runs in the page: whether the clock's text has changed. */
+function clockDiffersFrom(clockBefore: string): boolean {
+	const { document } = globalThis as unknown as {
+		readonly document: { querySelector(selector: string): { readonly innerText: string } | null };
+	};
+	return document.querySelector(".clock")?.innerText !== clockBefore;
+}
+
+test("the inspector shows a message's receipt, its processing and the messages sent in response", async () => {
+	await openAtEnd("carts");
+	await driver.page.getByRole("tab", { name: "Events" }).click();
+	await driver.page.locator("#event-search").fill("kind=messageDelivered node=web-1");
+	await driver.page.locator(".event-row", { hasNotText: "delivered" }).first().waitFor({ state: "detached" });
+	// Pick a request from the middle, because rows at the ends may still be loading. Use a click and a key, because the
+	// list may move during a double click.
+	const healthChecks = driver.page.locator(".event-row", { hasText: /delivered to web-1 .*http\.health/ });
+	await healthChecks.first().waitFor();
+	await healthChecks.nth(Math.floor((await healthChecks.count()) / 2)).click();
+	await driver.keyboard.press("i");
+	const sectionHeadings = driver.page.locator(".block > header h3");
+	for (const title of ["Received", "Sent", "Processed", "Sent"])
+		await sectionHeadings.filter({ hasText: title }).first().waitFor();
+	expect(await driver.axe()).toEqual([]);
+});
+
+test("a failed check links to its event, which is highlighted in the service view and the charts", async () => {
+	await openAtEnd("carts");
+	await driver.page.getByRole("tab", { name: "Checks" }).click();
+	await driver.button("Every confirmed item is in the cart, whichever server answers.").click();
+	await driver.page
+		.locator(".block", { hasText: "Event that caused the failure" })
+		.locator(".neighbour")
+		.first()
+		.waitFor();
+	await driver.button("Go to this time").click();
+	await driver.page.locator(".inspect-event").waitFor();
+	await driver.button("Services").click();
+	const view = driver.page.locator(".service-view[data-state=active]");
+	await view.locator(".view-cone", { hasText: "causes" }).waitFor();
+	for (const side of ["past", "self"]) await view.locator(`.cone-${side}`).first().waitFor();
+	expect(await driver.axe()).toEqual([]);
+	await driver.button("Charts").click();
+	await driver.page.locator(".chart-mark", { hasText: "Selected event at" }).waitFor();
+	expect(await driver.axe()).toEqual([]);
+});
+
+test("a history that is not linearizable is drawn, and stays when a click on a bar moves the time", async () => {
+	await openAtEnd("stale");
+	await driver.page.getByRole("tab", { name: "Checks" }).click();
+	await driver.button("Show all requests").click();
+	const dialog = driver.page.getByRole("dialog");
+	const conflicting = dialog.getByRole("list", { name: "Conflicting requests" }).getByRole("button");
+	expect(await conflicting.count()).toBe(3);
+	expect(await driver.axe()).toEqual([]);
+	const staleRead = await conflicting.last().innerText();
+	await dialog.locator(".history-bar", { hasText: staleRead }).click();
+	await driver.page.getByText("This check fails at the end of the run").waitFor();
+	expect(await driver.clock.innerText()).toContain(/^clients-1: read .* sent at (\d+\.\d{1,3})/.exec(staleRead)?.[1]);
+	expect(await driver.page.locator(".check .history-bar").count()).toBe(3);
+});
+
+test("new effects of the selected event are highlighted as the run continues", async () => {
+	await driver.start("mutual-exclusion", "Start paused");
+	await driver.button("Services").click();
+	await driver.runUntil("300ms");
+	const view = driver.page.locator(".service-view[data-state=active]");
+	// Wait for the view, which renders after the clock and may replace the element about to be clicked.
+	const renderedView = view.locator("[aria-busy=false]");
+	await renderedView.waitFor();
+	await (await findNewestLink(view.locator("[data-events]"))).click();
+	await view.locator(".view-cone", { hasText: "selected event" }).waitFor();
+	const newestEventIndex = Math.max(...(await readEventIndexes(view)));
+	await driver.runUntil("500ms");
+	await renderedView.waitFor();
+	await expect
+		.poll(async () => Math.max(...(await readEventIndexes(view, ".cone-future"))), eventually)
+		.toBeGreaterThan(newestEventIndex);
+});
+
+/** Finds the fact link that refers to the latest event. */
+async function findNewestLink(factLinks: Locator): Promise<Locator> {
+	const newestIndexes = await factLinks.evaluateAll((elements) =>
+		(elements as unknown as readonly { getAttribute(name: string): string | null }[]).map((element) =>
+			Math.max(...(element.getAttribute("data-events") ?? "").split(" ").map(Number)),
+		),
+	);
+	return factLinks.nth(newestIndexes.indexOf(Math.max(...newestIndexes)));
+}
+
+/** Event indexes of the view's fact links, optionally only those that match a highlight selector. */
+async function readEventIndexes(view: Locator, highlightSelector = ""): Promise<readonly number[]> {
+	const texts = await view
+		.locator(`${highlightSelector}[data-events]`)
+		.evaluateAll((elements) =>
+			(elements as unknown as readonly { getAttribute(name: string): string | null }[]).map(
+				(element) => element.getAttribute("data-events") ?? "",
+			),
+		);
+	return [-1, ...texts.flatMap((text) => text.split(" ").map(Number))];
+}

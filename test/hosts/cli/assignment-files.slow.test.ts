@@ -1,0 +1,69 @@
+/** The files that `quorate assignment` writes, and those that it replaces. */
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { openHandIn } from "../../../src/main/assignment/hand-in-file.ts";
+import { pingLesson } from "../../support/assignment.ts";
+import { enterFolder, runCli } from "../../support/command-line.ts";
+import { TempFolder } from "../../support/temp-folder.ts";
+
+let folder: TempFolder;
+let leaveFolder: () => void;
+const runAssignment = (line: string) => runCli(["assignment", ...line.split(" ")]);
+const read = (name: string): string => readFileSync(folder.file(name), "utf8");
+const newCommand = "new one.md two.md --title Quiz --seeds 1 --points two/who=3 --out term/week";
+const workCommand = "work term/week/quiz.assignment.json --name Ada --answers a.yaml --out mine";
+
+beforeEach(async () => {
+	folder = new TempFolder();
+	leaveFolder = enterFolder(folder.path);
+	for (const name of ["one.md", "two.md"]) writeFileSync(folder.file(name), pingLesson);
+	expect(await runAssignment(newCommand)).toMatchObject({ code: 0 });
+});
+afterEach(() => {
+	leaveFolder();
+	folder.remove();
+});
+
+function readHandIn(name: string) {
+	const { session, handIn } = openHandIn(folder.file(`mine/${name}`));
+	session?.close();
+	return handIn;
+}
+
+test("two lesson files in one folder make an assignment, and the output folder is created", async () => {
+	expect(JSON.parse(read("term/week/quiz.key.json"))).toMatchObject({
+		parts: [{ cases: [{ id: "one" }] }, { cases: [{ id: "two" }] }],
+	});
+	expect(await runAssignment("new one.md --out two.md")).toMatchObject({
+		code: 2,
+		err: expect.stringContaining("is not a folder"),
+	});
+});
+
+test("handing in again replaces the file and backs up the earlier one", async () => {
+	for (const number of [1, 2]) {
+		writeFileSync(folder.file("a.yaml"), `one:\n  why: Reason #${number}: latency\n`);
+		expect(await runAssignment(workCommand)).toMatchObject({ code: 0 });
+	}
+	const names = readdirSync(folder.file("mine")).sort();
+	expect(names).toEqual(["Quiz - Ada.quorate", "Quiz - Ada.quorate.backup-1"]);
+	const [latest, earlier] = names.map(readHandIn);
+	expect(JSON.stringify(latest)).toContain("Reason #2: latency");
+	expect(JSON.stringify(earlier)).toContain("Reason #1: latency");
+	expect(latest?.work).toBe(earlier?.work);
+});
+
+test("--force backs up every earlier key, and a hand-in for an earlier assignment is not replaced", async () => {
+	writeFileSync(folder.file("a.yaml"), "one:\n  why: latency\n");
+	expect(await runAssignment(workCommand)).toMatchObject({ code: 0 });
+	const keys: string[] = [];
+	while (keys.length < 2) {
+		keys.push(read("term/week/quiz.key.json"));
+		expect(await runAssignment(`${newCommand} --force`)).toMatchObject({ code: 0 });
+	}
+	expect([1, 2].map((number) => read(`term/week/quiz.key.backup-${number}.json`))).toEqual(keys);
+	expect(await runAssignment(workCommand)).toMatchObject({
+		code: 2,
+		err: expect.stringContaining("is not your hand-in"),
+	});
+});

@@ -1,0 +1,89 @@
+/**
+ * Executes the `quorate` examples of the README and the docs. Each page runs top to bottom in its own folder, which
+ * starts with the input files that its reader is assumed to have. Add further input files in `beforeAll`.
+ */
+import { cpSync, globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { CliProcess } from "../../support/cli-process.ts";
+import { recordPing } from "../../support/ping-session.ts";
+import { TempFolder } from "../../support/temp-folder.ts";
+
+const root = join(import.meta.dirname, "../../..");
+const folder = new TempFolder();
+const inputsFolder = folder.file("given");
+afterAll(() => folder.remove());
+
+const read = (page: string): string => readFileSync(join(root, page), "utf8").replaceAll("\r\n", "\n");
+const readFirstCodeBlock = (page: string, language: string): string =>
+	read(page).split(`\`\`\`${language}\n`)[1]?.split("\n```")[0] ?? "";
+
+/** Commands in code blocks, and inline code with arguments. Skips synopses with placeholders such as FILE. */
+function findExamples(page: string): readonly string[] {
+	const text = read(page).replaceAll(/\\\n\s*/g, "");
+	const examples = [
+		...text.matchAll(/(^[ \t]*|`)(?:\$ |npx |parallel |npm run (?:-s )?)?quorate (?:-- )?([^`\n]+)/gm),
+	].flatMap(([, start, line = ""]) => {
+		const isBareCommandName = start === "`" && /^((assignment|lab) \w+|[a-z]+|--)$/.test(line);
+		return isBareCommandName || /\b[A-Z]+\b|\.\.\./.test(line.replaceAll(/"[^"]*"|#.*/g, ""))
+			? []
+			: [line.replace(/\s+#.*/, "")];
+	});
+	// Run a GNU parallel example as a single part.
+	return [...new Set(examples)].map((line) => line.replace(/ :::.*/, "").replace(/\{\}\/\d+/, "1/1"));
+}
+
+async function execute(line: string, cwd: string): Promise<void> {
+	const args = (line.match(/(?:"[^"]*"|\S)+/g) ?? []).map((word) => word.replaceAll('"', ""));
+	const isServer = args[0] === "serve";
+	const cli = new CliProcess(isServer ? [...args, "--no-open"] : args, {
+		cwd,
+		env: { QUORATE_LIBRARY: join(cwd, "library") },
+	});
+	if (isServer) await cli.waitForOutput(/http:\/\//).finally(() => cli.child.kill());
+	const { code, out, err } = await cli.finished;
+	// A variant exists to make a check fail.
+	if (!isServer) expect(code, `quorate ${line}\n${out.slice(-1_500)}${err}`).toBe(args.includes("--variant") ? 1 : 0);
+}
+
+function prepareInputPath(name: string): string {
+	mkdirSync(dirname(join(inputsFolder, name)), { recursive: true });
+	return join(inputsFolder, name);
+}
+
+beforeAll(async () => {
+	writeFileSync(
+		prepareInputPath("my-lesson/lesson.md"),
+		readFirstCodeBlock("docs/teachers/assignments.md", "markdown"),
+	);
+	writeFileSync(prepareInputPath("ada.yaml"), readFirstCodeBlock("docs/teachers/assignments.md", "yaml"));
+	writeFileSync(prepareInputPath("my-lab/lab.yaml"), readFirstCodeBlock("docs/reference/lab-format.md", "yaml"));
+	writeFileSync(prepareInputPath("broadcast.js"), readFirstCodeBlock("docs/reference/maelstrom.md", "js"));
+	for (const name of ["homework.quorate", "class-3b/ada.quorate"]) recordPing(prepareInputPath(name));
+	await execute('assignment new my-lesson/lesson.md --title "Week 3" --seeds 1', inputsFolder);
+	await execute("assignment work week-3.assignment.json --name Ada --answers ada.yaml --out hand-ins", inputsFolder);
+});
+
+/** Its examples use a command that the reader adds. */
+const faultGuide = join("docs", "development", "add-a-fault.md");
+/** Its examples need a compiler, and have their own test. */
+const goGuide = join("docs", "students", "go.md");
+const pages = globSync(["README.md", "docs/**/*.md"], { cwd: root }).filter(
+	(page) => page !== faultGuide && page !== goGuide && findExamples(page).length > 0,
+);
+
+test("the scan finds examples in fenced blocks, indented blocks and sentences", () => {
+	expect(pages).toEqual(
+		expect.arrayContaining([
+			"README.md",
+			join("docs", "teachers", "assignments.md"),
+			join("docs", "reference", "lab-format.md"),
+		]),
+	);
+});
+
+test.each(pages)("the examples of %s run", async (page) => {
+	const cwd = folder.file(page);
+	cpSync(inputsFolder, cwd, { recursive: true });
+	for (const line of findExamples(page)) await execute(line, cwd);
+});

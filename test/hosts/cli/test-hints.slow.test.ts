@@ -1,0 +1,93 @@
+/** Each way of running a program that `quorate test` recommends must work, so these tests follow the advice. */
+import { mkdirSync, writeFileSync } from "node:fs";
+import { afterAll, describe, expect, test } from "vitest";
+import { processAdvice, seemsToFitSandbox } from "../../../src/main/maelstrom/run-advice.ts";
+import { parseLastJson, runCli } from "../../support/command-line.ts";
+import { buildGoProgram, goSkipReason } from "../../support/go.ts";
+import { TempFolder } from "../../support/temp-folder.ts";
+import { echoModule } from "../../support/wasm-echo.ts";
+
+const folder = new TempFolder();
+afterAll(() => folder.remove());
+mkdirSync(folder.file("node_modules/helper"), { recursive: true });
+writeFileSync(folder.file("node_modules/helper/index.js"), "");
+
+const echoServer = `require("readline").createInterface({ input: process.stdin }).on("line", (line) => {
+	const { src, dest, body } = JSON.parse(line);
+	console.log(JSON.stringify({ src: dest, dest: src, body: { ...body, type: body.type + "_ok", in_reply_to: body.msg_id } }));
+});`;
+
+function writeProgram(source: string): string {
+	const file = folder.file("echo.cjs");
+	writeFileSync(file, source);
+	return file;
+}
+
+async function testEcho(...program: readonly string[]): Promise<{ status: string; hint: string | null }> {
+	const options = ["-w", "echo", "--node-count", "1", "--time-limit", "0.2", "--json"];
+	return parseLastJson(await runCli(["test", ...program, ...options]));
+}
+
+const needsOfNode = [
+	'require("helper");',
+	'require("node:net");',
+	'require("fs").existsSync(".");',
+	'require("crypto").createHash("md5");',
+	"new Intl.NumberFormat();",
+];
+
+describe("a program that needs more of Node than the sandbox has", () => {
+	test.each(needsOfNode)("%s is sent to --bin, and never back", async (need) => {
+		const file = writeProgram(`${need}\n${echoServer}`);
+		expect(await testEcho(file)).toMatchObject({ status: "failed", hint: expect.stringContaining("--bin node ") });
+		expect(seemsToFitSandbox(file)).toBe(false);
+	});
+
+	test("passes with the recommended command", async () => {
+		const file = writeProgram([...needsOfNode, echoServer].join("\n"));
+		expect((await testEcho(file)).hint).toContain(`--bin node ${file}`);
+		expect(await testEcho("--bin", "node", file)).toMatchObject({ status: "passed" });
+	});
+});
+
+test.each([
+	["an error of its own", `misspelt();\n${echoServer}`],
+	["Quorate's API, which a process lacks", 'require("node:net"); module.exports = { default() {} };'],
+])("--bin is not recommended to a program with %s", async (_, source) => {
+	expect(await testEcho(writeProgram(source))).toMatchObject({ status: "failed", hint: null });
+});
+
+test("a program for Deno is sent to Deno", () => {
+	const files = new Map([["main.ts", "for await (const chunk of Deno.stdin.readable);"]]);
+	const advice = processAdvice({ file: "main.ts", files }, "main.ts:1: ReferenceError: 'Deno' is not defined");
+	expect(advice).toContain("--bin deno run main.ts");
+});
+
+test("a program to which the sandbox is recommended passes there", async () => {
+	const file = writeProgram(echoServer);
+	expect(seemsToFitSandbox(file)).toBe(true);
+	expect(await testEcho(file)).toMatchObject({ status: "passed" });
+});
+
+test("--bin is not recommended to a module with an error of its own", async () => {
+	writeFileSync(folder.file("aborts.wasm"), echoModule({ beforeReply: "unreachable" }));
+	expect(await testEcho(folder.file("aborts.wasm"))).toMatchObject({ status: "failed", hint: null });
+});
+
+test.skipIf(goSkipReason !== null)(
+	"a Go program that needs files is sent to --bin, except in an exercise",
+	async () => {
+		const main = `package main
+import "os"
+func main() {
+	if _, err := os.ReadDir("."); err != nil { panic(err) }
+}`;
+		const module = buildGoProgram(folder.file("go"), { main });
+		expect(await testEcho(module)).toMatchObject({ status: "failed", hint: expect.stringContaining("--bin") });
+
+		const exercise = ["--exercise", "exercise-broadcast", "--seeds", "1", "--library", folder.file("library")];
+		const { out } = await runCli(["test", module, ...exercise]);
+		expect(out).toContain("no files or sockets");
+		expect(out).not.toContain("--bin");
+	},
+);

@@ -1,0 +1,148 @@
+/** The npm package provides the `quorate` command when installed from its tarball or from a git repository. */
+import { spawnSync } from "node:child_process";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { rootDirectory } from "../../architecture/files.ts";
+import { bundledPackages } from "../../architecture/import-rules.ts";
+import { buildGoProgram, goSkipReason } from "../../support/go.ts";
+import { runAsUser, serveAsUser, userEnvironment } from "./user-environment.ts";
+
+const root = mkdtempSync(join(tmpdir(), "quorate-package-"));
+afterAll(() => rmSync(root, { recursive: true, force: true }));
+
+function emptyFolder(name: string): string {
+	const folder = join(root, name);
+	mkdirSync(folder);
+	return folder;
+}
+
+/** Installing this checkout has put all dependencies in npm's cache. */
+const install = (folder: string, spec: string, env?: NodeJS.ProcessEnv) =>
+	runAsUser(folder, "npm", ["install", "--prefer-offline", "--no-audit", "--no-fund", spec], env);
+const quorate = (folder: string, ...args: readonly string[]) => runAsUser(folder, "npx", ["--no", "quorate", ...args]);
+
+interface PackResult {
+	readonly filename: string;
+	readonly files: readonly { readonly path: string }[];
+}
+
+let archive = "";
+let paths: readonly string[] = [];
+beforeAll(() => {
+	const args = ["pack", "--json", "--ignore-scripts", "--pack-destination", root];
+	const output = JSON.parse(runAsUser(rootDirectory, "npm", args)) as
+		| readonly PackResult[]
+		| { readonly [name: string]: PackResult };
+	const [packed] = Object.values(output);
+	if (packed === undefined) throw new Error("npm packed nothing");
+	archive = join(root, packed.filename);
+	paths = packed.files.map(({ path }) => path);
+});
+
+test("the tarball contains only runtime files", () => {
+	expect(
+		paths.filter(
+			(path) =>
+				!/^(out\/(main|renderer)|resources\/(labs|lessons|programs|slurm)|scripts)\/|^(package\.json|README\.md|LICENSE|out\/THIRD-PARTY-NOTICES\.txt|resources\/lab\.schema\.json)$/.test(
+					path,
+				),
+		),
+	).toEqual([]);
+	expect(
+		paths.filter((path) => /\.(ts|tsx|map|test\.\w+)$/.test(path) && !path.startsWith("resources/programs/")),
+	).toEqual([]);
+});
+
+test("installed from the tarball, the package runs, saves, verifies, exports, runs programs and serves", async () => {
+	const folder = emptyFolder("from archive");
+	install(folder, archive);
+	expect(quorate(folder, "run", "ping", "--save", "monday.quorate")).toMatch(/again +npx quorate run ping --seed 1/);
+	expect(quorate(folder, "verify", "monday.quorate")).toMatch(/^PASS: \d+ events match/);
+	expect(quorate(folder, "export", "monday.quorate", "--format", "html")).toMatch(/^<!DOCTYPE html>/);
+	const programs = "node_modules/quorate/resources/programs";
+	expect(paths).toEqual(
+		expect.arrayContaining(["resources/programs/quorate.d.ts", "resources/programs/examples/broadcast.py"]),
+	);
+	expect(quorate(folder, "run", `${programs}/examples/tickets`, "--executor", "threads")).toContain("all 1 passed");
+	const server = await serveAsUser(folder, "npx", ["--no", "quorate", "serve", "--no-open", "--library", "library"]);
+	expect((await fetch(server.address, { redirect: "manual" })).status).toBeLessThan(400);
+	await server.stop();
+	await expect(fetch(server.address)).rejects.toThrow();
+});
+
+test.skipIf(goSkipReason !== null)(
+	"the installed package finds, shrinks and saves a Go program's failure, and verifies it without the program",
+	() => {
+		const folder = emptyFolder("go");
+		install(folder, archive);
+		expect(paths).toContain("resources/programs/examples/go/main.go");
+		const program = buildGoProgram(join(folder, "example"));
+		const options = ["-w", "broadcast", "--time-limit", "10", "--nemesis", "partition", "--nemesis-interval", "1"];
+		const args = ["--no", "quorate", "test", program, ...options, "--save", "failure.quorate", "--json"];
+		const { status, stdout } = spawnSync("npx", args, { cwd: folder, env: userEnvironment(), encoding: "utf8" });
+		expect(status).toBe(1);
+		const result = JSON.parse(stdout);
+		expect(result).toMatchObject({ status: "failed", faults: [expect.stringContaining("partition")] });
+
+		rmSync(dirname(program), { recursive: true });
+		for (const executor of ["inline", "threads"])
+			expect(quorate(folder, "verify", "failure.quorate", "--executor", executor)).toContain(`digest ${result.digest}`);
+	},
+);
+
+const buildTools = new Set([
+	"electron-vite",
+	"vite",
+	"@vitejs/plugin-react",
+	"@jitl/quickjs-ng-wasmfile-release-sync",
+	...bundledPackages,
+]);
+
+/**
+ * Creates a git repository of the current sources. Omits test and lint dependencies and Node, to keep the install fast.
+ */
+function createRepository(): string {
+	const folder = emptyFolder("repository");
+	for (const name of [
+		"src",
+		"scripts",
+		"resources",
+		"docs/reference/glossary.md",
+		"package.json",
+		"package-lock.json",
+		".npmrc",
+		".gitignore",
+		"electron.vite.config.ts",
+		"LICENSE",
+	])
+		cpSync(join(rootDirectory, name), join(folder, name), { recursive: true });
+	const manifest = JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) as {
+		devDependencies: { [name: string]: string };
+		optionalDependencies: object;
+	};
+	manifest.devDependencies = Object.fromEntries(
+		Object.entries(manifest.devDependencies).filter(([name]) => buildTools.has(name)),
+	);
+	manifest.optionalDependencies = {};
+	writeFileSync(join(folder, "package.json"), JSON.stringify(manifest));
+	const git = (...args: readonly string[]) =>
+		runAsUser(folder, "git", ["-c", "user.name=Test", "-c", "user.email=test@quorate.invalid", ...args]);
+	git("init", "--quiet");
+	git("add", "--all");
+	git("commit", "--quiet", "--message", "all");
+	return folder;
+}
+
+test("installed from git, the package builds to the same files as the tarball, and runs", () => {
+	const folder = emptyFolder("from repository");
+	const userEnv = userEnvironment();
+	const env = { ...userEnv, PATH: `${dirname(process.execPath)}:${userEnv.PATH}` };
+	install(folder, `git+${pathToFileURL(createRepository())}`, env);
+	const isDifferent = (path: string): boolean =>
+		!readFileSync(join(folder, "node_modules/quorate", path)).equals(readFileSync(join(rootDirectory, path)));
+	expect(paths.filter((path) => !["package.json", "README.md"].includes(path)).filter(isDifferent)).toEqual([]);
+	expect(runAsUser(folder, "npx", ["--no", "quorate", "run", "ping"], env)).toMatch(/digest/);
+});

@@ -1,0 +1,103 @@
+/**
+ * Backward compatibility: sessions saved by earlier releases open with all their events, checks, commands and notes.
+ * They can be replayed and exported, and verified as far as the code that they depend on is unchanged. Format 1 was
+ * saved by commit 0b31c89, format 2 by commit 9a7e050, format 3 by commit d9715dd9.
+ */
+import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { exportFormats, exportSession } from "../../../src/main/export/export.ts";
+import { changedParts } from "../../../src/main/run/parts.ts";
+import { openSession } from "../../../src/main/session-store/reader.ts";
+import { SessionWriter } from "../../../src/main/session-store/writer.ts";
+import { registry } from "../../../src/os/registry.ts";
+import { runCli } from "../../support/command-line.ts";
+import { summarizeSessionFile } from "../../support/session-summary.ts";
+
+const formats = [
+	// The sample `killed` has its last events in a WAL.
+	{ format: 1, journalSuffix: "-wal" },
+	// The sample `interrupted` was killed during a commit, which its journal rolls back.
+	{ format: 2, journalSuffix: "-journal" },
+	{ format: 3, journalSuffix: "-journal" },
+];
+
+describe.each(formats)("a session of format $format", ({ format, journalSuffix }) => {
+	const samplesFolder = join(import.meta.dirname, `../../fixtures/sessions/format-${format}`);
+	/** The content of each sample, as read by the release that saved it. */
+	const expectedSummaries = JSON.parse(readFileSync(join(samplesFolder, "facts.json"), "utf8")) as {
+		readonly [sample: string]: readonly object[];
+	};
+	const names = Object.keys(expectedSummaries);
+	const [firstSample = ""] = names;
+
+	let folder = "";
+	const pathOf = (name: string): string => join(folder, `${name}.quorate`);
+	// Opening a sample for writing consumes its journal, so each test gets its own copies.
+	beforeEach(() => {
+		folder = mkdtempSync(join(tmpdir(), "quorate-releases-"));
+		for (const name of names) {
+			copyFileSync(join(samplesFolder, `${name}.quorate`), pathOf(name));
+			const journal = join(samplesFolder, `${name}.journal`);
+			if (existsSync(journal)) copyFileSync(journal, pathOf(name) + journalSuffix);
+		}
+	});
+	afterEach(() => rmSync(folder, { recursive: true, force: true }));
+
+	test.each(names)("opens with all its content: %s", (name) => {
+		expect(summarizeSessionFile(pathOf(name))).toEqual(expectedSummaries[name]);
+	});
+
+	test.each(names)("is exported in every format: %s", async (name) => {
+		const session = openSession(pathOf(name));
+		try {
+			for (const format of exportFormats) {
+				let bytes = 0;
+				const countBytes = (chunk: Uint8Array): void => {
+					bytes += chunk.length;
+				};
+				await exportSession(session, format, { write: countBytes }, {});
+				expect(bytes, format).toBeGreaterThan(0);
+			}
+		} finally {
+			session.close();
+		}
+	});
+
+	test("verifies as far as the code is unchanged", async () => {
+		const { out } = await runCli(["verify", folder, "--json"]);
+		const results = out
+			.trimEnd()
+			.split("\n")
+			.map((line) => JSON.parse(line) as { readonly file: string; readonly run?: number; readonly result: string });
+		expect(results.map(({ file, run = 1 }) => [file, run])).toEqual(
+			[...names].sort().flatMap((name) => expectedSummaries[name]?.map((_, run) => [pathOf(name), run + 1])),
+		);
+		for (const { file, run = 1, result } of results) {
+			const session = openSession(file, { run: run - 1 });
+			const isUnchanged = changedParts(session, registry).length === 0;
+			session.close();
+			expect(result, `${file} ${run}`).toMatch(isUnchanged ? /^same$/ : /^(same|partly|nothing)$/);
+		}
+	});
+
+	test("is replayed, event by event", async () => {
+		const { code, out } = await runCli(["replay", pathOf(firstSample)]);
+		expect(code).toBe(0);
+		expect(expectedSummaries[firstSample]).toMatchObject([
+			{
+				branches: expect.arrayContaining([
+					expect.objectContaining({ branch: 0, stored: out.trimEnd().split("\n").length }),
+				]),
+			},
+		]);
+	});
+
+	test.each(names)("keeps its content when an annotation is added: %s", (name) => {
+		const writer = SessionWriter.open(pathOf(name));
+		writer.annotations.setField({ subject: "session", of: 0, name: "colour" }, "red");
+		writer.close();
+		expect(summarizeSessionFile(pathOf(name))).toEqual(expectedSummaries[name]);
+	});
+});

@@ -1,0 +1,59 @@
+/**
+ * The programs with which the exercises' judges are tested: the reference solutions, other correct ones, typical
+ * mistakes and exploits. They are under test/, so that no package for students contains them.
+ */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Level } from "../../../src/application/lesson/level.ts";
+import { type LabText, readLabFile } from "../../../src/main/run/lab-catalog.ts";
+import { readExercise } from "../../../src/main/run/lesson-exercise.ts";
+import { attachFiles } from "../../../src/shared/program/attached-files.ts";
+import type { ProgramText } from "./exercise-programs.ts";
+import { atMostOncePrograms } from "./programs/at-most-once.ts";
+import { broadcastPrograms } from "./programs/broadcast.ts";
+import { lamportClocksPrograms } from "./programs/lamport-clocks.ts";
+import { leaderElectionPrograms } from "./programs/leader-election.ts";
+import { loadBalancerPrograms } from "./programs/load-balancer.ts";
+import { registerPrograms } from "./programs/register.ts";
+
+export const programs = {
+	"at-most-once": atMostOncePrograms,
+	"lamport-clocks": lamportClocksPrograms,
+	"load-balancer": loadBalancerPrograms,
+	broadcast: broadcastPrograms,
+	"leader-election": leaderElectionPrograms,
+	register: registerPrograms,
+};
+
+export type ExerciseName = keyof typeof programs;
+export const exerciseNames = Object.keys(programs) as ExerciseName[];
+
+const folderOf = (name: ExerciseName): string =>
+	join(import.meta.dirname, "../../../resources/lessons", `exercise-${name}`);
+
+export const starterOf = (name: ExerciseName): string => readFileSync(join(folderOf(name), `${name}.js`), "utf8");
+export const solutionOf = (name: ExerciseName): string =>
+	readFileSync(join(import.meta.dirname, "solutions", `${name}.js`), "utf8");
+
+/** The exercise's lab, running this source. */
+export function exerciseLab(name: ExerciseName, source: string): LabText {
+	const lab = readLabFile(join(folderOf(name), "lab.yaml"), "lab.yaml");
+	return { ...lab, text: attachFiles(lab.text, new Map([[`${name}.js`, source]])) };
+}
+
+export function levelsOf(name: ExerciseName): readonly Level[] {
+	return readExercise(join(folderOf(name), "lesson.md"), folderOf(name)).levels ?? [];
+}
+
+export function sourceOf(name: ExerciseName, program: ProgramText | undefined): string {
+	if (program === undefined) throw new Error(`The exercise ${name} has no such program`);
+	if (typeof program === "string") return `export default async function (node) {\n${program}\n}\n`;
+	return program.reduce((source, [before, after]) => {
+		if (source.split(before).length !== 2)
+			throw new Error(`The solution of ${name} must contain "${before}" exactly once`);
+		return source.replace(before, () => after);
+	}, solutionOf(name));
+}
+
+export const mistakeOf = (name: ExerciseName, title: string): string =>
+	sourceOf(name, programs[name].mistakes[title]?.program);

@@ -1,0 +1,68 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { portableContents } from "../../../scripts/portable/contents.ts";
+import { rootDirectory } from "../../architecture/files.ts";
+import { readBuilderConfig } from "../../support/packaging.ts";
+import { exerciseNames, solutionOf, starterOf } from "./exercise-cases.ts";
+
+const squeeze = (text: string): string => text.replaceAll(/\s/g, "");
+
+test("every built-in exercise has a reference solution, and only its description, lab and starter code in its folder", () => {
+	const lessons = join(rootDirectory, "resources/lessons");
+	const folders = readdirSync(lessons).filter((name) => name.startsWith("exercise-"));
+	expect(folders.sort()).toEqual(exerciseNames.map((name) => `exercise-${name}`).sort());
+	for (const name of exerciseNames)
+		expect(readdirSync(join(lessons, `exercise-${name}`)).sort()).toEqual(
+			[`${name}.js`, "lab.yaml", "lesson.md"].sort(),
+		);
+});
+
+test("no file that a package takes from the repository contains a solution", () => {
+	// out/ is built from src/, which may not import from test/.
+	const npmFiles: string[] = JSON.parse(readFileSync(join(rootDirectory, "package.json"), "utf8")).files;
+	const roots = new Set(
+		[...npmFiles, ...readBuilderConfig().files]
+			.filter((path) => !path.startsWith("!"))
+			.map((path) => path.split("/")[0]),
+	);
+	expect(
+		[...roots].filter(
+			(root) => !["out", "resources", "scripts", "docs", "node_modules", "package.json"].includes(root!),
+		),
+	).toEqual([]);
+
+	const texts = ["resources", "scripts", "docs", "src"]
+		.flatMap((folder) => readdirSync(join(rootDirectory, folder), { recursive: true, withFileTypes: true }))
+		.filter(
+			(entry) => entry.isFile() && /\.(md|[cm]?js|tsx?|yaml|json)$/.test(entry.name) && !entry.name.includes(".test."),
+		)
+		.map((entry) => ({ name: entry.name, text: squeeze(readFileSync(join(entry.parentPath, entry.name), "utf8")) }));
+	for (const name of exerciseNames) {
+		const starter = squeeze(starterOf(name));
+		const ownLines = solutionOf(name)
+			.split("\n")
+			.map(squeeze)
+			.filter((line) => line.length > 20 && !starter.includes(line));
+		const leaks = texts.filter(
+			({ text }) => ownLines.filter((line) => text.includes(line)).length > ownLines.length / 2,
+		);
+		expect(
+			leaks.map((file) => file.name),
+			name,
+		).toEqual([]);
+	}
+});
+
+test("the portable folder has the starter code, and no other file of that name", () => {
+	const files = portableContents({
+		system: "linux-x64",
+		version: "1.0.0",
+		node: new Uint8Array(),
+		nodeLicense: new Uint8Array(),
+	});
+	for (const name of exerciseNames)
+		expect(files.filter(({ path }) => path.endsWith(`/${name}.js`)).map(({ path }) => path)).toEqual([
+			`program/resources/lessons/exercise-${name}/${name}.js`,
+		]);
+});

@@ -1,0 +1,156 @@
+/**
+ * Runs every lesson from its first step to its last and checks its claims (conditions that it asserts) against the
+ * simulation.
+ */
+
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { containerSchemas, headSchema, leafSchemas } from "../../../src/application/lesson/directives.ts";
+import { parseLesson } from "../../../src/application/lesson/parse-lesson.ts";
+import { createPlanCache, listLessons, readLesson } from "../../../src/main/run/lesson-catalog.ts";
+import { walkLesson } from "../../../src/main/run/lesson-walk.ts";
+import { labIds } from "../../support/lab-run.ts";
+import { exerciseIds, pathLessonIds } from "../../support/lesson-ids.ts";
+import { longLessons } from "./long-lessons.ts";
+
+const wordsMax = 340;
+const listed = listLessons("en");
+const parsedLessons = new Map(pathLessonIds().map((id) => [id, readLesson(id)]));
+
+test("all lessons parse and have unique, ascending numbers", () => {
+	const { lessons, invalid } = listed;
+	expect(invalid).toEqual([]);
+	for (const group of Map.groupBy(lessons, ({ isExercise }) => isExercise).values()) {
+		const numbers = group.map(({ number }) => number ?? 0);
+		expect(numbers).toEqual([...new Set(numbers)].sort((a, b) => a - b));
+	}
+	expect(new Set(lessons.slice(pathLessonIds().length).map(({ id }) => id))).toEqual(new Set(exerciseIds()));
+	expect(lessons.map(({ id }) => id)).toEqual(expect.arrayContaining(["load-balancer", "split-brain", "quorum"]));
+});
+
+test("every lab has a lesson", () => {
+	const labsWithLessons = listed.lessons.map(({ lab }) => lab);
+	expect(labIds.filter((lab) => !labsWithLessons.includes(lab))).toEqual([]);
+});
+
+test("every lesson but the first starts with a review question from an earlier lesson", () => {
+	const lessons = listed.lessons.filter(({ isExercise }) => !isExercise);
+	const withoutReview = lessons.filter(({ id }, index) => {
+		const reviewedLesson = parsedLessons.get(id)?.lesson.earlier?.lesson;
+		return index > 0 && !lessons.slice(0, index).some((earlier) => earlier.id === reviewedLesson);
+	});
+	expect(withoutReview.map(({ id }) => id)).toEqual([]);
+});
+
+describe.each([...parsedLessons])("%s", (id, parsed) => {
+	const { steps } = parsed.lesson;
+
+	test("has a short required part and ends with an optional step", () => {
+		expect(parsed.requiredWords).toBeLessThanOrEqual(wordsMax);
+		expect(steps.at(-1)?.isOptional).toBe(true);
+	});
+
+	test("has a claim for every prediction and choice question", () => {
+		const questions = steps.flatMap(({ blocks }) =>
+			blocks.filter(({ kind }) => kind === "predict" || kind === "choice"),
+		);
+		expect(parsed.claims.length).toBeGreaterThanOrEqual(questions.length);
+	});
+
+	if (!longLessons.includes(id))
+		test("has only claims that hold in its runs", () =>
+			expect(walkLesson(parsed, { seed: 42, planOf: createPlanCache() })).toEqual([]));
+});
+
+describe("a false claim", () => {
+	const text = readFileSync(new URL("../../../resources/lessons/load-balancer/lesson.md", import.meta.url), "utf8");
+	const findings = (original: string, replacement: string): readonly string[] => {
+		expect(text).toContain(original);
+		const compilePlan = createPlanCache();
+		const parsed = parseLesson({
+			text: text.replace(original, replacement),
+			fileName: "lesson.md",
+			id: "wrong",
+			language: "en",
+			compilePlan,
+		});
+		return walkLesson(parsed, { seed: 42, planOf: compilePlan }).map(({ line, message }) => `${line}: ${message}`);
+	};
+	const lineOf = (lineStart: string): number => text.split("\n").findIndex((line) => line.startsWith(lineStart)) + 1;
+
+	test.each([
+		[
+			"a prediction",
+			'check="errors >= 24"',
+			'check="errors == 0"',
+			":::result",
+			'"errors of visit == 0" is not true; the value is',
+		],
+		[
+			"a value that the run does not have",
+			"{errors} visitors",
+			"{p50 of visit after 15s} visitors",
+			":::result",
+			"{p50 of visit after 15s} has no value",
+		],
+		["a solution", "crash web-1; crash web-2", "crash web-1", ":::wait", "the solution does not make"],
+		[
+			"a goal that is reached already",
+			'condition="errors >= 1; highest balancer.refused >= 1; crashes of web-* >= 3"',
+			'condition="crashes >= 1"',
+			":::wait",
+			'"crashes >= 1" is true before',
+		],
+	])("is reported with its line: %s", (_, original, replacement, lineStart, message) => {
+		const problems = findings(original, replacement);
+		expect(problems.length).toBe(1);
+		expect(problems[0]).toContain(`${lineOf(lineStart)}: ${message}`);
+	});
+});
+
+describe("docs/reference/lesson-format.md", () => {
+	const page = readFileSync(new URL("../../../docs/reference/lesson-format.md", import.meta.url), "utf8");
+
+	test("has a valid example", () => {
+		const [, text = ""] = /^```markdown\n(.*?)^```$/ms.exec(page) ?? [];
+		const compilePlan = createPlanCache();
+		const parsed = parseLesson({ text, fileName: "example", id: "example", language: "en", compilePlan });
+		expect(parsed.lesson.steps.length).toBeGreaterThan(3);
+		expect(walkLesson(parsed, { seed: 42, planOf: compilePlan })).toEqual([]);
+	});
+
+	test("documents every directive and attribute", () => {
+		const missing = Object.entries({ ...leafSchemas, ...containerSchemas }).flatMap(([name, schema]) => {
+			const keys = Object.keys(schema.shape).filter((key) => key !== "id" && !new RegExp(`\\b${key}\\b`).test(page));
+			return page.includes(`:${name}`) ? keys : [name, ...keys];
+		});
+		expect(missing).toEqual([]);
+		expect(Object.keys(headSchema.shape).filter((key) => !page.includes(`\`${key}\``))).toEqual([]);
+	});
+});
+
+test("a run directive with an event condition stops at that node's event", () => {
+	const text = `---
+title: A crash
+summary: A server crashes.
+lab: front-door
+---
+
+## One
+
+::run[Start]{until=20s event=nodeCrashed node=web-3}
+
+## Two
+
+::claim{condition="count nodeRestarting == 0"}
+
+The server has crashed.
+`;
+	const compilePlan = createPlanCache();
+	expect(
+		walkLesson(parseLesson({ text, fileName: "lesson.md", id: "crash", language: "en", compilePlan }), {
+			seed: 42,
+			planOf: compilePlan,
+		}),
+	).toEqual([]);
+});

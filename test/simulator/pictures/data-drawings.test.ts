@@ -1,0 +1,169 @@
+/** Compares the lesson drawings of carts, files, drives, membership and gossip with the check language, in real runs. */
+import { describe, expect, test } from "vitest";
+import { matchesEvent, parseSelectionCondition } from "../../../src/application/lesson/selection.ts";
+import type { RunPoint } from "../../../src/application/lesson/simulation.ts";
+import { LessonRun } from "../../../src/main/run/lesson-run.ts";
+import { buildShopModel } from "../../../src/renderer/views/carts/drawing-model.ts";
+import { buildDriveRacks } from "../../../src/renderer/views/drives/drawing-model.ts";
+import { buildFileLocations } from "../../../src/renderer/views/files/drawing-model.ts";
+import { gossipCaptions } from "../../../src/renderer/views/gossip/captions.ts";
+import { membershipCaptions } from "../../../src/renderer/views/membership/captions.ts";
+import type { CaptionSource } from "../../../src/renderer/views/view.ts";
+import { required } from "../../../src/shared/errors.ts";
+import { decodeRecord } from "../../../src/shared/events/event-record.ts";
+import type { LabOverrides } from "../../../src/shared/lab/compile.ts";
+import { LatestFacts, latestFactsMax } from "../../../src/shared/projection/latest-facts.ts";
+import { Projection } from "../../../src/shared/projection/projection.ts";
+import { usPerSecond } from "../../../src/shared/units.ts";
+import { labPlan, reducedParameters } from "../../support/lab-run.ts";
+
+interface Scenario {
+	readonly lab: string;
+	readonly parameters: NonNullable<LabOverrides["parameters"]>;
+	readonly seed?: number;
+	readonly commands?: readonly (readonly [atSeconds: number, line: string])[];
+	readonly untilSeconds: number;
+	/** Values of the check language to read at the end. */
+	readonly expressions?: readonly string[];
+	/** The condition of a `select` block. */
+	readonly selection?: string;
+}
+
+/** Runs a lab without its planned faults, and returns what a drawing would receive beside the true values. */
+function observe({ lab, parameters, seed = 42, commands = [], untilSeconds, expressions = [], selection }: Scenario) {
+	const plan = labPlan(lab, { variant: "no-faults", parameters });
+	const point = {
+		seed,
+		commands: commands.map(([atSeconds, line]) => ({ line, atUs: atSeconds * usPerSecond })),
+		atUs: untilSeconds * usPerSecond,
+	} as unknown as RunPoint;
+	const run = new LessonRun(plan, point, expressions);
+	const table = new LatestFacts();
+	const projection = new Projection(plan);
+	const condition = selection === undefined ? null : parseSelectionCondition(selection, plan);
+	const rightEvents = new Set<number>();
+	run.kernel.log.observe(table);
+	run.kernel.log.observe({
+		onEvent(words, start, index) {
+			projection.apply(words, start, index);
+			if (condition?.kind !== "event") return;
+			const event = decodeRecord(words, start);
+			if (typeof event !== "string" && matchesEvent(condition, event)) rightEvents.add(index);
+		},
+	});
+	run.advanceTo(point);
+	projection.advanceTo(point.atUs);
+	const values = run.readAll();
+	const view = projection.snapshot();
+	const facts = table.entries(new Set(plan.names.keys()), latestFactsMax);
+	const captionsOf = (source: CaptionSource): readonly string[] => {
+		const { byNode } = source.read({
+			plan,
+			facts,
+			atUs: point.atUs,
+			cluster: view,
+			statusOf: (node) => required(view.nodes[node], "node").status,
+			nameOf: ({ name }) => required(plan.names[name], "name"),
+		});
+		return [...byNode.values()].map(({ text }) => text);
+	};
+	const numbers = expressions.map((expression) => values.get(expression)?.number);
+	return { input: { plan, facts, view }, numbers, rightEvents, captionsOf };
+}
+
+describe("carts", () => {
+	test.each([42, 1, 2])(
+		"seed %i: the total is the items that web-2 kept, and each lost cart is a right answer",
+		(seed) => {
+			const { input, numbers, rightEvents } = observe({
+				lab: "shopping-cart",
+				parameters: { carts: "memory", shoppers: "9" },
+				seed,
+				commands: [[5, "crash web-2"]],
+				untilSeconds: 9,
+				expressions: ["facts carts.kept of web-2"],
+				selection: "fact carts.answered with lost",
+			});
+			const { servers, losses } = buildShopModel(input);
+			const carts = servers.flatMap((server) => server.carts);
+			const lostCarts = required(servers[1], "web-2").carts;
+			expect(losses).toEqual({ itemCount: numbers[0], cartCount: lostCarts.length });
+			expect(carts.filter(({ lostCount }) => lostCount > 0)).toEqual(lostCarts);
+			expect(carts.filter(({ eventIndex }) => rightEvents.has(eventIndex))).toEqual(
+				carts.filter(({ state }) => state !== "kept"),
+			);
+		},
+	);
+
+	test.each([
+		{ crashed: "db-1", hasMajority: true },
+		{ crashed: "db-1 db-2", hasMajority: false },
+	])("after a crash of $crashed, the database is drawn as working only if it works", ({ crashed, hasMajority }) => {
+		const { input, numbers } = observe({
+			lab: "shopping-cart",
+			parameters: { carts: "database", shoppers: "9" },
+			commands: [[3, `crash ${crashed}`]],
+			untilSeconds: 7,
+			expressions: ["facts carts.kept >= 1 after 5s"],
+		});
+		expect(buildShopModel(input).database?.hasMajority).toBe(hasMajority);
+		expect(numbers).toEqual([Number(hasMajority)]);
+	});
+});
+
+test("files: only a wiped region is drawn as rebuilt, and a crashed one keeps its copy", () => {
+	const { input } = observe({
+		lab: "three-copies",
+		parameters: { size: "1KB", repairs: "off" },
+		commands: ["crash texas-* ireland-* tokyo-*", "wipe texas-*", "restart texas-* ireland-*"].map((line) => [
+			10,
+			line,
+		]),
+		untilSeconds: 12,
+	});
+	expect(buildFileLocations(input).regions).toMatchObject([
+		{ name: "texas", isRebuilt: true, availableCount: 0, offlineCount: 0 },
+		{ name: "ireland", isRebuilt: false, availableCount: 1, offlineCount: 0 },
+		{ name: "tokyo", isRebuilt: false, availableCount: 0, offlineCount: 1 },
+	]);
+});
+
+test("drives: the racks show every failed drive", () => {
+	const lab = "ten-thousand-drives";
+	const { input, numbers } = observe({
+		lab,
+		parameters: { ...reducedParameters[lab], repair: "off" },
+		untilSeconds: 15 * 86_400,
+		expressions: ["count driveFailed"],
+	});
+	const racks = buildDriveRacks(input).regions.flatMap((region) => region.racks);
+	expect(numbers[0]).toBeGreaterThan(0);
+	expect([racks.reduce((sum, { failedDrives }) => sum + failedDrives, 0)]).toEqual(numbers);
+});
+
+test.each(["pause node-5", "crash node-5", "cut node-1 node-2"])(
+	"membership: after %s, each decision that a node is dead stands under a running node",
+	(line) => {
+		const { captionsOf, numbers } = observe({
+			lab: "failure-detectors",
+			parameters: { detector: "fixed", suspicion: "0us", timeout: "1s" },
+			commands: [[2, line]],
+			untilSeconds: 4,
+			expressions: ["facts membership.state with state=dead"],
+		});
+		expect(numbers[0]).toBeGreaterThan(0);
+		expect([captionsOf(membershipCaptions).filter((text) => text.includes("is dead")).length]).toEqual(numbers);
+	},
+);
+
+test.each([42, 1, 2])("gossip, seed %i: the last round in the captions is the one that the lesson reports", (seed) => {
+	const { captionsOf, numbers } = observe({
+		lab: "gossip",
+		parameters: { members: "16", mode: "push", loss: "0" },
+		seed,
+		untilSeconds: 1,
+		expressions: ["highest gossip.learnedInRound"],
+	});
+	const rounds = captionsOf(gossipCaptions).map((text) => Number(/round (\d+)/.exec(text)?.[1] ?? 0));
+	expect([Math.max(...rounds)]).toEqual(numbers);
+});

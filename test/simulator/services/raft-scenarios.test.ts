@@ -1,0 +1,19 @@
+/**
+ * Golden tests for the Raft scripts in test/simulator/scenarios/raft, which hold actions and expected results.
+ * `UPDATE_GOLDEN=1 vitest run test/simulator/services/raft-scenarios.test.ts` regenerates them; review the diff before
+ * committing.
+ */
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { playScript } from "../../support/raft-scenario.ts";
+
+const folder = new URL("../scenarios/raft/", import.meta.url);
+const scripts = readdirSync(folder).filter((name) => name.endsWith(".txt"));
+
+test.each(scripts)("%s matches its expected output", (name) => {
+	const file = new URL(name, folder);
+	const expected = readFileSync(file, "utf8");
+	const actual = playScript(expected);
+	if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, actual);
+	else expect(actual).toBe(expected);
+});

@@ -1,0 +1,18 @@
+/**
+ * Runs Raft's pure core on thousands of random walks. Checks the properties of thesis figure 3.2 after every step, and
+ * convergence after the faults end. `QUORATE_SEEDS=100000` runs a long search. raft-mutations.slow.test.ts shows that
+ * the properties can fail.
+ */
+import { expect, test } from "vitest";
+import { walk } from "../../support/raft-walk.ts";
+
+const seeds = Number(process.env.QUORATE_SEEDS ?? 2_000);
+
+test(`no property fails on ${seeds} random walks, and the servers agree afterwards`, () => {
+	const failures: string[] = [];
+	for (let seed = 1; seed <= seeds; seed++) {
+		const failure = walk(seed);
+		if (failure !== null) failures.push(`seed ${seed}: ${failure}`);
+	}
+	expect(failures).toEqual([]);
+});

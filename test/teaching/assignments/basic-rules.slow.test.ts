@@ -1,0 +1,44 @@
+/**
+ * An assignment embeds its labs, so one that was handed out before the strict rules keeps its judges, its faults and
+ * its marks. If a test here fails, change the product and not the files in basic-rules/.
+ */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { parse } from "csv-parse/sync";
+import { expect, test } from "vitest";
+import { readKey } from "../../../src/application/assignment/assignment.ts";
+import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
+import { type CodeToTest, testOverrides } from "../../../src/main/assignment/program-tests.ts";
+import { testInline } from "../../../src/main/batch/inline-test.ts";
+import { ProgramMarker } from "../../../src/main/marking/program-marks.ts";
+import { createPlanCache } from "../../../src/main/run/lesson-catalog.ts";
+import { labWithCode } from "../../../src/main/run/lesson-exercise.ts";
+import { LessonSimulator } from "../../../src/main/run/lesson-simulator.ts";
+import { listMarkingRuns } from "./marking-runs.ts";
+
+const samplePath = (name: string): string => join(import.meta.dirname, "../../fixtures/assignments/basic-rules", name);
+const key = readKey(readFileSync(samplePath("exercises.key.json"), "utf8"), "key");
+const rows = parse<Record<string, string>>(readFileSync(samplePath("marks.csv")), { columns: true, bom: true });
+/** By student and exercise. */
+const releasedRuns: Record<string, Record<string, string[]>> = JSON.parse(
+	readFileSync(samplePath("runs.json"), "utf8"),
+);
+/** Every mistake fails within these seeds. All of the key's seeds would take a minute. */
+const markedSeeds = 3;
+
+test.each(rows)("the hand-in $file gets the runs and the marks of release 78f5550", async (row) => {
+	const expectedRuns = releasedRuns[row.name ?? ""] ?? {};
+	const runs: Record<string, readonly string[]> = {};
+	const marker = new ProgramMarker(key, async (toTest: CodeToTest) => {
+		const { lesson, block, code } = toTest;
+		runs[block.id] = listMarkingRuns(toTest, expectedRuns[block.id]?.length ?? 1);
+		return testInline(labWithCode(lesson, block, code), { ...testOverrides(toTest), seeds: markedSeeds });
+	});
+	const file = { path: samplePath(row.file ?? ""), file: "", hash: "", platformId: null, name: "" };
+	const { flags, questions } = await marker.mark(markHandIn(file, key, new LessonSimulator(createPlanCache())));
+	expect(runs).toEqual(expectedRuns);
+	expect(flags).toEqual([]);
+	expect(questions.map(({ lesson, question, points }) => [`${lesson}/${question}`, String(points)])).toEqual(
+		Object.entries(row).filter(([column]) => column.includes("/")),
+	);
+});

@@ -1,0 +1,69 @@
+/** Marks programs by levels, with the key in format-5/. If a test here fails, change the product and not those files. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { readAssignment, readKey, requiredVersion } from "../../../src/application/assignment/assignment.ts";
+import { type MarkedHandIn, markedHandIn } from "../../../src/application/assignment/marked-hand-in.ts";
+import { withProgramPointsMax } from "../../../src/application/assignment/points.ts";
+import type { ProgramVerdict } from "../../../src/application/assignment/program-verdict.ts";
+import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
+import { type CodeToTest, testCode } from "../../../src/main/assignment/program-tests.ts";
+import { ProgramMarker } from "../../../src/main/marking/program-marks.ts";
+import { createPlanCache } from "../../../src/main/run/lesson-catalog.ts";
+import { LessonSimulator } from "../../../src/main/run/lesson-simulator.ts";
+import { counterCode } from "../../support/exercise.ts";
+
+const pathOf = (name: string): string => join(import.meta.dirname, "../../fixtures/assignments/format-5", name);
+const keyText = readFileSync(pathOf("rising-numbers.key.json"), "utf8");
+const key = readKey(keyText, "key");
+
+/** @param code replaces that of the hand-in */
+function mark(code?: string, runTest: (toTest: CodeToTest) => ProgramVerdict = testCode): Promise<MarkedHandIn> {
+	const file = { path: pathOf("forgetful.quorate"), file: "", hash: "", platformId: null, name: "" };
+	const result = markHandIn(file, key, new LessonSimulator(createPlanCache()));
+	const questions = result.questions.map((question) => ({ ...question, answer: code ?? question.answer }));
+	return new ProgramMarker(key, async (toTest) => runTest(toTest)).mark({ ...result, questions });
+}
+
+test("an assignment with levels has format 5, and opens", () => {
+	const assignment = readAssignment(readFileSync(pathOf("rising-numbers.assignment.json"), "utf8"), "assignment");
+	expect(assignment).toEqual(key.assignment);
+	expect([assignment.version, requiredVersion(key.parts.flatMap(({ cases }) => cases))]).toEqual([5, 5]);
+});
+
+test("a key whose last level is not the full test is refused", () => {
+	const edited = keyText.replaceAll('"test":null', '"test":{"kinds":[],"scenario":[]}');
+	expect(() => readKey(edited, "key")).toThrow("expected the full test as the last of at least two levels");
+});
+
+test("a program that fails only after a crash gets the points of the level without faults", async () => {
+	const result = await mark();
+	expect(markedHandIn.parse(result)).toEqual(result);
+	expect(result).toMatchObject({ flags: [], questions: [{ state: "partly", points: 0.5, pointsMax: 2 }] });
+	const [question] = result.questions;
+	expect(question?.test?.levels).toMatchObject([
+		{ id: "no-faults", isPassed: true, failure: null, summary: "Passed 4 seeds: 4 runs with 0 faults." },
+		{ id: "crashes", isPassed: false, failure: question?.test?.failure },
+	]);
+	expect(withProgramPointsMax(question!, 10)).toMatchObject({ state: "partly", points: 2.5, pointsMax: 10 });
+});
+
+test("the solution gets all points and all levels", async () => {
+	expect((await mark(counterCode.solution)).questions).toMatchObject([
+		{ state: "right", points: 2, test: { levels: [{ isPassed: true }, { isPassed: true }] } },
+	]);
+});
+
+test.each(["starter", "looping", "flooding", "broken"] as const)("the %s code gets no points", async (name) => {
+	expect((await mark(counterCode[name])).questions).toMatchObject([
+		{ state: "wrong", points: 0, test: { levels: [{ isPassed: false }, { isPassed: false }] } },
+	]);
+});
+
+test("a level that could not be tested leaves the program to the teacher", async () => {
+	const result = await mark(undefined, (toTest) => {
+		const verdict = testCode(toTest);
+		return { ...verdict, levels: verdict.levels!.with(0, { ...verdict.levels![0]!, status: "incomplete" }) };
+	});
+	expect(result).toMatchObject({ flags: [{ kind: "failed" }], questions: [{ state: "toMark", points: null }] });
+});

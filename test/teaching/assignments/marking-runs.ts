@@ -1,0 +1,33 @@
+/** Lists the runs with which a program is marked, so that two releases can be compared. */
+
+import { testSpec } from "../../../src/application/batch/test-spec.ts";
+import { type CodeToTest, testOverrides } from "../../../src/main/assignment/program-tests.ts";
+import { executeInline, type RunSequence } from "../../../src/main/batch/headless-run.ts";
+import { runSeed } from "../../../src/main/batch/search-job.ts";
+import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
+import { labWithCode } from "../../../src/main/run/lesson-exercise.ts";
+import { describeLab } from "../../../src/shared/lab/compile.ts";
+
+const digestChars = 8;
+
+function* recordDigests<Result>(runs: RunSequence<Result>, digests: string[]): RunSequence<Result> {
+	let step = runs.next();
+	while (step.done !== true) {
+		const end = yield step.value;
+		digests.push(end?.digest.slice(0, digestChars) ?? "overLimit");
+		step = runs.next(end);
+	}
+	return step.value;
+}
+
+/** One line for each of the first seeds: the digests of its runs, and then `passed` or the check that failed. */
+export function listMarkingRuns(toTest: CodeToTest, seeds: number): readonly string[] {
+	const lab = labWithCode(toTest.lesson, toTest.block, toTest.code);
+	const setup = prepareSearch(lab, testSpec(describeLab(lab.text).search, testOverrides(toTest)));
+	return Array.from({ length: seeds }, (_, index) => {
+		const digests: string[] = [];
+		const result = executeInline(recordDigests(runSeed(setup, setup.spec.firstSeed + index), digests));
+		const outcome = result.status === "finished" ? (result.failure?.check ?? "passed") : result.status;
+		return [...digests, outcome].join(" ");
+	});
+}

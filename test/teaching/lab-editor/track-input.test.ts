@@ -1,0 +1,32 @@
+import { expect, test } from "vitest";
+import type { TrackRow } from "../../../src/application/lab-editor/scenario/track.ts";
+import { type Grip, shiftGrip } from "../../../src/renderer/features/editor/scenario/bar-geometry.ts";
+import { formatTimeInput, parseTimeInput } from "../../../src/renderer/features/editor/scenario/time-field.ts";
+import { trackLab } from "./track-lab.ts";
+import { trackOf } from "./track-truth.ts";
+
+test.each<[string[], Grip, number, object | undefined]>([
+	[["1s crash db-1 for 1s"], "body", 1_234_000, { atUs: 2_200_000 }],
+	[["1s crash db-1 for 1s"], "body", -5_000_000, { atUs: 0 }],
+	[["1s crash db-1 for 1s"], "end", -5_000_000, { durationUs: 100_000 }],
+	[["1s crash db-1"], "end", -2_000_000, { durationUs: 3_000_000 }],
+	[["1min crash db-1"], "body", -1_300_000, { atUs: 5_000_000 }],
+	[["1s crash db-1", "3s restart db-1"], "body", 9_000_000, { atUs: 3_900_000 }],
+	[["1s wipe db-1"], "end", 1_000_000, undefined],
+	[["every 1s 2 times crash db-1"], "body", 1_000_000, undefined],
+])("dragging %j at its %s by %i us gives %j", (lines, grip, byUs, expected) => {
+	const track = trackOf(trackLab(lines));
+	const action = shiftGrip(track.rows[0] as TrackRow, track, { grip, byUs, isAsDrawn: true });
+	expect(action).toEqual(expected && expect.objectContaining(expected));
+});
+
+test.each([
+	[500_000, "s", "0.5"],
+	[1, "s", "0.000001"],
+	[8_661_600_000_000, "d", "100.25"],
+	[1_000, "d", "1 ms"],
+	[7, "min", "7 µs"],
+])("%i us in a field with the unit %s is %j, and is read back exactly", (us, unit, input) => {
+	expect(formatTimeInput(us, unit)).toBe(input);
+	expect(parseTimeInput(input, unit)).toBe(us);
+});

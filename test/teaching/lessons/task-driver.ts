@@ -1,0 +1,119 @@
+/**
+ * Test driver that attempts one task of a built-in lesson. It feeds the lesson engine the same actions that the page's
+ * buttons produce.
+ */
+
+import type { LessonAction } from "../../../src/application/lesson/action-log.ts";
+import { deriveProgress } from "../../../src/application/lesson/engine.ts";
+import { foldLog } from "../../../src/application/lesson/lesson-work.ts";
+import type { ParsedLesson } from "../../../src/application/lesson/parse-lesson.ts";
+import { type BlockProgress, type StepProgress, stepAt } from "../../../src/application/lesson/progress.ts";
+import { defaultLessonSeed } from "../../../src/application/lesson/simulation.ts";
+import { buildCommandActions } from "../../../src/application/lesson/student-actions.ts";
+import { createPlanCache, readLesson } from "../../../src/main/run/lesson-catalog.ts";
+import { LessonSimulator } from "../../../src/main/run/lesson-simulator.ts";
+import { checkedExpressions, checkStep } from "../../../src/main/run/lesson-walk.ts";
+
+const simulator = new LessonSimulator(createPlanCache());
+const lessonCache = new Map<string, ParsedLesson>();
+
+export function readCachedLesson(id: string): ParsedLesson {
+	const parsed = lessonCache.get(id) ?? readLesson(id);
+	lessonCache.set(id, parsed);
+	return parsed;
+}
+
+/**
+ * Lists a lesson's tasks, which are its blocks of kind `wait`, `task`, `try` or `select`. `key` is the block's id;
+ * `wait` blocks have no id and are numbered `wait:1`, `wait:2` and so on. `step` is the index of the step that contains
+ * the block.
+ */
+export function listTasks(lesson: string): readonly { readonly key: string; readonly step: number }[] {
+	let waitCount = 0;
+	return readCachedLesson(lesson).lesson.steps.flatMap(({ blocks }, step) =>
+		blocks.flatMap((block) => {
+			if (block.kind === "wait") return [{ key: `wait:${++waitCount}`, step }];
+			return block.kind === "task" || block.kind === "try" || block.kind === "select" ? [{ key: block.id, step }] : [];
+		}),
+	);
+}
+
+export interface TaskAttempt {
+	readonly lesson: string;
+	readonly task: string;
+	/**
+	 * The student's inputs, in order. The notation depends on the kind of block:
+	 * - `wait` or `task`: a command, or the word `wait` for the "Let time pass" button. Commands separated by `;` are
+	 *   submitted at the same time, as by a button that issues several commands.
+	 * - `try`: a value that the student types. If the block asks for a threshold (it has a `step` attribute), typing the
+	 *   threshold is enough, because the lesson engine simulates the adjacent values to confirm it.
+	 * - `select`: the selected element, such as `node web-3` or `event 812`.
+	 */
+	readonly inputs: readonly string[];
+	readonly seed?: number;
+}
+
+export interface TaskResult {
+	readonly isSolved: boolean;
+	readonly progress: BlockProgress;
+	/** Whether a dead end was reported before one of the inputs. */
+	readonly wasStuck: boolean;
+	/**
+	 * Messages for the lesson's claims and displayed values that are wrong after this solution. Steps are checked until
+	 * one starts a new run. Empty if the task is unsolved.
+	 */
+	readonly findings: readonly string[];
+}
+
+/**
+ * Applies the inputs to a task. All other tasks of the lesson are completed by revealing their solutions, as the "Show
+ * me" button does.
+ */
+export function attemptTask({ lesson: id, task, inputs, seed = defaultLessonSeed }: TaskAttempt): TaskResult {
+	const parsed = readCachedLesson(id);
+	const { lesson } = parsed;
+	const watch = checkedExpressions(parsed);
+	const taskStep = listTasks(id).find(({ key }) => key === task)?.step;
+	if (taskStep === undefined) throw new Error(`${id} has no task ${task}`);
+	const log: LessonAction[] = [{ kind: "next", to: taskStep }];
+	const deriveStep = (index: number): StepProgress =>
+		stepAt(simulator.run(deriveProgress({ lesson, seed, isAssigned: false }, foldLog(log)), watch), index);
+	const revealSolutions = (blocks: readonly BlockProgress[]): void =>
+		void log.push(...blocks.map(({ key }) => ({ kind: "reveal" as const, block: key })));
+	const blockIndex = deriveStep(taskStep).blocks.findIndex(({ key }) => key === task);
+	const deriveTaskProgress = (): BlockProgress => deriveStep(taskStep).blocks[blockIndex] as BlockProgress;
+	revealSolutions(deriveStep(taskStep).blocks.slice(0, blockIndex));
+	let wasStuck = false;
+	for (const input of inputs) {
+		const progress = deriveTaskProgress();
+		wasStuck ||= progress.deadEnd !== null;
+		/**
+		 * Blocks that take commands have `clock` (the attempt's simulation time) and `before` (the state of the run at the
+		 * start of the block). For other blocks, the input is submitted as an answer.
+		 */
+		if (progress.clock === null || progress.before === null) {
+			log.push({ kind: "answer", block: task, chosen: [], text: input });
+			continue;
+		}
+		const commandLines = input === "wait" ? [] : input.split(/;\s*/);
+		for (const line of commandLines) {
+			const { ok, text } = simulator.answer({ query: { kind: "validate", setup: progress.before.setup, line }, watch });
+			if (!ok) throw new Error(text);
+		}
+		log.push(...buildCommandActions(progress, commandLines));
+	}
+	const progress = deriveTaskProgress();
+	const isSolved = progress.status === "done";
+	const findings: string[] = [];
+	for (let index = taskStep; isSolved && index < lesson.steps.length; index++) {
+		log.push({ kind: "next", to: index });
+		revealSolutions(deriveStep(index).blocks);
+		findings.push(
+			...simulator
+				.run(checkStep(parsed, deriveStep(index)), watch)
+				.map(({ line, message }) => `${id}:${line}: ${message}`),
+		);
+		if (lesson.steps[index]?.blocks.at(-1)?.kind === "run") break;
+	}
+	return { isSolved, progress, wasStuck, findings };
+}

@@ -1,0 +1,94 @@
+/**
+ * Searches for a way to solve a task from the middle of an attempt. It replays moves and reads only whether the goal is
+ * reached, so it is independent of the rules that report dead ends.
+ */
+
+import { parseDelayedCommand } from "../../../src/application/lesson/delay.ts";
+import { conditionParts } from "../../../src/application/lesson/expressions.ts";
+import type { BlockOf } from "../../../src/application/lesson/lesson.ts";
+import type { Move } from "../../../src/application/lesson/lesson-work.ts";
+import type { RunPoint } from "../../../src/application/lesson/simulation.ts";
+import { replayTask, scriptToMoves, type TaskAttempt } from "../../../src/application/lesson/tasks.ts";
+import { createPlanCache } from "../../../src/main/run/lesson-catalog.ts";
+import { LessonSimulator } from "../../../src/main/run/lesson-simulator.ts";
+import type { Inputs } from "./task-cases/task-case.ts";
+import { taskCases } from "./task-cases.ts";
+
+const simulator = new LessonSimulator(createPlanCache());
+const peersMax = 4;
+const repairVerbs = new Map([
+	["crash", "restart"],
+	["pause", "resume"],
+]);
+
+export interface OpenAttempt {
+	readonly lesson: string;
+	readonly key: string;
+	/** Including its solution. */
+	readonly block: BlockOf<"wait" | "task">;
+	readonly start: RunPoint;
+	readonly moves: readonly Move[];
+}
+
+const replay = ({ block, start }: OpenAttempt, moves: readonly Move[]): TaskAttempt =>
+	simulator.run(replayTask(block, start, moves), conditionParts(block.condition));
+
+/** Appends inputs in the notation of the task cases. */
+function withInputs(attempt: OpenAttempt, earlierMoves: readonly Move[], inputs: Inputs): readonly Move[] {
+	const moves = [...earlierMoves];
+	for (const input of inputs) {
+		const { elapsedUs, turnUs, waitUs } = replay(attempt, moves).clock;
+		const lines = input === "wait" ? [] : input.split(/;\s*/);
+		for (const line of lines) moves.push({ kind: "command", block: attempt.key, line, offsetUs: elapsedUs });
+		moves.push({ kind: "advance", block: attempt.key, durationUs: lines.length === 0 ? waitUs : turnUs });
+	}
+	return moves;
+}
+
+/** The lesson's solution, and the same for each peer of its first node, since a fault can move that node's role. */
+function scriptsOf({ block: { solution }, start }: OpenAttempt): readonly (readonly string[])[] {
+	const [node, group] = /\b([a-z]+-)\d+\b/.exec(solution[0] ?? "") ?? [];
+	if (node === undefined || group === undefined) return [solution];
+	const names = simulator.planOf(start.setup).nodes.map(({ name }) => name);
+	const peers = names.filter((name) => name !== node && name.startsWith(group)).slice(0, peersMax);
+	const swapped = (line: string, peer: string): string =>
+		line.replace(/\S+/g, (word) => (word === node ? peer : word === peer ? node : word));
+	return [solution, ...peers.map((peer) => solution.map((line) => swapped(line, peer)))];
+}
+
+/** Appends commands that may have delays, like a lesson's solution. */
+function withScript(attempt: OpenAttempt, moves: readonly Move[], lines: readonly string[]): readonly Move[] {
+	const { clock } = replay(attempt, moves);
+	const script = scriptToMoves(attempt.key, lines, clock).map((move) =>
+		move.kind === "command" ? { ...move, offsetUs: move.offsetUs + clock.elapsedUs } : move,
+	);
+	return [...moves, ...script];
+}
+
+/** The input that undoes the attempt's crashes and pauses. */
+function repairInputs({ moves }: OpenAttempt): Inputs {
+	const repairs = moves.flatMap((move) => {
+		const [verb = "", ...nodes] = move.kind === "command" ? parseDelayedCommand(move.line).command.split(" ") : [];
+		return repairVerbs.has(verb) ? [`${repairVerbs.get(verb)} ${nodes.join(" ")}`] : [];
+	});
+	return repairs.length === 0 ? [] : [repairs.join("; ")];
+}
+
+/**
+ * Tries every known solution of the task: directly, and after undoing the attempt's faults.
+ * @returns a description of the first that reaches the goal, or null
+ */
+export function findRecovery(attempt: OpenAttempt): string | null {
+	const repairs = repairInputs(attempt);
+	const knownSolutions = taskCases[attempt.lesson]?.[attempt.key]?.solutions ?? [];
+	for (const preparation of repairs.length === 0 ? [[]] : [[...repairs, "wait"], repairs, []]) {
+		const prepared = withInputs(attempt, attempt.moves, preparation);
+		for (const script of scriptsOf(attempt))
+			if (replay(attempt, withScript(attempt, prepared, script)).isReached)
+				return [...preparation, ...script].join(", ");
+		for (const solution of knownSolutions)
+			if (replay(attempt, withInputs(attempt, prepared, [...solution, "wait", "wait"])).isReached)
+				return [...preparation, ...solution].join(", ");
+	}
+	return null;
+}

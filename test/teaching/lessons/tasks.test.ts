@@ -1,0 +1,42 @@
+/** Every task has test cases, which tasks.slow.test.ts runs. test/simulator/labs/lessons.test.ts tries its own solution. */
+import { describe, expect, test } from "vitest";
+import { lessonIds } from "../../../src/main/run/lesson-catalog.ts";
+import { laptopCommand, waits } from "./task-cases/task-case.ts";
+import { taskCases } from "./task-cases.ts";
+import { attemptTask, listTasks } from "./task-driver.ts";
+
+test("every task of every built-in lesson has test cases", () => {
+	const tasks = lessonIds().flatMap((lesson) => listTasks(lesson).map(({ key }) => `${lesson} ${key}`));
+	const covered = Object.entries(taskCases).flatMap(([lesson, cases]) =>
+		Object.keys(cases).map((key) => `${lesson} ${key}`),
+	);
+	expect(covered.toSorted()).toEqual(tasks.toSorted());
+});
+
+describe("regressions", () => {
+	test.each([
+		{
+			lesson: "who-has-my-file",
+			task: "wait:2",
+			inputs: ["crash ireland-1", ...waits(4), laptopCommand("open budget.pdf"), laptopCommand("open budget.pdf")],
+		},
+		{ lesson: "load-balancer", task: "wait:1", inputs: ["crash web-1", ...waits(4), "crash web-2"] },
+		{ lesson: "raft", task: "wait:1", inputs: ["crash server-2", ...waits(5), "crash server-3"] },
+	])(
+		"$lesson: an earlier crash still counts towards the task after the student waits past the end of the lab's duration",
+		(attempt) => {
+			expect(attemptTask(attempt)).toMatchObject({ isSolved: true, findings: [] });
+		},
+	);
+
+	test("who-has-my-file: a mistyped file name does not count as an outage", () => {
+		expect(
+			attemptTask({ lesson: "who-has-my-file", task: "wait:2", inputs: [laptopCommand("open budgte.pdf")] }).isSolved,
+		).toBe(false);
+	});
+
+	test("commit: the first task is solved even if a participant restarts later than the coordinator", () => {
+		const inputs = ["crash participant-2", "restart coordinator", "wait", "restart participant-2"];
+		expect(attemptTask({ lesson: "commit", task: "wait:1", inputs })).toMatchObject({ isSolved: true, findings: [] });
+	});
+});

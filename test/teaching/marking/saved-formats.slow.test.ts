@@ -1,0 +1,42 @@
+/**
+ * Marking folders that earlier builds saved: format-2.zip by release 78f5550, and format-3.zip by the commit in
+ * docs/reference/versions.md. Both set the points of two answers, a total and an author. Format 3 also has a late
+ * penalty of 1 point a day, and an extension of 2 days for the student who is 3 days late.
+ */
+import { readFileSync } from "node:fs";
+import { unzipSync } from "fflate/browser";
+import { expect, test } from "vitest";
+import { correctKeyFile } from "../../../src/main/marking/key-file.ts";
+import { Course } from "./course.ts";
+
+function openSaved(format: number) {
+	const course = new Course();
+	for (const [path, content] of Object.entries(
+		unzipSync(readFileSync(new URL(`../../fixtures/marking/format-${format}.zip`, import.meta.url))),
+	))
+		course.write(path, content);
+	const key = course.file("quiz.key.json");
+	return { course, key, mark: () => course.mark({ key }) };
+}
+
+test.each([
+	[2, ["3", "3", "2"]],
+	[3, ["3", "3", "1"]],
+])(
+	"marks in format %s keep their points, and their overrides return for review after a correction",
+	async (format, points) => {
+		const { course, key, mark } = openSaved(format);
+		expect(course.columns(["points"])).toEqual(points);
+		expect(await mark()).not.toContain("LOOK");
+		expect(course.columns(["points"])).toEqual(points);
+		correctKeyFile(key, { question: "quiz/who", points: "5" });
+		expect(await mark()).toMatch(/LOOK Student 1.*Now it gives 0 of 5.*\nLOOK Student 2.*Now it has 0 of 7/);
+	},
+);
+
+test("points in format 2 return for review if a correction before the update made their answer right", async () => {
+	const { course, key, mark } = openSaved(2);
+	correctKeyFile(key, { question: "quiz/who", answer: "1" });
+	expect(await mark()).toContain("You gave 1 point for quiz/who, but Quorate marks it as right.");
+	expect(course.columns(["points"])[0]).toBe("3");
+});

@@ -1,0 +1,62 @@
+/** Tests how the code of programs is compacted in a log, and carried by a progress file. */
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { type LessonAction, logLimits } from "../../../src/application/lesson/action-log.ts";
+import { appendActions, type LogEntry, mergeEntries } from "../../../src/main/progress/log-entries.ts";
+import { Computer, computerWithAda } from "./fixtures.ts";
+
+const code = (text: string): LessonAction => ({ kind: "code", block: "counter", text });
+const writerId = (index: number): string => index.toString(16).padStart(16, "0");
+
+test("a progress file has version 3 only if it has code, and carries the code to another computer", () => {
+	const home = computerWithAda();
+	const school = new Computer();
+	const exportedVersion = (): unknown => JSON.parse(new TextDecoder().decode(home.transfer.exportFile("ada"))).version;
+	expect(exportedVersion()).toBe(2);
+	home.append("ada", [code("typed at home")]);
+	expect(exportedVersion()).toBe(3);
+	school.import(home.transfer.exportFile("ada"));
+	expect(school.log("ada").at(-1)).toEqual(code("typed at home"));
+});
+
+test("the log keeps the last text of the latest writers, however much they type and test", () => {
+	let entries: readonly LogEntry[] = [];
+	for (let edit = 0; edit < 300; edit++) {
+		const actions: LessonAction[] = [
+			code(String(edit)),
+			{ kind: "tested", block: "counter", digest: "", isPassed: false },
+		];
+		entries = appendActions(entries, actions, { writer: writerId(Math.floor(edit / 10)), nowMs: 0 });
+	}
+	expect(entries).toHaveLength(2 * logLimits.codeVersions);
+	expect(entries.flatMap(({ action }) => (action.kind === "code" ? [action.text] : [])).slice(-3)).toEqual([
+		"279",
+		"289",
+		"299",
+	]);
+});
+
+test("logs with code merge to the same result in any order", () => {
+	const action = fc.constantFrom<LessonAction>(
+		code("a"),
+		{ kind: "code", block: "counter", text: "b", isKept: true },
+		{ kind: "code", block: "other", text: "c" },
+	);
+	const history = fc.array(fc.record({ writer: fc.nat(14), action, copies: fc.nat(7) }), {
+		minLength: 20,
+		maxLength: 60,
+	});
+	const property = fc.property(history, (items) => {
+		const entries = items.map((item, atMs) => ({ atMs, writer: writerId(item.writer), action: item.action }));
+		const [a = [], b = [], c = []] = [1, 2, 4].map((bit) =>
+			mergeEntries(
+				[],
+				entries.filter((_, index) => ((items[index]?.copies ?? 0) & bit) !== 0),
+			),
+		);
+		const merged = mergeEntries(mergeEntries(a, b), c);
+		expect(mergeEntries(a, mergeEntries(c, b))).toEqual(merged);
+		expect(mergeEntries(merged, a)).toEqual(merged);
+	});
+	fc.assert(property, { seed: 1, numRuns: 100 });
+});

@@ -1,0 +1,68 @@
+/** Fixtures for the progress tests: temporary library folders and sample lesson actions. */
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { onTestFinished } from "vitest";
+import type { LearnerView } from "../../../src/application/contract/progress-calls.ts";
+import type { ActionLog, ActionOf } from "../../../src/application/lesson/action-log.ts";
+import { ProgressStore } from "../../../src/main/progress/progress-store.ts";
+import { ProgressTransfer } from "../../../src/main/progress/progress-transfer.ts";
+
+export const samplePath = (name: string): string => join(import.meta.dirname, "../../fixtures/progress/format-1", name);
+export const copySampleLibrary = (folder: string): void => cpSync(samplePath("library"), folder, { recursive: true });
+
+export const answer = (text: string, block = "why"): ActionOf<"answer"> => ({
+	kind: "answer",
+	block,
+	chosen: [],
+	text,
+});
+export const draft = (text: string, block = "why"): ActionOf<"draft"> => ({ kind: "draft", block, chosen: [], text });
+
+export function temporaryFolder(): string {
+	const folder = mkdtempSync(join(tmpdir(), "quorate-progress-"));
+	onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+	return folder;
+}
+
+let writerCount = 0;
+/** Returns a new writer id. A writer is one open lesson page that appends to a log. */
+export const newWriter = (): string => (++writerCount).toString(16).padStart(16, "0");
+
+/**
+ * Simulates one computer: a progress store in its own library folder, called directly instead of through a worker
+ * thread. All action logs belong to the lesson `commit`.
+ */
+export class Computer {
+	nowMs = 1_900_000_000_000;
+	readonly folder = temporaryFolder();
+	readonly databasePath = join(this.folder, ".progress.db");
+	readonly store = new ProgressStore(this.folder, () => this.nowMs);
+	readonly transfer = new ProgressTransfer(this.folder);
+
+	append(
+		learner: string,
+		actions: ActionLog,
+		{ writer = newWriter(), work = null }: { readonly writer?: string; readonly work?: string | null } = {},
+	): ActionLog {
+		return this.store.append({ learner, work, lesson: "commit", writer, actions }).log;
+	}
+
+	log(learner: string, work: string | null = null): ActionLog {
+		return this.store.read({ learner, work, lesson: "commit" }).log;
+	}
+
+	import(content: Uint8Array | string, current: string | null = null): LearnerView {
+		const path = join(this.folder, "upload");
+		writeFileSync(path, content);
+		return this.transfer.importFile({ path, name: "Ada.json", current });
+	}
+}
+
+/** Creates a computer with one learner, whose id is `ada` and whose log contains the answer "first". */
+export function computerWithAda(): Computer {
+	const computer = new Computer();
+	computer.store.create({ learner: "ada", people: ["Ada"] });
+	computer.append("ada", [answer("first")]);
+	return computer;
+}
