@@ -13,6 +13,7 @@
 import type { Anomaly } from "../shared/check/anomaly.ts";
 import type { CallHistory } from "../shared/check/call-history.ts";
 import type { PlainValue } from "../shared/codec.ts";
+import type { StopReason } from "../shared/events/recorded-texts.ts";
 import type { FactValue } from "../shared/fact.ts";
 import type { ServiceCategory } from "../shared/lab/service-categories.ts";
 import type { Setting } from "../shared/lab/settings.ts";
@@ -402,9 +403,10 @@ export interface ServiceDefinition {
 	/** Field names for displaying this service's positional message bodies. Only one service describes each message. */
 	readonly bodies?: MessageShapes;
 	/**
-	 * Matches the errors that the service throws to crash its node deliberately. These do not count as program errors.
+	 * The reason for which the service crashes its node deliberately, with the text of `formatStopReason`. Such a crash
+	 * is no program error, and neither is one for a disk error on any node.
 	 */
-	readonly stopsNode?: RegExp;
+	readonly stopsNode?: StopReason["code"];
 	/**
 	 * By request name: the error reply that the node sends instead of calling the handler, for the command
 	 * `fail requests`.

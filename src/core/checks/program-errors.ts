@@ -5,9 +5,9 @@
 import { type NodeFilter, programErrorsCheck } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
 import { decode } from "../../shared/codec.ts";
-import { diskStopCause } from "../../shared/events/disk-stop.ts";
 import { bodyOf, kindId, offsetOf, recordNodeWord } from "../../shared/events/event-record.ts";
 import { crashReasons } from "../../shared/events/event-schema.ts";
+import { parseStopReason } from "../../shared/events/recorded-texts.ts";
 import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
 import type { ServiceRegistry } from "../node-api.ts";
 import type { Matcher } from "./matcher.ts";
@@ -19,9 +19,12 @@ const exceptionReason = crashReasons.indexOf("exception");
 
 export function programErrorMatcher(nodes: NodeFilter, plan: Plan, services: ServiceRegistry): Matcher {
 	const mask = new NodeMask(nodes, plan.nodes.length);
-	const isIntentional = (node: number, errorText: string): boolean =>
-		diskStopCause(errorText) !== null ||
-		(plan.nodes[node]?.services ?? []).some(({ service }) => services.get(service)?.stopsNode?.test(errorText));
+	const isIntentional = (node: number, errorText: string): boolean => {
+		const code = parseStopReason(errorText)?.code;
+		if (code === undefined) return false;
+		if (code === "diskError" || code === "driveFailed") return true;
+		return (plan.nodes[node]?.services ?? []).some(({ service }) => services.get(service)?.stopsNode === code);
+	};
 	return {
 		kindId: kindId("nodeCrashed"),
 		matches(words, start) {

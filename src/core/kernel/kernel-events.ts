@@ -15,6 +15,7 @@ import {
 	type EventKind,
 	type eventSchema,
 } from "../../shared/events/event-schema.ts";
+import { formatRefusal } from "../../shared/events/recorded-texts.ts";
 import type { EventLog } from "../event-log.ts";
 import type { InFlightMessage } from "../network/in-flight-message.ts";
 import type { RestoredProperty } from "../network/network-command.ts";
@@ -52,7 +53,7 @@ export class KernelEvents implements NetworkLog {
 			"commandRefused",
 			{ atUs, node: -1 },
 			{ commandSequence: command.sequence, origin: commandOrigins.indexOf(command.origin) },
-			`${command.line}: ${reason}`,
+			formatRefusal({ line: command.line, reason }),
 		);
 	}
 

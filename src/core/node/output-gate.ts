@@ -12,6 +12,8 @@
  * @source Strom and Yemini, Optimistic Recovery in Distributed Systems (ACM TOCS 3, 1985), section 2: output is
  * committed when the state it depends on can be recovered
  */
+
+import { formatStopReason } from "../../shared/events/recorded-texts.ts";
 import type { DiskResult, Drive, PlainValue, Task } from "../node-api.ts";
 import type { RunningDrive } from "./drive.ts";
 import type { TaskRunner } from "./tasks.ts";
@@ -131,7 +133,7 @@ class TrackedDrive implements Drive {
 	/** The gate's own sync. Crashes the node on failure, because held output could never be released. */
 	syncOrCrash(): void {
 		this.#sync(() => {
-			throw new Error("the drive has failed, and what the node has yet to say depends on it");
+			throw new Error(formatStopReason({ code: "driveFailed" }));
 		});
 	}
 

@@ -11,7 +11,7 @@
  * Must not know: how servers work, or that nodes crash. It sees only answers and timeouts.
  */
 import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
-import { formatDurationUs } from "../../shared/units.ts";
+import { formatLogEntry, type LogEntry } from "../../shared/events/recorded-texts.ts";
 import { mixHash, textHash } from "../common/hash.ts";
 import {
 	type HttpRequest,
@@ -170,6 +170,10 @@ class Balancer {
 		this.#ctx.reply(message, { status: 503, retryAfterUs } satisfies HttpResponse);
 	}
 
+	#log(entry: LogEntry, level: "info" | "warn" = "info"): void {
+		this.#ctx.log(formatLogEntry(entry), level);
+	}
+
 	#healthChanged(backend: Backend, before: HealthState): void {
 		this.#changePool(backend, () => (backend.isUp ? this.#restore(backend, before) : this.#takeOut(backend)));
 	}
@@ -177,9 +181,10 @@ class Balancer {
 	#drainingChanged(backend: Backend, isDraining: boolean): void {
 		backend.drain = isDraining ? "draining" : "off";
 		this.#changePool(backend, () => {
-			if (isDraining) this.#ctx.log(`${backend.name} is draining: ${backend.outstanding} outstanding`);
+			if (isDraining) this.#log({ code: "serverDraining", server: backend.name, outstanding: backend.outstanding });
 			// A server that is down returns when it has passed its health checks.
-			else if (backend.isUp) this.#ctx.log(`${backend.name} is no longer draining${this.#beginSlowStart(backend)}`);
+			else if (backend.isUp)
+				this.#log({ code: "serverUndrained", server: backend.name, slowStartUs: this.#beginSlowStart(backend) });
 			this.#noteIfDrained(backend);
 			this.#dispatcher.release();
 		});
@@ -188,7 +193,7 @@ class Balancer {
 	#noteIfDrained(backend: Backend): void {
 		if (backend.drain !== "draining" || backend.outstanding > 0) return;
 		backend.drain = "drained";
-		this.#ctx.log(`${backend.name} is drained`);
+		this.#log({ code: "serverDrained", server: backend.name });
 	}
 
 	/** Decides on panic after the state of a server has changed, and then reacts to the change. */
@@ -203,24 +208,24 @@ class Balancer {
 		for (const each of this.#backends) each.ignoresHealth = isPanicking;
 		react();
 		if (isPanicking === wasPanicking) return;
-		const consequence = isPanicking ? "panic: requests go to all servers" : "panic is over";
-		this.#ctx.log(`${notDown} of ${pool.length} servers are up; ${consequence}`, isPanicking ? "warn" : "info");
+		const code = isPanicking ? "panicBegan" : "panicEnded";
+		this.#log({ code, upCount: notDown, serverCount: pool.length }, isPanicking ? "warn" : "info");
 	}
 
 	#restore(backend: Backend, before: HealthState): void {
 		if (backend.drain !== "off") return;
-		const slowStart = before === "down" ? this.#beginSlowStart(backend) : "";
-		this.#ctx.log(`${backend.name} is up${slowStart === "" ? "" : ` again${slowStart}`}`);
+		const slowStartUs = before === "down" ? this.#beginSlowStart(backend) : 0;
+		this.#log({ code: "serverUp", server: backend.name, slowStartUs });
 		this.#dispatcher.release();
 	}
 
-	/** @returns the end of the log line; empty if there is no slow start */
-	#beginSlowStart(backend: Backend): string {
+	/** @returns its duration; 0 if there is no slow start */
+	#beginSlowStart(backend: Backend): number {
 		const { slowStartUs } = this.#config;
-		if (slowStartUs === 0) return "";
+		if (slowStartUs === 0) return 0;
 		backend.beginSlowStart(this.#ctx.monoUs());
 		this.#ctx.spawn(this.#warmUp(backend));
-		return `; slow start over ${formatDurationUs(slowStartUs)}`;
+		return slowStartUs;
 	}
 
 	*#warmUp(backend: Backend): Task {
@@ -235,7 +240,7 @@ class Balancer {
 	 */
 	#takeOut(backend: Backend): void {
 		backend.tally.wentDown++;
-		this.#ctx.log(`${backend.name} is down: ${this.#config.healthRule.failures} health checks in a row failed`, "warn");
+		this.#log({ code: "serverDown", server: backend.name, failures: this.#config.healthRule.failures }, "warn");
 		if (!backend.isUsable) backend.tries.abandonAll();
 		if (this.#dispatcher.waiting > 0) this.#dispatcher.release();
 	}

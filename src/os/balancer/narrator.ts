@@ -2,6 +2,8 @@
  * Tells which servers a balancer uses, and when it panics or refuses requests. It publishes no facts, so this reads its
  * log lines. Pure.
  */
+
+import type { LogEntry } from "../../shared/events/recorded-texts.ts";
 import type { Narration, Narrator, Source } from "../../shared/overview/narration.ts";
 import { who } from "../../shared/overview/turning-point.ts";
 import { counted } from "../../shared/overview/turning-point-text.ts";
@@ -9,7 +11,6 @@ import { formatThousands, usPerSecond } from "../../shared/units.ts";
 import { refusedMeasure } from "./balancer.ts";
 
 const service = "balancer";
-const returnPattern = /^(\S+) is (?:up|up again|no longer draining)(; slow start.*)?$/;
 const togetherUs = usPerSecond / 2;
 
 /** What a balancer has decided since its start. */
@@ -33,7 +34,32 @@ class BalancerNarration {
 		this.#decisions.delete(node);
 	}
 
-	onDown(name: string, failures: string, source: Source): void {
+	onLogEntry(entry: LogEntry, source: Source): void {
+		switch (entry.code) {
+			case "serverDown":
+				this.#onDown(entry.server, entry.failures, source);
+				break;
+			case "serverUp":
+			case "serverUndrained":
+				this.#onUp(entry.server, entry.slowStartUs > 0, source);
+				break;
+			case "serverDraining":
+				this.#onDraining(entry.server, entry.outstanding, source);
+				break;
+			case "serverDrained":
+				this.#onDrained(entry.server, source);
+				break;
+			case "panicBegan":
+			case "panicEnded":
+				this.#onPanic(entry.code === "panicBegan", `${entry.upCount} of ${entry.serverCount}`, source);
+				break;
+			default:
+				// Another service on the same node logged it.
+				break;
+		}
+	}
+
+	#onDown(name: string, failures: number, source: Source): void {
 		const decisions = this.#decisionsOf(source);
 		const server = this.#run.nodeOf(name);
 		const wasUsed = decisions.servers.get(server) === "up";
@@ -49,7 +75,7 @@ class BalancerNarration {
 					tone: "progress",
 					importance: "major",
 					text: `${this.#nameOf(source)} ${hasStopped ? `stopped using ${who}` : `considered ${who} down`}`,
-					detail: failures === "1" ? ", after a failed health check" : `, after ${failures} failed health checks`,
+					detail: failures === 1 ? ", after a failed health check" : `, after ${failures} failed health checks`,
 					label: `${who} ${hasStopped ? "taken out" : "considered down"}`,
 					subject: name,
 					nodes: [source.node, server],
@@ -60,7 +86,7 @@ class BalancerNarration {
 		});
 	}
 
-	onDraining(name: string, outstanding: number, source: Source): void {
+	#onDraining(name: string, outstanding: number, source: Source): void {
 		const server = this.#run.nodeOf(name);
 		this.#decisionsOf(source).servers.set(server, "draining");
 		this.#run.tell({
@@ -75,7 +101,7 @@ class BalancerNarration {
 		});
 	}
 
-	onDrained(name: string, source: Source): void {
+	#onDrained(name: string, source: Source): void {
 		this.#run.tell({
 			topic: "drained servers",
 			tone: "progress",
@@ -88,7 +114,7 @@ class BalancerNarration {
 		});
 	}
 
-	onUp(name: string, hasSlowStart: boolean, source: Source): void {
+	#onUp(name: string, hasSlowStart: boolean, source: Source): void {
 		const { servers, isPanicking } = this.#decisionsOf(source);
 		const server = this.#run.nodeOf(name);
 		const before = servers.get(server) ?? "up";
@@ -106,7 +132,7 @@ class BalancerNarration {
 		});
 	}
 
-	onPanic(isPanicking: boolean, share: string, source: Source): void {
+	#onPanic(isPanicking: boolean, share: string, source: Source): void {
 		this.#decisionsOf(source).isPanicking = isPanicking;
 		this.#run.tell({
 			topic: "changes of panic mode",
@@ -145,19 +171,7 @@ export const balancerNarrator: Narrator = {
 	services: [service],
 	start(run) {
 		const narration = new BalancerNarration(run);
-		run.onLog(service, /^(\S+) is down: (\d+) health checks/, ({ groups: [name = "", failures = ""] }, source) =>
-			narration.onDown(name, failures, source),
-		);
-		run.onLog(service, returnPattern, ({ groups: [name = "", slowStart] }, source) =>
-			narration.onUp(name, slowStart !== "", source),
-		);
-		run.onLog(service, /^(\S+) is draining: (\d+)/, ({ groups: [name = "", outstanding] }, source) =>
-			narration.onDraining(name, Number(outstanding), source),
-		);
-		run.onLog(service, /^(\S+) is drained$/, ({ groups: [name = ""] }, source) => narration.onDrained(name, source));
-		run.onLog(service, /^(\d+ of \d+) servers are up; panic(:)?/, ({ groups: [share = "", colon] }, source) =>
-			narration.onPanic(colon !== "", share, source),
-		);
+		run.onLogEntry(service, (entry, source) => narration.onLogEntry(entry, source));
 		run.onMeasured(refusedMeasure, (count, source) => narration.onRefused(count, source));
 		run.onEvent("nodeCrashed", (_event, source) => narration.onCrash(source));
 	},

@@ -15,6 +15,7 @@ import type {
 	Task,
 } from "../../core/node-api.ts";
 import { required } from "../../shared/errors.ts";
+import { formatPost, parsePost } from "../../shared/events/recorded-texts.ts";
 import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
@@ -33,7 +34,6 @@ export const heldBackMeasure = "broadcast.heldBack";
 /** All members start at the same time; none sends before all can receive. */
 const startUs = 10_000;
 const textMax = 1_000;
-const answerPrefix = "re: ";
 const recentTextsMax = 20;
 
 class BroadcastMember {
@@ -61,7 +61,7 @@ class BroadcastMember {
 		yield* ctx.sleep(startUs, startTimer);
 		for (let count = 1; count <= this.#config.posts; count++) {
 			yield* ctx.sleep(ctx.random.exponential(this.#config.periodUs), periodTimer);
-			this.#post(`${ctx.self.name} asks ${count}`);
+			this.#post(formatPost({ isAnswer: false, topic: ctx.self.name, ordinal: String(count) }));
 		}
 	}
 
@@ -97,8 +97,9 @@ class BroadcastMember {
 		const number = numberOf(broadcast);
 		this.#ctx.fact(messageDelivered, { key: keyOf(sender, number), sender, number });
 		this.#recordDelivery(broadcast.text);
-		const isQuestion = !broadcast.text.startsWith(answerPrefix);
-		if (isQuestion && this.#ctx.random.chance(this.#config.answerRatio)) this.#post(`${answerPrefix}${broadcast.text}`);
+		const post = parsePost(broadcast.text);
+		if (!post.isAnswer && this.#ctx.random.chance(this.#config.answerRatio))
+			this.#post(formatPost({ ...post, isAnswer: true }));
 	}
 
 	#recordDelivery(text: string): void {

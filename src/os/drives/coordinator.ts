@@ -7,6 +7,7 @@
  * record of who has what, asks at startup, and copies first what is nearest to its loss
  */
 import type { Drive, Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import { formatStopReason } from "../../shared/events/recorded-texts.ts";
 import { type CoordinatorConfig, coordinatorSettings, readCoordinatorConfig } from "./config.ts";
 import { type CoordinatorState, createState, type StoredState } from "./coordinator-state.ts";
 import { stateSampled, stripesFound, stripesLost, stripesPlaced } from "./fact-names.ts";
@@ -52,7 +53,8 @@ class Coordinator {
 			stripes: state.tracker.map.stripes,
 		});
 		// After a restart it would place the units again, elsewhere.
-		if (!written.ok && written.error === "full") throw new Error(`${statePath}: full`);
+		if (!written.ok && written.error === "full")
+			throw new Error(formatStopReason({ code: "diskError", subject: statePath, error: "full" }));
 		yield* drive.sync();
 		this.#cluster = new Cluster(this.#ctx, this.#config, state);
 		this.#cluster.begin();

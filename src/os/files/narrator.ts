@@ -70,7 +70,8 @@ export const filesNarrator: Narrator = {
 	start(run) {
 		narrateFileHealth(run);
 		let steward = -1;
-		run.onLog(stewardServiceName, /^this steward is now active/, (_line, { node }) => {
+		run.onLogEntry(stewardServiceName, ({ code }, { node }) => {
+			if (code !== "stewardActive") return;
 			if (steward >= 0 && steward !== node) {
 				const cause = run.faults.on(steward, "down", "paused");
 				run.tell({
@@ -83,14 +84,15 @@ export const filesNarrator: Narrator = {
 			}
 			steward = node;
 		});
-		run.onLog(blocksServiceName, /: its data was corrupted$/, () =>
+		run.onLogEntry(blocksServiceName, (entry) => {
+			if (entry.code !== "replicaLost" || entry.cause !== "corrupt") return;
 			run.tell({
 				topic: "corrupted replicas",
 				tone: "problem",
 				text: `${who} found a corrupted replica by its checksum`,
 				label: "corrupted replica",
-			}),
-		);
+			});
+		});
 		// The shell tells the outcome of its own commands.
 		if (run.nodesOf("files-user").length > 0)
 			narrateRequests(run, { spans: ["files.save", "files.open"], noun: ["file request", "file requests"] });

@@ -105,15 +105,16 @@ export const pairNarrator: Narrator = {
 			if (!isOk) narration.onTakeoverFailed(source);
 		});
 		run.onFact(recordWritten, (record, source) => narration.onOverwritten(record, source));
-		run.onLog(pairService, /^\S+ is now on standby: (.*)$/, ({ groups: [reason] }) =>
+		run.onLogEntry(pairService, (entry) => {
+			if (entry.code !== "steppedDown") return;
 			run.tell({
 				topic: "returns to standby",
 				tone: "progress",
 				text: `${who} went on standby`,
 				commonText: "a server went on standby",
-				detail: `: ${reason}`,
-			}),
-		);
+				detail: `: ${entry.reason}`,
+			});
+		});
 		run.onFact(writeRefused, ({ by, token, newest }, { node }) =>
 			run.tell({
 				topic: "fenced writes",

@@ -12,7 +12,7 @@
  * be cut.
  */
 import type { Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
-import { powerCutError, powerCutPattern } from "../../shared/events/power-cut.ts";
+import { formatStopReason } from "../../shared/events/recorded-texts.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import {
@@ -90,7 +90,7 @@ export const powerSupplyDefinition: ServiceDefinition = {
 	category: "failover",
 	keywords: ["STONITH", "fencing"],
 	summary: "The power supply of a server. The server crashes when its BMC switches it off.",
-	stopsNode: powerCutPattern,
+	stopsNode: "powerCut",
 	names: [powerOffMessage],
 	settings: [],
 	configure(config: PlainValue): null {
@@ -103,7 +103,7 @@ export const powerSupplyDefinition: ServiceDefinition = {
 			on: {
 				[powerOffMessage](message: Message): void {
 					// Only its own BMC can switch it off. An uncaught exception ends the node with all its services.
-					if (message.from === bmc) throw powerCutError(bmc);
+					if (message.from === bmc) throw new Error(formatStopReason({ code: "powerCut", controller: bmc }));
 				},
 			},
 			inspect: () => ({ power: "on", board: bmc ?? "none" }),

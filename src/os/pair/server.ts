@@ -4,6 +4,7 @@
  * orders of customers and writes them to the database. It stores the number of the next order in memory.
  */
 import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import { formatLogEntry } from "../../shared/events/recorded-texts.ts";
 import { type PairConfig, pairSettings, readPairConfig } from "./config.ts";
 import {
 	databaseService,
@@ -150,7 +151,7 @@ class Server {
 		if (this.#role !== "active") return;
 		this.#role = "standby";
 		this.#guard.release();
-		this.#ctx.log(`${this.#ctx.self.name} is now on standby: ${reason}`);
+		this.#ctx.log(formatLogEntry({ code: "steppedDown", server: this.#ctx.self.name, reason }));
 		this.#publishRole();
 		this.#resetSilenceTimer();
 	}

@@ -6,7 +6,7 @@
  * process would have done with other input, so the node stops and says so.
  */
 import type { Message, NodeContext, PlainValue, Service, ServiceDefinition } from "../../core/node-api.ts";
-import { playbackStopPattern, playbackStopText } from "../../shared/events/playback-stop.ts";
+import { formatStopReason, type PlaybackStop } from "../../shared/events/recorded-texts.ts";
 import { isConfigMap } from "../../shared/lab/settings.ts";
 import { programMessageName } from "../../shared/program/message.ts";
 import {
@@ -53,14 +53,17 @@ function readConfig(given: PlainValue): ProcessConfig {
 	return { boots };
 }
 
+function stopPlayback(ctx: NodeContext, cause: PlaybackStop): never {
+	return ctx.crash(formatStopReason({ code: "playbackStopped", cause }));
+}
+
 function playBack(ctx: NodeContext, { batches, endLocalUs }: ProcessBoot): Service {
 	let inputHash = 0;
 	let played = 0;
 	const waitForNext = (): void => alarm.set((batches[played]?.[0] ?? endLocalUs) - ctx.monoUs());
 	const alarm = ctx.alarm(outputTimerName, () => {
-		const [, recordedHash, outputs] = batches[played++] ?? ctx.crash(playbackStopText("The recording ends here."));
-		if (recordedHash !== inputHash)
-			ctx.crash(playbackStopText("The recording does not apply, because the node received other messages."));
+		const [, recordedHash, outputs] = batches[played++] ?? stopPlayback(ctx, "ended");
+		if (recordedHash !== inputHash) stopPlayback(ctx, "otherMessages");
 		applyOutputs(ctx, outputs);
 		waitForNext();
 	});
@@ -81,10 +84,10 @@ export const processDefinition: ServiceDefinition = {
 	category: "internal",
 	summary: "Plays back the output of a real process that quorate test --bin recorded.",
 	names: [programMessageName, outputTimerName],
-	stopsNode: playbackStopPattern,
+	stopsNode: "playbackStopped",
 	configure: readConfig,
 	start(ctx, { boots }: ProcessConfig): Service {
 		const boot = boots.find(({ incarnation }) => incarnation === ctx.incarnation);
-		return playBack(ctx, boot ?? ctx.crash(playbackStopText("The recording does not include this start.")));
+		return playBack(ctx, boot ?? stopPlayback(ctx, "otherStart"));
 	},
 };

@@ -11,15 +11,16 @@ import { judgeFailedFact, judgePassedFact } from "./fact-names.ts";
 export const programNarrator: Narrator = {
 	services: [programService],
 	start(run) {
-		run.onLog(programService, /^(.*)/, ({ groups: [line = ""], isError }) => {
+		run.onLog(programService, ({ text, isError }) => {
 			if (!isError) return;
+			const [firstLine = ""] = /^.*/.exec(text) ?? [];
 			run.tell({
 				topic: "logged errors",
 				tone: "problem",
 				importance: "minor",
 				text: `${who} logged an error`,
 				commonText: "a program logged an error",
-				detail: `: ${quoted(line)}`,
+				detail: `: ${quoted(firstLine)}`,
 			});
 		});
 		const topic = "verdicts";

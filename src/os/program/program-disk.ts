@@ -1,5 +1,6 @@
 /** A program's disk: one file for each key on the node's first drive. Values are JSON texts. */
 import type { DiskResult, Drive, NodeContext, Task } from "../../core/node-api.ts";
+import { formatStopReason } from "../../shared/events/recorded-texts.ts";
 import { programPathPrefix } from "../../shared/program/disk-path.ts";
 import { type Backlog, itemBytesWith } from "./backlog.ts";
 import { type GuestPort, timerName } from "./guest-port.ts";
@@ -73,9 +74,11 @@ export class ProgramDisk {
 		this.countKeys();
 		this.#backlog.add("diskOperations", pendingBytes);
 		const result = yield* perform(this.#ctx, drive, effect);
-		// Like the built-in services, stop the node when its disk is full or broken. This form of text does not count as a
-		// program error.
-		if (!result.ok) throw new Error(`program: disk.${kind} failed: ${result.error}`);
+		// Like the built-in services, stop the node when its disk is full or broken. This is no program error.
+		if (!result.ok)
+			throw new Error(
+				formatStopReason({ code: "diskError", subject: `program: disk.${kind} failed`, error: result.error }),
+			);
 		this.#backlog.remove("diskOperations", pendingBytes);
 		guest.cause = cause;
 		this.countKeys();

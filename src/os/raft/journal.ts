@@ -10,6 +10,7 @@
  * @source thesis 3.8 (what is persisted, and when)
  */
 import type { DiskResult, Drive, PlainValue, Task } from "../../core/node-api.ts";
+import { formatStopReason } from "../../shared/events/recorded-texts.ts";
 import type { Entry, HardState, Ready, Snapshot, StoredState } from "./types.ts";
 
 const folder = "raft/";
@@ -25,8 +26,9 @@ type JournalRecord = {
 
 /** A server that cannot store its state must stop: the error crashes its node (thesis 3.8). */
 function valueOrStop<Value>(result: DiskResult<Value>, operation: string): Value {
-	if (!result.ok) throw new Error(`raft cannot ${operation} its journal: ${result.error}`);
-	return result.value;
+	if (result.ok) return result.value;
+	const subject = `raft cannot ${operation} its journal`;
+	throw new Error(formatStopReason({ code: "diskError", subject, error: result.error }));
 }
 
 export class Journal {

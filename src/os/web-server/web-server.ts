@@ -19,6 +19,7 @@ import type {
 	Signal,
 	Task,
 } from "../../core/node-api.ts";
+import { formatDrainAnswer } from "../../shared/events/recorded-texts.ts";
 import { Fifo } from "../common/fifo.ts";
 import {
 	type HealthReport,
@@ -108,7 +109,7 @@ class WebServer {
 		if (command !== "drain" && command !== "undrain") return "unknown command; use drain or undrain";
 		if (others.length > 0) return `${command} takes no argument; it applies to the server that you ask`;
 		this.#isDraining = command === "drain";
-		return this.#isDraining ? "draining from the next health check on" : "not draining";
+		return formatDrainAnswer(this.#isDraining ? "draining" : "serving");
 	}
 
 	#answer(message: Message<HttpRequest>, response: HttpResponse): void {

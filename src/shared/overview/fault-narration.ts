@@ -5,6 +5,7 @@ import { ClockSteps } from "../events/clock-steps.ts";
 import type { DecodedEvent } from "../events/event-record.ts";
 import type { EventKind } from "../events/event-schema.ts";
 import { decodeOrNull, oneLine } from "../events/preview.ts";
+import { parseRefusal } from "../events/recorded-texts.ts";
 import { planIndexOf } from "../plan/plan-index.ts";
 import type { Narration, Source, Telling } from "./narration.ts";
 import { RecentMap } from "./recent-map.ts";
@@ -73,8 +74,7 @@ function narrateFaultEvents(run: Narration): void {
 
 function narrateCommands(run: Narration): void {
 	run.onEvent("commandRefused", (event) => {
-		const [, line = "", reason = ""] =
-			/^((?:[^":]|"(?:[^"\\]|\\.)*")*): (.*)$/s.exec(bodyText(event).slice(0, 1_000)) ?? [];
+		const { line = "", reason = "" } = parseRefusal(bodyText(event).slice(0, 1_000)) ?? {};
 		run.tell({
 			topic: "commands without effect",
 			tone: "progress",

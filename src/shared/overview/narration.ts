@@ -5,6 +5,7 @@
 import type { PlainValue } from "../codec.ts";
 import type { DecodedEvent } from "../events/event-record.ts";
 import type { EventKind } from "../events/event-schema.ts";
+import type { LogEntry } from "../events/recorded-texts.ts";
 import type { ValidatedFactName } from "../fact.ts";
 import type { Plan } from "../plan/plan.ts";
 import type { FaultCauses } from "./fault-causes.ts";
@@ -36,8 +37,8 @@ export interface SentMessage {
 }
 
 export interface LogLine {
-	/** The groups of the pattern; empty for one that did not match. */
-	readonly groups: readonly string[];
+	/** A long line is cut. */
+	readonly text: string;
 	readonly isError: boolean;
 }
 
@@ -85,8 +86,10 @@ export interface Narration {
 	onSpan(name: string, handle: (span: FinishedSpan, source: Source) => void): void;
 	onMeasured(name: string, handle: (value: number, source: Source) => void): void;
 	onSent(name: string, handle: (message: SentMessage, source: Source) => void): void;
-	/** The lines that the nodes of a service log, if they match. */
-	onLog(service: string, pattern: RegExp, handle: (line: LogLine, source: Source) => void): void;
+	/** The lines that the nodes of a service log, for quoting. */
+	onLog(service: string, handle: (line: LogLine, source: Source) => void): void;
+	/** Those of the lines that `formatLogEntry` wrote, including the entries of other services on these nodes. */
+	onLogEntry(service: string, handle: (entry: LogEntry, source: Source) => void): void;
 	/** Decodes every event of the kind, so use it for rare kinds only. */
 	onEvent(kind: EventKind, handle: (event: DecodedEvent, source: Source) => void): void;
 	/** @returns this turning point as the cause of later ones */

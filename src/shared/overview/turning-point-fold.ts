@@ -15,6 +15,7 @@ import {
 } from "../events/event-record.ts";
 import { type EventKind, logLevels, spanStatuses } from "../events/event-schema.ts";
 import { decodeOrNull } from "../events/preview.ts";
+import { parseLogEntry } from "../events/recorded-texts.ts";
 import { isMalformedFact } from "../fact.ts";
 import type { Plan } from "../plan/plan.ts";
 import { planIndexOf } from "../plan/plan-index.ts";
@@ -133,6 +134,14 @@ export class TurningPointFold {
 		const plan = this.#plan;
 		const nodesOf = (wanted: string): readonly number[] =>
 			plan.nodes.flatMap(({ services }, node) => (services.some(({ service }) => service === wanted) ? [node] : []));
+		const onLog: Narration["onLog"] = (service, handle) => {
+			const handler: Handler = (words, start, source) => {
+				const line = decodeOrNull(bodyOf(words, start));
+				const isError = logLevels[words[start + logLevelOffset] as number] === "error";
+				if (typeof line === "string") handle({ text: line.slice(0, logLineCharsMax), isError }, source);
+			};
+			for (const value of nodesOf(service)) this.#subscribe("logLine", { offset: recordNodeWord, value }, handler);
+		};
 		return {
 			plan,
 			faults: this.#faults,
@@ -159,16 +168,12 @@ export class TurningPointFold {
 				this.#subscribeByName("messageSent", name, (words, start, source) =>
 					handle({ to: words[start + sentToOffset] as number, body: () => decodeOrNull(bodyOf(words, start)) }, source),
 				),
-			onLog: (service, pattern, handle) => {
-				const handler: Handler = (words, start, source) => {
-					const line = decodeOrNull(bodyOf(words, start));
-					const match = typeof line === "string" ? pattern.exec(line.slice(0, logLineCharsMax)) : null;
-					if (match === null) return;
-					const groups = match.slice(1).map((group) => group ?? "");
-					handle({ groups, isError: logLevels[words[start + logLevelOffset] as number] === "error" }, source);
-				};
-				for (const value of nodesOf(service)) this.#subscribe("logLine", { offset: recordNodeWord, value }, handler);
-			},
+			onLog,
+			onLogEntry: (service, handle) =>
+				onLog(service, ({ text }, source) => {
+					const entry = parseLogEntry(text);
+					if (entry !== null) handle(entry, source);
+				}),
 			onEvent: (kind, handle) => {
 				this.#subscriptionOf(kind).all.push((words, start, source) => {
 					const event = decodeRecord(words, start);

@@ -4,13 +4,10 @@
  */
 import { bodyOf } from "../events/event-record.ts";
 import { decodeOrNull } from "../events/preview.ts";
+import { parseDrainAnswer, parseLogEntry } from "../events/recorded-texts.ts";
 import type { DrainState } from "../events/snapshot.ts";
 import type { Plan } from "../plan/plan.ts";
 import { planIndexOf } from "../plan/plan-index.ts";
-
-const drainAnswer = "draining from the next health check on";
-const undrainAnswer = "not draining";
-const serverLinePattern = /^(\S+) is (up|down|draining|drained|no longer draining)\b/;
 
 export class DrainStates {
 	readonly #plan: Plan;
@@ -39,21 +36,24 @@ export class DrainStates {
 
 	onAnswer(words: Int32Array, start: number, node: number): void {
 		if (!this.#runs(node, "web-server")) return;
-		const answer = decodeOrNull(bodyOf(words, start));
-		if (answer === drainAnswer) this.#draining.add(node);
-		else if (answer === undrainAnswer) this.#draining.delete(node);
+		const text = decodeOrNull(bodyOf(words, start));
+		const answer = typeof text === "string" ? parseDrainAnswer(text) : null;
+		if (answer === "draining") this.#draining.add(node);
+		else if (answer === "serving") this.#draining.delete(node);
 	}
 
 	onLogLine(words: Int32Array, start: number, node: number): void {
 		if (!this.#runs(node, "balancer")) return;
 		const line = decodeOrNull(bodyOf(words, start));
-		const [, name = "", state] = (typeof line === "string" && serverLinePattern.exec(line)) || [];
-		const server = planIndexOf(this.#plan).vertexOf(name);
+		const entry = typeof line === "string" ? parseLogEntry(line) : null;
+		// A pair's server can share the balancer's node.
+		if (entry === null || !("server" in entry) || entry.code === "steppedDown") return;
+		const server = planIndexOf(this.#plan).vertexOf(entry.server);
 		if (server === undefined) return;
 		const balancers = this.#balancers.get(server);
 		// Failed health checks do not end draining.
-		if (state === "down" && balancers?.has(node) === true) return;
-		this.#balancers.set(server, new Map(balancers).set(node, state === "drained"));
+		if (entry.code === "serverDown" && balancers?.has(node) === true) return;
+		this.#balancers.set(server, new Map(balancers).set(node, entry.code === "serverDrained"));
 	}
 
 	/** A server forgets that it is draining, and a balancer has no requests left to wait for. */

@@ -4,6 +4,7 @@
  * error. After any other drive error the node stops (fail-stop). Pure; knows nothing about the content of records.
  */
 import type { DiskResult, Drive, NodeContext, PlainValue, Signal, Task } from "../../../core/node-api.ts";
+import { formatStopReason } from "../../../shared/events/recorded-texts.ts";
 
 /** Paths are sorted as text. */
 const digits = 8;
@@ -53,7 +54,8 @@ export class Journal {
 		for (let reads = 1; ; reads++) {
 			const stored = yield* this.#drive.records(path);
 			if (stored.ok) return stored.value;
-			if (stored.error !== "readError" || reads === readsMax) throw new Error(`${path}: ${stored.error}`);
+			if (stored.error !== "readError" || reads === readsMax)
+				throw new Error(formatStopReason({ code: "diskError", subject: path, error: stored.error }));
 		}
 	}
 
@@ -92,7 +94,8 @@ export class Journal {
 
 	*#appendOrStop(record: PlainValue): Task {
 		const written = yield* this.#drive.append(this.#path, record);
-		if (!written.ok) throw new Error(`${this.#path}: ${written.error}`);
+		if (!written.ok)
+			throw new Error(formatStopReason({ code: "diskError", subject: this.#path, error: written.error }));
 	}
 
 	/**
@@ -108,7 +111,8 @@ export class Journal {
 	}
 
 	#succeeded(result: DiskResult): boolean {
-		if (!result.ok && result.error !== "full") throw new Error(`${this.#path}: ${result.error}`);
+		if (!result.ok && result.error !== "full")
+			throw new Error(formatStopReason({ code: "diskError", subject: this.#path, error: result.error }));
 		return result.ok;
 	}
 

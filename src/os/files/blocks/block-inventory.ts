@@ -7,20 +7,13 @@
 
 import type { NodeContext, Task } from "../../../core/node-api.ts";
 import { required } from "../../../shared/errors.ts";
+import { formatLogEntry, type ReplicaLoss, replicaLossTexts } from "../../../shared/events/recorded-texts.ts";
 import { copiesFound, copyHeld } from "../fact-names.ts";
 import { overheadBytes } from "../placement.ts";
 import type { Report } from "../protocol.ts";
 import { BlockDrive, type PartRead, type StoredCopy } from "./block-drive.ts";
 
 const lossesMax = 100;
-const lossReasons = {
-	unwanted: "no longer needed",
-	missing: "no longer on the drive",
-	corrupt: "its data was corrupted",
-	emptied: "the drive was emptied or replaced",
-	dead: "the drive failed",
-} as const;
-type LossReason = keyof typeof lossReasons;
 
 export interface InventoryOptions {
 	readonly sync: boolean;
@@ -115,7 +108,10 @@ export class BlockInventory {
 	*read(copy: StoredCopy): Task<PartRead> {
 		const read = yield* this.driveOf(copy).read(copy, this.#options.checksums);
 		if (!read.ok && read.why !== "unreadable" && this.#copies.get(copy.part) === copy) {
-			this.#ctx.log(`${copy.part} on drive ${copy.drive}: ${lossReasons[read.why]}`, "warn");
+			this.#ctx.log(
+				formatLogEntry({ code: "replicaLost", part: copy.part, drive: copy.drive, cause: read.why }),
+				"warn",
+			);
 			this.#ctx.spawn(this.#discard(copy, read.why));
 		}
 		return read;
@@ -150,24 +146,24 @@ export class BlockInventory {
 	}
 
 	#lose(drive: BlockDrive, why: "dead" | "emptied"): void {
-		this.#ctx.log(`drive ${drive.index}: ${lossReasons[why]}`, "warn");
+		this.#ctx.log(`drive ${drive.index}: ${replicaLossTexts[why]}`, "warn");
 		if (why === "dead") this.#reportedDead.add(drive);
 		for (const copy of this.copies) if (copy.drive === drive.index) this.#release(copy, why);
 		this.isChanged = true;
 		this.#options.onLost(drive);
 	}
 
-	*#discard(copy: StoredCopy, why: LossReason): Task {
+	*#discard(copy: StoredCopy, why: ReplicaLoss): Task {
 		if (this.#copies.get(copy.part) !== copy) return;
 		this.#release(copy, why);
 		yield* this.driveOf(copy).remove(copy.part, copy.copy);
 	}
 
-	#release(copy: StoredCopy, why: LossReason): void {
+	#release(copy: StoredCopy, why: ReplicaLoss): void {
 		const wasHarmed = why === "emptied" || why === "dead" || !this.driveOf(copy).isKnown;
 		this.#copies.delete(copy.part);
-		this.#losses = [...this.#losses.slice(1 - lossesMax), [copy.part, copy.copy, lossReasons[why]]];
+		this.#losses = [...this.#losses.slice(1 - lossesMax), [copy.part, copy.copy, replicaLossTexts[why]]];
 		this.isChanged = true;
-		this.#ctx.fact(copyHeld, { key: copy.part, gone: true, copy: copy.copy, why: lossReasons[why], wasHarmed });
+		this.#ctx.fact(copyHeld, { key: copy.part, gone: true, copy: copy.copy, why: replicaLossTexts[why], wasHarmed });
 	}
 }

@@ -7,6 +7,7 @@
  * harmless
  */
 import type { NodeContext, Task } from "../../../core/node-api.ts";
+import { formatLogEntry } from "../../../shared/events/recorded-texts.ts";
 import type { StoreClient } from "../../store/client.ts";
 import type { Condition } from "../../store/contract.ts";
 import { keys, type LeaderRecord, plain } from "../records.ts";
@@ -99,7 +100,7 @@ export class LeaderLease {
 		});
 		if (!taken.ok || !taken.value.held) return false;
 		this.#lease = { term, version: taken.value.version };
-		this.#ctx.log(`this steward is now active, term ${term}`);
+		this.#ctx.log(formatLogEntry({ code: "stewardActive", term }));
 		return true;
 	}
 }

@@ -4,6 +4,7 @@ import type { ReactElement } from "react";
 import { ChatDrawing } from "./ChatDrawing.tsx";
 import { broadcastStrings as labels } from "./strings.ts";
 import "./broadcast.css";
+import { parsePost } from "../../../shared/events/recorded-texts.ts";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink } from "../parts/FactLink.tsx";
@@ -106,7 +107,8 @@ function Message({ delivery }: { readonly delivery: Delivery }): ReactElement {
 
 /** Abbreviates `node-2 asks 3` to `? node-2 #3`, and its reply to `↳ node-2 #3`. */
 function shortText({ text, isAnswer }: Pick<Delivery, "text" | "isAnswer">): string {
-	return `${isAnswer ? labels.answerMarker : labels.questionMarker} ${text.replace(/^re: /, "").replace(/ asks (\d+)$/, " #$1")}`;
+	const { topic, ordinal } = parsePost(text);
+	return `${isAnswer ? labels.answerMarker : labels.questionMarker} ${topic}${ordinal === "" ? "" : ` #${ordinal}`}`;
 }
 
 const legend: readonly LegendItem[] = [

@@ -1,5 +1,6 @@
 /** View model for broadcast: each member's delivery order and its causal-order violations. Pure. */
 import { messageDelivered, messagePosted } from "../../../os/broadcast/fact-names.ts";
+import { parsePost } from "../../../shared/events/recorded-texts.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { listMembers, type Member, selectFacts } from "../parts/members.ts";
 import type { ViewProps } from "../view.ts";
@@ -36,8 +37,6 @@ export interface BroadcastModel {
 	readonly expectedDeliveries: number;
 }
 
-const answerPrefix = "re: ";
-
 export function readBroadcast(props: ModelInput): BroadcastModel {
 	const members = listMembers(props, "broadcast");
 	const memberIndexByNode = new Map(members.map(({ node }, memberIndex) => [node, memberIndex]));
@@ -49,7 +48,7 @@ export function readBroadcast(props: ModelInput): BroadcastModel {
 		const post = posts.get(key);
 		const senderIndex = memberIndexByNode.get(post?.node ?? -1) ?? 0;
 		const text = post?.value.text ?? "";
-		return { sender: members[senderIndex]?.name ?? "", senderIndex, text, isAnswer: text.startsWith(answerPrefix) };
+		return { sender: members[senderIndex]?.name ?? "", senderIndex, text, isAnswer: parsePost(text).isAnswer };
 	};
 	const receivers = members.map((member): Receiver => {
 		const memberDeliveries = checked.filter(({ entry }) => entry.node === member.node);

@@ -1,7 +1,6 @@
 /** Commands that stop and start nodes. Pure. */
-import { diskStopCause } from "../../events/disk-stop.ts";
-import { playbackStopPattern } from "../../events/playback-stop.ts";
-import { powerCutPattern } from "../../events/power-cut.ts";
+
+import { parseStopReason, type StopReason } from "../../events/recorded-texts.ts";
 import { formatCount } from "../../units.ts";
 import { nodesGrammar } from "../command-targets.ts";
 import type { CommandDescriptor, NoArguments, Recount, RecountedEvent } from "../descriptor.ts";
@@ -53,40 +52,47 @@ const restart: CommandDescriptor<"nodes", NoArguments, "nodeRestarting" | "nodeB
 	},
 };
 
-const crashTexts: { readonly [reason: string]: string } = {
-	command: "crashed",
-	exception: "crashed because of a program error",
-	hung: "was stopped because its program did not respond",
-	outOfMemory: "was stopped because it used too much memory",
+/** The predicate for one node, and for several if it differs. */
+type CrashWording = readonly [one: string, many?: string];
+
+const crashWordings: { readonly [reason: string]: CrashWording } = {
+	exception: ["crashed because of a program error"],
+	hung: ["was stopped because its program did not respond", "were stopped because the program did not respond"],
+	outOfMemory: ["was stopped because it used too much memory", "were stopped because they used too much memory"],
 };
 
+function stopReasonOf(reason: string, errorText: string): StopReason | null {
+	return reason === "exception" ? parseStopReason(errorText) : null;
+}
+
+function crashWording(reason: string, stop: Exclude<StopReason, { code: "powerCut" }> | null): CrashWording {
+	if (stop === null) return crashWordings[reason] ?? ["crashed"];
+	if (stop.code === "playbackStopped")
+		return ["stopped because its output cannot be played back", "stopped because the output cannot be played back"];
+	if (stop.code === "diskError" && stop.error === "full")
+		return ["stopped because its disk is full", "stopped because the disk is full"];
+	return ["stopped because of a disk error"];
+}
+
 function crashText(reason: string, errorText: string): string {
-	const controller = reason === "exception" ? powerCutPattern.exec(errorText)?.[1] : undefined;
-	if (controller !== undefined) return `was switched off: power cut by ${controller}`;
-	const detail = errorText === "" ? "" : `: ${errorText}`;
-	if (reason === "exception" && playbackStopPattern.test(errorText))
-		return `stopped because its output cannot be played back${detail}`;
-	const diskCause = reason === "exception" ? diskStopCause(errorText) : null;
-	if (diskCause !== null)
-		return `${diskCause === "full" ? "stopped because its disk is full" : "stopped because of a disk error"}${detail}`;
-	return `${crashTexts[reason] ?? "crashed"}${detail}`;
+	const stop = stopReasonOf(reason, errorText);
+	if (stop?.code === "powerCut") return `was switched off: power cut by ${stop.controller}`;
+	const [predicate] = crashWording(reason, stop);
+	return errorText === "" ? predicate : `${predicate}: ${errorText}`;
 }
 
 function recountCrash({ subject, body, text, agree }: RecountedEvent): Recount {
 	const errorText = typeof body === "string" ? body : "";
-	const controller = text("reason") === "exception" ? powerCutPattern.exec(errorText)?.[1] : undefined;
-	if (controller !== undefined) {
-		const sentence = `${subject} ${agree("was", "were")} switched off by ${controller}`;
+	const stop = stopReasonOf(text("reason"), errorText);
+	if (stop?.code === "powerCut") {
+		const sentence = `${subject} ${agree("was", "were")} switched off by ${stop.controller}`;
 		return { topic: "power cuts", text: sentence, label: `${subject} switched off` };
 	}
-	const [predicate = ""] = crashText(text("reason"), errorText).split(": ", 1);
-	const agreed = predicate
-		.replace(/^was /, agree("was ", "were "))
-		.replace(/ (its|it) /, (word) => agree(word, word === " it " ? " they " : " the "));
+	const [one, many = one] = crashWording(text("reason"), stop);
 	const [firstLine = ""] = errorText.split("\n", 1);
 	return {
 		topic: "crashes",
-		text: `${subject} ${agreed}`,
+		text: `${subject} ${agree(one, many)}`,
 		detail: firstLine === "" ? "" : `: ${firstLine}`,
 		label: `${subject} crashed`,
 	};
