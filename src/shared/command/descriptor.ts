@@ -99,7 +99,6 @@ export type Inverse<T extends TargetKind, Arguments> =
 	| { readonly kind: "opposite"; values(fault: ResolvedTargets[T] & Arguments, plan: Plan): Partial<Arguments> };
 
 export interface RepairButton {
-	/** Begins with a verb, because many like faults get the button "VERB all". */
 	readonly label: string;
 	readonly icon: MenuIcon;
 }
@@ -134,6 +133,9 @@ export interface FaultContexts {
 
 export type FaultFinders<Arguments> = {
 	readonly [place in keyof FaultContexts]?: (context: FaultContexts[place]) => readonly FaultCondition<Arguments>[];
+} & {
+	/** The label of the button that ends the same fault on many nodes. Default: "Reset all". */
+	readonly repairAllLabel?: string;
 };
 
 /** Disables menu items and warns in the palette. Only advisory: the kernel decides. */

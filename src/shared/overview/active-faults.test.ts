@@ -105,6 +105,15 @@ test("many like faults fold into one with a button for all", () => {
 	]);
 });
 
+test.each([
+	["pause a b c d", "Resume all"],
+	["fill disk a b c d", "Free all"],
+	["slow a b c d 2x", "Reset all"],
+	["clock a b c d +1s", "Reset all"],
+])("after %s the button reads %s", (line, label) => {
+	expect(start(line).faults()).toMatchObject([{ repair: { label } }]);
+});
+
 test("a fault that no command ends says so, and one that leaves no state is not listed", () => {
 	expect(listed("fail drive a 0", "restart b", "clock c +1s for 2s", "wipe d", "slow e 1x")).toEqual([
 		"b is starting again",

@@ -141,10 +141,10 @@ function repairOfAll(findings: readonly Finding[], plan: Plan): Repair | null {
 	if (command === null || first.condition.repair === null) return null;
 	if (!("nodes" in command))
 		return { label: "Heal network", icon: "heal", line: formatCommand({ kind: "healAll" }, plan) };
-	const { label, icon } = first.condition.repair.button;
+	const { icon } = first.condition.repair.button;
 	const nodes = findings.flatMap((finding) => nodeOf(finding) ?? []);
-	const [verb] = label.split(" ");
-	return { label: `${verb} all`, icon, line: formatCommand({ ...command, nodes }, plan) };
+	const label = descriptors[first.kind].active?.repairAllLabel ?? "Reset all";
+	return { label, icon, line: formatCommand({ ...command, nodes }, plan) };
 }
 
 function pluralNoun(findings: readonly Finding[], plan: Plan): string {

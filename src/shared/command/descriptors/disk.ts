@@ -158,6 +158,7 @@ const fillDisk: CommandDescriptor<"nodes", NoArguments, "diskFilled"> = {
 			const button = { label: "Free disk", icon: "drive" } as const;
 			return [{ one: "has a full disk", many: "have full disks", repair: { button, fault: {} } }];
 		},
+		repairAllLabel: "Free all",
 	},
 	describe: agreeing("has a full disk", "have full disks"),
 	events: {

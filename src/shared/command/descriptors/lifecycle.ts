@@ -109,6 +109,7 @@ const crash: CommandDescriptor<"nodes", NoArguments, "nodeCrashed" | "diskLost">
 			view.status === "down"
 				? [{ one: "is down", many: "are down", repair: { button: restartButton, fault: {} } }]
 				: [],
+		repairAllLabel: "Restart all",
 	},
 	precondition: {
 		statuses: ["booting", "up", "paused"],
@@ -190,6 +191,7 @@ const pause: CommandDescriptor<"nodes", NoArguments, "nodePaused"> = {
 			view.status === "paused"
 				? [{ one: "is paused", many: "are paused", repair: { button: resumeButton, fault: {} } }]
 				: [],
+		repairAllLabel: "Resume all",
 	},
 	precondition: {
 		statuses: ["up"],
