@@ -60,7 +60,7 @@ function checkAndPack(bytes: Uint8Array): string | Refusal {
 	if (problem === undefined) return toWasmText(packModule(bytes));
 	const { message, advice } = problem;
 	// A refusal continues a sentence.
-	return { refusal: `${message.replace(/^The /, "the ")} ${advice}` };
+	return { refusal: `${message.charAt(0).toLowerCase()}${message.slice(1)} ${advice}` };
 }
 
 /**

@@ -335,6 +335,7 @@ function takeExpression(
 
 const usage =
 	"maxUtilisation of web-* <= 0.8, errors of visit == 0, p99 of visit <= 250ms, requests to web-3 == 0 after 6s";
+const valueUsage = "maxUtilisation of web-*, errors of visit, p99 of visit, requests to web-3 after 6s";
 
 /**
  * Parses a check, resolving its nodes and names in the plan.
@@ -353,7 +354,7 @@ export function parseCheck(expression: string, plan: Plan): Check {
  */
 export function parseValue(expression: string, plan: Plan): ValueExpression {
 	const cursor: Cursor = new Cursor(expression, "check-invalid");
-	cursor.usage = usage.replaceAll(/ (<=|==) [^, ]+/g, "");
+	cursor.usage = valueUsage;
 	return takeExpression(cursor, plan, (unit) =>
 		cursor.peek().kind === "compare" ? takeComparison(cursor, unit) : null,
 	);

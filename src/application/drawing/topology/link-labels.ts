@@ -11,11 +11,9 @@ const repeatedLabelsMax = 4;
 
 type Link = Plan["links"][number];
 
-/** Reads a value that a command has set from `changes`, such as `floorUs 30000` or `floorUs forward 30000`. */
-function changedValue(view: LinkView | undefined, property: string): number | undefined {
-	const change = view?.changes.find((text) => text.startsWith(`${property} `));
-	const value = Number(change?.split(" ").at(-1));
-	return change === undefined || !Number.isFinite(value) ? undefined : value;
+/** The value that a command has set, preferably for the forward direction. */
+function changedValue(view: LinkView | undefined, property: "floorUs" | "lossRatio" | "filter"): number | undefined {
+	return view?.overrides?.forward[property] ?? view?.overrides?.backward[property];
 }
 
 function linkLabel({ forward }: Link, view?: LinkView): string {
