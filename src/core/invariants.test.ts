@@ -35,6 +35,7 @@ const counter: ServiceDefinition = {
 						return null;
 					},
 					end: () => (highest >= 3 ? null : `only came to ${highest}`),
+					finding: () => ({ code: "number", value: highest }),
 				};
 			},
 		},
@@ -50,6 +51,7 @@ const counter: ServiceDefinition = {
 						return null;
 					},
 					undecided: () => (count < 2 ? "too few to compare" : null),
+					finding: () => ({ code: "searchStopped" }),
 				};
 			},
 		},
@@ -117,6 +119,12 @@ describe("holds NAME", () => {
 	test("applies the end condition only when the run ends", () => {
 		expect(summariesAt(25_000)[1]).toMatchObject({ ok: false, observed: "only came to 2" });
 		expect(summariesAt(45_000, 25_000)[1]).toMatchObject({ ok: true, final: false });
+	});
+
+	test("has the invariant's finding only with a violation at the end, or while it is undecided", () => {
+		const findingsAt = (untilUs: number) => evaluateAt(untilUs).map(({ finding }) => finding?.code);
+		expect(findingsAt(15_000)).toEqual([undefined, "number", "searchStopped", undefined]);
+		expect(findingsAt(45_000)).toEqual([undefined, undefined, undefined, undefined]);
 	});
 
 	test("is undecided if no service defines the invariant", () => {

@@ -6,6 +6,7 @@ import { type AnomalyExcerpt, excerptOf } from "../shared/check/anomaly-excerpt.
 import type { CallHistory } from "../shared/check/call-history.ts";
 import { decode } from "../shared/codec.ts";
 import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../shared/events/event-record.ts";
+import type { Finding } from "../shared/events/recorded-texts.ts";
 import type { Plan } from "../shared/plan/plan.ts";
 import { formatDurationUs } from "../shared/units.ts";
 import { ClusterTracker, nodeEventKindIds } from "./cluster-tracker.ts";
@@ -32,6 +33,8 @@ export interface InvariantResult {
 	readonly violation: Violation | null;
 	/** Why the invariant is undecided; empty if it holds or is violated. */
 	readonly undecided: string;
+	/** The data behind the result of `end`, if the invariant provides it. */
+	readonly finding?: Finding;
 }
 
 /** The invariants of all services in the plan, sorted by name. */
@@ -158,7 +161,10 @@ export class InvariantMonitor implements EventObserver {
 			const { invariant, fold, violation, unmetEndCondition, reasons } = state;
 			const endReason = hasRunEnded ? unmetEndCondition : invariant.isAboutEnd === true ? onlyAtEndReason : "";
 			const reason = endReason || (fold.undecided === undefined ? reasons.at(-1)?.reason : fold.undecided()) || "";
-			return { name: invariant.name, shows: invariant.shows, violation, undecided: violation !== null ? "" : reason };
+			const undecided = violation !== null ? "" : reason;
+			const isFromEnd = violation === null ? endReason === "" && reason !== "" : violation.eventIndex < 0;
+			const finding = isFromEnd ? fold.finding?.() : null;
+			return { name: invariant.name, shows: invariant.shows, violation, undecided, ...(finding && { finding }) };
 		});
 	}
 

@@ -13,7 +13,7 @@
 import type { Anomaly } from "../shared/check/anomaly.ts";
 import type { CallHistory } from "../shared/check/call-history.ts";
 import type { PlainValue } from "../shared/codec.ts";
-import type { StopReason } from "../shared/events/recorded-texts.ts";
+import type { Finding, StopReason } from "../shared/events/recorded-texts.ts";
 import type { FactValue } from "../shared/fact.ts";
 import type { ServiceCategory } from "../shared/lab/service-categories.ts";
 import type { Setting } from "../shared/lab/settings.ts";
@@ -351,6 +351,8 @@ export interface InvariantFold {
 	history?(): CallHistory | null;
 	/** The transactions behind the violation that `end` has just reported. They are drawn too. */
 	anomaly?(): Anomaly | null;
+	/** The data behind the violation that `end` has just reported, or behind its reason for staying undecided. */
+	finding?(): Finding | null;
 }
 
 /**

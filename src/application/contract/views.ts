@@ -1,7 +1,7 @@
 /** Schemas for the replies and pushes that describe runs. Pure. */
 
 import { historyCallsMax } from "../../shared/check/call-history.ts";
-import { checkResults } from "../../shared/check/result.ts";
+import { checkResults, findingSchema } from "../../shared/check/result.ts";
 import {
 	branchNumber,
 	bytes,
@@ -243,6 +243,7 @@ export const checkResultView = z.strictObject({
 	final: z.boolean(),
 	expression: text(65_536),
 	observed: text(65_536),
+	finding: findingSchema.optional(),
 	evidence: list(z.strictObject({ index, atUs: timeUs, text: text(65_536) }), 16),
 	history: callHistoryView.optional(),
 	anomaly: anomalyView.optional(),

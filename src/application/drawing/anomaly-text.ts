@@ -24,11 +24,6 @@ export function anomalyTitle({ name, title }: AnomalyExcerpt): string {
 	return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** The first sentence of a violation's description. The others repeat the picture and its sentences. */
-export function anomalyHeadline(description: string): string {
-	return description.split(". ", 1).join("");
-}
-
 export function anomalyLegend({ edges, marked }: AnomalyExcerpt): string {
 	return [
 		"A box is a transaction.",

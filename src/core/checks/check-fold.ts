@@ -7,6 +7,7 @@ import type { AnomalyExcerpt } from "../../shared/check/anomaly-excerpt.ts";
 import type { CallHistory } from "../../shared/check/call-history.ts";
 import type { Operator } from "../../shared/check/check.ts";
 import type { CheckResult } from "../../shared/check/result.ts";
+import { type Finding, formatMeasurement, type Measurement } from "../../shared/events/recorded-texts.ts";
 import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
 import { formatDurationText } from "../../shared/units.ts";
 import type { EventObserver } from "../log-sink.ts";
@@ -32,6 +33,8 @@ export interface CheckVerdict {
 	readonly expression: string;
 	/** The observed value, as user-facing text. */
 	readonly observed: string;
+	/** The data behind `observed` or `reason`; absent if they are only a phrase. */
+	readonly finding?: Finding;
 	/** The first few supporting events; empty if the verdict rests on the absence of events. */
 	readonly evidence: readonly Evidence[];
 	/** The calls that violate an invariant, if it provides them. */
@@ -63,7 +66,8 @@ export interface Evaluation {
 	readonly noDataReason: string;
 	/** No later event can change the outcome. */
 	readonly isFinal: boolean;
-	readonly observed: string;
+	/** A phrase if there is no value. */
+	readonly observed: Measurement | string;
 	readonly evidence: readonly Evidence[];
 }
 
@@ -86,7 +90,7 @@ export function buildVerdict(
 		reason,
 		final: isFinal,
 		expression,
-		observed,
+		...(typeof observed === "string" ? { observed } : { observed: formatMeasurement(observed), finding: observed }),
 		evidence: result === "passed" ? [] : evidence,
 	};
 }

@@ -473,6 +473,7 @@ describe("rates, measures, events", () => {
 		expect(evaluate("throughput of visit >= 3", log, 10 * second)).toMatchObject({
 			ok: true,
 			observed: "3 per second",
+			finding: { code: "rate", perSecond: 3 },
 		});
 		expect(evaluate("throughput of visit >= 3.1", log, 10 * second)).toMatchObject({ ok: false, evidence: [] });
 		expect(evaluate("throughput of visit >= 3 between 0s and 5s", log, 10 * second).observed).toBe("3 per second");
@@ -494,6 +495,7 @@ describe("rates, measures, events", () => {
 		expect(evaluate("lowest visit >= 0", log)).toMatchObject({
 			ok: false,
 			observed: "-4",
+			finding: { code: "number", value: -4 },
 			evidence: [{ index: lowIndex }],
 		});
 		expect(evaluate("highest visit == 5", log).evidence.map(({ index }) => index)).toEqual([highIndex]);

@@ -136,7 +136,9 @@ export class CountFold implements CheckFold {
 			isSatisfied,
 			noDataReason: this.#noDataReason(endUs),
 			isFinal: isDecided || intervals.isOver(endUs),
-			observed: this.#isRate ? `${Math.floor(observedValue * 100) / 100} per second` : String(this.#count),
+			observed: this.#isRate
+				? { code: "rate", perSecond: Math.floor(observedValue * 100) / 100 }
+				: { code: "number", value: this.#count },
 			evidence: [...this.#evidence.items],
 		});
 	}

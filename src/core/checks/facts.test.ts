@@ -90,6 +90,7 @@ describe("counts of nodes by fact", () => {
 		const { log, secondLeaderIndex } = twoLeaders();
 		const failed = evaluate("nodes role with role=active <= 1", log);
 		expect(failed).toMatchObject({ result: "failed", final: true, observed: "2 at 5 s" });
+		expect(failed.finding).toEqual({ code: "state", value: 2, atUs: 5_000_000 });
 		expect(failed.evidence.map((evidence) => evidence.index)).toEqual([secondLeaderIndex]);
 		expect(evaluate("nodes role with role=active <= 1 after 8s", log).result).toBe("passed");
 		expect(evaluate("nodes role with role=active >= 1 after 1s", log).result).toBe("passed");

@@ -8,7 +8,6 @@ import { bodyOf, kindId, offsetOf, readUs, recordAtWord } from "../../shared/eve
 import { commandOrigins } from "../../shared/events/event-schema.ts";
 import { decodeOrNull } from "../../shared/events/preview.ts";
 import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
-import { formatDurationText } from "../../shared/units.ts";
 import { ActiveIntervals } from "./active-intervals.ts";
 import { CheckEventFilter } from "./check-event-filter.ts";
 import { buildVerdict, type CheckFold, type CheckVerdict, type Evidence } from "./check-fold.ts";
@@ -81,7 +80,7 @@ export class HiddenFaultFold implements CheckFold {
 			isSatisfied: this.#firstFault !== null && compare(this.#firstFault.atUs, operator, value),
 			noDataReason: this.#filter.intervals.inactiveReason(endUs) || noDataReason,
 			isFinal: this.#firstFault !== null || this.#filter.intervals.isOver(endUs),
-			observed: this.#firstFault === null ? noDataReason : formatDurationText(this.#firstFault.atUs),
+			observed: this.#firstFault === null ? noDataReason : { code: "time", atUs: this.#firstFault.atUs },
 			evidence: this.#firstFault === null ? [] : [this.#firstFault],
 		});
 	}

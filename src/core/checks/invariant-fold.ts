@@ -56,7 +56,7 @@ export class InvariantCheckFold implements CheckFold {
 	}
 
 	#toVerdict(
-		{ violation, undecided }: Pick<InvariantResult, "violation" | "undecided">,
+		{ violation, undecided, finding }: Pick<InvariantResult, "violation" | "undecided" | "finding">,
 		hasRunEnded: boolean,
 	): CheckVerdict {
 		const evidence =
@@ -72,7 +72,7 @@ export class InvariantCheckFold implements CheckFold {
 			evidence,
 		});
 		const { history, anomaly } = violation ?? {};
-		return { ...verdict, ...(history && { history }), ...(anomaly && { anomaly }) };
+		return { ...verdict, ...(finding && { finding }), ...(history && { history }), ...(anomaly && { anomaly }) };
 	}
 }
 

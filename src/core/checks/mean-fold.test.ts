@@ -85,6 +85,7 @@ test("a failure shows a value beyond the limit, with the spans on that side as e
 		result: "failed",
 		final: false,
 		observed: "1.001 ms (3 spans)",
+		finding: { code: "duration", durationUs: 1_001, count: 3 },
 		evidence: [{ index: 2 }],
 	});
 	expect(evaluate("mean of visit >= 1001us", log).evidence.map(({ index }) => index)).toEqual([0, 1]);

@@ -4,8 +4,8 @@
  */
 import { type Check, compare, type Subject } from "../../shared/check/check.ts";
 import { offsetOf, readUs } from "../../shared/events/event-record.ts";
+import type { Measurement } from "../../shared/events/recorded-texts.ts";
 import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
-import { formatCount, formatDurationText } from "../../shared/units.ts";
 import { ActiveIntervals } from "./active-intervals.ts";
 import { CheckEventFilter } from "./check-event-filter.ts";
 import { buildVerdict, type CheckFold, type CheckVerdict, EvidenceList } from "./check-fold.ts";
@@ -85,7 +85,7 @@ export class MeanFold implements CheckFold {
 			isSatisfied: mean !== null && compare(side, operator, 0),
 			noDataReason: this.#filter.intervals.inactiveReason(endUs) || (mean === null ? missing : ""),
 			isFinal: this.#filter.intervals.isOver(endUs),
-			observed: mean === null ? missing : this.#observedText(mean, side),
+			observed: mean === null ? missing : this.#measurement(mean, side),
 			evidence: [...this.#samplesOn(side).items],
 		});
 	}
@@ -95,12 +95,12 @@ export class MeanFold implements CheckFold {
 	}
 
 	/** Never rounds onto the limit, which would hide on which side of it the mean is. */
-	#observedText(mean: number, side: number): string {
+	#measurement(mean: number, side: number): Measurement {
 		const scale = this.#isOfSpans ? 1 : measurementScale;
 		const rounded = Math.round(mean * scale);
 		const shown = (rounded === this.#check.value * scale ? rounded + side : rounded) / scale;
 		return this.#isOfSpans
-			? `${formatDurationText(shown)} (${formatCount(this.#count, "span")})`
-			: `${shown} (${formatCount(this.#count, "value")})`;
+			? { code: "duration", durationUs: shown, count: this.#count }
+			: { code: "mean", value: shown, count: this.#count };
 	}
 }

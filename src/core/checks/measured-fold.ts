@@ -85,7 +85,7 @@ export class MeasuredFold implements CheckFold {
 			noDataReason: this.#filter.intervals.inactiveReason(endUs) || noDataReason,
 			isFinal:
 				(this.#appliesToEveryValue && !isSatisfied && this.#extreme !== null) || this.#filter.intervals.isOver(endUs),
-			observed: this.#extreme === null ? noDataReason : String(this.#extreme),
+			observed: this.#extreme === null ? noDataReason : { code: "number", value: this.#extreme },
 			evidence: this.#appliesToEveryValue ? [...this.#evidence.items] : evidence,
 		});
 	}

@@ -6,7 +6,6 @@
 import type { Check, Subject } from "../../shared/check/check.ts";
 import { offsetOf, readUs } from "../../shared/events/event-record.ts";
 import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
-import { formatCount, formatDurationText } from "../../shared/units.ts";
 import { ActiveIntervals } from "./active-intervals.ts";
 import { CheckEventFilter } from "./check-event-filter.ts";
 import { buildVerdict, type CheckFold, type CheckVerdict, EvidenceList, isLowerBound } from "./check-fold.ts";
@@ -125,9 +124,7 @@ export class PercentileFold implements CheckFold {
 			noDataReason: this.#filter.intervals.inactiveReason(endUs) || noDataReason,
 			isFinal: this.#isFinalFailure(isSatisfied) || this.#filter.intervals.isOver(endUs),
 			observed:
-				count === 0
-					? noDataReason
-					: `${formatDurationText(this.#histogram.atRank(this.#rank()))} (${formatCount(count, "span")})`,
+				count === 0 ? noDataReason : { code: "duration", durationUs: this.#histogram.atRank(this.#rank()), count },
 			evidence: [...this.#evidence.items],
 		});
 	}

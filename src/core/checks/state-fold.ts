@@ -15,6 +15,7 @@ import {
 	recordNodeWord,
 } from "../../shared/events/event-record.ts";
 import { decodeOrNull } from "../../shared/events/preview.ts";
+import type { Measurement } from "../../shared/events/recorded-texts.ts";
 import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
 import { formatDurationText } from "../../shared/units.ts";
 import { ActiveIntervals } from "./active-intervals.ts";
@@ -34,6 +35,22 @@ interface StateViolation {
 	readonly atUs: number;
 	readonly state: State;
 	readonly evidence: Evidence | null;
+}
+
+/** A field can hold its number as text. */
+function numberOf(state: State): number | null {
+	const value = Number(state);
+	return Number.isFinite(value) && String(value) === String(state) ? value : null;
+}
+
+function observedState(state: State): Measurement | string {
+	const value = numberOf(state);
+	return value === null ? String(state) : { code: "number", value };
+}
+
+function observedViolation({ state, atUs }: StateViolation): Measurement | string {
+	const value = numberOf(state);
+	return value === null ? `${state} at ${formatDurationText(atUs)}` : { code: "state", value, atUs };
 }
 
 export class StateFold implements CheckFold {
@@ -133,10 +150,7 @@ export class StateFold implements CheckFold {
 			isSatisfied: violation === null,
 			noDataReason: this.#intervals.inactiveReason(endUs) || noDataReason,
 			isFinal: violation !== null || this.#intervals.isOver(endUs),
-			observed:
-				violation === null
-					? String(this.value() ?? noDataReason)
-					: `${violation.state} at ${formatDurationText(violation.atUs)}`,
+			observed: violation === null ? observedState(this.value() ?? noDataReason) : observedViolation(violation),
 			evidence: violation?.evidence == null ? [] : [violation.evidence],
 		});
 	}

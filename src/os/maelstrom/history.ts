@@ -2,6 +2,7 @@
 import type { Fact } from "../../core/node-api.ts";
 import type { Anomaly } from "../../shared/check/anomaly.ts";
 import type { CallHistory } from "../../shared/check/call-history.ts";
+import type { Finding } from "../../shared/events/recorded-texts.ts";
 import { isFact } from "../../shared/fact.ts";
 import { timeText } from "../common/time-text.ts";
 import {
@@ -89,4 +90,5 @@ export interface Checker {
 	undecided(): string | null;
 	history?(): CallHistory | null;
 	anomaly?(): Anomaly | null;
+	finding?(): Finding | null;
 }

@@ -41,6 +41,7 @@ export function foldOf(checker: Checker): InvariantFold {
 		undecided: () => checker.undecided(),
 		history: () => checker.history?.() ?? null,
 		anomaly: () => checker.anomaly?.() ?? null,
+		finding: () => checker.finding?.() ?? null,
 	};
 }
 

@@ -1,5 +1,6 @@
 /** Checks the workload `lin-kv`: the history of each key is linearizable. Pure. */
 import type { CallHistory } from "../../shared/check/call-history.ts";
+import { formatSearchStopped } from "../../shared/events/recorded-texts.ts";
 import {
 	type ClientCall,
 	conflictHistory,
@@ -71,18 +72,23 @@ function describeRefusedChange(key: string, observer: ClientCall, operations: re
 
 export function registerChecker(): Checker {
 	let undecided: string | null = "it is checked at the end of the run";
+	let isSearchStopped = false;
 	let history: CallHistory | null = null;
 	return {
 		onOperation: () => null,
 		end(operations) {
+			isSearchStopped = false;
 			undecided = operations.some(({ request, outcome }) => request.type === "write" && outcome?.kind === "ok")
 				? null
 				: "no write has succeeded";
 			for (const [key, calls] of callsByKey(operations)) {
 				const explanation = explain(calls);
-				if (explanation.kind === "undecided")
-					undecided = `the search for an order of the requests to ${key} took too long`;
+				if (explanation.kind === "undecided") {
+					undecided = formatSearchStopped(key);
+					isSearchStopped = true;
+				}
 				if (explanation.kind !== "impossible") continue;
+				isSearchStopped = false;
 				const { conflict } = explanation;
 				history = conflictHistory(key, conflict, calls);
 				const observer = conflict.kind === "unwritten" ? calls[conflict.observer] : undefined;
@@ -93,5 +99,6 @@ export function registerChecker(): Checker {
 		},
 		undecided: () => undecided,
 		history: () => history,
+		finding: () => (isSearchStopped ? { code: "searchStopped" } : null),
 	};
 }

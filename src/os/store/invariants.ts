@@ -4,6 +4,7 @@
  */
 import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
 import type { CallHistory } from "../../shared/check/call-history.ts";
+import { formatSearchStopped } from "../../shared/events/recorded-texts.ts";
 import { type FactValue, isFact } from "../../shared/fact.ts";
 import { type ClientCall, conflictHistory, conflictSentence } from "./conflict-report.ts";
 import { answerReceived, requestSent } from "./fact-names.ts";
@@ -73,9 +74,11 @@ function namesOf(keys: readonly string[]): string {
 function linearizable(): InvariantFold {
 	const recorded = new Map<string, RecordedCall>();
 	let undecided: string | null = "it is checked at the end of the run";
+	let isSearchStopped = false;
 	let history: CallHistory | null = null;
 	return {
 		history: () => history,
+		finding: () => (isSearchStopped ? { code: "searchStopped" } : null),
 		undecided: () => (recorded.size === 0 ? "no client sent a request to the store" : undecided),
 		onFact(fact: Fact): null {
 			if (isFact(fact, requestSent)) {
@@ -99,6 +102,7 @@ function linearizable(): InvariantFold {
 			return null;
 		},
 		end(untilUs): string | null {
+			isSearchStopped = false;
 			const tooLong: string[] = [];
 			const unread: string[] = [];
 			for (const [key, calls] of callsByKey(recorded.values())) {
@@ -110,10 +114,9 @@ function linearizable(): InvariantFold {
 				if (explanation.kind === "undecided") tooLong.push(key);
 				else if (hasUnread(calls, untilUs)) unread.push(key);
 			}
+			isSearchStopped = tooLong.length > 0;
 			const reasons = [
-				...(tooLong.length === 0
-					? []
-					: [`the search for an order of the requests to ${namesOf(tooLong)} took too long`]),
+				...(tooLong.length === 0 ? [] : [formatSearchStopped(namesOf(tooLong))]),
 				...(unread.length === 0 ? [] : [`no client read ${namesOf(unread)} after the last acknowledged write`]),
 			];
 			if (![...recorded.values()].some(isAnswered)) reasons.push("the store answered no request");

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { checkStatusOf, differingResults, readStoredResult } from "./result.ts";
+import { checkStatusOf, differingResults, readStoredFinding, readStoredResult } from "./result.ts";
 
 describe("check results", () => {
 	test("are derived from ok in older sessions", () => {
@@ -7,6 +7,11 @@ describe("check results", () => {
 		expect(readStoredResult({ ok: false }, true)).toBe("failed");
 		expect(readStoredResult({ ok: false, final: false }, false)).toBe("undecided");
 		expect(readStoredResult({ ok: false, result: "undecided" }, true)).toBe("undecided");
+	});
+
+	test("get their finding from the sentence if the stored one is malformed", () => {
+		const stored = { ok: false, observed: "3", finding: { code: "number", value: "many" } };
+		expect(readStoredFinding(stored)).toEqual({ code: "number", value: 3 });
 	});
 
 	test("are final at the end of the run, or when they can no longer change", () => {
@@ -60,6 +65,11 @@ describe("differingResults", () => {
 				rerunResults,
 			),
 		).toEqual(["a"]);
+	});
+
+	test("recognises a stopped search by its code, whatever the reason says", () => {
+		const stored = { ...result("a", false, "undecided"), reason: "reworded", finding: { code: "searchStopped" } };
+		expect(differingResults([stored], [{ id: "a", result: "passed" }])).toEqual([]);
 	});
 
 	test("lists checks that differ, are missing or are new", () => {

@@ -1,4 +1,6 @@
 /** Check results as stored in files, and check statuses as displayed. Pure. */
+import { count, durationUs, timeUs, z } from "../encoding/schema.ts";
+import { type Finding, parseFinding } from "../events/recorded-texts.ts";
 import { programErrorsCheck } from "./check.ts";
 
 export const checkResults = ["passed", "failed", "undecided"] as const;
@@ -28,6 +30,9 @@ export interface StoredResult {
 	readonly result?: unknown;
 	readonly final?: unknown;
 	readonly reason?: unknown;
+	readonly observed?: unknown;
+	readonly finding?: unknown;
+	readonly anomaly?: unknown;
 }
 
 /** Reads a stored result, falling back to `ok` for older sessions. */
@@ -38,11 +43,25 @@ export function readStoredResult({ ok, result, final }: StoredResult, hasRunEnde
 	return hasRunEnded || final === true ? "failed" : "undecided";
 }
 
-/**
- * The reason of a linearizability check whose search ran out of steps. Another version's search may decide the same
- * history.
- */
-const searchStoppedReason = /^the search for an order of the requests to .* took too long/;
+export const findingSchema = z.discriminatedUnion("code", [
+	z.strictObject({ code: z.literal("number"), value: z.number() }),
+	z.strictObject({ code: z.literal("state"), value: z.number(), atUs: timeUs }),
+	z.strictObject({ code: z.literal("rate"), perSecond: z.number() }),
+	z.strictObject({ code: z.literal("mean"), value: z.number(), count }),
+	z.strictObject({ code: z.literal("duration"), durationUs, count }),
+	z.strictObject({ code: z.literal("time"), atUs: timeUs }),
+	z.strictObject({ code: z.literal("anomaly"), headline: z.string() }),
+	z.strictObject({ code: z.literal("searchStopped") }),
+]) satisfies z.ZodType<Finding>;
+
+/** Reads a stored finding, falling back to the sentences for older sessions. */
+export function readStoredFinding({ finding, observed, reason, anomaly }: StoredResult): Finding | undefined {
+	const parsed = findingSchema.safeParse(finding);
+	if (parsed.success) return parsed.data;
+	return (
+		parseFinding({ observed: String(observed), reason: String(reason), hasAnomaly: anomaly !== undefined }) ?? undefined
+	);
+}
 
 /**
  * Returns the ids of the checks whose results differ between a session and a rerun. Tolerates that older sessions have
@@ -56,7 +75,7 @@ export function differingResults(
 	const differing = recorded.flatMap((stored) => {
 		const result = rerunById.get(stored.id);
 		const isLegacy = stored.result === undefined;
-		const wasStopped = stored.result === "undecided" && searchStoppedReason.test(String(stored.reason));
+		const wasStopped = stored.result === "undecided" && readStoredFinding(stored)?.code === "searchStopped";
 		const isSame =
 			result === readStoredResult(stored, true) ||
 			(wasStopped && result !== undefined) ||

@@ -3,12 +3,16 @@ import { describe, expect, test } from "vitest";
 import {
 	formatDrainAnswer,
 	formatLogEntry,
+	formatMeasurement,
 	formatPost,
 	formatRefusal,
+	formatSearchStopped,
 	formatStopReason,
 	type LogEntry,
+	type Measurement,
 	type Post,
 	parseDrainAnswer,
+	parseFinding,
 	parseLogEntry,
 	parsePost,
 	parseRefusal,
@@ -20,7 +24,7 @@ const name = fc.stringMatching(/^[a-z][\w/-]{0,12}$/);
 const count = fc.nat();
 const oneOf = <const Value extends string>(...values: Value[]): fc.Arbitrary<Value> => fc.constantFrom(...values);
 
-function expectRoundTrip<Value>(values: fc.Arbitrary<Value>, roundTrip: (value: Value) => Value | null): void {
+function expectRoundTrip<Value>(values: fc.Arbitrary<Value>, roundTrip: (value: Value) => unknown): void {
 	const property = fc.property(values, (value) => {
 		expect(roundTrip(value)).toEqual(value);
 	});
@@ -151,5 +155,51 @@ describe("posts", () => {
 	test("keep any text of a user", () => {
 		const texts = fc.string({ unit: oneOf("re: ", " asks ", "0", "7", "a", "\n") });
 		expectRoundTrip(texts, (text) => formatPost(parsePost(text)));
+	});
+});
+
+describe("findings", () => {
+	const parseObserved = (observed: string) => parseFinding({ observed, reason: "", hasAnomaly: false });
+
+	test.each<[string, Measurement]>([
+		["-4", { code: "number", value: -4 }],
+		["2 at 1.5 s", { code: "state", value: 2, atUs: 1_500_000 }],
+		["299.99 per second", { code: "rate", perSecond: 299.99 }],
+		["2.01 (1 value)", { code: "mean", value: 2.01, count: 1 }],
+		["20 µs (2 spans)", { code: "duration", durationUs: 20, count: 2 }],
+		["250 ms", { code: "time", atUs: 250_000 }],
+	])("keep the released text %s", (text, measurement) => {
+		expect(formatMeasurement(measurement)).toBe(text);
+		expect(parseObserved(text)).toEqual(measurement);
+	});
+
+	test.each(["no violation", "3 apples", "2.4s (22 spans)"])("are not read from %s", (text) =>
+		expect(parseObserved(text)).toBeNull(),
+	);
+
+	test("include a stopped search, also before further reasons", () => {
+		const text = "the search for an order of the requests to a and b took too long";
+		expect(formatSearchStopped("a and b")).toBe(text);
+		const reason = `${text}; the store answered no request`;
+		expect(parseFinding({ observed: reason, reason, hasAnomaly: false })).toEqual({ code: "searchStopped" });
+	});
+
+	test("include the first sentence of an anomaly", () => {
+		const headline = "the transactions violate the model serializable: lost update";
+		const observed = `${headline}. T1 went from c1 to n1 at 1.5 s. One update is lost`;
+		expect(parseFinding({ observed, reason: "", hasAnomaly: true })).toEqual({ code: "anomaly", headline });
+	});
+
+	test("survive formatting and parsing", () => {
+		const value = fc.integer().map((hundredths) => hundredths / 100);
+		const measurements = fc.oneof(
+			fc.record({ code: oneOf("number"), value }),
+			fc.record({ code: oneOf("state"), value, atUs: count }),
+			fc.record({ code: oneOf("rate"), perSecond: value.map(Math.abs) }),
+			fc.record({ code: oneOf("mean"), value, count }),
+			fc.record({ code: oneOf("duration"), durationUs: count, count }),
+			fc.record({ code: oneOf("time"), atUs: count }),
+		);
+		expectRoundTrip<Measurement>(measurements, (measurement) => parseObserved(formatMeasurement(measurement)));
 	});
 });

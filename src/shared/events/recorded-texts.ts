@@ -3,7 +3,7 @@
  * other module matches their wording. The wording is a frozen format: events are in the digest, and released sessions
  * hold only the text. Node threads load this module, so it imports no package. Pure.
  */
-import { formatDurationUs, tryParseDurationUs } from "../units.ts";
+import { formatCount, formatDurationText, formatDurationUs, tryParseDurationUs } from "../units.ts";
 
 /** A pattern, and the value of a text that matches it. A group that did not take part is empty. */
 type Reader<Value> = readonly [pattern: RegExp, read: (...groups: string[]) => Value | null];
@@ -216,4 +216,81 @@ export function formatPost({ isAnswer, topic, ordinal }: Post): string {
 export function parsePost(text: string): Post {
 	const [, answerPrefix, topic = "", ordinal = ""] = /^(re: )?(.*?)(?: asks (\d+))?$/s.exec(text) ?? [];
 	return { isAnswer: answerPrefix !== undefined, topic, ordinal };
+}
+
+/** The value that a check measured. `count` is the number of samples. */
+export type Measurement =
+	| { readonly code: "number"; readonly value: number }
+	/** The value at the time when it violated the check. */
+	| { readonly code: "state"; readonly value: number; readonly atUs: number }
+	| { readonly code: "rate"; readonly perSecond: number }
+	| { readonly code: "mean"; readonly value: number; readonly count: number }
+	| { readonly code: "duration"; readonly durationUs: number; readonly count: number }
+	| { readonly code: "time"; readonly atUs: number };
+
+/** What a check result says, as data. */
+export type Finding =
+	| Measurement
+	/** The first sentence of the description. The others repeat the anomaly's picture. */
+	| { readonly code: "anomaly"; readonly headline: string }
+	/** The search for a linearization ran out of steps. Another version's search may decide the same history. */
+	| { readonly code: "searchStopped" };
+
+/** A check result's `observed`. */
+export function formatMeasurement(measurement: Measurement): string {
+	switch (measurement.code) {
+		case "number":
+			return String(measurement.value);
+		case "state":
+			return `${measurement.value} at ${formatDurationText(measurement.atUs)}`;
+		case "rate":
+			return `${measurement.perSecond} per second`;
+		case "mean":
+			return `${measurement.value} (${formatCount(measurement.count, "value")})`;
+		case "duration":
+			return `${formatDurationText(measurement.durationUs)} (${formatCount(measurement.count, "span")})`;
+		case "time":
+			return formatDurationText(measurement.atUs);
+	}
+}
+
+/** The beginning of the `reason` of a result with the finding `searchStopped`. */
+export function formatSearchStopped(keys: string): string {
+	return `the search for an order of the requests to ${keys} took too long`;
+}
+
+function withDuration(text: string, toMeasurement: (us: number) => Measurement): Measurement | null {
+	const us = tryParseDurationUs(text.replace(" ", "").replace("µ", "u"));
+	return us === undefined ? null : toMeasurement(us);
+}
+
+const measurementReaders: readonly Reader<Measurement>[] = [
+	[/^(-?\d{1,15}(?:\.\d+)?)$/, (value) => ({ code: "number", value: Number(value) })],
+	[
+		/^(-?\d{1,15}(?:\.\d+)?) at ([\d.]+ \S+)$/,
+		(value, time) => withDuration(time, (atUs) => ({ code: "state", value: Number(value), atUs })),
+	],
+	[/^(\d{1,15}(?:\.\d+)?) per second$/, (rate) => ({ code: "rate", perSecond: Number(rate) })],
+	[
+		/^(-?\d{1,15}(?:\.\d+)?) \((\d+) values?\)$/,
+		(value, count) => ({ code: "mean", value: Number(value), count: Number(count) }),
+	],
+	[
+		/^([\d.]+ \S+) \((\d+) spans?\)$/,
+		(duration, count) =>
+			withDuration(duration, (durationUs) => ({ code: "duration", durationUs, count: Number(count) })),
+	],
+	[/^([\d.]+ \S+)$/, (time) => withDuration(time, (atUs) => ({ code: "time", atUs }))],
+];
+
+/** Derives the finding of a stored check result that has only its sentences. */
+export function parseFinding(result: {
+	readonly observed: string;
+	readonly reason: string;
+	readonly hasAnomaly: boolean;
+}): Finding | null {
+	if (/^the search for an order of the requests to .* took too long/.test(result.reason))
+		return { code: "searchStopped" };
+	if (result.hasAnomaly) return { code: "anomaly", headline: result.observed.split(". ", 1).join("") };
+	return parseWith(measurementReaders, result.observed);
 }

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { labPlan } from "../../../test/support/lab-run.ts";
+import { readStoredFinding } from "../check/result.ts";
 import { findingText } from "./finding-text.ts";
 
 const lab = labPlan("front-door");
@@ -28,7 +29,17 @@ test.each([
 	["latest pair.role step >= 1", "3", "step was 3 in the latest fact “pair.role”, expected at least 1"],
 	["holds raft.safety", "no violation", "no violation"],
 	["p99 of visit <= 3s", "no visit was finished", "no visit was finished"],
+	["holds raft.safety", "3 at 5 s", "3 at 5 s"],
+	["holds raft.safety", "5 s", "5 s"],
 	["not a check", "7", "7"],
-])("%s with the value %s reads: %s", (expression, observed, text) =>
-	expect(findingText({ expression, observed }, plan)).toBe(text),
-);
+])("%s with the value %s reads: %s", (expression, observed, text) => {
+	const finding = readStoredFinding({ ok: false, observed });
+	expect(findingText({ expression, observed, finding }, plan)).toBe(text);
+});
+
+test("the wording follows the finding, not the observed text", () => {
+	const result = { expression: "errors of visit == 0", observed: "7" };
+	expect(findingText({ ...result, finding: { code: "number", value: 2 } }, plan)).toBe("2 errors, expected 0");
+	expect(findingText({ ...result, finding: { code: "number", value: 1e21 } }, plan)).toBe("7");
+	expect(findingText(result, plan)).toBe("7");
+});

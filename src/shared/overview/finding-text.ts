@@ -8,8 +8,9 @@ import { parseCheck } from "../check/check-grammar.ts";
 import { valueText } from "../check/value-text.ts";
 import { countedEvents } from "../command/fault-events.ts";
 import { isUnloggedBug, QuorateError } from "../errors.ts";
+import type { Finding } from "../events/recorded-texts.ts";
 import type { Plan } from "../plan/plan.ts";
-import { formatDurationText, formatThousands, tryParseDurationUs } from "../units.ts";
+import { formatDurationText, formatThousands } from "../units.ts";
 import { counted } from "./turning-point-text.ts";
 
 const boundWords: { readonly [operator in Operator]: string } = {
@@ -27,6 +28,8 @@ const usPerMeasureUnit = new Map([
 	["Ms", 1_000],
 ]);
 const slowestRankMilli = 100_000;
+/** Other magnitudes are shown as they were observed, because they have an exponent or too many digits to group. */
+const wordedMagnitude = { min: 1e-6, max: 1e15 } as const;
 
 function factText({ name, fields }: FactFilter, plan: Plan): string {
 	const conditions = fields.map(({ field, value }) => (value === null ? field : `${field}=${value}`));
@@ -67,30 +70,23 @@ function countText(count: number, subject: Subject, plan: Plan): string | null {
 	}
 }
 
-/** @returns null if `observed` is not the duration of some spans */
-function durationsText(observed: string, { subject, value: limitUs }: Check): string | null {
-	const [, amount, unit = "", count] = /^([\d.]+) (\S+) \((\d+) spans?\)$/.exec(observed) ?? [];
-	const us = tryParseDurationUs(`${amount}${unit.replace("µ", "u")}`);
-	if (us === undefined) return null;
+function durationsText(
+	{ durationUs: us, count }: Extract<Finding, { code: "duration" }>,
+	{ subject, value: limitUs }: Check,
+): string {
 	// Rounding must not hide on which side of the limit the value is.
 	const rounded = valueText(us, "us");
 	const duration = rounded === valueText(limitUs, "us") ? formatDurationText(us) : rounded;
-	const requests = counted(Number(count), "request");
+	const requests = counted(count, "request");
 	if (subject.kind !== "percentile") return `${requests} took ${duration} on average`;
 	if (subject.rankMilli === slowestRankMilli) return `the slowest of ${requests} took ${duration}`;
 	return `${subject.rankMilli / 1_000}% of ${requests} took up to ${duration}`;
 }
 
-/** @returns null if `observed` is not a value, but a phrase such as "no violation" */
-function measurementText(observed: string, check: Check, plan: Plan): string | null {
+function numberText(value: number, check: Check, plan: Plan): string | null {
 	const { subject } = check;
-	if (subject.kind === "percentile" || (subject.kind === "mean" && subject.event === "spanFinished"))
-		return durationsText(observed, check);
-	if (subject.kind === "hiddenFault") return /^\d/.test(observed) ? `the hidden fault hit at ${observed}` : null;
-	const [, digits, time = ""] =
-		/^(-?\d{1,15}(?:\.\d+)?)(?: per second| \(\d+ values?\)|( at .+))?$/.exec(observed) ?? [];
-	if (digits === undefined || subject.kind === "invariant") return null;
-	const value = Number(digits);
+	const magnitude = Math.abs(value);
+	if (value !== 0 && (magnitude < wordedMagnitude.min || magnitude >= wordedMagnitude.max)) return null;
 	switch (subject.kind) {
 		case "throughput":
 			return `${counted(value, "successful request")} per second`;
@@ -99,11 +95,34 @@ function measurementText(observed: string, check: Check, plan: Plan): string | n
 		case "mean":
 			return `the mean “${plan.names[subject.name]}” was ${amountText(value, check, plan)}`;
 		case "nodes":
-			return `${counted(value, "node")} had the fact ${factText(subject, plan)}${time}`;
+			return `${counted(value, "node")} had the fact ${factText(subject, plan)}`;
 		case "latest":
-			return `${subject.field} was ${amountText(value, check, plan)} in the latest fact ${factText(subject, plan)}${time}`;
+			return `${subject.field} was ${amountText(value, check, plan)} in the latest fact ${factText(subject, plan)}`;
 		default:
 			return countText(value, subject, plan);
+	}
+}
+
+/** @returns null if the finding is no measurement of the check's subject */
+function measurementText(finding: Finding, check: Check, plan: Plan): string | null {
+	const { kind } = check.subject;
+	switch (finding.code) {
+		case "number":
+		case "mean":
+			return numberText(finding.value, check, plan);
+		case "rate":
+			return numberText(finding.perSecond, check, plan);
+		case "state": {
+			const text = numberText(finding.value, check, plan);
+			return text === null ? null : `${text} at ${formatDurationText(finding.atUs)}`;
+		}
+		case "duration":
+			return kind === "percentile" || kind === "mean" ? durationsText(finding, check) : null;
+		case "time":
+			return kind === "hiddenFault" ? `the hidden fault hit at ${formatDurationText(finding.atUs)}` : null;
+		case "anomaly":
+		case "searchStopped":
+			return null;
 	}
 }
 
@@ -118,11 +137,15 @@ function tryParseCheck(expression: string, plan: Plan): Check | null {
 
 /** Without a capital or a full stop. */
 export function findingText(
-	{ expression, observed }: { readonly expression: string; readonly observed: string },
+	{
+		expression,
+		observed,
+		finding,
+	}: { readonly expression: string; readonly observed: string; readonly finding?: Finding | undefined },
 	plan: Plan,
 ): string {
 	const check = tryParseCheck(expression, plan);
-	const measurement = check === null ? null : measurementText(observed, check, plan);
+	const measurement = check === null || finding === undefined ? null : measurementText(finding, check, plan);
 	if (check === null || measurement === null) return observed;
 	return `${measurement}, expected ${boundWords[check.operator]}${amountText(check.value, check, plan)}`;
 }

@@ -103,6 +103,13 @@ test("a violation names the model, the anomaly and the transactions, and gives e
 	);
 });
 
+test("the finding of a violation is the first sentence of its description", () => {
+	const checker = transactionChecker({ workload: lists, models: ["serializable"] });
+	checker.end?.(history("r1=null a2=1", "r2=[] a1=5"));
+	const headline = "the transactions violate the model serializable: write skew (G2-item)";
+	expect(checker.finding?.()).toEqual({ code: "anomaly", headline });
+});
+
 const examples: readonly (readonly [string, Workload, ConsistencyModel, readonly string[], string])[] = [
 	[
 		"G0",

@@ -5,13 +5,12 @@
  */
 import { createHash } from "node:crypto";
 import { basename } from "node:path";
-import { anomalyHeadline } from "../../../application/drawing/anomaly-text.ts";
 import { shortDuration } from "../../../application/drawing/time-scale.ts";
 import { serialiseMetadataAscii } from "../../../application/session/export-metadata.ts";
 import type { RecordedCheckResult } from "../../../application/session/session.ts";
 import { toHex } from "../../../core/digest.ts";
 import { checkDescription } from "../../../shared/check/check.ts";
-import { checkStatusLabels, checkStatusOf, readStoredResult } from "../../../shared/check/result.ts";
+import { checkStatusLabels, checkStatusOf, readStoredFinding, readStoredResult } from "../../../shared/check/result.ts";
 import { joinWithAnd } from "../../../shared/command/wording.ts";
 import { findingText } from "../../../shared/overview/finding-text.ts";
 import { counted } from "../../../shared/overview/turning-point-text.ts";
@@ -77,13 +76,17 @@ function checkCard(checkResult: RecordedCheckResult, plan: Plan, isFinished: boo
 	const result = readStoredResult(checkResult, isFinished);
 	const checkStatus = checkStatusOf({ result, final: checkResult.final === true }, isFinished);
 	const anomaly = anomalyFigure(checkResult, position);
-	const finding = findingText({ expression: String(expression), observed: String(observed) }, plan);
+	const finding = readStoredFinding(checkResult);
+	const observedText =
+		anomaly !== "" && finding?.code === "anomaly"
+			? finding.headline
+			: findingText({ expression: String(expression), observed: String(observed), finding }, plan);
 	const observation =
 		checkStatus === "undecided" && reason
 			? `Not decided because: ${reason}`
 			: observed === undefined
 				? ""
-				: `Observed: ${anomaly === "" ? finding : anomalyHeadline(finding)}`;
+				: `Observed: ${observedText}`;
 	const evidence = evidenceOf(checkResult).map(({ index, atUs, text: content }) => {
 		const timeHtml = typeof atUs === "number" ? `<span class="mono">${formatTime(atUs)}</span> ` : "";
 		return `<li>${timeHtml}${text(String(content ?? ""))}${typeof index === "number" ? ` <span class="shows">(event ${index})</span>` : ""}</li>`;

@@ -27,15 +27,19 @@ function transactionsOf(operations: readonly Operation[]): readonly Transaction[
 
 const transactionsDescribedMax = 8;
 
+function headlineOf({ name, title }: Anomaly, model: ConsistencyModel): string {
+	return `the transactions violate the model ${model}: ${name.replace("-", " ") === title ? title : `${title} (${name})`}`;
+}
+
 /** The whole explanation, as the description of a violation: in lower case at first, and without a final full stop. */
-function describe({ name, title, transactions, edges, conclusion }: Anomaly, model: ConsistencyModel): string {
+function describe({ transactions, edges, conclusion }: Anomaly, headline: string): string {
 	const described = transactions.slice(0, transactionsDescribedMax);
 	const omittedCount = transactions.length - described.length;
 	const calls = described.map(
 		({ name, client, server, calledUs }) => `${name} went from ${client} to ${server} at ${timeText(calledUs)}`,
 	);
 	const sentences = [
-		`the transactions violate the model ${model}: ${name.replace("-", " ") === title ? title : `${title} (${name})`}.`,
+		`${headline}.`,
 		`${calls.join("; ")}.`,
 		...edges.slice(0, transactionsDescribedMax).map(({ sentence }) => sentence),
 		...(omittedCount > 0 ? [`The cycle goes on through ${formatCount(omittedCount, "more transaction")}.`] : []),
@@ -54,6 +58,7 @@ function hasReadOfOthers({ keys }: IndexedHistory): boolean {
 export function transactionChecker({ workload, models }: TransactionOptions): Checker {
 	let undecided: string | null = "it is checked at the end of the run";
 	let anomaly: Anomaly | null = null;
+	let headline = "";
 	return {
 		onOperation: () => null,
 		end(operations) {
@@ -63,13 +68,16 @@ export function transactionChecker({ workload, models }: TransactionOptions): Ch
 			if (undecided !== null) return null;
 			for (const model of new Set(models)) {
 				anomaly = findAnomaly(history, model);
-				if (anomaly !== null) return describe(anomaly, model);
+				if (anomaly === null) continue;
+				headline = headlineOf(anomaly, model);
+				return describe(anomaly, headline);
 			}
 			if (!hasReadOfOthers(history)) undecided = "no transaction has read a value that another one wrote";
 			return null;
 		},
 		undecided: () => undecided,
 		anomaly: () => anomaly,
+		finding: () => (anomaly === null ? null : { code: "anomaly", headline }),
 	};
 }
 

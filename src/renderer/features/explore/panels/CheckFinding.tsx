@@ -1,6 +1,5 @@
 /** Shows what a check measured, or why it is undecided. */
 import type { ReactElement } from "react";
-import { anomalyHeadline } from "../../../../application/drawing/anomaly-text.ts";
 import type { CheckStatus } from "../../../../shared/check/result.ts";
 import { findingText } from "../../../../shared/overview/finding-text.ts";
 import { useRun } from "../../../parts/context.ts";
@@ -17,10 +16,10 @@ export function CheckFinding({
 	readonly status: CheckStatus;
 }): ReactElement | null {
 	const { plan } = useRun();
-	const { observed, reason, evidence, anomaly } = check;
+	const { observed, reason, evidence, anomaly, finding } = check;
 	if (status === "undecided") return <p>{`${labels.undecidedBecause}: ${reason}`}</p>;
 	// Do not repeat the evidence.
 	if (evidence[0]?.text === observed) return null;
-	const finding = anomaly === undefined ? findingText(check, plan) : anomalyHeadline(observed);
-	return <p className="soft">{`${labels.observed}: ${finding}`}</p>;
+	const text = anomaly !== undefined && finding?.code === "anomaly" ? finding.headline : findingText(check, plan);
+	return <p className="soft">{`${labels.observed}: ${text}`}</p>;
 }

@@ -17,7 +17,9 @@ const { heading } = strings.overview.checks;
 
 /** The measurement of a check that is going well changes with each snapshot, and its row does not show it. */
 function withoutUnshownFinding(check: CheckResultView, hasEnded: boolean): CheckResultView {
-	return showsFinding(checkBadge(check, hasEnded).status) ? check : { ...check, observed: "", evidence: [] };
+	return showsFinding(checkBadge(check, hasEnded).status)
+		? check
+		: { ...check, observed: "", finding: undefined, evidence: [] };
 }
 
 export function CheckOverview(): ReactElement {
