@@ -3,7 +3,7 @@ import type { Attempt, Mark } from "./attempts.ts";
 import type { Lateness, PlatformReport } from "./lateness.ts";
 import { compareText } from "./names.ts";
 import type { AttemptRule } from "./records.ts";
-import { contentHashOf } from "./uploads.ts";
+import { compareHandInOrders, contentHashOf } from "./uploads.ts";
 
 /** An attempt with its lateness for one student, because the members of a group can have different extensions. */
 export interface TimedAttempt {
@@ -76,11 +76,9 @@ function severalFilesNotes(
 export function rankAttempts(attempts: readonly TimedAttempt[], rule: AttemptRule): Ranking {
 	const byPoints = attempts.toSorted(bestFirst);
 	const readable = byPoints.filter(({ attempt }) => attempt.problem === null);
-	const latestOrder = readable
-		.map(({ attempt }) => attempt.order)
-		.sort(compareText)
-		.at(-1);
-	const eligible = rule === "best" ? readable : readable.filter(({ attempt }) => attempt.order === latestOrder);
+	const isLatest = ({ attempt }: TimedAttempt): boolean =>
+		readable.every((other) => compareHandInOrders(attempt.order, other.attempt.order) >= 0);
+	const eligible = rule === "best" ? readable : readable.filter(isLatest);
 	const ranked = [...eligible, ...byPoints.filter((timed) => !eligible.includes(timed))];
 	const [counted] = ranked;
 	if (counted === undefined) return { ranked, contenders: [], notes: [] };

@@ -18,7 +18,7 @@ import {
 	type Student,
 	type TeacherMark,
 } from "./records.ts";
-import { contentHashOf, isMoved, senderKeyOf, shortDigest } from "./uploads.ts";
+import { contentHashOf, isMoved, laterOrder, senderKeyOf, shortDigest } from "./uploads.ts";
 
 /** The effective mark for one answer: the automatic one, or the teacher's if `given` has points. */
 export interface Mark extends QuestionMark {
@@ -192,11 +192,7 @@ export function buildAttempts(
 				group,
 				notes,
 				marks,
-				order:
-					[upload, ...copies]
-						.map(({ order }) => order)
-						.sort(compareText)
-						.at(-1) ?? upload.order,
+				order: copies.map(({ order }) => order).reduce(laterOrder, upload.order),
 				isLateInCanvas: [upload, ...copies].every(({ isLateInCanvas }) => isLateInCanvas),
 				automaticAuthors: toAutomaticAuthors(automaticAuthors.get(id)),
 				submission: toSubmissionId(upload),

@@ -11,8 +11,22 @@ export interface DownloadEntry {
 	readonly path: string;
 }
 
-/** More than any time stamp of an archive, in seconds. */
-const downloadStep = 1e10;
+/** A download's place among the others. A part that is unknown is 0. */
+export interface DownloadOrder {
+	/** Counts the downloads as the window has opened them. */
+	readonly ordinal: number;
+	/** The time stamp of the platform's archive. It orders the archives that were opened together. */
+	readonly archiveSeconds: number;
+}
+
+export function downloadOrderOf({ downloadOrdinal = 0, download = 0 }: ReceivedFile): DownloadOrder {
+	return { ordinal: downloadOrdinal, archiveSeconds: download };
+}
+
+/** Oldest first. */
+export function compareDownloads(a: DownloadOrder, b: DownloadOrder): number {
+	return a.ordinal - b.ordinal || a.archiveSeconds - b.archiveSeconds;
+}
 
 /** The downloads whose class a newer one repeats, because it has most of their accounts. */
 function findRepeatedDownloads(accountsByDownload: ReadonlyMap<number, ReadonlySet<string>>): ReadonlySet<number> {
@@ -59,6 +73,6 @@ export function withDownloads(
 		if (file.uploader === null) return file;
 		const newest = Math.max(...downloadsOf(file));
 		const isReplaced = repeatedDownloads.has(newest) || newestByAccount.get(accountKey(file.uploader)) !== newest;
-		return { ...file, download: newest * downloadStep + (file.download ?? 0), isReplaced };
+		return { ...file, downloadOrdinal: newest, isReplaced };
 	});
 }

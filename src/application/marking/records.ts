@@ -44,8 +44,10 @@ export const receivedFile = z.strictObject({
 	/** Where to read the file: a path on disk (`stored`), then the entry index in each nested archive. */
 	source: z.strictObject({ stored: text(4_096), entries: list(z.int().min(0), 16) }),
 	uploader: uploader.nullable(),
-	/** Orders the downloads from a platform: a later one has a larger value. Absent if the order is unknown. */
+	/** The time stamp of the platform's archive, in seconds since 1970. Absent for a file outside such an archive. */
 	download: z.number().optional(),
+	/** The window's newest download that has the file, counted from 1. Derived, like `isReplaced`, and never stored. */
+	downloadOrdinal: z.int().min(0).optional(),
 	/** True if the window has opened a newer download that replaces this file. */
 	isReplaced: z.boolean().optional(),
 	content: z.discriminatedUnion("kind", [

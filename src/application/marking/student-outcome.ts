@@ -2,6 +2,7 @@
 import { netPoints, rankAttempts, type TimedAttempt } from "./attempt-ranking.ts";
 import type { Attempt } from "./attempts.ts";
 import type { Member } from "./authorship.ts";
+import { compareDownloads } from "./downloads.ts";
 import { assessLateness, type Extension, type Lateness, readPlatformReport, unknownDaysNotes } from "./lateness.ts";
 import { compareText } from "./names.ts";
 import {
@@ -102,7 +103,8 @@ function timeAttempts(
 			isLateInCanvas: attempt.isLateInCanvas,
 			status: findStatus(participation, context),
 			isInNewestDownload: !own.some(
-				({ attempt: other }) => other.uploader?.id === attempt.uploader?.id && other.download > attempt.download,
+				({ attempt: other }) =>
+					other.uploader?.id === attempt.uploader?.id && compareDownloads(other.download, attempt.download) > 0,
 			),
 		});
 		return { attempt, report, lateness: assessLateness(report, options) };

@@ -5,6 +5,7 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import type { MarkedHandIn } from "../assignment/marked-hand-in.ts";
+import { compareDownloads, type DownloadOrder, downloadOrderOf } from "./downloads.ts";
 import { compareText, nameKey } from "./names.ts";
 import { parseCanvasSubmission } from "./platform-names.ts";
 import { accountKey, type MarkingRecords, type Uploader } from "./records.ts";
@@ -13,6 +14,22 @@ export const shortDigest = (text: string): string => bytesToHex(sha256(utf8ToByt
 
 /** The prefix prevents spreadsheets from reading the digest as a number. */
 export const answerDigest = (answer: string): string => `text-${shortDigest(answer)}`;
+
+const canvasIdDigitsMax = 20;
+
+/** When a file was handed in, as far as the platform tells it. */
+export interface HandInOrder {
+	/** Canvas numbers files as they arrive. Padded with zeros, so that it sorts as text; all zeros elsewhere. */
+	readonly canvasFileId: string;
+	readonly download: DownloadOrder;
+}
+
+/** Earliest first. */
+export function compareHandInOrders(a: HandInOrder, b: HandInOrder): number {
+	return compareText(a.canvasFileId, b.canvasFileId) || compareDownloads(a.download, b.download);
+}
+
+export const laterOrder = (a: HandInOrder, b: HandInOrder): HandInOrder => (compareHandInOrders(a, b) > 0 ? a : b);
 
 /**
  * One distinct file from one sender (a platform account, or the name in the hand-in). Identical files from one sender
@@ -27,10 +44,9 @@ export interface Upload {
 	readonly files: readonly [string, ...string[]];
 	/** The Moodle or Canvas account in the file's path, if any. */
 	readonly uploader: Uploader | null;
-	/** The newest download that has the file; 0 if the order of downloads is unknown. */
-	readonly download: number;
-	/** Sorts as text in the order of handing in, as far as the platform tells it. */
-	readonly order: string;
+	/** The newest download that has the file. */
+	readonly download: DownloadOrder;
+	readonly order: HandInOrder;
 	/** Whether Canvas named every copy of the file `LATE`. */
 	readonly isLateInCanvas: boolean;
 	/** Null if the file is not a hand-in, or is not marked yet. */
@@ -65,7 +81,8 @@ function markingProblem(result: MarkedHandIn | null): Upload["problem"] {
 export function groupIntoUploads({ files, results }: Pick<MarkingRecords, "files" | "results">): readonly Upload[] {
 	const resultByHash = new Map(results.map((result) => [result.hash, result]));
 	const uploads = new Map<string, Upload>();
-	for (const { file, uploader, content, download = 0 } of files) {
+	for (const received of files) {
+		const { file, uploader, content } = received;
 		const result = content.kind === "handIn" ? (resultByHash.get(content.hash) ?? null) : null;
 		// Unreadable files (no `work` id) are identified by path: two empty files have the same content, but not the same
 		// author.
@@ -76,13 +93,15 @@ export function groupIntoUploads({ files, results }: Pick<MarkingRecords, "files
 		const existing = uploads.get(id);
 		const problem = content.kind === "handIn" ? markingProblem(result) : content;
 		const canvas = parseCanvasSubmission(file, uploader);
-		const order = [canvas?.fileId ?? "", String(download)].map((digits) => digits.padStart(20, "0")).join(" ");
+		const download = downloadOrderOf(received);
+		const order = { canvasFileId: (canvas?.fileId ?? "").padStart(canvasIdDigitsMax, "0"), download };
 		uploads.set(id, {
 			id,
 			files: existing === undefined ? [file] : [...existing.files, file],
 			uploader,
-			download: Math.max(download, existing?.download ?? 0),
-			order: existing !== undefined && existing.order > order ? existing.order : order,
+			download:
+				existing !== undefined && compareDownloads(existing.download, download) > 0 ? existing.download : download,
+			order: laterOrder(existing?.order ?? order, order),
 			isLateInCanvas: canvas?.isLate === true && existing?.isLateInCanvas !== false,
 			result,
 			problem,
