@@ -14,8 +14,31 @@ import { markedKinds } from "./questions.ts";
  */
 const flagKinds = ["events", "seal", "commands", "incomplete", "student", "assignment", "version", "failed"] as const;
 
-const flag = z.strictObject({ kind: z.enum(flagKinds), reason: text(2_000) });
+const flag = z.strictObject({
+	kind: z.enum(flagKinds),
+	/** Only for `incomplete` and `failed` may it quote an error, and so name a file. */
+	reason: text(2_000),
+	/** For those two kinds: the reason in anonymous marking. Absent in results of earlier releases. */
+	anonymousReason: text(2_000).optional(),
+});
 export type Flag = Infer<typeof flag>;
+
+/** Null for the kinds whose reason is about the content of the file alone. */
+const defaultAnonymousReasons: { readonly [kind in Flag["kind"]]: string | null } = {
+	incomplete: "The file is damaged. Ask for the file again.",
+	failed: "Marking did not finish. It is tried again the next time.",
+	events: null,
+	seal: null,
+	commands: null,
+	student: null,
+	assignment: null,
+	version: null,
+};
+
+/** Errors name the file on disk, which can even be another student's copy. No part of their text is passed on. */
+export function toAnonymousFlag({ kind, reason, anonymousReason }: Flag): Flag {
+	return { kind, reason: anonymousReason ?? defaultAnonymousReasons[kind] ?? reason };
+}
 
 const markdown = text(20_000);
 

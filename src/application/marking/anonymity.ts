@@ -4,13 +4,13 @@
  *
  * @source Moodle, mod/assign/classes/downloader.php; Canvas, lib/content_zipper.rb
  */
-import type { MarkedHandIn } from "../assignment/marked-hand-in.ts";
+import { type MarkedHandIn, toAnonymousFlag } from "../assignment/marked-hand-in.ts";
 import type { AttributedUpload } from "./authorship.ts";
 import { declaredAuthor } from "./directory.ts";
 import { createNameRedactor, type NameRedactor } from "./name-redaction.ts";
 import { isAnonymousUploader } from "./names.ts";
 import type { Account, MarkingRecords, Roster, Student, Uploader } from "./records.ts";
-import { answerDigest, contentHashOf, shortDigest } from "./uploads.ts";
+import { answerDigest, contentHashOf, shortDigest, type Upload } from "./uploads.ts";
 
 /** Canvas's name for an anonymous submission, up to the student's own file name. */
 const canvasPrefixPattern = /(?:^|\/)((?:LATE_)?anon_[A-Za-z0-9]{1,10}_(?:\d+_|(?=(?:text|link)\.html$)))/;
@@ -77,7 +77,7 @@ export class Pseudonyms {
 		const files = [rename(first, ""), ...others.map((file, index) => rename(file, `-${index + 2}`))] as const;
 		const name = group.map(({ student }) => student.name).join(", ");
 		const result = upload.result && { ...this.#redactAnswers(upload.result), student: { name, number: "" } };
-		return { ...upload, group, uploader, files, result, problem: upload.problem && withoutFileName(upload.problem) };
+		return { ...upload, group, uploader, files, result, problem: withAnonymousReason(upload.problem) };
 	}
 
 	#redactAnswers(result: MarkedHandIn): MarkedHandIn {
@@ -90,7 +90,7 @@ export class Pseudonyms {
 			const test = mark.test && { test: mapStrings(mark.test, redact) };
 			return { ...mark, ...test, answer: redact(mark.answer), originalDigest: answerDigest(mark.answer) };
 		});
-		const redacted = { ...result, file: "", questions, flags: result.flags.map(withoutFileName) };
+		const redacted = { ...result, file: "", questions, flags: result.flags.map(toAnonymousFlag) };
 		redactionCache.set(result, { classDigest: this.#classDigest, redacted });
 		return redacted;
 	}
@@ -100,11 +100,6 @@ function mapStrings<Value>(value: Value, change: (text: string) => string): Valu
 	return JSON.parse(JSON.stringify(value), (_, item: unknown) => (typeof item === "string" ? change(item) : item));
 }
 
-/** Errors name the file on disk, which can be another student's file with the same content. */
-function withoutFileName<Problem extends { readonly reason: string }>(problem: Problem): Problem {
-	const reason = problem.reason
-		.replace(/^(This file cannot be opened):.*/s, "$1.")
-		.replace(/Copy .* again from the original/s, "Copy it again from the original")
-		.replace(/It was saved in .*-wal into/s, "Copy its -wal file into");
-	return { ...problem, reason };
+function withAnonymousReason(problem: Upload["problem"]): Upload["problem"] {
+	return problem?.kind === "unreadable" ? { ...problem, reason: problem.anonymousReason } : problem;
 }

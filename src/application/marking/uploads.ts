@@ -4,11 +4,11 @@
  */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
-import type { MarkedHandIn } from "../assignment/marked-hand-in.ts";
+import { type Flag, type MarkedHandIn, toAnonymousFlag } from "../assignment/marked-hand-in.ts";
 import { compareDownloads, type DownloadOrder, downloadOrderOf } from "./downloads.ts";
 import { compareText, nameKey } from "./names.ts";
 import { parseCanvasSubmission } from "./platform-names.ts";
-import { accountKey, type MarkingRecords, type Uploader } from "./records.ts";
+import { accountKey, type MarkingRecords, type ReceivedFile, type Uploader } from "./records.ts";
 
 export const shortDigest = (text: string): string => bytesToHex(sha256(utf8ToBytes(text))).slice(0, 16);
 
@@ -51,8 +51,11 @@ export interface Upload {
 	readonly isLateInCanvas: boolean;
 	/** Null if the file is not a hand-in, or is not marked yet. */
 	readonly result: MarkedHandIn | null;
-	/** Why the upload has no marks; null if it is marked. */
-	readonly problem: { readonly kind: "skipped" | "unreadable"; readonly reason: string } | null;
+	/** Why the upload has no marks; null if it is marked. The reason for skipping a file never names it. */
+	readonly problem:
+		| { readonly kind: "skipped"; readonly reason: string }
+		| { readonly kind: "unreadable"; readonly reason: string; readonly anonymousReason: string }
+		| null;
 }
 
 export function uploadId(uploader: Uploader | null, { student, hash }: Pick<MarkedHandIn, "student" | "hash">): string {
@@ -71,10 +74,17 @@ export const contentHashOf = (id: string): string => id.slice(id.indexOf(".") + 
 export const isMoved = (from: string, to: string): boolean =>
 	contentHashOf(from) === contentHashOf(to) && [from, to].some((id) => id.startsWith("name-"));
 
-function markingProblem(result: MarkedHandIn | null): Upload["problem"] {
-	if (result === null)
-		return { kind: "unreadable", reason: "Not marked yet: marking was stopped, or a part is missing." };
-	return result.isMarked ? null : { kind: "unreadable", reason: result.flags.map(({ reason }) => reason).join(" ") };
+const notMarkedYet = "Not marked yet: marking was stopped, or a part is missing.";
+const joinReasons = (flags: readonly Flag[]): string => flags.map(({ reason }) => reason).join(" ");
+
+function findProblem(content: ReceivedFile["content"], result: MarkedHandIn | null): Upload["problem"] {
+	if (content.kind === "skipped") return { kind: "skipped", reason: content.reason };
+	const kind = "unreadable";
+	if (content.kind !== "handIn")
+		return { kind, reason: content.reason, anonymousReason: "This file cannot be opened." };
+	if (result === null) return { kind, reason: notMarkedYet, anonymousReason: notMarkedYet };
+	if (result.isMarked) return null;
+	return { kind, reason: joinReasons(result.flags), anonymousReason: joinReasons(result.flags.map(toAnonymousFlag)) };
 }
 
 /** Every file is in exactly one upload. The order does not depend on paths. */
@@ -91,7 +101,7 @@ export function groupIntoUploads({ files, results }: Pick<MarkingRecords, "files
 			result !== null && result.work !== "" ? result : { student: { name: "", number: "" }, hash: shortDigest(file) },
 		);
 		const existing = uploads.get(id);
-		const problem = content.kind === "handIn" ? markingProblem(result) : content;
+		const problem = findProblem(content, result);
 		const canvas = parseCanvasSubmission(file, uploader);
 		const download = downloadOrderOf(received);
 		const order = { canvasFileId: (canvas?.fileId ?? "").padStart(canvasIdDigitsMax, "0"), download };

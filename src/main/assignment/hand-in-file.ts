@@ -8,6 +8,7 @@ import type { Flag } from "../../application/assignment/marked-hand-in.ts";
 import type { DamagedPart } from "../../application/session/session.ts";
 import type { JsonValue } from "../../shared/encoding/canonical-json.ts";
 import { errorSentences, QuorateError } from "../../shared/errors.ts";
+import { FileError } from "../files/file-error.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
 import { applicationId, schemaVersionMax } from "../session-store/schema.ts";
 
@@ -59,9 +60,21 @@ function newerVersionFlag(createdWith: string): Flag {
 	};
 }
 
+function incompleteFlag(reason: string, anonymousReason = reason): Flag {
+	return { kind: "incomplete", reason, anonymousReason };
+}
+
+function errorFlag(error: QuorateError): Flag {
+	const join = (message: string, advice = ""): string => errorSentences({ message, kept: "", advice }).join(". ");
+	if (!(error instanceof FileError))
+		return incompleteFlag(join(error.message, error.advice), "This file cannot be opened.");
+	const { predicate, advice, problem } = error;
+	return incompleteFlag(join(`This file ${predicate}`, advice), join(`This file ${problem.predicate}`, problem.advice));
+}
+
 const damageFlags: { readonly [part in DamagedPart]: Flag } = {
-	end: { kind: "incomplete", reason: "The end of the file is missing. Ask for the file again." },
-	pages: { kind: "incomplete", reason: "The file is damaged. Ask for the file again." },
+	end: incompleteFlag("The end of the file is missing. Ask for the file again."),
+	pages: incompleteFlag("The file is damaged. Ask for the file again."),
 	events: {
 		kind: "events",
 		reason: "Events in the file were changed after the run: they do not match their checksums.",
@@ -107,12 +120,7 @@ export function openHandIn(path: string): OpenedHandIn {
 	} catch (error) {
 		session?.close();
 		if (!(error instanceof QuorateError) || error.code === "internal") throw error;
-		const reason = errorSentences({
-			message: error.message.replace(`${path} is `, "This file is "),
-			kept: "",
-			advice: error.advice,
-		}).join(". ");
-		return { session: null, handIn: null, flags: [{ kind: "incomplete", reason }] };
+		return { session: null, handIn: null, flags: [errorFlag(error)] };
 	}
 }
 

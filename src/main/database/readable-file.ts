@@ -18,16 +18,16 @@ import {
 	truncateSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { basename, join } from "node:path";
+import { join } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
+import { FileError, type FileProblem } from "../files/file-error.ts";
 import { fileSizeOf, readFileIdentity } from "../files/identity.ts";
 import { Database, isCorruptionError, needsCopy, pageBytes } from "./database.ts";
 
-/** Describes the missing part of a file and how to recover it. */
-export interface MissingData {
-	readonly reason: string;
-	readonly advice: string;
-}
+/** The missing part of a file. `expectedBytes` is null if even the header is cut off. */
+export type MissingData =
+	| { readonly kind: "everything" | "wal" }
+	| { readonly kind: "end"; readonly bytes: number; readonly expectedBytes: number | null };
 
 export interface ReadableFile {
 	readonly database: Database;
@@ -108,27 +108,36 @@ function readFileHeader(path: string): FileHeader | null {
 	return { bytes: (pageSize === 1 ? 65_536 : pageSize) * header.readUInt32BE(28), usesWal: header[19] === 2 };
 }
 
-/** @param expectedBytes null if even the header is cut off */
-function missingEnd(path: string, bytes: number, expectedBytes: number | null): MissingData {
-	return {
-		reason: `its end is missing: it has ${bytes} of ${expectedBytes ?? `at least ${pageBytes}`} bytes`,
-		advice: `Copy ${basename(path)} again from the original, and wait until the copy is complete.`,
-	};
+/** @param name of the file; null leaves it out */
+export function describeMissingData(
+	missing: MissingData,
+	name: string | null,
+): { readonly reason: string; readonly advice: string } {
+	const copyAgain = `Copy ${name ?? "it"} again from the original, and wait until the copy is complete.`;
+	switch (missing.kind) {
+		case "everything":
+			return { reason: "it is empty", advice: copyAgain };
+		case "end": {
+			const expected = missing.expectedBytes ?? `at least ${pageBytes}`;
+			return { reason: `its end is missing: it has ${missing.bytes} of ${expected} bytes`, advice: copyAgain };
+		}
+		case "wal": {
+			const location = name === null ? "" : `. It was saved in ${name}-wal`;
+			const walFile = name === null ? "its -wal file" : `${name}-wal`;
+			return {
+				reason: `the latest part of the run is missing${location}`,
+				advice: `Copy ${walFile} into the same folder. Or open the original file once in Quorate, and copy it again.`,
+			};
+		}
+	}
 }
 
-function missingWal(path: string): MissingData {
-	const name = `${basename(path)}-wal`;
-	return {
-		reason: `the latest part of the run is missing. It was saved in ${name}`,
-		advice: `Copy ${name} into the same folder. Or open the original file once in Quorate, and copy it again.`,
+export function incompleteProblem(missing: MissingData, kept = ""): FileProblem {
+	const withName = (name: string | null) => {
+		const { reason, advice } = describeMissingData(missing, name);
+		return { predicate: `is incomplete: ${reason}`, advice };
 	};
-}
-
-export function incompleteError(path: string, { reason, advice }: MissingData, kept = ""): QuorateError {
-	return new QuorateError("session-damaged", `${path} is incomplete: ${reason}`, {
-		kept: `${kept}The file was not changed.`,
-		advice,
-	});
+	return { code: "session-damaged", kept: `${kept}The file was not changed.`, ...withName(null), withName };
 }
 
 /** Bypassing SQLite is safe here, because no writer has such a small file open. */
@@ -141,13 +150,13 @@ function detectTruncation(path: string, database: Database): MissingData | null 
 	return database.inReadTransaction(() => {
 		const expectedBytes = Number(database.pragma("page_count")) * Number(database.pragma("page_size"));
 		const bytes = fileSizeOf(path);
-		return bytes < expectedBytes ? missingEnd(path, bytes, expectedBytes) : null;
+		return bytes < expectedBytes ? { kind: "end", bytes, expectedBytes } : null;
 	});
 }
 
 function detectMissingData(path: string, database: Database, journalBytes: number): MissingData | null {
 	if (database.pragma("journal_mode") !== "wal") return detectTruncation(path, database);
-	return journalBytes === 0 ? missingWal(path) : null;
+	return journalBytes === 0 ? { kind: "wal" } : null;
 }
 
 /** @returns a zero-padded copy, or undefined if the file is not truncated */
@@ -155,12 +164,12 @@ function openPadded(path: string): ReadableFile | undefined {
 	const bytes = fileSizeOf(path);
 	const expectedBytes = readFileHeader(path)?.bytes ?? 0;
 	if (expectedBytes <= bytes) return undefined;
-	const missingData = missingEnd(path, bytes, expectedBytes);
-	if (expectedBytes > bytes * paddingFactorMax) throw incompleteError(path, missingData);
+	const missingData: MissingData = { kind: "end", bytes, expectedBytes };
+	if (expectedBytes > bytes * paddingFactorMax) throw new FileError(path, incompleteProblem(missingData));
 	try {
 		return { ...openCopy(path, (copy) => truncateSync(copy, expectedBytes)), missingData };
 	} catch (error) {
-		throw isCorruptionError(error) ? incompleteError(path, missingData) : error;
+		throw isCorruptionError(error) ? new FileError(path, incompleteProblem(missingData)) : error;
 	}
 }
 
@@ -170,8 +179,9 @@ function openPadded(path: string): ReadableFile | undefined {
  */
 export function openReadable(path: string): ReadableFile {
 	const bytes = fileSizeOf(path);
-	if (bytes === 0) throw incompleteError(path, { reason: "it is empty", advice: missingEnd(path, 0, null).advice });
-	if (isTruncatedHeader(path, bytes)) throw incompleteError(path, missingEnd(path, bytes, null));
+	if (bytes === 0) throw new FileError(path, incompleteProblem({ kind: "everything" }));
+	if (isTruncatedHeader(path, bytes))
+		throw new FileError(path, incompleteProblem({ kind: "end", bytes, expectedBytes: null }));
 	const journalBytes = fileSizeOf(`${path}-wal`);
 	try {
 		const database = open(path, "read");
@@ -185,8 +195,8 @@ export function openReadable(path: string): ReadableFile {
 		};
 	} catch (error) {
 		if (needsCopy(error)) {
-			const missingData = journalBytes === 0 && readFileHeader(path)?.usesWal === true ? missingWal(path) : null;
-			return { ...openCopy(path, () => {}), missingData };
+			const lacksWal = journalBytes === 0 && readFileHeader(path)?.usesWal === true;
+			return { ...openCopy(path, () => {}), missingData: lacksWal ? { kind: "wal" } : null };
 		}
 		const padded = isCorruptionError(error) ? openPadded(path) : undefined;
 		if (padded === undefined) throw error;

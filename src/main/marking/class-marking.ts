@@ -64,10 +64,9 @@ const outputNamePattern =
 	/^(\.unpacked-.*|feedback|backups|similar-answers\.html|results.*\.jsonl|(files|outputs)\.json|(texts|reconciliation)\.csv)$/;
 const scratchAgeMsMax = 86_400_000;
 
-function failedResult(hash: string, cause: string): MarkedHandIn {
-	const flags = [
-		{ kind: "failed" as const, reason: `Not marked: ${cause.slice(0, 1_000)}. It is tried again the next time.` },
-	];
+function failedResult(hash: string, cause: string, { mayNameFile }: { readonly mayNameFile: boolean }): MarkedHandIn {
+	const reason = `Not marked: ${cause.slice(0, 1_000)}. It is tried again the next time.`;
+	const flags = [{ kind: "failed" as const, reason, ...(!mayNameFile && { anonymousReason: reason }) }];
 	return {
 		file: "",
 		hash,
@@ -186,14 +185,19 @@ export class ClassMarking {
 			const result = await programs.mark(await this.#replay(handIn, pool));
 			return markedHandIn.parse({
 				...result,
-				flags: result.flags.map(({ kind, reason }) => ({ kind, reason: withoutPath(reason).slice(0, 2_000) })),
+				flags: result.flags.map(({ kind, reason, anonymousReason }) => ({
+					kind,
+					reason: withoutPath(reason).slice(0, 2_000),
+					...(anonymousReason !== undefined && { anonymousReason: anonymousReason.slice(0, 2_000) }),
+				})),
 			});
 		} catch (error) {
 			if (signal?.aborted === true) return null;
+			// `too-busy` comes from the limits of the pool, which knows no files.
 			if (error instanceof QuorateError && error.code !== "internal")
-				return failedResult(hash, withoutPath(error.message));
+				return failedResult(hash, withoutPath(error.message), { mayNameFile: error.code !== "too-busy" });
 			onBug(error);
-			return failedResult(hash, "Quorate failed while it marked this file");
+			return failedResult(hash, "Quorate failed while it marked this file", { mayNameFile: false });
 		}
 	}
 

@@ -3,6 +3,7 @@
  * (students' files), and the teacher's marks. Caches nothing, so processes can share it.
  */
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync } from "node:fs";
+import { copyFile } from "node:fs/promises";
 import { basename, dirname, join, relative } from "node:path";
 import type { AssignmentKey } from "../../application/assignment/assignment.ts";
 import type { CallReply } from "../../application/contract/calls.ts";
@@ -16,6 +17,16 @@ import { ClassMarking, isEveryFileMarked, type MarkOptions } from "./class-marki
 import { correctKeyFile, hasKey, listKeyBackups, readKeyFile, restorePreviousKey, saveKey } from "./key-file.ts";
 import { extractScannedFile } from "./scan.ts";
 import { TeacherStore, type TeacherTables } from "./teacher-store.ts";
+
+const neutralFileName = "hand-in.quorate";
+
+/** Errors about the copy cannot reveal the name of the original. @returns the path of the copy */
+async function copyWithNeutralName(path: string, folder: string): Promise<string> {
+	const copy = join(folder, neutralFileName);
+	await copyFile(path, copy);
+	if (existsSync(`${path}-wal`)) await copyFile(`${path}-wal`, `${copy}-wal`);
+	return copy;
+}
 
 export class MarkingFolder {
 	readonly #folder: string;
@@ -166,17 +177,18 @@ export class MarkingFolder {
 		const errorDetails = { kept: "Its marks are kept.", advice: "Add the file again, then open it." };
 		if (received === undefined) throw new QuorateError("session-not-found", "Hand-in not found", errorDetails);
 		// Under anonymous marking, only the results have a file name that may be shown.
-		const shownFile = marking.results().files.find(({ attempt }) => attempt.result?.hash === hash)?.file;
-		const name = basename(shownFile ?? received.file);
+		const { files, isAnonymous } = marking.results();
+		const shownFile = files.find(({ attempt }) => attempt.result?.hash === hash)?.file;
+		const name = basename(shownFile ?? (isAnonymous ? neutralFileName : received.file));
 		return marking.withScratch(async (scratch) => {
-			const path = await extractScannedFile(received.source, { root: this.#handInsFolder, scratch }).catch(
-				(cause: Error) => {
-					throw new QuorateError("session-damaged", `${name} could not be unpacked: ${cause.message}`, {
-						...errorDetails,
-						cause,
-					});
-				},
-			);
+			let path: string;
+			try {
+				path = await extractScannedFile(received.source, { root: this.#handInsFolder, scratch });
+				if (isAnonymous) path = await copyWithNeutralName(path, scratch);
+			} catch (cause) {
+				const detail = isAnonymous ? "" : `: ${(cause as Error).message}`;
+				throw new QuorateError("session-damaged", `${name} could not be unpacked${detail}`, { ...errorDetails, cause });
+			}
 			return read(path, name).catch((error: unknown) => {
 				if (!(error instanceof QuorateError) || error.code === "internal") throw error;
 				const { code, message, kept, advice } = error;

@@ -92,10 +92,8 @@ export class ProgramMarker {
 				questions.push(markProgram(mark, verdict));
 				continue;
 			}
-			flags.push({
-				kind: "failed",
-				reason: `A program was not tested: ${mark.lesson}/${mark.question}. It is tried again the next time.`,
-			});
+			const reason = `A program was not tested: ${mark.lesson}/${mark.question}. It is tried again the next time.`;
+			flags.push({ kind: "failed", reason, anonymousReason: reason });
 			const unfinished = [verdict, ...(verdict.levels ?? [])].find(({ status }) => status === "incomplete");
 			questions.push({ ...mark, test: toOutcome(unfinished ?? verdict) });
 		}

@@ -19,6 +19,7 @@ import { eventSchemaVersion } from "../../shared/events/event-schema.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { sanitiseText } from "../../shared/text/sanitise-text.ts";
 import type { Database } from "../database/database.ts";
+import { FileError } from "../files/file-error.ts";
 import { sha256 } from "../files/hash.ts";
 import { annotationsDigest, filesAreIntact } from "./annotations.ts";
 import { restoreModules } from "./modules.ts";
@@ -35,7 +36,7 @@ import {
 } from "./rows.ts";
 import { applicationId, isKnownFormat, matchesFormat, type SchemaRow, schemaVersionMax } from "./schema.ts";
 import { type BranchRow, computeBlockSeal, computeCommandSeal, computeRootSeal, computeSessionSeal } from "./seal.ts";
-import { notASessionError, translateError } from "./session-errors.ts";
+import { damageProblem, notASession, translateError } from "./session-errors.ts";
 import { readHeader, readPlan, type StoredHeader } from "./session-json.ts";
 
 /** `full` verifies every byte of the log. `structure` skips the records, which are verified when read. */
@@ -95,10 +96,7 @@ export interface CheckedSession {
 const schemaRowsMax = 64;
 
 function damagedError(path: string, reason: string): QuorateError {
-	return new QuorateError("session-damaged", `${path} is damaged: ${reason}`, {
-		kept: "The file was not changed.",
-		advice: "Use a copy of the file, if you have one.",
-	});
+	return new FileError(path, damageProblem(reason, { advice: "Use a copy of the file, if you have one." }));
 }
 
 /**
@@ -106,7 +104,7 @@ function damagedError(path: string, reason: string): QuorateError {
  * @throws QuorateError `session-unsupported` if the file is not a session or has a later format
  */
 function readFormatVersion(database: Database, path: string): number {
-	if (database.pragma("application_id") !== applicationId) throw notASessionError(path);
+	if (database.pragma("application_id") !== applicationId) throw new FileError(path, notASession);
 	const version = database.pragma("user_version");
 	if (isKnownFormat(version)) return version;
 	throw new QuorateError(

@@ -6,6 +6,7 @@
  */
 
 import { statSync } from "node:fs";
+import { basename } from "node:path";
 import {
 	type DamagedPart,
 	guideFile,
@@ -23,7 +24,14 @@ import { QuorateError } from "../../shared/errors.ts";
 import { programMessageIndex } from "../../shared/events/program-messages.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { Database } from "../database/database.ts";
-import { incompleteError, type MissingData, openReadable, type ReadableFile } from "../database/readable-file.ts";
+import {
+	describeMissingData,
+	incompleteProblem,
+	type MissingData,
+	openReadable,
+	type ReadableFile,
+} from "../database/readable-file.ts";
+import { FileError, type FileProblem } from "../files/file-error.ts";
 import { answerRow, fieldValue, labFilePaths, labFileRow, noteRow } from "./annotations.ts";
 import { type BranchView, createBranchView } from "./branch-view.ts";
 import { copyRun } from "./copy-run.ts";
@@ -31,7 +39,7 @@ import { type EventQuery, EventScanner, type StoredBlock } from "./event-scanner
 import { type CheckDepth, type CheckedSession, checkAppended, checkSession } from "./integrity-check.ts";
 import { insertModules, separateModules } from "./modules.ts";
 import { commandRow, storedBranch } from "./rows.ts";
-import { translateError } from "./session-errors.ts";
+import { damageProblem, translateError } from "./session-errors.ts";
 import { checkedPath } from "./session-path.ts";
 import { BranchMessageTypes, type StoredEvent } from "./stored-event.ts";
 
@@ -55,7 +63,7 @@ export class Session {
 	/** Null unless a damaged file was opened with `prefix`. */
 	readonly damage: SessionDamage | null;
 	/** `damage` as a user-facing error. */
-	readonly problem: QuorateError | null;
+	readonly problem: FileError | null;
 	/** Root of the hash chains: a hash of header, lab and plan. */
 	readonly root: Uint8Array;
 	/** The root of every run in the file. */
@@ -101,13 +109,14 @@ export class Session {
 			.map((branch) => createBranchView(branch, isIntact))
 			.filter((view) => view !== undefined);
 		this.#branches = new Map(views.map((view) => [view.branch, view]));
-		const reasons = [...(file.missingData === null ? [] : [file.missingData.reason]), ...checked.reasons];
+		const missing = file.missingData === null ? [] : [describeMissingData(file.missingData, basename(path)).reason];
+		const reasons = [...missing, ...checked.reasons];
 		const parts = new Set<DamagedPart>([...(file.missingData === null ? [] : (["end"] as const)), ...checked.damaged]);
 		this.damage =
 			reasons.length === 0
 				? null
 				: { reasons, parts, readableEvents: new Map(views.map((view) => [view.branch, view.readable])) };
-		this.problem = this.damage === null ? null : createDamageError(path, this.damage, file.missingData);
+		this.problem = this.damage === null ? null : new FileError(path, describeDamage(this.damage, file.missingData));
 	}
 
 	get branches(): readonly SessionBranch[] {
@@ -268,9 +277,7 @@ export class Session {
 	}
 
 	#damagedError(reason: string): QuorateError {
-		return new QuorateError("session-damaged", `${this.path} is damaged: ${reason}`, {
-			kept: "The file was not changed.",
-		});
+		return new FileError(this.path, damageProblem(reason));
 	}
 }
 
@@ -286,42 +293,37 @@ export function openSession(
 	if (!statSync(path, { throwIfNoEntry: false })?.isFile())
 		throw new QuorateError("session-not-found", `File not found: ${path}`);
 	let file: ReadableFile | undefined;
+	let refusal: FileError;
 	try {
 		const opened = openReadable(path);
 		file = opened;
 		const checked = opened.database.inReadTransaction(() => checkSession(opened.database, path, { depth, run }));
 		const session = new Session(path, checked, opened);
-		if (session.problem !== null && damaged === "refuse")
-			throw withSalvageAdvice(session.problem, session.head().eventCount);
-		return session;
+		if (session.problem === null || damaged === "prefix") return session;
+		refusal = session.head().eventCount === 0 ? session.problem : withSalvageAdvice(session.problem);
 	} catch (error) {
 		file?.close();
-		throw file?.missingData ? missingDataError(path, file.missingData, error) : translateError(error, path);
+		const translated = translateError(error, path);
+		// For an incomplete file, the missing data is a more useful message than SQLite's error.
+		if (file?.missingData && translated instanceof QuorateError)
+			throw new FileError(path, incompleteProblem(file.missingData));
+		throw translated;
 	}
+	file.close();
+	throw refusal;
 }
 
-/** For an incomplete file, the missing data is a more useful message than SQLite's error. */
-function missingDataError(path: string, missingData: MissingData, error: unknown): Error {
-	const translated = translateError(error, path);
-	return !(translated instanceof QuorateError) || translated.message.includes(missingData.reason)
-		? translated
-		: incompleteError(path, missingData);
-}
-
-function createDamageError(path: string, damage: SessionDamage, missingData: MissingData | null): QuorateError {
+function describeDamage(damage: SessionDamage, missingData: MissingData | null): FileProblem {
 	const readable = damage.readableEvents.get(0) ?? 0;
 	const kept = readable > 0 ? `The first ${readable} events are undamaged. ` : "";
-	if (missingData !== null) return incompleteError(path, missingData, kept);
-	return new QuorateError("session-damaged", `${path} is damaged: ${damage.reasons[0] ?? "its checksum is wrong"}`, {
+	if (missingData !== null) return incompleteProblem(missingData, kept);
+	return damageProblem(damage.reasons[0] ?? "its checksum is wrong", {
 		kept: `${kept}The file was not changed.`,
 		advice: "If it is a copy, open the original once in Quorate and copy it again.",
 	});
 }
 
-function withSalvageAdvice({ code, message, kept, advice }: QuorateError, readable: number): QuorateError {
-	if (readable === 0) return new QuorateError(code, message, { kept, advice });
-	return new QuorateError(code, message, {
-		kept,
-		advice: `${advice} To read the undamaged part: quorate info --salvage.`,
-	});
+function withSalvageAdvice({ path, problem, predicate, advice }: FileError): FileError {
+	const wording = { predicate, advice: `${advice} To read the undamaged part: quorate info --salvage.` };
+	return new FileError(path, { ...problem, withName: () => wording });
 }

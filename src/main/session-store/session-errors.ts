@@ -2,14 +2,27 @@
 import { QuorateError } from "../../shared/errors.ts";
 import { sanitiseText } from "../../shared/text/sanitise-text.ts";
 import { isSqliteError } from "../database/database.ts";
+import { FileError, type FileProblem } from "../files/file-error.ts";
 import { diskFullError, isDiskFull, translateFileSystemError } from "../files/file-errors.ts";
 
-export function notASessionError(path: string): QuorateError {
-	return new QuorateError("session-unsupported", `${path} is not a Quorate session file`, {
-		kept: "The file was not changed.",
-		advice: "Select another file. If this one was a session, copy it again from the original.",
-	});
+export const notASession: FileProblem = {
+	code: "session-unsupported",
+	predicate: "is not a Quorate session file",
+	kept: "The file was not changed.",
+	advice: "Select another file. If this one was a session, copy it again from the original.",
+};
+
+const locked: FileProblem = {
+	code: "session-locked",
+	predicate: "is used by another program",
+	advice: "Wait until that program has finished.",
+};
+
+export function damageProblem(reason: string, details: Pick<FileProblem, "kept" | "advice"> = {}): FileProblem {
+	return { code: "session-damaged", predicate: `is damaged: ${reason}`, kept: "The file was not changed.", ...details };
 }
+
+const unreadablePart = damageProblem("a part of it cannot be read", { advice: "Copy it again from the original." });
 
 /** Translates SQLite and file system errors into user-facing ones. Returns other errors unchanged. */
 export function translateError(error: unknown, path: string): Error {
@@ -17,23 +30,16 @@ export function translateError(error: unknown, path: string): Error {
 	const { code } = error;
 	const message = sanitiseText(error.message);
 	if (code === "SQLITE_FULL") return diskFullError(path);
-	if (code.startsWith("SQLITE_BUSY") || code.startsWith("SQLITE_LOCKED"))
-		return new QuorateError("session-locked", `${path} is used by another program`, {
-			advice: "Wait until that program has finished.",
-		});
+	if (code.startsWith("SQLITE_BUSY") || code.startsWith("SQLITE_LOCKED")) return new FileError(path, locked);
 	// A read error, such as from an unplugged USB drive, does not mean that the file is damaged.
 	if (code === "SQLITE_IOERR_READ")
 		return new QuorateError("session-not-found", `The disk cannot read ${path}`, {
 			kept: "The file was not changed.",
 			advice: "Connect the disk again, or check it. The session may be undamaged.",
 		});
-	if (code === "SQLITE_NOTADB") return notASessionError(path);
+	if (code === "SQLITE_NOTADB") return new FileError(path, notASession);
 	if (/^SQLITE_(CORRUPT|FORMAT|IOERR_SHORT_READ|IOERR_CORRUPTFS)/.test(code))
-		return new QuorateError("session-damaged", `${path} is damaged: a part of it cannot be read`, {
-			kept: "The file was not changed.",
-			advice: "Copy it again from the original.",
-			cause: error,
-		});
+		return new FileError(path, unreadablePart, error);
 	if (code.startsWith("SQLITE_IOERR")) {
 		if (isDiskFull(path)) return diskFullError(path);
 		return new QuorateError("disk-full", `The disk could not write ${path} (${code})`, {

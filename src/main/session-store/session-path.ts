@@ -20,7 +20,7 @@ export function checkedPath(input: string): string {
 	const path = resolve(input);
 	if (input === "" || path !== path.trim() || path.includes("\0"))
 		throw new QuorateError("usage", `"${input}" is not a valid session name`);
-	requireLength(basename(path), nameMax, "name of the file");
+	requireLength(basename(path), nameMax, "name");
 	if (!existsSync(dirname(path))) throw new QuorateError("session-not-found", `Folder not found: ${dirname(path)}`);
 	return path;
 }
@@ -30,20 +30,20 @@ export function checkedPath(input: string): string {
  * @throws QuorateError `usage`
  */
 export function requireWritableName(path: string): void {
-	requireLength(basename(path), nameMax - journalSuffix.length, "name of the file");
-	requireLength(path, pathMax - lockSuffix.length - journalSuffix.length, "path of the file");
+	requireLength(basename(path), nameMax - journalSuffix.length, "name");
+	requireLength(path, pathMax - lockSuffix.length - journalSuffix.length, "path");
 }
 
-function requireLength(text: string, max: number, subject: string): void {
+function requireLength(text: string, max: number, subject: "name" | "path"): void {
 	const length = lengthOf(text);
 	if (length <= max) return;
 	const unit = process.platform === "win32" ? "characters" : "bytes";
 	throw new QuorateError(
 		"usage",
-		`The ${subject} is too long: ${length} ${unit}, at most ${max} are possible (${text.slice(0, 60)}...)`,
+		`The ${subject} of the file is too long: ${length} ${unit}, at most ${max} are possible (${text.slice(0, 60)}...)`,
 		{
 			kept: "Nothing was changed.",
-			advice: `Use a shorter name${subject.startsWith("path") ? ", or a folder with a shorter path" : ""}. Letters that English does not have need 2 to 4 bytes each.`,
+			advice: `Use a shorter name${subject === "path" ? ", or a folder with a shorter path" : ""}. Letters that English does not have need 2 to 4 bytes each.`,
 		},
 	);
 }

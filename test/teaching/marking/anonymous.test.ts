@@ -1,7 +1,13 @@
-import { readdirSync, renameSync, rmSync } from "node:fs";
+import { readdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";
 import type { MarkFlags } from "../../../src/main/cli/marking/mark-command.ts";
-import { buildHandIn, Course, moodlePath } from "./course.ts";
+import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
+import { openSession } from "../../../src/main/session-store/reader.ts";
+import { QuorateError } from "../../../src/shared/errors.ts";
+import { edit } from "../../support/forged-hand-in.ts";
+import { leaveUnclosed } from "../../support/unclosed-session.ts";
+import { buildHandIn, Course, key, moodlePath, pool } from "./course.ts";
 
 const signedAnswer = "The reply takes time. Regards, Ana Ruiz (770101)";
 const ana = buildHandIn("Ana Ruiz", { why: signedAnswer }, "770101");
@@ -117,4 +123,101 @@ test("a student on a plain class list is called by the participant number of the
 	const course = new Course({ [moodlePath("Participant", 1)]: ana });
 	await course.mark({ roster: course.write("list.csv", "name,number\nAna Ruiz,770101") });
 	expect(course.columns(["name", "status"])).toEqual(["Participant 1|marked"]);
+});
+
+const namedFile = moodlePath("Participant", 1, "Moreau.quorate");
+const overwrite = (content: Uint8Array | string) => (path: string) => writeFileSync(path, content);
+
+function loseWal(path: string): void {
+	leaveUnclosed(path);
+	rmSync(`${path}-wal`);
+	// A run whose header had not yet reached the main file.
+	const bytes = readFileSync(path);
+	writeFileSync(path, bytes.fill(0, bytes.readUInt16BE(16)));
+}
+
+function linkToNothing(path: string): void {
+	rmSync(path);
+	symlinkSync(`${path}.gone`, path);
+}
+
+const nest = (content: Uint8Array, depth: number): Uint8Array =>
+	depth === 0 ? content : nest(zipSync({ "Moreau.zip": content }), depth - 1);
+
+function expectNoName(course: Course, printed: string): void {
+	const outputs = [printed.replaceAll(course.path, ""), ...listOutputs(course)];
+	expect(outputs.filter((output) => identityPattern.test(output))).toEqual([]);
+}
+
+test.each<[string, (path: string) => void, string]>([
+	["is empty", overwrite(""), "This file is incomplete: it is empty. Copy it again from the original, and wait"],
+	["ends in its header", overwrite(ana.subarray(0, 50)), "it has 50 of at least 4096 bytes. Copy it again from"],
+	["lacks its end", overwrite(ana.subarray(0, 9_000)), "The end of the file is missing."],
+	["lacks its -wal file", loseWal, "the latest part of the run is missing. Copy its -wal file into the same folder."],
+	["is no database", overwrite("text ".repeat(100)), "This file is not a Quorate session file."],
+	["is another database", (path) => edit(path, "PRAGMA application_id = 1"), "This file is not a Quorate session"],
+	["has zeroed pages", overwrite(Buffer.from(ana).fill(0, 100)), "This file is damaged: a part of it cannot be read."],
+	["lacks a table", (path) => edit(path, "DROP TABLE seal"), "This file is damaged: its tables are not those"],
+	["has a damaged header", (path) => edit(path, "UPDATE session SET header = '{'"), "the header is no JSON"],
+	["has a newer format", (path) => edit(path, "PRAGMA user_version = 99"), "session format 99"],
+	["is a damaged archive", overwrite(nest(ana, 1).subarray(0, 100)), "This file cannot be opened."],
+	["is nested too deeply", overwrite(nest(ana, 5)), "This file cannot be opened."],
+	["is a broken link", linkToNothing, "This file cannot be opened."],
+])("anonymous marking explains a file that %s without naming it", async (_, damage, reason) => {
+	const course = new Course({ [namedFile]: ana, [moodlePath("Participant", 2)]: ben });
+	damage(course.file(`in/${namedFile}`));
+	const printed = await course.mark();
+	expect(printed).toContain(reason);
+	expectNoName(course, printed);
+});
+
+test("marking with names still says which file to copy again", async () => {
+	const course = new Course({ [moodlePath("Eli Moreau", 1, "Moreau.quorate")]: "" });
+	expect(await course.mark()).toContain("This file is incomplete: it is empty. Copy Moreau.quorate again from");
+});
+
+test.each([
+	[new QuorateError("session-damaged", "A new wording about Moreau.quorate"), "Marking did not finish."],
+	[new QuorateError("too-busy", "It takes longer than 5 min"), "Not marked: It takes longer than 5 min."],
+])("anonymous marking quotes no error of a marking thread, except for its limits: %s", async (error, reason) => {
+	const course = new Course({ [namedFile]: ana });
+	const printed = await course.mark({}, { ...pool, run: () => Promise.reject(error) });
+	expect(printed).toContain(reason);
+	expectNoName(course, printed);
+});
+
+test.each([
+	["incomplete", false],
+	["incomplete", true],
+	["failed", false],
+	["failed", true],
+])("anonymous marking hides any wording of an earlier release's %s flag (marked: %s)", async (kind, isMarked) => {
+	const course = new Course({ [namedFile]: ana, [moodlePath("Participant", 2, "Okoro.rar")]: "rar" });
+	await course.mark();
+	const reason = "Some wording about Moreau.quorate";
+	const cache = `marks/${readdirSync(course.file("marks")).find((name) => name.startsWith("results-"))}`;
+	const [fingerprint, digests, result = ""] = course.read(cache).split("\n");
+	const earlierResult = JSON.stringify({ ...JSON.parse(result), isMarked, flags: [{ kind, reason }] });
+	course.write(cache, [fingerprint, digests, earlierResult].join("\n"));
+	const [handIn, archive] = JSON.parse(course.read("marks/files.json"));
+	course.write("marks/files.json", JSON.stringify([handIn, { ...archive, content: { kind: "unreadable", reason } }]));
+	const printed = await course.mark({ merge: true });
+	expect(printed).toContain(kind === "failed" ? "Marking did not finish." : "The file is damaged.");
+	expect(printed).toContain("This file cannot be opened.");
+	expectNoName(course, printed);
+});
+
+test("an error while the window opens an anonymous hand-in cannot name the file", async () => {
+	const course = new Course();
+	const folder = new MarkingFolder(course.file("window"));
+	folder.open(key);
+	await folder.add(course.write("upload", ana), { name: namedFile, download: "first" });
+	await folder.mark({ pool, onProgress: () => {}, onBug: (error) => expect.unreachable(String(error)) });
+	const hash = folder.view().records.results[0]?.hash ?? "";
+	await folder.withHandIn(hash, async (path, name) => {
+		expect(`${path.replace(course.path, "")} ${name}`).not.toMatch(identityPattern);
+		openSession(path).close();
+	});
+	rmSync(course.file(`window/hand-ins/${namedFile}`));
+	await expect(folder.withHandIn(hash, async () => {})).rejects.toThrow(/^file-\w+\.quorate could not be unpacked$/);
 });

@@ -5,6 +5,7 @@
 import { readdirSync, statSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { QuorateError } from "../../../shared/errors.ts";
+import { FileError } from "../../files/file-error.ts";
 import { toQuorateError } from "../../files/unknown-error.ts";
 import { openSession, type Session } from "../../session-store/reader.ts";
 import { reportCrash } from "../crash-report.ts";
@@ -113,7 +114,8 @@ function printSessionError(path: string, error: unknown, { flags, terminal }: Ou
 	const advice = code === "internal" ? reportCrash(error) : defaultAdvice;
 	if (flags.json === true) terminal.line(JSON.stringify({ file: path, error: { code, message, kept, advice } }));
 	else {
-		const shortMessage = message.replace(`${resolve(path)} is `, "this file is ");
+		const isAboutFile = error instanceof FileError && error.path === resolve(path);
+		const shortMessage = isAboutFile ? `this file ${error.predicate}` : message;
 		terminal.line(`${path}: ${terminal.style("ERROR", "red")}: ${shortMessage}. ${kept} ${advice}`.trimEnd());
 	}
 	return exitCodeOf(code);
