@@ -181,7 +181,7 @@ describe("drafts", () => {
 		expect((await client.call("drafts.list", {})).drafts).toContainEqual(
 			expect.objectContaining({ ...written, title: "mine" }),
 		);
-		await expect(textOf("from-later")).rejects.toThrow("newer version");
+		await expect(textOf("from-later")).rejects.toThrow("has draft format 2");
 	});
 });
 

@@ -7,6 +7,7 @@
 import { exceededJsonLimit } from "../../shared/encoding/json-limits.ts";
 import { type Infer, list, text, z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { describeNewerFormat, updateAdvice } from "../../shared/newer-format.ts";
 import { programBlocksOf, usesPrograms } from "../lesson/exercise.ts";
 import { type Lesson, lesson } from "../lesson/lesson.ts";
 
@@ -111,10 +112,11 @@ function parseFile<Schema extends z.ZodType>(
 				: `${fileName} is another file`;
 		throw new QuorateError("usage", `${description}; expected ${formatDescriptions[format]}`);
 	}
-	if (typeof version === "number" && version > assignmentVersion)
-		throw new QuorateError("usage", `${fileName} was made with a newer version of Quorate`, {
-			advice: "Open it with that version.",
-		});
+	if (typeof version === "number" && version > assignmentVersion) {
+		const name = format === "quorate-key" ? "key format" : "assignment format";
+		const problem = describeNewerFormat(version, { name, versionMax: assignmentVersion });
+		throw new QuorateError("usage", `${fileName} ${problem}`, { advice: updateAdvice });
+	}
 	try {
 		const result = schema.safeParse(value);
 		if (result.success) return result.data as Infer<Schema>;

@@ -8,9 +8,10 @@ import type { Flag } from "../../application/assignment/marked-hand-in.ts";
 import type { DamagedPart } from "../../application/session/session.ts";
 import type { JsonValue } from "../../shared/encoding/canonical-json.ts";
 import { errorSentences, QuorateError } from "../../shared/errors.ts";
+import { describeNewerFormat, type FormatLimit, updateAdvice } from "../../shared/newer-format.ts";
 import { FileError } from "../files/file-error.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
-import { applicationId, schemaVersionMax } from "../session-store/schema.ts";
+import { applicationId, sessionFormatLimit } from "../session-store/schema.ts";
 
 export interface OpenedHandIn {
 	readonly session: Session | null;
@@ -53,11 +54,8 @@ function readFileHeader(path: string): FileHeader | null {
 	}
 }
 
-function newerVersionFlag(createdWith: string): Flag {
-	return {
-		kind: "version",
-		reason: `Not marked: made with ${createdWith}. This version of Quorate cannot run it again.`,
-	};
+function newerVersionFlag(subject: string, version: number, limit: FormatLimit): Flag {
+	return { kind: "version", reason: `Not marked: ${subject} ${describeNewerFormat(version, limit)}. ${updateAdvice}` };
 }
 
 function incompleteFlag(reason: string, anonymousReason = reason): Flag {
@@ -102,12 +100,8 @@ export function openHandIn(path: string): OpenedHandIn {
 	let session: Session | undefined;
 	try {
 		const header = readFileHeader(path);
-		if (header !== null && header.format > schemaVersionMax)
-			return {
-				session: null,
-				handIn: null,
-				flags: [newerVersionFlag(`a newer version of Quorate (session format ${header.format})`)],
-			};
+		if (header !== null && header.format > sessionFormatLimit.versionMax)
+			return { session: null, handIn: null, flags: [newerVersionFlag("this file", header.format, sessionFormatLimit)] };
 		if (header?.isComplete === false) return { session: null, handIn: null, flags: [damageFlags.end] };
 		session = openSession(path, { damaged: "prefix" });
 		return {
@@ -126,8 +120,11 @@ export function openHandIn(path: string): OpenedHandIn {
 
 function parseHandIn(value: JsonValue | undefined, flags: readonly Flag[]): Pick<OpenedHandIn, "handIn" | "flags"> {
 	const { version, quorate } = (value ?? {}) as { readonly version?: unknown; readonly quorate?: unknown };
-	if (typeof version === "number" && version > handInVersion)
-		return { handIn: null, flags: [newerVersionFlag(`Quorate ${String(quorate)}`), ...flags] };
+	if (typeof version === "number" && version > handInVersion) {
+		const limit = { name: "hand-in format", versionMax: handInVersion };
+		const flag = newerVersionFlag(`this file from Quorate ${String(quorate)}`, version, limit);
+		return { handIn: null, flags: [flag, ...flags] };
+	}
 	const parsed = handInSchema.safeParse(value);
 	if (parsed.success) return { handIn: parsed.data, flags };
 	if (flags.length > 0) return { handIn: null, flags };

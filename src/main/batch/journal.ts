@@ -7,13 +7,16 @@
 import { closeSync, existsSync, fsyncSync, openSync, readSync, statSync, writeSync } from "node:fs";
 import { count, type Infer, z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { describeNewerFormat, updateAdvice } from "../../shared/newer-format.ts";
 import { translateFileSystemError } from "../files/file-errors.ts";
 import { writeFully } from "../files/output-file.ts";
 import { batchIdentity, identityDifference } from "./identity.ts";
 
+const journalFormat = 1;
+
 const journalHeader = z
 	.strictObject({
-		format: z.literal(1),
+		format: z.literal(journalFormat),
 		identity: batchIdentity,
 		part: z.int().min(1),
 		parts: z.int().min(1).max(99_999),
@@ -76,6 +79,14 @@ export function readJournalHeader(path: string): JournalHeader | undefined {
 	return journalHeader.safeParse(readJsonLines(path).next().value).data;
 }
 
+/** @throws QuorateError `usage` if a newer release wrote the file */
+export function refuseNewerJournal(path: string, advice = updateAdvice): void {
+	const version = z.object({ format: z.number() }).safeParse(readJsonLines(path).next().value).data?.format;
+	if (version === undefined || version <= journalFormat) return;
+	const problem = describeNewerFormat(version, { name: "journal format", versionMax: journalFormat });
+	throw new QuorateError("usage", `${path} ${problem}`, { kept: "It was not changed.", advice });
+}
+
 /** Yields the results in order, up to the first that is missing. */
 export function* readJournal<Result>(path: string, schema: ResultSchema<Result>): Generator<Result, void> {
 	let position = 0;
@@ -101,6 +112,7 @@ export function journalProgress<Result>(
 /** @returns whether the file has a header to continue from */
 function canResume(path: string, header: JournalHeader): boolean {
 	if (!existsSync(path)) return false;
+	refuseNewerJournal(path, `${updateAdvice} Or use another --out, or --force to discard the file.`);
 	const found = readJournalHeader(path);
 	// The process was killed while it wrote the header.
 	const headerText = JSON.stringify(header);

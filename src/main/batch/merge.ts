@@ -4,7 +4,14 @@ import { basename, dirname, join } from "node:path";
 import { formatPartList, type Part, partSize } from "../../application/batch/part.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { identityDifference } from "./identity.ts";
-import { type JournalHeader, journalProgress, type ResultSchema, readJournal, readJournalHeader } from "./journal.ts";
+import {
+	type JournalHeader,
+	journalProgress,
+	type ResultSchema,
+	readJournal,
+	readJournalHeader,
+	refuseNewerJournal,
+} from "./journal.ts";
 
 /**
  * The journal next to the output file: `runs.csv.part-3-of-16.jsonl`, or `runs.csv.progress.jsonl` for an unsplit
@@ -37,6 +44,7 @@ export function findParts(out: string, kind: string): FoundParts {
 		const path = join(folder, name);
 		const header = readJournalHeader(path);
 		if (header?.identity.kind === kind && journalPath(prefix, header) === name) return { path, header };
+		refuseNewerJournal(path);
 		throw new QuorateError("usage", `${path} is damaged, was renamed, or is not a part of a ${kind}`, {
 			advice: "Remove it, and run that part again.",
 		});

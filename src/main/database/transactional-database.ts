@@ -6,6 +6,7 @@ import { statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { describeNewerFormat, updateAdvice } from "../../shared/newer-format.ts";
 import { makeFolderSync } from "../files/durable-folder.ts";
 import { isDiskFull } from "../files/file-errors.ts";
 import { Database, isBusy, isCorruptionError, needsCopy } from "./database.ts";
@@ -19,6 +20,10 @@ export interface DatabaseFormat {
 	readonly applicationId: number;
 	/** Entry n upgrades `user_version` n to n + 1. */
 	readonly migrations: readonly string[];
+	/** For messages: "marks format". */
+	readonly versionName: string;
+	/** The documented version that `user_version` 1 stands for. */
+	readonly firstVersion: number;
 	/** For messages, in the singular: "The progress". */
 	readonly subject: string;
 	/** For messages: "the session folder". */
@@ -95,19 +100,20 @@ export class TransactionalDatabase {
 
 	/** @returns 0 for an empty database */
 	#readVersion(database: Database): number {
-		const { applicationId, migrations } = this.#format;
+		const { applicationId, migrations, subject, versionName, firstVersion } = this.#format;
 		const version = Number(database.pragma("user_version"));
 		if (version === 0 && database.prepare("SELECT 1 FROM sqlite_schema").get() === undefined) return 0;
 		if (version < 1 || database.pragma("application_id") !== applicationId) throw this.#damagedError();
 		if (version <= migrations.length) return version;
-		throw new QuorateError(
-			"session-unsupported",
-			`${this.#format.subject} in ${this.path} was saved by a newer Quorate.`,
-			{
-				kept: "The file was not changed.",
-				advice: "Update Quorate on this computer.",
-			},
-		);
+		const offset = firstVersion - 1;
+		const problem = describeNewerFormat(version + offset, {
+			name: versionName,
+			versionMax: migrations.length + offset,
+		});
+		throw new QuorateError("session-unsupported", `${subject} in ${this.path} ${problem}.`, {
+			kept: "The file was not changed.",
+			advice: updateAdvice,
+		});
 	}
 
 	#damagedError(cause?: unknown): QuorateError {

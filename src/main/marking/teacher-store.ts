@@ -29,6 +29,9 @@ const format: DatabaseFormat = {
 		// Marks format 3 changes only the JSON values. The new version makes earlier releases refuse the file as newer.
 		"SELECT 1",
 	],
+	versionName: "marks format",
+	// Format 1 had no database.
+	firstVersion: 2,
 	subject: "Your marking",
 	folderName: "its folder",
 	recoveryAdvice:

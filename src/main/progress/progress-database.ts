@@ -31,6 +31,8 @@ export class ProgressDatabase extends TransactionalDatabase {
 		super(join(libraryFolder, ".progress.db"), {
 			applicationId,
 			migrations,
+			versionName: "schema version",
+			firstVersion: 1,
 			subject: "The progress",
 			folderName: "the session folder",
 			recoveryAdvice: "Restore it from a backup. Or move it away, then continue with your progress file.",

@@ -4,6 +4,7 @@ import { isProgramAction, logLimits } from "../../application/lesson/action-log.
 import { exceededJsonLimit } from "../../shared/encoding/json-limits.ts";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { describeNewerFormat, updateAdvice } from "../../shared/newer-format.ts";
 import { sanitiseText } from "../../shared/text/sanitise-text.ts";
 import { readTextFile } from "../files/text-file.ts";
 import { format1File } from "./format-1.ts";
@@ -61,7 +62,7 @@ export function readProgressFile({
 	}
 	if (json?.format !== format) throw fileError("is not a progress file");
 	if (typeof json.version === "number" && json.version > version)
-		throw fileError(`was saved by a newer Quorate (format ${json.version})`, "Update Quorate on this computer.");
+		throw fileError(describeNewerFormat(json.version, { name: "progress format", versionMax: version }), updateAdvice);
 	const limitProblem = exceededLimit(json);
 	if (limitProblem !== null) throw fileError(`is too large: ${limitProblem}`);
 	try {

@@ -16,7 +16,9 @@ import { blockEvents } from "../../core/log-sink.ts";
 import { sameBytes } from "../../shared/encoding/bytes.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { eventSchemaVersion } from "../../shared/events/event-schema.ts";
+import type { FormatLimit } from "../../shared/newer-format.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
+import { firstSandboxVersion, sandboxVersionLimit } from "../../shared/program/sandbox-version.ts";
 import { sanitiseText } from "../../shared/text/sanitise-text.ts";
 import type { Database } from "../database/database.ts";
 import { FileError } from "../files/file-error.ts";
@@ -34,9 +36,9 @@ import {
 	runCount,
 	storedBranch,
 } from "./rows.ts";
-import { applicationId, isKnownFormat, matchesFormat, type SchemaRow, schemaVersionMax } from "./schema.ts";
+import { applicationId, isKnownFormat, matchesFormat, type SchemaRow, sessionFormatLimit } from "./schema.ts";
 import { type BranchRow, computeBlockSeal, computeCommandSeal, computeRootSeal, computeSessionSeal } from "./seal.ts";
-import { damageProblem, notASession, translateError } from "./session-errors.ts";
+import { damageProblem, newerFormatProblem, notASession, translateError } from "./session-errors.ts";
 import { readHeader, readPlan, type StoredHeader } from "./session-json.ts";
 
 /** `full` verifies every byte of the log. `structure` skips the records, which are verified when read. */
@@ -107,14 +109,11 @@ function readFormatVersion(database: Database, path: string): number {
 	if (database.pragma("application_id") !== applicationId) throw new FileError(path, notASession);
 	const version = database.pragma("user_version");
 	if (isKnownFormat(version)) return version;
-	throw new QuorateError(
-		"session-unsupported",
-		`${path} has session format ${version}; this version of Quorate reads formats up to ${schemaVersionMax}`,
-		{
-			kept: "The file was not changed.",
-			advice: "Open it with a newer version of Quorate.",
-		},
-	);
+	throw new FileError(path, newerFormatProblem(Number(version), sessionFormatLimit));
+}
+
+function refuseNewer(path: string, version: number, limit: FormatLimit): void {
+	if (version > limit.versionMax) throw new FileError(path, newerFormatProblem(version, limit));
 }
 
 function checkSchema(database: Database, path: string, formatVersion: number): void {
@@ -362,6 +361,8 @@ export function checkSession(
 		const texts = readTexts(database, path, run);
 		const { header, unknownFields } = parseHeader(texts.header, path, formatVersion);
 		const plan = unwrap(readPlan(texts.plan, header.formatVersion), path);
+		for (const { sandboxVersion = firstSandboxVersion } of plan.value.programs ?? [])
+			refuseNewer(path, sandboxVersion, sandboxVersionLimit);
 		const roots = Array.from({ length: runs }, (_, runIndex) =>
 			computeRootSeal(runIndex === run ? texts : readTexts(database, path, runIndex)),
 		);
@@ -408,12 +409,7 @@ function parseHeader(
 	const { value: header, unknownFields } = unwrap(readHeader(text, formatVersion), path);
 	if (header.formatVersion > formatVersion || (header.formatVersion > 1 && header.serviceVersions === undefined))
 		throw damagedError(path, "its header has another format than the file");
-	if (header.eventSchemaVersion > eventSchemaVersion)
-		throw new QuorateError(
-			"session-unsupported",
-			`${path} has events of version ${header.eventSchemaVersion}; this version of Quorate reads versions up to ${eventSchemaVersion}`,
-			{ kept: "The file was not changed.", advice: "Open it with a newer version of Quorate." },
-		);
+	refuseNewer(path, header.eventSchemaVersion, { name: "event format", versionMax: eventSchemaVersion });
 	return { header, unknownFields };
 }
 

@@ -1,5 +1,6 @@
 /** Words the failures of SQLite and the file system for a user who reads or writes a session. */
 import { QuorateError } from "../../shared/errors.ts";
+import { describeNewerFormat, type FormatLimit, updateAdvice } from "../../shared/newer-format.ts";
 import { sanitiseText } from "../../shared/text/sanitise-text.ts";
 import { isSqliteError } from "../database/database.ts";
 import { FileError, type FileProblem } from "../files/file-error.ts";
@@ -20,6 +21,11 @@ const locked: FileProblem = {
 
 export function damageProblem(reason: string, details: Pick<FileProblem, "kept" | "advice"> = {}): FileProblem {
 	return { code: "session-damaged", predicate: `is damaged: ${reason}`, kept: "The file was not changed.", ...details };
+}
+
+export function newerFormatProblem(version: number, limit: FormatLimit): FileProblem {
+	const predicate = describeNewerFormat(version, limit);
+	return { code: "session-unsupported", predicate, kept: "The file was not changed.", advice: updateAdvice };
 }
 
 const unreadablePart = damageProblem("a part of it cannot be read", { advice: "Copy it again from the original." });

@@ -6,7 +6,7 @@ import { z } from "zod";
 import { type RecordedCheckResult, type SessionHeader, sessionDetails } from "../../application/session/session.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { nodesMax, type Plan } from "../../shared/plan/plan.ts";
-import { sandboxVersions } from "../../shared/program/sandbox-version.ts";
+import { firstSandboxVersion } from "../../shared/program/sandbox-version.ts";
 import { sanitiseText } from "../../shared/text/sanitise-text.ts";
 
 const us = z.int();
@@ -108,7 +108,8 @@ const program = z.strictObject({
 		)
 		.max(65_536),
 	wasm: z.strictObject({ sha256: z.string().regex(/^[0-9a-f]{64}$/), data: z.string() }).optional(),
-	sandboxVersion: z.literal(sandboxVersions).optional(),
+	/** `checkSession` refuses a newer one. */
+	sandboxVersion: z.int().min(firstSandboxVersion).optional(),
 });
 
 const planSchema = z

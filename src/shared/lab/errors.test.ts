@@ -154,7 +154,7 @@ extra: 1
 			labWithParameters.replace("servers: 4", "severs: 4"),
 			"28:59: unknown parameter: severs; did you mean servers?",
 		],
-		["a newer format", `format: 2\n${basicLab}`, "1:9: expected the number 1, the only format; found 2"],
+		["a newer format", `format: 2\n${basicLab}`, "1:9: this version of Quorate reads lab formats up to 1; found 2"],
 		["no nodes", `${labHeader}nodes: []\n`, '"nodes" is missing; expected at least one node'],
 		["a list where a map belongs", `${labHeader}nodes: [5]\n`, "5:9: expected a map of keys and values; found 5"],
 		["a map where a list belongs", `${labHeader}nodes: { a: 1 }\n`, "5:8: expected a list; found a map"],

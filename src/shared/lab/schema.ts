@@ -4,6 +4,7 @@
  * compile.ts. Pure.
  */
 import { z } from "zod";
+import { describeFormatLimit } from "../newer-format.ts";
 import { drivesMax, nodesMax } from "../plan/plan.ts";
 import { normaliseQuantity } from "../text/typed-text.ts";
 import { searchSchema } from "./search-section.ts";
@@ -306,8 +307,14 @@ function section<Schema extends z.ZodType>(schema: Schema, name: keyof typeof en
 	return z.array(schema, { error: "expected a list" }).max(entriesMax[name], tooManyEntriesError(entriesMax[name]));
 }
 
+/** The report of a problem adds the value that was found. */
+const formatError = ({ input }: { readonly input?: unknown }): string =>
+	typeof input === "number" && input > 1
+		? describeFormatLimit({ name: "lab format", versionMax: 1 })
+		: "expected the number 1, the only format";
+
 const headShape = {
-	format: z.literal(1, { error: "expected the number 1, the only format" }).optional(),
+	format: z.literal(1, { error: formatError }).optional(),
 	id,
 	version: wholeNumber(1, 1_000_000)
 		.optional()

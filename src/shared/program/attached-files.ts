@@ -4,7 +4,14 @@
  * unchanged. A comment before them names the version of the sandbox, which releases with only one version ignore. Pure.
  */
 import { QuorateError } from "../errors.ts";
-import { firstSandboxVersion, latestSandboxVersion, type SandboxVersion, sandboxVersions } from "./sandbox-version.ts";
+import { describeNewerFormat, updateAdvice } from "../newer-format.ts";
+import {
+	firstSandboxVersion,
+	latestSandboxVersion,
+	type SandboxVersion,
+	sandboxVersionLimit,
+	sandboxVersions,
+} from "./sandbox-version.ts";
 import { findPathProblem, isWasmPath, programLimits } from "./source-path.ts";
 import { isWasmText } from "./wasm-text.ts";
 
@@ -63,6 +70,11 @@ export function detachFiles(text: string): DetachedLab {
 	const index = text.lastIndexOf(separator);
 	if (index < 0) return { text, files: new Map(), sandboxVersion: latestSandboxVersion };
 	if (text.length > attachedLabCharsMax) throw tooLargeError(attachedLabCharsMax);
+	const declared = Number(/\n# sandbox version (\d{1,9})$/.exec(text.slice(0, index))?.[1] ?? firstSandboxVersion);
+	if (declared > latestSandboxVersion)
+		throw new QuorateError("lab-invalid", `This lab ${describeNewerFormat(declared, sandboxVersionLimit)}`, {
+			advice: updateAdvice,
+		});
 	const files = parseFiles(text.slice(index + separator.length));
 	if (text.length - countChars(files).wasmChars > attachedSourceCharsMax) throw tooLargeError(attachedSourceCharsMax);
 	const sandboxVersion =

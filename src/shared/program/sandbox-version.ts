@@ -11,5 +11,6 @@ export type SandboxVersion = (typeof sandboxVersions)[number];
 /** For texts and plans that name no version. */
 export const firstSandboxVersion = 1 satisfies SandboxVersion;
 export const latestSandboxVersion = 2 satisfies SandboxVersion;
+export const sandboxVersionLimit = { name: "sandbox version", versionMax: latestSandboxVersion } as const;
 /** For WebAssembly programs whose plan names no version. The first version did not run them. */
 export const moduleSandboxVersion = 2 satisfies SandboxVersion;

@@ -62,7 +62,7 @@ const defects: readonly { readonly name: string; readonly remark: RegExp; make(p
 		{ name: "Student 24", remark: /another assignment: Two links/, make: () => {} },
 		{
 			name: "Student 25",
-			remark: /Not marked: made with a newer/,
+			remark: /Not marked: this file has session format 4/,
 			make: (path) => edit(path, "PRAGMA user_version = 4"),
 		},
 	];

@@ -52,7 +52,7 @@ test.each<[string, (path: string) => void, string]>([
 		(path) => execute(path, "PRAGMA application_id = 0; PRAGMA user_version = 0"),
 		"is damaged",
 	],
-	["a newer schema", (path) => execute(path, "PRAGMA user_version = 999"), "newer Quorate"],
+	["a newer schema", (path) => execute(path, "PRAGMA user_version = 999"), "has schema version 999"],
 ])("a database file that contains %s causes an error and is left unchanged", (_, damage, message) => {
 	const computer = computerWithAda();
 	damage(computer.databasePath);

@@ -15,6 +15,7 @@ import {
 } from "../../../application/contract/editor-calls.ts";
 import { type Infer, labId, text, z } from "../../../shared/encoding/schema.ts";
 import { QuorateError } from "../../../shared/errors.ts";
+import { describeNewerFormat, updateAdvice } from "../../../shared/newer-format.ts";
 import { programLimits } from "../../../shared/program/source-path.ts";
 import { replaceFile } from "../../files/atomic-file.ts";
 import { makeFolder, syncFolder } from "../../files/durable-folder.ts";
@@ -30,10 +31,12 @@ import type { OwnLabs } from "./own-labs.ts";
 const draftBytesMax = 20_000_000 + programLimits.wasmChars;
 const fileNamePattern = /^draft-(.+)\.json$/;
 
+const draftFormat = 1;
+
 const sha256 = z.string().regex(/^[0-9a-f]{64}$/);
 const storedDraft = labDocument.extend({
 	format: z.literal("quorate-draft"),
-	version: z.literal(1),
+	version: z.literal(draftFormat),
 	title: text(200),
 	/** A module has its data here, because the session that it came from may be deleted. */
 	files: programFilesOf(programLimits.wasmChars).optional(),
@@ -45,13 +48,23 @@ const storedDraft = labDocument.extend({
 type StoredDraft = Infer<typeof storedDraft>;
 type DraftVersion = CallReply<"drafts.write">;
 
-function parseDraft(bytes: Uint8Array): StoredDraft | null {
+const draftHeader = z.object({ format: storedDraft.shape.format, version: z.number() });
+
+function parseDraft<Schema extends z.ZodType>(bytes: Uint8Array, schema: Schema): Infer<Schema> | null {
 	try {
-		return storedDraft.safeParse(JSON.parse(new TextDecoder().decode(bytes))).data ?? null;
+		return (schema.safeParse(JSON.parse(new TextDecoder().decode(bytes))).data as Infer<Schema> | undefined) ?? null;
 	} catch (error) {
 		if (error instanceof SyntaxError) return null;
 		throw error;
 	}
+}
+
+function unreadableDraftError(bytes: Uint8Array, path: string): QuorateError {
+	const kept = `Its file is ${path}.`;
+	const version = parseDraft(bytes, draftHeader)?.version ?? draftFormat;
+	if (version <= draftFormat) return new QuorateError("lab-invalid", "This draft is damaged", { kept });
+	const problem = describeNewerFormat(version, { name: "draft format", versionMax: draftFormat });
+	return new QuorateError("lab-invalid", `This draft ${problem}`, { kept, advice: updateAdvice });
 }
 
 export interface DraftsDependencies {
@@ -82,7 +95,7 @@ export class Drafts {
 		const drafts: CallReply<"drafts.list">["drafts"][number][] = [];
 		for (const file of files.sort((a, b) => b.changedMs - a.changedMs).slice(0, listedDraftsMax)) {
 			const bytes = await this.#readBytes(file.draft).catch(() => null);
-			const stored = bytes === null ? null : parseDraft(bytes);
+			const stored = bytes === null ? null : parseDraft(bytes, storedDraft);
 			if (bytes === null || stored === null) continue;
 			drafts.push({
 				...file,
@@ -100,11 +113,8 @@ export class Drafts {
 		await this.#lock.idle;
 		const bytes = await this.#readBytes(draft);
 		if (bytes === null) return null;
-		const stored = parseDraft(bytes);
-		if (stored === null)
-			throw new QuorateError("lab-invalid", "This draft is damaged, or from a newer version of Quorate", {
-				kept: `Its file is ${this.#pathOf(draft)}.`,
-			});
+		const stored = parseDraft(bytes, storedDraft);
+		if (stored === null) throw unreadableDraftError(bytes, this.#pathOf(draft));
 		const { text, guide, encoding, hasBom, base, files = [] } = stored;
 		return {
 			draft,
@@ -117,7 +127,7 @@ export class Drafts {
 	write({ draft, version, title, document }: CallRequest<"drafts.write">): Promise<DraftVersion> {
 		const stored: StoredDraft = {
 			format: "quorate-draft",
-			version: 1,
+			version: draftFormat,
 			title,
 			...document,
 			base: this.#storeBase(document.base),
