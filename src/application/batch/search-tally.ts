@@ -1,8 +1,7 @@
 /** Adds up what a search has tried. Pure. */
 
 import { type FaultKind, faultKinds, scheduledFaultLine } from "../../shared/search/fault-kinds.ts";
-import type { SearchTried, SeedResult } from "../../shared/search/search-spec.ts";
-import { formatThousands } from "../../shared/units.ts";
+import { isTest, type SearchSpec, type SearchTried, type SeedResult } from "../../shared/search/search-spec.ts";
 
 export const nothingTried: SearchTried = {
 	seeds: 0,
@@ -15,8 +14,6 @@ export const nothingTried: SearchTried = {
 	firstProblem: "",
 };
 
-export const eventLimitReason = (eventsMax: number): string => `It has more than ${formatThousands(eventsMax)} events`;
-
 /** Sums the counts of each kind, in the order of `faultKinds`. */
 export function sumByKind(
 	counts: readonly { readonly kind: FaultKind | null; readonly count: number }[],
@@ -26,7 +23,7 @@ export function sumByKind(
 		.filter(({ count }) => count > 0);
 }
 
-export function addSeed(tried: SearchTried, result: SeedResult, seed: number): SearchTried {
+export function addSeed(tried: SearchTried, result: SeedResult, seed: number, spec: SearchSpec): SearchTried {
 	const seeds = tried.seeds + 1;
 	if (result.status !== "finished") {
 		const counter = result.status === "error" ? "errors" : "overLimit";
@@ -34,6 +31,7 @@ export function addSeed(tried: SearchTried, result: SeedResult, seed: number): S
 		return {
 			...tried,
 			...commands,
+			...(isTest(spec) && { unfinished: { reason: result.reason, eventsMax: result.eventsMax ?? null } }),
 			seeds,
 			[counter]: tried[counter] + 1,
 			firstProblem: tried.firstProblem || `seed ${seed}: ${result.reason}`,

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import type { SearchResult, SearchSpec } from "../../shared/search/search-spec.ts";
+import type { SearchResult, SearchSpec, SeedResult } from "../../shared/search/search-spec.ts";
+import { addSeed, nothingTried } from "./search-tally.ts";
 import { testVerdict } from "./test-verdict.ts";
 
 test("a pass groups the digits of its seeds, runs and faults", () => {
@@ -25,4 +26,19 @@ test("a pass groups the digits of its seeds, runs and faults", () => {
 		summary: "Passed 1,000 seeds: 1,224 runs with 1,532 faults.",
 		explanation: "The program survived 1,532 crashes.",
 	});
+});
+
+test.each<[SeedResult, string, string]>([
+	[{ status: "overLimit", reason: "Any words", eventsMax: 50 }, "Seed 7 was stopped after 50 events.", "does too much"],
+	[{ status: "overLimit", reason: "A lower limit", eventsMax: 40 }, "Seed 7 did not finish.", "A lower limit."],
+	[{ status: "overLimit", reason: "It has more than 50 events" }, "Seed 7 did not finish.", "50 events."],
+])("the exceeded limit decides an unfinished test's verdict, whatever the reason says: %j", (seed, summary, words) => {
+	const spec = { firstSeed: 7, seeds: 1, testEventsMax: 50 } as SearchSpec;
+	const result = { status: "notFound", failure: null, tried: addSeed(nothingTried, seed, 7, spec) } as SearchResult;
+	expect(testVerdict(result, spec)).toMatchObject({ summary, explanation: expect.stringContaining(words) });
+});
+
+test("a search's result, which is exported, has no fields of a test", () => {
+	const tried = addSeed(nothingTried, { status: "overLimit", reason: "Too slow" }, 7, {} as SearchSpec);
+	expect(tried).toEqual({ ...nothingTried, seeds: 1, overLimit: 1, firstProblem: "seed 7: Too slow" });
 });

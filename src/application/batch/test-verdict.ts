@@ -1,9 +1,9 @@
 /** Tells a student the outcome of a test. Pure. */
 import { programErrorsCheck } from "../../shared/check/check.ts";
+import { required } from "../../shared/errors.ts";
 import type { SearchFailure, SearchResult, SearchSpec } from "../../shared/search/search-spec.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { causeLines, causeNotes, failureHeadline } from "./cause-text.ts";
-import { eventLimitReason } from "./search-tally.ts";
 import { describeSurvivedFaults } from "./survived-faults.ts";
 
 export interface TestVerdict {
@@ -53,7 +53,7 @@ function failureVerdict(failure: SearchFailure): TestVerdict {
 function unfinishedVerdict({ tried }: SearchResult, { firstSeed, testEventsMax = 0 }: SearchSpec): TestVerdict {
 	// A test ends at the first seed that does not finish.
 	const seed = firstSeed + tried.seeds - 1;
-	const reason = tried.firstProblem.replace(/^seed \d+: /, "");
+	const { reason, eventsMax } = required(tried.unfinished, "the reason of an unfinished test");
 	const unfinished = { seed, commands: [], explanation: withFullStop(reason) };
 	if (tried.errors > 0)
 		return {
@@ -61,7 +61,7 @@ function unfinishedVerdict({ tried }: SearchResult, { firstSeed, testEventsMax =
 			status: "incomplete",
 			summary: `Seed ${seed} could not be run. That is not the program's fault.`,
 		};
-	if (reason !== eventLimitReason(testEventsMax))
+	if (eventsMax !== testEventsMax)
 		return { ...unfinished, status: "overLimit", summary: `Seed ${seed} did not finish.` };
 	return {
 		...unfinished,

@@ -50,7 +50,7 @@ function findFailureInline(setup: SearchSetup): SearchResult {
 	if (failed !== undefined) return resultOf(explainInline(setup, { seed: spec.firstSeed, check: failed, faults: [] }));
 	for (let seed = spec.firstSeed; tried.seeds < spec.seeds; seed++) {
 		const result = executeInline(runSeed(setup, seed));
-		tried = addSeed(tried, result, seed);
+		tried = addSeed(tried, result, seed, spec);
 		if (result.status !== "finished") break;
 		if (result.failure === null) continue;
 		const check = checks.find(({ id }) => id === result.failure?.check);

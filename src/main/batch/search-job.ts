@@ -1,6 +1,6 @@
 /** The work of a search that pool threads do: the runs of one seed, and the replay of a list of faults. */
 import { LRUCache } from "lru-cache";
-import { eventLimitReason, sumByKind } from "../../application/batch/search-tally.ts";
+import { sumByKind } from "../../application/batch/search-tally.ts";
 import type { CheckVerdict } from "../../core/checks/check-fold.ts";
 import { CheckSet, createCheckFold } from "../../core/checks/check-set.ts";
 import { AppliedFaults } from "../../core/fault-search/applied-faults.ts";
@@ -14,6 +14,7 @@ import { parseScheduled } from "../../shared/command/command-grammar.ts";
 import type { Plan, ScheduledCommand } from "../../shared/plan/plan.ts";
 import { type Fault, scheduledFaultLine } from "../../shared/search/fault-kinds.ts";
 import { isTest, type SeedResult } from "../../shared/search/search-spec.ts";
+import { formatThousands } from "../../shared/units.ts";
 import { toQuorateError } from "../files/unknown-error.ts";
 import { compile } from "../run/lab-catalog.ts";
 import { type CancelFlag, untilCancelled } from "./cancel-flag.ts";
@@ -133,7 +134,8 @@ export function runTrial({
 export function overEventLimit({ limits, spec }: JobSetup, faults: readonly Fault[] = []): SeedResult {
 	return {
 		status: "overLimit",
-		reason: eventLimitReason(limits.eventsMax),
+		reason: `It has more than ${formatThousands(limits.eventsMax)} events`,
+		...(isTest(spec) && { eventsMax: limits.eventsMax }),
 		...(isTest(spec) && faults.length > 0 && { faults: [...faults] }),
 	};
 }

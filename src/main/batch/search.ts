@@ -75,7 +75,7 @@ async function trySeeds(
 	};
 	const add = (result: SeedResult): void => {
 		const seed = seedAt(outcome.tried.seeds);
-		outcome = { ...outcome, tried: addSeed(outcome.tried, result, seed), found: failureOf(result, seed) };
+		outcome = { ...outcome, tried: addSeed(outcome.tried, result, seed, setup.spec), found: failureOf(result, seed) };
 	};
 	const runChunk = async (positions: readonly number[], unneeded: AbortSignal): Promise<readonly SeedResult[]> => {
 		const [first = 0] = positions;

@@ -176,7 +176,7 @@ export async function testInTurn(setup: SearchSetup, hooks: RunHooks = {}): Prom
 			};
 		previous = run;
 		const faults = planned.faults();
-		tried = addSeed(tried, seedResultOf(setup, run.checked, applied), seed);
+		tried = addSeed(tried, seedResultOf(setup, run.checked, applied), seed, spec);
 		const check = checks.find(({ id }) => failedVerdicts(run.checked).some((verdict) => verdict.id === id));
 		const failure =
 			check === undefined

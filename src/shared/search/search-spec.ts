@@ -79,6 +79,8 @@ export const seedResult = z.discriminatedUnion("status", [
 		status: z.enum(["overLimit", "error"]),
 		reason: z.string(),
 		faults: list(fault, searchLimits.faults).optional(),
+		/** In a test: the event limit that the run exceeded. */
+		eventsMax: count.optional(),
 	}),
 ]);
 export type SeedResult = Infer<typeof seedResult>;
@@ -104,6 +106,8 @@ const searchTried = z.strictObject({
 	errors: count,
 	/** The first seed that went over a limit or hit a bug, with the reason; otherwise empty. */
 	firstProblem: text(100_000),
+	/** In a test: why its last seed did not finish, and the event limit if that was the cause. */
+	unfinished: z.strictObject({ reason: text(100_000), eventsMax: count.nullable() }).optional(),
 	/** In a test that ended at the event limit: the faults of that run as scenario lines. They are not shrunk. */
 	overLimitCommands: list(text(100_000), searchLimits.faults).optional(),
 });
