@@ -126,10 +126,11 @@ async function reportOutcome(
 		report = { ...report, picture: await writePicture(report.anomaly, flags, terminal) };
 	} finally {
 		// A full disk must not cost the result of a long test.
-		for (const line of json
-			? [printableJson(report)]
-			: testReportLines(report, result.failure?.check === programErrorsCheck.id))
-			terminal.line(line);
+		const context = {
+			isProgramError: result.failure?.check === programErrorsCheck.id,
+			hasInterference: run?.interference !== undefined,
+		};
+		for (const line of json ? [printableJson(report)] : testReportLines(report, context)) terminal.line(line);
 	}
 	return exitCodeOfTest(report, result);
 }

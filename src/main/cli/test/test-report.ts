@@ -4,7 +4,7 @@
  */
 
 import type { TestVerdict } from "../../../application/batch/test-verdict.ts";
-import { transactionText } from "../../../application/drawing/anomaly-text.ts";
+import { anomalyHeadline, transactionText } from "../../../application/drawing/anomaly-text.ts";
 import type { CheckVerdict } from "../../../core/checks/check-fold.ts";
 import { timeText } from "../../../os/common/time-text.ts";
 import type { Latencies } from "../../../os/maelstrom/statistics.ts";
@@ -48,6 +48,13 @@ export interface TestReport extends Pick<TestVerdict, "status" | "summary" | "ex
 	readonly command: string | null;
 	/** Null unless all levels of an exercise were to be tested. The other fields are about the full test. */
 	readonly levels: readonly LevelReport[] | null;
+}
+
+interface ReportContext {
+	/** The verdict's explanation is an error, which `errors` has in full. */
+	readonly isProgramError: boolean;
+	/** Real processes were disturbed. That is why no check is decided, and the summary says so. */
+	readonly hasInterference: boolean;
 }
 
 const labelWidth = 14;
@@ -124,17 +131,21 @@ function historyLines(checks: readonly CheckVerdict[]): readonly string[] {
 	});
 }
 
-function reasonLines({ status, summary, explanation, anomaly, checks }: TestReport): readonly string[] {
+function reasonLines(
+	{ status, explanation, anomaly, checks }: TestReport,
+	{ hasInterference }: ReportContext,
+): readonly string[] {
 	if (anomaly !== null) {
 		return [
 			// The rest of the explanation is in the following lines.
-			...labelled("reason", explanation.split(/(?<=\.) /, 1)),
+			...labelled("reason", [`${anomalyHeadline(explanation)}.`]),
 			...labelled("transactions", anomaly.transactions.map(transactionText)),
 			...labelled("why", anomalySentences(anomaly)),
 		];
 	}
-	const undecided = status === "undecided" ? checks.filter(({ result }) => result === "undecided") : [];
-	const reasons = new Set(undecided.map(({ reason }) => reason).filter((reason) => !summary.includes(reason)));
+	const undecided =
+		status === "undecided" && !hasInterference ? checks.filter(({ result }) => result === "undecided") : [];
+	const reasons = new Set(undecided.map(({ reason }) => reason));
 	return [
 		...labelled(status === "passed" ? "faults" : "reason", optional(explanation)),
 		...labelled("not decided", [...reasons]),
@@ -157,13 +168,13 @@ function viewLines({ anomaly, picture, saved, command }: TestReport): readonly s
 	];
 }
 
-/** @param isProgramError the verdict's explanation is an error, which `errors` has in full */
-export function testReportLines(report: TestReport, isProgramError: boolean): readonly string[] {
+export function testReportLines(report: TestReport, context: ReportContext): readonly string[] {
+	const { isProgramError } = context;
 	const { status, summary, seed, faults, checks, errors, statistics, digest, saved, command } = report;
 	const isFailure = status === "failed" || status === "overLimit";
 	return [
 		summary,
-		...(isProgramError && errors.length > 0 ? [] : reasonLines(report)),
+		...(isProgramError && errors.length > 0 ? [] : reasonLines(report, context)),
 		...labelled("note", optional(report.caveat)),
 		...labelled("lag", status === "failed" && report.lag !== null ? [certainFailureText] : []),
 		...labelled("requests", historyLines(checks)),

@@ -47,6 +47,7 @@ export function selectKeyTimes({ history, violations, nodeCount, filter, endUs, 
 	const numberedFaults = history.faultTimes.map((fault, i) => ({
 		...fault,
 		name: i === 0 ? "the first fault" : `fault ${i + 1}`,
+		title: i === 0 ? "First fault" : `Fault ${i + 1}`,
 	}));
 	const faults = numberedFaults.filter(({ atUs }) => isInRange(atUs));
 	const drawnFaults = faults.slice(0, nodeCount > largeClusterNodes ? 2 : faultDrawingsMax);
@@ -55,7 +56,7 @@ export function selectKeyTimes({ history, violations, nodeCount, filter, endUs, 
 	const candidates: readonly (KeyTime | null)[] = [
 		...drawnFaults.map((fault) => ({
 			atUs: fault.atUs,
-			title: fault.name.replace(/^(the )?f/, "F"),
+			title: fault.title,
 			description: describeFault(fault),
 		})),
 		violation === undefined
