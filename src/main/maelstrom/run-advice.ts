@@ -7,11 +7,8 @@ import type { SourceFiles } from "../../shared/program/attached-files.ts";
 import { isScriptPath, isTypeScriptPath, isWasmPath } from "../../shared/program/source-path.ts";
 import { joinShellWords } from "../../shared/text/shell-words.ts";
 import { readProgram } from "../run/program-files.ts";
-import { restrictions, workMessage } from "../sandbox/wasi/limit-messages.ts";
+import { parseSandboxLimit, type SandboxLimit } from "./sandbox-limit.ts";
 
-/** The refusals of src/os/program/guest. */
-const refusalPattern =
-	/a program in the sandbox cannot|the sandbox has only a part of Node|(not available|only process\.stdin) in the sandbox|by a fixed name/;
 const missingGlobalPattern = /ReferenceError: '?(\w+)'? is not defined/;
 const readsStdinPattern = /\bstdin\b|Sync\(\s*0\b|\bBun\b/;
 
@@ -23,11 +20,10 @@ const otherRuntimes: ReadonlyMap<string, readonly string[]> = new Map([
 const matchesAny = (files: SourceFiles, pattern: RegExp): boolean =>
 	[...files.values()].some((source) => pattern.test(source));
 
-function nativeBuildAdvice(error: string): string | null {
+function nativeBuildAdvice(limit: SandboxLimit | null): string | null {
 	const advice = "Build the program for this computer, and give that file to --bin.";
-	if (error.includes(workMessage)) return `If the program needs that much computing, use real processes. ${advice}`;
-	const isRestricted = Object.values(restrictions).some((sentence) => error.includes(sentence));
-	return isRestricted ? `Real processes do not have this limit. ${advice}` : null;
+	if (limit === "moduleWork") return `If the program needs that much computing, use real processes. ${advice}`;
+	return limit === "moduleFeature" ? `Real processes do not have this limit. ${advice}` : null;
 }
 
 /**
@@ -36,11 +32,12 @@ function nativeBuildAdvice(error: string): string | null {
  * @returns a sentence, or null if a real process would not help
  */
 export function processAdvice({ file, files }: { file: string; files: SourceFiles }, error: string): string | null {
-	if (isWasmPath(file)) return nativeBuildAdvice(error);
+	const limit = parseSandboxLimit(error);
+	if (isWasmPath(file)) return nativeBuildAdvice(limit);
 	// A program for Quorate's own API does not speak the protocol of a process.
 	if (!isScriptPath(file) || !matchesAny(files, readsStdinPattern)) return null;
 	const missingGlobal = missingGlobalPattern.exec(error)?.[1] ?? "";
-	const isRefusal = refusalPattern.test(error) || otherRuntimes.has(missingGlobal) || missingGlobal in globalThis;
+	const isRefusal = limit === "scriptFeature" || otherRuntimes.has(missingGlobal) || missingGlobal in globalThis;
 	if (!isRefusal) return null;
 	const runtime = [...otherRuntimes].find(([name]) => matchesAny(files, new RegExp(`\\b${name}\\.`)))?.[1];
 	const command = joinShellWords(["--bin", ...(runtime ?? ["node"]), file]);
