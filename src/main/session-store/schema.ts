@@ -8,7 +8,7 @@ export const applicationId = 0x51_75_6f_72;
 /** `user_version` of a new file; equals sessionFormatVersion. */
 export const schemaVersion = 2;
 /** `user_version` of a file with a WebAssembly module; equals moduleSessionFormatVersion. */
-export const schemaVersionMax = 3;
+const schemaVersionMax = 3;
 export const sessionFormatLimit = { name: "session format", versionMax: schemaVersionMax } as const;
 
 type Tables = readonly (readonly [name: string, sql: string])[];
