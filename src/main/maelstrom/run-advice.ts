@@ -3,11 +3,11 @@
  * themselves cannot say so: they are events of saved runs, and appear in exercises and labs, which have no `--bin`.
  */
 import { QuorateError } from "../../shared/errors.ts";
+import { parseSandboxLimit, type SandboxLimit } from "../../shared/events/recorded-texts.ts";
 import type { SourceFiles } from "../../shared/program/attached-files.ts";
 import { isScriptPath, isTypeScriptPath, isWasmPath } from "../../shared/program/source-path.ts";
 import { joinShellWords } from "../../shared/text/shell-words.ts";
 import { readProgram } from "../run/program-files.ts";
-import { parseSandboxLimit, type SandboxLimit } from "./sandbox-limit.ts";
 
 const missingGlobalPattern = /ReferenceError: '?(\w+)'? is not defined/;
 const readsStdinPattern = /\bstdin\b|Sync\(\s*0\b|\bBun\b/;

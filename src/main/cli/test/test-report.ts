@@ -4,7 +4,7 @@
  */
 
 import type { TestVerdict } from "../../../application/batch/test-verdict.ts";
-import { anomalyHeadline, transactionText } from "../../../application/drawing/anomaly-text.ts";
+import { transactionText } from "../../../application/drawing/anomaly-text.ts";
 import type { CheckVerdict } from "../../../core/checks/check-fold.ts";
 import { timeText } from "../../../os/common/time-text.ts";
 import type { Latencies } from "../../../os/maelstrom/statistics.ts";
@@ -136,9 +136,10 @@ function reasonLines(
 	{ hasInterference }: ReportContext,
 ): readonly string[] {
 	if (anomaly !== null) {
+		const finding = checks.find((check) => check.anomaly === anomaly)?.finding;
 		return [
 			// The rest of the explanation is in the following lines.
-			...labelled("reason", [`${anomalyHeadline(explanation)}.`]),
+			...labelled("reason", [finding?.code === "anomaly" ? `${finding.headline}.` : explanation]),
 			...labelled("transactions", anomaly.transactions.map(transactionText)),
 			...labelled("why", anomalySentences(anomaly)),
 		];

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { parseSandboxLimit } from "../../shared/events/recorded-texts.ts";
 import { attachFiles } from "../../shared/program/attached-files.ts";
 import { testInline } from "../batch/inline-test.ts";
-import { channelMessage, stackMessage, workMessage } from "../sandbox/wasi/limit-messages.ts";
-import { parseSandboxLimit } from "./sandbox-limit.ts";
+import { channelMessage, stackMessage, workMessage } from "./wasi/limit-messages.ts";
 
 const nodes = [{ name: "n1", services: [{ service: "./main.js" }] }];
 const lab = JSON.stringify({ id: "test", title: "Test", shows: "Test.", duration: "1s", nodes });
