@@ -1,7 +1,7 @@
 /**
  * A file named `*.slow.test.ts` is in the slow tier, every other in the fast tier. `QUORATE_TIER=fast|slow` selects
- * one, and `unit` the fast tests of src and test/architecture; by default all run. Projects group files by how they are
- * loaded, whatever their tier.
+ * one, and `unit` the fast tests of src and test/architecture; by default all run. `deep` runs all with more seeds and
+ * cases (test/support/depth.ts). Projects group files by how they are loaded, whatever their tier.
  */
 import { globSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";

@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join, relative, resolve } from "node:path";
 import { hasBuildTools, missingPackagesMessage, rootDirectory } from "./build-state.mjs";
 import { spawnGroup } from "./child-groups.mjs";
-import { formatSummary, readReport } from "./test-report.mjs";
+import { formatOverBudget, formatSummary, readReport } from "./test-report.mjs";
 import { exitWithNpm } from "./under-npm.mjs";
 
 /** Vitest projects that can run without out/. */
@@ -20,6 +20,7 @@ const modes = {
 	fast: { tier: "fast", hasStaticChecks: true },
 	slow: { tier: "slow", hasStaticChecks: false },
 	full: { tier: "all", hasStaticChecks: true },
+	deep: { tier: "deep", hasStaticChecks: true },
 };
 
 const [modeName = "unit", ...args] = process.argv.slice(2);
@@ -130,6 +131,7 @@ async function main() {
 	const steps = [build, ...(await Promise.all(checks))];
 	const failedSteps = steps.filter(({ ok }) => !ok);
 	for (const { name, output } of failedSteps) process.stdout.write(`\n--- ${name}\n${output.trimEnd()}\n`);
+	if (mode.tier !== "deep") process.stdout.write(formatOverBudget(report));
 	process.stdout.write(`\n${formatSummary(report, steps, secondsSince(startMs))}`);
 	process.exitCode = failedSteps.length + report.failed.length === 0 ? 0 : 1;
 }

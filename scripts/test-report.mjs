@@ -8,6 +8,8 @@ import { stripVTControlCharacters } from "node:util";
 import { rootDirectory } from "./build-state.mjs";
 
 const slowestFileCount = 10;
+/** The wall time that one test file may take on two busy cores. Timings are noisy, so exceeding it fails nothing. */
+const fileBudgetSeconds = { fast: 15, slow: 60 };
 const reasonLengthMax = 200;
 const unhandledLinesMax = 3;
 
@@ -105,6 +107,25 @@ export function readReport(reportPath) {
 	return { passed, failed, reasons, skipped, files };
 }
 
+/** @param {TestReport["files"]} files */
+const slowestFirst = (files) => files.toSorted((a, b) => b.seconds - a.seconds);
+
+/** @param {TestReport["files"][number]} file */
+const formatFile = ({ path, seconds }) => `${seconds.toFixed(1).padStart(7)} s  ${path}`;
+
+/**
+ * Lists the files that took longer than the budget of their tier.
+ * @param {Pick<TestReport, "files">} report
+ * @returns {string} empty if there is none
+ */
+export function formatOverBudget({ files }) {
+	const { fast, slow } = fileBudgetSeconds;
+	const overBudget = files.filter(({ path, seconds }) => seconds > (path.includes(".slow.test.") ? slow : fast));
+	if (overBudget.length === 0) return "";
+	const heading = `Files over their budget (${fast} s in the fast tier, ${slow} s in the slow tier):`;
+	return ["", heading, ...slowestFirst(overBudget).map(formatFile), ""].join("\n");
+}
+
 /**
  * The last lines of a run. Each step (build, lint, type check) counts as one test.
  * @param {TestReport} report
@@ -113,14 +134,14 @@ export function readReport(reportPath) {
  * @returns {string}
  */
 export function formatSummary(report, steps, totalSeconds) {
-	const slowest = report.files.toSorted((a, b) => b.seconds - a.seconds).slice(0, slowestFileCount);
+	const slowest = slowestFirst(report.files).slice(0, slowestFileCount);
 	const passedSteps = steps.filter(({ ok }) => ok);
 	const failed = [...steps.filter(({ ok }) => !ok).map(({ name }) => name), ...report.failed];
 	// A suite that needs a missing program has `[NOT RUN: reason]` in its title.
 	const notRun = new Set(report.skipped.flatMap((name) => /^.*\[NOT RUN: .*?\]/.exec(name) ?? []));
 	return [
 		"Slowest files:",
-		...slowest.map(({ path, seconds }) => `${seconds.toFixed(1).padStart(7)} s  ${path}`),
+		...slowest.map(formatFile),
 		"",
 		...passedSteps.map(({ name, seconds }) => `ok      ${name} (${seconds.toFixed(1)} s)`),
 		`${totalSeconds.toFixed(1)} s in all`,

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { extraInputs, isBuildFresh, sourceFingerprint, stampPathOf } from "../../scripts/build-state.mjs";
-import { formatSummary, readReport } from "../../scripts/test-report.mjs";
+import { formatOverBudget, formatSummary, readReport } from "../../scripts/test-report.mjs";
 import { rootDirectory } from "./files.ts";
 
 let directory: string;
@@ -181,4 +181,19 @@ describe("the summary of a test run", () => {
 		expect(readReport(join(directory, "nothing.json")).failed).toHaveLength(1);
 		expect(readReport(write("half.json", `{"numPassedTests": 3`)).failed).toHaveLength(1);
 	});
+});
+
+test("the runner lists the files over the budget of their tier, slowest first", () => {
+	const files = [
+		{ path: "a.test.ts", seconds: 16 },
+		{ path: "b.test.ts", seconds: 14 },
+		{ path: "c.slow.test.ts", seconds: 59 },
+		{ path: "d.slow.test.ts", seconds: 61 },
+	];
+	expect(formatOverBudget({ files }).trim().split("\n")).toEqual([
+		"Files over their budget (15 s in the fast tier, 60 s in the slow tier):",
+		"   61.0 s  d.slow.test.ts",
+		"   16.0 s  a.test.ts",
+	]);
+	expect(formatOverBudget({ files: files.slice(1, 3) })).toBe("");
 });
