@@ -5,3 +5,36 @@ const isExerciseId = (id: string): boolean => id.startsWith("exercise-");
 
 export const pathLessonIds = (): readonly string[] => lessonIds().filter((id) => !isExerciseId(id));
 export const exerciseIds = (): readonly string[] => lessonIds().filter(isExerciseId);
+
+/** Together they have every kind of block in the path's lessons, which lessons.test.ts checks. */
+export const lessonsWithEveryBlock: readonly string[] = [
+	"clock-sync",
+	"deadlock",
+	"quorum",
+	"split-brain",
+	"tickets",
+];
+
+/** Together they have every kind of block and every drawing in the path's lessons, which lessons.test.ts checks. */
+export const lessonsWithEveryDrawing: readonly string[] = [
+	"causal-order",
+	"clock-sync",
+	"commit",
+	"copies-in-three-regions",
+	"deadlock",
+	"elections",
+	"failure-detectors",
+	"gossip",
+	"job-goes-on",
+	"leaderless",
+	"mutual-exclusion",
+	"quorum",
+	"raft",
+	"review",
+	"slowest-answer",
+	"snapshot",
+	"tickets",
+];
+
+/** One run of these has up to a million events. */
+export const longLessons: readonly string[] = ["files-on-cheap-drives", "fifty-servers"];

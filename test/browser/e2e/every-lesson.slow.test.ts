@@ -1,12 +1,14 @@
 /**
- * Completes every lesson by mouse in the smallest supported window, using the built-in help for tasks. Checks that each
- * question and its input are on the screen, and checks for clipped content and axe violations.
+ * Completes lessons by mouse in the smallest supported window, using the built-in help for tasks. Checks that each
+ * question and its input are on the screen, and checks for clipped content and axe violations. The deep tier plays
+ * every lesson.
  */
 import { beforeAll, expect, test } from "vitest";
 import { readLesson } from "../../../src/main/run/lesson-catalog.ts";
 import type { AxeFinding } from "../../support/axe.ts";
 import { findClipped } from "../../support/clipping.ts";
-import { pathLessonIds } from "../../support/lesson-ids.ts";
+import { sample } from "../../support/depth.ts";
+import { lessonsWithEveryDrawing, longLessons, pathLessonIds } from "../../support/lesson-ids.ts";
 import { findHiddenInput } from "./open-question.ts";
 import { Student } from "./student.ts";
 import { setUpWindow } from "./window-fixture.ts";
@@ -20,11 +22,6 @@ const student = new Student(driver, "mouse");
 const checkedLayouts = new Set<string>();
 /** The `class` attributes of the elements that axe has seen. In a new layout it checks only other elements. */
 const checkedClasses = new Set<string>();
-/**
- * Lessons whose optional parts are skipped here, because they are slow and draw nothing new. test/teaching/lessons covers their
- * tasks.
- */
-const expensiveLessons: readonly string[] = ["fifty-servers", "files-on-cheap-drives"];
 
 /** Runs in the page: whether any of the elements overflows horizontally. */
 function hasOverflow(elements: readonly unknown[]): boolean {
@@ -53,7 +50,7 @@ async function checkNewElements(): Promise<readonly AxeFinding[]> {
 
 beforeAll(() => driver.page.clock.install());
 
-test.each(pathLessonIds())(
+test.each(sample(pathLessonIds(), lessonsWithEveryDrawing))(
 	"a student completes the lesson %s by mouse, with every question in view, no clipped content and no axe violations",
 	async (id) => {
 		const { lesson } = readLesson(id);
@@ -74,7 +71,8 @@ test.each(pathLessonIds())(
 		};
 		await driver.page.setViewportSize({ width: 1024, height: 768 });
 		await student.learn(lesson, { onState });
-		if (!expensiveLessons.includes(id)) {
+		// Their optional parts are slow and draw nothing new. test/teaching/lessons covers their tasks.
+		if (!longLessons.includes(id)) {
 			await driver.button("Try the extra part").click();
 			await student.continueToSummary(lesson, { onState });
 		}

@@ -4,12 +4,12 @@ import { cpSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { fillLesson } from "../../../src/main/lesson-export/filled-lesson.ts";
 import { moodleXml } from "../../../src/main/lesson-export/moodle-xml.ts";
 import { teacherDocument } from "../../../src/main/lesson-export/teacher-page.ts";
-import { createPlanCache, lessonIds, listLessons, readLesson } from "../../../src/main/run/lesson-catalog.ts";
+import { lessonIds, listLessons } from "../../../src/main/run/lesson-catalog.ts";
 import { rootDirectory } from "../../architecture/files.ts";
 import { openBrowser } from "../../support/browser.ts";
+import { filledLesson } from "../../support/filled-lessons.ts";
 import { exerciseIds } from "../../support/lesson-ids.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { setUpWindow } from "./window-fixture.ts";
@@ -35,7 +35,7 @@ describe("on paper", () => {
 		"the lesson %s has only true claims, questions for Moodle, and a teacher page of one A4 or Letter sheet",
 		async (id) => {
 			// Throws if a claim is false.
-			const lesson = fillLesson(readLesson(id), createPlanCache());
+			const lesson = filledLesson(id);
 			if (!exerciseIds().includes(id)) expect(moodleXml([lesson])).toMatch(/<question type="(?!category)/);
 			await page.setContent(teacherDocument([lesson]));
 			// The review asks about every term, and needs both sides of the sheet to stay legible.
@@ -46,8 +46,8 @@ describe("on paper", () => {
 });
 
 test("without a lesson's name, the command line exports all lessons into one file", () => {
-	// A copy of the program with only two lessons, because an export simulates each of them.
-	const lessons = listLessons("en").lessons.slice(0, 2);
+	// A copy of the program with only two short lessons, because an export simulates each of them.
+	const lessons = listLessons("en").lessons.filter(({ id }) => ["tickets", "gossip"].includes(id));
 	const root = folder.file("program");
 	for (const path of [
 		"package.json",
@@ -60,7 +60,7 @@ test("without a lesson's name, the command line exports all lessons into one fil
 	const xml = execFileSync(process.execPath, [join(root, "out/main/cli.js"), "lessons", "--format", "moodle"], {
 		encoding: "utf8",
 	});
-	expect(xml).toBe(moodleXml(lessons.map(({ id }) => fillLesson(readLesson(id), createPlanCache()))));
+	expect(xml).toBe(moodleXml(lessons.map(({ id }) => filledLesson(id))));
 });
 
 describe("in the window", () => {

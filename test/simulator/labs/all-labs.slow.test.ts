@@ -1,24 +1,28 @@
 /**
- * Complements all-labs.test.ts with variants of long labs, more seeds, and every lab with threads. Set
+ * Complements all-labs.test.ts with the variants of long labs, and with threads. The deep tier adds seeds. Set
  * `QUORATE_SEEDS=50` for a long search, which also runs variants at full size and with threads.
  */
 import { describe, test } from "vitest";
+import { isDeep, seedCount } from "../../support/depth.ts";
 import { labPlan, type reducedParameters, runPlan } from "../../support/lab-run.ts";
 import { buildLabCases, expectOutcome, inProcessLabs, longestLabs, longLabs } from "./lab-cases.ts";
 import { expectSameWithThreads } from "./same-with-threads.ts";
 
-const seedsMax = Math.max(2, Number(process.env.QUORATE_SEEDS ?? 5));
+const seedsMax = seedCount(1, 5);
 const isLongSearch = seedsMax > 5;
 /** Event budget per case, which limits its number of seeds. Unlike a time budget, it is the same on every machine. */
 const eventsMax = (isLongSearch ? 4_000 : 2_500) * seedsMax;
 
-/** Smaller clusters of the same services. slowest-answer, with 101 nodes, covers large numbers of threads. */
+/** Smaller clusters of the same services. In the deep tier, slowest-answer covers large numbers of threads. */
 const parametersWithThreads: typeof reducedParameters = {
 	"fifty-servers": { servers: "5", ratePerSecond: "875" },
 	"ten-thousand-drives": { machinesEach: "1", drivesEach: "110", sparesEach: "10" },
 };
 
-describe.each(inProcessLabs)("%s", (lab) => {
+/** all-labs.test.ts runs the other labs with seed 1. */
+const labsWithNewRuns = inProcessLabs.filter((lab) => longLabs.has(lab) || seedsMax > 1);
+
+describe.each(labsWithNewRuns)("%s", (lab) => {
 	const isLong = longLabs.has(lab);
 
 	test.each(
@@ -34,7 +38,26 @@ describe.each(inProcessLabs)("%s", (lab) => {
 		}
 		if (isLongSearch) await expectSameWithThreads(plan);
 	});
-
-	test("the threads executor gives the same events as the inline executor", () =>
-		expectSameWithThreads(labPlan(lab, { parameters: parametersWithThreads[lab] ?? {} })));
 });
+
+/** Each thread costs more than its events, so this leaves out a lab whose services all run in smaller labs. */
+function labsWithEveryService(): readonly string[] {
+	const plans = inProcessLabs.map((lab) => ({ lab, nodes: planWithThreads(lab).nodes }));
+	const seen = new Set<string>();
+	const labs: string[] = [];
+	for (const { lab, nodes } of plans.sort((a, b) => a.nodes.length - b.nodes.length)) {
+		const countBefore = seen.size;
+		for (const { service } of nodes.flatMap(({ services }) => services)) seen.add(service);
+		if (seen.size > countBefore) labs.push(lab);
+	}
+	return labs;
+}
+
+function planWithThreads(lab: string): ReturnType<typeof labPlan> {
+	return labPlan(lab, { parameters: parametersWithThreads[lab] ?? {} });
+}
+
+test.each(isDeep ? inProcessLabs : labsWithEveryService())(
+	"the threads executor gives the same events as the inline executor in %s",
+	(lab) => expectSameWithThreads(planWithThreads(lab)),
+);

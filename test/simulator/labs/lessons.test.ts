@@ -10,8 +10,8 @@ import { parseLesson } from "../../../src/application/lesson/parse-lesson.ts";
 import { createPlanCache, listLessons, readLesson } from "../../../src/main/run/lesson-catalog.ts";
 import { walkLesson } from "../../../src/main/run/lesson-walk.ts";
 import { labIds } from "../../support/lab-run.ts";
-import { exerciseIds, pathLessonIds } from "../../support/lesson-ids.ts";
-import { longLessons } from "./long-lessons.ts";
+import { filledLesson } from "../../support/filled-lessons.ts";
+import { exerciseIds, lessonsWithEveryBlock, lessonsWithEveryDrawing, longLessons, pathLessonIds } from "../../support/lesson-ids.ts";
 
 const wordsMax = 340;
 const listed = listLessons("en");
@@ -57,9 +57,20 @@ describe.each([...parsedLessons])("%s", (id, parsed) => {
 		expect(parsed.claims.length).toBeGreaterThanOrEqual(questions.length);
 	});
 
+	// The test of the teacher pages, in the slow tier, checks the claims of the long lessons.
 	if (!longLessons.includes(id))
-		test("has only claims that hold in its runs", () =>
-			expect(walkLesson(parsed, { seed: 42, planOf: createPlanCache() })).toEqual([]));
+		test("has only claims that hold in its runs", () => expect(() => filledLesson(id)).not.toThrow());
+});
+
+test("the samples of lessons have every kind of block and every drawing", () => {
+	const blocksOf = (ids: readonly string[]) =>
+		ids.flatMap((id) => parsedLessons.get(id)!.lesson.steps.flatMap(({ blocks }) => blocks));
+	const kindsOf = (ids: readonly string[]) => new Set(blocksOf(ids).map(({ kind }) => kind));
+	const drawingsOf = (ids: readonly string[]) =>
+		new Set(blocksOf(ids).flatMap((block) => (block.kind === "show" ? [block.view] : [])));
+	expect(kindsOf(lessonsWithEveryBlock)).toEqual(kindsOf(pathLessonIds()));
+	expect(kindsOf(lessonsWithEveryDrawing)).toEqual(kindsOf(pathLessonIds()));
+	expect(drawingsOf(lessonsWithEveryDrawing)).toEqual(drawingsOf(pathLessonIds()));
 });
 
 describe("a false claim", () => {

@@ -1,4 +1,5 @@
-import { pathLessonIds } from "../../support/lesson-ids.ts";
+import { sample } from "../../support/depth.ts";
+import { lessonsWithEveryBlock, pathLessonIds } from "../../support/lesson-ids.ts";
 import { testLessons } from "./student-model.ts";
 
-testLessons(pathLessonIds());
+testLessons(sample(pathLessonIds(), lessonsWithEveryBlock));

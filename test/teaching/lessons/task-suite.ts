@@ -1,14 +1,20 @@
-/** Defines the tests for one lesson's entries in `taskCases`. Used by both the fast and the slow test tier. */
+/** Defines the tests for one lesson's entries in `taskCases`. */
 import { describe, expect, test } from "vitest";
+import { isDeep } from "../../support/depth.ts";
+import { longLessons } from "../../support/lesson-ids.ts";
 import { waits } from "./task-cases/task-case.ts";
 import { taskCases } from "./task-cases.ts";
 import { attemptTask, readCachedLesson } from "./task-driver.ts";
 
 /** Each wait advances the run by at least a tenth of the lab's duration, so eleven waits go past its end. */
 const waitsPastLabEnd = waits(11);
+/** tasks.test.ts has attempts that go past the end, for every tier. */
+const lateStart = isDeep ? waitsPastLabEnd : waits(1);
 
 export function describeTasks(lesson: string): void {
 	const blocks = readCachedLesson(lesson).lesson.steps.flatMap((step) => step.blocks);
+	const sampled = <Case>(cases: readonly Case[]): readonly Case[] =>
+		longLessons.includes(lesson) && !isDeep ? cases.slice(0, 1) : cases;
 	describe.each(Object.entries(taskCases[lesson] ?? {}))(
 		`${lesson} %s`,
 		(task, { solutions, mistakes, deadEnds = [], lateSolutionSkipReason }) => {
@@ -19,9 +25,9 @@ export function describeTasks(lesson: string): void {
 				return progress.deadEnd === null ? "open" : "stuck";
 			};
 
-			for (const inputs of solutions)
+			for (const inputs of sampled(solutions))
 				test(`is solved by: ${inputs.join(", ")}`, () => expect(attemptWith(inputs)).toBe("solved"));
-			for (const inputs of mistakes)
+			for (const inputs of sampled(mistakes))
 				test(`stays open after: ${inputs.join(", ")}`, () => expect(attemptWith(inputs)).toBe("open"));
 			for (const inputs of deadEnds)
 				test(`is a dead end after: ${inputs.join(", ")}`, () => {
@@ -34,13 +40,13 @@ export function describeTasks(lesson: string): void {
 			if (!acceptsCommands) return;
 
 			test("stays unsolved if the student only lets time pass", () => {
-				const outcome = attemptWith(lateSolutionSkipReason === "costly" ? waits(1) : waitsPastLabEnd);
-				expect(outcome).toBe(lateSolutionSkipReason === "expires" ? "stuck" : "open");
+				if (lateSolutionSkipReason === "expires") expect(attemptWith(waitsPastLabEnd)).toBe("stuck");
+				else expect(attemptWith(lateSolutionSkipReason === "costly" ? waits(1) : lateStart)).toBe("open");
 			});
 
 			if (lateSolutionSkipReason === undefined)
-				test("can still be solved after the student has waited past the end of the lab's duration", () =>
-					expect(attemptWith([...waitsPastLabEnd, ...solutions[0]])).toBe("solved"));
+				test("can still be solved after the student has waited", () =>
+					expect(attemptWith([...lateStart, ...solutions[0]])).toBe("solved"));
 		},
 	);
 }
