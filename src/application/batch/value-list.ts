@@ -13,6 +13,18 @@ export interface ValueList {
 	expand(): readonly string[];
 }
 
+export class InvalidRangeError extends QuorateError {
+	/** Completes "The range", such as "needs a step". */
+	readonly problem: string;
+
+	constructor({ range, name, problem, example }: Record<"range" | "name" | "problem" | "example", string>) {
+		super("usage", `The range ${range} of ${name} ${problem}`, {
+			advice: `Write FIRST..LAST or FIRST..LAST:STEP, such as ${example}.`,
+		});
+		this.problem = problem;
+	}
+}
+
 /** Ranges of numbers are computed in fixed point, so that `0.1..0.3:0.1` ends at exactly 0.3. */
 const fractionDigits = 12;
 
@@ -43,9 +55,7 @@ const unitOf = (text: string): string => /[a-z%]*$/.exec(text)?.[0] ?? "";
 function parseRange(parameter: ParameterDescription, text: string): ValueList {
 	const { read, write, example } = parameter.type === "duration" ? durationScale : numberScale;
 	const invalid = (problem: string): QuorateError =>
-		new QuorateError("usage", `The range ${text} of ${parameter.name} ${problem}`, {
-			advice: `Write FIRST..LAST or FIRST..LAST:STEP, such as ${example}.`,
-		});
+		new InvalidRangeError({ range: text, name: parameter.name, problem, example });
 	const [bounds = "", ...steps] = text.split(/:|\bstep\b/);
 	const ends = bounds.split("..");
 	const [firstText = "", lastText = "", stepText] = [...ends, ...steps].map((word) => normaliseQuantity(word.trim()));

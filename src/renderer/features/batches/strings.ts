@@ -45,6 +45,7 @@ export const batchStrings = {
 		booleans: { true: "Yes", false: "No" },
 		noValues: (title: string) => `“${title}” needs at least one value.`,
 		openRange: (title: string) => `Enter both ends of the range of “${title}”.`,
+		invalidRange: (title: string, problem: string) => `The range of “${title}” ${problem}.`,
 		oneNumber: (title: string) => `Enter one number in each field of “${title}”, without commas.`,
 		measures: "Measures",
 		addMeasure: "Add measure",

@@ -1,5 +1,5 @@
 /** The values that a sweep tries for one parameter, as the fields of its form. Pure. */
-import { parseValueList } from "../../../../application/batch/value-list.ts";
+import { InvalidRangeError, parseValueList } from "../../../../application/batch/value-list.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import type { ParameterDescription } from "../../../../shared/lab/describe.ts";
 import type { QuantityKind } from "../../../../shared/text/quantity-input.ts";
@@ -97,8 +97,8 @@ export function valueListOf({ mode, first, last, step, values }: Variation, para
 		parseValueList({ ...parameter, name: `“${title}”` }, range);
 	} catch (error) {
 		// The advice explains the syntax of a range, which the form does not show.
-		throw error instanceof QuorateError
-			? new QuorateError("usage", `${error.message.replace(` ${range}`, "")}.`)
+		throw error instanceof InvalidRangeError
+			? new QuorateError("usage", labels.invalidRange(title, error.problem))
 			: error;
 	}
 	return range;
