@@ -16,7 +16,7 @@ const services: readonly ServiceInfo[] = [
 function checkConfig(config: PlainValue): PlainValue {
 	const port = (config as { readonly port?: PlainValue }).port;
 	if (port !== undefined && typeof port !== "number")
-		throw new Error(`web-server: port must be a number; got ${JSON.stringify(port)}`);
+		throw new Error(`port must be a number; got ${JSON.stringify(port)}`);
 	return config;
 }
 

@@ -1,6 +1,7 @@
 /** Calls of the lab editor: the service catalogue, checks, lab files and drafts. Pure. */
 
 import { count, emptyObject, type Infer, labId, list, runId, text, ticket, z } from "../../shared/encoding/schema.ts";
+import { settingCodes } from "../../shared/lab/problem-cause.ts";
 import { serviceCategories } from "../../shared/lab/service-categories.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import type { SourceFiles } from "../../shared/program/attached-files.ts";
@@ -101,10 +102,37 @@ const serviceView = z.strictObject({
 	invariantSentences: z.record(text(200), text(4_096)),
 });
 
+const problemText = text(4_096);
+/** `ProblemCause` of lab/problem-cause.ts. */
+const problemCause = z.discriminatedUnion("code", [
+	z.strictObject({
+		code: z.enum(settingCodes),
+		key: problemText,
+		reason: problemText,
+		requirement: problemText.optional(),
+		unitExample: problemText.optional(),
+	}),
+	z.strictObject({
+		code: z.enum([
+			"unknown-name",
+			"unknown-target",
+			"trailing-text",
+			"no-nodes",
+			"node-unconnected",
+			"import-not-found",
+		]),
+	}),
+	z.strictObject({ code: z.literal("unit-missing"), unitExample: problemText.optional() }),
+	z.strictObject({ code: z.enum(["program-not-found", "program-refused"]), entry: problemText }),
+	z.strictObject({ code: z.literal("receiver-unreachable"), node: problemText }),
+]);
+
 /** `LabProblem` of lab-editor/model.ts. */
 const labProblem = z.strictObject({
 	severity: z.enum(["error", "warning"]),
-	message: text(4_096),
+	message: problemText,
+	cause: problemCause.optional(),
+	typo: problemText.optional(),
 	from: count,
 	to: count,
 	line: count,

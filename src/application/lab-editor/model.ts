@@ -3,6 +3,7 @@
  * derived. Pure.
  */
 import type { PlainValue } from "../../shared/codec.ts";
+import type { ProblemContent } from "../../shared/lab/problem-cause.ts";
 import type { Path } from "../../shared/lab/problems.ts";
 import type { ServiceCategory } from "../../shared/lab/service-categories.ts";
 import type { Setting, SettingType } from "../../shared/lab/settings.ts";
@@ -185,9 +186,8 @@ export interface FieldGroup {
 	readonly fields: readonly Field[];
 }
 
-export interface LabProblem extends TextRange {
+export interface LabProblem extends ProblemContent, TextRange {
 	readonly severity: "error" | "warning";
-	readonly message: string;
 	/** One-based. */
 	readonly line: number;
 	readonly column: number;

@@ -4,6 +4,7 @@ import type { CallReply, CallRequest } from "../../application/contract/calls.ts
 import { labProblemsMax, type ProgramFile } from "../../application/contract/editor-calls.ts";
 import { checkLab } from "../../application/lab-editor/advice/check-lab.ts";
 import type { LabProblem } from "../../application/lab-editor/model.ts";
+import type { ProblemContent } from "../../shared/lab/problem-cause.ts";
 import { findProgramEntries } from "../../shared/lab/program-references.ts";
 import type { ServiceInfo } from "../../shared/lab/services.ts";
 import { attachFiles } from "../../shared/program/attached-files.ts";
@@ -14,7 +15,7 @@ import { parseWasmText } from "../../shared/program/wasm-text.ts";
 import { sha256Hex } from "../files/hash.ts";
 import { collectProgramFiles, findOnDisk } from "./program-files.ts";
 
-const messageCharsMax = 4_000;
+const textCharsMax = 4_000;
 
 export type EditorCheck = Omit<CallRequest<"editor.check">, "place"> & {
 	/** Of the lab's file, if it has one on this computer. */
@@ -25,22 +26,26 @@ export type EditorCheck = Omit<CallRequest<"editor.check">, "place"> & {
 export const sourceVersion = ({ path, text }: Pick<ProgramFile, "path" | "text">): string =>
 	isWasmPath(path) ? parseWasmText(text).sha256 : sha256Hex(normaliseSource(text));
 
+const isMissingFile = ({ cause }: LabProblem): boolean =>
+	cause?.code === "program-not-found" || cause?.code === "import-not-found";
+
 /** The compiler takes a refused file for a missing one. */
-function withRefusals(problems: readonly LabProblem[], refusals: readonly string[]): readonly LabProblem[] {
+function withRefusals(problems: readonly LabProblem[], refusals: readonly ProblemContent[]): readonly LabProblem[] {
 	if (refusals.length === 0) return problems;
-	const isMissingFile = ({ message }: LabProblem): boolean => message.includes("file not found");
-	const position = problems.find(isMissingFile) ?? {
-		severity: "error",
-		from: 0,
-		to: 0,
-		line: 1,
-		column: 1,
-		variant: "",
-	};
+	const { from = 0, to = 0, line = 1, column = 1, variant = "" } = problems.find(isMissingFile) ?? {};
 	return [
-		...refusals.map((message) => ({ ...position, message })),
+		...refusals.map((refusal): LabProblem => ({ ...refusal, severity: "error", from, to, line, column, variant })),
 		...problems.filter((problem) => !isMissingFile(problem)),
 	];
+}
+
+/** Every text of a problem can quote the lab, so none has a bounded length. */
+function truncateTexts<Fields extends object>(fields: Fields): Fields {
+	const entries = Object.entries(fields).map(([key, value]) => [
+		key,
+		typeof value === "string" ? value.slice(0, textCharsMax) : value,
+	]);
+	return Object.fromEntries(entries);
 }
 
 /** Limits the problems to what the contract carries. */
@@ -56,8 +61,8 @@ export function checkEditedLab(
 	const problems = withRefusals(checkLab({ text: labText, services }).problems, refusals)
 		.slice(0, labProblemsMax)
 		.map((problem) => ({
-			...problem,
-			message: problem.message.slice(0, messageCharsMax),
+			...truncateTexts(problem),
+			cause: problem.cause && truncateTexts(problem.cause),
 			variant: problem.variant.slice(0, 1_024),
 		}));
 	const entries = findProgramEntries(text);

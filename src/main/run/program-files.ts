@@ -2,11 +2,13 @@
  * Reads the source files of programs from disk. A lab may come from a stranger and its session may go back to one, so
  * only imported files are read, and only regular files that really are inside the program's folder.
  */
+
 import { readdirSync, realpathSync, statSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
 import { basename, dirname, join, posix, relative, sep } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
-import { findProgramEntries, parseProgramReference } from "../../shared/lab/program-references.ts";
+import type { ProblemContent } from "../../shared/lab/problem-cause.ts";
+import { findProgramEntries, parseProgramReference, unusableProgram } from "../../shared/lab/program-references.ts";
 import { attachFiles, type SourceFiles } from "../../shared/program/attached-files.ts";
 import {
 	bundleProgram,
@@ -123,27 +125,30 @@ export function findOnDisk(folder: string): FindSource {
 export interface CollectedFiles {
 	readonly files: SourceFiles;
 	/**
-	 * Messages about files that exist but cannot be used. The compiler reports all other problems, and would call these
+	 * Problems of files that exist but cannot be used. The compiler reports all other problems, and would call these
 	 * files missing.
 	 */
-	readonly refusals: readonly string[];
+	readonly refusals: readonly ProblemContent[];
 }
 
 /** The files of the programs that a lab can run, as far as they exist. */
 export function collectProgramFiles(labText: string, find: FindSource): CollectedFiles {
 	const files = new Map<string, string>();
-	const refusals: string[] = [];
+	const refusals: ProblemContent[] = [];
 	for (const entry of findProgramEntries(labText)) {
 		const source = find(entry, folderOf(entry));
-		if (typeof source === "object") refusals.push(`cannot use ${entry}: ${source.refusal}`);
+		if (typeof source === "object") refusals.push(unusableProgram(entry, source));
 		if (typeof source !== "string") continue;
 		const bundle = bundleProgram({ path: entry, source }, find);
-		refusals.push(...bundle.problems.filter(({ isRefusal }) => isRefusal).map(formatProgramProblem));
+		for (const problem of bundle.problems)
+			if (problem.isRefusal) refusals.push({ message: formatProgramProblem(problem) });
 		for (const [path, text] of bundle.files) files.set(path, text);
 		const exceededLimit = findExceededLimit(files);
-		if (exceededLimit !== undefined) return { files: new Map(), refusals: [exceededLimit] };
+		if (exceededLimit !== undefined) return { files: new Map(), refusals: [{ message: exceededLimit }] };
 	}
-	return { files, refusals: [...new Set(refusals)] };
+	// Several programs can import the same refused file.
+	const distinct = new Map(refusals.map((refusal) => [refusal.message, refusal]));
+	return { files, refusals: [...distinct.values()] };
 }
 
 /**
@@ -165,7 +170,7 @@ export function attachProgramFiles(
 		return find(path, programFolder);
 	});
 	if (refusals.length > 0)
-		throw new QuorateError("lab-invalid", refusals.map((refusal) => `${fileName}: ${refusal}`).join("\n"));
+		throw new QuorateError("lab-invalid", refusals.map(({ message }) => `${fileName}: ${message}`).join("\n"));
 	return files.size === 0 ? labText : attachFiles(labText, files);
 }
 

@@ -122,8 +122,9 @@ function checkAgreement({ protocol, faults }: CommitConfig, lab: LabContext): vo
 			);
 	}
 	if (protocol === "paxos" && others.length < participantsFor(faults))
-		throw new SettingError(
-			`commit: faults: ${faults} needs ${participantsFor(faults)} participants; there are ${others.length}`,
-			["faults"],
-		);
+		throw new SettingError({
+			service: "commit",
+			path: ["faults"],
+			reason: `faults: ${faults} needs ${participantsFor(faults)} participants; there are ${others.length}`,
+		});
 }

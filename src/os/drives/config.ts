@@ -101,10 +101,11 @@ export type DriveNodeConfig = ConfigOf<typeof driveNodeSettings>;
 export function readDriveNodeConfig(given: PlainValue, lab?: LabContext): DriveNodeConfig {
 	const { config } = readSettings(nodeService, driveNodeSettings, given, lab);
 	if (pieceBytes(config) > pieceBytesMax)
-		throw new SettingError(
-			`${nodeService}: a piece of a unit has ${pieceBytes(config)} bytes, the maximum is ${pieceBytesMax}; set more pieces or more megabytesPerByte`,
-			["pieces"],
-		);
+		throw new SettingError({
+			service: nodeService,
+			path: ["pieces"],
+			reason: `a piece of a unit has ${pieceBytes(config)} bytes, the maximum is ${pieceBytesMax}; set more pieces or more megabytesPerByte`,
+		});
 	return config;
 }
 

@@ -161,10 +161,12 @@ function checkAgreement(pair: PairConfig, lab: LabContext): void {
 		);
 	const helper = { none: null, quorum: witnessService, lease: witnessService, stonith: powerService }[guard];
 	if (helper !== null && !lab.nodes.some(({ services }) => services.some(({ service }) => service === helper)))
-		throw new SettingError(
-			`${pairService}: guard: ${guard} needs a node that runs ${helper}; without it no server could take over`,
-			["guard"],
-		);
+		throw new SettingError({
+			service: pairService,
+			path: ["guard"],
+			code: "helper-missing",
+			reason: `guard: ${guard} needs a node that runs ${helper}; without it no server could take over`,
+		});
 	for (const { node, config } of settingsOfOthers(lab, pairService, readPairConfig)) {
 		if (config.guard !== guard)
 			refuseTogether(

@@ -5,8 +5,10 @@
  * Output is played only while the node receives exactly what the process received. In a branch, nobody knows what the
  * process would have done with other input, so the node stops and says so.
  */
+
 import type { Message, NodeContext, PlainValue, Service, ServiceDefinition } from "../../core/node-api.ts";
 import { formatStopReason, type PlaybackStop } from "../../shared/events/recorded-texts.ts";
+import { SettingError } from "../../shared/lab/lab-context.ts";
 import { isConfigMap } from "../../shared/lab/settings.ts";
 import { programMessageName } from "../../shared/program/message.ts";
 import {
@@ -49,7 +51,11 @@ function isBoot(value: unknown): value is ProcessBoot {
 function readConfig(given: PlainValue): ProcessConfig {
 	const { boots = [], ...others }: { readonly [key: string]: unknown } = isConfigMap(given) ? given : {};
 	if (!isList(boots) || !boots.every(isBoot) || Object.keys(others).length > 0)
-		throw new Error("process: only quorate test --bin can configure this service");
+		throw new SettingError({
+			service: processService,
+			path: [],
+			reason: "only quorate test --bin can configure this service",
+		});
 	return { boots };
 }
 

@@ -125,8 +125,9 @@ function checkAgreement(quorum: QuorumConfig, lab: LabContext): void {
 	}
 	for (const key of ["read", "write"] as const)
 		if (quorum[key] > others.length + 1)
-			throw new SettingError(
-				`${quorumStoreService}: ${key} is ${quorum[key]}, but the number of nodes with the service is ${others.length + 1}: no request could succeed`,
-				[key],
-			);
+			throw new SettingError({
+				service: quorumStoreService,
+				path: [key],
+				reason: `${key} is ${quorum[key]}, but the number of nodes with the service is ${others.length + 1}: no request could succeed`,
+			});
 }

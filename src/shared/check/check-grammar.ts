@@ -88,7 +88,7 @@ function takeRoute(cursor: Cursor, plan: Plan): MessageFilter {
 /** `of SPAN [at NODES]` */
 function takeSpan(cursor: Cursor, plan: Plan): { readonly name: NameFilter; readonly nodes: NodeFilter } {
 	if (!cursor.takeWord("of")) cursor.fail(cursor.peek(), "of and the name of a span");
-	const name = takeName(cursor, plan, "the name of a span");
+	const name = takeName(cursor, plan, "the name of a span", "unknown-name");
 	return { name, nodes: takeNodesAfter(cursor, plan, "at") };
 }
 
@@ -109,7 +109,7 @@ function measuredRule(extreme: "highest" | "lowest"): SubjectRule {
 	return {
 		usage: `${extreme} crowd.waiting of crowd <= 500`,
 		parse(cursor: Cursor, plan: Plan): ParsedSubject {
-			const name = takeName(cursor, plan, "the name of a measure");
+			const name = takeName(cursor, plan, "the name of a measure", "unknown-name");
 			return {
 				subject: { kind: "measured", extreme, name, nodes: takeNodesAfter(cursor, plan, "of") },
 				unit: "number",
@@ -153,7 +153,7 @@ const subjects: { readonly [word: string]: SubjectRule } = {
 		parse: (cursor, plan) => ({
 			subject: {
 				kind: "errors",
-				name: takeName(cursor, plan, "the name of a span"),
+				name: takeName(cursor, plan, "the name of a span", "unknown-name"),
 				nodes: takeNodesAfter(cursor, plan, "at"),
 			},
 			unit: "count",

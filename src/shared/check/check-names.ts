@@ -1,14 +1,14 @@
 /** Names and fact filters in checks: `raft.server of web-* with role=leader`. */
 import { visibleNames } from "../events/program-messages.ts";
 import type { Plan } from "../plan/plan.ts";
-import type { Cursor } from "../text/scanner.ts";
+import type { Cursor, GrammarIssue } from "../text/scanner.ts";
 import type { FactFilter, FieldCondition, NameFilter, NodeFilter } from "./check.ts";
 import { takeNodes } from "./check-nodes.ts";
 
-export function takeName(cursor: Cursor, plan: Plan, expected: string): NameFilter {
-	const token = cursor.expectWord(expected, visibleNames(plan));
+export function takeName(cursor: Cursor, plan: Plan, expected: string, issue?: GrammarIssue): NameFilter {
+	const token = cursor.expectWord(expected, visibleNames(plan), issue);
 	const name = plan.names.indexOf(token.text);
-	if (name < 0) cursor.fail(token, expected, visibleNames(plan));
+	if (name < 0) cursor.fail(token, expected, visibleNames(plan), issue);
 	return name;
 }
 
@@ -32,4 +32,5 @@ export function takeField(cursor: Cursor): string {
 	return cursor.expectWord("a field of the fact, such as role").text;
 }
 
-export const takeFactName = (cursor: Cursor, plan: Plan): NameFilter => takeName(cursor, plan, "the name of a fact");
+export const takeFactName = (cursor: Cursor, plan: Plan): NameFilter =>
+	takeName(cursor, plan, "the name of a fact", "unknown-name");

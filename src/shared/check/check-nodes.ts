@@ -29,9 +29,9 @@ export function takeNodes(cursor: Cursor, plan: Plan): readonly number[] {
 	const expected = "a node, a pattern such as web-*, a @region or a role such as role:web";
 	const nodes = new Set<number>();
 	do {
-		const token = cursor.expectWord(expected, planIndexOf(plan).nodeNames);
+		const token = cursor.expectWord(expected, planIndexOf(plan).nodeNames, "unknown-name");
 		const selected = selectNodes(plan, token.text);
-		if (selected.length === 0) cursor.fail(token, expected, candidatesFor(plan, token.text));
+		if (selected.length === 0) cursor.fail(token, expected, candidatesFor(plan, token.text), "unknown-name");
 		for (const node of selected) nodes.add(node);
 	} while (isTarget(plan, cursor.peek()));
 	return [...nodes].sort((a, b) => a - b);

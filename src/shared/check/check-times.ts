@@ -58,7 +58,7 @@ export function takeInterval(cursor: Cursor, plan: Plan): CheckInterval {
 	if (cursor.takeWord("before")) return { from: runStart, to: takeTimePoint(cursor, plan) };
 	if (!cursor.takeWord("between")) {
 		if (cursor.peek().kind !== "end")
-			cursor.fail(cursor.peek(), "after, before, between or the end of the line", timeWords);
+			cursor.fail(cursor.peek(), "after, before, between or the end of the line", timeWords, "trailing-text");
 		return wholeRun;
 	}
 	const { at } = cursor.peek();

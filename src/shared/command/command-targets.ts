@@ -7,7 +7,7 @@ import { hasLeaders } from "../plan/leader-facts.ts";
 import type { Plan } from "../plan/plan.ts";
 import { globMatches, planIndexOf } from "../plan/plan-index.ts";
 import { abbreviateList, closestMatch } from "../text/nearest.ts";
-import type { Cursor, Token } from "../text/scanner.ts";
+import type { Cursor, GrammarIssue, Token } from "../text/scanner.ts";
 import { formatDurationUs, tryParseDurationUs, usMax } from "../units.ts";
 import type { LinkAddress, LinkDirection, LinkPattern, Target } from "./addresses.ts";
 import { type Grammar, type NoArguments, noArguments, type TypedTargets } from "./descriptor.ts";
@@ -18,19 +18,22 @@ const targetExpected = "a node, a pattern such as web-*, a @region or a role suc
 function failTarget(cursor: Cursor, token: Token, plan: Plan): never {
 	const { text, at } = token;
 	const index = planIndexOf(plan);
+	const issue: GrammarIssue = "unknown-target";
 	if (text.startsWith("@")) {
-		if (plan.regions.includes(text.slice(1))) cursor.failAt(at, `no node is in the region ${text.slice(1)}`);
+		if (plan.regions.includes(text.slice(1))) cursor.failAt(at, `no node is in the region ${text.slice(1)}`, issue);
 		cursor.fail(
 			token,
 			"@ and the name of a region",
 			plan.regions.map((region) => `@${region}`),
+			issue,
 		);
 	}
 	if (text.startsWith("role:")) {
 		const roles = [...new Set(plan.nodes.map(({ role }) => `role:${role}`))];
-		cursor.failAt(at, `no node has the ${text.replace(":", " ")}; roles: ${abbreviateList(roles)}`);
+		cursor.failAt(at, `no node has the ${text.replace(":", " ")}; roles: ${abbreviateList(roles)}`, issue);
 	}
-	if (text.includes("*")) cursor.failAt(at, `no node matches ${text}; nodes: ${abbreviateList(index.nodeNames)}`);
+	if (text.includes("*"))
+		cursor.failAt(at, `no node matches ${text}; nodes: ${abbreviateList(index.nodeNames)}`, issue);
 	if (index.vertexOf(text) !== undefined)
 		cursor.failAt(
 			at,
@@ -40,6 +43,7 @@ function failTarget(cursor: Cursor, token: Token, plan: Plan): never {
 	cursor.failAt(
 		at,
 		`node not found: "${text}"${suggestion === undefined ? `; nodes: ${abbreviateList(index.nodeNames)}` : `; did you mean ${suggestion}?`}`,
+		issue,
 	);
 }
 
@@ -103,11 +107,11 @@ function takeLinkEnd(cursor: Cursor, plan: Plan): Target {
 		standings.some((word) => word === text) && (cursor.peek(1).text === "of" || vertexOf(text) === undefined);
 	if (kind === "word" && (isStanding || /^(@|role:)/.test(text))) return takeTarget(cursor, plan);
 	const expected = "the name of a node, switch or region";
-	const token = cursor.expectWord(expected, vertexNames);
+	const token = cursor.expectWord(expected, vertexNames, "unknown-target");
 	const vertices = vertexNames.flatMap((name, vertex) => (globMatches(text, name) ? [vertex] : []));
 	if (vertices.length > 0) return { pattern: text, vertices, standing: null };
 	if (text.includes("*")) failTarget(cursor, token, plan);
-	cursor.fail(token, expected, vertexNames);
+	cursor.fail(token, expected, vertexNames, "unknown-target");
 }
 
 /** `a b` for both directions, `a -> b` for the one from a to b. At least one link must match. */
@@ -121,7 +125,11 @@ export function takeLinks(cursor: Cursor, plan: Plan): LinkPattern {
 	const neighbours = new Set(from.vertices.flatMap((vertex) => index.neighboursOf(vertex)));
 	const names = [...neighbours].map((vertex) => index.vertexNames[vertex] as string);
 	const linksText = names.length === 0 ? "has no link" : `has links to ${abbreviateList(names)}`;
-	cursor.failAt(at, `there is no link between ${from.pattern} and ${pattern.to.pattern}; ${from.pattern} ${linksText}`);
+	cursor.failAt(
+		at,
+		`there is no link between ${from.pattern} and ${pattern.to.pattern}; ${from.pattern} ${linksText}`,
+		"unknown-target",
+	);
 }
 
 /** The links between the vertices of both ends, in plan order. Ignores `standing`. */

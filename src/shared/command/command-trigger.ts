@@ -80,9 +80,9 @@ function takeCondition(cursor: Cursor, plan: Plan): Pick<Trigger, "conditionText
 			firstError ??= error;
 		}
 	}
-	const { complaint, position } = firstError as GrammarError;
+	const { complaint, position, issue } = firstError as GrammarError;
 	// After a complete condition, the unknown word is most likely a misspelt verb.
-	if (complaint.startsWith("expected after, before")) {
+	if (issue === "trailing-text") {
 		while (cursor.peek().at < at + position) cursor.next();
 		cursor.fail(cursor.peek(), "wait, then or a command", ["wait", "then", ...commandVerbs]);
 	}

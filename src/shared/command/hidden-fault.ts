@@ -56,7 +56,7 @@ function parseRuleAt(text: string, plan: Plan, offset: number): Rule {
 		return parseRule(text, plan);
 	} catch (error) {
 		if (!(error instanceof GrammarError)) throw error;
-		throw new GrammarError(error.code, error.complaint, offset + error.position, usage);
+		throw new GrammarError(error.code, error.complaint, offset + error.position, usage, error.issue);
 	}
 }
 

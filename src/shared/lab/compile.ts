@@ -28,6 +28,7 @@ import {
 	resolveVariantValues,
 	substitute,
 } from "./parameters.ts";
+import type { ProblemCause } from "./problem-cause.ts";
 import type { LabProblem } from "./problems.ts";
 import { LabPrograms } from "./programs.ts";
 import { type LabSearch, validateSearch } from "./search-section.ts";
@@ -323,7 +324,7 @@ function parseOrReport<Result>(
 		return parse();
 	} catch (error) {
 		if (!(error instanceof GrammarError)) throw error;
-		source.reportWithin(path, text, error.position, error.complaint);
+		source.reportWithin(path, text, error.position, error.complaint, error.issue && { code: error.issue });
 		return undefined;
 	}
 }
@@ -367,7 +368,8 @@ function readChecks(
 		if (canRun) parseOrReport(source, entry, () => parseCheck(value.expression, plan));
 		if (problem === undefined) continue;
 		const range = source.locateWithin(entry.path, value.expression, problem.position);
-		(canRun ? source.warnings : source.problems).add(range.offset, problem.message, range);
+		const cause: ProblemCause | undefined = problem.isOfUnusedService ? { code: "unknown-name" } : undefined;
+		(canRun ? source.warnings : source.problems).add(range.offset, problem.message, { ...range, cause });
 	}
 	return checks.entries.map(({ value: { id, expression, shows } }) => ({ id, expression, shows }));
 }

@@ -4,6 +4,7 @@
  */
 import type { PlainValue } from "../codec.ts";
 import { QuorateError } from "../errors.ts";
+import type { SettingCause } from "./problem-cause.ts";
 import type { Path } from "./problems.ts";
 
 export interface NamedNode {
@@ -22,17 +23,23 @@ export interface LabContext {
 	remark(key: string, text: string): void;
 }
 
-/** An invalid value in a service's configuration, with its location. */
-export class SettingError extends QuorateError {
+export interface SettingProblem extends Pick<SettingCause, "reason" | "requirement"> {
+	readonly service: string;
 	/** Path within the configuration; empty for the configuration itself. */
 	readonly path: Path;
 	/** True if the key is wrong rather than its value. */
-	readonly isKey: boolean;
+	readonly isKey?: boolean;
+	/** Default: `setting-invalid`. */
+	readonly code?: SettingCause["code"];
+}
 
-	constructor(message: string, path: Path, isKey = false) {
-		super("lab-invalid", message);
-		this.path = path;
-		this.isKey = isKey;
+/** An invalid value in a service's configuration, with its location. */
+export class SettingError extends QuorateError {
+	readonly problem: SettingProblem;
+
+	constructor(problem: SettingProblem) {
+		super("lab-invalid", `${problem.service}: ${problem.reason}`);
+		this.problem = problem;
 	}
 }
 
@@ -41,7 +48,7 @@ export class SettingErrors extends SettingError {
 	readonly errors: readonly SettingError[];
 
 	constructor(first: SettingError, others: readonly SettingError[]) {
-		super(first.message, first.path, first.isKey);
+		super(first.problem);
 		this.errors = [first, ...others];
 	}
 }

@@ -1,5 +1,6 @@
 /** Collects the problems of a lab file while it is read, so that all are reported at once. Pure. */
 import { QuorateError } from "../errors.ts";
+import type { ProblemCause, ProblemContent } from "./problem-cause.ts";
 
 const listedProblemsMax = 50;
 
@@ -22,8 +23,7 @@ export interface SourceLocation {
 }
 
 /** An error or a warning, with its range in the original text. */
-export interface LabProblem extends SourceRange, SourceLocation {
-	readonly message: string;
+export interface LabProblem extends ProblemContent, SourceRange, SourceLocation {
 	readonly endLine: number;
 	readonly endColumn: number;
 	/** The message begins with a position in a program file. The range is that of the lab's reference to the program. */
@@ -42,7 +42,7 @@ export class LabProblemsError extends QuorateError {
 }
 
 export class Problems {
-	readonly #problems = new Map<string, SourceRange & Pick<LabProblem, "message" | "isInProgram">>();
+	readonly #problems = new Map<string, ProblemContent & SourceRange & Pick<LabProblem, "isInProgram">>();
 	readonly #fileName: string;
 	readonly #locate: (offset: number) => SourceLocation;
 
@@ -61,13 +61,17 @@ export class Problems {
 	}
 
 	/** Ignores duplicates with the same offset and message. Without an end, the problem covers one character. */
-	add(offset: number, message: string, { endOffset = offset + 1, path = [] }: Partial<SourceRange> = {}): void {
-		this.#problems.set(`${offset} ${message}`, { offset, endOffset, path, message });
+	add(
+		offset: number,
+		message: string,
+		{ endOffset = offset + 1, path = [], cause, typo }: Partial<SourceRange> & Omit<ProblemContent, "message"> = {},
+	): void {
+		this.#problems.set(`${offset} ${message}`, { offset, endOffset, path, message, cause, typo });
 	}
 
 	/** @param message begins with the program file's path, line and column */
-	addInProgram(range: SourceRange, message: string): void {
-		this.#problems.set(message, { ...range, message, isInProgram: true });
+	addInProgram(range: SourceRange, message: string, cause?: ProblemCause): void {
+		this.#problems.set(message, { ...range, message, cause, isInProgram: true });
 	}
 
 	/** The first problems of the file. */

@@ -1,6 +1,8 @@
 /** Reads `service: ./lock.ts`, and finds the program files that a lab can run. Pure. */
+
 import type { PlainValue } from "../codec.ts";
 import { describeUnsupportedProgram } from "../program/other-languages.ts";
+import type { Refusal } from "../program/resolve-import.ts";
 import {
 	findPathProblem,
 	isAbsolutePath,
@@ -11,6 +13,7 @@ import {
 } from "../program/source-path.ts";
 import { readLabSource } from "./lab-source.ts";
 import { referencePattern } from "./parameters.ts";
+import type { ProblemContent } from "./problem-cause.ts";
 import type { ParameterFile } from "./schema.ts";
 import { readHead } from "./sections.ts";
 import { valueAt } from "./shape.ts";
@@ -18,8 +21,15 @@ import { valueAt } from "./shape.ts";
 /** The names of built-in services have no dot or slash. */
 export const isProgramReference = (service: string): boolean => /[\\/]|\.[A-Za-z]/.test(service);
 
-export const missingProgramMessage = (entry: string): string =>
-	`program file not found: ${entry}; ${isWasmPath(entry) ? "build it into" : "it belongs in"} the lab's folder`;
+/** @param refusal undefined if the program's file does not exist */
+export function unusableProgram(entry: string, refusal: Refusal | undefined): ProblemContent {
+	if (refusal !== undefined)
+		return { message: `cannot use ${entry}: ${refusal.refusal}`, cause: { code: "program-refused", entry } };
+	return {
+		message: `program file not found: ${entry}; ${isWasmPath(entry) ? "build it into" : "it belongs in"} the lab's folder`,
+		cause: { code: "program-not-found", entry },
+	};
+}
 
 export function parseProgramReference(written: string): { readonly entry: string } | { readonly problem: string } {
 	const entry = isAbsolutePath(written) ? undefined : joinPath("", written);

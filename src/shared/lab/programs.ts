@@ -5,8 +5,9 @@ import type { Program } from "../program/program.ts";
 import { findIn } from "../program/resolve-import.ts";
 import { firstSandboxVersion, type SandboxVersion } from "../program/sandbox-version.ts";
 import { programLimits } from "../program/source-path.ts";
+import type { ProblemCause } from "./problem-cause.ts";
 import type { Path } from "./problems.ts";
-import { missingProgramMessage, parseProgramReference } from "./program-references.ts";
+import { parseProgramReference, unusableProgram } from "./program-references.ts";
 import type { FileSource } from "./source.ts";
 
 /** The plan has a copy of a shared module for each program that imports it. */
@@ -51,15 +52,21 @@ export class LabPrograms {
 		const find = findIn(this.#files);
 		const source = find(entry, "");
 		const exceededLimit = findExceededLimit(this.#files);
-		if (typeof source !== "string" || exceededLimit !== undefined) {
-			const missing =
-				typeof source === "object" ? `cannot use ${entry}: ${source.refusal}` : missingProgramMessage(entry);
-			this.#source.report(path, exceededLimit ?? missing);
+		if (exceededLimit !== undefined) {
+			this.#source.report(path, exceededLimit);
+			return undefined;
+		}
+		if (typeof source !== "string") {
+			const { message, cause } = unusableProgram(entry, source);
+			this.#source.report(path, message, cause);
 			return undefined;
 		}
 		const { program, problems } = bundleProgram({ path: entry, source }, find);
 		const range = this.#source.locate(path);
-		for (const problem of problems) this.#source.problems.addInProgram(range, formatProgramProblem(problem));
+		for (const problem of problems) {
+			const cause: ProblemCause | undefined = problem.isMissing ? { code: "import-not-found" } : undefined;
+			this.#source.problems.addInProgram(range, formatProgramProblem(problem), cause);
+		}
 		this.#codeChars += (program?.modules ?? []).reduce((sum, { code }) => sum + code.length, 0);
 		if (this.#codeChars > codeCharsMax)
 			this.#source.report(path, "the lab has too many programs that import the same large files");

@@ -142,7 +142,7 @@ export function readSections(source: LabSource, data: PlainValue): LabSections {
 		search: readSearch(source, fields.search),
 	};
 	if (fields.nodes === undefined || (Array.isArray(fields.nodes) && fields.nodes.length === 0))
-		source.report(["nodes"], '"nodes" is missing; expected at least one node');
+		source.report(["nodes"], '"nodes" is missing; expected at least one node', { code: "no-nodes" });
 	validateIds(source, sections);
 	rejectDuplicateAliases(source, { value: fields, path: [] }, ["scenario"]);
 	for (const variant of sections.variants.entries) rejectDuplicateAliases(source, variant, ["scenario", "addScenario"]);

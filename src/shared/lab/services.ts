@@ -10,7 +10,8 @@ import { isWasmPath } from "../program/source-path.ts";
 import { findIgnoringCase, suggestionHint } from "../text/nearest.ts";
 import { normaliseDashes } from "../text/typed-text.ts";
 import { formatDurationUs, tryParseDurationUs } from "../units.ts";
-import { type LabContext, SettingError, SettingErrors } from "./lab-context.ts";
+import { type LabContext, SettingError, SettingErrors, type SettingProblem } from "./lab-context.ts";
+import type { SettingCause } from "./problem-cause.ts";
 import type { Path, Problems } from "./problems.ts";
 import { isProgramReference, parseProgramReference } from "./program-references.ts";
 import type { LabPrograms } from "./programs.ts";
@@ -71,11 +72,20 @@ function isImplausibleDuration({ type, default: usual }: Setting, value: PlainVa
 	return usualUs === 0 ? value < 1_000 : value < 100_000 && value * 100 <= usualUs;
 }
 
-/** Advice for a rejected duration that has no unit, or empty. */
-function unitAdvice(setting: Setting | undefined, value: PlainValue | undefined): string {
-	return setting?.type.kind === "duration" && /^\d+(\.\d+)?$/.test(String(value))
-		? `; add a unit, for example ${value}ms`
-		: "";
+/** A duration that has no unit, written with one. */
+function findUnitExample(setting: Setting | undefined, value: PlainValue | undefined): string | undefined {
+	return setting?.type.kind === "duration" && /^\d+(\.\d+)?$/.test(String(value)) ? `${value}ms` : undefined;
+}
+
+const unitAdvice = (example: string | undefined): string =>
+	example === undefined ? "" : `; add a unit, for example ${example}`;
+
+/** What `configure` has thrown, as a problem of this service. */
+function toSettingProblem(service: string, error: Error): SettingProblem {
+	if (!(error instanceof SettingError)) return { service, path: [], reason: error.message || "no reason given" };
+	// The settings of another service keep its name.
+	const { problem, message } = error;
+	return problem.service === service ? problem : { ...problem, reason: message, requirement: undefined };
 }
 
 /**
@@ -243,11 +253,9 @@ export class ServiceBinder {
 				...(findDefiningLayer(instance.layers, setting.key)?.path ?? []),
 				setting.key,
 			]);
-			this.#source.warnings.add(
-				range.offset,
-				`${setting.key}: ${value} means ${formatDurationUs(value)}${unitAdvice(setting, value)}`,
-				range,
-			);
+			const unitExample = findUnitExample(setting, value);
+			const message = `${setting.key}: ${value} means ${formatDurationUs(value)}${unitAdvice(unitExample)}`;
+			this.#source.warnings.add(range.offset, message, { ...range, cause: { code: "unit-missing", unitExample } });
 		}
 	}
 
@@ -284,15 +292,23 @@ export class ServiceBinder {
 		{ name, settings }: ServiceInfo,
 		error: Error,
 	): void {
-		const reason = error.message || "no reason given";
-		const [innerPath, isKey] = error instanceof SettingError ? [error.path, error.isKey] : [[], false];
-		const setting = settings?.find(({ key }) => key === innerPath[0]);
-		const advice = setting === undefined ? "" : unitAdvice(setting, config[setting.key]);
-		const message = `invalid options for the service ${name}: ${reason.startsWith(`${name}: `) ? reason.slice(name.length + 2) : reason}${advice}`;
+		const { path: innerPath, isKey, code = "setting-invalid", reason, requirement } = toSettingProblem(name, error);
+		const key = String(innerPath[0] ?? "");
+		const setting = settings?.find((candidate) => candidate.key === key);
+		const unitExample = findUnitExample(setting, config[key]);
+		const advice = unitAdvice(unitExample);
+		const cause: SettingCause = {
+			code,
+			key,
+			reason: reason + advice,
+			requirement: requirement?.concat(advice),
+			unitExample,
+		};
+		const message = `invalid options for the service ${name}: ${cause.reason}`;
 		const layer = findDefiningLayer(layers, innerPath[0]) ?? layers.at(-1);
 		const path = [...(layer?.path ?? namePath), ...innerPath];
-		if (isKey) this.#source.reportKey(path.slice(0, -1), String(path.at(-1)), message);
-		else this.#source.report(path, message);
+		if (isKey) this.#source.reportKey(path.slice(0, -1), String(path.at(-1)), message, cause);
+		else this.#source.report(path, message, cause);
 	}
 
 	/** Records a remark, unless the value is a parameter default, which the lab's author chose deliberately. */

@@ -6,6 +6,7 @@
 import { isAlias, isMap, isScalar, isSeq, Lexer, type Node, type Pair, parseDocument, type Scalar } from "yaml";
 import type { PlainValue } from "../codec.ts";
 import { findTypo, isAmbiguousNumber, normaliseLineEnds, normaliseText, type Typo } from "../text/typed-text.ts";
+import type { ProblemCause, ProblemContent } from "./problem-cause.ts";
 import { type Path, Problems, type SourceLocation, type SourceRange } from "./problems.ts";
 import { controlTokens, scalarMarker } from "./text-repair.ts";
 import { findCommaInList, findDecimalComma, findTypoInLine, yamlAdvice } from "./yaml-hints.ts";
@@ -23,11 +24,11 @@ export interface LabSource {
 	readonly data: PlainValue;
 	readonly problems: Problems;
 	/** Adds a problem at a value; at its nearest parent if the value is missing. */
-	report(path: Path, message: string): void;
+	report(path: Path, message: string, cause?: ProblemCause): void;
 	/** Adds a problem at the key of a map entry. */
-	reportKey(path: Path, key: string, message: string): void;
+	reportKey(path: Path, key: string, message: string, cause?: ProblemCause): void;
 	/** Adds a problem at an offset within a string value, or at the value's start if its source text differs. */
-	reportWithin(path: Path, text: string, position: number, message: string): void;
+	reportWithin(path: Path, text: string, position: number, message: string, cause?: ProblemCause): void;
 }
 
 export interface FileSource extends LabSource {
@@ -232,12 +233,15 @@ function createReporter(
 	root: Node | null,
 	problems: Problems,
 ): Omit<FileSource, "data" | "problems" | "warnings"> {
-	const add = (range: SourceRange, message: string, typo: Typo | undefined): void => {
-		if (typo === undefined || message.includes(typo.message)) problems.add(typo?.at ?? range.offset, message, range);
+	const add = (range: SourceRange, { message, cause }: ProblemContent, typo: Typo | undefined): void => {
+		if (typo === undefined || message.includes(typo.message))
+			problems.add(typo?.at ?? range.offset, message, { ...range, cause });
 		else
 			problems.add(typo.at, `${message} (${typo.message})`, {
 				...range,
 				endOffset: Math.max(range.endOffset, typo.at + 1),
+				cause,
+				typo: typo.message,
 			});
 	};
 	const locate = (path: Path): SourceRange => {
@@ -253,26 +257,26 @@ function createReporter(
 	return {
 		locate,
 		locateWithin,
-		report(path, message) {
+		report(path, message, cause) {
 			const { node } = locatePath(root, path);
 			const isItem = typeof path.at(-1) === "number";
 			const list = isItem && !isSeq(node) ? locatePath(root, path.slice(0, -1)).node : node;
-			add(locate(path), message, findTypoInValue(text, node, !isItem) ?? findCommaInList(text, list, node));
+			add(locate(path), { message, cause }, findTypoInValue(text, node, !isItem) ?? findCommaInList(text, list, node));
 		},
-		reportKey(path, key, message) {
+		reportKey(path, key, message, cause) {
 			const parent = locatePath(root, path);
 			const node = findPair(parent.node, key)?.key ?? null;
 			const offset = node?.range?.[0] ?? parent.offset;
 			add(
 				{ offset, endOffset: endOf(text, offset, node), path: [...path, key] },
-				message,
+				{ message, cause },
 				findTypoInValue(text, node, false),
 			);
 		},
-		reportWithin(path, valueText, position, message) {
+		reportWithin(path, valueText, position, message, cause) {
 			const range = locateWithin(path, valueText, position);
 			const list = typeof path.at(-1) === "number" ? locatePath(root, path.slice(0, -1)).node : null;
-			add(range, message, findCommaInList(text, list, locatePath(root, path).node));
+			add(range, { message, cause }, findCommaInList(text, list, locatePath(root, path).node));
 		},
 	};
 }

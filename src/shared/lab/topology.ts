@@ -23,6 +23,7 @@ import {
 	toDiskPlan,
 	toLinkModel,
 } from "./hardware-settings.ts";
+import type { ProblemCause } from "./problem-cause.ts";
 import type { Path } from "./problems.ts";
 import type { LinkFile, LinkSettingsFile, NodeFile, regionSchema, switchSchema } from "./schema.ts";
 import type { Entries, Entry } from "./shape.ts";
@@ -366,12 +367,14 @@ class TopologyBuilder {
 		const first = this.#vertexNames[0];
 		for (const [node, { plan, entry }] of this.#nodes.entries()) {
 			const isIsolated = neighbours[node]?.length === 0;
+			const cause: ProblemCause = { code: "node-unconnected" };
 			if (isIsolated)
-				this.#source.report([...entry.path, "name"], `${plan.name} has no links, so no node can reach it`);
+				this.#source.report([...entry.path, "name"], `${plan.name} has no links, so no node can reach it`, cause);
 			else if (!reached.has(node) && neighbours[0]?.length !== 0)
 				this.#source.report(
 					[...entry.path, "name"],
 					`${plan.name} cannot be reached from ${first}: there is no path of links between them`,
+					cause,
 				);
 		}
 	}

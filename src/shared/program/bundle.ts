@@ -16,6 +16,8 @@ export interface ProgramProblem extends SourceProblem {
 	readonly column: number;
 	/** Set if `FindSource` refused an imported file. */
 	readonly isRefusal?: boolean;
+	/** Set if an imported file does not exist. */
+	readonly isMissing?: boolean;
 	/** The relative specifier of an import that leaves the program's folder. */
 	readonly outsideImport?: string;
 }
@@ -76,7 +78,9 @@ function linkModule(
 	find: FindSource,
 ): LinkedModule {
 	const { code, specifiers, topLevelAwait, problems: ownProblems } = transformModule(file.path, file.source);
-	const problems: (SourceProblem & Pick<ProgramProblem, "isRefusal" | "outsideImport">)[] = [...ownProblems];
+	const problems: (SourceProblem & Pick<ProgramProblem, "isRefusal" | "isMissing" | "outsideImport">)[] = [
+		...ownProblems,
+	];
 	if (topLevelAwait !== undefined && file.path !== main)
 		problems.push({
 			...topLevelAwait,
@@ -92,12 +96,13 @@ function linkModule(
 	for (const { value, from, to } of distinct) {
 		const resolution = resolveImport(value, { importer: file.path, programFolder: folderOf(entry), find });
 		if ("problem" in resolution) {
-			const { problem, isRefusal, leavesFolder } = resolution;
+			const { problem, isRefusal, isMissing, leavesFolder } = resolution;
 			problems.push({
 				from,
 				to,
 				message: problem,
 				...(isRefusal && { isRefusal }),
+				...(isMissing && { isMissing }),
 				...(leavesFolder && { outsideImport: value }),
 			});
 		} else {

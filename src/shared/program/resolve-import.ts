@@ -55,7 +55,7 @@ function candidatePaths(
 
 export type Resolution =
 	| { readonly path: string; readonly source: string }
-	| { readonly problem: string; readonly isRefusal: boolean; readonly leavesFolder?: true };
+	| { readonly problem: string; readonly isRefusal: boolean; readonly isMissing?: true; readonly leavesFolder?: true };
 
 interface ImportContext {
 	readonly importer: string;
@@ -85,5 +85,6 @@ export function resolveImport(specifier: string, { importer, programFolder, find
 	if (refusal !== undefined) return reject(refusal, true);
 	if (isWasmPath(path)) return reject("a WebAssembly module is a program of its own; name it in the lab as a service");
 	const hasExtension = !isFolder && /\.\w+$/.test(path);
-	return reject(findPathProblem(hasExtension ? path : (candidates[0] as string)) ?? "file not found");
+	const pathProblem = findPathProblem(hasExtension ? path : (candidates[0] as string));
+	return pathProblem === undefined ? { ...reject("file not found"), isMissing: true } : reject(pathProblem);
 }

@@ -19,20 +19,29 @@ export interface Token {
 /** Long enough for a command that names every node of the largest cluster. */
 const lineCharsMax = 131_072;
 
+/**
+ * The grammar errors that callers treat specially. A check has an `unknown-name` if the lab lacks its span, measure,
+ * fact or node, and a command an `unknown-target` if the lab lacks its node, region or link. `trailing-text` follows a
+ * complete check.
+ */
+export type GrammarIssue = "unknown-name" | "unknown-target" | "trailing-text";
+
 /** A syntax error in a command or a check. */
 export class GrammarError extends QuorateError {
 	/** The message without the position, for callers that report their own location. */
 	readonly complaint: string;
 	/** Usage example; may be empty. */
 	readonly usage: string;
+	readonly issue: GrammarIssue | undefined;
 
-	constructor(code: ErrorCode, complaint: string, position: number, usage: string) {
+	constructor(code: ErrorCode, complaint: string, position: number, usage: string, issue?: GrammarIssue) {
 		super(code, `${complaint} (at character ${position + 1})`, {
 			position,
 			advice: usage === "" ? "" : `Write: ${usage}`,
 		});
 		this.complaint = complaint;
 		this.usage = usage;
+		this.issue = issue;
 	}
 }
 
@@ -132,9 +141,9 @@ export class Cursor {
 	}
 
 	/** Consumes a word token or throws. A word that differs from one candidate only in case is read as that candidate. */
-	expectWord(expected: string, candidates: readonly string[] = []): Token {
+	expectWord(expected: string, candidates: readonly string[] = [], issue?: GrammarIssue): Token {
 		const token = this.peek();
-		if (token.kind !== "word") this.fail(token, expected, candidates);
+		if (token.kind !== "word") this.fail(token, expected, candidates, issue);
 		this.next();
 		return { ...token, text: findIgnoringCase(token.text, candidates) ?? token.text };
 	}
@@ -145,15 +154,15 @@ export class Cursor {
 	}
 
 	/** Throws "expected X, but Y", with a suggestion from `candidates`. */
-	fail(token: Token, expected: string, candidates: readonly string[] = []): never {
+	fail(token: Token, expected: string, candidates: readonly string[] = [], issue?: GrammarIssue): never {
 		const actual = token.kind === "end" ? "the line ends" : `"${token.text}" is written`;
-		this.failAt(token.at, `expected ${expected}, but ${actual}${suggestionHint(token.text, candidates)}`);
+		this.failAt(token.at, `expected ${expected}, but ${actual}${suggestionHint(token.text, candidates)}`, issue);
 	}
 
-	failAt(position: number, message: string): never {
+	failAt(position: number, message: string, issue?: GrammarIssue): never {
 		const typo = this.#findTypoAt(position);
-		if (typo === undefined) throw new GrammarError(this.#code, message, position, this.usage);
-		throw new GrammarError(this.#code, `${message} (${typo.message})`, typo.at, this.usage);
+		if (typo === undefined) throw new GrammarError(this.#code, message, position, this.usage, issue);
+		throw new GrammarError(this.#code, `${message} (${typo.message})`, typo.at, this.usage, issue);
 	}
 
 	/** Finds a likely wrong character in the rejected word. */

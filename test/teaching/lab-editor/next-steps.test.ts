@@ -17,8 +17,8 @@ function mistakesOf(text: string): readonly string[] {
 	const outline = outlineOf(text);
 	return problemsOf(text)
 		.filter(
-			({ severity, from, message }) =>
-				severity === "error" && !isUnfinished(outline, catalogue, { path: outline.pathAt(from), message }),
+			({ severity, from, cause }) =>
+				severity === "error" && !isUnfinished(outline, catalogue, { path: outline.pathAt(from), cause }),
 		)
 		.map(({ message }) => message);
 }

@@ -12,7 +12,7 @@ const withPart = (part: string): string => edit(templateText("empty"), { kind: "
 function orphansOf(text: string, section: string) {
 	const outline = outlineOf(text);
 	return checkLab({ text, services: registry.values() })
-		.problems.map(({ from, message }) => ({ path: outline.pathAt(from), message }))
+		.problems.map(({ from, cause }) => ({ path: outline.pathAt(from), cause }))
 		.filter(({ path }) => path[0] === section)
 		.map((problem) => findOrphan(outline, catalogue, problem));
 }

@@ -28,16 +28,16 @@ type Finding = Omit<LabProblem, "variant">;
 
 function toFinding(
 	severity: Finding["severity"],
-	{ message, offset, endOffset, line, column }: CompilerProblem,
+	{ message, cause, typo, offset, endOffset, line, column }: CompilerProblem,
 ): Finding {
-	return { severity, message, from: offset, to: endOffset, line, column };
+	return { severity, message, cause, typo, from: offset, to: endOffset, line, column };
 }
 
-function locateTrap(text: string, outline: Outline, { path, message }: Trap): Finding {
+function locateTrap(text: string, outline: Outline, { path, ...content }: Trap): Finding {
 	const { from, to } = outline.rangeOf(path);
 	return {
 		severity: "warning",
-		message,
+		...content,
 		from,
 		to,
 		line: text.slice(0, from).split(/\r\n?|\n/).length,

@@ -5,7 +5,7 @@ import type { Path } from "../../../shared/lab/problems.ts";
 import { isProgramReference } from "../../../shared/lab/program-references.ts";
 import { guardsByHelper } from "../edits/wiring.ts";
 import { type LabGraph, readGraph, type Vertex } from "../lab-graph.ts";
-import type { Catalogue, LabEdit, Outline, PartKind } from "../model.ts";
+import type { Catalogue, LabEdit, LabProblem, Outline, PartKind } from "../model.ts";
 import { asMap, asText, mapsAt, rawAt } from "../raw-data.ts";
 import { componentsOf } from "../reachability.ts";
 import { findMissingPaths, findPathNeeds, namesNodes, type PathNeed, type ServiceNode } from "./path-needs.ts";
@@ -21,10 +21,6 @@ export type NextStep = { readonly edit: LabEdit } & (
 	| { readonly kind: "link"; readonly node: string; readonly to: Names; readonly path?: Path }
 );
 
-const connectivityPattern = / has no links, | cannot be reached from /;
-const guardPattern = /: guard: \w+ needs a node that runs /;
-const unsetPattern = /: (\w+) (?:is missing;|must .* no other node fits )/;
-
 /**
  * Whether a compiler error only says that something has not been added yet: a node, a link, the server of a client
  * or the helper of a pair's guard.
@@ -33,14 +29,14 @@ const unsetPattern = /: (\w+) (?:is missing;|must .* no other node fits )/;
 export function isUnfinished(
 	{ data }: Outline,
 	catalogue: Catalogue,
-	{ path, message }: { readonly path: Path; readonly message: string },
+	{ path, cause }: { readonly path: Path } & Pick<LabProblem, "cause">,
 ): boolean {
-	if (message.startsWith('"nodes" is missing')) return mapsAt(data, ["nodes"]).length === 0;
+	if (cause?.code === "no-nodes") return mapsAt(data, ["nodes"]).length === 0;
 	if (path[0] !== "nodes") return false;
-	if (connectivityPattern.test(message) || guardPattern.test(message)) return true;
-	const key = unsetPattern.exec(message)?.[1];
+	if (cause?.code === "node-unconnected" || cause?.code === "helper-missing") return true;
+	if (cause?.code !== "setting-unresolved") return false;
 	const { service, config } = asMap(rawAt(data, path.slice(0, 4)));
-	const setting = catalogue.find(({ name }) => name === service)?.settings?.find((other) => other.key === key);
+	const setting = catalogue.find(({ name }) => name === service)?.settings?.find(({ key }) => key === cause.key);
 	return setting !== undefined && namesNodes(setting) && asMap(config)[setting.key] === undefined;
 }
 

@@ -207,5 +207,6 @@ export function findUnreachableReceivers({ outline, plan, services }: TrapContex
 		message:
 			`${node} cannot reach ${listNames(unreachable)}, so the messages that its service ${service} sends there are lost. ` +
 			"Link the nodes directly or through a switch; other nodes do not forward messages",
+		cause: { code: "receiver-unreachable", node },
 	}));
 }

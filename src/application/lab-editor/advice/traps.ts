@@ -3,6 +3,7 @@ import { parseScheduled } from "../../../shared/command/command-grammar.ts";
 import { isHiddenFault, parseHiddenFault } from "../../../shared/command/hidden-fault.ts";
 import { lateCommandWarnings } from "../../../shared/lab/compile.ts";
 import { referencePattern } from "../../../shared/lab/parameters.ts";
+import type { ProblemContent } from "../../../shared/lab/problem-cause.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
 import type { ServiceInfo } from "../../../shared/lab/services.ts";
 import type { JitterModel, Plan } from "../../../shared/plan/plan.ts";
@@ -22,9 +23,8 @@ export interface TrapContext {
 	readonly services: readonly ServiceInfo[];
 }
 
-export interface Trap {
+export interface Trap extends ProblemContent {
 	readonly path: Path;
-	readonly message: string;
 }
 
 export function findLateCommands(context: TrapContext): readonly Trap[] {

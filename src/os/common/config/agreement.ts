@@ -26,7 +26,11 @@ function named({ service, key, value, node }: Setting): string {
  * @throws SettingError with both settings and their values
  */
 export function refuseTogether(own: Setting, other: Setting, why: string): never {
-	throw new SettingError(`${own.service}: ${named(own)}, and ${named(other)}: ${why}`, [own.key]);
+	throw new SettingError({
+		service: own.service,
+		path: [own.key],
+		reason: `${named(own)}, and ${named(other)}: ${why}`,
+	});
 }
 
 /** The settings of a service on the other nodes of the lab. Errors in them are reported when those nodes are read. */

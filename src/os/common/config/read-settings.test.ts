@@ -50,7 +50,7 @@ test("every invalid value, unknown node and unknown key is reported with its pat
 	try {
 		readSettings("demo", settings, config, { self: "self", nodes, untilUs: 1, remark: () => {} });
 	} catch (error) {
-		if (error instanceof SettingErrors) paths = error.errors.map(({ path }) => path);
+		if (error instanceof SettingErrors) paths = error.errors.map(({ problem }) => problem.path);
 	}
 	expect(paths).toEqual([["target"], ["wait"], ["share"], ["servers", 1], ["colour"]]);
 });

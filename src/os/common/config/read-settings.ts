@@ -15,7 +15,14 @@ import {
 import { closestMatch } from "../../../shared/text/nearest.ts";
 import { formatDurationUs } from "../../../shared/units.ts";
 import { findUnknownNames, findUnknownNodes } from "./setting-names.ts";
-import { parseSettingValue, type SettingRule, type SettingValue, shown } from "./setting-value.ts";
+import {
+	missingSettingError,
+	mustBe,
+	parseSettingValue,
+	type SettingRule,
+	type SettingValue,
+	shown,
+} from "./setting-value.ts";
 
 export interface SettingChecks<Key extends string> {
 	/** Whether the lab sets the key. */
@@ -57,10 +64,11 @@ export interface ReadSettings<Settings extends readonly Setting[]> extends Setti
 export function toConfigMap(service: string, config: PlainValue): ConfigMap {
 	if (config === null || config === undefined) return {};
 	if (!isConfigMap(config))
-		throw new SettingError(
-			`${service}: the configuration must be a mapping of keys to values; got ${shown(config)}`,
-			[],
-		);
+		throw new SettingError({
+			service,
+			path: [],
+			reason: `the configuration must be a mapping of keys to values; got ${shown(config)}`,
+		});
 	return config;
 }
 
@@ -76,7 +84,12 @@ function throwIfAny([first, ...others]: readonly SettingError[]): void {
 function unknownKeyError(service: string, key: string, known: readonly string[]): SettingError {
 	const near = closestMatch(key, known);
 	const advice = near === undefined ? `known keys: ${known.join(", ") || "none"}` : `did you mean ${near}?`;
-	return new SettingError(`${service}: unknown key ${JSON.stringify(key)}; ${advice}`, [key], true);
+	return new SettingError({
+		service,
+		path: [key],
+		isKey: true,
+		reason: `unknown key ${JSON.stringify(key)}; ${advice}`,
+	});
 }
 
 /** @throws SettingErrors with every invalid value, unknown node and unknown key */
@@ -115,10 +128,8 @@ export function createChecks(
 		has: (key) => givenValue(given, key) !== undefined,
 		refuse(key, expected) {
 			const value = effectiveValue(key);
-			throw new SettingError(
-				`${service}: ${key} ${value === undefined ? `is missing; expected ${expected}` : `must be ${expected}; got ${shown(value)}`}`,
-				[key],
-			);
+			if (value === undefined) throw missingSettingError(service, { key, expected });
+			throw new SettingError({ service, path: [key], ...mustBe(key, `${expected}; got ${shown(value)}`) });
 		},
 		refuseUnknown(key, expected, known) {
 			const value = effectiveValue(key);

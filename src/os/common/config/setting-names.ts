@@ -8,7 +8,7 @@ import type { Path } from "../../../shared/lab/problems.ts";
 import { isConfigMap } from "../../../shared/lab/settings.ts";
 import { globMatches } from "../../../shared/plan/plan-index.ts";
 import { suggestionHint } from "../../../shared/text/nearest.ts";
-import { type SettingRule, shown } from "./setting-value.ts";
+import { mustBe, type SettingRule, shown } from "./setting-value.ts";
 
 export interface NameRule {
 	readonly key: string;
@@ -32,11 +32,12 @@ export function findUnknownNames(
 		.filter(([name]) => !known.includes(name))
 		.map(
 			([name, path]) =>
-				new SettingError(
-					`${service}: ${key} must be ${expected}; got ${shown(name)}${suggestionHint(name, known)}`,
+				new SettingError({
+					service,
 					path,
-					isConfigMap(value),
-				),
+					isKey: isConfigMap(value),
+					...mustBe(key, `${expected}; got ${shown(name)}${suggestionHint(name, known)}`),
+				}),
 		);
 }
 
@@ -52,12 +53,8 @@ function findUnmatchedPatterns(
 		const known =
 			role === undefined ? others.map(({ name }) => name) : [...new Set(others.map((node) => `role:${node.role}`))];
 		const expected = "another node's name, a pattern such as web-* or a role such as role:web";
-		return [
-			new SettingError(
-				`${service}: ${key} must be ${expected}; no other node fits ${shown(pattern)}${suggestionHint(pattern, known)}`,
-				path,
-			),
-		];
+		const requirement = `${expected}; no other node fits ${shown(pattern)}${suggestionHint(pattern, known)}`;
+		return [new SettingError({ service, path, code: "setting-unresolved", ...mustBe(key, requirement) })];
 	});
 }
 

@@ -2,7 +2,7 @@
  * Converts one value of a service's configuration to its declared type, or says what was expected. Pure; any thread.
  */
 import type { PlainValue } from "../../../shared/codec.ts";
-import { SettingError } from "../../../shared/lab/lab-context.ts";
+import { SettingError, type SettingProblem } from "../../../shared/lab/lab-context.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
 import { isConfigMap, type Setting, type Weights } from "../../../shared/lab/settings.ts";
 import { closestMatch } from "../../../shared/text/nearest.ts";
@@ -53,6 +53,19 @@ function isWithin(
 	return typeof value === "number" && value >= from && value <= to;
 }
 
+/** @param requirement completes "KEY must be" */
+export function mustBe(key: string, requirement: string): Pick<SettingProblem, "reason" | "requirement"> {
+	return { reason: `${key} must be ${requirement}`, requirement };
+}
+
+export function missingSettingError(
+	service: string,
+	{ key, expected }: { readonly key: string; readonly expected: string },
+): SettingError {
+	const reason = `${key} is missing; expected ${expected}`;
+	return new SettingError({ service, path: [key], code: "setting-unresolved", reason });
+}
+
 function isText(value: PlainValue): value is string {
 	return typeof value === "string" && value !== "";
 }
@@ -66,12 +79,13 @@ export function parseSettingValue(service: string, rule: SettingRule, given: Pla
 	const { key, type } = rule;
 	const value = given ?? rule.default;
 	if (value === undefined) {
-		if (rule.isRequired === true)
-			throw new SettingError(`${service}: ${key} is missing; expected ${describeExpected(rule)}`, [key]);
+		if (rule.isRequired === true) throw missingSettingError(service, { key, expected: describeExpected(rule) });
 		return undefined;
 	}
 	const refuse = (got: string, path: Path = [key]): never => {
-		throw new SettingError(`${service}: ${path.join(".")} must be ${describeExpected(rule)}; got ${got}`, path);
+		const { reason, requirement } = mustBe(path.join("."), `${describeExpected(rule)}; got ${got}`);
+		// The requirement of one weight is not that of the whole setting.
+		throw new SettingError({ service, path, reason, requirement: path.length === 1 ? requirement : undefined });
 	};
 	const refuseNumber = (got: PlainValue, path?: Path): never =>
 		refuse(`${shown(got)}${numberHint(got)}${typeof got === "string" ? typoHint(got) : ""}`, path);

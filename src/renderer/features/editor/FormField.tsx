@@ -98,7 +98,7 @@ export function FormField({ outline, field: ownField, isLabelHidden = false, chi
 			label={field.label}
 			isLabelHidden={isLabelHidden}
 			help={field.help}
-			problem={problem && { ...problem, message: labels.fieldProblem(problem.message, field.key) }}
+			problem={problem && { ...problem, message: labels.fieldProblem(problem, field.key) }}
 			adjustable={adjustableField(outline, ownField)}
 		>
 			{/* biome-ignore lint/a11y/noStaticElementInteractions: receives the events of the controls within */}

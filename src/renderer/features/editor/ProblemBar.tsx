@@ -70,7 +70,8 @@ function useAdvice(): readonly Advice[] {
 	});
 	const describe = (problem: PlacedProblem): Advice => {
 		const fix = steps.find((step) => "path" in step && pathKey(step.path ?? []) === pathKey(problem.path));
-		if (fix?.kind === "link" && !isError(problem) && problem.message.startsWith(`${fix.node} cannot reach `))
+		const { cause } = problem;
+		if (fix?.kind === "link" && cause?.code === "receiver-unreachable" && cause.node === fix.node)
 			return { tone: "warning", text: labels.noPath(fix.node, listNames(fix.to)), action: take(fix) };
 		if (fix?.kind === "addProvider" && !isError(problem)) return propose(fix);
 		const orphan = outline === null || isTextShown ? undefined : findOrphan(outline, editing.catalogue, problem);

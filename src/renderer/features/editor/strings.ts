@@ -1,8 +1,12 @@
 /** Texts of the lab editor and of the page that leads to it. */
+import type { ProblemContent } from "../../../shared/lab/problem-cause.ts";
 import { plural } from "../../strings/words.ts";
 
+const withTypo = (text: string, typo: string | undefined): string => (typo === undefined ? text : `${text} (${typo})`);
+
 /** The plan and the forms already show which service a problem belongs to. */
-const withoutService = (message: string): string => message.replace(/^invalid options for the service \S+: /, "");
+const withoutService = ({ message, cause, typo }: ProblemContent): string =>
+	cause !== undefined && "reason" in cause ? withTypo(cause.reason, typo) : message;
 
 export const editorStrings = {
 	building: {
@@ -193,15 +197,16 @@ export const editorStrings = {
 		noPath: (node: string, others: string) => `${node} cannot reach ${others}, so its messages there will be lost.`,
 		/** @param part replaces the line number while the text is folded away */
 		problem: (
-			{ line, message, variant }: { readonly line: number; readonly message: string; readonly variant: string },
+			{ line, variant, ...content }: ProblemContent & { readonly line: number; readonly variant: string },
 			part?: string,
-		) => `${part || `Line ${line}`}${variant === "" ? "" : `, variant ${variant}`}: ${withoutService(message)}`,
+		) => `${part || `Line ${line}`}${variant === "" ? "" : `, variant ${variant}`}: ${withoutService(content)}`,
 		/** Beside the field of `key`, the message need not name it. */
-		fieldProblem: (message: string, key: string) => {
-			const text = withoutService(message);
-			const example = /; add a unit, for example (\S+)$/.exec(text)?.[1];
-			if (example !== undefined) return `Add a unit, for example ${example}.`;
-			return text.startsWith(`${key} must `) ? `Must ${text.slice(`${key} must `.length)}` : text;
+		fieldProblem: (problem: ProblemContent, key: string) => {
+			const { cause, typo } = problem;
+			const example = cause !== undefined && "unitExample" in cause ? cause.unitExample : undefined;
+			if (example !== undefined && typo === undefined) return `Add a unit, for example ${example}.`;
+			const requirement = cause !== undefined && "reason" in cause && cause.key === key ? cause.requirement : undefined;
+			return requirement === undefined ? withoutService(problem) : withTypo(`Must be ${requirement}`, typo);
 		},
 		goToProblem: "Go to it",
 		nextProblem: "Next problem",

@@ -14,7 +14,7 @@ import { useEditing, useEditingState } from "../context.ts";
 
 const labels = strings.settingControls;
 
-export type ShownProblem = Pick<LabProblem, "severity" | "message">;
+export type ShownProblem = Pick<LabProblem, "severity" | "message" | "cause" | "typo">;
 
 export function ProblemLine({ problem, id }: { readonly problem: ShownProblem; readonly id?: string }): ReactElement {
 	const { severity, message } = problem;

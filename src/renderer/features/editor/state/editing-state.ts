@@ -2,6 +2,7 @@
 
 import type { LabEdit, LabProblem, Outline, OutlineEntry } from "../../../../application/lab-editor/model.ts";
 import type { Path } from "../../../../shared/lab/problems.ts";
+import { isWasmPath } from "../../../../shared/program/source-path.ts";
 import { isMarked, type PickedPart, type PlanMarks, type PlanPicker } from "./plan-picking.ts";
 
 const titleCharsMax = 200;
@@ -76,6 +77,13 @@ export const pathKey = (path: Path): string => JSON.stringify(path);
 export const isWithin = (path: Path, parent: Path): boolean => parent.every((step, index) => path[index] === step);
 
 export const isError = ({ severity }: LabProblem): boolean => severity === "error";
+
+export const isMissingProgram = ({ cause }: LabProblem, entry: string): boolean =>
+	cause?.code === "program-not-found" && cause.entry === entry;
+
+/** Whether a WebAssembly module is missing or was refused. The workbench marks the problems of source files itself. */
+export const isAboutModule = ({ cause }: LabProblem): boolean =>
+	(cause?.code === "program-not-found" || cause?.code === "program-refused") && isWasmPath(cause.entry);
 
 export const errorCountOf = ({ problems }: Pick<EditingState, "problems">, { path }: OutlineEntry): number =>
 	problems.filter((problem) => isError(problem) && isWithin(problem.path, path)).length;

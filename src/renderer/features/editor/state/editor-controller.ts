@@ -2,6 +2,7 @@
  * Connects the lab that is being edited to the lab service: checks, the draft, saving and changes by other programs. No
  * rendering.
  */
+
 import type { CallRequest } from "../../../../application/contract/calls.ts";
 import { type LabDocument, labCharsMax, withFiles } from "../../../../application/contract/editor-calls.ts";
 import type { Catalogue } from "../../../../application/lab-editor/model.ts";
@@ -9,7 +10,7 @@ import { outlinePlan } from "../../../../application/lab-editor/outline-plan.ts"
 import { starterFor } from "../../../../application/lab-editor/palette/program-template.ts";
 import { asMap, asText } from "../../../../application/lab-editor/raw-data.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
-import { mayHavePrograms, missingProgramMessage } from "../../../../shared/lab/program-references.ts";
+import { mayHavePrograms } from "../../../../shared/lab/program-references.ts";
 import { attachFiles } from "../../../../shared/program/attached-files.ts";
 import { isScriptPath } from "../../../../shared/program/source-path.ts";
 import { initialSpeed } from "../../../maths/speed-scale.ts";
@@ -19,7 +20,7 @@ import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import type { RunHost } from "../../explore/state/run-host.ts";
 import { type Draft, DraftKeeper } from "./draft-keeper.ts";
-import { isError, labTitle } from "./editing-state.ts";
+import { isAboutModule, isError, isMissingProgram, labTitle } from "./editing-state.ts";
 import { LabCodeSource } from "./lab-code-source.ts";
 import { LabEditing } from "./lab-editing.ts";
 import { libraryName } from "./library-name.ts";
@@ -27,10 +28,6 @@ import { ProgramFiles } from "./program-files.ts";
 
 const labels = strings.editor;
 const checkCooldownMs = 100;
-
-/** The workbench marks the problems of source files itself. */
-const isAboutModule = ({ message }: { readonly message: string }): boolean =>
-	/^(cannot use|program file not found:) .+?\.wasm[:;]/.test(message);
 
 export type EditorHost = Pick<RunHost, "client" | "notify" | "fail" | "attempt">;
 
@@ -185,7 +182,7 @@ export class EditorController {
 			// Files that only another value of a parameter would select are no errors.
 			const needed = this.#programs.missing
 				.filter(isScriptPath)
-				.filter((path) => this.editing.state.problems.some(({ message }) => message === missingProgramMessage(path)));
+				.filter((path) => this.editing.state.problems.some((problem) => isMissingProgram(problem, path)));
 			if (needed.length === 0) return;
 			for (const path of needed) this.#programs.edit(path, starterFor(path));
 			this.#updateDraft();
