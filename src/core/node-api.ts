@@ -16,6 +16,7 @@ import type { PlainValue } from "../shared/codec.ts";
 import type { Finding, StopReason } from "../shared/events/recorded-texts.ts";
 import type { FactValue } from "../shared/fact.ts";
 import type { ServiceCategory } from "../shared/lab/service-categories.ts";
+import type { ServiceNeeds } from "../shared/lab/service-needs.ts";
 import type { Setting } from "../shared/lab/settings.ts";
 import type { MessageShapes } from "../shared/plan/body-shape.ts";
 import type { PackedModule, Program } from "../shared/program/program.ts";
@@ -421,6 +422,8 @@ export interface ServiceDefinition {
 	 * derive from them. Without a declaration, only `configure` knows the keys.
 	 */
 	readonly settings?: readonly Setting[];
+	/** The other services and links that the service needs, for the lab editor. */
+	readonly needs?: ServiceNeeds;
 	/**
 	 * Validates the lab's configuration and fills in defaults. The result is passed to `start`.
 	 * @throws Error with a message that says what was expected

@@ -3,6 +3,7 @@
 import { count, emptyObject, type Infer, labId, list, runId, text, ticket, z } from "../../shared/encoding/schema.ts";
 import { settingCodes } from "../../shared/lab/problem-cause.ts";
 import { serviceCategories } from "../../shared/lab/service-categories.ts";
+import type { ServiceNeeds } from "../../shared/lab/service-needs.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import type { SourceFiles } from "../../shared/program/attached-files.ts";
 import { findPathProblem, isWasmPath, programLimits } from "../../shared/program/source-path.ts";
@@ -88,6 +89,13 @@ const setting = z.looseObject({
 	help: z.string(),
 	type: z.looseObject({ kind: z.string() }),
 }) as unknown as z.ZodType<Setting>;
+const namedService = z.looseObject({ service: z.string() });
+const serviceNeeds = z.strictObject({
+	isCluster: z.boolean().optional(),
+	requires: list(namedService, 100).optional(),
+	sendsTo: list(namedService, 100).optional(),
+	linksTo: list(z.looseObject({ to: z.string() }), 100).optional(),
+}) as unknown as z.ZodType<ServiceNeeds>;
 const serviceView = z.strictObject({
 	name: text(63),
 	title: text(200),
@@ -95,6 +103,7 @@ const serviceView = z.strictObject({
 	keywords: list(text(200), 100),
 	summary: text(4_096),
 	settings: list(setting, 1_000),
+	needs: serviceNeeds,
 	/** The message, fact and measurement names that checks may use. */
 	names: list(text(200), 10_000),
 	invariants: list(text(200), 1_000),

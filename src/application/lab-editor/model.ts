@@ -6,6 +6,7 @@ import type { PlainValue } from "../../shared/codec.ts";
 import type { ProblemContent } from "../../shared/lab/problem-cause.ts";
 import type { Path } from "../../shared/lab/problems.ts";
 import type { ServiceCategory } from "../../shared/lab/service-categories.ts";
+import type { ServiceNeeds } from "../../shared/lab/service-needs.ts";
 import type { Setting, SettingType } from "../../shared/lab/settings.ts";
 
 /** Zero-based UTF-16 offsets in the text as it was passed in; `to` is exclusive. */
@@ -30,6 +31,7 @@ export interface ServiceDescription {
 	readonly keywords?: readonly string[] | undefined;
 	readonly summary?: string | undefined;
 	readonly settings?: readonly Setting[] | undefined;
+	readonly needs?: ServiceNeeds | undefined;
 	/** Message, span, measurement and fact names, for completing checks. */
 	readonly names?: readonly string[] | undefined;
 	readonly invariants?: readonly string[] | undefined;

@@ -1,8 +1,9 @@
-/** The services that find each other anywhere in a lab, and whose nodes must therefore reach each other. Pure. */
+/** The links that the editor adds by itself, from the needs that the services declare. Pure. */
 import { isProgramReference } from "../../shared/lab/program-references.ts";
 import { programService } from "../../shared/program/program.ts";
 import type { Vertex } from "./lab-graph.ts";
-import { clusterServices } from "./palette/palette.ts";
+import type { Catalogue } from "./model.ts";
+import { starterService } from "./palette/palette.ts";
 import type { RawMap } from "./raw-data.ts";
 
 /** An end is a service, `role:NAME`, or `program` for every program of the user. */
@@ -12,33 +13,41 @@ export interface ServiceLink {
 	readonly settings?: RawMap;
 }
 
-function links(service: string, others: readonly string[], settings?: RawMap): readonly ServiceLink[] {
-	return others.map((other) => ({ between: [service, other], ...(settings && { settings }) }));
+/** Services whose instances form one cluster and must all reach each other. */
+export function clusterServices(catalogue: Catalogue): readonly string[] {
+	return [starterService, ...catalogue.filter(({ needs }) => needs?.isCluster).map(({ name }) => name)];
 }
 
-/** The name service's default list of servers. */
-const doors = "role:door";
-
-export const serviceLinks: readonly ServiceLink[] = [
-	...clusterServices.flatMap((service) => links(service, [service])),
-	...links("store-load", ["store"]),
-	...links("quorum-client", ["quorum-store"]),
-	...links("pair", ["pair", "pair-witness", "pair-database", "power-switch"]),
-	...links("pair-customer", ["pair"]),
-	...links("bmc", ["power-switch", "power-supply"]),
-	...links("files-user", ["store", "files-steward", "files-blocks"]),
-	...links("files-steward", ["store", "files-blocks"]),
-	...links("files-blocks", ["files-blocks"]),
-	...links("drives", ["drives-coordinator", "drives"]),
-	...links("audience", ["name-service", doors], { latency: "5ms" }),
-	...links("player", ["name-service", doors], { latency: "5ms" }),
-	...links("name-service", [doors]),
-	...links("edge", ["origin"], { latency: "60ms" }),
-	...links("jobs", ["store", "jobs", "files-steward", "files-blocks"]),
-	...links("shell", ["store", "jobs", "files-steward", "files-blocks", "balancer"]),
-	...links("coupling-lead", ["coupling-worker"]),
-	...links(programService, ["lin-kv", "seq-kv", "lww-kv", "lin-tso"]),
+/** Only decides the order of the new lines in the lab's text. The links of other services come last. */
+const writingOrder: readonly string[] = [
+	"store-load",
+	"quorum-client",
+	"pair",
+	"pair-customer",
+	"bmc",
+	"files-user",
+	"files-steward",
+	"files-blocks",
+	"drives",
+	"audience",
+	"player",
+	"name-service",
+	"edge",
+	"jobs",
+	"shell",
 ];
+
+export function findServiceLinks(catalogue: Catalogue): readonly ServiceLink[] {
+	const rank = (name: string): number =>
+		writingOrder.includes(name) ? writingOrder.indexOf(name) : writingOrder.length;
+	const withinClusters = clusterServices(catalogue).map((name): ServiceLink => ({ between: [name, name] }));
+	const declared = catalogue
+		.toSorted((a, b) => rank(a.name) - rank(b.name))
+		.flatMap(({ name, needs }) =>
+			(needs?.linksTo ?? []).map(({ to, ...settings }): ServiceLink => ({ between: [name, to], settings })),
+		);
+	return [...withinClusters, ...declared];
+}
 
 export function isLinkEnd({ kind, role, services }: Vertex, end: string): boolean {
 	if (kind !== "node") return false;

@@ -25,7 +25,7 @@ function hasNoEffect(lab: LabText, spec: SweepSpec, grid: SweepGrid, name: strin
  */
 export function withSweptSettings<Lab extends LabText>(lab: Lab, spec: SweepSpec): Lab {
 	const names = spec.settings.map(({ name }) => name);
-	const catalogue = [...registry.values()].map(({ name, settings }) => ({ name, settings }));
+	const catalogue = [...registry.values()].map(({ name, settings, needs }) => ({ name, settings, needs }));
 	const swept = { ...lab, text: withSettingsAsParameters(lab.text, names, catalogue) };
 	if (swept.text === lab.text) return lab;
 	const { parameters } = describeLab(swept.text, lab.fileName);

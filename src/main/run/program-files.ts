@@ -2,7 +2,6 @@
  * Reads the source files of programs from disk. A lab may come from a stranger and its session may go back to one, so
  * only imported files are read, and only regular files that really are inside the program's folder.
  */
-
 import { readdirSync, realpathSync, statSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
 import { basename, dirname, join, posix, relative, sep } from "node:path";

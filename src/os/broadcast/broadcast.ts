@@ -163,6 +163,7 @@ export const broadcastDefinition: ServiceDefinition = {
 	invariants: broadcastInvariants,
 	bodies,
 	settings: broadcastSettings,
+	needs: { isCluster: true, sendsTo: [{ service: serviceName }] },
 	configure: readBroadcastConfig,
 	start(ctx, config: BroadcastConfig): Service {
 		const member = new BroadcastMember(ctx, config);

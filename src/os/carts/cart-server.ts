@@ -185,6 +185,10 @@ export const cartServerDefinition: ServiceDefinition = {
 	names: [requestMessage, healthMessage, ...storeClientNames, cartKept, cartShelf],
 	errorReplies: httpErrorReplies,
 	settings,
+	needs: {
+		requires: [{ service: "store", atBoot: "anyNode", unless: { key: "carts", choices: ["memory"] } }],
+		sendsTo: [{ service: "store", unless: { key: "carts", choices: ["memory"] } }],
+	},
 	configure,
 	start(ctx, config: CartServerConfig): Service {
 		const server = new CartServer(ctx, config);

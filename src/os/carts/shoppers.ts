@@ -253,6 +253,7 @@ export const shoppersDefinition: ServiceDefinition = {
 	],
 	invariants: cartInvariants,
 	settings,
+	needs: { requires: [{ service: "cart-server" }] },
 	configure,
 	start(ctx, config: ShoppersConfig): Service {
 		const shoppers = new Shoppers(ctx, config);

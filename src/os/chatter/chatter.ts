@@ -13,6 +13,7 @@ import type {
 	ServiceDefinition,
 	Task,
 } from "../../core/node-api.ts";
+import { everyNode } from "../../shared/lab/service-needs.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 
@@ -171,6 +172,7 @@ export const chatter: ServiceDefinition = {
 	summary: "Uses all functions of a node at random, to test that a run can be repeated.",
 	names,
 	settings,
+	needs: { isCluster: true, sendsTo: [{ service: everyNode }] },
 	configure,
 	start,
 };

@@ -188,6 +188,7 @@ export const commitDefinition: ServiceDefinition = {
 	invariants: commitInvariants,
 	bodies,
 	settings: commitSettings,
+	needs: { isCluster: true, sendsTo: [{ service: serviceName }] },
 	configure: readCommitConfig,
 	start(ctx, config: CommitConfig): Service {
 		const member = new CommitMember(ctx, config);

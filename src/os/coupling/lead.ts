@@ -208,6 +208,11 @@ export const leadDefinition: ServiceDefinition = {
 	],
 	invariants: couplingInvariants,
 	settings: leadSettings,
+	needs: {
+		requires: [{ service: "coupling-worker" }],
+		sendsTo: [{ service: "coupling-worker" }],
+		linksTo: [{ to: "coupling-worker" }],
+	},
 	configure: readLeadConfig,
 	start(ctx, config: LeadConfig): Service {
 		const lead = new Lead(ctx, config);

@@ -98,6 +98,7 @@ export const workerDefinition: ServiceDefinition = {
 	names: [messages.add, partDone],
 	bodies: workBodies,
 	settings: workerSettings,
+	needs: { requires: [{ service: "coupling-lead" }] },
 	configure: readWorkerConfig,
 	start(ctx, config: WorkerConfig): Service {
 		const worker = new Worker(ctx, config);

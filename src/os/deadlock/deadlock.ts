@@ -275,6 +275,7 @@ export const deadlockDefinition: ServiceDefinition = {
 	invariants: deadlockInvariants,
 	bodies,
 	settings: deadlockSettings,
+	needs: { isCluster: true, sendsTo: [{ service: serviceName }] },
 	configure: readDeadlockConfig,
 	start(ctx, config: DeadlockConfig): Service {
 		const worker = new Worker(ctx, config);

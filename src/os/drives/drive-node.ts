@@ -342,6 +342,11 @@ export const driveNodeDefinition: ServiceDefinition = {
 	],
 	bodies,
 	settings: driveNodeSettings,
+	needs: {
+		requires: [{ service: "drives-coordinator" }],
+		sendsTo: [{ service: nodeService }],
+		linksTo: [{ to: "drives-coordinator" }, { to: nodeService }],
+	},
 	configure: readDriveNodeConfig,
 	// A unit is reported after its own drive is synced. Messages about it do not wait for the other drives.
 	outputCommit: false,

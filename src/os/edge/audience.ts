@@ -12,7 +12,7 @@ import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { audienceStated } from "./fact-names.ts";
 import { Playback, playbackNames } from "./playback.ts";
 import { checkFilms, readViewing, type Viewing, viewingSettings } from "./playback-config.ts";
-import { Resolver } from "./resolver.ts";
+import { Resolver, viewerNeeds } from "./resolver.ts";
 
 const arriveTimer = "audience.arrive";
 const reportTimer = "audience.report";
@@ -165,6 +165,7 @@ export const audienceDefinition: ServiceDefinition = {
 	summary: "Simulates many viewers. Each one watches a film to its end.",
 	names: [...playbackNames, arriveTimer, reportTimer, audienceStated, stalledMeasure, finishedMeasure],
 	settings,
+	needs: viewerNeeds,
 	configure,
 	start(ctx, config: AudienceConfig): Service {
 		const audience = new Audience(ctx, config);

@@ -338,6 +338,11 @@ export const edgeDefinition: ServiceDefinition = {
 	names: [requestMessage, healthMessage, fetchTimer, reportTimer, serveSpan, fetchSpan, cacheStated],
 	errorReplies: httpErrorReplies,
 	settings,
+	needs: {
+		requires: [{ service: "origin", atBoot: "otherNode" }],
+		sendsTo: [{ service: "origin" }],
+		linksTo: [{ to: "origin", latency: "60ms" }],
+	},
 	configure,
 	start(ctx, config: EdgeConfig): Service {
 		const edge = new Edge(ctx, config);

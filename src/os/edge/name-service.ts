@@ -224,6 +224,7 @@ export const nameServiceDefinition: ServiceDefinition = {
 	summary: "Resolves a name to the nearest available servers. Each answer says how long it is valid.",
 	names: [resolveMessage, requestMessage, healthTimer, serverChecked],
 	settings,
+	needs: { linksTo: [{ to: "role:door" }] },
 	configure,
 	start(ctx, config: NameServiceConfig): Service {
 		const names = new NameService(ctx, config);

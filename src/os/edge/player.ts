@@ -26,7 +26,7 @@ import { playerInvariants } from "./invariants.ts";
 import { type Arrival, Playback, type PlaybackListener, playbackNames } from "./playback.ts";
 import { checkFilms, readViewing, type Viewing, viewingSettings } from "./playback-config.ts";
 import { type PlayerAnswer, playMessage, stopMessage } from "./player-client.ts";
-import { Resolver } from "./resolver.ts";
+import { Resolver, viewerNeeds } from "./resolver.ts";
 
 const reportTimer = "player.report";
 const autoTimer = "player.auto";
@@ -285,6 +285,7 @@ export const playerDefinition: ServiceDefinition = {
 	],
 	invariants: playerInvariants,
 	settings,
+	needs: viewerNeeds,
 	configure,
 	start(ctx, config: PlayerConfig): Service {
 		const player = new Player(ctx, config);

@@ -6,6 +6,7 @@
 
 import type { NodeContext, Signal, Task } from "../../core/node-api.ts";
 import { required } from "../../shared/errors.ts";
+import type { ServiceNeeds } from "../../shared/lab/service-needs.ts";
 import { isResolution, nameServiceName, type Resolution, resolveMessage } from "./contract.ts";
 
 const resolveSpan = "names.ask";
@@ -79,3 +80,13 @@ export class Resolver {
 		span.finish("error");
 	}
 }
+
+/** A viewer asks the name service, and then the server that it names; by default one with the role `door`. */
+export const viewerNeeds: ServiceNeeds = {
+	requires: [{ service: nameServiceName, atBoot: "anyNode" }],
+	sendsTo: [{ service: nameServiceName }, { service: nameServiceName, nodes: "servers" }],
+	linksTo: [
+		{ to: nameServiceName, latency: "5ms" },
+		{ to: "role:door", latency: "5ms" },
+	],
+};

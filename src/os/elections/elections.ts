@@ -330,6 +330,7 @@ export const electionsDefinition: ServiceDefinition = {
 	invariants: electionInvariants,
 	bodies: electionBodies,
 	settings: electionSettings,
+	needs: { isCluster: true, sendsTo: [{ service: serviceName }] },
 	configure: readElectionConfig,
 	start(ctx, config: ElectionConfig): Service {
 		const member = new ElectionMember(ctx, config);

@@ -154,6 +154,11 @@ export const filesUserDefinition: ServiceDefinition = {
 	summary: "Simulates users who save, open and delete files.",
 	names: [...filesClientNames, thinkTimer, savedMeasure, openedMeasure],
 	settings,
+	needs: {
+		requires: [{ service: "store", atBoot: "anyNode" }],
+		sendsTo: [{ service: "store" }, { service: "files-blocks" }],
+		linksTo: [{ to: "store" }, { to: "files-steward" }, { to: "files-blocks" }],
+	},
 	configure,
 	start: (ctx, config: UserConfig) => new User(ctx, config).service(),
 };

@@ -150,6 +150,7 @@ export const gossipDefinition: ServiceDefinition = {
 	invariants: gossipInvariants,
 	bodies,
 	settings: gossipSettings,
+	needs: { isCluster: true, sendsTo: [{ service: serviceName }] },
 	configure: readGossipConfig,
 	start(ctx, config: GossipConfig): Service {
 		const gossip = new Gossip(ctx, config);

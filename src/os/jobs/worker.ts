@@ -353,6 +353,11 @@ export const jobsDefinition: ServiceDefinition = {
 	],
 	invariants: jobInvariants,
 	settings: workerSettings,
+	needs: {
+		requires: [{ service: "store", atBoot: "anyNode" }],
+		sendsTo: [{ service: "store" }, { service: "files-blocks" }, { service: workerServiceName }],
+		linksTo: [{ to: "store" }, { to: workerServiceName }, { to: "files-steward" }, { to: "files-blocks" }],
+	},
 	configure: readWorkerConfig,
 	start: (ctx, config: WorkerConfig) => new JobWorker(ctx, config).service(),
 };

@@ -198,6 +198,7 @@ export const logicalClocksDefinition: ServiceDefinition = {
 	invariants: clockInvariants,
 	bodies,
 	settings: clocksSettings,
+	needs: { isCluster: true, sendsTo: [{ service: serviceName }] },
 	configure: readClocksConfig,
 	start(ctx, config: ClocksConfig): Service {
 		const writer = new NoteWriter(ctx, config);

@@ -57,6 +57,7 @@ export const membershipDefinition: ServiceDefinition = {
 	invariants: membershipInvariants,
 	bodies,
 	settings: membershipSettings,
+	needs: { isCluster: true, sendsTo: [{ service: serviceName }] },
 	configure: readMembershipConfig,
 	start(ctx, config: MembershipConfig): Service {
 		const detector = createDetector(ctx, config);

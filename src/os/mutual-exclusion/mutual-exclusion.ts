@@ -207,6 +207,14 @@ export const mutualExclusionDefinition: ServiceDefinition = {
 	invariants: mutexInvariants,
 	bodies,
 	settings: mutexSettings,
+	needs: {
+		isCluster: true,
+		sendsTo: [
+			{ service: serviceName, nodes: "first", onlyWith: { key: "algorithm", choices: ["central"] } },
+			{ service: serviceName, nodes: "next", onlyWith: { key: "algorithm", choices: ["token-ring"] } },
+			{ service: serviceName, unless: { key: "algorithm", choices: ["central", "token-ring"] } },
+		],
+	},
 	configure: readMutexConfig,
 	start(ctx, config: MutexConfig): Service {
 		const member = new MutexMember(ctx, config);

@@ -114,6 +114,7 @@ export const customerDefinition: ServiceDefinition = {
 	summary: "A customer of the pair: sends orders and records the answers.",
 	names: [orderMessage, thinkTimer, orderSpan, orderAcknowledged],
 	settings,
+	needs: { requires: [{ service: "pair" }], sendsTo: [{ service: "pair" }], linksTo: [{ to: "pair" }] },
 	configure,
 	start(ctx, config: CustomerConfig): Service {
 		const customer = new Customer(ctx, config);

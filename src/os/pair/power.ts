@@ -73,6 +73,11 @@ export const bmcDefinition: ServiceDefinition = {
 	names: [cutPowerMessage, powerOffMessage, relayTimer],
 	bodies: powerBodies,
 	settings: [],
+	needs: {
+		requires: [{ service: "power-supply", atBoot: "ownNode" }],
+		sendsTo: [{ service: "power-supply", nodes: "own" }],
+		linksTo: [{ to: "power-switch" }, { to: "power-supply" }],
+	},
 	configure(config: PlainValue): null {
 		readSettings(bmcService, [], config);
 		return null;
@@ -165,6 +170,7 @@ export const powerSwitchDefinition: ServiceDefinition = {
 	summary: "Switches off a server at the request of another one, and confirms it.",
 	names: [offMessage, cutPowerMessage],
 	settings: switchSettings,
+	needs: { sendsTo: [{ service: "bmc" }] },
 	configure: configureSwitch,
 	start(ctx, config: PowerConfig): Service {
 		const power = new PowerSwitch(ctx, config);

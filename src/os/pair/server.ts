@@ -5,6 +5,7 @@
  */
 import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import { formatLogEntry } from "../../shared/events/recorded-texts.ts";
+import type { Requirement } from "../../shared/lab/service-needs.ts";
 import { type PairConfig, pairSettings, readPairConfig } from "./config.ts";
 import {
 	databaseService,
@@ -206,6 +207,9 @@ class Server {
 	}
 }
 
+const witnessNeed: Requirement = { service: "pair-witness", onlyWith: { key: "guard", choices: ["quorum", "lease"] } };
+const powerSwitchNeed: Requirement = { service: "power-switch", onlyWith: { key: "guard", choices: ["stonith"] } };
+
 export const pairDefinition: ServiceDefinition = {
 	name: pairService,
 	version: 4,
@@ -237,6 +241,21 @@ export const pairDefinition: ServiceDefinition = {
 	invariants: pairInvariants,
 	bodies: pairBodies,
 	settings: pairSettings,
+	needs: {
+		requires: [
+			{ service: pairService, atBoot: "twoNodes" },
+			{ service: "pair-database", atBoot: "otherNode" },
+			witnessNeed,
+			powerSwitchNeed,
+		],
+		sendsTo: [
+			{ service: pairService },
+			{ service: "pair-database", nodes: "first" },
+			witnessNeed,
+			{ ...powerSwitchNeed, nodes: "first" },
+		],
+		linksTo: [{ to: pairService }, { to: "pair-witness" }, { to: "pair-database" }, { to: "power-switch" }],
+	},
 	configure: readPairConfig,
 	start(ctx, config: PairConfig): Service {
 		const server = new Server(ctx, config);

@@ -5,7 +5,6 @@
  * Output is played only while the node receives exactly what the process received. In a branch, nobody knows what the
  * process would have done with other input, so the node stops and says so.
  */
-
 import type { Message, NodeContext, PlainValue, Service, ServiceDefinition } from "../../core/node-api.ts";
 import { formatStopReason, type PlaybackStop } from "../../shared/events/recorded-texts.ts";
 import { SettingError } from "../../shared/lab/lab-context.ts";

@@ -33,6 +33,7 @@ export const programDefinition: ServiceDefinition = {
 	names: [programMessageName, timerName, timeoutName, judgeFailedFact, judgePassedFact, judgeInvariant.name],
 	bodies: { [programMessageName]: { body: { parts: ["type", "json"] } } },
 	invariants: [judgeInvariant],
+	needs: { linksTo: [{ to: "lin-kv" }, { to: "seq-kv" }, { to: "lww-kv" }, { to: "lin-tso" }] },
 	configure: readProgramConfig,
 	start(ctx, config: ProgramConfig): Service {
 		const program = new RunningProgram(ctx, config);

@@ -185,6 +185,11 @@ export const quorumClientDefinition: ServiceDefinition = {
 	summary: "Shoppers that add items to carts in the quorum store, and record which ones were acknowledged.",
 	names: [getMessage, putMessage, thinkTimer, addSpan, readSpan, itemAdded, readSent, readAnswered],
 	settings,
+	needs: {
+		requires: [{ service: "quorum-store" }],
+		sendsTo: [{ service: "quorum-store" }],
+		linksTo: [{ to: "quorum-store" }],
+	},
 	configure,
 	start(ctx, config: ClientConfig): Service {
 		const shoppers = Array.from({ length: config.shoppers }, (_, index) => new Shopper(ctx, config, index + 1));

@@ -24,6 +24,7 @@ export const searchDefinition: ServiceDefinition = {
 	names: [partMessage, periodTimer, repeatTimer, querySpan, queryAnswered, queriesCounted, completeInvariant],
 	invariants: searchInvariants,
 	settings: searchSettings,
+	needs: { requires: [{ service: "search-server" }] },
 	configure: readSearchConfig,
 	start: (ctx, config: SearchConfig) => new SearchFront(ctx, config),
 };

@@ -234,6 +234,15 @@ export const shellDefinition: ServiceDefinition = {
 		]),
 	],
 	settings,
+	needs: {
+		sendsTo: [
+			{ service: "store" },
+			{ service: "files-blocks" },
+			{ service: "jobs" },
+			{ service: "balancer", nodes: "first", onlyBeside: "cart-server" },
+		],
+		linksTo: [{ to: "store" }, { to: "jobs" }, { to: "files-steward" }, { to: "files-blocks" }, { to: "balancer" }],
+	},
 	configure,
 	start: (ctx, config: ShellConfig) => new Shell(ctx, config).service(),
 };

@@ -208,6 +208,7 @@ export const snapshotDefinition: ServiceDefinition = {
 	invariants: snapshotInvariants,
 	bodies,
 	settings: snapshotSettings,
+	needs: { isCluster: true, sendsTo: [{ service: serviceName }] },
 	configure: readSnapshotConfig,
 	start(ctx, config: SnapshotConfig): Service {
 		const branch = new Branch(ctx, config);

@@ -211,6 +211,11 @@ export const storeLoadDefinition: ServiceDefinition = {
 	summary: "Clients that write, read and swap keys of the store, and record the answers.",
 	names: [...storeClientNames, thinkTimer, requestSpan, requestSent, answerReceived],
 	settings,
+	needs: {
+		requires: [{ service: "store", atBoot: "anyNode" }],
+		sendsTo: [{ service: "store" }],
+		linksTo: [{ to: "store" }],
+	},
 	configure,
 	start(ctx, config: LoadConfig): Service {
 		const load = new Load(ctx, config);

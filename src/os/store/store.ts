@@ -182,6 +182,7 @@ export const storeDefinition: ServiceDefinition = {
 	invariants: [...raftInvariants, ...storeInvariants],
 	bodies: storeBodies,
 	settings: storeSettings,
+	needs: { isCluster: true, sendsTo: [{ service: storeServiceName }] },
 	configure: readStoreConfig,
 	// Without sync, answers can refer to data that is not on the disk yet. The lab shows the result.
 	outputCommit: ({ raft }: StoreConfig) => raft.sync,

@@ -40,6 +40,7 @@ export const ticketClientDefinition: ServiceDefinition = {
 	names: [takeMessage, ticketReceived, periodTimer, ticketSpan, uniqueInvariant],
 	invariants: ticketInvariants,
 	settings: clientSettings,
+	needs: { requires: [{ service: "ticket-server" }] },
 	configure: readClientConfig,
 	start: (ctx, config: TicketClientConfig) => new TicketClient(ctx, config),
 };

@@ -218,6 +218,7 @@ export const timeSyncDefinition: ServiceDefinition = {
 	invariants: timeInvariants,
 	bodies,
 	settings: timeSettings,
+	needs: { isCluster: true, sendsTo: [{ service: timeSyncService, nodes: "first" }] },
 	configure: readTimeConfig,
 	start(ctx, config: TimeConfig): Service {
 		const clockmaker = new TimeSyncMember(ctx, config);

@@ -1,5 +1,4 @@
 /** Reads `service: ./lock.ts`, and finds the program files that a lab can run. Pure. */
-
 import type { PlainValue } from "../codec.ts";
 import { describeUnsupportedProgram } from "../program/other-languages.ts";
 import type { Refusal } from "../program/resolve-import.ts";

@@ -16,6 +16,7 @@ import type { Path, Problems } from "./problems.ts";
 import { isProgramReference, parseProgramReference } from "./program-references.ts";
 import type { LabPrograms } from "./programs.ts";
 import type { NodeFile, VariantFile } from "./schema.ts";
+import type { ServiceNeeds } from "./service-needs.ts";
 import { type ConfigMap, formatCondition, isConfigMap, type Setting } from "./settings.ts";
 import { type Entry, valueAt } from "./shape.ts";
 import type { FileSource } from "./source.ts";
@@ -28,6 +29,8 @@ export interface ServiceInfo {
 	/** The message, timer, span, measurement and fact names that the service may use; they go into `Plan.names`. */
 	readonly names: readonly string[];
 	readonly settings?: readonly Setting[];
+	/** Only for the editor's warnings. */
+	readonly needs?: ServiceNeeds;
 	readonly invariants?: readonly { readonly name: string; readonly shows?: string }[];
 	/** Validates a config. Throws an Error that says what was expected; a SettingError also gives the location. */
 	configure(config: PlainValue, lab?: LabContext): unknown;

@@ -7,13 +7,14 @@ import { labTemplates } from "../../../src/application/lab-editor/palette/templa
 import { registry } from "../../../src/os/registry.ts";
 
 export const catalogue: Catalogue = [...registry.values()].map(
-	({ name, title, category, keywords, summary, settings, names, invariants = [] }) => ({
+	({ name, title, category, keywords, summary, settings, needs, names, invariants = [] }) => ({
 		name,
 		title,
 		category,
 		keywords,
 		summary,
 		settings,
+		needs,
 		names,
 		invariants: invariants.map((invariant) => invariant.name),
 		invariantSentences: Object.fromEntries(invariants.map((invariant) => [invariant.name, invariant.shows])),

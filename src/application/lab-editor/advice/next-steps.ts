@@ -3,7 +3,7 @@
  */
 import type { Path } from "../../../shared/lab/problems.ts";
 import { isProgramReference } from "../../../shared/lab/program-references.ts";
-import { guardsByHelper } from "../edits/wiring.ts";
+import { appliesTo, type Requirement, requirementsOf } from "../../../shared/lab/service-needs.ts";
 import { type LabGraph, readGraph, type Vertex } from "../lab-graph.ts";
 import type { Catalogue, LabEdit, LabProblem, Outline, PartKind } from "../model.ts";
 import { asMap, asText, mapsAt, rawAt } from "../raw-data.ts";
@@ -42,6 +42,7 @@ export function isUnfinished(
 
 interface Lab {
 	readonly graph: LabGraph;
+	readonly catalogue: Catalogue;
 	readonly nodes: readonly Vertex[];
 	readonly serviceNodes: readonly ServiceNode[];
 	readonly needs: readonly PathNeed[];
@@ -67,48 +68,39 @@ function link(node: string, to: Names): NextStep {
 	return { kind: "link", node, to, edit: { kind: "addPaths", from: [node], to } };
 }
 
-/** By service: the service that it cannot work without. */
-const providers: ReadonlyMap<string, string> = new Map([
-	["audience", "name-service"],
-	["coupling-lead", "coupling-worker"],
-	["coupling-worker", "coupling-lead"],
-	["drives", "drives-coordinator"],
-	["edge", "origin"],
-	["files-steward", "store"],
-	["files-user", "store"],
-	["jobs", "store"],
-	["pair", "pair-database"],
-	["pair-customer", "pair"],
-	["player", "name-service"],
-	["quorum-client", "quorum-store"],
-	["search", "search-server"],
-	["shoppers", "cart-server"],
-	["store-load", "store"],
-	["ticket-client", "ticket-server"],
-]);
+/** Whether one more node with the service meets the requirement in every configuration. */
+const isProvider = ({ atBoot, onlyWith, unless }: Requirement): boolean =>
+	atBoot !== "ownNode" && atBoot !== "twoNodes" && onlyWith === undefined && unless === undefined;
 
-function providerSteps({ graph, needs, running }: Lab): readonly NextStep[] {
-	const missing = new Set([...providers.values()].filter((provider) => running(provider).length === 0));
+function addProvider(node: string, provider: Requirement, path: Path): NextStep {
+	const { service } = provider;
+	return { kind: "addProvider", node, provider: service, path, edit: { kind: "addServiceNode", service } };
+}
+
+function providerSteps({ graph, catalogue, needs, running }: Lab): readonly NextStep[] {
+	const allProviders = catalogue.flatMap((service) => service.needs?.requires?.filter(isProvider) ?? []);
+	const missing = new Set(allProviders.map(({ service }) => service).filter((name) => running(name).length === 0));
 	return needs.flatMap(({ node, service, serviceIndex, receivers }): NextStep | readonly NextStep[] => {
-		const provider = providers.get(service) ?? "";
+		const provider = requirementsOf(catalogue, service).find((each) => isProvider(each) && missing.has(each.service));
 		// A setting may name a program that stands in for the provider.
 		const isNamed = receivers.some((name) => graph.vertex(name)?.services.some(isProgramReference));
-		if (!missing.has(provider) || isNamed) return [];
-		const path = [...(graph.vertex(node) as Vertex).path, "services", serviceIndex, "service"];
-		return { kind: "addProvider", node, provider, path, edit: { kind: "addServiceNode", service: provider } };
+		if (provider === undefined || isNamed) return [];
+		return addProvider(node, provider, [...(graph.vertex(node) as Vertex).path, "services", serviceIndex, "service"]);
 	});
 }
 
-function guardSteps({ graph, serviceNodes, running }: Lab): readonly NextStep[] {
-	const missing = [...guardsByHelper].filter(([helper]) => running(helper).length === 0);
-	return missing.flatMap(([provider, guards]): NextStep | readonly NextStep[] => {
-		const isGuarded = ({ service, config }: ServiceNode["services"][number]): boolean =>
-			service === "pair" && guards.includes(asText(asMap(config).guard));
-		const server = serviceNodes.find(({ services }) => services.some(isGuarded));
-		if (server === undefined) return [];
-		const path = [...(graph.vertex(server.name) as Vertex).path, "services", server.services.findIndex(isGuarded)];
-		const edit: LabEdit = { kind: "addServiceNode", service: provider };
-		return { kind: "addProvider", node: server.name, provider, path, edit };
+/** For the services that only some values of a setting require, such as the witness of a pair's guard. */
+function helperSteps({ graph, catalogue, serviceNodes, running }: Lab): readonly NextStep[] {
+	const helpers = catalogue.flatMap(({ name, needs }) =>
+		(needs?.requires ?? []).filter(({ onlyWith }) => onlyWith !== undefined).map((helper) => ({ name, helper })),
+	);
+	return helpers.flatMap(({ name, helper }): NextStep | readonly NextStep[] => {
+		const needsHelper = ({ service, config }: ServiceNode["services"][number]): boolean =>
+			service === name && appliesTo(helper, asMap(config));
+		const node = serviceNodes.find(({ services }) => services.some(needsHelper));
+		if (node === undefined || running(helper.service).length > 0) return [];
+		const path = [...(graph.vertex(node.name) as Vertex).path, "services", node.services.findIndex(needsHelper)];
+		return addProvider(node.name, helper, path);
 	});
 }
 
@@ -173,11 +165,12 @@ export function findNextSteps(outline: Outline, catalogue: Catalogue): readonly 
 	const serviceNodes = nodes.map((node) => serviceNodeOf(outline, graph, node));
 	const lab: Lab = {
 		graph,
+		catalogue,
 		nodes,
 		serviceNodes,
 		needs: findPathNeeds(serviceNodes, catalogue),
 		running: (service) => nodes.filter(({ services }) => services.includes(service)),
 	};
-	const finders = [providerSteps, guardSteps, serverSteps, balancerSteps, pathSteps, islandSteps, clientSteps];
+	const finders = [providerSteps, helperSteps, serverSteps, balancerSteps, pathSteps, islandSteps, clientSteps];
 	return finders.flatMap((find) => find(lab));
 }

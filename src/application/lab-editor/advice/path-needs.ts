@@ -1,12 +1,14 @@
 /**
- * Knows the nodes to which each built-in service sends messages, and finds those to which its node has no path. What a
- * program sends is unknown. Pure.
+ * Finds the nodes to which each built-in service sends messages, from its settings and declared needs, and those to
+ * which its node has no path. What a program sends is unknown. Pure.
  */
 import type { PlainValue } from "../../../shared/codec.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
+import { appliesTo, everyNode, type Receivers } from "../../../shared/lab/service-needs.ts";
 import type { Setting } from "../../../shared/lab/settings.ts";
 import { globMatches } from "../../../shared/plan/plan-index.ts";
 import { type LabGraph, readGraph } from "../lab-graph.ts";
+import type { ServiceDescription } from "../model.ts";
 import { asMap, asText, type RawMap, stringsWithin } from "../raw-data.ts";
 import { reachabilityOf } from "../reachability.ts";
 import type { Trap, TrapContext } from "./traps.ts";
@@ -18,88 +20,42 @@ export interface ServiceNode {
 	readonly services: readonly { readonly service: string; readonly config: PlainValue }[];
 }
 
-type Declarations = readonly { readonly name: string; readonly settings?: readonly Setting[] | undefined }[];
+type Declarations = readonly Pick<ServiceDescription, "name" | "settings" | "needs">[];
 type Names = readonly string[];
 
-interface Instance {
+interface Sender {
 	readonly node: string;
+	readonly service: string;
 	/** With the declared defaults. */
 	readonly config: RawMap;
+}
+
+interface Lab {
 	/** The nodes that run a service, in the lab's order. */
 	running(service: string): Names;
 	/** The nodes that the `servers` setting of every instance of a service selects. */
 	serversOf(service: string): Names;
 }
 
-type Rule = (instance: Instance) => Names;
-
-const every =
-	(...services: Names): Rule =>
-	({ running }) =>
-		([] as Names).concat(...services.map(running));
-const first =
-	(service: string): Rule =>
-	({ running }) =>
-		running(service).slice(0, 1);
-
-/** Members of these groups send to all other members. */
-const meshServices: Names = [
-	"broadcast",
-	"commit",
-	"deadlock",
-	"drives",
-	"elections",
-	"gossip",
-	"logical-clocks",
-	"membership",
-	"quorum-store",
-	"snapshot",
-	"store",
-];
-
-function mutualExclusionPeers({ node, config, running }: Instance): Names {
-	const members = running("mutual-exclusion");
-	if (config.algorithm === "central") return members.slice(0, 1);
-	return config.algorithm === "token-ring"
-		? [members[(members.indexOf(node) + 1) % members.length] as string]
-		: members;
+function findReceivers(receivers: Receivers, sender: Sender, { running, serversOf }: Lab): Names {
+	const { service, onlyBeside } = receivers;
+	if (!appliesTo(receivers, sender.config) || (onlyBeside !== undefined && running(onlyBeside).length === 0)) return [];
+	const all = running(service);
+	switch (receivers.nodes ?? "all") {
+		case "all":
+			return all;
+		case "first":
+			return all.slice(0, 1);
+		case "next": {
+			const next = (all.indexOf(sender.node) + 1) % all.length;
+			return all.slice(next, next + 1);
+		}
+		case "own":
+			return all.filter((_, index) => running(sender.service)[index] === sender.node);
+		case "servers":
+			return serversOf(service);
+	}
 }
-
-function pairPeers({ config, running }: Instance): Names {
-	const witnesses = config.guard === "quorum" || config.guard === "lease" ? running("pair-witness") : [];
-	const powerSwitches = config.guard === "stonith" ? running("power-switch") : [];
-	return [...running("pair"), ...running("pair-database").slice(0, 1), ...witnesses, ...powerSwitches.slice(0, 1)];
-}
-
-function shellPeers(instance: Instance): Names {
-	const shop = instance.running("cart-server").length > 0 ? first("balancer")(instance) : [];
-	return [...every("store", "files-blocks", "jobs")(instance), ...shop];
-}
-
-const viewerPeers: Rule = ({ running, serversOf }) => [...running("name-service"), ...serversOf("name-service")];
-
-/** The receivers that a service finds by their services. Those that its settings name are added to these. */
-const rules: ReadonlyMap<string, Rule> = new Map<string, Rule>([
-	...meshServices.map((service) => [service, every(service)] as const),
-	["audience", viewerPeers],
-	["bmc", ({ node, running }) => running("power-supply").filter((_, index) => running("bmc")[index] === node)],
-	["cart-server", ({ config, running }) => (config.carts === "memory" ? [] : running("store"))],
-	["coupling-lead", every("coupling-worker")],
-	["edge", every("origin")],
-	["files-blocks", every("files-blocks", "files-steward")],
-	["files-steward", every("store", "files-blocks")],
-	["files-user", every("store", "files-blocks")],
-	["jobs", every("store", "files-blocks", "jobs")],
-	["mutual-exclusion", mutualExclusionPeers],
-	["pair", pairPeers],
-	["pair-customer", every("pair")],
-	["player", viewerPeers],
-	["power-switch", every("bmc")],
-	["quorum-client", every("quorum-store")],
-	["shell", shellPeers],
-	["store-load", every("store")],
-	["time-sync", first("time-sync")],
-]);
 
 /** A judge only reads the facts of the nodes that it names. */
 const isJudge = (service: string): boolean => service.endsWith("-judge");
@@ -124,31 +80,30 @@ export interface PathNeed {
 }
 
 export function findPathNeeds(nodes: readonly ServiceNode[], declarations: Declarations): readonly PathNeed[] {
-	const settingsByService = new Map(declarations.map(({ name, settings = [] }) => [name, settings]));
+	const declarationsByName = new Map(declarations.map((declaration) => [declaration.name, declaration]));
 	const instances = nodes.flatMap(({ name: node, services }) =>
 		services.map(({ service, config }, serviceIndex) => {
-			const settings = settingsByService.get(service) ?? [];
+			const { settings = [], needs: { sendsTo = [] } = {} } = declarationsByName.get(service) ?? {};
 			const defaults = Object.fromEntries(settings.map((setting) => [setting.key, setting.default ?? null]));
-			return { node, service, serviceIndex, settings, config: { ...defaults, ...asMap(config) } };
+			return { node, service, serviceIndex, settings, sendsTo, config: { ...defaults, ...asMap(config) } };
 		}),
 	);
 	const byService = Map.groupBy(instances, ({ service }) => service);
 	const nodesByService = new Map([...byService].map(([service, all]) => [service, all.map(({ node }) => node)]));
-	const running = (service: string): Names => nodesByService.get(service) ?? [];
+	const allNodes = nodes.map(({ name }) => name);
+	const running = (service: string): Names => (service === everyNode ? allNodes : (nodesByService.get(service) ?? []));
 	const serversOf = (service: string): Names =>
 		selectedBy(nodes, byService.get(service)?.map(({ config }) => config.servers ?? null) ?? []);
-	return instances.map(({ node, service, serviceIndex, settings, config }) => {
+	return instances.map(({ node, service, serviceIndex, settings, sendsTo, config }) => {
 		const named = isJudge(service)
 			? []
 			: selectedBy(
 					nodes,
 					settings.filter(namesNodes).map(({ key }) => config[key] ?? null),
 				);
-		// The chatter talks to any node.
-		const found =
-			service === "chatter"
-				? nodes.map(({ name }) => name)
-				: (rules.get(service)?.({ node, config, running, serversOf }) ?? []);
+		const found = ([] as Names).concat(
+			...sendsTo.map((receivers) => findReceivers(receivers, { node, service, config }, { running, serversOf })),
+		);
 		return { node, service, serviceIndex, receivers: named.length === 0 ? found : [...named, ...found] };
 	});
 }

@@ -1,62 +1,51 @@
 /** Finds services that cannot start because the lab lacks a service that they depend on. Pure. */
-import type { NodePlan, ServicePlan } from "../../../shared/plan/plan.ts";
+import { appliesTo, type Requirement, requirementsOf } from "../../../shared/lab/service-needs.ts";
+import { formatCondition } from "../../../shared/lab/settings.ts";
+import type { NodePlan } from "../../../shared/plan/plan.ts";
 import { readGraph } from "../lab-graph.ts";
 import { asMap } from "../raw-data.ts";
 import type { Trap, TrapContext } from "./traps.ts";
 
 interface Instance {
 	readonly node: NodePlan;
-	readonly config: ServicePlan["config"];
+	readonly service: string;
 	/** The nodes of the lab that run a service. */
 	running(service: string): readonly NodePlan[];
 }
 
-/** @returns what the instance needs and the lab lacks */
-type Need = (instance: Instance) => string | undefined;
-
-function anyNode(service: string): Need {
-	return ({ running }) => (running(service).length > 0 ? undefined : `a node with the service ${service}`);
+/** @returns the nodes that the instance needs at boot and the lab lacks */
+function describeMissingNodes(
+	{ service, atBoot }: Requirement,
+	{ node, service: own, running }: Instance,
+): string | undefined {
+	const nodes = running(service);
+	const name = service === own ? "this service" : `the service ${service}`;
+	switch (atBoot) {
+		case undefined:
+			return undefined;
+		case "anyNode":
+			return nodes.length > 0 ? undefined : `a node with ${name}`;
+		case "otherNode":
+			return nodes.some((other) => other !== node) ? undefined : `another node with ${name}`;
+		case "ownNode":
+			return running(own).indexOf(node) < nodes.length ? undefined : `its own node with ${name}`;
+		case "twoNodes":
+			return nodes.length === 2 ? undefined : `exactly two nodes with ${name}`;
+	}
 }
 
-function otherNode(service: string): Need {
-	return ({ node, running }) =>
-		running(service).some((other) => other !== node) ? undefined : `another node with the service ${service}`;
+function describeFirstUnmet(requirements: readonly Requirement[], instance: Instance): string | undefined {
+	for (const requirement of requirements) {
+		const missing = describeMissingNodes(requirement, instance);
+		if (missing === undefined) continue;
+		const { unless } = requirement;
+		return unless === undefined ? missing : `${missing}, or the setting ${formatCondition(unless)}`;
+	}
+	return undefined;
 }
-
-const store = anyNode("store");
-const nameService = anyNode("name-service");
-
-const needs: ReadonlyMap<string, Need> = new Map<string, Need>([
-	["audience", nameService],
-	[
-		"bmc",
-		({ node, running }) =>
-			running("bmc").indexOf(node) < running("power-supply").length
-				? undefined
-				: "its own node with the service power-supply",
-	],
-	[
-		"cart-server",
-		(instance) =>
-			asMap(instance.config).carts === "memory" ? undefined : store(instance)?.concat(", or the setting carts: memory"),
-	],
-	["edge", otherNode("origin")],
-	["files-steward", store],
-	["files-user", store],
-	["jobs", store],
-	[
-		"pair",
-		(instance) =>
-			instance.running("pair").length === 2
-				? otherNode("pair-database")(instance)
-				: "exactly two nodes with this service",
-	],
-	["player", nameService],
-	["store-load", store],
-]);
 
 /** Reports each entry of the file once, also for a group. */
-export function findUnmetNeeds({ outline: { data }, plan }: TrapContext): readonly Trap[] {
+export function findUnmetNeeds({ outline: { data }, plan, services }: TrapContext): readonly Trap[] {
 	const nodesByService = new Map<string, NodePlan[]>();
 	for (const node of plan.nodes)
 		for (const { service } of node.services)
@@ -64,7 +53,8 @@ export function findUnmetNeeds({ outline: { data }, plan }: TrapContext): readon
 	const running = (service: string): readonly NodePlan[] => nodesByService.get(service) ?? [];
 	const unmet = plan.nodes.flatMap((node) =>
 		node.services.flatMap(({ service, config }, index) => {
-			const missing = needs.get(service)?.({ node, config, running });
+			const requirements = requirementsOf(services, service).filter((each) => appliesTo(each, asMap(config)));
+			const missing = describeFirstUnmet(requirements, { node, service, running });
 			return missing === undefined
 				? []
 				: [{ node, index, message: `${service} needs ${missing}; otherwise it stops its node with a program error` }];

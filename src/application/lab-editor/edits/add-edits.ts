@@ -7,7 +7,7 @@ import { stripListBullet } from "../../../shared/command/command-grammar.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
 import { tryParseDurationUs } from "../../../shared/units.ts";
 import { matching, membersAt, type Vertex } from "../lab-graph.ts";
-import type { LabEdit, PartKind } from "../model.ts";
+import type { Catalogue, LabEdit, PartKind } from "../model.ts";
 import { type PalettePart, paletteParts, webServices } from "../palette/palette.ts";
 import { asList, asMap, isSameValue, mapsAt, type RawMap, scenarioKeyOf } from "../raw-data.ts";
 import type { Draft } from "./draft.ts";
@@ -43,7 +43,7 @@ function newName(vertices: readonly Vertex[], { kind, stem, isNumbered }: Palett
 	);
 }
 
-export function addPart(draft: Draft, { part: kind, position, region }: EditOf<"addPart">): Path {
+export function addPart(draft: Draft, { part: kind, position, region }: EditOf<"addPart">, catalogue: Catalogue): Path {
 	const part = paletteParts.find((candidate) => candidate.kind === kind) as PalettePart;
 	const name = newName(draft.graph.vertices, part);
 	const point = position === undefined ? {} : { position: roundPoint(position) };
@@ -61,11 +61,11 @@ export function addPart(draft: Draft, { part: kind, position, region }: EditOf<"
 		services: [{ service: part.service }],
 	};
 	const path = draft.insert(["nodes"], node as PlainValue);
-	joinClusters(draft, path, [part.service]);
+	joinClusters(draft, path, [part.service], catalogue);
 	return path;
 }
 
-export function addService(draft: Draft, { path, service }: EditOf<"addService">): Path {
+export function addService(draft: Draft, { path, service }: EditOf<"addService">, catalogue: Catalogue): Path {
 	const node = membersAt(draft.graph, path)[0] ?? refuseMissing();
 	if (node.kind !== "node") refuse("unsupported", "Only nodes run services. Select a node.");
 	if (node.services.includes(service)) refuse("exists", `${node.template} already has the service ${service}.`);
@@ -85,7 +85,7 @@ export function addService(draft: Draft, { path, service }: EditOf<"addService">
 	if (service === "cart-server" && !hasDatabase) draft.set([...servicePath, "config", "carts"], "memory");
 	// The default, nearest, works only in regions that are named after real places.
 	if (service === "name-service") draft.set([...servicePath, "config", "choose"], "any");
-	joinClusters(draft, path, [service]);
+	joinClusters(draft, path, [service], catalogue);
 	return path;
 }
 

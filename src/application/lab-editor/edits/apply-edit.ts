@@ -33,7 +33,7 @@ function resize(draft: Draft, path: Path, count: number | string, catalogue: Cat
 	const wasSingle = membersAt(draft.graph, path).length === 1;
 	setCount(draft, path, count, catalogue);
 	const members = membersAt(draft.graph, path);
-	if (wasSingle && members.length > 1) joinClusters(draft, path, members[0]?.services ?? []);
+	if (wasSingle && members.length > 1) joinClusters(draft, path, members[0]?.services ?? [], catalogue);
 }
 
 /** Other input, such as a parameter, is written as it is. */
@@ -64,18 +64,18 @@ function perform(draft: Draft, edit: LabEdit, catalogue: Catalogue): Path | unde
 	const wired = (change: () => Path): Path => {
 		const before = draft.graph;
 		const path = change();
-		completeSettings(draft, before);
+		completeSettings(draft, before, catalogue);
 		return path;
 	};
 	switch (edit.kind) {
 		case "addPart":
-			return wired(() => addPart(draft, edit));
+			return wired(() => addPart(draft, edit, catalogue));
 		case "addReadyPart":
-			return wired(() => addReadyPart(draft, edit));
+			return wired(() => addReadyPart(draft, edit, catalogue));
 		case "addServiceNode":
-			return wired(() => addServiceNode(draft, edit));
+			return wired(() => addServiceNode(draft, edit, catalogue));
 		case "addService":
-			return wired(() => addService(draft, edit));
+			return wired(() => addService(draft, edit, catalogue));
 		case "connect":
 			return wired(() => joinRegion(draft, edit.between) ?? connect(draft, edit.between));
 		case "addPaths":
@@ -98,7 +98,7 @@ function perform(draft: Draft, edit: LabEdit, catalogue: Catalogue): Path | unde
 			const before = draft.graph;
 			if (edit.kind === "remove") removeValue(draft, edit.path, catalogue);
 			else removeVertex(draft, edit.name, catalogue);
-			updateGuards(draft, before);
+			updateGuards(draft, before, catalogue);
 			break;
 		}
 		case "reorder":
@@ -127,7 +127,8 @@ function perform(draft: Draft, edit: LabEdit, catalogue: Catalogue): Path | unde
 
 /**
  * Edits are applied completely or not at all. Each one of a list sees the result of those before it.
- * @param catalogue says which settings name nodes; without it, a rename leaves these for the compiler to report
+ * @param catalogue says which settings name nodes and which links a service needs; without it, a rename leaves these
+ * settings for the compiler to report, and new nodes get no such links
  */
 export function applyEdit(text: string, edits: LabEdit | readonly LabEdit[], catalogue: Catalogue = []): EditResult {
 	try {

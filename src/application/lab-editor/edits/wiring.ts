@@ -2,11 +2,14 @@
  * Completes the settings that follow from the drawing, so that a lab built by mouse runs without typing. A setting that
  * works is never replaced. Pure.
  */
+import { required } from "../../../shared/errors.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
+import { type Requirement, requirementsOf } from "../../../shared/lab/service-needs.ts";
 import { type LabGraph, matching, membersAt, reachableNodes, targetsFor, type Vertex } from "../lab-graph.ts";
+import type { Catalogue } from "../model.ts";
 import { serverSettings } from "../palette/palette.ts";
 import { asMap, asText, mapsAt, type RawMap, stringsAt } from "../raw-data.ts";
-import { isLinkEnd, serviceLinks } from "../service-links.ts";
+import { findServiceLinks, isLinkEnd } from "../service-links.ts";
 import type { Draft } from "./draft.ts";
 import { connect } from "./link-edits.ts";
 
@@ -108,40 +111,41 @@ function listNewServers(draft: Draft, { node, service, configPath }: Instance, b
 	if (added.length > 0) draft.set(path, [...listed, ...targetsFor(graph.vertices, added)]);
 }
 
-/** By service: the guards of a pair that depend on it, the preferred one first. */
-export const guardsByHelper: ReadonlyMap<string, readonly [string, ...string[]]> = new Map([
-	["pair-witness", ["quorum", "lease"]],
-	["power-switch", ["stonith"]],
-]);
-
 /** A pair without a guard uses its new witness or power switch, and a pair that loses it does without. */
-function followGuardHelpers(draft: Draft, { configPath }: Instance, before: LabGraph): void {
+function followGuardHelpers(
+	draft: Draft,
+	{ configPath }: Instance,
+	before: LabGraph,
+	requirements: readonly Requirement[],
+): void {
 	const path = [...configPath, "guard"];
-	for (const [helper, guards] of guardsByHelper) {
+	for (const { service: helper, onlyWith } of requirements) {
+		if (onlyWith?.key !== "guard") continue;
 		const [wasThere, isThere] = [before, draft.graph].map(({ vertices }) =>
 			vertices.some(({ services }) => services.includes(helper)),
 		);
 		const guard = asText(draft.get(path)) || "none";
-		if (isThere && !wasThere && guard === "none") draft.set(path, guards[0]);
-		if (wasThere && !isThere && guards.includes(guard)) draft.set(path, "none");
+		if (isThere && !wasThere && guard === "none") draft.set(path, required(onlyWith.choices[0], "the preferred guard"));
+		if (wasThere && !isThere && onlyWith.choices.includes(guard)) draft.set(path, "none");
 	}
 }
 
 /** @param before the graph before the edit */
-export function completeSettings(draft: Draft, before: LabGraph): void {
+export function completeSettings(draft: Draft, before: LabGraph, catalogue: Catalogue): void {
 	for (const instance of instancesOf(draft)) adaptClient(draft, instance);
 	for (const instance of instancesOf(draft)) {
 		if (instance.service === "ping") monitorNewNeighbours(draft, instance, before);
 		else chooseServer(draft, instance);
 		listNewServers(draft, instance, before);
 	}
-	updateGuards(draft, before);
+	updateGuards(draft, before, catalogue);
 }
 
 /** The only settings that follow a removal. */
-export function updateGuards(draft: Draft, before: LabGraph): void {
+export function updateGuards(draft: Draft, before: LabGraph, catalogue: Catalogue): void {
+	const requirements = requirementsOf(catalogue, "pair");
 	for (const instance of instancesOf(draft))
-		if (instance.service === "pair") followGuardHelpers(draft, instance, before);
+		if (instance.service === "pair") followGuardHelpers(draft, instance, before, requirements);
 }
 
 /** By default a balancer uses every node with the role web. Keeps it from using those of a part that was just added. */
@@ -178,10 +182,10 @@ export function linkAll(
 }
 
 /** Links the nodes of the entry at `path` to all nodes that these of its services, or its role, work with. */
-export function joinClusters(draft: Draft, path: Path, services: readonly string[]): void {
+export function joinClusters(draft: Draft, path: Path, services: readonly string[], catalogue: Catalogue): void {
 	const { graph } = draft;
 	const nodes = membersAt(graph, path);
-	for (const { between, settings } of serviceLinks) {
+	for (const { between, settings } of findServiceLinks(catalogue)) {
 		const own = (end: string): readonly Vertex[] => nodes.filter((node) => isLinkEnd({ ...node, services }, end));
 		const all = (end: string): readonly Vertex[] => graph.vertices.filter((vertex) => isLinkEnd(vertex, end));
 		const [a, b] = between;

@@ -1,7 +1,7 @@
 /** Facts about the system that a node's entry belongs to, for the controls beside its settings. Pure. */
-import type { Outline, OutlineEntry } from "../model.ts";
-import { clusterServices } from "../palette/palette.ts";
+import type { Catalogue, Outline, OutlineEntry } from "../model.ts";
 import { readyParts } from "../recipes/ready-parts.ts";
+import { clusterServices } from "../service-links.ts";
 
 const runs = ({ services }: OutlineEntry, service: string): boolean =>
 	services.some((entry) => entry.service === service);
@@ -21,8 +21,12 @@ export interface SharedCluster {
 }
 
 /** A lab has one cluster for each service, however many entries run it. */
-export function sharedClusters({ entries, vertices }: Outline, entry: OutlineEntry): readonly SharedCluster[] {
-	return [...clusterServices, "files-blocks"]
+export function sharedClusters(
+	{ entries, vertices }: Outline,
+	entry: OutlineEntry,
+	catalogue: Catalogue,
+): readonly SharedCluster[] {
+	return [...clusterServices(catalogue), "files-blocks"]
 		.filter((service) => runs(entry, service))
 		.map((service) => ({
 			service,

@@ -2,7 +2,7 @@
 import type { PartKind } from "../model.ts";
 import { starterPath } from "./program-template.ts";
 
-const starterService = `./${starterPath}`;
+export const starterService = `./${starterPath}`;
 
 export interface PalettePart {
 	readonly kind: PartKind;
@@ -125,21 +125,3 @@ export const serverSettings: ReadonlyMap<string, { readonly key: string; readonl
 		["drives", { key: "coordinator", services: ["drives-coordinator"] }],
 		["coupling-worker", { key: "lead", services: ["coupling-lead"] }],
 	]);
-
-/** Services whose instances form one cluster and must all reach each other. */
-export const clusterServices: readonly string[] = [
-	starterService,
-	"broadcast",
-	"chatter",
-	"commit",
-	"deadlock",
-	"elections",
-	"gossip",
-	"logical-clocks",
-	"membership",
-	"mutual-exclusion",
-	"quorum-store",
-	"snapshot",
-	"store",
-	"time-sync",
-];

@@ -11,9 +11,9 @@ import { connect } from "../edits/link-edits.ts";
 import { refuse } from "../edits/refusal.ts";
 import { joinClusters, keepBalancersApart, linkAll } from "../edits/wiring.ts";
 import { type LabGraph, matching, membersAt, targetsFor, type Vertex } from "../lab-graph.ts";
-import type { Point } from "../model.ts";
-import { clusterServices } from "../palette/palette.ts";
+import type { Catalogue, Point } from "../model.ts";
 import { asMap, isRawList, isRawMap, mapsAt, type RawMap } from "../raw-data.ts";
+import { clusterServices } from "../service-links.ts";
 import { readyParts } from "./ready-parts.ts";
 import type { Member, Recipe, RecipeService } from "./recipe.ts";
 import { layOut } from "./recipe-layout.ts";
@@ -55,8 +55,13 @@ function fill(value: PlainValue, targets: Targets): PlainValue {
 }
 
 /** A new member of a cluster gets the settings of the others, with which it must agree. */
-function serviceEntry(draft: Draft, { service, config }: RecipeService, targets: Targets): PlainValue {
-	const peer = clusterServices.includes(service)
+function serviceEntry(
+	draft: Draft,
+	{ service, config }: RecipeService,
+	targets: Targets,
+	catalogue: Catalogue,
+): PlainValue {
+	const peer = clusterServices(catalogue).includes(service)
 		? draft.graph.vertices.find(({ services }) => services.includes(service))
 		: undefined;
 	if (peer !== undefined) return asMap(draft.get([...peer.path, "services", peer.services.indexOf(service)]));
@@ -67,7 +72,7 @@ function missingServices({ vertices }: LabGraph, { services }: Member): readonly
 	return services.slice(1).filter(({ service }) => !vertices.some((vertex) => vertex.services.includes(service)));
 }
 
-function insertMember(draft: Draft, member: Member, targets: Targets, place: RawMap): Path {
+function insertMember(draft: Draft, member: Member, targets: Targets, place: RawMap, catalogue: Catalogue): Path {
 	const { stem, count, role, hardware } = member;
 	const services = [member.services[0], ...missingServices(draft.graph, member)];
 	return draft.insert(["nodes"], {
@@ -76,7 +81,7 @@ function insertMember(draft: Draft, member: Member, targets: Targets, place: Raw
 		role,
 		...hardware,
 		...place,
-		services: services.map((service) => serviceEntry(draft, service, targets)),
+		services: services.map((service) => serviceEntry(draft, service, targets, catalogue)),
 	} as PlainValue);
 }
 
@@ -139,7 +144,12 @@ interface Addition {
 	readonly focus: Member;
 }
 
-function addMembers(draft: Draft, { recipe, added, focus }: Addition, { position, region }: Placement): Path {
+function addMembers(
+	draft: Draft,
+	{ recipe, added, focus }: Addition,
+	{ position, region }: Placement,
+	catalogue: Catalogue,
+): Path {
 	const before = draft.graph;
 	const targets = new Map(
 		recipe.members.map((member) => [member.stem, targetOf(before, member, added.includes(member))]),
@@ -152,10 +162,11 @@ function addMembers(draft: Draft, { recipe, added, focus }: Addition, { position
 	for (const member of recipe.members) {
 		const isNew = added.includes(member);
 		const path = isNew
-			? insertMember(draft, member, targets, { ...location, ...places.get(member) })
+			? insertMember(draft, member, targets, { ...location, ...places.get(member) }, catalogue)
 			: existingEntry(before, member);
 		const missing = missingServices(draft.graph, member);
-		for (const service of missing) draft.insert([...path, "services"], serviceEntry(draft, service, targets));
+		for (const service of missing)
+			draft.insert([...path, "services"], serviceEntry(draft, service, targets, catalogue));
 		if (isNew || missing.length > 0) changed.push(path);
 		paths.set(member.stem, path);
 	}
@@ -170,7 +181,7 @@ function addMembers(draft: Draft, { recipe, added, focus }: Addition, { position
 		);
 	for (const [a, b] of recipe.links ?? [])
 		if (added.some(({ stem }) => stem === a || stem === b)) linkAll(draft, [nodesOf(a), nodesOf(b)]);
-	for (const path of changed) joinClusters(draft, path, membersAt(draft.graph, path)[0]?.services ?? []);
+	for (const path of changed) joinClusters(draft, path, membersAt(draft.graph, path)[0]?.services ?? [], catalogue);
 	linkToRest(draft, before);
 	keepBalancersApart(draft, before);
 	if (added.some(({ stem }) => stem === recipe.main)) addChecks(draft, recipe, targets);
@@ -178,20 +189,25 @@ function addMembers(draft: Draft, { recipe, added, focus }: Addition, { position
 }
 
 /** @returns the path of the main member */
-export function addReadyPart(draft: Draft, { part, ...placement }: Placement & { readonly part: string }): Path {
+export function addReadyPart(
+	draft: Draft,
+	{ part, ...placement }: Placement & { readonly part: string },
+	catalogue: Catalogue,
+): Path {
 	const recipe = readyParts.find(({ id }) => id === part) ?? refuse("not-found", `The palette has no part ${part}.`);
 	const added = recipe.members.filter((member) => !member.isShared || nodesLike(draft.graph, member).length === 0);
 	const focus = required(
 		recipe.members.find(({ stem }) => stem === recipe.main),
 		"the main member",
 	);
-	return addMembers(draft, { recipe, added, focus }, placement);
+	return addMembers(draft, { recipe, added, focus }, placement, catalogue);
 }
 
 /** Adds a node or group with the service, and the members of its recipe that the lab lacks. */
 export function addServiceNode(
 	draft: Draft,
 	{ service, ...placement }: Placement & { readonly service: string },
+	catalogue: Catalogue,
 ): Path {
 	const { recipe, member: focus } =
 		findRecipe(service) ?? refuse("unsupported", "Select a node first, or drag the service onto a node.");
@@ -207,5 +223,5 @@ export function addServiceNode(
 	const added = recipe.members.filter(
 		(member) => isMissing(member) || (!member.isShared && (isNewSystem || member === focus)),
 	);
-	return addMembers(draft, { recipe, added, focus }, placement);
+	return addMembers(draft, { recipe, added, focus }, placement, catalogue);
 }

@@ -35,7 +35,7 @@ export interface Recipe {
 	readonly members: readonly Member[];
 	/** The stem of the member that the editor selects, usually the servers. */
 	readonly main: string;
-	/** By stem: the links that do not follow from `serviceLinks`. */
+	/** By stem: the links that do not follow from the services' `needs`. */
 	readonly links?: readonly (readonly [string, string])[];
 	/** The stem of a switch that joins all members, where a link for each pair would fill the plan. */
 	readonly hub?: string;

@@ -55,6 +55,7 @@ function describeServices(): CallReply<"editor.services">["services"] {
 		keywords: service.keywords ?? [],
 		summary: service.summary,
 		settings: service.settings ?? [],
+		needs: service.needs ?? {},
 		// Checks name the type in the body of such a message instead.
 		names: service.names.filter((name) => name !== programMessageName),
 		invariants: (service.invariants ?? []).map(({ name }) => name),

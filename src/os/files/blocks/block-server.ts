@@ -391,6 +391,10 @@ export const blocksDefinition: ServiceDefinition = {
 	],
 	bodies,
 	settings: blocksSettings,
+	needs: {
+		sendsTo: [{ service: blocksServiceName }, { service: "files-steward" }],
+		linksTo: [{ to: blocksServiceName }],
+	},
 	configure: readBlocksConfig,
 	// A packet is forwarded before it is written. A copy is reported after its own drive is synced: write-receiver.ts.
 	outputCommit: false,

@@ -380,6 +380,11 @@ export const stewardDefinition: ServiceDefinition = {
 	],
 	invariants: filesInvariants,
 	settings: stewardSettings,
+	needs: {
+		requires: [{ service: "store", atBoot: "anyNode" }],
+		sendsTo: [{ service: "store" }, { service: "files-blocks" }],
+		linksTo: [{ to: "store" }, { to: "files-blocks" }],
+	},
 	configure: readStewardConfig,
 	start: (ctx, config: StewardConfig) => new Steward(ctx, config).service(),
 };

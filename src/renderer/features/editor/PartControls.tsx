@@ -62,7 +62,7 @@ export function PartNote({ path }: PartProps): ReactElement | null {
 	const found = useEntry(path);
 	if (found === undefined) return null;
 	const { outline, entry } = found;
-	const [cluster] = sharedClusters(outline, entry);
+	const [cluster] = sharedClusters(outline, entry, editing.catalogue);
 	const witness = witnessOf(outline, entry);
 	if (cluster === undefined && witness === undefined) return null;
 	const toggleWitness = (): void => {

@@ -2,7 +2,6 @@
  * Connects the lab that is being edited to the lab service: checks, the draft, saving and changes by other programs. No
  * rendering.
  */
-
 import type { CallRequest } from "../../../../application/contract/calls.ts";
 import { type LabDocument, labCharsMax, withFiles } from "../../../../application/contract/editor-calls.ts";
 import type { Catalogue } from "../../../../application/lab-editor/model.ts";

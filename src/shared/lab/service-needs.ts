@@ -1,0 +1,68 @@
+/**
+ * The declaration of the other services and links that a service needs, as plain data. The lab editor derives its
+ * links, warnings and next steps from it. It is no part of a plan, so it never affects a run. Pure.
+ */
+import type { ConfigMap, SettingCondition } from "./settings.ts";
+
+/** Limits a need to some configurations of the service that declares it. */
+export interface NeedCondition {
+	readonly onlyWith?: SettingCondition;
+	readonly unless?: SettingCondition;
+}
+
+/** A service without which the declaring one cannot work. */
+export interface Requirement extends NeedCondition {
+	readonly service: string;
+	/**
+	 * Set if the declaring service stops its node at boot unless these nodes run the required one. With `ownNode`, the
+	 * nth node of one service belongs to the nth of the other.
+	 */
+	readonly atBoot?: "anyNode" | "otherNode" | "ownNode" | "twoNodes";
+}
+
+/** In place of a service's name in `sendsTo`. */
+export const everyNode = "*";
+
+export interface Receivers extends NeedCondition {
+	readonly service: string;
+	/**
+	 * Default: all nodes that run the service. `next` follows the sender in a ring, `own` is as for `ownNode`, and
+	 * `servers` are the nodes that the service's setting of that name selects.
+	 */
+	readonly nodes?: "first" | "next" | "own" | "servers";
+	/** The messages are sent only if the lab also runs this service. */
+	readonly onlyBeside?: string;
+}
+
+export interface LinkNeed {
+	/** A service, or `role:NAME`. */
+	readonly to: string;
+	/** Replaces the default of a new link. */
+	readonly latency?: string;
+}
+
+export interface ServiceNeeds {
+	/** All instances form one cluster: the editor links them, and gives a new member the settings of the others. */
+	readonly isCluster?: boolean;
+	/** Only the first unmet requirement is reported. */
+	readonly requires?: readonly Requirement[];
+	/**
+	 * The receivers that the service finds by their services; those that its settings name are implied. The editor warns
+	 * if there is no path to one.
+	 */
+	readonly sendsTo?: readonly Receivers[];
+	/** The editor adds these links together with a node of either end. Only one end declares a link. */
+	readonly linksTo?: readonly LinkNeed[];
+}
+
+export function appliesTo({ onlyWith, unless }: NeedCondition, config: ConfigMap): boolean {
+	const holds = ({ key, choices }: SettingCondition): boolean => choices.some((choice) => choice === config[key]);
+	return (onlyWith === undefined || holds(onlyWith)) && (unless === undefined || !holds(unless));
+}
+
+export function requirementsOf(
+	services: readonly { readonly name: string; readonly needs?: ServiceNeeds | undefined }[],
+	service: string,
+): readonly Requirement[] {
+	return services.find(({ name }) => name === service)?.needs?.requires ?? [];
+}
