@@ -45,6 +45,19 @@ const tooManyEntriesError = (count: number): { readonly error: string } => ({
 	error: `expected at most ${count} entries`,
 });
 
+/** What applies to an optional key without a value, for forms. It is no part of the JSON schema. */
+export const defaultTexts = z.registry<{ readonly text: string }>();
+
+/** Describes an optional key, and ends the description with its default. */
+function withDefault<Schema extends z.ZodType>(
+	schema: Schema,
+	{ help = "", text }: { readonly help?: string; readonly text: string },
+): Schema {
+	const described = schema.describe(`${help} Default: ${text}.`.trimStart());
+	defaultTexts.add(described, { text });
+	return described;
+}
+
 const jitterDuration = duration();
 const jitterExpected =
 	"expected a jitter such as uniform 2ms, exponential 2ms, or a map such as { lognormal: { median: 2ms, sigma: 0.5 } }";
@@ -87,9 +100,10 @@ const linkSettingsShape = {
 	fifo: z
 		.boolean({ error: "expected true or false" })
 		.optional()
-		.describe("Messages arrive in the order in which they were sent. By default true, unless reorder is set."),
+		.describe("Messages arrive in the order in which they were sent. By default true, unless reorder is set.")
+		.register(defaultTexts, { text: "true" }),
 	bandwidth: bitsPerSecond.optional().describe("Shared by all messages in one direction."),
-	queue: bytes.optional().describe("Data that can wait for the link; more is lost. Default: 256KiB."),
+	queue: withDefault(bytes.optional(), { help: "Data that can wait for the link; more is lost.", text: "256KiB" }),
 };
 
 const linkSettingsSchema = fields(linkSettingsShape).meta({ id: "physics" });
@@ -132,23 +146,25 @@ const clockSchema = fields({
 export type ClockFile = z.output<typeof clockSchema>;
 
 const diskSchema = fields({
-	drives: wholeNumber(0, drivesMax).optional().describe("Default: 1."),
-	capacity: bytes.optional().describe("Size of each drive. Default: 64MiB."),
-	write: duration().optional().describe("Time to write into the drive's cache. Default: 20us."),
-	read: duration().optional().describe("Time to read. Default: 100us."),
-	sync: duration().optional().describe("Time until written data is synced. Default: 2ms."),
-	bandwidth: bytesPerSecond.optional().describe("Adds time for each byte. Default: unlimited."),
+	drives: withDefault(wholeNumber(0, drivesMax).optional(), { text: "1" }),
+	capacity: withDefault(bytes.optional(), { help: "Size of each drive.", text: "64MiB" }),
+	write: withDefault(duration().optional(), { help: "Time to write into the drive's cache.", text: "20us" }),
+	read: withDefault(duration().optional(), { help: "Time to read.", text: "100us" }),
+	sync: withDefault(duration().optional(), { help: "Time until written data is synced.", text: "2ms" }),
+	bandwidth: withDefault(bytesPerSecond.optional(), { help: "Adds time for each byte.", text: "unlimited" }),
 	readErrors: ratio.optional().describe("Share of reads that fail."),
 	torn: ratio.optional().describe("Share of the writes not synced before a crash that are half written."),
 	cacheLoss: ratio
 		.optional()
 		.describe("Share of crashes that lose all writes that are not synced, instead of about half."),
-	annualFailures: z
-		.number({ error: "expected a number from 0 to 1000" })
-		.min(0, { error: "expected a number from 0 to 1000" })
-		.max(1_000, { error: "expected a number from 0 to 1000" })
-		.optional()
-		.describe("Failures per drive and year; with 0.0365, one of 10,000 drives fails per day. Default: 0."),
+	annualFailures: withDefault(
+		z
+			.number({ error: "expected a number from 0 to 1000" })
+			.min(0, { error: "expected a number from 0 to 1000" })
+			.max(1_000, { error: "expected a number from 0 to 1000" })
+			.optional(),
+		{ help: "Failures per drive and year; with 0.0365, one of 10,000 drives fails per day.", text: "0" },
+	),
 	startFailures: ratio
 		.optional()
 		.describe("Share of drives that fail when their node restarts after a crash by a command."),
@@ -188,10 +204,11 @@ export const nodeSchema = fields({
 	latency: duration({ minUs: 1 })
 		.optional()
 		.describe("Latency of the node's link to the switch of its region, instead of the region's value."),
-	cores: wholeNumber(1, 256).optional().describe("Default: 1."),
-	bootDelay: duration({ maxUs: 3_600_000_000 })
-		.optional()
-		.describe("Time from a restart until its programs start. Default: 100ms."),
+	cores: withDefault(wholeNumber(1, 256).optional(), { text: "1" }),
+	bootDelay: withDefault(duration({ maxUs: 3_600_000_000 }).optional(), {
+		help: "Time from a restart until its programs start.",
+		text: "100ms",
+	}),
 	clock: clockSchema.optional(),
 	disk: diskSchema.optional(),
 	services: z.array(serviceEntry, { error: "expected a list of services" }).max(16, tooManyEntriesError(16)).optional(),
@@ -316,9 +333,10 @@ const formatError = ({ input }: { readonly input?: unknown }): string =>
 const headShape = {
 	format: z.literal(1, { error: formatError }).optional(),
 	id,
-	version: wholeNumber(1, 1_000_000)
-		.optional()
-		.describe("Version of the lab; increase it when the lab changes. Default: 1."),
+	version: withDefault(wholeNumber(1, 1_000_000).optional(), {
+		help: "Version of the lab; increase it when the lab changes.",
+		text: "1",
+	}),
 	title,
 	shows: sentence.describe("What the lab shows, in one sentence."),
 	topic: z

@@ -117,3 +117,12 @@ test("a clock with another kind of error has no default drift that could become 
 	};
 	expect([driftOf("{ offset: 1s }"), driftOf("{ jump: { by: 1s, at: 2s } }")]).toEqual(["0ppm", undefined]);
 });
+
+test("a field of the lab format shows the default that its schema declares", () => {
+	const outline = outlineOf("nodes: [{ name: a }]");
+	const fields = fieldGroups(outline, outline.entries[0], catalogue).flatMap((group) => group.fields);
+	expect(fields.find(({ key }) => key === "capacity")).toMatchObject({
+		help: "Size of each drive. Default: 64MiB.",
+		defaultText: "64MiB",
+	});
+});

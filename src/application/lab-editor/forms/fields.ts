@@ -126,7 +126,7 @@ function neutralValueOf({ data }: Outline, path: Path, key: string): PlainValue 
 /** Nested maps are flattened: `swing: { period }` becomes the field "Swing: period". */
 function schemaFields(outline: Outline, path: Path, parent?: Pick<Field, "key" | "label" | "help">): readonly Field[] {
 	return schemaKeysAt(outline.data, path).flatMap((schemaKey) => {
-		const { key: ownKey, form } = schemaKey;
+		const { key: ownKey, form, defaultText } = schemaKey;
 		if (hiddenKeys.includes(ownKey) || (path.length === 0 && !headKeys.includes(ownKey))) return [];
 		const key = parent === undefined ? ownKey : `${parent.key}.${ownKey}`;
 		const ownLabel = path[0] === "checks" && ownKey === "shows" ? "Sentence" : labelOf(ownKey);
@@ -135,7 +135,6 @@ function schemaFields(outline: Outline, path: Path, parent?: Pick<Field, "key" |
 		if (form === "map") return schemaFields(outline, [...path, ownKey], { key, label, help });
 		const isRequired = parent === undefined && (schemaKey.isRequired || (key === "latency" && path[0] === "links"));
 		const isBasic = isRequired || basicKeys.includes(key) || (key === "latency" && path[0] === "regions");
-		const defaultText = /[Dd]efault:? ([^.,]+)[.,]/.exec(help)?.[1];
 		const neutralValue = neutralValueOf(outline, path, key);
 		const type = typeIn(outline, path, schemaKey);
 		return [

@@ -2,13 +2,14 @@
 import { z } from "zod";
 import type { PlainValue } from "../../../shared/codec.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
-import { labSchema } from "../../../shared/lab/schema.ts";
+import { defaultTexts, labSchema } from "../../../shared/lab/schema.ts";
 import type { FieldType } from "../model.ts";
 import { asMap, rawAt } from "../raw-data.ts";
 
 export interface SchemaKey {
 	readonly key: string;
 	readonly help: string;
+	readonly defaultText: string | undefined;
 	readonly isRequired: boolean;
 	readonly type: FieldType;
 	/** `map` has fixed keys; `list` usually has a line per item. */
@@ -69,6 +70,7 @@ export function schemaKeysAt(data: PlainValue, path: Path): readonly SchemaKey[]
 		return {
 			key,
 			help: declared.description ?? schema.description ?? "",
+			defaultText: defaultTexts.get(declared)?.text,
 			isRequired: schema === declared,
 			type: typeOf(schema),
 			form,
