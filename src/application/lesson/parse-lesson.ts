@@ -8,7 +8,7 @@ import { required } from "../../shared/errors.ts";
 import { readShape } from "../../shared/lab/shape.ts";
 import { normaliseSource } from "../../shared/program/source-path.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
-import { BlockReader } from "./block-reader.ts";
+import { BlockReader } from "./blocks/block-reader.ts";
 import { containerNames, headSchema, type LessonHead, leafNames } from "./directives.ts";
 import { programBlocksOf } from "./exercise.ts";
 import { conflictsWithProgram } from "./exercise-validation.ts";
@@ -238,12 +238,12 @@ class LessonReader {
 				"expected a step, which begins with a heading such as ## What will happen?",
 			);
 		if (this.#steps.length > lessonLimits.steps) report(0, `expected at most ${lessonLimits.steps} steps`);
-		this.#blockReader.finish();
+		const solutionFiles = this.#blockReader.finish();
 		this.#checkLevels();
 		return {
 			steps: this.#steps.map(({ heading, isOptional, blocks }) => ({ heading, isOptional, blocks })),
 			lines: this.#steps.map(({ lines }) => lines),
-			solutionFiles: this.#blockReader.solutionFiles,
+			solutionFiles,
 		};
 	}
 

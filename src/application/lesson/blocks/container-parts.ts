@@ -1,9 +1,9 @@
 /**
  * Splits the body of a container directive (`:::choice`) into its parts, and reads answer options from its list. Pure.
  */
-import { type BlockOf, lessonLimits } from "./lesson.ts";
-import { type Directive, type LessonSource, type MarkdownNode, rangeOf, toDirective } from "./lesson-source.ts";
-import type { TextReader } from "./text-reader.ts";
+import { type BlockOf, lessonLimits } from "../lesson.ts";
+import { type Directive, type LessonSource, type MarkdownNode, rangeOf, toDirective } from "../lesson-source.ts";
+import type { TextReader } from "../text-reader.ts";
 
 /** The content of a container directive: paragraphs, list items and block quote. */
 export interface ContainerParts {
@@ -61,3 +61,5 @@ export function readOptions(
 		report(at, rightMax === 1 ? "expected one right answer, with [x]" : "expected a right answer, with [x]");
 	return options;
 }
+
+export const itemTexts = ({ items }: ContainerParts): string[] => items.map(({ text }) => text);

@@ -1,0 +1,81 @@
+/** Reads the directives that give the student a goal to reach. Each function returns undefined after an error. Pure. */
+import { parseDelayedCommand } from "../delay.ts";
+import type { BlockOf, DeclaredDeadEnd } from "../lesson.ts";
+import { findPlaceholders } from "../lesson-text.ts";
+import { parametersWithValue } from "../parameter-value.ts";
+import { itemTexts } from "./container-parts.ts";
+import { type DirectiveReader, stopCondition } from "./directive-reader.ts";
+
+export function readTask(reader: DirectiveReader, name: "wait" | "task"): BlockOf<"wait" | "task"> | undefined {
+	const parts = reader.readQuestion({ isTextOptional: true });
+	const attributes = reader.readAttributes(name);
+	if (attributes === undefined) return undefined;
+	reader.requireRun();
+	const { solution, turn } = attributes;
+	const condition = reader.readGoalCondition(attributes.condition);
+	if (solution.length === 0)
+		reader.reportAttribute("solution", "expected the commands that reach the goal, such as crash web-1; crash web-2");
+	for (const { command } of solution.map(parseDelayedCommand))
+		reader.validator.validateCommand(command, reader.attributeReporter("solution", command));
+	reader.validator.markTimeUnknown();
+	const goal = {
+		text: parts.text,
+		condition,
+		hints: itemTexts(parts),
+		solution,
+		...(turn === undefined ? {} : { turnUs: turn }),
+	};
+	return "id" in attributes
+		? { kind: "task", id: attributes.id, ...goal, feedback: parts.quote }
+		: { kind: "wait", ...goal, ...(parts.quote !== "" && { feedback: parts.quote }) };
+}
+
+export function readDeadEnd(reader: DirectiveReader): DeclaredDeadEnd | undefined {
+	const { directive, source } = reader;
+	const text = reader.readLabel("web-2 has crashed, so it cannot be resumed.");
+	for (const { expression, at } of findPlaceholders(directive.label))
+		reader.textReader.validateValue(expression, source.text.indexOf("[", directive.at) + 1 + at);
+	const attributes = reader.readAttributes("stuck");
+	return attributes && { condition: reader.readGoalCondition(attributes.condition), text };
+}
+
+/**
+ * Reads a `try` block, in which the student tests values for a lab parameter. Later blocks are validated against the
+ * run that uses the solution's value.
+ */
+export function readTry(reader: DirectiveReader): BlockOf<"try"> | undefined {
+	const button = reader.readLabel("Test it");
+	const attributes = reader.readAttributes("try");
+	if (attributes === undefined) {
+		reader.validator.startInvalidRun();
+		return undefined;
+	}
+	const { id, parameter, unit = "", solution, step = null, shows = "" } = attributes;
+	const setup = reader.resolveSetup(attributes);
+	const parameters = parametersWithValue({ ...setup, parameter, unit }, solution);
+	reader.validator.startRun({ ...setup, parameters }, attributes.until, (part, message) =>
+		part === "parameters" ? reader.reportAttribute("parameter", message) : reader.reportSetup(part, message),
+	);
+	if (step === 0) reader.reportAttribute("step", "expected a number above 0");
+	for (const { expression, at } of findPlaceholders(shows))
+		reader.textReader.validateValue(expression, reader.offsetOf("shows") + at);
+	const parts = reader.readParts();
+	if (parts.text === "") reader.report("expected a question");
+	const condition = reader.readGoalCondition(attributes.condition);
+	return {
+		kind: "try",
+		id,
+		text: parts.text,
+		button,
+		...setup,
+		...stopCondition(attributes),
+		parameter,
+		unit,
+		condition,
+		solution: String(solution),
+		step,
+		shows: reader.textReader.readPlainText(shows),
+		hints: itemTexts(parts),
+		feedback: parts.quote,
+	};
+}
