@@ -125,17 +125,17 @@ export class AppController implements AppHost {
 			// Before the previous view is read, because one view exists only in a comparison.
 			this.beside.close();
 			const initialStage = this.#initialStage(opened.plan);
-			if (initialStage !== undefined) opened.setStage(initialStage);
+			if (initialStage !== undefined) opened.panels.setStage(initialStage);
 			if (previous !== null) {
 				const { stage, side, timeBase, serviceView } = previous.state;
-				if (previous.plan.labId === opened.plan.labId) opened.setStage(stage);
-				opened.setServiceView(serviceView);
-				opened.setSide(side === "inspect" ? "overview" : side);
-				opened.setTimeBase(timeBase);
+				if (previous.plan.labId === opened.plan.labId) opened.panels.setStage(stage);
+				opened.panels.setServiceView(serviceView);
+				opened.panels.setSide(side === "inspect" ? "overview" : side);
+				opened.panels.setTimeBase(timeBase);
 				previous.close();
 			}
 			const isReturning = previous?.state.run.session !== run.session;
-			if (isReturning && this.noteDrafts.hasUnsaved(run.session)) opened.setSide("notes");
+			if (isReturning && this.noteDrafts.hasUnsaved(run.session)) opened.panels.setSide("notes");
 			this.#positionKeeper?.close();
 			this.#positionKeeper = new PositionKeeper(opened);
 			this.store.set({ current: opened, isExploring: true, notices: noticesForRun(this.state.notices, run.id) });

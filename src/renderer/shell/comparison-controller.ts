@@ -24,7 +24,8 @@ export class ComparisonController {
 	async open(session: string, branch: number): Promise<void> {
 		const { current } = this.#app.state;
 		const run = await this.#app.storedRuns.open(session, branch);
-		if (current !== null && run !== undefined && (await this.#showBeside(current, run))) current.setStage("changes");
+		if (current !== null && run !== undefined && (await this.#showBeside(current, run)))
+			current.panels.setStage("changes");
 	}
 
 	/**
@@ -44,7 +45,7 @@ export class ComparisonController {
 		const failing = await app.start({ ...request, variant });
 		const { current } = app.state;
 		if (current === null || current.id !== failing?.id || !(await this.#showBeside(current, other, names))) return;
-		if (current.state.stage === "split") current.setStage("topology");
+		if (current.state.stage === "split") current.panels.setStage("topology");
 		await app.attempt(app.client.call("runs.toEnd", { runId: other.id }));
 		await current.play();
 	}
@@ -53,7 +54,7 @@ export class ComparisonController {
 		const { beside } = this.#app.state;
 		beside?.close();
 		this.#app.store.set({ beside: null });
-		if (beside?.current.state.stage === "changes") beside.current.setStage("split");
+		if (beside?.current.state.stage === "changes") beside.current.panels.setStage("split");
 	}
 
 	/** Makes the second run the current one, and vice versa. */
@@ -122,7 +123,7 @@ export class ComparisonController {
 		if (left.id !== previous.current.id) await this.#app.openRun(left);
 		const { current } = this.#app.state;
 		if (current?.id !== left.id || !(await this.#showBeside(current, right, names))) return null;
-		current.setStage(stage);
+		current.panels.setStage(stage);
 		return current;
 	}
 
@@ -136,7 +137,7 @@ export class ComparisonController {
 		}
 		this.close();
 		this.#app.store.set({ beside: new RunComparison([current, other], names), dialog: null });
-		if (!comparisonStages.includes(current.state.stage)) current.setStage("split");
+		if (!comparisonStages.includes(current.state.stage)) current.panels.setStage("split");
 		return true;
 	}
 }

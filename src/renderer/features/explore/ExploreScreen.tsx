@@ -63,7 +63,7 @@ function Frame({ children }: { readonly children: ReactNode }): ReactElement {
 		<Tabs.Root
 			className={isComparing ? "lab has-beside" : "lab"}
 			value={side}
-			onValueChange={(tab) => run.setSide(tab as SidePanelTab)}
+			onValueChange={(tab) => run.panels.setSide(tab as SidePanelTab)}
 			orientation="vertical"
 			activationMode="manual"
 			onClick={refocusStageAfterClick}
@@ -232,7 +232,7 @@ function CheckPill(): ReactElement | null {
 		<button
 			type="button"
 			className={`button quiet check-pill tone-${summary.tone}`}
-			onClick={() => (app.state.beside === null ? run.setSide("checks") : run.setStage("changes"))}
+			onClick={() => (app.state.beside === null ? run.panels.setSide("checks") : run.panels.setStage("changes"))}
 		>
 			<summary.Icon size={18} aria-hidden="true" /> {summary.text}
 		</button>

@@ -81,7 +81,7 @@ function PaneChecks({ comparison }: ComparisonProps): ReactElement | null {
 		<button
 			type="button"
 			className={`button quiet tone-${summary.tone}`}
-			onClick={() => comparison.current.setStage("changes")}
+			onClick={() => comparison.current.panels.setStage("changes")}
 		>
 			<summary.Icon size={16} aria-hidden="true" /> {summary.text}
 		</button>

@@ -116,7 +116,7 @@ function ViewButton({ view, isComparing }: { readonly view: StageView; readonly 
 				aria-pressed={isAbove || isBelow}
 				aria-keyshortcuts={key}
 				title={key === undefined ? name : `${name} (${key})`}
-				onClick={() => run.setStage(view)}
+				onClick={() => run.panels.setStage(view)}
 			>
 				<Icon aria-hidden="true" /> <span>{name}</span>
 				{key !== undefined && (
@@ -131,7 +131,7 @@ function ViewButton({ view, isComparing }: { readonly view: StageView; readonly 
 					className="tool-below"
 					aria-label={belowLabel}
 					title={belowLabel}
-					onClick={() => run.showBelow(isBelow ? null : view)}
+					onClick={() => run.panels.showBelow(isBelow ? null : view)}
 				>
 					{isBelow ? <X aria-hidden="true" /> : <Plus aria-hidden="true" />}
 				</button>

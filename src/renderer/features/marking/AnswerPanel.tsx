@@ -69,7 +69,7 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 		await app.openSession(session, 0);
 		const { current } = app.state;
 		if (current === null) return;
-		current.setSide("checks");
+		current.panels.setSide("checks");
 		await seekFirstViolation(current);
 	};
 	const openRun = async (): Promise<void> => {

@@ -28,7 +28,7 @@ export function RunPanels(): ReactElement {
 	// Selecting a node and the menu's actions ask for Explore's side panels, which one tab stands in for.
 	useEffect(() => {
 		if (run === null || panel === "inspect") return;
-		run.setSide("nodes");
+		run.panels.setSide("nodes");
 		return run.store.subscribe(() => {
 			if (run.state.side === "inspect" || run.state.side === "events") workbench.store.set({ panel: "inspect" });
 		});

@@ -97,7 +97,7 @@ function useCartSelection(run: RunController): CartSelection {
 			(pressed?.eventIndex === eventIndex ? pressed.number === number && pressed.state === state : state !== "lost"),
 		select(cart) {
 			setPressed(cart);
-			void run.select({ kind: "event", index: cart.eventIndex });
+			void run.selection.select({ kind: "event", index: cart.eventIndex });
 		},
 	};
 }

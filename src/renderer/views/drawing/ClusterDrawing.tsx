@@ -163,7 +163,7 @@ function Targets({ run, isInteractive, layout, scene, onToggleGroup }: TargetsPr
 			<path
 				key={link}
 				d={polylinePath(points)}
-				{...targetProps("link-hit", label, look.isSelected, () => run.select({ kind: "link", link }))}
+				{...targetProps("link-hit", label, look.isSelected, () => run.selection.select({ kind: "link", link }))}
 			/>
 		);
 	});
@@ -194,7 +194,7 @@ function Targets({ run, isInteractive, layout, scene, onToggleGroup }: TargetsPr
 			<rect
 				key={name}
 				{...rectProps(box)}
-				{...targetProps("spot-hit", label, isSelected, () => run.select({ kind: "node", node }))}
+				{...targetProps("spot-hit", label, isSelected, () => run.selection.select({ kind: "node", node }))}
 			/>
 		);
 	});

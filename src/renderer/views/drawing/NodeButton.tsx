@@ -38,7 +38,7 @@ export function NodeButton({
 			type="button"
 			className="node-button"
 			aria-pressed={isSelected}
-			onClick={() => void run.select({ kind: "node", node })}
+			onClick={() => void run.selection.select({ kind: "node", node })}
 		>
 			{content}
 		</button>

@@ -42,7 +42,7 @@ export function Target({ run, isInteractive, target, className, label, children 
 			className={`${className} pair-target`}
 			aria-label={label}
 			aria-pressed={isSelected}
-			onClick={() => void run.select(target)}
+			onClick={() => void run.selection.select(target)}
 		>
 			{children}
 		</button>

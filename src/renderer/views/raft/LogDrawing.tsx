@@ -83,7 +83,7 @@ function Server({
 					type="button"
 					className="log-head"
 					aria-pressed={isSelected}
-					onClick={() => void run.select({ kind: "node", node })}
+					onClick={() => void run.selection.select({ kind: "node", node })}
 				>
 					{head}
 				</button>

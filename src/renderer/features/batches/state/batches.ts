@@ -96,7 +96,7 @@ export class Batches {
 			this.#app.client.call("sweeps.open", { batch: sweep.batch, index, speed }),
 		);
 		if (opened === null) return;
-		if (rowResult(row) !== "passed") opened.setSide("checks");
+		if (rowResult(row) !== "passed") opened.panels.setSide("checks");
 		this.#app.notify("note", strings.sweep.opened(runAt(sweep.layout.grid, index).seed), { runId: opened.id });
 	}
 
@@ -106,7 +106,7 @@ export class Batches {
 		if (search === null || failure == null) return;
 		const opened = await this.#open((speed) => this.#app.client.call("searches.open", { batch: search.batch, speed }));
 		if (opened === null) return;
-		opened.inspect({ kind: "check", id: failure.check });
+		opened.selection.inspect({ kind: "check", id: failure.check });
 		const { text, advice } = failureNotice(failure);
 		this.#app.notify("warning", text, { runId: opened.id, advice });
 	}

@@ -103,17 +103,17 @@ export function performAction(
 	}
 	switch (action.id) {
 		case "inspect":
-			if (target.kind !== "group") run.inspect(target);
+			if (target.kind !== "group") run.selection.inspect(target);
 			return;
 		case "trace":
-			run.setSearch(searchQueryFor(run, target));
-			run.setSide("events");
+			run.panels.setSearch(searchQueryFor(run, target));
+			run.panels.setSide("events");
 			return;
 		case "pick":
-			if (target.kind === "node") run.togglePicked(target.node);
+			if (target.kind === "node") run.selection.togglePicked(target.node);
 			return;
 		case "pickAll":
-			if (target.kind === "group") run.pick(target.nodes);
+			if (target.kind === "group") run.selection.pick(target.nodes);
 			return;
 		default:
 			app.openDialog({ kind: "palette", line: action.commandPrefix ?? "" });

@@ -57,13 +57,13 @@ const showStage =
 	(run, app) => {
 		if (stage === "services" && viewsForPlan(run.plan).length === 0) app.notify("note", strings.services.none);
 		else if (stage === "steps" && run.programNodes.length === 0) app.notify("note", strings.programSteps.noPrograms);
-		else if (app.state.beside === null || comparisonStages.includes(stage)) run.setStage(stage);
+		else if (app.state.beside === null || comparisonStages.includes(stage)) run.panels.setStage(stage);
 	};
 
 const showSide =
 	(side: SidePanelTab): RunHandler =>
 	(run) => {
-		run.setSide(side);
+		run.panels.setSide(side);
 		requestAnimationFrame(() => focusPanel());
 	};
 
@@ -71,7 +71,7 @@ const showSide =
 const selectMessage =
 	(step: 1 | -1): RunHandler =>
 	(run) => {
-		run.selectNextMessage(step);
+		run.selection.selectNextMessage(step);
 		if (run.state.selection?.kind === "message")
 			document.querySelector<HTMLElement>(".topology-graph")?.focus({ preventScroll: true });
 	};
@@ -80,7 +80,7 @@ function partitionSelectedNodes(run: RunController): void {
 	const line = partitionCommand(run.plan, run.state.picked);
 	if (line === undefined) return;
 	void run.command(line);
-	run.pick([]);
+	run.selection.pick([]);
 }
 
 type RunActionId = Extract<(typeof windowActions)[number], { readonly needsRun: true }>["id"];
@@ -101,18 +101,18 @@ const runHandlers: { readonly [id in RunActionId]: RunHandler } = {
 	secondAction: selectionShortcut("z"),
 	thirdAction: selectionShortcut("s"),
 	selectForPartition: (run) => {
-		if (run.state.selection?.kind === "node") run.togglePicked(run.state.selection.node);
+		if (run.state.selection?.kind === "node") run.selection.togglePicked(run.state.selection.node);
 	},
 	partition: partitionSelectedNodes,
 	palette: (_, app) => app.openDialog({ kind: "palette", line: "" }),
 	previousMessage: selectMessage(-1),
 	nextMessage: selectMessage(1),
 	clearSelection: (run) => {
-		run.pick([]);
-		void run.select(null);
+		run.selection.pick([]);
+		void run.selection.select(null);
 	},
 	searchEvents: (run) => {
-		run.setSide("events");
+		run.panels.setSide("events");
 		requestAnimationFrame(() => document.getElementById("event-search")?.focus());
 	},
 	showSplit: showStage("split"),
@@ -132,7 +132,7 @@ const runHandlers: { readonly [id in RunActionId]: RunHandler } = {
 	showGuide: showSide("guide"),
 	changeTimeBase: (run) => {
 		const next = timeBases[(timeBases.indexOf(run.state.timeBase) + 1) % timeBases.length];
-		if (next !== undefined) run.setTimeBase(next);
+		if (next !== undefined) run.panels.setTimeBase(next);
 	},
 	export: (_, app) => app.openDialog({ kind: "export" }),
 	sweep: (_, app) => app.openDialog({ kind: "sweep" }),

@@ -136,7 +136,7 @@ export function ExportDialog(): ReactElement {
 									spellCheck={false}
 									maxLength={nameCharsMax}
 									value={author}
-									onChange={(event) => run.setReportAuthor(event.target.value)}
+									onChange={(event) => run.panels.setReportAuthor(event.target.value)}
 									aria-describedby="export-name-hint"
 								/>
 								<small id="export-name-hint">{labels.nameHint}</small>

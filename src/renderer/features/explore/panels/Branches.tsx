@@ -30,7 +30,7 @@ export function Branches(): ReactElement {
 	);
 	// biome-ignore lint/correctness/useExhaustiveDependencies: a change of mode or branch count means that the session file changed
 	useEffect(() => {
-		void run.refreshBranches();
+		void run.panels.refreshBranches();
 	}, [run, mode, savedBranchCount]);
 	return (
 		<section className="branches" aria-label={labels.label}>

@@ -29,7 +29,7 @@ export function Checks(): ReactElement {
 				{checks.map((check) => {
 					const { status, tone, Icon, text } = checkBadge(check, hasEnded);
 					const [first, ...others] = check.evidence;
-					const inspect = (): void => run.inspect({ kind: "check", id: check.id });
+					const inspect = (): void => run.selection.inspect({ kind: "check", id: check.id });
 					return (
 						<li key={check.id} ref={check === firstFailed ? scrollIntoView : undefined} className={`check ${tone}`}>
 							<span className={`state tone-${tone}`}>
@@ -49,7 +49,7 @@ export function Checks(): ReactElement {
 									className="neighbour"
 									onClick={() => {
 										run.seek(first.atUs);
-										run.inspect({ kind: "event", index: first.index });
+										run.selection.inspect({ kind: "event", index: first.index });
 									}}
 								>
 									<small className="mono">{turningPointTime(first.atUs)}</small>

@@ -55,7 +55,7 @@ export function Events(): ReactElement {
 					placeholder={labels.placeholder}
 					spellCheck={false}
 					value={search}
-					onChange={(event) => run.setSearch(event.target.value)}
+					onChange={(event) => run.panels.setSearch(event.target.value)}
 				/>
 				<datalist id="event-search-options">
 					{options.map((option) => (
@@ -122,14 +122,14 @@ function Rows({ feed }: { readonly feed: EventFeed }): ReactElement {
 	const select = (row: number): void => {
 		const target = rows[row];
 		if (target === undefined) return;
-		void run.select({ kind: "event", index: target.event.index });
+		void run.selection.select({ kind: "event", index: target.event.index });
 	};
 	const onKeyDown = (event: KeyboardEvent): void => {
 		const rowDeltaByKey: { readonly [key: string]: number } = { ArrowDown: 1, ArrowUp: -1, PageDown: 15, PageUp: -15 };
 		const step = rowDeltaByKey[event.key];
 		if (step !== undefined)
 			select(Math.min(rows.length - 1, Math.max(0, (selectedRow < 0 ? currentRow : selectedRow) + step)));
-		else if (event.key === "Enter" && selection !== null) run.inspect(selection);
+		else if (event.key === "Enter" && selection !== null) run.selection.inspect(selection);
 		else return;
 		event.preventDefault();
 		event.stopPropagation();
@@ -182,7 +182,7 @@ function Rows({ feed }: { readonly feed: EventFeed }): ReactElement {
 								className={rowClassName(row, { shownAtUs: atUs, ...highlight })}
 								style={{ transform: `translateY(${start}px)`, blockSize: rowHeightPx }}
 								onClick={() => select(index)}
-								onDoubleClick={() => run.inspect({ kind: "event", index: event.index })}
+								onDoubleClick={() => run.selection.inspect({ kind: "event", index: event.index })}
 							>
 								<time>{formatTime(event.atUs)}</time>
 								<span title={text}>{text}</span>

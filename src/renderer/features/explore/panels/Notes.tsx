@@ -114,7 +114,11 @@ function Note({ note }: { readonly note: NoteView }): ReactElement {
 				{eventIndex < 0 ? (
 					<small>{labels.pinnedToSession}</small>
 				) : (
-					<button type="button" className="neighbour" onClick={() => run.inspect({ kind: "event", index: eventIndex })}>
+					<button
+						type="button"
+						className="neighbour"
+						onClick={() => run.selection.inspect({ kind: "event", index: eventIndex })}
+					>
 						<small>
 							<Pin size={13} aria-hidden="true" /> {labels.pinnedTo(eventIndex)}
 						</small>

@@ -188,7 +188,7 @@ function Waterfall({ spans, messages, asOfUs }: TraceDetail): ReactElement {
 
 function usePlanAndInspect() {
 	const run = useRun();
-	return { plan: run.plan, inspect: (index: number) => run.inspect({ kind: "event", index }) };
+	return { plan: run.plan, inspect: (index: number) => run.selection.inspect({ kind: "event", index }) };
 }
 
 interface BarProps extends Extent {

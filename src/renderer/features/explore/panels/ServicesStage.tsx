@@ -43,7 +43,7 @@ export function ServicesStage(): ReactElement {
 			<Tabs.Root
 				className="service-tabs"
 				value={toTabId(selectedView)}
-				onValueChange={(id) => run.setServiceView(views.find((view) => toTabId(view) === id)?.title ?? "")}
+				onValueChange={(id) => run.panels.setServiceView(views.find((view) => toTabId(view) === id)?.title ?? "")}
 				activationMode="manual"
 			>
 				<div className="service-bar">
@@ -107,7 +107,7 @@ export function ServiceViewHost({ view }: { readonly view: ServiceView }): React
 	const causality = useRunState(({ causality: value }) => value);
 	const { Component } = view;
 	const selection = useMemo<EventSelection>(
-		() => ({ causality, select: (index) => run.inspect({ kind: "event", index }) }),
+		() => ({ causality, select: (index) => run.selection.inspect({ kind: "event", index }) }),
 		[run, causality],
 	);
 	const callbacks = useMemo<Pick<ViewProps, "nameOf" | "command">>(

@@ -1,11 +1,11 @@
-/** Tests the requests that `RunController.select` sends and cancels. */
+/** Tests the requests that `RunSelection.select` sends and cancels. */
 import { beforeAll, expect, test } from "vitest";
 
 const plan = { nodes: [{ name: "a" }], links: [], switches: [], names: [] };
 const run = { id: "r1", kind: "recording", mode: "ended", virtualUs: 100, untilUs: 100 };
 
 interface Controller {
-	select(selection: { readonly kind: "event"; readonly index: number }): Promise<void>;
+	readonly selection: { select(selection: { readonly kind: "event"; readonly index: number }): Promise<void> };
 	readonly state: { readonly selection: unknown; readonly detail: unknown; readonly causality: unknown };
 }
 
@@ -43,12 +43,12 @@ function setUp() {
 
 test("selecting another event cancels the previous requests without an error", async () => {
 	const { requests, failures, controller } = setUp();
-	const first = controller.select({ kind: "event", index: 5 });
+	const first = controller.selection.select({ kind: "event", index: 5 });
 	expect(requests.map(({ name, index, signal }) => [name, index, signal.aborted])).toEqual([
 		["log.event", 5, false],
 		["log.causality", 5, false],
 	]);
-	void controller.select({ kind: "event", index: 7 });
+	void controller.selection.select({ kind: "event", index: 7 });
 	await first;
 	expect(requests.map(({ index, signal }) => [index, signal.aborted])).toEqual([
 		[5, true],
@@ -62,7 +62,7 @@ test("selecting another event cancels the previous requests without an error", a
 
 test("a failed request for the selected event is reported and highlights nothing", async () => {
 	const { requests, failures, controller } = setUp();
-	const selecting = controller.select({ kind: "event", index: 5 });
+	const selecting = controller.selection.select({ kind: "event", index: 5 });
 	for (const { reject } of requests) reject(new Error("the file has gone"));
 	await selecting;
 	expect(failures).toEqual([new Error("the file has gone")]);

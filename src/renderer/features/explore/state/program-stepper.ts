@@ -4,7 +4,8 @@ import type { EventPlace, StepReply } from "../../../../application/contract/ste
 import { QuorateError } from "../../../../shared/errors.ts";
 import { strings } from "../../../strings.ts";
 import type { ProgramStepFeed, ProgramStepSource } from "./program-step-feed.ts";
-import { isPlaying, type Selection } from "./run-state.ts";
+import type { RunSelection } from "./run-selection.ts";
+import { isPlaying } from "./run-state.ts";
 
 type ChangeSearch = Omit<CallRequest<"log.stepChange">, "runId">;
 type Direction = ChangeSearch["direction"];
@@ -18,10 +19,10 @@ const liveEventsMax = 200;
 /** The part of a run controller that the stepper needs. */
 export interface SteppedRun extends ProgramStepSource {
 	readonly programSteps: ProgramStepFeed;
+	readonly selection: Pick<RunSelection, "select">;
 	readonly canAdvance: boolean;
 	pause(): Promise<void>;
 	seek(atUs: number): void;
-	select(selection: Selection): Promise<void>;
 	fail(error: unknown): void;
 }
 
@@ -73,7 +74,7 @@ export class ProgramStepper {
 			if (owner !== undefined && node !== null) feed.showNode(owner.node);
 			if (owner !== undefined && owner.messageType !== messageType) feed.showType(null);
 			this.#run.seek(atUs);
-			void this.#run.select({ kind: "event", index });
+			void this.#run.selection.select({ kind: "event", index });
 		});
 	}
 

@@ -57,7 +57,7 @@ export class RunComparison {
 	close(): void {
 		for (const unsubscribe of this.#unsubscribes) unsubscribe();
 		this.#refreshes.close();
-		this.current.setDivergence(null);
+		this.current.panels.setDivergence(null);
 		this.other.close();
 	}
 
@@ -67,8 +67,9 @@ export class RunComparison {
 		const atUs = events === null ? null : divergenceUs(events);
 		if (events === null || atUs === null) return;
 		this.current.seek(atUs);
-		if (events.event?.atUs === atUs) void this.current.select({ kind: "event", index: events.event.index });
-		if (events.otherEvent?.atUs === atUs) void this.other.select({ kind: "event", index: events.otherEvent.index });
+		if (events.event?.atUs === atUs) void this.current.selection.select({ kind: "event", index: events.event.index });
+		if (events.otherEvent?.atUs === atUs)
+			void this.other.selection.select({ kind: "event", index: events.otherEvent.index });
 	}
 
 	#onChange(): void {
@@ -121,7 +122,7 @@ export class RunComparison {
 		this.store.set({ events });
 		const atUs = divergenceUs(events);
 		if (atUs === null) return;
-		for (const run of this.runs) run.setDivergence({ index: events.sameEvents, atUs });
+		for (const run of this.runs) run.panels.setDivergence({ index: events.sameEvents, atUs });
 	}
 }
 

@@ -1,6 +1,6 @@
 /**
- * Controls one run in the window: playback, seeking, commands, branches and selection. Turns the lab service's pushes
- * and replies into `RunState`, which views read. No rendering.
+ * Controls the time of one run in the window: playing, seeking and stepping. Turns the lab service's pushes and replies
+ * into `RunState`, which views read, and owns the run's other controllers. No rendering.
  */
 
 import type { CallName, CallReply, CallRequest } from "../../../../application/contract/calls.ts";
@@ -17,28 +17,18 @@ import { ignoreEndedRun } from "../../../state/ignore-rejection.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { BusyIndicator } from "./busy-indicator.ts";
-import { CausalityRefresh } from "./causality-refresh.ts";
 import { loadEventDetail } from "./event-detail.ts";
 import { LayoutController } from "./layout-controller.ts";
 import { createMarksFeed } from "./marks-feed.ts";
+import { PanelController } from "./panel-controller.ts";
 import { Playback } from "./playback.ts";
 import { ProgramStepFeed } from "./program-step-feed.ts";
 import { ProgramStepper } from "./program-stepper.ts";
 import { canAdvance, RunCommands } from "./run-commands.ts";
 import type { RunHost } from "./run-host.ts";
 import { RunNotes } from "./run-notes.ts";
-import {
-	initialRunState,
-	isPlaying,
-	isSameFlight,
-	type Point,
-	type RunState,
-	type Selection,
-	type SidePanelTab,
-	type StageView,
-	shownUs,
-	type TimeBase,
-} from "./run-state.ts";
+import { RunSelection } from "./run-selection.ts";
+import { initialRunState, isPlaying, type Point, type RunState, shownUs } from "./run-state.ts";
 import { SnapshotFeed } from "./snapshot-feed.ts";
 import type { Throttle } from "./throttle.ts";
 
@@ -57,13 +47,14 @@ export class RunController {
 	readonly busyIndicator: BusyIndicator;
 	readonly commands: RunCommands;
 	readonly notes: RunNotes;
+	readonly panels: PanelController;
+	readonly selection: RunSelection;
 	/** The nodes that run users' programs. */
 	readonly programNodes: readonly number[];
 	readonly programSteps: ProgramStepFeed = new ProgramStepFeed(this);
 	readonly stepper: ProgramStepper = new ProgramStepper(this);
 	readonly #host: RunHost;
 	readonly #playback: Playback;
-	readonly #causalityRefresh: CausalityRefresh;
 	readonly #snapshots: SnapshotFeed;
 	readonly #marksThrottle: Throttle;
 	#isClosed = false;
@@ -72,8 +63,6 @@ export class RunController {
 	#waitLabel = "";
 	/** Aborted by `close`. */
 	readonly #lifetime = new AbortController();
-	/** Cancels the requests for the selected event. */
-	#selectionAbort = new AbortController();
 	#readProgressTimer: ReturnType<typeof setTimeout> | undefined;
 
 	constructor(host: RunHost, run: RunView, plan: Plan, bodies: MessageShapes = {}) {
@@ -83,7 +72,7 @@ export class RunController {
 		this.programNodes = programNodesOf(plan);
 		this.store = new Store(initialRunState(run, plan));
 		this.busyIndicator = new BusyIndicator(this.store);
-		this.#causalityRefresh = new CausalityRefresh({
+		this.selection = new RunSelection({
 			store: this.store,
 			load: (index, signal) => loadEventDetail(host.client, { runId: run.id, plan }, index, signal),
 			fail: (error) => this.fail(error),
@@ -95,7 +84,9 @@ export class RunController {
 			requestSnapshot: (atUs) => this.#snapshots.request(atUs),
 			onEnd: () => (this.canAdvance ? this.#toPresent() : this.seek(this.state.run.virtualUs)),
 		});
-		this.notes = new RunNotes({ client: host.client, store: this.store, attempt: (reply) => this.#attempt(reply) });
+		const attempt = <Reply>(reply: Promise<Reply>): Promise<Reply | undefined> => this.#attempt(reply);
+		this.notes = new RunNotes({ client: host.client, store: this.store, attempt });
+		this.panels = new PanelController({ client: host.client, store: this.store, notes: this.notes, attempt });
 		this.commands = new RunCommands({
 			host,
 			store: this.store,
@@ -128,10 +119,9 @@ export class RunController {
 		this.#isClosed = true;
 		this.commands.close();
 		this.#lifetime.abort();
-		this.#selectionAbort.abort();
 		this.#playback.cancelFrame();
 		this.#snapshots.close();
-		this.#causalityRefresh.close();
+		this.selection.close();
 		this.client.call("runs.unwatch", { runId: this.id }).catch(ignoreEndedRun);
 	}
 
@@ -148,7 +138,7 @@ export class RunController {
 		else this.store.set(changes);
 		if (run.mode === "paused" && run.virtualUs >= (this.state.runAhead?.toUs ?? 0)) this.store.set({ runAhead: null });
 		this.#marksThrottle.trigger();
-		this.#causalityRefresh.onRun();
+		this.selection.onRun();
 	}
 
 	onRun(run: RunView): void {
@@ -157,7 +147,7 @@ export class RunController {
 		this.store.set(canAdvance(run) ? { run } : { run, runAhead: null });
 		if (previous.mode !== run.mode || previous.committedEvents !== run.committedEvents)
 			this.#marksThrottle.trigger(true);
-		this.#causalityRefresh.onRun();
+		this.selection.onRun();
 	}
 
 	/** Notifies the user when the run ends, unless branching ended it. */
@@ -356,7 +346,8 @@ export class RunController {
 			this.seek(event.atUs);
 			// Keep an inspected node selected, so that the user sees what the step changes.
 			const { selection, side } = this.state;
-			if (selection?.kind !== "node" || side !== "inspect") void this.select({ kind: "event", index: event.index });
+			if (selection?.kind !== "node" || side !== "inspect")
+				void this.selection.select({ kind: "event", index: event.index });
 		} else if (backwards) this.seek(0);
 		else if (this.canAdvance) this.#toPresent();
 	}
@@ -373,96 +364,7 @@ export class RunController {
 		return this.commands.fork(atUs);
 	}
 
-	// --- selection and layout
-
-	async select(selection: Selection): Promise<void> {
-		// Cancel the requests for the previous selection: its causes and effects can be slow to compute.
-		this.#selectionAbort.abort();
-		this.#selectionAbort = new AbortController();
-		const { signal } = this.#selectionAbort;
-		this.store.set({ selection, detail: null, causality: selection?.kind === "event" ? this.state.causality : null });
-		if (selection?.kind !== "event") return;
-		const { index } = selection;
-		this.#causalityRefresh.onSelected();
-		const loaded = await this.#attempt(
-			loadEventDetail(this.client, { runId: this.id, plan: this.plan }, index, signal),
-			signal,
-		);
-		if (!signal.aborted) this.store.set(loaded ?? { detail: null, causality: null });
-	}
-
-	/** Selects an item and opens the inspector. */
-	inspect(selection: Selection): void {
-		this.store.set({ side: "inspect" });
-		void this.select(selection);
-	}
-
-	/** Cycles the selection through the messages in flight. */
-	selectNextMessage(step: 1 | -1): void {
-		const { selection, shown } = this.state;
-		const flights = shown?.flights ?? [];
-		const position =
-			selection?.kind === "message" ? flights.findIndex((flight) => isSameFlight(flight, selection.flight)) : -1;
-		const flight =
-			flights[position < 0 ? (step > 0 ? 0 : flights.length - 1) : (position + step + flights.length) % flights.length];
-		if (flight !== undefined) void this.select({ kind: "message", flight });
-	}
-
-	/** Sets the nodes that are selected for a partition. */
-	pick(nodes: Iterable<number>): void {
-		this.store.set({ picked: new Set(nodes) });
-	}
-
-	togglePicked(node: number): void {
-		const picked = new Set(this.state.picked);
-		if (!picked.delete(node)) picked.add(node);
-		this.store.set({ picked });
-	}
-
-	setStage(stage: StageView): void {
-		this.store.set({ stage, below: null });
-		if (stage === "branches") void this.refreshBranches();
-	}
-
-	/** Shows a second view below the first; null removes it. */
-	showBelow(below: RunState["below"]): void {
-		const stage = this.state.stage === "split" ? "topology" : this.state.stage;
-		if (below === stage) return;
-		const isSplit = stage === "topology" && below === "timeline";
-		this.store.set(isSplit ? { stage: "split", below: null } : { stage, below });
-		if (below === "branches") void this.refreshBranches();
-	}
-
-	setDivergence(divergence: RunState["divergence"]): void {
-		this.store.set({ divergence });
-	}
-
-	setServiceView(title: string): void {
-		this.store.set({ serviceView: title });
-	}
-
-	setSide(side: SidePanelTab): void {
-		this.store.set({ side });
-		if (side === "notes") void this.notes.refresh();
-	}
-
-	setTimeBase(timeBase: TimeBase): void {
-		this.store.set({ timeBase });
-	}
-
-	setSearch(search: string): void {
-		this.store.set({ search });
-	}
-
-	async refreshBranches(): Promise<void> {
-		const described = await this.#attempt(this.client.call("sessions.describe", { session: this.state.run.session }));
-		if (described !== undefined) this.store.set({ branches: described.branches });
-	}
-
-	/** Sets the author name for this run's report. It is not persisted. */
-	setReportAuthor(handedInBy: string): void {
-		this.store.set({ handedInBy });
-	}
+	// --- queries and errors
 
 	async #initialise(): Promise<void> {
 		const { run } = this.state;

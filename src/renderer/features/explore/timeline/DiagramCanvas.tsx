@@ -91,7 +91,7 @@ export function DiagramCanvas({
 		const node = diagram?.lanes.nodeAtY(pointer.y);
 		const mark = diagram?.eventMarkAt(pointer.x, pointer.y);
 		if (pointer.x < nameColumnPx && node !== undefined) run.arrangement.toggleLane(node);
-		else if (mark !== undefined) run.inspect({ kind: "event", index: mark.index });
+		else if (mark !== undefined) run.selection.inspect({ kind: "event", index: mark.index });
 	};
 	return (
 		<div className="timeline-stage">
@@ -218,9 +218,11 @@ function clickAt({ x, y }: Point, diagram: Diagram, run: RunController): void {
 	const mark = diagram.eventMarkAt(x, y);
 	const node = x < nameColumnPx ? diagram.lanes.nodeAtY(y) : undefined;
 	if (band !== undefined)
-		void run.select(band.link >= 0 ? { kind: "link", link: band.link } : { kind: "event", index: band.index });
-	else if (x < nameColumnPx) void run.select(node === undefined ? null : { kind: "node", node });
-	else void run.select(mark === undefined ? null : { kind: "event", index: mark.index });
+		void run.selection.select(
+			band.link >= 0 ? { kind: "link", link: band.link } : { kind: "event", index: band.index },
+		);
+	else if (x < nameColumnPx) void run.selection.select(node === undefined ? null : { kind: "node", node });
+	else void run.selection.select(mark === undefined ? null : { kind: "event", index: mark.index });
 }
 
 function onDiagramKey(
@@ -240,7 +242,7 @@ function onDiagramKey(
 				selection?.kind === "event"
 					? laneEvents[laneEvents.findIndex(({ index }) => index === selection.index) + direction]
 					: undefined;
-			if (next !== undefined && !event.shiftKey) void run.select({ kind: "event", index: next.index });
+			if (next !== undefined && !event.shiftKey) void run.selection.select({ kind: "event", index: next.index });
 			else diagram.pan(direction * stepPx);
 			break;
 		}
@@ -261,7 +263,7 @@ function onDiagramKey(
 				event.key === "ArrowUp" ? relation === "sending" : relation === "delivery" || relation === "loss",
 			);
 			const index = related?.index ?? (selection?.kind === "event" ? undefined : centreMark?.index);
-			if (index !== undefined) void run.select({ kind: "event", index });
+			if (index !== undefined) void run.selection.select({ kind: "event", index });
 			break;
 		}
 		case "+":
@@ -272,7 +274,7 @@ function onDiagramKey(
 			diagram.zoomAtCursor(1 / 1.5);
 			break;
 		case "Enter":
-			if (selection !== null) run.inspect(selection);
+			if (selection !== null) run.selection.inspect(selection);
 			break;
 		default:
 			return;

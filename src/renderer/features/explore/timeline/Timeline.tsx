@@ -76,7 +76,7 @@ export function Timeline(): ReactElement {
 					className="select time-base"
 					aria-label={labels.base}
 					value={timeBase}
-					onChange={(event) => run.setTimeBase(event.target.value as TimeBase)}
+					onChange={(event) => run.panels.setTimeBase(event.target.value as TimeBase)}
 				>
 					{timeBases.map((base) => (
 						<option key={base} value={base}>

@@ -43,10 +43,11 @@ export function LassoLayer({ graph, from, onDone }: LassoProps): ReactElement {
 				const { x = 0, y = 0, radius = 0 } = topology.layout.vertices[node] ?? {};
 				return { ...topology.toStage({ x, y }), radius: radius * topology.core.zoom() };
 			});
-			if (isDrag) run.pick(circles.flatMap((centre, node) => (isInPolygon(path.current, centre) ? [node] : [])));
+			if (isDrag)
+				run.selection.pick(circles.flatMap((centre, node) => (isInPolygon(path.current, centre) ? [node] : [])));
 			else {
 				const node = circles.findIndex(({ x, y, radius }) => Math.hypot(x - first.x, y - first.y) <= radius * 1.2);
-				if (node >= 0) run.togglePicked(node);
+				if (node >= 0) run.selection.togglePicked(node);
 			}
 		}
 		onDone();

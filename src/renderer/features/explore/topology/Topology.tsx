@@ -128,10 +128,10 @@ export function Topology(): ReactElement {
 		const selectedItem = nodes[selectedNode ?? -1]?.item;
 		if (direction !== undefined) {
 			const node = nearestInDirection(nodes, selectedNode, direction);
-			if (node !== undefined) void run.select({ kind: "node", node });
+			if (node !== undefined) void run.selection.select({ kind: "node", node });
 		} else if (event.key === "Enter" && graph.current !== null && selectedItem?.kind === "summary")
 			toggleGroupOf(graph.current, selectedItem.vertices[0]);
-		else if (event.key === "Enter" && selection !== null) run.inspect(selection);
+		else if (event.key === "Enter" && selection !== null) run.selection.inspect(selection);
 		else if (
 			(event.key === "ContextMenu" || (event.key === "F10" && event.shiftKey)) &&
 			selection !== null &&
@@ -242,12 +242,12 @@ function PartitionButtons({ picked }: { readonly picked: ReadonlySet<number> }):
 				disabled={command === undefined}
 				onClick={() => {
 					if (command !== undefined) void run.command(command);
-					run.pick([]);
+					run.selection.pick([]);
 				}}
 			>
 				<Unplug size={17} aria-hidden="true" /> {labels.partitionPicked(picked.size)}
 			</button>
-			<button type="button" className="button" onClick={() => run.pick([])}>
+			<button type="button" className="button" onClick={() => run.selection.pick([])}>
 				<X size={16} aria-hidden="true" /> {labels.clearPicked}
 			</button>
 		</>

@@ -33,10 +33,10 @@ export function listenToPointer({ run, graph, scene, openMenu, toggleGroup }: Po
 	};
 	core.on("tap", (event) => {
 		const hit = hitOf(event);
-		if (hit === undefined || hit.kind === "region") void run.select(null);
+		if (hit === undefined || hit.kind === "region") void run.selection.select(null);
 		else if (hit.kind === "group") toggleGroup(hit.first);
-		else if (hit.kind === "node" && run.state.picked.size > 0) run.togglePicked(hit.node);
-		else run.inspect(hit);
+		else if (hit.kind === "node" && run.state.picked.size > 0) run.selection.togglePicked(hit.node);
+		else run.selection.inspect(hit);
 	});
 	core.on("cxttap", (event) => {
 		const hit = hitOf(event);
@@ -45,7 +45,7 @@ export function listenToPointer({ run, graph, scene, openMenu, toggleGroup }: Po
 			hit?.kind === "region" ? hit.region : hit?.kind === "group" ? (run.plan.nodes[hit.first]?.region ?? -1) : -1;
 		if (region >= 0) openMenu({ target: regionTarget(run, region), x, y });
 		if (hit === undefined || hit.kind === "region" || hit.kind === "group") return;
-		void run.select(hit);
+		void run.selection.select(hit);
 		openMenu({ target: hit, x, y });
 	});
 	/** A tile has no room for its name. */

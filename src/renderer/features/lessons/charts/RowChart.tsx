@@ -79,7 +79,7 @@ function RowName({
 			type="button"
 			className="button row-chart-name"
 			aria-pressed={isSelected}
-			onClick={() => void run.select({ kind: "node", node })}
+			onClick={() => void run.selection.select({ kind: "node", node })}
 		>
 			{label}
 		</button>

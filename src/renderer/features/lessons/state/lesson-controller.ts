@@ -273,7 +273,7 @@ export class LessonController {
 			await this.#apply([{ kind: "reveal", block: target.key }], target);
 			const controller = this.state.run?.controller;
 			if (target.block.kind === "select" && controller !== undefined)
-				await controller.select(
+				await controller.selection.select(
 					parseSelected(await this.#simulation.run(findCorrectSelection(target.block, target.before)), controller.plan),
 				);
 		});
@@ -455,7 +455,7 @@ export class LessonController {
 	#watchSelection(target: BlockProgress, condition: string): void {
 		const controller = this.state.run?.controller;
 		if (controller === undefined) return;
-		if (currentInput(this.state, target).text === "") void controller.select(null);
+		if (currentInput(this.state, target).text === "") void controller.selection.select(null);
 		let lastSelection = controller.state.selection;
 		this.#unwatchSelection = controller.store.subscribe(() => {
 			const { selection } = controller.state;

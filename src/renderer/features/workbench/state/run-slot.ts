@@ -84,7 +84,7 @@ export class RunSlot {
 		run.controller.seek(atUs);
 		// The selection leads Steps to the step that threw. For other failures, its causes would only clutter the drawing.
 		if (eventIndex !== null && outcome.errors.some((error) => error.atUs === atUs))
-			void run.controller.select({ kind: "event", index: eventIndex });
+			void run.controller.selection.select({ kind: "event", index: eventIndex });
 	}
 
 	close(): void {
@@ -141,7 +141,7 @@ export class RunSlot {
 		controller.seek(before?.cursorUs ?? virtualUs);
 		if (opening === "same" && before?.isReplaying === true) void controller.play();
 		if (before?.selection?.kind === "node" || before?.selection?.kind === "link")
-			void controller.select(before.selection);
+			void controller.selection.select(before.selection);
 	}
 
 	#failStart(error: unknown): undefined {

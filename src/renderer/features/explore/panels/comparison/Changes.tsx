@@ -137,7 +137,7 @@ function Events({ comparison }: Pick<SectionProps, "comparison">): ReactElement 
 	if (events === null) return null;
 	const goToDivergence = (): void => {
 		comparison.goToDivergence();
-		comparison.current.setStage("split");
+		comparison.current.panels.setStage("split");
 	};
 	return (
 		<tbody>

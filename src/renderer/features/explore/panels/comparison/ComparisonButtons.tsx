@@ -35,7 +35,7 @@ function CompareButton(): ReactElement | null {
 	);
 	const hasBranches = shownBranch > 0 || listedCount > 1;
 	useEffect(() => {
-		if (hasBranches) void run.refreshBranches();
+		if (hasBranches) void run.panels.refreshBranches();
 	}, [run, hasBranches]);
 	const others = branches.map(({ branch }) => branch).filter((branch) => branch !== shownBranch);
 	if (others.length === 0) return null;
@@ -45,7 +45,7 @@ function CompareButton(): ReactElement | null {
 		<button
 			type="button"
 			className="button comparison-toggle"
-			onClick={() => (target === undefined ? run.setStage("branches") : void app.beside.open(session, target))}
+			onClick={() => (target === undefined ? run.panels.setStage("branches") : void app.beside.open(session, target))}
 		>
 			<GitCompare size={16} aria-hidden="true" /> {labels.compareBranches}
 		</button>

@@ -44,7 +44,7 @@ export function CheckInspector({ id }: { readonly id: string }): ReactElement | 
 							className="button"
 							onClick={() => {
 								run.seek(first.atUs);
-								run.inspect({ kind: "event", index: first.index });
+								run.selection.inspect({ kind: "event", index: first.index });
 							}}
 						>
 							<Locate size={16} aria-hidden="true" /> {labels.goToTime}

@@ -47,7 +47,7 @@ export function EventInspector(): ReactElement | null {
 					<button type="button" className="button" onClick={() => void run.fork(event.atUs)}>
 						<GitFork size={16} aria-hidden="true" /> {labels.forkBefore}
 					</button>
-					<button type="button" className="button" onClick={() => run.setSide("notes")}>
+					<button type="button" className="button" onClick={() => run.panels.setSide("notes")}>
 						<StickyNote size={16} aria-hidden="true" /> {labels.noteHere}
 					</button>
 				</div>

@@ -120,7 +120,7 @@ export function MessageInspector({ picked }: { readonly picked: FlightView }): R
 						<button
 							type="button"
 							className="button"
-							onClick={() => run.inspect({ kind: "event", index: sendEvent.index })}
+							onClick={() => run.selection.inspect({ kind: "event", index: sendEvent.index })}
 						>
 							{labels.showAllEvents}
 						</button>

@@ -34,7 +34,7 @@ export function RelatedEvents({
 						key={index}
 						type="button"
 						className="neighbour"
-						onClick={() => void run.select({ kind: "event", index })}
+						onClick={() => void run.selection.select({ kind: "event", index })}
 					>
 						<small className="mono">
 							{timeText(atUs)}

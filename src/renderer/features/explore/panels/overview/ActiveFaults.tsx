@@ -71,7 +71,7 @@ function NoFaults(): ReactElement {
 			</p>
 			<p className="soft">
 				{labels.howToBreak}{" "}
-				<button type="button" className="overview-link" onClick={() => run.setSide("guide")}>
+				<button type="button" className="overview-link" onClick={() => run.panels.setSide("guide")}>
 					{labels.openGuide}
 				</button>
 			</p>

@@ -47,7 +47,7 @@ export function CheckOverview(): ReactElement {
 								type="button"
 								className="check-row"
 								title={text}
-								onClick={() => run.inspect({ kind: "check", id: check.id })}
+								onClick={() => run.selection.inspect({ kind: "check", id: check.id })}
 							>
 								<Icon className={`tone-${tone}`} role="img" aria-label={text} />{" "}
 								<span>{checkDescription(check.id, run.plan.checks) || check.id}</span>

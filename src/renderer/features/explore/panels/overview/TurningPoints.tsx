@@ -29,7 +29,7 @@ const toneStyles: { readonly [tone in TurningPointTone]: readonly [Icon: LucideI
 function goTo(run: RunController, { atUs, index }: Pick<Cause, "atUs" | "index">): void {
 	if (run.state.isReplaying) void run.pause();
 	run.seek(atUs);
-	void run.select({ kind: "event", index });
+	void run.selection.select({ kind: "event", index });
 }
 
 /** One event can have several lines, and their texts change as repetitions are folded. */
@@ -137,7 +137,11 @@ function Entry({ point, place, isSelected, isFollowed, onClick }: EntryProps): R
 							{labels.cause}: {turningPointTime(cause.atUs)} {cause.text}
 						</button>
 					)}
-					<button type="button" className="overview-link" onClick={() => run.inspect({ kind: "event", index })}>
+					<button
+						type="button"
+						className="overview-link"
+						onClick={() => run.selection.inspect({ kind: "event", index })}
+					>
 						{labels.inspect}
 					</button>
 				</div>

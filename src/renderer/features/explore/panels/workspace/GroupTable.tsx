@@ -48,7 +48,7 @@ function Row({ group, onMenu }: { readonly group: GroupTarget } & Pick<TableProp
 				<button
 					type="button"
 					className="row-name"
-					onClick={() => run.pick(group.nodes)}
+					onClick={() => run.selection.pick(group.nodes)}
 					onKeyDown={menu.onKeyDown}
 					title={strings.actions.pickAll}
 				>

@@ -92,7 +92,7 @@ const NodeRow = memo(
 					type="checkbox"
 					aria-label={labels.pick(node.name)}
 					checked={isPicked}
-					onChange={() => run.togglePicked(index)}
+					onChange={() => run.selection.togglePicked(index)}
 				/>
 			</td>
 		);

@@ -49,14 +49,14 @@ export function TargetRow({
 	onMenu,
 }: TargetRowProps): ReactElement {
 	const run = useRun();
-	const select = (): void => void run.select(target);
+	const select = (): void => void run.selection.select(target);
 	// Moving the focus within the list selects; entering the list keeps the current selection.
 	const onFocus = ({ relatedTarget }: FocusEvent): void => {
 		if (relatedTarget instanceof Element && relatedTarget.closest(".workspace") !== null) select();
 	};
 	const menu = rowMenu(target, target.kind === "link" ? name : targetName(run, target), onMenu);
 	const onKey = (event: KeyboardEvent<HTMLElement>): void =>
-		event.key === "Enter" ? run.inspect(target) : menu.onKeyDown(event);
+		event.key === "Enter" ? run.selection.inspect(target) : menu.onKeyDown(event);
 	const side = useRunState(({ causality }) => findConeSide(causality?.cone, target));
 	return (
 		<tr
@@ -72,7 +72,7 @@ export function TargetRow({
 					className="row-name"
 					onClick={select}
 					onFocus={onFocus}
-					onDoubleClick={() => run.inspect(target)}
+					onDoubleClick={() => run.selection.inspect(target)}
 					onKeyDown={onKey}
 				>
 					{name}

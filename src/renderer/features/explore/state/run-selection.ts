@@ -1,0 +1,69 @@
+/** The selected item of a run, with a selected event's causes and effects, and the nodes picked for a partition. */
+import { CausalityRefresh, type CausalityRefreshDependencies, type LoadedEvent } from "./causality-refresh.ts";
+import { isSameFlight, type Selection } from "./run-state.ts";
+
+export class RunSelection {
+	readonly #dependencies: CausalityRefreshDependencies;
+	readonly #causalityRefresh: CausalityRefresh;
+	/** Cancels the requests for the selected event. */
+	#loadAbort = new AbortController();
+
+	constructor(dependencies: CausalityRefreshDependencies) {
+		this.#dependencies = dependencies;
+		this.#causalityRefresh = new CausalityRefresh(dependencies);
+	}
+
+	async select(selection: Selection): Promise<void> {
+		const { store, load, fail } = this.#dependencies;
+		// Cancel the requests for the previous selection: its causes and effects can be slow to compute.
+		this.#loadAbort.abort();
+		this.#loadAbort = new AbortController();
+		const { signal } = this.#loadAbort;
+		store.set({ selection, detail: null, causality: selection?.kind === "event" ? store.get().causality : null });
+		if (selection?.kind !== "event") return;
+		this.#causalityRefresh.onSelected();
+		const loaded = await load(selection.index, signal).catch((error: unknown): LoadedEvent => {
+			if (!signal.aborted) fail(error);
+			return { detail: null, causality: null };
+		});
+		if (!signal.aborted) store.set(loaded);
+	}
+
+	/** Selects an item and opens the inspector. */
+	inspect(selection: Selection): void {
+		this.#dependencies.store.set({ side: "inspect" });
+		void this.select(selection);
+	}
+
+	/** Cycles the selection through the messages in flight. */
+	selectNextMessage(step: 1 | -1): void {
+		const { selection, shown } = this.#dependencies.store.get();
+		const flights = shown?.flights ?? [];
+		const position =
+			selection?.kind === "message" ? flights.findIndex((flight) => isSameFlight(flight, selection.flight)) : -1;
+		const flight =
+			flights[position < 0 ? (step > 0 ? 0 : flights.length - 1) : (position + step + flights.length) % flights.length];
+		if (flight !== undefined) void this.select({ kind: "message", flight });
+	}
+
+	/** Sets the nodes that are selected for a partition. */
+	pick(nodes: Iterable<number>): void {
+		this.#dependencies.store.set({ picked: new Set(nodes) });
+	}
+
+	togglePicked(node: number): void {
+		const picked = new Set(this.#dependencies.store.get().picked);
+		if (!picked.delete(node)) picked.add(node);
+		this.pick(picked);
+	}
+
+	/** Call on every update of the run. */
+	onRun(): void {
+		this.#causalityRefresh.onRun();
+	}
+
+	close(): void {
+		this.#loadAbort.abort();
+		this.#causalityRefresh.close();
+	}
+}
