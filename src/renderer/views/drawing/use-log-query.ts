@@ -1,13 +1,15 @@
 /** Hook for data that a drawing reads from the event log at a run's displayed time. */
 import { useEffect, useState } from "react";
 import type { RunController } from "../../features/explore/state/run-controller.ts";
-import { isPlaying, shownUs } from "../../features/explore/state/run-state.ts";
+import { isPlaying, type RunState, shownUs } from "../../features/explore/state/run-state.ts";
 import { LatestRequest } from "../../state/latest-request.ts";
 import { useStore } from "../../state/store.ts";
 
 export interface LogQuery<Result> {
 	/** Pause between two reads while the run plays. */
 	readonly refreshIntervalMs: number;
+	/** The time to read at; by default the displayed time. */
+	readonly timeOf?: (state: RunState) => number;
 	/**
 	 * @param previous the last result for this run
 	 * @returns undefined if the query was cancelled or has failed
@@ -33,9 +35,10 @@ function lastReadingsOf<Result>(run: RunController): WeakMap<LogQuery<Result>, R
 
 /** @returns undefined until the first result for this run, and after a rewind until the next one */
 export function useLogQuery<Result>(run: RunController, query: LogQuery<Result>): Result | undefined {
+	const { timeOf = shownUs } = query;
 	const [latest, setLatest] = useState(() => {
 		const reading = lastReadingsOf<Result>(run).get(query);
-		return reading?.atUs === Math.floor(shownUs(run.state)) ? reading : undefined;
+		return reading?.atUs === Math.floor(timeOf(run.state)) ? reading : undefined;
 	});
 	useEffect(() => {
 		const readings = lastReadingsOf<Result>(run);
@@ -53,7 +56,7 @@ export function useLogQuery<Result>(run: RunController, query: LogQuery<Result>)
 		const refresh = (): void => {
 			// The numbers of a paused run must not lag behind it.
 			if (!isPlaying(run.state)) requests.endCooldown();
-			const atUs = Math.floor(shownUs(run.state));
+			const atUs = Math.floor(timeOf(run.state));
 			if (atUs === requestedUs) return;
 			requestedUs = atUs;
 			requests.request(atUs);
@@ -64,8 +67,8 @@ export function useLogQuery<Result>(run: RunController, query: LogQuery<Result>)
 			unsubscribe();
 			requests.close();
 		};
-	}, [run, query]);
+	}, [run, query, timeOf]);
 	// After a rewind, the last result would show what has not happened yet.
-	const isFromLater = useStore(run.store, (state) => latest !== undefined && latest.atUs > shownUs(state));
+	const isFromLater = useStore(run.store, (state) => latest !== undefined && latest.atUs > timeOf(state));
 	return latest?.run === run && !isFromLater ? latest.result : undefined;
 }

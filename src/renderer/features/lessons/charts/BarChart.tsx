@@ -1,29 +1,25 @@
 /** A bar chart of a run's values over time. Counts and rates are stacked; other series are drawn side by side. */
 
-import { type ReactElement, useEffect, useMemo, useRef, useState } from "react";
-import type { CallReply } from "../../../../application/contract/calls.ts";
+import { type ReactElement, useMemo, useRef } from "react";
 import type { BlockOf } from "../../../../application/lesson/lesson.ts";
 import { stripMarkdown } from "../../../../application/lesson/lesson-text.ts";
 import { formatThousands } from "../../../../shared/units.ts";
 import { measureTextWidth, sansFont } from "../../../drawing/canvas.ts";
 import { labelMarks } from "../../../parts/fault-marks.ts";
 import { timeText } from "../../../parts/time-text.ts";
-import { LatestRequest } from "../../../state/latest-request.ts";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { useDrawingSize } from "../../../views/drawing/use-drawing-size.ts";
 import type { RunController } from "../../explore/state/run-controller.ts";
-import { isPlaying } from "../../explore/state/run-state.ts";
 import { useSharedAxisMax } from "./ChartScale.tsx";
-import { axisMax, type ChartSpan, chooseChartSpan, countAxisMax, stack, withCommonUnit } from "./chart-bars.ts";
+import { axisMax, type ChartSpan, countAxisMax, stack } from "./chart-bars.ts";
 import { EmptyChart } from "./EmptyChart.tsx";
+import { type ChartData, useChartData } from "./use-chart-data.ts";
 
 const labels = strings.lesson.chart;
 type Series = BlockOf<"show">["series"];
-type Reply = CallReply<"log.chart">;
-type Unit = Reply["series"][number]["unit"];
+type Unit = ChartData["reply"]["series"][number]["unit"];
 
-const refreshIntervalMs = 1_000;
 /** Width of a tick label such as `120 days`, with padding. */
 const tickLabelWidth = 105;
 /** Gap between a fault's line and its label. Near the end of the chart the label is on the left. */
@@ -38,52 +34,6 @@ function formatValue(value: number, unit: Unit): string {
 	if (unit === "ratio") return `${Math.round(value * 100)}%`;
 	if (unit === "us") return timeText(value, 2);
 	return value >= 1_000 ? formatThousands(Math.round(value)) : String(Number(value.toFixed(1)));
-}
-
-interface ChartData {
-	readonly span: ChartSpan;
-	readonly reply: Reply;
-}
-
-export function useChartData(run: RunController, series: Series): ChartData | null {
-	const [data, setData] = useState<ChartData | null>(null);
-	useEffect(() => {
-		const requests = new LatestRequest<number>({
-			async run(virtualUs, signal) {
-				const span = chooseChartSpan(virtualUs);
-				const query = {
-					fromUs: 0,
-					toUs: span.toUs,
-					points: span.points,
-					expressions: series.map(({ expression }) => expression),
-				};
-				const reply = await run.queryLog("log.chart", query, signal);
-				if (reply !== undefined)
-					setData({ span, reply: { ...reply, series: [...withCommonUnit(reply.series, reply.stepUs)] } });
-			},
-			cooldownMs: () => (isPlaying(run.state) ? refreshIntervalMs : 0),
-		});
-		let requestedUs = -1;
-		const refresh = (): void => {
-			if (!isPlaying(run.state)) requests.endCooldown();
-			const { virtualUs } = run.state.run;
-			if (virtualUs === requestedUs || virtualUs === 0) return;
-			requestedUs = virtualUs;
-			requests.request(virtualUs);
-		};
-		refresh();
-		const unsubscribe = run.store.subscribe(refresh);
-		return () => {
-			unsubscribe();
-			requests.close();
-		};
-	}, [run, series]);
-	// Beside a paused run, a chart of an earlier and shorter period would pass for the result.
-	const isOutdated = useStore(
-		run.store,
-		(state) => data !== null && !isPlaying(state) && data.span.toUs < chooseChartSpan(state.run.virtualUs).toUs,
-	);
-	return isOutdated ? null : data;
 }
 
 export function BarChart({

@@ -8,8 +8,9 @@ import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
 import { timeText } from "../../../parts/time-text.ts";
 import { useStore } from "../../../state/store.ts";
 import type { RunController } from "../../explore/state/run-controller.ts";
-import { ChartTable, useChartData } from "./BarChart.tsx";
+import { ChartTable } from "./BarChart.tsx";
 import { EmptyChart } from "./EmptyChart.tsx";
+import { useChartData } from "./use-chart-data.ts";
 import "./row-chart.css";
 
 type Series = BlockOf<"show">["series"];

@@ -1,0 +1,18 @@
+import { expect, test, vi } from "vitest";
+import type { RunController } from "../../explore/state/run-controller.ts";
+import type { RunState } from "../../explore/state/run-state.ts";
+import { chartQuery } from "./use-chart-data.ts";
+
+const query = chartQuery([{ label: "Errors", expression: "errors of visit" }]);
+
+test("a chart covers the whole run while an earlier time is displayed", () => {
+	expect(query.timeOf?.({ cursorUs: 5, run: { virtualUs: 8_000_000 } } as RunState)).toBe(8_000_000);
+});
+
+test("a chart reads the log only after the run has started", async () => {
+	const queryLog = vi.fn(async () => ({ series: [], stepUs: 1 }));
+	const read = (atUs: number) => query.read({ queryLog } as unknown as RunController, atUs, AbortSignal.any([]));
+	expect(await read(0)).toBeUndefined();
+	expect(await read(8_000_000)).toMatchObject({ span: { toUs: 8_000_000 } });
+	expect(queryLog).toHaveBeenCalledOnce();
+});
