@@ -7,6 +7,7 @@ import { parseNodes } from "../../shared/check/check-nodes.ts";
 import { parseValueExpression } from "../../shared/check/value-expression.ts";
 import { parseRule } from "../../shared/command/command-rule.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { OverrideError } from "../../shared/lab/override-error.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { GrammarError } from "../../shared/text/scanner.ts";
 import { formatDurationUs } from "../../shared/units.ts";
@@ -29,6 +30,12 @@ export type PlanCompiler = (setup: RunSetup) => Plan;
 export type LabFiles = { readonly [fileName: string]: string };
 
 type ErrorReporter = (position: number, message: string) => void;
+
+function invalidFieldOf(error: QuorateError): "lab" | "variant" | "parameters" | "commands" {
+	if (error.code === "lab-not-found" || error.code === "lab-invalid") return "lab";
+	if (error instanceof GrammarError) return "commands";
+	return error instanceof OverrideError ? error.field : "parameters";
+}
 
 export class LabValidator {
 	readonly #compilePlan: PlanCompiler | undefined;
@@ -128,15 +135,7 @@ export class LabValidator {
 			return this.#compilePlan({ ...setup, labText: this.#loadLabText(setup.lab) });
 		} catch (error) {
 			if (!(error instanceof QuorateError) || error.code === "internal") throw error;
-			const field =
-				error.code === "lab-not-found" || error.code === "lab-invalid"
-					? "lab"
-					: error instanceof GrammarError
-						? "commands"
-						: /variant/.test(error.message)
-							? "variant"
-							: "parameters";
-			report(field, error.message);
+			report(invalidFieldOf(error), error.message);
 			return undefined;
 		}
 	}

@@ -370,6 +370,13 @@ describe("errors are reported with line and column", () => {
 		expect(parseErrors(lessonText.replace("summary: Two", "summary: 2 #"))).toHaveLength(1);
 	});
 
+	test("an unknown variant or parameter is reported at its attribute, whatever its name", () => {
+		const errorsOf = (attribute: string) =>
+			parseErrors(`${frontMatter}\n## A\n\n::run[Start]{until=5s ${attribute}}\n`);
+		expect(errorsOf("variant=none")).toEqual([expect.stringMatching(/^12:31: unknown variant/)]);
+		expect(errorsOf('parameters="variant=1"')).toEqual([expect.stringMatching(/^12:35: unknown parameter/)]);
+	});
+
 	test("an invalid run causes no follow-up errors", () => {
 		expect(parseErrors(`${frontMatter}\n## A\n\n::run[Start]{until=5}\n\n## B\n\nSome {errors}.\n`)).toHaveLength(1);
 	});

@@ -77,6 +77,8 @@ export const simulationResult = z.strictObject({
 	atUs: timeUs,
 	/** The selection that was found, or why validation failed. */
 	text: text(4_096),
+	/** The values that a parameter allows, if validation failed for its value. */
+	range: text(4_096).optional(),
 	/** Null for an expression that is not valid in this lab. */
 	values: list(runValue.nullable(), 2_000),
 });

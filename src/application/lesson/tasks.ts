@@ -110,15 +110,6 @@ export function* replayTask(
 }
 
 /**
- * Turns the lab's message for an invalid parameter, which is written for the command line, into a request to the
- * student.
- */
-function toStudentMessage(message: string): NumberProblem {
-	const [, range] = /^expected (.+ from \S+ to \S+) for /.exec(message) ?? [];
-	return { problem: range === undefined ? message : `Type ${range}.` };
-}
-
-/**
  * Runs the lab with the parameter set to `value`, and checks the goal at the end. Returns a problem if the lab rejects
  * the value.
  */
@@ -128,8 +119,9 @@ function* runWithValue(
 	value: number,
 ): Simulated<Pick<TaskAttempt, "point" | "isReached"> | NumberProblem> {
 	const start = initialRunPoint(lessonCase, { ...block, parameters: parametersWithValue(block, value) });
-	const { ok, text } = yield { kind: "validate", setup: start.setup, line: null };
-	if (!ok) return toStudentMessage(text);
+	const { ok, text, range } = yield { kind: "validate", setup: start.setup, line: null };
+	// The lab's own message is written for the command line.
+	if (!ok) return { problem: range === undefined ? text : `Type ${range}.` };
 	const point = yield* runUntil(start, block);
 	return { point, isReached: (yield { kind: "goal", point, condition: block.condition, untilUs: point.atUs }).ok };
 }

@@ -25,6 +25,7 @@ import {
 import { parseRule } from "../../shared/command/command-rule.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { decodeRecord, kindId } from "../../shared/events/event-record.ts";
+import { OverrideError } from "../../shared/lab/override-error.ts";
 import { LessonRun } from "./lesson-run.ts";
 
 type QueryOf<Kind extends SimulationQuery["kind"]> = Extract<SimulationQuery, { readonly kind: Kind }>;
@@ -148,7 +149,8 @@ export class LessonSimulator {
 			return { atUs: plan.untilUs };
 		} catch (error) {
 			if (!(error instanceof QuorateError) || error.code === "internal") throw error;
-			return { ok: false, text: error.message.slice(0, textCharsMax) };
+			const range = error instanceof OverrideError ? error.range : undefined;
+			return { ok: false, text: error.message.slice(0, textCharsMax), ...(range !== undefined && { range }) };
 		}
 	}
 

@@ -10,7 +10,6 @@ import type { PlainValue } from "../codec.ts";
 import { parseScheduled } from "../command/command-grammar.ts";
 import { describeLateness } from "../command/command-rule.ts";
 import { formatHiddenFault, isHiddenFault, parseHiddenFault } from "../command/hidden-fault.ts";
-import { QuorateError } from "../errors.ts";
 import type { CheckPlan, HiddenFault, NodePlan, Plan, ScheduledCommand } from "../plan/plan.ts";
 import type { Program } from "../program/program.ts";
 import { suggestionHint } from "../text/nearest.ts";
@@ -20,6 +19,7 @@ import { formatDurationUs } from "../units.ts";
 import { describeSections, type LabDescription } from "./describe.ts";
 import { findInvariantProblem, invariantCheck } from "./invariant-names.ts";
 import { readLabSource } from "./lab-source.ts";
+import { OverrideError } from "./override-error.ts";
 import {
 	overrideValues,
 	type ParameterValue,
@@ -250,10 +250,10 @@ function resolveParameters(
 	return values;
 }
 
-function unknownVariant(requested: string, known: readonly string[]): QuorateError {
-	return new QuorateError(
-		"usage",
+function unknownVariant(requested: string, known: readonly string[]): OverrideError {
+	return new OverrideError(
 		`unknown variant: ${requested}${known.length === 0 ? "; this lab has no variants" : suggestionHint(requested, known)}`,
+		{ field: "variant" },
 	);
 }
 

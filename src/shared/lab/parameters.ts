@@ -3,11 +3,11 @@
  * typed value; inside a string it is interpolated. There is no expression language. Pure.
  */
 import type { PlainValue } from "../codec.ts";
-import { QuorateError } from "../errors.ts";
 import { findIgnoringCase, suggestionHint } from "../text/nearest.ts";
 import { tryParseRatio } from "../text/quantities.ts";
 import { isAmbiguousNumber, normaliseDashes, normaliseLine, tryParseNumber, typoHint } from "../text/typed-text.ts";
 import { formatDurationUs, tryParseDurationUs } from "../units.ts";
+import { OverrideError } from "./override-error.ts";
 import type { Path } from "./problems.ts";
 import type { ParameterFile } from "./schema.ts";
 import { describeValue, type Entry } from "./shape.ts";
@@ -16,6 +16,12 @@ import { findChoice, tryParseBoolean } from "./value-repair.ts";
 
 export type ParameterValue = number | string | boolean;
 export type ParameterValues = { readonly [name: string]: ParameterValue };
+
+const rangeNames = { integer: "a whole number", number: "a number", duration: "a duration" } as const;
+
+function describeRange(parameter: ParameterFile): string | undefined {
+	return "min" in parameter ? `${rangeNames[parameter.type]} from ${parameter.min} to ${parameter.max}` : undefined;
+}
 
 /**
  * Validates a value against its parameter.
@@ -29,18 +35,16 @@ function validateValue(
 	switch (parameter.type) {
 		case "integer":
 		case "number": {
-			const kind = parameter.type === "integer" ? "a whole number" : "a number";
 			const hasRightType = typeof value === "number" && (parameter.type === "number" || Number.isSafeInteger(value));
 			if (!hasRightType || value < parameter.min || value > parameter.max)
-				return `expected ${kind} from ${parameter.min} to ${parameter.max}`;
+				return `expected ${describeRange(parameter)}`;
 			return { value };
 		}
 		case "duration": {
 			const us = typeof value === "string" ? tryParseDurationUs(value) : undefined;
 			const min = tryParseDurationUs(parameter.min) ?? 0;
 			const max = tryParseDurationUs(parameter.max) ?? 0;
-			if (us === undefined || us < min || us > max)
-				return `expected a duration from ${parameter.min} to ${parameter.max}`;
+			if (us === undefined || us < min || us > max) return `expected ${describeRange(parameter)}`;
 			return { value: formatDurationUs(us) };
 		}
 		case "choice": {
@@ -109,7 +113,7 @@ export function resolveVariantValues(
 
 /**
  * Applies the user's values to `values` in place.
- * @throws QuorateError `usage` for an unknown name or an invalid value
+ * @throws OverrideError for an unknown name or an invalid value
  */
 export function overrideValues(
 	parameters: readonly Entry<ParameterFile>[],
@@ -123,16 +127,18 @@ export function overrideValues(
 			.replace(/^[“”„‘’](.*)[“”‘’]$/, "$1");
 		const parameter = findParameter(parameters, name);
 		if (parameter === undefined)
-			throw new QuorateError("usage", `unknown parameter: ${name}${suggestionHint(name, [...values.keys()])}`);
+			throw new OverrideError(`unknown parameter: ${name}${suggestionHint(name, [...values.keys()])}`, {
+				field: "parameters",
+			});
 		const validated = validateValue(parameter, text);
 		if (typeof validated === "string") {
 			const advice = isAmbiguousNumber(text)
 				? `; type ${text.replaceAll(".", "")} or ${Number.parseInt(text, 10)}`
 				: typoHint(text);
-			throw new QuorateError(
-				"usage",
-				`${validated} for ${name} (${parameter.title}); found ${describeValue(text)}${advice}`,
-			);
+			throw new OverrideError(`${validated} for ${name} (${parameter.title}); found ${describeValue(text)}${advice}`, {
+				field: "parameters",
+				range: describeRange(parameter),
+			});
 		}
 		values.set(parameter.name, validated.value);
 	}

@@ -13,6 +13,11 @@ test("every task of every built-in lesson has test cases", () => {
 	expect(covered.toSorted()).toEqual(tasks.toSorted());
 });
 
+test("a value outside the parameter's range asks the student for one inside it", () => {
+	const { progress } = attemptTask({ lesson: "which-event-came-first", task: "error", inputs: ["99999999999"] });
+	expect(progress.verdict).toEqual({ problem: expect.stringMatching(/^Type a duration from \S+ to \S+\.$/) });
+});
+
 describe("regressions", () => {
 	test.each([
 		{
