@@ -14,7 +14,7 @@ import {
 	StepForward,
 } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
-import { clockText, shortDuration } from "../../../application/drawing/time-scale.ts";
+import { clockEndText, clockText, shortDuration } from "../../../application/drawing/time-scale.ts";
 import { roleResolver } from "../../../os/role-facts.ts";
 import { positionMax, positionToSpeed, speedText, speedToPosition } from "../../maths/speed-scale.ts";
 import { useApp, useRun, useRunState } from "../../parts/context.ts";
@@ -110,7 +110,7 @@ function Clock(): ReactElement {
 				{main}
 				<small>{fine}</small>
 			</span>
-			<span className="clock-end">/ {clockText(untilUs).main.replace(/ d 00:00:00\.000$/, " d")}</span>
+			<span className="clock-end">/ {clockEndText(untilUs)}</span>
 		</>
 	);
 }

@@ -24,6 +24,12 @@ test("a link shows the current values of each direction", () => {
 	expect(listLinkItems(link, view, "forward")).toContainEqual({ key: "Loss", value: "none" });
 });
 
+test("a link lists a rare property only while it is in use", () => {
+	const view = { ...healthy, overrides: { forward: {}, backward: { duplicateRatio: 0.5 } } };
+	const count = (side: "forward" | "backward"): number => listLinkItems(link, view, side).length;
+	expect([count("forward"), count("backward")]).toEqual([5, 6]);
+});
+
 test("a link names the direction that works, and both causes of a double fault", () => {
 	expect(linkRemark(plan, link, { ...healthy, forward: "clogged" })).toBe("b → a works");
 	const underPartition = { forward: "cut", backward: "up" } as const;

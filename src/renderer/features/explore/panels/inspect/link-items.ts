@@ -37,21 +37,33 @@ const ratioText = (ratio: number): string => (ratio === 0 ? labels.nothingLost :
 interface Property {
 	readonly key: string;
 	format(model: LinkModel): string;
-	/** Not listed while it is "none". */
-	readonly isRare?: boolean;
+	/** Whether to leave out a rare property, unless it differs from the lab. */
+	isUnused?(model: LinkModel): boolean;
 }
 
 const properties: readonly Property[] = [
 	{ key: labels.facts.floor, format: ({ floorUs }) => shortDuration(floorUs) },
 	{ key: labels.facts.jitter, format: ({ jitter }) => formatJitter(jitter) },
 	{ key: labels.facts.loss, format: ({ lossRatio }) => ratioText(lossRatio) },
-	{ key: labels.facts.duplicate, format: ({ duplicateRatio }) => ratioText(duplicateRatio), isRare: true },
-	{ key: labels.facts.corrupt, format: ({ corruptRatio }) => ratioText(corruptRatio), isRare: true },
-	{ key: labels.facts.reorder, format: ({ reorderRatio }) => ratioText(reorderRatio), isRare: true },
+	{
+		key: labels.facts.duplicate,
+		format: ({ duplicateRatio }) => ratioText(duplicateRatio),
+		isUnused: ({ duplicateRatio }) => duplicateRatio === 0,
+	},
+	{
+		key: labels.facts.corrupt,
+		format: ({ corruptRatio }) => ratioText(corruptRatio),
+		isUnused: ({ corruptRatio }) => corruptRatio === 0,
+	},
+	{
+		key: labels.facts.reorder,
+		format: ({ reorderRatio }) => ratioText(reorderRatio),
+		isUnused: ({ reorderRatio }) => reorderRatio === 0,
+	},
 	{
 		key: labels.facts.filter,
 		format: ({ filter = 0 }) => (filter === 0 ? labels.nothingLost : String(filter)),
-		isRare: true,
+		isUnused: ({ filter = 0 }) => filter === 0,
 	},
 	{
 		key: labels.facts.bandwidth,
@@ -63,9 +75,9 @@ const properties: readonly Property[] = [
 export function listLinkItems(link: LinkPlan, view: LinkView, direction: LinkSide): readonly LinkItem[] {
 	const current = currentLinkModel(link, view, direction);
 	const planned = currentLinkModel(link, undefined, direction);
-	return properties.flatMap(({ key, format, isRare }) => {
+	return properties.flatMap(({ key, format, isUnused }) => {
 		const value = format(current);
 		if (value !== format(planned)) return [{ key, value: labels.changedFromLab(value, format(planned)) }];
-		return isRare === true && value === labels.nothingLost ? [] : [{ key, value }];
+		return isUnused?.(current) === true ? [] : [{ key, value }];
 	});
 }
