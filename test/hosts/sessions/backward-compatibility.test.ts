@@ -1,7 +1,6 @@
 /**
  * Backward compatibility: sessions saved by earlier releases open with all their events, checks, commands and notes.
- * They can be replayed and exported, and verified as far as the code that they depend on is unchanged. Format 1 was
- * saved by commit 0b31c89, format 2 by commit 9a7e050, format 3 by commit d9715dd9.
+ * They can be replayed and exported, and verified as far as the code that they depend on is unchanged.
  */
 import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -15,16 +14,21 @@ import { registry } from "../../../src/os/registry.ts";
 import { runCli } from "../../support/command-line.ts";
 import { summarizeSessionFile } from "../../support/session-summary.ts";
 
-const formats = [
+const sampleSets = [
 	// The sample `killed` has its last events in a WAL.
-	{ format: 1, journalSuffix: "-wal" },
+	{ savedBy: "release 0b31c89", folderName: "format-1", journalSuffix: "-wal" },
 	// The sample `interrupted` was killed during a commit, which its journal rolls back.
-	{ format: 2, journalSuffix: "-journal" },
-	{ format: 3, journalSuffix: "-journal" },
+	{ savedBy: "commit 9a7e050", folderName: "format-2" },
+	{ savedBy: "release 892db54", folderName: "892db54" },
+	// Recorded with that release's `recordPing`.
+	{ savedBy: "release 78f5550", folderName: "78f5550" },
+	{ savedBy: "commit d9715dd9", folderName: "format-3" },
+	// The sample `program` has format 2, sandbox 2 and a branch with typed commands. `module` has format 3.
+	{ savedBy: "release 005b8fab", folderName: "005b8fab" },
 ];
 
-describe.each(formats)("a session of format $format", ({ format, journalSuffix }) => {
-	const samplesFolder = join(import.meta.dirname, `../../fixtures/sessions/format-${format}`);
+describe.each(sampleSets)("a session of $savedBy", ({ folderName, journalSuffix = "-journal" }) => {
+	const samplesFolder = join(import.meta.dirname, "../../fixtures/sessions", folderName);
 	/** The content of each sample, as read by the release that saved it. */
 	const expectedSummaries = JSON.parse(readFileSync(join(samplesFolder, "facts.json"), "utf8")) as {
 		readonly [sample: string]: readonly object[];
