@@ -36,7 +36,7 @@ export function currentCode(lesson: Pick<Lesson, "labs">, block: ProgramBlock, w
 }
 
 /**
- * Identifies a test by its code and its lab: `codeDigest` of each, joined. Release 0.3.0 stored only the first half,
+ * Identifies a test by its code and its lab: `codeDigest` of each, joined. Release 78f5550 stored only the first half,
  * and results with either form count for the code.
  */
 export function testDigest(lesson: Pick<Lesson, "labs">, block: ProgramBlock, code: string): string {

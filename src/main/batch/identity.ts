@@ -26,6 +26,12 @@ export function simulatorVersions(): { readonly engineVersion: number; readonly 
 }
 
 /**
+ * Versions whose checks, measures and searches give the same results as an earlier version. They keep its identity, and
+ * so continue its batches.
+ */
+const equivalentVersions: { readonly [version: string]: string } = { "0.4.0": "0.3.0" };
+
+/**
  * @param kind the command, such as `sweep`
  * @param options everything else that a result depends on, as JSON
  */
@@ -34,11 +40,12 @@ export function identifyBatch(
 	{ labText, options }: { readonly labText: string; readonly options: unknown },
 ): BatchIdentity {
 	// Checks and measures have no version of their own, so the program's version counts too.
+	const version = programVersion();
 	return {
 		kind,
 		lab: hashJson(labText),
 		options: hashJson(options),
-		simulator: hashJson([programVersion(), simulatorVersions()]),
+		simulator: hashJson([equivalentVersions[version] ?? version, simulatorVersions()]),
 	};
 }
 
