@@ -3,7 +3,8 @@
  * on one thread. `--alternatives` runs the other correct solutions instead. `--mistakes` and `--exploits` run the wrong
  * ones, with the share of seeds that catch each. `--only TEXT` selects the programs whose title contains the text.
  * `--level ID` runs that level instead of the full test. Without a name it takes all exercises. Exits with 1 if a
- * correct program fails, or a wrong one passes the full test.
+ * correct program fails, or a wrong one passes the full test. `--record` instead stores the failure that the full test
+ * finds for each wrong program, which the tests replay.
  */
 import "./sandbox/install-from-source.ts";
 import { parseArgs } from "node:util";
@@ -25,6 +26,7 @@ import {
 	solutionOf,
 	sourceOf,
 } from "../test/programs/exercises/exercise-cases.ts";
+import { readKnownFailures, toKnownFailure, writeKnownFailures } from "../test/programs/exercises/known-failures.ts";
 
 const { values, positionals } = parseArgs({
 	allowPositionals: true,
@@ -33,6 +35,7 @@ const { values, positionals } = parseArgs({
 		alternatives: { type: "boolean" },
 		mistakes: { type: "boolean" },
 		exploits: { type: "boolean" },
+		record: { type: "boolean" },
 		level: { type: "string" },
 		only: { type: "string", default: "" },
 	},
@@ -81,7 +84,20 @@ function select<Program>(
 	return isWanted ? Object.entries(byTitle).filter(([title]) => title.includes(values.only)) : [];
 }
 
-for (const name of positionals.length === 0 ? exerciseNames : positionals.map(findExercise)) {
+/** Keeps the stored failures of the programs that `--only` leaves out. */
+function recordFailures(name: ExerciseName): void {
+	const stored = readKnownFailures(name);
+	const { mistakes, exploits } = programs[name];
+	const failures = Object.entries({ ...mistakes, ...exploits }).flatMap(([title, { program }]) => {
+		if (!title.includes(values.only)) return stored[title] === undefined ? [] : [[title, stored[title]] as const];
+		const verdict = testInline(exerciseLab(name, sourceOf(name, program)));
+		print([`${name}, ${title}: ${verdict.summary}`, verdict.explanation]);
+		return [[title, toKnownFailure(verdict)] as const];
+	});
+	writeKnownFailures(name, Object.fromEntries(failures));
+}
+
+function runPrograms(name: ExerciseName): void {
 	const { alternatives, mistakes, exploits } = programs[name];
 	const level = findLevel(name);
 	for (const [title, { program }] of [...select(values.mistakes, mistakes), ...select(values.exploits, exploits)])
@@ -90,4 +106,9 @@ for (const name of positionals.length === 0 ? exerciseNames : positionals.map(fi
 		expectPass(`${name}, ${title}`, exerciseLab(name, sourceOf(name, program)), level);
 	if (!values.mistakes && !values.exploits && !values.alternatives)
 		expectPass(name, exerciseLab(name, solutionOf(name)), level);
+}
+
+for (const name of positionals.length === 0 ? exerciseNames : positionals.map(findExercise)) {
+	if (values.record) recordFailures(name);
+	else runPrograms(name);
 }

@@ -1,14 +1,15 @@
 /**
- * Which levels of the built-in exercises a program earns. exercises.slow.test.ts shows that every wrong program here
- * fails the full test, which is the last level.
+ * Which levels of the built-in exercises a program earns. wrong-programs.slow.test.ts shows that every wrong program
+ * here fails the full test, which is the last level.
  */
 import { describe, expect, test } from "vitest";
 import { testSpec } from "../../../src/application/batch/test-spec.ts";
-import { type Level, levelSpec } from "../../../src/application/lesson/level.ts";
+import { levelSpec } from "../../../src/application/lesson/level.ts";
 import { executeInline } from "../../../src/main/batch/headless-run.ts";
 import { runSeed } from "../../../src/main/batch/search-job.ts";
 import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
+import { sample } from "../../support/depth.ts";
 import {
 	type ExerciseName,
 	exerciseLab,
@@ -20,86 +21,92 @@ import {
 	starterOf,
 } from "./exercise-cases.ts";
 
-/** Every expected failure occurs with one of these. */
-const seeds = [1, 2, 3, 4, 6, 8, 24, 28];
-
-/** Runs only the seeds, because shrinking the failures would take most of the time. */
-function earnedLevels(name: ExerciseName, source: string): readonly string[] {
-	const lab = exerciseLab(name, source);
-	const isPassed = (level: Level): boolean => {
-		const setup = prepareSearch(lab, levelSpec(testSpec(describeLab(lab.text).search), level));
-		return seeds.every((seed) => {
-			const result = executeInline(runSeed(setup, seed));
-			return result.status === "finished" && result.failure === null && result.undecidedRuns === 0;
-		});
-	};
-	return levelsOf(name)
-		.slice(0, -1)
-		.filter(isPassed)
-		.map(({ id }) => id);
+/** A pass needs all of these seeds, and a failure only its own. */
+interface Outcome {
+	readonly isPassed: boolean;
+	readonly seeds: readonly number[];
 }
 
-/** By the title of a mistake or an exploit. The comments give the reasons. */
-const expectedLevels: { readonly [name in ExerciseName]: { readonly [title: string]: readonly string[] } } = {
+const passes: Outcome = { isPassed: true, seeds: sample([1, 2, 3, 4, 6, 8, 24, 28], [1, 4]) };
+const failsWith = (seed: number): Outcome => ({ isPassed: false, seeds: [seed] });
+
+/** Runs only the seeds, because shrinking the failures would take most of the time. */
+function expectOutcomes(name: ExerciseName, source: string, outcomes: readonly Outcome[]): void {
+	const lab = exerciseLab(name, source);
+	const lowerLevels = levelsOf(name).slice(0, -1);
+	expect(lowerLevels).toHaveLength(outcomes.length);
+	for (const [index, level] of lowerLevels.entries()) {
+		const setup = prepareSearch(lab, levelSpec(testSpec(describeLab(lab.text).search), level));
+		const { isPassed, seeds } = outcomes[index]!;
+		for (const seed of seeds) {
+			const result = executeInline(runSeed(setup, seed));
+			const hasPassed = result.status === "finished" && result.failure === null && result.undecidedRuns === 0;
+			expect(hasPassed, `level ${level.id}, seed ${seed}`).toBe(isPassed);
+		}
+	}
+}
+
+/** The outcome of each lower level, by the title of a mistake or an exploit. The comments give the reasons. */
+const expectedLevels: { readonly [name in ExerciseName]: { readonly [title: string]: readonly Outcome[] } } = {
 	"at-most-once": {
 		// Only a crash loses a write.
-		"does not sync": ["no-faults", "lost-messages"],
+		"does not sync": [passes, passes],
 		// The bank answers in time unless a message is lost or late.
-		"retries the bank": ["no-faults"],
+		"retries the bank": [passes, failsWith(1)],
 		// A customer repeats a payment before a slow bank has answered, even without a fault.
-		"remembers only finished payments": [],
+		"remembers only finished payments": [failsWith(1), failsWith(1)],
 		// Safe, but without progress.
-		"never charges": [],
-		"gives no receipts until the faults end": [],
+		"never charges": [failsWith(1), failsWith(1)],
+		"gives no receipts until the faults end": [failsWith(1), failsWith(1)],
 	},
 	"lamport-clocks": {
-		"does not sync": ["no-faults", "partitions"],
+		"does not sync": [passes, passes],
 		// A central counter is a correct clock while every node reaches it.
-		"asks one node for every timestamp": ["no-faults"],
-		"ignores the sender's time": [],
-		"sends no messages": [],
-		"subtracts the lab's offsets from its wall clock": [],
+		"asks one node for every timestamp": [passes, failsWith(1)],
+		"ignores the sender's time": [failsWith(1), failsWith(1)],
+		"sends no messages": [failsWith(1), failsWith(1)],
+		"subtracts the lab's offsets from its wall clock": [failsWith(1), failsWith(1)],
 	},
 	"load-balancer": {
 		// Its retries still answer every request.
-		"has no health checks": ["no-faults", "retries"],
-		"never retries": ["no-faults"],
+		"has no health checks": [passes, passes],
+		"never retries": [passes, failsWith(1)],
 		// It hides crashes, but does not share the requests.
-		"prefers the first backend": ["retries"],
-		"always refuses": [],
-		"makes up results": [],
+		"prefers the first backend": [failsWith(1), passes],
+		"always refuses": [failsWith(1), failsWith(1)],
+		"makes up results": [failsWith(1), failsWith(1)],
 	},
 	broadcast: {
 		// Its tries span 1 s, and the partition at most 500 ms.
-		"tries three times": ["no-faults", "short-partition"],
-		"never retries": ["no-faults"],
+		"tries three times": [passes, passes],
+		"never retries": [passes, failsWith(4)],
 		// It cannot answer during a partition.
-		"waits for its peers before it answers": ["no-faults"],
-		"always refuses": [],
-		"sends nothing until the added faults have ended": [],
+		"waits for its peers before it answers": [passes, failsWith(4)],
+		"always refuses": [failsWith(1), failsWith(1)],
+		"sends nothing until the added faults have ended": [failsWith(1), failsWith(1)],
 	},
 	"leader-election": {
-		"does not sync": ["crashed-leader", "partitions"],
+		"does not sync": [passes, passes],
 		// A crashed leader does not answer, but one that is cut off does.
-		"trusts that it still leads": ["crashed-leader"],
+		"trusts that it still leads": [passes, failsWith(1)],
 		// Neither replaces a leader.
-		"has a fixed leader": [],
-		"needs every vote": [],
-		"never leads": [],
-		"picks the leader by a timetable": [],
+		"has a fixed leader": [failsWith(1), failsWith(1)],
+		"needs every vote": [failsWith(1), failsWith(2)],
+		"never leads": [failsWith(1), failsWith(1)],
+		"picks the leader by a timetable": [failsWith(1), failsWith(28)],
 	},
 	register: {
-		"does not sync": ["no-faults", "partitions"],
+		"does not sync": [passes, passes],
 		// Both are linearizable, but need a certain node.
-		"keeps everything on one node": ["no-faults"],
-		"waits for all replicas": ["no-faults"],
+		"keeps everything on one node": [passes, failsWith(1)],
+		"waits for all replicas": [passes, failsWith(2)],
 		// Waiting is enough while no message is lost.
-		"gossips and waits instead of asking a majority": ["no-faults"],
-		"stalls each request, and waits instead of writing back": ["no-faults"],
+		"gossips and waits instead of asking a majority": [passes, failsWith(1)],
+		"stalls each request, and waits instead of writing back": [passes, failsWith(6)],
 		// Messages overtake each other even without a fault.
-		"reads only its own copy": [],
-		"always refuses": [],
-		"refuses until the added faults have ended": [],
+		"reads only its own copy": [failsWith(1), failsWith(1)],
+		"always refuses": [failsWith(1), failsWith(1)],
+		"refuses until the added faults have ended": [failsWith(1), failsWith(2)],
 	},
 };
 
@@ -110,7 +117,7 @@ describe.each(exerciseNames)("%s", (name) => {
 	});
 
 	test("the reference solution passes the lower levels", () => {
-		expect(earnedLevels(name, solutionOf(name))).toHaveLength(2);
+		expectOutcomes(name, solutionOf(name), [passes, passes]);
 	});
 
 	test.each([
@@ -118,11 +125,11 @@ describe.each(exerciseNames)("%s", (name) => {
 		["a program that does nothing", sourceOf(name, "")],
 		["an endless loop", sourceOf(name, "while (true);")],
 	])("%s earns no level", (_title, source) => {
-		expect(earnedLevels(name, source)).toEqual([]);
+		expectOutcomes(name, source, [failsWith(1), failsWith(1)]);
 	});
 
-	test.each(Object.entries(expectedLevels[name]))("a solution that %s earns the levels %j", (title, expected) => {
+	test.each(Object.entries(expectedLevels[name]))("a solution that %s earns the expected levels", (title, expected) => {
 		const { mistakes, exploits } = programs[name];
-		expect(earnedLevels(name, sourceOf(name, { ...mistakes, ...exploits }[title]?.program))).toEqual(expected);
+		expectOutcomes(name, sourceOf(name, { ...mistakes, ...exploits }[title]?.program), expected);
 	});
 });

@@ -1,0 +1,60 @@
+/**
+ * The seed and the shrunk faults with which each wrong program fails the default test. A replay takes one run, whereas
+ * the search takes up to several hundred. `node scripts/test-exercises.ts --record` writes the files.
+ */
+import { readFileSync, writeFileSync } from "node:fs";
+import { nothingTried } from "../../../src/application/batch/search-tally.ts";
+import { testSpec } from "../../../src/application/batch/test-spec.ts";
+import { type TestVerdict, testVerdict } from "../../../src/application/batch/test-verdict.ts";
+import { executeInline } from "../../../src/main/batch/headless-run.ts";
+import { testInline } from "../../../src/main/batch/inline-test.ts";
+import { describeFailure } from "../../../src/main/batch/search-failure.ts";
+import { failedVerdicts, trialRun } from "../../../src/main/batch/search-job.ts";
+import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
+import type { LabText } from "../../../src/main/run/lab-catalog.ts";
+import { required } from "../../../src/shared/errors.ts";
+import { describeLab } from "../../../src/shared/lab/compile.ts";
+import type { ExerciseName } from "./exercise-cases.ts";
+
+export interface KnownFailure {
+	readonly status: TestVerdict["status"];
+	readonly seed: number;
+	/** The added faults, as scenario lines. */
+	readonly commands: readonly string[];
+}
+
+/** By the title of a mistake or an exploit. */
+export type KnownFailures = { readonly [title: string]: KnownFailure };
+
+const fileOf = (name: ExerciseName): URL => new URL(`../../fixtures/known-failures/${name}.json`, import.meta.url);
+
+export function readKnownFailures(name: ExerciseName): KnownFailures {
+	return JSON.parse(readFileSync(fileOf(name), "utf8"));
+}
+
+/** Writes a line for each program, so that a diff names the programs whose failure has changed. */
+export function writeKnownFailures(name: ExerciseName, failures: KnownFailures): void {
+	const lines = Object.entries(failures).map(
+		([title, failure]) => `\t${JSON.stringify(title)}: ${JSON.stringify(failure)}`,
+	);
+	writeFileSync(fileOf(name), `{\n${lines.join(",\n")}\n}\n`);
+}
+
+export function toKnownFailure({ status, seed, commands, summary }: TestVerdict): KnownFailure {
+	return { status, seed: required(seed, `a failing seed (${summary})`), commands };
+}
+
+/** @returns a verdict for each check that the run fails */
+export function replayFailure(lab: LabText, { status, seed, commands }: KnownFailure): readonly TestVerdict[] {
+	// A run over the event limit is not shrunk, so its seed is all there is to replay.
+	if (status === "overLimit") return [testInline(lab, { firstSeed: seed, seeds: 1 })];
+	const spec = testSpec(describeLab(lab.text).search, { story: [...commands] });
+	const setup = prepareSearch(lab, spec);
+	const run = executeInline(trialRun(setup, { seed, faults: [] }));
+	const failedChecks = setup.checks.filter((check) => failedVerdicts(run).some(({ id }) => id === check.id));
+	const search = { checks: [], alreadyViolated: [], kinds: [], nodes: [], tried: nothingTried };
+	return failedChecks.map((check) => {
+		const failure = describeFailure(setup, { seed, check, faults: [] }, { run, drawnFaults: 0 });
+		return testVerdict({ ...search, status: "found", failure }, spec);
+	});
+}
