@@ -1,7 +1,8 @@
 /**
- * `node scripts/keep-fixed-runs.ts` updates the fixed runs, whose expected events are stored in test/fixtures/fixed-runs. A
- * changed run is accepted only if the responsible part (the kernel or a service) has a new version. `--part NAME`
- * overrides the part inferred from the first differing event. `--release` records the current versions as released.
+ * `node scripts/keep-fixed-runs.ts` updates the fixed runs, whose expected events are stored in
+ * test/fixtures/fixed-runs. A changed run is accepted only if the responsible part (the kernel or a service) has a new
+ * version. `--part NAME` overrides the part inferred from the first differing event. `--release` records the current
+ * versions as released.
  */
 import "./sandbox/install-from-source.ts";
 import { parseArgs } from "node:util";

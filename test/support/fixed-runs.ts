@@ -1,7 +1,7 @@
 /**
- * Fixed runs are golden-file tests: short runs whose expected events are stored in test/fixtures/fixed-runs, one file each.
- * Rerunning them detects a behaviour change and attributes it to the part (the kernel or a service) that caused the
- * first differing event. The plan is stored too, because a saved session is verified against its own plan.
+ * Fixed runs are golden-file tests: short runs whose expected events are stored in test/fixtures/fixed-runs, one file
+ * each. Rerunning them detects a behaviour change and attributes it to the part (the kernel or a service) that caused
+ * the first differing event. The plan is stored too, because a saved session is verified against its own plan.
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { engineVersion } from "../../src/core/event-log.ts";

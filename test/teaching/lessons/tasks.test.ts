@@ -1,4 +1,6 @@
-/** Every task has test cases, which tasks.slow.test.ts runs. test/simulator/labs/lessons.test.ts tries its own solution. */
+/**
+ * Every task has test cases, which tasks.slow.test.ts runs. test/simulator/labs/lessons.test.ts tries its own solution.
+ */
 import { describe, expect, test } from "vitest";
 import { lessonIds } from "../../../src/main/run/lesson-catalog.ts";
 import { laptopCommand, waits } from "./task-cases/task-case.ts";

@@ -1,4 +1,6 @@
-/** Handlers of the window actions. Their labels, shortcuts and menus are in src/application/contract/window-actions.ts. */
+/**
+ * Handlers of the window actions. Their labels, shortcuts and menus are in src/application/contract/window-actions.ts.
+ */
 
 import {
 	type WindowActionEntry,
