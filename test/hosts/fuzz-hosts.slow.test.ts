@@ -16,6 +16,7 @@ import type { LabService } from "../../src/main/lab-service/lab-service.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { openWebLab } from "../../src/main/web/web-lab.ts";
 import { errorCodes } from "../../src/shared/errors.ts";
+import { isDeep } from "../support/depth.ts";
 import { type HostileFrame, hostileFrames } from "../support/hostile-frames.ts";
 import { startRequest, testLab } from "../support/lab-window.ts";
 import { connectClient } from "../support/web-host-process.ts";
@@ -27,7 +28,7 @@ vi.mock("electron", async () => {
 	return { ipcMain: electron.ipcMain };
 });
 
-const frameCount = 4_000;
+const frameCount = isDeep ? 4_000 : 1_000;
 const framesPerWindow = 500;
 const framesInFlight = 25;
 const seed = 20_26;

@@ -10,6 +10,7 @@ import { runsMax } from "../../src/main/lab-service/runs/run-limit.ts";
 import { downloadsMax } from "../../src/main/lab-service/transfers/file-transfers.ts";
 import { decode, encode, type PlainValue } from "../../src/shared/codec.ts";
 import { errorCodes } from "../../src/shared/errors.ts";
+import { isDeep } from "../support/depth.ts";
 import { countRetained, openFilesUnder } from "../support/garbage-collection.ts";
 import { startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
@@ -155,7 +156,7 @@ function readCallId(bytes: Uint8Array): number {
 	}
 }
 
-const frameCount = 10_000;
+const frameCount = isDeep ? 10_000 : 2_000;
 const framesPerWindow = 500;
 const framesInFlight = 50;
 

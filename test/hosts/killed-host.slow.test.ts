@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { CallReply } from "../../src/application/contract/calls.ts";
+import { firstSeeds } from "../support/depth.ts";
 import { nextPush, startRequest } from "../support/lab-window.ts";
 import { killHosts, startHost } from "../support/web-host-process.ts";
 
@@ -23,7 +24,7 @@ function randomBelow(seed: number, bound: number): number {
 	return createHash("sha256").update(`killed ${seed} ${bound}`).digest().readUInt32BE(0) % bound;
 }
 
-const seeds = Array.from({ length: Math.min(Number(process.env.QUORATE_SEEDS ?? 3), 200) }, (_, i) => i + 1);
+const seeds = firstSeeds(1, 3).slice(0, 200);
 
 test.each(seeds)(
 	"a host killed at a random time (seed %i) loses no committed event, and the session verifies",

@@ -7,15 +7,12 @@ export const pathLessonIds = (): readonly string[] => lessonIds().filter((id) =>
 export const exerciseIds = (): readonly string[] => lessonIds().filter(isExerciseId);
 
 /** Together they have every kind of block in the path's lessons, which lessons.test.ts checks. */
-export const lessonsWithEveryBlock: readonly string[] = [
-	"clock-sync",
-	"deadlock",
-	"quorum",
-	"split-brain",
-	"tickets",
-];
+export const lessonsWithEveryBlock: readonly string[] = ["clock-sync", "deadlock", "quorum", "split-brain", "tickets"];
 
-/** Together they have every kind of block and every drawing in the path's lessons, which lessons.test.ts checks. */
+/**
+ * Their required parts and the extra parts of `lessonsWithNewExtras` have every kind of block and every drawing in the
+ * path's lessons, which lessons.test.ts checks.
+ */
 export const lessonsWithEveryDrawing: readonly string[] = [
 	"causal-order",
 	"clock-sync",
@@ -35,6 +32,7 @@ export const lessonsWithEveryDrawing: readonly string[] = [
 	"snapshot",
 	"tickets",
 ];
+export const lessonsWithNewExtras: readonly string[] = ["review", "tickets"];
 
 /** One run of these has up to a million events. */
 export const longLessons: readonly string[] = ["files-on-cheap-drives", "fifty-servers"];

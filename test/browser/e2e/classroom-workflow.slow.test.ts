@@ -9,6 +9,7 @@ import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { ExportFormat } from "../../../src/application/session/export-formats.ts";
 import { openBrowser } from "../../support/browser.ts";
+import { isDeep } from "../../support/depth.ts";
 import { type LabWindow, targets, webHost } from "./targets.ts";
 import { WindowDriver } from "./window-driver.ts";
 
@@ -184,11 +185,11 @@ describe.each(desktopTargets)("a classroom workflow on %s", (_title, { skipReaso
 	}
 
 	/**
-	 * The first target exports every format. The others export one that is built from the event log and one that the page
-	 * renders.
+	 * One format is built from the event log, and the page renders the other. In the deep tier, the first target exports
+	 * every format.
 	 */
 	const testedFormats =
-		open === desktopTargets[0]?.[1].open
+		isDeep && open === desktopTargets[0]?.[1].open
 			? (Object.keys(formatChecks) as (keyof typeof formatChecks)[])
 			: (["jsonl", "png-topology"] as const);
 

@@ -1,10 +1,11 @@
-/** Runs the first lesson and the full run screen in Firefox and WebKit. */
+/** Runs the first lesson in Firefox, and the full run screen in WebKit. The deep tier runs both in both. */
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { LessonBlock, LessonStep } from "../../../src/application/lesson/lesson.ts";
 import { readLesson } from "../../../src/main/run/lesson-catalog.ts";
 import { openWebLab, type WebLab } from "../../../src/main/web/web-lab.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
 import { browserEngines } from "../../support/browser-engines.ts";
+import { isDeep } from "../../support/depth.ts";
 import { labText } from "../../support/lab-run.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { EngineDriver } from "./engine-driver.ts";
@@ -87,37 +88,43 @@ for (const { name, skipReason, open } of browserEngines) {
 			expect(await driver.errors()).toEqual([]);
 		});
 
-		test("a student completes the first lesson, and each shell command needs only one Enter press", async () => {
-			await driver.click(".stop", lesson.title);
-			await driver.click("[role=dialog] input");
-			await driver.session.type("student\n");
-			for (const step of lesson.steps) if (!step.isOptional) await completeStep(driver, step);
-			await driver.waitFor(".lesson-summary");
-		});
+		test.runIf(isDeep || name === "Firefox")(
+			"a student completes the first lesson, and each shell command needs only one Enter press",
+			async () => {
+				await driver.click(".stop", lesson.title);
+				await driver.click("[role=dialog] input");
+				await driver.session.type("student\n");
+				for (const step of lesson.steps) if (!step.isOptional) await completeStep(driver, step);
+				await driver.waitFor(".lesson-summary");
+			},
+		);
 
-		test("a user starts a lab, crashes a node, steps back, creates a branch and verifies the session", async () => {
-			await driver.click(".to-labs");
-			await driver.click(`[aria-label="Options of ${describeLab(labText("ping")).title}"]`);
-			await driver.click("button", /^Start paused$/);
-			await driver.waitFor(".topology-graph canvas");
-			await driver.session.type("/");
-			await driver.waitFor("[role=combobox]:focus");
-			await driver.session.type("crash server-1\n");
-			await driver.waitFor(".fault-row", /^server-1 is down/);
-			await driver.session.type("n");
-			await driver.waitFor("tr", /server-1.*down/);
-			// WebKit draws its scrollbar over the content.
-			const gutterPx = `innerWidth - Math.max(...[...document.querySelectorAll(".workspace .row-more")].map((button) => button.getBoundingClientRect().right))`;
-			expect(await driver.session.evaluate(gutterPx)).toBeGreaterThanOrEqual(14);
-			await driver.click("button", /^Go to end$/);
-			await driver.waitFor(".lab *", /^Ended$/);
-			await driver.session.type(",");
-			await driver.waitFor(".clock", /^00:09/);
-			await driver.session.type("f");
-			await driver.waitFor(".chip", "branch 1");
-			await driver.click("button", /^Branches/);
-			await driver.click("button", "Verify session");
-			await driver.waitFor(".notice", "Verified: all events match.");
-		});
+		test.runIf(isDeep || name === "WebKit")(
+			"a user starts a lab, crashes a node, steps back, creates a branch and verifies the session",
+			async () => {
+				await driver.click(".to-labs");
+				await driver.click(`[aria-label="Options of ${describeLab(labText("ping")).title}"]`);
+				await driver.click("button", /^Start paused$/);
+				await driver.waitFor(".topology-graph canvas");
+				await driver.session.type("/");
+				await driver.waitFor("[role=combobox]:focus");
+				await driver.session.type("crash server-1\n");
+				await driver.waitFor(".fault-row", /^server-1 is down/);
+				await driver.session.type("n");
+				await driver.waitFor("tr", /server-1.*down/);
+				// WebKit draws its scrollbar over the content.
+				const gutterPx = `innerWidth - Math.max(...[...document.querySelectorAll(".workspace .row-more")].map((button) => button.getBoundingClientRect().right))`;
+				expect(await driver.session.evaluate(gutterPx)).toBeGreaterThanOrEqual(14);
+				await driver.click("button", /^Go to end$/);
+				await driver.waitFor(".lab *", /^Ended$/);
+				await driver.session.type(",");
+				await driver.waitFor(".clock", /^00:09/);
+				await driver.session.type("f");
+				await driver.waitFor(".chip", "branch 1");
+				await driver.click("button", /^Branches/);
+				await driver.click("button", "Verify session");
+				await driver.waitFor(".notice", "Verified: all events match.");
+			},
+		);
 	});
 }

@@ -7,8 +7,8 @@ import { beforeAll, expect, test } from "vitest";
 import { readLesson } from "../../../src/main/run/lesson-catalog.ts";
 import type { AxeFinding } from "../../support/axe.ts";
 import { findClipped } from "../../support/clipping.ts";
-import { sample } from "../../support/depth.ts";
-import { lessonsWithEveryDrawing, longLessons, pathLessonIds } from "../../support/lesson-ids.ts";
+import { isDeep, sample } from "../../support/depth.ts";
+import { lessonsWithEveryDrawing, lessonsWithNewExtras, longLessons, pathLessonIds } from "../../support/lesson-ids.ts";
 import { findHiddenInput } from "./open-question.ts";
 import { Student } from "./student.ts";
 import { setUpWindow } from "./window-fixture.ts";
@@ -71,8 +71,8 @@ test.each(sample(pathLessonIds(), lessonsWithEveryDrawing))(
 		};
 		await driver.page.setViewportSize({ width: 1024, height: 768 });
 		await student.learn(lesson, { onState });
-		// Their optional parts are slow and draw nothing new. test/teaching/lessons covers their tasks.
-		if (!longLessons.includes(id)) {
+		// The other extra parts draw nothing new. test/teaching/lessons covers their tasks.
+		if (isDeep ? !longLessons.includes(id) : lessonsWithNewExtras.includes(id)) {
 			await driver.button("Try the extra part").click();
 			await student.continueToSummary(lesson, { onState });
 		}

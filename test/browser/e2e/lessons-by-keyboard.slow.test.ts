@@ -1,9 +1,10 @@
 /**
- * Completes three lessons by keyboard only, injecting the faults without the built-in help, then opens each run on the
+ * Completes lessons by keyboard only, injecting the faults without the built-in help, then opens each run on the
  * full run screen.
  */
 import { describe, expect, test } from "vitest";
 import { readLesson } from "../../../src/main/run/lesson-catalog.ts";
+import { sample } from "../../support/depth.ts";
 import { Student } from "./student.ts";
 import { eventually } from "./window-driver.ts";
 import { setUpWindow } from "./window-fixture.ts";
@@ -29,13 +30,16 @@ describe("by keyboard only", () => {
 		await expect.poll(() => driver.page.locator(".lesson-foot .go").innerText(), eventually).not.toContain("Select it");
 	};
 
-	test.each([
-		["load-balancer", { "Do the task first": createCrashTask("web-1", "web-2") }],
-		["split-brain", { "Select it on the drawing": selectOverwrittenWrite }],
-		["quorum", {}],
-	])("a student completes the lesson %s and explores its run", async (id, tasks) => {
+	const tasksByLesson: { readonly [id: string]: { readonly [button: string]: () => Promise<void> } } = {
+		"load-balancer": { "Do the task first": createCrashTask("web-1", "web-2") },
+		"split-brain": { "Select it on the drawing": selectOverwrittenWrite },
+		quorum: {},
+	};
+	const lessons = sample(Object.keys(tasksByLesson), ["load-balancer", "split-brain"]);
+
+	test.each(lessons)("a student completes the lesson %s and explores its run", async (id) => {
 		const { lesson } = readLesson(id);
-		await student.learn(lesson, { tasks });
+		await student.learn(lesson, { tasks: tasksByLesson[id]! });
 		await student.press(driver.button("Explore with all tools").first());
 		await driver.page.locator(".lab").waitFor();
 		await student.press(driver.button("Lesson"));

@@ -46,8 +46,8 @@ describe("on paper", () => {
 });
 
 test("without a lesson's name, the command line exports all lessons into one file", () => {
-	// A copy of the program with only two short lessons, because an export simulates each of them.
-	const lessons = listLessons("en").lessons.filter(({ id }) => ["tickets", "gossip"].includes(id));
+	// A copy of the program with only two lessons, because an export simulates each of them.
+	const lessons = listLessons("en").lessons.slice(0, 2);
 	const root = folder.file("program");
 	for (const path of [
 		"package.json",

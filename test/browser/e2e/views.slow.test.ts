@@ -9,6 +9,7 @@ import type { Locator } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { rootDirectory } from "../../architecture/files.ts";
 import { record } from "../../support/command-line.ts";
+import { isDeep } from "../../support/depth.ts";
 import { type ViewCase, viewCases } from "../../support/view-cases.ts";
 import { targets } from "./targets.ts";
 import { setUpWindow } from "./window-fixture.ts";
@@ -98,9 +99,11 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 			await view.locator(".cone-self").first().waitFor();
 			const selectedEventIndex = (await page.locator(".inspect-event").innerText()).match(/#(\d+)/)?.[1] ?? "none";
 			expect(eventIndexes).toContain(selectedEventIndex);
-			expect(await driver.axe(["color-contrast"]), "highlighted, dark").toEqual([]);
+			// The page around the view is the same for all views.
+			const scope = isDeep || viewCase === viewCases[0] ? {} : { within: viewSelector };
+			expect(await driver.axe(["color-contrast"], scope), "highlighted, dark").toEqual([]);
 			await page.emulateMedia({ colorScheme: "light" });
-			expect(await driver.axe(), "highlighted, light").toEqual([]);
+			expect(await driver.axe(undefined, scope), "highlighted, light").toEqual([]);
 			expect(await view.evaluate(overflowPx), "horizontal overflow when highlighted").toBe(0);
 			expect(driver.pageErrors).toEqual([]);
 			await driver.home();

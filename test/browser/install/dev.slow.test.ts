@@ -6,6 +6,7 @@ import { join } from "node:path";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { WebSocket } from "ws";
+import { sourceFingerprint, stampPathOf } from "../../../scripts/build-state.mjs";
 import { rootDirectory } from "../../architecture/files.ts";
 import { openBrowser } from "../../support/browser.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
@@ -17,11 +18,16 @@ let server: ChildProcess;
 let browser: Browser;
 
 beforeAll(async () => {
-	for (const path of globSync(["src", "scripts", "resources", "docs/reference/glossary.md", "LICENSE", "*.{json,ts}"], {
-		cwd: rootDirectory,
-	}))
+	for (const path of globSync(
+		["src", "scripts", "resources", "docs/reference/glossary.md", "out", "LICENSE", "*.{json,ts}"],
+		{
+			cwd: rootDirectory,
+		},
+	))
 		cpSync(join(rootDirectory, path), checkout.file(path), { recursive: true });
 	symlinkSync(join(rootDirectory, "node_modules"), checkout.file("node_modules"), "junction");
+	// The copies are newer than the build, which would otherwise be repeated.
+	writeFileSync(stampPathOf(checkout.path), JSON.stringify({ fingerprint: sourceFingerprint(checkout.path) }));
 	const env = { ...process.env, NODE_ENV: undefined, QUORATE_LIBRARY: checkout.file("library") };
 	server = spawn(process.execPath, ["scripts/dev.mjs", "--no-open"], { cwd: checkout.path, env });
 	const url = await new Promise<string>((resolve, reject) => {

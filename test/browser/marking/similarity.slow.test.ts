@@ -3,26 +3,30 @@ import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";
 import { renderSimilarityPage } from "../../../src/main/marking/similarity-page.ts";
 import { runCli } from "../../support/command-line.ts";
+import { writeExercise } from "../../support/exercise.ts";
 import { testLab } from "../../support/lab-window.ts";
 import { buildHandIn, Course, key, moodlePath } from "../../teaching/marking/course.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
 const fixture = setUpWindow();
 
-const shop = `export default function (node) {
-  const seen = new Map();
-  async function once(id, p) {
+const counter = `export default function (node) {
+  const blockSize = 100;
+  let next = 0;
+  let limit = 0;
+  async function reserveBlock() {
     // after a crash we cannot know
-    if ((await node.disk.get(id)) !== undefined) return { receipt: null };
-    await node.disk.put(id, 1);
+    next = (await node.disk.get("limit")) ?? 0;
+    await node.disk.put("limit", next + blockSize);
     await node.disk.sync();
-    const r = await node.call("bank", "charge", p, "400ms");
-    return { receipt: r.ok ? r.body.receipt : null };
+    limit = next + blockSize;
   }
-  node.on("pay", ({ customer, number, amount }) => {
-    const id = customer + "/" + number;
-    if (!seen.has(id)) seen.set(id, once(id, { customer, number, amount }));
-    return seen.get(id);
+  let reserved = reserveBlock();
+  node.on("next", async () => {
+    await reserved;
+    const value = ++next;
+    if (next === limit) reserved = reserveBlock();
+    return { value };
   });
 }
 `;
@@ -37,14 +41,24 @@ const pagePath = "marks/similar-answers.html";
 
 test("two students with the same program are pointed out to the teacher only, and keep their points", async () => {
 	const course = new Course();
-	await runCli(["assignment", "new", "exercise-at-most-once", "--title", "Shop", "--seeds", "1", "--out", course.path]);
-	course.write("shop.js", shop);
-	const answers = course.write("a.yaml", "exercise-at-most-once:\n  at-most-once: ./shop.js\n");
-	const work = ["assignment", "work", course.file("shop.assignment.json"), "--answers", answers];
+	await runCli([
+		"assignment",
+		"new",
+		writeExercise(course.path),
+		"--title",
+		"Counter",
+		"--seeds",
+		"1",
+		"--out",
+		course.path,
+	]);
+	course.write("mine.js", counter);
+	const answers = course.write("a.yaml", "rising:\n  counter: ./mine.js\n");
+	const work = ["assignment", "work", course.file("counter.assignment.json"), "--answers", answers];
 	for (const name of ["Ana Ruiz", "Ben Okoro"]) await runCli([...work, "--name", name, "--out", course.file("in")]);
-	const paths = ["--key", course.file("shop.key.json"), "--out", course.file("marks.csv")];
+	const paths = ["--key", course.file("counter.key.json"), "--out", course.file("marks.csv")];
 	const { out } = await runCli(["mark", course.file("in"), ...paths, "--threads", "1"]);
-	expect(out).toContain("SIMILAR Ana Ruiz and Ben Okoro: Identical programs for exercise-at-most-once/at-most-once.");
+	expect(out).toContain("SIMILAR Ana Ruiz and Ben Okoro: Identical programs for rising/counter.");
 	expect(course.read(pagePath).match(/after a crash we cannot know/g)).toHaveLength(2);
 	expect(course.columns(["points"])).toEqual(["2", "2"]);
 	expect([course.read("marks.csv"), ...course.pages()].join()).not.toMatch(/similar|identical/i);

@@ -4,8 +4,9 @@
  */
 import { cpSync, globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { CliProcess } from "../../support/cli-process.ts";
+import { enterFolder, runCli } from "../../support/command-line.ts";
 import { recordPing } from "../../support/ping-session.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
@@ -35,15 +36,17 @@ function findExamples(page: string): readonly string[] {
 
 async function execute(line: string, cwd: string): Promise<void> {
 	const args = (line.match(/(?:"[^"]*"|\S)+/g) ?? []).map((word) => word.replaceAll('"', ""));
-	const isServer = args[0] === "serve";
-	const cli = new CliProcess(isServer ? [...args, "--no-open"] : args, {
-		cwd,
-		env: { QUORATE_LIBRARY: join(cwd, "library") },
-	});
-	if (isServer) await cli.waitForOutput(/http:\/\//).finally(() => cli.child.kill());
-	const { code, out, err } = await cli.finished;
+	vi.stubEnv("QUORATE_LIBRARY", join(cwd, "library"));
+	if (args[0] === "serve") {
+		const server = new CliProcess([...args, "--no-open"], { cwd });
+		await server.waitForOutput(/http:\/\//).finally(() => server.child.kill());
+		await server.finished;
+		return;
+	}
+	const leaveFolder = enterFolder(cwd);
+	const { code, out, err } = await runCli(args).finally(leaveFolder);
 	// A variant exists to make a check fail.
-	if (!isServer) expect(code, `quorate ${line}\n${out.slice(-1_500)}${err}`).toBe(args.includes("--variant") ? 1 : 0);
+	expect(code, `quorate ${line}\n${out.slice(-1_500)}${err}`).toBe(args.includes("--variant") ? 1 : 0);
 }
 
 function prepareInputPath(name: string): string {

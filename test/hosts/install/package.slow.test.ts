@@ -29,7 +29,8 @@ interface PackResult {
 	readonly files: readonly { readonly path: string }[];
 }
 
-let archive = "";
+/** Has the package, installed from its tarball. */
+let installation = "";
 let paths: readonly string[] = [];
 beforeAll(() => {
 	const args = ["pack", "--json", "--ignore-scripts", "--pack-destination", root];
@@ -38,7 +39,8 @@ beforeAll(() => {
 		| { readonly [name: string]: PackResult };
 	const [packed] = Object.values(output);
 	if (packed === undefined) throw new Error("npm packed nothing");
-	archive = join(root, packed.filename);
+	installation = emptyFolder("from archive");
+	install(installation, join(root, packed.filename));
 	paths = packed.files.map(({ path }) => path);
 });
 
@@ -57,8 +59,7 @@ test("the tarball contains only runtime files", () => {
 });
 
 test("installed from the tarball, the package runs, saves, verifies, exports, runs programs and serves", async () => {
-	const folder = emptyFolder("from archive");
-	install(folder, archive);
+	const folder = installation;
 	expect(quorate(folder, "run", "ping", "--save", "monday.quorate")).toMatch(/again +npx quorate run ping --seed 1/);
 	expect(quorate(folder, "verify", "monday.quorate")).toMatch(/^PASS: \d+ events match/);
 	expect(quorate(folder, "export", "monday.quorate", "--format", "html")).toMatch(/^<!DOCTYPE html>/);
@@ -76,8 +77,7 @@ test("installed from the tarball, the package runs, saves, verifies, exports, ru
 test.skipIf(goSkipReason !== null)(
 	"the installed package finds, shrinks and saves a Go program's failure, and verifies it without the program",
 	() => {
-		const folder = emptyFolder("go");
-		install(folder, archive);
+		const folder = installation;
 		expect(paths).toContain("resources/programs/examples/go/main.go");
 		const program = buildGoProgram(join(folder, "example"));
 		const options = ["-w", "broadcast", "--time-limit", "10", "--nemesis", "partition", "--nemesis-interval", "1"];

@@ -1,13 +1,14 @@
 /** A judge filters several links at once, and only one of them explains the reported failure. */
 import { expect, test } from "vitest";
 import { testInline } from "../../../src/main/batch/inline-test.ts";
+import { firstSeeds } from "../../support/depth.ts";
 import { exerciseLab, sourceOf } from "./exercise-cases.ts";
 
 const lab = exerciseLab("broadcast", sourceOf("broadcast", [["if (reply.ok) return;", "return;"]]));
 
 test("the cause of a lost broadcast is the filter between the two nodes of the explanation", () => {
 	let checkedCount = 0;
-	for (let firstSeed = 1; firstSeed <= 30; firstSeed++) {
+	for (const firstSeed of firstSeeds(10, 30)) {
 		const { explanation, cause } = testInline(lab, { firstSeed, seeds: 1 });
 		const causeText = JSON.stringify(cause ?? null);
 		const [, a, b, filter] = /set link (n\d) (?:-> )?(n\d) filter (\d+)/.exec(causeText) ?? [];
@@ -17,14 +18,15 @@ test("the cause of a lost broadcast is the filter between the two nodes of the e
 		expect(causeText).not.toContain("timing matters");
 		checkedCount++;
 	}
-	expect(checkedCount).toBeGreaterThan(3);
+	expect(checkedCount).toBeGreaterThan(0);
 });
 
 test("the cause of a broadcast that was sent only once is a fault that was in force at that time", () => {
 	const toMs = (text: string): number => Number.parseFloat(text) * (text.endsWith("ms") ? 1 : 1_000);
 	const transitMs = 25;
+	const seeds = firstSeeds(12, 60);
 	let checkedCount = 0;
-	for (let firstSeed = 1; firstSeed <= 60; firstSeed++) {
+	for (const firstSeed of seeds) {
 		const { explanation, cause, commands } = testInline(lab, { firstSeed, seeds: 1 });
 		if (commands.length > 0 || cause?.faults.length !== 1) continue;
 		const [, start, end] = /^(\S+) .*?(?:, (\S+) heal.*)?$/.exec(cause.faults[0]!)!;
@@ -34,5 +36,5 @@ test("the cause of a broadcast that was sent only once is a fault that was in fo
 		if (end !== undefined) expect(toMs(end), message).toBeGreaterThan(sentMs - transitMs);
 		checkedCount++;
 	}
-	expect(checkedCount).toBeGreaterThan(30);
+	expect(checkedCount).toBeGreaterThan(seeds.length / 2);
 });

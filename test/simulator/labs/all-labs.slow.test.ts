@@ -16,6 +16,7 @@ const eventsMax = (isLongSearch ? 4_000 : 2_500) * seedsMax;
 /** Smaller clusters of the same services. In the deep tier, slowest-answer covers large numbers of threads. */
 const parametersWithThreads: typeof reducedParameters = {
 	"fifty-servers": { servers: "5", ratePerSecond: "875" },
+	...(!isDeep && { "slowest-answer": { servers: "5" } }),
 	"ten-thousand-drives": { machinesEach: "1", drivesEach: "110", sparesEach: "10" },
 };
 

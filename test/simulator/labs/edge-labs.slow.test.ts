@@ -14,10 +14,11 @@ import { distanceKm, type Place, placeOf, propagationUs } from "../../../src/os/
 import { registry } from "../../../src/os/registry.ts";
 import type { FactValue } from "../../../src/shared/fact.ts";
 import { compileLab, type LabOverrides } from "../../../src/shared/lab/compile.ts";
+import { firstSeeds } from "../../support/depth.ts";
 import { EdgeFaults, regions } from "../../support/edge-faults.ts";
 import { EventList } from "../../support/event-list.ts";
 
-const seeds = [1, 2, 3];
+const seeds = firstSeeds(1, 3).slice(0, 3);
 
 function readLabText(lab: string): string {
 	return readFileSync(new URL(`../../../resources/labs/${lab}/lab.yaml`, import.meta.url), "utf8");
@@ -219,13 +220,12 @@ function randomFaults(
 	return story.sort((a, b) => a.atUs - b.atUs).map(({ atUs, line }) => `${atUs}us ${line}`);
 }
 
-const cartSeedCount = Number(process.env.QUORATE_SEEDS ?? 12);
-const seedRange = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index + 1);
+const cartSeeds = firstSeeds(3, 12);
 
 describe("under random crashes and pauses", () => {
 	test("database carts lose no item, and every shopper reaches checkout", () => {
 		const nodes = ["web-1", "web-2", "web-3", "db-1", "db-2", "db-3", "door"];
-		for (const seed of seedRange(cartSeedCount)) {
+		for (const seed of cartSeeds) {
 			const story = randomFaults(nodes, seed, { fromUs: 1_000_000, healUs: 12_000_000, faults: 8 });
 			const text = withScenario(readLabText("shopping-cart"), story).replace("tries: 8", "tries: 100");
 			const parameters = { tabs: String(1 + (seed % 2)), sticky: seed % 3 === 0 ? "off" : "cookie" };
@@ -239,7 +239,7 @@ describe("under random crashes and pauses", () => {
 });
 
 /** Set `QUORATE_SEEDS` for a longer search. */
-const filmSeedCount = Number(process.env.QUORATE_SEEDS ?? 24);
+const filmSeeds = firstSeeds(4, 24);
 
 describe("under random server and link faults", () => {
 	test("the film is uncorrupted and plays to the end once the faults are over", () => {
@@ -248,7 +248,7 @@ describe("under random server and link faults", () => {
 			machines: [...chicago.machines, ...ohio.machines, "names-texas", "texas-origin"],
 			links: [...chicago.links, ...ohio.links, "chicago texas", "ohio texas"],
 		};
-		for (const seed of seedRange(filmSeedCount)) {
+		for (const seed of filmSeeds) {
 			const { story } = new EdgeFaults(seed).addFaults(allTargets, {
 				fromUs: 4_500_000,
 				untilUs: 25_000_000,
@@ -269,7 +269,7 @@ describe("under random server and link faults", () => {
 	});
 
 	test("playback never stalls while the origin and one region are up", () => {
-		for (const seed of seedRange(filmSeedCount)) {
+		for (const seed of filmSeeds) {
 			const faults = new EdgeFaults(seed);
 			// Name servers cannot see a cut between the laptop and a region, so surviving one needs DNS responses with two
 			// addresses.

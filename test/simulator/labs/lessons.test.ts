@@ -6,12 +6,20 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { containerSchemas, headSchema, leafSchemas } from "../../../src/application/lesson/directives.ts";
+import type { LessonStep } from "../../../src/application/lesson/lesson.ts";
 import { parseLesson } from "../../../src/application/lesson/parse-lesson.ts";
 import { createPlanCache, listLessons, readLesson } from "../../../src/main/run/lesson-catalog.ts";
 import { walkLesson } from "../../../src/main/run/lesson-walk.ts";
-import { labIds } from "../../support/lab-run.ts";
 import { filledLesson } from "../../support/filled-lessons.ts";
-import { exerciseIds, lessonsWithEveryBlock, lessonsWithEveryDrawing, longLessons, pathLessonIds } from "../../support/lesson-ids.ts";
+import { labIds } from "../../support/lab-run.ts";
+import {
+	exerciseIds,
+	lessonsWithEveryBlock,
+	lessonsWithEveryDrawing,
+	lessonsWithNewExtras,
+	longLessons,
+	pathLessonIds,
+} from "../../support/lesson-ids.ts";
 
 const wordsMax = 340;
 const listed = listLessons("en");
@@ -63,14 +71,18 @@ describe.each([...parsedLessons])("%s", (id, parsed) => {
 });
 
 test("the samples of lessons have every kind of block and every drawing", () => {
-	const blocksOf = (ids: readonly string[]) =>
-		ids.flatMap((id) => parsedLessons.get(id)!.lesson.steps.flatMap(({ blocks }) => blocks));
-	const kindsOf = (ids: readonly string[]) => new Set(blocksOf(ids).map(({ kind }) => kind));
-	const drawingsOf = (ids: readonly string[]) =>
-		new Set(blocksOf(ids).flatMap((block) => (block.kind === "show" ? [block.view] : [])));
-	expect(kindsOf(lessonsWithEveryBlock)).toEqual(kindsOf(pathLessonIds()));
-	expect(kindsOf(lessonsWithEveryDrawing)).toEqual(kindsOf(pathLessonIds()));
-	expect(drawingsOf(lessonsWithEveryDrawing)).toEqual(drawingsOf(pathLessonIds()));
+	const stepsOf = (id: string): readonly LessonStep[] => parsedLessons.get(id)!.lesson.steps;
+	const kindsOf = (steps: readonly LessonStep[]) =>
+		new Set(steps.flatMap(({ blocks }) => blocks).map(({ kind }) => kind));
+	const drawingsOf = (steps: readonly LessonStep[]) =>
+		new Set(steps.flatMap(({ blocks }) => blocks).flatMap((block) => (block.kind === "show" ? [block.view] : [])));
+	const allSteps = pathLessonIds().flatMap(stepsOf);
+	const playedSteps = lessonsWithEveryDrawing.flatMap((id) =>
+		stepsOf(id).filter(({ isOptional }) => !isOptional || lessonsWithNewExtras.includes(id)),
+	);
+	expect(kindsOf(lessonsWithEveryBlock.flatMap(stepsOf))).toEqual(kindsOf(allSteps));
+	expect(kindsOf(playedSteps)).toEqual(kindsOf(allSteps));
+	expect(drawingsOf(playedSteps)).toEqual(drawingsOf(allSteps));
 });
 
 describe("a false claim", () => {

@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { CheckSet } from "../../../src/core/checks/check-set.ts";
 import { registry } from "../../../src/os/registry.ts";
+import { sample } from "../../support/depth.ts";
 import { labPlan, runAndListFailures, runPlan } from "../../support/lab-run.ts";
 
 test.each([
@@ -26,7 +27,7 @@ test.each([
 	["leader-election", { electionTimeout: "50ms", heartbeat: "20ms" }],
 	["leader-election", { electionTimeout: "400ms", heartbeat: "20ms" }],
 ])("%s passes every check with %o", (lab, parameters) => {
-	const seeds = lab === "front-door" || lab === "leader-election" ? [4] : [1, 2, 3, 4, 5];
+	const seeds = lab === "front-door" || lab === "leader-election" ? [4] : sample([1, 2, 3, 4, 5], [1]);
 	for (const seed of seeds) expect(runAndListFailures(lab, seed, { parameters }), `seed ${seed}`).toEqual([]);
 });
 
@@ -34,7 +35,7 @@ test.each([
 	["deadlock", { lockOrder: "ascending", detector: "off" }, "messages", "no deadlock was found"],
 	["clock-sync", { algorithm: "berkeley" }, "bound-kept", "no clock was set within a known bound"],
 ])("%s with %o fails no check and leaves one undecided", (lab, parameters, id, reason) => {
-	for (const seed of [1, 2, 3]) {
+	for (const seed of sample([1, 2, 3], [1])) {
 		const plan = labPlan(lab, { parameters });
 		const checks = new CheckSet(plan, registry);
 		expect(runPlan(plan, seed, { observers: [checks] }).failed).toEqual([]);

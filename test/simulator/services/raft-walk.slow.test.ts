@@ -4,9 +4,10 @@
  * the properties can fail.
  */
 import { expect, test } from "vitest";
+import { seedCount } from "../../support/depth.ts";
 import { walk } from "../../support/raft-walk.ts";
 
-const seeds = Number(process.env.QUORATE_SEEDS ?? 2_000);
+const seeds = seedCount(300, 2_000);
 
 test(`no property fails on ${seeds} random walks, and the servers agree afterwards`, () => {
 	const failures: string[] = [];

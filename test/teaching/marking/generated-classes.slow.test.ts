@@ -4,6 +4,7 @@ import { pathToFileURL } from "node:url";
 import fc from "fast-check";
 import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";
+import { seedCount } from "../../support/depth.ts";
 import { buildHandIn, Course, moodlePath, worksheetHeader } from "./course.ts";
 
 const teamSpec = fc.record({
@@ -122,7 +123,7 @@ test("for randomly generated classes, every output matches independently compute
 			).toEqual([]);
 		},
 	);
-	await fc.assert(property, { seed: 20, numRuns: 30, endOnFailure: true });
+	await fc.assert(property, { seed: 20, numRuns: seedCount(10, 30), endOnFailure: true });
 });
 
 const hasLibreOffice = spawnSync("soffice", ["--version"]).status === 0;

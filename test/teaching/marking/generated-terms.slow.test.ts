@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { zipSync } from "fflate/browser";
 import { afterAll, expect, test } from "vitest";
+import { seedCount } from "../../support/depth.ts";
 import { testLab } from "../../support/lab-window.ts";
 import { moodlePath } from "./course.ts";
 import { buildTermHandIn, CommandLineTeacher, type Teacher, WindowTeacher, type Work } from "./term.ts";
@@ -168,5 +169,5 @@ test("for randomly generated terms, the command line and the window give the ind
 		const commandLineTables = await markTerm(term, new CommandLineTeacher());
 		expect(await markTerm(term, windowTeacher)).toEqual(commandLineTables);
 	});
-	await fc.assert(property, { seed: 36, numRuns: Number(process.env.TERMS ?? 12), endOnFailure: true });
+	await fc.assert(property, { seed: 36, numRuns: seedCount(2, 12), endOnFailure: true });
 }, 600_000);
