@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { parseSandboxLimit } from "../../shared/events/recorded-texts.ts";
 import { attachFiles } from "../../shared/program/attached-files.ts";
 import { testInline } from "../batch/inline-test.ts";
-import { channelMessage, stackMessage, workMessage } from "./wasi/limit-messages.ts";
+import { channelMessage, restrictions, stackMessage, workMessage } from "./wasi/limit-messages.ts";
 
 const nodes = [{ name: "n1", services: [{ service: "./main.js" }] }];
 const lab = JSON.stringify({ id: "test", title: "Test", shows: "Test.", duration: "1s", nodes });
@@ -24,4 +24,8 @@ test.each([
 test("a module's limits are told apart from its own errors", () => {
 	const limits = [workMessage, channelMessage, stackMessage].map(parseSandboxLimit);
 	expect(limits).toEqual(["moduleWork", "moduleFeature", null]);
+});
+
+test.each(Object.entries(restrictions))("the restriction on %s is a feature that modules lack", (_name, text) => {
+	expect(parseSandboxLimit(text)).toBe("moduleFeature");
 });

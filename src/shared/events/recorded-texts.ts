@@ -82,30 +82,24 @@ export function parseStopReason(errorText: string): StopReason | null {
 	return parseWith(stopReasonReaders, errorText);
 }
 
-/** What a real process has. No text names `--bin`, which labs and exercises lack: `quorate test` adds that. */
-export const restrictions = {
-	threads: "A WebAssembly program has only one thread. Read stdin in one loop.",
-	files: "A WebAssembly program has no files or sockets. Log to stderr, and keep data in memory or in a service.",
-	environment: "A WebAssembly program has no environment variables.",
-	systemCalls: "A WebAssembly program has no threads, sockets or processes.",
-	signals: "In Go, signal.Notify does that in WebAssembly: remove it.",
-} as const;
-
-/** For a WebAssembly module that has used up its work. */
-export const workMessage =
-	"The program is busy all the time. Look for long loops, and for timers or messages that repeat without a pause.";
-
-/** A WebAssembly module computed too much, or a module or a script used a feature that only real processes have. */
+/** A module computed too much, or a module or a script used a feature that only real processes have. */
 export type SandboxLimit = "moduleWork" | "moduleFeature" | "scriptFeature";
 
-/** The refusals of src/os/program/guest. */
-const scriptRefusalPattern =
-	/a program in the sandbox cannot|the sandbox has only a part of Node|(not available|only process\.stdin) in the sandbox|by a fixed name/;
+/** The sandbox writes these texts: src/main/sandbox/wasi/limit-messages.ts and src/os/program/guest. */
+const sandboxLimitReaders: readonly Reader<SandboxLimit>[] = [
+	[/The program is busy all the time\./, () => "moduleWork"],
+	[
+		/program has only one thread\.|program has no (files or sockets|environment variables|threads, sockets or processes)\.|In Go, signal\.Notify does that/,
+		() => "moduleFeature",
+	],
+	[
+		/a program in the sandbox cannot|the sandbox has only a part of Node|(not available|only process\.stdin) in the sandbox|by a fixed name/,
+		() => "scriptFeature",
+	],
+];
 
 export function parseSandboxLimit(crashText: string): SandboxLimit | null {
-	if (crashText.includes(workMessage)) return "moduleWork";
-	if (Object.values(restrictions).some((sentence) => crashText.includes(sentence))) return "moduleFeature";
-	return scriptRefusalPattern.test(crashText) ? "scriptFeature" : null;
+	return parseWith(sandboxLimitReaders, crashText);
 }
 
 /** Why a block server no longer has a replica. Its facts and reports use the same words. */

@@ -1,5 +1,4 @@
 /** What a student reads when a WebAssembly program reaches a limit. These texts are in the event log. */
-import { restrictions, workMessage } from "../../../shared/events/recorded-texts.ts";
 import { type HostLimits, hostLimits } from "./host-limits.ts";
 import type { System } from "./system.ts";
 
@@ -9,7 +8,17 @@ const loopCallsMin = 1_000;
 /** Higher, because Go's garbage collector reads the clock too. */
 const loopClockReadsMin = 100_000;
 
-export { restrictions, workMessage };
+/** What a real process has. No text names `--bin`, which labs and exercises lack: maelstrom/run-advice.ts adds that. */
+export const restrictions = {
+	threads: "A WebAssembly program has only one thread. Read stdin in one loop.",
+	files: "A WebAssembly program has no files or sockets. Log to stderr, and keep data in memory or in a service.",
+	environment: "A WebAssembly program has no environment variables.",
+	systemCalls: "A WebAssembly program has no threads, sockets or processes.",
+	signals: "In Go, signal.Notify does that in WebAssembly: remove it.",
+} as const;
+
+export const workMessage =
+	"The program is busy all the time. Look for long loops, and for timers or messages that repeat without a pause.";
 export const channelMessage = `The program waits on a channel. ${restrictions.threads}`;
 export const stackMessage = "The program's calls are nested too deeply. Look for an endless recursion.";
 export const outputMessage = "The program wrote too much to stdout without waiting. Look for a loop that sends.";
