@@ -8,7 +8,10 @@ import { walkLesson } from "../../../src/main/run/lesson-walk.ts";
 import { firstSeeds, sample } from "../../support/depth.ts";
 import { lessonsWithEveryBlock, longLessons } from "../../support/lesson-ids.ts";
 
-const lessons = sample(lessonIds().filter((id) => !longLessons.includes(id)), lessonsWithEveryBlock);
+const lessons = sample(
+	lessonIds().filter((id) => !longLessons.includes(id)),
+	lessonsWithEveryBlock,
+);
 
 test.each(lessons)("the claims of %s hold with other seeds", (id) => {
 	const parsed = readLesson(id);

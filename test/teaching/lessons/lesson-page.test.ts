@@ -55,7 +55,7 @@ describe("in practice mode", () => {
 		});
 		const responseTo = async (selection: Selection): Promise<readonly [string, number]> => {
 			if (selection === null) tab.lesson.reportEmptyClick();
-			else await controller?.select(selection);
+			else await controller?.selection.select(selection);
 			await tab.lesson.settled;
 			const { state } = tab.lesson;
 			return [taskFeedback(state, tab.block("stop")), state.work.blocks.get("stop")?.attempts.length ?? 0];
