@@ -20,7 +20,15 @@ test.runIf(process.platform === "linux")(
 		const { client, child } = await startHost({ library: folder, setupScript: "ulimit -f 768" });
 		const notice = nextPush(client, "notice", ({ tone }) => tone === "fault");
 		const ended = nextPush(client, "run", ({ run }) => run.mode === "failed");
-		await client.call("runs.start", startRequest("front-door", { session: "large", untilUs: 600_000_000 }));
+		const request = startRequest("front-door", { session: "large", untilUs: 600_000_000, startPaused: true });
+		const { id: runId } = (await client.call("runs.start", request)).run;
+		// At full speed, the disk can be full before the first periodic commit. A query of the log commits it.
+		await client.call("runs.watch", { runId });
+		const paused = nextPush(client, "paused", ({ reason }) => reason === "until");
+		await client.call("runs.runUntil", { runId, untilUs: 500_000, waitFor: null });
+		await paused;
+		await client.call("log.facts", { runId, atUs: null, names: [] });
+		await client.call("runs.play", { runId });
 		const { error } = await notice;
 		expect(error).toMatchObject({ code: "disk-full" });
 		expect(error?.kept).not.toBe("");
