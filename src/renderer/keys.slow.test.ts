@@ -75,7 +75,8 @@ function press(
 ): KeyResult {
 	const calls: string[] = [];
 	const state = { selection, speed: 1, picked: new Set([0]), shown, cursorUs: null, run: { virtualUs: 5 } };
-	const run = spyOn(calls, { state, plan, commands: spyOn(calls, {}) });
+	const parts = { commands: spyOn(calls, {}), selection: spyOn(calls, {}), panels: spyOn(calls, {}) };
+	const run = spyOn(calls, { state, plan, ...parts });
 	const app = spyOn(calls, {
 		state: {
 			current: isRunOpen && !isInWorkbench ? run : null,
