@@ -64,7 +64,8 @@ function project(
  * Without timings from an earlier run, Vitest starts the largest files first. These are small but long, and would run
  * alone at the end.
  */
-const longFiles = /(exercises|every-lesson|all-labs|student-model|views|documented-commands|teacher|tasks)\.slow\.test/;
+const longFiles =
+	/\/(every-lesson|package|all-labs|views|wrong-programs|exercise|engines|go-guide|search|long-run)\.slow\.test/;
 
 class LongFirstSequencer extends BaseSequencer {
 	override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

@@ -27,7 +27,7 @@ interface Outcome {
 	readonly seeds: readonly number[];
 }
 
-const passes: Outcome = { isPassed: true, seeds: sample([1, 2, 3, 4, 6, 8, 24, 28], [1, 4]) };
+const passes: Outcome = { isPassed: true, seeds: sample([1, 2, 3, 4, 6, 8, 24, 28], [4]) };
 const failsWith = (seed: number): Outcome => ({ isPassed: false, seeds: [seed] });
 
 /** Runs only the seeds, because shrinking the failures would take most of the time. */

@@ -3,7 +3,7 @@
  * `QUORATE_SEEDS=50` for a long search, which also runs variants at full size and with threads.
  */
 import { describe, test } from "vitest";
-import { isDeep, seedCount } from "../../support/depth.ts";
+import { isDeep, sample, seedCount } from "../../support/depth.ts";
 import { labPlan, type reducedParameters, runPlan } from "../../support/lab-run.ts";
 import { buildLabCases, expectOutcome, inProcessLabs, longestLabs, longLabs } from "./lab-cases.ts";
 import { expectSameWithThreads } from "./same-with-threads.ts";
@@ -25,12 +25,13 @@ const labsWithNewRuns = inProcessLabs.filter((lab) => longLabs.has(lab) || seeds
 
 describe.each(labsWithNewRuns)("%s", (lab) => {
 	const isLong = longLabs.has(lab);
+	const cases = buildLabCases(lab, { isFullSize: isLongSearch }).filter(
+		([, { breaks }]) => breaks !== null || !isLong || longestLabs.has(lab) || isLongSearch,
+	);
+	// Of the longest labs, the sample has the lab itself and its first variant.
+	const sampledCases = longestLabs.has(lab) ? cases.slice(0, 2) : cases;
 
-	test.each(
-		buildLabCases(lab, { isFullSize: isLongSearch }).filter(
-			([, { breaks }]) => breaks !== null || !isLong || longestLabs.has(lab) || isLongSearch,
-		),
-	)("%s", async (_, labCase) => {
+	test.each(sample(cases, sampledCases))("%s", async (_, labCase) => {
 		const plan = labPlan(lab, labCase.overrides);
 		for (let seed = isLong ? 1 : 2, eventCount = 0; seed <= seedsMax && eventCount < eventsMax; seed++) {
 			const outcome = runPlan(plan, seed);
