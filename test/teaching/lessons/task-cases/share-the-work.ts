@@ -9,7 +9,12 @@ export const shareTheWork: TaskCases = {
 				["crash web-5", "crash web-4"],
 				["crash balancer", "restart balancer", "crash web-1", "crash web-2"],
 			],
-			mistakes: [["crash web-1", "wait"], ["crash balancer"], ["cut crowd balancer"]],
+			mistakes: [
+				["crash web-1", "wait"],
+				["crash balancer"],
+				["cut crowd balancer"],
+				["pause web-1", "pause web-2", "pause web-3"],
+			],
 		},
 		refuse: {
 			solutions: [["crash balancer"], ["cut crowd balancer"], ["crash web-1", "pause balancer"]],
