@@ -259,6 +259,7 @@ describe("the library", () => {
 		expect(await upload("../../handed in.quorate", bytes)).toEqual({ session: "handed in" });
 		await expect(upload("x.quorate", new TextEncoder().encode("hello"))).rejects.toMatchObject({
 			code: "session-unsupported",
+			message: expect.stringMatching(/^x\.quorate is /),
 		});
 		expect((await sessionNames()).filter((name) => !namesBefore.includes(name))).toEqual(["handed in"]);
 	});

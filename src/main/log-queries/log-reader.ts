@@ -14,6 +14,7 @@ import { prepareSearch } from "../batch/search-setup.ts";
 import { prepareSweep } from "../batch/sweep.ts";
 import { withSweptSettings } from "../batch/swept-settings.ts";
 import { SeriesFold } from "../export/series.ts";
+import { FileError } from "../files/file-error.ts";
 import { exportLessons } from "../lesson-export/export-lessons.ts";
 import { checkEditedLab } from "../run/editor-check.ts";
 import { externalCommands } from "../run/external-commands.ts";
@@ -303,8 +304,12 @@ export class LogReader {
 			await copySession(path, target);
 			return null;
 		},
-		check: ({ path }) => {
-			openSession(path, { damaged: "prefix", depth: "full" }).close();
+		check: ({ path, name }) => {
+			try {
+				openSession(path, { damaged: "prefix", depth: "full" }).close();
+			} catch (error) {
+				throw error instanceof FileError && name !== undefined ? new FileError(name, error.problem, error) : error;
+			}
 			return null;
 		},
 		verify: ({ path, branch }, { onProgress }) => verifySession(path, { branch, registry: this.#registry, onProgress }),

@@ -164,8 +164,8 @@ interface OtherQueries {
 		readonly params: { readonly path: string; readonly run: number; readonly target: string };
 		readonly result: null;
 	};
-	/** Runs the full integrity check on a file. */
-	readonly check: { readonly params: { readonly path: string }; readonly result: null };
+	/** Runs the full integrity check on a file. Errors use `name` instead of the path, which may be a temporary one. */
+	readonly check: { readonly params: { readonly path: string; readonly name?: string }; readonly result: null };
 	readonly verify: {
 		readonly params: { readonly path: string; readonly branch: number | null };
 		readonly result: VerifyReport;

@@ -83,7 +83,7 @@ export function fileCalls({
 		"uploads.end": async ({ upload }, connection) => {
 			const { path, name } = await files.end(connection, upload);
 			try {
-				await fileReader.query("check", { path });
+				await fileReader.query("check", { path, name });
 			} catch (error) {
 				files.discard(path);
 				throw error;
