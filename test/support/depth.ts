@@ -4,9 +4,9 @@
  */
 export const isDeep = process.env.QUORATE_TIER === "deep";
 
-/** The number of seeds or random cases of a test. `QUORATE_SEEDS` overrides it. */
+/** The number of seeds or random cases of a test. `QUORATE_SEEDS` multiplies it. */
 export function seedCount(usual: number, deep: number): number {
-	return Number(process.env.QUORATE_SEEDS ?? (isDeep ? deep : usual));
+	return (isDeep ? deep : usual) * Number(process.env.QUORATE_SEEDS ?? 1);
 }
 
 /** The seeds 1 to `seedCount(usual, deep)`. */

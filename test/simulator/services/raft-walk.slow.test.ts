@@ -1,6 +1,6 @@
 /**
  * Runs Raft's pure core on thousands of random walks. Checks the properties of thesis figure 3.2 after every step, and
- * convergence after the faults end. `QUORATE_SEEDS=100000` runs a long search. raft-mutations.slow.test.ts shows that
+ * convergence after the faults end. `QUORATE_SEEDS=300` runs a long search. raft-mutations.slow.test.ts shows that
  * the properties can fail.
  */
 import { expect, test } from "vitest";
