@@ -508,13 +508,18 @@ describe("shutdown", () => {
 	);
 
 	test("a crashed renderer reloads and shows the live run, up to a retry limit", async () => {
+		// Only a loaded page crashes here, so that no navigation is pending when the window closes.
+		const crashAndReload = async (): Promise<void> => {
+			const pageLoad = page.waitForEvent("load");
+			desktop.crash();
+			await pageLoad;
+		};
 		await driver.startSlowly("ping");
-		const pageLoad = page.waitForEvent("load");
-		desktop.crash();
-		await pageLoad;
+		await crashAndReload();
 		await page.getByRole("button", { name: "Pause", exact: true }).waitFor();
 		await driver.waitForRowState("server-1", "up");
-		for (let i = 0; i < 10; i++) desktop.crash();
+		for (let reloads = 1; reloads < 5; reloads++) await crashAndReload();
+		desktop.crash();
 		await desktop.state();
 		expect(desktop.reloads).toBe(5);
 	});
