@@ -21,7 +21,7 @@ test.each([
 	expect([verdict.status, parseSandboxLimit(verdict.explanation)]).toEqual(["failed", limit]);
 });
 
-test("a module's limits are told apart from its own errors", () => {
+test("a module's limits are distinguished from its own errors", () => {
 	const limits = [workMessage, channelMessage, stackMessage].map(parseSandboxLimit);
 	expect(limits).toEqual(["moduleWork", "moduleFeature", null]);
 });
