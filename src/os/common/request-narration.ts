@@ -1,5 +1,6 @@
 /** Tells how the requests of a service's clients fare: the first answer, when errors begin and stop, a total. Pure. */
 import type { FinishedSpan, Narration, Source, Telling } from "../../shared/overview/narration.ts";
+import type { LossKind } from "../../shared/overview/outage-list.ts";
 import { counted, spanText, turningPointTime } from "../../shared/overview/turning-point-text.ts";
 import { formatThousands, usPerSecond } from "../../shared/units.ts";
 
@@ -29,6 +30,7 @@ interface Episode {
 class RequestNarration {
 	readonly #run: Narration;
 	readonly #wording: RequestWording;
+	readonly #loss: LossKind;
 	#successCount = 0;
 	#errorCount = 0;
 
@@ -37,6 +39,8 @@ class RequestNarration {
 	constructor(run: Narration, wording: RequestWording) {
 		this.#run = run;
 		this.#wording = wording;
+		const [one, many] = wording.noun;
+		this.#loss = { id: wording.spans.join(), text: [`${one} failed`, `${many} failed`] };
 	}
 
 	onSuccess({ startedUs }: FinishedSpan, { atUs, node }: Source): void {
@@ -55,6 +59,7 @@ class RequestNarration {
 		episode.failingNodes.delete(node);
 		if (episode.failingNodes.size > 0 || atUs - episode.lastErrorUs < episode.quietUs) return;
 		this.#episode = null;
+		this.#run.endOutage(this.#loss);
 		const lastTime = turningPointTime(episode.lastErrorUs);
 		this.#run.tell({
 			topic: `ends of failing ${many}`,
@@ -71,6 +76,7 @@ class RequestNarration {
 	onError(span: FinishedSpan, { atUs, node, name }: Source): void {
 		const { noun, firstErrorText = `${noun[1]} began to fail, first at ${name}`, reasonOf } = this.#wording;
 		const isFirst = ++this.#errorCount === 1;
+		this.#run.countLoss(this.#loss);
 		if (this.#episode === null)
 			this.#run.tell({
 				topic: `periods of failing ${noun[1]}`,

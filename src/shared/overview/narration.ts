@@ -9,6 +9,7 @@ import type { LogEntry } from "../events/recorded-texts.ts";
 import type { ValidatedFactName } from "../fact.ts";
 import type { Plan } from "../plan/plan.ts";
 import type { FaultCauses } from "./fault-causes.ts";
+import type { LossKind } from "./outage-list.ts";
 import type { Cause, Importance, TurningPointTone } from "./turning-point.ts";
 
 /** The event that is being handled. */
@@ -92,6 +93,10 @@ export interface Narration {
 	onLogEntry(service: string, handle: (entry: LogEntry, source: Source) => void): void;
 	/** Decodes every event of the kind, so use it for rare kinds only. */
 	onEvent(kind: EventKind, handle: (event: DecodedEvent, source: Source) => void): void;
+	/** Counts one thing that users did not get, such as a failed request. The first one begins an outage. */
+	countLoss(kind: LossKind): void;
+	/** The next loss of this kind begins another outage. */
+	endOutage(kind: LossKind): void;
 	/** @returns this turning point as the cause of later ones */
 	tell(telling: Telling): Cause;
 	/**

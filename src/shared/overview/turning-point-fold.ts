@@ -24,6 +24,7 @@ import { FaultCauses } from "./fault-causes.ts";
 import { narrateFaults } from "./fault-narration.ts";
 import type { FinishedSpan, Narration, Narrator, Source, Telling } from "./narration.ts";
 import { OccurrenceList } from "./occurrence-list.ts";
+import { type Outage, OutageList } from "./outage-list.ts";
 import { RequestLosses } from "./request-losses.ts";
 import type { Occurrence } from "./turning-point.ts";
 
@@ -62,6 +63,7 @@ export class TurningPointFold {
 	readonly kindIds = new Set<number>();
 	readonly #plan: Plan;
 	readonly #list = new OccurrenceList();
+	readonly #outages = new OutageList();
 	readonly #faults: FaultCauses;
 	readonly #losses: RequestLosses;
 	/** By event kind id. */
@@ -85,6 +87,10 @@ export class TurningPointFold {
 	/** In log order. Ask once all events of the last time have been fed. */
 	get occurrences(): readonly Occurrence[] {
 		return this.#list.items;
+	}
+
+	get outages(): readonly Outage[] {
+		return this.#outages.items;
 	}
 
 	/** The totals of the events so far, which close the account if the run ends here. */
@@ -180,6 +186,8 @@ export class TurningPointFold {
 					if (typeof event !== "string") handle(event, source);
 				});
 			},
+			countLoss: (kind) => this.#outages.addLoss(kind, this.#source.atUs),
+			endOutage: (kind) => this.#outages.end(kind),
 			tellAfterInstant: (tellings) => this.#list.defer(tellings, this.#source),
 			tellAtEnd: (tellings) => void this.#endTellings.push(tellings),
 			tell: (telling) => this.#list.add(telling, this.#source),
