@@ -64,12 +64,16 @@ function followCheck(checkPlan: CheckPlan, plan: Plan, services: ServiceRegistry
 	}
 }
 
-function checkName({ shows, expression }: CheckPlan): string {
-	return `the check ${quoted(shows.replace(/\.$/, "") || expression, sentenceCharsMax)}`;
+function quotedSentence({ shows, expression }: CheckPlan): string {
+	return quoted(shows.replace(/\.$/, "") || expression, sentenceCharsMax);
 }
 
-function failureOf({ id }: CheckPlan): Omit<Telling, "topic" | "text"> {
-	return { tone: "problem", importance: "major", label: `check ${id} failed` };
+function checkName(checkPlan: CheckPlan): string {
+	return `the check ${quotedSentence(checkPlan)}`;
+}
+
+function failureOf(checkPlan: CheckPlan): Omit<Telling, "topic" | "text"> {
+	return { tone: "problem", importance: "major", label: `check failed: ${quotedSentence(checkPlan)}` };
 }
 
 export class CheckViolations implements EventObserver {
