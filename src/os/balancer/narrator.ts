@@ -64,8 +64,6 @@ class BalancerNarration {
 		const server = this.#run.nodeOf(name);
 		const wasUsed = decisions.servers.get(server) === "up";
 		decisions.servers.set(server, "down");
-		const { faults } = this.#run;
-		const cause = faults.silencing(server, { observer: source.node }) ?? faults.on(server, "slow", "errors");
 		// In a panic, which is logged next, the balancer goes on using the server.
 		this.#run.tellAfterInstant(() => {
 			const hasStopped = wasUsed && !decisions.isPanicking;
@@ -79,7 +77,6 @@ class BalancerNarration {
 					label: `${who} ${hasStopped ? "taken out" : "considered down"}`,
 					subject: name,
 					nodes: [source.node, server],
-					cause,
 					togetherUs,
 				},
 			];

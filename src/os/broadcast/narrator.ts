@@ -1,14 +1,13 @@
 /** Tells when messages are posted, held back, or delivered before a message that they follow. Pure. */
 import type { Narrator } from "../../shared/overview/narration.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
-import { type Cause, who } from "../../shared/overview/turning-point.ts";
+import { who } from "../../shared/overview/turning-point.ts";
 import { quoted } from "../../shared/overview/turning-point-text.ts";
 import { heldBackMeasure, serviceName } from "./broadcast.ts";
 import { messageDelivered, messagePosted } from "./fact-names.ts";
 
 interface Post {
 	readonly text: string;
-	readonly cause: Cause;
 	/** The members that have delivered it, the sender included. */
 	readonly receivers: Set<number>;
 	readonly members: number;
@@ -21,14 +20,14 @@ export const broadcastNarrator: Narrator = {
 		const heldCounts = new Map<number, number>();
 		run.onFact(messagePosted, ({ key, text: content, members }, { node }) => {
 			const text = quoted(content, 40);
-			const cause = run.tell({
+			run.tell({
 				topic: "posts",
 				tone: "progress",
 				importance: "minor",
 				text: `${who} posted ${text}`,
 				commonText: "a node posted a message",
 			});
-			posts.set(key, { text, cause, receivers: new Set([node]), members });
+			posts.set(key, { text, receivers: new Set([node]), members });
 		});
 		run.onFact(messageDelivered, ({ key }, { node }) => {
 			const post = posts.get(key);
@@ -40,7 +39,6 @@ export const broadcastNarrator: Narrator = {
 				importance: "minor",
 				text: `${post.text} was delivered everywhere`,
 				commonText: "a message was delivered everywhere",
-				cause: post.cause,
 			});
 		});
 		run.onEvent("nodeCrashed", (_event, { node }) => heldCounts.delete(node));

@@ -9,7 +9,6 @@ import { addSpan, checkSpan, lostMeasure, paidMeasure } from "./shoppers.ts";
 /** The latest answer about a cart. */
 interface Answer {
 	readonly server: number;
-	readonly index: number;
 	readonly lost: readonly string[];
 }
 
@@ -21,27 +20,23 @@ function narrateLostItems(run: Narration): void {
 		if (where === "memory") serversWithMemory.add(node);
 	});
 
-	run.onFact(cartAnswered, ({ key, lost, by }, { index, node }) => {
+	run.onFact(cartAnswered, ({ key, lost, by }, { node }) => {
 		const server = run.nodeOf(by);
 		const before = answers.get(key);
-		answers.set(key, { server, index, lost });
+		answers.set(key, { server, lost });
 		const known = new Set(before?.lost);
 		const missing = lost.filter((item) => !known.has(item));
 		if (before === undefined || missing.length === 0) return;
 		const isInMemory = serversWithMemory.has(before.server);
-
-		const cause = isInMemory ? run.faults.crashSince(before.server, before) : null;
-		const isElsewhere = isInMemory && (cause !== null || server !== before.server);
 		run.tell({
 			topic: "carts with missing items",
 			tone: "problem",
 			importance: "major",
 			text: `${counted(missing.length, "item was", "items were")} missing from ${key}`,
 			commonText: "items went missing from a cart",
-			detail: isElsewhere ? `: ${run.nameOf(before.server)} had kept the cart only in its memory` : "",
+			detail: isInMemory ? `; ${run.nameOf(before.server)} had kept the cart only in its memory` : "",
 			label: "items lost",
 			nodes: [node, server],
-			cause,
 		});
 	});
 }

@@ -3,7 +3,7 @@
 import type { FactValue } from "../../shared/fact.ts";
 import type { Narration, Narrator, Source, Telling } from "../../shared/overview/narration.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
-import { type Cause, who } from "../../shared/overview/turning-point.ts";
+import { who } from "../../shared/overview/turning-point.ts";
 import { spanText } from "../../shared/overview/turning-point-text.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { serviceName } from "./commit.ts";
@@ -20,7 +20,8 @@ interface Transaction {
 	readonly askCounts: Map<number, number>;
 	/** Those whose doubt was told. */
 	readonly told: Set<number>;
-	noVote: Cause | null;
+	/** The first participant that voted no. */
+	noVoter: string | null;
 	/** The first decision of any member. */
 	decision: { readonly outcome: Decision["outcome"]; readonly name: string } | null;
 	isSplit: boolean;
@@ -42,17 +43,17 @@ class CommitNarration {
 			doubtsSinceUs: new Map(),
 			askCounts: new Map(),
 			told: new Set(),
-			noVote: null,
+			noVoter: null,
 			decision: null,
 			isSplit: false,
 		});
 	}
 
-	onVoted(id: number, isYes: boolean, { node, name, index, atUs }: Source): void {
+	onVoted(id: number, isYes: boolean, { node, name, atUs }: Source): void {
 		const transaction = this.#transactions.get(id);
 		if (transaction === undefined) return;
 		if (isYes) transaction.doubtsSinceUs.set(node, atUs);
-		else transaction.noVote ??= { index, atUs, text: `${name} voted no` };
+		else transaction.noVoter ??= name;
 	}
 
 	onDecided({ transaction: id, outcome }: Decision, source: Source): void {
@@ -98,7 +99,6 @@ class CommitNarration {
 					label: `${who} in doubt`,
 					subject: this.#run.nameOf(participant),
 					nodes: [participant],
-					cause: this.#run.faults.on(node, "down"),
 				});
 			}
 		}
@@ -119,22 +119,20 @@ class CommitNarration {
 			text: `${who} was blocked in transaction ${id}: asking the others had not settled it`,
 			pluralText: `${who} were blocked in transaction ${id}: asking the others had not settled it`,
 			label: `${who} blocked`,
-			cause: this.#run.faults.silencing(to, { observer: node }),
 			togetherUs: usPerSecond,
 		});
 	}
 }
 
-function outcomeTelling(id: number, outcome: Decision["outcome"], { noVote }: Transaction): Telling {
-	const cause = outcome === "abort" ? noVote : null;
-	const reason = outcome === "commit" ? "" : cause === null ? " without a no vote" : " because of a no vote";
+function outcomeTelling(id: number, outcome: Decision["outcome"], { noVoter }: Transaction): Telling {
+	const reason = outcome === "commit" ? "" : noVoter === null ? " without a no vote" : " because of a no vote";
 	return {
 		topic: "outcomes of transactions",
 		tone: "progress",
 		text: `transaction ${id} was ${pastTense[outcome]}${reason}`,
 		commonText: `a transaction was ${pastTense[outcome]}${reason}`,
+		detail: outcome === "abort" && noVoter !== null ? ` from ${noVoter}` : "",
 		label: `transaction ${id}: ${outcome}`,
-		cause,
 	};
 }
 

@@ -85,7 +85,6 @@ class RequestNarration {
 				text: isFirst ? firstErrorText : `${noun[1]} began to fail again`,
 				detail: reasonOf === undefined ? "" : `: ${reasonOf(span)}`,
 				label: isFirst ? `first failed ${noun[0]}` : "errors again",
-				cause: span.lossCause(),
 			});
 		this.#episode = {
 			errorCount: (this.#episode?.errorCount ?? 0) + 1,

@@ -1,5 +1,5 @@
 /** Tells when computations start again, miss a part or finish, and whether their result is right. Pure. */
-import type { Narrator, Source } from "../../shared/overview/narration.ts";
+import type { Narrator } from "../../shared/overview/narration.ts";
 import { who } from "../../shared/overview/turning-point.ts";
 import { spanText } from "../../shared/overview/turning-point-text.ts";
 import { formatThousands } from "../../shared/units.ts";
@@ -11,18 +11,17 @@ const workNames = { counter: "the counter", sum: "the sum", matrix: "the matrix 
 export const couplingNarrator: Narrator = {
 	services: [boxService, leadService],
 	start(run) {
-		const beginnings = new Map<string, Source>();
-		run.onFact(workBegun, ({ work }, source) => {
-			const earlier = beginnings.get(`${source.node} ${work}`);
-			beginnings.set(`${source.node} ${work}`, source);
-			if (earlier === undefined) return;
+		const begun = new Set<string>();
+		run.onFact(workBegun, ({ work }, { node }) => {
+			const isRepeat = begun.has(`${node} ${work}`);
+			begun.add(`${node} ${work}`);
+			if (!isRepeat) return;
 			const text = `${who} began ${workNames[work]} again from the start`;
 			run.tell({
 				topic: "repeated computations",
 				tone: "problem",
 				text,
 				label: `${who}: ${work} begun again`,
-				cause: run.faults.crashSince(source.node, earlier),
 			});
 		});
 		run.onFact(partUnanswered, ({ worker, work }, { node }) =>
@@ -32,7 +31,6 @@ export const couplingNarrator: Narrator = {
 				text: `${who} got no answer from ${worker} about a part of ${workNames[work]}`,
 				label: `no answer from ${worker}`,
 				nodes: [node, run.nodeOf(worker)],
-				cause: run.faults.silencing(run.nodeOf(worker), { observer: node }),
 			}),
 		);
 		run.onFact(workDone, ({ work, expected, got, tookUs }) =>

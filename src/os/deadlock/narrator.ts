@@ -1,6 +1,6 @@
 /** Tells when a cycle of waiting nodes forms, and whether the node that reports one is in it. Pure. */
 import type { Narration, Narrator, Source } from "../../shared/overview/narration.ts";
-import { type Cause, who } from "../../shared/overview/turning-point.ts";
+import { who } from "../../shared/overview/turning-point.ts";
 import { listText } from "../../shared/overview/turning-point-text.ts";
 import { releaseMessage, serviceName } from "./deadlock.ts";
 import { deadlockFound, resourceHeld, resourceWanted } from "./fact-names.ts";
@@ -13,8 +13,6 @@ class DeadlockNarration {
 	readonly #published = new WaitForGraph();
 	/** Without the resources whose release is in transit: a cycle through one of them ends by itself. */
 	readonly #lasting = new WaitForGraph();
-	/** The deadlock that each member is part of. */
-	readonly #deadlocks = new Map<number, Cause>();
 
 	constructor(run: Narration) {
 		this.#run = run;
@@ -29,7 +27,6 @@ class DeadlockNarration {
 
 	onWanted(member: number, resource: number | null): void {
 		if (!(member in this.#members)) return;
-		this.#deadlocks.delete(member);
 		this.#published.setWanted(member, resource);
 		this.#change(member, () => this.#lasting.setWanted(member, resource));
 	}
@@ -55,7 +52,6 @@ class DeadlockNarration {
 			text: `${who} ${predicate}`,
 			commonText: `a node ${predicate}`,
 			label: isReal ? "deadlock detected" : "false alarm",
-			cause: isReal ? (this.#deadlocks.get(member) ?? null) : null,
 		});
 	}
 
@@ -66,7 +62,7 @@ class DeadlockNarration {
 		const cycle = this.#lasting.cycleThrough(member);
 		if (wasInCycle || cycle.length === 0) return;
 		const nodes = cycle.map((index) => this.#members[index] ?? -1).sort((a, b) => a - b);
-		const cause = this.#run.tell({
+		this.#run.tell({
 			topic: "deadlocks",
 			tone: "problem",
 			importance: "major",
@@ -75,7 +71,6 @@ class DeadlockNarration {
 			label: "deadlock",
 			nodes,
 		});
-		for (const index of cycle) this.#deadlocks.set(index, cause);
 	}
 }
 

@@ -1,6 +1,5 @@
 /** Tells when stripes are lost, found and repaired, as the coordinator sees it. Pure. */
 import type { Narrator } from "../../shared/overview/narration.ts";
-import type { Cause } from "../../shared/overview/turning-point.ts";
 import { counted } from "../../shared/overview/turning-point-text.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { stateSampled, stripesFound, stripesLost, stripesPlaced } from "./fact-names.ts";
@@ -42,19 +41,20 @@ export const drivesNarrator: Narrator = {
 				detail: `; ${formatThousands(total)} remained lost`,
 			}),
 		);
-		let shortage: Cause | null = null;
+		let isShort = false;
 		run.onFact(stateSampled, ({ stripes, missing, lost }) => {
 			const topic = "changes of redundancy";
-			if (shortage === null && missing > 0 && missing >= notableMissingRatio * stripes) {
+			if (!isShort && missing > 0 && missing >= notableMissingRatio * stripes) {
 				const text = "many stripes were missing units";
-				shortage = run.tell({
+				isShort = true;
+				run.tell({
 					topic,
 					tone: "problem",
 					text,
 					detail: `: ${formatThousands(missing)} of ${formatThousands(stripes)}`,
 				});
-			} else if (shortage !== null && missing === 0) {
-				shortage = null;
+			} else if (isShort && missing === 0) {
+				isShort = false;
 				const text = `every stripe ${lost > 0 ? "that was not lost " : ""}had all its units again`;
 				run.tell({ topic, tone: "recovery", text, label: "stripes repaired" });
 			}

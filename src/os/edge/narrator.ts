@@ -68,7 +68,6 @@ function narratePlayers(run: Narration): void {
 				tone: "recovery",
 				text: `${who} switched from ${before.from} to ${segment.from}`,
 				label: `${who} → ${segment.from}`,
-				cause: run.faults.silencing(run.nodeOf(before.from), { observer: node }),
 			});
 		if (before.kilobitsPerSecond === segment.kilobitsPerSecond) return;
 		const direction = segment.kilobitsPerSecond > before.kilobitsPerSecond ? "raised" : "lowered";
@@ -133,7 +132,6 @@ function narrateNameService(run: Narration): void {
 			togetherUs: usPerSecond,
 			label: `${key} ${isDown ? "unavailable" : "available"}`,
 			nodes: [node, run.nodeOf(key)],
-			cause: isDown ? run.faults.silencing(run.nodeOf(key), { observer: node }) : null,
 		});
 	});
 }

@@ -73,13 +73,11 @@ export const filesNarrator: Narrator = {
 		run.onLogEntry(stewardServiceName, ({ code }, { node }) => {
 			if (code !== "stewardActive") return;
 			if (steward >= 0 && steward !== node) {
-				const cause = run.faults.on(steward, "down", "paused");
 				run.tell({
 					topic: "changes of the steward",
 					tone: "recovery",
 					importance: "minor",
 					text: `${who} became the active steward`,
-					cause,
 				});
 			}
 			steward = node;

@@ -1,6 +1,6 @@
 /** Tells how far a rumour has spread. Pure. */
 import type { Narrator } from "../../shared/overview/narration.ts";
-import { type Cause, who } from "../../shared/overview/turning-point.ts";
+import { who } from "../../shared/overview/turning-point.ts";
 import { counted } from "../../shared/overview/turning-point-text.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { rumourLearned, rumourStarted } from "./fact-names.ts";
@@ -14,14 +14,13 @@ export const gossipNarrator: Narrator = {
 		const knowing = new Set<number>();
 		const down = new Set<number>();
 		const forgetful = new Set<number>();
-		let start: Cause | null = null;
 		let hasReachedHalf = false;
 		const tell = (text: string, label: string, importance: "normal" | "major"): void => {
-			run.tell({ topic: "steps of the rumour", tone: "progress", importance, text, label, cause: start });
+			run.tell({ topic: "steps of the rumour", tone: "progress", importance, text, label });
 		};
 		run.onFact(rumourStarted, (_members, { node }) => {
 			knowing.add(node);
-			start = run.tell({ topic: "rumours", tone: "progress", text: `${who} started the rumour` });
+			run.tell({ topic: "rumours", tone: "progress", text: `${who} started the rumour` });
 		});
 		run.onEvent("nodeBooted", (_event, { node }) => down.delete(node));
 		run.onEvent("nodeCrashed", (_event, { node }) => {

@@ -71,7 +71,6 @@ export const jobsNarrator: Narrator = {
 						: `, with the checkpoint after step ${formatThousands(step)}`,
 				label: `${to} took over`,
 				nodes: [node, run.nodeOf(from)],
-				cause: run.faults.silencing(run.nodeOf(from), { observer: node }),
 			});
 		});
 	},

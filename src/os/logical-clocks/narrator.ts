@@ -1,14 +1,14 @@
 /** Tells who writes the note, and when a later write loses against an earlier one. Pure. */
 import type { Narrator } from "../../shared/overview/narration.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
-import { type Cause, who } from "../../shared/overview/turning-point.ts";
+import { who } from "../../shared/overview/turning-point.ts";
 import { quoted, spanText } from "../../shared/overview/turning-point-text.ts";
 import { noteKept, noteWritten } from "./fact-names.ts";
 import { fromFutureMeasure, serviceName } from "./logical-clocks.ts";
 
 interface Write {
 	readonly text: string;
-	readonly cause: Cause;
+	readonly atUs: number;
 	isToldLost: boolean;
 }
 
@@ -16,22 +16,21 @@ export const logicalClocksNarrator: Narrator = {
 	services: [serviceName],
 	start(run) {
 		const writes = new RecentMap<string, Write>();
-		run.onFact(noteWritten, ({ id, text: content, lamport }) => {
+		run.onFact(noteWritten, ({ id, text: content, lamport }, { atUs }) => {
 			const text = quoted(content, 40);
-			const cause = run.tell({
+			run.tell({
 				topic: "writes",
 				tone: "progress",
 				text: `${who} wrote ${text}`,
 				commonText: "a node wrote the note",
 				detail: ` at Lamport time ${lamport}`,
 			});
-			writes.set(id.join(), { text, cause, isToldLost: false });
+			writes.set(id.join(), { text, atUs, isToldLost: false });
 		});
 		run.onFact(noteKept, ({ winner: winnerId, loser: loserId }) => {
 			const winner = writes.get(winnerId.join());
 			const loser = writes.get(loserId.join());
-			if (winner === undefined || loser === undefined || loser.isToldLost || loser.cause.atUs <= winner.cause.atUs)
-				return;
+			if (winner === undefined || loser === undefined || loser.isToldLost || loser.atUs <= winner.atUs) return;
 			loser.isToldLost = true;
 			run.tell({
 				topic: "discarded writes",
@@ -39,7 +38,6 @@ export const logicalClocksNarrator: Narrator = {
 				text: `${who} discarded ${loser.text} and kept the earlier ${winner.text}, which had the higher timestamp`,
 				commonText: "a write lost against an earlier one with a higher timestamp",
 				label: "later write discarded",
-				cause: loser.cause,
 			});
 		});
 		run.onMeasured(fromFutureMeasure, (aheadUs) => {

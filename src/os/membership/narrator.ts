@@ -29,7 +29,6 @@ function tellOpinion(run: Narration, state: State, target: string, { node }: Sou
 		importance: state === "dead" ? "major" : "normal",
 		text: `${who} ${opinion}${isRunning ? ", although it was running" : ""}`,
 		label: `${target} ${state === "dead" ? "considered dead" : "suspected"}`,
-		cause: run.faults.silencing(member, { observer: node }),
 	});
 }
 

@@ -1,6 +1,6 @@
 /** Tells who enters the critical section, what an entry costs, and when two nodes are inside. Pure. */
 import type { Narration, Narrator } from "../../shared/overview/narration.ts";
-import { type Cause, who } from "../../shared/overview/turning-point.ts";
+import { who } from "../../shared/overview/turning-point.ts";
 import { counted, listText } from "../../shared/overview/turning-point-text.ts";
 import { entryWanted, sectionEntered, sectionLeft } from "./fact-names.ts";
 import { serviceName } from "./mutual-exclusion.ts";
@@ -29,32 +29,29 @@ export const mutualExclusionNarrator: Narrator = {
 	start(run) {
 		narrateStandstills(run);
 		const inside = new Set<number>();
-		const requests = new Map<number, Cause>();
+		let hasAsked = false;
 		let hasLeft = false;
 		run.onEvent("nodeCrashed", (_event, { node }) => inside.delete(node));
-		run.onFact(entryWanted, (_request, { node, name, index, atUs }) => {
-			const isFirst = requests.size === 0;
-			requests.set(node, { index, atUs, text: `${name} asked to enter the critical section` });
-			if (isFirst)
-				run.tell({
-					topic: "first requests",
-					tone: "progress",
-					importance: "minor",
-					text: `${who} was the first to ask for the critical section`,
-					label: "first request",
-				});
+		run.onFact(entryWanted, () => {
+			if (hasAsked) return;
+			hasAsked = true;
+			run.tell({
+				topic: "first requests",
+				tone: "progress",
+				importance: "minor",
+				text: `${who} was the first to ask for the critical section`,
+				label: "first request",
+			});
 		});
 		run.onFact(sectionEntered, (_nothing, { node }) => {
 			const others = [...inside];
 			inside.add(node);
-			const cause = requests.get(node) ?? null;
 			run.tell({
 				topic: "entries",
 				tone: "progress",
 				text: `${who} entered the critical section`,
 				commonText: "a node entered the critical section",
 				label: `${who} entered`,
-				cause,
 				isStatus: true,
 			});
 			if (others.length === 0) return;

@@ -2,7 +2,7 @@
 
 import type { FactValue } from "../../shared/fact.ts";
 import type { Narration, Narrator, Source } from "../../shared/overview/narration.ts";
-import { type Cause, who } from "../../shared/overview/turning-point.ts";
+import { who } from "../../shared/overview/turning-point.ts";
 import { listText } from "../../shared/overview/turning-point-text.ts";
 import { narrateRequests } from "../common/request-narration.ts";
 import { pairService } from "./contract.ts";
@@ -15,9 +15,8 @@ class PairNarration {
 	/** The servers that consider themselves active. */
 	readonly #active = new Set<number>();
 	/** Servers whose failed takeover was told, and that have not been active or restarted since. */
-	readonly #refused = new Map<number, Cause | null>();
+	readonly #refused = new Set<number>();
 	#lastActive = -1;
-	#splitBrain: Cause | null = null;
 
 	constructor(run: Narration) {
 		this.#run = run;
@@ -26,10 +25,9 @@ class PairNarration {
 	onActive(token: number, { node, name }: Source): void {
 		const peer = this.#peerOf(node);
 		const isTakeover = this.#lastActive === peer;
-		const cause = this.#run.faults.silencing(peer, { observer: node });
 		const isPeerAsleep = this.#active.has(peer) && this.#run.faults.on(peer, "paused") !== null;
 		const sleeper = isPeerAsleep ? `; ${this.#run.nameOf(peer)} was paused and still considered itself active` : "";
-		const takeover = this.#run.tell({
+		this.#run.tell({
 			topic: "changes of the active server",
 			tone: isTakeover ? "recovery" : "progress",
 			importance: "major",
@@ -37,26 +35,23 @@ class PairNarration {
 			detail: `${token > 0 ? `, with token ${token}` : ""}${sleeper}`,
 			commonText: isTakeover ? "one server took over from the other" : "",
 			label: `${who} active`,
-			cause,
 			isStatus: true,
 		});
 		this.#active.add(node);
 		this.#refused.delete(node);
 		this.#lastActive = node;
-		if (this.#active.has(peer) && !isPeerAsleep) this.#tellSplitBrain(name, peer, cause ?? takeover);
+		if (this.#active.has(peer) && !isPeerAsleep) this.#tellSplitBrain(name, peer);
 	}
 
 	onInactive({ node }: Source): void {
 		this.#active.delete(node);
-		this.#splitBrain = null;
 	}
 
 	onTakeoverFailed({ node }: Source): void {
-		const cause = this.#run.faults.silencing(this.#peerOf(node), { observer: node });
-		if (this.#refused.get(node) === cause) return;
-		this.#refused.set(node, cause);
+		if (this.#refused.has(node)) return;
+		this.#refused.add(node);
 		const text = `${who} tried to become active and failed`;
-		this.#run.tell({ topic: "failed takeovers", tone: "progress", text, label: `${who}: no takeover`, cause });
+		this.#run.tell({ topic: "failed takeovers", tone: "progress", text, label: `${who}: no takeover` });
 	}
 
 	onOverwritten({ key, by, was }: FactValue<typeof recordWritten>, { node }: Source): void {
@@ -70,19 +65,17 @@ class PairNarration {
 			detail: ` in ${key}`,
 			label: "order overwritten",
 			nodes: [node, this.#run.nodeOf(by)],
-			cause: this.#splitBrain,
 		});
 	}
 
-	#tellSplitBrain(name: string, peer: number, cause: Cause): void {
-		this.#splitBrain = this.#run.tell({
+	#tellSplitBrain(name: string, peer: number): void {
+		this.#run.tell({
 			topic: "split brains",
 			tone: "problem",
 			importance: "major",
 			text: `split brain: ${listText([name, this.#run.nameOf(peer)].sort())} both considered themselves active`,
 			label: "split brain",
 			nodes: [this.#run.nodeOf(name), peer],
-			cause,
 		});
 	}
 

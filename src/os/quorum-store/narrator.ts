@@ -68,7 +68,6 @@ function narrateHints(run: Narration): void {
 			text: `${who} stored a write to ${hint.of} as a hint for ${hint.owner}`,
 			commonText: "a node stored a write as a hint for another",
 			label: "hint stored",
-			cause: run.faults.on(run.nodeOf(hint.owner), "down", "paused"),
 		});
 	});
 }

@@ -1,9 +1,9 @@
-/** Tells who leads Raft and why: votes, terms, and whether a majority is in reach. Pure. */
+/** Tells who leads Raft: votes, terms, and whether a majority is in reach. Pure. */
 
 import { decodeOrNull } from "../../shared/events/preview.ts";
 import type { FactValue } from "../../shared/fact.ts";
 import type { Narration, Narrator, Source } from "../../shared/overview/narration.ts";
-import { type Cause, who } from "../../shared/overview/turning-point.ts";
+import { who } from "../../shared/overview/turning-point.ts";
 import { counted, listText } from "../../shared/overview/turning-point-text.ts";
 import { planIndexOf } from "../../shared/plan/plan-index.ts";
 import { usPerSecond } from "../../shared/units.ts";
@@ -36,8 +36,8 @@ class RaftNarration {
 	onElected(term: number, { node }: Source): void {
 		const previous = this.#latestLeader;
 		const isSuccessor = previous !== node && this.#followed.get(node) === previous;
-		const cause = isSuccessor ? this.#run.faults.silencing(previous, { observer: node }) : null;
-		const reason = cause === null ? "" : `, because ${this.#run.nameOf(previous)} ${this.#absenceOf(previous)}`;
+		const isReplacement = isSuccessor && this.#isSilent(previous, { observer: node });
+		const absence = isReplacement ? `, while ${this.#run.nameOf(previous)} ${this.#absenceOf(previous)}` : "";
 		this.#latestLeader = node;
 		this.#stranded.delete(node);
 		this.#followed.delete(node);
@@ -45,13 +45,12 @@ class RaftNarration {
 		this.#run.tellAfterInstant(() => [
 			{
 				topic: "elections",
-				tone: cause === null ? "progress" : "recovery",
+				tone: isReplacement ? "recovery" : "progress",
 				importance: "major",
 				text: `${who} became the leader`,
 				pluralText: `each of ${who} became the leader`,
-				detail: ` of term ${term}${this.#votesText(node, term)}${reason}`,
+				detail: ` of term ${term}${this.#votesText(node, term)}${absence}`,
 				label: `${who} leads term ${term}`,
-				cause,
 				isStatus: true,
 			},
 		]);
@@ -85,13 +84,12 @@ class RaftNarration {
 	}
 
 	/** A partition causes no election if the leader keeps its majority, which needs saying too. */
-	onPartition(partition: Source): void {
+	onPartition(): void {
 		const leader = this.#latestLeader;
 		const state = this.#states.get(leader);
 		if (state?.role !== "leader" || this.#run.faults.on(leader, "paused") !== null) return;
-		const { reachable, causes } = this.#reachOf(leader);
-		const cause = causes.find(({ index }) => index === partition.index);
-		if (cause === undefined) return;
+		const reachable = this.#reachOf(leader);
+		if (this.#votersOf(leader).every((to) => this.#run.faults.blocking({ from: leader, to }) === null)) return;
 		const hasMajority = reachable >= state.quorum;
 		if (hasMajority && this.#mayHaveNewVoters) return;
 		this.#run.tell({
@@ -102,12 +100,11 @@ class RaftNarration {
 			label: `leader ${hasMajority ? "keeps" : "loses"} majority`,
 			subject: this.#run.nameOf(leader),
 			nodes: [leader],
-			cause,
 		});
 	}
 
 	#tellStepDown(node: number, before: ServerState, state: ServerState): void {
-		const { reachable, causes } = this.#reachOf(node);
+		const reachable = this.#reachOf(node);
 		const isOvertaken = state.term > before.term;
 		const hasLostMajority = !isOvertaken && reachable < before.quorum;
 		// Within its term, a leader steps down only for this reason, or because it was removed.
@@ -120,13 +117,12 @@ class RaftNarration {
 
 			detail: ` of term ${before.term}${isOvertaken ? `, because term ${state.term} had begun` : majorityDetail}`,
 			label: `${who} stepped down`,
-			cause: hasLostMajority ? decisiveCause(causes, before.quorum - reachable) : null,
 		});
 	}
 
 	#tellIfStranded(node: number, { quorum }: ServerState): void {
 		if (this.#stranded.has(node)) return;
-		const { reachable, causes } = this.#reachOf(node);
+		const reachable = this.#reachOf(node);
 		if (reachable >= quorum) return;
 		this.#stranded.add(node);
 		this.#run.tell({
@@ -135,18 +131,18 @@ class RaftNarration {
 			text: `${who} could not be elected`,
 			detail: `: ${this.#reachText(reachable, quorum)}`,
 			label: `${who}: no majority`,
-			cause: decisiveCause(causes, quorum - reachable),
 			togetherUs,
 		});
 	}
 
-	/**
-	 * The number of voters that can answer a server, itself included, and for each other one the fault that prevents it.
-	 */
-	#reachOf(observer: number): { readonly reachable: number; readonly causes: readonly Cause[] } {
+	/** The number of voters that can answer a server, itself included. */
+	#reachOf(observer: number): number {
 		const others = this.#votersOf(observer).filter((server) => server !== observer);
-		const causes = others.flatMap((server) => this.#run.faults.silencing(server, { observer }) ?? []);
-		return { reachable: 1 + others.length - causes.length, causes };
+		return 1 + others.filter((server) => !this.#isSilent(server, { observer })).length;
+	}
+
+	#isSilent(server: number, { observer }: { readonly observer: number }): boolean {
+		return this.#run.faults.silencing(server, { observer }) !== null;
 	}
 
 	#votersOf(server: number): readonly number[] {
@@ -180,11 +176,6 @@ class RaftNarration {
 	}
 }
 
-/** The fault that took the majority away: without it and the later ones, `missing` more servers would answer. */
-function decisiveCause(causes: readonly Cause[], missing: number): Cause | null {
-	return causes.toSorted((a, b) => b.index - a.index)[missing - 1] ?? null;
-}
-
 export const raftNarrator: Narrator = {
 	services: [storeServiceName],
 	start(run) {
@@ -193,6 +184,6 @@ export const raftNarrator: Narrator = {
 		run.onFact(serverState, (state, source) => narration.onState(state, source));
 		run.onEvent("asked", ({ body }, source) => narration.onAsked(String(decodeOrNull(body)), source));
 		run.onEvent("nodeCrashed", (_event, source) => narration.onCrash(source));
-		run.onEvent("networkPartitioned", (_event, source) => narration.onPartition(source));
+		run.onEvent("networkPartitioned", () => narration.onPartition());
 	},
 };

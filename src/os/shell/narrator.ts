@@ -1,7 +1,6 @@
 /** Tells the outcome of each line that a user types. Pure. */
 import type { Narrator } from "../../shared/overview/narration.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
-import type { Cause } from "../../shared/overview/turning-point.ts";
 import { quoted, spanText } from "../../shared/overview/turning-point-text.ts";
 import { lineTyped } from "./fact-names.ts";
 
@@ -14,17 +13,17 @@ export const shellNarrator: Narrator = {
 	services: ["shell"],
 	isTellingAnswers: true,
 	start(run) {
-		const typed = new RecentMap<string, Cause>();
-		run.onFact(lineTyped, ({ key, line, answer, ok }, { node, name, index, atUs }) => {
+		const typedTimesUs = new RecentMap<string, number>();
+		run.onFact(lineTyped, ({ key, line, answer, ok }, { node, name, atUs }) => {
 			const command = quoted(line, 60);
 			const id = `${node} ${key}`;
 			if (answer === null) {
-				typed.set(id, { index, atUs, text: `${command} was typed on ${name}` });
+				typedTimesUs.set(id, atUs);
 				return;
 			}
-			const cause = typed.get(id) ?? null;
-			typed.delete(id);
-			const duration = cause === null ? "" : ` after ${spanText(atUs - cause.atUs)}`;
+			const typedUs = typedTimesUs.get(id);
+			typedTimesUs.delete(id);
+			const duration = typedUs === undefined ? "" : ` after ${spanText(atUs - typedUs)}`;
 			run.tell({
 				topic: ok ? "shell commands" : "failed shell commands",
 				tone: ok ? "progress" : "problem",
@@ -32,7 +31,6 @@ export const shellNarrator: Narrator = {
 				text: `${command} on ${name} ${ok ? "finished" : "failed"}`,
 				detail: answer === "" ? duration : `${duration}: ${quoted(joinHeadings(answer), answerCharsMax)}`,
 				label: `${quoted(line, 26)} ${ok ? "done" : "failed"}`,
-				cause,
 			});
 		});
 	},

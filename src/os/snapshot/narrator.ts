@@ -1,13 +1,12 @@
 /** Tells when a snapshot starts, and what it has counted when it is complete. Pure. */
 import type { Narrator } from "../../shared/overview/narration.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
-import { type Cause, who } from "../../shared/overview/turning-point.ts";
+import { who } from "../../shared/overview/turning-point.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { partFinished, snapshotBegun } from "./fact-names.ts";
 import { serviceName } from "./snapshot.ts";
 
 interface Tally {
-	readonly cause: Cause;
 	parts: number;
 	balance: number;
 	inTransit: number;
@@ -18,7 +17,7 @@ export const snapshotNarrator: Narrator = {
 	start(run) {
 		const tallies = new RecentMap<number, Tally>();
 		run.onFact(snapshotBegun, ({ snapshot }) => {
-			const cause = run.tell({
+			run.tell({
 				topic: "started snapshots",
 				tone: "progress",
 				importance: "minor",
@@ -26,7 +25,7 @@ export const snapshotNarrator: Narrator = {
 				commonText: "a snapshot was started",
 				label: `snapshot ${snapshot} started`,
 			});
-			tallies.set(snapshot, { cause, parts: 0, balance: 0, inTransit: 0 });
+			tallies.set(snapshot, { parts: 0, balance: 0, inTransit: 0 });
 		});
 		run.onFact(partFinished, ({ snapshot, members, balance, underway, total }) => {
 			const tally = tallies.get(snapshot);
@@ -44,7 +43,6 @@ export const snapshotNarrator: Narrator = {
 				commonText: `a snapshot ended with ${verdict}`,
 				detail: `: ${parts} make ${formatThousands(sum)}${sum === total ? "" : `, not ${formatThousands(total)}`}`,
 				label: `snapshot ${snapshot}: ${formatThousands(sum)}`,
-				cause: tally.cause,
 			});
 		});
 	},

@@ -9,19 +9,20 @@ export const ticketsNarrator: Narrator = {
 	services: ["ticket-server", "ticket-client"],
 	start(run) {
 		narrateRequests(run, { spans: [ticketSpan], noun: ["ticket request", "ticket requests"] });
-		const lastTickets = new Map<number, { readonly ticket: string; readonly index: number }>();
-		run.onFact(ticketGiven, ({ ticket }, { node, index }) => {
+		const lastTickets = new Map<number, string>();
+		const crashed = new Set<number>();
+		run.onEvent("nodeCrashed", (_event, { node }) => crashed.add(node));
+		run.onFact(ticketGiven, ({ ticket }, { node }) => {
 			const last = lastTickets.get(node);
-			lastTickets.set(node, { ticket, index });
-			const crash = last === undefined ? null : run.faults.crashSince(node, last);
-			if (last === undefined || crash === null) return;
+			lastTickets.set(node, ticket);
+			const hasRestarted = crashed.delete(node);
+			if (last === undefined || !hasRestarted) return;
 			run.tell({
 				topic: "first tickets after a restart",
 				tone: "progress",
 				text: `${who} gave its first ticket after the restart`,
-				detail: `: ${ticket}; the last one before was ${last.ticket}`,
+				detail: `: ${ticket}; the last one before was ${last}`,
 				label: `continues with ${ticket}`,
-				cause: crash,
 			});
 		});
 	},

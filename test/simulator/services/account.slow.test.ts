@@ -121,22 +121,10 @@ test.each(servicesUnderTest.map(({ name }) => name))(
 			if (readUs(words, recordAtWord) <= halfUs) partial.onEvent(words, 0, index);
 		}
 		expect(whole.turningPointsAt(halfUs)).toEqual(partial.turningPointsAt(halfUs));
-		for (const { text, label, index, atUs, cause } of whole.turningPointsAt(run.plan.untilUs)) {
+		for (const { text, label, index, atUs } of whole.turningPointsAt(run.plan.untilUs)) {
 			expect(`${text} ${label}`).not.toMatch(/undefined|NaN|\uE000|\[object/);
 			expect(run.event(index).atUs, text).toBe(atUs);
-			expect(cause?.atUs ?? 0, text).toBeLessThanOrEqual(atUs);
 		}
-		const causedByCrash = run.occurrences.filter(
-			({ topic, cause }) =>
-				/suspicions|death|found to be down/.test(topic) &&
-				cause !== null &&
-				run.event(cause.index).kind === "nodeCrashed",
-		);
-		run.withStatus(causedByCrash, ({ cause, nodes, text }, statuses) => {
-			const { node } = run.event(cause?.index ?? 0);
-			expect(nodes, text).toContain(node);
-			expect(statuses[node], text).toMatch(/down|booting/);
-		});
 	},
 );
 

@@ -63,47 +63,34 @@ test("a detour is reported, unless the same instant cuts it too", () => {
 		return { ...plan, switches: [{ name: "lan", region: -1 }], links: [direct, ...uplinks], story };
 	};
 	const cut = { atUs: 1_000, line: "cut a b" };
-	expect(accountOf(withSwitch([cut]))[1]).toBe(
-		"traffic between a and b was rerouted through lan [the link between a and b was cut]",
-	);
+	expect(accountOf(withSwitch([cut]))[1]).toContain("traffic between a and b was rerouted through lan");
 	expect(accountOf(withSwitch([cut, { ...cut, line: "cut a lan" }]))).toHaveLength(1);
 });
 
-test("a partition of Raft tells who leads and why", () => {
+test("a partition of Raft tells who leads, and with which votes", () => {
 	const partition = "partition {server-5 server-4} {server-1 server-2 server-3}";
 	const account = accountOf(
 		labPlan("leader-election", { variant: "no-faults", story: [`300ms ${partition}`] }),
 		900_000,
 	);
-	const cause = "[a partition separated server-4 and server-5 from server-1, server-2 and server-3]";
 	expect(account).toEqual(
 		expect.arrayContaining([
-			`the leader server-5 was cut off from the majority: 2 votes were in reach, and 3 are needed ${cause}`,
-			`server-5 stepped down as the leader of term 1, because no majority answered it in time ${cause}`,
+			"the leader server-5 was cut off from the majority: 2 votes were in reach, and 3 are needed",
+			"server-5 stepped down as the leader of term 1, because no majority answered it in time",
 			expect.stringMatching(
-				/^server-[123] became the leader of term 2 with 3 votes \(server-1, server-2 and server-3\), because server-5 was out of reach \[a partition/,
+				/^server-[123] became the leader of term 2 with 3 votes \(server-1, server-2 and server-3\), while server-5 was out of reach$/,
 			),
 			expect.stringMatching(/^server-4 and server-5 could not be elected: 2 votes were in reach, and 3 are needed/),
 		]),
 	);
 });
 
-test("a failed request names the fault that lost its message, not the latest fault", () => {
-	const account = accountOf(
-		labPlan("tickets", { variant: "no-faults", story: ["1s crash server", "1.001s pause client-3"] }),
-		3_000_000,
-	);
-	expect(account.filter((line) => line.includes("began to fail"))).toEqual([
-		expect.stringMatching(/\[server crashed\]$/),
-	]);
-});
-
-test("a request that a server had accepted before it crashed names that crash", () => {
+test("the balancer and the visitors give the reasons that they recorded", () => {
 	const plan = labPlan("front-door", { variant: "no-faults-no-retries", story: ["1s crash web-3"] });
 	expect(accountOf(plan, 1_500_000)).toEqual(
 		expect.arrayContaining([
-			"the balancer stopped using web-3, after 2 failed health checks [web-3 crashed]",
-			"the first visitor got an error: status 504, the server did not answer in time [web-3 crashed]",
+			"the balancer stopped using web-3, after 2 failed health checks",
+			"the first visitor got an error: status 504, the server did not answer in time",
 		]),
 	);
 });
@@ -132,7 +119,7 @@ test("a paused member is not said to be running", () => {
 		labPlan("failure-detectors", { variant: "no-faults", story: ["1s pause node-5"] }),
 		2_000_000,
 	);
-	expect(account.at(-1)).toMatch(/ suspected node-5 \(the last of these nodes at .*\[node-5 was paused\]$/);
+	expect(account.at(-1)).toMatch(/ suspected node-5 \(/);
 });
 
 test("the first violation of a check is reported with its evidence", () => {
