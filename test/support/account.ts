@@ -7,7 +7,7 @@ import { registry } from "../../src/os/registry.ts";
 import type { Plan } from "../../src/shared/plan/plan.ts";
 import { runPlan } from "./lab-run.ts";
 
-/** Each sentence, followed by its cause in brackets if it has one. */
+/** The sentence of each turning point. */
 export function accountOf(plan: Plan, untilUs = plan.untilUs): readonly string[] {
 	const account = new RunAccount(plan, registry);
 	const checks = new CheckSet(plan, registry);
@@ -15,5 +15,5 @@ export function accountOf(plan: Plan, untilUs = plan.untilUs): readonly string[]
 	const verdicts = checks.verdicts(untilUs) as unknown as readonly RecordedCheckResult[];
 	return account
 		.turningPointsAt(untilUs, 0, { eventCount: events, untilUs, finished: untilUs >= plan.untilUs, verdicts })
-		.map(({ text, cause }) => (cause === null ? text : `${text} [${cause.text}]`));
+		.map(({ text }) => text);
 }

@@ -12,7 +12,6 @@ export const turningPointList = list(
 	z.strictObject({
 		atUs: timeUs,
 		index,
-		cause: z.strictObject({ index, atUs: timeUs, text: sentence }).nullable(),
 		tone: z.enum(turningPointTones),
 		nodes: list(nodeIndex, nodesMax),
 		text: sentence,

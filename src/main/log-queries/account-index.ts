@@ -16,11 +16,7 @@ import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 /** Texts can quote a file, so they are cut to the limits of the contract. */
 function bounded(points: readonly TurningPoint[]): readonly TurningPoint[] {
 	const shorten = (text: string): string => oneLine(text, turningPointCharsMax);
-	return mostImportant(points, turningPointsMax).map(({ cause, ...point }) => ({
-		...point,
-		text: shorten(point.text),
-		cause: cause === null ? null : { ...cause, text: shorten(cause.text) },
-	}));
+	return mostImportant(points, turningPointsMax).map((point) => ({ ...point, text: shorten(point.text) }));
 }
 
 export class AccountIndex {

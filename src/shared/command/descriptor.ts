@@ -212,8 +212,6 @@ export interface CountedEvent extends EventWording {
 	repairMark?(nodeName: string): string;
 	/** For an event that changes `NodeFaults`: the label on the node and its band, or null if the fault is off. */
 	activeLabel?(faults: NodeFaults): string | null;
-	/** How other nodes notice such a fault. The account can then name it as the cause of their reaction. */
-	readonly symptom?: "slow" | "errors";
 }
 
 export type FaultEvent = CountedEvent | (EventWording & { readonly role: "repair" | "consequence" });

@@ -1,24 +1,13 @@
 /** Tells where traffic goes round a cut link, because such a cut separates nothing. Pure. */
 import type { Detour } from "../events/snapshot.ts";
 import { planIndexOf } from "../plan/plan-index.ts";
-import { NetworkState } from "../projection/network-state.ts";
 import type { Narration, Telling } from "./narration.ts";
-import type { Cause } from "./turning-point.ts";
 import { counted, listText } from "./turning-point-text.ts";
 
 /** A search for detours visits all pairs of nodes. Beyond this many pairs in a run, detours are no longer told. */
 const searchedPairsMax = 4_000_000;
-const networkEvents = [
-	"linkCut",
-	"linkClogged",
-	"linkHealed",
-	"linkChanged",
-	"networkPartitioned",
-	"partitionHealed",
-	"networkHealed",
-] as const;
 
-function tellDetour(run: Narration, detours: readonly Detour[], cause: Cause): readonly Telling[] {
+function tellDetour(run: Narration, detours: readonly Detour[]): readonly Telling[] {
 	const [detour, back] = detours;
 	if (detour === undefined) return [];
 	const { route, pairCount } = detour;
@@ -36,7 +25,6 @@ function tellDetour(run: Narration, detours: readonly Detour[], cause: Cause): r
 			detail: pairCount > 1 ? `; ${counted(pairCount - 1, "other route")} changed too` : "",
 			label: `detour ${way}`,
 			nodes: ends,
-			cause,
 		},
 	];
 }
@@ -44,19 +32,15 @@ function tellDetour(run: Narration, detours: readonly Detour[], cause: Cause): r
 export function narrateDetours(run: Narration): void {
 	// Only switches forward messages.
 	if (run.plan.switches.length === 0) return;
-	const network = new NetworkState(run.plan);
+	const { network } = run.faults;
 	let searchedPairs = 0;
 	let searchedAtUs = -1;
-	for (const kind of networkEvents) run.onEvent(kind, (event) => network.apply(event));
-	run.onEvent("linkCut", ({ fields }, { index, atUs }) => {
+	run.onEvent("linkCut", ({ fields }, { atUs }) => {
 		if (atUs !== searchedAtUs) searchedPairs += run.plan.nodes.length * run.plan.nodes.length;
 		searchedAtUs = atUs;
 		if (searchedPairs > searchedPairsMax) return;
 		const link = Number(fields.link);
-		const { a = -1, b = -1 } = run.plan.links[link] ?? {};
-		const { vertexNames } = planIndexOf(run.plan);
-		const cause = { index, atUs, text: `the link between ${vertexNames[a]} and ${vertexNames[b]} was cut` };
 		const isNew = ({ direction }: Detour): boolean => fields.direction === "both" || fields.direction === direction;
-		run.tellAfterInstant(() => tellDetour(run, network.links[link]?.detours?.filter(isNew) ?? [], cause));
+		run.tellAfterInstant(() => tellDetour(run, network.links[link]?.detours?.filter(isNew) ?? []));
 	});
 }

@@ -9,7 +9,7 @@ import { parseRefusal } from "../events/recorded-texts.ts";
 import { planIndexOf } from "../plan/plan-index.ts";
 import type { Narration, Source, Telling } from "./narration.ts";
 import { RecentMap } from "./recent-map.ts";
-import { type Cause, who } from "./turning-point.ts";
+import { who } from "./turning-point.ts";
 import { listText, quoted, spanText } from "./turning-point-text.ts";
 
 function bodyText({ body }: DecodedEvent): string {
@@ -54,21 +54,17 @@ function narrateFaultEvents(run: Narration): void {
 		run.onEvent(kind as EventKind, (event, source) => {
 			const isUndoing = kind === "linkHealed" ? run.faults.isHolding(event) : clockSteps.take(event);
 			const recount = wording.recount(recountedEvent(run, event, { isPlural: false, isUndoing }));
-			if (recount === null) {
-				run.faults.apply(event, { index: source.index, atUs: source.atUs, text: "" });
-				return;
-			}
+			run.faults.apply(event);
+			if (recount === null) return;
 			const isRepair = wording.role === "repair" || recount.isRepair === true;
 			const isConsequence = wording.role === "consequence";
-			const cause = run.tell({
+			run.tell({
 				...subjectOf(run, event, source),
 				...recount,
 				pluralText: wording.recount(recountedEvent(run, event, { isPlural: true, isUndoing }))?.text ?? recount.text,
 				tone: isRepair ? "repair" : isConsequence ? "problem" : "fault",
 				importance: isConsequence ? "minor" : isRepair ? "normal" : "major",
-				cause: isConsequence ? run.faults.on(source.node, "down") : null,
 			});
-			run.faults.apply(event, cause);
 		});
 }
 
@@ -99,22 +95,21 @@ function narrateCommands(run: Narration): void {
 }
 
 function narrateAnswers(run: Narration, skippedNodes: ReadonlySet<number>): void {
-	const asks = new RecentMap<number, { readonly line: string; readonly cause: Cause }>();
-	run.onEvent("asked", (event, { index, atUs, node, name }) => {
+	const asks = new RecentMap<number, string>();
+	run.onEvent("asked", (event, { node }) => {
 		if (skippedNodes.has(node)) return;
 		const line = quoted(bodyText(event), 60);
-		asks.set(Number(event.fields.askSequence), { line, cause: { index, atUs, text: `${name} was asked ${line}` } });
+		asks.set(Number(event.fields.askSequence), line);
 	});
 	run.onEvent("answered", (event, { name }) => {
-		const ask = asks.get(Number(event.fields.askSequence));
-		if (ask === undefined) return;
+		const line = asks.get(Number(event.fields.askSequence));
+		if (line === undefined) return;
 		asks.delete(Number(event.fields.askSequence));
 		run.tell({
 			topic: "answers",
 			tone: "progress",
-			text: `${name} answered ${ask.line} with ${quoted(bodyText(event), 140)}`,
-			label: `answer to ${ask.line}`,
-			cause: ask.cause,
+			text: `${name} answered ${line} with ${quoted(bodyText(event), 140)}`,
+			label: `answer to ${line}`,
 		});
 	});
 }

@@ -8,9 +8,9 @@ import type { EventKind } from "../events/event-schema.ts";
 import type { LogEntry } from "../events/recorded-texts.ts";
 import type { ValidatedFactName } from "../fact.ts";
 import type { Plan } from "../plan/plan.ts";
-import type { FaultCauses } from "./fault-causes.ts";
 import type { LossKind } from "./outage-list.ts";
-import type { Cause, Importance, TurningPointTone } from "./turning-point.ts";
+import type { Reachability } from "./reachability.ts";
+import type { Importance, TurningPointTone } from "./turning-point.ts";
 
 /** The event that is being handled. */
 export interface Source {
@@ -27,8 +27,6 @@ export interface FinishedSpan {
 	readonly startedUs: number;
 	/** Decodes the attributes, which are not validated. */
 	attributes(): { readonly [name: string]: PlainValue | undefined };
-	/** What kept one of its messages from being answered; null if nothing did, or if it is part of a larger request. */
-	lossCause(): Cause | null;
 }
 
 export interface SentMessage {
@@ -60,8 +58,6 @@ export interface Telling {
 	readonly subjectNoun?: string;
 	/** Default: the event's node. Negative numbers are left out. */
 	readonly nodes?: readonly number[];
-	/** Only an event that led to this one, never just the latest fault. */
-	readonly cause?: Cause | null;
 	/** Default: normal. */
 	readonly importance?: Importance;
 	/** Default: 0. */
@@ -72,8 +68,8 @@ export interface Telling {
 
 export interface Narration {
 	readonly plan: Plan;
-	/** The faults that are active at the event that is being handled. */
-	readonly faults: FaultCauses;
+	/** The stopped nodes and the state of the network at the event that is being handled. */
+	readonly faults: Reachability;
 	/** The index of a node; -1 for an unknown name. */
 	nodeOf(name: string): number;
 	nameOf(node: number): string;
@@ -97,8 +93,7 @@ export interface Narration {
 	countLoss(kind: LossKind): void;
 	/** The next loss of this kind begins another outage. */
 	endOutage(kind: LossKind): void;
-	/** @returns this turning point as the cause of later ones */
-	tell(telling: Telling): Cause;
+	tell(telling: Telling): void;
 	/**
 	 * Tells turning points at this event, but words them after all events of the same time, such as the other links of
 	 * one command. The function can be called several times, so it must change nothing.

@@ -1,7 +1,7 @@
 /** The bounded list of a run's occurrences. It says so when a topic has reached its limit. Pure. */
 import { oneLine } from "../events/preview.ts";
 import type { Source, Telling } from "./narration.ts";
-import { type Cause, importances, type Occurrence, who } from "./turning-point.ts";
+import { importances, type Occurrence, who } from "./turning-point.ts";
 
 /** The narrators have a fixed number of topics, so this bounds the list. */
 export const topicOccurrencesMax = 5_000;
@@ -12,7 +12,6 @@ export function toOccurrence(telling: Telling, { index, atUs, node, name }: Sour
 	return {
 		atUs,
 		index,
-		cause: telling.cause ?? null,
 		tone,
 		importance: importances[telling.importance ?? "normal"],
 		nodes: nodes.filter((candidate) => candidate >= 0),
@@ -56,13 +55,11 @@ export class OccurrenceList {
 		return [...this.#items, ...deferred].sort((a, b) => a.index - b.index);
 	}
 
-	add(telling: Telling, source: Source): Cause {
+	add(telling: Telling, source: Source): void {
 		const count = this.#countOf(telling.topic);
 		this.#countsByTopic.set(telling.topic, count + 1);
-		const occurrence = toOccurrence(telling, source);
-		if (count < topicOccurrencesMax) this.#items.push(occurrence);
+		if (count < topicOccurrencesMax) this.#items.push(toOccurrence(telling, source));
 		else if (count === topicOccurrencesMax) this.#items.push(toOccurrence(limitNotice(telling), source));
-		return { index: source.index, atUs: source.atUs, text: occurrence.text.replace(who, () => occurrence.subject) };
 	}
 
 	defer(tellings: () => readonly Telling[], source: Source): void {

@@ -20,12 +20,11 @@ import { isMalformedFact } from "../fact.ts";
 import type { Plan } from "../plan/plan.ts";
 import { planIndexOf } from "../plan/plan-index.ts";
 import { narrateDetours } from "./detour-narration.ts";
-import { FaultCauses } from "./fault-causes.ts";
 import { narrateFaults } from "./fault-narration.ts";
 import type { FinishedSpan, Narration, Narrator, Source, Telling } from "./narration.ts";
 import { OccurrenceList } from "./occurrence-list.ts";
 import { type Outage, OutageList } from "./outage-list.ts";
-import { RequestLosses } from "./request-losses.ts";
+import { Reachability } from "./reachability.ts";
 import type { Occurrence } from "./turning-point.ts";
 
 type Handler = (words: Int32Array, start: number, source: Source) => void;
@@ -39,18 +38,15 @@ interface Subscription {
 
 const spanStatusOffset = offsetOf("spanFinished", "status");
 const spanStartOffset = offsetOf("spanFinished", "startedUs");
-const spanSequenceOffset = offsetOf("spanFinished", "spanSequence");
 const sentToOffset = offsetOf("messageSent", "to");
 const logLevelOffset = offsetOf("logLine", "level");
 const measuredValueOffset = offsetOf("measured", "value");
 const logLineCharsMax = 1_000;
 
-function readSpan(words: Int32Array, start: number, losses: RequestLosses): FinishedSpan {
+function readSpan(words: Int32Array, start: number): FinishedSpan {
 	return {
 		isOk: spanStatuses[words[start + spanStatusOffset] as number] === "ok",
 		startedUs: readUs(words, start + spanStartOffset),
-		lossCause: () =>
-			losses.causeOf(words[start + recordNodeWord] as number, words[start + spanSequenceOffset] as number),
 		attributes() {
 			const value = decodeOrNull(bodyOf(words, start));
 			return typeof value === "object" && value !== null ? (value as { readonly [name: string]: PlainValue }) : {};
@@ -64,8 +60,6 @@ export class TurningPointFold {
 	readonly #plan: Plan;
 	readonly #list = new OccurrenceList();
 	readonly #outages = new OutageList();
-	readonly #faults: FaultCauses;
-	readonly #losses: RequestLosses;
 	/** By event kind id. */
 	readonly #subscriptions: (Subscription | undefined)[] = [];
 	readonly #endTellings: (() => readonly Telling[])[] = [];
@@ -73,9 +67,6 @@ export class TurningPointFold {
 
 	constructor(plan: Plan, narrators: readonly Narrator[] = []) {
 		this.#plan = plan;
-		this.#faults = new FaultCauses(plan);
-		this.#losses = new RequestLosses(plan, this.#faults);
-		for (const kind of this.#losses.kindIds) this.kindIds.add(kind);
 		const run = this.#createNarration();
 		const nodesOf = ({ services }: Narrator): readonly number[] => services.flatMap(run.nodesOf);
 		const active = narrators.filter((narrator) => nodesOf(narrator).length > 0);
@@ -100,7 +91,6 @@ export class TurningPointFold {
 
 	/** Accepts any event. Events must come in log order. */
 	onEvent(words: Int32Array, start: number, index: number): void {
-		this.#losses.onEvent(words, start, index);
 		const subscription = this.#subscriptions[words[start + recordKindWord] as number];
 		if (subscription === undefined) return;
 		const keyed = subscription.byKey.get(words[start + subscription.keyOffset] as number);
@@ -150,7 +140,7 @@ export class TurningPointFold {
 		};
 		return {
 			plan,
-			faults: this.#faults,
+			faults: new Reachability(plan),
 			nodesOf,
 			nameOf: (node) => plan.nodes[node]?.name ?? "an unknown node",
 			nodeOf(name) {
@@ -163,9 +153,7 @@ export class TurningPointFold {
 					if (!isMalformedFact(name, value)) handle(value as Parameters<typeof handle>[0], source);
 				}),
 			onSpan: (name, handle) =>
-				this.#subscribeByName("spanFinished", name, (words, start, source) =>
-					handle(readSpan(words, start, this.#losses), source),
-				),
+				this.#subscribeByName("spanFinished", name, (words, start, source) => handle(readSpan(words, start), source)),
 			onMeasured: (name, handle) =>
 				this.#subscribeByName("measured", name, (words, start, source) =>
 					handle(readUs(words, start + measuredValueOffset), source),

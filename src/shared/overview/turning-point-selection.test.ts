@@ -1,4 +1,3 @@
-import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Telling } from "./narration.ts";
 import { OccurrenceList, topicOccurrencesMax } from "./occurrence-list.ts";
@@ -132,57 +131,3 @@ test.each([
 	[6_319_999, "6.319 s"],
 	[8_683_200_000_000, "100.5 days"],
 ])("%d µs is written as %s", (us, text) => expect(turningPointTime(us)).toBe(text));
-
-describe("the cause of a line", () => {
-	const faults: readonly Entry[] = [
-		[1, 0],
-		[1, 1],
-		[1, 2, { topic: "pauses", text: `${who} was paused` }],
-		[2, 3],
-	];
-	const causes = occurrencesOf(faults).map(({ index, atUs, text, subject }) => ({
-		index,
-		atUs,
-		text: text.replace(who, subject),
-	}));
-	const effect = (seconds: number, node: number, fault: number, nodes = [node]): Entry => [
-		seconds,
-		node,
-		{
-			topic: "effects",
-			tone: "problem",
-			text: `${who} failed`,
-			togetherUs: 1_000_000,
-			cause: causes[fault] ?? null,
-			nodes,
-		},
-	];
-	const effectLines = (...effects: readonly Entry[]) =>
-		turningPointsAt(occurrencesOf([...faults, ...effects]), 1e9).filter(({ tone }) => tone === "problem");
-	const causeOf = (...effects: readonly Entry[]): string | undefined => effectLines(...effects)[0]?.cause?.text;
-
-	test("is the whole of a fault that hit several nodes, unless the line is about one of them", () => {
-		expect(causeOf(effect(3, 1, 1))).toBe("web-1 crashed");
-		expect(causeOf(effect(3, 9, 1))).toBe("web-0 and web-1 crashed");
-		expect(causeOf(effect(3, 0, 0), effect(3, 1, 1))).toBe("web-0 and web-1 crashed");
-		expect(causeOf(effect(3, 0, 0), effect(3, 2, 2))).toBeUndefined();
-	});
-
-	test("holds for every occurrence that the line covers", () => {
-		const draw = fc.record({ node: fc.nat(2), fault: fc.nat(faults.length) });
-		fc.assert(
-			fc.property(fc.array(draw, { maxLength: 20 }), (draws) => {
-				// A node of its own shows which line covers an occurrence.
-				const effects = draws.map(({ node, fault }, at) => effect(3 + at * 0.75, node, fault, [node, 100 + at]));
-				for (const { cause, nodes } of effectLines(...effects)) {
-					if (cause === null) continue;
-					for (const { fault } of draws.filter((_, at) => nodes.includes(100 + at))) {
-						expect(cause.atUs).toBe(causes[fault]?.atUs);
-						expect(cause.text).toContain(`web-${fault}`);
-					}
-				}
-			}),
-			{ seed: 1, numRuns: 50 },
-		);
-	});
-});

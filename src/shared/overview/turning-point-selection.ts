@@ -4,8 +4,7 @@
  */
 import { oneLine } from "../events/preview.ts";
 import { formatThousands } from "../units.ts";
-import { type JointFault, SharedCauses } from "./shared-cause.ts";
-import { type Cause, importances, labelCharsMax, type Occurrence, type TurningPoint, who } from "./turning-point.ts";
+import { importances, labelCharsMax, type Occurrence, type TurningPoint, who } from "./turning-point.ts";
 import { listText, turningPointTime } from "./turning-point-text.ts";
 
 /** A sentence is folded once it would be there this often. */
@@ -23,8 +22,6 @@ interface Line {
 	readonly ending: string;
 	readonly label: string;
 	readonly nodes: readonly number[];
-	/** Of each occurrence. */
-	readonly causes: readonly (Cause | null)[];
 	readonly count: number;
 	readonly lastUs: number;
 }
@@ -105,7 +102,6 @@ function burstLine(burst: readonly Occurrence[]): Line {
 	const common = {
 		first,
 		nodes: distinctNodes(burst),
-		causes: burst.map(({ cause }) => cause),
 		count: burst.length,
 		lastUs,
 	};
@@ -129,7 +125,6 @@ function mergeLines(lines: readonly Line[]): Line {
 	return {
 		...(lines[0] as Line),
 		nodes: distinctNodes(lines),
-		causes: lines.flatMap(({ causes }) => causes),
 		count: lines.reduce((sum, { count }) => sum + count, 0),
 		lastUs: lines.reduce((latestUs, { lastUs }) => Math.max(latestUs, lastUs), 0),
 	};
@@ -180,7 +175,6 @@ function abridgeTopic(lines: readonly Line[]): readonly Line[] {
 	const counting: Line = {
 		...merged,
 		first: { ...merged.first, importance: importances.minor },
-		causes: [],
 		sentence: `${formatThousands(merged.count)} more ${merged.first.topic}`,
 		ending: periodText(merged.first.atUs, merged.lastUs),
 	};
@@ -202,29 +196,11 @@ function topicLines(occurrences: readonly Occurrence[], places: Places): readonl
 	return abridgeTopic(inLogOrder([...repetitions.flatMap(foldRepetitions), ...status]));
 }
 
-function jointFaults(occurrences: readonly Occurrence[], places: Places): readonly JointFault[] {
-	const faults = occurrences.filter(({ tone, subject }) => tone === "fault" && subject !== "");
-	const bursts = groupBy(faults, ({ atUs, text }) => `${atUs} ${text}`).flatMap((group) =>
-		splitIntoBursts(group, places),
-	);
-	return bursts
-		.filter((burst) => burst.length > 1)
-		.map((burst) => {
-			const { first, sentence } = burstLine(burst);
-			const parts = burst.map(({ index, atUs, text, subject, nodes }) => ({
-				cause: { index, atUs, text: withSubject(text, subject) },
-				nodes,
-			}));
-			return { cause: { index: first.index, atUs: first.atUs, text: sentence }, parts };
-		});
-}
-
-function toTurningPoint(line: Line, sharedCauses: SharedCauses): TurningPoint {
+function toTurningPoint(line: Line): TurningPoint {
 	const { first, sentence, ending, label, nodes, count, lastUs } = line;
 	const { atUs, index, tone, importance } = first;
-	const cause = sharedCauses.of(line.causes, nodes);
 	const text = `${sentence}${ending}`;
-	return { atUs, index, cause, tone, nodes, text, label: oneLine(label, labelCharsMax), count, lastUs, importance };
+	return { atUs, index, tone, nodes, text, label: oneLine(label, labelCharsMax), count, lastUs, importance };
 }
 
 /**
@@ -238,8 +214,7 @@ export function turningPointsAt(occurrences: readonly Occurrence[], atUs: number
 	const lines = groupBy(known, ({ topic }) => topic).flatMap((group) => topicLines(group, places));
 	const positionOf = ({ first }: Line): number => places.get(first)?.position ?? 0;
 	const ordered = lines.toSorted((a, b) => a.first.index - b.first.index || positionOf(a) - positionOf(b));
-	const sharedCauses = new SharedCauses(jointFaults(known, places));
-	return foldNeighbours(ordered).map((line) => toTurningPoint(line, sharedCauses));
+	return foldNeighbours(ordered).map(toTurningPoint);
 }
 
 /** The `count` most important turning points, in their order. Of equally important ones, the earlier are kept. */

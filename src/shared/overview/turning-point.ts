@@ -1,7 +1,7 @@
 /**
  * The account of a run: its turning points in plain sentences. `TurningPointFold` collects occurrences from the log,
  * and `turningPointsAt` turns those up to a time into the lines that the Overview, the report and the timeline show.
- * Pure.
+ * It says only what was observed, and names no causes. Pure.
  */
 
 /**
@@ -16,24 +16,11 @@ export type TurningPointTone = (typeof turningPointTones)[number];
 export const importances = { minor: 1, normal: 2, major: 3 } as const;
 export type Importance = keyof typeof importances;
 
-/** An earlier event that led to a turning point. */
-export interface Cause {
-	/** Log index. */
-	readonly index: number;
-	readonly atUs: number;
-	/** Its sentence: "web-3 crashed". */
-	readonly text: string;
-}
-
-/**
- * One line of the account. If it folds several occurrences, the time and index are those of the first, and it has a
- * cause only if that holds for all of them.
- */
+/** One line of the account. If it folds several occurrences, the time and index are those of the first. */
 export interface TurningPoint {
 	readonly atUs: number;
 	/** Log index of the event. One event can have several lines. */
 	readonly index: number;
-	readonly cause: Cause | null;
 	readonly tone: TurningPointTone;
 	/** The nodes that it is about, as indices into the plan; the main one first. Empty for the whole network. */
 	readonly nodes: readonly number[];
@@ -60,7 +47,6 @@ export const who = "\uE000";
 export interface Occurrence {
 	readonly atUs: number;
 	readonly index: number;
-	readonly cause: Cause | null;
 	readonly tone: TurningPointTone;
 	readonly importance: number;
 	readonly nodes: readonly number[];

@@ -118,6 +118,11 @@ export class NetworkState {
 		return this.#cache.routes;
 	}
 
+	/** Unlike `links`, it ignores the partition and searches no routes. */
+	commandedLink(link: number): CommandedLink {
+		return this.#commanded.get(link) ?? untouched;
+	}
+
 	/** @param directionIndex link * 2, plus 1 if backward */
 	isHolding(directionIndex: number): boolean {
 		return this.#faultOf(directionIndex) === "clogged";
@@ -174,7 +179,7 @@ export class NetworkState {
 		if (this.#plan.links[link] === undefined) return;
 		for (const direction of linkDirections)
 			if (fields.direction === "both" || fields.direction === direction)
-				this.#commanded.set(link, change(this.#commanded.get(link) ?? untouched, direction));
+				this.#commanded.set(link, change(this.commandedLink(link), direction));
 	}
 
 	#setFault(event: Pick<DecodedEvent, "fields">, fault: LinkFault): void {
@@ -203,7 +208,7 @@ export class NetworkState {
 	}
 
 	#faultOf(directionIndex: number): LinkFault {
-		return (this.#commanded.get(directionIndex >> 1) ?? untouched)[sideOf(directionIndex)];
+		return this.commandedLink(directionIndex >> 1)[sideOf(directionIndex)];
 	}
 
 	#blockedDirections(): ReadonlySet<number> {
@@ -211,7 +216,7 @@ export class NetworkState {
 	}
 
 	#states(): readonly CommandedLink[] {
-		return this.#plan.links.map((_, link) => this.#commanded.get(link) ?? untouched);
+		return this.#plan.links.map((_, link) => this.commandedLink(link));
 	}
 
 	#deriveLinks(): readonly LinkCondition[] {

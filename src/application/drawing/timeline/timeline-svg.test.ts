@@ -234,7 +234,6 @@ test("labels of turning points neither overlap nor leave the picture, and those 
 			atUs,
 			lastUs: atUs,
 			index: i,
-			cause: null,
 			tone: "progress",
 			nodes: [],
 			text: label,

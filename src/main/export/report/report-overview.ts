@@ -13,12 +13,8 @@ function list(items: readonly string[], emptyText: string, className = ""): stri
 	return htmlElement("ul", rows.join("\n"), className);
 }
 
-function turningPointItem({ atUs, text: sentence, cause }: TurningPoint): string {
-	const causeNote =
-		cause === null
-			? ""
-			: ` ${htmlElement("span", text(`(cause: ${turningPointTime(cause.atUs)} ${cause.text})`), "shows")}`;
-	return `${htmlElement("span", turningPointTime(atUs), "mono")} ${htmlElement("span", `${text(sentence)}${causeNote}`)}`;
+function turningPointItem({ atUs, text: sentence }: TurningPoint): string {
+	return `${htmlElement("span", turningPointTime(atUs), "mono")} ${htmlElement("span", text(sentence))}`;
 }
 
 /** The section "Checks" has all of them. */

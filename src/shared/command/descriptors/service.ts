@@ -117,7 +117,6 @@ const failRequests: CommandDescriptor<"nodes", { readonly errorPpm: number }, "e
 			role: "fault",
 			order: 60,
 			noun: ["error rate change", "error rate changes"],
-			symptom: "errors",
 			text: (event) =>
 				event.number("errorPpm") === 0
 					? `${event.self} answers requests normally again`

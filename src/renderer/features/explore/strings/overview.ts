@@ -35,7 +35,6 @@ export const overviewStrings = {
 			retry: "Try again",
 			later: "Later in this run",
 			goTo: "Go to this time",
-			cause: "Cause",
 			inspect: "Inspect event",
 			toLive: "Back to live",
 		},

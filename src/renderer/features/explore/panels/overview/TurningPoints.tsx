@@ -2,7 +2,7 @@
 import { CircleCheck, Dot, type LucideIcon, TriangleAlert, Wrench, Zap } from "lucide-react";
 import { type ReactElement, useEffect, useMemo, useState } from "react";
 import { shortDuration } from "../../../../../application/drawing/time-scale.ts";
-import type { Cause, TurningPoint, TurningPointTone } from "../../../../../shared/overview/turning-point.ts";
+import type { TurningPoint, TurningPointTone } from "../../../../../shared/overview/turning-point.ts";
 import { turningPointTime } from "../../../../../shared/overview/turning-point-text.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";
@@ -26,7 +26,7 @@ const toneStyles: { readonly [tone in TurningPointTone]: readonly [Icon: LucideI
 };
 
 /** Shows the event's time and selects it. The panel stays open. */
-function goTo(run: RunController, { atUs, index }: Pick<Cause, "atUs" | "index">): void {
+function goTo(run: RunController, { atUs, index }: TurningPoint): void {
 	if (run.state.isReplaying) void run.pause();
 	run.seek(atUs);
 	void run.selection.select({ kind: "event", index });
@@ -115,7 +115,7 @@ interface EntryProps {
 
 function Entry({ point, place, isSelected, isFollowed, onClick }: EntryProps): ReactElement {
 	const run = useRun();
-	const { cause, index, tone } = point;
+	const { index, tone } = point;
 	const [Icon, colour] = toneStyles[tone];
 	return (
 		<li className={isFollowed ? followedClass : undefined}>
@@ -132,11 +132,6 @@ function Entry({ point, place, isSelected, isFollowed, onClick }: EntryProps): R
 			</button>
 			{isSelected && (
 				<div className="turning-point-links">
-					{cause !== null && (
-						<button type="button" className="overview-link" onClick={() => goTo(run, cause)}>
-							{labels.cause}: {turningPointTime(cause.atUs)} {cause.text}
-						</button>
-					)}
 					<button
 						type="button"
 						className="overview-link"
