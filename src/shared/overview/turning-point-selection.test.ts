@@ -1,7 +1,9 @@
+import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Telling } from "./narration.ts";
 import { OccurrenceList, topicOccurrencesMax } from "./occurrence-list.ts";
-import { type Occurrence, who } from "./turning-point.ts";
+import { isFaultOrRepair, listedChangeTimesMax } from "./phases.ts";
+import { type Occurrence, type TurningPoint, who } from "./turning-point.ts";
 import { mostImportant, turningPointsAt } from "./turning-point-selection.ts";
 import { turningPointTime } from "./turning-point-text.ts";
 
@@ -11,7 +13,7 @@ function occurrencesOf(entries: readonly Entry[]): readonly Occurrence[] {
 	const list = new OccurrenceList();
 	for (const [index, [seconds, node, telling]] of entries.entries())
 		list.add(
-			{ topic: "crashes", tone: "fault", text: `${who} crashed`, ...telling },
+			{ topic: "crashes", tone: "problem", text: `${who} crashed`, ...telling },
 			{ index, atUs: seconds * 1_000_000, node, name: `web-${node}` },
 		);
 	return list.items;
@@ -60,6 +62,11 @@ describe("the account as of a time", () => {
 		expect(textsAt(entries, 2)).toEqual(["web-0 and web-1 crashed (the last of these nodes at 2.0 s)"]);
 	});
 
+	test("names the first node first, also in an abridged list", () => {
+		const entries = repeat(20, (turn) => [turn, 19 - turn, { togetherUs: 1_000_000 }]);
+		expect(textsAt(entries)).toEqual([expect.stringMatching(/^web-19, web-18, .* more nodes crashed/)]);
+	});
+
 	test("does not join nodes across a repair", () => {
 		const failed = { tone: "problem", text: `${who} failed`, togetherUs: 9_000_000 } as const;
 		const healed = { topic: "heals", tone: "repair", text: "healed" } as const;
@@ -80,7 +87,7 @@ describe("the account as of a time", () => {
 		]);
 		expect(textsAt(elections)).toEqual([
 			"web-0 leads term 0",
-			"a node won, 7 more times from 1.0 s to 7.0 s",
+			"a node won, 7 more times from 1.0 s to 7.0 s (first: web-1)",
 			"web-0 leads term 8",
 		]);
 	});
@@ -93,7 +100,7 @@ describe("the account as of a time", () => {
 	test("counts the middle of a topic with many different lines", () => {
 		const texts = textsAt(repeat(50, (node) => [node, node]));
 		expect(texts).toHaveLength(7);
-		expect(texts[3]).toBe("44 more crashes from 3.0 s to 46.0 s");
+		expect(texts[3]).toBe("44 more crashes from 3.0 s to 46.0 s (first: web-3)");
 		expect(texts.at(-1)).toBe("web-49 crashed");
 	});
 
@@ -131,3 +138,63 @@ test.each([
 	[6_319_999, "6.319 s"],
 	[8_683_200_000_000, "100.5 days"],
 ])("%d µs is written as %s", (us, text) => expect(turningPointTime(us)).toBe(text));
+
+describe("folding among faults and repairs", () => {
+	const crash = { tone: "fault" } as const;
+	const restart = { topic: "restarts", tone: "repair", text: `${who} restarted` } as const;
+	const loss = { topic: "losses", text: "an item was lost" };
+	const change = fc.tuple(fc.nat(11), fc.constantFrom<Partial<Telling>>(crash, restart));
+	const consequence = fc.tuple(
+		fc.nat(11),
+		fc.constantFrom<Partial<Telling>>(
+			loss,
+			{ topic: "timeouts", text: `${who} gave up` },
+			{ topic: "suspicions", text: `${who} suspected a node`, togetherUs: 9_000_000 },
+			{ topic: "elections", text: `${who} won`, commonText: "a node won", isStatus: true },
+		),
+	);
+	const randomRun = (changeCount: { minLength: number; maxLength: number }, consequencesMax: number) =>
+		fc
+			.array(fc.tuple(change, fc.array(consequence, { maxLength: consequencesMax, size: "max" })), changeCount)
+			.map((phases) => phases.flatMap(([first, others]) => [first, ...others]))
+			.map((draws) => occurrencesOf(draws.map(([node, telling], seconds) => [seconds, node, telling])));
+
+	/** Also checks that each occurrence is counted once, and that each line names its first node first. */
+	function checkedAccount(occurrences: readonly Occurrence[]): readonly TurningPoint[] {
+		const points = turningPointsAt(occurrences, Number.MAX_SAFE_INTEGER);
+		expect(points.reduce((sum, { count }) => sum + count, 0)).toBe(occurrences.length);
+		for (const { text, index } of points) expect(/web-\d+/.exec(text)?.[0] ?? "").toBe(occurrences[index]?.subject);
+		return points;
+	}
+
+	test("no line spans a fault or a repair", () => {
+		const property = fc.property(randomRun({ minLength: 10, maxLength: listedChangeTimesMax }, 60), (occurrences) => {
+			const points = checkedAccount(occurrences);
+			for (const { atUs } of occurrences.filter(isFaultOrRepair))
+				expect(points.filter((point) => point.atUs < atUs && atUs <= point.lastUs)).toEqual([]);
+		});
+		fc.assert(property, { seed: 1, numRuns: 30 });
+	});
+
+	test("hundreds of faults give a short account that counts everything", () => {
+		const property = fc.property(randomRun({ minLength: 300, maxLength: 600 }, 4), (occurrences) => {
+			expect(checkedAccount(occurrences).length).toBeLessThan(100);
+		});
+		fc.assert(property, { seed: 1, numRuns: 10 });
+	});
+
+	test("a single fault within a long series still separates the lines", () => {
+		const series = repeat(400, (seconds) => [seconds, seconds === 200 ? 2 : 1, seconds % 2 === 0 ? crash : loss]);
+		expect(textsAt(series)).toEqual([
+			"web-1 crashed",
+			"an item was lost",
+			"web-1 crashed, 99 times until 198.0 s",
+			"an item was lost, 99 times until 199.0 s",
+			"web-2 crashed",
+			"an item was lost, 99 times until 397.0 s",
+			"web-1 crashed, 98 times until 396.0 s",
+			"web-1 crashed",
+			"an item was lost",
+		]);
+	});
+});

@@ -1,9 +1,13 @@
 /**
  * The account of a run as of a time. Only earlier occurrences are read, so neither a sentence nor a count reveals the
- * future. Three steps shorten it: nodes that did the same together, repetitions, and topics with too many lines. Pure.
+ * future. Three steps shorten it: nodes that did the same together, repetitions, and topics with too many lines.
+ * None of them folds across the beginning of a phase (phases.ts). Pure.
  */
+
 import { oneLine } from "../events/preview.ts";
 import { formatThousands } from "../units.ts";
+import { groupBy } from "./group-by.ts";
+import { splitIntoPhases } from "./phases.ts";
 import { importances, labelCharsMax, type Occurrence, type TurningPoint, who } from "./turning-point.ts";
 import { listText, turningPointTime } from "./turning-point-text.ts";
 
@@ -20,52 +24,22 @@ interface Line {
 	/** The sentence without its ending, and the ending: a detail, a period or a count. */
 	readonly sentence: string;
 	readonly ending: string;
+	/** The sentence with its subjects in the order of the plan, so that it is the same whichever was first. */
+	readonly likeness: string;
+	readonly importance: number;
 	readonly label: string;
 	readonly nodes: readonly number[];
 	readonly count: number;
 	readonly lastUs: number;
 }
 
-function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): readonly (readonly Item[])[] {
-	const groups = new Map<string, Item[]>();
-	for (const item of items) {
-		const group = groups.get(keyOf(item));
-		if (group === undefined) groups.set(keyOf(item), [item]);
-		else group.push(item);
-	}
-	return [...groups.values()];
-}
-
-/** Where an occurrence stands in the run. */
-interface Place {
-	readonly position: number;
-	/** The time of the latest fault or repair up to it. */
-	readonly changedUs: number;
-}
-
-type Places = ReadonlyMap<Occurrence, Place>;
-
-function placesOf(occurrences: readonly Occurrence[]): Places {
-	const places = new Map<Occurrence, Place>();
-	let changedUs = -1;
-	for (const [position, occurrence] of occurrences.entries()) {
-		if (occurrence.tone === "fault" || occurrence.tone === "repair") changedUs = occurrence.atUs;
-		places.set(occurrence, { position, changedUs });
-	}
-	return places;
-}
-
-/**
- * Splits occurrences with one text into bursts, in each of which every subject appears once. A fault or a repair ends a
- * burst, because what follows it may have another cause.
- */
-function splitIntoBursts(occurrences: readonly Occurrence[], places: Places): readonly (readonly Occurrence[])[] {
+/** Splits occurrences with one text into bursts, in each of which every subject appears once. */
+function splitIntoBursts(occurrences: readonly Occurrence[]): readonly (readonly Occurrence[])[] {
 	const bursts: Occurrence[][] = [];
 	const subjects = new Set<string>();
 	let previousUs = Number.NEGATIVE_INFINITY;
 	for (const occurrence of occurrences) {
-		const isInterrupted = (places.get(occurrence)?.changedUs ?? -1) > previousUs;
-		if (isInterrupted || subjects.has(occurrence.subject) || occurrence.atUs - previousUs > occurrence.togetherUs) {
+		if (subjects.has(occurrence.subject) || occurrence.atUs - previousUs > occurrence.togetherUs) {
 			bursts.push([]);
 			subjects.clear();
 		}
@@ -96,26 +70,40 @@ function byNodes({ nodes: [a = 0, aOther = 0] }: Occurrence, { nodes: [b = 0, bO
 	return a - b || aOther - bOther;
 }
 
+function pluralSentence(burst: readonly Occurrence[]): string {
+	const { pluralText, subjectNoun } = burst[0] as Occurrence;
+	const subjects = burst.map(({ subject }) => subject);
+	return withSubject(pluralText, listText(subjects, subjectNoun));
+}
+
+/** The line has the time of the first subject, so it names that one first. */
 function burstLine(burst: readonly Occurrence[]): Line {
 	const first = burst[0] as Occurrence;
 	const lastUs = (burst.at(-1) as Occurrence).atUs;
 	const common = {
 		first,
+		importance: first.importance,
 		nodes: distinctNodes(burst),
 		count: burst.length,
 		lastUs,
 	};
 	if (burst.length === 1) {
 		const sentence = withSubject(first.text, first.subject);
-		return { ...common, sentence, ending: first.detail, label: withSubject(first.label, first.subject) };
+		return {
+			...common,
+			sentence,
+			likeness: sentence,
+			ending: first.detail,
+			label: withSubject(first.label, first.subject),
+		};
 	}
-	// In the order of the plan, so that the same nodes give the same sentence.
-	const subjects = burst.toSorted(byNodes).map(({ subject }) => subject);
+	const inPlanOrder = burst.toSorted(byNodes);
 	const sharedDetail = burst.every(({ detail }) => detail === first.detail) ? first.detail : "";
 	const isInstant = untilText(first.atUs, lastUs) === "";
 	return {
 		...common,
-		sentence: withSubject(first.pluralText, listText(subjects, first.subjectNoun)),
+		sentence: pluralSentence(inPlanOrder.toSorted((a, b) => a.atUs - b.atUs)),
+		likeness: pluralSentence(inPlanOrder),
 		ending: `${sharedDetail}${isInstant ? "" : ` (the last of these ${first.subjectNoun} at ${turningPointTime(lastUs)})`}`,
 		label: withSubject(first.label, `${formatThousands(burst.length)} ${first.subjectNoun}`),
 	};
@@ -130,7 +118,10 @@ function mergeLines(lines: readonly Line[]): Line {
 	};
 }
 
-const textOf = ({ sentence, ending }: Line): string => `${sentence}${ending}`;
+/** For a line whose sentence names no subject. */
+function firstSubjectText({ first }: Line): string {
+	return first.subject === "" ? "" : ` (first: ${first.subject})`;
+}
 
 /**
  * One line for all. The count includes the first of them.
@@ -138,24 +129,25 @@ const textOf = ({ sentence, ending }: Line): string => `${sentence}${ending}`;
  */
 function countRepetitions(lines: readonly Line[], example?: Line): Line {
 	const merged = mergeLines(lines);
-	const isUniform = lines.every(({ sentence }) => sentence === merged.sentence);
+	const isUniform = lines.every(({ likeness }) => likeness === merged.likeness);
 	const sentence = isUniform ? merged.sentence : merged.first.commonText;
 	const times = formatThousands(isUniform ? lines.length : merged.count);
-	const isMore = example !== undefined && (!isUniform || example.sentence === sentence);
+	const isMore = example !== undefined && (!isUniform || example.likeness === merged.likeness);
 	const ending = isMore
 		? `, ${times} more times${periodText(merged.first.atUs, merged.lastUs)}`
 		: `, ${times} times${untilText(merged.first.atUs, merged.lastUs)}`;
-	return { ...merged, sentence, ending };
+	return { ...merged, sentence, ending: isUniform ? ending : `${ending}${firstSubjectText(merged)}` };
 }
 
 /** If the lines differ in their details, the first is kept as an example. */
 function foldRepetitions(lines: readonly Line[]): readonly Line[] {
 	const [first, ...others] = lines;
 	if (first === undefined || lines.length < repetitionsFoldedMin) return lines;
-	if (lines.every((line) => textOf(line) === first.sentence)) return [countRepetitions(lines)];
+	if (lines.every(({ likeness, ending }) => likeness === first.likeness && ending === ""))
+		return [countRepetitions(lines)];
 	const rest = countRepetitions(others, first);
-	const importance = Math.max(importances.minor, rest.first.importance - 1);
-	return [first, { ...rest, first: { ...rest.first, importance } }];
+	const importance = Math.max(importances.minor, rest.importance - 1);
+	return [first, { ...rest, importance }];
 }
 
 /** A few repetitions are folded only if nothing happened between them. */
@@ -163,7 +155,7 @@ function foldNeighbours(lines: readonly Line[]): readonly Line[] {
 	const runs: Line[][] = [];
 	for (const line of lines) {
 		const run = runs.at(-1);
-		if (line.ending === "" && run?.[0]?.ending === "" && run[0].sentence === line.sentence) run.push(line);
+		if (line.ending === "" && run?.[0]?.ending === "" && run[0].likeness === line.likeness) run.push(line);
 		else runs.push([line]);
 	}
 	return runs.flatMap((run) => (run.length === 1 ? run : countRepetitions(run)));
@@ -174,47 +166,50 @@ function abridgeTopic(lines: readonly Line[]): readonly Line[] {
 	const merged = mergeLines(lines.slice(topicFirstLines, -topicLastLines));
 	const counting: Line = {
 		...merged,
-		first: { ...merged.first, importance: importances.minor },
+		importance: importances.minor,
 		sentence: `${formatThousands(merged.count)} more ${merged.first.topic}`,
-		ending: periodText(merged.first.atUs, merged.lastUs),
+		ending: `${periodText(merged.first.atUs, merged.lastUs)}${firstSubjectText(merged)}`,
 	};
 	return [...lines.slice(0, topicFirstLines), counting, ...lines.slice(-topicLastLines)];
 }
 
-const inLogOrder = (lines: readonly Line[]): readonly Line[] => lines.toSorted((a, b) => a.first.index - b.first.index);
+const byTime = (a: Occurrence, b: Occurrence): number => a.atUs - b.atUs || a.index - b.index;
 
-function topicLines(occurrences: readonly Occurrence[], places: Places): readonly Line[] {
+const inLogOrder = (lines: readonly Line[]): readonly Line[] => lines.toSorted((a, b) => byTime(a.first, b.first));
+
+function topicLines(occurrences: readonly Occurrence[]): readonly Line[] {
 	const latest = occurrences.at(-1);
 	if (latest?.isRecurring === true) return [burstLine([latest])];
-	const bursts = groupBy(occurrences, ({ text }) => text).flatMap((group) => splitIntoBursts(group, places));
+	const bursts = groupBy(occurrences, ({ text }) => text).flatMap(splitIntoBursts);
 	const lines = inLogOrder(bursts.map(burstLine));
 	const status = lines.at(-1)?.first.isStatus === true ? lines.slice(-1) : [];
 	const repetitions = groupBy(
 		lines.slice(0, lines.length - status.length),
-		({ first, sentence }) => first.commonText || sentence,
+		({ first, likeness }) => first.commonText || likeness,
 	);
 	return abridgeTopic(inLogOrder([...repetitions.flatMap(foldRepetitions), ...status]));
 }
 
+function phaseLines(phase: readonly Occurrence[]): readonly Line[] {
+	const lines = groupBy(phase, ({ topic }) => topic).flatMap(topicLines);
+	const linesByFirst = new Map(lines.map((line) => [line.first, line]));
+	return foldNeighbours(phase.flatMap((occurrence) => linesByFirst.get(occurrence) ?? []));
+}
+
 function toTurningPoint(line: Line): TurningPoint {
-	const { first, sentence, ending, label, nodes, count, lastUs } = line;
-	const { atUs, index, tone, importance } = first;
+	const { first, sentence, ending, label, nodes, count, lastUs, importance } = line;
+	const { atUs, index, tone } = first;
 	const text = `${sentence}${ending}`;
 	return { atUs, index, tone, nodes, text, label: oneLine(label, labelCharsMax), count, lastUs, importance };
 }
 
 /**
- * The account up to and including `atUs`, in log order. It has a few lines for each topic, however long the run is.
- * @param occurrences in log order
+ * The account up to and including `atUs`, in log order. It has a few lines for each topic and phase.
  * @param fromUs for the account of a period; earlier occurrences are neither listed nor counted
  */
 export function turningPointsAt(occurrences: readonly Occurrence[], atUs: number, fromUs = 0): readonly TurningPoint[] {
 	const known = occurrences.filter((occurrence) => occurrence.atUs >= fromUs && occurrence.atUs <= atUs);
-	const places = placesOf(known);
-	const lines = groupBy(known, ({ topic }) => topic).flatMap((group) => topicLines(group, places));
-	const positionOf = ({ first }: Line): number => places.get(first)?.position ?? 0;
-	const ordered = lines.toSorted((a, b) => a.first.index - b.first.index || positionOf(a) - positionOf(b));
-	return foldNeighbours(ordered).map(toTurningPoint);
+	return splitIntoPhases(known.sort(byTime)).flatMap(phaseLines).map(toTurningPoint);
 }
 
 /** The `count` most important turning points, in their order. Of equally important ones, the earlier are kept. */

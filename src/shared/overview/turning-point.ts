@@ -68,6 +68,6 @@ export interface Occurrence {
 	readonly togetherUs: number;
 	/** The latest one of its topic describes the present, like the latest election, so it keeps its own line. */
 	readonly isStatus: boolean;
-	/** A recurring state, which replaces the earlier ones of its topic. */
+	/** A recurring state, which replaces the earlier ones of its topic and phase. */
 	readonly isRecurring: boolean;
 }

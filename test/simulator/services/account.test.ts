@@ -80,7 +80,7 @@ test("a partition of Raft tells who leads, and with which votes", () => {
 			expect.stringMatching(
 				/^server-[123] became the leader of term 2 with 3 votes \(server-1, server-2 and server-3\), while server-5 was out of reach$/,
 			),
-			expect.stringMatching(/^server-4 and server-5 could not be elected: 2 votes were in reach, and 3 are needed/),
+			expect.stringMatching(/^server-5 and server-4 could not be elected: 2 votes were in reach, and 3 are needed/),
 		]),
 	);
 });
