@@ -49,15 +49,13 @@ test.each<[string, string, string, FaultKind]>([
 	["quorum.nothingLost", "leaderless", "last-writer-wins", "partition"],
 	["quorum.readsSeeWrites", "leaderless", "last-writer-wins", "partition"],
 	["quorum.readsSeeWrites", "leaderless", "no-sync", "crash"],
+	["quorum.readsSeeWrites", "leaderless", "one-is-enough", "partition"],
+	["store.linearizable", "leader-election", "no-sync", "crash"],
+	["store.linearizable", "leader-election", "lease-and-drift", "drift"],
+	["raft.stateMachineSafety", "leader-election", "no-quorum", "partition"],
+	["files.acknowledgedStands", "three-copies", "no-sync", "crash"],
+	["jobs.effectsOnce", "server-on-fire", "no-fence", "pause"],
 ])("%s in %s is not promised in the variant %s under %s", (invariant, lab, variant, kind) => {
 	expect(isInsideModel(invariant, { kind, nodes: [] }, labPlan(lab))).toBe(true);
 	expect(isInsideModel(invariant, { kind, nodes: [] }, labPlan(lab, { variant }))).toBe(false);
-});
-
-test("a setting that narrows a fault model is a value that its service accepts", () => {
-	for (const exceptWith of Object.values(faultModels).flatMap((model) => model.exceptWith ?? [])) {
-		const [key, value] = exceptWith.setting;
-		const setting = registry.get(exceptWith.service)?.settings?.find((candidate) => candidate.key === key);
-		expect(JSON.stringify(setting?.type), key).toContain(`"${value}"`);
-	}
 });

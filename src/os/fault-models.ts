@@ -5,32 +5,15 @@
  */
 import { required } from "../shared/errors.ts";
 import type { NodePlan, Plan } from "../shared/plan/plan.ts";
-import { type FaultKind, faultKinds } from "../shared/search/fault-kinds.ts";
-
-type Kinds = readonly FaultKind[];
-
-/** Kinds that are not tolerated with this setting. */
-interface WeakSetting {
-	readonly service: string;
-	readonly setting: readonly [key: string, value: string];
-	readonly kinds: Kinds;
-}
+import type { FaultKind } from "../shared/search/fault-kinds.ts";
+import { clockFaults, crashes, diskFaults, type Kinds, losses, networkFaults, stalls } from "./fault-groups.ts";
+import { findUnsafeSettings } from "./unsafe-settings.ts";
 
 interface FaultModel {
 	readonly tolerates: Kinds;
 	/** Kinds that are tolerated only at other nodes than these. */
 	readonly exceptAt?: { readonly nodes: (plan: Plan) => readonly NodePlan[]; readonly kinds: Kinds };
-	/** A search still draws these kinds, to show what the settings give up. */
-	readonly exceptWith?: readonly WeakSetting[];
 }
-
-const crashes: Kinds = ["crash", "powerCut"];
-const diskFaults: Kinds = ["wipe", "fullDisk"];
-const losses: Kinds = ["partition", "isolate", "cut", "oneWay", "loss", "drop", "failRequests"];
-/** These keep the order of a link's messages, which `delay` and `duplicate` do not. */
-const stalls: Kinds = ["pause", "clog", "slow", "slowDisk"];
-const clockFaults: Kinds = ["clock", "drift"];
-const networkFaults: Kinds = [...losses, ...stalls, "delay", "duplicate"];
 
 const running =
 	(...names: readonly string[]) =>
@@ -51,15 +34,6 @@ const workersCrash: FaultModel = {
 	exceptAt: { nodes: running("coupling-lead", "coupling-box"), kinds: [...crashes, "wipe"] },
 };
 const pairFaults: FaultModel = { ...anyFault, exceptAt: { nodes: running("pair-database"), kinds: ["wipe"] } };
-/** Only the database can refuse a write that a former leader has sent or is about to send. */
-const pairWriteFaults: FaultModel = {
-	...pairFaults,
-	exceptWith: [{ service: "pair-database", setting: ["tokens", "ignored"], kinds: [...stalls, "delay"] }],
-};
-const weakQuorumSettings: readonly WeakSetting[] = [
-	{ service: "quorum-store", setting: ["sync", "off"], kinds: [...crashes, "wipe"] },
-	{ service: "quorum-store", setting: ["versions", "clock"], kinds: faultKinds },
-];
 
 /** By the name of the invariant. */
 export const faultModels: { readonly [invariant: string]: FaultModel } = {
@@ -70,22 +44,13 @@ export const faultModels: { readonly [invariant: string]: FaultModel } = {
 	"broadcast.causalOrder": anyFault,
 	"broadcast.delivered": broadcastExerciseFaults,
 	"broadcast.everyoneIsTold": { tolerates: [...stalls, "delay", "duplicate", ...clockFaults] },
-	"carts.nothingLost": {
-		...storeDisksSurvive,
-		exceptWith: [
-			{ service: "cart-server", setting: ["carts", "memory"], kinds: [...crashes, "wipe"] },
-			{ service: "cart-server", setting: ["write", "last-writer-wins"], kinds: faultKinds },
-		],
-	},
+	"carts.nothingLost": storeDisksSurvive,
 	"clock.lamportCondition": anyFault,
 	"clock.noUpdateLost": anyFault,
 	"clock.stampsFollowCauses": anyFault,
 	"clock.vectorsExact": anyFault,
 	"commit.allDecide": disksSurvive,
-	"commit.atomic": {
-		...anyFault,
-		exceptWith: [{ service: "commit", setting: ["protocol", "three-phase"], kinds: [...losses, ...stalls, "delay"] }],
-	},
+	"commit.atomic": anyFault,
 	"commit.votesCount": anyFault,
 	"coupling.finishes": workersCrash,
 	"coupling.littleRedone": workersCrash,
@@ -121,26 +86,16 @@ export const faultModels: { readonly [invariant: string]: FaultModel } = {
 	"mutex.everyoneEnters": reliableFifoLinks,
 	"mutex.messagesAsInTheBook": reliableFifoLinks,
 	"mutex.oneAtATime": anyFault,
-	"pair.noLostOrder": pairWriteFaults,
+	"pair.noLostOrder": pairFaults,
 	"pair.oneLeader": pairFaults,
-	"pair.oneWriter": pairWriteFaults,
+	"pair.oneWriter": pairFaults,
 	"payments.answered": exerciseFaults,
 	"payments.atMostOnce": exerciseFaults,
 	"player.trueFilm": anyFault,
 	"program.judge": anyFault,
 	"quorum.converges": anyFault,
-	"quorum.nothingLost": { ...anyFault, exceptWith: weakQuorumSettings },
-	"quorum.readsSeeWrites": {
-		...anyFault,
-		exceptWith: [
-			...weakQuorumSettings,
-			{
-				service: "quorum-store",
-				setting: ["sloppy", "on"],
-				kinds: [...crashes, ...diskFaults, ...losses, ...stalls, "delay"],
-			},
-		],
-	},
+	"quorum.nothingLost": anyFault,
+	"quorum.readsSeeWrites": anyFault,
 	"raft.electionSafety": disksSurvive,
 	"raft.leaderAppendOnly": disksSurvive,
 	"raft.leaderCompleteness": disksSurvive,
@@ -154,10 +109,7 @@ export const faultModels: { readonly [invariant: string]: FaultModel } = {
 	"snapshot.markersAsInTheBook": reliableFifoLinks,
 	"snapshot.totalConstant": reliableFifoLinks,
 	"store.linearizable": disksSurvive,
-	"tickets.unique": {
-		...anyFault,
-		exceptWith: [{ service: "ticket-server", setting: ["storage", "memory"], kinds: [...crashes, "wipe"] }],
-	},
+	"tickets.unique": anyFault,
 	"time.boundKept": { tolerates: [...crashes, ...diskFaults, ...networkFaults] },
 	"time.skewLimited": { tolerates: ["duplicate", "slowDisk", "fullDisk"] },
 };
@@ -177,16 +129,10 @@ export function canTolerate(invariant: string, { kind, nodes }: AimedFault, plan
 	return tolerates.includes(kind) && isExcepted !== true;
 }
 
-function hasSetting({ nodes }: Plan, { service: name, setting: [key, value] }: WeakSetting): boolean {
-	return nodes
-		.flatMap(({ services }) => services)
-		.filter(({ service }) => service === name)
-		.some(({ config }) => (config as { readonly [key: string]: unknown } | null)?.[key] === value);
-}
-
 /** Whether the service promises the invariant under this fault, with the settings of this plan. */
 export function isInsideModel(invariant: string, fault: AimedFault, plan: Plan): boolean {
-	const { exceptWith = [] } = modelOf(invariant);
-	const isGivenUp = exceptWith.some((weak) => weak.kinds.includes(fault.kind) && hasSetting(plan, weak));
+	const isGivenUp = findUnsafeSettings(plan).some(
+		({ givesUp, under }) => givesUp.includes(invariant) && (under?.includes(fault.kind) ?? true),
+	);
 	return canTolerate(invariant, fault, plan) && !isGivenUp;
 }

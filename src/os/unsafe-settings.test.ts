@@ -1,0 +1,31 @@
+import { expect, test } from "vitest";
+import { faultModels } from "./fault-models.ts";
+import { registry } from "./registry.ts";
+import { configWithDefaults, unsafeSettings } from "./unsafe-settings.ts";
+
+const declared = Object.entries(unsafeSettings).flatMap(([service, settings]) =>
+	settings.map((setting) => ({ service, ...setting })),
+);
+
+test.each(declared)("$key of $service has an unsafe value, and a safe one to replace it", (setting) => {
+	const { service, key, safeValue, givesUp = [] } = setting;
+	const type = registry.get(service)?.settings?.find((candidate) => candidate.key === key)?.type;
+	expect(type).toBeDefined();
+	const values = type?.kind === "choice" ? type.choices : [0, 1, 2, 3];
+	const replacementOf = (value: string | number) =>
+		safeValue(configWithDefaults({ service, config: { [key]: value } }), 3);
+	const replacements = values.flatMap((value) => replacementOf(value) ?? []);
+	expect(replacements).not.toEqual([]);
+	for (const replacement of replacements) {
+		expect(values).toContain(replacement);
+		expect(replacementOf(replacement)).toBeNull();
+	}
+	expect(Object.keys(faultModels)).toEqual(expect.arrayContaining([...givesUp]));
+});
+
+test("every deliberate mistake and every switch for syncing is declared unsafe", () => {
+	const expected = [...registry.values()].flatMap(({ name, settings = [] }) =>
+		settings.filter(({ key }) => key === "mistake" || key === "sync").map(({ key }) => `${name} ${key}`),
+	);
+	expect(declared.map(({ service, key }) => `${service} ${key}`)).toEqual(expect.arrayContaining(expected));
+});
