@@ -415,6 +415,11 @@ export interface ServiceDefinition {
 	 * `fail requests`.
 	 */
 	readonly errorReplies?: { readonly [messageName: string]: PlainValue };
+	/**
+	 * The `ask` requests that do damage, by their first word, each with the request that repairs it. The search for a
+	 * failure's cause treats them as faults, and all others as the lab's workload.
+	 */
+	readonly faultRequests?: readonly { readonly word: string; readonly repair?: string }[];
 	/** Set if the service may deliberately hang or exhaust memory. Every node of the lab then runs on its own thread. */
 	readonly needsOwnThread?: boolean;
 	/**

@@ -2,15 +2,24 @@
  * Divides a scenario into its faults, each with the commands that repair it, so that leaving one out neither makes
  * another permanent nor leaves a `restart` of a running node behind. Pure.
  */
-import { type CommandKind, commandKinds, repairKindOf } from "../../shared/command/command.ts";
+import {
+	type Command,
+	type CommandKind,
+	type CommandTemplate,
+	commandKinds,
+	inverseOf,
+	repairKindOf,
+} from "../../shared/command/command.ts";
 import { formatCommand } from "../../shared/command/command-format.ts";
-import { targetsOf } from "../../shared/command/command-resolution.ts";
+import { resolveTemplate, targetsOf } from "../../shared/command/command-resolution.ts";
 import { formatRule, parseRule, type Rule } from "../../shared/command/command-rule.ts";
 import { verticesOf } from "../../shared/command/command-targets.ts";
+import { settingsOf } from "../../shared/command/fault-slots.ts";
 import type { Plan, ScheduledCommand } from "../../shared/plan/plan.ts";
 import type { CauseFault } from "../../shared/search/search-spec.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import type { Firing } from "../kernel/rule-runner.ts";
+import type { ServiceDefinition, ServiceRegistry } from "../node-api.ts";
 
 export interface StoryCommand extends ScheduledCommand {
 	/** The line of the plan's story whose rule gave this command. Unset for such a line itself. */
@@ -28,7 +37,14 @@ interface OpenFault {
 	readonly repairs: ScheduledCommand[];
 	/** The targets that are not repaired yet. */
 	vertices: readonly number[];
+	/** The lines of `resetsOf` that have not been given yet. */
+	resets: readonly string[];
+	/** When it ends by itself. */
+	readonly endUs: number;
 }
+
+type AskTemplate = Extract<CommandTemplate, { readonly kind: "ask" }>;
+type FaultRequest = NonNullable<ServiceDefinition["faultRequests"]>[number];
 
 const repairKinds: ReadonlySet<CommandKind | null> = new Set([...commandKinds.map(repairKindOf), "healAll" as const]);
 
@@ -36,11 +52,45 @@ const repairKinds: ReadonlySet<CommandKind | null> = new Set([...commandKinds.ma
 const isDynamic = ({ startUs, timing, template }: Rule): boolean =>
 	startUs !== null || timing !== null || targetsOf(template).some(({ standing }) => standing !== null);
 
-/** An `ask` is the lab's workload. */
-const isFault = ({ template }: Rule): boolean => template.kind !== "ask";
+const wordsOf = (request: string): readonly string[] => request.trim().toLowerCase().split(/\s+/);
+
+function findFaultRequest(
+	{ node, line }: AskTemplate,
+	plan: Plan,
+	services: ServiceRegistry,
+): FaultRequest | undefined {
+	return node.vertices
+		.flatMap((vertex) => plan.nodes[vertex]?.services ?? [])
+		.flatMap(({ service }) => services.get(service)?.faultRequests ?? [])
+		.find(({ word }) => word === wordsOf(line)[0]);
+}
+
+/** An `ask` is the lab's workload, unless a service declares that it does damage. */
+const isFault = ({ template }: Rule, plan: Plan, services: ServiceRegistry): boolean =>
+	template.kind !== "ask" || findFaultRequest(template, plan, services) !== undefined;
+
+/** One command for each node or link direction. Empty if only a run can tell the targets. */
+function singleCommands({ template }: Rule, plan: Plan): readonly Command[] {
+	const commands = resolveTemplate(template, plan, () => null);
+	return typeof commands === "string" ? [] : commands.flatMap(settingsOf).map(({ command }) => command);
+}
+
+/** The single commands that end a fault which has no repair command, such as `slow a 1x` or `ask a undrain`. */
+function resetsOf(rule: Rule, plan: Plan, services: ServiceRegistry): readonly Command[] {
+	const { template } = rule;
+	if (repairKindOf(template.kind) !== null) return [];
+	if (template.kind !== "ask") return singleCommands(rule, plan).flatMap((single) => inverseOf(single, plan) ?? []);
+	const repair = findFaultRequest(template, plan, services)?.repair;
+	if (repair === undefined) return [];
+	const line = wordsOf(template.line).with(0, repair).join(" ");
+	return singleCommands({ ...rule, template: { ...template, line } }, plan);
+}
 
 /** The targets of the fault that are left after this command; null if it does not repair the fault. */
-function leftAfter({ template: repair }: Rule, { rule: { template }, vertices }: OpenFault): readonly number[] | null {
+function leftAfter(
+	{ template: repair }: Rule,
+	{ rule: { template }, vertices }: Pick<OpenFault, "rule" | "vertices">,
+): readonly number[] | null {
 	const isOnLink = "isOneWay" in template;
 	if (repair.kind === "healAll") return isOnLink || template.kind === "partition" ? [] : null;
 	if (repair.kind !== (isOnLink ? "heal" : repairKindOf(template.kind))) return null;
@@ -52,29 +102,57 @@ function leftAfter({ template: repair }: Rule, { rule: { template }, vertices }:
 	return vertices.length - left.length < 2 ? null : left.length === 0 ? left : vertices;
 }
 
+/** Updates the fault. @returns whether the command repairs it, wholly or in part */
+function applyRepair(fault: OpenFault, repair: Rule, singleLines: readonly string[]): boolean {
+	const resets = fault.resets.filter((line) => !singleLines.includes(line));
+	if (resets.length < fault.resets.length) {
+		fault.resets = resets;
+		if (resets.length === 0) fault.vertices = [];
+		return true;
+	}
+	const left = leftAfter(repair, fault);
+	if (left !== null) fault.vertices = left;
+	return left !== null;
+}
+
 /** A repair that ends none of the scenario's faults counts as a fault itself. @param story in order of time */
-export function scenarioFaults(story: readonly StoryCommand[], plan: Plan): readonly ScenarioFault[] {
+export function scenarioFaults(
+	story: readonly StoryCommand[],
+	plan: Plan,
+	services: ServiceRegistry,
+): readonly ScenarioFault[] {
 	const faults: ScenarioFault[] = [];
+	const format = (single: Command): string => formatCommand(single, plan);
 	let open: OpenFault[] = [];
 	for (const command of story) {
 		const rule = parseRule(command.line, plan);
-		if (!isFault(rule)) continue;
+		const singleLines = rule.durationUs === null ? singleCommands(rule, plan).map(format) : [];
+		open = open.filter(({ vertices, endUs }) => vertices.length > 0 && command.atUs < endUs);
 		let isRepair = false;
 		for (const fault of rule.timing === null ? open : []) {
-			const left = leftAfter(rule, fault);
-			if (left === null) continue;
+			if (!applyRepair(fault, rule, singleLines)) continue;
 			isRepair = true;
 			fault.repairs.push(command);
-			fault.vertices = left;
 		}
-		open = open.filter(({ vertices }) => vertices.length > 0);
-		if (isRepair) continue;
+		if (isRepair || !isFault(rule, plan, services)) continue;
 		const repairs: ScheduledCommand[] = [];
 		faults.push({ command, repairs });
-		if (rule.durationUs === null && !repairKinds.has(rule.template.kind))
-			open.push({ rule, repairs, vertices: verticesOf(targetsOf(rule.template)) });
+		if (repairKinds.has(rule.template.kind) || (rule.durationUs !== null && isDynamic(rule))) continue;
+		open.push({
+			rule,
+			repairs,
+			endUs: command.atUs + (rule.durationUs ?? Number.POSITIVE_INFINITY),
+			vertices: verticesOf(targetsOf(rule.template)),
+			resets: resetsOf(rule, plan, services).map(format),
+		});
 	}
 	return faults;
+}
+
+/** Whether it is only a repair with nothing to repair. A `restart` is not harmless, because it crashes a running node. */
+export function isHarmless({ command }: ScenarioFault, plan: Plan): boolean {
+	const { kind } = parseRule(command.line, plan).template;
+	return kind !== "restart" && repairKinds.has(kind);
 }
 
 /**
@@ -91,7 +169,7 @@ export function findInterruption(
 	if (isDynamic(rule)) return undefined;
 	const repairedUs = repairs.at(-1)?.atUs ?? plan.untilUs;
 	const endUs = rule.durationUs === null ? repairedUs : command.atUs + rule.durationUs;
-	const fault = { rule, repairs: [], vertices: verticesOf(targetsOf(rule.template)) };
+	const fault = { rule, vertices: verticesOf(targetsOf(rule.template)) };
 	for (const { atUs, line } of commands) {
 		if (atUs <= command.atUs || atUs >= endUs) continue;
 		const later = parseRule(line, plan);
@@ -125,12 +203,12 @@ export class FiredCommands {
 	readonly #dynamicLines: ReadonlyMap<ScheduledCommand, string>;
 	readonly #fired: StoryCommand[] = [];
 
-	constructor(plan: Plan) {
+	constructor(plan: Plan, services: ServiceRegistry) {
 		this.#plan = plan;
 		this.#dynamicLines = new Map(
 			plan.story.flatMap((command) => {
 				const rule = parseRule(command.line, plan);
-				return isFault(rule) && isDynamic(rule) ? [[command, this.#textOf(rule)] as const] : [];
+				return isFault(rule, plan, services) && isDynamic(rule) ? [[command, this.#textOf(rule)] as const] : [];
 			}),
 		);
 	}

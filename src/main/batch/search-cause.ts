@@ -4,9 +4,10 @@
  */
 import { timeLimitsOf } from "../../core/fault-search/limits.ts";
 import { type ScenarioFault, scenarioFaults, storyWith } from "../../core/fault-search/scenario-faults.ts";
-import { minimise, type Shrinking, shrinkFaults } from "../../core/fault-search/shrink.ts";
+import { minimise, shrinkFaults } from "../../core/fault-search/shrink.ts";
 import { isMessageFault, messageSubstitutes } from "../../core/fault-search/shrink-messages.ts";
 import { isInsideModel } from "../../os/fault-models.ts";
+import { registry } from "../../os/registry.ts";
 import { parseRule } from "../../shared/command/command-rule.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { Fault } from "../../shared/search/fault-kinds.ts";
@@ -14,22 +15,18 @@ import { isTest, type SearchFailure, type SearchProgress, timingTestsMax } from 
 import { type Candidate, type Cause, describeFailure, type NeededFault } from "./search-failure.ts";
 import { type CheckedRun, failedVerdicts, type Trial } from "./search-job.ts";
 import type { SearchSetup } from "./search-setup.ts";
+import { type Experiments, follow, TrialCache, type TrialRequest, timeToleranceRatio } from "./trials.ts";
 import { violationNodes, violationPattern, violationValues } from "./violation-parts.ts";
 
-/** Asks for the first of these runs for which `isWanted` is true. Only the failed check is watched. */
-export interface TrialStep {
-	readonly trials: readonly Trial[];
-	isWanted(run: CheckedRun | null): boolean;
+/** Only the failed check is watched. */
+export interface TrialStep extends TrialRequest<Trial, CheckedRun> {
 	readonly progress: SearchProgress;
 }
 
-/** The results of the trials in order, up to the first wanted one. A run over a limit is null. */
 export type TrialResults = readonly (CheckedRun | null)[];
 
-type Trials<Result> = Generator<TrialStep, Result, TrialResults>;
+type Trials<Result> = Experiments<TrialStep, CheckedRun, Result>;
 
-/** Two runs have the same failure only if their times differ by at most this share of a run. */
-const timeToleranceRatio = 0.1;
 /** Seeds that test whether a failure depends on the exact timing. */
 const otherSeedCount = 3;
 /** In a test, up to this many of the last faults are tried alone, each time with this many other seeds. */
@@ -74,7 +71,10 @@ interface Experiment {
 class CauseFinder {
 	readonly #setup: SearchSetup;
 	readonly #found: Candidate;
-	readonly #results = new Map<string, CheckedRun | null>();
+	readonly #runs = new TrialCache<Trial, CheckedRun, TrialStep>((request) => ({
+		...request,
+		progress: this.#progress,
+	}));
 	#progress: SearchProgress;
 	/** The time by which the latest accepted run had failed for good; the end of the run if only that decides. */
 	#failedByUs: number;
@@ -100,36 +100,12 @@ class CauseFinder {
 		return describeFailure(this.#setup, { ...this.#found, faults }, { run, drawnFaults, cause });
 	}
 
-	/** The first trial with a wanted result. No trial runs twice. */
-	*#first(
-		trials: readonly Trial[],
-		isWanted: TrialStep["isWanted"],
-	): Trials<{ readonly index: number; readonly run: CheckedRun | null } | null> {
-		const keys = trials.map((trial) => JSON.stringify(trial));
-		const isNew = (key: string): boolean => !this.#results.has(key);
-		for (const [index, key] of keys.entries()) {
-			if (isNew(key)) {
-				const newKeys = keys.filter(isNew);
-				const newTrials = trials.filter((_, position) => isNew(keys[position] as string));
-				const runs = yield { trials: newTrials, isWanted, progress: this.#progress };
-				for (const [position, run] of runs.entries()) this.#results.set(newKeys[position] as string, run);
-			}
-			const run = this.#results.get(key) ?? null;
-			if (isWanted(run)) return { index, run };
-		}
-		return null;
-	}
-
-	*#firstIndex(trials: readonly Trial[], isWanted: TrialStep["isWanted"]): Trials<number> {
-		return (yield* this.#first(trials, isWanted))?.index ?? -1;
-	}
-
 	#wholeTrial(faults: readonly Fault[]): Trial {
 		return { seed: this.#found.seed, faults, recordsRules: true };
 	}
 
-	*#wholeRun(faults: readonly Fault[]): Trials<CheckedRun | null> {
-		return (yield* this.#first([this.#wholeTrial(faults)], () => true))?.run ?? null;
+	#wholeRun(faults: readonly Fault[]): Trials<CheckedRun | null> {
+		return this.#runs.one(this.#wholeTrial(faults));
 	}
 
 	#isAccepted(run: CheckedRun | null): boolean {
@@ -148,7 +124,7 @@ class CauseFinder {
 	/** @returns the index of the first list of faults that fails by this time, or -1 */
 	*#firstFailing(lists: readonly (readonly Fault[])[], stopUs: number): Trials<number> {
 		const { seed, faults: drawn } = this.#found;
-		const failing = yield* this.#first(
+		const failing = yield* this.#runs.first(
 			lists.map((faults) => ({ seed, faults, stopUs })),
 			(run) => this.#isAccepted(run),
 		);
@@ -182,7 +158,7 @@ class CauseFinder {
 				...fewer.map((list) => ({ seed, faults: list, stopUs: plan.untilUs })),
 				this.#wholeTrial(current),
 			];
-			const failing = fewer[yield* this.#firstIndex(trials, (run) => this.#isAccepted(run))];
+			const failing = fewer[yield* this.#runs.firstIndex(trials, (run) => this.#isAccepted(run))];
 			if (failing === undefined) return current;
 			yield* this.#firstFailing([failing], plan.untilUs);
 			faults = failing;
@@ -201,8 +177,8 @@ class CauseFinder {
 			(check.invariant === null || violationPattern(run, plan) === pattern);
 
 		const fired = whole.firedStory === undefined ? [] : [{ seed, faults, stopUs, story: whole.firedStory }];
-		const story = fired[yield* this.#firstIndex(fired, isSameFailure)]?.story ?? plan.story;
-		const all = scenarioFaults(story, plan);
+		const story = fired[yield* this.#runs.firstIndex(fired, isSameFailure)]?.story ?? plan.story;
+		const all = scenarioFaults(story, plan, registry);
 		const trialOf = (kept: readonly ScenarioFault[]): Trial => ({
 			seed,
 			faults,
@@ -210,7 +186,9 @@ class CauseFinder {
 			story: storyWith(story, { all, kept }),
 		});
 		const earlier = all.filter(({ command }) => command.atUs < this.#failedByUs);
-		const fewest = yield* follow(minimise(earlier), (lists) => this.#firstIndex(lists.map(trialOf), isSameFailure));
+		const fewest = yield* follow(minimise(earlier), (lists) =>
+			this.#runs.firstIndex(lists.map(trialOf), isSameFailure),
+		);
 		const similar = { faults, kept: fewest, trialOf, isSameFailure };
 		const kept =
 			(yield* this.#matchSingleFault(similar, earlier, whole)) ?? (yield* this.#matchNodes(similar, earlier, whole));
@@ -236,7 +214,7 @@ class CauseFinder {
 		const hasSameSubjects = (run: CheckedRun | null): boolean =>
 			[violationPattern, violationNodes, violationValues].every((part) => part(run, plan) === part(reported, plan));
 		const lists = [kept, ...candidates.filter((fault) => !kept.includes(fault)).map((fault) => [fault])];
-		return lists[yield* this.#firstIndex(lists.map(trialOf), hasSameSubjects)] ?? null;
+		return lists[yield* this.#runs.firstIndex(lists.map(trialOf), hasSameSubjects)] ?? null;
 	}
 
 	/**
@@ -255,8 +233,8 @@ class CauseFinder {
 		const hasSameNodes = (run: CheckedRun | null): boolean =>
 			isSameFailure(run) && violationNodes(run, plan) === violationNodes(reported, plan);
 		const lists = [kept, simultaneous];
-		if (lists[yield* this.#firstIndex(lists.map(trialOf), hasSameNodes)] !== simultaneous) return kept;
-		return yield* follow(minimise(simultaneous), (fewer) => this.#firstIndex(fewer.map(trialOf), hasSameNodes));
+		if (lists[yield* this.#runs.firstIndex(lists.map(trialOf), hasSameNodes)] !== simultaneous) return kept;
+		return yield* follow(minimise(simultaneous), (fewer) => this.#runs.firstIndex(fewer.map(trialOf), hasSameNodes));
 	}
 
 	/**
@@ -312,9 +290,8 @@ class CauseFinder {
 			.slice(0, isLucky ? undefined : 1);
 		const withoutEach = kept.map((fault) => trialOf(kept.filter((other) => other !== fault)));
 		// These runs are all needed, so they are executed side by side.
-		yield* this.#first(
+		yield* this.#runs.all(
 			seeds.slice(0, 1).flatMap((first) => withoutEach.map((trial) => ({ ...trial, seed: first }))),
-			() => false,
 		);
 		for (const [index, fault] of kept.entries()) {
 			const failsWithoutSeed = yield* this.#firstSeed(withoutEach[index] as Trial, seeds, isSameFailure);
@@ -325,21 +302,11 @@ class CauseFinder {
 
 	*#firstSeed(trial: Trial, seeds: readonly number[], isWanted: TrialStep["isWanted"]): Trials<number | null> {
 		const trials = seeds.map((seed) => ({ ...trial, seed }));
-		return seeds[yield* this.#firstIndex(trials, isWanted)] ?? null;
+		return seeds[yield* this.#runs.firstIndex(trials, isWanted)] ?? null;
 	}
 }
 
 const nthOtherSeed = (seed: number, n: number): number => (seed > Number.MAX_SAFE_INTEGER - n ? seed - n : seed + n);
-
-/** Answers each step of a shrinker with the index that `firstFailing` finds. */
-function* follow<Item>(
-	shrinking: Shrinking<Item>,
-	firstFailing: (lists: readonly (readonly Item[])[]) => Trials<number>,
-): Trials<readonly Item[]> {
-	let step = shrinking.next();
-	while (step.done !== true) step = shrinking.next(yield* firstFailing(step.value));
-	return step.value;
-}
 
 /** The first report of a failure. */
 export function shrinkingProgress({ seed, check, faults }: Candidate): SearchProgress {

@@ -84,7 +84,7 @@ export function* checkedRun(
 	const folds = setup.checks.map((check) => createCheckFold(check, plan, registry));
 	const checks = new CheckSet(plan, registry, folds);
 	const strays = new StrayMessages({ ...setup.space, plan }, given);
-	const fired = recordsRules === true ? new FiredCommands(base) : null;
+	const fired = recordsRules === true ? new FiredCommands(base, registry) : null;
 	let reachedUs = (): number => plan.untilUs;
 	const driveRun = (kernel: Kernel): Pick<Kernel, "advance"> => {
 		if (fired !== null) kernel.watchRules((firing) => fired.add(firing));

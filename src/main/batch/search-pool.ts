@@ -1,11 +1,12 @@
 /** Gives the seeds and trials of a search to a pool, and starts work early on threads that would wait. Thread: main. */
 import type { SeedResult } from "../../shared/search/search-spec.ts";
 import type { BatchPool } from "./batch-pool.ts";
-import { cancelFlagOf } from "./cancel-flag.ts";
+import { type CancelFlag, cancelFlagOf } from "./cancel-flag.ts";
 import { runBatch } from "./runner.ts";
-import type { TrialResults, TrialStep } from "./search-cause.ts";
+import type { TrialResults } from "./search-cause.ts";
 import type { CheckedRun, Trial } from "./search-job.ts";
 import type { JobSetup, SearchSetup } from "./search-setup.ts";
+import type { TrialRequest } from "./trials.ts";
 
 export interface PoolOptions {
 	readonly pool: Pick<BatchPool, "threads" | "run">;
@@ -27,30 +28,40 @@ export function runSeeds(
 	return pool.run("searchSeeds", { setup: { search: toJob(setup), cancelFlag: cancelFlagOf(signal) }, indices });
 }
 
-/** @returns null if cancelled */
-export async function runTrials(
-	setup: SearchSetup,
-	{ trials, isWanted }: Omit<TrialStep, "progress">,
+/**
+ * @param execute gives one trial to the pool
+ * @returns null if cancelled
+ */
+export async function runUntilWanted<Job, Run>(
+	{ trials, isWanted }: TrialRequest<Job, Run>,
 	{ pool, signal }: PoolOptions,
-): Promise<TrialResults | null> {
-	const search = toJob(setup);
-	const runs: (CheckedRun | null)[] = [];
-	const { status } = await runBatch<CheckedRun | null>({
+	execute: (trial: Job, cancelFlag: CancelFlag) => Promise<readonly (Run | null)[]>,
+): Promise<readonly (Run | null)[] | null> {
+	const runs: (Run | null)[] = [];
+	const { status } = await runBatch<Run | null>({
 		count: trials.length,
 		threads: pool.threads,
 		signal,
 		// The runs after the first wanted one are wasted.
 		chunkSizeMax: 1,
-		runChunk: ([index = 0], unneeded) =>
-			pool.run("searchTrials", {
-				setup: { search, trial: trials[index] as Trial, cancelFlag: cancelFlagOf(unneeded) },
-				indices: [0],
-			}),
+		runChunk: ([index = 0], unneeded) => execute(trials[index] as Job, cancelFlagOf(unneeded)),
 		overLimit: () => null,
 		isLast: isWanted,
 		onResult: (run) => void runs.push(run),
 	});
 	return status === "cancelled" ? null : runs;
+}
+
+/** @returns null if cancelled */
+export function runTrials(
+	setup: SearchSetup,
+	request: TrialRequest<Trial, CheckedRun>,
+	options: PoolOptions,
+): Promise<TrialResults | null> {
+	const search = toJob(setup);
+	return runUntilWanted(request, options, (trial, cancelFlag) =>
+		options.pool.run("searchTrials", { setup: { search, trial, cancelFlag }, indices: [0] }),
+	);
 }
 
 /**

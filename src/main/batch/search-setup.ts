@@ -100,7 +100,7 @@ function searchableChecks(plan: Plan): readonly WatchedCheck[] {
 }
 
 /** Leaves out the added invariants that the lab cannot decide, such as that of a judge if it has none. */
-function defaultChecks(plan: Plan): readonly WatchedCheck[] {
+export function defaultChecks(plan: Plan): readonly WatchedCheck[] {
 	const cluster = new ClusterTracker(plan);
 	const undecidable = collectInvariants(plan, registry).filter((invariant) => invariant.appliesTo?.(cluster) === false);
 	return searchableChecks(plan).filter(
@@ -144,7 +144,7 @@ function checksWithoutFaults(
 ): readonly WatchedCheck[] {
 	if (isTest(spec) || spec.checks.length > 0) return [];
 	const { plan } = targets;
-	const hasScenario = spec.withoutScenario || scenarioFaults(plan.story, plan).length > 0;
+	const hasScenario = spec.withoutScenario || scenarioFaults(plan.story, plan, registry).length > 0;
 	return checks.filter(({ invariant, isGoal, expression }) => {
 		if (invariant !== null) return spec.kinds.length === 0 && toleratedKinds([invariant], targets).length === 0;
 		const { from, to } = parseCheck(expression, plan).when;

@@ -220,6 +220,7 @@ export const shellDefinition: ServiceDefinition = {
 	category: "computing",
 	keywords: ["terminal", "transparency", "single system image"],
 	summary: "A command line for users on a laptop. They need to know no other node.",
+	faultRequests: [{ word: "rm" }, { word: "kill" }],
 	names: [
 		...new Set([
 			...storeClientNames,

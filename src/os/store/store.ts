@@ -166,6 +166,7 @@ export const storeDefinition: ServiceDefinition = {
 	],
 	summary:
 		"A replicated key-value store that uses Raft. It behaves like a single copy and works while a majority of its servers is available.",
+	faultRequests: [{ word: "remove", repair: "voter" }],
 	names: [
 		...raftNames,
 		...raftInvariants.map(({ name }) => name),

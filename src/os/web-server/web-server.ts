@@ -136,6 +136,7 @@ export const webServerDefinition: ServiceDefinition = {
 	keywords: ["backend", "HTTP", "queueing"],
 	summary:
 		"Answers requests, a few at a time. Each one needs CPU time. Requests that do not fit in the queue are refused.",
+	faultRequests: [{ word: "drain", repair: "undrain" }],
 	names: [requestMessage, healthMessage],
 	errorReplies: httpErrorReplies,
 	settings: webServerSettings,

@@ -372,6 +372,7 @@ export const blocksDefinition: ServiceDefinition = {
 	keywords: ["data node", "chunk server", "GFS", "HDFS", "file system"],
 	summary:
 		"Stores blocks of files on the drives of its node, with checksums, and forwards written data to the next node.",
+	faultRequests: [{ word: "rot" }, { word: "scrap" }],
 	names: [
 		...Object.values(timers),
 		serveSpan,

@@ -371,6 +371,7 @@ export const stewardDefinition: ServiceDefinition = {
 	category: "storage",
 	keywords: ["name node", "master", "metadata", "GFS", "HDFS", "re-replication", "erasure coding"],
 	summary: "Makes sure that every block of every file has its copies. It has copies made, moved and removed.",
+	faultRequests: [{ word: "drain", repair: "undrain" }, { word: "quota" }],
 	names: [
 		...storeClientNames,
 		...[beatMessage, tellMessage, makeMessage, keepMessage, dropMessage, roundTimer],
