@@ -1,8 +1,10 @@
 /** Tells how the requests of a service's clients fare: the first answer, when errors begin and stop, a total. Pure. */
+
 import type { FinishedSpan, Narration, Source, Telling } from "../../shared/overview/narration.ts";
 import type { LossKind } from "../../shared/overview/outage-list.ts";
-import { counted, spanText, turningPointTime } from "../../shared/overview/turning-point-text.ts";
+import { counted, listText, spanText, turningPointTime } from "../../shared/overview/turning-point-text.ts";
 import { formatThousands, usPerSecond } from "../../shared/units.ts";
+import { tellProblemAtEnd } from "./period-narration.ts";
 
 export interface RequestWording {
 	/** The spans of one request each. */
@@ -13,27 +15,59 @@ export interface RequestWording {
 	readonly firstErrorText?: string;
 	/** Why a request failed, as a clause. */
 	reasonOf?(span: FinishedSpan): string;
+	/** Follows the total, with its own punctuation. */
+	totalDetail?(): string;
 }
 
 /** Errors have stopped once a request succeeds this long after the last one. */
 const quietUsMin = usPerSecond;
 
 /** A period with errors. */
-interface Episode {
-	readonly errorCount: number;
-	readonly lastErrorUs: number;
+class Episode {
+	/** Clients that have had no success since their last error. */
+	readonly failingNodes = new Set<number>();
+	/** Whether a request has succeeded long enough after the last error. */
+	isQuiet = false;
+	#errorCount = 0;
+	#lastErrorUs = 0;
 	/** Longer than a failing request takes, because others can be about to fail. */
-	readonly quietUs: number;
-	readonly failingNodes: Set<number>;
+	#quietUs = quietUsMin;
+	#latest = { second: -1, errorCount: 0 };
+	#peak = this.#latest;
+
+	addSuccess({ atUs, node }: Source): void {
+		this.failingNodes.delete(node);
+		this.isQuiet = atUs - this.#lastErrorUs >= this.#quietUs;
+	}
+
+	addError({ startedUs }: FinishedSpan, { atUs, node }: Source): void {
+		this.failingNodes.add(node);
+		this.isQuiet = false;
+		this.#errorCount++;
+		this.#lastErrorUs = atUs;
+		this.#quietUs = Math.max(this.#quietUs, atUs - startedUs);
+		const second = Math.floor(atUs / usPerSecond);
+		this.#latest = { second, errorCount: second === this.#latest.second ? this.#latest.errorCount + 1 : 1 };
+		if (this.#latest.errorCount > this.#peak.errorCount) this.#peak = this.#latest;
+	}
+
+	get detail(): string {
+		if (this.#errorCount === 1) return ", after 1 error";
+		const errors = `, after ${counted(this.#errorCount, "error")}, the last at ${turningPointTime(this.#lastErrorUs)}`;
+		const { second, errorCount } = this.#peak;
+		if (errorCount === 1 || errorCount === this.#errorCount) return errors;
+		return `${errors}; the peak was ${formatThousands(errorCount)} per second, at ${turningPointTime(second * usPerSecond)}`;
+	}
 }
 
-class RequestNarration {
+/** For a narrator that selects the requests itself. Others use `narrateRequests`. */
+export class RequestNarration {
 	readonly #run: Narration;
 	readonly #wording: RequestWording;
 	readonly #loss: LossKind;
 	#successCount = 0;
 	#errorCount = 0;
-
+	#episodeCount = 0;
 	#episode: Episode | null = null;
 
 	constructor(run: Narration, wording: RequestWording) {
@@ -41,9 +75,24 @@ class RequestNarration {
 		this.#wording = wording;
 		const [one, many] = wording.noun;
 		this.#loss = { id: wording.spans.join(), text: [`${one} failed`, `${many} failed`] };
+		tellProblemAtEnd(run, () => {
+			if (this.#episode === null) return null;
+			return { text: `${many} had shown no full recovery`, detail: this.#episode.detail, label: "no recovery" };
+		});
+		run.tellAtEnd(() => this.#total());
 	}
 
-	onSuccess({ startedUs }: FinishedSpan, { atUs, node }: Source): void {
+	onFinished(span: FinishedSpan, source: Source): void {
+		if (span.isOk) this.#onSuccess(span, source);
+		else this.#onError(span, source);
+	}
+
+	/** An error that says nothing about the whole service. Checks count it, so the total does too. */
+	countIsolatedError(): void {
+		this.#errorCount++;
+	}
+
+	#onSuccess({ startedUs }: FinishedSpan, source: Source): void {
 		const [one, many] = this.#wording.noun;
 		if (++this.#successCount === 1)
 			this.#run.tell({
@@ -51,51 +100,60 @@ class RequestNarration {
 				tone: "progress",
 				importance: "minor",
 				text: this.#errorCount === 0 ? `the first ${one} succeeded` : `${many} began to succeed`,
-				detail: `; ${this.#errorCount === 0 ? "it" : "the first"} took ${spanText(atUs - startedUs)}`,
+				detail: `; ${this.#errorCount === 0 ? "it" : "the first"} took ${spanText(source.atUs - startedUs)}`,
 			});
 		const episode = this.#episode;
 		if (episode === null) return;
+		episode.addSuccess(source);
+		if (!episode.isQuiet) return;
 		// The success of one client says nothing about another that is cut off.
-		episode.failingNodes.delete(node);
-		if (episode.failingNodes.size > 0 || atUs - episode.lastErrorUs < episode.quietUs) return;
+		const failing = [...episode.failingNodes];
+		if (failing.some((node) => this.#run.faults.on(node, "down") === null)) return;
 		this.#episode = null;
 		this.#run.endOutage(this.#loss);
-		const lastTime = turningPointTime(episode.lastErrorUs);
+		const isRecovery = failing.length === 0;
 		this.#run.tell({
 			topic: `ends of failing ${many}`,
-			tone: "recovery",
-			text: `${many} had stopped failing`,
-			detail:
-				episode.errorCount === 1
-					? ", after 1 error"
-					: `, after ${counted(episode.errorCount, "error")}, the last at ${lastTime}`,
+			tone: isRecovery ? "recovery" : "progress",
+			text: isRecovery
+				? `${many} had stopped failing`
+				: `the errors had ended with ${listText(failing.map(this.#run.nameOf))} down`,
+			detail: episode.detail,
 			label: "errors stopped",
 		});
 	}
 
-	onError(span: FinishedSpan, { atUs, node, name }: Source): void {
-		const { noun, firstErrorText = `${noun[1]} began to fail, first at ${name}`, reasonOf } = this.#wording;
-		const isFirst = ++this.#errorCount === 1;
+	#onError(span: FinishedSpan, source: Source): void {
+		this.#errorCount++;
 		this.#run.countLoss(this.#loss);
-		if (this.#episode === null)
+		// A client that stopped after an error keeps the episode open, which must not hide the later errors of others.
+		if (this.#episode === null || (this.#episode.isQuiet && !this.#episode.failingNodes.has(source.node)))
+			this.#tellBeginning(span, source);
+		this.#episode ??= new Episode();
+		this.#episode.addError(span, source);
+	}
+
+	#tellBeginning(span: FinishedSpan, { name }: Source): void {
+		const { noun, firstErrorText, reasonOf } = this.#wording;
+		const [one, many] = noun;
+		const reason = reasonOf === undefined ? "" : `: ${reasonOf(span)}`;
+		const common = { topic: `periods of failing ${many}`, tone: "problem", detail: reason } as const;
+		if (this.#episode !== null)
+			this.#run.tell({ ...common, text: `${many} began to fail at ${name} too`, label: "more errors" });
+		else if (++this.#episodeCount > 1)
+			this.#run.tell({ ...common, text: `${many} began to fail again`, label: "errors again" });
+		else
 			this.#run.tell({
-				topic: `periods of failing ${noun[1]}`,
-				tone: "problem",
-				importance: isFirst ? "major" : "normal",
-				text: isFirst ? firstErrorText : `${noun[1]} began to fail again`,
-				detail: reasonOf === undefined ? "" : `: ${reasonOf(span)}`,
-				label: isFirst ? `first failed ${noun[0]}` : "errors again",
+				...common,
+				importance: "major",
+				text: firstErrorText ?? `${many} began to fail`,
+				detail: firstErrorText === undefined ? `, first at ${name}${reason}` : reason,
+				label: `first failed ${one}`,
 			});
-		this.#episode = {
-			errorCount: (this.#episode?.errorCount ?? 0) + 1,
-			lastErrorUs: atUs,
-			quietUs: Math.max(quietUsMin, this.#episode?.quietUs ?? 0, atUs - span.startedUs),
-			failingNodes: (this.#episode?.failingNodes ?? new Set<number>()).add(node),
-		};
 	}
 
 	/** A request that succeeded can still have done harm, so the total claims only what the clients saw. */
-	total(): readonly Telling[] {
+	#total(): readonly Telling[] {
 		const count = this.#successCount + this.#errorCount;
 		if (count === 0) return [];
 		const requests = counted(count, ...this.#wording.noun);
@@ -107,6 +165,7 @@ class RequestNarration {
 				tone: "progress",
 				importance: "minor",
 				text: `by the end of the run, clients had seen ${seen}`,
+				detail: this.#wording.totalDetail?.() ?? "",
 				label: `${counted(this.#errorCount, "error")} in ${requests}`,
 			},
 		];
@@ -115,9 +174,5 @@ class RequestNarration {
 
 export function narrateRequests(run: Narration, wording: RequestWording): void {
 	const narration = new RequestNarration(run, wording);
-	run.tellAtEnd(() => narration.total());
-	for (const name of wording.spans)
-		run.onSpan(name, (span, source) =>
-			span.isOk ? narration.onSuccess(span, source) : narration.onError(span, source),
-		);
+	for (const name of wording.spans) run.onSpan(name, (span, source) => narration.onFinished(span, source));
 }

@@ -1,8 +1,9 @@
 /** Tells what the judges of the exercises observe. Pure. */
+
 import type { Narration, Narrator } from "../../shared/overview/narration.ts";
+import type { LossKind } from "../../shared/overview/outage-list.ts";
 import { who } from "../../shared/overview/turning-point.ts";
-import { counted } from "../../shared/overview/turning-point-text.ts";
-import { formatThousands } from "../../shared/units.ts";
+import { RequestNarration } from "../common/request-narration.ts";
 import {
 	eventStamped,
 	leadershipClaimed,
@@ -12,6 +13,8 @@ import {
 	stampMissed,
 	visitEnded,
 } from "./fact-names.ts";
+
+const paymentLoss: LossKind = { id: "payments", text: ["payment failed", "payments failed"] };
 
 function narrateLeaders(run: Narration): void {
 	const terms = new Map<number, number>();
@@ -34,19 +37,17 @@ function narrateLeaders(run: Narration): void {
 }
 
 function narrateVisits(run: Narration): void {
-	let visitCount = 0;
-	let resultCount = 0;
-	run.onFact(visitEnded, ({ problem }) => {
-		visitCount++;
-		if (problem !== "" || ++resultCount > 1) return;
-		run.tell({ topic: "first results", tone: "progress", text: "the visitor got its first result" });
+	const requests = new RequestNarration(run, {
+		spans: [visitEnded],
+		noun: ["request", "requests"],
+		reasonOf: (span) => `a request ${String(span.attributes().problem)}`,
 	});
-	run.tellAtEnd(() => {
-		if (visitCount === 0) return [];
-		const share = `${formatThousands(resultCount)} of ${counted(visitCount, "request")}`;
-		const text = `by the end of the run, the visitor had got a result for ${share}`;
-		return [{ topic: "totals of results", tone: "progress", importance: "minor", text, label: `${share} answered` }];
-	});
+	run.onFact(visitEnded, ({ problem, ageUs }, source) =>
+		requests.onFinished(
+			{ isOk: problem === "", startedUs: source.atUs - ageUs, attributes: () => ({ problem }) },
+			source,
+		),
+	);
 }
 
 function narrateTimestamps(run: Narration): void {
@@ -91,6 +92,7 @@ export const exercisesNarrator: Narrator = {
 		run.onFact(paymentAnswered, ({ customer, receipt, isRepeat }) => {
 			if (isRepeat) return;
 			const hasReceipt = receipt !== "null";
+			if (hasReceipt) run.endOutage(paymentLoss);
 			const answer = hasReceipt ? "a receipt" : "an answer without a receipt";
 			run.tell({
 				topic: hasReceipt ? "receipts" : "answers without a receipt",
@@ -100,8 +102,10 @@ export const exercisesNarrator: Narrator = {
 				commonText: `a customer got ${answer}`,
 			});
 		});
-		run.onFact(paymentAbandoned, ({ problem }) => tellProblem("a payment", problem));
-		run.onFact(visitEnded, ({ problem }) => tellProblem("a visitor's request", problem));
+		run.onFact(paymentAbandoned, ({ problem }) => {
+			run.countLoss(paymentLoss);
+			tellProblem("a payment", problem);
+		});
 		run.onFact(stampMissed, ({ node, sender }) =>
 			// The fact's own text assumes that the node was running, which only the invariant knows.
 			tellProblem(
