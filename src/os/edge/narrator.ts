@@ -6,12 +6,13 @@ import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { who } from "../../shared/overview/turning-point.ts";
 import { counted, quoted, spanText } from "../../shared/overview/turning-point-text.ts";
 import { formatThousands, usPerSecond } from "../../shared/units.ts";
+import { PendingWork } from "../common/period-narration.ts";
+import { giveUpLoss, narrateAudiences, stallLoss } from "./audience-narration.ts";
 import { nameServiceName } from "./contract.ts";
-import { audienceStated, cacheStated, playerStated, segmentLoaded, serverChecked } from "./fact-names.ts";
+import { cacheStated, playerStated, segmentLoaded, serverChecked } from "./fact-names.ts";
 import { playerServiceName } from "./player-client.ts";
 
 type Playback = FactValue<typeof playerStated>;
-type Audience = FactValue<typeof audienceStated>;
 
 function phaseTelling(
 	{ phase, film, positionUs, stalls }: Playback,
@@ -50,14 +51,33 @@ function phaseTelling(
 
 function narratePlayers(run: Narration): void {
 	const playbacks = new Map<number, Playback>();
-	const segments = new Map<number, FactValue<typeof segmentLoaded>>();
-	run.onFact(playerStated, (playback, { node }) => {
+	const waits = new PendingWork(run, {
+		predicate: "still waited for the film",
+		subjectNoun: "players",
+		label: "no picture",
+	});
+	run.onEvent("nodeCrashed", (_event, { node }) => waits.end(node));
+	run.onFact(playerStated, (playback, source) => {
+		const { node, name } = source;
+		const { phase } = playback;
 		const before = playbacks.get(node);
 		playbacks.set(node, playback);
 		const phaseBefore = before?.play === playback.play ? before.phase : undefined;
-		const telling = phaseBefore === playback.phase ? null : phaseTelling(playback, phaseBefore);
+		if (phaseBefore === phase) return;
+		// The stalls of one film are one outage.
+		if (phaseBefore === undefined) run.endOutage(stallLoss(name));
+		if (phase === "stalled") run.countLoss(stallLoss(name));
+		if (phase === "failed") run.countLoss(giveUpLoss(name));
+		if (phase === "playing") run.endOutage(giveUpLoss(name));
+		waits.end(node);
+		if (phase === "starting" || phase === "stalled") waits.begin(node, name, source);
+		const telling = phaseTelling(playback, phaseBefore);
 		if (telling !== null) run.tell({ topic: "changes of playback", ...telling });
 	});
+}
+
+function narrateSegments(run: Narration): void {
+	const segments = new Map<number, FactValue<typeof segmentLoaded>>();
 	run.onFact(segmentLoaded, (segment, { node }) => {
 		const before = segments.get(node);
 		segments.set(node, segment);
@@ -82,44 +102,11 @@ function narratePlayers(run: Narration): void {
 	});
 }
 
-function narrateAudiences(run: Narration): void {
-	const audiences = new Map<number, Audience>();
-	run.onFact(audienceStated, (audience, { node, name }) => {
-		const { stalled = 0, failed = 0, finished = 0 } = audiences.get(node) ?? {};
-		audiences.set(node, audience);
-		const topic = "changes in an audience";
-		const share = (count: number): string => `: ${formatThousands(count)} of ${formatThousands(audience.viewers)}`;
-		if (stalled === 0 && audience.stalled > 0)
-			run.tell({
-				topic,
-				tone: "problem",
-				text: `viewers at ${name} were stalled`,
-				detail: share(audience.stalled),
-				label: "viewers stalled",
-			});
-		if (stalled > 0 && audience.stalled === 0)
-			run.tell({ topic, tone: "progress", text: `no viewer at ${name} was stalled any more`, label: "stalls over" });
-		if (failed === 0 && audience.failed > 0)
-			run.tell({
-				topic,
-				tone: "problem",
-				text: `viewers at ${name} had given up`,
-				detail: share(audience.failed),
-				label: "viewers gave up",
-			});
-		if (finished < audience.viewers && audience.finished === audience.viewers)
-			run.tell({
-				topic,
-				tone: "progress",
-				text: `all viewers at ${name} had seen the whole film`,
-				label: "all viewers finished",
-			});
-	});
-}
-
 function narrateNameService(run: Narration): void {
 	const withdrawn = new RecentMap<string, boolean>();
 	run.onFact(serverChecked, ({ key, state }, { node }) => {
+		// A name server that has restarted has found nothing yet.
+		if (state === "unknown") return;
 		const wasDown = withdrawn.get(`${node} ${key}`) === true;
 		const isDown = state === "down";
 		withdrawn.set(`${node} ${key}`, isDown);
@@ -164,6 +151,7 @@ export const edgeNarrator: Narrator = {
 	services: [playerServiceName, "audience", nameServiceName, "edge"],
 	start(run) {
 		narratePlayers(run);
+		narrateSegments(run);
 		narrateAudiences(run);
 		narrateNameService(run);
 		narrateCaches(run);

@@ -1,0 +1,140 @@
+/** Tells when the viewers of an audience stall, continue or give up. An audience reports once a second. Pure. */
+import type { FactValue } from "../../shared/fact.ts";
+import type { Narration, Source } from "../../shared/overview/narration.ts";
+import type { LossKind } from "../../shared/overview/outage-list.ts";
+import { counted } from "../../shared/overview/turning-point-text.ts";
+import { formatThousands } from "../../shared/units.ts";
+import { Period, tellProblemAtEnd } from "../common/period-narration.ts";
+import { audienceStated } from "./fact-names.ts";
+
+type Audience = FactValue<typeof audienceStated>;
+
+const initialState: Audience = { viewers: 0, playing: 0, stalled: 0, finished: 0, failed: 0, stalls: 0 };
+/** More than a real audience reports at once. A session file can claim any number. */
+const lossesPerReportMax = 10_000;
+
+export function stallLoss(name: string): LossKind {
+	return { id: `stalls ${name}`, text: [`stall occurred at ${name}`, `stalls occurred at ${name}`] };
+}
+
+export function giveUpLoss(name: string): LossKind {
+	return { id: `give-ups ${name}`, text: [`viewer at ${name} gave up`, `viewers at ${name} gave up`] };
+}
+
+class AudienceNarration {
+	readonly #run: Narration;
+	readonly #name: string;
+	readonly #stalls: Period;
+	#state = initialState;
+	#stateBeforeStalls = initialState;
+
+	constructor(run: Narration, name: string) {
+		this.#run = run;
+		this.#name = name;
+		this.#stalls = new Period(run, {
+			topic: "stalls in an audience",
+			label: "viewers stalled",
+			beginText: `viewers at ${name} were stalled`,
+			lastingText: `viewers at ${name} were still stalled`,
+		});
+		tellProblemAtEnd(run, () => {
+			const { failed, viewers } = this.#state;
+			if (failed === 0 || failed === viewers) return null;
+			return { text: `viewers at ${name} had given up`, detail: `: ${this.#share(failed)}`, label: "viewers gave up" };
+		});
+	}
+
+	onState(state: Audience, source: Source): void {
+		const before = this.#state;
+		this.#state = state;
+		this.#tellGiveUps(before);
+		this.#tellStalls(before, source);
+		if (before.finished < state.viewers && state.finished === state.viewers)
+			this.#run.tell({
+				topic: "audiences that finished",
+				tone: "progress",
+				text: `all viewers at ${this.#name} had seen the whole film`,
+				label: "all viewers finished",
+			});
+	}
+
+	/** A restart brings new viewers. */
+	onCrash(): void {
+		this.#stalls.end({
+			tone: "problem",
+			text: `viewers at ${this.#name} were still stalled when it crashed`,
+			label: "viewers gone",
+		});
+		this.#run.endOutage(stallLoss(this.#name));
+		this.#run.endOutage(giveUpLoss(this.#name));
+		this.#state = initialState;
+	}
+
+	#tellGiveUps(before: Audience): void {
+		const { failed, viewers } = this.#state;
+		if (failed <= before.failed) return;
+		this.#countLosses(giveUpLoss(this.#name), failed - before.failed);
+		const isAll = failed === viewers;
+		this.#run.tell({
+			topic: isAll ? "audiences that gave up" : "times when viewers gave up",
+			tone: "problem",
+			importance: isAll ? "major" : "normal",
+			text: `${isAll ? "all" : "some"} viewers at ${this.#name} had given up`,
+			detail: `: ${this.#share(failed)}`,
+			label: "viewers gave up",
+		});
+	}
+
+	#tellStalls(before: Audience, source: Source): void {
+		const { stalled, stalls, failed } = this.#state;
+		const name = this.#name;
+		if (!this.#stalls.isOpen) this.#stateBeforeStalls = before;
+		this.#countLosses(stallLoss(name), stalls - before.stalls);
+		if (stalled > 0) {
+			this.#stalls.update({ count: stalled, text: this.#share(stalled) }, source);
+			return;
+		}
+		this.#run.endOutage(stallLoss(name));
+		const stallCount = counted(stalls - this.#stateBeforeStalls.stalls, "stall");
+		const detail = `, after ${stallCount}`;
+		if (!this.#stalls.isOpen && stalls > before.stalls) {
+			const text = `viewers at ${name} had been stalled briefly`;
+			this.#run.tell({
+				topic: "brief stalls",
+				tone: "problem",
+				text,
+				detail: `: ${stallCount}`,
+				label: "brief stalls",
+			});
+		} else if (failed > this.#stateBeforeStalls.failed)
+			this.#stalls.end({
+				tone: "problem",
+				text: `the wait at ${name} had ended with viewers giving up`,
+				detail,
+				label: "viewers gone",
+			});
+		else
+			this.#stalls.end({
+				tone: "recovery",
+				text: `no viewer at ${name} was stalled any more`,
+				detail,
+				label: "stalls over",
+			});
+	}
+
+	#countLosses(kind: LossKind, count: number): void {
+		for (let loss = 0; loss < Math.min(count, lossesPerReportMax); loss++) this.#run.countLoss(kind);
+	}
+
+	#share(count: number): string {
+		return `${formatThousands(count)} of ${formatThousands(this.#state.viewers)}`;
+	}
+}
+
+export function narrateAudiences(run: Narration): void {
+	const audiences = new Map(
+		run.nodesOf("audience").map((node) => [node, new AudienceNarration(run, run.nameOf(node))]),
+	);
+	run.onFact(audienceStated, (state, source) => audiences.get(source.node)?.onState(state, source));
+	run.onEvent("nodeCrashed", (_event, { node }) => audiences.get(node)?.onCrash());
+}
