@@ -1,14 +1,18 @@
-/** Tells when files lack replicas, have them again or are lost, as the stewards see it. Pure. */
+/** Tells when files lack replicas, have them again or are lost, as the stewards see it, and how users fare. Pure. */
 
 import type { FactValue } from "../../shared/fact.ts";
 import type { Narration, Narrator, Telling } from "../../shared/overview/narration.ts";
+import type { LossKind } from "../../shared/overview/outage-list.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { who } from "../../shared/overview/turning-point.ts";
+import { counted } from "../../shared/overview/turning-point-text.ts";
 import { usPerSecond } from "../../shared/units.ts";
-import { narrateRequests } from "../common/request-narration.ts";
+import { RequestNarration } from "../common/request-narration.ts";
 import { checkpointFolder } from "../jobs/checkpoints.ts";
 import { blocksServiceName, stewardServiceName } from "./blocks/block-server.ts";
+import { isOrdinaryError } from "./client/refusal.ts";
 import { blockStated } from "./fact-names.ts";
+import { FileLossNarration } from "./loss-narration.ts";
 
 type Health = Extract<FactValue<typeof blockStated>, { readonly path: string }>;
 
@@ -65,9 +69,71 @@ function narrateFileHealth(run: Narration): void {
 	});
 }
 
+const unreadableLoss: LossKind = {
+	id: "unreadable files",
+	text: ["request for an unreadable file failed", "requests for unreadable files failed"],
+};
+
+/** A file that cannot be read is told by its name, and not as an outage of the whole service. */
+function narrateFileRequests(run: Narration, files: FileLossNarration): void {
+	// The shell tells the outcome of its own commands.
+	const users = new Set(run.nodesOf("files-user"));
+	const spans = ["files.save", "files.open"];
+	/** By client and path. */
+	const unreadable = new RecentMap<string, true>();
+	const counts = { unreadable: 0, ordinary: 0 };
+	const requests = new RequestNarration(run, {
+		spans,
+		noun: ["file request", "file requests"],
+		totalDetail: () =>
+			[
+				counts.unreadable === 0 ? "" : `; ${counted(counts.unreadable, "was", "were")} for unreadable files`,
+				counts.ordinary === 0
+					? ""
+					: `; ${counted(counts.ordinary, "was an ordinary refusal", "were ordinary refusals")}, such as “not found”`,
+			].join(""),
+	});
+	for (const name of spans)
+		run.onSpan(name, (span, source) => {
+			if (!users.has(source.node)) return;
+			const { path, error } = span.attributes();
+			const subject = String(path);
+			const key = `${source.node} ${subject}`;
+			const isUnreadable =
+				error === "lost" ||
+				(error === "notFound" && files.mustExist(subject, span.startedUs)) ||
+				(error === "unavailable" && name === "files.open" && files.isOutOfReach(subject, source.node));
+			if (isUnreadable || isOrdinaryError(error)) {
+				counts[isUnreadable ? "unreadable" : "ordinary"]++;
+				requests.countIsolatedError();
+			} else requests.onFinished(span, source);
+			if (isUnreadable) {
+				unreadable.set(key, true);
+				run.countLoss(unreadableLoss);
+				run.tell({
+					topic: "requests for unreadable files",
+					tone: "problem",
+					text: `${source.name} could not open ${subject}`,
+				});
+			} else if (span.isOk && unreadable.delete(key)) {
+				if (unreadable.size === 0) run.endOutage(unreadableLoss);
+				const isOpen = name === "files.open";
+				run.tell({
+					topic: "files in use again",
+					subject,
+					subjectNoun: "files",
+					togetherUs,
+					tone: isOpen ? "recovery" : "progress",
+					text: `${source.name} ${isOpen ? `could open ${who} again` : `saved a new version of ${who}`}`,
+				});
+			}
+		});
+}
+
 export const filesNarrator: Narrator = {
 	services: [stewardServiceName, blocksServiceName, "files-user"],
 	start(run) {
+		narrateFileRequests(run, new FileLossNarration(run));
 		narrateFileHealth(run);
 		let steward = -1;
 		run.onLogEntry(stewardServiceName, ({ code }, { node }) => {
@@ -91,8 +157,5 @@ export const filesNarrator: Narrator = {
 				label: "corrupted replica",
 			});
 		});
-		// The shell tells the outcome of its own commands.
-		if (run.nodesOf("files-user").length > 0)
-			narrateRequests(run, { spans: ["files.save", "files.open"], noun: ["file request", "file requests"] });
 	},
 };
