@@ -1,7 +1,10 @@
 /** Tells when shoppers find items missing from their carts, and when all have finished. Pure. */
+
 import type { Narration, Narrator } from "../../shared/overview/narration.ts";
+import type { LossKind } from "../../shared/overview/outage-list.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { counted } from "../../shared/overview/turning-point-text.ts";
+import { tellProblemAtEnd } from "../common/period-narration.ts";
 import { narrateRequests } from "../common/request-narration.ts";
 import { cartAnswered, cartShelf } from "./fact-names.ts";
 import { addSpan, checkSpan, lostMeasure, paidMeasure } from "./shoppers.ts";
@@ -12,9 +15,25 @@ interface Answer {
 	readonly lost: readonly string[];
 }
 
+const itemLoss: LossKind = {
+	id: "missing items",
+	text: ["item went missing from a cart", "items went missing from carts"],
+};
+
 function narrateLostItems(run: Narration): void {
 	const answers = new RecentMap<string, Answer>();
 	const serversWithMemory = new Set<number>();
+	let lossCount = 0;
+	let missingCount = 0;
+	tellProblemAtEnd(run, () => {
+		if (lossCount === 0) return null;
+		const returned = missingCount === lossCount ? "" : `; ${counted(missingCount, "was", "were")} still missing`;
+		return {
+			text: "items had gone missing from carts",
+			detail: ` ${counted(lossCount, "time")}${returned}`,
+			label: "items lost",
+		};
+	});
 
 	run.onFact(cartShelf, ({ where }, { node }) => {
 		if (where === "memory") serversWithMemory.add(node);
@@ -26,7 +45,11 @@ function narrateLostItems(run: Narration): void {
 		answers.set(key, { server, lost });
 		const known = new Set(before?.lost);
 		const missing = lost.filter((item) => !known.has(item));
+		missingCount += lost.length - (before?.lost.length ?? 0);
+		if (missingCount === 0) run.endOutage(itemLoss);
 		if (before === undefined || missing.length === 0) return;
+		lossCount += missing.length;
+		for (const _item of missing) run.countLoss(itemLoss);
 		const isInMemory = serversWithMemory.has(before.server);
 		run.tell({
 			topic: "carts with missing items",

@@ -2,10 +2,12 @@
 
 import type { FactValue } from "../../shared/fact.ts";
 import type { Narration, Narrator, Source, Telling } from "../../shared/overview/narration.ts";
+import type { LossKind } from "../../shared/overview/outage-list.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { who } from "../../shared/overview/turning-point.ts";
 import { spanText } from "../../shared/overview/turning-point-text.ts";
 import { usPerSecond } from "../../shared/units.ts";
+import { PendingWork } from "../common/period-narration.ts";
 import { serviceName } from "./commit.ts";
 import { stateMessage } from "./coordinator.ts";
 import { transactionBegun, transactionDecided, transactionVoted } from "./fact-names.ts";
@@ -25,16 +27,33 @@ interface Transaction {
 	/** The first decision of any member. */
 	decision: { readonly outcome: Decision["outcome"]; readonly name: string } | null;
 	isSplit: boolean;
+	/** Whether its outcome has begun, continued or ended an outage. */
+	isCounted: boolean;
 }
 
 const pastTense = { commit: "committed", abort: "aborted" } as const;
+/** Transactions overlap, so only a commit this long after the last abort ends an outage. */
+const quietUs = usPerSecond;
+const abortLoss: LossKind = {
+	id: "aborts",
+	text: ["transaction was aborted without a no vote", "transactions were aborted without a no vote"],
+};
+const blockLoss: LossKind = { id: "blocks", text: ["transaction was blocked", "transactions were blocked"] };
 
 class CommitNarration {
 	readonly #run: Narration;
 	readonly #transactions = new RecentMap<number, Transaction>();
+	readonly #blocked = new RecentMap<number, true>();
+	readonly #doubts: PendingWork;
+	#lastAbortUs = 0;
 
 	constructor(run: Narration) {
 		this.#run = run;
+		this.#doubts = new PendingWork(run, {
+			predicate: "still had a participant in doubt",
+			subjectNoun: "transactions",
+			label: "still in doubt",
+		});
 	}
 
 	onBegun(id: number, { node }: Source): void {
@@ -46,14 +65,18 @@ class CommitNarration {
 			noVoter: null,
 			decision: null,
 			isSplit: false,
+			isCounted: false,
 		});
 	}
 
-	onVoted(id: number, isYes: boolean, { node, name, atUs }: Source): void {
+	onVoted(id: number, isYes: boolean, source: Source): void {
+		const { node, name, atUs } = source;
 		const transaction = this.#transactions.get(id);
 		if (transaction === undefined) return;
-		if (isYes) transaction.doubtsSinceUs.set(node, atUs);
-		else transaction.noVoter ??= name;
+		if (isYes) {
+			transaction.doubtsSinceUs.set(node, atUs);
+			this.#doubts.begin(id, `transaction ${id}`, source);
+		} else transaction.noVoter ??= name;
 	}
 
 	onDecided({ transaction: id, outcome }: Decision, source: Source): void {
@@ -73,8 +96,14 @@ class CommitNarration {
 				label: "commit and abort",
 			});
 		}
+		this.#countOutcome(transaction, source);
 		const sinceUs = transaction.doubtsSinceUs.get(source.node);
 		transaction.doubtsSinceUs.delete(source.node);
+		if (transaction.doubtsSinceUs.size === 0) {
+			this.#doubts.end(id);
+			this.#blocked.delete(id);
+		}
+		if (this.#blocked.size === 0) this.#run.endOutage(blockLoss);
 		if (sinceUs === undefined || !transaction.told.has(source.node)) return;
 		this.#run.tell({
 			topic: "ends of doubt",
@@ -84,6 +113,18 @@ class CommitNarration {
 			label: `${who}: ${outcome}`,
 			togetherUs: usPerSecond,
 		});
+	}
+
+	#countOutcome(transaction: Transaction, { node, atUs }: Source): void {
+		// A participant that has not voted may be about to vote no.
+		if (transaction.isCounted || (node !== transaction.coordinator && !transaction.doubtsSinceUs.has(node))) return;
+		transaction.isCounted = true;
+		if (transaction.decision?.outcome === "commit") {
+			if (atUs - this.#lastAbortUs >= quietUs) this.#run.endOutage(abortLoss);
+		} else if (transaction.noVoter === null) {
+			this.#lastAbortUs = atUs;
+			this.#run.countLoss(abortLoss);
+		}
 	}
 
 	onCrash({ node }: Source): void {
@@ -112,6 +153,8 @@ class CommitNarration {
 		transaction.askCounts.set(node, askCount);
 		if (askCount !== 2) return;
 		transaction.told.add(node);
+		if (!this.#blocked.has(id)) this.#run.countLoss(blockLoss);
+		this.#blocked.set(id, true);
 		this.#run.tell({
 			topic: "blocked participants",
 			tone: "problem",
@@ -125,7 +168,7 @@ class CommitNarration {
 }
 
 function outcomeTelling(id: number, outcome: Decision["outcome"], { noVoter }: Transaction): Telling {
-	const reason = outcome === "commit" ? "" : noVoter === null ? " without a no vote" : " because of a no vote";
+	const reason = outcome === "commit" ? "" : noVoter === null ? " without a no vote" : " after a no vote";
 	return {
 		topic: "outcomes of transactions",
 		tone: "progress",

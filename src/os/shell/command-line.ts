@@ -34,6 +34,18 @@ function split(line: string): Token[] | undefined {
 	}));
 }
 
+/** The command and the arguments of a valid line, without its options. */
+export function plainWordsOf(line: string): readonly string[] {
+	const words: string[] = [];
+	let isValueNext = false;
+	for (const { text, isQuoted } of split(line) ?? []) {
+		const isOption = !isQuoted && text.startsWith("--");
+		if (!isOption && !isValueNext) words.push(text);
+		isValueNext = isOption && !text.includes("=");
+	}
+	return words;
+}
+
 /** @returns what is wrong with a file's name, or null */
 export function findNameProblem(name: string, folders: boolean): string | null {
 	if (name === "") return "the name of the file is empty";

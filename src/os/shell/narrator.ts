@@ -1,8 +1,10 @@
 /** Tells the outcome of each line that a user types. Pure. */
+
 import type { Narrator } from "../../shared/overview/narration.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { quoted, spanText } from "../../shared/overview/turning-point-text.ts";
+import { PendingWork } from "../common/period-narration.ts";
 import { lineTyped } from "./fact-names.ts";
+import { countFailedCommands } from "./outage-narration.ts";
 
 const answerCharsMax = 200;
 
@@ -13,16 +15,24 @@ export const shellNarrator: Narrator = {
 	services: ["shell"],
 	isTellingAnswers: true,
 	start(run) {
-		const typedTimesUs = new RecentMap<string, number>();
-		run.onFact(lineTyped, ({ key, line, answer, ok }, { node, name, atUs }) => {
+		countFailedCommands(run);
+		const pending = new PendingWork(run, {
+			predicate: "had got no answer",
+			subjectNoun: "commands",
+			label: "no answer",
+		});
+		// The numbers of lines begin again after a crash.
+		const crashIndices = new Map<number, number>();
+		run.onEvent("nodeCrashed", (_event, { node, index }) => crashIndices.set(node, index));
+		run.onFact(lineTyped, ({ key, line, answer, ok }, source) => {
+			const { node, name, atUs } = source;
 			const command = quoted(line, 60);
-			const id = `${node} ${key}`;
+			const id = `${node} ${crashIndices.get(node)} ${key}`;
 			if (answer === null) {
-				typedTimesUs.set(id, atUs);
+				pending.begin(id, `${command} on ${name}`, source);
 				return;
 			}
-			const typedUs = typedTimesUs.get(id);
-			typedTimesUs.delete(id);
+			const typedUs = pending.end(id);
 			const duration = typedUs === undefined ? "" : ` after ${spanText(atUs - typedUs)}`;
 			run.tell({
 				topic: ok ? "shell commands" : "failed shell commands",

@@ -193,7 +193,7 @@ describe("claims under random faults", () => {
 
 	test("a transaction is reported with its outcome, and with a no vote only if there was one", () =>
 		checkClaims("commit", [1, 2, 3], (run, label) => {
-			const outcomes = run.told(/^transaction (\d+) was (commit|abort)\w*ed( because of a no vote)?/);
+			const outcomes = run.told(/^transaction (\d+) was (commit|abort)\w*ed( after a no vote)?/);
 			const decisions = run.named("factStated", "commit.decided");
 			const noVotes = run.named("factStated", "commit.voted").filter(({ body }) => body.yes === false);
 			for (const {
