@@ -8,6 +8,7 @@ import type { Narration, Narrator, Source } from "../../shared/overview/narratio
 import { who } from "../../shared/overview/turning-point.ts";
 import { counted } from "../../shared/overview/turning-point-text.ts";
 import { formatThousands, usPerSecond } from "../../shared/units.ts";
+import { Period } from "../common/period-narration.ts";
 import { refusedMeasure } from "./balancer.ts";
 
 const service = "balancer";
@@ -17,21 +18,26 @@ const togetherUs = usPerSecond / 2;
 interface Decisions {
 	readonly servers: Map<number, "up" | "down" | "draining">;
 	isPanicking: boolean;
-	isRefusing: boolean;
 }
 
 class BalancerNarration {
 	readonly #run: Narration;
 	readonly #isAlone: boolean;
 	readonly #decisions = new Map<number, Decisions>();
+	readonly #refusals = new Map<number, Period>();
 
 	constructor(run: Narration) {
 		this.#run = run;
 		this.#isAlone = run.nodesOf(service).length === 1;
 	}
 
-	onCrash({ node }: Source): void {
-		this.#decisions.delete(node);
+	onCrash(source: Source): void {
+		this.#decisions.delete(source.node);
+		this.#refusals.get(source.node)?.end({
+			tone: "problem",
+			text: `${this.#nameOf(source)} was still refusing requests when it crashed`,
+			label: "requests refused",
+		});
 	}
 
 	onLogEntry(entry: LogEntry, source: Source): void {
@@ -141,16 +147,19 @@ class BalancerNarration {
 	}
 
 	onRefused(count: number, source: Source): void {
-		const decisions = this.#decisionsOf(source);
-		if (decisions.isRefusing === count > 0) return;
-		decisions.isRefusing = count > 0;
-		this.#run.tell({
-			topic: "changes of admission",
-			tone: count > 0 ? "problem" : "recovery",
-			text: `${this.#nameOf(source)} ${count > 0 ? "was refusing requests" : "had stopped refusing requests"}`,
-			detail: count > 0 ? `: ${formatThousands(count)} in the last second` : "",
-			label: count > 0 ? "requests refused" : "no more refusals",
-		});
+		const name = this.#nameOf(source);
+		const refusals =
+			this.#refusals.get(source.node) ??
+			new Period(this.#run, {
+				topic: "changes of admission",
+				label: "requests refused",
+				beginText: `${name} was refusing requests`,
+				lastingText: `${name} was still refusing requests`,
+			});
+		this.#refusals.set(source.node, refusals);
+		if (count > 0) refusals.update({ count, text: `${formatThousands(count)} per second` }, source);
+		// Refusals also stop when no request arrives, so only the clients can tell of a recovery.
+		else refusals.end({ tone: "progress", text: `${name} had stopped refusing requests`, label: "no more refusals" });
 	}
 
 	#nameOf({ name }: Source): string {
@@ -158,7 +167,7 @@ class BalancerNarration {
 	}
 
 	#decisionsOf({ node }: Source): Decisions {
-		const decisions = this.#decisions.get(node) ?? { servers: new Map(), isPanicking: false, isRefusing: false };
+		const decisions = this.#decisions.get(node) ?? { servers: new Map(), isPanicking: false };
 		this.#decisions.set(node, decisions);
 		return decisions;
 	}

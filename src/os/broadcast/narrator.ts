@@ -1,8 +1,10 @@
 /** Tells when messages are posted, held back, or delivered before a message that they follow. Pure. */
+
 import type { Narrator } from "../../shared/overview/narration.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { who } from "../../shared/overview/turning-point.ts";
 import { quoted } from "../../shared/overview/turning-point-text.ts";
+import { PendingWork } from "../common/period-narration.ts";
 import { heldBackMeasure, serviceName } from "./broadcast.ts";
 import { messageDelivered, messagePosted } from "./fact-names.ts";
 
@@ -18,7 +20,12 @@ export const broadcastNarrator: Narrator = {
 	start(run) {
 		const posts = new RecentMap<string, Post>();
 		const heldCounts = new Map<number, number>();
-		run.onFact(messagePosted, ({ key, text: content, members }, { node }) => {
+		const pending = new PendingWork(run, {
+			predicate: "had not been delivered everywhere",
+			subjectNoun: "messages",
+			label: "messages undelivered",
+		});
+		run.onFact(messagePosted, ({ key, text: content, members }, source) => {
 			const text = quoted(content, 40);
 			run.tell({
 				topic: "posts",
@@ -27,12 +34,14 @@ export const broadcastNarrator: Narrator = {
 				text: `${who} posted ${text}`,
 				commonText: "a node posted a message",
 			});
-			posts.set(key, { text, receivers: new Set([node]), members });
+			posts.set(key, { text, receivers: new Set([source.node]), members });
+			if (members > 1) pending.begin(key, text, source);
 		});
 		run.onFact(messageDelivered, ({ key }, { node }) => {
 			const post = posts.get(key);
 			if (post === undefined || post.receivers.add(node).size !== post.members) return;
 			posts.delete(key);
+			pending.end(key);
 			run.tell({
 				topic: "complete deliveries",
 				tone: "progress",

@@ -1,8 +1,10 @@
 /** Tells when computations start again, miss a part or finish, and whether their result is right. Pure. */
+
 import type { Narrator } from "../../shared/overview/narration.ts";
 import { who } from "../../shared/overview/turning-point.ts";
 import { spanText } from "../../shared/overview/turning-point-text.ts";
 import { formatThousands } from "../../shared/units.ts";
+import { PendingWork } from "../common/period-narration.ts";
 import { partUnanswered, workBegun, workDone } from "./fact-names.ts";
 import { boxService, leadService } from "./protocol.ts";
 
@@ -12,7 +14,15 @@ export const couplingNarrator: Narrator = {
 	services: [boxService, leadService],
 	start(run) {
 		const begun = new Set<string>();
-		run.onFact(workBegun, ({ work }, { node }) => {
+		const pending = new PendingWork(run, {
+			predicate: "had not finished",
+			subjectNoun: "computations",
+			label: "work unfinished",
+		});
+		run.onFact(workDone, ({ work }, { node }) => pending.end(`${node} ${work}`));
+		run.onFact(workBegun, ({ work }, source) => {
+			const { node, name } = source;
+			pending.begin(`${node} ${work}`, `${workNames[work]} on ${name}`, source);
 			const isRepeat = begun.has(`${node} ${work}`);
 			begun.add(`${node} ${work}`);
 			if (!isRepeat) return;

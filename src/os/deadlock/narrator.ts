@@ -1,7 +1,9 @@
 /** Tells when a cycle of waiting nodes forms, and whether the node that reports one is in it. Pure. */
+
 import type { Narration, Narrator, Source } from "../../shared/overview/narration.ts";
 import { who } from "../../shared/overview/turning-point.ts";
 import { listText } from "../../shared/overview/turning-point-text.ts";
+import { PendingWork } from "../common/period-narration.ts";
 import { releaseMessage, serviceName } from "./deadlock.ts";
 import { deadlockFound, resourceHeld, resourceWanted } from "./fact-names.ts";
 import { WaitForGraph } from "./invariants.ts";
@@ -74,9 +76,23 @@ class DeadlockNarration {
 	}
 }
 
+function narrateWaits(run: Narration): void {
+	const pending = new PendingWork(run, {
+		predicate: "still waited for a resource",
+		subjectNoun: "nodes",
+		label: "still waiting",
+	});
+	run.onFact(resourceWanted, ({ resource }, source) => {
+		pending.end(source.node);
+		if (resource !== null) pending.begin(source.node, source.name, source);
+	});
+	run.onEvent("nodeCrashed", (_event, { node }) => pending.end(node));
+}
+
 export const deadlockNarrator: Narrator = {
 	services: [serviceName],
 	start(run) {
+		narrateWaits(run);
 		const narration = new DeadlockNarration(run);
 		run.onFact(resourceHeld, ({ resource, holder }) => narration.onHeld(resource, holder));
 		run.onFact(resourceWanted, ({ member, resource }) => narration.onWanted(member, resource));

@@ -1,12 +1,35 @@
 /** Tells when stripes are lost, found and repaired, as the coordinator sees it. Pure. */
-import type { Narrator } from "../../shared/overview/narration.ts";
+
+import type { Narration, Narrator } from "../../shared/overview/narration.ts";
 import { counted } from "../../shared/overview/turning-point-text.ts";
 import { formatThousands } from "../../shared/units.ts";
+import { Period } from "../common/period-narration.ts";
 import { stateSampled, stripesFound, stripesLost, stripesPlaced } from "./fact-names.ts";
 import { coordinatorService } from "./protocol.ts";
 
 /** A sample is worth telling if this share of the stripes is incomplete; single drives fail all the time. */
 const notableMissingRatio = 0.05;
+
+function narrateShortages(run: Narration): void {
+	const shortage = new Period(run, {
+		topic: "changes of redundancy",
+		label: "stripes incomplete",
+		beginText: "many stripes were missing units",
+		lastingText: "stripes were still missing units",
+	});
+	run.onFact(stateSampled, ({ stripes, missing, lost }, source) => {
+		if (missing > 0) {
+			if (shortage.isOpen || missing >= notableMissingRatio * stripes)
+				shortage.update({ count: missing, text: `${formatThousands(missing)} of ${formatThousands(stripes)}` }, source);
+		} else if (lost === stripes) shortage.end({ tone: "problem", text: "no stripe was left to repair" });
+		else
+			shortage.end({
+				tone: lost > 0 ? "progress" : "recovery",
+				text: `every stripe ${lost > 0 ? "that was not lost " : ""}had all its units again`,
+				label: "stripes repaired",
+			});
+	});
+}
 
 export const drivesNarrator: Narrator = {
 	services: [coordinatorService],
@@ -41,23 +64,6 @@ export const drivesNarrator: Narrator = {
 				detail: `; ${formatThousands(total)} remained lost`,
 			}),
 		);
-		let isShort = false;
-		run.onFact(stateSampled, ({ stripes, missing, lost }) => {
-			const topic = "changes of redundancy";
-			if (!isShort && missing > 0 && missing >= notableMissingRatio * stripes) {
-				const text = "many stripes were missing units";
-				isShort = true;
-				run.tell({
-					topic,
-					tone: "problem",
-					text,
-					detail: `: ${formatThousands(missing)} of ${formatThousands(stripes)}`,
-				});
-			} else if (isShort && missing === 0) {
-				isShort = false;
-				const text = `every stripe ${lost > 0 ? "that was not lost " : ""}had all its units again`;
-				run.tell({ topic, tone: "recovery", text, label: "stripes repaired" });
-			}
-		});
+		narrateShortages(run);
 	},
 };

@@ -1,7 +1,10 @@
 /** Tells who wins each election, and who accepts the winner. Pure. */
+
 import type { Narrator } from "../../shared/overview/narration.ts";
 import { who } from "../../shared/overview/turning-point.ts";
+import { listText } from "../../shared/overview/turning-point-text.ts";
 import { usPerSecond } from "../../shared/units.ts";
+import { tellProblemAtEnd } from "../common/period-narration.ts";
 import { serviceName } from "./elections.ts";
 import { electionSettled, electionWon } from "./fact-names.ts";
 
@@ -11,16 +14,26 @@ export const electionsNarrator: Narrator = {
 		/** The leader that each node accepted last. */
 		const leaders = new Map<number, number>();
 		run.onEvent("nodeCrashed", (_event, { node }) => leaders.delete(node));
+		tellProblemAtEnd(run, () => {
+			const names = [...leaders].flatMap(([node, leader]) =>
+				node === leader && run.faults.on(node, "paused") === null ? [run.nameOf(node)] : [],
+			);
+			if (names.length === 0) return { text: "no running node was the leader", label: "no leader" };
+			return names.length === 1
+				? null
+				: { text: `${listText(names.sort())} each considered itself the leader`, label: "several leaders" };
+		});
 		run.onFact(electionWon, (round, { node }) => {
 			const previous = leaders.get(node) ?? node;
+			const isReplacement = previous !== node && run.faults.silencing(previous, { observer: node }) !== null;
 			run.tell({
 				topic: "elections",
-				tone: previous === node ? "progress" : "recovery",
+				tone: isReplacement ? "recovery" : "progress",
 				importance: "major",
 				text: `${who} ${leaders.get(node) === node ? "was elected again" : "became the leader"}`,
 				pluralText: `${who} each won an election`,
 				commonText: "a node won an election",
-				detail: ` in round ${round}${previous === node ? "" : `, in place of ${run.nameOf(previous)}`}`,
+				detail: ` in round ${round}${isReplacement ? `, while it could not reach ${run.nameOf(previous)}` : ""}`,
 				label: `${who} leads`,
 				isStatus: true,
 			});

@@ -1,8 +1,10 @@
 /** Tells how far a rumour has spread. Pure. */
+
 import type { Narrator } from "../../shared/overview/narration.ts";
 import { who } from "../../shared/overview/turning-point.ts";
 import { counted } from "../../shared/overview/turning-point-text.ts";
 import { formatThousands } from "../../shared/units.ts";
+import { tellProblemAtEnd } from "../common/period-narration.ts";
 import { rumourLearned, rumourStarted } from "./fact-names.ts";
 import { serviceName } from "./gossip.ts";
 
@@ -25,7 +27,21 @@ export const gossipNarrator: Narrator = {
 		run.onEvent("nodeBooted", (_event, { node }) => down.delete(node));
 		run.onEvent("nodeCrashed", (_event, { node }) => {
 			if (members.includes(node)) down.add(node);
-			if (knowing.delete(node)) forgetful.add(node);
+			if (!knowing.delete(node)) return;
+			forgetful.add(node);
+			if (knowing.size > 0) return;
+			hasReachedHalf = false;
+			run.tell({
+				topic: "lost rumours",
+				tone: "problem",
+				importance: "major",
+				text: "no node knew the rumour any more",
+			});
+		});
+		tellProblemAtEnd(run, () => {
+			if (knowing.size === 0 || knowing.size >= members.length - down.size) return null;
+			const detail = `: ${formatThousands(knowing.size)} of ${counted(members.length, "node")} knew it`;
+			return { text: "the rumour had not reached every running node", detail, label: "not all know it" };
 		});
 		run.onFact(rumourLearned, (_round, { node }) => {
 			if (knowing.has(node)) return;

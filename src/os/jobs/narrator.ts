@@ -5,6 +5,7 @@ import type { Narrator, Source, Telling } from "../../shared/overview/narration.
 import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { quoted } from "../../shared/overview/turning-point-text.ts";
 import { formatThousands } from "../../shared/units.ts";
+import { PendingWork } from "../common/period-narration.ts";
 import { workerServiceName } from "./contract.ts";
 import { jobRecorded, jobTakenOver } from "./fact-names.ts";
 
@@ -50,11 +51,18 @@ export const jobsNarrator: Narrator = {
 	services: [workerServiceName],
 	start(run) {
 		const jobs = new RecentMap<string, Job>();
+		const pending = new PendingWork(run, {
+			predicate: "had not finished",
+			subjectNoun: "jobs",
+			label: "job unfinished",
+		});
 		run.onFact(jobRecorded, (job, source) => {
 			const before = jobs.get(job.id);
 			// Nodes publish a record after the database has answered, so an older one can come later.
 			if (before !== undefined && (job.moves < before.moves || (before.answer !== null && job.answer === null))) return;
 			jobs.set(job.id, job);
+			if (job.state === "queued" || job.state === "running") pending.begin(job.id, `job ${job.id}`, source);
+			else pending.end(job.id);
 			const telling = changeTelling(job, before, source);
 			if (telling !== null) run.tell({ topic: "changes of jobs", ...telling });
 		});

@@ -3,7 +3,9 @@
 import type { FactValue } from "../../shared/fact.ts";
 import type { Narration, Narrator, Source } from "../../shared/overview/narration.ts";
 import { who } from "../../shared/overview/turning-point.ts";
+import { listText } from "../../shared/overview/turning-point-text.ts";
 import { usPerSecond } from "../../shared/units.ts";
+import { tellProblemAtEnd } from "../common/period-narration.ts";
 import { opinionChanged } from "./fact-names.ts";
 import { serviceName } from "./membership.ts";
 
@@ -59,6 +61,17 @@ export const membershipNarrator: Narrator = {
 		narrateFirstContacts(run);
 		/** For each observer, the members that it does not consider alive. */
 		const doubts = new Map<number, Map<number, State>>();
+		tellProblemAtEnd(run, () => {
+			const running = run.nodesOf(serviceName).filter((node) => run.faults.on(node, "down", "paused") === null);
+			const nodes = running.filter((node) => running.some((observer) => doubts.get(observer)?.get(node) === "dead"));
+			if (nodes.length === 0) return null;
+			return {
+				text: "running nodes were still considered dead",
+				detail: `: ${listText(nodes.map(run.nameOf))}`,
+				label: "still considered dead",
+				nodes,
+			};
+		});
 		run.onEvent("nodeCrashed", (_event, { node }) => doubts.delete(node));
 		run.onFact(opinionChanged, ({ key, state }, source) => {
 			const states = doubts.get(source.node) ?? new Map<number, State>();

@@ -1,7 +1,9 @@
 /** Tells who enters the critical section, what an entry costs, and when two nodes are inside. Pure. */
+
 import type { Narration, Narrator } from "../../shared/overview/narration.ts";
 import { who } from "../../shared/overview/turning-point.ts";
 import { counted, listText } from "../../shared/overview/turning-point-text.ts";
+import { PendingWork } from "../common/period-narration.ts";
 import { entryWanted, sectionEntered, sectionLeft } from "./fact-names.ts";
 import { serviceName } from "./mutual-exclusion.ts";
 
@@ -24,10 +26,22 @@ function narrateStandstills(run: Narration): void {
 	});
 }
 
+function narrateWaits(run: Narration): void {
+	const pending = new PendingWork(run, {
+		predicate: "still waited for the critical section",
+		subjectNoun: "nodes",
+		label: "still waiting",
+	});
+	run.onFact(entryWanted, (_request, source) => pending.begin(source.node, source.name, source));
+	run.onFact(sectionEntered, (_nothing, { node }) => pending.end(node));
+	run.onEvent("nodeCrashed", (_event, { node }) => pending.end(node));
+}
+
 export const mutualExclusionNarrator: Narrator = {
 	services: [serviceName],
 	start(run) {
 		narrateStandstills(run);
+		narrateWaits(run);
 		const inside = new Set<number>();
 		let hasAsked = false;
 		let hasLeft = false;

@@ -4,22 +4,31 @@ import type { FactValue } from "../../shared/fact.ts";
 import type { Narration, Narrator, Source } from "../../shared/overview/narration.ts";
 import { who } from "../../shared/overview/turning-point.ts";
 import { listText } from "../../shared/overview/turning-point-text.ts";
+import { tellProblemAtEnd } from "../common/period-narration.ts";
 import { narrateRequests } from "../common/request-narration.ts";
 import { pairService } from "./contract.ts";
 import { orderSpan } from "./customer.ts";
 import { recordWritten, roleChanged, writeRefused } from "./fact-names.ts";
 import { takeOverSpan } from "./server.ts";
 
+const repairKinds = ["linkHealed", "partitionHealed", "networkHealed", "nodeBooted", "nodeResumed"] as const;
+
 class PairNarration {
 	readonly #run: Narration;
 	/** The servers that consider themselves active. */
 	readonly #active = new Set<number>();
-	/** Servers whose failed takeover was told, and that have not been active or restarted since. */
+	/** Servers whose failed takeover was told since the last repair, and that have not been active since. */
 	readonly #refused = new Set<number>();
 	#lastActive = -1;
 
 	constructor(run: Narration) {
 		this.#run = run;
+		for (const kind of repairKinds) run.onEvent(kind, () => this.#refused.clear());
+		tellProblemAtEnd(run, () => {
+			const { length } = [...this.#active].filter((node) => run.faults.on(node, "paused") === null);
+			if (length === 0) return { text: "no running server was active", label: "no active server" };
+			return length === 1 ? null : { text: "both servers still considered themselves active", label: "split brain" };
+		});
 	}
 
 	onActive(token: number, { node, name }: Source): void {

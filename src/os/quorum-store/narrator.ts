@@ -11,6 +11,9 @@ import { hintStored, itemsDropped, versionsStored } from "./fact-names.ts";
 function narrateVersions(run: Narration): void {
 	/** By key, the nodes that store several versions of it. */
 	const holders = new RecentMap<string, Set<number>>();
+	run.onEvent("diskWiped", ({ node }) => {
+		for (const nodes of holders.values()) nodes.delete(node);
+	});
 	run.onFact(versionsStored, ({ key, versions }, { node }) => {
 		const nodes = holders.get(key) ?? new Set<number>();
 		holders.set(key, nodes);
@@ -47,6 +50,9 @@ function narrateDroppedItems(run: Narration): void {
 
 function narrateHints(run: Narration): void {
 	const hints = new RecentMap<string, true>();
+	run.onEvent("diskWiped", ({ node }) => {
+		for (const id of hints.keys()) if (id.startsWith(`${node} `)) hints.delete(id);
+	});
 	run.onFact(hintStored, (hint, { node }) => {
 		const id = `${node} ${hint.key}`;
 		if ("gone" in hint) {

@@ -7,6 +7,7 @@ import { who } from "../../shared/overview/turning-point.ts";
 import { counted, listText } from "../../shared/overview/turning-point-text.ts";
 import { planIndexOf } from "../../shared/plan/plan-index.ts";
 import { usPerSecond } from "../../shared/units.ts";
+import { tellProblemAtEnd } from "../common/period-narration.ts";
 import { storeServiceName } from "../store/store.ts";
 import { leaderElected, serverState } from "./fact-names.ts";
 
@@ -31,6 +32,12 @@ class RaftNarration {
 	constructor(run: Narration) {
 		this.#run = run;
 		this.#servers = run.nodesOf(storeServiceName);
+		tellProblemAtEnd(run, () => {
+			const hasLeader = [...this.#states].some(
+				([node, { role }]) => role === "leader" && run.faults.on(node, "paused") === null,
+			);
+			return hasLeader ? null : { text: "no running server was the leader", label: "no leader" };
+		});
 	}
 
 	onElected(term: number, { node }: Source): void {

@@ -1,8 +1,10 @@
 /** Tells when a snapshot starts, and what it has counted when it is complete. Pure. */
+
 import type { Narrator } from "../../shared/overview/narration.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { who } from "../../shared/overview/turning-point.ts";
 import { formatThousands } from "../../shared/units.ts";
+import { PendingWork } from "../common/period-narration.ts";
 import { partFinished, snapshotBegun } from "./fact-names.ts";
 import { serviceName } from "./snapshot.ts";
 
@@ -16,7 +18,13 @@ export const snapshotNarrator: Narrator = {
 	services: [serviceName],
 	start(run) {
 		const tallies = new RecentMap<number, Tally>();
-		run.onFact(snapshotBegun, ({ snapshot }) => {
+		const pending = new PendingWork(run, {
+			predicate: "had not finished",
+			subjectNoun: "snapshots",
+			label: "snapshot unfinished",
+		});
+		run.onFact(snapshotBegun, ({ snapshot }, source) => {
+			pending.begin(snapshot, `snapshot ${snapshot}`, source);
 			run.tell({
 				topic: "started snapshots",
 				tone: "progress",
@@ -33,6 +41,7 @@ export const snapshotNarrator: Narrator = {
 			tally.balance += balance;
 			tally.inTransit += underway;
 			if (++tally.parts !== members) return;
+			pending.end(snapshot);
 			const sum = tally.balance + tally.inTransit;
 			const verdict = sum === total ? "the right total" : "a wrong total";
 			const parts = `${formatThousands(tally.balance)} in accounts and ${formatThousands(tally.inTransit)} in transit`;
