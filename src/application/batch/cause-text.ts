@@ -102,10 +102,12 @@ function withShortLists(line: string): string {
 	});
 }
 
+/** A scenario's line with rounded times and shortened lists. */
+export const readableLine = (line: string): string => withShortLists(withLongTimes(withShortTime(line)));
+
 /** An added fault reads as in the command that repeats the run, except for long times and lists. */
 function commandsText({ line, repairs, origin }: CauseFault): string {
-	const lines = origin === "added" ? [line] : [line, ...repairs].map(withShortTime);
-	return lines.map(withLongTimes).map(withShortLists).join(", ");
+	return origin === "added" ? withShortLists(withLongTimes(line)) : [line, ...repairs].map(readableLine).join(", ");
 }
 
 /** One line for each fault, such as `4s crash a, 8s restart a (scenario)`. */

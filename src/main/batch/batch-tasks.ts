@@ -1,6 +1,7 @@
 /** The tasks that `BatchPool` threads run. Each result depends only on the task's setup and the job's index. */
 import { runTrial, searchSeed } from "./search-job.ts";
 import { combinationWarnings, sweepRun } from "./sweep-job.ts";
+import { observeRun } from "./why/observed-run.ts";
 
 /**
  * Long enough to hide the round trip to the main thread, and short enough for smooth progress and an even load at the
@@ -27,6 +28,7 @@ function chunked<Setup, Result>(
 
 export const batchTasks = {
 	combinationWarnings: chunked(combinationWarnings),
+	observeRuns: chunked(observeRun),
 	searchTrials: chunked(runTrial),
 	searchSeeds: chunked(searchSeed),
 	sweepRuns: chunked(sweepRun),

@@ -1,7 +1,7 @@
 /** Executes one whole run on a pool thread, without pacing or recording. Its digest equals that of `quorate run`. */
 import type { Executor } from "../../core/executor.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
-import { Kernel } from "../../core/kernel.ts";
+import { Kernel, type RecordedCommand } from "../../core/kernel.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
 import { registry } from "../../os/registry.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
@@ -25,6 +25,7 @@ export const runLimitsDefault: RunLimits = { eventsMax: 50_000_000 };
 export interface HeadlessRun {
 	readonly plan: Plan;
 	readonly seed: number;
+	readonly commands?: readonly RecordedCommand[];
 	readonly observers: readonly EventObserver[];
 	readonly limits: RunLimits;
 	/** Returns a driver that advances the kernel, and gives it commands on the way. */
@@ -37,9 +38,9 @@ const windowsPerSlice = 64;
 /** Null if the run has more than `eventsMax` events. */
 export type RunEnd = { readonly digest: string; readonly events: number } | null;
 
-function runOn(executor: Executor, { plan, seed, observers, limits, drive }: HeadlessRun): RunEnd {
+function runOn(executor: Executor, { plan, seed, commands = [], observers, limits, drive }: HeadlessRun): RunEnd {
 	try {
-		const kernel = new Kernel({ plan, seed, executor, sha256 });
+		const kernel = new Kernel({ plan, seed, executor, commands, sha256 });
 		const { log } = kernel;
 		for (const observer of observers) log.observe(observer);
 		const driver = drive?.(kernel) ?? kernel;

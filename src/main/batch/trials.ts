@@ -7,7 +7,7 @@ import type { Shrinking } from "../../core/fault-search/shrink.ts";
 /** Two runs have the same failure only if their times differ by at most this share of a run. */
 export const timeToleranceRatio = 0.1;
 
-/** Asks for the results of these trials in order, up to the first wanted one. A run over a limit is null. */
+/** Asks for the results in order, up to the first wanted one; a non-empty prefix will do. A run over a limit is null. */
 export interface TrialRequest<Trial, Run> {
 	readonly trials: readonly Trial[];
 	isWanted(run: Run | null): boolean;
@@ -20,7 +20,7 @@ export class TrialCache<Trial, Run, Step> {
 	readonly #results = new Map<string, Run | null>();
 	readonly #stepOf: (request: TrialRequest<Trial, Run>) => Step;
 
-	/** @param stepOf makes the step to yield, which may ask for only a non-empty prefix of the trials */
+	/** @param stepOf makes the step to yield */
 	constructor(stepOf: (request: TrialRequest<Trial, Run>) => Step) {
 		this.#stepOf = stepOf;
 	}

@@ -16,6 +16,7 @@ const loaders = new Map<string, () => Promise<AddCommand>>([
 	["search", async () => (await import("./batch/search-command.ts")).addSearchCommand],
 	["test", async () => (await import("./test/test-command.ts")).addTestCommand],
 	["exercise", async () => (await import("./test/exercise-command.ts")).addExerciseCommand],
+	["why", async () => (await import("./sessions/why-command.ts")).addWhyCommand],
 	["replay", async () => (await import("./sessions/replay-command.ts")).addReplayCommand],
 	["verify", async () => (await import("./sessions/verify-command.ts")).addVerifyCommand],
 	["info", async () => (await import("./sessions/info-command.ts")).addInfoCommand],

@@ -13,9 +13,14 @@ export interface PoolFlags {
 
 /** @param job what the command does many of, such as `run` */
 export function addPoolOptions(command: Command, job: string): Command {
-	return command
+	command
 		.option("--part <n/of>", `do only a part of the ${job}s, such as 3/16`)
-		.option("--merge", "join the parts that were made with the same --out")
+		.option("--merge", "join the parts that were made with the same --out");
+	return addLimitOptions(command, job);
+}
+
+export function addLimitOptions(command: Command, job: string): Command {
+	return command
 		.option("--threads <n>", `${job}s at once (default: one for each core)`)
 		.option("--time-limit <duration>", `time for each ${job}`, "5min")
 		.option("--memory-mb <n>", `memory for each ${job}`, "1024");

@@ -15,6 +15,7 @@ export class Progress {
 	readonly #label: string;
 	/** The first report. Work done before it was resumed, and says nothing about the speed. */
 	#start: { readonly atMs: number; readonly done: number } | null = null;
+	#isShown = false;
 	#drawnMs = Number.NEGATIVE_INFINITY;
 
 	constructor(terminal: Terminal, label: string) {
@@ -32,13 +33,21 @@ export class Progress {
 			elapsedMs < estimateAfterMs || doneSince <= 0 ? 0 : Math.ceil(((total - done) * elapsedMs) / doneSince / 1_000);
 		const estimate = secondsLeft > 0 ? `, about ${formatWallTime(secondsLeft * 1_000).replace(".0", "")} left` : "";
 		const line = `${bar(total === 0 ? 1 : done / total, barWidth)} ${formatCount(done)} of ${formatCount(total)} ${this.#label}${estimate}`;
+		this.showText(line);
+	}
+
+	/** For work whose total is not known. */
+	showText(line: string): void {
+		if (!this.#terminal.isInteractive) return;
+		this.#isShown = true;
 		// A wrapped line could not be overwritten.
 		this.#terminal.write(`\r${line.slice(0, this.#terminal.columns - 1)}\u001b[K`);
 	}
 
 	/** Erases the line. */
 	end(): void {
-		if (this.#start !== null) this.#terminal.write("\r\u001b[K");
+		if (this.#isShown) this.#terminal.write("\r\u001b[K");
+		this.#isShown = false;
 		this.#start = null;
 	}
 }

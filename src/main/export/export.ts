@@ -3,6 +3,7 @@
  * report are built in memory from a bounded part of the log.
  */
 
+import type { Explanation } from "../../application/batch/explanation.ts";
 import type { ExportFormat } from "../../application/session/export-formats.ts";
 import type { ByteSink } from "../files/output-file.ts";
 import { type DrawingOptions, timelineFile, topologyFile } from "./drawings.ts";
@@ -24,6 +25,7 @@ type FormatWriter = (
 	source: ExportSource,
 	filter: ExportFilter,
 	drawing: DrawingOptions,
+	explanation: Explanation | null,
 ) => Iterable<Piece> | AsyncIterable<Piece>;
 
 const formatWriters: { readonly [F in ExportFormat]: FormatWriter } = {
@@ -81,6 +83,8 @@ class ChunkBuffer {
 export interface ExportOptions {
 	readonly filter?: ExportFilter;
 	readonly drawing?: DrawingOptions;
+	/** For the report. */
+	readonly explanation?: Explanation | null;
 }
 
 /** @throws QuorateError `session-damaged` if the log is unreadable; output that was already written remains */
@@ -90,14 +94,14 @@ export async function exportSession(
 	sink: ByteSink,
 	options: ExportOptions = {},
 ): Promise<void> {
-	const { filter = {}, drawing = {} } = options;
+	const { filter = {}, drawing = {}, explanation = null } = options;
 	const source = wellFormedSource(rawSource);
 	const chunks = new ChunkBuffer();
 	const flush = async (): Promise<void> => {
 		const chunk = chunks.take();
 		if (chunk.length > 0) await sink.write(chunk);
 	};
-	const pieces = formatWriters[format](source, filter, drawing);
+	const pieces = formatWriters[format](source, filter, drawing, explanation);
 	// `for await` costs a microtask per piece, and most formats are synchronous.
 	if (Symbol.iterator in pieces) {
 		for (const piece of pieces) {

@@ -1,6 +1,7 @@
 /** Exports a log to a file and reports progress. Runs on a reader thread. */
 import { QuorateError } from "../../shared/errors.ts";
 import { isSearchError, parseSearch, type SearchQuery } from "../../shared/events/search-query.ts";
+import { explainFailures } from "../batch/why/explain-session.ts";
 import { type DrawingOptions, exportSession } from "../export/export.ts";
 import { progressSource } from "../export/progress-source.ts";
 import type { ExportFilter } from "../export/source.ts";
@@ -48,10 +49,11 @@ export async function exportLog(
 					...(drawing.atUs === null ? {} : { atUs: drawing.atUs }),
 					positions: new Map(drawing.places.map(({ vertex, x, y }) => [vertex, { x, y }])),
 				};
+	const explanation = format === "html" ? await explainFailures(log.session, log.branch) : null;
 	const source = progressSource({ ...log, format, onProgress });
 	const bytes = await writeOutputFile(
 		target,
-		(sink) => exportSession(source, format, sink, { filter, drawing: drawingOptions }),
+		(sink) => exportSession(source, format, sink, { filter, drawing: drawingOptions, explanation }),
 		{ mode: 0o600 },
 	);
 	onProgress(log.eventCount, log.eventCount);

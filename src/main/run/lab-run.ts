@@ -77,6 +77,11 @@ export class LabRun {
 		return this.#executor;
 	}
 
+	/** Null until the recording has begun. */
+	get recordingTarget(): { readonly path: string; readonly branch: number } | null {
+		return this.#recordingTarget;
+	}
+
 	/** Sends a request that has no reply. */
 	send(request: Exclude<ToCluster, { readonly id: number }>): void {
 		if (request.kind === "stop") this.#isStopRequested = true;

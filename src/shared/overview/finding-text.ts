@@ -104,7 +104,7 @@ function numberText(value: number, check: Check, plan: Plan): string | null {
 }
 
 /** @returns null if the finding is no measurement of the check's subject */
-function measurementText(finding: Finding, check: Check, plan: Plan): string | null {
+export function measurementText(finding: Finding, check: Check, plan: Plan): string | null {
 	const { kind } = check.subject;
 	switch (finding.code) {
 		case "number":

@@ -5,6 +5,7 @@ import { registry } from "../../../os/registry.ts";
 import { watchdogNotice } from "../../../shared/command/command-notices.ts";
 import { deserialiseError, QuorateError } from "../../../shared/errors.ts";
 import { type LabOverrides, lateCommandWarnings } from "../../../shared/lab/compile.ts";
+import { runsProcess } from "../../../shared/projection/program-nodes.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
 import { formatDurationUs, parseDurationUs } from "../../../shared/units.ts";
 import { compile, readLab, resolveLabName, takenLabNameWarnings } from "../../run/lab-catalog.ts";
@@ -112,7 +113,11 @@ async function runCommand(lab: string | undefined, flags: RunFlags, terminal: Te
 		view.end();
 		const finalIdentity = { ...identity, executor: run.executor.name };
 		if (flags.json === true) terminal.line(printableJson(reportObject(finalIdentity, outcome)));
-		else for (const line of reportLines(terminal, finalIdentity, outcome)) terminal.line(line);
+		else {
+			for (const line of reportLines(terminal, finalIdentity, outcome)) terminal.line(line);
+			if (outcome.verdicts.some(({ result }) => result === "failed") && !task.plan.nodes.some(runsProcess))
+				terminal.line(`  why       ${whyAdvice(identity.savedPath, run.recordingTarget?.branch)}`);
+		}
 		return exitCodeFor(outcome, interrupts.count > 0, terminal);
 	} catch (error) {
 		view.end();
@@ -120,6 +125,12 @@ async function runCommand(lab: string | undefined, flags: RunFlags, terminal: Te
 	} finally {
 		interrupts.release();
 	}
+}
+
+function whyAdvice(savedPath: string | null, branch = 0): string {
+	const path = savedPath ?? "run.quorate";
+	const command = joinShellWords([...ownCommand(), "why", path, ...branchArgs(branch)]);
+	return savedPath === null ? `run again with --save ${path}, then: ${command}` : command;
 }
 
 function exitCodeFor(outcome: RunOutcome, isInterrupted: boolean, terminal: Terminal): ExitCode {
@@ -246,8 +257,10 @@ function rejectSetupOptions(
 const parseBranch = ({ branch }: RunFlags): number =>
 	branch === undefined ? 0 : parseWholeNumber("--branch", branch, { min: 0 });
 
+const branchArgs = (branch: number): readonly string[] => (branch === 0 ? [] : ["--branch", String(branch)]);
+
 const rerunCommand = (path: string, branch: number): string =>
-	joinShellWords([...ownCommand(), "run", "--again", path, ...(branch === 0 ? [] : ["--branch", String(branch)])]);
+	joinShellWords([...ownCommand(), "run", "--again", path, ...branchArgs(branch)]);
 
 function prepareFromSession(flags: RunFlags, path: string): PreparedRun {
 	rejectSetupOptions("--again", flags, {

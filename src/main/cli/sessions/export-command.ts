@@ -3,12 +3,14 @@
 import { mkdirSync } from "node:fs";
 import { dirname, join, parse } from "node:path";
 import { setImmediate as turn } from "node:timers/promises";
+import type { Explanation } from "../../../application/batch/explanation.ts";
 import { type DrawingTheme, drawingThemes } from "../../../application/drawing/palette.ts";
 import { type ExportFormat, exportFormatInfo, exportFormats } from "../../../application/session/export-formats.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { isSearchError, parseSearch } from "../../../shared/events/search-query.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { parseDurationUs } from "../../../shared/units.ts";
+import { explainFailures } from "../../batch/why/explain-session.ts";
 import { type DrawingOptions, type ExportSource, exportSession } from "../../export/export.ts";
 import { progressSource } from "../../export/progress-source.ts";
 import type { ExportFilter } from "../../export/source.ts";
@@ -21,6 +23,7 @@ import { Interrupts } from "../interrupts.ts";
 import { rejectBinaryOnTerminal, requireNoOverwrite } from "../output-file.ts";
 import { collect, parseChoice } from "../run-flags.ts";
 import type { Terminal } from "../terminal.ts";
+import { withExperimentProgress } from "./explanation-output.ts";
 import { forEachSession } from "./session-batch.ts";
 import { type FilterFlags, parseBranch, parseFilterFlags, type ReadFlags } from "./sessions.ts";
 
@@ -32,6 +35,7 @@ interface ExportFlags extends FilterFlags, ReadFlags {
 	readonly at?: string;
 	readonly theme?: string;
 	readonly order?: string;
+	readonly why: boolean;
 }
 
 /** Thrown when the reader closes the pipe or the user cancels. */
@@ -63,6 +67,7 @@ export function addExportCommand({ program, terminal, finish }: CommandContext):
 			"--order <name>",
 			"order of svg-timeline: time, causal (Lamport time) or vector (vector clocks) (default: time)",
 		)
+		.option("--no-why", "html: do not run the lab again to find the causes of failures")
 		.option("--branch <n>", "branch (default: 0, the main branch)")
 		.option("--salvage", "read the undamaged part of a damaged file")
 		.action(async (files: readonly string[], flags: ExportFlags) =>
@@ -81,8 +86,10 @@ async function exportCommand(paths: readonly string[], flags: ExportFlags, termi
 			...parseSearchFlag(flags.search, session.plan),
 			branch,
 		};
-		const write = (sink: ByteSink, source: ExportSource = session): Promise<void> =>
-			exportSession(source, format, sink, { filter, drawing });
+		const write = async (sink: ByteSink, source: ExportSource = session): Promise<void> => {
+			const explanation = format === "html" && flags.why ? await explain(session, branch, terminal) : null;
+			await exportSession(source, format, sink, { filter, drawing, explanation });
+		};
 		const fileOptions = { force: flags.force === true, session, branch, format, terminal, write };
 		if (batchItem !== null) {
 			const out = uniqueOutputPath(flags.out, `${batchItem.name}.${exportFormatInfo[format].extension}`, usedPaths);
@@ -91,6 +98,14 @@ async function exportCommand(paths: readonly string[], flags: ExportFlags, termi
 		if (flags.out === undefined) return exportToStdout(format, terminal, write);
 		return exportToFile(flags.out, { ...fileOptions, onSaved: () => terminal.note(`Saved as ${flags.out}`) });
 	});
+}
+
+async function explain(session: Session, branch: number, terminal: Terminal): Promise<Explanation | null> {
+	const { explanation, isCancelled } = await withExperimentProgress(terminal, (options) =>
+		explainFailures(session, branch, options),
+	);
+	if (isCancelled) throw new ExportAborted();
+	return explanation;
 }
 
 /** Returns a unique path in `folder` for one export of a batch. */
@@ -151,6 +166,7 @@ async function exportToStdout(
 		await write(sink);
 	} catch (error) {
 		if (!(error instanceof ExportAborted)) throw error;
+		if (!terminal.isPipeClosed) return exitCodes.interrupted;
 	}
 	return exitCodes.ok;
 }

@@ -4,6 +4,7 @@ import { offsetOf, recordKindWord, recordNodeWord } from "../../../shared/events
 import { eventKindById, eventSchema } from "../../../shared/events/event-schema.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { eventText, formatTime } from "../../../shared/projection/event-text.ts";
+import { explainFailures } from "../../batch/why/explain-session.ts";
 import type { Session, StoredEvent } from "../../session-store/reader.ts";
 import { decodeStoredEvent } from "../../session-store/stored-event.ts";
 import type { CommandContext } from "../command-context.ts";
@@ -11,6 +12,7 @@ import { type ExitCode, exitCodes } from "../exit-codes.ts";
 import { formatCount, padded, pluralise, printable } from "../format.ts";
 import { collect } from "../run-flags.ts";
 import type { Terminal } from "../terminal.ts";
+import { printExplanation, withExperimentProgress } from "./explanation-output.ts";
 import { printSummary } from "./replay-summary.ts";
 import {
 	type EventSelection,
@@ -23,6 +25,7 @@ import {
 
 interface ReplayFlags extends FilterFlags, ReadFlags {
 	readonly summary?: boolean;
+	readonly why: boolean;
 }
 
 const timeWidth = 14;
@@ -87,7 +90,8 @@ export function addReplayCommand({ program, terminal, finish }: CommandContext):
 		.command("replay")
 		.argument("<file>", "session file")
 		.description("list the events of a saved run")
-		.option("--summary", "print the turning points, the active faults and the checks instead")
+		.option("--summary", "print the turning points, the active faults, the checks and the causes of failures instead")
+		.option("--no-why", "with --summary: do not run the lab again to find the causes")
 		.option("--from <time>", "first time, such as 5s")
 		.option("--to <time>", "last time")
 		.option("--node <name>", "only events of this node; also web-* or @region; can be repeated", collect, [])
@@ -95,6 +99,17 @@ export function addReplayCommand({ program, terminal, finish }: CommandContext):
 		.option("--branch <n>", "branch (default: 0, the main branch)")
 		.option("--salvage", "read the undamaged part of a damaged file")
 		.action(async (file: string, flags: ReplayFlags) => finish(await replayCommand(file, flags, terminal)));
+}
+
+async function printCauses(session: Session, branch: number, terminal: Terminal): Promise<ExitCode> {
+	const { explanation, isCancelled } = await withExperimentProgress(terminal, (options) =>
+		explainFailures(session, branch, options),
+	);
+	if (explanation !== null) {
+		terminal.line();
+		printExplanation(explanation, terminal);
+	}
+	return isCancelled ? exitCodes.interrupted : exitCodes.ok;
 }
 
 async function replayCommand(path: string, flags: ReplayFlags, terminal: Terminal): Promise<ExitCode> {
@@ -106,7 +121,7 @@ async function replayCommand(path: string, flags: ReplayFlags, terminal: Termina
 		if (flags.summary === true) {
 			printSummary(session, branch, selection, terminal);
 			if (detail !== "full") terminal.note(`${omission}, so turning points may be missing`);
-			return exitCodes.ok;
+			return flags.why ? printCauses(session, branch, terminal) : exitCodes.ok;
 		}
 		const printedCount = await printEvents(session, branch, selection, terminal);
 		const detailNote = detail === "full" ? "" : `. ${omission}`;

@@ -50,6 +50,11 @@ td.instant{white-space:nowrap}
 .bad .mark{color:var(--bad)}
 .undecided .mark{color:var(--warning)}
 .check ul{margin:.4rem 0 0;padding-left:1.2rem;font-size:.92rem}
+.why{margin:1rem 0;padding-left:.9rem;border-left:3px solid var(--bad);overflow-wrap:anywhere}
+.why p{margin:.5rem 0 0}
+.why .shows{margin:0 0 .5rem}
+.why ul{margin:.2rem 0 0;padding-left:1.2rem}
+.why li{white-space:pre-wrap}
 .shows{color:var(--soft)}
 figure{margin:1.1rem 0 1.6rem;break-inside:avoid}
 figure svg{display:block;width:100%;height:auto;border:1px solid var(--line);border-radius:8px}

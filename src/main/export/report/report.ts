@@ -5,6 +5,7 @@
  */
 import { createHash } from "node:crypto";
 import { basename } from "node:path";
+import type { Explanation } from "../../../application/batch/explanation.ts";
 import { shortDuration } from "../../../application/drawing/time-scale.ts";
 import { serialiseMetadataAscii } from "../../../application/session/export-metadata.ts";
 import type { RecordedCheckResult } from "../../../application/session/session.ts";
@@ -26,6 +27,7 @@ import type { ExportFilter, ExportSource } from "../source.ts";
 import { anomalyFigure } from "./report-anomaly.ts";
 import { callHistoryFigure } from "./report-call-history.ts";
 import { evidenceOf, findViolations, type PinnedNote, type ReportData, readReportData } from "./report-data.ts";
+import { explanationSection } from "./report-explanation.ts";
 import { chartsSection, drawingSections } from "./report-figures.ts";
 import { checkSummaryLines, resultMarks, summaryTiles } from "./report-headline.ts";
 import { htmlElement, section, table, text, timeCell } from "./report-html.ts";
@@ -258,6 +260,7 @@ export async function* reportPage(
 	source: ExportSource,
 	filter: ExportFilter,
 	options: DrawingOptions,
+	explanation: Explanation | null = null,
 ): AsyncGenerator<string> {
 	const data = yield* readReportData(source, filter, options);
 	const { plan, header } = source;
@@ -285,6 +288,7 @@ ${summaryTiles(data)}
 </header>
 <main>
 `;
+	if (explanation !== null) yield explanationSection(explanation);
 	yield overviewSection(data.runOverview);
 	yield section("The run", runDetailsList(data));
 	yield answersSection(data);

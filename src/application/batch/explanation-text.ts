@@ -1,0 +1,166 @@
+/** The words of an explanation, shared by the command line and the report. Pure. */
+import { counted, turningPointTime } from "../../shared/overview/turning-point-text.ts";
+import { readableLine } from "./cause-text.ts";
+import {
+	answerOf,
+	type ExplainedFailure,
+	type ExplainedFault,
+	type Explanation,
+	type Obstacle,
+} from "./explanation.ts";
+
+export interface Paragraph {
+	readonly text: string;
+	readonly items?: readonly string[];
+}
+
+/** Failures with one answer. */
+export interface ExplanationBlock {
+	readonly failures: readonly { readonly heading: string; readonly detail: string }[];
+	readonly paragraphs: readonly Paragraph[];
+}
+
+export const explanationHeading = "Why did it fail?";
+
+const notNeededShownMax = 6;
+
+export const obstacleTexts: { readonly [obstacle in Obstacle]: string } = {
+	runLimit: "The limit on runs was reached. To allow more, use quorate why with --runs.",
+	cancelled: "The experiments were cancelled.",
+	notRepeated:
+		"This version does not repeat the saved run. To make a new session, use quorate run --again with --save.",
+	tooLarge: "The run needs too much time or memory to be repeated.",
+	processes: "The run used real processes, which cannot be run again in the same way.",
+};
+
+function faultText({ line, repairs, owner }: ExplainedFault): string {
+	return `${[line, ...repairs].map(readableLine).join(", ")} (${owner === "user" ? "yours" : "the lab's"})`;
+}
+
+const pronounOf = (faults: readonly unknown[]): string => (faults.length === 1 ? "it" : "them");
+
+function causeParagraphs({ causes, undecidedWithout }: ExplainedFailure): readonly Paragraph[] {
+	const blamed = causes.map((cause) =>
+		cause.filter(({ line }) => !undecidedWithout.some((fault) => fault.line === line)),
+	);
+	if (blamed.length > 1 && blamed.every((cause) => cause.length === 1)) {
+		const subject = blamed.length === 2 ? "either" : "any one";
+		return [{ text: `Cause: ${subject} of these faults is enough.`, items: blamed.flat().map(faultText) }];
+	}
+	return blamed.map((cause, index) => {
+		const label = index === 0 ? "Cause" : "Another cause";
+		const items = cause.map(faultText);
+		if (items.length === 1) return { text: `${label}: ${items[0]}.` };
+		const verdict = blamed.length === 1 ? "were needed" : "are enough";
+		return { text: `${label}: these ${items.length} faults together ${verdict}.`, items };
+	});
+}
+
+function withoutCausesText({ causes, withoutCauses }: ExplainedFailure, curedText: string): string {
+	const without = `Without ${pronounOf(causes.flat())}`;
+	switch (withoutCauses?.kind) {
+		case "cured":
+			return `${without}, ${curedText}.`;
+		case "otherTime":
+			return `${without}, this still happens, but at about ${turningPointTime(withoutCauses.atUs)}.`;
+		case "same":
+			return `${without}, other faults cause this too.`;
+		default:
+			return "";
+	}
+}
+
+function noCauseText(failure: ExplainedFailure): string {
+	if (failure.obstacle !== null && failure.remedies.length > 0) return "Quorate cannot tell which faults were needed.";
+	const finding = failure.failsWithoutFaults ? "This happens without any fault." : "";
+	if (answerOf(failure) !== "cannotTell") return finding;
+	const advice = failure.failsWithoutFaults ? "Look at the lab's settings, links and programs." : "";
+	return `${finding} Quorate cannot tell why. ${advice}`.trim();
+}
+
+function undecidedParagraph({ undecidedWithout: faults }: ExplainedFailure): Paragraph {
+	const subject = faults.length === 1 ? "this fault" : "one of these faults";
+	const text = `Without ${subject} the check is not decided, so Quorate cannot tell whether it is to blame:`;
+	return { text: faults.length === 0 ? "" : text, items: faults.map(faultText) };
+}
+
+function notNeededParagraphs(failure: ExplainedFailure): readonly Paragraph[] {
+	const { notNeeded, worsening, amount, amountWithoutOthers, failsWithoutFaults } = failure;
+	if (failsWithoutFaults && amountWithoutOthers === amount) return [];
+	const worse = worsening.map(({ fault, amountWithout }) => ({
+		text: `Not needed, but made it worse: ${faultText(fault)}.`,
+		items: [`with it: ${amount}`, `without it: ${amountWithout}`],
+	}));
+	const others = notNeeded.filter(({ line }) => !worsening.some(({ fault }) => fault.line === line));
+	if (others.length === 0) return worse;
+	const pronoun = pronounOf(others);
+	const comparison =
+		amountWithoutOthers === amount
+			? ` (${amount} without ${pronoun}, too)`
+			: ` (with ${pronoun}: ${amount}; without: ${amountWithoutOthers})`;
+	const items = others.slice(0, notNeededShownMax).map(faultText);
+	if (others.length > items.length) items.push(`and ${counted(others.length - items.length, "more fault")}`);
+	return [...worse, { text: `Not needed${amountWithoutOthers === "" || worse.length > 0 ? "" : comparison}:`, items }];
+}
+
+function stepsParagraph({ steps, causes }: ExplainedFailure): Paragraph {
+	const subject = causes.flat().length === 1 ? "this fault" : "these faults";
+	const text = causes.length === 0 ? "Only with the present settings:" : `Only with ${subject}:`;
+	return {
+		text: steps.length === 0 ? "" : text,
+		items: steps.map((step) => `${turningPointTime(step.atUs)}  ${step.text}`),
+	};
+}
+
+function headingOf({ check, title, atUs, isTimeExact }: ExplainedFailure): string {
+	if (check === null) return `Outage from ${turningPointTime(atUs)}: ${title}.`;
+	return `Check failed ${isTimeExact ? "at" : "by"} ${turningPointTime(atUs)}: ${title}`;
+}
+
+/** The steps and the amounts are those of the first failure. */
+function toBlock(failures: readonly ExplainedFailure[]): ExplanationBlock {
+	const first = failures[0] as ExplainedFailure;
+	const passes = failures.length === 1 ? "the check passes" : "the checks pass";
+	const curedText = first.check === null ? "this does not happen" : passes;
+	const remedies = first.remedies.map(({ condition }) => ({ text: `${condition}, ${curedText}.` }));
+	const answer =
+		first.causes.length === 0
+			? [{ text: noCauseText(first) }, ...remedies, stepsParagraph(first)]
+			: [...causeParagraphs(first), { text: withoutCausesText(first, curedText) }, stepsParagraph(first), ...remedies];
+	return {
+		failures: failures.map((failure) => ({ heading: headingOf(failure), detail: failure.observed })),
+		paragraphs: [...answer, undecidedParagraph(first), ...notNeededParagraphs(first)].filter(({ text }) => text !== ""),
+	};
+}
+
+export function explanationBlocks({ failures }: Explanation): readonly ExplanationBlock[] {
+	const groups = new Map<string, readonly ExplainedFailure[]>();
+	for (const failure of failures) {
+		const { check, causes, withoutCauses, failsWithoutFaults, undecidedWithout, remedies, worsening } = failure;
+		const key = JSON.stringify([
+			check === null,
+			causes,
+			withoutCauses,
+			failsWithoutFaults,
+			undecidedWithout,
+			remedies,
+			worsening,
+		]);
+		groups.set(key, [...(groups.get(key) ?? []), failure]);
+	}
+	return [...groups.values()].map(toBlock);
+}
+
+/** The sentences below the blocks: how the answers were found, and what is missing. */
+export function explanationNotes(explanation: Explanation): readonly string[] {
+	const { failures, omittedOutageCount, undecidedCheckCount, runCount, obstacle } = explanation;
+	if (failures.length === 0 && obstacle === null) {
+		const undecided = `${counted(undecidedCheckCount, "check is", "checks are")} not decided.`;
+		return ["No check failed, and there was no outage.", ...(undecidedCheckCount > 0 ? [undecided] : [])];
+	}
+	return [
+		runCount > 1 && `Quorate ran the lab ${counted(runCount, "time")}, with the same seed. Other seeds can differ.`,
+		omittedOutageCount > 0 && `${counted(omittedOutageCount, "later outage was", "later outages were")} not examined.`,
+		obstacle !== null && obstacleTexts[obstacle],
+	].filter((note) => note !== false);
+}

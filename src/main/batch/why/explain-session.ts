@@ -1,0 +1,135 @@
+/** Explains a branch of a session on a pool, within a limit on runs. The calling thread simulates nothing. */
+import { type Explanation, noFaultFindings, type Obstacle } from "../../../application/batch/explanation.ts";
+import { toHex } from "../../../core/digest.ts";
+import { narrators } from "../../../os/narrators.ts";
+import { checkDescription } from "../../../shared/check/check.ts";
+import { readStoredResult } from "../../../shared/check/result.ts";
+import { TurningPointFold } from "../../../shared/overview/turning-point-fold.ts";
+import { runsProcess } from "../../../shared/projection/program-nodes.ts";
+import { externalCommands } from "../../run/external-commands.ts";
+import type { Session } from "../../session-store/reader.ts";
+import { BatchPool } from "../batch-pool.ts";
+import { runUntilWanted } from "../search-pool.ts";
+import { Explainer } from "./explainer.ts";
+import { unlessInvalid } from "./lab-changes.ts";
+import type { SavedRun } from "./saved-run.ts";
+
+export interface ExplainOptions {
+	/** Is closed afterwards. Default: a new one. */
+	readonly pool?: BatchPool;
+	/** Default: fewer for a long run. */
+	readonly runsMax?: number | undefined;
+	readonly signal?: AbortSignal;
+	onProgress?(runCount: number, runsMax: number): void;
+}
+
+/** The default limit counts events, not seconds, so that every computer gives the same answer. */
+const defaultLimit = { runsMin: 12, runsMax: 200, events: 20_000_000 } as const;
+const earlyThreadsMax = 4;
+
+function defaultRunsMax(eventCount: number): number {
+	const { runsMin, runsMax, events } = defaultLimit;
+	return Math.max(runsMin, Math.min(runsMax, Math.floor(events / eventCount)));
+}
+
+function savedRunOf(session: Session, branch: number): SavedRun {
+	const { eventCount, untilUs, finished, digest } = session.head(branch);
+	return {
+		plan: session.plan,
+		labText: session.labText,
+		seed: session.header.seed,
+		commands: externalCommands(session, branch),
+		// An unfinished run has events at `untilUs` itself.
+		untilUs: finished ? untilUs : untilUs + 1,
+		eventCount,
+		digest: toHex(digest),
+	};
+}
+
+function failedCheckIds(session: Session, branch: number): readonly string[] {
+	const { verdicts, finished } = session.head(branch);
+	return verdicts.filter((verdict) => readStoredResult(verdict, finished) === "failed").map(({ id }) => id);
+}
+
+/** The failed checks as the session has them, without an answer. */
+function unexplained(session: Session, branch: number, obstacle: Obstacle): Explanation {
+	const failures = failedCheckIds(session, branch).map((check) => ({
+		...noFaultFindings,
+		check,
+		title: checkDescription(check, session.plan.checks) || check,
+		atUs: session.head(branch).untilUs,
+		isTimeExact: false,
+		observed: "",
+		amount: "",
+		remedies: [],
+		steps: [],
+		obstacle,
+	}));
+	return { failures, omittedOutageCount: 0, undecidedCheckCount: 0, runCount: 0, obstacle };
+}
+
+async function runExperiments(
+	explainer: Explainer,
+	options: ExplainOptions & { readonly pool: BatchPool; readonly runsMax: number },
+): Promise<Obstacle | null> {
+	const { pool, runsMax, onProgress } = options;
+	const experiments = explainer.experiments();
+	let step = experiments.next();
+	while (step.done !== true) {
+		onProgress?.(explainer.runCount, runsMax);
+		const trials = step.value.trials.slice(0, runsMax - explainer.runCount);
+		if (trials.length === 0) return "runLimit";
+		const runs = await runUntilWanted({ ...step.value, trials }, options, (trial, cancelFlag) =>
+			pool.run("observeRuns", { setup: { input: explainer.inputOf(trial), cancelFlag }, indices: [0] }),
+		);
+		if (runs === null) return "cancelled";
+		step = experiments.next(runs);
+	}
+	return step.value;
+}
+
+/** When it is cancelled or reaches its limit, it returns the answers that it has. */
+export async function explainSession(
+	session: Session,
+	branch: number,
+	options: ExplainOptions = {},
+): Promise<Explanation> {
+	const { pool = new BatchPool(), runsMax = defaultRunsMax(session.head(branch).eventCount), signal } = options;
+	// A hung handler never looks at the cancel flag.
+	signal?.addEventListener("abort", () => void pool.close(), { once: true });
+	try {
+		if (session.plan.nodes.some(runsProcess)) return unexplained(session, branch, "processes");
+		pool.startThreads(earlyThreadsMax);
+		const explainer = unlessInvalid(() => new Explainer(savedRunOf(session, branch)));
+		if (explainer === null || session.unknownFields.length > 0) return unexplained(session, branch, "notRepeated");
+		const obstacle = await runExperiments(explainer, { ...options, pool, runsMax });
+		const explanation = explainer.result(obstacle);
+		if (obstacle === null || explanation.failures.length > 0) return explanation;
+		return { ...unexplained(session, branch, obstacle), runCount: explanation.runCount };
+	} finally {
+		await pool.close();
+	}
+}
+
+/** False if the file itself shows that there is nothing to explain, which saves repeating the run. */
+function mayHaveFailure(session: Session, branch: number): boolean {
+	const isComplete = session.head(branch).finished && session.header.detail !== "summary";
+	if (!isComplete || failedCheckIds(session, branch).length > 0) return true;
+	const account = new TurningPointFold(session.plan, narrators);
+	for (const { words, start, index } of session.events({ branch })) {
+		account.onEvent(words, start, index);
+		if (account.outages.length > 0) return true;
+	}
+	return false;
+}
+
+/** For a summary or a report. @returns null if nothing failed, or if the file is damaged and may lack commands */
+export async function explainFailures(
+	session: Session,
+	branch: number,
+	options: Omit<ExplainOptions, "pool"> = {},
+): Promise<Explanation | null> {
+	if (session.damage !== null || !mayHaveFailure(session, branch)) return null;
+	const explanation = await explainSession(session, branch, options);
+	return explanation.failures.length > 0 ? explanation : null;
+}

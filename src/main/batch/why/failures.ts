@@ -1,0 +1,70 @@
+/** The failures of a run, and whether another run has the same one. Pure. */
+import type { Failure, Outcome } from "../../../application/batch/explanation.ts";
+import type { Outage } from "../../../shared/overview/outage-list.ts";
+import { counted } from "../../../shared/overview/turning-point-text.ts";
+import type { ObservedCheck } from "./check-watch.ts";
+import type { ObservedRun } from "./observed-run.ts";
+
+export interface TrackedFailure {
+	readonly failure: Failure;
+	readonly severity: number;
+	/** The last loss of an outage, or the time at which a check failed. */
+	readonly lastUs: number;
+	outcomeIn(run: ObservedRun | null): Outcome;
+}
+
+function trackCheck(original: ObservedCheck, toleranceUs: number): TrackedFailure {
+	const { result: _result, isAdded: _isAdded, severity, ...failure } = original;
+	return {
+		failure,
+		severity,
+		lastUs: failure.atUs,
+		outcomeIn(run) {
+			const other = run?.checks.find(({ check }) => check === failure.check);
+			if (other === undefined || other.result === "undecided") return { kind: "undecided" };
+			if (other.result === "passed") return { kind: "cured" };
+			if (Math.abs(other.atUs - failure.atUs) > toleranceUs) return { kind: "otherTime", atUs: other.atUs };
+			return { kind: "same", amount: other.amount, severity: other.severity };
+		},
+	};
+}
+
+function trackOutage(outage: Outage, all: readonly Outage[], toleranceUs: number): TrackedFailure {
+	const { kind, timesUs } = outage;
+	const lossesOf = (outages: readonly Outage[]): readonly number[] =>
+		outages.flatMap((other) => (other.kind.id === kind.id ? other.timesUs : []));
+	const atUs = timesUs[0] as number;
+	const lastUs = timesUs.at(-1) as number;
+	// The losses of the neighbouring outages must not pass for this one.
+	const previousUs = lossesOf(all).findLast((us) => us < atUs) ?? Number.NEGATIVE_INFINITY;
+	const nextUs = lossesOf(all).find((us) => us > lastUs) ?? Number.POSITIVE_INFINITY;
+	const fromUs = Math.max(atUs - toleranceUs, (previousUs + atUs) / 2);
+	const toUs = Math.min(lastUs + toleranceUs, (lastUs + nextUs) / 2);
+	const amount = counted(timesUs.length, ...kind.text);
+	return {
+		failure: { check: null, title: amount, atUs, isTimeExact: true, observed: "", amount },
+		severity: timesUs.length,
+		lastUs,
+		outcomeIn(run) {
+			if (run === null) return { kind: "undecided" };
+			const losses = lossesOf(run.outages).filter((us) => us >= fromUs && us <= toUs);
+			const [firstUs] = losses;
+			if (firstUs === undefined) return { kind: "cured" };
+			if (firstUs > atUs + toleranceUs) return { kind: "otherTime", atUs: firstUs };
+			return { kind: "same", amount: counted(losses.length, ...kind.text), severity: losses.length };
+		},
+	};
+}
+
+export const outagesMax = 12;
+
+/** The failed checks and then the first outages, each in order of time. */
+export function trackFailures({ checks, outages }: ObservedRun, toleranceUs: number): readonly TrackedFailure[] {
+	const failed = checks
+		.filter(({ result, isAdded }) => result === "failed" && !isAdded)
+		.sort((a, b) => a.atUs - b.atUs);
+	return [
+		...failed.map((check) => trackCheck(check, toleranceUs)),
+		...outages.slice(0, outagesMax).map((outage) => trackOutage(outage, outages, toleranceUs)),
+	];
+}

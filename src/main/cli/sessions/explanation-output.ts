@@ -1,0 +1,43 @@
+/** Runs and prints an explanation in the terminal, for `why`, `replay --summary` and `export`. */
+import type { Explanation } from "../../../application/batch/explanation.ts";
+import {
+	explanationBlocks,
+	explanationHeading,
+	explanationNotes,
+} from "../../../application/batch/explanation-text.ts";
+import type { ExplainOptions } from "../../batch/why/explain-session.ts";
+import { printable } from "../format.ts";
+import { withInterruptSignal } from "../interrupts.ts";
+import { Progress } from "../progress.ts";
+import type { Terminal } from "../terminal.ts";
+
+/** Shows the progress of the experiments, and lets Ctrl-C cancel them. */
+export function withExperimentProgress<Result>(
+	terminal: Terminal,
+	explain: (options: Pick<ExplainOptions, "signal" | "onProgress">) => Promise<Result>,
+): Promise<{ readonly explanation: Result; readonly isCancelled: boolean }> {
+	const progress = new Progress(terminal, "runs");
+	const onProgress = (runCount: number, runsMax: number): void =>
+		progress.showText(`Looking for the cause: ${runCount} of at most ${runsMax} runs done`);
+	return withInterruptSignal(terminal, async (signal) => {
+		const explanation = await explain({ signal, onProgress }).finally(() => progress.end());
+		return { explanation, isCancelled: signal.aborted };
+	});
+}
+
+export function printExplanation(explanation: Explanation, terminal: Terminal): void {
+	const blocks = explanationBlocks(explanation);
+	if (blocks.length > 0) terminal.line(terminal.style(explanationHeading, "bold"));
+	for (const { failures, paragraphs } of blocks) {
+		for (const { heading, detail } of failures) {
+			terminal.line(`  ${terminal.style(printable(heading), "red")}`);
+			if (detail !== "") terminal.line(terminal.style(`    Found: ${printable(detail)}`, "dim"));
+		}
+		for (const { text, items = [] } of paragraphs) {
+			terminal.line(`    ${printable(text)}`);
+			for (const item of items) terminal.line(`      ${printable(item)}`);
+		}
+		terminal.line();
+	}
+	for (const note of explanationNotes(explanation)) terminal.line(blocks.length > 0 ? `  ${note}` : note);
+}

@@ -1,0 +1,78 @@
+/** `quorate why`: finds the causes of a saved run's failures by running it again. */
+import { answerOf, type ExplainedFailure, type ExplainedFault } from "../../../application/batch/explanation.ts";
+import { obstacleTexts } from "../../../application/batch/explanation-text.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import { explainSession } from "../../batch/why/explain-session.ts";
+import type { CommandContext } from "../command-context.ts";
+import { type ExitCode, exitCodes } from "../exit-codes.ts";
+import { printableJson } from "../format.ts";
+import { addLimitOptions, type PoolFlags, parseWorkLimits } from "../pool-flags.ts";
+import { parseWholeNumber } from "../run-flags.ts";
+import { printExplanation, withExperimentProgress } from "./explanation-output.ts";
+import { parseBranch, withSession } from "./sessions.ts";
+
+interface WhyFlags extends PoolFlags {
+	readonly branch?: string;
+	readonly runs?: string;
+	readonly json?: boolean;
+}
+
+export function addWhyCommand(context: CommandContext): void {
+	const command = context.program
+		.command("why")
+		.argument("<file>", "session file")
+		.description("find out why a saved run failed, by running it again with fewer faults")
+		.option("--branch <n>", "branch (default: 0, the main branch)")
+		.option("--runs <n>", "limit on the number of runs (default: 200, fewer for a long run)")
+		.option("--json", "print the result as JSON");
+	addLimitOptions(command, "run").action(async (file: string, flags: WhyFlags) =>
+		context.finish(await whyCommand(file, flags, context)),
+	);
+}
+
+const linesOf = (faults: readonly ExplainedFault[]): readonly string[] => faults.map(({ line }) => line);
+
+/** The fields are documented: add, but never change or remove. */
+function failureObject(failure: ExplainedFailure): object {
+	const { check, atUs, title, causes, notNeeded, undecidedWithout, worsening, amount } = failure;
+	return {
+		check,
+		atUs,
+		causes: causes.map(linesOf),
+		notNeeded: linesOf(notNeeded),
+		settings: failure.remedies.map(({ setting }) => setting),
+		answer: answerOf(failure),
+		title,
+		failsWithoutFaults: failure.failsWithoutFaults,
+		undecidedWithout: linesOf(undecidedWithout),
+		worsening: worsening.map(({ fault, amountWithout }) => ({
+			fault: fault.line,
+			with: amount,
+			without: amountWithout,
+		})),
+		steps: failure.steps,
+		faults: [...new Set([...causes.flat(), ...undecidedWithout, ...notNeeded])],
+	};
+}
+
+function whyCommand(path: string, flags: WhyFlags, { terminal, standbyPool }: CommandContext): Promise<ExitCode> {
+	const runsMax = flags.runs === undefined ? undefined : parseWholeNumber("--runs", flags.runs, { min: 1 });
+	const limits = parseWorkLimits(flags);
+	return withSession(path, {}, terminal, async (session) => {
+		const branch = parseBranch(session, flags.branch);
+		if (flags.branch === undefined && session.branches.length > 1)
+			terminal.note(`This is about the main branch. For another one, use --branch; quorate info lists them.`);
+		const { explanation, isCancelled } = await withExperimentProgress(terminal, (options) =>
+			explainSession(session, branch, { ...options, pool: standbyPool.take(limits), runsMax }),
+		);
+		const { failures, runCount: runs, omittedOutageCount: omittedOutages, obstacle } = explanation;
+		if (obstacle === "processes")
+			throw new QuorateError("usage", obstacleTexts.processes, {
+				advice: "To see what happened, use quorate replay --summary.",
+			});
+		if (flags.json === true)
+			terminal.line(printableJson({ failures: failures.map(failureObject), runs, omittedOutages, obstacle }));
+		else printExplanation(explanation, terminal);
+		return isCancelled ? exitCodes.interrupted : exitCodes.ok;
+	});
+}
