@@ -12,10 +12,11 @@ interface CommandTimes {
 	readonly totalMs: number;
 	/** Until the output first mentions a failure. */
 	readonly failureMs: number;
+	readonly output: string;
 }
 
 /** Runs `quorate` as users do, with an empty library. */
-function timeCommand(checkout: string, args: readonly string[], exitCode = 0): Promise<CommandTimes> {
+export function timeCommand(checkout: string, args: readonly string[], exitCode = 0): Promise<CommandTimes> {
 	return withTempFolder(async (library) => {
 		const startedMs = performance.now();
 		const child = spawn(process.execPath, [join(checkout, "scripts", "quorate.mjs"), ...args], {
@@ -27,9 +28,11 @@ function timeCommand(checkout: string, args: readonly string[], exitCode = 0): P
 			stream.setEncoding("utf8").on("data", (text: string) => {
 				if (Number.isNaN(failureMs) && /\bfail/.test(text)) failureMs = performance.now() - startedMs;
 			});
+		const chunks: string[] = [];
+		child.stdout.on("data", (text: string) => chunks.push(text));
 		const [code] = await once(child, "close");
 		if (code !== exitCode) throw new Error(`quorate ${args.join(" ")} ended with ${code} in ${checkout}`);
-		return { totalMs: performance.now() - startedMs, failureMs };
+		return { totalMs: performance.now() - startedMs, failureMs, output: chunks.join("") };
 	});
 }
 

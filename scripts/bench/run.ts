@@ -33,12 +33,14 @@ import { benchSimulators } from "./simulators.ts";
 import { benchSweep, benchSweepMemory } from "./sweep.ts";
 import { benchTracing } from "./tracing.ts";
 import { benchWholeSets } from "./whole-sets.ts";
+import { benchWhy } from "./why.ts";
 import { benchWindow } from "./window.ts";
 import { benchWindowMemory } from "./window-memory.ts";
 
 const benchmarks: { readonly [name: string]: (options: BenchOptions) => Promise<BenchResult> } = {
 	"command-line": benchCommandLine,
 	search: benchSearch,
+	why: benchWhy,
 	ring: benchRing,
 	boot: benchBoot,
 	events: benchEvents,
@@ -73,7 +75,7 @@ const benchmarks: { readonly [name: string]: (options: BenchOptions) => Promise<
 	"window-memory": benchWindowMemory,
 };
 /** Benchmarks that take too long to run by default. */
-const onlyWhenNamed: ReadonlySet<string> = new Set(["real-time-all", "own-threads", "window-memory"]);
+const onlyWhenNamed: ReadonlySet<string> = new Set(["real-time-all", "own-threads", "window-memory", "why"]);
 
 function printSummary({ name, runs, metrics, target, isTargetMet, note }: BenchSummary): void {
 	process.stdout.write(`${name}: ${isTargetMet ? "met" : "MISSED"}, ${runs} runs\n  target  ${target}\n`);
