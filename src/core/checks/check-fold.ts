@@ -16,6 +16,7 @@ import type { EventObserver } from "../log-sink.ts";
 export interface Evidence {
 	/** Log index. */
 	readonly index: number;
+	/** The time of the event, or at which the span that it starts exceeded a time limit. */
 	readonly atUs: number;
 	readonly text: string;
 }

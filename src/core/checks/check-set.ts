@@ -12,6 +12,7 @@ import type { EventObserver } from "../log-sink.ts";
 import type { ServiceRegistry } from "../node-api.ts";
 import type { CheckFold, CheckVerdict } from "./check-fold.ts";
 import { CountFold } from "./count-fold.ts";
+import { DeadlineFold } from "./deadline-fold.ts";
 import { HiddenFaultFold } from "./hidden-fault-fold.ts";
 import { InvariantCheckFold } from "./invariant-fold.ts";
 import { MeanFold } from "./mean-fold.ts";
@@ -52,6 +53,8 @@ export function createFoldForCheck(
 			return new UtilisationFold(checkPlan, { ...check, subject }, plan);
 		case "percentile":
 			return new PercentileFold(checkPlan, { ...check, subject }, plan);
+		case "deadline":
+			return new DeadlineFold(checkPlan, { ...check, subject }, plan);
 		case "mean":
 			return new MeanFold(checkPlan, { ...check, subject }, plan);
 		case "measured":

@@ -3,7 +3,7 @@
  * only the number of spans on each side of the limit. The reported percentile comes from a histogram and may be up to
  * 1/128 too high.
  */
-import type { Check, Subject } from "../../shared/check/check.ts";
+import { allMilli, type Check, type Subject } from "../../shared/check/check.ts";
 import { offsetOf, readUs } from "../../shared/events/event-record.ts";
 import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
 import { ActiveIntervals } from "./active-intervals.ts";
@@ -75,7 +75,7 @@ export class PercentileFold implements CheckFold {
 	 * for p99.
 	 */
 	#rank(): number {
-		return Math.max(1, Math.ceil((this.#histogram.count * this.#subject.rankMilli) / 100_000));
+		return Math.max(1, Math.ceil((this.#histogram.count * this.#subject.rankMilli) / allMilli));
 	}
 
 	#isSatisfied(): boolean {
@@ -104,7 +104,7 @@ export class PercentileFold implements CheckFold {
 		return (
 			!isSatisfied &&
 			this.#histogram.count > 0 &&
-			this.#subject.rankMilli === 100_000 &&
+			this.#subject.rankMilli === allMilli &&
 			(operator === "<=" || operator === "<")
 		);
 	}

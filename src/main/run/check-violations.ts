@@ -1,6 +1,6 @@
 /**
- * The failed checks, for the account of a run. Only checks that a single event violates permanently are tracked: any
- * other result depends on later events, so it is taken from the results of the finished run.
+ * The failed checks, for the account of a run. Only checks that a single event or expiry violates permanently are
+ * tracked: any other result depends on later events, so it is taken from the results of the finished run.
  */
 
 import type { RecordedCheckResult } from "../../application/session/session.ts";
@@ -8,7 +8,7 @@ import { type CheckFold, isUpperBound } from "../../core/checks/check-fold.ts";
 import { createFoldForCheck } from "../../core/checks/check-set.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
-import { type Check, programErrorsCheck } from "../../shared/check/check.ts";
+import { allMilli, type Check, programErrorsCheck } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
 import { readStoredResult } from "../../shared/check/result.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -19,7 +19,6 @@ import type { Occurrence } from "../../shared/overview/turning-point.ts";
 import { quoted } from "../../shared/overview/turning-point-text.ts";
 import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
 
-const highestRankMilli = 100_000;
 const sentenceCharsMax = 200;
 
 function isViolatedByOneEvent({ subject, operator, when }: Check): boolean {
@@ -31,7 +30,9 @@ function isViolatedByOneEvent({ subject, operator, when }: Check): boolean {
 		case "measured":
 			return subject.extreme === "highest" ? isLimit : operator === ">" || operator === ">=";
 		case "percentile":
-			return subject.rankMilli === highestRankMilli && isLimit;
+			return subject.rankMilli === allMilli && isLimit;
+		case "deadline":
+			return subject.shareMilli === allMilli;
 		case "nodes":
 		case "latest":
 			// Otherwise the evidence can be older than the checked period.
@@ -48,7 +49,7 @@ function isViolatedByOneEvent({ subject, operator, when }: Check): boolean {
 interface FollowedCheck {
 	readonly checkPlan: CheckPlan;
 	readonly fold: CheckFold;
-	readonly isInvariant: boolean;
+	readonly kind: Check["subject"]["kind"];
 }
 
 /** Null if no single event violates the check, or if it is invalid, which happens only in a forged file. */
@@ -57,7 +58,7 @@ function followCheck(checkPlan: CheckPlan, plan: Plan, services: ServiceRegistry
 		const check = parseCheck(checkPlan.expression, plan);
 		if (!isViolatedByOneEvent(check)) return null;
 		const fold = createFoldForCheck(check, checkPlan, plan, services);
-		return { checkPlan, fold, isInvariant: check.subject.kind === "invariant" };
+		return { checkPlan, fold, kind: check.subject.kind };
 	} catch (error) {
 		if (error instanceof QuorateError) return null;
 		throw error;
@@ -99,33 +100,38 @@ export class CheckViolations implements EventObserver {
 		for (const fold of folds) fold.onEvent(words, start, index);
 	}
 
-	/** In log order. */
-	get occurrences(): readonly Occurrence[] {
-		return this.#checks.flatMap((check) => this.#violationOf(check)).sort((a, b) => a.index - b.index);
+	/** @param reachedUs the time up to which the log has been fed */
+	occurrences(reachedUs: number): readonly Occurrence[] {
+		return this.#checks
+			.flatMap((check) => this.#violationOf(check, reachedUs))
+			.sort((a, b) => a.atUs - b.atUs || a.index - b.index);
 	}
 
 	/** The checks that failed according to the results of a finished run, except those that have an occurrence. */
-	failuresAtEnd(results: readonly RecordedCheckResult[]): readonly Telling[] {
+	failuresAtEnd(results: readonly RecordedCheckResult[], endUs: number): readonly Telling[] {
 		const resultsById = new Map(results.map((result) => [result.id, result]));
 		const followedById = new Map(this.#checks.map((check) => [check.checkPlan.id, check]));
 		return [...this.#plan.checks, programErrorsCheck].flatMap((checkPlan) => {
 			const result = resultsById.get(checkPlan.id);
 			if (result === undefined || readStoredResult(result, true) !== "failed") return [];
 			const followed = followedById.get(checkPlan.id);
-			if (followed !== undefined && this.#violationOf(followed).length > 0) return [];
+			if (followed !== undefined && this.#violationOf(followed, endUs).length > 0) return [];
 			const { observed } = result;
 			return {
 				...failureOf(checkPlan),
 				topic: "checks that had failed by the end",
 				text: `by the end of the run, ${checkName(checkPlan)} had failed`,
-				detail: followed?.isInvariant === true && typeof observed === "string" ? `: ${observed}` : "",
+				detail: followed?.kind === "invariant" && typeof observed === "string" ? `: ${observed}` : "",
 			};
 		});
 	}
 
-	#violationOf({ checkPlan, fold, isInvariant }: FollowedCheck): readonly Occurrence[] {
+	#violationOf({ checkPlan, fold, kind }: FollowedCheck, reachedUs: number): readonly Occurrence[] {
+		const isInvariant = kind === "invariant";
+		// A time limit can expire after the last event.
+		const nowUs = kind === "deadline" ? Math.max(this.#lastUs, reachedUs) : this.#lastUs;
 		// At the end of the run, an invariant would evaluate its end conditions, which can be slow and name no event.
-		const { result, evidence } = fold.verdict(isInvariant ? this.#plan.untilUs - 1 : this.#lastUs);
+		const { result, evidence } = fold.verdict(isInvariant ? this.#plan.untilUs - 1 : nowUs);
 		const [first] = evidence;
 		if (result !== "failed" || first === undefined) return [];
 		const telling = {

@@ -39,14 +39,15 @@ export class RunAccount implements EventObserver {
 	 * @param head of the branch; if it is finished, its totals and failed checks close the account
 	 */
 	turningPointsAt(atUs: number, fromUs = 0, head?: RunEnd): readonly TurningPoint[] {
+		const violations = this.#violations.occurrences(Math.min(atUs, head?.untilUs ?? 0));
 		const closing = head?.finished === true && atUs >= head.untilUs ? this.#closingOccurrences(head) : [];
-		return turningPointsAt([...this.#fold.occurrences, ...this.#violations.occurrences, ...closing], atUs, fromUs);
+		return turningPointsAt([...this.#fold.occurrences, ...violations, ...closing], atUs, fromUs);
 	}
 
 	/** The end of a run is no event, so they refer to the last one. */
 	#closingOccurrences({ eventCount, untilUs, verdicts }: RunEnd): readonly Occurrence[] {
 		const end = { index: Math.max(0, eventCount - 1), atUs: untilUs, node: -1, name: "" };
-		const tellings = [...this.#fold.totals, ...this.#violations.failuresAtEnd(verdicts)];
+		const tellings = [...this.#fold.totals, ...this.#violations.failuresAtEnd(verdicts, untilUs)];
 		return tellings.map((telling) => toOccurrence(telling, end));
 	}
 }

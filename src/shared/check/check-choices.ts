@@ -1,6 +1,6 @@
 /** The choices in a check's form, and the valid form that each one leads to. Pure. */
 import { formatDurationUs, tryParseDurationUs, usPerSecond } from "../units.ts";
-import { type AnchorKeyword, anchorEvents } from "./check.ts";
+import { type AnchorKeyword, anchorEvents, type Operator, operators } from "./check.ts";
 import { type CheckForm, type FormTime, isNodeEvent } from "./check-form.ts";
 
 /** `none` is the start or the end of the run. */
@@ -11,8 +11,13 @@ export const timeChoices: readonly TimeChoice[] = ["none", "at", ...(Object.keys
 export const everyNode = "*";
 
 export function statisticChoices({ subject }: CheckForm): readonly string[] {
+	if (subject === "answered") return ["100%", "99.9%", "99%", "95%", "90%", "50%"];
 	if (subject === "duration") return ["mean", "p50", "p90", "p95", "p99", "p99.9", "p100"];
 	return subject === "reported" ? ["highest", "mean", "lowest"] : [];
+}
+
+export function operatorChoices({ subject }: CheckForm): readonly Operator[] {
+	return subject === "answered" ? ["<="] : operators;
 }
 
 export function timeChoiceOf(time: FormTime | null): TimeChoice {

@@ -8,6 +8,7 @@ export type FormSubject =
 	| "invariant"
 	| "load"
 	| "errors"
+	| "answered"
 	| "duration"
 	| "throughput"
 	| "reported"
@@ -35,7 +36,10 @@ export interface CheckForm {
 	readonly subject: FormSubject;
 	/** Of the invariant, span, measurement or message. */
 	readonly name: string;
-	/** `mean` or a percentile such as `p99` for a duration; `highest`, `lowest` or `mean` for a reported number. */
+	/**
+	 * `mean` or a percentile such as `p99` for a duration; `highest`, `lowest` or `mean` for a reported number; a share
+	 * such as `99%` for answers within a time limit.
+	 */
 	readonly statistic: string;
 	/** For requests, delivered and lost messages: the receivers. */
 	readonly nodes: readonly string[];
@@ -87,6 +91,12 @@ const syntaxes: { readonly [subject in FormSubject]: SubjectSyntax } = {
 		nodesWord: "at",
 		pattern: headPattern(`errors(?: of ${namePattern})?`),
 		head: ({ name }) => (name === "" ? "errors" : `errors of ${name}`),
+	},
+	answered: {
+		unit: "us",
+		nodesWord: "at",
+		pattern: headPattern(`answered (?<statistic>\\d{1,3}(?:\\.\\d{1,3})?%) of ${namePattern}`),
+		head: ({ statistic, name }) => `answered ${statistic} of ${name}`,
 	},
 	duration: {
 		unit: "us",
@@ -144,13 +154,13 @@ export function formatCheckForm(form: CheckForm): string {
 		head(form),
 		...(nodes.length === 0 ? [] : [nodesWord, ...nodes]),
 		...(senders.length === 0 ? [] : ["from", ...senders]),
-		...(comparison === null ? [] : [comparison.operator, comparison.limit]),
+		...(comparison === null ? [] : [form.subject === "answered" ? "within" : comparison.operator, comparison.limit]),
 		...(over === "" ? [] : ["over", over]),
 		...formatPeriod(form),
 	].join(" ");
 }
 
-const keywords = ["after", "before", "between", "over", "and", "to", "from", "because", "at", "of", "with"];
+const keywords = ["after", "before", "between", "over", "and", "to", "from", "because", "at", "of", "with", "within"];
 const targetPattern = /^(?:role:|@)?(?:[\w*]|\$\{[\w-]+\})(?:[\w*-]|\$\{[\w-]+\})*$/;
 const quantityPattern = /^(?:-?\d+(?:\.\d+)?(?:[a-zµ]+|%)?|\$\{[\w-]+\}[a-z%]*)$/;
 
@@ -193,6 +203,16 @@ class WordReader {
 
 	targetsAfter(keyword: string): readonly string[] {
 		return this.take(keyword) === undefined ? [] : this.targets();
+	}
+
+	comparison(): CheckForm["comparison"] {
+		const operator = this.take(...operators);
+		return operator === undefined ? null : { operator, limit: this.quantity() };
+	}
+
+	timeLimit(): CheckForm["comparison"] {
+		this.require(this.take("within") !== undefined);
+		return { operator: "<=", limit: this.quantity() };
 	}
 
 	time(): FormTime {
@@ -239,8 +259,7 @@ export function readCheckForm(expression: string): CheckForm | undefined {
 		const leadingSenders = nodesWord === "to" ? words.targetsAfter("from") : [];
 		const nodes = words.targetsAfter(nodesWord);
 		const senders = nodesWord === "to" && leadingSenders.length === 0 ? words.targetsAfter("from") : leadingSenders;
-		const operator = words.take(...operators);
-		const comparison = operator === undefined ? null : { operator, limit: words.quantity() };
+		const comparison = subject === "answered" ? words.timeLimit() : words.comparison();
 		const over = subject === "load" && words.take("over") !== undefined ? words.quantity() : "";
 		const form = checkForm(subject, {
 			name: match.groups?.name ?? "",

@@ -113,6 +113,10 @@ test("errors give the position, the expected token and a suggestion", () => {
 	expect(parseError("maxUtilisation of role:wbe <= 0.8").message).toContain("did you mean role:web?");
 	expect(parseError("maxUtilisation <= 1.2").message).toContain("a ratio from 0 to 1");
 	expect(parseError("maxUtilisation <= 0.8 over 150us").message).toContain("whole steps of 100us");
+	for (const share of ["0%", "101%", "99", "of"])
+		expect(parseError(`answered ${share} of visit within 1s`).message).toContain("a percentage such as 99%");
+	expect(parseError("answered 99% of visit <= 1s").message).toContain("within and a duration");
+	expect(parseError("answered 99% of visit within 1s after last crash web-3").message).toContain("needs a count");
 	expect(parseError("p101 of visit <= 1s").message).toContain("expected the value to check");
 	expect(parseError("p99 of visit <= 250").message).toContain("a duration such as 250ms");
 	expect(parseError("count nodeCrash == 0").message).toContain("did you mean nodeCrashed?");

@@ -4,7 +4,8 @@
  *     maxUtilisation of web-* <= 0.8 over 1s
  *     noClientErrors after 2s
  *     errors of visit == 0                       spans that ended in error
- *     p99 of visit <= 250ms                      span durations
+ *     answered 99% of visit within 250ms         failed and overdue spans are late
+ *     p99 of visit <= 250ms                      durations of finished spans
  *     mean of visit <= 50ms                      mean crowd.waiting of crowd <= 20
  *     throughput of visit >= 300                 successful spans per second
  *     highest crowd.waiting of crowd <= 500      measurements reported by programs
@@ -29,6 +30,7 @@ import { tryParseRatio } from "../text/quantities.ts";
 import { Cursor } from "../text/scanner.ts";
 import { tryParseDurationUs } from "../units.ts";
 import {
+	allMilli,
 	type Check,
 	type MessageFilter,
 	type NameFilter,
@@ -128,6 +130,18 @@ const countRule = (event: EventKind, usage: string): SubjectRule => ({
 
 const equalsZero = { operator: "==", value: 0 } as const;
 
+/** `SHARE of SPAN [at NODES] within DURATION` */
+function takeDeadline(cursor: Cursor, plan: Plan): ParsedSubject {
+	const shareMilli = takeQuantity(cursor, {
+		expected: "a percentage such as 99% or 100%",
+		read: (text) => (text.endsWith("%") ? parsePercentMilli(text.slice(0, -1)) : undefined),
+	});
+	const span = takeSpan(cursor, plan);
+	if (!cursor.takeWord("within")) cursor.fail(cursor.peek(), "within and a duration");
+	const limitUs = takeQuantity(cursor, valueParsers.us);
+	return { subject: { kind: "deadline", shareMilli, limitUs, ...span }, unit: "count", comparison: equalsZero };
+}
+
 const subjects: { readonly [word: string]: SubjectRule } = {
 	maxUtilisation: {
 		usage: "maxUtilisation of web-* <= 0.8 over 1s",
@@ -159,6 +173,7 @@ const subjects: { readonly [word: string]: SubjectRule } = {
 			unit: "count",
 		}),
 	},
+	answered: { usage: "answered 99% of visit within 250ms", parse: takeDeadline },
 	throughput: {
 		usage: "throughput of visit >= 300",
 		parse: (cursor, plan) => ({ subject: { kind: "throughput", ...takeSpan(cursor, plan) }, unit: "perSecond" }),
@@ -258,16 +273,15 @@ const subjects: { readonly [word: string]: SubjectRule } = {
 /** The words that can start a check, for help and completion. `p50` and `p99` represent all percentiles. */
 export const checkSubjects: readonly string[] = [...Object.keys(subjects), "p50", "p99"];
 
-/** Parses `p99` or `p99.9` into thousandths of a percent. */
-function parsePercentileMilli(word: string): number | undefined {
-	const match = /^p(\d{1,3}(?:\.\d{1,3})?)$/.exec(word);
-	const milli = match === null ? 0 : Math.round(Number(match[1]) * 1_000);
-	return milli > 0 && milli <= 100_000 ? milli : undefined;
+/** Parses `99` or `99.9` into thousandths of a percent. */
+function parsePercentMilli(text: string): number | undefined {
+	const milli = /^\d{1,3}(\.\d{1,3})?$/.test(text) ? Math.round(Number(text) * 1_000) : 0;
+	return milli > 0 && milli <= allMilli ? milli : undefined;
 }
 
 function findSubjectRule(word: string): SubjectRule | undefined {
 	if (Object.hasOwn(subjects, word)) return subjects[word];
-	const rankMilli = parsePercentileMilli(word);
+	const rankMilli = word.startsWith("p") ? parsePercentMilli(word.slice(1)) : undefined;
 	if (rankMilli === undefined) return undefined;
 	return {
 		usage: `${word} of visit <= 250ms`,
@@ -275,9 +289,12 @@ function findSubjectRule(word: string): SubjectRule | undefined {
 	};
 }
 
-const valueParsers: {
-	readonly [unit in Unit]: { readonly expected: string; readonly read: (text: string) => number | undefined };
-} = {
+interface QuantityParser {
+	readonly expected: string;
+	readonly read: (text: string) => number | undefined;
+}
+
+const valueParsers: { readonly [unit in Unit]: QuantityParser } = {
 	count: { expected: "a whole number", read: (text) => (/^\d{1,15}$/.test(text) ? Number(text) : undefined) },
 	ratio: { expected: "a ratio from 0 to 1, such as 0.8 or 80%", read: tryParseRatio },
 	us: { expected: "a duration such as 250ms", read: tryParseDurationUs },
@@ -294,11 +311,14 @@ function takeComparison(cursor: Cursor, unit: Unit): { readonly operator: Operat
 	if (operatorToken.kind !== "compare" || operator === undefined)
 		cursor.fail(operatorToken, `a comparison (${operators.join(", ")})`);
 	cursor.next();
-	const { expected, read } = valueParsers[unit];
+	return { operator, value: takeQuantity(cursor, valueParsers[unit]) };
+}
+
+function takeQuantity(cursor: Cursor, { expected, read }: QuantityParser): number {
 	const token = cursor.expectWord(expected);
 	const value = read(token.text);
 	if (value === undefined) cursor.fail(token, expected);
-	return { operator, value };
+	return value;
 }
 
 function takeOverClause(cursor: Cursor, subject: Subject): Subject {
@@ -326,7 +346,7 @@ function takeExpression(
 	const intervalOffset = cursor.peek().at;
 	// An invariant depends on all earlier events, so it is always evaluated over the whole run.
 	const when = subject.kind === "invariant" ? wholeRun : takeInterval(cursor, plan);
-	const countsEvents = parsed.unit === "count" && subject.kind !== "nodes";
+	const countsEvents = parsed.unit === "count" && subject.kind !== "nodes" && subject.kind !== "deadline";
 	if (when.isLastOnly && !countsEvents)
 		cursor.failAt(intervalOffset, "after last needs a count of events, such as errors or facts");
 	cursor.expectEnd();

@@ -7,7 +7,18 @@ import type { NodeFilter } from "./check.ts";
 /** Keywords that start the time clause of a check. */
 export const timeWords = ["after", "before", "between"] as const;
 /** Words that end a list of nodes. */
-const stopWords: readonly string[] = [...timeWords, "over", "and", "to", "from", "because", "at", "of", "with"];
+const stopWords: readonly string[] = [
+	...timeWords,
+	"over",
+	"and",
+	"to",
+	"from",
+	"because",
+	"at",
+	"of",
+	"with",
+	"within",
+];
 
 /** Whether the token continues a list of nodes. */
 function isTarget(plan: Plan, token: Token): boolean {

@@ -19,6 +19,11 @@ test.each([
 		"maxUtilisation < 80.5% over 500ms before 3s",
 		"Until 3 s, the highest load of any node over 500 ms is less than 80.5%.",
 	],
+	["answered 100% of ping at a within 3s", "Every ping at a succeeds within 3 s."],
+	[
+		"answered 99.9 % of visit within 250 ms after 2s",
+		"From 2 s on, at least 99.9% of the new visits succeed within 250 ms.",
+	],
 	["p99 of visit <= 0.25s", "At least 99% of the finished visits take at most 250 ms."],
 	["p100 of ping at a < 5ms", "Every finished ping at a takes less than 5 ms."],
 	["p91 of visit >= 5ms", "The 91st-percentile duration of finished visits is at least 5 ms."],

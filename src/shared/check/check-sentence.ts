@@ -111,6 +111,8 @@ function valueText({ subject, name, statistic, nodes, senders, over }: CheckForm
 			return `highest load${anyOf("of", nodes.length === 0 ? ["*"] : nodes)} over ${durationText(over || "1s")}`;
 		case "errors":
 			return `number of failed ${many}${allOf("at", nodes)}`;
+		case "answered":
+			return `number of failed or late ${many}${allOf("at", nodes)}`;
 		case "duration":
 			return `${statisticText(statistic)} duration of finished ${many}${allOf("at", nodes)}`;
 		case "throughput":
@@ -157,8 +159,19 @@ function noneText({ subject, name, nodes, senders }: CheckForm): string | undefi
 	}
 }
 
+function deadlineText({ name, statistic, nodes, from, until }: CheckForm, limit: string): string {
+	const { one, many } = spanNouns(name);
+	// A period selects the spans that start in it.
+	const adjective = from === null && until === null ? "" : "new ";
+	const within = `within ${durationText(limit)}`;
+	return statistic === "100%"
+		? `every ${adjective}${one}${allOf("at", nodes)} succeeds ${within}`
+		: `at least ${statistic} of the ${adjective}${many}${allOf("at", nodes)} succeed ${within}`;
+}
+
 function ruleText(form: CheckForm, { operator, limit }: NonNullable<CheckForm["comparison"]>): string {
 	const { subject, name, statistic, nodes } = form;
+	if (subject === "answered") return deadlineText(form, limit);
 	const none = limit === "0" && (operator === "==" || operator === "<=") ? noneText(form) : undefined;
 	if (none !== undefined) return none;
 	const bound = `${operatorWords[operator]} ${limitText(form, limit)}`;

@@ -31,6 +31,9 @@ export interface MessageFilter {
 	readonly from: NodeFilter;
 }
 
+/** 100% in thousandths of a percent, the unit of ranks and shares. */
+export const allMilli = 100_000;
+
 export type Subject =
 	/** Peak CPU utilisation (0..1) of any of the nodes, over a sliding window of `overUs`. */
 	| { readonly kind: "utilisation"; readonly nodes: NodeFilter; readonly overUs: number }
@@ -43,6 +46,17 @@ export type Subject =
 	| { readonly kind: "errors"; readonly name: NameFilter; readonly nodes: NodeFilter }
 	/** Duration of finished spans, by nearest rank; 50 % is 50,000. */
 	| { readonly kind: "percentile"; readonly rankMilli: number; readonly name: NameFilter; readonly nodes: NodeFilter }
+	/**
+	 * Spans that did not succeed within `limitUs` of their start. The check tolerates some if `shareMilli`, the share
+	 * that must succeed in time, is below `allMilli`.
+	 */
+	| {
+			readonly kind: "deadline";
+			readonly shareMilli: number;
+			readonly limitUs: number;
+			readonly name: NameFilter;
+			readonly nodes: NodeFilter;
+	  }
 	/** The arithmetic mean of the durations of finished spans, or of a named measurement. */
 	| {
 			readonly kind: "mean";

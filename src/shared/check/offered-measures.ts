@@ -32,7 +32,14 @@ export function offeredMeasures({ nodes }: Pick<Plan, "nodes">): readonly Offere
 		.filter(isRecorded)
 		.flatMap(({ name, many, canFail }) => [
 			...(canFail ? [{ label: `Failed ${many}`, form: checkForm("errors", { name, ...limited("==", "0") }) }] : []),
-			{ label: `Duration of ${many}`, form: checkForm("duration", { name, statistic: "p99", ...limited("<=", "1s") }) },
+			{
+				label: `Time limit for ${many}`,
+				form: checkForm("answered", { name, statistic: "100%", ...limited("<=", "1s") }),
+			},
+			{
+				label: `Duration of finished ${many}`,
+				form: checkForm("duration", { name, statistic: "p99", ...limited("<=", "1s") }),
+			},
 			{ label: `Successful ${many} per second`, form: checkForm("throughput", { name, ...limited(">=", "1") }) },
 		]);
 	const measurements = serviceMeasurements.filter(isRecorded).map(({ name, noun }) => ({

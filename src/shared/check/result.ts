@@ -49,6 +49,7 @@ export const findingSchema = z.discriminatedUnion("code", [
 	z.strictObject({ code: z.literal("rate"), perSecond: z.number() }),
 	z.strictObject({ code: z.literal("mean"), value: z.number(), count }),
 	z.strictObject({ code: z.literal("duration"), durationUs, count }),
+	z.strictObject({ code: z.literal("late"), value: count, count }),
 	z.strictObject({ code: z.literal("time"), atUs: timeUs }),
 	z.strictObject({ code: z.literal("anomaly"), headline: z.string() }),
 	z.strictObject({ code: z.literal("searchStopped") }),

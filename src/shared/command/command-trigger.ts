@@ -25,10 +25,11 @@ const endCandidatesMax = 16;
 /** After these words, a verb is a part of the condition, as in `after crash web-3`. */
 const operandWords: readonly string[] = ["after", "before", "between", "and", "last", "with", "="];
 
-/** The kernel has no service code, and a rate changes without an event. */
+/** The kernel has no service code, and a rate changes and a time limit expires without an event. */
 const unsupportedSubjects: { readonly [kind in Check["subject"]["kind"]]?: string } = {
 	invariant: "holds",
 	programErrors: "programErrors; use crashes",
+	deadline: "answered; count errors",
 	hiddenFault: "hiddenFault",
 	throughput: "throughput; count errors or delivered messages",
 };

@@ -246,6 +246,8 @@ export type Measurement =
 	| { readonly code: "rate"; readonly perSecond: number }
 	| { readonly code: "mean"; readonly value: number; readonly count: number }
 	| { readonly code: "duration"; readonly durationUs: number; readonly count: number }
+	/** `value` spans did not succeed within a time limit. */
+	| { readonly code: "late"; readonly value: number; readonly count: number }
 	| { readonly code: "time"; readonly atUs: number };
 
 /** What a check result says, as data. */
@@ -269,6 +271,8 @@ export function formatMeasurement(measurement: Measurement): string {
 			return `${measurement.value} (${formatCount(measurement.count, "value")})`;
 		case "duration":
 			return `${formatDurationText(measurement.durationUs)} (${formatCount(measurement.count, "span")})`;
+		case "late":
+			return `${measurement.value} of ${formatCount(measurement.count, "request")} not answered in time`;
 		case "time":
 			return formatDurationText(measurement.atUs);
 	}

@@ -3,7 +3,7 @@
  * value, so the meaning comes from the check's expression. Both can come from a file. Pure.
  */
 
-import type { Check, FactFilter, Operator, Subject } from "../check/check.ts";
+import { allMilli, type Check, type FactFilter, type Operator, type Subject } from "../check/check.ts";
 import { parseCheck } from "../check/check-grammar.ts";
 import { valueText } from "../check/value-text.ts";
 import { countedEvents } from "../command/fault-events.ts";
@@ -27,7 +27,6 @@ const usPerMeasureUnit = new Map([
 	["Us", 1],
 	["Ms", 1_000],
 ]);
-const slowestRankMilli = 100_000;
 /** Other magnitudes are shown as they were observed, because they have an exponent or too many digits to group. */
 const wordedMagnitude = { min: 1e-6, max: 1e15 } as const;
 
@@ -79,8 +78,14 @@ function durationsText(
 	const duration = rounded === valueText(limitUs, "us") ? formatDurationText(us) : rounded;
 	const requests = counted(count, "request");
 	if (subject.kind !== "percentile") return `${requests} took ${duration} on average`;
-	if (subject.rankMilli === slowestRankMilli) return `the slowest of ${requests} took ${duration}`;
+	if (subject.rankMilli === allMilli) return `the slowest of ${requests} took ${duration}`;
 	return `${subject.rankMilli / 1_000}% of ${requests} took up to ${duration}`;
+}
+
+function lateText({ value, count }: Extract<Finding, { code: "late" }>, shareMilli: number): string {
+	const allowedCount = Math.floor((count * (allMilli - shareMilli)) / allMilli);
+	const expected = allowedCount === 0 ? "0" : `at most ${formatThousands(allowedCount)}`;
+	return `${formatThousands(value)} of ${counted(count, "request")} not answered in time, expected ${expected}`;
 }
 
 function numberText(value: number, check: Check, plan: Plan): string | null {
@@ -120,6 +125,7 @@ export function measurementText(finding: Finding, check: Check, plan: Plan): str
 			return kind === "percentile" || kind === "mean" ? durationsText(finding, check) : null;
 		case "time":
 			return kind === "hiddenFault" ? `the hidden fault hit at ${formatDurationText(finding.atUs)}` : null;
+		case "late":
 		case "anomaly":
 		case "searchStopped":
 			return null;
@@ -145,6 +151,8 @@ export function findingText(
 	plan: Plan,
 ): string {
 	const check = tryParseCheck(expression, plan);
+	if (check?.subject.kind === "deadline" && finding?.code === "late")
+		return lateText(finding, check.subject.shareMilli);
 	const measurement = check === null || finding === undefined ? null : measurementText(finding, check, plan);
 	if (check === null || measurement === null) return observed;
 	return `${measurement}, expected ${boundWords[check.operator]}${amountText(check.value, check, plan)}`;

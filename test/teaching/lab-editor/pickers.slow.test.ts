@@ -20,8 +20,12 @@ import type { Outline } from "../../../src/application/lab-editor/model.ts";
 import { outlinePlan } from "../../../src/application/lab-editor/outline-plan.ts";
 import { readyParts } from "../../../src/application/lab-editor/recipes/ready-parts.ts";
 import { registry } from "../../../src/os/registry.ts";
-import { operators } from "../../../src/shared/check/check.ts";
-import { statisticChoices, timeChoices, withTimeChoice } from "../../../src/shared/check/check-choices.ts";
+import {
+	operatorChoices,
+	statisticChoices,
+	timeChoices,
+	withTimeChoice,
+} from "../../../src/shared/check/check-choices.ts";
 import {
 	type CheckForm,
 	formatCheckForm,
@@ -65,7 +69,7 @@ function changeField(form: CheckForm, outline: Outline, choose: Choose): CheckFo
 	const statistics = statisticChoices(form);
 	return choose<CheckForm>([
 		{ ...form, nodes: targets },
-		{ ...form, comparison: { operator: choose(operators), limit } },
+		{ ...form, comparison: { operator: choose(operatorChoices(form)), limit } },
 		withTimeChoice(form, { side, choice: choose(timeChoices), runUs: outlinePlan(outline).untilUs }),
 		...(hasSenders(form) ? [{ ...form, senders: targets }] : []),
 		...(form.subject === "load" ? [{ ...form, over: duration }] : []),

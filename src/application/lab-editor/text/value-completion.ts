@@ -55,6 +55,11 @@ function nextCheckWords(outline: Outline, typed: string, catalogue: Catalogue): 
 		return words.length > 1
 			? []
 			: catalogue.flatMap(({ name, invariants = [] }) => (services.includes(name) ? invariants : []));
+	if (subject === "answered" && !words.slice(0, -1).includes("within")) {
+		const opening = [["100%", "99%"], ["of"], names, ["within", "at"]];
+		if (previous === "within") return [];
+		return opening[words.length - 1] ?? (previous === "at" ? targets : ["within"]);
+	}
 	if (subject === "mean" && words.length === 1) return ["of", ...names];
 	const isAboutSpans = /^(errors|throughput|p\d.*)$/.test(subject) || (subject === "mean" && words[1] === "of");
 	if (isAboutSpans && words.length < 3) return previous === "of" ? names : ["of", "at"];
@@ -68,7 +73,8 @@ function nextCheckWords(outline: Outline, typed: string, catalogue: Catalogue): 
 	if (/^(highest|lowest|facts|nodes|latest|spanErrors)$/.test(previous)) return names;
 	if (words.length === 1 && isAboutMessages) return [...names, ...filters];
 	if (/^[<>=!]/.test(previous)) return [];
-	const isComplete = subject === "noClientErrors" || words.some((word) => /^[<>=!]/.test(word));
+	const isComplete =
+		subject === "noClientErrors" || subject === "answered" || words.some((word) => /^[<>=!]/.test(word));
 	return isComplete
 		? words.includes("between")
 			? ["and"]

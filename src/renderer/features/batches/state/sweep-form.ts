@@ -40,7 +40,10 @@ const continuousSubjects = ["percentile", "mean", "throughput", "utilisation", "
 /** The values that the lab's checks compare, the continuous ones first, and then those that its services have. */
 export function suggestMeasures(plan: Plan): readonly string[] {
 	const fromChecks = plan.checks.map(({ expression }) =>
-		expression.replace(/^noClientErrors/, "errors at role:client").replace(/\s*(<=|>=|==|!=|<|>)\s*\S+/, ""),
+		expression
+			.replace(/^noClientErrors/, "errors at role:client")
+			.replace(/^answered\s+([\d.]+)\s*%(.*)\swithin\s/, "p$1$2 <= ")
+			.replace(/\s*(<=|>=|==|!=|<|>)\s*\S+/, ""),
 	);
 	const valid = fromChecks.flatMap((expression) => {
 		try {
@@ -52,7 +55,9 @@ export function suggestMeasures(plan: Plan): readonly string[] {
 		}
 	});
 	const checked = valid.toSorted((a, b) => a.rank - b.rank).map(({ expression }) => expression);
-	const offered = offeredMeasures(plan).map(({ form }) => formatCheckForm({ ...form, comparison: null }));
+	const offered = offeredMeasures(plan)
+		.filter(({ form }) => form.subject !== "answered")
+		.map(({ form }) => formatCheckForm({ ...form, comparison: null }));
 	return [...new Set([...checked, ...offered])];
 }
 

@@ -8,9 +8,10 @@ import {
 import { quantityOf } from "../../../../application/lab-editor/forms/field-quantity.ts";
 import type { Field, Outline, OutlineEntry } from "../../../../application/lab-editor/model.ts";
 import { outlinePlan } from "../../../../application/lab-editor/outline-plan.ts";
-import { type Operator, operators } from "../../../../shared/check/check.ts";
+import type { Operator } from "../../../../shared/check/check.ts";
 import {
 	everyNode,
+	operatorChoices,
 	statisticChoices,
 	type TimeChoice,
 	timeChoiceOf,
@@ -73,7 +74,7 @@ export function ConditionFields(props: ConditionProps): ReactElement | null {
 		<>
 			{statistics.length > 0 && (
 				<SelectField
-					label={labels.statistic}
+					label={form.subject === "answered" ? labels.share : labels.statistic}
 					value={form.statistic}
 					choices={[...new Set([...statistics, form.statistic])]}
 					nameOf={(statistic) => labels.statisticName(statisticText(statistic))}
@@ -125,8 +126,8 @@ function LimitFields({ outline, entry, field, form }: ConditionProps): ReactElem
 			<SelectField<Operator>
 				label={labels.comparison}
 				value={comparison.operator}
-				choices={operators}
-				nameOf={(operator) => operatorWords[operator]}
+				choices={operatorChoices(form)}
+				nameOf={(operator) => (form.subject === "answered" ? labels.within : operatorWords[operator])}
 				onChange={(operator) => choose({ ...form, comparison: { ...comparison, operator } })}
 			/>
 			<QuantityField
