@@ -79,12 +79,12 @@ story:
 checks:
   - id: saved
     expression: errors of shell.save == 0
-    shows: Every save succeeds.
+    shows: No save fails.
   - id: opens
     expression: errors of shell.open == 0
-    shows: Every saved file opens with its exact content.
+    shows: No attempt to open a file fails.
   - id: in-time
-    expression: p100 of shell.open <= 6s
+    expression: answered 100% of shell.open within 6s
     shows: Every file opens within 6 seconds.
   - id: same-history
     expression: holds raft.stateMachineSafety

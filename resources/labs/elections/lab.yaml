@@ -64,7 +64,7 @@ checks:
     shows: Every election needs at most the expected number of messages.
   - id: taken-over
     expression: highest election.leader of node-1 >= 4 between crash node-5 and crash node-5 + 2s
-    shows: Within two seconds of the leader's crash, node-1 follows a new leader.
+    shows: Within two seconds of node-5's crash, node-1 follows node-4 or a higher node.
 
 variants:
   - id: impatient

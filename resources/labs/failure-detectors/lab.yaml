@@ -81,7 +81,7 @@ story:
 checks:
   - id: crash-noticed
     expression: highest membership.alive <= 7 between crash node-3 + 6s and restart node-3
-    shows: All nodes detect the crash within 6 seconds.
+    shows: From 6 seconds after the crash until the restart, no node considers all eight alive.
   - id: none-buried-alive
     expression: holds membership.noFalseDeath
     shows: No live node is considered dead.

@@ -76,7 +76,7 @@ story:
 checks:
   - id: users-unaffected
     expression: errors of visit == 0
-    shows: Every visitor gets an answer, also when a server crashes.
+    shows: No visit fails, even when a server crashes.
   - id: no-server-overloaded
     expression: maxUtilisation of web-* <= 0.8 over 1s
     shows: Every server is busy for at most 80% of any second.

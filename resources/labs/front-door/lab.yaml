@@ -102,7 +102,7 @@ story:
 checks:
   - id: users-unaffected
     expression: errors of visit == 0
-    shows: Every visitor is served, even while web-3 is down.
+    shows: No visit fails, even while web-3 is down.
   - id: routed-around
     expression: requests http.request to web-3 == 0 between crash web-3 + 500ms and restart web-3
     shows: web-3 gets no requests from 500 ms after its crash until it restarts.
@@ -114,7 +114,7 @@ checks:
     shows: Just after its restart, web-3 is busy for at most 30% of the time.
   - id: taken-back
     expression: requests http.request to web-3 >= 1 after restart web-3 + 1s
-    shows: web-3 gets requests again after its restart.
+    shows: Requests are sent to web-3 again after its restart.
 
 variants:
   - id: no-health-checks

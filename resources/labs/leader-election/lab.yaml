@@ -83,9 +83,9 @@ checks:
     shows: Every read returns the latest acknowledged write.
   - id: answered
     expression: errors of store-load.request == 0
-    shows: Every request is answered.
+    shows: No request fails.
   - id: soon
-    expression: p100 of store-load.request <= 3s
+    expression: answered 100% of store-load.request within 3s
     shows: Every request is answered within 3 seconds.
   - id: calm
     expression: highest raft.term <= 15

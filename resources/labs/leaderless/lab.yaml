@@ -82,10 +82,10 @@ checks:
     shows: All replicas are equal at the end.
   - id: served
     expression: errors of quorum-client.add == 0 after 29s
-    shows: After all faults, every write succeeds.
+    shows: After the planned faults, no write fails.
   - id: served-without-one
     expression: errors of quorum-client.add == 0 between 5s and 11s
-    shows: Every write succeeds while one of five nodes is down.
+    shows: No write fails while one of five nodes is down.
 
 variants:
   - id: one-is-enough

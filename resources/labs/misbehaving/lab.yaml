@@ -54,7 +54,7 @@ checks:
     shows: No node stops before the planned restart.
   - id: nobody-else-notices
     expression: errors of ping at watcher == 0
-    shows: Every other node answers in time.
+    shows: No ping from the watcher fails.
   # This lab expects program errors on one node. This check replaces the check for program errors that every run has.
   - id: the-others-go-on
     expression: programErrors of watcher good == 0

@@ -63,7 +63,7 @@ checks:
     shows: At most one node uses the resource at a time.
   - id: everyone-enters
     expression: holds mutex.everyoneEnters
-    shows: Every node that requests the resource gets it.
+    shows: Every node that requests the resource gets it, unless that node crashes.
   - id: messages
     expression: holds mutex.messagesAsInTheBook
     shows: Every use needs the expected number of messages.

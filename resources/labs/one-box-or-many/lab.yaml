@@ -95,7 +95,7 @@ checks:
     expression: holds coupling.littleRedone
     shows: After a crash, nodes repeat only the unfinished parts.
   - id: memory-is-quick
-    expression: p100 of coupling.counter at box <= 5ms
+    expression: answered 100% of coupling.counter at box within 5ms
     shows: The threads finish the counter within 5 ms.
   - id: messages-are-slow
     expression: p50 of coupling.counter at lead >= 50ms

@@ -49,10 +49,10 @@ links:
 checks:
   - id: every-ping-answered
     expression: errors of ping == 0
-    shows: Every ping is answered in time.
+    shows: No ping fails.
   - id: round-trip
-    expression: p99 of ping <= 25ms
-    shows: 99% of round trips take at most 25 ms.
+    expression: answered 99% of ping within 25ms
+    shows: At least 99% of the pings are answered within 25 ms.
 
 variants:
   - id: lossy

@@ -86,13 +86,13 @@ checks:
     shows: Each term has at most one leader.
   - id: served-when-cut
     expression: throughput of pair-customer.order >= 8 between 6s and 9s
-    shows: Customers are served while the link between the servers is cut.
+    shows: While the link between the servers is cut, at least 8 orders per second succeed on average.
   - id: served-without-one
     expression: throughput of pair-customer.order >= 8 between 20s and 22s
-    shows: Customers are served while one server is down.
+    shows: While one server is down, at least 8 orders per second succeed on average.
   - id: served
     expression: throughput of pair-customer.order >= 8 after 30s
-    shows: At the end, customers are served.
+    shows: After 30 seconds, at least 8 orders per second succeed on average.
 
 variants:
   - id: no-third-vote

@@ -89,8 +89,8 @@ checks:
     expression: holds jobs.effectsOnce
     shows: Every step takes effect exactly once.
   - id: in-time
-    expression: p100 of shell.run <= 45s
-    shows: Every job finishes within 45 seconds.
+    expression: answered 100% of shell.run within 45s
+    shows: Every job succeeds within 45 seconds.
 
 variants:
   - id: dies-with-it

@@ -105,12 +105,12 @@ checks:
     shows: Every confirmed item is in the cart, whichever server answers.
   - id: everything-confirmed
     expression: errors of carts.add == 0
-    shows: Every item is added, even while servers are down.
+    shows: No attempt to add an item fails, even while servers are down.
   - id: all-have-paid
     expression: highest shoppers.paid == ${shoppers}
-    shows: Every shopper can pay.
+    shows: Every shopper reaches the end of the shopping list.
   - id: in-time
-    expression: p100 of carts.add <= 4s
+    expression: answered 100% of carts.add within 4s
     shows: Every item is added within 4 seconds.
 
 variants:

@@ -48,14 +48,14 @@ links:
 
 checks:
   - id: fast
-    expression: p95 of query <= 100ms
+    expression: answered 95% of query within 100ms
     shows: At least 95% of the queries are answered within 100 ms.
   - id: complete
     expression: holds search.complete
     shows: Every answer has the pages of all parts of the index.
   - id: no-errors
     expression: errors of query == 0
-    shows: Every query is answered.
+    shows: No query fails.
 
 variants:
   - id: no-second-request

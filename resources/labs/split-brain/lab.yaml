@@ -94,7 +94,7 @@ checks:
     shows: After a new leader has written, the old one can no longer write.
   - id: served
     expression: throughput of pair-customer.order >= 5 after 14s
-    shows: At the end, customers are served.
+    shows: After 14 seconds, at least 5 orders per second succeed on average.
 
 variants:
   - id: naive-pair

@@ -176,12 +176,12 @@ story:
 checks:
   - id: saved
     expression: errors of files.save == 0
-    shows: The photo is saved without an error.
+    shows: No attempt to save the photo fails.
   - id: opens
     expression: errors of files.open == 0
-    shows: The photo opens every time, even after two regions fail.
+    shows: No attempt to open the photo fails, even after two regions fail.
   - id: in-time
-    expression: p100 of files.open <= 15s
+    expression: answered 100% of files.open within 15s
     shows: The photo opens within 15 seconds.
   - id: none-lost
     expression: holds files.noneLost
@@ -194,7 +194,7 @@ checks:
     shows: Every read returns exactly the saved bytes, or an error.
   - id: whole-again
     expression: highest files.missingCopies <= 0 between 46s and 55s
-    shows: After the failures, all missing replicas are restored.
+    shows: After the failures, every block that survived has all its replicas again.
 
 variants:
   - id: one-copy

@@ -52,7 +52,7 @@ checks:
     shows: No ticket is given twice.
   - id: goes-on
     expression: errors of ticket == 0 after restart server + 1s
-    shows: One second after the restart, every client gets its tickets again.
+    shows: From one second after the restart, no request for a ticket fails.
 
 variants:
   - id: in-memory

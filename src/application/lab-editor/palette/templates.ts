@@ -89,7 +89,7 @@ scenario:
 checks:
   - id: served
     expression: errors of visit == 0
-    shows: Every visitor gets an answer.
+    shows: No visit fails.
 
 # A variant is the lab with one change that makes a check fail.
 variants:
@@ -132,7 +132,7 @@ scenario:
 checks:
   - id: answered
     expression: errors of store-load.request == 0
-    shows: Every request is answered.
+    shows: No store request fails.
   - id: no-write-lost
     expression: holds store.linearizable
     shows: Every read returns the latest acknowledged write.

@@ -150,7 +150,7 @@ const fileSystem: ReadyPart = {
 		holds("no-file-lost", "files.noneLost"),
 		holds("right-bytes", "files.rightBytes"),
 		noErrors("saved", "files.save"),
-		// Reads of files that do not exist yet are errors, so their number says nothing.
+		// Reads of files that do not exist yet are errors, which `errors` and `answered` would count.
 		{ id: "opens-in-time", expression: "p100 of files.open <= 3s" },
 	],
 };
