@@ -95,6 +95,24 @@ describe("a run in the lab service", () => {
 		await expect(client.call("runs.play", { runId: run.id })).rejects.toMatchObject({ code: "run-not-live" });
 	});
 
+	test("reports a time limit that expires while no event happens", async () => {
+		const { run } = await client.call("runs.start", startRequest("leader-election", { startPaused: true }));
+		const runId = run.id;
+		await client.call("runs.watch", { runId });
+		await client.call("runs.command", { runId, line: "pause server-*", atUs: 500_000 });
+		await client.call("runs.command", { runId, line: "pause clients-*", atUs: 800_000 });
+		const paused = nextPush(client, "paused", ({ reason }) => reason === "until");
+		await client.call("runs.runUntil", { runId, untilUs: 3_900_000, waitFor: null });
+		await paused;
+		const { points } = await client.call("log.turningPoints", { runId, fromUs: 0, toUs: 3_900_000 });
+		const failedUs = points.find(({ text }) => text.includes("within 3 seconds"))?.atUs ?? 0;
+		expect(failedUs).toBeGreaterThan(3_000_000);
+		const resultAt = async (atUs: number): Promise<string | undefined> =>
+			(await client.call("log.view", { runId, atUs })).checks.find(({ id }) => id === "soon")?.result;
+		expect(await resultAt(failedUs)).toBe("failed");
+		expect(await resultAt(failedUs - 1)).not.toBe("failed");
+	});
+
 	test("reflects a command in its status, output lines and log at once while paused", async () => {
 		const { run } = await client.call("runs.start", startRequest("front-door", { startPaused: true }));
 		await client.call("runs.watch", { runId: run.id });

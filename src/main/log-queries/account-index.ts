@@ -31,16 +31,21 @@ export class AccountIndex {
 		this.#registry = registry;
 	}
 
-	/** A cancelled query keeps the events that it has read. */
+	/**
+	 * A cancelled query keeps the events that it has read.
+	 * @param flushedUs the time that a live run has reached, which can be long after its last event
+	 */
 	async query(
 		context: ScanContext,
 		{ fromUs, toUs }: { readonly fromUs: number; readonly toUs: number },
+		flushedUs = 0,
 	): Promise<CallReply<"log.turningPoints">> {
 		this.#account ??= new RunAccount(this.#plan, this.#registry);
 		const account = this.#account;
 		// Before the scan, which ignores what is appended meanwhile.
 		const { session, branch } = context.log();
-		const head = session.head(branch);
+		const storedHead = session.head(branch);
+		const head = { ...storedHead, untilUs: Math.max(storedHead.untilUs, flushedUs) };
 		await scanInSlices(context, { fromIndex: this.#nextIndex }, ({ words, start, index }) => {
 			// An interleaved query may have read further.
 			if (index < this.#nextIndex) return false;

@@ -119,7 +119,7 @@ export class LogReader {
 		"log.turningPoints": ({ location, request }, hooks) => {
 			requireValidRange(request);
 			const { account } = this.#logs.indexesFor(location, this.#logs.open(location));
-			return account.query(this.#scanContext(location, hooks), request);
+			return account.query(this.#scanContext(location, hooks), request, location.flushedUs);
 		},
 		"log.messages": ({ location, request }, hooks) => {
 			requireValidRange(request);
