@@ -6,7 +6,7 @@ import { counted } from "../../shared/overview/turning-point-text.ts";
 import { narrateRequests } from "../common/request-narration.ts";
 import { addSpan, readSpan } from "./client.ts";
 import { quorumClientService, quorumStoreService } from "./contract.ts";
-import { hintStored, itemsDropped, versionsStored } from "./fact-names.ts";
+import { hintStored, itemsDropped, keysLoaded, versionsStored } from "./fact-names.ts";
 
 function narrateVersions(run: Narration): void {
 	/** By key, the nodes that store several versions of it. */
@@ -27,6 +27,34 @@ function narrateVersions(run: Narration): void {
 			});
 		if (versions.length > 1) nodes.add(node);
 		else nodes.delete(node);
+	});
+}
+
+function narrateLostKeys(run: Narration): void {
+	const holders = new RecentMap<string, Set<number>>();
+	const forget = (node: number): void => {
+		for (const [key, nodes] of holders) {
+			if (!nodes.delete(node) || nodes.size > 0) continue;
+			run.tell({
+				topic: "lost keys",
+				tone: "problem",
+				importance: "major",
+				text: `no replica of ${who} was left`,
+				label: `${who} lost`,
+				subject: key,
+				subjectNoun: "keys",
+			});
+		}
+	};
+	run.onFact(versionsStored, ({ key }, { node }) =>
+		holders.set(key, (holders.get(key) ?? new Set<number>()).add(node)),
+	);
+	run.onFact(keysLoaded, (count, { node }) => {
+		if (count === 0) forget(node);
+	});
+	run.onEvent("diskWiped", ({ node }) => {
+		// A running node still has its keys in memory.
+		if (run.faults.on(node, "down") !== null) forget(node);
 	});
 }
 
@@ -82,6 +110,7 @@ export const quorumStoreNarrator: Narrator = {
 	services: [quorumStoreService, quorumClientService],
 	start(run) {
 		narrateVersions(run);
+		narrateLostKeys(run);
 		narrateDroppedItems(run);
 		narrateHints(run);
 		narrateRequests(run, { spans: [addSpan, readSpan], noun: ["request", "requests"] });

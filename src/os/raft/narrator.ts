@@ -183,9 +183,24 @@ class RaftNarration {
 	}
 }
 
+function narrateTotalLoss(run: Narration): void {
+	/** The servers that have known a leader, and so may have data. */
+	const holders = new Set<number>();
+	run.onFact(serverState, ({ role, leader }, { node }) => {
+		if (role === "leader" || leader !== null) holders.add(node);
+	});
+	run.onEvent("diskWiped", ({ node }) => {
+		// A running server still has the data in memory.
+		if (run.faults.on(node, "down") === null || !holders.delete(node) || holders.size > 0) return;
+		const text = "all data of the store was lost: no server had a replica left";
+		run.tell({ topic: "losses of the store", tone: "problem", importance: "major", text, label: "all data lost" });
+	});
+}
+
 export const raftNarrator: Narrator = {
 	services: [storeServiceName],
 	start(run) {
+		narrateTotalLoss(run);
 		const narration = new RaftNarration(run);
 		run.onFact(leaderElected, ({ term }, source) => narration.onElected(term, source));
 		run.onFact(serverState, (state, source) => narration.onState(state, source));
