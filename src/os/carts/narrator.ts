@@ -11,6 +11,7 @@ import { addSpan, checkSpan, lostMeasure, paidMeasure } from "./shoppers.ts";
 
 /** The latest answer about a cart. */
 interface Answer {
+	readonly client: number;
 	readonly server: number;
 	readonly lost: readonly string[];
 }
@@ -35,6 +36,11 @@ function narrateLostItems(run: Narration): void {
 		};
 	});
 
+	// A restart brings new shoppers, who do not miss the items of the earlier ones.
+	run.onEvent("nodeCrashed", ({ node }) => {
+		for (const [key, { client }] of answers) if (client === node) answers.delete(key);
+	});
+
 	run.onFact(cartShelf, ({ where }, { node }) => {
 		if (where === "memory") serversWithMemory.add(node);
 	});
@@ -42,7 +48,7 @@ function narrateLostItems(run: Narration): void {
 	run.onFact(cartAnswered, ({ key, lost, by }, { node }) => {
 		const server = run.nodeOf(by);
 		const before = answers.get(key);
-		answers.set(key, { server, lost });
+		answers.set(key, { client: node, server, lost });
 		const known = new Set(before?.lost);
 		const missing = lost.filter((item) => !known.has(item));
 		missingCount += lost.length - (before?.lost.length ?? 0);

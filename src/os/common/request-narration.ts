@@ -4,7 +4,6 @@ import type { FinishedSpan, Narration, Source, Telling } from "../../shared/over
 import type { LossKind } from "../../shared/overview/outage-list.ts";
 import { counted, listText, spanText, turningPointTime } from "../../shared/overview/turning-point-text.ts";
 import { formatThousands, usPerSecond } from "../../shared/units.ts";
-import { tellProblemAtEnd } from "./period-narration.ts";
 
 export interface RequestWording {
 	/** The spans of one request each. */
@@ -29,7 +28,7 @@ class Episode {
 	/** Whether a request has succeeded long enough after the last error. */
 	isQuiet = false;
 	#errorCount = 0;
-	#lastErrorUs = 0;
+	lastErrorUs = 0;
 	/** Longer than a failing request takes, because others can be about to fail. */
 	#quietUs = quietUsMin;
 	#latest = { second: -1, errorCount: 0 };
@@ -37,14 +36,14 @@ class Episode {
 
 	addSuccess({ atUs, node }: Source): void {
 		this.failingNodes.delete(node);
-		this.isQuiet = atUs - this.#lastErrorUs >= this.#quietUs;
+		this.isQuiet = atUs - this.lastErrorUs >= this.#quietUs;
 	}
 
 	addError({ startedUs }: FinishedSpan, { atUs, node }: Source): void {
 		this.failingNodes.add(node);
 		this.isQuiet = false;
 		this.#errorCount++;
-		this.#lastErrorUs = atUs;
+		this.lastErrorUs = atUs;
 		this.#quietUs = Math.max(this.#quietUs, atUs - startedUs);
 		const second = Math.floor(atUs / usPerSecond);
 		this.#latest = { second, errorCount: second === this.#latest.second ? this.#latest.errorCount + 1 : 1 };
@@ -53,7 +52,7 @@ class Episode {
 
 	get detail(): string {
 		if (this.#errorCount === 1) return ", after 1 error";
-		const errors = `, after ${counted(this.#errorCount, "error")}, the last at ${turningPointTime(this.#lastErrorUs)}`;
+		const errors = `, after ${counted(this.#errorCount, "error")}, the last at ${turningPointTime(this.lastErrorUs)}`;
 		const { second, errorCount } = this.#peak;
 		if (errorCount === 1 || errorCount === this.#errorCount) return errors;
 		return `${errors}; the peak was ${formatThousands(errorCount)} per second, at ${turningPointTime(second * usPerSecond)}`;
@@ -75,11 +74,7 @@ export class RequestNarration {
 		this.#wording = wording;
 		const [one, many] = wording.noun;
 		this.#loss = { id: wording.spans.join(), text: [`${one} failed`, `${many} failed`] };
-		tellProblemAtEnd(run, () => {
-			if (this.#episode === null) return null;
-			return { text: `${many} had shown no full recovery`, detail: this.#episode.detail, label: "no recovery" };
-		});
-		run.tellAtEnd(() => this.#total());
+		run.tellAtEnd(() => [...this.#openEpisode(), ...this.#total()]);
 	}
 
 	onFinished(span: FinishedSpan, source: Source): void {
@@ -150,6 +145,23 @@ export class RequestNarration {
 				detail: firstErrorText === undefined ? `, first at ${name}${reason}` : reason,
 				label: `first failed ${one}`,
 			});
+	}
+
+	#openEpisode(): readonly Telling[] {
+		if (this.#episode === null) return [];
+		const { failingNodes, lastErrorUs, detail } = this.#episode;
+		const many = this.#wording.noun[1];
+		// With long timeouts, the run can end before a recovery is certain.
+		const isCalm = failingNodes.size === 0 && this.#run.plan.untilUs - lastErrorUs >= quietUsMin;
+		return [
+			{
+				topic: `last periods of failing ${many}`,
+				tone: isCalm ? "progress" : "problem",
+				text: `by the end of the run, ${isCalm ? `the latest ${many} had succeeded` : `${many} had shown no full recovery`}`,
+				detail,
+				label: isCalm ? "errors stopped" : "no recovery",
+			},
+		];
 	}
 
 	/** A request that succeeded can still have done harm, so the total claims only what the clients saw. */

@@ -18,8 +18,9 @@ function narrateShortages(run: Narration): void {
 		lastingText: "stripes were still missing units",
 	});
 	run.onFact(stateSampled, ({ stripes, missing, lost }, source) => {
-		if (missing > 0) {
-			if (shortage.isOpen || missing >= notableMissingRatio * stripes)
+		// Lost stripes count as missing units too, and are never repaired.
+		if (missing > lost) {
+			if (shortage.isOpen || missing - lost >= notableMissingRatio * stripes)
 				shortage.update({ count: missing, text: `${formatThousands(missing)} of ${formatThousands(stripes)}` }, source);
 		} else if (lost === stripes) shortage.end({ tone: "problem", text: "no stripe was left to repair" });
 		else

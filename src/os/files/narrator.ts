@@ -85,6 +85,7 @@ function narrateFileRequests(run: Narration, files: FileLossNarration): void {
 	const requests = new RequestNarration(run, {
 		spans,
 		noun: ["file request", "file requests"],
+		reasonOf: (span) => `it had asked for ${String(span.attributes().path)}`,
 		totalDetail: () =>
 			[
 				counts.unreadable === 0 ? "" : `; ${counted(counts.unreadable, "was", "were")} for unreadable files`,
