@@ -4,7 +4,7 @@ import { attachFiles } from "../../src/shared/program/attached-files.ts";
 import { kafkaPrograms } from "./kafka-programs.ts";
 import { labPlan } from "./lab-run.ts";
 
-function workloadPlan(settings: string, server: string): Plan {
+export function workloadPlan(settings: string, server: string): Plan {
 	const lab = `
 format: 1
 id: workload

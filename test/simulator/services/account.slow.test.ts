@@ -191,6 +191,30 @@ describe("claims under random faults", () => {
 			return opinions.length;
 		}));
 
+	test("no client reads a file while the account says that too few replicas are left", () =>
+		checkClaims("files", [13, 15, 56], (run, label) => {
+			const losses = run.told(/^(?:running nodes had too few \w+ to read (\S+)|(\S+) was lost:)/);
+			const returns = run.told(/had enough \w+ to read/);
+			const saves = run.named("factStated", "files.changing");
+			const opens = run.named("factStated", "files.opening");
+			const reads = run.named("factStated", "files.opened").filter(({ body }) => body.outcome === "content");
+			for (const { index, subject } of losses) {
+				const ends = [
+					...returns.filter((other) => other.subject === subject),
+					...saves.filter(({ body }) => body.path === subject),
+				];
+				const endIndex = Math.min(...ends.map((end) => end.index).filter((later) => later > index));
+				const calls = opens
+					.filter((open) => open.index > index && open.body.path === subject)
+					.map(({ body }) => body.call);
+				expect(
+					reads.filter((read) => read.index < endIndex && calls.includes(read.body.call)),
+					label,
+				).toEqual([]);
+			}
+			return losses.length;
+		}));
+
 	test("a transaction is reported with its outcome, and with a no vote only if there was one", () =>
 		checkClaims("commit", [1, 2, 3], (run, label) => {
 			const outcomes = run.told(/^transaction (\d+) was (commit|abort)\w*ed( after a no vote)?/);
