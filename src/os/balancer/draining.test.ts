@@ -44,7 +44,7 @@ test("the account tells that running requests finish before a server is drained"
 	expect(account.filter((line) => line.includes("the balancer") && line.includes("web-1"))).toEqual([
 		expect.stringMatching(/^the balancer began to drain web-1: no new requests, \d requests? still running$/),
 		"the balancer had drained web-1: no request was left",
-		"the balancer considered web-1 down, after 3 failed health checks [web-1 crashed]",
+		"the balancer considered web-1 down, after 3 failed health checks",
 		"the balancer took web-1 back into use, with a slow start",
 	]);
 });
