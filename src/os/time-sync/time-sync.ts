@@ -4,6 +4,7 @@
  *
  * Must not know: simulation time. The invariants check how wrong a clock is.
  */
+
 import type {
 	CallResult,
 	Inspection,
@@ -13,6 +14,7 @@ import type {
 	ServiceDefinition,
 	Task,
 } from "../../core/node-api.ts";
+import { correctionMeasure } from "../../shared/events/clock-steps.ts";
 import type { MessageShapes, PartsOf } from "../../shared/plan/body-shape.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { readTimeConfig, type TimeConfig, timeSettings, timeSyncService } from "./config.ts";
@@ -32,8 +34,6 @@ const askMessage = "time.ask";
 const adjustMessage = "time.adjust";
 const periodTimer = "time.period";
 const roundTripMeasure = "time.roundTripUs";
-/** The correction that a member adds to its wall clock. */
-const correctionMeasure = "time.correctionUs";
 /** A member's own limit for its error. */
 const boundMeasure = "time.boundUs";
 

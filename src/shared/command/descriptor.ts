@@ -136,6 +136,8 @@ export type FaultFinders<Arguments> = {
 } & {
 	/** The label of the button that ends the same fault on many nodes. Default: "Reset all". */
 	readonly repairAllLabel?: string;
+	/** Other faults of a node have no effect while it is down, and are listed again when it restarts. */
+	readonly isListedWhileDown?: true;
 };
 
 /** Disables menu items and warns in the palette. Only advisory: the kernel decides. */

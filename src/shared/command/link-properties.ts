@@ -153,3 +153,9 @@ export function isPlannedValue(model: LinkModel, property: LinkProperty, value: 
 		(jitter.kind === "constant" && jitter.us === 0 && value === 0)
 	);
 }
+
+/** Whether a command that sets this value makes the link behave differently from the lab's. */
+export function changesLinkModel(model: LinkModel, property: LinkProperty, value: number): boolean {
+	// A FIFO link reorders only after a command, whatever its ratio in the lab.
+	return property === "reorderRatio" && model.fifo ? value !== 0 : !isPlannedValue(model, property, value);
+}

@@ -4,6 +4,9 @@
  */
 import type { DecodedEvent } from "./event-record.ts";
 
+/** The measurement of the correction that clock synchronisation adds to a node's wall clock. */
+export const correctionMeasure = "time.correctionUs";
+
 /** Beyond this, the oldest steps of a node are added together. */
 const stepsMax = 64;
 

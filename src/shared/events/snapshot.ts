@@ -31,12 +31,25 @@ export interface HardwareView {
 	readonly clockStepUs: number;
 	/** The clock steps that end by themselves. */
 	readonly timedClockSteps: readonly { readonly deltaUs: number; readonly untilUs: number }[];
+	/** The part of all these steps that clock synchronisation has corrected since the node started. */
+	readonly correctedStepUs: number;
 	/** Null until a command sets it. */
 	readonly driftPpm: number | null;
 	readonly failedDrives: number;
 }
 
-export const unchangedHardware: HardwareView = { clockStepUs: 0, timedClockSteps: [], driftPpm: null, failedDrives: 0 };
+export const unchangedHardware: HardwareView = {
+	clockStepUs: 0,
+	timedClockSteps: [],
+	correctedStepUs: 0,
+	driftPpm: null,
+	failedDrives: 0,
+};
+
+/** How far the steps put the node's clock ahead at present. */
+export function uncorrectedStepUs({ clockStepUs, timedClockSteps, correctedStepUs }: HardwareView): number {
+	return timedClockSteps.reduce((sumUs, { deltaUs }) => sumUs + deltaUs, clockStepUs) - correctedStepUs;
+}
 
 /** What a node did in `ratePeriodAt(virtualUs)`. */
 export interface NodeRates {

@@ -137,3 +137,11 @@ test("a cut link names the detour that its messages take", () => {
 		{ detour: "Messages take a detour: web-3 → hub → client-1" },
 	]);
 });
+
+test("a fault is not listed while it can have no effect", () => {
+	const degraded = ["slow a 4x", "fill disk a", "slow disk a 9x", "fail requests a 5%", "clock a +1s", "drift a 9ppm"];
+	expect(listed(...degraded, "crash a")).toEqual(["a is down [Restart: restart a]"]);
+	expect(listed(...degraded, "crash a", "restart a")).toEqual([...listed(...degraded), "a is starting again"]);
+	expect(listed("set link a b loss 0.5", "cut a b")).toEqual(listed("cut a b"));
+	expect(listed("clock a +1s", "clock a -1s for 1s", "set link a b jitter 0ms")).toEqual([]);
+});

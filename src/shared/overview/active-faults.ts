@@ -1,5 +1,5 @@
 /**
- * The faults that are in force in a snapshot, each as a sentence with the command that ends it. The conditions, the
+ * The faults that have an effect in a snapshot, each as a sentence with the command that ends it. The conditions, the
  * wording and the repairs come from the command descriptors. Pure.
  */
 import type { LinkAddress } from "../command/addresses.ts";
@@ -75,14 +75,16 @@ function findOnLink(kind: CommandKind, link: number, state: FaultState, plan: Pl
 }
 
 function findAll(kind: CommandKind, state: FaultState, plan: Plan): readonly Finding[] {
-	const { network, node: findOnNode, link } = descriptors[kind].active ?? {};
+	const { network, node: findOnNode, link, isListedWhileDown = false } = descriptors[kind].active ?? {};
 	const findings: Finding[] = [];
 	for (const condition of network?.({ plan, partition: state.partition }) ?? [])
 		findings.push({ kind, target: {}, condition });
 	if (findOnNode !== undefined)
-		for (const [node, view] of state.nodes.entries())
+		for (const [node, view] of state.nodes.entries()) {
+			if (view.status === "down" && !isListedWhileDown) continue;
 			for (const condition of findOnNode({ plan, node, view }))
 				findings.push({ kind, target: descriptors[kind].target === "node" ? { node } : { nodes: [node] }, condition });
+		}
 	if (link !== undefined)
 		for (const index of state.links.keys()) findings.push(...findOnLink(kind, index, state, plan));
 	return findings;

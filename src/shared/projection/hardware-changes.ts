@@ -1,10 +1,12 @@
 /** Folds the lasting changes of the nodes' clocks and drives. Pure. */
+
 import { parseRule } from "../command/command-rule.ts";
 import { verticesOf } from "../command/command-targets.ts";
 import { QuorateError } from "../errors.ts";
-import { type DecodedEvent, decodeRecord } from "../events/event-record.ts";
+import { correctionMeasure } from "../events/clock-steps.ts";
+import { type DecodedEvent, decodeRecord, offsetOf, readUs } from "../events/event-record.ts";
 import { decodeOrNull } from "../events/preview.ts";
-import { type HardwareView, unchangedHardware } from "../events/snapshot.ts";
+import { type HardwareView, unchangedHardware, uncorrectedStepUs } from "../events/snapshot.ts";
 import type { Plan } from "../plan/plan.ts";
 
 /** A line such as `every 5s 3 times clock a +2s for 1s`, whose steps the kernel takes back by itself. */
@@ -14,6 +16,8 @@ interface TimedStepRule {
 	readonly durationUs: number;
 }
 
+const measuredNameOffset = offsetOf("measured", "name");
+const measuredValueOffset = offsetOf("measured", "value");
 const timedRulesMax = 100;
 const timedStepPattern = /\bclock .* for \S+$/;
 
@@ -32,6 +36,9 @@ function parseTimedStep(line: string, plan: Plan): TimedStepRule | null {
 
 export class HardwareChanges {
 	readonly #plan: Plan;
+	readonly #correctionName: number;
+	/** By node, the latest value of `correctionMeasure`. */
+	#correctionsUs = new Map<number, number>();
 	#byNode = new Map<number, HardwareView>();
 	#timedRules: readonly TimedStepRule[] = [];
 	/** Whether the kernel derived the latest command from a rule. */
@@ -39,11 +46,13 @@ export class HardwareChanges {
 
 	constructor(plan: Plan) {
 		this.#plan = plan;
+		this.#correctionName = plan.names.indexOf(correctionMeasure);
 	}
 
 	clone(): HardwareChanges {
 		const copy = new HardwareChanges(this.#plan);
 		copy.#byNode = new Map(this.#byNode);
+		copy.#correctionsUs = new Map(this.#correctionsUs);
 		copy.#timedRules = this.#timedRules;
 		copy.#isDerived = this.#isDerived;
 		return copy;
@@ -63,6 +72,27 @@ export class HardwareChanges {
 		const before = this.#byNode.get(event.node) ?? unchangedHardware;
 		const change = this.#changeOf(event, before);
 		if (change !== null) this.#byNode.set(event.node, { ...before, ...change });
+	}
+
+	/** Accepts any measurement. */
+	onMeasured(words: Int32Array, start: number, node: number): void {
+		if (words[start + measuredNameOffset] !== this.#correctionName) return;
+		const correctionUs = readUs(words, start + measuredValueOffset);
+		const changeUs = correctionUs - (this.#correctionsUs.get(node) ?? 0);
+		this.#correctionsUs.set(node, correctionUs);
+		const before = this.#byNode.get(node);
+		if (before === undefined) return;
+		const stepUs = uncorrectedStepUs(before);
+		// A much smaller change was computed before the step, or by a master, whose own clock is the reference.
+		if (Math.abs(changeUs) < Math.abs(stepUs) / 2) return;
+		this.#byNode.set(node, { ...before, correctedStepUs: before.correctedStepUs + stepUs });
+	}
+
+	/** The correction is in memory, so the steps apply again after a restart. */
+	onCrash(node: number): void {
+		this.#correctionsUs.delete(node);
+		const before = this.#byNode.get(node);
+		if (before !== undefined) this.#byNode.set(node, { ...before, correctedStepUs: 0 });
 	}
 
 	#applyCommand({ fields, body }: DecodedEvent): void {

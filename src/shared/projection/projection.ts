@@ -189,6 +189,9 @@ export class Projection {
 				if (words[start + offsets.logLevel] === errorLevel) this.#recordError(words, start, node, atUs);
 				this.#drains.onLogLine(words, start, node);
 				return;
+			case kindIds.measured:
+				this.#hardware.onMeasured(words, start, node);
+				return;
 			case kindIds.answered:
 				this.#drains.onAnswer(words, start, node);
 				return;
@@ -286,6 +289,7 @@ export class Projection {
 			case kindIds.nodeCrashed:
 				this.#rates.onLifecycle(node, "crashed", atUs);
 				this.#drains.onCrash(node);
+				this.#hardware.onCrash(node);
 				this.#status[node] = statusDown;
 				this.#crashes[node] = (this.#crashes[node] as number) + 1;
 				this.#recordError(words, start, node, atUs);

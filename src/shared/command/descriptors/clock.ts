@@ -1,6 +1,6 @@
 /** Faults of a node's clock. Pure. */
 
-import { type HardwareView, unchangedHardware } from "../../events/snapshot.ts";
+import { type HardwareView, unchangedHardware, uncorrectedStepUs } from "../../events/snapshot.ts";
 import type { Plan } from "../../plan/plan.ts";
 import { driftPpmMax, driftPpmMin, tryParsePpm } from "../../text/quantities.ts";
 import { formatDurationText, formatDurationUs, formatThousands, tryParseDurationUs } from "../../units.ts";
@@ -23,6 +23,11 @@ const stepItems = ({ nodes, names }: GroupContext): readonly MenuItem<ResolvedTa
 function describeStep(deltaUs: number, ending: string): { readonly one: string; readonly many: string } {
 	const step = `set ${timeText(Math.abs(deltaUs))} ${deltaUs < 0 ? "back" : "ahead"}${ending}`;
 	return { one: `has its clock ${step}`, many: `have their clocks ${step}` };
+}
+
+function describeLastingStep(deltaUs: number): readonly FaultCondition<Step>[] {
+	const button = { label: "Reset clock", icon: "clock" } as const;
+	return deltaUs === 0 ? [] : [{ ...describeStep(deltaUs, ""), repair: { button, fault: { deltaUs } } }];
 }
 
 /** These have no repair: steps add up, so the end of the duration would set a repaired clock wrong again. */
@@ -50,10 +55,11 @@ const clockStep: CommandDescriptor<"nodes", Step, "clockStepped"> = {
 	inverse: { kind: "opposite", values: ({ deltaUs }) => ({ deltaUs: 0 - deltaUs }) },
 	active: {
 		node({ view }) {
-			const { clockStepUs, timedClockSteps } = view.hardware ?? unchangedHardware;
-			const button = { label: "Reset clock", icon: "clock" } as const;
-			const lasting = { ...describeStep(clockStepUs, ""), repair: { button, fault: { deltaUs: clockStepUs } } };
-			return [...(clockStepUs === 0 ? [] : [lasting]), ...describeTimedSteps(timedClockSteps)];
+			const hardware = view.hardware ?? unchangedHardware;
+			const stepUs = uncorrectedStepUs(hardware);
+			if (stepUs === 0) return [];
+			if (hardware.correctedStepUs !== 0) return describeLastingStep(stepUs);
+			return [...describeLastingStep(hardware.clockStepUs), ...describeTimedSteps(hardware.timedClockSteps)];
 		},
 	},
 	describe: (subject, { deltaUs }) =>

@@ -86,6 +86,7 @@ const failDrive: CommandDescriptor<"nodes", { readonly drive: number }, "driveFa
 			const one = `has ${formatCount(count, "failed drive")}, which cannot be repaired`;
 			return [{ one, many: "have failed drives, which cannot be repaired", repair: null }];
 		},
+		isListedWhileDown: true,
 	},
 	describe: () => null,
 	events: {

@@ -110,6 +110,7 @@ const crash: CommandDescriptor<"nodes", NoArguments, "nodeCrashed" | "diskLost">
 				? [{ one: "is down", many: "are down", repair: { button: restartButton, fault: {} } }]
 				: [],
 		repairAllLabel: "Restart all",
+		isListedWhileDown: true,
 	},
 	precondition: {
 		statuses: ["booting", "up", "paused"],

@@ -1,6 +1,7 @@
 /** The command that changes a link's latency, loss or another property. Pure. */
 
 import { required } from "../../errors.ts";
+import { linkFaultOf } from "../../events/snapshot.ts";
 import { formatBitsPerSecond } from "../../text/quantities.ts";
 import { formatDurationText } from "../../units.ts";
 import type { LinkAddress } from "../addresses.ts";
@@ -16,6 +17,7 @@ import type {
 	RecountedEvent,
 } from "../descriptor.ts";
 import {
+	changesLinkModel,
 	completeLinkProperty,
 	formatLinkProperty,
 	type LinkProperty,
@@ -147,13 +149,12 @@ function findChangedSettings({
 	view,
 }: FaultContexts["link"]): readonly FaultCondition<LinkSetting>[] {
 	const overrides = view.overrides?.[direction];
-	if (overrides === undefined) return [];
+	// A cut link carries no message that its settings could affect.
+	if (overrides === undefined || linkFaultOf(view, direction) === "cut") return [];
 	const model = required(plan.links[link], "the link of a snapshot")[direction];
 	return linkProperties.flatMap((property) => {
 		const value = overrides[property];
-		// A FIFO link reorders only after a command, whatever its ratio in the lab.
-		const isOverride = property === "jitterUs" || (property === "reorderRatio" && model.fifo && value !== 0);
-		if (value === undefined || (!isOverride && value === (model[property] ?? 0))) return [];
+		if (value === undefined || !changesLinkModel(model, property, value)) return [];
 		const { noun, verb, object } = settingWordings[property];
 		const repair = { button: { label: `Reset ${noun}`, icon: "heal" }, fault: { property, value } } as const;
 		return [{ one: `${verb[0]} ${object(value)}`, many: `${verb[1]} ${object(value)}`, repair }];
