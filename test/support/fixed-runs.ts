@@ -17,7 +17,7 @@ import {
 	recordNodeWord,
 } from "../../src/shared/events/event-record.ts";
 import { eventSchema } from "../../src/shared/events/event-schema.ts";
-import type { Plan } from "../../src/shared/plan/plan.ts";
+import { type Plan, toStoredPlan } from "../../src/shared/plan/plan.ts";
 import { firstSandboxVersion, latestSandboxVersion } from "../../src/shared/program/sandbox-version.ts";
 import { eventText, formatTime } from "../../src/shared/projection/event-text.ts";
 import { eventsMax, fixedPlans } from "./fixed-plans.ts";
@@ -139,7 +139,7 @@ export function storeRun(run: string): void {
 	const { fingerprint } = runPlan(plan, seed, { untilUs, observers: [recorder] });
 	const events = recorder.signatures().match(new RegExp(`.{1,${eventsPerLine * charsPerEvent}}`, "g")) ?? [];
 	const lines = events.map((line) => `\t\t"${line}"`).join(",\n");
-	const text = `{\n\t"untilUs": ${untilUs},\n\t"fingerprint": "${fingerprint}",\n\t"events": [\n${lines}\n\t],\n\t"plan": ${canonicalJson(plan)}\n}\n`;
+	const text = `{\n\t"untilUs": ${untilUs},\n\t"fingerprint": "${fingerprint}",\n\t"events": [\n${lines}\n\t],\n\t"plan": ${canonicalJson(toStoredPlan(plan))}\n}\n`;
 	writeFileSync(runFileUrl(run), text);
 }
 

@@ -1,4 +1,5 @@
 /** The schema of a run's turning points; see overview/turning-point.ts. Pure. */
+import { commandOwners } from "../../shared/command/command-owners.ts";
 import { count, index, list, nodeIndex, text, timeUs, z } from "../../shared/encoding/schema.ts";
 import { turningPointTones } from "../../shared/overview/turning-point.ts";
 import { nodesMax } from "./views.ts";
@@ -12,6 +13,7 @@ export const turningPointList = list(
 	z.strictObject({
 		atUs: timeUs,
 		index,
+		owner: z.enum(commandOwners).nullable(),
 		tone: z.enum(turningPointTones),
 		nodes: list(nodeIndex, nodesMax),
 		text: sentence,

@@ -2,6 +2,7 @@
  * The fault `fail requests`: a node answers a share of its requests with its services' `errorReplies`, without running
  * their handlers.
  */
+import { ignoredErrorRateText } from "../../shared/events/recorded-texts.ts";
 import type { Delivery } from "../executor.ts";
 import type { PlainValue, ServiceDefinition } from "../node-api.ts";
 import { purposes, wordToRatio } from "../random.ts";
@@ -32,9 +33,6 @@ export class FailingRequests {
 	/** Only the node knows its services, so it reports a fault that they do not support. */
 	warnIfIneffective(): void {
 		if (this.#machine.faults.errorPpm === 0 || this.#replies.size > 0) return;
-		this.#machine.recorder.logLine(
-			"warn",
-			"fail requests has no effect: no service of this node can answer with an error",
-		);
+		this.#machine.recorder.logLine("warn", ignoredErrorRateText);
 	}
 }

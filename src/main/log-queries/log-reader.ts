@@ -22,7 +22,7 @@ import { FileSummaries } from "../run/file-summaries.ts";
 import { resolveLabName } from "../run/lab-catalog.ts";
 import { listLessons, readLesson } from "../run/lesson-catalog.ts";
 import { defaultTask, prepareLab } from "../run/options.ts";
-import { addedCommandLines, recoverOverrides } from "../run/recover-overrides.ts";
+import { addedCommandLines, recoverOverrides, withAddedCommands } from "../run/recover-overrides.ts";
 import { prepareFork, requireReproducible } from "../run/session-fork.ts";
 import { prepareRerun } from "../run/session-rerun.ts";
 import { copySession } from "../session-store/copy.ts";
@@ -361,7 +361,7 @@ function requireResultSize(bytes: number): void {
 }
 
 async function prepareContinue({ path, branch, executor, speed }: QueryParams<"prepareContinue">): Promise<RunTask> {
-	const session = openSession(path, { damaged: "prefix" });
+	const session = openSession(path, { damaged: "prefix", completePlan: withAddedCommands });
 	try {
 		if (session.damage !== null)
 			throw new QuorateError("session-damaged", "A damaged session can be viewed, but not continued", {

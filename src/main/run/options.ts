@@ -20,7 +20,7 @@ import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { eventSchemaVersion } from "../../shared/events/event-schema.ts";
 import type { LabDescription } from "../../shared/lab/describe.ts";
-import type { Plan } from "../../shared/plan/plan.ts";
+import { type Plan, toStoredPlan } from "../../shared/plan/plan.ts";
 import { programService } from "../../shared/program/program.ts";
 import { normaliseNumber, normaliseQuantity } from "../../shared/text/typed-text.ts";
 import { separateModules } from "../session-store/modules.ts";
@@ -217,5 +217,11 @@ export function newSession({
 	const labFiles = Object.entries({ [guideFile]: guide, [lessonTitleFile]: lessonTitle })
 		.filter(([, text]) => text !== "")
 		.map(([path, text]) => ({ path, content: new TextEncoder().encode(text) }));
-	return { header, labText: stored.labText, planText: canonicalJson(stored.plan), labFiles, modules: stored.modules };
+	return {
+		header,
+		labText: stored.labText,
+		planText: canonicalJson(toStoredPlan(stored.plan)),
+		labFiles,
+		modules: stored.modules,
+	};
 }

@@ -1,7 +1,9 @@
 /** Recovers the options that a run was started with, by comparing its plan with the lab's defaults. Pure. */
+
 import { registry } from "../../os/registry.ts";
 import { formatHiddenFault } from "../../shared/command/hidden-fault.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
+import { QuorateError } from "../../shared/errors.ts";
 import { compileLab, type LabOverrides } from "../../shared/lab/compile.ts";
 import type { Plan, ScheduledCommand } from "../../shared/plan/plan.ts";
 import { formatDurationUs } from "../../shared/units.ts";
@@ -18,6 +20,21 @@ export function compileLabText(labText: string, overrides: LabOverrides): Plan {
 export function addedCommandLines(plan: Plan, labText: string): readonly string[] {
 	const hidden = new Set(plan.hiddenFaults?.map(formatHiddenFault));
 	return (recoverOverrides(plan, labText).story ?? []).filter((line) => !hidden.has(line));
+}
+
+const scenarioLineOf = ({ atUs, line }: ScheduledCommand): string => `${formatDurationUs(atUs)} ${line}`;
+
+/** Restores `addedCommands` in a stored plan. If the lab no longer compiles, all commands count as the scenario's. */
+export function withAddedCommands(plan: Plan, labText: string): Plan {
+	if (plan.story.length === 0) return plan;
+	try {
+		const lines = new Set(addedCommandLines(plan, labText));
+		const addedCommands = plan.story.filter((command) => lines.has(scenarioLineOf(command)));
+		return addedCommands.length === 0 ? plan : { ...plan, addedCommands };
+	} catch (error) {
+		if (error instanceof QuorateError) return plan;
+		throw error;
+	}
 }
 
 /**
@@ -48,9 +65,7 @@ export function recoverOverrides(plan: Plan, labText: string): LabOverrides {
 		parameters,
 		...(plan.untilUs === defaultPlan.untilUs ? {} : { untilUs: plan.untilUs }),
 		story: [
-			...plan.story
-				.filter((command) => !labCommands.has(keyOf(command)))
-				.map(({ atUs, line }) => `${formatDurationUs(atUs)} ${line}`),
+			...plan.story.filter((command) => !labCommands.has(keyOf(command))).map(scenarioLineOf),
 			...(plan.hiddenFaults ?? []).map(formatHiddenFault).filter((fault) => !labCommands.has(fault)),
 		],
 		exploreRaces: plan.exploreRaces,

@@ -2,6 +2,7 @@
  * Builds the task for a new branch of a saved session: replay up to the fork time, then apply new commands. The parent
  * branch stays in the file.
  */
+
 import { hash } from "node:crypto";
 import { basename } from "node:path";
 import { LRUCache } from "lru-cache";
@@ -16,6 +17,7 @@ import type { ForkPoint, RunTask, Speed } from "../simulation/cluster-protocol.t
 import { externalCommands } from "./external-commands.ts";
 import { defaultTask, type ExecutorOverrides, executorOptionsFor, newSession } from "./options.ts";
 import { changedPartNames } from "./parts.ts";
+import { withAddedCommands } from "./recover-overrides.ts";
 import { tryReproduce } from "./verify-session.ts";
 
 export interface BranchOptions {
@@ -69,7 +71,7 @@ export async function requireReproducible(session: Session, branch: number): Pro
 }
 
 export async function prepareFork(options: BranchOptions): Promise<RunTask> {
-	const session = openSession(options.path);
+	const session = openSession(options.path, { completePlan: withAddedCommands });
 	try {
 		await requireReproducible(session, options.branch);
 		return buildForkTask(session, options);

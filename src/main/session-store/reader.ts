@@ -51,6 +51,8 @@ export interface OpenOptions {
 	readonly depth?: CheckDepth;
 	/** Index of the run in the file; 0 by default. */
 	readonly run?: number;
+	/** Adds the parts of the plan that are not stored. */
+	readonly completePlan?: (plan: Plan, labText: string) => Plan;
 }
 
 export class Session {
@@ -287,7 +289,7 @@ export class Session {
  */
 export function openSession(
 	givenPath: string,
-	{ damaged = "refuse", depth = "full", run = 0 }: OpenOptions = {},
+	{ damaged = "refuse", depth = "full", run = 0, completePlan }: OpenOptions = {},
 ): Session {
 	const path = checkedPath(givenPath);
 	if (!statSync(path, { throwIfNoEntry: false })?.isFile())
@@ -298,7 +300,8 @@ export function openSession(
 		const opened = openReadable(path);
 		file = opened;
 		const checked = opened.database.inReadTransaction(() => checkSession(opened.database, path, { depth, run }));
-		const session = new Session(path, checked, opened);
+		const plan = completePlan?.(checked.plan, checked.labText) ?? checked.plan;
+		const session = new Session(path, { ...checked, plan }, opened);
 		if (session.problem === null || damaged === "prefix") return session;
 		refusal = session.head().eventCount === 0 ? session.problem : withSalvageAdvice(session.problem);
 	} catch (error) {

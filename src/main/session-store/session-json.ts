@@ -5,7 +5,7 @@
 import { z } from "zod";
 import { type RecordedCheckResult, type SessionHeader, sessionDetails } from "../../application/session/session.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { nodesMax, type Plan } from "../../shared/plan/plan.ts";
+import { nodesMax, type Plan, type StoredPlan } from "../../shared/plan/plan.ts";
 import { firstSandboxVersion } from "../../shared/program/sandbox-version.ts";
 import { sanitiseText } from "../../shared/text/sanitise-text.ts";
 
@@ -223,6 +223,6 @@ export function readVerdicts(text: string): readonly RecordedCheckResult[] | Quo
 type Same<A, B> = [A] extends [B] ? ([B] extends [A] ? true : false) : false;
 /** Compile-time checks that each schema has the same keys as its type. */
 const headerIsComplete: Same<keyof z.infer<typeof headerSchema>, keyof SessionHeader> = true;
-const planIsComplete: Same<keyof z.infer<typeof planSchema>, keyof Plan> = true;
+const planIsComplete: Same<keyof z.infer<typeof planSchema>, keyof StoredPlan> = true;
 void headerIsComplete;
 void planIsComplete;

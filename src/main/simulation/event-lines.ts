@@ -5,11 +5,12 @@
 
 import type { EventObserver } from "../../core/log-sink.ts";
 import { controlMarkOf } from "../../shared/command/control-marks.ts";
+import { FaultSettings } from "../../shared/command/fault-settings.ts";
 import { type DecodedEvent, decodeRecord, readUs, recordAtWord } from "../../shared/events/event-record.ts";
 import { eventKinds, eventSchema } from "../../shared/events/event-schema.ts";
 import { decodeOrNull } from "../../shared/events/preview.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
-import { eventText } from "../../shared/projection/event-text.ts";
+import { eventText, unchangedEventText } from "../../shared/projection/event-text.ts";
 import { isMissingProgramValue } from "../../shared/projection/program-nodes.ts";
 import type { EventLine } from "./cluster-protocol.ts";
 import { DetourWatch } from "./detour-watch.ts";
@@ -54,6 +55,7 @@ export class EventLines implements EventObserver {
 	readonly #plan: Plan;
 	readonly #from: { readonly index: number; readonly atUs: number };
 	readonly #detours: DetourWatch;
+	readonly #settings: FaultSettings;
 	#lines: EventLine[] = [];
 	#omitted = 0;
 
@@ -62,6 +64,7 @@ export class EventLines implements EventObserver {
 		this.#plan = plan;
 		this.#from = from;
 		this.#detours = new DetourWatch(plan);
+		this.#settings = new FaultSettings(plan);
 	}
 
 	onEvent(words: Int32Array, start: number, index: number): void {
@@ -70,9 +73,10 @@ export class EventLines implements EventObserver {
 		const event = decodeRecord(words, start);
 		if (typeof event === "string") return;
 		this.#detours.apply(event, index);
+		const describe = this.#settings.apply(event) ? eventText : unchangedEventText;
 		const tone = classifyTone(event, this.#plan);
 		if (tone === undefined || isMissingProgramValue(event, this.#plan)) return;
-		this.#add({ index, atUs, tone }, () => eventText(event, this.#plan));
+		this.#add({ index, atUs, tone }, () => describe(event, this.#plan));
 	}
 
 	#add(line: Omit<EventLine, "text">, format: () => string): void {

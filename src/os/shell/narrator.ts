@@ -1,6 +1,8 @@
 /** Tells the outcome of each line that a user types. Pure. */
 
+import type { CommandOwner } from "../../shared/command/command-owners.ts";
 import type { Narrator } from "../../shared/overview/narration.ts";
+import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { quoted, spanText } from "../../shared/overview/turning-point-text.ts";
 import { PendingWork } from "../common/period-narration.ts";
 import { lineTyped } from "./fact-names.ts";
@@ -24,11 +26,13 @@ export const shellNarrator: Narrator = {
 		// The numbers of lines begin again after a crash.
 		const crashIndices = new Map<number, number>();
 		run.onEvent("nodeCrashed", (_event, { node, index }) => crashIndices.set(node, index));
+		const owners = new RecentMap<string, CommandOwner | null>();
 		run.onFact(lineTyped, ({ key, line, answer, ok }, source) => {
 			const { node, name, atUs } = source;
 			const command = quoted(line, 60);
 			const id = `${node} ${crashIndices.get(node)} ${key}`;
 			if (answer === null) {
+				owners.set(id, run.ownerOfAsk(node, line));
 				pending.begin(id, `${command} on ${name}`, source);
 				return;
 			}
@@ -41,6 +45,7 @@ export const shellNarrator: Narrator = {
 				text: `${command} on ${name} ${ok ? "finished" : "failed"}`,
 				detail: answer === "" ? duration : `${duration}: ${quoted(joinHeadings(answer), answerCharsMax)}`,
 				label: `${quoted(line, 26)} ${ok ? "done" : "failed"}`,
+				owner: owners.get(id) ?? null,
 			});
 		});
 	},

@@ -12,7 +12,8 @@ import { isPlannedValue, parseLinkProperty } from "./link-properties.ts";
 
 type ControlEvent = Pick<DecodedEvent, "kind" | "node"> & Partial<Pick<DecodedEvent, "fields" | "body">>;
 
-type LinkChange = { readonly [key in "property" | "value" | "restored"]?: unknown } | null;
+/** The body of a `linkChanged` event, not validated. */
+export type LinkChange = { readonly [key in "property" | "value" | "restored"]?: unknown } | null;
 
 interface Change extends Omit<ControlEvent, "body"> {
 	readonly linkChange: LinkChange;

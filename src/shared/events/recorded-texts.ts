@@ -205,6 +205,9 @@ export function parseDrainAnswer(text: string): DrainAnswer | null {
 	return keyOfText(drainAnswerTexts, text) ?? null;
 }
 
+/** The warning of a node that cannot obey `fail requests`. */
+export const ignoredErrorRateText = "fail requests has no effect: no service of this node can answer with an error";
+
 /** The body of a `commandRefused` event. */
 export interface Refusal {
 	readonly line: string;

@@ -141,11 +141,13 @@ export function compileLab({
 		});
 	}
 	source.problems.throwIfAny();
-	const addedCommands = (overrides.story ?? []).flatMap(contentLines).map((line) => parseAddedLine(line, draft));
+	const addedLines = (overrides.story ?? []).flatMap(contentLines).map((line) => parseAddedLine(line, draft));
+	const addedCommands = splitScenario(addedLines).story;
 	const addedChecks = [...new Set(overrides.invariants)].map((name) => invariantCheck(name, draft, services));
 	const plan = {
 		...draft,
-		...splitScenario([...(overrides.withoutScenario === true ? [] : scenario), ...addedCommands]),
+		...splitScenario([...(overrides.withoutScenario === true ? [] : scenario), ...addedLines]),
+		...(addedCommands.length > 0 && { addedCommands }),
 		checks: [...checks, ...addedChecks],
 	};
 	const fileWarnings = source.warnings.list();

@@ -1,21 +1,18 @@
-/** Tells the faults and repairs of a run in the words of their descriptors, and what became of commands. Pure. */
+/** Tells the faults and repairs of a run in the words of their descriptors. Pure. */
+import type { CommandOwner } from "../command/command-owners.ts";
+import { controlMarkOf } from "../command/control-marks.ts";
 import type { RecountedEvent } from "../command/descriptor.ts";
-import { faultEvents } from "../command/fault-events.ts";
+import { faultEvents, isInjected } from "../command/fault-events.ts";
+import { FaultSettings } from "../command/fault-settings.ts";
 import { ClockSteps } from "../events/clock-steps.ts";
 import type { DecodedEvent } from "../events/event-record.ts";
 import type { EventKind } from "../events/event-schema.ts";
-import { decodeOrNull, oneLine } from "../events/preview.ts";
-import { parseRefusal } from "../events/recorded-texts.ts";
+import { decodeOrNull } from "../events/preview.ts";
 import { planIndexOf } from "../plan/plan-index.ts";
+import type { CommandNarration } from "./command-narration.ts";
 import type { Narration, Source, Telling } from "./narration.ts";
-import { RecentMap } from "./recent-map.ts";
 import { who } from "./turning-point.ts";
-import { listText, quoted, spanText } from "./turning-point-text.ts";
-
-function bodyText({ body }: DecodedEvent): string {
-	const value = decodeOrNull(body);
-	return typeof value === "string" ? value : "";
-}
+import { listText, spanText } from "./turning-point-text.ts";
 
 function subjectOf(run: Narration, { fields }: DecodedEvent, source: Source): Partial<Telling> & { subject: string } {
 	if (fields.link === undefined) return { subject: source.name };
@@ -48,15 +45,26 @@ function recountedEvent(
 	};
 }
 
-function narrateFaultEvents(run: Narration): void {
+function isCommanded(event: DecodedEvent): boolean {
+	return event.kind === "driveFailed" ? event.fields.cause === "command" : isInjected(event);
+}
+
+/** Start it before the narrators of services, so that they find `run.faults` up to date. */
+export function narrateFaults(run: Narration, commands: CommandNarration): void {
+	const settings = new FaultSettings(run.plan);
+	const restartOwners = new Map<number, CommandOwner | null>();
 	const clockSteps = new ClockSteps();
 	for (const [kind, wording] of faultEvents)
 		run.onEvent(kind as EventKind, (event, source) => {
 			const isUndoing = kind === "linkHealed" ? run.faults.isHolding(event) : clockSteps.take(event);
 			const recount = wording.recount(recountedEvent(run, event, { isPlural: false, isUndoing }));
 			run.faults.apply(event);
+			if (!settings.apply(event)) return;
+			const owner = isCommanded(event) ? commands.recordEffect() : null;
+			if (kind === "nodeRestarting") restartOwners.set(event.node, owner);
 			if (recount === null) return;
-			const isRepair = wording.role === "repair" || recount.isRepair === true;
+			const isRepair =
+				wording.role === "repair" || recount.isRepair === true || controlMarkOf(event, run.plan) === "repair";
 			const isConsequence = wording.role === "consequence";
 			run.tell({
 				...subjectOf(run, event, source),
@@ -64,62 +72,7 @@ function narrateFaultEvents(run: Narration): void {
 				pluralText: wording.recount(recountedEvent(run, event, { isPlural: true, isUndoing }))?.text ?? recount.text,
 				tone: isRepair ? "repair" : isConsequence ? "problem" : "fault",
 				importance: isConsequence ? "minor" : isRepair ? "normal" : "major",
+				owner: kind === "nodeBooted" ? (restartOwners.get(event.node) ?? null) : owner,
 			});
 		});
-}
-
-function narrateCommands(run: Narration): void {
-	run.onEvent("commandRefused", (event) => {
-		const { line = "", reason = "" } = parseRefusal(bodyText(event).slice(0, 1_000)) ?? {};
-		run.tell({
-			topic: "commands without effect",
-			tone: "progress",
-			importance: "minor",
-			text: line === "" ? "a command had no effect" : `${quoted(line)} had no effect: ${oneLine(reason, 120)}`,
-			label: "command without effect",
-		});
-	});
-	// These two commands have no event of their own.
-	run.onEvent("commandApplied", (event) => {
-		const [, verb, sender = "", sequence] = /^(drop|delay) ([\w-]+)#(\d+)/.exec(bodyText(event)) ?? [];
-		if (verb === undefined) return;
-		const outcome = verb === "drop" ? "dropped" : "delayed";
-		run.tell({
-			topic: "dropped or delayed messages",
-			tone: "fault",
-			text: `message #${sequence} from ${sender} was ${outcome} by a command`,
-			label: `message ${outcome}`,
-			nodes: [run.nodeOf(sender)],
-		});
-	});
-}
-
-function narrateAnswers(run: Narration, skippedNodes: ReadonlySet<number>): void {
-	const asks = new RecentMap<number, string>();
-	run.onEvent("asked", (event, { node }) => {
-		if (skippedNodes.has(node)) return;
-		const line = quoted(bodyText(event), 60);
-		asks.set(Number(event.fields.askSequence), line);
-	});
-	run.onEvent("answered", (event, { name }) => {
-		const line = asks.get(Number(event.fields.askSequence));
-		if (line === undefined) return;
-		asks.delete(Number(event.fields.askSequence));
-		run.tell({
-			topic: "answers",
-			tone: "progress",
-			text: `${name} answered ${line} with ${quoted(bodyText(event), 140)}`,
-			label: `answer to ${line}`,
-		});
-	});
-}
-
-/**
- * Start it before the narrators of services, so that they find `run.faults` up to date.
- * @param selfAnsweringNodes nodes whose answers a narrator tells
- */
-export function narrateFaults(run: Narration, selfAnsweringNodes: ReadonlySet<number>): void {
-	narrateFaultEvents(run);
-	narrateCommands(run);
-	narrateAnswers(run, selfAnsweringNodes);
 }

@@ -2,7 +2,9 @@
  * The interface between the account of a run and the wording of a service. A narrator subscribes to the events that it
  * understands and tells turning points. It sees each event once, in log order, and never a later one. Pure.
  */
+
 import type { PlainValue } from "../codec.ts";
+import type { CommandOwner } from "../command/command-owners.ts";
 import type { DecodedEvent } from "../events/event-record.ts";
 import type { EventKind } from "../events/event-schema.ts";
 import type { LogEntry } from "../events/recorded-texts.ts";
@@ -58,6 +60,7 @@ export interface Telling {
 	readonly subjectNoun?: string;
 	/** Default: the event's node. Negative numbers are left out. */
 	readonly nodes?: readonly number[];
+	readonly owner?: CommandOwner | null;
 	/** Default: normal. */
 	readonly importance?: Importance;
 	/** Default: 0. */
@@ -75,6 +78,8 @@ export interface Narration {
 	nameOf(node: number): string;
 	/** The nodes that run a service, ascending. */
 	nodesOf(service: string): readonly number[];
+	/** Whose `ask` last gave the node this line; null if none did. */
+	ownerOfAsk(node: number, line: string): CommandOwner | null;
 	/** Malformed facts are skipped. */
 	onFact<Value extends PlainValue>(
 		name: ValidatedFactName<Value>,

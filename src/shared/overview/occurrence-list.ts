@@ -12,6 +12,7 @@ export function toOccurrence(telling: Telling, { index, atUs, node, name }: Sour
 	return {
 		atUs,
 		index,
+		owner: telling.owner ?? null,
 		tone,
 		importance: importances[telling.importance ?? "normal"],
 		nodes: nodes.filter((candidate) => candidate >= 0),

@@ -23,7 +23,7 @@ function distinctTimes(occurrences: readonly Occurrence[]): readonly number[] {
 /** Leaves out the middle of each long series, unless there is room for all changes. */
 function thinOut(changes: readonly Occurrence[], seriesOf: (change: Occurrence) => string): readonly Occurrence[] {
 	if (distinctTimes(changes).length <= listedChangeTimesMax) return changes;
-	const omitted = groupBy(changes, seriesOf).flatMap((series) => {
+	const omitted = groupBy(changes, (change) => `${seriesOf(change)} ${change.owner}`).flatMap((series) => {
 		const times = distinctTimes(series);
 		const middle = new Set(times.length > seriesTimesMax ? times.slice(seriesFirstTimes, -1) : []);
 		return series.filter(({ atUs }) => middle.has(atUs));

@@ -2,6 +2,7 @@
  * Collects the occurrences of a run from its log, by passing each event to the narrators that subscribed to it. Other
  * events cost a few array accesses. Deterministic and bounded; later events never change an occurrence. Pure.
  */
+
 import type { PlainValue } from "../codec.ts";
 import {
 	bodyOf,
@@ -19,6 +20,7 @@ import { parseLogEntry } from "../events/recorded-texts.ts";
 import { isMalformedFact } from "../fact.ts";
 import type { Plan } from "../plan/plan.ts";
 import { planIndexOf } from "../plan/plan-index.ts";
+import { CommandNarration } from "./command-narration.ts";
 import { narrateDetours } from "./detour-narration.ts";
 import { narrateFaults } from "./fault-narration.ts";
 import type { FinishedSpan, Narration, Narrator, Source, Telling } from "./narration.ts";
@@ -58,6 +60,7 @@ export class TurningPointFold {
 	/** The event kinds that it reads. */
 	readonly kindIds = new Set<number>();
 	readonly #plan: Plan;
+	readonly #commands: CommandNarration;
 	readonly #list = new OccurrenceList();
 	readonly #outages = new OutageList();
 	/** By event kind id. */
@@ -70,7 +73,9 @@ export class TurningPointFold {
 		const run = this.#createNarration();
 		const nodesOf = ({ services }: Narrator): readonly number[] => services.flatMap(run.nodesOf);
 		const active = narrators.filter((narrator) => nodesOf(narrator).length > 0);
-		narrateFaults(run, new Set(active.filter(({ isTellingAnswers }) => isTellingAnswers).flatMap(nodesOf)));
+		const selfAnsweringNodes = new Set(active.filter(({ isTellingAnswers }) => isTellingAnswers).flatMap(nodesOf));
+		this.#commands = new CommandNarration(run, selfAnsweringNodes);
+		narrateFaults(run, this.#commands);
 		narrateDetours(run);
 		for (const narrator of active) narrator.start(run);
 	}
@@ -147,6 +152,7 @@ export class TurningPointFold {
 				const vertex = planIndexOf(plan).vertexOf(name) ?? -1;
 				return vertex < plan.nodes.length ? vertex : -1;
 			},
+			ownerOfAsk: (node, line) => this.#commands.ownerOfAsk(node, line),
 			onFact: (name, handle) =>
 				this.#subscribeByName("factStated", name, (words, start, source) => {
 					const value = decodeOrNull(bodyOf(words, start));

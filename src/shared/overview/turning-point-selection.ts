@@ -150,12 +150,16 @@ function foldRepetitions(lines: readonly Line[]): readonly Line[] {
 	return [first, { ...rest, importance }];
 }
 
+function isPlainRepetition(a: Line, b: Line): boolean {
+	return a.ending === "" && b.ending === "" && a.likeness === b.likeness && a.first.owner === b.first.owner;
+}
+
 /** A few repetitions are folded only if nothing happened between them. */
 function foldNeighbours(lines: readonly Line[]): readonly Line[] {
 	const runs: Line[][] = [];
 	for (const line of lines) {
 		const run = runs.at(-1);
-		if (line.ending === "" && run?.[0]?.ending === "" && run[0].likeness === line.likeness) run.push(line);
+		if (run?.[0] !== undefined && isPlainRepetition(run[0], line)) run.push(line);
 		else runs.push([line]);
 	}
 	return runs.flatMap((run) => (run.length === 1 ? run : countRepetitions(run)));
@@ -191,16 +195,16 @@ function topicLines(occurrences: readonly Occurrence[]): readonly Line[] {
 }
 
 function phaseLines(phase: readonly Occurrence[]): readonly Line[] {
-	const lines = groupBy(phase, ({ topic }) => topic).flatMap(topicLines);
+	const lines = groupBy(phase, ({ topic, owner }) => `${topic} ${owner}`).flatMap(topicLines);
 	const linesByFirst = new Map(lines.map((line) => [line.first, line]));
 	return foldNeighbours(phase.flatMap((occurrence) => linesByFirst.get(occurrence) ?? []));
 }
 
 function toTurningPoint(line: Line): TurningPoint {
 	const { first, sentence, ending, label, nodes, count, lastUs, importance } = line;
-	const { atUs, index, tone } = first;
+	const { atUs, index, owner, tone } = first;
 	const text = `${sentence}${ending}`;
-	return { atUs, index, tone, nodes, text, label: oneLine(label, labelCharsMax), count, lastUs, importance };
+	return { atUs, index, owner, tone, nodes, text, label: oneLine(label, labelCharsMax), count, lastUs, importance };
 }
 
 /**

@@ -1,7 +1,9 @@
 /** Times, lists and quotations as the account of a run writes them. Pure. */
+
 import { joinWithAnd } from "../command/wording.ts";
 import { oneLine } from "../events/preview.ts";
 import { formatThousands, usPerSecond } from "../units.ts";
+import type { TurningPoint } from "./turning-point.ts";
 
 const usPerMinute = 60 * usPerSecond;
 const usPerHour = 60 * usPerMinute;
@@ -32,6 +34,11 @@ export function turningPointTime(us: number): string {
 	const unit = durationUnits.find(({ fromUs, unitUs }) => us >= fromUs && unitUs > usPerSecond);
 	if (unit !== undefined) return `${(Math.floor((us * 10) / unit.unitUs) / 10).toFixed(1)} ${unit.name}`;
 	return `${(Math.floor(us / 1_000) / 1_000).toFixed(3).replace(/0{1,2}$/, "")} s`;
+}
+
+/** A line as the window, the report and the command line show it: `web-3 crashed (user)`. */
+export function turningPointText({ text, owner }: Pick<TurningPoint, "text" | "owner">): string {
+	return owner === null ? text : `${text} (${owner})`;
 }
 
 /** `1 vote`, `1,200 votes`. */

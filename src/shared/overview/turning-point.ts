@@ -3,6 +3,7 @@
  * and `turningPointsAt` turns those up to a time into the lines that the Overview, the report and the timeline show.
  * It says only what was observed, and names no causes. Pure.
  */
+import type { CommandOwner } from "../command/command-owners.ts";
 
 /**
  * - `fault`, `repair`: done to the cluster, by a command or by chance.
@@ -21,6 +22,8 @@ export interface TurningPoint {
 	readonly atUs: number;
 	/** Log index of the event. One event can have several lines. */
 	readonly index: number;
+	/** Whose command it tells; null if it tells none. */
+	readonly owner: CommandOwner | null;
 	readonly tone: TurningPointTone;
 	/** The nodes that it is about, as indices into the plan; the main one first. Empty for the whole network. */
 	readonly nodes: readonly number[];
@@ -47,6 +50,8 @@ export const who = "\uE000";
 export interface Occurrence {
 	readonly atUs: number;
 	readonly index: number;
+	/** Whose command it tells; null if it tells none. */
+	readonly owner: CommandOwner | null;
 	readonly tone: TurningPointTone;
 	readonly importance: number;
 	readonly nodes: readonly number[];

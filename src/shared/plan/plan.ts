@@ -156,6 +156,11 @@ export interface Plan {
 	readonly links: readonly LinkPlan[];
 	/** The scenario: timed commands, sorted by time. */
 	readonly story: readonly ScheduledCommand[];
+	/**
+	 * The commands of `story` that the user added, as with `--at`; absent if there are none. Only for display, and not
+	 * stored: a session's lab text tells them.
+	 */
+	readonly addedCommands?: readonly ScheduledCommand[];
 	/** Absent if there are none. */
 	readonly hiddenFaults?: readonly HiddenFault[];
 	readonly checks: readonly CheckPlan[];
@@ -166,6 +171,12 @@ export interface Plan {
 	readonly names: readonly string[];
 	/** The users' programs that nodes run, sorted by entry. Absent if there are none. */
 	readonly programs?: readonly Program[];
+}
+
+export type StoredPlan = Omit<Plan, "addedCommands">;
+
+export function toStoredPlan({ addedCommands: _derived, ...stored }: Plan): StoredPlan {
+	return stored;
 }
 
 /** The information that every node has about each node, including itself. */

@@ -5,6 +5,7 @@
 
 import type { PlainValue } from "../codec.ts";
 import type { FaultEventKind } from "../command/command.ts";
+import { loggedCommandOf, ownerOf } from "../command/command-owners.ts";
 import type { EventTexts } from "../command/descriptor.ts";
 import { faultEvents } from "../command/fault-events.ts";
 import type { DecodedEvent } from "../events/event-record.ts";
@@ -73,7 +74,7 @@ class EventFieldTexts implements EventTexts {
 	}
 
 	get origin(): string {
-		return originTexts[this.text("origin")] ?? "?";
+		return ownerOf(loggedCommandOf(this.#event), this.#plan) ?? this.text("origin");
 	}
 
 	/** The time elapsed from a timestamp field to the event. */
@@ -173,13 +174,6 @@ export function dropText(reason: string): string {
 	return Object.hasOwn(dropTexts, reason) ? dropTexts[reason as DropReason] : reason;
 }
 
-const originTexts: { readonly [origin: string]: string } = {
-	lab: "scenario",
-	user: "user",
-	watchdog: "watchdog",
-	rule: "rule",
-};
-
 function textIf(condition: boolean, text: string): string {
 	return condition ? text : "";
 }
@@ -236,6 +230,11 @@ const formatters: { readonly [kind in OtherEventKind]: (fields: EventFieldTexts)
 export function eventText(event: DecodedEvent, plan: Plan, bodies: MessageShapes = {}): string {
 	const format = faultEvents.get(event.kind)?.text ?? formatters[event.kind as OtherEventKind];
 	return format(new EventFieldTexts(event, plan, bodies));
+}
+
+/** For a fault or a repair that left everything as it was. */
+export function unchangedEventText(event: DecodedEvent, plan: Plan): string {
+	return `${eventText(event, plan)} (this changed nothing)`;
 }
 
 /** Decodes the body of an event. Message bodies are labelled with their service's field names. */

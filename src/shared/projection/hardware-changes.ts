@@ -1,8 +1,7 @@
 /** Folds the lasting changes of the nodes' clocks and drives. Pure. */
 
-import { parseRule } from "../command/command-rule.ts";
+import { parseLoggedRule } from "../command/command-owners.ts";
 import { verticesOf } from "../command/command-targets.ts";
-import { QuorateError } from "../errors.ts";
 import { correctionMeasure } from "../events/clock-steps.ts";
 import { type DecodedEvent, decodeRecord, offsetOf, readUs } from "../events/event-record.ts";
 import { decodeOrNull } from "../events/preview.ts";
@@ -22,16 +21,9 @@ const timedRulesMax = 100;
 const timedStepPattern = /\bclock .* for \S+$/;
 
 function parseTimedStep(line: string, plan: Plan): TimedStepRule | null {
-	if (!timedStepPattern.test(line)) return null;
-	try {
-		const { template, durationUs } = parseRule(line, plan);
-		if (template.kind !== "clockStep" || durationUs === null) return null;
-		return { nodes: verticesOf(template.nodes), deltaUs: template.deltaUs, durationUs };
-	} catch (error) {
-		// A file can contain any line.
-		if (error instanceof QuorateError) return null;
-		throw error;
-	}
+	const rule = timedStepPattern.test(line) ? parseLoggedRule(line, plan) : null;
+	if (rule?.template.kind !== "clockStep" || rule.durationUs === null) return null;
+	return { nodes: verticesOf(rule.template.nodes), deltaUs: rule.template.deltaUs, durationUs: rule.durationUs };
 }
 
 export class HardwareChanges {

@@ -4,6 +4,7 @@
  */
 
 import {
+	bodyOf,
 	decodeRecord,
 	offsetOf,
 	readUs,
@@ -14,6 +15,7 @@ import {
 import { dropReasons, type EventKind, eventSchema, logLevels } from "../events/event-schema.ts";
 import { faultChangeOf, type NodeFaults, noNodeFaults } from "../events/node-faults.ts";
 import { decodeOrNull, oneLine } from "../events/preview.ts";
+import { ignoredErrorRateText } from "../events/recorded-texts.ts";
 import {
 	type FaultView,
 	type MessageCounts,
@@ -80,6 +82,7 @@ export class Projection {
 	#nodeFaults = new Map<number, NodeFaults>();
 	#hardware: HardwareChanges;
 	#drains: DrainStates;
+	#ignoringErrorRate = new Set<number>();
 	readonly #crashes: Float64Array;
 	readonly #messagesIn: Float64Array;
 	readonly #messagesOut: Float64Array;
@@ -124,6 +127,7 @@ export class Projection {
 		copy.#factorMilli.set(this.#factorMilli);
 		copy.#nodeFaults = new Map(this.#nodeFaults);
 		copy.#hardware = this.#hardware.clone();
+		copy.#ignoringErrorRate = new Set(this.#ignoringErrorRate);
 		copy.#drains = this.#drains.clone();
 		copy.#crashes.set(this.#crashes);
 		copy.#messagesIn.set(this.#messagesIn);
@@ -187,6 +191,8 @@ export class Projection {
 				return;
 			case kindIds.logLine:
 				if (words[start + offsets.logLevel] === errorLevel) this.#recordError(words, start, node, atUs);
+				if (this.#nodeFaults.has(node) && decodeOrNull(bodyOf(words, start)) === ignoredErrorRateText)
+					this.#ignoringErrorRate.add(node);
 				this.#drains.onLogLine(words, start, node);
 				return;
 			case kindIds.measured:
@@ -240,6 +246,7 @@ export class Projection {
 			factorMilli: this.#factorMilli[node] as number,
 			...(faults === undefined ? {} : { faults }),
 			...(hardware === undefined ? {} : { hardware }),
+			...(this.#ignoringErrorRate.has(node) ? { ignoresErrorRate: true } : {}),
 			...(drain === undefined ? {} : { drain }),
 			...this.#rates.of(node, status),
 			messagesIn: this.#messagesIn[node] as number,

@@ -1,6 +1,10 @@
 /** `quorate replay --summary`, and the same account at the top of the report. */
+
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { OpenLogs } from "../../../src/main/log-queries/open-logs.ts";
+import { registry } from "../../../src/os/registry.ts";
+import { turningPointText, turningPointTime } from "../../../src/shared/overview/turning-point-text.ts";
 import { record, runCli } from "../../support/command-line.ts";
 import { exportText, withSession } from "../../support/export-helpers.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
@@ -17,7 +21,7 @@ const summary = async (...options: readonly string[]): Promise<string> =>
 
 test("the summary has the turning points, the active faults and the checks", async () => {
 	const out = await summary();
-	expect(out).toMatch(/^What happened\?\n(.+\n)* +0\.1 s {2}server-1 crashed\n/);
+	expect(out).toMatch(/^What happened\?\n(.+\n)* +0\.1 s {2}server-1 crashed \(user\)\n/);
 	expect(out).toContain("What is broken at 1.0 s?\n  client-1 is paused\n\nDoes it still work at 1.0 s?\n");
 });
 

@@ -61,7 +61,7 @@ describe("a saved run", () => {
 		expect(out).toMatch(/lab {7}ping \(version 1\): Ping/);
 		expect(out).toMatch(/finished/);
 		expect(out).toMatch(/failed +every-ping-answered/);
-		expect(out).toMatch(/3\.000000s {2}crash server-1 \(lab\)/);
+		expect(out).toMatch(/3\.000000s {2}crash server-1 \(user\)/);
 		const info = parseLastJson<{ branches: { digest: string; commands: unknown[] }[] }>(
 			await runCli(["info", sessionPath, "--json"]),
 		);

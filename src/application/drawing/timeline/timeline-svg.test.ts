@@ -234,6 +234,7 @@ test("labels of turning points neither overlap nor leave the picture, and those 
 			atUs,
 			lastUs: atUs,
 			index: i,
+			owner: null,
 			tone: "progress",
 			nodes: [],
 			text: label,

@@ -3,7 +3,7 @@
  * the lanes. Flags that would overlap are stacked, the earlier above the later, so that no pole crosses a text. Pure.
  */
 import type { TurningPoint, TurningPointTone } from "../../../shared/overview/turning-point.ts";
-import { turningPointTime } from "../../../shared/overview/turning-point-text.ts";
+import { turningPointText, turningPointTime } from "../../../shared/overview/turning-point-text.ts";
 import type { DrawingColour } from "../palette.ts";
 import { textWithBackground } from "../surface.ts";
 import { textWidth } from "../svg.ts";
@@ -95,6 +95,8 @@ export function drawFlags(
 	for (const flag of flags) {
 		const position = flag.left < flag.x ? ({ x: flag.right, anchor: "end" } as const) : { x: flag.left };
 		const style = { ...position, y: baselineOf(flag), sizePx: fontSizePx, fill: colourOf(flag) };
-		surface.withTitle(flag.point.text, () => textWithBackground(surface, flag.text, style, palette.surface));
+		surface.withTitle(turningPointText(flag.point), () =>
+			textWithBackground(surface, flag.text, style, palette.surface),
+		);
 	}
 }

@@ -4,6 +4,7 @@ import { statSync } from "node:fs";
 import { personField, type RecordedCheckResult } from "../../../application/session/session.ts";
 import { toHex } from "../../../core/digest.ts";
 import { checkStatusLabels, checkStatusOf, readStoredResult } from "../../../shared/check/result.ts";
+import { CommandOwnerFold } from "../../../shared/command/command-owners.ts";
 import { branchLabel, branchOriginLabel } from "../../../shared/projection/common-labels.ts";
 import { formatTime } from "../../../shared/projection/event-text.ts";
 import { formatDurationUs } from "../../../shared/units.ts";
@@ -137,11 +138,12 @@ function branchLines(session: Session, branchNumber: number): string[] {
 			: `${branchOriginLabel(parent, formatDurationUs(forkUs))}, event ${formatCount(forkIndex)}`;
 	const commands = [...session.commands(branchNumber)];
 	const state = head.finished ? "finished" : "not finished";
+	const owners = new CommandOwnerFold(session.plan);
 	const commandLines = commands
 		.slice(0, commandsShownMax)
 		.map(
-			({ atUs, origin: commandOrigin, line }) =>
-				`              ${formatTime(atUs).padStart(12)}  ${line} (${commandOrigin})`,
+			(command) =>
+				`              ${formatTime(command.atUs).padStart(12)}  ${command.line} (${owners.take(command) ?? command.origin})`,
 		);
 	if (commands.length > commandLines.length)
 		commandLines.push(`              and ${commands.length - commandLines.length} more`);

@@ -1,7 +1,7 @@
 /** `quorate replay --summary`: prints the account that the window's Overview shows. */
 import { checkStatusLabels } from "../../../shared/check/result.ts";
 import { QuorateError } from "../../../shared/errors.ts";
-import { turningPointTime } from "../../../shared/overview/turning-point-text.ts";
+import { turningPointText, turningPointTime } from "../../../shared/overview/turning-point-text.ts";
 import { readCheckResults } from "../../export/report/report-data.ts";
 import { faultLine, type RunOverview, readRunOverview } from "../../export/run-overview.ts";
 import type { Session } from "../../session-store/reader.ts";
@@ -19,7 +19,9 @@ function complete<Result>(steps: Generator<"", Result>): Result {
 
 function turningPointLines({ turningPoints }: RunOverview): readonly string[] {
 	const timeWidth = Math.max(0, ...turningPoints.map(({ atUs }) => turningPointTime(atUs).length));
-	return turningPoints.map(({ atUs, text }) => `${turningPointTime(atUs).padStart(timeWidth)}  ${printable(text)}`);
+	return turningPoints.map(
+		(point) => `${turningPointTime(point.atUs).padStart(timeWidth)}  ${printable(turningPointText(point))}`,
+	);
 }
 
 /** @throws QuorateError `usage` if the selection has nodes or kinds */

@@ -2,11 +2,13 @@
  * Batch processing for commands that accept several sessions: files, folders (recursively) and files with several runs.
  * Each session gets one line of output, and an unreadable one does not stop the batch.
  */
+
 import { readdirSync, statSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { QuorateError } from "../../../shared/errors.ts";
 import { FileError } from "../../files/file-error.ts";
 import { toQuorateError } from "../../files/unknown-error.ts";
+import { withAddedCommands } from "../../run/recover-overrides.ts";
 import { openSession, type Session } from "../../session-store/reader.ts";
 import { reportCrash } from "../crash-report.ts";
 import { type ExitCode, exitCodeOf, exitCodes } from "../exit-codes.ts";
@@ -128,7 +130,11 @@ async function withRun<Result>(
 	use: (session: Session) => Promise<Result> | Result,
 ): Promise<Result> {
 	if (run === 0) return withSession(path, flags, terminal, use);
-	const session = openSession(path, { run, damaged: flags.salvage === true ? "prefix" : "refuse" });
+	const session = openSession(path, {
+		run,
+		damaged: flags.salvage === true ? "prefix" : "refuse",
+		completePlan: withAddedCommands,
+	});
 	try {
 		return await use(session);
 	} finally {

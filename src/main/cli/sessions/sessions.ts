@@ -1,10 +1,12 @@
 /** Shared by the commands that read a session: opening it, and the options that select events. */
+
 import { QuorateError } from "../../../shared/errors.ts";
 import { type EventKind, eventKinds, eventSchema } from "../../../shared/events/event-schema.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { suggestionHint } from "../../../shared/text/nearest.ts";
 import { parseDurationUs } from "../../../shared/units.ts";
+import { withAddedCommands } from "../../run/recover-overrides.ts";
 import { openSession, type Session } from "../../session-store/reader.ts";
 import type { Terminal } from "../terminal.ts";
 
@@ -20,7 +22,10 @@ export async function withSession<Result>(
 	terminal: Terminal,
 	use: (session: Session) => Promise<Result> | Result,
 ): Promise<Result> {
-	const session = openSession(path, { damaged: flags.salvage === true ? "prefix" : "refuse" });
+	const session = openSession(path, {
+		damaged: flags.salvage === true ? "prefix" : "refuse",
+		completePlan: withAddedCommands,
+	});
 	try {
 		if (session.problem !== null)
 			terminal.note(`quorate: ${session.problem.message}\n  Only the undamaged part is used.`);

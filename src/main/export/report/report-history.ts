@@ -2,12 +2,15 @@
  * Chronological history for the report: commands with their effects, and faults without a command. Entries beyond a
  * limit are only counted.
  */
+import { CommandOwnerFold, loggedCommandOf } from "../../../shared/command/command-owners.ts";
+import { ControlMarkFold } from "../../../shared/command/control-marks.ts";
 import { countedEvents, faultEvents } from "../../../shared/command/fault-events.ts";
+import { FaultSettings } from "../../../shared/command/fault-settings.ts";
 import { readUs, recordAtWord, recordKindWord } from "../../../shared/events/event-record.ts";
 import { eventKindById, eventSchema } from "../../../shared/events/event-schema.ts";
 import { decodeOrNull, oneLine } from "../../../shared/events/preview.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
-import { eventText } from "../../../shared/projection/event-text.ts";
+import { eventText, unchangedEventText } from "../../../shared/projection/event-text.ts";
 import type { StoredEvent } from "../../session-store/reader.ts";
 import { decodeEvent, type IndexedEvent } from "../source.ts";
 import { rowsMax } from "./report-html.ts";
@@ -16,7 +19,7 @@ export interface HistoryEntry {
 	readonly atUs: number;
 	/** Canonical command line; empty if there is no command. */
 	readonly command: string;
-	/** `lab`, `user` or `watchdog`; empty if there is no command. */
+	/** The command's owner, or else its logged origin; empty if there is no command. */
 	readonly origin: string;
 	/** Describes the events at this time, which are the command's effects if there is one. */
 	readonly sentences: readonly string[];
@@ -37,6 +40,9 @@ const lineCharsMax = 2_000;
 
 export class RunHistory {
 	readonly #plan: Plan;
+	readonly #owners: CommandOwnerFold;
+	readonly #settings: FaultSettings;
+	readonly #marks: ControlMarkFold;
 	readonly #entries: OpenEntry[] = [];
 	readonly #countsByKind = new Map<string, number>();
 	#currentEntry: OpenEntry | null = null;
@@ -47,6 +53,9 @@ export class RunHistory {
 
 	constructor(plan: Plan) {
 		this.#plan = plan;
+		this.#owners = new CommandOwnerFold(plan);
+		this.#settings = new FaultSettings(plan);
+		this.#marks = new ControlMarkFold(plan);
 	}
 
 	/** Decodes only control events; others are skipped by their record header. */
@@ -90,7 +99,7 @@ export class RunHistory {
 	#addCommand(event: IndexedEvent, isRejected: boolean): void {
 		const body = decodeOrNull(event.body);
 		const line = typeof body === "string" ? oneLine(body, lineCharsMax) : "";
-		const origin = String(event.fields.origin);
+		const origin = this.#owners.take(loggedCommandOf(event)) ?? String(event.fields.origin);
 		// The event after a rejected command gives the reason.
 		this.#addEntry({
 			atUs: event.atUs,
@@ -102,9 +111,13 @@ export class RunHistory {
 
 	#addEffect(event: IndexedEvent): void {
 		const { kind, atUs } = event;
-		this.#countsByKind.set(kind, (this.#countsByKind.get(kind) ?? 0) + 1);
-		const sentence = `${eventText(event, this.#plan)}.`;
-		if (faultEvents.get(kind)?.role === "fault") this.#addFault(atUs, sentence);
+		const isChange = this.#settings.apply(event);
+		const isFault = this.#marks.take(event) === "fault" && faultEvents.get(kind)?.role === "fault";
+		const sentence = isChange ? `${eventText(event, this.#plan)}.` : `${unchangedEventText(event, this.#plan)}.`;
+		if (isChange && isFault) {
+			this.#countsByKind.set(kind, (this.#countsByKind.get(kind) ?? 0) + 1);
+			this.#addFault(atUs, sentence);
+		}
 		if (this.#currentEntry === null || this.#currentEntry.atUs !== atUs)
 			this.#addEntry({ atUs, command: "", origin: "", sentences: [sentence] });
 		else if (this.#currentEntry.sentences.length < sentencesMax) this.#currentEntry.sentences.push(sentence);

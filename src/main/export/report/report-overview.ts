@@ -1,7 +1,7 @@
 /** The first section of the report: the same account as the window's Overview. */
 import { checkStatusLabels } from "../../../shared/check/result.ts";
 import type { TurningPoint } from "../../../shared/overview/turning-point.ts";
-import { turningPointTime } from "../../../shared/overview/turning-point-text.ts";
+import { turningPointText, turningPointTime } from "../../../shared/overview/turning-point-text.ts";
 import { faultLine, type RunOverview } from "../run-overview.ts";
 import { htmlElement, rowsMax, section, text } from "./report-html.ts";
 
@@ -13,8 +13,8 @@ function list(items: readonly string[], emptyText: string, className = ""): stri
 	return htmlElement("ul", rows.join("\n"), className);
 }
 
-function turningPointItem({ atUs, text: sentence }: TurningPoint): string {
-	return `${htmlElement("span", turningPointTime(atUs), "mono")} ${htmlElement("span", text(sentence))}`;
+function turningPointItem(point: TurningPoint): string {
+	return `${htmlElement("span", turningPointTime(point.atUs), "mono")} ${htmlElement("span", text(turningPointText(point)))}`;
 }
 
 /** The section "Checks" has all of them. */

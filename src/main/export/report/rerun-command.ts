@@ -2,8 +2,10 @@
  * Builds the shell command that reproduces a recorded run. A command is returned only if the lab is identical to the
  * built-in one, the run had no manual commands, and the command's options compile to the session's plan.
  */
+
 import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../../shared/errors.ts";
+import { toStoredPlan } from "../../../shared/plan/plan.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
 import { labIds, readLab } from "../../run/lab-catalog.ts";
 import { compileLabText, recoverOverrides } from "../../run/recover-overrides.ts";
@@ -17,7 +19,7 @@ export function rerunCommand(source: ExportSource, branch: number): string | nul
 	return nullOnError(() => {
 		if (!labIds().includes(plan.labId) || readLab(plan.labId).text !== labText) return null;
 		const setup = recoverOverrides(plan, labText);
-		return canonicalJson(compileLabText(labText, setup)) === canonicalJson(plan)
+		return canonicalJson(toStoredPlan(compileLabText(labText, setup))) === canonicalJson(toStoredPlan(plan))
 			? joinShellWords(["quorate", ...runArguments({ lab: plan.labId, seed: header.seed, overrides: setup })])
 			: null;
 	});

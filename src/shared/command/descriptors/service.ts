@@ -105,7 +105,7 @@ const failRequests: CommandDescriptor<"nodes", { readonly errorPpm: number }, "e
 	active: {
 		node({ view }) {
 			const errorPpm = view.faults?.errorPpm ?? 0;
-			if (errorPpm === 0) return [];
+			if (errorPpm === 0 || view.ignoresErrorRate === true) return [];
 			const repair = { button: { label: "Reset errors", icon: "heal" }, fault: { errorPpm } } as const;
 			const share = `${errorPpm / ppmPerPercent}% of requests with an error`;
 			return [{ one: `answers ${share}`, many: `answer ${share}`, repair }];

@@ -3,7 +3,7 @@ import { CircleCheck, Dot, type LucideIcon, TriangleAlert, Wrench, Zap } from "l
 import { type ReactElement, useEffect, useMemo, useState } from "react";
 import { shortDuration } from "../../../../../application/drawing/time-scale.ts";
 import type { TurningPoint, TurningPointTone } from "../../../../../shared/overview/turning-point.ts";
-import { turningPointTime } from "../../../../../shared/overview/turning-point-text.ts";
+import { turningPointText, turningPointTime } from "../../../../../shared/overview/turning-point-text.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";
 import { useStore } from "../../../../state/store.ts";
@@ -128,7 +128,8 @@ function Entry({ point, place, isSelected, isFollowed, onClick }: EntryProps): R
 				onClick={onClick}
 			>
 				<span className="number soft">{turningPointTime(point.atUs)}</span>{" "}
-				<Icon className={colour} role="img" aria-label={labels.tones[tone]} /> <Sentence text={point.text} />
+				<Icon className={colour} role="img" aria-label={labels.tones[tone]} />{" "}
+				<Sentence text={turningPointText(point)} />
 			</button>
 			{isSelected && (
 				<div className="turning-point-links">

@@ -1,0 +1,151 @@
+/** Tells what became of commands: those without effect, those without an event of their own, and answers. Pure. */
+import type { CommandKind } from "../command/command.ts";
+import {
+	type CommandOwner,
+	CommandOwnerFold,
+	type LoggedCommand,
+	loggedCommandOf,
+	parseLoggedRule,
+} from "../command/command-owners.ts";
+import { plainCommand } from "../command/command-rule.ts";
+import { withDisplayWords } from "../command/command-verbs.ts";
+import type { DecodedEvent } from "../events/event-record.ts";
+import { decodeOrNull, oneLine } from "../events/preview.ts";
+import { ignoredErrorRateText, parseRefusal } from "../events/recorded-texts.ts";
+import type { Narration, Telling } from "./narration.ts";
+import { RecentMap } from "./recent-map.ts";
+import { who } from "./turning-point.ts";
+import { quoted } from "./turning-point-text.ts";
+
+const withoutEffect = {
+	topic: "commands without effect",
+	tone: "progress",
+	importance: "minor",
+	label: "command without effect",
+} as const;
+
+/** No fault event shows their effect. */
+const kindsWithoutFaultEvent: readonly CommandKind[] = ["ask", "drop", "delay", "halt"];
+
+interface AppliedCommand extends LoggedCommand {
+	readonly owner: CommandOwner | null;
+	/** Shared by the commands that one line derives for several links. */
+	readonly outcome: { hasEffect: boolean };
+}
+
+function bodyText({ body }: DecodedEvent): string {
+	const value = decodeOrNull(body);
+	return typeof value === "string" ? value : "";
+}
+
+function isForNextLink(command: LoggedCommand, previous: LoggedCommand): boolean {
+	const [verb, previousVerb] = [command, previous].map(({ line }) => line.split(" ", 1)[0]);
+	return (
+		command.origin === "rule" && previous.origin === "rule" && command.atUs === previous.atUs && verb === previousVerb
+	);
+}
+
+export class CommandNarration {
+	readonly #run: Narration;
+	readonly #owners: CommandOwnerFold;
+	/** By node and line. */
+	readonly #askOwners = new RecentMap<string, CommandOwner | null>();
+	#latest: AppliedCommand | null = null;
+
+	/** @param selfAnsweringNodes nodes whose answers a narrator tells */
+	constructor(run: Narration, selfAnsweringNodes: ReadonlySet<number>) {
+		this.#run = run;
+		this.#owners = new CommandOwnerFold(run.plan);
+		run.onEvent("commandRefused", (event) => this.#onRefused(event));
+		run.onEvent("commandApplied", (event) => this.#onApplied(loggedCommandOf(event)));
+		this.#narrateIgnoredErrorRates();
+		this.#narrateAnswers(selfAnsweringNodes);
+	}
+
+	/**
+	 * Records that the latest command has changed something. A command's events directly follow it.
+	 * @returns its owner
+	 */
+	recordEffect(): CommandOwner | null {
+		if (this.#latest === null) return null;
+		this.#latest.outcome.hasEffect = true;
+		return this.#latest.owner;
+	}
+
+	ownerOfAsk(node: number, line: string): CommandOwner | null {
+		return this.#askOwners.get(`${node} ${line}`) ?? null;
+	}
+
+	#onRefused(event: DecodedEvent): void {
+		const { line = "", reason = "" } = parseRefusal(bodyText(event).slice(0, 1_000)) ?? {};
+		this.#run.tell({
+			...withoutEffect,
+			text: line === "" ? "a command had no effect" : `${quoted(line)} had no effect: ${oneLine(reason, 120)}`,
+			owner: this.#owners.take(loggedCommandOf(event)),
+		});
+	}
+
+	#onApplied(logged: LoggedCommand): void {
+		const previous = this.#latest;
+		const outcome = previous !== null && isForNextLink(logged, previous) ? previous.outcome : { hasEffect: false };
+		const command = { ...logged, owner: this.#owners.take(logged), outcome };
+		this.#latest = command;
+		this.#tellMessageFault(command);
+		this.#run.tellAfterInstant(() => (outcome.hasEffect ? [] : this.#describeNoChange(command)));
+	}
+
+	#describeNoChange({ line, origin, owner }: AppliedCommand): readonly Telling[] {
+		const { plan } = this.#run;
+		const rule = parseLoggedRule(line, plan);
+		// Any other line acts through the commands that are derived from it.
+		const command = rule === null ? null : plainCommand(rule, plan);
+		if (command === null || kindsWithoutFaultEvent.includes(command.kind)) return [];
+		// A command with a duration can still make an earlier fault last longer.
+		const text = `${who} changed nothing${origin === "rule" ? " at that time" : ""}`;
+		return [{ ...withoutEffect, text, subject: quoted(withDisplayWords(line, plan)), subjectNoun: "commands", owner }];
+	}
+
+	#tellMessageFault({ line, owner }: AppliedCommand): void {
+		const [, verb, sender = "", sequence] = /^(drop|delay) ([\w-]+)#(\d+)/.exec(line) ?? [];
+		if (verb === undefined) return;
+		const outcome = verb === "drop" ? "dropped" : "delayed";
+		this.#run.tell({
+			topic: "dropped or delayed messages",
+			tone: "fault",
+			text: `message #${sequence} from ${sender} was ${outcome} by a command`,
+			label: `message ${outcome}`,
+			nodes: [this.#run.nodeOf(sender)],
+			owner,
+		});
+	}
+
+	#narrateIgnoredErrorRates(): void {
+		this.#run.onEvent("logLine", (event) => {
+			if (event.fields.level !== "warn" || bodyText(event) !== ignoredErrorRateText) return;
+			const text = `“fail requests” had no effect: no service of ${who} can answer with an error`;
+			this.#run.tell({ ...withoutEffect, text });
+		});
+	}
+
+	#narrateAnswers(skippedNodes: ReadonlySet<number>): void {
+		const asks = new RecentMap<number, Pick<AppliedCommand, "line" | "owner">>();
+		this.#run.onEvent("asked", (event, { node }) => {
+			const owner = this.recordEffect();
+			this.#askOwners.set(`${node} ${bodyText(event)}`, owner);
+			if (skippedNodes.has(node)) return;
+			asks.set(Number(event.fields.askSequence), { line: quoted(bodyText(event), 60), owner });
+		});
+		this.#run.onEvent("answered", (event, { name }) => {
+			const ask = asks.get(Number(event.fields.askSequence));
+			if (ask === undefined) return;
+			asks.delete(Number(event.fields.askSequence));
+			this.#run.tell({
+				topic: "answers",
+				tone: "progress",
+				text: `${name} answered ${ask.line} with ${quoted(bodyText(event), 140)}`,
+				label: `answer to ${ask.line}`,
+				owner: ask.owner,
+			});
+		});
+	}
+}
