@@ -8,7 +8,14 @@ import { oneLine } from "../events/preview.ts";
 import { formatThousands } from "../units.ts";
 import { groupBy } from "./group-by.ts";
 import { splitIntoPhases } from "./phases.ts";
-import { importances, labelCharsMax, type Occurrence, type TurningPoint, who } from "./turning-point.ts";
+import {
+	importances,
+	labelCharsMax,
+	longLabelCharsMax,
+	type Occurrence,
+	type TurningPoint,
+	who,
+} from "./turning-point.ts";
 import { listText, turningPointTime } from "./turning-point-text.ts";
 
 /** A sentence is folded once it would be there this often. */
@@ -203,8 +210,9 @@ function phaseLines(phase: readonly Occurrence[]): readonly Line[] {
 function toTurningPoint(line: Line): TurningPoint {
 	const { first, sentence, ending, label, nodes, count, lastUs, importance } = line;
 	const { atUs, index, owner, tone } = first;
+	const charsMax = tone === "problem" && importance === importances.major ? longLabelCharsMax : labelCharsMax;
 	const text = `${sentence}${ending}`;
-	return { atUs, index, owner, tone, nodes, text, label: oneLine(label, labelCharsMax), count, lastUs, importance };
+	return { atUs, index, owner, tone, nodes, text, label: oneLine(label, charsMax), count, lastUs, importance };
 }
 
 /**

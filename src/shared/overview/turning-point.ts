@@ -32,7 +32,7 @@ export interface TurningPoint {
 	 * times until 40.0 s". It can quote text from a file.
 	 */
 	readonly text: string;
-	/** At most `labelCharsMax` characters for a drawing. Describes what happened at `atUs`, without repetitions. */
+	/** A short text for a drawing. Describes what happened at `atUs`, without repetitions. */
 	readonly label: string;
 	/** Number of occurrences in this line, and the time of the last. */
 	readonly count: number;
@@ -42,6 +42,8 @@ export interface TurningPoint {
 }
 
 export const labelCharsMax = 40;
+/** For a major problem. It has room for the sentence of a failed check. */
+export const longLabelCharsMax = 120;
 
 /** Stands for the subject in an occurrence's texts, so that occurrences with different subjects can share a line. */
 export const who = "\uE000";

@@ -6,7 +6,6 @@ import { OpenLogs } from "../../../src/main/log-queries/open-logs.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { turningPointText, turningPointTime } from "../../../src/shared/overview/turning-point-text.ts";
 import { record, runCli } from "../../support/command-line.ts";
-import { exportText, withSession } from "../../support/export-helpers.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();
@@ -36,14 +35,34 @@ test("filters for single events are refused", async () => {
 	expect([code, err]).toEqual([2, expect.stringContaining("--summary cannot be combined with --node or --kind")]);
 });
 
-test("the report opens with the same account", async () => {
-	let html = "";
-	await withSession(path, async (session) => {
-		html = await exportText(session, "html");
-	});
-	const [firstSection = ""] = html.slice(html.indexOf("<main>")).split("</section>");
-	const words = (text: string): string => text.replaceAll(/\s+/g, " ").trim();
-	const shown = words(firstSection.replaceAll(/<span class="shows">.*?<\/span>|<[^>]+>/g, " "));
-	const [account = ""] = (await summary()).split("Does it still work");
-	expect(shown).toContain(`Overview ${words(account)} Does it still work?`);
+const words = (text: string): string => text.replaceAll(/\s+/g, " ").trim();
+
+test("the report has the same account", async () => {
+	const { out: html } = await runCli(["export", path, "--format", "html"]);
+	const shown = words(html.replaceAll(/<[^>]+>/g, " "));
+	const [account] = /What happened\?.*Does it still work/s.exec(await summary()) ?? ["no account"];
+	expect(shown).toContain(`Overview ${words(account)}?`);
+});
+
+test("the window gets the same turning points", async () => {
+	const logs = new OpenLogs(registry);
+	const location = { path, branch: 0, salvage: false, committedEvents: 0 };
+	const log = logs.open(location);
+	const context = { log: () => log, sliceEvents: 100, yieldControl: async () => {} };
+	const { points } = await logs.indexesFor(location, log).account.query(context, { fromUs: 0, toUs: 1_000_000 });
+	logs.forget(path);
+	const lines = points.map((point) => `${turningPointTime(point.atUs)} ${turningPointText(point)}`);
+	expect(words(await summary())).toContain(`What happened? ${lines.join(" ")} What is broken`);
+});
+
+test("the event log names the user as the owner of a command from --at", async () => {
+	const { out } = await runCli(["replay", path, "--kind", "commandApplied"]);
+	expect(out).toContain("user: crash server-1 for 200ms");
+});
+
+test("the timeline labels a failed check with its whole sentence", async () => {
+	const slowPath = join(folder.path, "slow.quorate");
+	await record(slowPath, ["ping", "--at", "1s set link client-1 server-1 latency 100ms"]);
+	const { out } = await runCli(["export", slowPath, "--format", "svg-timeline"]);
+	expect(out).toContain("check failed: “At least 99% of the pings are answered within 25 ms”");
 });

@@ -228,7 +228,7 @@ describe("the legend", () => {
 test("labels of turning points neither overlap nor leave the picture, and those left out are counted", () => {
 	const turningPoints = Array.from({ length: 90 }, (_, i): TurningPoint => {
 		const atUs = Math.floor(i ** 1.53);
-		const label = `n-${i} became the leader`;
+		const label = `n-${i} became the leader`.repeat(i === 89 ? 20 : 1);
 		const importance = i === 89 ? 3 : 1;
 		return {
 			atUs,

@@ -2,6 +2,7 @@
  * Labels an exported timeline with the run's turning points. Each is a flag above the axis, whose pole goes down behind
  * the lanes. Flags that would overlap are stacked, the earlier above the later, so that no pole crosses a text. Pure.
  */
+import { oneLine } from "../../../shared/events/preview.ts";
 import type { TurningPoint, TurningPointTone } from "../../../shared/overview/turning-point.ts";
 import { turningPointText, turningPointTime } from "../../../shared/overview/turning-point-text.ts";
 import type { DrawingColour } from "../palette.ts";
@@ -43,13 +44,20 @@ const toneColours: { readonly [tone in TurningPointTone]: DrawingColour } = {
 	progress: "ink",
 };
 
+function shortened(text: string, roomPx: number): string {
+	let charsMax = text.length;
+	while (charsMax > 1 && textWidth(oneLine(text, charsMax), fontSizePx) > roomPx) charsMax--;
+	return oneLine(text, charsMax);
+}
+
 /** Places as many flags as fit, the most important first. @param points in time order */
 export function placeFlags(points: readonly TurningPoint[], scale: TimeScale, widthPx: number): readonly Flag[] {
 	const candidates = points.map((point): Flag => {
 		const isRepeated = xOf(scale, point.lastUs) - xOf(scale, point.atUs) > simultaneousPx;
 		const label = isRepeated ? timelineLabels.repeated(point.label, point.count - 1) : point.label;
-		const text = `${turningPointTime(point.atUs)} · ${label}`;
 		const x = nameColumnPx + xOf(scale, point.atUs);
+		const roomPx = Math.max(x, widthPx - x) - 2 * gapPx;
+		const text = shortened(`${turningPointTime(point.atUs)} · ${label}`, roomPx);
 		const width = textWidth(text, fontSizePx);
 		const left = x + 2 * gapPx + width <= widthPx ? x + gapPx : x - gapPx - width;
 		return { point, text, x, left, right: left + width, row: 0 };

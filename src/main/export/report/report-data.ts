@@ -3,6 +3,7 @@
 import type { RecordedCheckResult, SessionBranch, SessionNote } from "../../../application/session/session.ts";
 import { CheckSet } from "../../../core/checks/check-set.ts";
 import { registry } from "../../../os/registry.ts";
+import { checkDescription } from "../../../shared/check/check.ts";
 import { readStoredResult } from "../../../shared/check/result.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { readUs, recordAtWord, recordKindWord } from "../../../shared/events/event-record.ts";
@@ -218,7 +219,10 @@ export function* readReportData(
 	const history = yield* readHistory(source, filter);
 	const { keyTimes, undrawnCount } = selectKeyTimes({
 		history,
-		violations: findViolations(verdicts),
+		violations: findViolations(verdicts).map((violation) => ({
+			...violation,
+			check: checkDescription(violation.check, source.plan.checks).replace(/\.$/, "") || violation.check,
+		})),
 		nodeCount: source.plan.nodes.length,
 		filter,
 		endUs: atUs,

@@ -106,12 +106,6 @@ function checksSection({ source, branch, verdicts }: ReportData): string {
 }
 
 const reasonsMax = 5;
-const originLabels: { readonly [origin: string]: string } = {
-	lab: "scenario",
-	user: "user",
-	watchdog: "watchdog",
-	"": "simulation",
-};
 
 /** A summary of the run in a few sentences. */
 function leadParagraph({ source, history, verdicts, messages }: ReportData): string {
@@ -144,13 +138,14 @@ function historySection(data: ReportData): string {
 		const paragraphs = sentences.map((sentence) => htmlElement("p", text(sentence)));
 		return {
 			atUs,
-			cells: `<td class="story">${line}${paragraphs.join("")}</td><td>${text(originLabels[origin] ?? origin)}</td>`,
+			cells: `<td class="story">${line}${paragraphs.join("")}</td><td>${text(origin || "simulation")}</td>`,
 		};
 	});
 	const violationRows = findViolations(verdicts)
 		.filter(({ atUs }) => atUs <= endUs)
 		.map(({ atUs, check, text: evidence }): Row => {
-			const mark = `<p><span class="mark">✗</span>${text(check)} failed: ${text(evidence)}</p>`;
+			const sentence = checkDescription(check, data.source.plan.checks).replace(/\.$/, "") || check;
+			const mark = `<p><span class="mark">✗</span>“${text(sentence)}” failed: ${text(evidence)}</p>`;
 			return { atUs, cells: `<td class="story bad">${mark}</td><td>check</td>` };
 		});
 	const rows = [...historyRows, ...violationRows]
