@@ -18,6 +18,8 @@ export interface UnsafeSetting {
 	 * @returns null if the setting is safe as it is
 	 */
 	safeValue(config: ConfigMap, nodeCount: number): Value | null;
+	/** What the safe value stands for, if that is not obvious. */
+	readonly meaning?: string;
 	/** The invariants that it gives up. Default: all those of the service. */
 	readonly givesUp?: readonly string[];
 	/** The faults under which it gives them up. Default: all. */
@@ -36,6 +38,7 @@ const mistake: UnsafeSetting = { key: "mistake", safeValue: (config) => (config.
 function minority(key: string): UnsafeSetting {
 	return {
 		key,
+		meaning: "a majority",
 		safeValue: (config, nodeCount) => (config[key] !== 0 && 2 * Number(config[key]) <= nodeCount ? 0 : null),
 	};
 }
@@ -159,6 +162,7 @@ export interface UnsafeUse {
 	readonly target: ServicePlan;
 	readonly key: string;
 	readonly safeValue: Value;
+	readonly meaning: string | undefined;
 	readonly givesUp: readonly string[];
 	readonly under: readonly FaultKind[] | undefined;
 }
@@ -168,10 +172,10 @@ export function findUnsafeSettings({ nodes }: Plan): readonly UnsafeUse[] {
 	return Object.entries(unsafeSettings).flatMap(([name, settings]) => {
 		const targets = services.filter(({ service }) => service === name);
 		const invariants = registry.get(name)?.invariants?.map((invariant) => invariant.name) ?? [];
-		return settings.flatMap(({ key, safeValue: safeValueOf, givesUp = invariants, under }) =>
+		return settings.flatMap(({ key, safeValue: safeValueOf, meaning, givesUp = invariants, under }) =>
 			targets.flatMap((target) => {
 				const safeValue = safeValueOf(configWithDefaults(target), targets.length);
-				return safeValue === null ? [] : [{ target, key, safeValue, givesUp, under }];
+				return safeValue === null ? [] : [{ target, key, safeValue, meaning, givesUp, under }];
 			}),
 		);
 	});

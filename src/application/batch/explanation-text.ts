@@ -3,6 +3,7 @@ import { counted, turningPointTime } from "../../shared/overview/turning-point-t
 import { readableLine } from "./cause-text.ts";
 import {
 	answerOf,
+	blamedFaults,
 	type ExplainedFailure,
 	type ExplainedFault,
 	type Explanation,
@@ -25,7 +26,7 @@ export const explanationHeading = "Why did it fail?";
 const notNeededShownMax = 6;
 
 export const obstacleTexts: { readonly [obstacle in Obstacle]: string } = {
-	runLimit: "The limit on runs was reached. To allow more, use quorate why with --runs.",
+	runLimit: "The limit on runs was reached, so causes may be missing. To allow more, use quorate why with --runs.",
 	cancelled: "The experiments were cancelled.",
 	notRepeated:
 		"This version does not repeat the saved run. To make a new session, use quorate run --again with --save.",
@@ -39,10 +40,7 @@ function faultText({ line, repairs, owner }: ExplainedFault): string {
 
 const pronounOf = (faults: readonly unknown[]): string => (faults.length === 1 ? "it" : "them");
 
-function causeParagraphs({ causes, undecidedWithout }: ExplainedFailure): readonly Paragraph[] {
-	const blamed = causes.map((cause) =>
-		cause.filter(({ line }) => !undecidedWithout.some((fault) => fault.line === line)),
-	);
+function causeParagraphs({ causes: blamed }: ExplainedFailure): readonly Paragraph[] {
 	if (blamed.length > 1 && blamed.every((cause) => cause.length === 1)) {
 		const subject = blamed.length === 2 ? "either" : "any one";
 		return [{ text: `Cause: ${subject} of these faults is enough.`, items: blamed.flat().map(faultText) }];
@@ -56,13 +54,13 @@ function causeParagraphs({ causes, undecidedWithout }: ExplainedFailure): readon
 	});
 }
 
-function withoutCausesText({ causes, withoutCauses }: ExplainedFailure, curedText: string): string {
+function withoutCausesText({ causes, withoutCauses, atUs }: ExplainedFailure, curedText: string): string {
 	const without = `Without ${pronounOf(causes.flat())}`;
 	switch (withoutCauses?.kind) {
 		case "cured":
 			return `${without}, ${curedText}.`;
 		case "otherTime":
-			return `${without}, this still happens, but at about ${turningPointTime(withoutCauses.atUs)}.`;
+			return `${without}, this ${withoutCauses.atUs < atUs ? "happens even sooner" : "still happens, but later"}: at ${turningPointTime(withoutCauses.atUs)}.`;
 		case "same":
 			return `${without}, other faults cause this too.`;
 		default:
@@ -93,6 +91,9 @@ function notNeededParagraphs(failure: ExplainedFailure): readonly Paragraph[] {
 	}));
 	const others = notNeeded.filter(({ line }) => !worsening.some(({ fault }) => fault.line === line));
 	if (others.length === 0) return worse;
+	// A run can have many outages, and each would list nearly all faults again.
+	if (failure.check === null && others.length > 2)
+		return [...worse, { text: `The other ${others.length} faults were not needed.` }];
 	const pronoun = pronounOf(others);
 	const comparison =
 		amountWithoutOthers === amount
@@ -105,7 +106,8 @@ function notNeededParagraphs(failure: ExplainedFailure): readonly Paragraph[] {
 
 function stepsParagraph({ steps, causes }: ExplainedFailure): Paragraph {
 	const subject = causes.flat().length === 1 ? "this fault" : "these faults";
-	const text = causes.length === 0 ? "Only with the present settings:" : `Only with ${subject}:`;
+	const text =
+		causes.length === 0 ? "What happened only with the present settings:" : `What happened only with ${subject}:`;
 	return {
 		text: steps.length === 0 ? "" : text,
 		items: steps.map((step) => `${turningPointTime(step.atUs)}  ${step.text}`),
@@ -119,7 +121,8 @@ function headingOf({ check, title, atUs, isTimeExact }: ExplainedFailure): strin
 
 /** The steps and the amounts are those of the first failure. */
 function toBlock(failures: readonly ExplainedFailure[]): ExplanationBlock {
-	const first = failures[0] as ExplainedFailure;
+	const earliest = failures[0] as ExplainedFailure;
+	const first = { ...earliest, causes: blamedFaults(earliest) };
 	const passes = failures.length === 1 ? "the check passes" : "the checks pass";
 	const curedText = first.check === null ? "this does not happen" : passes;
 	const remedies = first.remedies.map(({ condition }) => ({ text: `${condition}, ${curedText}.` }));
@@ -156,7 +159,7 @@ export function explanationNotes(explanation: Explanation): readonly string[] {
 	const { failures, omittedOutageCount, undecidedCheckCount, runCount, obstacle } = explanation;
 	if (failures.length === 0 && obstacle === null) {
 		const undecided = `${counted(undecidedCheckCount, "check is", "checks are")} not decided.`;
-		return ["No check failed, and there was no outage.", ...(undecidedCheckCount > 0 ? [undecided] : [])];
+		return ["No check failed, and Quorate found no outage.", ...(undecidedCheckCount > 0 ? [undecided] : [])];
 	}
 	return [
 		runCount > 1 && `Quorate ran the lab ${counted(runCount, "time")}, with the same seed. Other seeds can differ.`,

@@ -93,6 +93,11 @@ export interface Explanation {
 	readonly obstacle: Obstacle | null;
 }
 
+/** The causes without the faults that may only let the check be decided. */
+export function blamedFaults({ causes, undecidedWithout }: FaultFindings): FaultFindings["causes"] {
+	return causes.map((cause) => cause.filter(({ line }) => !undecidedWithout.some((fault) => fault.line === line)));
+}
+
 export function answerOf({ causes, remedies }: ExplainedFailure): "faults" | "settings" | "cannotTell" {
 	if (causes.length > 0) return "faults";
 	return remedies.length > 0 ? "settings" : "cannotTell";

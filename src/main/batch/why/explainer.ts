@@ -1,12 +1,15 @@
 /** Explains the failures of a saved run by experiment. Yields the runs that it needs, and can stop after any. Pure. */
 import {
+	blamedFaults,
 	type ExplainedFailure,
 	type Explanation,
 	noFaultFindings,
 	type Obstacle,
+	type Remedy,
 } from "../../../application/batch/explanation.ts";
+import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import { TrialCache, timeToleranceRatio } from "../trials.ts";
-import { outagesMax, type TrackedFailure, trackFailures } from "./failures.ts";
+import { type TrackedFailure, trackFailures } from "./failures.ts";
 import { FaultExperiment, type Trials, type WhyRuns } from "./fault-experiment.ts";
 import { type LabChange, labChanges } from "./lab-changes.ts";
 import type { ObservedRun, RunInput } from "./observed-run.ts";
@@ -15,16 +18,26 @@ import { stepsToFailure } from "./steps.ts";
 
 /** If rules gave more faults before a failure, each rule counts as one fault. */
 const firedFaultsMax = 40;
+const causesShownMax = 4;
+
+interface Pass {
+	readonly original: ObservedRun;
+	/** The faults that the rules gave in the original run; null if there are no rules. */
+	readonly fired: Suspects | null;
+	readonly causesMax: number;
+}
 
 interface Cure {
 	readonly change: LabChange;
 	readonly run: ObservedRun | null;
 }
 
+const remediesOf = (cures: readonly Cure[]): readonly Remedy[] =>
+	cures.map(({ change: { setting, condition } }) => ({ setting, condition }));
+
 /** What a check has found, and what led to it, can name the node or the time of a hidden fault. */
 function withoutDetails(failure: ExplainedFailure): ExplainedFailure {
-	const withoutCauses = failure.withoutCauses?.kind === "same" ? null : failure.withoutCauses;
-	return { ...failure, observed: "", amount: "", amountWithoutOthers: "", worsening: [], steps: [], withoutCauses };
+	return { ...failure, observed: "", amount: "", amountWithoutOthers: "", worsening: [], steps: [] };
 }
 
 export class Explainer {
@@ -34,6 +47,7 @@ export class Explainer {
 	readonly #suspects: Suspects;
 	readonly #runs: WhyRuns = new TrialCache((request) => request);
 	#original: ObservedRun | null = null;
+	#omittedOutageCount = 0;
 	/** What is known so far about each failure. */
 	readonly #answers = new Map<TrackedFailure, Partial<ExplainedFailure>>();
 
@@ -54,9 +68,10 @@ export class Explainer {
 
 	/** @returns null if all failures were examined */
 	*experiments(): Trials<Obstacle | null> {
-		// Every failure needs these runs, so they start beside the repetition, which may make them unnecessary.
-		const opening = [savedTrial, ...this.#changeTrials(false), this.#suspects.trialWith([])];
-		yield* this.#runs.first(opening, (run) => run === null || this.#leavesNothingToExplain(run));
+		// Every failure needs these runs, so the first starts beside the repetition, which may make it unnecessary.
+		const singleChanges = this.#changes.filter(({ isCombined }) => !isCombined);
+		const opening = [savedTrial, ...this.#trialsOf(singleChanges), this.#suspects.trialWith([])];
+		yield* this.#runs.first(opening.slice(0, 2), (run) => run === null || this.#leavesNothingToExplain(run));
 		const original = yield* this.#runs.one(savedTrial);
 		if (original === null) return "tooLarge";
 		if (original.repetition?.isExact !== true) return "notRepeated";
@@ -64,8 +79,15 @@ export class Explainer {
 		const { firedStory } = original.repetition;
 		// The commands of a rule can follow from a hidden fault.
 		const fired = firedStory === null || this.#hasHiddenFaults ? null : suspectsOf(this.#saved, firedStory);
-		for (const tracked of trackFailures(original, this.#toleranceUs)) this.#answers.set(tracked, {});
-		for (const tracked of this.#answers.keys()) yield* this.#explain(tracked, original, fired);
+		const { tracked: failures, omittedOutageCount } = trackFailures(original, this.#toleranceUs);
+		this.#omittedOutageCount = omittedOutageCount;
+		for (const tracked of failures) this.#answers.set(tracked, {});
+		if (failures.length > 0) yield* this.#runs.all(opening);
+		for (const tracked of failures)
+			this.#answers.set(tracked, { remedies: remediesOf(yield* this.#singleCures(tracked)) });
+		// Each failure gets one cause before any gets a second, in case the limit on runs is reached.
+		for (const causesMax of [1, causesShownMax])
+			for (const tracked of failures) yield* this.#explain(tracked, { original, fired, causesMax });
 		return null;
 	}
 
@@ -78,10 +100,10 @@ export class Explainer {
 				explained.check === null && failures.some((other) => this.#covers(other, explained, tracked.lastUs));
 			if (!isCovered) failures.push(explained);
 		}
-		const { checks = [], outages = [] } = this.#original ?? {};
+		const checks = this.#original?.checks ?? [];
 		return {
 			failures: this.#hasHiddenFaults ? failures.map(withoutDetails) : failures,
-			omittedOutageCount: Math.max(0, outages.length - outagesMax),
+			omittedOutageCount: this.#omittedOutageCount,
 			undecidedCheckCount: checks.filter(({ result, isAdded }) => result === "undecided" && !isAdded).length,
 			runCount: this.runCount,
 			obstacle,
@@ -94,45 +116,48 @@ export class Explainer {
 
 	#leavesNothingToExplain(run: ObservedRun): boolean {
 		if (run.repetition === undefined) return false;
-		return !run.repetition.isExact || trackFailures(run, this.#toleranceUs).length === 0;
+		return !run.repetition.isExact || trackFailures(run, this.#toleranceUs).tracked.length === 0;
 	}
 
 	/** An outage needs no answer of its own if a check failed during it, for the same reason. */
 	#covers(other: ExplainedFailure, outage: ExplainedFailure, outageEndUs: number): boolean {
-		const reasonOf = ({ causes, remedies }: ExplainedFailure): string =>
-			JSON.stringify(causes.length > 0 ? causes : remedies);
+		const reasonOf = (failure: ExplainedFailure): string =>
+			JSON.stringify(failure.causes.length > 0 ? blamedFaults(failure) : failure.remedies);
 		const isDuring = other.atUs >= outage.atUs - this.#toleranceUs && other.atUs <= outageEndUs + this.#toleranceUs;
 		return other.check !== null && isDuring && reasonOf(other) === reasonOf(outage);
 	}
 
-	#changeTrials(isCombined: boolean): readonly Extract<Trial, { kind: "change" }>[] {
-		return this.#changes.flatMap((change, index) =>
-			change.isCombined === isCombined ? [{ kind: "change", index }] : [],
-		);
+	#trialsOf(changes: readonly LabChange[]): readonly Trial[] {
+		return changes.map((change) => ({ kind: "change", index: this.#changes.indexOf(change) }));
 	}
 
-	*#explain(tracked: TrackedFailure, original: ObservedRun, fired: Suspects | null): Trials<void> {
-		const cures = yield* this.#findCures(tracked);
-		const remedies = cures.map(({ change: { setting, condition } }) => ({ setting, condition }));
-		this.#answers.set(tracked, { remedies });
+	*#explain(tracked: TrackedFailure, { original, fired, causesMax }: Pass): Trials<void> {
 		const suspects = fired !== null && (yield* this.#canUseFired(tracked, fired)) ? fired : this.#suspects;
-		const { findings, contrast } = yield* new FaultExperiment(tracked, suspects, this.#runs).run();
+		const { findings, contrast } = yield* new FaultExperiment(tracked, suspects, this.#runs).run(causesMax);
+		const singleCures = yield* this.#singleCures(tracked);
+		const cures = singleCures.length > 0 ? singleCures : yield* this.#combinedCure(tracked, findings.causes.length > 0);
 		const { run, fromUs } = contrast ?? { run: cures[0]?.run ?? null, fromUs: 0 };
 		const period = { fromUs, failedUs: tracked.failure.atUs, toleranceUs: this.#toleranceUs };
 		const steps = run === null ? [] : stepsToFailure({ failing: original, contrast: run, ...period });
-		this.#answers.set(tracked, { ...findings, remedies, steps, obstacle: null });
+		this.#answers.set(tracked, { ...findings, remedies: remediesOf(cures), steps, obstacle: null });
 	}
 
-	/** All single changes that prevent the failure, or else the first combined one. */
-	*#findCures(tracked: TrackedFailure): Trials<readonly Cure[]> {
-		const cures: Cure[] = [];
-		for (const trial of [...this.#changeTrials(false), ...this.#changeTrials(true)]) {
-			const change = this.#changes[trial.index] as LabChange;
-			if (change.isCombined && cures.length > 0) break;
-			const run = yield* this.#runs.one(trial);
-			if (tracked.outcomeIn(run).kind === "cured") cures.push({ change, run });
-		}
-		return cures;
+	*#singleCures(tracked: TrackedFailure): Trials<readonly Cure[]> {
+		const changes = this.#changes.filter(({ isCombined }) => !isCombined);
+		const runs = yield* this.#runs.all(this.#trialsOf(changes));
+		return changes
+			.map((change, index) => ({ change, run: runs[index] ?? null }))
+			.filter(({ run }) => tracked.outcomeIn(run).kind === "cured");
+	}
+
+	/** The first that helps, if any. Once faults are blamed, a change that replaces the scenario would say nothing new. */
+	*#combinedCure(tracked: TrackedFailure, hasCause: boolean): Trials<readonly Cure[]> {
+		const story = canonicalJson(this.#saved.plan.story);
+		const changes = this.#changes.filter(
+			({ isCombined, plan }) => isCombined && (!hasCause || canonicalJson(plan.story) === story),
+		);
+		const found = yield* this.#runs.first(this.#trialsOf(changes), (run) => tracked.outcomeIn(run).kind === "cured");
+		return found === null ? [] : [{ change: changes[found.index] as LabChange, run: found.run }];
 	}
 
 	/** Whether the commands that the rules gave can stand in for the rules. */

@@ -1,7 +1,7 @@
 /** The failures of a run, and whether another run has the same one. Pure. */
 import type { Failure, Outcome } from "../../../application/batch/explanation.ts";
 import type { Outage } from "../../../shared/overview/outage-list.ts";
-import { counted } from "../../../shared/overview/turning-point-text.ts";
+import { counted, turningPointTime } from "../../../shared/overview/turning-point-text.ts";
 import type { ObservedCheck } from "./check-watch.ts";
 import type { ObservedRun } from "./observed-run.ts";
 
@@ -41,8 +41,9 @@ function trackOutage(outage: Outage, all: readonly Outage[], toleranceUs: number
 	const fromUs = Math.max(atUs - toleranceUs, (previousUs + atUs) / 2);
 	const toUs = Math.min(lastUs + toleranceUs, (lastUs + nextUs) / 2);
 	const amount = counted(timesUs.length, ...kind.text);
+	const title = lastUs === atUs ? amount : `${amount}, the last at ${turningPointTime(lastUs)}`;
 	return {
-		failure: { check: null, title: amount, atUs, isTimeExact: true, observed: "", amount },
+		failure: { check: null, title, atUs, isTimeExact: true, observed: "", amount },
 		severity: timesUs.length,
 		lastUs,
 		outcomeIn(run) {
@@ -56,15 +57,38 @@ function trackOutage(outage: Outage, all: readonly Outage[], toleranceUs: number
 	};
 }
 
-export const outagesMax = 12;
+/** Joins the outages of one kind that follow each other closely, with no fault or repair since the first began. */
+function joinOutages({ outages, occurrences }: ObservedRun, toleranceUs: number): readonly Outage[] {
+	const changes = occurrences.filter(({ tone }) => tone === "fault" || tone === "repair");
+	const joined: Outage[] = [];
+	for (const { kind, timesUs } of outages) {
+		const index = joined.findLastIndex((other) => other.kind.id === kind.id);
+		const earlierUs = joined[index]?.timesUs ?? [];
+		const beginUs = timesUs[0] as number;
+		const isClose = beginUs - (earlierUs.at(-1) ?? Number.NEGATIVE_INFINITY) <= toleranceUs;
+		if (isClose && !changes.some(({ atUs }) => atUs > (earlierUs[0] as number) && atUs <= beginUs))
+			joined[index] = { kind, timesUs: earlierUs.concat(timesUs) };
+		else joined.push({ kind, timesUs });
+	}
+	return joined;
+}
+
+const outagesMax = 12;
 
 /** The failed checks and then the first outages, each in order of time. */
-export function trackFailures({ checks, outages }: ObservedRun, toleranceUs: number): readonly TrackedFailure[] {
-	const failed = checks
+export function trackFailures(
+	run: ObservedRun,
+	toleranceUs: number,
+): { readonly tracked: readonly TrackedFailure[]; readonly omittedOutageCount: number } {
+	const failed = run.checks
 		.filter(({ result, isAdded }) => result === "failed" && !isAdded)
 		.sort((a, b) => a.atUs - b.atUs);
-	return [
-		...failed.map((check) => trackCheck(check, toleranceUs)),
-		...outages.slice(0, outagesMax).map((outage) => trackOutage(outage, outages, toleranceUs)),
-	];
+	const outages = joinOutages(run, toleranceUs);
+	return {
+		tracked: [
+			...failed.map((check) => trackCheck(check, toleranceUs)),
+			...outages.slice(0, outagesMax).map((outage) => trackOutage(outage, outages, toleranceUs)),
+		],
+		omittedOutageCount: Math.max(0, outages.length - outagesMax),
+	};
 }

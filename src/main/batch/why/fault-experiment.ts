@@ -18,11 +18,10 @@ export interface FaultResult {
 	readonly contrast: { readonly run: ObservedRun | null; readonly fromUs: number } | null;
 }
 
-const causesMax = 4;
 /** Runs that look for a further cause. */
 const exclusionsMax = 12;
 /** A smaller difference is mostly a shift of the timing. */
-const worseningRatioMin = 0.1;
+const worseningRatioMin = 0.25;
 /** With more faults that are not needed, only their joint effect is measured. */
 const worseningTestsMax = 8;
 
@@ -41,9 +40,9 @@ export class FaultExperiment {
 		this.#runs = runs;
 	}
 
-	*run(): Trials<FaultResult> {
+	*run(causesMax: number): Trials<FaultResult> {
 		const { all, trialWith } = this.#suspects;
-		const sets = yield* this.#smallestSets();
+		const sets = yield* this.#smallestSets(causesMax);
 		const undecided = yield* this.#undecidedWithout(sets);
 		const involved = all.filter((fault) => sets.some((set) => set.includes(fault)));
 		const blamed = without(involved, undecided);
@@ -88,7 +87,7 @@ export class FaultExperiment {
 	 * A further set must lack one fault of each known set, so these combinations are left out in turn.
 	 * @source Reiter: A Theory of Diagnosis from First Principles (Artificial Intelligence 1987), the hitting set tree
 	 */
-	*#smallestSets(): Trials<readonly Faults[]> {
+	*#smallestSets(causesMax: number): Trials<readonly Faults[]> {
 		const { all } = this.#suspects;
 		// A history that is judged at the end can depend on faults after its conflict.
 		const first = (yield* this.#minimiseEarlier(all)) ?? (yield* this.#minimise(all));

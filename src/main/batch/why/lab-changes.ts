@@ -22,6 +22,7 @@ interface SettingEdit {
 	readonly target: ServicePlan;
 	readonly key: string;
 	readonly value: PlainValue | undefined;
+	readonly meaning?: string | undefined;
 }
 
 /** Null if the lab does not compile, as when a command names a node that the change removes. */
@@ -41,6 +42,9 @@ function settingText({ key, value = "default" }: Omit<SettingEdit, "target">): s
 	return `${key}: ${typeof value === "string" ? value : canonicalJson(value)}`;
 }
 
+const quotedSetting = (edit: SettingEdit): string =>
+	`“${settingText(edit)}”${edit.meaning === undefined ? "" : ` (${edit.meaning})`}`;
+
 function applyEdits(service: ServicePlan, edits: readonly SettingEdit[]): ServicePlan {
 	const own = edits.filter(({ target }) => target === service);
 	if (own.length === 0) return service;
@@ -58,7 +62,7 @@ function settingChange(plan: Plan, edits: readonly SettingEdit[]): LabChange {
 	const nodes = plan.nodes.map((node) => ({ ...node, services: node.services.map((one) => applyEdits(one, edits)) }));
 	return {
 		setting: settings.join(", "),
-		condition: `With ${joinWithAnd(settings.map((text) => `“${text}”`))} in the settings of ${joinWithAnd(services)}`,
+		condition: `With ${joinWithAnd([...new Set(edits.map(quotedSetting))])} in the settings of ${joinWithAnd(services)}`,
 		plan: { ...plan, nodes },
 		isCombined: settings.length > 1,
 	};
@@ -116,7 +120,7 @@ function* revertingChanges(plan: Plan, labText: string): Generator<LabChange> {
 
 /** Safe settings come first. Each change gives another run than the plan and the earlier changes. */
 export function labChanges(plan: Plan, labText: string): readonly LabChange[] {
-	const safeEdits = findUnsafeSettings(plan).map(({ target, key, safeValue }) => ({ target, key, value: safeValue }));
+	const safeEdits = findUnsafeSettings(plan).map((use) => ({ ...use, value: use.safeValue }));
 	const changes = [
 		...settingChanges(plan, safeEdits),
 		...(unlessInvalid(() => [...revertingChanges(plan, labText)]) ?? []),

@@ -5,6 +5,7 @@ import type { Kernel, RecordedCommand } from "../../../core/kernel.ts";
 import { narrators } from "../../../os/narrators.ts";
 import { registry } from "../../../os/registry.ts";
 import { QuorateError } from "../../../shared/errors.ts";
+import { toOccurrence } from "../../../shared/overview/occurrence-list.ts";
 import type { Outage } from "../../../shared/overview/outage-list.ts";
 import type { Occurrence } from "../../../shared/overview/turning-point.ts";
 import { TurningPointFold } from "../../../shared/overview/turning-point-fold.ts";
@@ -33,10 +34,12 @@ export interface ObservedRun {
 	readonly repetition?: { readonly isExact: boolean; readonly firedStory: readonly StoryCommand[] | null };
 }
 
-const pollsPerRun = 200;
+const pollsPerRunMin = 50;
 
 function pollingChecks(kernel: Kernel, watches: readonly CheckWatch[], endUs: number): Pick<Kernel, "advance"> {
-	const stepUs = Math.max(1, Math.ceil(endUs / pollsPerRun));
+	// A power of ten, because users read these times.
+	let stepUs = 1;
+	while (stepUs * 10 * pollsPerRunMin <= endUs) stepUs *= 10;
 	return {
 		advance(limit) {
 			const untilUs = Math.min(endUs, (Math.floor(kernel.nowUs / stepUs) + 1) * stepUs);
@@ -79,10 +82,11 @@ export function* observedRun({
 		return pollingChecks(kernel, watches, untilUs);
 	};
 	if ((yield { plan, seed, commands, observers: [checks, account], limits, drive }) === null) return null;
+	const end = { index: Number.MAX_SAFE_INTEGER, atUs: untilUs, node: -1, name: "" };
 	return {
 		checks: watches.map((watch) => watch.finish(untilUs)),
 		outages: account.outages,
-		occurrences: account.occurrences,
+		occurrences: [...account.occurrences, ...account.totals.map((telling) => toOccurrence(telling, end))],
 		...(saved !== undefined && { repetition: { isExact, firedStory: fired.story() } }),
 	};
 }

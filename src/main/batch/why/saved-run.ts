@@ -9,10 +9,10 @@ import {
 } from "../../../core/fault-search/scenario-faults.ts";
 import type { RecordedCommand } from "../../../core/kernel.ts";
 import { registry } from "../../../os/registry.ts";
-import { scenarioLine } from "../../../shared/command/command-grammar.ts";
+import { formatCommand, scenarioLine } from "../../../shared/command/command-grammar.ts";
+import { parseRule, plainCommand } from "../../../shared/command/command-rule.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
-import { addedCommandLines } from "../../run/recover-overrides.ts";
-import { type LabChange, unlessInvalid } from "./lab-changes.ts";
+import type { LabChange } from "./lab-changes.ts";
 import type { RunInput } from "./observed-run.ts";
 
 export interface SavedRun {
@@ -41,7 +41,7 @@ const eventLimitMin = 2_000_000;
 const isTyped = (command: StoryCommand): command is RecordedCommand => "origin" in command && command.origin === "user";
 
 /** The scenario and the commands that were typed during the run, in the kernel's order. */
-export function wholeStory({ plan, commands, untilUs }: SavedRun): readonly StoryCommand[] {
+function wholeStory({ plan, commands, untilUs }: SavedRun): readonly StoryCommand[] {
 	return [...plan.story, ...commands.filter(isTyped)]
 		.filter(({ atUs }) => atUs < untilUs)
 		.sort((a, b) => a.atUs - b.atUs);
@@ -68,6 +68,22 @@ export function runInputOf(trial: Trial, saved: SavedRun, changes: readonly LabC
 	}
 }
 
+/** One `restart` for several crashes would crash the node of a crash that is left out, so each node gets its own. */
+function splitSharedRestarts(story: readonly StoryCommand[], plan: Plan): readonly StoryCommand[] {
+	const repairs = scenarioFaults(story, plan, registry).flatMap((fault) => fault.repairs);
+	return story.flatMap((command) => {
+		const isShared = repairs.indexOf(command) !== repairs.lastIndexOf(command);
+		const repair = isShared ? plainCommand(parseRule(command.line, plan), plan) : null;
+		if (repair?.kind !== "restart") return [command];
+		const source = command.source ?? command;
+		return repair.nodes.map((node) => ({
+			...command,
+			source,
+			line: formatCommand({ ...repair, nodes: [node] }, plan),
+		}));
+	});
+}
+
 /** A fault that a trial can leave out. */
 export interface Suspect {
 	readonly fault: ExplainedFault;
@@ -85,10 +101,10 @@ export interface Suspects {
 
 /** @param firedStory replaces the saved story */
 export function suspectsOf(saved: SavedRun, firedStory?: readonly StoryCommand[]): Suspects {
-	const { plan, labText } = saved;
-	const story = firedStory ?? wholeStory(saved);
+	const { plan } = saved;
+	const story = splitSharedRestarts(firedStory ?? wholeStory(saved), plan);
 	const faults = scenarioFaults(story, plan, registry).filter((fault) => !isHarmless(fault, plan));
-	const addedLines = faults.length === 0 ? [] : (unlessInvalid(() => addedCommandLines(plan, labText)) ?? []);
+	const addedLines = plan.addedCommands?.map(scenarioLine) ?? [];
 	const all = faults.map((commands): Suspect => {
 		const { command, repairs } = commands;
 		const given = command.source ?? command;

@@ -1,6 +1,6 @@
 /** The way from a cause to its failure: what the failing run has, and a run without the cause lacks. Pure. */
 import type { Step } from "../../../application/batch/explanation.ts";
-import type { Occurrence } from "../../../shared/overview/turning-point.ts";
+import { importances, type Occurrence } from "../../../shared/overview/turning-point.ts";
 import { mostImportant, turningPointsAt } from "../../../shared/overview/turning-point-selection.ts";
 import type { ObservedRun } from "./observed-run.ts";
 
@@ -15,9 +15,13 @@ export interface Comparison {
 const turningPointsMax = 5;
 const invariantsMax = 2;
 
-const keyOf = ({ topic, text, subject }: Occurrence): string => JSON.stringify([topic, text, subject]);
+/** Not the sentence, because its numbers differ between any two runs. */
+const keyOf = ({ topic, tone, nodes }: Occurrence): string => JSON.stringify([topic, tone, nodes[0]]);
 
-/** Each occurrence of the other run cancels at most one, with the same words at about the same time. */
+const isRoutine = ({ tone, importance }: Occurrence): boolean =>
+	tone === "progress" && importance === importances.minor;
+
+/** Each occurrence of the other run cancels at most one, of the same kind and at about the same time. */
 function unmatchedOccurrences({ failing, contrast, toleranceUs }: Comparison): readonly Occurrence[] {
 	const unused = Map.groupBy(contrast.occurrences, keyOf);
 	return failing.occurrences.filter((occurrence) => {
@@ -31,7 +35,7 @@ function unmatchedOccurrences({ failing, contrast, toleranceUs }: Comparison): r
 function turningPointSteps(comparison: Comparison): readonly Step[] {
 	// Faults and repairs are left out only afterwards, because folding must not cross them.
 	const isCommanded = ({ tone }: Pick<Occurrence, "tone">): boolean => tone === "fault" || tone === "repair";
-	const unmatched = new Set(unmatchedOccurrences(comparison));
+	const unmatched = new Set(unmatchedOccurrences(comparison).filter((one) => !isRoutine(one)));
 	const occurrences = comparison.failing.occurrences.filter((one) => unmatched.has(one) || isCommanded(one));
 	const points = turningPointsAt(occurrences, comparison.failedUs, comparison.fromUs).filter(
 		(one) => !isCommanded(one),

@@ -1,0 +1,163 @@
+/** Each kind of answer of `quorate why`, on a run whose cause is known. */
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { answerOf } from "../../../src/application/batch/explanation.ts";
+import { labText } from "../../support/lab-run.ts";
+import { briefly, explain, explainSaved, saveRun, wordsOf } from "./explain-inline.ts";
+
+const incident = (name: string): string =>
+	readFileSync(new URL(`../../fixtures/incidents/${name}.yaml`, import.meta.url), "utf8");
+
+/** `spare` takes no part in the pings. */
+const pingLab = (expression = "errors of ping == 0", loss = 0): string => `
+id: pings
+title: Pings
+shows: A client pings a server.
+duration: 20s
+nodes:
+  - { name: client, services: [{ service: ping, config: { peer: server, period: 100ms, timeout: 50ms } }] }
+  - { name: server, services: [{ service: echo }] }
+  - { name: spare, services: [{ service: echo }] }
+links:
+  - { between: [client, [server, spare]], latency: 1ms, loss: ${loss} }
+checks:
+  - { id: answered, expression: "${expression}", shows: Pings are answered. }
+`;
+
+describe("labs modelled on incidents", () => {
+	test("three faults together lose a write, through an unchecked invariant, unless the store syncs", () => {
+		const { failures } = explain(incident("nats-fsync"));
+		expect(briefly(failures[0]!)).toEqual({
+			check: "kept",
+			causes: [["3s partition {n3} {n1 n2} for 3s", "5.5s crash n2 for 300ms", "5.7s pause n1 for 3s"]],
+			notNeeded: [],
+			settings: ["sync: on"],
+		});
+		const steps = failures[0]!.steps.map(({ text }) => text).join("\n");
+		expect(steps).toMatch(/n2 lost writes.*n3 became the leader.*invariant “Every leader has all entries/s);
+	});
+
+	test("either crash of a cache overloads the database", () => {
+		const explanation = explain(incident("discord-2019"));
+		const checks = explanation.failures.filter(({ check }) => check !== null).map(briefly);
+		const causes = [["18s crash cache-1"], ["20s crash cache-2"]];
+		expect(checks).toMatchObject([
+			{ check: "calm", causes },
+			{ check: "smooth", causes },
+		]);
+		expect(wordsOf(explanation)).toContain("either of these faults is enough");
+	});
+
+	test("a crash beside slow disks is not blamed", () => {
+		const explanation = explain(incident("roblox-2021"));
+		expect(briefly(explanation.failures[0]!)).toMatchObject({
+			causes: [[expect.stringMatching(/^6s slow disk /)]],
+			notNeeded: ["6.2s crash consul-1 for 2s"],
+		});
+		expect(wordsOf(explanation)).toContain("45 errors without it, too");
+	});
+
+	test("requests that corrupt data are faults, and those that save or open it are not", () => {
+		expect(briefly(explain(incident("ceph-corruption")).failures[0]!)).toMatchObject({
+			causes: [['6s ask osd-1 "rot 1"', '6s ask osd-2 "rot 1"', '7s ask osd-3 "rot 1"', '7s ask osd-4 "rot 1"']],
+			notNeeded: ["9s crash osd-9 for 2s"],
+		});
+	});
+});
+
+test("a healthy run is repeated once, and has nothing to explain", () => {
+	expect(explain(pingLab(), { story: ["1s crash spare"] })).toMatchObject({
+		failures: [],
+		runCount: 1,
+		obstacle: null,
+	});
+});
+
+test("typed and added commands are the user's, and a repair goes with its fault", () => {
+	const lab = `${pingLab()}scenario: [1s pause spare]`;
+	const { failures } = explain(lab, { story: ["2s crash spare"], typed: ["3s crash server", "4s restart server"] });
+	expect(failures).toMatchObject([
+		{
+			causes: [[{ line: "3s crash server", repairs: ["4s restart server"], owner: "user" }]],
+			notNeeded: [{ owner: "lab" }, { owner: "user" }],
+			withoutCauses: { kind: "cured" },
+		},
+	]);
+});
+
+test("a restart of two crashed nodes does not crash the one whose crash is left out", () => {
+	const { failures } = explain(pingLab(), { story: ["1s crash spare", "2s crash server", "3s restart server spare"] });
+	expect(failures).toMatchObject([
+		{ causes: [[{ line: "2s crash server", repairs: ["3s restart server"] }]], withoutCauses: { kind: "cured" } },
+	]);
+});
+
+test("a later failure excuses no fault, and its outage gets a cause of its own", () => {
+	const story = ["2s cut client server for 1s", "10s cut client server for 3s"];
+	const explanation = explain(pingLab(), { story });
+	expect(explanation.failures.map(briefly)).toMatchObject([
+		{ check: "answered", causes: [[story[0]]] },
+		{ check: null, causes: [[story[1]]] },
+	]);
+	expect(wordsOf(explanation)).toMatch(/Without it, this still happens, but later: at 10\.\d+ s/);
+	expect(wordsOf(explanation)).toContain("with it: 40 errors\nwithout it: 10 errors");
+});
+
+test("an outage is not blamed on the cause of the one just before it", () => {
+	const story = ["2s cut client server for 300ms", "3.7s cut client server for 300ms"];
+	const { failures } = explain(pingLab("errors of ping <= 100"), { story });
+	expect(failures.map(briefly)).toMatchObject(story.map((line) => ({ check: null, causes: [[line]] })));
+});
+
+test("of a repeating fault, the repetition that matters is named", () => {
+	const { failures } = explain(pingLab("errors of ping == 0 after 7s"), {
+		typed: ["0s every 4s from 4s to 12s crash server for 1s"],
+	});
+	expect(failures[0]?.causes).toEqual([[{ line: "8s crash server for 1s", repairs: [], owner: "user" }]]);
+});
+
+test("a fault without which the check is undecided is neither blamed nor excused", () => {
+	const expression = "errors of ping == 0 after crash spare";
+	const [alone] = explain(pingLab(expression, 1), { story: ["1s crash spare"] }).failures;
+	expect(alone).toMatchObject({ causes: [], notNeeded: [], undecidedWithout: [{ line: "1s crash spare" }] });
+	expect(answerOf(alone!)).toBe("cannotTell");
+	const words = wordsOf(explain(pingLab(expression), { story: ["1s crash spare", "5s crash server"] }));
+	expect(words).toContain("Cause: 5s crash server (yours).\nWithout it, the check passes.");
+	expect(words).toContain("cannot tell whether it is to blame:\n1s crash spare");
+});
+
+test("a lab that fails by itself gets no invented cause", () => {
+	const explanation = explain(pingLab(undefined, 1), { story: ["0s crash spare"] });
+	expect(explanation.failures).toMatchObject([{ causes: [], remedies: [], failsWithoutFaults: true }]);
+	expect(wordsOf(explanation)).toContain("Quorate cannot tell why");
+});
+
+test.each([
+	["ping", { parameters: { latency: "80ms", period: "500ms" } }, "latency: 10ms"],
+	["ping", { variant: "far-away" }, "latency: 10ms"],
+	[
+		"ping",
+		{ variant: "lossy", parameters: { latency: "400ms" } },
+		"without the variant lossy and the changed parameters",
+	],
+	["bank-snapshot", { variant: "overtaking" }, "links: default"],
+	["bank-snapshot", { variant: "no-markers" }, "mistake: none"],
+	["budget-pdf", { variant: "one-machine" }, expect.stringMatching(/^voters: /)],
+])("%s with %j names the change that prevents the failure", (lab, overrides, setting) => {
+	expect(briefly(explain(labText(lab), overrides).failures[0]!).settings).toEqual([setting]);
+});
+
+test("a hidden fault is blamed without its kind, its node or what it led to", () => {
+	const explanation = explain(pingLab(), { story: ["1s pause spare", "2s to 9s crash one of server"] });
+	expect(briefly(explanation.failures[0]!)).toMatchObject({
+		causes: [["a hidden fault"]],
+		notNeeded: ["1s pause spare"],
+	});
+	expect(explanation.failures.flatMap(({ steps }) => steps)).toEqual([]);
+	expect(JSON.stringify(explanation)).not.toMatch(/server|crash/);
+});
+
+test("a run that does not repeat gets no answer", () => {
+	const saved = saveRun(pingLab(), { story: ["1s crash server"] });
+	expect(explainSaved({ ...saved, seed: 2 })).toMatchObject({ failures: [], obstacle: "notRepeated", runCount: 1 });
+});

@@ -1,0 +1,65 @@
+/** Explains a run on the test's own thread, without a session file. */
+import type { ExplainedFailure, ExplainedFault, Explanation } from "../../../src/application/batch/explanation.ts";
+import { explanationBlocks } from "../../../src/application/batch/explanation-text.ts";
+import { InlineExecutor } from "../../../src/core/inline-executor.ts";
+import { Kernel } from "../../../src/core/kernel.ts";
+import { executeInline } from "../../../src/main/batch/headless-run.ts";
+import { Explainer } from "../../../src/main/batch/why/explainer.ts";
+import { observedRun } from "../../../src/main/batch/why/observed-run.ts";
+import type { SavedRun } from "../../../src/main/batch/why/saved-run.ts";
+import { registry } from "../../../src/os/registry.ts";
+import { parseScheduled } from "../../../src/shared/command/command-grammar.ts";
+import type { LabOverrides } from "../../../src/shared/lab/compile.ts";
+import { labPlan } from "../../support/lab-run.ts";
+
+interface RunOptions extends LabOverrides {
+	readonly seed?: number;
+	/** Commands with their times, as if typed during the run. */
+	readonly typed?: readonly string[];
+}
+
+export function saveRun(labText: string, { seed = 1, typed = [], ...overrides }: RunOptions = {}): SavedRun {
+	const plan = labPlan("lab", overrides, labText);
+	const commands = typed.map((line) => ({ ...parseScheduled(line, plan), origin: "user" as const }));
+	const kernel = new Kernel({ plan, seed, commands, executor: new InlineExecutor(registry) });
+	kernel.advance({ untilUs: plan.untilUs });
+	kernel.close();
+	return {
+		plan,
+		labText,
+		seed,
+		commands,
+		untilUs: plan.untilUs,
+		eventCount: kernel.log.eventCount,
+		digest: kernel.log.digest(),
+	};
+}
+
+export function explainSaved(saved: SavedRun): Explanation {
+	const explainer = new Explainer(saved);
+	const experiments = explainer.experiments();
+	let step = experiments.next();
+	while (step.done !== true) {
+		const inputs = step.value.trials.slice(0, 1).map((trial) => explainer.inputOf(trial));
+		step = experiments.next(inputs.map((input) => executeInline(observedRun(input))));
+	}
+	return explainer.result(step.value);
+}
+
+export const explain = (labText: string, options?: RunOptions): Explanation => explainSaved(saveRun(labText, options));
+
+const linesOf = (faults: readonly ExplainedFault[]): readonly string[] => faults.map(({ line }) => line);
+
+export function briefly({ check, causes, notNeeded, remedies }: ExplainedFailure) {
+	return {
+		check,
+		causes: causes.map(linesOf),
+		notNeeded: linesOf(notNeeded),
+		settings: remedies.map(({ setting }) => setting),
+	};
+}
+
+export function wordsOf(explanation: Explanation): string {
+	const paragraphs = explanationBlocks(explanation).flatMap((block) => block.paragraphs);
+	return paragraphs.flatMap(({ text, items = [] }) => [text, ...items]).join("\n");
+}
