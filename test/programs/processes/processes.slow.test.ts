@@ -166,6 +166,7 @@ describe.skipIf(process.platform === "win32")("real processes", () => {
 			quorate(["replay", session, "--node", "n0"]),
 		]);
 		expect(verified).toMatchObject({ code: 0, out: expect.stringContaining("the run is not finished") });
+		expect(await quorate(["why", session])).toMatchObject({ code: 2, err: expect.stringContaining("real processes") });
 		expect(replayed.out).toContain("echo_ok");
 		expect(replayed.out).not.toContain("The recording");
 	});
