@@ -101,6 +101,13 @@ export class CommandOwnerFold {
 		return owner;
 	}
 
+	/** Like `take`, for a list that has both a line and the commands derived from it: `user`, `user's rule`. */
+	takeLabel(command: LoggedCommand): string {
+		const owner = this.take(command);
+		if (owner === null) return command.origin;
+		return command.origin === "rule" ? `${owner}'s rule` : owner;
+	}
+
 	#trace(command: LoggedCommand): CommandOwner | null {
 		if (this.#rules.length > rulesMax) return null;
 		return soleOwner(this.#rules) ?? soleOwner(this.#possibleSources(command));

@@ -89,7 +89,7 @@ export interface NodeView extends NodeRates {
 	readonly faults?: NodeFaults;
 	/** Absent until the clock or a drive changes. */
 	readonly hardware?: HardwareView;
-	/** None of its services can answer with an error, so `faults.errorPpm` has no effect. */
+	/** None of its services can answer with an error. */
 	readonly ignoresErrorRate?: true;
 	readonly drain?: DrainState;
 	readonly messagesIn: number;

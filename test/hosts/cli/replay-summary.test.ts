@@ -58,6 +58,7 @@ test("the window gets the same turning points", async () => {
 test("the event log names the user as the owner of a command from --at", async () => {
 	const { out } = await runCli(["replay", path, "--kind", "commandApplied"]);
 	expect(out).toContain("user: crash server-1 for 200ms");
+	expect((await runCli(["info", path])).out).toContain("restart server-1 (user's rule)");
 });
 
 test("the timeline labels a failed check with its whole sentence", async () => {

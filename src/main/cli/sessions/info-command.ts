@@ -143,7 +143,7 @@ function branchLines(session: Session, branchNumber: number): string[] {
 		.slice(0, commandsShownMax)
 		.map(
 			(command) =>
-				`              ${formatTime(command.atUs).padStart(12)}  ${command.line} (${owners.take(command) ?? command.origin})`,
+				`              ${formatTime(command.atUs).padStart(12)}  ${command.line} (${owners.takeLabel(command)})`,
 		);
 	if (commands.length > commandLines.length)
 		commandLines.push(`              and ${commands.length - commandLines.length} more`);

@@ -99,7 +99,7 @@ export class RunHistory {
 	#addCommand(event: IndexedEvent, isRejected: boolean): void {
 		const body = decodeOrNull(event.body);
 		const line = typeof body === "string" ? oneLine(body, lineCharsMax) : "";
-		const origin = this.#owners.take(loggedCommandOf(event)) ?? String(event.fields.origin);
+		const origin = this.#owners.takeLabel(loggedCommandOf(event));
 		// The event after a rejected command gives the reason.
 		this.#addEntry({
 			atUs: event.atUs,
