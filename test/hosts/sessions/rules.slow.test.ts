@@ -52,7 +52,10 @@ test("pending repetitions, triggers and endings survive continuing, branching an
 	const finished = untilEnded();
 	await client.call("runs.continue", { session, branch: 0, speed: "max", startPaused: false });
 	const continued = (await finished).run;
-	expect(await commandsOf(continued.id, "user: ")).toEqual(lines.map((line) => `1200000 ${line}`));
+	expect(await commandsOf(continued.id, "user: ")).toEqual([
+		"1000000 every 1s from 1s to 2s cut clients-1 server-* for 700ms",
+		...lines.map((line) => `1200000 ${line}`),
+	]);
 	const derived = await commandsOf(continued.id, "rule: ");
 	expect(derived.filter((line) => !line.includes("clients-1")).map((line) => line.split(" ")[1])).toEqual([
 		"crash",
