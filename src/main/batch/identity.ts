@@ -8,6 +8,7 @@ import { registry } from "../../os/registry.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
 import { programVersion } from "../files/program-folder.ts";
+import { rewordedLabs } from "./reworded-labs.ts";
 
 /** Separate hashes, so that a message can name the difference. */
 export const batchIdentity = z.strictObject({
@@ -41,9 +42,10 @@ export function identifyBatch(
 ): BatchIdentity {
 	// Checks and measures have no version of their own, so the program's version counts too.
 	const version = programVersion();
+	const lab = hashJson(labText);
 	return {
 		kind,
-		lab: hashJson(labText),
+		lab: Object.values(rewordedLabs).find(({ present }) => present === lab)?.released ?? lab,
 		options: hashJson(options),
 		simulator: hashJson([equivalentVersions[version] ?? version, simulatorVersions()]),
 	};
