@@ -82,10 +82,11 @@ function durationsText(
 	return `${subject.rankMilli / 1_000}% of ${requests} took up to ${duration}`;
 }
 
-function lateText({ value, count }: Extract<Finding, { code: "late" }>, shareMilli: number): string {
-	const allowedCount = Math.floor((count * (allMilli - shareMilli)) / allMilli);
-	const expected = allowedCount === 0 ? "0" : `at most ${formatThousands(allowedCount)}`;
-	return `${formatThousands(value)} of ${counted(count, "request")} not answered in time, expected ${expected}`;
+function expectedText(finding: Finding, check: Check, plan: Plan): string {
+	if (check.subject.kind !== "deadline" || finding.code !== "late")
+		return `${boundWords[check.operator]}${amountText(check.value, check, plan)}`;
+	const allowedCount = Math.floor((finding.count * (allMilli - check.subject.shareMilli)) / allMilli);
+	return allowedCount === 0 ? "0" : `at most ${formatThousands(allowedCount)}`;
 }
 
 function numberText(value: number, check: Check, plan: Plan): string | null {
@@ -126,6 +127,8 @@ export function measurementText(finding: Finding, check: Check, plan: Plan): str
 		case "time":
 			return kind === "hiddenFault" ? `the hidden fault hit at ${formatDurationText(finding.atUs)}` : null;
 		case "late":
+			if (kind !== "deadline") return null;
+			return `${formatThousands(finding.value)} of ${counted(finding.count, "request")} not answered in time`;
 		case "anomaly":
 		case "searchStopped":
 			return null;
@@ -151,9 +154,7 @@ export function findingText(
 	plan: Plan,
 ): string {
 	const check = tryParseCheck(expression, plan);
-	if (check?.subject.kind === "deadline" && finding?.code === "late")
-		return lateText(finding, check.subject.shareMilli);
-	const measurement = check === null || finding === undefined ? null : measurementText(finding, check, plan);
-	if (check === null || measurement === null) return observed;
-	return `${measurement}, expected ${boundWords[check.operator]}${amountText(check.value, check, plan)}`;
+	if (check === null || finding === undefined) return observed;
+	const measurement = measurementText(finding, check, plan);
+	return measurement === null ? observed : `${measurement}, expected ${expectedText(finding, check, plan)}`;
 }

@@ -45,6 +45,7 @@ describe("labs modelled on incidents", () => {
 			{ check: "calm", causes },
 			{ check: "smooth", causes },
 		]);
+		expect(explanation.failures.slice(0, 2).map(({ atUs }) => atUs)).toEqual([20_280_000, 22_100_000]);
 		expect(wordsOf(explanation)).toContain("either of these faults is enough");
 	});
 

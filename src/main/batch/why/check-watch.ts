@@ -48,12 +48,22 @@ export class CheckWatch {
 	poll(nowUs: number): void {
 		if (this.#failureTime !== null || this.#watched.invariant !== null) return;
 		const { result, final, evidence } = this.fold.verdict(nowUs);
-		if (result === "failed" && final) {
+		if ((result === "failed" && final) || this.#hasOvershot(nowUs)) {
 			const firstUs = evidence[0]?.atUs ?? -1;
-			const isTimeExact = firstUs >= this.#polledUs;
+			// A busy period is known only when its work has finished, so it can precede the last poll.
+			const earliestUs = this.#check.subject.kind === "utilisation" ? 0 : this.#polledUs;
+			const isTimeExact = final && firstUs >= earliestUs;
 			this.#failureTime = { atUs: isTimeExact ? firstUs : nowUs, isTimeExact };
 		}
 		this.#polledUs = nowUs;
+	}
+
+	/** A check such as `highest x == 0` stays open until its end, although a higher value cannot be taken back. */
+	#hasOvershot(nowUs: number): boolean {
+		const { subject, operator, value } = this.#check;
+		if (subject.kind !== "measured" || operator !== "==") return false;
+		const extreme = Number(this.fold.value(nowUs) ?? value);
+		return subject.extreme === "highest" ? extreme > value : extreme < value;
 	}
 
 	finish(endUs: number): ObservedCheck {
