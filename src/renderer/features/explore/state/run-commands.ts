@@ -33,6 +33,8 @@ export interface RunCommandsDependencies {
 
 const labels = strings.run;
 const undoHistoryMax = 50;
+/** Has room for the commands that were added at the start, which also read as the user's but cannot be undone. */
+const userCommandPageEvents = 2_000;
 /** `runs.fork` takes 100 commands, one of which is the new one. */
 const repeatedCommandsMax = 99;
 const notAccepted: CommandResult = { isAccepted: false, rejection: "" };
@@ -203,10 +205,15 @@ export class RunCommands {
 		const kinds: EventKind[] = ["commandApplied"];
 		// The text excludes the commands derived from rules, which could fill the page.
 		const filter = { ...range, fromIndex: null, toIndex: null, kinds, nodes: null, text: "user: ", backwards: true };
-		const page = await this.#dependencies.host.client.call("log.events", { runId: this.#id, ...filter });
+		const page = await this.#dependencies.host.client.call("log.events", {
+			runId: this.#id,
+			...filter,
+			limit: userCommandPageEvents,
+		});
 		return readEventPage(page)
 			.filter(({ fields }) => fields.origin === "user")
 			.sort((a, b) => a.index - b.index)
+			.slice(-range.limit)
 			.map(({ atUs, body }) => ({ atUs, line: String(decodeOrNull(body) ?? "") }));
 	}
 
