@@ -35,7 +35,7 @@ export const obstacleTexts: { readonly [obstacle in Obstacle]: string } = {
 };
 
 function faultText({ line, repairs, owner }: ExplainedFault): string {
-	return `${[line, ...repairs].map(readableLine).join(", ")} (${owner === "user" ? "yours" : "the lab's"})`;
+	return `${[line, ...repairs].map(readableLine).join(", ")} (${owner})`;
 }
 
 const pronounOf = (faults: readonly unknown[]): string => (faults.length === 1 ? "it" : "them");

@@ -1,11 +1,12 @@
 /** Why a run failed, as running it again has shown. Plain data. */
+import type { CommandOwner } from "../../shared/command/command-owners.ts";
 
 export interface ExplainedFault {
 	/** As in a scenario: `6s crash web-3`. All hidden faults together have one line that names no time or node. */
 	readonly line: string;
 	/** The lines that end it. A run without the fault lacks them too. */
 	readonly repairs: readonly string[];
-	readonly owner: "lab" | "user";
+	readonly owner: CommandOwner;
 }
 
 /** What became of a failure in another run. */

@@ -13,12 +13,17 @@ export interface Outage {
 	readonly timesUs: readonly number[];
 }
 
+/** Bounds the memory, because a session file can claim any number. */
+const lossesMax = 5_000_000;
+
 export class OutageList {
 	/** In order of their beginning. */
 	readonly items: Outage[] = [];
 	readonly #openTimes = new Map<string, number[]>();
+	#lossCount = 0;
 
 	addLoss(kind: LossKind, atUs: number): void {
+		if (++this.#lossCount > lossesMax) return;
 		const open = this.#openTimes.get(kind.id);
 		if (open !== undefined) {
 			open.push(atUs);

@@ -43,7 +43,7 @@ test("a failed branch ends with the command that explains it, including its type
 	await record(branched, ["ping"]);
 	const { out } = await runCli(["run", "--fork", branched, "--from", "2s", "--at", "3s crash server-1"]);
 	expect(out.trimEnd().split("\n").at(-1)).toContain(`why ${branched} --branch 1`);
-	expect((await runCli(["why", branched, "--branch", "1"])).out).toContain("Cause: 3s crash server-1 (yours).");
+	expect((await runCli(["why", branched, "--branch", "1"])).out).toContain("Cause: 3s crash server-1 (user).");
 	expect(await runCli(["why", branched])).toMatchObject({
 		code: 0,
 		out: "No check failed, and Quorate found no outage.\n",

@@ -80,7 +80,7 @@ test("typed and added commands are the user's, and a repair goes with its fault"
 	expect(failures).toMatchObject([
 		{
 			causes: [[{ line: "3s crash server", repairs: ["4s restart server"], owner: "user" }]],
-			notNeeded: [{ owner: "lab" }, { owner: "user" }],
+			notNeeded: [{ owner: "scenario" }, { owner: "user" }],
 			withoutCauses: { kind: "cured" },
 		},
 	]);
@@ -123,7 +123,7 @@ test("a fault without which the check is undecided is neither blamed nor excused
 	expect(alone).toMatchObject({ causes: [], notNeeded: [], undecidedWithout: [{ line: "1s crash spare" }] });
 	expect(answerOf(alone!)).toBe("cannotTell");
 	const words = wordsOf(explain(pingLab(expression), { story: ["1s crash spare", "5s crash server"] }));
-	expect(words).toContain("Cause: 5s crash server (yours).\nWithout it, the check passes.");
+	expect(words).toContain("Cause: 5s crash server (user).\nWithout it, the check passes.");
 	expect(words).toContain("cannot tell whether it is to blame:\n1s crash spare");
 });
 

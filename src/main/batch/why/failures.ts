@@ -1,6 +1,7 @@
 /** The failures of a run, and whether another run has the same one. Pure. */
 import type { Failure, Outcome } from "../../../application/batch/explanation.ts";
 import type { Outage } from "../../../shared/overview/outage-list.ts";
+import { isFaultOrRepair } from "../../../shared/overview/phases.ts";
 import { counted, turningPointTime } from "../../../shared/overview/turning-point-text.ts";
 import type { ObservedCheck } from "./check-watch.ts";
 import type { ObservedRun } from "./observed-run.ts";
@@ -59,7 +60,7 @@ function trackOutage(outage: Outage, all: readonly Outage[], toleranceUs: number
 
 /** Joins the outages of one kind that follow each other closely, with no fault or repair since the first began. */
 function joinOutages({ outages, occurrences }: ObservedRun, toleranceUs: number): readonly Outage[] {
-	const changes = occurrences.filter(({ tone }) => tone === "fault" || tone === "repair");
+	const changes = occurrences.filter(isFaultOrRepair);
 	const joined: Outage[] = [];
 	for (const { kind, timesUs } of outages) {
 		const index = joined.findLastIndex((other) => other.kind.id === kind.id);

@@ -10,6 +10,7 @@ import {
 import type { RecordedCommand } from "../../../core/kernel.ts";
 import { registry } from "../../../os/registry.ts";
 import { formatCommand, scenarioLine } from "../../../shared/command/command-grammar.ts";
+import { ownerOf } from "../../../shared/command/command-owners.ts";
 import { parseRule, plainCommand } from "../../../shared/command/command-rule.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { LabChange } from "./lab-changes.ts";
@@ -104,11 +105,9 @@ export function suspectsOf(saved: SavedRun, firedStory?: readonly StoryCommand[]
 	const { plan } = saved;
 	const story = splitSharedRestarts(firedStory ?? wholeStory(saved), plan);
 	const faults = scenarioFaults(story, plan, registry).filter((fault) => !isHarmless(fault, plan));
-	const addedLines = plan.addedCommands?.map(scenarioLine) ?? [];
 	const all = faults.map((commands): Suspect => {
 		const { command, repairs } = commands;
-		const given = command.source ?? command;
-		const owner = isTyped(given) || addedLines.includes(scenarioLine(given)) ? "user" : "lab";
+		const owner = ownerOf({ origin: "lab", ...(command.source ?? command) }, plan) ?? "scenario";
 		return {
 			fault: { line: scenarioLine(command), repairs: repairs.map(scenarioLine), owner },
 			atUs: command.atUs,
@@ -117,7 +116,7 @@ export function suspectsOf(saved: SavedRun, firedStory?: readonly StoryCommand[]
 	});
 	if (plan.hiddenFaults !== undefined) {
 		const line = plan.hiddenFaults.length === 1 ? "a hidden fault" : "hidden faults";
-		all.push({ fault: { line, repairs: [], owner: "lab" }, atUs: 0, commands: null });
+		all.push({ fault: { line, repairs: [], owner: "scenario" }, atUs: 0, commands: null });
 	}
 	return {
 		all,

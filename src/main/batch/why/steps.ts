@@ -1,5 +1,6 @@
 /** The way from a cause to its failure: what the failing run has, and a run without the cause lacks. Pure. */
 import type { Step } from "../../../application/batch/explanation.ts";
+import { isFaultOrRepair } from "../../../shared/overview/phases.ts";
 import { importances, type Occurrence } from "../../../shared/overview/turning-point.ts";
 import { mostImportant, turningPointsAt } from "../../../shared/overview/turning-point-selection.ts";
 import type { ObservedRun } from "./observed-run.ts";
@@ -34,11 +35,10 @@ function unmatchedOccurrences({ failing, contrast, toleranceUs }: Comparison): r
 
 function turningPointSteps(comparison: Comparison): readonly Step[] {
 	// Faults and repairs are left out only afterwards, because folding must not cross them.
-	const isCommanded = ({ tone }: Pick<Occurrence, "tone">): boolean => tone === "fault" || tone === "repair";
 	const unmatched = new Set(unmatchedOccurrences(comparison).filter((one) => !isRoutine(one)));
-	const occurrences = comparison.failing.occurrences.filter((one) => unmatched.has(one) || isCommanded(one));
+	const occurrences = comparison.failing.occurrences.filter((one) => unmatched.has(one) || isFaultOrRepair(one));
 	const points = turningPointsAt(occurrences, comparison.failedUs, comparison.fromUs).filter(
-		(one) => !isCommanded(one),
+		(one) => !isFaultOrRepair(one),
 	);
 	// Of equally important ones, those nearest to the failure are kept.
 	const kept = mostImportant(points.toReversed(), turningPointsMax).toReversed();
