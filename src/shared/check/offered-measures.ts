@@ -28,20 +28,18 @@ export function offeredMeasures({ nodes }: Pick<Plan, "nodes">): readonly Offere
 	const used = new Set(nodes.flatMap(({ services }) => services.map(({ service }) => service)));
 	const isRecorded = ({ services }: { readonly services: readonly string[] }): boolean =>
 		services.some((service) => used.has(service));
-	const spans = serviceSpans
-		.filter(isRecorded)
-		.flatMap(({ name, many, canFail }) => [
-			...(canFail ? [{ label: `Failed ${many}`, form: checkForm("errors", { name, ...limited("==", "0") }) }] : []),
-			{
-				label: `Time limit for ${many}`,
-				form: checkForm("answered", { name, statistic: "100%", ...limited("<=", "1s") }),
-			},
-			{
-				label: `Duration of finished ${many}`,
-				form: checkForm("duration", { name, statistic: "p99", ...limited("<=", "1s") }),
-			},
-			{ label: `Successful ${many} per second`, form: checkForm("throughput", { name, ...limited(">=", "1") }) },
-		]);
+	const spans = serviceSpans.filter(isRecorded).flatMap(({ name, many, canFail }) => [
+		...(canFail ? [{ label: `Failed ${many}`, form: checkForm("errors", { name, ...limited("==", "0") }) }] : []),
+		{
+			label: `Time limit for ${many}`,
+			form: checkForm("answered", { name, statistic: "100%", ...limited("<=", "1s") }),
+		},
+		{
+			label: `Duration of finished ${many}`,
+			form: checkForm("duration", { name, statistic: "p99", ...limited("<=", "1s") }),
+		},
+		{ label: `Successful ${many} per second`, form: checkForm("throughput", { name, ...limited(">=", "1") }) },
+	]);
 	const measurements = serviceMeasurements.filter(isRecorded).map(({ name, noun }) => ({
 		label: noun.charAt(0).toUpperCase() + noun.slice(1),
 		form: checkForm("reported", { name, statistic: "highest", ...limited("<=", "10") }),
