@@ -30,6 +30,8 @@ export interface ScenarioFault {
 	readonly command: StoryCommand;
 	/** A repair such as `heal all` can belong to several faults. */
 	readonly repairs: readonly StoryCommand[];
+	/** It breaks only what an earlier fault still keeps broken, such as a second crash of a node that is down. */
+	readonly isRepeat?: true;
 }
 
 interface OpenFault {
@@ -115,6 +117,16 @@ function applyRepair(fault: OpenFault, repair: Rule, singleLines: readonly strin
 	return left !== null;
 }
 
+function repeatsOpenFault(rule: Rule, open: readonly OpenFault[], plan: Plan): boolean {
+	if (rule.durationUs !== null || isDynamic(rule) || repairKindOf(rule.template.kind) === null) return false;
+	const linesOf = (one: Rule): readonly string[] =>
+		singleCommands(one, plan).map((single) => formatCommand(single, plan));
+	const unrepaired = open.filter((fault) => fault.repairs.length === 0 && !isDynamic(fault.rule));
+	const activeLines = new Set(unrepaired.flatMap((fault) => linesOf(fault.rule)));
+	const lines = linesOf(rule);
+	return lines.length > 0 && lines.every((line) => activeLines.has(line));
+}
+
 /** A repair that ends none of the scenario's faults counts as a fault itself. @param story in order of time */
 export function scenarioFaults(
 	story: readonly StoryCommand[],
@@ -136,7 +148,7 @@ export function scenarioFaults(
 		}
 		if (isRepair || !isFault(rule, plan, services)) continue;
 		const repairs: ScheduledCommand[] = [];
-		faults.push({ command, repairs });
+		faults.push({ command, repairs, ...(repeatsOpenFault(rule, open, plan) && { isRepeat: true }) });
 		if (repairKinds.has(rule.template.kind) || (rule.durationUs !== null && isDynamic(rule))) continue;
 		open.push({
 			rule,

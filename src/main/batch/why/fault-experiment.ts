@@ -89,12 +89,14 @@ export class FaultExperiment {
 	 */
 	*#smallestSets(causesMax: number): Trials<readonly Faults[]> {
 		const { all } = this.#suspects;
+		// A repeat did nothing in the saved run, but would stand in for the fault that it repeats.
+		const effective = all.filter(({ commands }) => commands?.isRepeat !== true);
 		// A history that is judged at the end can depend on faults after its conflict.
-		const first = (yield* this.#minimiseEarlier(all)) ?? (yield* this.#minimise(all));
+		const first = (yield* this.#minimiseEarlier(effective)) ?? (yield* this.#minimise(all));
 		const sets = [first];
 		let exclusions: readonly Faults[] = first.slice(0, exclusionsMax).map((fault) => [fault]);
 		while (exclusions.length > 0 && sets.length < causesMax) {
-			const lists = exclusions.map((excluded) => without(all, excluded));
+			const lists = exclusions.map((excluded) => without(effective, excluded));
 			const index = yield* this.#firstFailing(lists);
 			if (index < 0) break;
 			const found = yield* this.#minimiseEarlier(lists[index] as Faults);
