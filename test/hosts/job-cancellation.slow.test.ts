@@ -90,3 +90,14 @@ test("cancelling a finished job changes nothing, and cancelling an unknown job f
 	expect(existsSync(lab.service.files.get(after.file?.ticket ?? "").path)).toBe(true);
 	await expect(client.call("jobs.cancel", { jobId: "j999" })).rejects.toMatchObject({ code: "job-not-found" });
 });
+
+test("a report shows progress while it looks for causes, and can be cancelled meanwhile", async () => {
+	const ended = nextPush(client, "run", ({ run }) => run.id !== runId && run.mode === "ended");
+	await client.call("runs.start", startRequest("leader-election", { session: "raft", variant: "older-term" }));
+	const failing = (await ended).run.id;
+	const started = nextPush(client, "job", ({ job }) => job.done > 0);
+	const { job } = await client.call("jobs.export", { runId: failing, ...fullExport, format: "html" });
+	await started;
+	expect(readdirSync(dirname(lab.service.files.newPath())), "writing has not begun").toEqual([]);
+	expect((await client.call("jobs.cancel", { jobId: job.id })).job).toMatchObject({ state: "cancelled", file: null });
+});

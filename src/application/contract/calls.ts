@@ -378,6 +378,8 @@ export const calls = {
 			nodes: nodeFilter,
 			/** A search query; only matching events are exported. */
 			search: text(1_000).nullable(),
+			/** Leaves the causes of failures out of a report, which saves running the lab again. */
+			omitsCauses: z.boolean().optional(),
 			/** Options for drawings: the time of the topology (null: the end) and the vertex positions in the window. */
 			drawing: z
 				.strictObject({

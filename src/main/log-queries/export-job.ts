@@ -10,6 +10,8 @@ import type { OpenLog } from "../session-store/log-location.ts";
 import type { ProgressListener } from "../threads/worker-protocol.ts";
 import type { QueryParams } from "./reader-protocol.ts";
 
+const experimentsRatioMax = 0.9;
+
 function parseOptionalSearch(line: string | null, log: OpenLog): SearchQuery | undefined {
 	if (line === null || line.trim() === "") return undefined;
 	const search = parseSearch(line, log.session.plan);
@@ -49,8 +51,22 @@ export async function exportLog(
 					...(drawing.atUs === null ? {} : { atUs: drawing.atUs }),
 					positions: new Map(drawing.places.map(({ vertex, x, y }) => [vertex, { x, y }])),
 				};
-	const explanation = format === "html" ? await explainFailures(log.session, log.branch) : null;
-	const source = progressSource({ ...log, format, onProgress });
+	// The number of experiments is not known in advance, so writing gets the part of the bar that they leave.
+	let explainedRatio = 0;
+	const reportRatio = (ratio: number): void => onProgress(Math.ceil(ratio * log.eventCount), log.eventCount);
+	const onExperiment = (runCount: number, runsMax: number): void => {
+		explainedRatio = (experimentsRatioMax * runCount) / runsMax;
+		reportRatio(explainedRatio);
+	};
+	const explanation =
+		format === "html" && request.omitsCauses !== true
+			? await explainFailures(log.session, log.branch, { onProgress: onExperiment })
+			: null;
+	const source = progressSource({
+		...log,
+		format,
+		onProgress: (done, total) => reportRatio(explainedRatio + ((1 - explainedRatio) * done) / total),
+	});
 	const bytes = await writeOutputFile(
 		target,
 		(sink) => exportSession(source, format, sink, { filter, drawing: drawingOptions, explanation }),

@@ -86,6 +86,7 @@ export function ExportDialog(): ReactElement {
 	const run = useRun();
 	const [choice, setChoice] = useState<FormatChoice>("html");
 	const [isVisibleOnly, setVisibleOnly] = useState(false);
+	const [hasCauses, setHasCauses] = useState(true);
 	// Pictures are light whatever the window's theme, because they go into documents and onto paper.
 	const [theme, setTheme] = useState<DrawingTheme>("light");
 	const author = useRunState((state) => state.handedInBy);
@@ -106,9 +107,10 @@ export function ExportDialog(): ReactElement {
 					app.openDialog(null);
 					if (isDrawnByWindow(choice, run, isVisibleOnly)) void savePicture(app, run, choice, { isVisibleOnly, theme });
 					else
-						void app.jobs.export(
-							buildExportRequest(run, choice, { scope: isVisibleOnly ? visiblePart : fullScope, author, theme }),
-						);
+						void app.jobs.export({
+							...buildExportRequest(run, choice, { scope: isVisibleOnly ? visiblePart : fullScope, author, theme }),
+							omitsCauses: !hasCauses,
+						});
 				}}
 			>
 				{groups.map((group) => (
@@ -123,6 +125,12 @@ export function ExportDialog(): ReactElement {
 									onChange={(event) => setTheme(event.target.checked ? "dark" : "light")}
 								/>
 								<span>{labels.dark}</span>
+							</label>
+						)}
+						{group === "people" && choice === "html" && (
+							<label className="choice">
+								<input type="checkbox" checked={hasCauses} onChange={(event) => setHasCauses(event.target.checked)} />
+								<span>{labels.causes}</span>
 							</label>
 						)}
 						{group === "people" && choice === "html" && (

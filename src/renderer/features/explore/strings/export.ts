@@ -7,6 +7,7 @@ export const exportStrings = {
 		groups: { people: "To hand in", drawings: "Pictures", programs: "For other programs" },
 		name: "Your name, for the report",
 		nameHint: "Not saved anywhere else. If empty, a note such as “Name: Ada” is used.",
+		causes: "Explain failures (can take a minute)",
 		scope: "Content",
 		all: "Whole run",
 		visiblePart: "Visible part:",
