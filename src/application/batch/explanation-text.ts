@@ -38,13 +38,32 @@ function faultText({ line, repairs, owner }: ExplainedFault): string {
 	return `${[line, ...repairs].map(readableLine).join(", ")} (${owner})`;
 }
 
+type Faults = readonly ExplainedFault[];
+
+const includes = (faults: Faults, { line }: ExplainedFault): boolean => faults.some((fault) => fault.line === line);
 const pronounOf = (faults: readonly unknown[]): string => (faults.length === 1 ? "it" : "them");
+
+/** Causes that share faults, with those faults first. Each fault's repairs are listed only once. */
+function overlappingCauseParagraphs(causes: readonly Faults[], shared: Faults): readonly Paragraph[] {
+	const alternatives = causes.map((cause, index) => {
+		const listed = causes.slice(0, index).flat();
+		const own = cause.filter((fault) => !includes(shared, fault));
+		return own.map((fault) => (includes(listed, fault) ? readableLine(fault.line) : faultText(fault))).join(" and ");
+	});
+	return [
+		{ text: "Cause:", items: shared.map(faultText) },
+		{ text: "together with any one of these lines:", items: alternatives },
+	];
+}
 
 function causeParagraphs({ causes: blamed }: ExplainedFailure): readonly Paragraph[] {
 	if (blamed.length > 1 && blamed.every((cause) => cause.length === 1)) {
 		const subject = blamed.length === 2 ? "either" : "any one";
 		return [{ text: `Cause: ${subject} of these faults is enough.`, items: blamed.flat().map(faultText) }];
 	}
+	const shared = (blamed[0] ?? []).filter((fault) => blamed.every((cause) => includes(cause, fault)));
+	if (shared.length > 0 && blamed.every((cause) => cause.length > shared.length))
+		return overlappingCauseParagraphs(blamed, shared);
 	return blamed.map((cause, index) => {
 		const label = index === 0 ? "Cause" : "Another cause";
 		const items = cause.map(faultText);
@@ -55,7 +74,7 @@ function causeParagraphs({ causes: blamed }: ExplainedFailure): readonly Paragra
 }
 
 function withoutCausesText({ causes, withoutCauses, atUs }: ExplainedFailure, curedText: string): string {
-	const without = `Without ${pronounOf(causes.flat())}`;
+	const without = causes.length > 1 ? "With none of these faults" : `Without ${pronounOf(causes.flat())}`;
 	switch (withoutCauses?.kind) {
 		case "cured":
 			return `${without}, ${curedText}.`;
@@ -69,7 +88,8 @@ function withoutCausesText({ causes, withoutCauses, atUs }: ExplainedFailure, cu
 }
 
 function noCauseText(failure: ExplainedFailure): string {
-	if (failure.obstacle !== null && failure.remedies.length > 0) return "Quorate cannot tell which faults were needed.";
+	if (failure.obstacle === "cancelled" || failure.obstacle === "runLimit")
+		return "The experiments stopped early, so Quorate cannot tell which faults were needed.";
 	const finding = failure.failsWithoutFaults ? "This happens without any fault." : "";
 	if (answerOf(failure) !== "cannotTell") return finding;
 	const advice = failure.failsWithoutFaults ? "Look at the lab's settings, links and programs." : "";
@@ -162,7 +182,8 @@ export function explanationNotes(explanation: Explanation): readonly string[] {
 		return ["No check failed, and Quorate found no outage.", ...(undecidedCheckCount > 0 ? [undecided] : [])];
 	}
 	return [
-		runCount > 1 && `Quorate ran the lab ${counted(runCount, "time")}, with the same seed. Other seeds can differ.`,
+		runCount > 1 &&
+			`Quorate ran the lab ${counted(runCount, "time")}, with the same seed. Faults also shift the timing, so other seeds can differ.`,
 		omittedOutageCount > 0 && `${counted(omittedOutageCount, "later outage was", "later outages were")} not examined.`,
 		obstacle !== null && obstacleTexts[obstacle],
 	].filter((note) => note !== false);

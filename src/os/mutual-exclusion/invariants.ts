@@ -79,7 +79,7 @@ export const mutexInvariants: readonly Invariant[] = [
 	},
 	{
 		name: "mutex.everyoneEnters",
-		shows: "Every member that wants to enter does so before the run ends.",
+		shows: "Every member that wants to enter does so before the run ends, unless it crashes.",
 		facts: [entryWanted, sectionEntered],
 		isAboutEnd: true,
 		start: () => new EveryoneEnters(),

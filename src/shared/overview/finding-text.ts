@@ -128,7 +128,7 @@ export function measurementText(finding: Finding, check: Check, plan: Plan): str
 			return kind === "hiddenFault" ? `the hidden fault hit at ${formatDurationText(finding.atUs)}` : null;
 		case "late":
 			if (kind !== "deadline") return null;
-			return `${formatThousands(finding.value)} of ${counted(finding.count, "request")} not answered in time`;
+			return `${formatThousands(finding.value)} of ${counted(finding.count, "request")} failed or took too long`;
 		case "anomaly":
 		case "searchStopped":
 			return null;

@@ -31,7 +31,7 @@ test("a time limit fails when it expires, before the request ends", () => {
 	const failedUs = required(verdict.evidence[0], "evidence").atUs;
 	expect(verdict).toMatchObject({ result: "failed", final: true });
 	expect(failedUs / 1e6).toBeCloseTo(19.2, 1);
-	expect(findingText(verdict, plan)).toMatch(/^6 of [\d,]+ requests not answered in time, expected 0$/);
+	expect(findingText(verdict, plan)).toMatch(/^6 of [\d,]+ requests failed or took too long, expected 0$/);
 	expect(failure?.atUs).toBe(failedUs);
 	expect(points).toEqual(points.toSorted((a, b) => a.atUs - b.atUs));
 });

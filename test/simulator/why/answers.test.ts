@@ -162,3 +162,16 @@ test("a run that does not repeat gets no answer", () => {
 	const saved = saveRun(pingLab(), { story: ["1s crash server"] });
 	expect(explainSaved({ ...saved, seed: 2 })).toMatchObject({ failures: [], obstacle: "notRepeated", runCount: 1 });
 });
+
+test.each(["crash server", "cut client server"])("a second “%s” is not blamed in place of the first", (line) => {
+	const { failures } = explain(pingLab(), { typed: [`5.01s ${line}`, `5.02s ${line}`] });
+	expect(briefly(failures[0]!)).toMatchObject({ causes: [[`5.01s ${line}`]], notNeeded: [`5.02s ${line}`] });
+});
+
+test("a fault that all causes share is told first, and once", () => {
+	const explanation = explain(labText("three-copies"), { typed: ["10s crash ireland-3"], untilUs: 29_000_000 });
+	expect(explanation.failures[0]!.causes).toHaveLength(4);
+	const words = wordsOf(explanation);
+	expect(words).toMatch(/^Cause:\n10s crash ireland-3 \(user\)\ntogether with any one of these lines:/);
+	expect(words.match(/crash ireland-3/g)).toHaveLength(1);
+});

@@ -1,7 +1,9 @@
 /** `quorate why`: finds the causes of a saved run's failures by running it again. */
+import { existsSync } from "node:fs";
 import { answerOf, type ExplainedFailure, type ExplainedFault } from "../../../application/batch/explanation.ts";
 import { obstacleTexts } from "../../../application/batch/explanation-text.ts";
 import { QuorateError } from "../../../shared/errors.ts";
+import { turningPointTime } from "../../../shared/overview/turning-point-text.ts";
 import { explainSession } from "../../batch/why/explain-session.ts";
 import type { CommandContext } from "../command-context.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
@@ -58,10 +60,17 @@ function failureObject(failure: ExplainedFailure): object {
 function whyCommand(path: string, flags: WhyFlags, { terminal, standbyPool }: CommandContext): Promise<ExitCode> {
 	const runsMax = flags.runs === undefined ? undefined : parseWholeNumber("--runs", flags.runs, { min: 1 });
 	const limits = parseWorkLimits(flags);
+	if (!existsSync(path) && /^[\w-]+$/.test(path))
+		throw new QuorateError("usage", `Session file not found: ${path}`, {
+			advice: `To explain a lab, save a run of it first: quorate run ${path} --save ${path}.quorate`,
+		});
 	return withSession(path, {}, terminal, async (session) => {
 		const branch = parseBranch(session, flags.branch);
 		if (flags.branch === undefined && session.branches.length > 1)
 			terminal.note(`This is about the main branch. For another one, use --branch; quorate info lists them.`);
+		const { untilUs } = session.head(branch);
+		if (untilUs < session.plan.untilUs)
+			terminal.note(`This run stopped early, at ${turningPointTime(untilUs)}. Only the time until then is examined.`);
 		const { explanation, isCancelled } = await withExperimentProgress(terminal, (options) =>
 			explainSession(session, branch, { ...options, pool: standbyPool.take(limits), runsMax }),
 		);
