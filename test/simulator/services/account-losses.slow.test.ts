@@ -145,7 +145,7 @@ test.each([
 	expect(account).toContain(`\n5 problem ${sentence}`);
 });
 
-test("a workload's set-up requests are told if they fail, but not counted", () => {
+test("a workload's set-up requests are reported if they fail, but not counted", () => {
 	const { account, errorsOf } = narrate(workloadPlan("workload: broadcast", "export default () => {};"));
 	const { length } = errorsOf("maelstrom.request").filter(({ type }) => type !== "topology");
 	expect(account).toContain("the “topology” request to n0 did not succeed");

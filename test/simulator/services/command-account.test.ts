@@ -38,7 +38,7 @@ describe("a command that changes nothing", () => {
 		["slow disk a 9x", "slow disk a 9x"],
 		["partition {a} {b c}", "partition {c b} {a}"],
 		["set link a b loss 0.5", "heal all", "heal a b"],
-	])("says so, and is told as no fault or repair: %s", (...lines) => {
+	])("is reported as a no-op, not as a fault or repair: %s", (...lines) => {
 		const before = accountOf(idlePlan(lines.slice(0, -1)));
 		expect(accountOf(idlePlan(lines))).toEqual([...before, expect.stringMatching(/^“.+” changed nothing$/)]);
 	});
@@ -55,7 +55,7 @@ describe("a command that changes nothing", () => {
 			["wipe b", "restart a"],
 			["a crashed", "a restarted"],
 		],
-	])("is told apart from one that changes a part: %j", (lines, expected) => {
+	])("is distinguished from one with a partial effect: %j", (lines, expected) => {
 		expect(accountOf(idlePlan(lines)).slice(1)).toEqual(expected);
 	});
 

@@ -168,7 +168,7 @@ test.each(["crash server", "cut client server"])("a second “%s” is not blame
 	expect(briefly(failures[0]!)).toMatchObject({ causes: [[`5.01s ${line}`]], notNeeded: [`5.02s ${line}`] });
 });
 
-test("a fault that all causes share is told first, and once", () => {
+test("a fault that all causes share is listed first, and once", () => {
 	const explanation = explain(labText("three-copies"), { typed: ["10s crash ireland-3"], untilUs: 29_000_000 });
 	expect(explanation.failures[0]!.causes).toHaveLength(4);
 	const words = wordsOf(explanation);
