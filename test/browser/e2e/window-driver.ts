@@ -6,8 +6,8 @@ import { existsSync, readFileSync } from "node:fs";
 import type { Locator, Page } from "playwright-core";
 import { type AxeFinding, runAxe } from "../../support/axe.ts";
 
-/** Timeout for every wait. Long enough for a busy computer. */
-const waitMsMax = 90_000;
+/** Timeout for every wait. Long enough for a busy computer; a shorter one makes a broken test fail sooner. */
+const waitMsMax = Number(process.env.QUORATE_WAIT_MS ?? 90_000);
 
 const pageTextLengthMax = 3_000;
 
