@@ -1,0 +1,135 @@
+/** A button with a dropdown menu: columns, headings, key hints, check marks and submenus. */
+import * as Dropdown from "@radix-ui/react-dropdown-menu";
+import { Check, ChevronDown, ChevronRight } from "lucide-react";
+import { type ReactElement, type ReactNode, useRef } from "react";
+import { focusStage, isFocusLost } from "./focus.ts";
+
+interface MenuProps {
+	/** Content of the button. */
+	readonly button: ReactNode;
+	/** Accessible name of the button, if its content does not say what the menu is for. */
+	readonly label?: string;
+	readonly className?: string;
+	readonly side?: "top" | "right" | "bottom";
+	readonly align?: "start" | "end";
+	readonly hasChevron?: boolean;
+	/** Items, or `MenuColumn`s. Mounted only while the menu is open. */
+	readonly children: ReactNode;
+}
+
+export function Menu(props: MenuProps): ReactElement {
+	const { button, label, className = "button quiet", side = "bottom", align = "end", hasChevron = true } = props;
+	const isUsingPointer = useRef(false);
+	const restoreFocus = (event: Event): void => {
+		// An item that has moved the focus, to a dialog for example, keeps it there.
+		if (!isFocusLost()) event.preventDefault();
+		else if (isUsingPointer.current) {
+			// On the button, Space would open the menu again instead of toggling playback.
+			event.preventDefault();
+			focusStage();
+		}
+	};
+	return (
+		<Dropdown.Root modal={false}>
+			<Dropdown.Trigger className={className} aria-label={label}>
+				{button}
+				{hasChevron && <ChevronDown className="menu-chevron" aria-hidden="true" />}
+			</Dropdown.Trigger>
+			<Dropdown.Portal>
+				<Dropdown.Content
+					className="menu"
+					side={side}
+					align={align}
+					sideOffset={4}
+					collisionPadding={8}
+					onPointerUpCapture={() => {
+						isUsingPointer.current = true;
+					}}
+					onKeyDownCapture={() => {
+						isUsingPointer.current = false;
+					}}
+					onCloseAutoFocus={restoreFocus}
+				>
+					{props.children}
+				</Dropdown.Content>
+			</Dropdown.Portal>
+		</Dropdown.Root>
+	);
+}
+
+export function MenuColumn({ children }: { readonly children: ReactNode }): ReactElement {
+	return <Dropdown.Group className="menu-column">{children}</Dropdown.Group>;
+}
+
+export function MenuHeading({ children }: { readonly children: ReactNode }): ReactElement {
+	return <Dropdown.Label className="menu-heading">{children}</Dropdown.Label>;
+}
+
+export function MenuLine(): ReactElement {
+	return <Dropdown.Separator className="menu-line" />;
+}
+
+interface MenuItemProps {
+	readonly label: string;
+	readonly icon?: ReactNode;
+	/** The key that does the same. */
+	readonly shortcut?: string | undefined;
+	/** Makes the item one of several alternatives. */
+	readonly isChosen?: boolean;
+	/** Makes the item a switch. */
+	readonly isOn?: boolean;
+	/** A disabled item stays focusable and shows its reason; selecting it does nothing. */
+	readonly disabledReason?: string | undefined;
+	readonly onSelect: () => void;
+}
+
+export function MenuItem(props: MenuItemProps): ReactElement {
+	const { label, icon, shortcut, isChosen, isOn, disabledReason, onSelect } = props;
+	const isChecked = isChosen ?? isOn;
+	const checkRole = isChosen === undefined ? "menuitemcheckbox" : "menuitemradio";
+	return (
+		<Dropdown.Item
+			className="menu-item"
+			role={isChecked === undefined ? "menuitem" : checkRole}
+			aria-checked={isChecked}
+			aria-disabled={disabledReason !== undefined}
+			aria-keyshortcuts={shortcut}
+			onSelect={(event) => (disabledReason === undefined ? onSelect() : event.preventDefault())}
+		>
+			{icon}
+			<span>
+				{label}
+				{disabledReason !== undefined && <small className="menu-why">{disabledReason}</small>}
+			</span>
+			{isChecked === true && <Check className="menu-more" aria-hidden="true" />}
+			{shortcut !== undefined && disabledReason === undefined && (
+				<span className="menu-more" aria-hidden="true">
+					<kbd>{shortcut}</kbd>
+				</span>
+			)}
+		</Dropdown.Item>
+	);
+}
+
+interface SubmenuProps {
+	readonly label: string;
+	readonly icon?: ReactNode;
+	readonly children: ReactNode;
+}
+
+export function Submenu({ label, icon, children }: SubmenuProps): ReactElement {
+	return (
+		<Dropdown.Sub>
+			<Dropdown.SubTrigger className="menu-item">
+				{icon}
+				{label}
+				<ChevronRight className="menu-more" aria-hidden="true" />
+			</Dropdown.SubTrigger>
+			<Dropdown.Portal>
+				<Dropdown.SubContent className="menu" collisionPadding={8}>
+					{children}
+				</Dropdown.SubContent>
+			</Dropdown.Portal>
+		</Dropdown.Sub>
+	);
+}
