@@ -1,14 +1,17 @@
-/** Discovers service views by file name, so adding one needs no registration. */
+/** Discovers service views and captions by file name, so adding one needs no registration. */
 import type { Plan } from "../../shared/plan/plan.ts";
-import type { ServiceView } from "./view.ts";
+import type { CaptionSource, ServiceView } from "./view.ts";
 
-const modules = import.meta.glob<{ readonly view: ServiceView }>("./*/*.view.tsx", { eager: true });
+/** Sorted by path. */
+function byFolder<Value>(modules: Readonly<Record<string, Value>>): ReadonlyMap<string, Value> {
+	const sorted = Object.entries(modules).sort(([a], [b]) => (a < b ? -1 : 1));
+	return new Map(sorted.map(([path, value]) => [path.split("/")[1] ?? "", value]));
+}
 
-/** All views by folder name, sorted by path. */
-export const viewsByName: ReadonlyMap<string, ServiceView> = new Map(
-	Object.entries(modules)
-		.sort(([a], [b]) => (a < b ? -1 : 1))
-		.map(([path, { view }]) => [path.split("/")[1] ?? "", view]),
+export const viewsByName = byFolder(import.meta.glob<ServiceView>("./*/*.view.tsx", { eager: true, import: "view" }));
+
+export const captionsByName = byFolder(
+	import.meta.glob<CaptionSource>("./*/*.captions.ts", { eager: true, import: "captions" }),
 );
 
 const allViews = [...viewsByName.values()];

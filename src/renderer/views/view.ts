@@ -10,8 +10,8 @@
  * - Repeated rows use `memoRow` (parts/memo-row.ts) and receive only the props they display.
  * - `FactLink` and `useHighlight` (parts/FactLink.tsx) link a fact to its event and highlight causes and effects of the
  *   selection.
- * - The optional lesson drawing or captions are in the same folder, built from the pieces in drawing/. Nothing here
- *   imports lesson/.
+ * - The optional lesson drawing is in the same folder, built from the pieces in drawing/. Nothing here imports lesson/.
+ * - `NAME.captions.ts` exports `captions`, which label the nodes of the topology. It reads the same model as the view.
  */
 import type { ComponentType } from "react";
 import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
@@ -56,7 +56,15 @@ export interface DrawingProps {
 /** The line of text under a node's name in the cluster drawing. */
 export interface Caption {
 	readonly text: string;
-	readonly tone: "plain" | "good" | "bad";
+	readonly tone: "plain" | "good" | "warning" | "bad";
+}
+
+/** The state of a whole service, for the status sentence. */
+export interface ServiceConclusion {
+	/** A clause without a capital or a full stop, such as "no leader". */
+	readonly text: string;
+	/** The service cannot serve anybody, whether or not a client has noticed. */
+	readonly isUnavailable?: boolean;
 }
 
 export interface Captions {
@@ -68,12 +76,20 @@ export interface Captions {
 	readonly dimmed?: ReadonlySet<number>;
 	/** Omits the nodes' clock offsets, because the captions describe their corrected clocks. */
 	readonly hidesSkew?: boolean;
+	readonly conclusion?: ServiceConclusion | undefined;
 }
 
+export type CaptionProps = Omit<ViewProps, "command">;
+
 export interface CaptionSource {
+	/** Service names as used in lab files. */
+	readonly services: readonly string[];
 	/** Full names of the facts to subscribe to. */
 	readonly factNames: readonly string[];
-	read(props: Omit<ViewProps, "command">): Captions;
+	/** For the run screen. A caption has at most about 20 characters. */
+	read(props: CaptionProps): Captions;
+	/** Alternative to a view's `LessonDrawing`: the lesson draws the cluster with these captions, in its own words. */
+	readForLesson?(props: CaptionProps): Captions;
 }
 
 export interface ServiceView {
@@ -87,6 +103,4 @@ export interface ServiceView {
 	readonly Component: ComponentType<ViewProps>;
 	/** Drawn for `::show{view=NAME}` in a lesson, where NAME is the view's folder. */
 	readonly LessonDrawing?: ComponentType<DrawingProps>;
-	/** Alternative to `LessonDrawing`: the lesson draws the cluster with these captions. */
-	readonly lessonCaptions?: CaptionSource;
 }

@@ -6,8 +6,8 @@ import { LessonRun } from "../../../src/main/run/lesson-run.ts";
 import { buildShopModel } from "../../../src/renderer/views/carts/drawing-model.ts";
 import { buildDriveRacks } from "../../../src/renderer/views/drives/drawing-model.ts";
 import { buildFileLocations } from "../../../src/renderer/views/files/drawing-model.ts";
-import { gossipCaptions } from "../../../src/renderer/views/gossip/captions.ts";
-import { membershipCaptions } from "../../../src/renderer/views/membership/captions.ts";
+import { captions as gossipCaptions } from "../../../src/renderer/views/gossip/gossip.captions.ts";
+import { captions as membershipCaptions } from "../../../src/renderer/views/membership/membership.captions.ts";
 import type { CaptionSource } from "../../../src/renderer/views/view.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { decodeRecord } from "../../../src/shared/events/event-record.ts";
@@ -57,7 +57,10 @@ function observe({ lab, parameters, seed = 42, commands = [], untilSeconds, expr
 	const view = projection.snapshot();
 	const facts = table.entries(new Set(plan.names.keys()), latestFactsMax);
 	const captionsOf = (source: CaptionSource): readonly string[] => {
-		const { byNode } = source.read({
+		const { byNode } = required(
+			source.readForLesson,
+			"lesson captions",
+		)({
 			plan,
 			facts,
 			atUs: point.atUs,

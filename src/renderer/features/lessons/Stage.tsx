@@ -11,7 +11,7 @@ import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { CaptionedDrawing } from "../../views/drawing/CaptionedDrawing.tsx";
 import { ClusterDrawing } from "../../views/drawing/ClusterDrawing.tsx";
-import { viewsByName, viewsForPlan } from "../../views/registry.ts";
+import { captionsByName, viewsByName, viewsForPlan } from "../../views/registry.ts";
 import { ServiceViewHost } from "../explore/panels/ServicesStage.tsx";
 import type { RunController } from "../explore/state/run-controller.ts";
 import { isPlaying, type RunState, shownUs } from "../explore/state/run-state.ts";
@@ -40,7 +40,7 @@ const defaultBlock: BlockOf<"show"> = {
 };
 /** Whether the view draws the nodes and links of the lab. */
 const drawsCluster = (view: string): boolean =>
-	view === "topology" || viewsByName.get(view)?.lessonCaptions !== undefined;
+	view === "topology" || captionsByName.get(view)?.readForLesson !== undefined;
 const hasOwnDrawing = (view: string): boolean => viewsByName.get(view)?.LessonDrawing !== undefined;
 const defaultShown: ShownBlock = { block: defaultBlock, index: -1, describes: null };
 
@@ -291,9 +291,10 @@ function View({
 	if (view === "topology") return <ClusterDrawing {...drawingProps} />;
 	if (needsRowChart({ view, series })) return <RowChart run={run} series={series} isSelectable={isSelectable} />;
 	if (view === "chart") return <BarChart run={run} series={series} heading={heading} />;
-	const { LessonDrawing, lessonCaptions } = viewsByName.get(view) ?? {};
+	const { LessonDrawing } = viewsByName.get(view) ?? {};
+	const captions = captionsByName.get(view);
 	if (LessonDrawing !== undefined) return <LessonDrawing {...drawingProps} />;
-	if (lessonCaptions !== undefined) return <CaptionedDrawing {...drawingProps} source={lessonCaptions} />;
+	if (captions?.readForLesson !== undefined) return <CaptionedDrawing {...drawingProps} source={captions} />;
 	// Any other name is a service; show its view from the full workspace.
 	const service = viewsForPlan(run.plan).find(({ services }) => services.includes(view));
 	return (

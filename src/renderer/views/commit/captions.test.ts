@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { factTableBuilder } from "../../../../test/support/fact-table.ts";
 import { transactionBegun, transactionDecided, transactionVoted } from "../../../os/commit/fact-names.ts";
 import type { Captions } from "../view.ts";
-import { commitCaptions } from "./captions.ts";
+import { readForLesson } from "./commit.captions.ts";
 
 const textsOf = ({ byNode }: Captions): readonly string[] =>
 	[...byNode.values()].map(({ text, tone }) => `${text} ${tone}`);
@@ -13,7 +13,7 @@ test("shows each participant's vote or outcome, and how long it has waited for t
 	const begun = ["coordinator", transactionBegun, { ...transaction, protocol: "two-phase" }] as const;
 	const yes = (node: string) => [node, transactionVoted, { ...transaction, yes: true }] as const;
 	const waiting = { ...propsFor([begun, yes("a"), yes("b")]), atUs: 2_500_000 };
-	expect(textsOf(commitCaptions.read(waiting))).toEqual([
+	expect(textsOf(readForLesson(waiting))).toEqual([
 		"“Can you book?” plain",
 		"flight: yes, waits 2.5 s bad",
 		"hotel: yes, waits 2.5 s bad",
@@ -28,7 +28,7 @@ test("shows each participant's vote or outcome, and how long it has waited for t
 		decided("a", "commit"),
 		decided("b", "abort"),
 	]);
-	expect(textsOf(commitCaptions.read(finished))).toEqual([
+	expect(textsOf(readForLesson(finished))).toEqual([
 		"decided: book good",
 		"flight: booked good",
 		"hotel: cancelled bad",

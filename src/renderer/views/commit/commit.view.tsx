@@ -2,7 +2,6 @@
 
 import type { ReactElement } from "react";
 import { shortDuration } from "../../../application/drawing/time-scale.ts";
-import { commitCaptions } from "./captions.ts";
 import { commitStrings as labels } from "./strings.ts";
 import "./commit.css";
 import { Badge, type BadgeProps, StatusBadge } from "../parts/Badge.tsx";
@@ -152,5 +151,4 @@ export const view: ServiceView = {
 	description: labels.description,
 	factNames: commitFacts,
 	Component: CommitView,
-	lessonCaptions: commitCaptions,
 };

@@ -19,7 +19,7 @@ export function CaptionedDrawing({
 	const atUs = useStore(run.store, (state) => Math.floor(shownUs(state) / timeStepUs) * timeStepUs);
 	const captions = useMemo(
 		() =>
-			source.read({
+			source.readForLesson?.({
 				plan: run.plan,
 				atUs,
 				facts,

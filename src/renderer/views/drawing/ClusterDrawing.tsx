@@ -44,7 +44,7 @@ const noteWidthEmOf = ({ caption, skew }: NodeLook): number =>
 
 interface ClusterDrawingProps extends DrawingProps {
 	/** Text to show under the node names. */
-	readonly captions?: Captions;
+	readonly captions?: Captions | undefined;
 }
 
 export function ClusterDrawing(props: ClusterDrawingProps): ReactElement {

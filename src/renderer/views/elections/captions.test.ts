@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { factTableBuilder } from "../../../../test/support/fact-table.ts";
 import { leaderFollowed } from "../../../os/elections/fact-names.ts";
 import type { Captions } from "../view.ts";
-import { electionCaptions } from "./captions.ts";
+import { readForLesson } from "./elections.captions.ts";
 
 const textsOf = ({ byNode }: Captions): readonly string[] =>
 	[...byNode.values()].map(({ text, tone }) => `${text} ${tone}`);
@@ -10,7 +10,7 @@ const textsOf = ({ byNode }: Captions): readonly string[] =>
 test("each node names its leader, and two leaders are marked as wrong", () => {
 	const propsFor = factTableBuilder({ "node-1": ["elections"], "node-2": ["elections"], "node-3": ["elections"] });
 	const member = (leader: string, isElecting = false) => ({ round: 1, isElecting, leader });
-	const oneLeader = electionCaptions.read(
+	const oneLeader = readForLesson(
 		propsFor([
 			["node-1", leaderFollowed, member("node-3")],
 			["node-2", leaderFollowed, member("", true)],
@@ -18,7 +18,7 @@ test("each node names its leader, and two leaders are marked as wrong", () => {
 		]),
 	);
 	expect(textsOf(oneLeader)).toEqual(["follows node-3 plain", "in an election plain", "“I am the leader” good"]);
-	const twoLeaders = electionCaptions.read(
+	const twoLeaders = readForLesson(
 		propsFor([
 			["node-2", leaderFollowed, member("node-2")],
 			["node-3", leaderFollowed, member("node-3")],

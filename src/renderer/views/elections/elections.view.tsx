@@ -8,7 +8,6 @@ import { Grid } from "../parts/Grid.tsx";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
-import { electionCaptions } from "./captions.ts";
 import {
 	countCutOffFollowers,
 	countFollowers,
@@ -163,5 +162,4 @@ export const view: ServiceView = {
 	description: labels.description,
 	factNames: electionFacts,
 	Component: ElectionsView,
-	lessonCaptions: electionCaptions,
 };

@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
 import { factTableBuilder } from "../../../../test/support/fact-table.ts";
 import { rumourLearned, spreadExpected } from "../../../os/gossip/fact-names.ts";
-import { gossipCaptions } from "./captions.ts";
+import { readForLesson } from "./gossip.captions.ts";
 
 const names = ["node-1", "node-2", "node-3"] as const;
 
 test("nodes that have not received the rumour are dimmed", () => {
 	const propsFor = factTableBuilder(Object.fromEntries(names.map((name) => [name, ["gossip"]])));
 	const expected = { mode: "push", roundUs: 100_000, interest: 0, members: 3, knowing: [1, 2, 3], pushRounds: 3 };
-	const { byNode, dimmed } = gossipCaptions.read(
+	const { byNode, dimmed } = readForLesson(
 		propsFor([
 			["node-1", spreadExpected, expected],
 			["node-1", rumourLearned, 0],

@@ -1,7 +1,6 @@
 /** Gossip view: the round in which each member learned the rumour, and the actual and expected spread. */
 
 import type { ReactElement } from "react";
-import { gossipCaptions } from "./captions.ts";
 import { gossipStrings as labels } from "./strings.ts";
 import "./gossip.css";
 import { Badge } from "../parts/Badge.tsx";
@@ -123,5 +122,4 @@ export const view: ServiceView = {
 	description: labels.description,
 	factNames: gossipFacts,
 	Component: GossipView,
-	lessonCaptions: gossipCaptions,
 };

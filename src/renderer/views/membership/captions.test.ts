@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { factTableBuilder } from "../../../../test/support/fact-table.ts";
-import { membershipCaptions } from "./captions.ts";
+import { readForLesson } from "./membership.captions.ts";
 
 const names = ["node-1", "node-2", "node-3"] as const;
 
@@ -15,7 +15,7 @@ test("a caption gives the opinion of a running node, and a dead node outranks a 
 		opinion("node-3", "node-1", "alive"),
 	];
 	const textsWith = (down: readonly string[]): readonly string[] =>
-		[...membershipCaptions.read(propsFor(facts, { down })).byNode.values()].map(({ text }) => text);
+		[...readForLesson(propsFor(facts, { down })).byNode.values()].map(({ text }) => text);
 	expect(textsWith([])).toEqual(["“node-3 is dead”", "suspects node-3", "“all are alive”"]);
 	expect(textsWith(["node-1"])).toEqual(["suspects node-3", "“all are alive”"]);
 });

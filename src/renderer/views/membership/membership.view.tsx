@@ -5,7 +5,6 @@
 
 import type { ReactElement } from "react";
 import { viewStrings } from "../parts/strings.ts";
-import { membershipCaptions } from "./captions.ts";
 import { membershipFacts, type PeerState, readMembers, type Summary, summariseMembership } from "./model.ts";
 import { membershipStrings as labels } from "./strings.ts";
 import "./membership.css";
@@ -166,5 +165,4 @@ export const view: ServiceView = {
 	description: labels.description,
 	factNames: membershipFacts,
 	Component: MembershipView,
-	lessonCaptions: membershipCaptions,
 };

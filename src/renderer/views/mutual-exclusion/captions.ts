@@ -26,7 +26,10 @@ export function captionContenders(contenders: readonly Contender[]): Captions {
 	return { byNode: new Map(contending.map((contender) => [contender.node, captionOf(contender)])) };
 }
 
-export function captionPrinter(contenders: readonly Contender[], atUs: number): Caption {
+export function captionPrinter(
+	contenders: readonly Contender[],
+	atUs: number,
+): Caption & { readonly tone: "plain" | "good" | "bad" } {
 	const [user, ...otherUsers] = contenders.filter(({ state }) => state === "inside");
 	if (otherUsers.length > 0) return { text: labels.mixedUp(otherUsers.length + 1), tone: "bad" };
 	if (user !== undefined) return { text: labels.usedBy(user.name), tone: "good" };

@@ -1,18 +1,15 @@
 /** Captions for membership: what each running node thinks of the others. Pure. */
 
-import type { Caption, CaptionSource } from "../view.ts";
+import type { Caption, CaptionProps, CaptionSource, Captions } from "../view.ts";
 import { lessonMembershipStrings as labels } from "./lesson-strings.ts";
 import { type Member, membershipFacts, readMembers } from "./model.ts";
 
 /** An opinion stands under its observer, because its subject may be down or paused, and then shows no caption. */
-export const membershipCaptions: CaptionSource = {
-	factNames: membershipFacts,
-	read(props) {
-		const members = readMembers(props);
-		const observers = members.filter(({ status, peerStates }) => status === "up" && peerStates.size > 0);
-		return { byNode: new Map(observers.map((observer) => [observer.node, describeOpinion(observer, members)])) };
-	},
-};
+export function readForLesson(props: CaptionProps): Captions {
+	const members = readMembers(props);
+	const observers = members.filter(({ status, peerStates }) => status === "up" && peerStates.size > 0);
+	return { byNode: new Map(observers.map((observer) => [observer.node, describeOpinion(observer, members)])) };
+}
 
 function describeOpinion({ peerStates }: Member, members: readonly Member[]): Caption {
 	const namesIn = (state: string): readonly string[] =>
@@ -22,3 +19,10 @@ function describeOpinion({ peerStates }: Member, members: readonly Member[]): Ca
 	const suspected = namesIn("suspected");
 	return { text: suspected.length > 0 ? labels.suspects(suspected) : labels.allAlive, tone: "plain" };
 }
+
+export const captions: CaptionSource = {
+	services: ["membership"],
+	factNames: membershipFacts,
+	read: readForLesson,
+	readForLesson,
+};

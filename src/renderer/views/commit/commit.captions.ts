@@ -1,28 +1,25 @@
 /** Captions for atomic commit: each node's state in the latest transaction. Pure. */
 
 import { timeText } from "../../parts/time-text.ts";
-import type { Caption, CaptionSource } from "../view.ts";
+import type { Caption, CaptionProps, CaptionSource, Captions } from "../view.ts";
 import { lessonCommitStrings as labels } from "./lesson-strings.ts";
 import { type CommitCell, commitFacts, readCommit } from "./model.ts";
 
 /** Shorter waits for a decision are normal and not shown. */
 const longWaitUs = 1_000_000;
 
-export const commitCaptions: CaptionSource = {
-	factNames: commitFacts,
-	read(props) {
-		const { members, transactions } = readCommit(props);
-		const cells = transactions[0]?.cells ?? [];
-		const lines = members.flatMap(({ node }, memberIndex): readonly [number, Caption][] => {
-			const caption =
-				memberIndex === 0
-					? coordinatorCaption(cells[0])
-					: participantCaption(cells[memberIndex], labels.bookingItem(memberIndex - 1));
-			return caption === null ? [] : [[node, caption]];
-		});
-		return { byNode: new Map(lines) };
-	},
-};
+export function readForLesson(props: CaptionProps): Captions {
+	const { members, transactions } = readCommit(props);
+	const cells = transactions[0]?.cells ?? [];
+	const lines = members.flatMap(({ node }, memberIndex): readonly [number, Caption][] => {
+		const caption =
+			memberIndex === 0
+				? coordinatorCaption(cells[0])
+				: participantCaption(cells[memberIndex], labels.bookingItem(memberIndex - 1));
+		return caption === null ? [] : [[node, caption]];
+	});
+	return { byNode: new Map(lines) };
+}
 
 function coordinatorCaption(cell: CommitCell | undefined): Caption | null {
 	if (cell?.state === "commit" || cell?.state === "abort")
@@ -47,3 +44,10 @@ function participantCaption(cell: CommitCell | undefined, item: string): Caption
 			return { text: item, tone: "plain" };
 	}
 }
+
+export const captions: CaptionSource = {
+	services: ["commit"],
+	factNames: commitFacts,
+	read: readForLesson,
+	readForLesson,
+};
