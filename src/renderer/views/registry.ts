@@ -21,3 +21,9 @@ export function viewsForPlan(plan: Plan, views: readonly ServiceView[] = allView
 	const usedServices = new Set(plan.nodes.flatMap(({ services }) => services.map(({ service }) => service)));
 	return views.filter(({ services }) => services.some((service) => usedServices.has(service)));
 }
+
+/** The caption sources for services that run on at least one node of the plan. */
+export function captionsForPlan(plan: Plan): readonly CaptionSource[] {
+	const usedServices = new Set(plan.nodes.flatMap(({ services }) => services.map(({ service }) => service)));
+	return [...captionsByName.values()].filter(({ services }) => services.some((service) => usedServices.has(service)));
+}

@@ -1,0 +1,93 @@
+/** Keeps the captions of a run up to date with its displayed time. One feed serves all readers of a run. No rendering. */
+import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
+import type { FactEntry } from "../../shared/projection/latest-facts.ts";
+import { LatestFactsFeed } from "../features/explore/state/latest-facts-feed.ts";
+import type { RunController } from "../features/explore/state/run-controller.ts";
+import { isPlaying } from "../features/explore/state/run-state.ts";
+import { Throttle } from "../features/explore/state/throttle.ts";
+import { Store, useStore } from "../state/store.ts";
+import { captionFactNames, type RunCaptions, readCaptions } from "./run-captions.ts";
+import type { ServiceConclusion } from "./view.ts";
+
+/** While the run plays. Words that change faster cannot be read, and each change repaints the topology. */
+const intervalMs = 250;
+
+class CaptionFeed {
+	readonly #run: RunController;
+	readonly #store = new Store<RunCaptions>({ byNode: new Map(), conclusion: undefined });
+	#readerCount = 0;
+	#stop: (() => void) | null = null;
+
+	constructor(run: RunController) {
+		this.#run = run;
+	}
+
+	get(): RunCaptions {
+		return this.#store.get();
+	}
+
+	/** Facts are fetched only while there is a subscriber. */
+	subscribe = (listener: () => void): (() => void) => {
+		const unsubscribe = this.#store.subscribe(listener);
+		if (this.#readerCount++ === 0) this.#stop = this.#start();
+		return () => {
+			unsubscribe();
+			if (--this.#readerCount === 0) this.#stop?.();
+		};
+	};
+
+	#start(): () => void {
+		const run = this.#run;
+		const names = captionFactNames(run.plan);
+		const feed = new LatestFactsFeed({
+			client: run.client,
+			runId: run.id,
+			names,
+			fail: (error) => run.fail(error),
+			onFacts: (facts) => this.#publish(facts, run.state.shown?.view),
+		});
+		const refresh = (): void => {
+			const { shown, cursorUs } = run.state;
+			if (shown === null) return;
+			const { virtualUs, events } = shown.view;
+			feed.request({ atUs: cursorUs === null ? null : virtualUs, version: virtualUs + events });
+		};
+		const throttle = new Throttle({ action: refresh, intervalMs });
+		const unsubscribe = run.store.subscribe(() => throttle.trigger(!isPlaying(run.state)));
+		refresh();
+		return () => {
+			unsubscribe();
+			throttle.close();
+			feed.close();
+		};
+	}
+
+	#publish(facts: readonly FactEntry[], cluster: ProjectionSnapshot | undefined): void {
+		if (cluster === undefined) return;
+		const { plan } = this.#run;
+		const { byNode, conclusion } = readCaptions({
+			plan,
+			atUs: cluster.virtualUs,
+			facts,
+			cluster,
+			statusOf: (node) => cluster.nodes[node]?.status ?? "down",
+			nameOf: ({ name }) => plan.names[name] ?? "",
+		});
+		const previous = this.get();
+		if (JSON.stringify([...byNode]) !== JSON.stringify([...previous.byNode])) this.#store.set({ byNode });
+		if (JSON.stringify(conclusion) !== JSON.stringify(previous.conclusion)) this.#store.set({ conclusion });
+	}
+}
+
+const feeds = new WeakMap<RunController, CaptionFeed>();
+
+export function captionFeedOf(run: RunController): CaptionFeed {
+	const feed = feeds.get(run) ?? new CaptionFeed(run);
+	feeds.set(run, feed);
+	return feed;
+}
+
+/** Undefined if no service of the lab has anything to conclude at the displayed time. */
+export function useServiceConclusion(run: RunController): ServiceConclusion | undefined {
+	return useStore(captionFeedOf(run), ({ conclusion }) => conclusion);
+}
