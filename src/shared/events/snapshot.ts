@@ -36,6 +36,8 @@ export interface HardwareView {
 	/** Null until a command sets it. */
 	readonly driftPpm: number | null;
 	readonly failedDrives: number;
+	/** When the node's disks were wiped for the first and the last time; absent if never. */
+	readonly wiped?: { readonly firstUs: number; readonly lastUs: number };
 }
 
 export const unchangedHardware: HardwareView = {

@@ -96,6 +96,8 @@ export class HardwareChanges {
 
 	#changeOf(event: DecodedEvent, before: HardwareView): Partial<HardwareView> | null {
 		if (event.kind === "driveFailed") return { failedDrives: before.failedDrives + 1 };
+		if (event.kind === "diskWiped")
+			return { wiped: { firstUs: before.wiped?.firstUs ?? event.atUs, lastUs: event.atUs } };
 		if (event.kind === "clockDriftChanged") return { driftPpm: Number(event.fields.driftPpm) };
 		return event.kind === "clockStepped" ? this.#stepClock(event, before) : null;
 	}

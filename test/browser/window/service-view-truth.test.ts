@@ -11,7 +11,6 @@ import { readRumour } from "../../../src/renderer/views/gossip/model.ts";
 import { readMembers } from "../../../src/renderer/views/membership/model.ts";
 import { readContenders } from "../../../src/renderer/views/mutual-exclusion/model.ts";
 import { readPair } from "../../../src/renderer/views/pair/model.ts";
-import { findSeparations } from "../../../src/renderer/views/parts/reachability.ts";
 import { explainLeadership } from "../../../src/renderer/views/raft/leadership.ts";
 import { findLeader, readServerRows } from "../../../src/renderer/views/raft/model.ts";
 import { readAudiences, readPlayers } from "../../../src/renderer/views/streaming/model.ts";
@@ -70,7 +69,7 @@ function restart(run: Run, name: string): Props {
 test("Raft's view says who is cut off, when a leader cannot commit, and which leader is the old one", () => {
 	const run = start(labPlan("leader-election", { variant: "few-writes" }));
 	const explain = (props: ReturnType<typeof run>): string => {
-		const { headline, reasons } = explainLeadership(readServerRows(props), findSeparations(props));
+		const { headline, reasons } = explainLeadership(readServerRows(props));
 		return [`${headline}.`, ...reasons].join(" ");
 	};
 	const first = findLeader(readServerRows(run(600_000)))?.name;
@@ -89,9 +88,7 @@ test("Raft's view says who is cut off, when a leader cannot commit, and which le
 		new RegExp(`term \\d\\. Elected by .* It reaches 4 of 5 servers\\..* Cut off: ${first}\\.$`),
 	);
 	const split = run(1_000_000, "partition {server-1 server-2} {server-3 server-4} {server-5}");
-	expect(explain(split)).toBe(
-		"No leader. No server reaches more than 2 of 5, itself included. A leader needs 3 votes.",
-	);
+	expect(explain(split)).toBe("No leader. A leader needs 3 votes. The network lets no server reach more than 2.");
 	expect(explain(run(1_000_000, "heal all"))).toMatch(/5 of 5 servers up\.$/);
 });
 

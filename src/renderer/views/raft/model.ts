@@ -8,9 +8,10 @@ import {
 	serverState,
 	snapshotInstalled,
 } from "../../../os/raft/fact-names.ts";
-import type { Plan } from "../../../shared/plan/plan.ts";
 import { latestByNode, selectFacts, type TypedEntry } from "../parts/members.ts";
+import { findSeparations } from "../parts/reachability.ts";
 import type { ViewProps } from "../view.ts";
+import { findNoVoteReason, isDegraded, type NoVoteReason } from "./voters.ts";
 
 export const raftFacts = [
 	serverState,
@@ -43,7 +44,17 @@ export interface ServerRow {
 	readonly voters: readonly string[];
 	/** It considers itself the leader, but another server knows of a leader in a later term. */
 	readonly isOldLeader: boolean;
+	/** It is not running, and led the latest term that has had a leader. */
+	readonly wasLeader: boolean;
 	readonly quorum: number;
+	/** Null if it has a vote. */
+	readonly noVoteReason: NoVoteReason | null;
+	/** The servers that are up and can exchange messages with it, itself included. */
+	readonly reachedNodes: readonly number[];
+	/** Number of voters among `reachedNodes`; 0 unless it is up. */
+	readonly votesInReach: number;
+	/** A fault slows it or one of its links, or makes the link lossy. */
+	readonly isDegraded: boolean;
 	/** Index of the last entry on disk. */
 	readonly lastIndex: number;
 	/** Number of entries behind the longest log. */
@@ -84,22 +95,32 @@ interface ModelInput extends Pick<ViewProps, "plan" | "atUs" | "facts" | "status
 
 /** One row per server, in plan order. */
 export function readServerRows(props: ModelInput): readonly ServerRow[] {
-	const { plan, atUs, statusOf } = props;
 	const serverFacts = factsByNode(props);
+	const nodes = [...serverFacts.keys()];
+	const upNodes = nodes.filter((node) => props.statusOf(node) === "up");
+	const isSeparated = findSeparations(props);
 	// Servers that are down count too: the crash of its successor does not make an old leader current again.
 	const latestLedTerm = Math.max(
 		0,
 		...[...serverFacts.values()].map(({ state }) => (state?.value.leader == null ? 0 : state.value.term)),
 	);
 	const rows = [...serverFacts].map(([node, facts]): ServerRow => {
-		const row = buildRow(plan, node, facts, { atUs, status: statusOf(node) });
-		return { ...row, isOldLeader: row.role === "leader" && row.term < latestLedTerm };
+		const row = buildRow(props, node, facts);
+		return {
+			...row,
+			isOldLeader: row.role === "leader" && row.term < latestLedTerm,
+			wasLeader: row.role === "" && facts.state?.value.role === "leader" && row.term === latestLedTerm,
+			reachedNodes: upNodes.filter((other) => !isSeparated(node, other)),
+			isDegraded: isDegraded(props, node, nodes),
+		};
 	});
+	const voters = new Set(rows.filter(({ noVoteReason }) => noVoteReason === null).map(({ node }) => node));
 	const leader = findLeader(rows);
 	const longest = Math.max(0, ...rows.map(({ lastIndex }) => lastIndex));
 	return rows.map(
 		(row): ServerRow => ({
 			...row,
+			votesInReach: row.status === "up" ? row.reachedNodes.filter((node) => voters.has(node)).length : 0,
 			entriesBehind: longest - row.lastIndex,
 			lastCommitted: findLastCommitted(row, rows, serverFacts),
 			progress: leader === undefined ? null : progressOf(row, leader, serverFacts.get(leader.node)?.progress),
@@ -135,16 +156,16 @@ function factsByNode(props: ModelInput): ReadonlyMap<number, ServerFacts> {
 	);
 }
 
-function buildRow(
-	plan: Plan,
-	node: number,
-	facts: ServerFacts,
-	{ atUs, status }: { readonly atUs: number; readonly status: ServerRow["status"] },
-): ServerRow {
+function buildRow(props: ModelInput, node: number, facts: ServerFacts): ServerRow {
+	const { plan, atUs, cluster } = props;
 	const { state, silence, committed, installed } = facts;
-	const { lastIndex, terms, eventIndex } = readLogTail(facts);
-	const recoveredIndex = facts.recovered?.index ?? -1;
+	const status = props.statusOf(node);
 	const isUp = status === "up" || status === "paused";
+	const wipedUs = cluster?.nodes[node]?.hardware?.wiped?.lastUs ?? -1;
+	const isLogWiped =
+		!isUp && [facts.recovered, facts.appended, installed].every((fact) => (fact?.atUs ?? 0) <= wipedUs);
+	const { lastIndex, terms, eventIndex } = isLogWiped ? emptyLog : readLogTail(facts);
+	const recoveredIndex = facts.recovered?.index ?? -1;
 	const committedIndex = committed !== undefined && committed.index > recoveredIndex ? committed.value.index : 0;
 	return {
 		node,
@@ -156,7 +177,12 @@ function buildRow(
 		leader: state?.value.leader ?? "",
 		voters: state?.value.votes ?? [],
 		isOldLeader: false,
+		wasLeader: false,
 		quorum: state?.value.quorum ?? 0,
+		noVoteReason: findNoVoteReason(props, node, actsAsVoter(facts, recoveredIndex)),
+		reachedNodes: [],
+		votesInReach: 0,
+		isDegraded: false,
 		lastIndex,
 		entriesBehind: 0,
 		terms,
@@ -174,17 +200,25 @@ function buildRow(
 	};
 }
 
+function actsAsVoter({ state, silence }: ServerFacts, recoveredIndex: number): boolean {
+	if (silence !== undefined && silence.index > recoveredIndex) return true;
+	if (state === undefined || state.index < recoveredIndex) return false;
+	return state.value.role !== "follower" || state.value.vote !== null;
+}
+
 function timeUntilElectionUs(silence: ServerFacts["silence"], recoveredIndex: number, atUs: number): number | null {
 	if (silence === undefined || silence.index < recoveredIndex) return null;
 	return Math.max(0, silence.atUs + silence.value.inUs - atUs);
 }
 
-/** The log tail from the latest recovery, append or snapshot installation. */
-function readLogTail({ recovered, appended, installed }: ServerFacts): {
-	readonly lastIndex: number;
-	readonly terms: readonly number[];
+interface LogTail extends Pick<ServerRow, "lastIndex" | "terms"> {
 	readonly eventIndex: number;
-} {
+}
+
+const emptyLog: LogTail = { lastIndex: 0, terms: [], eventIndex: -1 };
+
+/** The log tail from the latest recovery, append or snapshot installation. */
+function readLogTail({ recovered, appended, installed }: ServerFacts): LogTail {
 	const eventIndex = Math.max(...[recovered, appended, installed].map((entry) => entry?.index ?? -1));
 	if (appended?.index === eventIndex) {
 		const { after, links, tail } = appended.value;

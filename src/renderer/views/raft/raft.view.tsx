@@ -13,7 +13,6 @@ import { raftStrings as labels } from "./strings.ts";
 import "./raft.css";
 import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { memoRow } from "../parts/memo-row.ts";
-import { findSeparations } from "../parts/reachability.ts";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import { explainLeadership, type Leadership } from "./leadership.ts";
@@ -29,14 +28,15 @@ const headlineBadges: { readonly [kind in Leadership["kind"]]: Pick<BadgeProps, 
 	working: { tone: "accent", icon: "crown" },
 	blocked: { tone: "warning", icon: "warning" },
 	contested: { tone: "bad", icon: "warning" },
-	none: { tone: "warning", icon: "question" },
+	electing: { tone: "warning", icon: "vote" },
+	none: { tone: "bad", icon: "cross" },
 };
 
 function RaftView(props: ViewProps): ReactElement {
 	const rows = readServerRows(props);
 	if (rows.length === 0) return <EmptyView />;
-	const { kind, headline, reasons, cutOff } = explainLeadership(rows, findSeparations(props));
-	const explainsPreVote = kind === "none" && rows.some(({ role }) => role === "preCandidate");
+	const { kind, headline, reasons, cutOff } = explainLeadership(rows);
+	const explainsPreVote = (kind === "none" || kind === "electing") && rows.some(({ role }) => role === "preCandidate");
 	const lastIndex = Math.max(1, ...rows.map((row) => row.lastIndex));
 	const firstIndex = Math.max(1, lastIndex - cellsMax + 1);
 	const logIndexes = Array.from({ length: Math.min(cellsMax, Math.max(lastIndex, 8)) }, (_, i) => firstIndex + i);
@@ -109,7 +109,8 @@ function RoleBadge({ row }: { readonly row: ServerRow }): ReactElement {
 
 /** The votes of a candidate or leader, the election countdown, or else the known leader and own vote. */
 function Activity({ row, isCutOff }: Pick<ServerProps, "row" | "isCutOff">): ReactElement | string {
-	if (row.role === "") return "";
+	if (row.role === "") return row.wasLeader ? labels.wasLeader : "";
+	if (row.noVoteReason !== null) return labels.noVote[row.noVoteReason];
 	const isCandidate = row.role === "candidate" || row.role === "preCandidate";
 	const votes = (row.role === "preCandidate" ? labels.trialVotes : labels.votes)(row.voters.length, row.quorum);
 	if (isCutOff) return <span className="tone-bad">{isCandidate ? `${labels.cutOff}, ${votes}` : labels.cutOff}</span>;

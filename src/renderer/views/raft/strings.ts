@@ -5,6 +5,8 @@ import { plural } from "../../strings/words.ts";
 const namesMax = 5;
 const listServers = (names: readonly string[]): string =>
 	names.length > namesMax ? plural(names.length, "server") : joinWithAnd(names);
+const agree = (names: readonly string[], one: string, many: string): string =>
+	`${listServers(names)} ${names.length === 1 ? one : many}`;
 
 export const raftStrings = {
 	title: "Raft",
@@ -21,6 +23,9 @@ export const raftStrings = {
 	oldLeader: "old leader",
 	cutOff: "cut off",
 	replaced: "replaced, unaware",
+	wasLeader: "was the leader",
+	noVote: { wiped: "no vote: disk wiped", notVoter: "not a voter" },
+	partition: "Partition",
 	term: (term: number) => `term ${term}`,
 	votedFor: (name: string) => `voted for ${name}`,
 	votesWon: (count: number) => `won ${plural(count, "vote")}`,
@@ -62,6 +67,25 @@ export const raftStrings = {
 	reaches: (count: number, total: number) => `It reaches ${count} of ${plural(total, "server")}.`,
 	quorum: (quorum: number) => `A commit needs ${quorum}.`,
 	cutOffServers: (names: readonly string[]) => `Cut off: ${listServers(names)}.`,
-	largestGroup: (count: number, total: number) => `No server reaches more than ${count} of ${total}, itself included.`,
 	votesNeeded: (quorum: number) => `A leader needs ${plural(quorum, "vote")}.`,
+	/** Why there is no leader. */
+	why: {
+		voters: (count: number) => (count === 0 ? "No server can vote." : `Only ${plural(count, "server")} can vote.`),
+		reach: (votes: number) => `The network lets no server reach more than ${votes}.`,
+		staleLog: (names: readonly string[]) =>
+			`Only ${agree(names, "reaches enough servers, but its log is", "reach enough servers, but their logs are")} too old.`,
+		refuse: (names: readonly string[]) =>
+			`${agree(names, "has a newer log and refuses", "have newer logs and refuse")}.`,
+		electing: (names: readonly string[]) => `An election is running: ${agree(names, "asks", "ask")} for votes.`,
+		waiting: (names: readonly string[]) =>
+			`${agree(names, "can win, but waits", "can win, but wait")} for an election timeout.`,
+		degraded: (names: readonly string[]) => `Votes of ${listServers(names)} can be late or lost.`,
+		noVote: {
+			down: (names: readonly string[]) => `${agree(names, "is", "are")} down.`,
+			booting: (names: readonly string[]) => `${agree(names, "is", "are")} starting.`,
+			paused: (names: readonly string[]) => `${agree(names, "is", "are")} paused.`,
+			wiped: (names: readonly string[]) => `${agree(names, "lost its disk", "lost their disks")} and may not vote.`,
+			notVoter: (names: readonly string[]) => `${agree(names, "is not a voter", "are not voters")}.`,
+		},
+	},
 } as const;
