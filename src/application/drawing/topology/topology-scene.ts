@@ -45,6 +45,9 @@ export interface NodeLook extends Emphasis {
 	readonly suspicionCount: number;
 	/** Offset of its clock; empty if there is none. */
 	readonly skew: string;
+	/** Of a node that is too small for a caption: solid or hollow. The scene's legend says what that means. */
+	readonly isFilled?: boolean | undefined;
+	/** Replaces the word for the state. */
 	readonly caption?: { readonly text: string; readonly tone: Tone | "soft" } | undefined;
 	/** The state of a user's program: fields separated by " · ", of which as many are shown as fit. */
 	readonly programState?: string | undefined;
@@ -76,6 +79,8 @@ export interface TopologyScene {
 	readonly links: readonly LinkLook[];
 	readonly detours: readonly DetourHop[];
 	readonly partition: ProjectionSnapshot["partition"];
+	/** Painted under a drawing whose nodes are too small for captions. */
+	readonly legend?: readonly { readonly mark: "filled" | "hollow" | "down"; readonly text: string }[] | undefined;
 }
 
 export interface SceneSource {

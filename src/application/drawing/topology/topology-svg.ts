@@ -22,6 +22,8 @@ export type TopologyMessage = FlightInfo;
 
 export interface TopologySvgInput extends SceneSource {
 	readonly layout: TopologyLayout;
+	/** Replaces the scene that the source describes, e.g. to add captions. */
+	readonly scene?: TopologyScene;
 	readonly flights: readonly TopologyMessage[];
 	readonly heading: Heading;
 	readonly palette: DrawingPalette;
@@ -99,7 +101,7 @@ export function topologySvg(input: TopologySvgInput): string {
 	const layout = input.layout.withPartition(view.partition);
 	const widthPx = Math.max(widthPxMin, layout.size.width) + marginPx * 2;
 	const surface = new SvgSurface(id);
-	const scene = describeScene(input);
+	const scene = input.scene ?? describeScene(input);
 	const positions = new InFlightPositions(plan);
 	paintTopology({ surface, palette, layout }, scene);
 	const messages = placeMessages(flights.slice(0, flightsDrawnMax), {

@@ -19,6 +19,7 @@ import type { Plan } from "../../../../shared/plan/plan.ts";
 import { programNodesOf } from "../../../../shared/projection/program-nodes.ts";
 import { createCytoscape } from "../../../drawing/cytoscape.ts";
 import { textScale } from "../../../state/text-size.ts";
+import type { Hit } from "./hit-testing.ts";
 import { fittedViewport, type SavedView, type Viewport } from "./view-cache.ts";
 
 /** Sizes for dragging only. Everything is transparent, so no theme colours are needed. */
@@ -164,6 +165,9 @@ export class TopologyGraph {
 		this.core.remove(this.core.nodes(":grabbed"));
 		this.#show(viewport);
 	}
+
+	/** Spreads the shared line of the client, or of the link, that the user points at. */
+	pointAt(_target: Extract<Hit, { readonly kind: "node" | "link" }> | null): void {}
 
 	/** @param expanded the members of the groups to expand */
 	expand(expanded: ReadonlySet<number>): void {

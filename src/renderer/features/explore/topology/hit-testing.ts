@@ -56,14 +56,16 @@ function hitInGroup(
 }
 
 /** Finds what a click means: a symbol or a label before a link, and the nearest link before a region. */
-export function hitTest(layout: TopologyLayout, point: Point, linkTolerance: number): Hit | undefined {
+export function hitTest(layout: TopologyLayout, point: Point, linkTolerance: number, prefer?: "link"): Hit | undefined {
 	const { vertices, items, edges, regions } = layout;
 	const symbol = vertices.findIndex(
 		(vertex) =>
 			isNamedNode(vertex) && distance(vertex, point) <= vertex.radius * 1.2 + (vertex.item.kind === "node" ? 3 : 0),
 	);
 	const node =
-		symbol >= 0 ? symbol : vertices.findIndex((vertex) => isNamedNode(vertex) && contains(vertex.label, point));
+		symbol >= 0 || prefer === "link"
+			? symbol
+			: vertices.findIndex((vertex) => isNamedNode(vertex) && contains(vertex.label, point));
 	if (node >= 0) return { kind: "node", node };
 	const group = items.find((item) => item.vertices.length > 1 && contains(inflate(item.body, 2), point));
 	if (group !== undefined) return hitInGroup(layout, group.vertices, point);
