@@ -7,6 +7,7 @@ import { type Command, type CommandKind, commandKinds, descriptors, inverseOf } 
 import { formatCommand } from "../command/command-format.ts";
 import { nodeName } from "../command/command-targets.ts";
 import type { FaultCondition, RepairButton } from "../command/descriptor.ts";
+import { nodeSlot, settingsOf } from "../command/fault-slots.ts";
 import { required } from "../errors.ts";
 import type { Detour, ProjectionSnapshot } from "../events/snapshot.ts";
 import type { Plan } from "../plan/plan.ts";
@@ -23,6 +24,12 @@ export interface ActiveFault {
 	/** Unique in a list, and the same for as long as the fault lasts. */
 	readonly key: string;
 	readonly kind: CommandKind;
+	/** Null for a fault of the network, of a link, or of many nodes. */
+	readonly node: number | null;
+	/** Null for a fault of the network, of a node, or of many links. */
+	readonly link: LinkAddress | null;
+	/** What it has changed (fault-slots.ts). Empty if it has `members`. */
+	readonly slots: readonly string[];
 	/** "web-3 is down" */
 	readonly text: string;
 	/** Null if no command ends the fault; `text` then says why. */
@@ -103,6 +110,15 @@ function nodeOf({ target }: Finding): number | undefined {
 
 const linkOf = ({ target }: Finding): LinkAddress | null => ("link" in target ? (target as LinkAddress) : null);
 
+function slotsOf(finding: Finding): readonly string[] {
+	const { kind, target, condition } = finding;
+	const node = nodeOf(finding);
+	if (node !== undefined) return [nodeSlot(kind, node)];
+	const { repair } = condition;
+	const values = repair === null ? {} : "ending" in repair ? repair.ending : repair.fault;
+	return settingsOf({ kind, ...target, ...values } as Command).map(({ slot }) => slot);
+}
+
 function describeSubject(finding: Finding, plan: Plan): string {
 	const node = nodeOf(finding);
 	if (node !== undefined) return nodeName(node, plan);
@@ -133,7 +149,8 @@ function toSingleFault(finding: Finding, state: FaultState, plan: Plan): ActiveF
 		command === null || condition.repair === null
 			? null
 			: { ...condition.repair.button, line: formatCommand(command, plan) };
-	return { key: text, kind, text, repair, detour: describeDetour(finding, state, plan), members: [] };
+	const target = { node: nodeOf(finding) ?? null, link: linkOf(finding), slots: slotsOf(finding) };
+	return { key: text, kind, ...target, text, repair, detour: describeDetour(finding, state, plan), members: [] };
 }
 
 /** One command for all of the findings. No command takes a list of links, so these heal the whole network. */
@@ -165,7 +182,7 @@ function fold(key: string, findings: readonly Finding[], state: FaultState, plan
 	const text = `${formatThousands(count)} ${pluralNoun(findings, plan)} ${condition.many}`;
 	const detourCount = members.filter((member) => member.detour !== "").length;
 	const detour = detourCount === 0 ? "" : `Messages take a detour round ${formatThousands(detourCount)} of them`;
-	return [{ key, kind, text, repair: repairOfAll(findings, plan), detour, members }];
+	return [{ key, kind, node: null, link: null, slots: [], text, repair: repairOfAll(findings, plan), detour, members }];
 }
 
 /** Faults are alike if they read the same and one command ends them all. */
