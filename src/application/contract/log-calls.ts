@@ -10,7 +10,7 @@ import { coneMessageSides, coneSides } from "../../shared/projection/causal-cone
 import { queryEntriesMax } from "../../shared/projection/latest-facts.ts";
 import { bandKinds } from "../drawing/bands.ts";
 import { eventPlace, stepJsonCharsMax, stepReply } from "./step-views.ts";
-import { turningPointList } from "./turning-point-views.ts";
+import { accountReply } from "./turning-point-views.ts";
 import {
 	arrowView,
 	eventPage,
@@ -140,7 +140,7 @@ export const logCalls = {
 	/** The account of the range in `points`, and that of the rest of the log in `later`. */
 	"log.turningPoints": {
 		request: z.strictObject({ runId, ...range }),
-		reply: z.strictObject({ points: turningPointList, later: turningPointList }),
+		reply: accountReply,
 	},
 	/** Messages that were in flight at any time within the range. */
 	"log.messages": {

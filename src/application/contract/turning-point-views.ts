@@ -1,15 +1,19 @@
-/** The schema of a run's turning points; see overview/turning-point.ts. Pure. */
+/** The schema of the account of a run; see overview/turning-point.ts and overview/health.ts. Pure. */
 import { commandOwners } from "../../shared/command/command-owners.ts";
 import { count, index, list, nodeIndex, text, timeUs, z } from "../../shared/encoding/schema.ts";
+import { effectsMax } from "../../shared/overview/fault-periods.ts";
+import { troubleKinds } from "../../shared/overview/health.ts";
 import { turningPointTones } from "../../shared/overview/turning-point.ts";
 import { nodesMax } from "./views.ts";
 
 export const turningPointsMax = 500;
 export const turningPointCharsMax = 1_024;
+export const periodsMax = 500;
+export const slotsMax = 4_096;
 
 const sentence = text(turningPointCharsMax);
 
-export const turningPointList = list(
+const turningPointList = list(
 	z.strictObject({
 		atUs: timeUs,
 		index,
@@ -24,3 +28,45 @@ export const turningPointList = list(
 	}),
 	turningPointsMax,
 );
+
+const trouble = z.strictObject({
+	kind: z.enum(troubleKinds),
+	id: sentence,
+	fromUs: timeUs,
+	endUs: timeUs.nullable(),
+	lastLossUs: timeUs.nullable(),
+	text: sentence,
+});
+
+const faultPeriod = z.strictObject({
+	atUs: timeUs,
+	index,
+	endUs: timeUs.nullable(),
+	owner: z.enum(commandOwners).nullable(),
+	line: sentence,
+	kind: sentence,
+	text: sentence,
+	name: sentence,
+	slots: list(sentence, slotsMax),
+	effects: list(sentence, effectsMax),
+	servedUs: timeUs.nullable(),
+});
+
+const requestTotal = z.strictObject({
+	noun: z.tuple([sentence, sentence]).readonly(),
+	successCount: count,
+	errorCount: count,
+	firstSuccessUs: timeUs.nullable(),
+});
+
+export const accountReply = z.strictObject({
+	points: turningPointList,
+	later: turningPointList,
+	health: z.strictObject({
+		eventCount: count,
+		troubles: list(trouble, periodsMax),
+		faults: list(faultPeriod, periodsMax),
+		requests: list(requestTotal, periodsMax),
+		checkFailures: list(z.strictObject({ id: sentence, atUs: timeUs, isTimeLimit: z.boolean() }), 65_536),
+	}),
+});

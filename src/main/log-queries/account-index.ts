@@ -4,9 +4,15 @@
  */
 
 import type { CallReply } from "../../application/contract/calls.ts";
-import { turningPointCharsMax, turningPointsMax } from "../../application/contract/turning-point-views.ts";
+import {
+	periodsMax,
+	slotsMax,
+	turningPointCharsMax,
+	turningPointsMax,
+} from "../../application/contract/turning-point-views.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { oneLine } from "../../shared/events/preview.ts";
+import type { Health } from "../../shared/overview/health.ts";
 import type { TurningPoint } from "../../shared/overview/turning-point.ts";
 import { mostImportant } from "../../shared/overview/turning-point-selection.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
@@ -14,9 +20,39 @@ import { RunAccount } from "../run/run-account.ts";
 import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 
 /** Texts can quote a file, so they are cut to the limits of the contract. */
+const shorten = (text: string): string => oneLine(text, turningPointCharsMax);
+
 function bounded(points: readonly TurningPoint[]): readonly TurningPoint[] {
-	const shorten = (text: string): string => oneLine(text, turningPointCharsMax);
 	return mostImportant(points, turningPointsMax).map((point) => ({ ...point, text: shorten(point.text) }));
+}
+
+/** The periods nearest to a time, in their order. */
+function nearest<Period extends { readonly endUs: number | null }>(
+	periods: readonly Period[],
+	atUs: number,
+	startOf: (period: Period) => number,
+): readonly Period[] {
+	if (periods.length <= periodsMax) return periods;
+	const distanceOf = (period: Period): number => Math.max(0, startOf(period) - atUs, atUs - (period.endUs ?? atUs));
+	const kept = new Set(periods.toSorted((a, b) => distanceOf(a) - distanceOf(b)).slice(0, periodsMax));
+	return periods.filter((period) => kept.has(period));
+}
+
+function boundedHealth(health: Health, atUs: number): Health {
+	const troubles = nearest(health.troubles, atUs, ({ fromUs }) => fromUs);
+	const faults = nearest(health.faults, atUs, (fault) => fault.atUs);
+	return {
+		...health,
+		troubles: troubles.map((trouble) => ({ ...trouble, id: shorten(trouble.id), text: shorten(trouble.text) })),
+		faults: faults.map((fault) => ({
+			...fault,
+			line: shorten(fault.line),
+			text: shorten(fault.text),
+			name: shorten(fault.name),
+			slots: fault.slots.slice(0, slotsMax),
+			effects: fault.effects.map(shorten),
+		})),
+	};
 }
 
 export class AccountIndex {
@@ -53,7 +89,9 @@ export class AccountIndex {
 			this.#nextIndex = index + 1;
 			return false;
 		});
+		const health = account.healthAt({ atUs: toUs, reachedUs: head.untilUs });
 		return {
+			health: boundedHealth({ ...health, eventCount: this.#nextIndex }, Math.min(toUs, head.untilUs)),
 			points: bounded(account.turningPointsAt(toUs, fromUs, head)),
 			later: bounded(account.turningPointsAt(Number.MAX_SAFE_INTEGER, toUs + 1, head)),
 		};

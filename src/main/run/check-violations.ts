@@ -13,6 +13,7 @@ import { parseCheck } from "../../shared/check/check-grammar.ts";
 import { readStoredResult } from "../../shared/check/result.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { readUs, recordAtWord, recordKindWord } from "../../shared/events/event-record.ts";
+import type { CheckFailure } from "../../shared/overview/health.ts";
 import type { Telling } from "../../shared/overview/narration.ts";
 import { toOccurrence } from "../../shared/overview/occurrence-list.ts";
 import type { Occurrence } from "../../shared/overview/turning-point.ts";
@@ -105,6 +106,18 @@ export class CheckViolations implements EventObserver {
 		return this.#checks
 			.flatMap((check) => this.#violationOf(check, reachedUs))
 			.sort((a, b) => a.atUs - b.atUs || a.index - b.index);
+	}
+
+	/** @param reachedUs as for `occurrences` */
+	failures(reachedUs: number): readonly CheckFailure[] {
+		const failures = this.#checks.flatMap((check) =>
+			this.#violationOf(check, reachedUs).map(({ atUs }) => ({
+				id: check.checkPlan.id,
+				atUs,
+				isTimeLimit: check.kind === "deadline",
+			})),
+		);
+		return failures.sort((a, b) => a.atUs - b.atUs);
 	}
 
 	/** The checks that failed according to the results of a finished run, except those that have an occurrence. */

@@ -7,6 +7,7 @@ import type { SessionHead } from "../../application/session/session.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { narrators } from "../../os/narrators.ts";
+import type { Health } from "../../shared/overview/health.ts";
 import { toOccurrence } from "../../shared/overview/occurrence-list.ts";
 import type { Occurrence, TurningPoint } from "../../shared/overview/turning-point.ts";
 import { TurningPointFold } from "../../shared/overview/turning-point-fold.ts";
@@ -42,6 +43,14 @@ export class RunAccount implements EventObserver {
 		const violations = this.#violations.occurrences(Math.min(atUs, head?.untilUs ?? 0));
 		const closing = head?.finished === true && atUs >= head.untilUs ? this.#closingOccurrences(head) : [];
 		return turningPointsAt([...this.#fold.occurrences, ...violations, ...closing], atUs, fromUs);
+	}
+
+	/**
+	 * @param atUs the time of the counts
+	 * @param reachedUs the time up to which the log has been fed
+	 */
+	healthAt({ atUs, reachedUs }: { readonly atUs: number; readonly reachedUs: number }): Omit<Health, "eventCount"> {
+		return { ...this.#fold.health.at(atUs), checkFailures: this.#violations.failures(reachedUs) };
 	}
 
 	/** The end of a run is no event, so they refer to the last one. */

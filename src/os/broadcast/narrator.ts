@@ -24,6 +24,7 @@ export const broadcastNarrator: Narrator = {
 			predicate: "had not been delivered everywhere",
 			subjectNoun: "messages",
 			label: "messages undelivered",
+			overdue: { text: "messages are not yet delivered everywhere" },
 		});
 		run.onFact(messagePosted, ({ key, text: content, members }, source) => {
 			const text = quoted(content, 40);

@@ -53,6 +53,7 @@ class CommitNarration {
 			predicate: "still had a participant in doubt",
 			subjectNoun: "transactions",
 			label: "still in doubt",
+			overdue: { text: "participants wait for the outcome of a transaction" },
 		});
 	}
 

@@ -21,6 +21,9 @@ export interface RequestWording {
 /** Errors have stopped once a request succeeds this long after the last one. */
 const quietUsMin = usPerSecond;
 
+/** How long the first requests may take. Later, their usual duration sets the limit. */
+export const firstRequestLimitUs = 5 * usPerSecond;
+
 /** A period with errors. */
 class Episode {
 	/** Clients that have had no success since their last error. */
@@ -74,16 +77,20 @@ export class RequestNarration {
 		this.#wording = wording;
 		const [one, many] = wording.noun;
 		this.#loss = { id: wording.spans.join(), text: [`${one} failed`, `${many} failed`] };
+		for (const name of wording.spans)
+			run.watchSpans(name, { text: `${many} are overdue`, firstLimitUs: firstRequestLimitUs });
 		run.tellAtEnd(() => [...this.#openEpisode(), ...this.#total()]);
 	}
 
 	onFinished(span: FinishedSpan, source: Source): void {
+		this.#run.countRequest(this.#wording.noun, span);
 		if (span.isOk) this.#onSuccess(span, source);
 		else this.#onError(span, source);
 	}
 
 	/** An error that says nothing about the whole service. Checks count it, so the total does too. */
-	countIsolatedError(): void {
+	countIsolatedError(span: FinishedSpan): void {
+		this.#run.countRequest(this.#wording.noun, span);
 		this.#errorCount++;
 	}
 

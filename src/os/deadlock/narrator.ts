@@ -81,6 +81,7 @@ function narrateWaits(run: Narration): void {
 		predicate: "still waited for a resource",
 		subjectNoun: "nodes",
 		label: "still waiting",
+		overdue: { text: "nodes wait unusually long for a resource" },
 	});
 	run.onFact(resourceWanted, ({ resource }, source) => {
 		pending.end(source.node);

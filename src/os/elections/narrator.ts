@@ -14,10 +14,16 @@ export const electionsNarrator: Narrator = {
 		/** The leader that each node accepted last. */
 		const leaders = new Map<number, number>();
 		run.onEvent("nodeCrashed", (_event, { node }) => leaders.delete(node));
-		tellProblemAtEnd(run, () => {
-			const names = [...leaders].flatMap(([node, leader]) =>
+		const leaderNames = (): string[] =>
+			[...leaders].flatMap(([node, leader]) =>
 				node === leader && run.faults.on(node, "paused") === null ? [run.nameOf(node)] : [],
 			);
+		run.watchService(() => {
+			const { length } = leaderNames();
+			return length === 1 ? null : length === 0 ? "no leader" : `${length} nodes consider themselves the leader`;
+		});
+		tellProblemAtEnd(run, () => {
+			const names = leaderNames();
 			if (names.length === 0) return { text: "no running node was the leader", label: "no leader" };
 			return names.length === 1
 				? null
@@ -38,11 +44,13 @@ export const electionsNarrator: Narrator = {
 				isStatus: true,
 			});
 			leaders.set(node, node);
+			run.checkServices();
 		});
 		run.onFact(electionSettled, ({ leader: name }, { node }) => {
 			const leader = run.nodeOf(name);
 			if (leader < 0 || leaders.get(node) === leader) return;
 			leaders.set(node, leader);
+			run.checkServices();
 			if (leader === node) return;
 			run.tell({
 				topic: "acceptances of a leader",

@@ -106,7 +106,7 @@ function narrateFileRequests(run: Narration, files: FileLossNarration): void {
 				(error === "unavailable" && name === "files.open" && files.isOutOfReach(subject, source.node));
 			if (isUnreadable || isOrdinaryError(error)) {
 				counts[isUnreadable ? "unreadable" : "ordinary"]++;
-				requests.countIsolatedError();
+				requests.countIsolatedError(span);
 			} else requests.onFinished(span, source);
 			if (isUnreadable) {
 				unreadable.set(key, true);

@@ -25,9 +25,10 @@ export const gossipNarrator: Narrator = {
 			run.tell({ topic: "rumours", tone: "progress", text: `${who} started the rumour` });
 		});
 		run.onEvent("nodeBooted", (_event, { node }) => down.delete(node));
-		run.onEvent("nodeCrashed", (_event, { node }) => {
+		run.onEvent("nodeCrashed", (_event, { node, name }) => {
 			if (members.includes(node)) down.add(node);
 			if (!knowing.delete(node)) return;
+			run.addFaultEffect(`${name} forgot the rumour`);
 			forgetful.add(node);
 			if (knowing.size > 0) return;
 			hasReachedHalf = false;

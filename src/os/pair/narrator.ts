@@ -24,8 +24,13 @@ class PairNarration {
 	constructor(run: Narration) {
 		this.#run = run;
 		for (const kind of repairKinds) run.onEvent(kind, () => this.#refused.clear());
+		const countActive = (): number => [...this.#active].filter((node) => run.faults.on(node, "paused") === null).length;
+		run.watchService(() => {
+			const length = countActive();
+			return length === 1 ? null : length === 0 ? "no active server" : "both servers are active";
+		});
 		tellProblemAtEnd(run, () => {
-			const { length } = [...this.#active].filter((node) => run.faults.on(node, "paused") === null);
+			const length = countActive();
 			if (length === 0) return { text: "no running server was active", label: "no active server" };
 			return length === 1 ? null : { text: "both servers still considered themselves active", label: "split brain" };
 		});
@@ -47,6 +52,7 @@ class PairNarration {
 			isStatus: true,
 		});
 		this.#active.add(node);
+		this.#run.checkServices();
 		this.#refused.delete(node);
 		this.#lastActive = node;
 		if (this.#active.has(peer) && !isPeerAsleep) this.#tellSplitBrain(name, peer);
@@ -54,6 +60,7 @@ class PairNarration {
 
 	onInactive({ node }: Source): void {
 		this.#active.delete(node);
+		this.#run.checkServices();
 	}
 
 	onTakeoverFailed({ node }: Source): void {

@@ -32,12 +32,23 @@ class RaftNarration {
 	constructor(run: Narration) {
 		this.#run = run;
 		this.#servers = run.nodesOf(storeServiceName);
-		tellProblemAtEnd(run, () => {
-			const hasLeader = [...this.#states].some(
-				([node, { role }]) => role === "leader" && run.faults.on(node, "paused") === null,
-			);
-			return hasLeader ? null : { text: "no running server was the leader", label: "no leader" };
+		tellProblemAtEnd(run, () =>
+			this.#leaders.length > 0 ? null : { text: "no running server was the leader", label: "no leader" },
+		);
+		// Only the load generator uses the store directly.
+		const subject = run.nodesOf("store-load").length > 0 ? "" : "the database has ";
+		run.watchService(() => {
+			const leaders = this.#leaders;
+			if (leaders.some(([node, { quorum }]) => this.#reachOf(node) >= quorum)) return null;
+			return `${subject}no leader${leaders.length === 0 ? "" : " with a majority"}`;
 		});
+	}
+
+	/** The running servers that consider themselves the leader. */
+	get #leaders(): readonly (readonly [node: number, state: ServerState])[] {
+		return [...this.#states].filter(
+			([node, { role }]) => role === "leader" && this.#run.faults.on(node, "paused") === null,
+		);
 	}
 
 	onElected(term: number, { node }: Source): void {
@@ -66,6 +77,7 @@ class RaftNarration {
 	onState(state: ServerState, { node }: Source): void {
 		const before = this.#states.get(node);
 		this.#states.set(node, state);
+		if (before?.role !== state.role || before.quorum !== state.quorum) this.#run.checkServices();
 		if (before?.role === "leader" && state.role !== "leader") this.#tellStepDown(node, before, state);
 		if (state.role === "candidate" || state.role === "preCandidate") this.#tellIfStranded(node, state);
 		if (state.role !== "follower" || state.leader === null) return;
@@ -85,7 +97,8 @@ class RaftNarration {
 		this.#mayHaveNewVoters ||= this.#servers.includes(node) && /^\s*(learner|voter|remove)/i.test(line);
 	}
 
-	onCrash({ node }: Source): void {
+	onCrash({ node, name }: Source): void {
+		if (this.#states.get(node)?.role === "leader") this.#run.addFaultEffect(`${name} was the leader`);
 		this.#states.delete(node);
 		this.#stranded.delete(node);
 	}

@@ -3,6 +3,7 @@ import type { Narration } from "../../shared/overview/narration.ts";
 import type { LossKind } from "../../shared/overview/outage-list.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { quoted } from "../../shared/overview/turning-point-text.ts";
+import { firstRequestLimitUs } from "../common/request-narration.ts";
 import { isOrdinaryError } from "../files/client/refusal.ts";
 import { jobRecorded } from "../jobs/fact-names.ts";
 import { plainWordsOf } from "./command-line.ts";
@@ -35,6 +36,8 @@ export function countFailedCommands(run: Narration): void {
 			const { error } = attributes();
 			if (error !== "refused" && !isOrdinaryError(error)) failureTimesUs.set(node, atUs);
 		});
+	for (const name of requestSpans)
+		run.watchSpans(name, { text: "a command is overdue", firstLimitUs: firstRequestLimitUs });
 	run.onFact(jobRecorded, ({ state }, { atUs }) => {
 		if (state === "killed") killedUs = atUs;
 	});

@@ -12,6 +12,7 @@ import { withDisplayWords } from "../command/command-verbs.ts";
 import type { DecodedEvent } from "../events/event-record.ts";
 import { decodeOrNull, oneLine } from "../events/preview.ts";
 import { ignoredErrorRateText, parseRefusal } from "../events/recorded-texts.ts";
+import type { FaultOrigin } from "./fault-periods.ts";
 import type { Narration, Telling } from "./narration.ts";
 import { RecentMap } from "./recent-map.ts";
 import { who } from "./turning-point.ts";
@@ -70,6 +71,10 @@ export class CommandNarration {
 		if (this.#latest === null) return null;
 		this.#latest.outcome.hasEffect = true;
 		return this.#latest.owner;
+	}
+
+	get latest(): FaultOrigin | null {
+		return this.#latest;
 	}
 
 	ownerOfAsk(node: number, line: string): CommandOwner | null {

@@ -10,6 +10,7 @@ import type { EventKind } from "../events/event-schema.ts";
 import { decodeOrNull } from "../events/preview.ts";
 import { planIndexOf } from "../plan/plan-index.ts";
 import type { CommandNarration } from "./command-narration.ts";
+import type { FaultPeriods } from "./fault-periods.ts";
 import type { Narration, Source, Telling } from "./narration.ts";
 import { who } from "./turning-point.ts";
 import { listText, spanText } from "./turning-point-text.ts";
@@ -50,7 +51,7 @@ function isCommanded(event: DecodedEvent): boolean {
 }
 
 /** Start it before the narrators of services, so that they find `run.faults` up to date. */
-export function narrateFaults(run: Narration, commands: CommandNarration): void {
+export function narrateFaults(run: Narration, commands: CommandNarration, periods: FaultPeriods): void {
 	const settings = new FaultSettings(run.plan);
 	const restartOwners = new Map<number, CommandOwner | null>();
 	const clockSteps = new ClockSteps();
@@ -62,17 +63,24 @@ export function narrateFaults(run: Narration, commands: CommandNarration): void 
 			if (!settings.apply(event)) return;
 			const owner = isCommanded(event) ? commands.recordEffect() : null;
 			if (kind === "nodeRestarting") restartOwners.set(event.node, owner);
+			if (wording.role === "repair") periods.end(event);
 			if (recount === null) return;
 			const isRepair =
 				wording.role === "repair" || recount.isRepair === true || controlMarkOf(event, run.plan) === "repair";
 			const isConsequence = wording.role === "consequence";
-			run.tell({
+			const telling = {
 				...subjectOf(run, event, source),
 				...recount,
 				pluralText: wording.recount(recountedEvent(run, event, { isPlural: true, isUndoing }))?.text ?? recount.text,
 				tone: isRepair ? "repair" : isConsequence ? "problem" : "fault",
 				importance: isConsequence ? "minor" : isRepair ? "normal" : "major",
 				owner: kind === "nodeBooted" ? (restartOwners.get(event.node) ?? null) : owner,
-			});
+			} as const;
+			run.tell(telling);
+			if (isRepair) periods.end(event);
+			else if (isConsequence) run.addFaultEffect(recount.text.replace(who, () => source.name));
+			else if (isCommanded(event)) periods.begin(event, source, telling, commands.latest);
+			// Drives wear out all the time.
+			else if (kind !== "driveFailed") periods.begin(event, source, telling, null);
 		});
 }

@@ -10,9 +10,11 @@ import type { EventKind } from "../events/event-schema.ts";
 import type { LogEntry } from "../events/recorded-texts.ts";
 import type { ValidatedFactName } from "../fact.ts";
 import type { Plan } from "../plan/plan.ts";
+import type { RequestTotal } from "./health.ts";
 import type { LossKind } from "./outage-list.ts";
 import type { Reachability } from "./reachability.ts";
 import type { Importance, TurningPointTone } from "./turning-point.ts";
+import type { WaitKind, WaitList } from "./wait-list.ts";
 
 /** The event that is being handled. */
 export interface Source {
@@ -98,6 +100,21 @@ export interface Narration {
 	countLoss(kind: LossKind): void;
 	/** The next loss of this kind begins another outage. */
 	endOutage(kind: LossKind): void;
+	/** Counts a finished request. @param noun the same object for all requests of a kind */
+	countRequest(noun: RequestTotal["noun"], span: Pick<FinishedSpan, "isOk" | "startedUs">): void;
+	/** Reports when spans of this name are overdue. */
+	watchSpans(name: string, kind: WaitKind): void;
+	/** Reports when the work in the list is overdue. */
+	watchWaits(kind: WaitKind): WaitList;
+	/**
+	 * Reports when the service cannot serve. `describe` gives the reason as a clause, or null, and must change nothing. It
+	 * is called after each fault and repair, and by `checkServices`.
+	 */
+	watchService(describe: () => string | null): void;
+	/** Call it when a state that `watchService` reads has changed. */
+	checkServices(): void;
+	/** Says what the fault that is being handled did by itself, as a clause. */
+	addFaultEffect(text: string): void;
 	tell(telling: Telling): void;
 	/**
 	 * Tells turning points at this event, but words them after all events of the same time, such as the other links of

@@ -13,28 +13,36 @@ export interface Outage {
 	readonly timesUs: readonly number[];
 }
 
+interface RecordedOutage extends Outage {
+	readonly timesUs: number[];
+	/** When it was certain to be over; null until then. */
+	endUs: number | null;
+}
+
 /** Bounds the memory, because a session file can claim any number. */
 const lossesMax = 5_000_000;
 
 export class OutageList {
 	/** In order of their beginning. */
-	readonly items: Outage[] = [];
-	readonly #openTimes = new Map<string, number[]>();
+	readonly items: RecordedOutage[] = [];
+	readonly #open = new Map<string, RecordedOutage>();
 	#lossCount = 0;
 
 	addLoss(kind: LossKind, atUs: number): void {
 		if (++this.#lossCount > lossesMax) return;
-		const open = this.#openTimes.get(kind.id);
+		const open = this.#open.get(kind.id);
 		if (open !== undefined) {
-			open.push(atUs);
+			open.timesUs.push(atUs);
 			return;
 		}
-		const timesUs = [atUs];
-		this.#openTimes.set(kind.id, timesUs);
-		this.items.push({ kind, timesUs });
+		const outage = { kind, timesUs: [atUs], endUs: null };
+		this.#open.set(kind.id, outage);
+		this.items.push(outage);
 	}
 
-	end(kind: LossKind): void {
-		this.#openTimes.delete(kind.id);
+	end(kind: LossKind, atUs: number): void {
+		const open = this.#open.get(kind.id);
+		if (open !== undefined) open.endUs = atUs;
+		this.#open.delete(kind.id);
 	}
 }

@@ -4,6 +4,7 @@
  */
 
 import type { PlainValue } from "../codec.ts";
+import { faultEvents } from "../command/fault-events.ts";
 import {
 	bodyOf,
 	decodeRecord,
@@ -23,11 +24,13 @@ import { planIndexOf } from "../plan/plan-index.ts";
 import { CommandNarration } from "./command-narration.ts";
 import { narrateDetours } from "./detour-narration.ts";
 import { narrateFaults } from "./fault-narration.ts";
+import { HealthFold } from "./health-fold.ts";
 import type { FinishedSpan, Narration, Narrator, Source, Telling } from "./narration.ts";
 import { OccurrenceList } from "./occurrence-list.ts";
-import { type Outage, OutageList } from "./outage-list.ts";
+import type { Outage } from "./outage-list.ts";
 import { Reachability } from "./reachability.ts";
 import type { Occurrence } from "./turning-point.ts";
+import type { WaitKind } from "./wait-list.ts";
 
 type Handler = (words: Int32Array, start: number, source: Source) => void;
 
@@ -40,6 +43,8 @@ interface Subscription {
 
 const spanStatusOffset = offsetOf("spanFinished", "status");
 const spanStartOffset = offsetOf("spanFinished", "startedUs");
+const startedSequenceOffset = offsetOf("spanStarted", "spanSequence");
+const finishedSequenceOffset = offsetOf("spanFinished", "spanSequence");
 const sentToOffset = offsetOf("messageSent", "to");
 const logLevelOffset = offsetOf("logLine", "level");
 const measuredValueOffset = offsetOf("measured", "value");
@@ -59,10 +64,10 @@ function readSpan(words: Int32Array, start: number): FinishedSpan {
 export class TurningPointFold {
 	/** The event kinds that it reads. */
 	readonly kindIds = new Set<number>();
+	readonly health = new HealthFold();
 	readonly #plan: Plan;
 	readonly #commands: CommandNarration;
 	readonly #list = new OccurrenceList();
-	readonly #outages = new OutageList();
 	/** By event kind id. */
 	readonly #subscriptions: (Subscription | undefined)[] = [];
 	readonly #endTellings: (() => readonly Telling[])[] = [];
@@ -75,9 +80,12 @@ export class TurningPointFold {
 		const active = narrators.filter((narrator) => nodesOf(narrator).length > 0);
 		const selfAnsweringNodes = new Set(active.filter(({ isTellingAnswers }) => isTellingAnswers).flatMap(nodesOf));
 		this.#commands = new CommandNarration(run, selfAnsweringNodes);
-		narrateFaults(run, this.#commands);
+		narrateFaults(run, this.#commands, this.health.faults);
 		narrateDetours(run);
 		for (const narrator of active) narrator.start(run);
+		// Last, so that the narrators have seen the fault.
+		for (const kind of faultEvents.keys()) this.#subscriptionOf(kind as EventKind).all.push(run.checkServices);
+		run.checkServices();
 	}
 
 	/** In log order. Ask once all events of the last time have been fed. */
@@ -86,7 +94,7 @@ export class TurningPointFold {
 	}
 
 	get outages(): readonly Outage[] {
-		return this.#outages.items;
+		return this.health.outages.items;
 	}
 
 	/** The totals of the events so far, which close the account if the run ends here. */
@@ -123,12 +131,25 @@ export class TurningPointFold {
 	}
 
 	#subscribeByName(
-		kind: "factStated" | "spanFinished" | "measured" | "messageSent",
+		kind: "factStated" | "spanStarted" | "spanFinished" | "measured" | "messageSent",
 		name: string,
 		handler: Handler,
 	): void {
 		const value = this.#plan.names.indexOf(name);
 		if (value >= 0) this.#subscribe(kind, { offset: offsetOf(kind, "name"), value }, handler);
+	}
+
+	#watchSpans(name: string, kind: WaitKind): void {
+		const waits = this.health.addWaitList(kind, () => this.#source.atUs);
+		const keyOf = (sequence: number | undefined, { node }: Source): number =>
+			(sequence as number) * this.#plan.nodes.length + node;
+		this.#subscribeByName("spanStarted", name, (words, start, source) =>
+			waits.begin(keyOf(words[start + startedSequenceOffset], source), source.node),
+		);
+		this.#subscribeByName("spanFinished", name, (words, start, source) =>
+			waits.end(keyOf(words[start + finishedSequenceOffset], source)),
+		);
+		this.#subscriptionOf("nodeCrashed").all.push((_words, _start, source) => waits.endAllOf(source.node));
 	}
 
 	#createNarration(): Narration {
@@ -180,8 +201,15 @@ export class TurningPointFold {
 					if (typeof event !== "string") handle(event, source);
 				});
 			},
-			countLoss: (kind) => this.#outages.addLoss(kind, this.#source.atUs),
-			endOutage: (kind) => this.#outages.end(kind),
+			countLoss: (kind) => this.health.outages.addLoss(kind, this.#source.atUs),
+			endOutage: (kind) => this.health.outages.end(kind, this.#source.atUs),
+			countRequest: (noun, { isOk, startedUs }) =>
+				this.health.countRequest(noun, { isOk, startedUs, atUs: this.#source.atUs }),
+			watchSpans: (name, kind) => this.#watchSpans(name, kind),
+			watchWaits: (kind) => this.health.addWaitList(kind, () => this.#source.atUs),
+			watchService: (describe) => this.health.watchService(describe),
+			checkServices: () => this.health.checkServices(this.#source.atUs),
+			addFaultEffect: (text) => this.health.faults.addEffect(text, this.#source),
 			tellAfterInstant: (tellings) => this.#list.defer(tellings, this.#source),
 			tellAtEnd: (tellings) => void this.#endTellings.push(tellings),
 			tell: (telling) => this.#list.add(telling, this.#source),

@@ -1,0 +1,136 @@
+/** Pairs the faults of a run with their repairs, by the slots that their events change. Pure. */
+import { type Command, commandKinds, descriptors } from "../command/command.ts";
+import type { CommandOwner } from "../command/command-owners.ts";
+import type { LinkChange } from "../command/control-marks.ts";
+import { faultEvents } from "../command/fault-events.ts";
+import { settingsOf, slotsEndedBy } from "../command/fault-slots.ts";
+import { parseLinkProperty } from "../command/link-properties.ts";
+import type { DecodedEvent } from "../events/event-record.ts";
+import { decodeOrNull } from "../events/preview.ts";
+import type { FaultPeriod } from "./health.ts";
+import type { Source, Telling } from "./narration.ts";
+import { who } from "./turning-point.ts";
+import { counted, listText } from "./turning-point-text.ts";
+
+/** The command that caused a fault. */
+export interface FaultOrigin {
+	readonly line: string;
+	readonly owner: CommandOwner | null;
+	/** The same object for all events of one line. */
+	readonly outcome: object;
+}
+
+interface TrackedFault {
+	readonly source: Source;
+	readonly kind: string;
+	readonly origin: FaultOrigin | null;
+	readonly telling: Telling;
+	readonly subjects: string[];
+	readonly slots: string[];
+	readonly effects: string[];
+	openCount: number;
+	endUs: number;
+	servedUs: number | null;
+}
+
+/** Bounds the memory, because a session file can claim any number. */
+const faultsMax = 20_000;
+export const effectsMax = 4;
+
+/** By event kind. */
+export const commandKindsByEvent: ReadonlyMap<string, Command["kind"]> = new Map(
+	commandKinds.flatMap((kind) => Object.keys(descriptors[kind].events).map((event) => [event, kind] as const)),
+);
+
+/** As much of the event's command as its slots depend on. */
+function commandOf({ kind: eventKind, node, fields, body }: DecodedEvent): Command {
+	const kind = commandKindsByEvent.get(eventKind);
+	if (fields.link === undefined) return (node < 0 ? { kind } : { kind, nodes: [node] }) as Command;
+	const property = parseLinkProperty((decodeOrNull(body) as LinkChange)?.property);
+	return { kind, link: fields.link, direction: fields.direction, property } as Command;
+}
+
+function nameOf({ kind, subjects, telling }: TrackedFault): string {
+	const event = faultEvents.get(kind);
+	const [one, many] = event?.role === "fault" ? event.noun : ["fault", "faults"];
+	if (subjects.length > 1) return counted(subjects.length, one, many);
+	const isOfNode = telling.subjectNoun === undefined && subjects[0] !== "";
+	return isOfNode ? `${subjects[0]}’s ${one}` : `the ${one}`;
+}
+
+function toPeriod(fault: TrackedFault): FaultPeriod {
+	const { source, kind, origin, telling, subjects, slots, effects, openCount, endUs, servedUs } = fault;
+	const sentence = subjects.length > 1 ? (telling.pluralText ?? telling.text) : telling.text;
+	return {
+		atUs: source.atUs,
+		index: source.index,
+		endUs: openCount > 0 ? null : endUs,
+		owner: origin?.owner ?? null,
+		line: origin?.line ?? "",
+		kind,
+		text: sentence.replace(who, () => listText(subjects, telling.subjectNoun)),
+		name: nameOf(fault),
+		slots: [...slots],
+		effects: [...effects],
+		servedUs,
+	};
+}
+
+export class FaultPeriods {
+	readonly #faults: TrackedFault[] = [];
+	/** By slot. */
+	readonly #open = new Map<string, TrackedFault>();
+	/** A request has succeeded after each of the faults before this position. */
+	#servedCount = 0;
+
+	/** In log order. */
+	get items(): readonly FaultPeriod[] {
+		return this.#faults.map(toPeriod);
+	}
+
+	/** Ends the faults that the event repairs or replaces. */
+	end(event: DecodedEvent): void {
+		const command = commandOf(event);
+		for (const slot of [...settingsOf(command).map(({ slot }) => slot), ...slotsEndedBy(command, this.#open.keys())]) {
+			const fault = this.#open.get(slot);
+			if (fault === undefined) continue;
+			this.#open.delete(slot);
+			fault.openCount--;
+			fault.endUs = event.atUs;
+		}
+	}
+
+	begin(event: DecodedEvent, source: Source, telling: Telling, origin: FaultOrigin | null): void {
+		this.end(event);
+		const latest = this.#faults.at(-1);
+		const isSameCommand = origin !== null && latest?.origin?.outcome === origin.outcome && latest.kind === event.kind;
+		if (!isSameCommand && this.#faults.length === faultsMax) return;
+		const lists = { subjects: [], slots: [], effects: [] };
+		const fault: TrackedFault = isSameCommand
+			? latest
+			: { source, kind: event.kind, origin, telling, ...lists, openCount: 0, endUs: source.atUs, servedUs: null };
+		if (!isSameCommand) this.#faults.push(fault);
+		fault.subjects.push(telling.subject ?? "");
+		const command = commandOf(event);
+		if (descriptors[command.kind].active === undefined) return;
+		for (const { slot } of settingsOf(command)) {
+			fault.slots.push(slot);
+			fault.openCount++;
+			this.#open.set(slot, fault);
+		}
+	}
+
+	/** Adds to the fault that has just happened. */
+	addEffect(text: string, { atUs }: Source): void {
+		const fault = this.#faults.at(-1);
+		if (fault?.source.atUs === atUs && fault.effects.length < effectsMax) fault.effects.push(text);
+	}
+
+	onServed({ startedUs, atUs }: { readonly startedUs: number; readonly atUs: number }): void {
+		let fault = this.#faults[this.#servedCount];
+		while (fault !== undefined && fault.source.atUs <= startedUs) {
+			fault.servedUs = atUs;
+			fault = this.#faults[++this.#servedCount];
+		}
+	}
+}
