@@ -1,6 +1,7 @@
 /** The icon of an action, the same in menus and on buttons. */
 import {
 	ArrowRight,
+	BrickWall,
 	Clock,
 	Eraser,
 	GitBranch,
@@ -8,6 +9,7 @@ import {
 	List,
 	type LucideIcon,
 	MessageSquare,
+	MousePointer2,
 	MousePointerClick,
 	Pause,
 	Percent,
@@ -22,6 +24,7 @@ import {
 	TrafficCone,
 	Turtle,
 	Unplug,
+	Wrench,
 } from "lucide-react";
 import type { ReactElement } from "react";
 import type { ActionIcon } from "./actions.ts";
@@ -48,6 +51,9 @@ const actionIcons: { readonly [icon in ActionIcon]: LucideIcon } = {
 	events: List,
 	pick: MousePointerClick,
 	command: SquareTerminal,
+	select: MousePointer2,
+	partition: BrickWall,
+	repair: Wrench,
 };
 
 export function ActionGlyph({ icon }: { readonly icon: ActionIcon }): ReactElement {

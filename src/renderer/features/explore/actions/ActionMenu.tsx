@@ -1,38 +1,31 @@
 /**
- * Context menu of a node, link, message or group. Performs the chosen action and shows a rejection where the menu was
- * opened.
+ * Context menu of a node, link, message, group or partition. Performs the chosen action and shows a rejection where the
+ * menu was opened.
  */
 
 import * as Menu from "@radix-ui/react-dropdown-menu";
-import { ChevronRight } from "lucide-react";
 import { Fragment, type ReactElement } from "react";
 import { createPortal } from "react-dom";
-import { messageLabel } from "../../../../shared/events/program-messages.ts";
-import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
 import type { AppController } from "../../../app/app-controller.ts";
 import { returnFocus } from "../../../parts/focus.ts";
+import { MenuItem, MenuLine, Submenu } from "../../../parts/Menu.tsx";
 import { useStore } from "../../../state/store.ts";
 import { sentence } from "../../../strings/words.ts";
 import { strings } from "../../../strings.ts";
 import type { RunController } from "../state/run-controller.ts";
-import type { Point, Target } from "../state/run-state.ts";
+import type { Point } from "../state/run-state.ts";
 import { ActionGlyph } from "./ActionGlyph.tsx";
 import type { Action } from "./actions.ts";
-import { groupActions, linkActions, messageActions, nodeActions } from "./menus.ts";
-
-export interface GroupTarget {
-	readonly kind: "group";
-	readonly name: string;
-	readonly nodes: readonly number[];
-}
-
-export type ActionTarget = Target | GroupTarget;
+import { groupActions, linkActions, messageActions, nodeActions, wallActions } from "./menus.ts";
+import { type ActionTarget, type GroupTarget, targetName } from "./targets.ts";
 
 /** The target of an open menu and the menu's screen position. */
 export interface MenuAnchor {
 	readonly target: ActionTarget;
 	readonly x: number;
 	readonly y: number;
+	/** Replaces the target's own menu. */
+	readonly actions?: readonly Action[];
 }
 
 export function regionTarget({ plan }: RunController, region: number): GroupTarget {
@@ -51,30 +44,8 @@ export function availableActions(run: RunController, target: ActionTarget): read
 			return messageActions(run.plan, target.flight);
 		case "group":
 			return groupActions(run.plan, target.nodes, shown?.view.nodes ?? {});
-	}
-}
-
-export function targetName(run: RunController, target: ActionTarget): string {
-	const { plan } = run;
-	switch (target.kind) {
-		case "node":
-			return plan.nodes[target.node]?.name ?? "";
-		case "link": {
-			const link = plan.links[target.link];
-			const names = planIndexOf(plan).vertexNames;
-			return link === undefined ? "" : `${names[link.a]} — ${names[link.b]}`;
-		}
-		case "message": {
-			const { from, to, sequence, copy } = target.flight;
-			const labels = strings.topology;
-			return labels.messageName(
-				labels.messageNumber(messageLabel(target.flight, plan) ?? "?", sequence, copy),
-				plan.nodes[from]?.name ?? "?",
-				plan.nodes[to]?.name ?? "?",
-			);
-		}
-		case "group":
-			return target.name;
+		case "wall":
+			return wallActions(run.plan);
 	}
 }
 
@@ -86,24 +57,24 @@ function searchQueryFor(run: RunController, target: ActionTarget): string {
 }
 
 /** Sends the action's command, or performs its UI effect. @param at screen position for a rejection */
-export function performAction(
+export async function performAction(
 	app: AppController,
 	run: RunController,
 	target: ActionTarget,
 	action: Action,
 	at?: Point,
-): void {
+): Promise<void> {
 	if (action.disabledReason !== undefined) {
 		app.showRejection(sentence(action.disabledReason), at);
 		return;
 	}
 	if (action.line !== undefined) {
-		void run.command(action.line, at);
+		await run.command(action.line, at);
 		return;
 	}
 	switch (action.id) {
 		case "inspect":
-			if (target.kind !== "group") run.selection.inspect(target);
+			if (target.kind !== "group" && target.kind !== "wall") run.selection.inspect(target);
 			return;
 		case "trace":
 			run.panels.setSearch(searchQueryFor(run, target));
@@ -158,9 +129,9 @@ export function ActionMenu({ app, run, menu, onClose }: ActionMenuProps): ReactE
 						onCloseAutoFocus={restoreFocus}
 					>
 						<Menu.Label className="menu-label label">{targetName(run, menu.target)}</Menu.Label>
-						<Items
-							actions={availableActions(run, menu.target)}
-							onChoose={(action) => performAction(app, run, menu.target, action, menu)}
+						<ActionItems
+							actions={menu.actions ?? availableActions(run, menu.target)}
+							onChoose={(action) => void performAction(app, run, menu.target, action, menu)}
 						/>
 					</Menu.Content>
 				</Menu.Portal>
@@ -169,58 +140,29 @@ export function ActionMenu({ app, run, menu, onClose }: ActionMenuProps): ReactE
 	);
 }
 
-/** A disabled action stays focusable and shows its reason; selecting it does nothing. */
-function Item({
-	action,
-	onChoose,
-}: {
-	readonly action: Action;
-	readonly onChoose: (action: Action) => void;
-}): ReactElement {
-	const { icon, label, key, disabledReason } = action;
-	const onSelect = (event: Event): void => {
-		if (disabledReason === undefined) onChoose(action);
-		else event.preventDefault();
-	};
-	return (
-		<Menu.Item className="menu-item" aria-disabled={disabledReason !== undefined} onSelect={onSelect}>
-			<ActionGlyph icon={icon} />
-			<span>
-				{label}
-				{disabledReason !== undefined && <small className="menu-why">{disabledReason}</small>}
-			</span>
-			{key && disabledReason === undefined && <kbd>{key}</kbd>}
-		</Menu.Item>
-	);
-}
-
-function Items({
-	actions,
-	onChoose,
-}: {
+interface ActionItemsProps {
 	readonly actions: readonly Action[];
 	readonly onChoose: (action: Action) => void;
-}): ReactElement {
+}
+
+function ActionItems({ actions, onChoose }: ActionItemsProps): ReactElement {
 	return (
 		<>
-			{actions.map((action) => (
+			{actions.map((action, index) => (
 				<Fragment key={action.id}>
-					{action.hasSeparator && <Menu.Separator className="menu-line" />}
+					{action.hasSeparator && index > 0 && <MenuLine />}
 					{action.items === undefined ? (
-						<Item action={action} onChoose={onChoose} />
+						<MenuItem
+							label={action.label}
+							icon={<ActionGlyph icon={action.icon} />}
+							shortcut={action.key}
+							disabledReason={action.disabledReason}
+							onSelect={() => onChoose(action)}
+						/>
 					) : (
-						<Menu.Sub>
-							<Menu.SubTrigger className="menu-item">
-								<ActionGlyph icon={action.icon} />
-								{action.label}
-								<ChevronRight className="menu-more" size={16} aria-hidden="true" />
-							</Menu.SubTrigger>
-							<Menu.Portal>
-								<Menu.SubContent className="menu" collisionPadding={8} aria-label={action.label}>
-									<Items actions={action.items} onChoose={onChoose} />
-								</Menu.SubContent>
-							</Menu.Portal>
-						</Menu.Sub>
+						<Submenu label={action.label} icon={<ActionGlyph icon={action.icon} />}>
+							<ActionItems actions={action.items} onChoose={onChoose} />
+						</Submenu>
 					)}
 				</Fragment>
 			))}

@@ -2,12 +2,13 @@
  * The `Action` model behind the menus, buttons and shortcuts of nodes, links, messages and groups. An action is a
  * command, a command prefix, a submenu or a pure UI action such as inspect. Pure.
  */
+import type { CommandKind } from "../../../../shared/command/command.ts";
 import { formatCommand } from "../../../../shared/command/command-grammar.ts";
 import type { MenuIcon } from "../../../../shared/command/descriptor.ts";
 import { separateFromRest } from "../../../../shared/command/descriptors/partition.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 
-export type ActionIcon = MenuIcon | "inspect" | "events" | "pick";
+export type ActionIcon = MenuIcon | "inspect" | "events" | "pick" | "select" | "partition" | "repair";
 
 export interface Action {
 	readonly id: string;
@@ -17,6 +18,8 @@ export interface Action {
 	readonly key?: string;
 	/** The command line to send; unset for the other kinds of action. */
 	readonly line?: string;
+	/** The kind of command that the action sends or begins; unset for the window's own actions and submenus. */
+	readonly commandKind?: CommandKind;
 	/** Why the action is not possible in the current state; unset if it is. */
 	readonly disabledReason?: string | undefined;
 	/** Start of a command that the user completes in the palette. */

@@ -25,13 +25,14 @@ const inspectAction: Action = { id: "inspect", label: labels.inspect, icon: "ins
 const moreAction: Action = { id: "more", label: labels.more, icon: "command", key: "/" };
 
 function toAction(kind: CommandKind, item: MenuItem<object>, plan: Plan): Action {
-	if ("items" in item) return { ...item, items: item.items.map((child) => toAction(kind, child, plan)) };
+	if ("items" in item)
+		return { ...item, commandKind: kind, items: item.items.map((child) => toAction(kind, child, plan)) };
 	if ("prompt" in item) {
 		const { prompt, ...action } = item;
-		return { ...action, commandPrefix: `${commandHead(kind, plan)} ${prompt} ` };
+		return { ...action, commandKind: kind, commandPrefix: `${commandHead(kind, plan)} ${prompt} ` };
 	}
 	const { command, ...action } = item;
-	return { ...action, line: formatCommand({ kind, ...command } as Command, plan) };
+	return { ...action, commandKind: kind, line: formatCommand({ kind, ...command } as Command, plan) };
 }
 
 /** @returns a function that lists the actions of the given sections */
@@ -98,6 +99,17 @@ export function groupActions(plan: Plan, nodes: readonly number[], views: NodeSt
 		...sections("disk"),
 		...separated({ id: "pickAll", label: labels.pickAll, icon: "pick" }),
 	];
+}
+
+/** The actions that need no target. */
+export function networkActions(plan: Plan): readonly Action[] {
+	return sectionsOf("group", { plan, nodes: [], names: "" }, { plan, nodes: {} })("network");
+}
+
+/** Healing only the partition leaves cut and held links as they are. */
+export function wallActions(plan: Plan): readonly Action[] {
+	const line = formatCommand({ kind: "healPartition" }, plan);
+	return [{ id: "healPartition", label: labels.healPartition, icon: "heal", line }, ...networkActions(plan)];
 }
 
 export function linkActions(plan: Plan, link: number, view: LinkView | undefined): readonly Action[] {

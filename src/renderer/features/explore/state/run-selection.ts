@@ -1,8 +1,15 @@
-/** The selected item of a run, with a selected event's causes and effects, and the nodes picked for a partition. */
+/**
+ * The selected item of a run, with a selected event's causes and effects, the nodes picked for a partition, and the
+ * armed tool.
+ */
+import { Store } from "../../../state/store.ts";
+import { partitionTool, selectTool, type Tool, type ToolState } from "../tools/tool.ts";
 import { CausalityRefresh, type CausalityRefreshDependencies, type LoadedEvent } from "./causality-refresh.ts";
 import { isSameFlight, type Selection } from "./run-state.ts";
 
 export class RunSelection {
+	/** Apart from the run's store, so that moving the pointer wakes no drawing or panel. */
+	readonly tools = new Store<ToolState>({ armed: selectTool, aim: null });
 	readonly #dependencies: CausalityRefreshDependencies;
 	readonly #causalityRefresh: CausalityRefresh;
 	/** Cancels the requests for the selected event. */
@@ -46,15 +53,32 @@ export class RunSelection {
 		if (flight !== undefined) void this.select({ kind: "message", flight });
 	}
 
-	/** Sets the nodes that are selected for a partition. */
+	/** Picked nodes imply the partition tool, however they were picked. */
+	get tool(): Tool {
+		return this.#dependencies.store.get().picked.size > 0 ? partitionTool : this.tools.get().armed;
+	}
+
+	arm(tool: Tool): void {
+		if (tool.kind !== "partition") this.pick([]);
+		this.tools.set({ armed: tool });
+	}
+
+	/** Sets the nodes that are selected for a partition. With none, it also disarms the tool. */
 	pick(nodes: Iterable<number>): void {
-		this.#dependencies.store.set({ picked: new Set(nodes) });
+		const picked = new Set(nodes);
+		if (picked.size === 0) this.tools.set({ armed: selectTool });
+		this.#setPicked(picked);
 	}
 
 	togglePicked(node: number): void {
 		const picked = new Set(this.#dependencies.store.get().picked);
 		if (!picked.delete(node)) picked.add(node);
-		this.pick(picked);
+		this.#setPicked(picked);
+	}
+
+	#setPicked(picked: ReadonlySet<number>): void {
+		if (this.tools.get().armed.kind !== "partition") this.tools.set({ armed: selectTool });
+		this.#dependencies.store.set({ picked });
 	}
 
 	/** Call on every update of the run. */

@@ -1,27 +1,26 @@
 /** UI strings for nodes, links and messages: states, properties and actions. */
 import { drawingLabels } from "../../../../application/drawing/labels.ts";
 import { plural } from "../../../strings/words.ts";
+import { toolStrings } from "./tools.ts";
 
 export const clusterStrings = {
 	topology: {
 		label: "Topology: the nodes and links of the table as a drawing",
-		fit: "Fit",
+		view: "View",
+		showLegend: "Show legend",
+		hideLegend: "Hide legend",
+		fit: "Show all",
 		zoomIn: "Zoom in",
 		zoomOut: "Zoom out",
-		layOut: "Arrange",
+		layOut: "Arrange nodes",
 		expandGroups: "Expand groups",
 		collapseGroups: "Collapse groups",
-		lasso: "Lasso",
-		lassoHint: "Draw a line around the nodes to separate, or hold Shift and draw",
-		pickHint: "Click nodes to add or remove",
-		partitionPicked: (count: number) => `Partition ${plural(count, "node")} from the rest`,
-		clearPicked: "Clear selection",
 		queue: (count: number) => `queue ${count}`,
 		partitionGroup: (letter: string) => `group ${letter}`,
 		loss: (percent: string) => `loss ${percent}`,
 		legend: "Legend",
-		wholeLegend: "Show or hide the whole legend",
-		healPartition: "Heal partition",
+		partition: "Partition",
+		partitionActions: "Partition: actions",
 		tileTitle: (name: string, state: string, load: string) => `${name}: ${state}${load === "" ? "" : `, load ${load}`}`,
 		lost: "lost",
 		held: "held",
@@ -33,6 +32,7 @@ export const clusterStrings = {
 		omitted: (count: number) => `${plural(count, "more message")} in transit`,
 		commonDelay: drawingLabels.commonLatency,
 	},
+	faultTools: toolStrings,
 	/** Shared with the exported drawings. */
 	nodeStates: drawingLabels.nodeStates,
 	linkStates: drawingLabels.linkStates,
@@ -84,6 +84,7 @@ export const clusterStrings = {
 		disk: "Disk",
 		clocks: "Clock and drift",
 		oneWay: "One way",
+		healPartition: "Heal partition",
 		inspect: "Inspect",
 		trace: "Show events",
 		traceMessage: "Show message events",

@@ -1,6 +1,6 @@
-/** The topology's legend. The bar has room for two lines of it; a button shows the rest. */
-import { ChevronDown } from "lucide-react";
-import { type ReactElement, useLayoutEffect, useMemo, useRef, useState } from "react";
+/** The topology's legend, which the View menu shows over the drawing. */
+import { X } from "lucide-react";
+import { type ReactElement, useMemo } from "react";
 import type { LegendEntry, TopologyLegend } from "../../../../application/drawing/topology/legend.ts";
 import { commonLinkLabel } from "../../../../application/drawing/topology/link-labels.ts";
 import { LegendSymbol } from "../../../drawing/LegendSymbol.tsx";
@@ -18,22 +18,15 @@ function Entry({ entry }: { readonly entry: LegendEntry }): ReactElement {
 	);
 }
 
-export function Legend({ legend }: { readonly legend: TopologyLegend }): ReactElement {
+interface LegendProps {
+	readonly legend: TopologyLegend;
+	readonly onClose: () => void;
+}
+
+export function Legend({ legend, onClose }: LegendProps): ReactElement {
 	const { plan } = useRun();
 	const commonLatency = useMemo(() => commonLinkLabel(plan), [plan]);
 	const omitted = useRunState((state) => state.listed?.flightsOmitted ?? 0);
-	const [isOpen, setOpen] = useState(false);
-	const [isClipped, setClipped] = useState(false);
-	const frameRef = useRef<HTMLDivElement>(null);
-	useLayoutEffect(() => {
-		const frame = frameRef.current;
-		const list = frame?.firstElementChild;
-		if (!frame || !list) return;
-		const observer = new ResizeObserver(() => setClipped(list.clientHeight > frame.clientHeight + 1));
-		observer.observe(frame);
-		observer.observe(list);
-		return () => observer.disconnect();
-	}, []);
 	const [notable, ordinary] = useMemo(
 		() =>
 			[legend.notable, legend.ordinary].map((entries) =>
@@ -43,25 +36,16 @@ export function Legend({ legend }: { readonly legend: TopologyLegend }): ReactEl
 		[legend],
 	);
 	return (
-		<>
-			<div ref={frameRef} className={`legend-frame ${isOpen ? "is-open" : ""}`}>
-				<div className="legend">
-					{notable}
-					{omitted > 0 && <span>{labels.omitted(omitted)}</span>}
-					{commonLatency !== "" && <span>{labels.commonDelay(commonLatency)}</span>}
-					{ordinary}
-				</div>
+		<section className="legend-frame" aria-label={labels.legend}>
+			<div className="legend">
+				{notable}
+				{omitted > 0 && <span>{labels.omitted(omitted)}</span>}
+				{commonLatency !== "" && <span>{labels.commonDelay(commonLatency)}</span>}
+				{ordinary}
 			</div>
-			<button
-				type="button"
-				className={`button quiet legend-button ${isOpen || isClipped ? "" : "is-unused"}`}
-				aria-label={labels.legend}
-				aria-expanded={isOpen}
-				title={labels.wholeLegend}
-				onClick={() => setOpen(!isOpen)}
-			>
-				<ChevronDown size={16} aria-hidden="true" /> <span>{labels.legend}</span>
+			<button type="button" className="button quiet icon" aria-label={labels.hideLegend} onClick={onClose}>
+				<X aria-hidden="true" />
 			</button>
-		</>
+		</section>
 	);
 }

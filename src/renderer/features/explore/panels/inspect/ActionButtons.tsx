@@ -4,7 +4,8 @@ import { type ReactElement, useState } from "react";
 import { useApp, useRun, useRunState } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";
 import { ActionGlyph } from "../../actions/ActionGlyph.tsx";
-import { ActionMenu, availableActions, type MenuAnchor, performAction, targetName } from "../../actions/ActionMenu.tsx";
+import { ActionMenu, availableActions, type MenuAnchor, performAction } from "../../actions/ActionMenu.tsx";
+import { targetName } from "../../actions/targets.ts";
 import type { Point, Target } from "../../state/run-state.ts";
 
 const buttonsMax = 3;
@@ -45,7 +46,7 @@ export function ActionButtons({ target }: { readonly target: Target }): ReactEle
 						// Stays clickable, so that a click can show the reason.
 						aria-disabled={action.disabledReason !== undefined}
 						title={action.disabledReason}
-						onClick={(event) => performAction(app, run, target, action, pointBelow(event.currentTarget))}
+						onClick={(event) => void performAction(app, run, target, action, pointBelow(event.currentTarget))}
 					>
 						<ActionGlyph icon={action.icon} /> {action.label}
 						{action.key !== undefined && (

@@ -8,7 +8,7 @@ import { useRun, useRunState } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";
 import { strings } from "../../../../strings.ts";
 import { KeyValue } from "../../../../views/parts/KeyValue.tsx";
-import { targetName } from "../../actions/ActionMenu.tsx";
+import { targetName } from "../../actions/targets.ts";
 import { areMessagesKnown } from "../../state/run-state.ts";
 import { directionStateText } from "../cluster-texts.ts";
 import { LinkStateText } from "../Icons.tsx";

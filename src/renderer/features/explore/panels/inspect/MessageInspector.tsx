@@ -9,7 +9,7 @@ import { Scroll } from "../../../../parts/Scroll.tsx";
 import type { FlightView } from "../../../../state/contract-types.ts";
 import { strings } from "../../../../strings.ts";
 import { KeyValue, type KeyValueItem } from "../../../../views/parts/KeyValue.tsx";
-import { targetName } from "../../actions/ActionMenu.tsx";
+import { targetName } from "../../actions/targets.ts";
 import type { RunController } from "../../state/run-controller.ts";
 import { isSameFlight } from "../../state/run-state.ts";
 import { flightRouteTexts, flightStateOf } from "../cluster-texts.ts";

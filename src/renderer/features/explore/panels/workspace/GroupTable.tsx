@@ -2,7 +2,8 @@
 import type { ReactElement } from "react";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";
-import { type GroupTarget, regionTarget } from "../../actions/ActionMenu.tsx";
+import { regionTarget } from "../../actions/ActionMenu.tsx";
+import type { GroupTarget } from "../../actions/targets.ts";
 import { isLoadKnown } from "../../state/run-state.ts";
 import { summariseGroup } from "../cluster-texts.ts";
 import { LoadBar } from "./LoadBar.tsx";

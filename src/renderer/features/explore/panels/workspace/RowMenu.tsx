@@ -2,7 +2,7 @@
 import { MoreHorizontal } from "lucide-react";
 import type { KeyboardEvent, MouseEvent, ReactElement } from "react";
 import { strings } from "../../../../strings.ts";
-import type { ActionTarget } from "../../actions/ActionMenu.tsx";
+import type { ActionTarget } from "../../actions/targets.ts";
 import type { Point } from "../../state/run-state.ts";
 
 export type OpenMenu = (target: ActionTarget, at: Point) => void;

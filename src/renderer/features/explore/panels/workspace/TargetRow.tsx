@@ -3,7 +3,7 @@ import type { FocusEvent, KeyboardEvent, ReactElement, ReactNode } from "react";
 import { type CausalCone, type ConeSide, coneSideOfMessage } from "../../../../../shared/projection/causal-cone.ts";
 import { ConeSign } from "../../../../parts/ConeSign.tsx";
 import { useRun, useRunState } from "../../../../parts/context.ts";
-import { targetName } from "../../actions/ActionMenu.tsx";
+import { targetName } from "../../actions/targets.ts";
 import type { Target } from "../../state/run-state.ts";
 import { type OpenMenu, rowMenu } from "./RowMenu.tsx";
 

@@ -1,0 +1,55 @@
+/** UI strings for the tools over the topology. The labels of faults are in their descriptors. */
+import { plural } from "../../../strings/words.ts";
+
+const targetNouns = { node: "a node", link: "a link", message: "a message" } as const;
+type TargetKind = keyof typeof targetNouns;
+
+export const toolStrings = {
+	label: "Tools",
+	select: "Select",
+	crash: "Crash",
+	cut: "Cut",
+	partition: "Partition",
+	repair: "Repair",
+	more: "More",
+	moreLabel: "More tools",
+	headings: { node: "Node", disk: "Disk", link: "Link", message: "Message", other: "Other" },
+	withChoices: (label: string) => `${label}…`,
+	typeCommand: "Type a command…",
+	hints: {
+		crash: { title: "Click a node to crash it", text: "It loses its memory." },
+		cut: { title: "Click a link to cut it", text: "Its messages are lost." },
+		partition: { title: "Click nodes, or draw around them", text: "Then confirm below." },
+		repair: { title: "Click what is broken", text: "A node, a link or a partition." },
+		other: (label: string, target: TargetKind) => ({
+			title: `${label.replace(/…$/, "")}: click ${targetNouns[target]}`,
+			text: target === "message" ? "Pause the run first." : "Shift keeps the tool.",
+		}),
+		cancel: "Esc cancels.",
+		keys: "Arrow keys move. Enter applies.",
+	},
+	/** What a click would do. */
+	preview: {
+		crash: (name: string) => `Crash ${name}`,
+		cut: (name: string) => `Cut ${name}`,
+		other: (label: string, name: string) => `${label.replace(/…$/, "")}: ${name}`,
+		pick: (name: string) => `Select ${name}`,
+		unpick: (name: string) => `Deselect ${name}`,
+	},
+	refusals: {
+		needsTarget: (label: string, target: TargetKind) => `“${label}” needs ${targetNouns[target]}`,
+		needsFault: "Select a broken node, a broken link or the wall of a partition",
+		notApplicable: (label: string, name: string) => `“${label}” does not apply to ${name}`,
+		already: (fault: string) => `${fault} already`,
+		notBroken: (name: string) => `${name} is not broken`,
+		onlyPartitioned: (name: string) => `${name} is not broken. To heal the partition, select its wall`,
+		nothingBroken: "Nothing is broken",
+		noMessages: "No message is in transit",
+		noLinks: "This lab has no links",
+		messageLost: "This message is already lost",
+		ended: "The run has ended. Go back in time first",
+		allPicked: "Leave at least one node on the other side",
+	},
+	partitionPicked: (count: number) => `Partition ${plural(count, "node")} from the rest`,
+	clearPicked: "Clear selection",
+} as const;

@@ -1,0 +1,82 @@
+/** Says how to use the armed tool, and has the buttons that confirm or cancel a partition. */
+import { X } from "lucide-react";
+import { type MouseEvent, type ReactElement, useEffect, useRef, useState } from "react";
+import { contains, inflate } from "../../../../application/drawing/boxes.ts";
+import { useApp, useRun, useRunState } from "../../../parts/context.ts";
+import { sentence } from "../../../strings/words.ts";
+import { strings } from "../../../strings.ts";
+import { ActionGlyph } from "../actions/ActionGlyph.tsx";
+import { partitionCommand } from "../actions/actions.ts";
+import { isAtEnd } from "../state/run-state.ts";
+import { crashTool, cutTool, type Tool } from "./tool.ts";
+
+const labels = strings.faultTools;
+/** The hint fades when the pointer comes this close, because it may cover a target. */
+const fadeDistancePx = 4;
+
+function hintOf(tool: Tool): { readonly title: string; readonly text: string } {
+	const { hints } = labels;
+	if (tool === crashTool) return hints.crash;
+	if (tool === cutTool) return hints.cut;
+	if (tool.kind === "action") return hints.other(tool.label, tool.target);
+	return tool.kind === "repair" ? hints.repair : hints.partition;
+}
+
+/** @param id for the drawing's `aria-describedby` */
+export function ToolHint({ tool, id }: { readonly tool: Tool; readonly id: string }): ReactElement {
+	const hintRef = useRef<HTMLParagraphElement>(null);
+	const [isFaded, setFaded] = useState(false);
+	useEffect(() => {
+		const onMove = ({ clientX: x, clientY: y }: PointerEvent): void => {
+			const { left = 0, top = 0, right = 0, bottom = 0 } = hintRef.current?.getBoundingClientRect() ?? {};
+			setFaded(contains(inflate({ left, top, right, bottom }, fadeDistancePx), { x, y }));
+		};
+		window.addEventListener("pointermove", onMove);
+		return () => window.removeEventListener("pointermove", onMove);
+	}, []);
+	const { title, text } = hintOf(tool);
+	return (
+		<p ref={hintRef} id={id} className={isFaded ? "tool-hint is-faded" : "tool-hint"}>
+			<strong>{title}</strong> <span className="tool-hint-text">{`${text} ${labels.hints.cancel}`}</span>{" "}
+			<span className="tool-hint-keys">{labels.hints.keys}</span>
+		</p>
+	);
+}
+
+/** @param onDone the buttons are about to disappear, so the focus needs another place */
+export function PartitionPrompt({ onDone }: { readonly onDone: () => void }): ReactElement | null {
+	const app = useApp();
+	const run = useRun();
+	const picked = useRunState((state) => state.picked);
+	if (picked.size === 0) return null;
+	const close = (): void => {
+		run.selection.pick([]);
+		onDone();
+	};
+	const confirm = ({ currentTarget }: MouseEvent): void => {
+		const { x, y } = currentTarget.getBoundingClientRect();
+		const line = partitionCommand(run.plan, picked);
+		if (line === undefined || isAtEnd(run.state)) {
+			app.showRejection(sentence(line === undefined ? labels.refusals.allPicked : labels.refusals.ended), { x, y });
+			return;
+		}
+		void run.command(line, { x, y });
+		close();
+	};
+	return (
+		<div className="topology-prompt">
+			<button type="button" className="button primary" onClick={confirm}>
+				<ActionGlyph icon="partition" /> {labels.partitionPicked(picked.size)}
+			</button>
+			<button
+				type="button"
+				className="button icon"
+				aria-label={labels.clearPicked}
+				title={labels.clearPicked}
+				onClick={close}
+			>
+				<X aria-hidden="true" />
+			</button>
+		</div>
+	);
+}

@@ -1,0 +1,47 @@
+/** The order in which the keyboard steps through the targets of a tool. Pure. */
+import { isLost } from "../../../../application/drawing/flights.ts";
+import type { Plan } from "../../../../shared/plan/plan.ts";
+import type { FlightView } from "../../../state/contract-types.ts";
+import { type DrawnTarget, isSameTarget } from "../actions/targets.ts";
+import type { Tool } from "./tool.ts";
+import { singleFaults, type ToolContext, targetOfFault } from "./tool-effect.ts";
+
+/** The links of one node follow each other, as far as possible. */
+function linksInOrder({ links }: Plan): readonly DrawnTarget[] {
+	return links
+		.map(({ a, b }, link) => ({ link, first: Math.min(a, b), second: Math.max(a, b) }))
+		.sort((one, other) => one.first - other.first || one.second - other.second)
+		.map(({ link }) => ({ kind: "link", link }));
+}
+
+export function targetsOf(tool: Tool, context: ToolContext, flights: readonly FlightView[]): readonly DrawnTarget[] {
+	if (tool.kind === "repair") {
+		const targets = singleFaults(context).map(targetOfFault);
+		return [...new Map(targets.map((target) => [JSON.stringify(target), target])).values()];
+	}
+	if (tool.kind !== "action" || tool.target === "node")
+		return context.plan.nodes.map((_, node) => ({ kind: "node", node }));
+	if (tool.target === "link") return linksInOrder(context.plan);
+	return flights.filter((flight) => !isLost(flight)).map((flight) => ({ kind: "message", flight }));
+}
+
+export interface TargetStep {
+	readonly from: DrawnTarget | null;
+	/** 0 stays on `from`, if that is one of the targets. */
+	readonly step: -1 | 0 | 1;
+}
+
+/** Wraps around. From a node that is no target itself, it begins at one of the node's links. */
+export function stepTarget(
+	targets: readonly DrawnTarget[],
+	{ from, step }: TargetStep,
+	plan: Plan,
+): DrawnTarget | undefined {
+	const index = targets.findIndex((target) => isSameTarget(target, from));
+	if (index >= 0) return targets.at((index + step) % targets.length);
+	const isLinkOfNode = (target: DrawnTarget): boolean => {
+		const link = target.kind === "link" ? plan.links[target.link] : undefined;
+		return from?.kind === "node" && (link?.a === from.node || link?.b === from.node);
+	};
+	return targets.find(isLinkOfNode) ?? targets.at(step < 0 ? -1 : 0);
+}

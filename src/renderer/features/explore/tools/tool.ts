@@ -1,0 +1,60 @@
+/** The tools of the topology: the five on the tool bar, and the type of those under "More". Pure. */
+import { strings } from "../../../strings.ts";
+import type { ActionIcon } from "../actions/actions.ts";
+import type { DrawnTarget } from "../actions/targets.ts";
+import type { Target } from "../state/run-state.ts";
+
+interface ToolLook {
+	readonly label: string;
+	readonly icon: ActionIcon;
+}
+
+/** Performs one action of its target's context menu. */
+export interface ActionTool extends ToolLook {
+	readonly kind: "action";
+	readonly target: Target["kind"];
+	readonly actionId: string;
+	/** The key that does the same to the selection. */
+	readonly key?: string | undefined;
+}
+
+export type Tool =
+	| ActionTool
+	| (ToolLook & { readonly kind: "select" })
+	| (ToolLook & { readonly kind: "partition" })
+	| (ToolLook & { readonly kind: "repair" });
+
+export interface ToolState {
+	readonly armed: Tool;
+	/** The target under the pointer, or the one that the arrow keys have reached. */
+	readonly aim: DrawnTarget | null;
+}
+
+const labels = strings.faultTools;
+
+export const selectTool: Tool = { kind: "select", label: labels.select, icon: "select" };
+export const crashTool: Tool = {
+	kind: "action",
+	target: "node",
+	actionId: "crash",
+	label: labels.crash,
+	icon: "power",
+};
+export const cutTool: Tool = { kind: "action", target: "link", actionId: "cut", label: labels.cut, icon: "cut" };
+export const partitionTool: Tool = { kind: "partition", label: labels.partition, icon: "partition" };
+export const repairTool: Tool = { kind: "repair", label: labels.repair, icon: "repair" };
+
+export const barTools: readonly Tool[] = [selectTool, crashTool, cutTool, partitionTool, repairTool];
+
+export function acceptsTarget(tool: Tool, { kind }: DrawnTarget): boolean {
+	switch (tool.kind) {
+		case "select":
+			return true;
+		case "partition":
+			return kind === "node";
+		case "repair":
+			return kind !== "message";
+		case "action":
+			return kind === tool.target;
+	}
+}

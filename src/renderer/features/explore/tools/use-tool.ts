@@ -1,0 +1,10 @@
+import { useRun, useRunState } from "../../../parts/context.ts";
+import { useStore } from "../../../state/store.ts";
+import type { Tool } from "./tool.ts";
+
+/** The tool in use, which depends on both the armed tool and the picked nodes. */
+export function useTool(): Tool {
+	const { selection } = useRun();
+	useRunState((state) => state.picked.size > 0);
+	return useStore(selection.tools, () => selection.tool);
+}

@@ -1,0 +1,95 @@
+/** Highlights the target of the armed tool, and says what a click would do. Screen readers hear the same. */
+import { type ReactElement, useCallback, useSyncExternalStore } from "react";
+import type { Point } from "../../../../application/drawing/message-path.ts";
+import { useRunState } from "../../../parts/context.ts";
+import { useStore } from "../../../state/store.ts";
+import { ActionGlyph } from "../actions/ActionGlyph.tsx";
+import { type DrawnTarget, targetName } from "../actions/targets.ts";
+import { acceptsTarget, type Tool } from "../tools/tool.ts";
+import { effectOf, toolContextOf } from "../tools/tool-effect.ts";
+import { stagePositionOf, type TopologyView } from "./topology-view.ts";
+
+/** The ring around a node clears the corners of a square symbol. */
+const ringRatio = 1.45;
+const messageRingPx = 18;
+const tagGapPx = 14;
+
+interface AimProps {
+	readonly view: TopologyView;
+	readonly tool: Tool;
+}
+
+export function AimMarker({ view, tool }: AimProps): ReactElement {
+	const aim = useStore(view.run.selection.tools, (state) => state.aim);
+	const isAiming = aim !== null && acceptsTarget(tool, aim);
+	return (
+		<div className="topology-overlay" aria-live="polite" aria-atomic="true">
+			{isAiming &&
+				(tool.kind === "select" ? (
+					<span className="hidden-visually">{targetName(view.run, aim)}</span>
+				) : (
+					<Marker view={view} tool={tool} aim={aim} />
+				))}
+		</div>
+	);
+}
+
+/** Re-renders after the user has panned, zoomed or resized the drawing. */
+function useViewport({ graph }: TopologyView): void {
+	const subscribe = useCallback(
+		(listener: () => void) => {
+			graph.core.on("viewport resize", listener);
+			return () => void graph.core.off("viewport resize", listener);
+		},
+		[graph],
+	);
+	useSyncExternalStore(subscribe, () => graph.version);
+}
+
+function Marker({
+	view,
+	tool,
+	aim,
+}: AimProps & { readonly tool: Parameters<typeof effectOf>[0]; readonly aim: DrawnTarget }): ReactElement {
+	const { run, graph } = view;
+	useViewport(view);
+	// The target's state can change under a resting pointer. `listed` is throttled.
+	useRunState((state) => state.listed);
+	useRunState((state) => state.picked);
+	const effect = effectOf(tool, aim, toolContextOf(run.state));
+	const at = stagePositionOf(view, aim);
+	if (at === undefined) return <span className="hidden-visually">{effect.text}</span>;
+	const nodeRadius = aim.kind === "node" ? (graph.layout.vertices[aim.node]?.radius ?? 0) * graph.core.zoom() : 0;
+	const radius = aim.kind === "node" ? nodeRadius * ringRatio : messageRingPx;
+	const route = aim.kind === "link" ? graph.layout.routeOf(aim.link).map((point) => graph.toStage(point)) : null;
+	const shape =
+		route === null ? (
+			<circle cx={at.x} cy={at.y} r={radius} />
+		) : (
+			<polyline points={route.map(({ x, y }) => `${x},${y}`).join(" ")} />
+		);
+	return (
+		<div className={effect.kind === "refusal" ? "aim is-refused" : "aim"}>
+			{aim.kind !== "wall" && (
+				<svg aria-hidden="true">
+					<g className="aim-glow">{shape}</g>
+					<g className="aim-line">{shape}</g>
+				</svg>
+			)}
+			<span className="aim-tag" style={tagPlacement(view, at, radius)}>
+				{effect.kind !== "refusal" && <ActionGlyph icon={tool.icon} />} {effect.text}
+			</span>
+		</div>
+	);
+}
+
+/** Beside the target, towards the centre of the stage, so that the tag stays in view. */
+function tagPlacement({ graph }: TopologyView, at: Point, radius: number): { readonly [property: string]: string } {
+	const isLeft = at.x > graph.core.width() * 0.6;
+	const isAbove = at.y > graph.core.height() * 0.7;
+	const offset = radius * Math.SQRT1_2 + tagGapPx / 2;
+	return {
+		...(isLeft ? { right: `calc(100% - ${at.x - offset}px)` } : { left: `${at.x + offset}px` }),
+		...(isAbove ? { bottom: `calc(100% - ${at.y - offset}px)` } : { top: `${at.y + offset}px` }),
+	};
+}

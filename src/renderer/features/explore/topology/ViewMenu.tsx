@@ -1,0 +1,49 @@
+/** The menu in the corner of the topology: the legend, zoom and arrangement. */
+import { Scan } from "lucide-react";
+import { type ReactElement, useState } from "react";
+import { Menu, MenuItem, MenuLine } from "../../../parts/Menu.tsx";
+import { strings } from "../../../strings.ts";
+import { zoomStepRatio } from "./keyboard-input.ts";
+import { Legend } from "./Legend.tsx";
+import type { Overlay } from "./scene.ts";
+import type { TopologyView } from "./topology-view.ts";
+
+const labels = strings.topology;
+
+interface ViewMenuProps {
+	readonly view: TopologyView;
+	readonly overlay: Overlay;
+}
+
+export function ViewMenu({ view, overlay: { legend, groups } }: ViewMenuProps): ReactElement {
+	const { graph, run, container } = view;
+	const [hasLegend, setHasLegend] = useState(false);
+	const closeLegend = (): void => {
+		setHasLegend(false);
+		container.focus();
+	};
+	const button = (
+		<>
+			<Scan size={17} aria-hidden="true" /> <span>{labels.view}</span>
+		</>
+	);
+	return (
+		<>
+			{hasLegend && <Legend legend={legend} onClose={closeLegend} />}
+			<Menu button={button} label={labels.view} className="button quiet topology-view-button" side="top">
+				<MenuItem label={labels.showLegend} isOn={hasLegend} onSelect={() => setHasLegend(!hasLegend)} />
+				<MenuLine />
+				<MenuItem label={labels.zoomIn} shortcut="+" onSelect={() => graph.zoomBy(zoomStepRatio)} />
+				<MenuItem label={labels.zoomOut} shortcut="-" onSelect={() => graph.zoomBy(1 / zoomStepRatio)} />
+				<MenuItem label={labels.fit} onSelect={() => graph.fit()} />
+				<MenuItem label={labels.layOut} onSelect={() => graph.arrange()} />
+				{groups !== "none" && (
+					<MenuItem
+						label={groups === "expanded" ? labels.collapseGroups : labels.expandGroups}
+						onSelect={() => graph.expand(new Set(groups === "expanded" ? [] : run.plan.nodes.keys()))}
+					/>
+				)}
+			</Menu>
+		</>
+	);
+}
