@@ -77,6 +77,15 @@ export function ratePeriodAt(virtualUs: number): { readonly fromUs: number; read
 /** `draining`: a web server asks for no new requests. `drained`: and no balancer waits for its answer any more. */
 export type DrainState = "draining" | "drained";
 
+/** A client's requests. The rates cover `ratePeriodAt(virtualUs)`. */
+export interface ClientRequests {
+	readonly waiting: number;
+	/** Since this time, some request has always been waiting, and none has succeeded. Meaningless if none waits. */
+	readonly waitingSinceUs: number;
+	readonly succeededPerSecond: number;
+	readonly failedPerSecond: number;
+}
+
 export interface NodeView extends NodeRates {
 	readonly name: string;
 	readonly role: string;
@@ -94,6 +103,8 @@ export interface NodeView extends NodeRates {
 	/** None of its services can answer with an error. */
 	readonly ignoresErrorRate?: true;
 	readonly drain?: DrainState;
+	/** Absent until the node makes a request as a client. */
+	readonly requests?: ClientRequests;
 	readonly messagesIn: number;
 	readonly messagesOut: number;
 	readonly crashes: number;

@@ -24,6 +24,7 @@ import {
 	type ProjectionSnapshot,
 } from "../events/snapshot.ts";
 import type { Plan } from "../plan/plan.ts";
+import { ClientRequestFold } from "./client-requests.ts";
 import { DrainStates } from "./drain-states.ts";
 import { eventText } from "./event-text.ts";
 import { HardwareChanges } from "./hardware-changes.ts";
@@ -88,6 +89,7 @@ export class Projection {
 	readonly #messagesOut: Float64Array;
 	#errors: (NodeError | undefined)[];
 	#rates: NodeRateFold;
+	#requests: ClientRequestFold;
 
 	#network: NetworkState;
 	readonly #linkDropped: Float64Array;
@@ -107,6 +109,7 @@ export class Projection {
 		this.#messagesOut = new Float64Array(nodeCount);
 		this.#errors = plan.nodes.map(() => undefined);
 		this.#rates = new NodeRateFold(plan);
+		this.#requests = new ClientRequestFold(plan);
 		this.#network = new NetworkState(plan);
 		this.#linkDropped = new Float64Array(plan.links.length);
 	}
@@ -134,6 +137,7 @@ export class Projection {
 		copy.#messagesOut.set(this.#messagesOut);
 		copy.#errors = [...this.#errors];
 		copy.#rates = this.#rates.clone();
+		copy.#requests = this.#requests.clone();
 		copy.#network = this.#network.clone();
 		copy.#linkDropped.set(this.#linkDropped);
 		copy.#faults = [...this.#faults];
@@ -182,6 +186,12 @@ export class Projection {
 				return;
 			case kindIds.computeFinished:
 				this.#applyCompute(words, start, node, atUs);
+				return;
+			case kindIds.spanStarted:
+				this.#requests.onSpanStarted(words, start, node, atUs);
+				return;
+			case kindIds.spanFinished:
+				this.#requests.onSpanFinished(words, start, node, atUs);
 				return;
 			case kindIds.messageDropped:
 				this.#applyDrop(words, start, node);
@@ -237,6 +247,7 @@ export class Projection {
 		const faults = this.#nodeFaults.get(node);
 		const hardware = this.#hardware.of(node);
 		const drain = this.#drains.of(node);
+		const requests = this.#requests.of(node, this.#virtualUs);
 		return {
 			name,
 			role,
@@ -248,6 +259,7 @@ export class Projection {
 			...(hardware === undefined ? {} : { hardware }),
 			...(this.#ignoringErrorRate.has(node) ? { ignoresErrorRate: true } : {}),
 			...(drain === undefined ? {} : { drain }),
+			...(requests === undefined ? {} : { requests }),
 			...this.#rates.of(node, status),
 			messagesIn: this.#messagesIn[node] as number,
 			messagesOut: this.#messagesOut[node] as number,
@@ -296,6 +308,7 @@ export class Projection {
 			case kindIds.nodeCrashed:
 				this.#rates.onLifecycle(node, "crashed", atUs);
 				this.#drains.onCrash(node);
+				this.#requests.onCrash(node);
 				this.#hardware.onCrash(node);
 				this.#status[node] = statusDown;
 				this.#crashes[node] = (this.#crashes[node] as number) + 1;
