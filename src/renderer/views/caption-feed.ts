@@ -1,6 +1,7 @@
 /** Keeps the captions of a run up to date with its displayed time. One feed serves all readers of a run. No rendering. */
 import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
 import type { FactEntry } from "../../shared/projection/latest-facts.ts";
+import { ChangeDetector } from "../drawing/change-detector.ts";
 import { LatestFactsFeed } from "../features/explore/state/latest-facts-feed.ts";
 import type { RunController } from "../features/explore/state/run-controller.ts";
 import { isPlaying } from "../features/explore/state/run-state.ts";
@@ -44,16 +45,25 @@ class CaptionFeed {
 			runId: run.id,
 			names,
 			fail: (error) => run.fail(error),
-			onFacts: (facts) => this.#publish(facts, run.state.shown?.view),
+			onFacts: (facts, { atUs }) => {
+				const { shown, cursorUs } = run.state;
+				// After a seek, the answer to an earlier request does not belong to the cluster that is shown.
+				const isCurrent = atUs === (cursorUs === null ? null : shown?.view.virtualUs);
+				if (shown !== null && (isCurrent || isPlaying(run.state))) this.#publish(facts, shown.view);
+			},
 		});
 		const refresh = (): void => {
 			const { shown, cursorUs } = run.state;
 			if (shown === null) return;
 			const { virtualUs, events } = shown.view;
-			feed.request({ atUs: cursorUs === null ? null : virtualUs, version: virtualUs + events });
+			if (names.length > 0) feed.request({ atUs: cursorUs === null ? null : virtualUs, version: virtualUs + events });
+			else this.#publish([], shown.view);
 		};
 		const throttle = new Throttle({ action: refresh, intervalMs });
-		const unsubscribe = run.store.subscribe(() => throttle.trigger(!isPlaying(run.state)));
+		const inputs = new ChangeDetector();
+		const unsubscribe = run.store.subscribe(() => {
+			if (inputs.hasChanged(run.state.shown, isPlaying(run.state))) throttle.trigger(!isPlaying(run.state));
+		});
 		refresh();
 		return () => {
 			unsubscribe();
@@ -62,20 +72,12 @@ class CaptionFeed {
 		};
 	}
 
-	#publish(facts: readonly FactEntry[], cluster: ProjectionSnapshot | undefined): void {
-		if (cluster === undefined) return;
-		const { plan } = this.#run;
-		const { byNode, conclusion } = readCaptions({
-			plan,
-			atUs: cluster.virtualUs,
-			facts,
-			cluster,
-			statusOf: (node) => cluster.nodes[node]?.status ?? "down",
-			nameOf: ({ name }) => plan.names[name] ?? "",
-		});
+	#publish(facts: readonly FactEntry[], cluster: ProjectionSnapshot): void {
+		const captions = readCaptions(this.#run.plan, facts, cluster);
 		const previous = this.get();
-		if (JSON.stringify([...byNode]) !== JSON.stringify([...previous.byNode])) this.#store.set({ byNode });
-		if (JSON.stringify(conclusion) !== JSON.stringify(previous.conclusion)) this.#store.set({ conclusion });
+		// An unchanged conclusion keeps its identity, so that the status sentence does not render again.
+		const isSame = JSON.stringify(captions.conclusion) === JSON.stringify(previous.conclusion);
+		this.#store.set(isSame ? { ...captions, conclusion: previous.conclusion } : captions);
 	}
 }
 

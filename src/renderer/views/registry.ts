@@ -14,16 +14,22 @@ export const captionsByName = byFolder(
 	import.meta.glob<CaptionSource>("./*/*.captions.ts", { eager: true, import: "captions" }),
 );
 
-const allViews = [...viewsByName.values()];
+/** Services that others are built on or operated with. Each is a lab's subject only without the ones before it. */
+const supportingServices = ["files-blocks", "shell", "store", "store-load"];
 
-/** The views for services that run on at least one node of the plan. */
-export function viewsForPlan(plan: Plan, views: readonly ServiceView[] = allViews): readonly ServiceView[] {
+/** Those for services that run on at least one node of the plan, the lab's own subject first. */
+function selectForPlan<Item extends Pick<ServiceView, "services">>(plan: Plan, items: Iterable<Item>): readonly Item[] {
 	const usedServices = new Set(plan.nodes.flatMap(({ services }) => services.map(({ service }) => service)));
-	return views.filter(({ services }) => services.some((service) => usedServices.has(service)));
+	const rankOf = ({ services }: Item): number => supportingServices.findIndex((service) => services.includes(service));
+	return [...items]
+		.filter(({ services }) => services.some((service) => usedServices.has(service)))
+		.sort((a, b) => rankOf(a) - rankOf(b));
 }
 
-/** The caption sources for services that run on at least one node of the plan. */
+export function viewsForPlan(plan: Plan): readonly ServiceView[] {
+	return selectForPlan(plan, viewsByName.values());
+}
+
 export function captionsForPlan(plan: Plan): readonly CaptionSource[] {
-	const usedServices = new Set(plan.nodes.flatMap(({ services }) => services.map(({ service }) => service)));
-	return [...captionsByName.values()].filter(({ services }) => services.some((service) => usedServices.has(service)));
+	return selectForPlan(plan, captionsByName.values());
 }

@@ -1,9 +1,15 @@
 /** Merges the captions of all services of a lab into the labels of the run screen. Pure. */
+import { drawingLabels } from "../../application/drawing/labels.ts";
+import type { NodeLook, TopologyScene } from "../../application/drawing/topology/topology-scene.ts";
+import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
+import type { FactEntry } from "../../shared/projection/latest-facts.ts";
+import { captionStrings } from "../strings/captions.ts";
+import { captionEach } from "./parts/captions.ts";
 import { captionsForPlan } from "./registry.ts";
-import type { CaptionProps, Captions } from "./view.ts";
+import type { Caption, CaptionProps, Captions } from "./view.ts";
 
-export type RunCaptions = Pick<Captions, "byNode" | "conclusion">;
+export type RunCaptions = Pick<Captions, "byNode" | "formerLeaders" | "fill" | "conclusion">;
 
 /** Indexes into the plan's names. */
 export function captionFactNames(plan: Plan): readonly number[] {
@@ -11,12 +17,52 @@ export function captionFactNames(plan: Plan): readonly number[] {
 	return plan.names.flatMap((name, index) => (factNames.has(name) ? [index] : []));
 }
 
-/** The lab's own subject has the first word, unless another service is unavailable. */
-export function readCaptions(props: CaptionProps): RunCaptions {
-	const all = captionsForPlan(props.plan).map((source) => source.read(props));
+const isAlarming = ({ tone }: Caption): boolean => tone === "warning" || tone === "bad";
+
+/** Labels the nodes that are up. The lab's own subject has the word, unless only another service reports trouble. */
+export function readCaptions(plan: Plan, facts: readonly FactEntry[], cluster: ProjectionSnapshot): RunCaptions {
+	const props: CaptionProps = {
+		plan,
+		atUs: cluster.virtualUs,
+		facts,
+		cluster,
+		statusOf: (node) => cluster.nodes[node]?.status ?? "down",
+		nameOf: ({ name }) => plan.names[name] ?? "",
+	};
+	const all = captionsForPlan(plan).map((source) => source.read(props));
+	const upNodes = cluster.nodes.flatMap(({ status }, node) => (status === "up" ? [{ node }] : []));
 	const conclusions = all.flatMap(({ conclusion }) => conclusion ?? []);
 	return {
-		byNode: new Map(all.toReversed().flatMap(({ byNode }) => [...byNode])),
-		conclusion: conclusions.find(({ isUnavailable }) => isUnavailable) ?? conclusions[0],
+		byNode: captionEach(upNodes, ({ node }) => {
+			const candidates = all.flatMap(({ byNode }) => byNode.get(node) ?? []);
+			return candidates.find(isAlarming) ?? candidates[0] ?? null;
+		}),
+		formerLeaders: all.flatMap(({ formerLeaders = [] }) => formerLeaders),
+		fill: all[0]?.fill,
+		conclusion:
+			conclusions.find(({ isUnavailable }) => isUnavailable) ??
+			conclusions.find(({ isProblem }) => isProblem) ??
+			all[0]?.conclusion,
 	};
+}
+
+/** While a run plays, the captions can be a little older than the scene, so a node's state decides whether one applies. */
+function captionOf({ state }: NodeLook, node: number, { byNode, formerLeaders }: RunCaptions): NodeLook["caption"] {
+	if (state === "down" && formerLeaders?.includes(node))
+		return { text: captionStrings.leadership.formerLeader, tone: "bad" };
+	const caption = byNode.get(node);
+	if (caption === undefined || state === "down" || state === "booting" || state === "paused") return undefined;
+	// A caption replaces the word for the state, which must not hide a fault.
+	const text = state === "slow" ? `${drawingLabels.nodeStates.slow}, ${caption.text}` : caption.text;
+	return { text, tone: caption.tone === "plain" ? "soft" : caption.tone };
+}
+
+export function captionScene(scene: TopologyScene, captions: RunCaptions): TopologyScene {
+	const { fill } = captions;
+	const nodes = scene.nodes.map((look, node) => ({
+		...look,
+		caption: captionOf(look, node, captions),
+		isFilled: look.state === "down" ? undefined : fill?.nodes.includes(node),
+	}));
+	return { ...scene, nodes, legend: fill?.legend };
 }

@@ -14,6 +14,7 @@
  * - `NAME.captions.ts` exports `captions`, which label the nodes of the topology. It reads the same model as the view.
  */
 import type { ComponentType } from "react";
+import type { TopologyScene } from "../../application/drawing/topology/topology-scene.ts";
 import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { FactEntry } from "../../shared/projection/latest-facts.ts";
@@ -65,6 +66,8 @@ export interface ServiceConclusion {
 	readonly text: string;
 	/** The service cannot serve anybody, whether or not a client has noticed. */
 	readonly isUnavailable?: boolean;
+	/** The text names something wrong, such as two leaders, although the service may still serve. */
+	readonly isProblem?: boolean;
 }
 
 export interface Captions {
@@ -76,6 +79,10 @@ export interface Captions {
 	readonly dimmed?: ReadonlySet<number>;
 	/** Omits the nodes' clock offsets, because the captions describe their corrected clocks. */
 	readonly hidesSkew?: boolean;
+	/** Nodes that were the leader when they crashed, and have no successor yet. */
+	readonly formerLeaders?: readonly number[];
+	/** For nodes that are too small for a caption: the ones drawn solid, and what that means. */
+	readonly fill?: { readonly nodes: readonly number[]; readonly legend: TopologyScene["legend"] } | undefined;
 	readonly conclusion?: ServiceConclusion | undefined;
 }
 

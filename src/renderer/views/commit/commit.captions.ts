@@ -1,9 +1,12 @@
 /** Captions for atomic commit: each node's state in the latest transaction. Pure. */
 
 import { timeText } from "../../parts/time-text.ts";
-import type { Caption, CaptionProps, CaptionSource, Captions } from "../view.ts";
+import { captionStrings } from "../../strings/captions.ts";
+import { bad, captionEach, plain } from "../parts/captions.ts";
+import type { Caption, CaptionProps, CaptionSource, Captions, ServiceConclusion } from "../view.ts";
 import { lessonCommitStrings as labels } from "./lesson-strings.ts";
-import { type CommitCell, commitFacts, readCommit } from "./model.ts";
+import { type CommitCell, type CommitModel, commitFacts, readCommit, summariseCommit } from "./model.ts";
+import { commitStrings } from "./strings.ts";
 
 /** Shorter waits for a decision are normal and not shown. */
 const longWaitUs = 1_000_000;
@@ -45,9 +48,31 @@ function participantCaption(cell: CommitCell | undefined, item: string): Caption
 	}
 }
 
+function conclude(model: CommitModel): ServiceConclusion {
+	const texts = captionStrings.commit;
+	const { blockedCount, nonAtomic, committed, aborted } = summariseCommit(model);
+	if (nonAtomic.length > 0) return { text: texts.notAtomic(nonAtomic.length), isProblem: true };
+	if (blockedCount > 0) return { text: texts.blocked(blockedCount), isProblem: true };
+	return { text: texts.outcomes(committed, aborted) };
+}
+
+/** Each node's latest transaction, unless an earlier one blocks it. */
+function read(props: CaptionProps): Captions {
+	const model = readCommit(props);
+	const { state: describeState } = captionStrings.commit;
+	const byNode = captionEach(model.members, (_, index) => {
+		const blocking = model.transactions.find(({ cells }) => cells[index]?.isBlocked);
+		if (blocking !== undefined) return bad(describeState(blocking.number, commitStrings.blockedState));
+		const latest = model.transactions.find(({ cells }) => cells[index]?.state !== "none");
+		const state = latest?.cells[index]?.state;
+		return latest && state ? plain(describeState(latest.number, commitStrings.states[state])) : null;
+	});
+	return { byNode, conclusion: conclude(model) };
+}
+
 export const captions: CaptionSource = {
 	services: ["commit"],
 	factNames: commitFacts,
-	read: readForLesson,
+	read,
 	readForLesson,
 };

@@ -1,8 +1,13 @@
 /** Captions for elections: the leader that each node follows. Pure. */
 
-import type { Caption, CaptionProps, CaptionSource, Captions } from "../view.ts";
+import { electionWon } from "../../../os/elections/fact-names.ts";
+import { captionStrings } from "../../strings/captions.ts";
+import { captionEach, plain, warning } from "../parts/captions.ts";
+import { selectFacts } from "../parts/members.ts";
+import { findSeparations } from "../parts/reachability.ts";
+import type { Caption, CaptionProps, CaptionSource, Captions, ServiceConclusion } from "../view.ts";
 import { lessonElectionStrings as labels } from "./lesson-strings.ts";
-import { electionFacts, readElectionMembers } from "./model.ts";
+import { type ElectionMember, electionFacts, readElectionMembers } from "./model.ts";
 
 export function readForLesson(props: CaptionProps): Captions {
 	const members = readElectionMembers(props).filter(({ isAlive, eventIndex }) => isAlive && eventIndex >= 0);
@@ -25,9 +30,32 @@ export function readForLesson(props: CaptionProps): Captions {
 	};
 }
 
+function conclude(leaders: readonly ElectionMember[], props: CaptionProps): ServiceConclusion {
+	const texts = captionStrings.leadership;
+	if (leaders.length > 1) return { text: texts.severalLeaders(leaders.length), isProblem: true };
+	if (leaders[0] !== undefined) return { text: texts.leads(leaders[0].name) };
+	const hasHadLeader = selectFacts(props, electionWon).length > 0;
+	return hasHadLeader ? { text: texts.noLeader, isUnavailable: true } : { text: texts.firstElection };
+}
+
+function read(props: CaptionProps): Captions {
+	const members = readElectionMembers(props).filter(({ status, eventIndex }) => status === "up" && eventIndex >= 0);
+	const leaders = members.filter(({ isLeader }) => isLeader);
+	const isSeparated = findSeparations(props);
+	const byNode = captionEach(members, ({ node, leader, isLeader, isElecting }) => {
+		if (isLeader) return { text: captionStrings.leadership.leader, tone: leaders.length > 1 ? "bad" : "good" };
+		if (isElecting || leader === "") return plain(labels.electing);
+		const hasLeader = leaders.some((other) => other.name === leader && !isSeparated(node, other.node));
+		return hasLeader ? plain(labels.follows(leader)) : warning(labels.follows(leader));
+	});
+	const winner = selectFacts(props, electionWon).at(-1)?.node;
+	const formerLeaders = winner !== undefined && leaders.length === 0 ? [winner] : [];
+	return { byNode, formerLeaders, conclusion: conclude(leaders, props) };
+}
+
 export const captions: CaptionSource = {
 	services: ["elections"],
 	factNames: electionFacts,
-	read: readForLesson,
+	read,
 	readForLesson,
 };

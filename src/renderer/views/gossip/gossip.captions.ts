@@ -1,6 +1,9 @@
 /** Captions for gossip: in which round each node learned the rumour. Pure. */
 
+import { captionStrings } from "../../strings/captions.ts";
+import { captionEach, good, plain } from "../parts/captions.ts";
 import type { Caption, CaptionProps, CaptionSource, Captions } from "../view.ts";
+
 import { lessonGossipStrings as labels } from "./lesson-strings.ts";
 import { gossipFacts, readRumour } from "./model.ts";
 
@@ -17,9 +20,27 @@ function describeRound(round: number | null): Caption {
 	return { text: round === 0 ? labels.origin : labels.informed(round), tone: "good" };
 }
 
+function read(props: CaptionProps): Captions {
+	const members = readRumour(props)?.members;
+	if (members === undefined) return { byNode: new Map() };
+	const texts = captionStrings.gossip;
+	const informed = members.flatMap(({ node, round }) => (round === null ? [] : [node]));
+	const downCount = members.filter(({ status }) => status === "down").length;
+	const legend = [
+		{ mark: "filled", text: texts.filled(informed.length) },
+		{ mark: "hollow", text: texts.hollow(members.length - informed.length - downCount) },
+		...(downCount > 0 ? [{ mark: "down", text: texts.down(downCount) } as const] : []),
+	] as const;
+	return {
+		byNode: captionEach(members, ({ round }) => (round === null ? plain(texts.uninformed) : good(texts.informed))),
+		fill: { nodes: informed, legend },
+		conclusion: { text: texts.spread(informed.length, members.length) },
+	};
+}
+
 export const captions: CaptionSource = {
 	services: ["gossip"],
 	factNames: gossipFacts,
-	read: readForLesson,
+	read,
 	readForLesson,
 };

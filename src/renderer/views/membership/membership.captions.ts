@@ -1,8 +1,10 @@
 /** Captions for membership: what each running node thinks of the others. Pure. */
 
-import type { Caption, CaptionProps, CaptionSource, Captions } from "../view.ts";
+import { captionStrings } from "../../strings/captions.ts";
+import type { Caption, CaptionProps, CaptionSource, Captions, ServiceConclusion } from "../view.ts";
+
 import { lessonMembershipStrings as labels } from "./lesson-strings.ts";
-import { type Member, membershipFacts, readMembers } from "./model.ts";
+import { type Member, membershipFacts, readMembers, summariseMembership } from "./model.ts";
 
 /** An opinion stands under its observer, because its subject may be down or paused, and then shows no caption. */
 export function readForLesson(props: CaptionProps): Captions {
@@ -20,9 +22,25 @@ function describeOpinion({ peerStates }: Member, members: readonly Member[]): Ca
 	return { text: suspected.length > 0 ? labels.suspects(suspected) : labels.allAlive, tone: "plain" };
 }
 
+function conclude(members: readonly Member[]): ServiceConclusion {
+	const texts = captionStrings.membership;
+	const {
+		falselyDead,
+		undetected: [crashed],
+		suspicions,
+	} = summariseMembership(members);
+	if (falselyDead.length > 0) return { text: texts.falselyDead(falselyDead), isProblem: true };
+	if (crashed !== undefined) return { text: texts.undetected(crashed.name, crashed.observerCount) };
+	return { text: suspicions > 0 ? texts.suspicions(suspicions) : texts.calm };
+}
+
+function read(props: CaptionProps): Captions {
+	return { ...readForLesson(props), conclusion: conclude(readMembers(props)) };
+}
+
 export const captions: CaptionSource = {
 	services: ["membership"],
 	factNames: membershipFacts,
-	read: readForLesson,
+	read,
 	readForLesson,
 };

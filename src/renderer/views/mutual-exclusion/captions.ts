@@ -9,12 +9,12 @@ const listedVotersMax = 4;
 /** While messages arrive, the critical section passes to the next node within milliseconds. */
 const blockedAfterUs = 1_000_000;
 
-export function captionContenders(contenders: readonly Contender[]): Captions {
+export function captionContenders(contenders: readonly Contender[], insideText: string = labels.inside): Captions {
 	const names = contenders.map(({ name }) => name);
 	const stopped = new Set(contenders.filter(({ status }) => status !== "up").map(({ name }) => name));
 	const insideCount = contenders.filter(({ state }) => state === "inside").length;
 	const captionOf = ({ state, voters }: Contender): Caption => {
-		if (state === "inside") return { text: labels.inside, tone: insideCount > 1 ? "bad" : "good" };
+		if (state === "inside") return { text: insideText, tone: insideCount > 1 ? "bad" : "good" };
 		const missing = voters.filter(({ consent }) => consent !== "given").map(({ name }) => name);
 		const tone = missing.some((name) => stopped.has(name)) ? "bad" : "plain";
 		if (missing.length === 0) return { text: labels.waiting, tone };

@@ -1,8 +1,9 @@
 /** What the lesson drawing shows: each client's latest ticket, the server's count, and the tickets handed out. Pure. */
 import { ticketGiven } from "../../../os/tickets/fact-names.ts";
+import { captionEach } from "../parts/captions.ts";
 import { isInMemory, listMembers, selectFacts } from "../parts/members.ts";
 import { readString } from "../parts/values.ts";
-import type { Caption, Captions, ViewProps } from "../view.ts";
+import type { Captions, ViewProps } from "../view.ts";
 import { lessonTicketsStrings as labels } from "./lesson-strings.ts";
 import { readClients, type Ticket } from "./model.ts";
 
@@ -12,13 +13,17 @@ type History = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf" | "clust
 const serverService = "ticket-server";
 const rowTicketsMax = 15;
 
-export function captionTickets(props: History): Captions {
-	const byNode = new Map<number, Caption>();
-	for (const { node, tickets } of readClients(props)) {
+export function captionClients(props: History): Captions["byNode"] {
+	return captionEach(readClients(props), ({ tickets }) => {
 		const latest = tickets.at(-1);
-		if (latest !== undefined)
-			byNode.set(node, { text: labels.latest(latest.text), tone: latest.isDuplicate ? "bad" : "plain" });
-	}
+		return latest === undefined
+			? null
+			: { text: labels.latest(latest.text), tone: latest.isDuplicate ? "bad" : "plain" };
+	});
+}
+
+export function captionTickets(props: History): Captions {
+	const byNode = new Map(captionClients(props));
 	for (const { node } of listMembers(props, serverService)) {
 		const config = props.plan.nodes[node]?.services.find(({ service }) => service === serverService)?.config;
 		const given = selectFacts(props, ticketGiven).filter((entry) => entry.node === node);

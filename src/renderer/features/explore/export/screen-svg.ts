@@ -7,6 +7,7 @@ import { drawingLabels } from "../../../../application/drawing/labels.ts";
 import { type DrawingTheme, palettes } from "../../../../application/drawing/palette.ts";
 import { type Heading, withMetadata } from "../../../../application/drawing/svg.ts";
 import { timelineSvg, timelineWidthPx } from "../../../../application/drawing/timeline/timeline-svg.ts";
+import { describeScene } from "../../../../application/drawing/topology/topology-scene.ts";
 import { layOutForExport, topologySvg } from "../../../../application/drawing/topology/topology-svg.ts";
 import {
 	buildExportMetadata,
@@ -15,6 +16,7 @@ import {
 } from "../../../../application/session/export-metadata.ts";
 import { branchLabel } from "../../../../shared/projection/common-labels.ts";
 import { formatTime } from "../../../../shared/projection/event-text.ts";
+import { captionFactNames, captionScene, readCaptions } from "../../../views/run-captions.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isLoadKnown, shownUs } from "../state/run-state.ts";
 import { TimelineLoader } from "../timeline/timeline-loader.ts";
@@ -64,14 +66,25 @@ export async function renderTopologySvg(run: RunController, theme: DrawingTheme)
 	const layout = layoutRegistry.read(run.id) ?? layOutForExport(run.plan, positions);
 	const shown =
 		run.state.shown ?? (await run.client.call("log.view", { runId: run.id, atUs: Math.floor(shownUs(run.state)) }));
-	const svg = topologySvg({
-		plan: run.plan,
-		layout,
-		view: shown.view,
-		flights: shown.flights,
+	const { plan } = run;
+	const { view, flights, clocks } = shown;
+	const names = [...captionFactNames(plan)];
+	const facts =
+		names.length === 0
+			? []
+			: (await run.client.call("log.facts", { runId: run.id, atUs: view.virtualUs, names })).entries;
+	const source = {
+		plan,
+		view,
 		nodeRoles,
-		skewsUs: shown.clocks.map(({ skewUs }) => skewUs),
+		skewsUs: clocks.map(({ skewUs }) => skewUs),
 		isLoadKnown: isLoadKnown(run.state),
+	};
+	const svg = topologySvg({
+		...source,
+		scene: captionScene(describeScene(source), readCaptions(plan, facts, view)),
+		layout,
+		flights,
 		heading: buildHeading(run, drawingLabels.at(formatTime(shown.view.virtualUs))),
 		palette: palettes[theme],
 	});

@@ -18,6 +18,7 @@ import { frameScheduler } from "../../../drawing/page-frames.ts";
 import { useApp, useRun } from "../../../parts/context.ts";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
+import { captionFeedOf } from "../../../views/caption-feed.ts";
 import { ActionMenu, type MenuAnchor } from "../actions/ActionMenu.tsx";
 import { ToolBar } from "../tools/ToolBar.tsx";
 import { PartitionPrompt, ToolHint } from "../tools/ToolHint.tsx";
@@ -75,7 +76,9 @@ export function Topology(): ReactElement {
 		setView(mounted);
 		const unregisterLayout = layoutRegistry.register(run.id, () => topology.layout);
 		const unregisterDrawing = frameScheduler.register(painter);
-		const unsubscribes = [run.store, run.programSteps.store].map((store) => store.subscribe(frameScheduler.wake));
+		const unsubscribes = [run.store, run.programSteps.store, captionFeedOf(run)].map((store) =>
+			store.subscribe(frameScheduler.wake),
+		);
 		const resizeObserver = new ResizeObserver(() => {
 			painter.resize();
 			topology.resize();

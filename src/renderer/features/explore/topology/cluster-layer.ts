@@ -11,6 +11,8 @@ import { type CanvasSize, measureTextWidth, prepareCanvas } from "../../../drawi
 import { CanvasSurface } from "../../../drawing/canvas-surface.ts";
 import { ChangeDetector } from "../../../drawing/change-detector.ts";
 import { readPalette } from "../../../state/theme.ts";
+import { captionFeedOf } from "../../../views/caption-feed.ts";
+import { captionScene } from "../../../views/run-captions.ts";
 import { stateCaption } from "../state/program-state-text.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isLoadKnown, isStarting } from "../state/run-state.ts";
@@ -44,8 +46,9 @@ export class ClusterLayer {
 		if (painted?.graphVersion !== this.#graph.version) return "now";
 		const { shown, selection, picked, causality, nodeRoles } = this.#run.state;
 		const steps = this.#run.programSteps.store.get();
+		const captions = captionFeedOf(this.#run).get();
 		// Comparing inputs is cheap. Most new snapshots still look the same, which only the description shows.
-		if (this.#inputs.hasChanged(shown, selection, picked, causality, nodeRoles, steps, readPalette()))
+		if (this.#inputs.hasChanged(shown, selection, picked, causality, nodeRoles, steps, captions, readPalette()))
 			painted.isOutdated ||= appearanceKey(describeCluster(this.#run)) !== painted.appearance;
 		return painted.isOutdated ? "soon" : false;
 	}
@@ -63,7 +66,7 @@ export class ClusterLayer {
 	}
 }
 
-/** The cluster at the displayed time, with the selection, its causal cone and the programs' states. */
+/** The cluster at the displayed time, with the selection, its causal cone, and the states of services and programs. */
 function describeCluster(run: RunController): TopologyScene | null {
 	const { shown, selection, picked, causality, detail, nodeRoles } = run.state;
 	if (shown === null) return isStarting(run.state) ? describeStartingScene(run.plan) : null;
@@ -97,5 +100,5 @@ function describeCluster(run: RunController): TopologyScene | null {
 		...coneEmphasis(causality?.rings.ofLink(link)),
 		isSelected: selection?.kind === "link" && selection.link === link,
 	}));
-	return { ...scene, nodes, links };
+	return captionScene({ ...scene, nodes, links }, captionFeedOf(run).get());
 }

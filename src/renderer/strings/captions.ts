@@ -1,0 +1,126 @@
+/** The labels of nodes on the run screen, at most about 20 characters each, and the services' conclusions. */
+import { formatThousands } from "../../shared/units.ts";
+import { plural } from "./words.ts";
+
+export const captionStrings = {
+	leadership: {
+		leader: "leader",
+		formerLeader: "down, was the leader",
+		leads: (name: string) => `${name} is the leader`,
+		severalLeaders: (count: number) => `${count} nodes act as the leader`,
+		noLeader: "no leader",
+		firstElection: "the first leader is not elected yet",
+	},
+	raft: {
+		follower: "follower",
+		candidate: "candidate",
+		oldLeader: "outdated leader",
+		blockedLeader: "leader, no quorum",
+		cutOff: "cut off from leader",
+		noVote: "has no vote",
+		votesInReach: (count: number) => `${plural(count, "vote")} in reach`,
+		leaderPaused: "the leader is paused",
+		noQuorum: "the leader has no quorum",
+	},
+	clients: {
+		waiting: (count: number) => plural(count, "request waits", "requests wait"),
+		errors: (count: number) => `${plural(count, "error")} a second`,
+		rate: (count: number) => `${formatThousands(count)} per second`,
+	},
+	gossip: {
+		informed: "knows the rumour",
+		uninformed: "has not heard it",
+		filled: (count: number) => plural(count, "knows the rumour", "know the rumour"),
+		hollow: (count: number) => plural(count, "does not", "do not"),
+		down: (count: number) => `${count} down`,
+		spread: (count: number, total: number) =>
+			count === total
+				? `all ${total} nodes know the rumour`
+				: `${count} of ${total} nodes ${count === 1 ? "knows" : "know"} the rumour so far`,
+	},
+	membership: {
+		falselyDead: (names: readonly string[]) =>
+			`${names.length === 1 ? `${names[0]} is` : `${names.length} nodes are`} up, but considered dead`,
+		undetected: (name: string, count: number) => `${plural(count, "node")} missed ${name}’s crash so far`,
+		suspicions: (count: number) => `the nodes have ${plural(count, "suspicion")}`,
+		calm: "no running node is suspected",
+	},
+	commit: {
+		state: (transaction: number, state: string) => `T${transaction}: ${state}`,
+		blocked: (count: number) => `${plural(count, "vote is", "votes are")} blocked`,
+		notAtomic: (count: number) => `${plural(count, "transaction is", "transactions are")} not atomic`,
+		outcomes: (committed: number, aborted: number) =>
+			`${plural(committed, "transaction")} committed, ${formatThousands(aborted)} aborted`,
+	},
+	deadlock: {
+		waitsFor: (name: string) => `waits for ${name}`,
+		waiting: "waits for a lock",
+		holds: (count: number) => `holds ${plural(count, "lock")}`,
+		deadlocked: (count: number) => `${count} nodes wait for each other`,
+		none: "there is no deadlock",
+	},
+	mutex: {
+		inside: "in critical section",
+		violated: (count: number) => `${count} nodes are in the critical section`,
+		entries: (count: number) => `the critical section was used ${plural(count, "time")}`,
+	},
+	pair: {
+		active: (name: string) => `${name} is active`,
+		bothActive: "both servers are active",
+		noneActive: "no server is active",
+	},
+	broadcast: {
+		delivered: (count: number) => `has ${plural(count, "message")}`,
+		outOfOrder: (count: number) => `${formatThousands(count)} out of order`,
+		violations: (count: number) => `${plural(count, "message")} came before a cause`,
+		inOrder: (count: number) => `${plural(count, "message")} arrived in causal order`,
+	},
+	carts: {
+		inMemory: (count: number) => `${plural(count, "cart")} in memory`,
+		stateless: "keeps no carts",
+	},
+	clocks: {
+		server: "time server",
+		notSet: "not set yet",
+		corrects: (amount: string) => (amount === "" ? "needs no correction" : `corrects by ${amount}`),
+		wrote: (text: string) => `wrote “${text}”`,
+		lostWrite: "its write was lost",
+	},
+	coupling: {
+		working: (workload: string) => `works on ${workload}`,
+		wrong: (count: number) => plural(count, "wrong result"),
+		finished: (count: number, total: number) => `${count} of ${total} finished`,
+	},
+	drives: {
+		lost: (count: number) => `${plural(count, "stripe")} lost`,
+		noLoss: "no data lost",
+		asOf: (loss: string, day: number) => `${loss} by day ${day}`,
+	},
+	files: {
+		replicas: (count: number) => plural(count, "replica"),
+		copying: (count: number) => `copies ${plural(count, "replica")}`,
+		corrupted: (count: number) => `${formatThousands(count)} corrupted`,
+	},
+	jobs: { owns: (id: string, percent: number) => `has job ${id} · ${percent}%` },
+	quorum: {
+		missing: (count: number) => `lacks ${plural(count, "item")}`,
+		hints: (count: number) => `holds ${plural(count, "hint")}`,
+		keys: (count: number) => `stores ${plural(count, "key")}`,
+	},
+	search: { late: "answered late" },
+	shell: {
+		running: (command: string) => `waits for “${command}”`,
+		failed: (command: string) => `“${command}” failed`,
+		succeeded: (command: string) => `“${command}” worked`,
+	},
+	snapshot: {
+		wrong: (count: number) => `${plural(count, "snapshot has", "snapshots have")} a wrong total`,
+		right: (count: number) => `${plural(count, "snapshot has", "snapshots have")} the correct total`,
+	},
+	streaming: {
+		film: (phase: string) => `film ${phase}`,
+		playing: (count: number) => `${formatThousands(count)} watching`,
+		stalled: (count: number) => `${formatThousands(count)} stalled`,
+		hits: (percent: number) => `${percent}% cache hits`,
+	},
+} as const;

@@ -1,0 +1,23 @@
+/** Captions for broadcast: each node's messages, and those that came before their causes. Pure. */
+import { captionStrings } from "../../strings/captions.ts";
+import { bad, captionEach, plain } from "../parts/captions.ts";
+import type { CaptionSource } from "../view.ts";
+import { broadcastFacts, readBroadcast } from "./model.ts";
+
+const labels = captionStrings.broadcast;
+
+export const captions: CaptionSource = {
+	services: ["broadcast"],
+	factNames: broadcastFacts,
+	read(props) {
+		const { receivers, deliveryCount } = readBroadcast(props);
+		const total = receivers.reduce((sum, { violationCount }) => sum + violationCount, 0);
+		return {
+			byNode: captionEach(receivers, ({ violationCount, deliveries }) =>
+				violationCount > 0 ? bad(labels.outOfOrder(violationCount)) : plain(labels.delivered(deliveries.length)),
+			),
+			conclusion:
+				total > 0 ? { text: labels.violations(total), isProblem: true } : { text: labels.inOrder(deliveryCount) },
+		};
+	},
+};

@@ -1,0 +1,20 @@
+/** Captions for shopping carts: the carts that a crash of each server would lose. Pure. */
+
+import { cartKept, cartShelf } from "../../../os/carts/fact-names.ts";
+import { captionStrings } from "../../strings/captions.ts";
+import { captionEach, plain } from "../parts/captions.ts";
+import type { CaptionSource } from "../view.ts";
+import { readCarts } from "./model.ts";
+
+const labels = captionStrings.carts;
+
+export const captions: CaptionSource = {
+	services: ["cart-server"],
+	factNames: [cartKept, cartShelf],
+	read(props) {
+		const byNode = captionEach(readCarts(props).servers, ({ location, carts }) =>
+			plain(location === "memory" ? labels.inMemory(carts.length) : labels.stateless),
+		);
+		return { byNode };
+	},
+};

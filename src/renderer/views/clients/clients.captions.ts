@@ -1,0 +1,31 @@
+/** Captions for clients: their waiting requests, or their errors or answers in the last whole second. Pure. */
+
+import type { ClientRequests } from "../../../shared/events/snapshot.ts";
+import { requestSpansByService } from "../../../shared/projection/client-requests.ts";
+import { captionStrings } from "../../strings/captions.ts";
+import { bad, captionEach, plain, warning } from "../parts/captions.ts";
+import type { Caption, CaptionSource } from "../view.ts";
+
+const labels = captionStrings.clients;
+/** Some request is nearly always in transit, so a shorter wait is not worth a warning. */
+const longWaitUs = 500_000;
+
+export const captions: CaptionSource = {
+	services: [...requestSpansByService.keys()],
+	factNames: [],
+	read(props) {
+		const clients = (props.cluster?.nodes ?? []).flatMap(({ requests }, node) =>
+			requests === undefined ? [] : [{ node, requests }],
+		);
+		return { byNode: captionEach(clients, ({ requests }) => describeRequests(requests, props.atUs)) };
+	},
+};
+
+function describeRequests(requests: ClientRequests, atUs: number): Caption | null {
+	const { waiting, waitingSinceUs, succeededPerSecond, failedPerSecond } = requests;
+	const isStalled = waiting > 0 && atUs - waitingSinceUs >= longWaitUs;
+	if (isStalled && waiting >= failedPerSecond) return warning(labels.waiting(waiting));
+	if (failedPerSecond > 0) return bad(labels.errors(failedPerSecond));
+	if (succeededPerSecond > 0) return plain(labels.rate(succeededPerSecond));
+	return waiting > 0 ? plain(labels.waiting(waiting)) : null;
+}

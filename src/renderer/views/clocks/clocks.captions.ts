@@ -1,0 +1,29 @@
+/** Captions for clocks: the correction that each node applies to its skewed clock, or its latest write. Pure. */
+
+import { skewText } from "../../../application/drawing/topology/topology-scene.ts";
+import { clockSet } from "../../../os/time-sync/fact-names.ts";
+import { captionStrings } from "../../strings/captions.ts";
+import { bad, captionEach, plain } from "../parts/captions.ts";
+import { latestByNode, listMembers, selectMemoryFacts } from "../parts/members.ts";
+import type { CaptionSource } from "../view.ts";
+import { clockFacts, readLogicalClocks, readNoteWrites } from "./model.ts";
+
+const labels = captionStrings.clocks;
+
+export const captions: CaptionSource = {
+	services: ["time-sync", "logical-clocks"],
+	factNames: clockFacts,
+	read(props) {
+		const adjustments = latestByNode(selectMemoryFacts(props, clockSet));
+		const synced = captionEach(listMembers(props, "time-sync"), ({ node }, index) => {
+			const correctionUs = adjustments.get(node)?.value.correctionUs;
+			if (correctionUs !== undefined) return plain(labels.corrects(skewText(correctionUs)));
+			return plain(index === 0 ? labels.server : labels.notSet);
+		});
+		const writers = captionEach(readLogicalClocks(props, readNoteWrites(props)), ({ lastWrite }) => {
+			if (lastWrite === null) return null;
+			return lastWrite.lostTo.length > 0 ? bad(labels.lostWrite) : plain(labels.wrote(lastWrite.text));
+		});
+		return { byNode: new Map([...synced, ...writers]) };
+	},
+};

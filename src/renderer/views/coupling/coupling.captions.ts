@@ -1,0 +1,27 @@
+/** Captions for coupling: the progress of the one big node and of the coordinator of the many. Pure. */
+import { captionStrings } from "../../strings/captions.ts";
+import { bad, captionEach, plain } from "../parts/captions.ts";
+import { listMembers } from "../parts/members.ts";
+import type { Caption, CaptionSource, Captions } from "../view.ts";
+import { couplingFacts, readWorkloadRuns, type WorkloadRun } from "./model.ts";
+
+const labels = captionStrings.coupling;
+
+export const captions: CaptionSource = {
+	services: ["coupling-box", "coupling-lead"],
+	factNames: couplingFacts,
+	read(props) {
+		const captionWorld = (service: string, world: string): Captions["byNode"] =>
+			captionEach(listMembers(props, service), () => describeRuns(readWorkloadRuns(props.facts, props.nameOf, world)));
+		return { byNode: new Map([...captionWorld("coupling-box", "box"), ...captionWorld("coupling-lead", "many")]) };
+	},
+};
+
+function describeRuns(runs: readonly WorkloadRun[]): Caption {
+	const inState = (wanted: WorkloadRun["state"]): readonly WorkloadRun[] =>
+		runs.filter(({ state }) => state === wanted);
+	const [working] = inState("working");
+	if (working !== undefined) return plain(labels.working(working.workload));
+	if (inState("wrong").length > 0) return bad(labels.wrong(inState("wrong").length));
+	return plain(labels.finished(inState("right").length, runs.length));
+}

@@ -1,0 +1,28 @@
+/** Captions for deadlock detection: the node that each one waits for. Pure. */
+import { captionStrings } from "../../strings/captions.ts";
+import { captionEach, good, plain } from "../parts/captions.ts";
+import type { Caption, CaptionSource } from "../view.ts";
+import { type DeadlockMember, deadlockFacts, readDeadlockMembers } from "./model.ts";
+
+const labels = captionStrings.deadlock;
+
+export const captions: CaptionSource = {
+	services: ["deadlock"],
+	factNames: deadlockFacts,
+	read(props) {
+		const members = readDeadlockMembers(props);
+		const count = members.filter(({ isInCycle }) => isInCycle).length;
+		return {
+			byNode: captionEach(members, (member) => describeMember(member, members)),
+			conclusion: count > 0 ? { text: labels.deadlocked(count), isProblem: true } : { text: labels.none },
+		};
+	},
+};
+
+function describeMember(member: DeadlockMember, members: readonly DeadlockMember[]): Caption | null {
+	const { waitsFor, isInCycle, requestedResource, heldResources } = member;
+	const holder = waitsFor === null ? undefined : members[waitsFor];
+	if (holder !== undefined) return { text: labels.waitsFor(holder.name), tone: isInCycle ? "bad" : "plain" };
+	if (requestedResource !== null && !heldResources.includes(requestedResource)) return plain(labels.waiting);
+	return heldResources.length > 0 ? good(labels.holds(heldResources.length)) : null;
+}

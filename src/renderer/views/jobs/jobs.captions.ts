@@ -1,0 +1,21 @@
+/** Captions for jobs: the job that is assigned to each node. Pure. */
+import { captionStrings } from "../../strings/captions.ts";
+import { captionEach, good } from "../parts/captions.ts";
+import { listMembers } from "../parts/members.ts";
+import type { CaptionSource } from "../view.ts";
+import { jobFacts, readJobs } from "./model.ts";
+
+const labels = captionStrings.jobs;
+
+export const captions: CaptionSource = {
+	services: ["jobs"],
+	factNames: jobFacts,
+	read(props) {
+		const running = readJobs(props).filter(({ state }) => state === "running");
+		const byNode = captionEach(listMembers(props, "jobs"), ({ name }) => {
+			const job = running.find(({ owner }) => owner === name);
+			return job === undefined ? null : good(labels.owns(job.id, Math.floor((100 * job.completedSteps) / job.steps)));
+		});
+		return { byNode };
+	},
+};

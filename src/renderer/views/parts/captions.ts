@@ -1,0 +1,20 @@
+/** Helpers for the caption sources of services. Pure. */
+import type { Caption } from "../view.ts";
+
+export const plain = (text: string): Caption => ({ text, tone: "plain" });
+export const good = (text: string): Caption => ({ text, tone: "good" });
+export const warning = (text: string): Caption => ({ text, tone: "warning" });
+export const bad = (text: string): Caption => ({ text, tone: "bad" });
+
+/** @param describe returns null for a node without a caption */
+export function captionEach<Item extends { readonly node: number }>(
+	items: readonly Item[],
+	describe: (item: Item, index: number) => Caption | null,
+): ReadonlyMap<number, Caption> {
+	const byNode = new Map<number, Caption>();
+	for (const [index, item] of items.entries()) {
+		const caption = describe(item, index);
+		if (caption !== null) byNode.set(item.node, caption);
+	}
+	return byNode;
+}

@@ -1,0 +1,50 @@
+/** Captions for Raft: each server's role or, without a working leader, the votes that it can get. Pure. */
+
+import { leaderElected } from "../../../os/raft/fact-names.ts";
+import { captionStrings } from "../../strings/captions.ts";
+import { bad, captionEach, good, plain, warning } from "../parts/captions.ts";
+import { selectFacts } from "../parts/members.ts";
+import type { Caption, CaptionSource, ServiceConclusion } from "../view.ts";
+import { explainLeadership, type Leadership } from "./leadership.ts";
+import { findLeader, raftFacts, readServerRows, type ServerRow } from "./model.ts";
+
+const labels = captionStrings.raft;
+const { leadership: leaderLabels } = captionStrings;
+
+export const captions: CaptionSource = {
+	services: ["store"],
+	factNames: [...raftFacts, leaderElected],
+	read(props) {
+		const rows = readServerRows(props);
+		const leadership = explainLeadership(rows);
+		const isFirstElection =
+			selectFacts(props, leaderElected).length === 0 && (rows.length === 0 || leadership.kind === "electing");
+		return {
+			byNode: captionEach(rows, (row) => describeServer(row, leadership)),
+			formerLeaders: rows.flatMap(({ node, wasLeader }) => (wasLeader ? [node] : [])),
+			conclusion: isFirstElection ? { text: leaderLabels.firstElection } : conclude(rows, leadership),
+		};
+	},
+};
+
+function describeServer(row: ServerRow, { kind, cutOff }: Leadership): Caption | null {
+	if (row.role === "") return null;
+	if (row.isOldLeader) return warning(labels.oldLeader);
+	if (row.role === "leader") {
+		if (kind === "blocked") return warning(labels.blockedLeader);
+		return kind === "contested" ? bad(leaderLabels.leader) : good(leaderLabels.leader);
+	}
+	if (kind !== "working" && kind !== "contested")
+		return warning(row.noVoteReason === null ? labels.votesInReach(row.votesInReach) : labels.noVote);
+	if (cutOff.has(row.node)) return warning(labels.cutOff);
+	return plain(row.role === "follower" ? labels.follower : labels.candidate);
+}
+
+function conclude(rows: readonly ServerRow[], { kind }: Leadership): ServiceConclusion {
+	const leader = findLeader(rows);
+	if (leader === undefined) return { text: leaderLabels.noLeader, isUnavailable: true };
+	if (kind === "blocked")
+		return { text: leader.status === "paused" ? labels.leaderPaused : labels.noQuorum, isUnavailable: true };
+	if (kind === "working") return { text: leaderLabels.leads(leader.name) };
+	return { text: leaderLabels.severalLeaders(rows.filter(({ role }) => role === "leader").length), isProblem: true };
+}

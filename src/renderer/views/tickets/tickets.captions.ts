@@ -1,0 +1,10 @@
+/** Captions for tickets: each client's latest ticket. Pure. */
+import { ticketReceived } from "../../../os/tickets/fact-names.ts";
+import type { CaptionSource } from "../view.ts";
+import { captionClients } from "./captions.ts";
+
+export const captions: CaptionSource = {
+	services: ["ticket-client"],
+	factNames: [ticketReceived],
+	read: (props) => ({ byNode: captionClients(props) }),
+};
