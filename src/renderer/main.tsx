@@ -25,6 +25,7 @@ import "./features/marking/level-results.css";
 import "./features/marking/similar-answers.css";
 import "./features/teacher/teacher.css";
 import "./features/explore/explore.css";
+import "./features/explore/frame/frame.css";
 import "./features/explore/timeline/timeline.css";
 import "./features/explore/panels/panels.css";
 import "./views/views.css";

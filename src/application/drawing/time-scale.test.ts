@@ -2,7 +2,6 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
 	clampScale,
-	clockEndText,
 	clockText,
 	computeTicks,
 	panBy,
@@ -140,11 +139,7 @@ test("the clock text separates the microseconds", () => {
 	expect(clockText(6_012_345)).toEqual({ main: "00:06.012", fine: "345" });
 	expect(clockText(3_601_000_001)).toEqual({ main: "1:00:01.000", fine: "001" });
 	expect(clockText(47 * 3_600_000_000).main).toBe("47:00:00.000");
-	expect([24, 48, 49].map((hours) => clockEndText(hours * 3_600_000_000))).toEqual([
-		"24:00:00.000",
-		"2 d",
-		"2 d 01:00:00.000",
-	]);
+	expect(clockText(49 * 3_600_000_000).main).toBe("2 d 01:00:00.000");
 	expect(clockText(104 * 86_400_000_000 + 728_000_000).main).toBe("104 d 00:12:08.000");
 });
 

@@ -161,12 +161,6 @@ export function clockText(atUs: number): { readonly main: string; readonly fine:
 	return { main: `${prefix}${minutes}:${seconds}.${fractionDigits.slice(0, 3)}`, fine: fractionDigits.slice(3) };
 }
 
-/** The end of a run beside the clock: like its `main` text, but `104 d` for whole days. */
-export function clockEndText(atUs: number): string {
-	const days = Math.floor(atUs / 1_000) / 86_400_000;
-	return Number.isInteger(days) && days >= clockDaysMin ? `${days} d` : clockText(atUs).main;
-}
-
 /** A rounded duration for display: `3.2 ms`, `840 µs`, `1.25 s`, `2 min 5 s`, `3 h`, `365 d`. */
 export function shortDuration(us: number): string {
 	const sign = us < 0 ? "-" : "";

@@ -1,26 +1,9 @@
-/** The speed slider: logarithmic from 0.01x to 100x, with "max" (unthrottled) at the right end. Pure. */
+/** Playback speeds: from 0.01x to 100x, and "max" (unthrottled). Pure. */
 
 /** Simulated seconds per wall-clock second, or unthrottled. */
 export type Speed = number | "max";
 
-const speedMin = 0.01;
 const speedMax = 100;
-
-/** Positions are integers, as a range input requires; the last one is "max". */
-export const positionMax = 100;
-const numericPositionMax = 96;
-const decades = Math.log10(speedMax / speedMin);
-
-export function positionToSpeed(position: number): Speed {
-	if (position > numericPositionMax) return "max";
-	return roundSpeed(speedMin * 10 ** ((Math.max(0, position) / numericPositionMax) * decades));
-}
-
-export function speedToPosition(speed: Speed): number {
-	if (speed === "max") return positionMax;
-	const clamped = Math.min(Math.max(speed, speedMin), speedMax);
-	return Math.round((Math.log10(clamped / speedMin) / decades) * numericPositionMax);
-}
 
 /** Rounds to two significant digits. */
 function roundSpeed(speed: number): number {

@@ -17,7 +17,7 @@ test("a run with a cut link and a crash is saved, reopened, replayed, verified a
 	await driver.runUntil("100ms");
 	await driver.clickNodeMenu("server-1", "Crash");
 	await driver.waitForRowState("server-1", "down");
-	await driver.button("Go to end").click();
+	await driver.chooseMenuItem("Go to", "Go to end");
 	await page.getByText("Ended", { exact: true }).waitFor();
 	await page.getByRole("button", { name: "Export…" }).click();
 	const sessionPath = await fixture.lab.saveFile(() =>
@@ -35,7 +35,7 @@ test("a run with a cut link and a crash is saved, reopened, replayed, verified a
 	await driver.keyboard.press("End");
 	await driver.button("Play").waitFor();
 
-	await driver.button("Branches").click();
+	await driver.chooseMenuItem("Branch", "Show all branches");
 	await page.getByRole("button", { name: "Verify session" }).click();
 	await page.getByText("Verified: all events match.").waitFor();
 	await page.getByRole("button", { name: "Export…" }).click();

@@ -17,6 +17,11 @@ export const eventually = { timeout: waitMsMax };
 /** Limit on Tab presses. A page with more tab stops is unusable by keyboard. */
 const tabsMax = 200;
 
+const menuSelectors: ReadonlyMap<string, string> = new Map([
+	["Branch", ".branch-menu"],
+	["Speed", ".speed button"],
+]);
+
 function isAnyFocused(elements: readonly unknown[]): boolean {
 	return elements.includes(
 		(globalThis as unknown as { readonly document: { readonly activeElement: unknown } }).document.activeElement,
@@ -87,6 +92,47 @@ export class WindowDriver {
 		return this.page.getByRole("button", { name, exact: true });
 	}
 
+	/**
+	 * Chooses an item of a dropdown menu, and waits until the menu has closed.
+	 * @param menu the button's name: `Menu`, `Go to`, `Options`, `More panels`; or `Branch` or `Speed`, whose names vary
+	 */
+	async chooseMenuItem(menu: string, item: string): Promise<void> {
+		const selector = menuSelectors.get(menu);
+		await (selector === undefined ? this.button(menu).first() : this.page.locator(selector)).click();
+		await this.menuItem(item).click();
+		await this.page.getByRole("menu").waitFor({ state: "detached" });
+		// The menu moves the focus after it has closed.
+		await this.waitForFrames(2);
+	}
+
+	/** An item of the open menu, with or without a check mark. */
+	menuItem(name: string): Locator {
+		const find = (role: "menuitem" | "menuitemradio" | "menuitemcheckbox"): Locator =>
+			this.page.getByRole(role, { name, exact: true });
+		return find("menuitem").or(find("menuitemradio")).or(find("menuitemcheckbox"));
+	}
+
+	/** Shows a view in the drawer or, during a comparison, in both panes: `Timeline`, `Charts`, `Requests`, `Steps`. */
+	async showView(name: string): Promise<void> {
+		const tab = this.page.locator(".stage .line-tabs").getByRole("button", { name, exact: true });
+		// A second click would close the drawer.
+		if ((await tab.getAttribute("aria-expanded")) === "false") await tab.click();
+	}
+
+	/** Shows a panel or a service view in the side panel, by its tab or from the More menu. */
+	async showPanel(name: string): Promise<void> {
+		const tabs = this.page.locator(".side-bar");
+		const tab = tabs.getByRole("tab", { name, exact: true });
+		await tabs.waitFor();
+		if ((await tab.count()) === 0) await this.chooseMenuItem("More panels", name);
+		else await tab.click();
+	}
+
+	/** The button of the speed menu, whose text is the speed. */
+	get speed(): Locator {
+		return this.page.locator(".speed button");
+	}
+
 	get clock(): Locator {
 		return this.page.locator(".clock");
 	}
@@ -138,7 +184,7 @@ export class WindowDriver {
 		await this.runUntil("1s");
 		for (const speed of ["0.5×", "0.2×", "0.1×"]) {
 			await this.keyboard.press("<");
-			await this.page.locator(".speed output").getByText(speed, { exact: true }).waitFor();
+			await this.speed.getByText(speed, { exact: true }).waitFor();
 		}
 		await this.button("Play").click();
 		await this.button("Pause").waitFor();
@@ -157,13 +203,12 @@ export class WindowDriver {
 
 	/** Selects the timeline's time base, e.g. `Lamport time`. */
 	async orderBy(timeBase: string): Promise<void> {
-		await this.page.locator(".time-base").first().selectOption({ label: timeBase });
+		await this.chooseMenuItem("Options", timeBase);
 	}
 
 	/** Runs a paused run until a time. @param time as typed: `2s`, `300ms` */
 	async runUntil(time: string): Promise<void> {
-		await this.button("Run until…").click();
-		await this.page.getByRole("menuitem", { name: "a time" }).click();
+		await this.chooseMenuItem("Go to", "a time");
 		const dialog = this.page.getByRole("dialog");
 		await dialog.getByLabel("Run until").fill(time);
 		await this.keyboard.press("Enter");
@@ -189,8 +234,7 @@ export class WindowDriver {
 	/** Waits for the Nodes panel, and switches to it from the Overview, with which a run opens. */
 	async showNodes(): Promise<void> {
 		await this.page.locator(".overview, .workspace").first().waitFor({ state: "attached" });
-		if (await this.page.locator(".overview").isVisible())
-			await this.page.getByRole("tab", { name: "Nodes", exact: true }).click();
+		if (await this.page.locator(".overview").isVisible()) await this.showPanel("Nodes");
 	}
 
 	/** The row of a node or a link in the Nodes panel; see `showNodes`. */

@@ -5,7 +5,6 @@ const number = (count: number): string => count.toLocaleString("en");
 
 export const batchStrings = {
 	batch: {
-		heading: "Many runs",
 		settings: "Settings",
 		results: "Results",
 		seeds: "Seeds",

@@ -70,7 +70,6 @@ export const editorStrings = {
 
 		toEditor: "Editor",
 		keepScenario: "Save as scenario",
-		keepScenarioHint: "Add your commands to the lab’s scenario",
 		noCommands: "No commands yet. Crash a node or cut a link first.",
 		addedToScenario: (lines: number) => `${plural(lines, "command")} added to the scenario.`,
 

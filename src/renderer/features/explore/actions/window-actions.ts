@@ -17,7 +17,7 @@ import { sentence } from "../../../strings/words.ts";
 import { strings } from "../../../strings.ts";
 import { viewsForPlan } from "../../../views/registry.ts";
 import type { RunController } from "../state/run-controller.ts";
-import { type Point, type SidePanelTab, type StageView, shownUs, timeBases } from "../state/run-state.ts";
+import { nextTimeBase, type Point, type SidePanelTab, type StageView, shownUs } from "../state/run-state.ts";
 import { availableActions } from "./ActionMenu.tsx";
 import { flattenActions, partitionCommand } from "./actions.ts";
 
@@ -57,10 +57,19 @@ const selectionShortcut =
 const showStage =
 	(stage: StageView): RunHandler =>
 	(run, app) => {
-		if (stage === "services" && viewsForPlan(run.plan).length === 0) app.notify("note", strings.services.none);
-		else if (stage === "steps" && run.programNodes.length === 0) app.notify("note", strings.programSteps.noPrograms);
-		else if (app.state.beside === null || comparisonStages.includes(stage)) run.panels.setStage(stage);
+		if (stage === "steps" && run.programNodes.length === 0) {
+			app.notify("note", strings.programSteps.noPrograms);
+			return;
+		}
+		if (!comparisonStages.includes(stage)) app.beside.close();
+		run.panels.setStage(stage);
 	};
+
+const showServices: RunHandler = (run, app) => {
+	if (viewsForPlan(run.plan).length === 0) app.notify("note", strings.services.none);
+	else if (app.state.beside === null) run.panels.showService("");
+	else run.panels.setStage("services");
+};
 
 const showSide =
 	(side: SidePanelTab): RunHandler =>
@@ -120,7 +129,7 @@ const runHandlers: { readonly [id in RunActionId]: RunHandler } = {
 	showSplit: showStage("split"),
 	showTopology: showStage("topology"),
 	showTimeline: showStage("timeline"),
-	showServices: showStage("services"),
+	showServices,
 	showBranches: showStage("branches"),
 	showCharts: showStage("charts"),
 	showRequests: showStage("requests"),
@@ -132,10 +141,7 @@ const runHandlers: { readonly [id in RunActionId]: RunHandler } = {
 	showChecks: showSide("checks"),
 	showNotes: showSide("notes"),
 	showGuide: showSide("guide"),
-	changeTimeBase: (run) => {
-		const next = timeBases[(timeBases.indexOf(run.state.timeBase) + 1) % timeBases.length];
-		if (next !== undefined) run.panels.setTimeBase(next);
-	},
+	changeTimeBase: (run) => run.panels.setTimeBase(nextTimeBase(run.state.timeBase)),
 	export: (_, app) => app.openDialog({ kind: "export" }),
 	sweep: (_, app) => app.openDialog({ kind: "sweep" }),
 	findFailure: (_, app) => app.openDialog({ kind: "search" }),

@@ -2,7 +2,19 @@
 import type { LabClient } from "../../../../application/contract/client.ts";
 import type { Store } from "../../../state/store.ts";
 import type { RunNotes } from "./run-notes.ts";
-import type { RunState, SidePanelTab, StageView, TimeBase } from "./run-state.ts";
+import {
+	type DrawerView,
+	drawerViewOf,
+	type RunState,
+	type SidePanelTab,
+	type StageView,
+	type TimeBase,
+} from "./run-state.ts";
+
+/** The limits of the drawer's share of the height. Beyond the upper one, the drawer is full. */
+const drawerRatioMin = 0.25;
+const drawerRatioMax = 0.75;
+const drawerRatioStep = 0.1;
 
 interface PanelDependencies {
 	readonly client: LabClient;
@@ -22,18 +34,59 @@ export class PanelController {
 	}
 
 	setStage(stage: StageView): void {
-		this.#store.set({ stage, below: null });
+		const keepsHeight = stage !== "split" && drawerViewOf({ stage }) !== null;
+		const isDrawerFull = stage === "timeline" || (keepsHeight && this.#store.get().isDrawerFull);
+		this.#store.set({ stage, below: null, isDrawerFull });
 		if (stage === "branches") void this.refreshBranches();
 	}
 
-	/** Shows a second view below the first; null removes it. */
-	showBelow(below: RunState["below"]): void {
-		const current = this.#store.get().stage;
-		const stage = current === "split" ? "topology" : current;
-		if (below === stage) return;
-		const isSplit = stage === "topology" && below === "timeline";
-		this.#store.set(isSplit ? { stage: "split", below: null } : { stage, below });
+	/** Shows a view at the drawer's current height; null closes the drawer. */
+	showInDrawer(view: DrawerView | null): void {
+		const isSplit = view === "timeline" && !this.#store.get().isDrawerFull;
+		this.setStage(isSplit ? "split" : (view ?? "topology"));
+	}
+
+	/** Only for an open drawer. */
+	setDrawerFull(isDrawerFull: boolean): void {
+		const state = this.#store.get();
+		const timelineStage = isDrawerFull ? "timeline" : "split";
+		this.#store.set({ isDrawerFull, stage: drawerViewOf(state) === "timeline" ? timelineStage : state.stage });
+	}
+
+	/** @param ratio the share of the height that the user asks for */
+	resizeDrawer(ratio: number): void {
+		this.setDrawerFull(ratio > drawerRatioMax + drawerRatioStep / 2);
+		this.#store.set({ drawerRatio: Math.min(Math.max(ratio, drawerRatioMin), drawerRatioMax) });
+	}
+
+	stepDrawer(direction: 1 | -1): void {
+		const { isDrawerFull, drawerRatio } = this.#store.get();
+		if (isDrawerFull) this.setDrawerFull(direction > 0);
+		else this.resizeDrawer(drawerRatio + direction * drawerRatioStep);
+	}
+
+	/** Shows a second view in the open drawer, which then needs the full height; null removes it. */
+	showBelow(below: DrawerView | null): void {
+		this.#store.set({ below });
+		if (below !== null) this.setDrawerFull(true);
 		if (below === "branches") void this.refreshBranches();
+	}
+
+	/** Keeps the arrangement of the screen when another run replaces the displayed one. */
+	adopt(previous: RunState): void {
+		const { stage, below, isDrawerFull, drawerRatio, isSideWide, serviceView, timeBase, side } = previous;
+		if (previous.plan.labId === this.#store.get().plan.labId) this.#store.set({ stage, below, isDrawerFull });
+		this.#store.set({ drawerRatio, isSideWide, serviceView, timeBase });
+		this.setSide(side === "inspect" ? "overview" : side);
+	}
+
+	/** Shows a service view in the side panel. @param title empty for the view of the lab's subject */
+	showService(title: string): void {
+		this.#store.set({ side: "service", serviceView: title });
+	}
+
+	setSideWide(isSideWide: boolean): void {
+		this.#store.set({ isSideWide });
 	}
 
 	setSide(side: SidePanelTab): void {

@@ -31,25 +31,24 @@ export type Selection =
 	| { readonly kind: "check"; readonly id: string }
 	| null;
 
-export const stageViews = [
-	"split",
-	"topology",
-	"timeline",
-	"services",
-	"branches",
-	"charts",
-	"requests",
-	"steps",
-	"changes",
-] as const;
-export type StageView = (typeof stageViews)[number];
+/** Differences need a second run. */
+export type DrawerView = "timeline" | "charts" | "requests" | "steps" | "changes" | "branches";
 
-export const sideTabs = ["overview", "nodes", "events", "inspect", "checks", "notes", "guide"] as const;
-export type SidePanelTab = (typeof sideTabs)[number];
+/**
+ * What the main area shows. `topology` has the drawer closed, `split` has the timeline below the topology, and
+ * `timeline` has it at full height. `services` is for a comparison, which has no side panel.
+ */
+export type StageView = DrawerView | "topology" | "split" | "services";
+
+export type SidePanelTab = "overview" | "service" | "nodes" | "events" | "inspect" | "checks" | "notes" | "guide";
 
 export const timeBases = ["true", "local", "causal", "vector"] as const;
 /** The clock on the timeline's horizontal axis. */
 export type TimeBase = (typeof timeBases)[number];
+
+export function nextTimeBase(timeBase: TimeBase): TimeBase {
+	return timeBases[timeBases.indexOf(timeBase) + 1] ?? timeBases[0];
+}
 
 /** The selected event with its direct causal neighbours. */
 export interface EventDetail {
@@ -108,12 +107,16 @@ export interface RunState {
 	readonly lanes: LaneOrder;
 	/** The view in the main area. */
 	readonly stage: StageView;
-	/** A second view below `stage`; null in the split view, which already has two. */
-	readonly below: Exclude<StageView, "split"> | null;
+	/** A second view in the drawer, below the first. */
+	readonly below: DrawerView | null;
+	/** The open drawer's share (0 to 1) of the main area's height, unless it is full. */
+	readonly drawerRatio: number;
+	readonly isDrawerFull: boolean;
 	/** Title of the selected service view; empty for the first. */
 	readonly serviceView: string;
 	/** The active tab of the side panel. */
 	readonly side: SidePanelTab;
+	readonly isSideWide: boolean;
 	readonly timeBase: TimeBase;
 	readonly search: string;
 	/** Author name for reports. Never persisted, because students share laptops. */
@@ -168,10 +171,13 @@ export function initialRunState(run: RunView, plan: Plan): RunState {
 		causality: null,
 		positions: new Map(),
 		lanes: initialOrder(plan.nodes.length),
-		stage: "split",
+		stage: "topology",
 		below: null,
+		drawerRatio: 0.45,
+		isDrawerFull: false,
 		serviceView: "",
 		side: "overview",
+		isSideWide: false,
 		timeBase: "true",
 		search: "",
 		handedInBy: "",
@@ -190,6 +196,16 @@ export function initialRunState(run: RunView, plan: Plan): RunState {
 
 export function isPlaying({ run, cursorUs, isReplaying }: RunState): boolean {
 	return cursorUs === null ? run.mode === "running" : isReplaying;
+}
+
+export function isRunningAhead({ run, runAhead }: RunState): boolean {
+	return runAhead !== null && run.mode === "running";
+}
+
+/** The first view in the drawer; null if the drawer is closed. */
+export function drawerViewOf({ stage }: Pick<RunState, "stage">): DrawerView | null {
+	if (stage === "topology" || stage === "services") return null;
+	return stage === "split" ? "timeline" : stage;
 }
 
 /** Whether a new run is still loading its threads, so that no node has booted. */

@@ -1,11 +1,18 @@
-/** UI strings for the "Explore with all tools" screen. */
+/** UI strings for the frame of the run screen: top bar, drawer and side panel. */
 export const exploreStrings = {
 	explore: {
-		tools: "Tools",
-		mainViewsHeading: "Show in the middle",
-		sidePanelsHeading: "Show at the side",
-		addBelow: (view: string) => `Add ${view.toLowerCase()} below`,
+		menu: "Menu",
+		export: "Export…",
+		showKeys: "Show all keys",
+		showBranches: "Show all branches",
+		closeDrawer: "Close the drawer",
+		drawerHeight: "Height of the drawer",
+		addBelow: "Add a view below",
 		closeBelow: (view: string) => `Close ${view.toLowerCase()} below`,
+		fillWindow: "Fill the window",
+		morePanels: "More",
+		morePanelsLabel: "More panels",
+		widenPanel: "Widen panel",
 		more: "More…",
 		toLesson: "Lesson",
 		toLabs: "Labs",

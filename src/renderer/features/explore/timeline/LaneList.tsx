@@ -1,26 +1,22 @@
 /** Popover for hiding and reordering lanes by mouse or keyboard. Stays open between changes. */
 import * as Dialog from "@radix-ui/react-dialog";
-import { ChevronDown, ChevronUp, Rows3 } from "lucide-react";
-import { type ReactElement, useEffect, useMemo, useRef, useState } from "react";
+import { ChevronDown, ChevronUp } from "lucide-react";
+import { type ReactElement, useEffect, useMemo, useRef } from "react";
 import { useRun, useRunState } from "../../../parts/context.ts";
+import { returnFocus } from "../../../parts/focus.ts";
 import { strings } from "../../../strings.ts";
 
 const labels = strings.timeline;
 
-export function LaneList(): ReactElement {
-	const [isOpen, setOpen] = useState(false);
-	const hiddenCount = useRunState((state) => state.lanes.hidden.size);
+export function LaneList({ onClose }: { readonly onClose: () => void }): ReactElement {
 	return (
-		<Dialog.Root modal={false} open={isOpen} onOpenChange={setOpen}>
-			<div className="lane-list-place">
-				<Dialog.Trigger className="button quiet lane-list-button">
-					<Rows3 size={16} aria-hidden="true" /> {hiddenCount > 0 ? labels.hidden(hiddenCount) : labels.lanes}
-				</Dialog.Trigger>
-				<Dialog.Content className="menu lane-list" aria-describedby={undefined}>
+		<Dialog.Root modal={false} open onOpenChange={onClose}>
+			<Dialog.Portal>
+				<Dialog.Content className="menu lane-list" aria-describedby={undefined} onEscapeKeyDown={returnFocus}>
 					<Dialog.Title className="menu-label label">{labels.lanesTitle}</Dialog.Title>
 					<Lanes />
 				</Dialog.Content>
-			</div>
+			</Dialog.Portal>
 		</Dialog.Root>
 	);
 }

@@ -2,8 +2,8 @@
  * The timeline view: a space-time diagram on a canvas with zoom, pan, four time bases, and lanes that can be hidden and
  * reordered. Fully keyboard-operable.
  */
-import { Maximize, ZoomIn, ZoomOut } from "lucide-react";
-import { memo, type ReactElement, useEffect, useRef, useState } from "react";
+import { type ReactElement, type ReactNode, useEffect, useRef, useState } from "react";
+import { createPortal } from "react-dom";
 import type { Band } from "../../../../application/drawing/bands.ts";
 import { bandSentence } from "../../../../application/drawing/timeline/band-labels.ts";
 import { nameColumnPx } from "../../../../application/drawing/timeline/timeline-scene.ts";
@@ -11,18 +11,30 @@ import { useActiveTheme } from "../../../drawing/use-theme.ts";
 import { useRun, useRunState } from "../../../parts/context.ts";
 import { textScale } from "../../../state/text-size.ts";
 import { strings } from "../../../strings.ts";
-import { isPlaying, type TimeBase, timeBases } from "../state/run-state.ts";
+import { isPlaying } from "../state/run-state.ts";
 import { DiagramCanvas } from "./DiagramCanvas.tsx";
 import { Diagram } from "./diagram.ts";
-import { LaneList } from "./LaneList.tsx";
-import { TimelineLegend, TimelineLegendButton } from "./TimelineLegend.tsx";
+import { TimelineLegend } from "./TimelineLegend.tsx";
+import { TimelineOptions } from "./TimelineOptions.tsx";
 import type { EventSubset, VisibleData } from "./timeline-loader.ts";
 
 const labels = strings.timeline;
 const listedBandsMax = 60;
+/** A timeline of this height shows its legend, unless the user hides it. */
+const legendHeightPxMin = 350;
 
-export function Timeline(): ReactElement {
+interface TimelineProps {
+	/** An element outside the timeline that shows its bar, to leave the height to the lanes. */
+	readonly barPlace?: HTMLElement | null;
+	/** Further items of the Options menu. */
+	readonly layoutItems?: ReactNode;
+}
+
+export function Timeline({ barPlace, layoutItems }: TimelineProps): ReactElement {
 	const run = useRun();
+	const box = useRef<HTMLElement>(null);
+	const [isTall, setTall] = useState(false);
+	const [legendChoice, setLegendChoice] = useState<boolean | null>(null);
 	const canvas = useRef<HTMLCanvasElement>(null);
 	const [diagram, setDiagram] = useState<Diagram | null>(null);
 	const [, setVersion] = useState(0);
@@ -38,7 +50,10 @@ export function Timeline(): ReactElement {
 		const newDiagram = new Diagram(run, element);
 		newDiagram.onChange = () => setVersion((version) => version + 1);
 		const unsubscribe = run.store.subscribe(newDiagram.onState);
-		const resizeObserver = new ResizeObserver(() => newDiagram.resize());
+		const resizeObserver = new ResizeObserver(() => {
+			newDiagram.resize();
+			setTall((box.current?.clientHeight ?? 0) >= legendHeightPxMin * textScale());
+		});
 		resizeObserver.observe(element);
 		const onWheel = (event: WheelEvent): void => {
 			event.preventDefault();
@@ -69,82 +84,35 @@ export function Timeline(): ReactElement {
 	}, [diagram, committedCount]);
 
 	const visible = diagram?.model.visible;
-	return (
-		<section className="timeline-box" aria-label={strings.stage.names.timeline}>
-			<div className="timeline-bar">
-				<select
-					className="select time-base"
-					aria-label={labels.base}
-					value={timeBase}
-					onChange={(event) => run.panels.setTimeBase(event.target.value as TimeBase)}
-				>
-					{timeBases.map((base) => (
-						<option key={base} value={base}>
-							{labels.bases[base]}
-						</option>
-					))}
-				</select>
-				<span className="soft number" role="status">
-					{visible && diagram.model.isCountCurrent && formatEventCount(visible, diagram.part, playing)}
+	const hasLegend = legendChoice ?? isTall;
+	const bar = (
+		<div className="timeline-bar">
+			<span className="soft number" role="status">
+				{visible && diagram.model.isCountCurrent && formatEventCount(visible, diagram.part, playing)}
+			</span>
+			{visible && visible.bandsOmitted > 0 && (
+				<span className="chip warning" title={labels.bandsOmittedHint}>
+					{labels.bandsOmitted(visible.bandsOmitted)}
 				</span>
-				{visible && visible.bandsOmitted > 0 && (
-					<span className="chip warning" title={labels.bandsOmittedHint}>
-						{labels.bandsOmitted(visible.bandsOmitted)}
-					</span>
-				)}
-				<span style={{ marginInlineStart: "auto" }} />
-				<Controls diagram={diagram} symbols={diagram?.symbols} />
-			</div>
+			)}
+			<TimelineOptions
+				diagram={diagram}
+				hasLegend={hasLegend}
+				onLegendChange={setLegendChoice}
+				layoutItems={layoutItems}
+			/>
+		</div>
+	);
+	return (
+		<section ref={box} className="timeline-box" aria-label={strings.stage.names.timeline}>
+			{barPlace ? createPortal(bar, barPlace) : bar}
 			<DiagramCanvas canvas={canvas} diagram={diagram} />
 			<p className="hidden-visually">{diagram?.cutDescription}</p>
 			<FaultList bands={visible?.bands ?? []} omitted={visible?.bandsOmitted ?? 0} />
-			{diagram && <TimelineLegend symbols={diagram.symbols} />}
+			{diagram && hasLegend && <TimelineLegend symbols={diagram.symbols} />}
 		</section>
 	);
 }
-
-interface ControlsProps {
-	readonly diagram: Diagram | null;
-	readonly symbols: Diagram["symbols"] | undefined;
-}
-
-/** Memoised, because the timeline renders for each response during play. */
-const Controls = memo(function Controls({ diagram, symbols }: ControlsProps): ReactElement {
-	const zoom = (factor: number): void => diagram?.zoomAtCursor(factor);
-	return (
-		<>
-			{symbols && <TimelineLegendButton symbols={symbols} />}
-			<LaneList />
-			<button
-				type="button"
-				className="button icon quiet"
-				aria-label={labels.zoomOut}
-				title={labels.zoomOut}
-				onClick={() => zoom(0.5)}
-			>
-				<ZoomOut size={17} aria-hidden="true" />
-			</button>
-			<button
-				type="button"
-				className="button icon quiet"
-				aria-label={labels.zoomIn}
-				title={labels.zoomIn}
-				onClick={() => zoom(2)}
-			>
-				<ZoomIn size={17} aria-hidden="true" />
-			</button>
-			<button
-				type="button"
-				className="button icon quiet"
-				aria-label={labels.fit}
-				title={labels.fit}
-				onClick={() => diagram?.showAll()}
-			>
-				<Maximize size={17} aria-hidden="true" />
-			</button>
-		</>
-	);
-});
 
 /** Status text: how many events are in range and how they are drawn. */
 function formatEventCount({ level, eventCount }: VisibleData, part: EventSubset | null, playing: boolean): string {

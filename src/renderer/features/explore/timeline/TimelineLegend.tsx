@@ -1,6 +1,4 @@
-/** The legend of the symbols that the timeline has drawn: below it or, if it is too short for that, in a popover. */
-import * as Dialog from "@radix-ui/react-dialog";
-import { Info } from "lucide-react";
+/** The legend of the symbols that the timeline has drawn. */
 import { memo, type ReactElement, useEffect, useRef } from "react";
 import { palettes } from "../../../../application/drawing/palette.ts";
 import {
@@ -14,7 +12,6 @@ import { measureTextWidth, prepareCanvas } from "../../../drawing/canvas.ts";
 import { CanvasSurface } from "../../../drawing/canvas-surface.ts";
 import { useActiveTheme } from "../../../drawing/use-theme.ts";
 import { useRunState } from "../../../parts/context.ts";
-import { strings } from "../../../strings.ts";
 
 interface LegendProps {
 	readonly symbols: ReadonlySet<TimelineSymbol>;
@@ -35,35 +32,16 @@ function Sample({ symbol }: { readonly symbol: TimelineSymbol }): ReactElement {
 	return <canvas ref={canvas} className="timeline-sample" />;
 }
 
-function Entries({ symbols }: LegendProps): readonly ReactElement[] {
-	const timeBase = useRunState((state) => state.timeBase);
-	return legendEntries(symbols, timeBase).map(({ symbol, label }) => (
-		<span key={symbol}>
-			<Sample symbol={symbol} />
-			{label}
-		</span>
-	));
-}
-
 export const TimelineLegend = memo(function TimelineLegend({ symbols }: LegendProps): ReactElement {
+	const timeBase = useRunState((state) => state.timeBase);
 	return (
 		<div className="legend timeline-legend">
-			<Entries symbols={symbols} />
+			{legendEntries(symbols, timeBase).map(({ symbol, label }) => (
+				<span key={symbol}>
+					<Sample symbol={symbol} />
+					{label}
+				</span>
+			))}
 		</div>
 	);
 });
-
-export function TimelineLegendButton({ symbols }: LegendProps): ReactElement {
-	const { legend } = strings.timeline;
-	return (
-		<Dialog.Root modal={false}>
-			<Dialog.Trigger className="button icon quiet timeline-legend-button" aria-label={legend} title={legend}>
-				<Info size={17} aria-hidden="true" />
-			</Dialog.Trigger>
-			<Dialog.Content className="menu legend timeline-legend-popover" aria-describedby={undefined}>
-				<Dialog.Title className="hidden-visually">{legend}</Dialog.Title>
-				<Entries symbols={symbols} />
-			</Dialog.Content>
-		</Dialog.Root>
-	);
-}

@@ -1,0 +1,98 @@
+/** Names the displayed branch and its seed. Its menu opens, creates and compares branches. */
+import { GitBranch } from "lucide-react";
+import { type ReactElement, useEffect } from "react";
+import { useApp, useRun, useRunState } from "../../../parts/context.ts";
+import { Menu, MenuItem, MenuLine } from "../../../parts/Menu.tsx";
+import { strings } from "../../../strings.ts";
+import { WindowActionItem } from "./WindowActionItem.tsx";
+
+const labels = strings.run;
+
+export function BranchMenu(): ReactElement {
+	const branch = useRunState((state) => state.run.branch);
+	const seed = useRunState((state) => state.run.seed);
+	return (
+		<Menu
+			className="button quiet branch-menu"
+			align="start"
+			button={
+				<>
+					<GitBranch aria-hidden="true" />
+					<span>
+						<span>{labels.branch(branch)}</span> · {labels.seed} <span className="seed">{seed}</span>
+					</span>
+				</>
+			}
+		>
+			<BranchItems />
+		</Menu>
+	);
+}
+
+function BranchItems(): ReactElement {
+	const app = useApp();
+	const run = useRun();
+	const { session, branch: shownBranch } = run.state.run;
+	const branches = useRunState((state) => state.branches).map(({ branch }) => branch);
+	useEffect(() => void run.panels.refreshBranches(), [run]);
+	const [firstOther, ...furtherOthers] = branches.filter((branch) => branch !== shownBranch);
+	const compare = (): void => {
+		if (firstOther !== undefined && furtherOthers.length === 0) void app.beside.open(session, firstOther);
+		else {
+			// The user selects one of several branches, or another session.
+			app.beside.close();
+			run.panels.setStage("branches");
+		}
+	};
+	return (
+		<>
+			<WindowActionItem id="newBranch" />
+			<WindowActionItem id="showBranches" label={strings.explore.showBranches} />
+			<MenuItem label={strings.comparison.compareBranches} onSelect={compare} />
+			<MenuLine />
+			<SeedItems />
+			<MenuLine />
+			{/* Last, because the list arrives after the menu has opened, and must move no item. */}
+			{(branches.length === 0 ? [shownBranch] : branches).map((branch) => (
+				<MenuItem
+					key={branch}
+					label={labels.branch(branch)}
+					isChosen={branch === shownBranch}
+					onSelect={() => branch !== shownBranch && void app.openSession(session, branch)}
+				/>
+			))}
+		</>
+	);
+}
+
+function SeedItems(): ReactElement {
+	const app = useApp();
+	const run = useRun();
+	const { seed } = run.state.run;
+	const copySeed = (): void => {
+		navigator.clipboard.writeText(String(seed)).then(
+			() => app.notify("note", labels.seedCopied),
+			() => app.notify("warning", strings.start.seed(seed)),
+		);
+	};
+	/** Opens the new-run dialog with this run's settings and the next seed. */
+	const runAgain = async (): Promise<void> => {
+		const setup = await app.attempt(app.client.call("runs.setup", { runId: run.id }));
+		if (setup === undefined) return;
+		const { untilUs, ...others } = setup;
+		app.openDialog({
+			kind: "newRun",
+			lab: run.plan.labId,
+			sourceId: run.id,
+			seed: seed + 1,
+			...others,
+			...(untilUs === null ? {} : { untilUs }),
+		});
+	};
+	return (
+		<>
+			<MenuItem label={labels.copySeed} onSelect={copySeed} />
+			<MenuItem label={labels.changeSeed} onSelect={() => void runAgain()} />
+		</>
+	);
+}

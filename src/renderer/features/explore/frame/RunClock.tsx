@@ -1,0 +1,92 @@
+/** The displayed time, and below it the state of the run. */
+import { LoaderCircle } from "lucide-react";
+import type { ReactElement } from "react";
+import { clockText, shortDuration } from "../../../../application/drawing/time-scale.ts";
+import { useRunState } from "../../../parts/context.ts";
+import { strings } from "../../../strings.ts";
+import { canAdvance, canBeResumed } from "../state/run-commands.ts";
+import { isPlaying, isRunningAhead, type RunState, shownUs } from "../state/run-state.ts";
+
+const labels = strings.run;
+const hourUs = 3_600_000_000;
+
+export function RunClock(): ReactElement {
+	const isLong = useRunState((state) => state.run.untilUs >= hourUs);
+	return (
+		<div className={isLong ? "run-clock is-long" : "run-clock"}>
+			<Time />
+			<Mode />
+		</div>
+	);
+}
+
+function Time(): ReactElement {
+	const { main, fine } = clockText(useRunState((state) => Math.floor(shownUs(state))));
+	return (
+		<span className="clock" role="timer" aria-live="off">
+			{main}
+			<small>{fine}</small>
+		</span>
+	);
+}
+
+function modeText(state: RunState): string {
+	const { run, cursorUs } = state;
+	if (cursorUs !== null) return canAdvance(run) ? labels.past : labels.recorded;
+	if (run.mode === "ended") return canBeResumed(run) ? labels.endedEarly : labels.endedShort;
+	return isPlaying(state) ? labels.playing : labels.paused;
+}
+
+function Mode(): ReactElement {
+	const text = useRunState(modeText);
+	const hasFailed = useRunState((state) => state.run.mode === "failed");
+	const errorMessage = useRunState(({ run, isDamaged }) => {
+		if (isDamaged) return labels.damage.text;
+		return run.mode === "ended" ? (run.error?.message ?? null) : null;
+	});
+	const threadsText = useRunState(({ run }) => (run.kind === "live" ? labels.threads[run.executor] : undefined));
+	const isFallback = useRunState(({ run, cursorUs }) => cursorUs === null && run.isExecutorFallback === true);
+	const busyOperation = useRunState((state) => state.busy ?? (state.readRatio === null ? null : "reading"));
+	const isAhead = useRunState(isRunningAhead);
+	if (busyOperation !== null) return <Busy operation={busyOperation} />;
+	if (isAhead) return <RunAheadProgress />;
+	if (hasFailed || errorMessage !== null)
+		return (
+			<strong className="run-mode tone-bad" title={errorMessage ?? undefined}>
+				{hasFailed ? labels.failed : labels.incomplete}
+			</strong>
+		);
+	return (
+		<span className="run-mode">
+			<span title={threadsText}>{text}</span>
+			{isFallback && (
+				<span className="executor-fallback" title={labels.oneThreadReason}>
+					{labels.oneThread}
+				</span>
+			)}
+		</span>
+	);
+}
+
+function Busy({ operation }: { readonly operation: "forking" | "reading" }): ReactElement {
+	const percent = useRunState(({ readRatio }) => (readRatio === null ? null : Math.floor(readRatio * 100)));
+	return (
+		<span className="run-mode tone-warning">
+			<LoaderCircle className="turning" aria-hidden="true" />
+			<span role="status">{labels[operation]}</span>
+			{operation === "reading" && percent !== null && <span className="number">{`${percent} %`}</span>}
+		</span>
+	);
+}
+
+function RunAheadProgress(): ReactElement {
+	const { fromUs = 0, toUs = 0 } = useRunState((state) => state.runAhead) ?? {};
+	const reachedUs = useRunState((state) => state.run.virtualUs);
+	const text = strings.transport.runningTo(shortDuration(toUs));
+	return (
+		<span className="run-mode run-ahead">
+			<span role="status">{text}</span>
+			<progress aria-label={text} max={Math.max(1, toUs - fromUs)} value={reachedUs - fromUs} />
+		</span>
+	);
+}

@@ -1,0 +1,97 @@
+/** The top bar of the run screen: the way back, the lab, its branch, Undo, Export and the main menu. */
+import { ArrowLeft, Download, Menu as MenuIcon, Undo2 } from "lucide-react";
+import type { ReactElement } from "react";
+import { useApp, useRun, useRunState } from "../../../parts/context.ts";
+import { Menu, MenuColumn, MenuHeading, MenuItem, MenuLine } from "../../../parts/Menu.tsx";
+import { TextSizeItems } from "../../../parts/TextSizeButton.tsx";
+import { useStore } from "../../../state/store.ts";
+import { strings } from "../../../strings.ts";
+import { variantName } from "../../library/state/contrasts.ts";
+import { canAdvance } from "../state/run-commands.ts";
+import { BranchMenu } from "./BranchMenu.tsx";
+import { WindowActionItem } from "./WindowActionItem.tsx";
+
+const labels = strings.explore;
+
+export function RunHeader(): ReactElement {
+	const app = useApp();
+	const run = useRun();
+	const variant = useRunState((state) => state.run.variant);
+	return (
+		<header className="lab-head">
+			<BackButton />
+			<h1 title={run.plan.title}>{run.plan.title}</h1>
+			{variant !== "" && (
+				<span className="chip warning variant" title={variant}>
+					{variantName(run.plan)}
+				</span>
+			)}
+			<BranchMenu />
+			<button
+				type="button"
+				className="button quiet"
+				title={`${strings.run.undoHint} (u)`}
+				onClick={() => void run.commands.undo()}
+			>
+				<Undo2 aria-hidden="true" /> {strings.run.undo}
+			</button>
+			<button type="button" className="button quiet" onClick={() => app.openDialog({ kind: "export" })}>
+				<Download aria-hidden="true" /> {strings.export.button}
+			</button>
+			<Menu
+				button={
+					<>
+						<MenuIcon aria-hidden="true" /> {labels.menu}
+					</>
+				}
+				hasChevron={false}
+			>
+				<MainMenuItems />
+			</Menu>
+		</header>
+	);
+}
+
+function BackButton(): ReactElement {
+	const app = useApp();
+	const hasLesson = useStore(app.store, (state) => state.lesson !== null);
+	const page = useStore(app.store, (state) => state.page);
+	const renderButton = (text: string, onClick: () => void, className = "home", label?: string): ReactElement => (
+		<button type="button" className={`button quiet ${className}`} aria-label={label} title={label} onClick={onClick}>
+			<ArrowLeft aria-hidden="true" /> {text}
+		</button>
+	);
+	if (hasLesson) return renderButton(labels.toLesson, () => app.lessons.returnToLesson(), "to-lesson");
+	if (page === "editor") return renderButton(strings.editor.toEditor, () => app.editors.show());
+	if (page === "marking") return renderButton(strings.marking.title, () => app.goHome("marking"));
+	return renderButton(labels.toLabs, () => app.goHome("labs"), "home", strings.app.home);
+}
+
+function MainMenuItems(): ReactElement {
+	const app = useApp();
+	const run = useRun();
+	const isLive = useRunState((state) => canAdvance(state.run));
+	// The editor would close a lesson or the marking.
+	const canEdit = useStore(app.store, ({ lesson, page }) => lesson === null && page !== "marking");
+	return (
+		<>
+			<MenuColumn>
+				<WindowActionItem id="export" label={labels.export} />
+				{canEdit && (
+					<MenuItem label={strings.editor.keepScenario} onSelect={() => void app.editors.keepScenario(run.state.run)} />
+				)}
+				{isLive && <WindowActionItem id="endRun" label={strings.run.end} />}
+				<MenuLine />
+				<WindowActionItem id="sweep" label={`${strings.sweep.title}…`} />
+				<WindowActionItem id="findFailure" label={`${strings.search.title}…`} />
+			</MenuColumn>
+			<MenuColumn>
+				<MenuHeading>{strings.textSize.button}</MenuHeading>
+				<TextSizeItems />
+				<MenuLine />
+				<WindowActionItem id="toggleTheme" />
+				<WindowActionItem id="shortcuts" label={labels.showKeys} />
+			</MenuColumn>
+		</>
+	);
+}

@@ -1,0 +1,25 @@
+/** A menu item that performs a window action and shows its key. */
+import type { ReactElement } from "react";
+import {
+	type WindowActionEntry,
+	type WindowActionId,
+	windowActions,
+} from "../../../../application/contract/window-actions.ts";
+import { useApp } from "../../../parts/context.ts";
+import { MenuItem } from "../../../parts/Menu.tsx";
+import { runWindowAction } from "../actions/window-actions.ts";
+
+interface WindowActionItemProps {
+	readonly id: WindowActionId;
+	/** Default: the action's text in the list of shortcuts. */
+	readonly label?: string;
+}
+
+export function WindowActionItem({ id, label }: WindowActionItemProps): ReactElement {
+	const app = useApp();
+	const action: WindowActionEntry | undefined = windowActions.find((candidate) => candidate.id === id);
+	if (action === undefined) throw new Error(`no window action ${id}`);
+	return (
+		<MenuItem label={label ?? action.text} shortcut={action.keys?.[0]} onSelect={() => runWindowAction(app, id)} />
+	);
+}
