@@ -38,6 +38,7 @@ export function SidePanel(): ReactElement {
 	const side = useRunState((state) => (state.side === "service" && services.length === 0 ? "overview" : state.side));
 	const service = services.find(({ title }) => title === serviceTitle) ?? services[0];
 	const isFromMenu = side !== "overview" && side !== "service" && side !== "inspect";
+	const isCrowded = isFromMenu && service !== undefined && !isWide;
 	const Panel = side === "service" ? null : components[side];
 	return (
 		<Tabs.Root
@@ -53,7 +54,7 @@ export function SidePanel(): ReactElement {
 					<Tab value="inspect" name={names.inspect} />
 					{isFromMenu && <Tab value={side} name={names[side]} />}
 				</Tabs.List>
-				<Menu button={!isFromMenu && strings.explore.morePanels} label={strings.explore.morePanelsLabel}>
+				<Menu button={!isCrowded && strings.explore.morePanels} label={strings.explore.morePanelsLabel}>
 					{services.length > 1 && (
 						<>
 							{services.map(({ title }) => (

@@ -173,7 +173,7 @@ export function initialRunState(run: RunView, plan: Plan): RunState {
 		lanes: initialOrder(plan.nodes.length),
 		stage: "topology",
 		below: null,
-		drawerRatio: 0.45,
+		drawerRatio: 0.4,
 		isDrawerFull: false,
 		serviceView: "",
 		side: "overview",

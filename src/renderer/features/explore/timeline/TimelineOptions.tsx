@@ -25,7 +25,6 @@ export const TimelineOptions = memo(function TimelineOptions(props: TimelineOpti
 	const [isListOpen, setListOpen] = useState(false);
 	return (
 		<>
-			{timeBase !== "true" && <span className="chip accent time-base">{labels.bases[timeBase]}</span>}
 			{hiddenCount > 0 && <span className="chip">{labels.hidden(hiddenCount)}</span>}
 			<Menu button={labels.options}>
 				<MenuColumn>
