@@ -1,5 +1,4 @@
 /** Runs axe on every view, panel and dialog, in the light and dark themes. */
-import type { Locator } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { targets } from "./targets.ts";
 import { setUpWindow } from "./window-fixture.ts";
@@ -31,16 +30,6 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		await driver.waitForRowState("web-3", "down");
 	};
 
-	/** Clicks each item in turn and runs axe on the resulting screen. */
-	const expectEachAccessible = async (items: Locator): Promise<void> => {
-		const count = await items.count();
-		expect(count).toBeGreaterThan(3);
-		for (let index = 0; index < count; index++) {
-			await items.nth(index).click();
-			await expectAccessible((await items.nth(index).textContent()) ?? "");
-		}
-	};
-
 	test.skipIf(skipReason)(
 		"the start page and the new-run dialog have no axe violations, and the start page respects reduced motion",
 		async () => {
@@ -55,15 +44,26 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 
 	test.skipIf(skipReason)("no view has axe violations, and the run screen respects reduced motion", async () => {
 		await startWithCrash();
-		await expectEachAccessible(driver.page.locator("button.tool[aria-pressed]"));
+		await expectAccessible("closed drawer");
+		for (const view of ["Timeline", "Charts", "Requests"]) {
+			await driver.showView(view);
+			await expectAccessible(view);
+		}
+		for (const key of ["3", "5"]) {
+			await driver.keyboard.press(key);
+			await expectAccessible(`view ${key}`);
+		}
 		await expectReducedMotion("views");
 	});
 
 	test.skipIf(skipReason)("no side panel has axe violations while a node is selected", async () => {
 		await startWithCrash();
-		await driver.page.getByRole("tab", { name: "Nodes", exact: true }).click();
+		await driver.showPanel("Nodes");
 		await driver.row("web-1").getByRole("button", { name: "web-1", exact: true }).click();
-		await expectEachAccessible(driver.page.getByLabel("Panels", { exact: true }).getByRole("tab"));
+		for (const panel of ["Overview", "Nodes", "Events", "Inspect", "Checks", "Notes", "Guide"]) {
+			await driver.showPanel(panel);
+			await expectAccessible(panel);
+		}
 	});
 
 	test.skipIf(skipReason)("the dialogs and menus of the run screen have no axe violations", async () => {
@@ -79,13 +79,14 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		await expectAccessible("export");
 		await expectReducedMotion("export");
 		await driver.keyboard.press("Escape");
-		await driver.page.getByRole("button", { name: "Run until…" }).click();
-		await expectAccessible("run-until menu");
-		await driver.page.getByRole("menuitem").first().click();
+		await driver.button("Menu").click();
+		await expectAccessible("main menu");
+		await driver.keyboard.press("Escape");
+		await driver.chooseMenuItem("Go to", "a time");
 		await driver.page.getByRole("dialog", { name: "Run until…" }).waitFor();
 		await expectAccessible("run until");
 		await driver.keyboard.press("Escape");
-		await driver.page.getByRole("tab", { name: "Nodes", exact: true }).click();
+		await driver.showPanel("Nodes");
 		await driver.page.getByRole("button", { name: "Actions for web-2" }).click();
 		await driver.page.getByRole("menu").waitFor();
 		await expectAccessible("menu of a node");

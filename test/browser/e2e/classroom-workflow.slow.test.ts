@@ -174,7 +174,7 @@ describe.each(desktopTargets)("a classroom workflow on %s", (_title, { skipReaso
 		await openWindow("other");
 		await labWindow.chooseFile(sessionPath, () => driver.page.getByRole("button", { name: "Open a file…" }).click());
 		await driver.page.locator(".lab").waitFor();
-		await driver.page.getByRole("button", { name: "Branches", exact: true }).click();
+		await driver.chooseMenuItem("Branch", "Show all branches");
 		await driver.page.getByRole("button", { name: "Verify session" }).click();
 		await driver.page.getByText("Verified: all events match.").waitFor();
 		await driver.page.getByRole("status").getByRole("button", { name: "Dismiss" }).click();

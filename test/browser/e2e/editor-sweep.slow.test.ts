@@ -38,7 +38,8 @@ test("a sweep of a lab without parameters says how many servers keep the load un
 
 	const dialog = page.getByRole("dialog");
 	await user.click("Run the lab");
-	await user.click("Sweep");
+	await user.click("Menu");
+	await user.click(menuItem("Sweep…"));
 	await user.click("Vary a setting");
 	await user.click(menuItem("web"));
 	await user.click(menuItem("Number of web nodes"));
@@ -71,7 +72,7 @@ test("a sweep of a lab without parameters says how many servers keep the load un
 	await driver.button("Next failed run").click();
 	await driver.button("Open run").click();
 	await page.locator(".check.bad", { hasText: "less than 80%" }).waitFor();
-	await driver.button("Sweep").click();
+	await driver.chooseMenuItem("Menu", "Sweep…");
 	await answer.getByText(`Number of web nodes: ${enough?.count} is the lowest`).waitFor();
 });
 

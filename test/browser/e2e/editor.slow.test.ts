@@ -101,7 +101,8 @@ test("a lab is built, corrected, run, saved and opened from its file by keyboard
 	await driver.button("Pause").first().waitFor();
 	await driver.command("cut balancer web-1");
 	await driver.waitForRowState("balancer – web-1", "cut");
-	await press("Save as scenario", "Shift+Tab");
+	await press("Menu", "Shift+Tab");
+	await driver.menuItem("Save as scenario").press("Enter");
 	await editor.field("Time and command").waitFor();
 	await keyboard.press("Control+s");
 	await page.getByText("Saved in your library as").waitFor();

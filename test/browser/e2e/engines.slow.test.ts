@@ -115,13 +115,14 @@ for (const { name, skipReason, open } of browserEngines) {
 				// WebKit draws its scrollbar over the content.
 				const gutterPx = `innerWidth - Math.max(...[...document.querySelectorAll(".workspace .row-more")].map((button) => button.getBoundingClientRect().right))`;
 				expect(await driver.session.evaluate(gutterPx)).toBeGreaterThanOrEqual(14);
-				await driver.click("button", /^Go to end$/);
+				await driver.click("button", /^Go to$/);
+				await driver.click("[role=menuitem]", /^Go to end/);
 				await driver.waitFor(".lab *", /^Ended$/);
 				await driver.session.type(",");
 				await driver.waitFor(".clock", /^00:09/);
 				await driver.session.type("f");
-				await driver.waitFor(".chip", "branch 1");
-				await driver.click("button", /^Branches/);
+				await driver.waitFor(".branch-menu", "branch 1");
+				await driver.session.type("5");
 				await driver.click("button", "Verify session");
 				await driver.waitFor(".notice", "Verified: all events match.");
 			},

@@ -23,7 +23,7 @@ test("a student steps through a module, and the workbench runs its next build", 
 	const steps = page.getByRole("region", { name: "Steps", exact: true });
 	await driver.start("Echoes", "Start paused");
 	await driver.runUntil("2s");
-	await driver.button("Steps").click();
+	await driver.showView("Steps");
 	await steps.getByText("answered").waitFor();
 	expect(await steps.innerText()).toMatch(/echo from c1.*echo_ok to c1/s);
 	await page.locator(".program-log").getByText("answered").first().waitFor();

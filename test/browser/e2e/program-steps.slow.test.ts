@@ -19,7 +19,7 @@ test("a student follows a message from step to step, and reads the whole error o
 		.waitFor();
 	await driver.runUntil("340ms");
 
-	await driver.button("Steps").click();
+	await driver.showView("Steps");
 	await steps.getByLabel("Show the steps of").selectOption({ label: "n1" });
 	await steps.getByText("share_ok from n2").waitFor();
 	await driver.button("Previous step").click();

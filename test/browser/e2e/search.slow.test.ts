@@ -11,7 +11,7 @@ test("a search says what it tried without claiming a proof, and opens a failure 
 	const dialog = page.getByRole("dialog");
 	const seeds = dialog.getByLabel("Seeds", { exact: true });
 	await driver.start("split-brain", "Start paused");
-	await driver.button("Find a failure").click();
+	await driver.chooseMenuItem("Menu", "Find a failure…");
 	await dialog.getByLabel("Check", { exact: true }).selectOption("one-writer");
 	await dialog.getByLabel("Leave out the lab’s scenario").check();
 	await seeds.fill("2");
@@ -26,11 +26,11 @@ test("a search says what it tried without claiming a proof, and opens a failure 
 	const notice = page.locator(".lab .notice.warning", { hasText: /^This check fails: .*Faults: \d/ });
 	await notice.waitFor();
 	await page.locator(".side").getByText("failed", { exact: true }).first().waitFor();
-	await page.locator(".lab-head .chip", { hasText: "paused" }).waitFor();
+	await page.locator(".run-mode", { hasText: "paused" }).waitFor();
 	const faults = /Faults: (.*?)\.(?: |$)/.exec((await notice.textContent()) ?? "")?.[1];
 
 	await fixture.lab.reload();
-	await driver.button("Find a failure").click();
+	await driver.chooseMenuItem("Menu", "Find a failure…");
 	await dialog.getByRole("heading", { name: "Failure found" }).waitFor();
 	expect((await dialog.locator("pre").textContent())?.replaceAll("\n", "; ")).toBe(faults);
 	expect(await driver.axe()).toEqual([]);

@@ -16,7 +16,7 @@ test("a sweep is plotted, its points open their runs by pointer and keyboard, an
 	const dialog = page.getByRole("dialog");
 	const plot = dialog.getByRole("slider", { name: "Run in the plot" });
 	await driver.start("split-brain", "Start paused");
-	await driver.button("Sweep").click();
+	await driver.chooseMenuItem("Menu", "Sweep…");
 	await driver.button("Vary a setting").click();
 	await page.getByRole("menuitem", { name: tokensTitle }).click();
 	await dialog.getByLabel("Seeds", { exact: true }).fill("15000");
@@ -39,7 +39,7 @@ test("a sweep is plotted, its points open their runs by pointer and keyboard, an
 	expect(await page.locator(".seed").textContent()).toBe("1");
 
 	await fixture.lab.reload();
-	await driver.button("Sweep").click();
+	await driver.chooseMenuItem("Menu", "Sweep…");
 	await dialog.getByText("3 of 6 runs failed.").waitFor();
 	const csv = readFileSync(await fixture.lab.saveFile(() => driver.button("Save as CSV").click()), "utf8");
 	expect(csv.trimEnd().split("\r\n")).toHaveLength(7);
@@ -49,7 +49,7 @@ test("a sweep is plotted, its points open their runs by pointer and keyboard, an
 	for (const key of ["ArrowRight", "Enter"]) await plot.press(key);
 	await expect.poll(() => page.locator(".seed").textContent(), eventually).toBe("2");
 
-	await driver.button("Sweep").click();
+	await driver.chooseMenuItem("Menu", "Sweep…");
 	await driver.button("More seeds").click();
 	await dialog.getByText("6 of 12 runs failed.").waitFor();
 	expect(await dialog.getByLabel("Seeds", { exact: true }).inputValue()).toBe("6");

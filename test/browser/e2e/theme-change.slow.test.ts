@@ -7,7 +7,7 @@ import { setUpWindow } from "./window-fixture.ts";
 const { driver } = setUpWindow();
 beforeAll(async () => {
 	await driver.start("movie-night", "Start paused");
-	await driver.button("Split view").click();
+	await driver.showView("Timeline");
 	await driver.page.locator(".timeline-canvas").waitFor();
 });
 

@@ -22,6 +22,7 @@ const serviceTempFolder = (): string => join(fixture.folder, "tmp");
 
 beforeEach(async () => {
 	await driver.openSession();
+	await driver.showView("Timeline");
 	await driver.keyboard.press("End");
 	await driver.clock.filter({ hasText: "00:20.000" }).waitFor();
 	await driver.page.locator(".timeline-bar [role=status]", { hasText: /[1-9]/ }).waitFor();
@@ -53,7 +54,7 @@ test("the export dialog fits a 1280 by 720 screen without scrolling", async () =
 test.each(["png-topology", "png-timeline"])("%s is a large enough image with metadata", async (format) => {
 	// Neither a dark window nor a closed view matters to the picture.
 	await driver.page.emulateMedia({ colorScheme: "dark" });
-	await driver.button("Charts").click();
+	await driver.showView("Charts");
 	await openDialog(format);
 	const bytes = readFileSync(await fixture.lab.saveFile(clickExport));
 	await driver.page.emulateMedia({ colorScheme: "light" });

@@ -56,7 +56,7 @@ async function expectHotReload(): Promise<void> {
 	await driver.start("budget-pdf", "Start paused");
 	await driver.runUntil("100ms");
 	const input = page.locator(".shell-form input");
-	await page.locator(".service-bar").getByRole("tab", { name: "Terminal", exact: true }).click();
+	await driver.showPanel("Terminal");
 	await input.fill("unsent text");
 
 	const component = checkout.file("src/renderer/views/shell/Prompt.tsx");

@@ -30,7 +30,7 @@ test("a cycle is drawn with its sentences, and the keyboard goes from a transact
 	const { page } = driver;
 	await driver.openSession("skew");
 	await driver.keyboard.press("End");
-	await page.getByRole("tab", { name: "Checks" }).click();
+	await driver.showPanel("Checks");
 	await driver.button("Enlarge").click();
 	const dialog = page.getByRole("dialog");
 	const transactions = dialog.getByRole("figure").getByRole("button");

@@ -37,7 +37,7 @@ test("the event list follows scrubbing and stepping, and shows the selected even
 	driver.page.setDefaultTimeout(20_000);
 	await driver.openSession("door");
 	await driver.keyboard.press("End");
-	await driver.page.getByRole("tab", { name: "Events" }).click();
+	await driver.showPanel("Events");
 	await driver.page.waitForFunction(isCurrentEventVisible);
 	const slider = driver.page.getByRole("slider", { name: "Time in the run" });
 	for (const timeUs of ["1500000", "5200000", "800000"]) {

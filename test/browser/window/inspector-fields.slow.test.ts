@@ -65,7 +65,7 @@ test("the inspector never breaks a line inside a word or between a number and it
 	await driver.runUntil("300ms");
 	await driver.keyboard.press("2");
 	for (const name of ["balancer – web-2", "web-2"]) {
-		await driver.page.getByRole("tab", { name: "Nodes", exact: true }).click();
+		await driver.showPanel("Nodes");
 		await driver.row(name).getByRole("button", { name, exact: true }).press("Enter");
 		await driver.page.locator(".inspect-head h2", { hasText: "web-2" }).waitFor();
 		await fieldValue(name === "web-2" ? "Node clock" : "Lost so far").waitFor();
@@ -73,7 +73,7 @@ test("the inspector never breaks a line inside a word or between a number and it
 	}
 	expect(await fieldValue("Node clock").textContent()).toBe("00:02.800 (skew 2.5 s)");
 	expect(await fieldValue("Runs on").textContent()).toMatch(/^thread \d+, /);
-	await driver.page.getByRole("tab", { name: "Nodes", exact: true }).click();
+	await driver.showPanel("Nodes");
 	await driver.page.getByText(/^Messages in transit: /).click();
 	const row = driver.page.locator(".messages-under-way tbody tr", { hasText: "crowd → balancer" }).first();
 	await row.locator(".row-name").press("Enter");

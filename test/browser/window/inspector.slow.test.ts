@@ -59,7 +59,7 @@ function clockDiffersFrom(clockBefore: string): boolean {
 
 test("the inspector shows a message's receipt, its processing and the messages sent in response", async () => {
 	await openAtEnd("carts");
-	await driver.page.getByRole("tab", { name: "Events" }).click();
+	await driver.showPanel("Events");
 	await driver.page.locator("#event-search").fill("kind=messageDelivered node=web-1");
 	await driver.page.locator(".event-row", { hasNotText: "delivered" }).first().waitFor({ state: "detached" });
 	// Pick a request from the middle, because rows at the ends may still be loading. Use a click and a key, because the
@@ -76,7 +76,7 @@ test("the inspector shows a message's receipt, its processing and the messages s
 
 test("a failed check links to its event, which is highlighted in the service view and the charts", async () => {
 	await openAtEnd("carts");
-	await driver.page.getByRole("tab", { name: "Checks" }).click();
+	await driver.showPanel("Checks");
 	await driver.button("Every confirmed item is in the cart, whichever server answers.").click();
 	await driver.page
 		.locator(".block", { hasText: "Event that caused the failure" })
@@ -85,19 +85,19 @@ test("a failed check links to its event, which is highlighted in the service vie
 		.waitFor();
 	await driver.button("Go to this time").click();
 	await driver.page.locator(".inspect-event").waitFor();
-	await driver.button("Services").click();
+	await driver.showPanel("Carts");
 	const view = driver.page.locator(".service-view[data-state=active]");
 	await view.locator(".view-cone", { hasText: "causes" }).waitFor();
 	for (const side of ["past", "self"]) await view.locator(`.cone-${side}`).first().waitFor();
 	expect(await driver.axe()).toEqual([]);
-	await driver.button("Charts").click();
+	await driver.showView("Charts");
 	await driver.page.locator(".chart-mark", { hasText: "Selected event at" }).waitFor();
 	expect(await driver.axe()).toEqual([]);
 });
 
 test("a history that is not linearizable is drawn, and stays when a click on a bar moves the time", async () => {
 	await openAtEnd("stale");
-	await driver.page.getByRole("tab", { name: "Checks" }).click();
+	await driver.showPanel("Checks");
 	await driver.button("Show all requests").click();
 	const dialog = driver.page.getByRole("dialog");
 	const conflicting = dialog.getByRole("list", { name: "Conflicting requests" }).getByRole("button");
@@ -112,7 +112,7 @@ test("a history that is not linearizable is drawn, and stays when a click on a b
 
 test("new effects of the selected event are highlighted as the run continues", async () => {
 	await driver.start("mutual-exclusion", "Start paused");
-	await driver.button("Services").click();
+	await driver.showPanel("Mutual exclusion");
 	await driver.runUntil("300ms");
 	const view = driver.page.locator(".service-view[data-state=active]");
 	// Wait for the view, which renders after the clock and may replace the element about to be clicked.

@@ -24,6 +24,7 @@ async function settledPixelsOf(canvas: Locator): Promise<string> {
 
 beforeEach(async () => {
 	await driver.start("ten-thousand-drives", "Start paused");
+	await driver.showPanel("Drives");
 	await runUntilDay(3);
 	await charts().nth(3).waitFor({ state: "attached" });
 });
@@ -74,7 +75,7 @@ test("an axis of counts has only whole ticks", async () => {
 
 test("the charts of a long run count days, say when they have no data, and mark the time shown", async () => {
 	await runUntilDay(30);
-	await driver.button("Charts").click();
+	await driver.showView("Charts");
 	await driver.page.locator(".chart", { hasText: "Duration of finished requests" }).getByText("No data").waitFor();
 	const canvas = driver.page.locator(".chart canvas").first();
 	await canvas.waitFor();

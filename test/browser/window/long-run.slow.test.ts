@@ -5,13 +5,13 @@ import { setUpWindow } from "../e2e/window-fixture.ts";
 const fixture = setUpWindow({ perTest: "folder" });
 const { driver } = fixture;
 
-test("the speed control ends before the branch button at 1024x768", async () => {
+test("the clock ends before the speed menu at 1024x768", async () => {
 	await driver.page.setViewportSize({ width: 1024, height: 768 });
 	await driver.start("ten-thousand-drives", "Start paused");
 	await driver.runUntil("12d");
-	const speed = await driver.page.locator(".speed-value").boundingBox();
-	const button = await driver.button(/^New branch here/).boundingBox();
-	expect((speed?.x ?? Number.NaN) + (speed?.width ?? Number.NaN)).toBeLessThanOrEqual(button?.x ?? Number.NaN);
+	const clock = await driver.clock.locator("small").boundingBox();
+	const speed = await driver.speed.boundingBox();
+	expect((clock?.x ?? Number.NaN) + (clock?.width ?? Number.NaN)).toBeLessThanOrEqual(speed?.x ?? Number.NaN);
 });
 
 test("the busy indicator is shown while a paused run's view has outdated facts", async () => {
@@ -31,6 +31,7 @@ test("the busy indicator is shown while a paused run's view has outdated facts",
 	onTestFinished(release);
 	await fixture.lab.reload();
 	await driver.start("ten-thousand-drives", "Start paused");
+	await driver.showPanel("Drives");
 	await driver.runUntil("2d");
 	await driver.page.locator(".view-body[aria-busy=false] .drives-curves").waitFor();
 	isHolding = true;

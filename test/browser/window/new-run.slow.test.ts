@@ -21,7 +21,7 @@ test("parameters set by the variant or the user are marked as changed, apply to 
 	await driver.row("web-4").waitFor();
 	expect(await driver.row("web-5").count()).toBe(0);
 
-	await driver.button("Run again with another seed…").click();
+	await driver.chooseMenuItem("Branch", "Run with another seed…");
 	await dialog.getByText("Changed from 5").waitFor();
 	expect([
 		await serversField.inputValue(),
@@ -53,7 +53,7 @@ test("a card that names a failure plays both runs side by side, and only one of 
 		.getByRole("region", { name: "Other run: Logical clocks" })
 		.getByText(/OK so far/)
 		.waitFor();
-	await driver.button("Differences").click();
+	await driver.showView("Differences");
 	await driver.button("Run both to the end").click();
 	await page.getByText(/\. \d checks? fails? only in “Physical clocks”\.$/).waitFor();
 	await driver.home();

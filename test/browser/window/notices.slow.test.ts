@@ -44,7 +44,7 @@ async function findOverlapped(element: Locator, candidateSelectors: readonly str
 }
 
 /** Parts of the run screen that a notice must never cover. */
-const protectedSelectors = [".topology .legend", ".stage-body", ".rail", ".transport", ".side", ".lab-head"];
+const protectedSelectors = [".stage", ".transport", ".side", ".lab-head"];
 
 test("an info notice and a warning cover nothing on the run screen, and can be dismissed by keyboard", async () => {
 	await driver.start("front-door", "Start paused");
@@ -60,10 +60,10 @@ test("an info notice and a warning cover nothing on the run screen, and can be d
 	await driver.page.locator(".stage").focus();
 	await driver.tabTo("Dismiss");
 	await driver.keyboard.press("Enter");
-	await note.waitFor({ state: "detached" });
+	await warning.waitFor({ state: "detached" });
 	await driver.tabTo("Dismiss");
 	await driver.keyboard.press("Escape");
-	await warning.waitFor({ state: "detached" });
+	await note.waitFor({ state: "detached" });
 	// No focused control captures the Space key.
 	await driver.keyboard.press("Space");
 	await driver.button("Pause").waitFor();
@@ -106,10 +106,9 @@ test("a warning covers nothing on the start page, and is removed on leaving the 
 
 test("a warning changes neither the stage's size nor its zoom", async () => {
 	await driver.start("front-door", "Start paused");
-	await driver.button("Zoom in").first().click();
-	await driver.button("Zoom in").first().click();
+	for (let times = 0; times < 2; times++) await driver.chooseMenuItem("View", "Zoom in");
 	const measureStage = async (): Promise<unknown> => [
-		await measureBox(driver.page.locator(".stage-body")),
+		await measureBox(driver.page.locator(".topology")),
 		await driver.positionOf("web-1"),
 		await driver.positionOf("crowd"),
 	];
@@ -147,11 +146,11 @@ test("a notice replaced by a newer one stays available and can be dismissed sepa
 test('the "Run ended" notice disappears when the run continues, and leaving the run screen clears all notices', async () => {
 	await driver.start("front-door", "Start paused");
 	const endedNotice = driver.page.locator(".notice", { hasText: "Run ended." });
-	await driver.button("End run").click();
+	await driver.chooseMenuItem("Menu", "End run");
 	await endedNotice.waitFor();
 	await driver.button("Continue").click();
 	await driver.page.locator(".notice", { hasText: "Ready to continue from" }).waitFor();
-	await driver.button("End run").waitFor();
+	await driver.page.getByText("Paused", { exact: true }).waitFor();
 	await endedNotice.waitFor({ state: "detached" });
 	await driver.home();
 	await driver.page.locator(".labs-page").waitFor();
@@ -160,17 +159,24 @@ test('the "Run ended" notice disappears when the run continues, and leaving the 
 
 test("Space toggles playback after a button was clicked, but activates a button that was focused by keyboard", async () => {
 	await driver.start("front-door", "Start paused");
-	for (const name of ["Topology", "Zoom in", "Timeline", "Next event"]) {
-		await driver.button(name).first().click();
+	const clicks = [
+		() => driver.showView("Timeline"),
+		() => driver.chooseMenuItem("Options", "Zoom in"),
+		() => driver.showPanel("Inspect"),
+		() => driver.button("Next event").click(),
+	];
+	for (const click of clicks) {
+		await click();
 		await driver.keyboard.press("Space");
 		await driver.button("Pause").waitFor();
 		await driver.keyboard.press("Space");
 		await driver.button("Play").waitFor();
 	}
-	await driver.tabTo("Topology");
+	await driver.tabTo("Charts");
 	await driver.keyboard.press("Space");
-	await driver.page.locator(".tool[aria-pressed=true]", { hasText: "Topology" }).waitFor();
+	await driver.page.getByRole("button", { name: "Charts", expanded: true }).waitFor();
 	await driver.keyboard.press("Space");
+	await driver.page.getByRole("button", { name: "Charts", expanded: false }).waitFor();
 	expect(await driver.button("Play").count()).toBe(1);
-	expect(await driver.page.locator("button:focus-visible").textContent()).toContain("Topology");
+	expect(await driver.page.locator("button:focus-visible").textContent()).toContain("Charts");
 });

@@ -30,12 +30,11 @@ test("the thumbnail, scrubber and timeline show how many items they omit, and zo
 	expect(await driver.page.getByTitle(/older faults/).getAttribute("aria-label")).toBe("Time in the run");
 	await driver.keyboard.press("3");
 	const timelineBar = driver.page.locator(".timeline-bar");
-	await timelineBar.getByRole("button", { name: "Show all", exact: true }).click();
+	await driver.chooseMenuItem("Options", "Show all");
 	const omittedLabel = timelineBar.getByText("120 faults not drawn", { exact: true });
 	await omittedLabel.waitFor();
 	await driver.page.getByText("460 more faults", { exact: true }).waitFor({ state: "attached" });
 	expect(await driver.axe()).toEqual([]);
-	for (let presses = 0; presses < 2; presses++)
-		await timelineBar.getByRole("button", { name: "Zoom in", exact: true }).click();
+	for (let presses = 0; presses < 2; presses++) await driver.chooseMenuItem("Options", "Zoom in");
 	await omittedLabel.waitFor({ state: "detached" });
 });

@@ -44,10 +44,10 @@ test("a dragged node and a hidden lane are restored when the session is reopened
 	const draggedPosition = await readModelPosition(nodeIndex);
 	expect(Math.hypot(draggedPosition.x - initialPosition.x, draggedPosition.y - initialPosition.y)).toBeGreaterThan(40);
 	await driver.keyboard.press("3");
-	await driver.button(/^Lanes$/).click();
+	await driver.chooseMenuItem("Options", "Lanes…");
 	await driver.page.getByRole("checkbox", { name: "web-5", exact: true }).click();
 	await driver.keyboard.press("Escape");
-	await driver.button("1 hidden").waitFor();
+	await driver.page.getByText("1 lane hidden").waitFor();
 	const [sessionFile = ""] = listSessionFiles();
 	const layoutPath = join(fixture.library, ".layouts", sessionFile.replace(".quorate", ".json"));
 	await expect
@@ -61,7 +61,7 @@ test("a dragged node and a hidden lane are restored when the session is reopened
 	await driver.page.locator(".topology-graph").waitFor();
 	await expect.poll(() => readModelPosition(nodeIndex), eventually).toEqual(draggedPosition);
 	await driver.keyboard.press("3");
-	await driver.button("1 hidden").waitFor();
+	await driver.page.getByText("1 lane hidden").waitFor();
 });
 
 test("the seed is shown, can be copied, and can be changed for a new run", async () => {
@@ -70,10 +70,10 @@ test("the seed is shown, can be copied, and can be changed for a new run", async
 	await driver.page.getByLabel("Seed", { exact: true }).fill("77");
 	await driver.button("Start paused").click();
 	await driver.page.locator(".lab .seed", { hasText: /^77$/ }).waitFor();
-	await driver.button("Copy seed").click();
+	await driver.chooseMenuItem("Branch", "Copy seed");
 	await driver.page.getByText("Seed copied").waitFor();
 	expect(await driver.page.evaluate("navigator.clipboard.readText()")).toBe("77");
-	await driver.button("Run again with another seed…").click();
+	await driver.chooseMenuItem("Branch", "Run with another seed…");
 	const field = driver.page.getByRole("dialog").getByLabel("Seed", { exact: true });
 	expect(await field.inputValue()).toBe("78");
 	await field.fill("4711");

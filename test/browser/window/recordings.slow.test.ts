@@ -38,9 +38,8 @@ test("a saved session can be replayed, paused and played to its end, showing the
 	await driver.page.getByText("Replay", { exact: true }).waitFor();
 	await driver.keyboard.press("Home");
 	await driver.clock.filter({ hasText: /^00:00\.000000$/ }).waitFor();
-	await driver.page.locator(".speed input").fill("0");
-	await driver.keyboard.press("Escape");
-	expect(await driver.page.locator(".speed output").textContent()).toBe("0.01×");
+	await driver.chooseMenuItem("Speed", "0.01×");
+	expect(await driver.speed.textContent()).toBe("0.01×");
 	await driver.button("Play").click();
 	await driver.clock.filter({ hasNotText: /^00:00\.000000$/ }).waitFor();
 	await driver.button("Pause").click();
@@ -58,7 +57,7 @@ test("a saved session can be replayed, paused and played to its end, showing the
 	expect(await driver.clock.textContent()).toMatch(/^00:0[12]\./);
 	const pausedClock = await driver.clock.textContent();
 	for (let presses = 0; presses < 30; presses++) await driver.keyboard.press(">");
-	expect(await driver.page.locator(".speed output").textContent()).toBe("max");
+	expect(await driver.speed.textContent()).toBe("max");
 	expect(await driver.clock.textContent()).toBe(pausedClock);
 	await driver.button("Play").click();
 	await driver.clock.filter({ hasText: /^00:03\.000000$/ }).waitFor();

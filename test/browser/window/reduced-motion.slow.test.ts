@@ -29,7 +29,7 @@ test("the spinner shown while branching is animated unless the user prefers redu
 	await driver.runUntil("100ms");
 	isBuffering = true;
 	await driver.keyboard.press("f");
-	const spinner = driver.page.locator(".chip .turning");
+	const spinner = driver.page.locator(".run-mode .turning");
 	await spinner.waitFor();
 	const animationNames = () =>
 		spinner.evaluate((element) => {

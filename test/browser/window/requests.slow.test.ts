@@ -17,7 +17,7 @@ const summary = () => driver.page.locator(".request-head p");
 beforeEach(async () => {
 	await driver.start("front-door", "Start paused");
 	await driver.runUntil("2s");
-	await driver.button("Requests").click();
+	await driver.showView("Requests");
 });
 
 test("the latest requests are listed, and selecting one shows its waterfall", async () => {

@@ -15,8 +15,6 @@ const { driver } = setUpWindow({
 });
 
 const statusText = () => driver.page.locator(".timeline-bar [role=status]");
-const clickTimelineButton = (name: string) =>
-	driver.page.locator(".timeline-bar").getByRole("button", { name, exact: true }).click();
 const timeline = (): Promise<CanvasFrame> => lastCanvasFrame(driver.page, ".timeline-canvas");
 
 /** The largest Lamport timestamp on the axis. */
@@ -50,7 +48,7 @@ test("a busy live run shows its newest events in causal order, with a count, and
 	await driver.runUntil("1s");
 	// Slow down, so that the run cannot end before the assertions on a slow computer.
 	for (let presses = 0; presses < 2; presses++) await driver.keyboard.press("<");
-	await driver.page.locator(".speed output", { hasText: /^0\.[1-5]\d?×$/ }).waitFor();
+	await driver.speed.filter({ hasText: /^0\.[1-5]\d?×$/ }).waitFor();
 	await driver.button("Play").click();
 	await driver.orderBy("Lamport time");
 	await statusText()
@@ -63,7 +61,7 @@ test("a busy live run shows its newest events in causal order, with a count, and
 	// Newer events replace older ones.
 	await expect.poll(largestTimestamp, eventually).toBeGreaterThan(initialTimestamp + 500);
 	await driver.button("Pause").waitFor();
-	await driver.orderBy("vector clocks");
+	await driver.orderBy("Vector clocks");
 	await expect
 		.poll(async () => (await timeline()).words.some(({ text }) => /^Σ\d+$/.test(text)), eventually)
 		.toBe(true);
@@ -75,7 +73,7 @@ test("a paused session shows the events near the viewed time, and dragging or zo
 	await driver.orderBy("Lamport time");
 	await driver.page.getByRole("slider", { name: "Time in the run" }).fill("1500000");
 	await driver.clock.filter({ hasText: /^00:01\.5/ }).waitFor();
-	await clickTimelineButton("Show all");
+	await driver.chooseMenuItem("Options", "Show all");
 	await statusText()
 		.filter({ hasText: /^[\d,]+ of 1\d,\d{3} events: drag or zoom to see the others$/ })
 		.waitFor();
@@ -98,7 +96,7 @@ test("a paused session shows the events near the viewed time, and dragging or zo
 	await statusText()
 		.filter({ hasText: /^the first [\d,]+ of/ })
 		.waitFor();
-	await clickTimelineButton("Zoom in");
+	await driver.chooseMenuItem("Options", "Zoom in");
 	await statusText()
 		.filter({ hasText: /^[\d,]+ events$/ })
 		.waitFor();

@@ -10,7 +10,7 @@ const { driver } = setUpWindow();
 const laneLabels = (): Locator => driver.page.locator(".lane-list li label");
 
 async function openLaneList(): Promise<readonly string[]> {
-	await driver.button("Lanes").click();
+	await driver.chooseMenuItem("Options", "Lanes…");
 	await laneLabels().first().waitFor();
 	return (await laneLabels().allTextContents()).map((name) => name.trim());
 }
@@ -30,9 +30,9 @@ test("lanes can be moved and hidden by keyboard while the lane list stays open, 
 	);
 	await driver.page.getByRole("checkbox", { name: "web-2", exact: true }).focus();
 	await driver.keyboard.press(" ");
-	await driver.button("1 hidden").waitFor();
+	await driver.page.getByText("1 lane hidden").waitFor();
 	await driver.button("Show all lanes").click();
-	await driver.button("Lanes").waitFor();
+	await driver.page.getByText("1 lane hidden").waitFor({ state: "detached" });
 	await driver.keyboard.press("Escape");
 	const box = await driver.page.locator(".timeline-canvas").boundingBox();
 	if (box === null) throw new Error("the timeline is not visible");
@@ -69,7 +69,7 @@ test("the viewed time is described by each node's clock, or as a consistent cut 
 	await driver.start("which-came-first", "Start paused");
 	await driver.keyboard.press("3");
 	for (let step = 0; step < 40; step++) await driver.keyboard.press(".");
-	await driver.orderBy("node clocks");
+	await driver.orderBy("Node clocks");
 	await driver.page
 		.getByText(/^Clocks at simulation time 00:0\d\.\d{3}: A -?[\d.]+ \S+, B -?[\d.]+ \S+, C -?[\d.]+ \S+\.$/)
 		.waitFor({ state: "attached" });
@@ -79,8 +79,8 @@ test("the viewed time is described by each node's clock, or as a consistent cut 
 			/^Consistent cut at 00:0\d\.\d{3}: .*\b[ABC] after L\d+.*\. All causes of an event before the cut are before it, too\.$/,
 		)
 		.waitFor({ state: "attached" });
-	await driver.orderBy("vector clocks");
+	await driver.orderBy("Vector clocks");
 	await driver.page.getByText(/^Consistent cut at 00:0\d\.\d{3}: .*\b[ABC] after Σ\d+/).waitFor({ state: "attached" });
-	await driver.orderBy("simulation time");
+	await driver.orderBy("Simulation time");
 	await driver.page.getByText(/^Consistent cut at/).waitFor({ state: "detached" });
 });

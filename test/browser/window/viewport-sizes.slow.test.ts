@@ -105,7 +105,7 @@ test("long names and states in the node table, and the rows of branches, fit eve
 	await driver.waitForRowState("chicago – viewers-chicago", "holds messages");
 	await driver.row("chicago – viewers-chicago").scrollIntoViewIfNeeded();
 	await driver.keyboard.press("f");
-	await driver.page.locator(".lab-head .chip", { hasText: "branch 1" }).waitFor();
+	await driver.page.locator(".branch-menu", { hasText: "branch 1" }).waitFor();
 	await driver.keyboard.press("5");
 	await driver.button("Show main branch").waitFor();
 	for (const [name, size] of Object.entries(viewportSizes)) {

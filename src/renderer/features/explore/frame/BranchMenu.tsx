@@ -35,9 +35,10 @@ function BranchItems(): ReactElement {
 	const { session, branch: shownBranch } = run.state.run;
 	const branches = useRunState((state) => state.branches).map(({ branch }) => branch);
 	useEffect(() => void run.panels.refreshBranches(), [run]);
-	const [firstOther, ...furtherOthers] = branches.filter((branch) => branch !== shownBranch);
-	const compare = (): void => {
-		if (firstOther !== undefined && furtherOthers.length === 0) void app.beside.open(session, firstOther);
+	const compare = async (): Promise<void> => {
+		await run.panels.refreshBranches();
+		const [other, ...furtherOthers] = run.state.branches.filter(({ branch }) => branch !== shownBranch);
+		if (other !== undefined && furtherOthers.length === 0) await app.beside.open(session, other.branch);
 		else {
 			// The user selects one of several branches, or another session.
 			app.beside.close();
@@ -48,7 +49,7 @@ function BranchItems(): ReactElement {
 		<>
 			<WindowActionItem id="newBranch" />
 			<WindowActionItem id="showBranches" label={strings.explore.showBranches} />
-			<MenuItem label={strings.comparison.compareBranches} onSelect={compare} />
+			<MenuItem label={strings.comparison.compareBranches} onSelect={() => void compare()} />
 			<MenuLine />
 			<SeedItems />
 			<MenuLine />
