@@ -12,7 +12,7 @@ import { linkActions, messageActions, nodeActions } from "../actions/menus.ts";
 import { type DrawnTarget, isSameTarget, targetName } from "../actions/targets.ts";
 import { isAtEnd, type RunState, type Target } from "../state/run-state.ts";
 import { diskMenuId } from "./more-tools.ts";
-import { type ActionTool, crashTool, cutTool, type Tool } from "./tool.ts";
+import { type ActionTool, crashTool, cutTool, type FaultTool } from "./tool.ts";
 
 /** The cluster at the displayed time. */
 export interface ToolContext {
@@ -112,7 +112,7 @@ function actionEffect(tool: ActionTool, target: Target, context: ToolContext): T
 
 /** @param target null for a click on nothing */
 export function effectOf(
-	tool: Exclude<Tool, { readonly kind: "select" }>,
+	tool: FaultTool,
 	target: DrawnTarget | null,
 	context: ToolContext,
 ): ToolEffect {

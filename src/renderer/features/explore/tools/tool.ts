@@ -18,11 +18,10 @@ export interface ActionTool extends ToolLook {
 	readonly key?: string | undefined;
 }
 
-export type Tool =
-	| ActionTool
-	| (ToolLook & { readonly kind: "select" })
-	| (ToolLook & { readonly kind: "partition" })
-	| (ToolLook & { readonly kind: "repair" });
+/** A tool that changes the cluster. */
+export type FaultTool = ActionTool | (ToolLook & { readonly kind: "partition" | "repair" });
+
+export type Tool = FaultTool | (ToolLook & { readonly kind: "select" });
 
 export interface ToolState {
 	readonly armed: Tool;
@@ -33,16 +32,16 @@ export interface ToolState {
 const labels = strings.faultTools;
 
 export const selectTool: Tool = { kind: "select", label: labels.select, icon: "select" };
-export const crashTool: Tool = {
+export const crashTool: FaultTool = {
 	kind: "action",
 	target: "node",
 	actionId: "crash",
 	label: labels.crash,
 	icon: "power",
 };
-export const cutTool: Tool = { kind: "action", target: "link", actionId: "cut", label: labels.cut, icon: "cut" };
-export const partitionTool: Tool = { kind: "partition", label: labels.partition, icon: "partition" };
-export const repairTool: Tool = { kind: "repair", label: labels.repair, icon: "repair" };
+export const cutTool: FaultTool = { kind: "action", target: "link", actionId: "cut", label: labels.cut, icon: "cut" };
+export const partitionTool: FaultTool = { kind: "partition", label: labels.partition, icon: "partition" };
+export const repairTool: FaultTool = { kind: "repair", label: labels.repair, icon: "repair" };
 
 export const barTools: readonly Tool[] = [selectTool, crashTool, cutTool, partitionTool, repairTool];
 

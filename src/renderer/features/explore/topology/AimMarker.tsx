@@ -5,7 +5,7 @@ import { useRunState } from "../../../parts/context.ts";
 import { useStore } from "../../../state/store.ts";
 import { ActionGlyph } from "../actions/ActionGlyph.tsx";
 import { type DrawnTarget, targetName } from "../actions/targets.ts";
-import { acceptsTarget, type Tool } from "../tools/tool.ts";
+import { acceptsTarget, type FaultTool, type Tool } from "../tools/tool.ts";
 import { effectOf, toolContextOf } from "../tools/tool-effect.ts";
 import { stagePositionOf, type TopologyView } from "./topology-view.ts";
 
@@ -46,11 +46,13 @@ function useViewport({ graph }: TopologyView): void {
 	useSyncExternalStore(subscribe, () => graph.version);
 }
 
-function Marker({
-	view,
-	tool,
-	aim,
-}: AimProps & { readonly tool: Parameters<typeof effectOf>[0]; readonly aim: DrawnTarget }): ReactElement {
+interface MarkerProps {
+	readonly view: TopologyView;
+	readonly tool: FaultTool;
+	readonly aim: DrawnTarget;
+}
+
+function Marker({ view, tool, aim }: MarkerProps): ReactElement {
 	const { run, graph } = view;
 	useViewport(view);
 	// The target's state can change under a resting pointer. `listed` is throttled.
