@@ -317,7 +317,7 @@ export class WindowDriver {
 		const right = Math.max(...positions.map(({ x }) => x)) + marginPx;
 		const top = Math.min(...positions.map(({ y }) => y)) - marginPx;
 		const bottom = Math.max(...positions.map(({ y }) => y)) + marginPx;
-		await this.page.getByRole("button", { name: "Lasso" }).click();
+		await this.page.getByRole("button", { name: "Partition", exact: true }).click();
 		const { mouse } = this.page;
 		await mouse.move(left, top);
 		await mouse.down();

@@ -5,10 +5,6 @@ import { setUpWindow } from "../e2e/window-fixture.ts";
 
 const { driver } = setUpWindow();
 
-/** Matches a menu item with or without its trailing shortcut. */
-const menuItem = (name: string) =>
-	driver.page.getByRole("menuitem", { name: new RegExp(`^${name.replaceAll(/[.…]/g, ".")} ?([a-zA-Z/]|Enter)?$`) });
-
 /** Clicks a context menu item, or reaches a submenu item by keyboard. */
 async function clickMenuItem(
 	position: { readonly x: number; readonly y: number },
@@ -16,10 +12,10 @@ async function clickMenuItem(
 	subitemName?: string,
 ): Promise<void> {
 	await driver.page.mouse.click(position.x, position.y, { button: "right" });
-	if (subitemName === undefined) await menuItem(itemName).click();
+	if (subitemName === undefined) await driver.menuItem(itemName).click();
 	else {
-		await menuItem(itemName).press("ArrowRight");
-		await menuItem(subitemName).press("Enter");
+		await driver.menuItem(itemName).press("ArrowRight");
+		await driver.menuItem(subitemName).press("Enter");
 	}
 	await driver.page.getByRole("menu").first().waitFor({ state: "detached" });
 }
@@ -31,7 +27,6 @@ const fieldValue = (name: string) =>
 test("a node's context menu pauses, slows, crashes and restarts it, and sets its clock skew and drift", async () => {
 	await driver.start("front-door", "Start paused");
 	await driver.keyboard.press("m");
-	await driver.keyboard.press("2");
 	await driver.waitForRowState("web-1", "up");
 	const position = await driver.positionOf("web-1");
 	const otherPosition = await driver.positionOf("web-2");
@@ -61,7 +56,6 @@ test("a node's context menu pauses, slows, crashes and restarts it, and sets its
 test('the "Show events" menu item lists only the events of that node', async () => {
 	await driver.start("front-door", "Start paused");
 	await driver.runUntil("300ms");
-	await driver.keyboard.press("2");
 	await clickMenuItem(await driver.positionOf("web-4"), "Show events");
 	await driver.page.getByRole("tab", { name: "Events", selected: true }).waitFor();
 	expect(await driver.page.locator("#event-search").inputValue()).toBe("node=web-4 ");
@@ -72,7 +66,6 @@ test('the "Show events" menu item lists only the events of that node', async () 
 
 test("a link's context menu holds its messages, cuts and heals it, and sets its loss and latency", async () => {
 	await driver.start("front-door", "Start paused");
-	await driver.keyboard.press("2");
 	const linkName = "balancer – web-1";
 	await driver.waitForRowState(linkName, "up");
 	const from = await driver.positionOf("balancer");
@@ -80,7 +73,7 @@ test("a link's context menu holds its messages, cuts and heals it, and sets its 
 	const linkMidpoint = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
 	const expectStateAfter = async (state: string, itemName: string, subitemName?: string): Promise<void> => {
 		await clickMenuItem(linkMidpoint, itemName, subitemName);
-		await driver.page.getByRole("tab", { name: "Nodes", exact: true }).click();
+		await driver.showPanel("Nodes");
 		await driver.waitForRowState(linkName, state);
 	};
 	await expectStateAfter("holds messages", "Hold messages");
@@ -106,7 +99,6 @@ test("a link's context menu holds its messages, cuts and heals it, and sets its 
 test("the inspector shows that a crash clears memory but not the disk, and a wipe clears both", async () => {
 	await driver.start("leader-election", "Start paused");
 	await driver.runUntil("1s");
-	await driver.keyboard.press("2");
 	await driver.showNodes();
 	await driver.row("server-1").getByRole("button", { name: "server-1", exact: true }).press("Enter");
 	const memorySection = driver.page.locator(".block.ram");
@@ -124,8 +116,8 @@ test("the inspector shows that a crash clears memory but not the disk, and a wip
 	expect(await memorySection.locator(".tree-row").count()).toBe(0);
 	expect(await diskSection.locator("summary .mono").allTextContents()).toEqual(files);
 	await driver.page.getByTitle("All actions for server-1").click();
-	await menuItem("Disk").press("ArrowRight");
-	await menuItem("Wipe disk").press("Enter");
+	await driver.menuItem("Disk").press("ArrowRight");
+	await driver.menuItem("Wipe disk").press("Enter");
 	await driver.page.getByText("wipe server-1", { exact: true }).waitFor();
 	await diskSection.locator("summary").first().waitFor({ state: "detached" });
 });
@@ -136,10 +128,7 @@ test('"Run until" pauses at a crash, at a lost message and at a failed check', a
 	await driver.page.getByLabel("Visitors per second (mean)").fill("200");
 	await driver.button("Start paused").click();
 	await driver.page.locator(".lab").waitFor();
-	const runUntil = async (condition: string): Promise<void> => {
-		await driver.button("Run until…").click();
-		await menuItem(condition).click();
-	};
+	const runUntil = (condition: string): Promise<void> => driver.chooseMenuItem("Go to", condition);
 	await runUntil("a node crashes");
 	await driver.waitForRowState("web-3", "down");
 	await driver.page.getByText("At 6 s, a node crashes.").waitFor();
@@ -153,7 +142,7 @@ test('"Run until" pauses at a crash, at a lost message and at a failed check', a
 	await driver.page.getByText(/^At 6\.[\d]+ s, a message is lost\.$/).waitFor();
 	expect(lostUs).toBeLessThan(6_200_000);
 	await runUntil("a check fails");
-	await driver.page.getByRole("tab", { name: "Checks" }).click();
+	await driver.showPanel("Checks");
 	await driver.page.locator(".check", { hasText: "users-unaffected" }).getByText("failed", { exact: true }).waitFor();
 	await driver.page.getByText("Paused", { exact: true }).waitFor();
 	expect(await clockUs()).toBeGreaterThanOrEqual(lostUs);

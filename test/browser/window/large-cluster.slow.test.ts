@@ -37,7 +37,6 @@ const { driver } = setUpWindow({
 beforeEach(async () => {
 	await driver.openSession();
 	await driver.keyboard.press("End");
-	await driver.keyboard.press("2");
 	await driver.page.locator(".topology-graph").waitFor();
 });
 
@@ -53,7 +52,6 @@ const visibleTexts = async (): Promise<readonly string[]> => (await visibleWords
 /** The members of an expanded group are labelled with their numbers. */
 const visibleServerCount = async (): Promise<number> =>
 	(await visibleTexts()).filter((text) => /^\d+$/.test(text)).length;
-const button = (name: string) => driver.page.locator(".topology").getByRole("button", { name, exact: true });
 
 async function expandServers(): Promise<void> {
 	await expect.poll(visibleTexts, eventually).toContain("web-*");
@@ -68,18 +66,18 @@ test("the servers are a summary that names the crashed one, and that expands on 
 		.toEqual(expect.arrayContaining(["hub", "web-*", "web-150 down", "198 up"]));
 	expect(await visibleServerCount()).toBe(0);
 	await expandServers();
-	await button("Collapse groups").press("Enter");
+	await driver.chooseMenuItem("View", "Collapse groups");
 	await expect.poll(visibleServerCount, eventually).toBe(0);
 	// The first arrow key selects the hub, and the second a server.
 	for (const key of ["ArrowRight", "ArrowRight", "Enter"]) await driver.page.locator(".topology-graph").press(key);
 	await expect.poll(visibleServerCount, eventually).toBe(serverCount);
 });
 
-test("the Fit button shows all nodes again after zooming in", async () => {
+test("Show all shows all nodes again after zooming in", async () => {
 	await expandServers();
-	for (let presses = 0; presses < 6; presses++) await button("Zoom in").click();
+	for (let presses = 0; presses < 6; presses++) await driver.page.locator(".topology-graph").press("+");
 	await expect.poll(visibleServerCount, eventually).toBeLessThan(serverCount / 2);
-	await button("Fit").click();
+	await driver.chooseMenuItem("View", "Show all");
 	await expect.poll(visibleServerCount, eventually).toBe(serverCount);
 });
 

@@ -17,7 +17,7 @@ async function openMenuBeforeNextFrame(action: () => Promise<void>): Promise<voi
 		};
 	}`);
 	await action();
-	await driver.button("Run until…").click();
+	await driver.button("Go to").click();
 	await page.getByRole("menu").waitFor();
 	await page.evaluate("releaseFrames()");
 	await driver.waitForFrames(3);
@@ -30,7 +30,7 @@ test("a menu stays open when a new run's screen or a shortcut focuses the side p
 	await driver.showNodes();
 	await openMenuBeforeNextFrame(async () => {
 		await driver.keyboard.press("f");
-		await driver.page.getByText("branch 1", { exact: true }).waitFor();
+		await driver.page.locator(".branch-menu", { hasText: "branch 1" }).waitFor();
 		await driver.page.locator(".side table").first().waitFor();
 	});
 	expect.soft(await menu.count(), "after the start").toBe(1);

@@ -66,7 +66,7 @@ async function resizeAndWatch(action: () => Promise<void>): Promise<() => Promis
 /** Zooms in and pans off centre. */
 async function zoomAndPan(): Promise<Viewport> {
 	const fitted = await readViewport();
-	for (let times = 0; times < 2; times++) await driver.button("Zoom in").click();
+	for (let times = 0; times < 2; times++) await driver.chooseMenuItem("View", "Zoom in");
 	const { x, y } = (await driver.page.locator(".topology-graph").boundingBox()) ?? { x: 0, y: 0 };
 	await driver.page.mouse.move(x + 30, y + 30);
 	await driver.page.mouse.down();
@@ -81,9 +81,7 @@ async function zoomAndPan(): Promise<Viewport> {
 
 beforeEach(async () => {
 	await driver.start("front-door", "Start paused");
-	await driver.button("Topology").click();
-	// The stage has its final size once the timeline is gone.
-	await driver.page.locator(".timeline-canvas").waitFor({ state: "detached" });
+	await driver.page.locator(".topology-graph canvas").first().waitFor({ state: "attached" });
 });
 
 test("the topology keeps its zoom and centre when the window is resized", async () => {
@@ -94,7 +92,7 @@ test("the topology keeps its zoom and centre when the window is resized", async 
 	await expect.poll(readLargerViewport, eventually).toMatchObject({ zoom, middle });
 });
 
-test("the topology keeps its zoom and centre when the user switches views or opens the split view", async () => {
+test("the topology keeps its zoom and centre when the user fills the window with the timeline, or opens the drawer", async () => {
 	const { zoom, middle } = await zoomAndPan();
 	await driver.keyboard.press("3");
 	await driver.page.locator(".topology-graph").waitFor({ state: "detached" });
@@ -114,13 +112,13 @@ test("the topology keeps its zoom and centre when undo creates a branch", async 
 	await expect.poll(readViewport, eventually).toMatchObject({ zoom, middle });
 });
 
-test("the topology fits itself to the stage until the user pans or zooms, and again after Fit is clicked", async () => {
+test("the topology fits itself to the stage until the user pans or zooms, and again after Show all", async () => {
 	const initial = await readViewport();
 	expect(initial.isWhole).toBe(true);
 	const readSmallerViewport = await resizeAndWatch(() => driver.page.setViewportSize(smallWindow));
 	await expect.poll(readSmallerViewport, eventually).toMatchObject({ middle: { x: 50, y: 50 }, isWhole: true });
 	await zoomAndPan();
-	await driver.button("Fit").click();
+	await driver.chooseMenuItem("View", "Show all");
 	await expect.poll(async () => (await readViewport()).isWhole, eventually).toBe(true);
 	const readLargerViewport = await resizeAndWatch(() => driver.page.setViewportSize(largeWindow));
 	await expect

@@ -7,8 +7,6 @@ const { driver } = setUpWindow();
 beforeEach(async () => {
 	await driver.start("front-door", "Start paused");
 	await driver.keyboard.press("m");
-	await driver.keyboard.press("2");
-	await driver.page.locator(".tool[aria-pressed=true]", { hasText: "Topology" }).waitFor();
 });
 
 test("Shift-drag selects the enclosed nodes, and a click removes or adds a node, with or without Shift", async () => {
@@ -41,7 +39,7 @@ test("a left click on a node or a link shows its actions as buttons, and keeps a
 	const balancer = await driver.positionOf("balancer");
 	const web1 = await driver.positionOf("web-1");
 	const action = (name: string) => driver.page.locator(".inspect-actions").getByRole("button", { name, exact: true });
-	const openNotes = () => driver.page.getByRole("tab", { name: "Notes" }).click();
+	const openNotes = () => driver.showPanel("Notes");
 	await openNotes();
 	await driver.page.getByRole("textbox", { name: "Add note" }).fill("half a thought");
 	await driver.page.mouse.click(web1.x, web1.y);
@@ -109,10 +107,10 @@ test("two branches are shown side by side, with the command that only one has", 
 	await driver.keyboard.press("m");
 	await driver.waitForRowState("web-3", "down");
 	await driver.keyboard.press("u");
-	await driver.page.getByText("branch 1", { exact: true }).waitFor();
+	await driver.page.locator(".branch-menu", { hasText: "branch 1" }).waitFor();
 	await driver.keyboard.press("m");
 	await driver.keyboard.press("m");
-	await driver.button("Compare branches").click();
+	await driver.chooseMenuItem("Branch", "Compare branches");
 	await driver.page.getByText(/^Only in “main branch”: at .+, web-3 crashes\./).waitFor();
 	await driver.button("Go to first difference").click();
 	const otherBranch = driver.page.getByRole("region", { name: /^Other run: / });

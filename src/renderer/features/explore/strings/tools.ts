@@ -19,7 +19,7 @@ export const toolStrings = {
 	hints: {
 		crash: { title: "Click a node to crash it", text: "It loses its memory." },
 		cut: { title: "Click a link to cut it", text: "Its messages are lost." },
-		partition: { title: "Click nodes, or draw around them", text: "Then confirm below." },
+		partition: { title: "Click nodes, or draw around them", text: "Then confirm." },
 		repair: { title: "Click what is broken", text: "A node, a link or a partition." },
 		other: (label: string, target: TargetKind) => ({
 			title: `${label.replace(/…$/, "")}: click ${targetNouns[target]}`,

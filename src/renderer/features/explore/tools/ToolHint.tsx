@@ -5,7 +5,6 @@ import { contains, inflate } from "../../../../application/drawing/boxes.ts";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
 import { sentence } from "../../../strings/words.ts";
 import { strings } from "../../../strings.ts";
-import { ActionGlyph } from "../actions/ActionGlyph.tsx";
 import { partitionCommand } from "../actions/actions.ts";
 import { isAtEnd } from "../state/run-state.ts";
 import { crashTool, cutTool, type Tool } from "./tool.ts";
@@ -66,7 +65,7 @@ export function PartitionPrompt({ onDone }: { readonly onDone: () => void }): Re
 	return (
 		<div className="topology-prompt">
 			<button type="button" className="button primary" onClick={confirm}>
-				<ActionGlyph icon="partition" /> {labels.partitionPicked(picked.size)}
+				{labels.partitionPicked(picked.size)}
 			</button>
 			<button
 				type="button"

@@ -111,11 +111,7 @@ function actionEffect(tool: ActionTool, target: Target, context: ToolContext): T
 }
 
 /** @param target null for a click on nothing */
-export function effectOf(
-	tool: FaultTool,
-	target: DrawnTarget | null,
-	context: ToolContext,
-): ToolEffect {
+export function effectOf(tool: FaultTool, target: DrawnTarget | null, context: ToolContext): ToolEffect {
 	if (context.hasEnded) return refusal(refusals.ended);
 	switch (tool.kind) {
 		case "partition": {

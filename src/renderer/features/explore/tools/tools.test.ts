@@ -84,7 +84,9 @@ describe("the repair tool", () => {
 		const broken = after(line);
 		const targets = targetsOf(repairTool, broken, []);
 		expect(targets).toHaveLength(1);
-		expect(faultsAfter(line, ...linesOf(effectOf(repairTool, targets[0] ?? null, broken)))).toEqual([]);
+		const repaired = after(line, ...linesOf(effectOf(repairTool, targets[0] ?? null, broken)));
+		// A restarted node is still starting.
+		expect(singleFaults(repaired).filter(({ kind }) => kind !== "restart")).toEqual([]);
 	});
 
 	test("ends all faults of its target, and no other, even among many like faults", () => {

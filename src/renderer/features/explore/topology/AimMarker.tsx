@@ -9,10 +9,10 @@ import { acceptsTarget, type FaultTool, type Tool } from "../tools/tool.ts";
 import { effectOf, toolContextOf } from "../tools/tool-effect.ts";
 import { stagePositionOf, type TopologyView } from "./topology-view.ts";
 
-/** The ring around a node clears the corners of a square symbol. */
-const ringRatio = 1.45;
+/** The frame around a node lies between its symbol and its label. */
+const ringRatio = 1.2;
 const messageRingPx = 18;
-const tagGapPx = 14;
+const tagGapPx = 2;
 
 interface AimProps {
 	readonly view: TopologyView;
@@ -66,7 +66,7 @@ function Marker({ view, tool, aim }: MarkerProps): ReactElement {
 	const route = aim.kind === "link" ? graph.layout.routeOf(aim.link).map((point) => graph.toStage(point)) : null;
 	const shape =
 		route === null ? (
-			<circle cx={at.x} cy={at.y} r={radius} />
+			<rect x={at.x - radius} y={at.y - radius} width={radius * 2} height={radius * 2} rx={radius / 2} />
 		) : (
 			<polyline points={route.map(({ x, y }) => `${x},${y}`).join(" ")} />
 		);
@@ -89,7 +89,7 @@ function Marker({ view, tool, aim }: MarkerProps): ReactElement {
 function tagPlacement({ graph }: TopologyView, at: Point, radius: number): { readonly [property: string]: string } {
 	const isLeft = at.x > graph.core.width() * 0.6;
 	const isAbove = at.y > graph.core.height() * 0.7;
-	const offset = radius * Math.SQRT1_2 + tagGapPx / 2;
+	const offset = radius + tagGapPx;
 	return {
 		...(isLeft ? { right: `calc(100% - ${at.x - offset}px)` } : { left: `${at.x + offset}px` }),
 		...(isAbove ? { bottom: `calc(100% - ${at.y - offset}px)` } : { top: `${at.y + offset}px` }),
