@@ -68,7 +68,10 @@ export class Raft {
 	/** Servers that voted for this one, including itself. For the window. */
 	get votes(): readonly string[] {
 		const { role, votes } = this.#state;
-		return role === "follower" ? [] : [...votes].flatMap(([voter, isGranted]) => (isGranted ? [voter] : []));
+		const voters: string[] = [];
+		if (role === "follower") return voters;
+		for (const [voter, isGranted] of votes) if (isGranted) voters.push(voter);
+		return voters;
 	}
 
 	get quorum(): number {

@@ -14,11 +14,26 @@ export const silenceTimer = "raft.silence";
 
 type RaftView = Pick<Raft, "role" | "term" | "vote" | "leader" | "votes" | "quorum" | "wakeUs" | "progress">;
 
+type ServerFact = Pick<Raft, "role" | "term" | "vote" | "leader" | "votes" | "quorum">;
+
+/** Runs after every message, so it does not serialise. */
+function isSameServer(a: ServerFact, b: ServerFact): boolean {
+	return (
+		a.role === b.role &&
+		a.term === b.term &&
+		a.vote === b.vote &&
+		a.leader === b.leader &&
+		a.quorum === b.quorum &&
+		a.votes.length === b.votes.length &&
+		a.votes.every((voter, index) => voter === b.votes[index])
+	);
+}
+
 export class ViewFacts {
 	readonly #ctx: NodeContext;
 	readonly #options: RaftOptions;
 	readonly #silence: Alarm;
-	#publishedServer = "";
+	#publishedServer: ServerFact | null = null;
 	#publishedProgress = "";
 	#progressPublishedUs = Number.NEGATIVE_INFINITY;
 	#wakeUs = Number.POSITIVE_INFINITY;
@@ -39,9 +54,8 @@ export class ViewFacts {
 
 	#publishServer({ role, term, vote, leader, votes, quorum }: RaftView): void {
 		const fact = { role, term, vote, leader, votes: [...votes].sort(), quorum };
-		const serialised = JSON.stringify(fact);
-		if (serialised === this.#publishedServer) return;
-		this.#publishedServer = serialised;
+		if (this.#publishedServer !== null && isSameServer(fact, this.#publishedServer)) return;
+		this.#publishedServer = fact;
 		this.#ctx.fact(serverState, fact);
 	}
 
