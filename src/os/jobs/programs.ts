@@ -32,7 +32,8 @@ export function countPrimes(from: number, to: number): number {
 			crossed[multiple - start] = 1;
 	}
 	let count = 0;
-	for (const mark of crossed) if (mark === 0) count++;
+	// An iterator would take longer than the sieve itself.
+	for (let index = 0; index < crossed.length; index++) count += 1 - (crossed[index] as number);
 	return count;
 }
 
