@@ -12,7 +12,7 @@ import { effectOf, singleFaults, type ToolContext, type ToolEffect } from "./too
 import { stepTarget, targetsOf } from "./tool-targets.ts";
 
 /** The state of a real kernel after these commands. */
-function after(...lines: readonly string[]): ToolContext {
+function stateAfter(...lines: readonly string[]): ToolContext {
 	const { kernel } = startProbedRun(...lines);
 	const projection = new Projection(kernel.plan);
 	kernel.log.observe({ onEvent: (words, offset) => projection.apply(words, offset) });
@@ -20,7 +20,7 @@ function after(...lines: readonly string[]): ToolContext {
 	return { plan: kernel.plan, view: projection.snapshot(), picked: new Set(), hasEnded: false };
 }
 
-const healthy = after();
+const healthy = stateAfter();
 const { plan } = healthy;
 const indexOf = (name: string): number => plan.nodes.findIndex((candidate) => candidate.name === name);
 const node = (name: string): DrawnTarget => ({ kind: "node", node: indexOf(name) });
@@ -38,7 +38,7 @@ function linesOf(effect: ToolEffect): readonly string[] {
 	return effect.kind === "action" && effect.action.line !== undefined ? [effect.action.line] : [];
 }
 const faultsAfter = (...lines: readonly string[]): readonly string[] =>
-	singleFaults(after(...lines)).map(({ text }) => text);
+	singleFaults(stateAfter(...lines)).map(({ text }) => text);
 
 describe("a fault tool", () => {
 	test("names its target and breaks only that", () => {
@@ -51,7 +51,7 @@ describe("a fault tool", () => {
 	});
 
 	test.each(["hold a b", "cut a -> b", "partition {a} {b}"])("still cuts a link after %s", (line) => {
-		const lines = linesOf(effectOf(cutTool, link("a", "b"), after(line)));
+		const lines = linesOf(effectOf(cutTool, link("a", "b"), stateAfter(line)));
 		expect(faultsAfter(line, ...lines)).toContain("The link between a and b is cut");
 	});
 
@@ -66,11 +66,11 @@ describe("a fault tool", () => {
 		[partitionTool, null, [], "“Partition” needs a node"],
 		[other("Drop message"), { kind: "message", flight: { ...flight, lostUs: 1 } }, [], "This message is already lost"],
 	] as const)("says why it does nothing (%#)", (tool, target, lines, text) => {
-		expect(effectOf(tool, target, after(...lines))).toEqual({ kind: "refusal", text });
+		expect(effectOf(tool, target, stateAfter(...lines))).toEqual({ kind: "refusal", text });
 	});
 
 	test.each([crashTool, partitionTool, repairTool])("does nothing at the end of a run: $label", (tool) => {
-		expect(effectOf(tool, node("a"), { ...after("pause a"), hasEnded: true })).toMatchObject({
+		expect(effectOf(tool, node("a"), { ...stateAfter("pause a"), hasEnded: true })).toMatchObject({
 			kind: "refusal",
 			text: expect.stringContaining("has ended"),
 		});
@@ -81,17 +81,17 @@ describe("the repair tool", () => {
 	const lastingLines = commandExamples.filter(([, kind]) => descriptors[kind].inverse !== null).map(([line]) => line);
 
 	test.each(lastingLines)("finds and ends %s", (line) => {
-		const broken = after(line);
+		const broken = stateAfter(line);
 		const targets = targetsOf(repairTool, broken, []);
 		expect(targets).toHaveLength(1);
-		const repaired = after(line, ...linesOf(effectOf(repairTool, targets[0] ?? null, broken)));
+		const repaired = stateAfter(line, ...linesOf(effectOf(repairTool, targets[0] ?? null, broken)));
 		// A restarted node is still starting.
 		expect(singleFaults(repaired).filter(({ kind }) => kind !== "restart")).toEqual([]);
 	});
 
 	test("ends all faults of its target, and no other, even among many like faults", () => {
 		const lines = ["slow * 4x", "fill disk a", "pause a", "cut a b"];
-		const repairs = linesOf(effectOf(repairTool, node("a"), after(...lines)));
+		const repairs = linesOf(effectOf(repairTool, node("a"), stateAfter(...lines)));
 		const before = faultsAfter(...lines);
 		expect(before.filter((text) => text.startsWith("a "))).toHaveLength(3);
 		expect(faultsAfter(...lines, ...repairs)).toEqual(before.filter((text) => !text.startsWith("a ")));
@@ -100,7 +100,7 @@ describe("the repair tool", () => {
 	test("heals a cut link before the partition that blocks it, and a partition without the cut links", () => {
 		const lines = ["partition {a} {b c}", "cut a b"];
 		const remaining = (target: DrawnTarget): readonly string[] =>
-			faultsAfter(...lines, ...linesOf(effectOf(repairTool, target, after(...lines))));
+			faultsAfter(...lines, ...linesOf(effectOf(repairTool, target, stateAfter(...lines))));
 		expect(remaining(link("a", "b"))).toEqual([expect.stringContaining("is partitioned")]);
 		expect(remaining(wall)).toEqual(["The link between a and b is cut"]);
 		expect(remaining(link("a", "c"))).toEqual(["The link between a and b is cut"]);
@@ -113,7 +113,7 @@ describe("the repair tool", () => {
 		[null, [], /^Nothing is broken$/],
 		[null, ["crash b"], /^Select a broken node/],
 	] as const)("says why it does nothing (%#)", (target, lines, text) => {
-		expect(effectOf(repairTool, target, after(...lines))).toEqual({
+		expect(effectOf(repairTool, target, stateAfter(...lines))).toEqual({
 			kind: "refusal",
 			text: expect.stringMatching(text),
 		});
