@@ -1,0 +1,25 @@
+import { expect, test, vi } from "vitest";
+import { labIds, labPlan } from "../../../test/support/lab-run.ts";
+import { viewCases } from "../../../test/support/view-cases.ts";
+import { captionsForPlan, viewsByName, viewsForPlan } from "./registry.ts";
+
+vi.mock("uplot", () => ({ default: {} }));
+vi.hoisted(() => vi.stubGlobal("matchMedia", () => new EventTarget()));
+
+/** The view of each lab's subject; undefined for a lab without a view. */
+const subjects: ReadonlyMap<string, string | undefined> = new Map([
+	...viewCases.map(({ lab, view }) => [lab, view] as const),
+	["quorum-of-three", "pair"],
+	["which-came-first", "clocks"],
+	...["fifty-servers", "front-door", "misbehaving", "ping"].map((lab) => [lab, undefined] as const),
+]);
+
+test.each(labIds)("%s opens on the view of its own subject, which also labels the nodes first", (lab) => {
+	const plan = labPlan(lab);
+	const view = viewsByName.get(subjects.get(lab) ?? "");
+	expect(subjects.has(lab)).toBe(true);
+	expect(viewsForPlan(plan)[0]).toBe(view);
+	const services = captionsForPlan(plan)[0]?.services ?? [];
+	if (view !== undefined) expect(services.filter((service) => view.services.includes(service))).not.toEqual([]);
+	else expect(services).toContain("crowd");
+});
