@@ -48,6 +48,7 @@ export const captionStrings = {
 	commit: {
 		state: (transaction: number, state: string) => `T${transaction}: ${state}`,
 		blocked: (count: number) => `${plural(count, "vote is", "votes are")} blocked`,
+		stopped: (name: string, status: "down" | "paused") => `${name} is ${status}`,
 		notAtomic: (count: number) => `${plural(count, "transaction is", "transactions are")} not atomic`,
 		outcomes: (committed: number, aborted: number) =>
 			`${plural(committed, "transaction")} committed, ${formatThousands(aborted)} aborted`,
@@ -61,6 +62,7 @@ export const captionStrings = {
 	},
 	mutex: {
 		inside: "in critical section",
+		blocked: "every node waits for the critical section",
 		violated: (count: number) => `${count} nodes are in the critical section`,
 		entries: (count: number) => `the critical section was used ${plural(count, "time")}`,
 	},

@@ -12,11 +12,14 @@ import type { ServiceConclusion } from "./view.ts";
 
 /** While the run plays. Words that change faster cannot be read, and each change repaints the topology. */
 const intervalMs = 250;
+/** A model that grows with the run may take at most the inverse share of the time. */
+const restFactor = 20;
 
 class CaptionFeed {
 	readonly #run: RunController;
 	readonly #store = new Store<RunCaptions>({ byNode: new Map(), conclusion: undefined });
 	#readerCount = 0;
+	#restUntilMs = 0;
 	#stop: (() => void) | null = null;
 
 	constructor(run: RunController) {
@@ -54,7 +57,7 @@ class CaptionFeed {
 		});
 		const refresh = (): void => {
 			const { shown, cursorUs } = run.state;
-			if (shown === null) return;
+			if (shown === null || (isPlaying(run.state) && performance.now() < this.#restUntilMs)) return;
 			const { virtualUs, events } = shown.view;
 			if (names.length > 0) feed.request({ atUs: cursorUs === null ? null : virtualUs, version: virtualUs + events });
 			else this.#publish([], shown.view);
@@ -73,7 +76,9 @@ class CaptionFeed {
 	}
 
 	#publish(facts: readonly FactEntry[], cluster: ProjectionSnapshot): void {
+		const startMs = performance.now();
 		const captions = readCaptions(this.#run.plan, facts, cluster);
+		this.#restUntilMs = startMs + (performance.now() - startMs) * restFactor;
 		const previous = this.get();
 		// An unchanged conclusion keeps its identity, so that the status sentence does not render again.
 		const isSame = JSON.stringify(captions.conclusion) === JSON.stringify(previous.conclusion);

@@ -53,6 +53,9 @@ function conclude(model: CommitModel): ServiceConclusion {
 	const { blockedCount, nonAtomic, committed, aborted } = summariseCommit(model);
 	if (nonAtomic.length > 0) return { text: texts.notAtomic(nonAtomic.length), isProblem: true };
 	if (blockedCount > 0) return { text: texts.blocked(blockedCount), isProblem: true };
+	const [coordinator] = model.members;
+	if (coordinator?.status === "down" || coordinator?.status === "paused")
+		return { text: texts.stopped(coordinator.name, coordinator.status), isProblem: true };
 	return { text: texts.outcomes(committed, aborted) };
 }
 

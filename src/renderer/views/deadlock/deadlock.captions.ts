@@ -5,16 +5,19 @@ import type { Caption, CaptionSource } from "../view.ts";
 import { type DeadlockMember, deadlockFacts, readDeadlockMembers } from "./model.ts";
 
 const labels = captionStrings.deadlock;
+/** Cycles form all the time in a working lab, and the detector breaks them sooner. */
+const lastingUs = 1_000_000;
 
 export const captions: CaptionSource = {
 	services: ["deadlock"],
 	factNames: deadlockFacts,
 	read(props) {
 		const members = readDeadlockMembers(props);
-		const count = members.filter(({ isInCycle }) => isInCycle).length;
+		const cycle = members.filter(({ isInCycle }) => isInCycle);
+		const isProblem = cycle.every(({ sinceUs }) => props.atUs - sinceUs >= lastingUs);
 		return {
 			byNode: captionEach(members, (member) => describeMember(member, members)),
-			conclusion: count > 0 ? { text: labels.deadlocked(count), isProblem: true } : { text: labels.none },
+			conclusion: cycle.length > 0 ? { text: labels.deadlocked(cycle.length), isProblem } : { text: labels.none },
 		};
 	},
 };

@@ -1,4 +1,4 @@
-/** What the lesson drawing says about each node and about the printer. Pure. */
+/** What the drawings say about each node, and the lesson about its printer. Pure. */
 
 import type { Caption, Captions } from "../view.ts";
 import { lessonMutexStrings as labels } from "./lesson-strings.ts";
@@ -33,8 +33,12 @@ export function captionPrinter(
 	const [user, ...otherUsers] = contenders.filter(({ state }) => state === "inside");
 	if (otherUsers.length > 0) return { text: labels.mixedUp(otherUsers.length + 1), tone: "bad" };
 	if (user !== undefined) return { text: labels.usedBy(user.name), tone: "good" };
+	return isBlocked(contenders, atUs) ? { text: labels.blocked, tone: "bad" } : { text: labels.idle, tone: "plain" };
+}
+
+export function isBlocked(contenders: readonly Contender[], atUs: number): boolean {
 	const alive = contenders.filter(({ isAlive }) => isAlive);
-	const isBlocked =
-		alive.length > 0 && alive.every(({ state, sinceUs }) => state === "waiting" && atUs - sinceUs >= blockedAfterUs);
-	return isBlocked ? { text: labels.blocked, tone: "bad" } : { text: labels.idle, tone: "plain" };
+	return (
+		alive.length > 0 && alive.every(({ state, sinceUs }) => state === "waiting" && atUs - sinceUs >= blockedAfterUs)
+	);
 }

@@ -1,8 +1,8 @@
 /** Captions for mutual exclusion: who is in the critical section, and who waits for whom. Pure. */
 import { captionStrings } from "../../strings/captions.ts";
-import type { CaptionSource } from "../view.ts";
-import { captionContenders } from "./captions.ts";
-import { computeMessageCost, mutexFacts, readContenders } from "./model.ts";
+import type { CaptionProps, CaptionSource, ServiceConclusion } from "../view.ts";
+import { captionContenders, isBlocked } from "./captions.ts";
+import { type Contender, computeMessageCost, mutexFacts, readContenders } from "./model.ts";
 
 const labels = captionStrings.mutex;
 
@@ -11,14 +11,13 @@ export const captions: CaptionSource = {
 	factNames: mutexFacts,
 	read(props) {
 		const contenders = readContenders(props);
-		const insideCount = contenders.filter(({ state }) => state === "inside").length;
-		const { entryCount } = computeMessageCost(props, contenders);
-		return {
-			...captionContenders(contenders, labels.inside),
-			conclusion:
-				insideCount > 1
-					? { text: labels.violated(insideCount), isProblem: true }
-					: { text: labels.entries(entryCount) },
-		};
+		return { ...captionContenders(contenders, labels.inside), conclusion: conclude(contenders, props) };
 	},
 };
+
+function conclude(contenders: readonly Contender[], props: CaptionProps): ServiceConclusion {
+	const insideCount = contenders.filter(({ state }) => state === "inside").length;
+	if (insideCount > 1) return { text: labels.violated(insideCount), isProblem: true };
+	if (isBlocked(contenders, props.atUs)) return { text: labels.blocked, isUnavailable: true };
+	return { text: labels.entries(computeMessageCost(props, contenders).entryCount) };
+}

@@ -19,13 +19,19 @@ export const captions: CaptionSource = {
 		const leadership = explainLeadership(rows);
 		const isFirstElection =
 			selectFacts(props, leaderElected).length === 0 && (rows.length === 0 || leadership.kind === "electing");
+		if (isFirstElection) {
+			const byNode = captionEach(rows, ({ role }) => (role === "" ? null : plain(describeRole(role))));
+			return { byNode, conclusion: { text: leaderLabels.firstElection } };
+		}
 		return {
 			byNode: captionEach(rows, (row) => describeServer(row, leadership)),
 			formerLeaders: rows.flatMap(({ node, wasLeader }) => (wasLeader ? [node] : [])),
-			conclusion: isFirstElection ? { text: leaderLabels.firstElection } : conclude(rows, leadership),
+			conclusion: conclude(rows, leadership),
 		};
 	},
 };
+
+const describeRole = (role: string): string => (role === "follower" ? labels.follower : labels.candidate);
 
 function describeServer(row: ServerRow, { kind, cutOff }: Leadership): Caption | null {
 	if (row.role === "") return null;
@@ -37,7 +43,7 @@ function describeServer(row: ServerRow, { kind, cutOff }: Leadership): Caption |
 	if (kind !== "working" && kind !== "contested")
 		return warning(row.noVoteReason === null ? labels.votesInReach(row.votesInReach) : labels.noVote);
 	if (cutOff.has(row.node)) return warning(labels.cutOff);
-	return plain(row.role === "follower" ? labels.follower : labels.candidate);
+	return plain(describeRole(row.role));
 }
 
 function conclude(rows: readonly ServerRow[], { kind }: Leadership): ServiceConclusion {
