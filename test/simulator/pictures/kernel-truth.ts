@@ -77,7 +77,7 @@ function listJourneys(events: readonly DecodedEvent[]): readonly Journey[] {
 }
 
 /** Advances the kernel, and returns the commands that it passed to its network. */
-function advance(kernel: Kernel, untilUs: number): readonly Command[] {
+export function advance(kernel: Kernel, untilUs: number): readonly Command[] {
 	const apply = vi.spyOn(Network.prototype, "apply");
 	try {
 		kernel.advance({ untilUs });

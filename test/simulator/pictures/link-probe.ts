@@ -99,7 +99,7 @@ const ownFaults: { readonly [outcome: string]: DirectionTruth } = {
 	corruption: "losesAll",
 };
 
-export function probeLinks(labPlan: Plan, applied: readonly Command[]): LinksTruth {
+function forProbing(labPlan: Plan, applied: readonly Command[]): { plan: Plan; commands: readonly Command[] } {
 	const links = labPlan.links.map((link) => ({
 		...link,
 		forward: withoutChance(link.forward),
@@ -107,6 +107,18 @@ export function probeLinks(labPlan: Plan, applied: readonly Command[]): LinksTru
 	}));
 	const plan = { ...labPlan, links };
 	const commands = applied.filter(({ kind }) => kind !== "drop" && kind !== "delay").map(withoutChanceCommand);
+	return { plan, commands };
+}
+
+/** Whether a message from `a` arrives at `b`, and one from `b` at `a`. */
+export function probeRoundTrip(labPlan: Plan, applied: readonly Command[], a: number, b: number): boolean {
+	const { plan, commands } = forProbing(labPlan, applied);
+	const delivers = (from: number, to: number): boolean => sendProbe(plan, commands, from, to).outcome === "delivered";
+	return a === b || (delivers(a, b) && delivers(b, a));
+}
+
+export function probeLinks(labPlan: Plan, applied: readonly Command[]): LinksTruth {
+	const { plan, commands } = forProbing(labPlan, applied);
 	const without = (list: readonly Command[], kind: string): readonly Command[] =>
 		list.filter((command) => command.kind !== kind);
 	// Where the switches are nodes, nothing forwards, so a probe between a link's ends can take only that link.
@@ -118,7 +130,7 @@ export function probeLinks(labPlan: Plan, applied: readonly Command[]): LinksTru
 	const usedWithoutPartition = new Set(routesOf(plan, without(routing, "partition")).flat());
 	const isPartitioned = routes.some((route) => route.length === 0) && commands.some(({ kind }) => kind === "partition");
 
-	const directions = Array.from({ length: links.length * 2 }, (_, direction): ReadonlySet<DirectionTruth> => {
+	const directions = Array.from({ length: plan.links.length * 2 }, (_, direction): ReadonlySet<DirectionTruth> => {
 		const ends = endsOf(plan, direction);
 		const ownFault = ownFaults[sendProbe(directPlan, without(commands, "partition"), ...ends).outcome];
 		const isBlocked =

@@ -14,6 +14,8 @@ import { StateIndex } from "../../../src/main/log-queries/state-index.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { type Moment, type RunTruth, runCase } from "./kernel-truth.ts";
+import { labCases, observeLab } from "./lab-truth.ts";
+import { checkLabels } from "./label-checks.ts";
 import { descendants, parseMarkup } from "./markup.ts";
 import { pictureCase } from "./random-cases.ts";
 import { checkReport } from "./report-checks.ts";
@@ -25,6 +27,9 @@ import { checkFlights, checkTopologySvg } from "./topology-checks.ts";
 vi.mock("../../../src/renderer/features/explore/panels/inspect/ActionButtons.tsx", () => ({
 	ActionButtons: () => null,
 }));
+// The registry of captions also loads the views.
+vi.mock("uplot", () => ({ default: {} }));
+vi.hoisted(() => vi.stubGlobal("matchMedia", () => new EventTarget()));
 
 const runCount = 25 * Number(process.env.QUORATE_SEEDS ?? 1);
 const timelineRadiusUs = 200_000;
@@ -116,4 +121,10 @@ test("the topology, tables, timeline, SVG files and report show what the kernel 
 			...["up", "down", "paused", "waiting for a paused node"],
 		]),
 	);
+});
+
+test.each(labCases)("$title: the nodes' labels agree with the state of their services", (labCase) => {
+	const labels = new Set<string>();
+	for (const moment of observeLab(labCase)) for (const label of checkLabels(moment)) labels.add(label);
+	expect([...labels]).toEqual(expect.arrayContaining(labCase.labels.map((label) => expect.stringMatching(label))));
 });

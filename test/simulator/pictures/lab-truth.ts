@@ -1,0 +1,141 @@
+/**
+ * Runs a built-in lab with its scenario and more faults, and notes at many times what the services hold in memory, next
+ * to what the run screen would get.
+ */
+import { InlineExecutor } from "../../../src/core/inline-executor.ts";
+import { Kernel } from "../../../src/core/kernel.ts";
+import { registry } from "../../../src/os/registry.ts";
+import type { Command } from "../../../src/shared/command/command.ts";
+import { decodeRecord, kindId, recordKindWord } from "../../../src/shared/events/event-record.ts";
+import type { ProjectionSnapshot } from "../../../src/shared/events/snapshot.ts";
+import type { Plan } from "../../../src/shared/plan/plan.ts";
+import { LatestFacts } from "../../../src/shared/projection/latest-facts.ts";
+import { Projection } from "../../../src/shared/projection/projection.ts";
+import { usPerSecond } from "../../../src/shared/units.ts";
+import { labPlan, reducedParameters } from "../../support/lab-run.ts";
+import { advance } from "./kernel-truth.ts";
+import { probeRoundTrip } from "./link-probe.ts";
+
+export interface LabCase {
+	readonly title: string;
+	readonly lab: string;
+	readonly variant: string | undefined;
+	readonly untilSeconds: number;
+	readonly faults: readonly (readonly [atSeconds: number, line: string])[];
+	/** Labels that must occur, so that no comparison stays unused. */
+	readonly labels: readonly RegExp[];
+}
+
+/** A span without a parent. */
+export interface RootSpan {
+	readonly name: string;
+	end?: { readonly atUs: number; readonly status: string };
+}
+
+/** Valid until the generator continues. */
+export interface LabMoment {
+	readonly plan: Plan;
+	readonly atUs: number;
+	readonly kernel: Kernel;
+	/** By node and sequence number, without those that a crash ended. */
+	readonly spans: readonly ReadonlyMap<number, RootSpan>[];
+	canTalk(a: number, b: number): boolean;
+	/** Not truth: what the window gets. */
+	readonly window: { readonly view: ProjectionSnapshot; readonly facts: LatestFacts };
+}
+
+/** @param title a lab, or `lab/variant` */
+function labCase(
+	title: string,
+	untilSeconds: number,
+	labels: LabCase["labels"],
+	...faults: LabCase["faults"]
+): LabCase {
+	const [lab = "", variant] = title.split("/");
+	return { title, lab, variant, untilSeconds, labels, faults };
+}
+
+export const labCases: readonly LabCase[] = [
+	labCase("bank-snapshot", 4, [/coins/], [2, "crash branch-2"], [3, "restart branch-2"]),
+	labCase("budget-pdf", 26, [/^leader$/, /waits for “save”/, /failed/], [22, 'ask laptop "open nothing.pdf"']),
+	labCase("causal-broadcast", 3, [/has \d+ messages/], [1, "cut node-1 node-2"]),
+	labCase("clock-sync", 10, [/corrects by/, /time server/], [4, "crash fast"], [6, "restart fast"]),
+	labCase("deadlock", 6, [/waits for node/, /holds/], [3, "crash node-2"], [4, "restart node-2"]),
+	labCase(
+		"elections",
+		12,
+		[/^leader$/, /follows/, /was the leader/],
+		[9, "partition {node-1 node-2} {node-3 node-4 node-5}"],
+	),
+	labCase("failure-detectors", 26, [/suspects/, /is dead/, /alive/]),
+	labCase("fifty-servers", 1.5, [/per second/]),
+	labCase("front-door", 4, [/per second/, /requests wait/], [2, "crash balancer"]),
+	labCase("gossip", 3, [/knows/, /not heard/], [0.3, "crash node-30"]),
+	labCase(
+		"leader-election",
+		26,
+		[/^leader$/, /^1 vote in/, /^2 votes in/, /was the leader/, /requests wait/, /cut off/],
+		[15, "cut server-1 server-2"],
+		[16.8, "crash server-3"],
+		[21, "restart server-3"],
+		[21, "cut server-4 -> server-5"],
+	),
+	labCase("leaderless", 30, [/stores/, /lacks/]),
+	labCase("misbehaving", 8, [/per second/]),
+	labCase("movie-night", 30, [/film playing/, /watching/, /cache hits/]),
+	labCase("mutual-exclusion", 3, [/critical section/, /waits for/], [2, "crash node-2"]),
+	labCase("one-box-or-many", 5, [/works on/, /finished/]),
+	labCase("ping", 6, [/per second/, /error/], [3, "crash server-1"]),
+	labCase("quorum-of-three", 24, [/active/, /standby/]),
+	labCase("server-on-fire", 14, [/has job/, /replica/]),
+	labCase("shopping-cart/in-memory", 14, [/carts in memory/]),
+	labCase("slowest-answer", 2, [/per second/], [1, "pause server-7"]),
+	labCase("split-brain/naive-pair", 14, [/active/]),
+	labCase("ten-thousand-drives", 3 * 86_400, [/no data lost/]),
+	labCase("three-copies", 24, [/replicas/, /^leader$/]),
+	labCase("tickets", 7, [/got ticket/]),
+	labCase("two-phase-commit", 3, [/blocked/, /committed/]),
+	labCase("which-came-first", 3, [/wrote/]),
+];
+
+const momentCount = 60 * Number(process.env.QUORATE_SEEDS ?? 1);
+const spanKinds = new Set([kindId("spanStarted"), kindId("spanFinished"), kindId("nodeCrashed")]);
+
+function trackSpans(kernel: Kernel): LabMoment["spans"] {
+	const spans = kernel.plan.nodes.map(() => new Map<number, RootSpan>());
+	kernel.log.observe({
+		onEvent(words, start) {
+			const event = spanKinds.has(words[start + recordKindWord] as number) ? decodeRecord(words, start) : "";
+			if (typeof event === "string") return;
+			const { kind, node, atUs, fields } = event;
+			const own = spans[node] ?? new Map<number, RootSpan>();
+			const span = own.get(Number(fields.spanSequence));
+			if (kind === "nodeCrashed") for (const [sequence, { end }] of own) if (end === undefined) own.delete(sequence);
+			if (kind === "spanFinished" && span !== undefined) span.end = { atUs, status: String(fields.status) };
+			if (kind === "spanStarted" && Number(fields.parentNode) < 0)
+				own.set(Number(fields.spanSequence), { name: kernel.plan.names[Number(fields.name)] ?? "" });
+		},
+	});
+	return spans;
+}
+
+export function* observeLab({ lab, variant, untilSeconds, faults }: LabCase): Generator<LabMoment> {
+	const plan = labPlan(lab, { parameters: reducedParameters[lab] ?? {}, ...(variant && { variant }) });
+	const kernel = new Kernel({ plan, seed: 42, executor: new InlineExecutor(registry) });
+	const projection = new Projection(plan);
+	const facts = new LatestFacts();
+	const spans = trackSpans(kernel);
+	kernel.log.observe(facts);
+	kernel.log.observe({ onEvent: (words, start, index) => projection.apply(words, start, index) });
+	for (const [atSeconds, line] of faults) kernel.command(line, atSeconds * usPerSecond);
+	const commands: Command[] = [];
+	for (let step = 1; step <= momentCount; step++) {
+		// The odd divisor keeps the times off the round ones at which faults and timers are due.
+		const atUs = Math.floor((untilSeconds * usPerSecond * step) / (momentCount + 0.37));
+		commands.push(...advance(kernel, atUs + 1));
+		projection.advanceTo(atUs);
+		const canTalk = (a: number, b: number): boolean => probeRoundTrip(plan, commands, a, b);
+		yield { plan, atUs, kernel, spans, canTalk, window: { view: projection.snapshot(), facts } };
+	}
+	kernel.close();
+}

@@ -1,0 +1,160 @@
+/**
+ * Compares the nodes' labels with the memory of their services, which the kernel inspects, and with probes through its
+ * network. The labels come from published facts and the projection, so the two share no code.
+ */
+import { expect } from "vitest";
+import { describeScene } from "../../../src/application/drawing/topology/topology-scene.ts";
+import { captionFactNames, captionScene, readCaptions } from "../../../src/renderer/views/run-captions.ts";
+import type { ServiceConclusion } from "../../../src/renderer/views/view.ts";
+import { noNodeRoles } from "../../../src/shared/projection/node-roles.ts";
+import { usPerSecond } from "../../../src/shared/units.ts";
+import type { LabMoment } from "./lab-truth.ts";
+
+const labelCharsMax = 22;
+/** A Raft server publishes its role once its log is synced. */
+const recoveryUs = 20_000;
+
+/** A running node's state of one service. */
+interface Inspected {
+	readonly node: number;
+	readonly name: string;
+	readonly isUp: boolean;
+	readonly state: { readonly [field: string]: unknown };
+}
+
+function inspectAll({ kernel, plan }: LabMoment, service: string): readonly Inspected[] {
+	return plan.nodes.flatMap(({ name, services }, node) => {
+		const state = services.some((used) => used.service === service) ? kernel.inspect(node)?.[service] : undefined;
+		return state === undefined ? [] : [{ node, name, isUp: kernel.nodes[node]?.status === "up", state }];
+	});
+}
+
+const sizeOf = (value: unknown): number => Object.keys(value as object).length;
+const numberIn = (label: string): number => Number(/\d[\d,]*/.exec(label)?.[0].replaceAll(",", ""));
+const exactly = (text: unknown): RegExp => new RegExp(`^${text}$`);
+
+/** The labels that are true of a node that is up; the empty label if it may have none. */
+type Truth = (own: Inspected, all: readonly Inspected[], moment: LabMoment) => RegExp;
+
+const countReach = ({ node }: Inspected, all: readonly Inspected[], { canTalk }: LabMoment): number =>
+	all.filter((other) => other.isUp && canTalk(node, other.node)).length;
+
+/** The Raft leader that a majority would obey. */
+function findWorkingLeader(all: readonly Inspected[], moment: LabMoment): Inspected | undefined {
+	const serverCount = moment.plan.nodes.filter(({ services }) =>
+		services.some(({ service }) => service === "store"),
+	).length;
+	return all.find(
+		(server) =>
+			server.isUp &&
+			server.state.role === "leader" &&
+			countReach(server, all, moment) > serverCount / 2 &&
+			all.every(({ state }) => state.leader == null || Number(state.term) <= Number(server.state.term)),
+	);
+}
+
+const raftTruth: Truth = (own, all, moment) => {
+	const leader = findWorkingLeader(all, moment);
+	if (
+		own.state.role === "starting" ||
+		moment.atUs - (moment.window.view.nodes[own.node]?.restartedUs ?? 0) < recoveryUs
+	)
+		return /^(?!.*leader$)|^cut off/;
+	const role = own.state.role === "follower" ? "follower" : "candidate";
+	if (all.every(({ state }) => state.lastIndex === 0 && state.role !== "leader")) return exactly(role);
+	if (own === leader) return /^leader$/;
+	if (own.state.role === "leader") return /^(outdated leader|leader, no quorum)$/;
+	if (leader === undefined) return exactly(`${countReach(own, all, moment)} votes? in reach`);
+	if (!moment.canTalk(own.node, leader.node)) return /^cut off from leader$/;
+	return exactly(role);
+};
+
+const membershipTruth: Truth = ({ state }) => {
+	const opinions = Object.entries(state.members as Record<string, string>);
+	const [dead = [], suspected = []] = ["dead", "suspected"].map((opinion) =>
+		opinions.flatMap(([name, text]) => (text.startsWith(opinion) ? [name] : [])),
+	);
+	if (dead.length > 0) return exactly(dead.length === 1 ? `“${dead[0]} is dead”` : `“${dead.length} are dead”`);
+	if (suspected.length > 0)
+		return exactly(`suspects ${suspected.length === 1 ? suspected[0] : `${suspected.length} nodes`}`);
+	return /^(“all are alive”)?$/;
+};
+
+/** A lock is held from its grant until its release arrives, so its owner knows the holder. */
+const deadlockTruth: Truth = ({ name, state }, all) => {
+	const holder = all.find((owner) => owner.name === state.waitsFor)?.state.resourceHeldBy ?? null;
+	if (state.waitsFor !== null && holder !== name) return exactly(`waits for ${holder ?? "a lock"}`);
+	const heldCount = all.filter((owner) => owner.state.resourceHeldBy === name).length;
+	return exactly(heldCount === 0 ? "" : `holds ${heldCount} locks?`);
+};
+
+const truths: { readonly [service: string]: Truth } = {
+	store: raftTruth,
+	membership: membershipTruth,
+	deadlock: deadlockTruth,
+	gossip: ({ state }) => (state.knows ? /^knows the rumour$/ : /^has not heard it$/),
+	elections: ({ name, state }) => {
+		if (state.leader === name) return /^leader$/;
+		return state.electing || state.leader === "none" ? /^(in an election)?$/ : exactly(`follows ${state.leader}`);
+	},
+	// A server publishes no role for an attempt to take over.
+	pair: ({ state }) => (state.role === "active" ? /^active$/ : /^standby$/),
+	"mutual-exclusion": ({ state }) =>
+		state.state === "inside" ? /^in critical section$/ : state.state === "waiting" ? /^wait/ : /^$/,
+	commit: ({ state }) => (sizeOf(state.inDoubt) > 0 ? /./ : /^(?!.*blocked)/),
+	snapshot: ({ state }) => exactly(`${Number(state.balance).toLocaleString("en")} coins?`),
+	"cart-server": ({ state }) =>
+		exactly(state.keeps === "memory" ? `${state.cartsInMemory} carts? in memory` : "keeps no carts"),
+	"quorum-store": ({ state }) => new RegExp(`^(lacks|holds|stores ${sizeOf(state.keys)} key)`),
+	"files-blocks": ({ state }) => new RegExp(`^(has job|copies|${sizeOf(state.copies)} replica)`),
+	player: ({ state }) => exactly(state.film === "" ? "" : `film ${state.phase}`),
+	"ticket-client": ({ state }) =>
+		new RegExp(`^$|request|error|second|^got ticket ${(state.tickets as string[]).at(-1)}$`),
+};
+
+/** A client's requests are its spans without a parent. */
+function checkRequests(label: string, node: number, { spans, atUs }: LabMoment, context: string): void {
+	const own = [...(spans[node]?.values() ?? [])];
+	const lastSecond = Math.floor(atUs / usPerSecond) - 1;
+	const countEnded = (status: string): number =>
+		own.filter(({ end }) => end?.status === status && Math.floor(end.atUs / usPerSecond) === lastSecond).length;
+	if (/requests? waits?$/.test(label))
+		expect(numberIn(label), context).toBe(own.filter(({ end }) => end === undefined).length);
+	if (/errors? a second$/.test(label)) expect(numberIn(label), context).toBe(countEnded("error"));
+	if (/per second$/.test(label)) expect([numberIn(label), 0], context).toEqual([countEnded("ok"), countEnded("error")]);
+}
+
+function checkConclusion(conclusion: ServiceConclusion | undefined, moment: LabMoment, context: string): void {
+	const { text = "", isUnavailable = false } = conclusion ?? {};
+	const servers = inspectAll(moment, "store");
+	const hasElected = servers.some(({ state }) => Number(state.commit) > 0);
+	if (hasElected) expect(isUnavailable, `${context}: ${text}`).toBe(findWorkingLeader(servers, moment) === undefined);
+	const gossipers = inspectAll(moment, "gossip");
+	if (gossipers.length > 0) expect(numberIn(text), context).toBe(gossipers.filter(({ state }) => state.knows).length);
+	const activeCount = inspectAll(moment, "pair").filter(({ isUp, state }) => isUp && state.role === "active").length;
+	expect(text === "both servers are active", context).toBe(activeCount > 1);
+}
+
+/** @returns the labels that the scene has */
+export function checkLabels(moment: LabMoment): readonly string[] {
+	const { plan, kernel, atUs, window } = moment;
+	const captions = readCaptions(plan, window.facts.query(new Set(captionFactNames(plan))).entries, window.view);
+	const scene = captionScene(describeScene({ plan, view: window.view, nodeRoles: noNodeRoles, skewsUs: [] }), captions);
+	const labels = scene.nodes.map(({ caption }) => caption?.text ?? "");
+	const contextOf = (node: number): string => `${plan.nodes[node]?.name} at ${atUs} us`;
+	for (const [node, label] of labels.entries()) {
+		const status = kernel.nodes[node]?.status;
+		expect(label.length, `${contextOf(node)}: ${label}`).toBeLessThanOrEqual(labelCharsMax);
+		if (status !== "up") expect(label, contextOf(node)).toMatch(status === "down" ? /^(down, was the leader)?$/ : /^$/);
+		checkRequests(label, node, moment, contextOf(node));
+	}
+	for (const [service, truth] of Object.entries(truths)) {
+		const all = inspectAll(moment, service);
+		for (const own of all.filter(({ isUp }) => isUp))
+			expect(labels[own.node], `${contextOf(own.node)}: ${JSON.stringify(own.state)}`).toMatch(truth(own, all, moment));
+	}
+	for (const { node, state } of inspectAll(moment, "gossip"))
+		expect(scene.nodes[node]?.isFilled, contextOf(node)).toBe(state.knows);
+	checkConclusion(captions.conclusion, moment, `at ${atUs} us`);
+	return labels;
+}
