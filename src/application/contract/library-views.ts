@@ -108,6 +108,8 @@ export const sessionView = z.strictObject({
 			isFromLesson: z.boolean(),
 			checksFailed: count,
 			checksUndecided: count,
+			/** The branch of these two counts: the one with the most failed checks. */
+			checksBranch: branchNumber,
 			nodes: count,
 			thumbnail: thumbnailView,
 		})

@@ -2,7 +2,7 @@
 
 import type { CallReply } from "../../application/contract/calls.ts";
 import { lessonTitleFile } from "../../application/session/session.ts";
-import { readStoredResult } from "../../shared/check/result.ts";
+import { type CheckResult, readStoredResult } from "../../shared/check/result.ts";
 import { labIdentity } from "../../shared/plan/lab-identity.ts";
 import { mapLabModules, toReference } from "../../shared/program/module-references.ts";
 import type { Session } from "../session-store/reader.ts";
@@ -10,6 +10,19 @@ import type { QueryResult } from "./reader-protocol.ts";
 import { buildThumbnail } from "./thumbnails.ts";
 
 const damageReasonsMax = 100;
+
+const noCheckCounts = { checksFailed: 0, checksUndecided: 0, checksBranch: 0 };
+
+/** The list cannot know which branch a user will open, so it shows the one with the worst results. */
+function worstCheckCounts({ branches }: Session): typeof noCheckCounts {
+	const counts = branches.map(({ branch, head: { verdicts, finished } }) => {
+		const results = verdicts.map((verdict) => readStoredResult(verdict, finished));
+		const count = (wanted: CheckResult): number => results.filter((result) => result === wanted).length;
+		return { checksFailed: count("failed"), checksUndecided: count("undecided"), checksBranch: branch };
+	});
+	counts.sort((a, b) => b.checksFailed - a.checksFailed || b.checksUndecided - a.checksUndecided);
+	return counts[0] ?? noCheckCounts;
+}
 
 export function summariseSession(session: Session): NonNullable<QueryResult<"summary">["content"]> {
 	const { header, plan, branches, damage } = session;
@@ -19,7 +32,6 @@ export function summariseSession(session: Session): NonNullable<QueryResult<"sum
 		{ branch: 0, head: mainHead },
 	);
 	const isFromLesson = session.labFilePaths().includes(lessonTitleFile);
-	const checkResults = isFromLesson ? [] : mainHead.verdicts;
 	return {
 		labId: header.labId,
 		labIdentity: labIdentity(plan),
@@ -33,11 +45,7 @@ export function summariseSession(session: Session): NonNullable<QueryResult<"sum
 		branches: branches.length,
 		finished: damage === null && branches.every(({ head }) => head.finished),
 		isFromLesson,
-		checksFailed: checkResults.filter((checkResult) => readStoredResult(checkResult, mainHead.finished) === "failed")
-			.length,
-		checksUndecided: checkResults.filter(
-			(checkResult) => readStoredResult(checkResult, mainHead.finished) === "undecided",
-		).length,
+		...(isFromLesson ? noCheckCounts : worstCheckCounts(session)),
 		nodes: plan.nodes.length,
 		thumbnail: buildThumbnail(session, longest.branch),
 	};

@@ -131,6 +131,7 @@ export function SessionRow({
 								<span className={`state ${tone}`}>
 									<StatusIcon size={13} aria-hidden="true" />
 									{labels.checkResults(failed, undecided)}
+									{content.branches > 1 && failed + undecided > 0 && ` (${strings.run.branch(content.checksBranch)})`}
 								</span>
 							)}
 						</span>
