@@ -11,7 +11,6 @@ import { guardUnsavedWork } from "./features/connection-lost/unsaved-work.ts";
 import { UnexpectedError } from "./parts/UnexpectedError.tsx";
 import { removeStaleNotices } from "./shell/stale-notices.ts";
 import { applyTextSize, savedTextSize } from "./state/text-size.ts";
-import { viewsForPlan } from "./views/registry.ts";
 import "./style/tokens.css";
 import "./style/base.css";
 import "./style/screen.css";
@@ -33,8 +32,7 @@ import "./features/explore/export/export.css";
 
 const container = document.getElementById("root");
 if (container === null) throw new Error("the page has no #root element");
-// Open on the services view if the lab has one.
-const app = new AppController({ initialStage: (plan) => (viewsForPlan(plan).length > 0 ? "services" : undefined) });
+const app = new AppController();
 // An error event without an error is a benign browser warning, such as a ResizeObserver loop.
 window.addEventListener("error", ({ error }) => (error == null ? undefined : app.fail(error)));
 // Through the open run, which reports the damage of its file only once.

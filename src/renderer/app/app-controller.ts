@@ -6,7 +6,6 @@ import type { CallRequest } from "../../application/contract/calls.ts";
 import { LabClient } from "../../application/contract/client.ts";
 import type { OwnLabView } from "../../application/contract/own-lab-calls.ts";
 import type { Push } from "../../application/contract/pushes.ts";
-import type { Plan } from "../../shared/plan/plan.ts";
 import { connectToLab } from "../connection/transport.ts";
 import { AssignmentMaker } from "../features/assignments/state/assignment-maker.ts";
 import { Batches } from "../features/batches/state/batches.ts";
@@ -15,7 +14,6 @@ import { NoteDrafts } from "../features/explore/state/note-drafts.ts";
 import { attemptToContinue } from "../features/explore/state/outdated-session.ts";
 import { PositionKeeper } from "../features/explore/state/position-keeper.ts";
 import { RunController } from "../features/explore/state/run-controller.ts";
-import type { StageView } from "../features/explore/state/run-state.ts";
 import { Learners } from "../features/learners/state/learner.ts";
 import { defaultRunRequest, type StartableLab } from "../features/library/state/default-run.ts";
 import { StoredRuns } from "../features/library/state/stored-runs.ts";
@@ -37,8 +35,6 @@ import { Lessons } from "./lessons.ts";
 
 export interface AppDependencies {
 	readonly client?: LabClient;
-	/** Initial view for a run of this plan; undefined for the default. */
-	initialStage(plan: Plan): StageView | undefined;
 }
 
 export class AppController implements AppHost {
@@ -59,14 +55,12 @@ export class AppController implements AppHost {
 	readonly batches: Batches;
 	readonly storedRuns: StoredRuns;
 	readonly noteDrafts = new NoteDrafts();
-	readonly #initialStage: AppDependencies["initialStage"];
 	/** For the current run. */
 	#positionKeeper: PositionKeeper | null = null;
 	readonly #menuListeners = new Set<(action: Push<"menu">["action"]) => void>();
 
-	constructor({ client = new LabClient(connectToLab(), { trustsStatus: true }), initialStage }: AppDependencies) {
+	constructor({ client = new LabClient(connectToLab(), { trustsStatus: true }) }: AppDependencies = {}) {
 		this.client = client;
-		this.#initialStage = initialStage;
 		this.learners = new Learners({ client, fail: (error) => this.fail(error) });
 		this.marking = new Marking({ client, fail: (error) => this.fail(error) });
 		this.assignmentMaker = new AssignmentMaker({
@@ -124,16 +118,8 @@ export class AppController implements AppHost {
 			const previous = this.state.current;
 			// Before the previous view is read, because one view exists only in a comparison.
 			this.beside.close();
-			const initialStage = this.#initialStage(opened.plan);
-			if (initialStage !== undefined) opened.panels.setStage(initialStage);
-			if (previous !== null) {
-				const { stage, side, timeBase, serviceView } = previous.state;
-				if (previous.plan.labId === opened.plan.labId) opened.panels.setStage(stage);
-				opened.panels.setServiceView(serviceView);
-				opened.panels.setSide(side === "inspect" ? "overview" : side);
-				opened.panels.setTimeBase(timeBase);
-				previous.close();
-			}
+			if (previous !== null) opened.panels.adopt(previous.state);
+			previous?.close();
 			const isReturning = previous?.state.run.session !== run.session;
 			if (isReturning && this.noteDrafts.hasUnsaved(run.session)) opened.panels.setSide("notes");
 			this.#positionKeeper?.close();

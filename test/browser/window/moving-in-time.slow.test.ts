@@ -24,7 +24,7 @@ beforeAll(() => {
 });
 
 async function start(session: string): Promise<AppController> {
-	const app = new AppController({ client, initialStage: () => undefined });
+	const app = new AppController({ client });
 	await untilState(app.store, ({ connection }) => connection === "open");
 	// At this speed, only a run at full speed gets anywhere.
 	await app.start(startRequest("leader-election", { session, variant: "few-writes", speed: 0.01, startPaused: true }));
