@@ -10,6 +10,7 @@
  */
 
 import { canonicalLine } from "../shared/command/command-grammar.ts";
+import { isSkipLine } from "../shared/command/descriptors/skip.ts";
 import { ByteArena, lengthOf } from "../shared/encoding/byte-range.ts";
 import { assert } from "../shared/errors.ts";
 import {
@@ -105,6 +106,8 @@ export class Kernel {
 	 * horizon itself.
 	 */
 	#earliestCommandUs = 0;
+	/** Time of the latest control that was applied. */
+	#controlUs = -1;
 	#isStopRequested = false;
 
 	constructor({ plan, seed, executor, commands = [], sha256 }: KernelOptions) {
@@ -152,6 +155,11 @@ export class Kernel {
 		return this.#earliestCommandUs;
 	}
 
+	/** Like `commandUs`, for `skip`. A replay applies it before the scenario's commands of its time, so none may be over. */
+	get skipUs(): number {
+		return Math.max(this.#earliestCommandUs, this.#controlUs + 1);
+	}
+
 	/** User and watchdog commands in the order issued. With the plan and the seed they determine the run. */
 	get commands(): readonly RecordedCommand[] {
 		return this.#recordedCommands;
@@ -172,9 +180,11 @@ export class Kernel {
 	 * @throws QuorateError `command-invalid` if the line does not parse
 	 */
 	command(line: string, atUs = 0): RecordedCommand {
+		const canonical = canonicalLine(line, this.plan);
+		if (isSkipLine(canonical)) this.#earliestCommandUs = this.skipUs;
 		const recorded: RecordedCommand = {
 			atUs: Math.max(atUs, this.#earliestCommandUs),
-			line: canonicalLine(line, this.plan),
+			line: canonical,
 			origin: "user",
 		};
 		this.#recordedCommands.push(recorded);
@@ -320,6 +330,7 @@ export class Kernel {
 	#applyControl(): void {
 		const entry = this.#control.take();
 		this.#advanceHorizon(entry.atUs);
+		this.#controlUs = entry.atUs;
 		if (entry.kind === "boot") {
 			const state = this.#cluster.state(entry.node);
 			if (state.bootToken === entry.bootToken) this.#cluster.boot(entry.atUs, entry.node);

@@ -82,7 +82,7 @@ function readNewerProgressFile(folder: TempFolder): void {
 }
 
 test.each<[file: string, name: string, versionMax: number, read: (folder: TempFolder) => unknown]>([
-	["session", "session format", 3, (folder) => openSession(editedSession(folder, setNewerVersion))],
+	["session", "session format", 4, (folder) => openSession(editedSession(folder, setNewerVersion))],
 	[
 		"event log",
 		"event format",
@@ -106,7 +106,7 @@ test.each<[file: string, name: string, versionMax: number, read: (folder: TempFo
 	["assignment", "assignment format", 5, () => readAssignment('{"format":"quorate-assignment","version":99}', "a")],
 	["key", "key format", 5, () => readKey('{"format":"quorate-key","version":99}', "a")],
 	["hand-in", "hand-in format", 3, openNewerHandIn],
-	["hand-in's session", "session format", 3, (folder) => throwFlag(editedSession(folder, setNewerVersion))],
+	["hand-in's session", "session format", 4, (folder) => throwFlag(editedSession(folder, setNewerVersion))],
 	// The first database held marks format 2.
 	["marks database", "marks format", 3, (folder) => readNewerDatabase(new TeacherStore(folder.file("marks.db")), 98)],
 	["draft", "draft format", 1, readNewerDraft],

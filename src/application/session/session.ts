@@ -11,6 +11,8 @@ import { type CommandOrigin, type EventKind, eventKinds, eventSchema } from "../
 export const sessionFormatVersion = 2;
 /** Only for a session with a WebAssembly module, so that older programs go on reading all others. */
 export const moduleSessionFormatVersion = 3;
+/** Only for a session with a `skip` command, which older programs cannot repeat. */
+export const skipSessionFormatVersion = 4;
 
 /**
  * How much of the log is stored. The digest covers every event in all three.

@@ -69,7 +69,7 @@ function findFaultRequest(
 
 /** An `ask` is the lab's workload, unless a service declares that it does damage. */
 const isFault = ({ template }: Rule, plan: Plan, services: ServiceRegistry): boolean =>
-	template.kind !== "ask" || findFaultRequest(template, plan, services) !== undefined;
+	template.kind === "ask" ? findFaultRequest(template, plan, services) !== undefined : template.kind !== "skip";
 
 /** One command for each node or link direction. Empty if only a run can tell the targets. */
 function singleCommands({ template }: Rule, plan: Plan): readonly Command[] {

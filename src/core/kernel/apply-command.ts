@@ -9,7 +9,7 @@ import { isNetworkCommand, type NetworkCommand } from "../network/network-comman
 import type { Cluster } from "./cluster.ts";
 import type { KernelEvents } from "./kernel-events.ts";
 
-type NodesCommand = Exclude<Command, NetworkCommand | { kind: "ask" | "halt" }>;
+type NodesCommand = Exclude<Command, NetworkCommand | { kind: "ask" | "halt" | "skip" }>;
 
 export interface CommandTargets {
 	readonly cluster: Cluster;
@@ -28,6 +28,8 @@ export function commandRejectionReason(command: Command, { cluster, network }: C
 			return cluster.rejectionReason("ask", command.node);
 		case "halt":
 			return "a verdict of the watchdog takes effect at its handler, not at an instant";
+		case "skip":
+			return command.skipped.length === 0 ? "the lab plans no further fault" : null;
 		default:
 			return network.rejectionReason(command);
 	}
@@ -47,6 +49,7 @@ function applyToNodes(command: Exclude<Command, NetworkCommand>, atUs: number, c
 			cluster.ask(atUs, command.node, command.line);
 			break;
 		case "halt":
+		case "skip":
 			break;
 		default:
 			for (const node of command.nodes)

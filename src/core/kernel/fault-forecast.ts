@@ -6,6 +6,7 @@
  * rule out, and the end of a fault whose target is not known yet.
  */
 import { type Command, type CommandKind, type CommandTemplate, descriptors } from "../../shared/command/command.ts";
+import { type CommandOwner, ownerOf } from "../../shared/command/command-owners.ts";
 import { resolveTemplate, targetsOf } from "../../shared/command/command-resolution.ts";
 import { parseRule, type Repetition, type Rule } from "../../shared/command/command-rule.ts";
 import { nodeName, verticesOf } from "../../shared/command/command-targets.ts";
@@ -16,7 +17,7 @@ import { type PlannedFault, plannedFaultsMax } from "../../shared/events/planned
 import type { NodeStatusView } from "../../shared/events/snapshot.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { ActiveFaults } from "./active-faults.ts";
-import { type ControlEntry, ControlQueue } from "./control-queue.ts";
+import { type ControlEntry, ControlQueue, type GivenRule, sourceOf } from "./control-queue.ts";
 import type { NodeState } from "./node-state.ts";
 
 export interface ForecastInput {
@@ -54,6 +55,8 @@ class Forecast {
 	readonly #statuses: (NodeStatusView | null)[];
 	/** For a node that is starting, when it is up. */
 	readonly #readyUs = new Map<number, number>();
+	/** Of the entry that is being applied. */
+	#owner: CommandOwner = "scenario";
 
 	constructor(input: ForecastInput) {
 		this.#input = input;
@@ -92,7 +95,9 @@ class Forecast {
 	#apply(entry: ControlEntry): void {
 		const { plan, faults } = this.#input;
 		const { atUs } = entry;
-		if (entry.kind === "command") this.#start(parseRule(entry.line, plan), atUs);
+		const source = sourceOf(entry);
+		this.#owner = (source && ownerOf(source, plan)) ?? "scenario";
+		if (entry.kind === "command") this.#start({ ...parseRule(entry.line, plan), source: entry }, atUs);
 		else if (entry.kind === "firing") this.#start(entry.rule, atUs);
 		else if (entry.kind === "ending") for (const command of faults.end(entry.fault)) this.#recordEnding(command, atUs);
 	}
@@ -105,7 +110,7 @@ class Forecast {
 		for (const step of this.#planned.splice(countBefore)) this.#planned.push({ ...step, mark: "repair" });
 	}
 
-	#start(rule: Rule, nowUs: number): void {
+	#start(rule: GivenRule, nowUs: number): void {
 		const { startUs, timing } = rule;
 		if (startUs !== null && startUs !== nowUs) {
 			if (startUs > nowUs) this.#schedule({ ...rule, startUs: null }, startUs);
@@ -113,11 +118,11 @@ class Forecast {
 		else if (timing.kind === "every") this.#repeat(rule, timing, nowUs);
 	}
 
-	#schedule(rule: Rule, atUs: number): void {
+	#schedule(rule: GivenRule, atUs: number): void {
 		this.#queue.add({ kind: "firing", atUs, rule, run: () => {} });
 	}
 
-	#repeat(rule: Rule, timing: Repetition, nowUs: number): void {
+	#repeat(rule: GivenRule, timing: Repetition, nowUs: number): void {
 		const { periodUs, count } = timing;
 		const firstUs = timing.fromUs ?? nowUs;
 		let index = Math.max(0, Math.ceil((nowUs - firstUs) / periodUs));
@@ -129,9 +134,9 @@ class Forecast {
 			this.#schedule({ ...rule, startUs: null, timing: { ...timing, fromUs: firstUs } }, firstUs + index * periodUs);
 	}
 
-	#fire(rule: Rule, atUs: number): void {
+	#fire(rule: GivenRule, atUs: number): void {
 		const { plan, faults } = this.#input;
-		const { template, durationUs } = rule;
+		const { template, durationUs, source } = rule;
 		// A partition begins and ends in the same way for every leader, so any candidate can stand in.
 		if (template.kind !== "partition" && targetsOf(template).some(({ standing }) => standing !== null)) {
 			this.#recordUnresolved(rule, atUs);
@@ -144,7 +149,14 @@ class Forecast {
 			const accepted = this.#withExtensions(command, effective);
 			this.#record(effective, atUs);
 			if (durationUs === null) faults.set(accepted);
-			else this.#queue.add({ kind: "ending", atUs: atUs + durationUs, fault: faults.begin(accepted), run: () => {} });
+			else
+				this.#queue.add({
+					kind: "ending",
+					atUs: atUs + durationUs,
+					fault: faults.begin(accepted),
+					source,
+					run: () => {},
+				});
 		}
 	}
 
@@ -213,6 +225,6 @@ class Forecast {
 		const [kind] = Object.keys(descriptors[command.kind].events) as readonly EventKind[];
 		if (kind === undefined) return;
 		const mark = plannedMarkOf(command, { kind, node }, this.#input.plan);
-		if (mark !== null) this.#planned.push({ atUs, kind, mark, subject });
+		if (mark !== null) this.#planned.push({ atUs, kind, mark, subject, owner: this.#owner });
 	}
 }

@@ -6,6 +6,7 @@
  */
 import type { Command } from "../../shared/command/command.ts";
 import { formatCommand } from "../../shared/command/command-format.ts";
+import type { LoggedCommand } from "../../shared/command/command-owners.ts";
 import { resolveTemplate } from "../../shared/command/command-resolution.ts";
 import {
 	formatRule,
@@ -16,12 +17,14 @@ import {
 	repetitionsMax,
 } from "../../shared/command/command-rule.ts";
 import type { Trigger } from "../../shared/command/command-trigger.ts";
+import { isFromHiddenFault } from "../../shared/command/hidden-fault.ts";
+import { remainingLine } from "../../shared/command/skipped-commands.ts";
 import type { CommandOrigin } from "../../shared/events/event-schema.ts";
-import type { Plan } from "../../shared/plan/plan.ts";
+import type { Plan, ScheduledCommand } from "../../shared/plan/plan.ts";
 import type { EventLog } from "../event-log.ts";
 import { ActiveFaults } from "./active-faults.ts";
 import { applyCommand, type CommandTargets, commandRejectionReason } from "./apply-command.ts";
-import type { ControlQueue } from "./control-queue.ts";
+import { type ControlQueue, type GivenRule, sourceOf } from "./control-queue.ts";
 import { CurrentFacts } from "./current-facts.ts";
 import { Triggers } from "./triggers.ts";
 
@@ -47,6 +50,8 @@ export class RuleRunner {
 	readonly #facts: CurrentFacts;
 	readonly #triggers: Triggers;
 	readonly #faults: ActiveFaults;
+	/** What `skip` commands have named so far. */
+	readonly #skipped: ScheduledCommand[] = [];
 	#sequence = 0;
 
 	constructor({
@@ -81,12 +86,12 @@ export class RuleRunner {
 
 	/** Executes a line from the scenario or a user. Call at a window boundary. */
 	run(given: GivenLine): void {
-		const rule = parseRule(given.line, this.#plan);
+		const rule = { ...parseRule(given.line, this.#plan), source: given };
 		if (rule.startUs === null) this.#start(rule, given);
 		else this.#postpone({ ...rule, startUs: null }, rule.startUs, given);
 	}
 
-	#postpone(rule: Rule, atUs: number, given: GivenLine): void {
+	#postpone(rule: GivenRule, atUs: number, given: GivenLine): void {
 		this.log(given, atUs < given.atUs ? "its time has passed" : null);
 		const run = (): void =>
 			rule.timing === null
@@ -96,7 +101,7 @@ export class RuleRunner {
 		else if (atUs > given.atUs) this.#control.add({ kind: "firing", atUs, rule, run });
 	}
 
-	#start(rule: Rule, given: GivenLine): void {
+	#start(rule: GivenRule, given: GivenLine): void {
 		const { timing } = rule;
 		if (timing === null) this.#runNow(rule, given);
 		else if (timing.kind === "every") this.#startRepeating(rule, timing, given);
@@ -108,10 +113,11 @@ export class RuleRunner {
 
 	/** A repeating trigger is armed again after its command, so that the command's own events do not count. */
 	#scheduleFiring(
-		rule: Rule,
+		rule: GivenRule,
 		trigger: Trigger,
 		{ atUs, count }: { readonly atUs: number; readonly count: number },
 	): void {
+		if (this.#remainingLine(rule.source) === null) return;
 		const run = (): void => {
 			this.#fire(rule, atUs);
 			if (trigger.kind === "when" || count === repetitionsMax) return;
@@ -129,10 +135,10 @@ export class RuleRunner {
 		else this.#targets.events.commandRefused(atUs, command, rejectionReason);
 	}
 
-	#runNow(rule: Rule, given: GivenLine): void {
+	#runNow(rule: GivenRule, given: GivenLine): void {
 		const plain = plainCommand(rule, this.#plan);
 		if (plain !== null) {
-			this.#apply(plain, given, null);
+			this.#apply(plain, given, rule);
 			return;
 		}
 		const commands = this.#resolve(rule);
@@ -141,7 +147,7 @@ export class RuleRunner {
 	}
 
 	/** Repetitions before the rule is given are skipped. */
-	#startRepeating(rule: Rule, { periodUs, fromUs, count }: Repetition, given: GivenLine): void {
+	#startRepeating(rule: GivenRule, { periodUs, fromUs, count }: Repetition, given: GivenLine): void {
 		const firstUs = fromUs ?? given.atUs;
 		const repeat = (index: number, nowUs: number): void => {
 			if (index >= count) return;
@@ -159,11 +165,39 @@ export class RuleRunner {
 		repeat(skippedCount, given.atUs);
 	}
 
-	#fire(rule: Rule, atUs: number): void {
+	#fire(rule: GivenRule, atUs: number): void {
 		const commands = this.#resolve(rule);
 		if (typeof commands === "string")
 			this.log({ atUs, line: formatRule({ ...rule, timing: null }, this.#plan), origin: "rule" }, commands);
-		else this.#applyDerived(commands, rule, atUs);
+		else {
+			const isSkipped = (command: Command): boolean =>
+				remainingLine(this.#derivedLine(command, atUs), this.#skipped, this.#plan) === null;
+			this.#applyDerived(
+				commands.filter((command) => !isSkipped(command)),
+				rule,
+				atUs,
+			);
+		}
+	}
+
+	/** Takes lines of the scenario out of the queue, and stops those that are rules. Faults that have begun still end. */
+	#skip(skipped: readonly ScheduledCommand[]): void {
+		this.#skipped.push(...skipped);
+		const removed = this.#control.remove((entry) => {
+			const source = sourceOf(entry);
+			return source !== null && entry.kind !== "ending" && this.#remainingLine(source) !== source.line;
+		});
+		for (const source of removed.flatMap((entry) => sourceOf(entry) ?? [])) {
+			const line = this.#remainingLine(source);
+			if (line === null) continue;
+			const rule = { ...parseRule(line, this.#plan), source };
+			this.#control.add({ kind: "firing", atUs: source.atUs, rule, run: () => this.#fire(rule, source.atUs) });
+		}
+	}
+
+	#remainingLine(source: LoggedCommand): string | null {
+		const canBeSkipped = source.origin === "lab" && !isFromHiddenFault(source, this.#plan);
+		return canBeSkipped ? remainingLine(source, this.#skipped, this.#plan) : source.line;
 	}
 
 	/** The rule's commands at this time, or why none of them is possible. */
@@ -179,19 +213,23 @@ export class RuleRunner {
 		return reasons.includes(null) ? commands : [...new Set(reasons)].join("; ");
 	}
 
-	#applyDerived(commands: readonly Command[], rule: Rule, atUs: number): void {
+	#applyDerived(commands: readonly Command[], rule: GivenRule, atUs: number): void {
 		this.onFiring?.({ rule, atUs, commands });
-		for (const command of commands) this.#apply(command, this.#derivedLine(command, atUs), rule.durationUs);
+		for (const command of commands) this.#apply(command, this.#derivedLine(command, atUs), rule);
 	}
 
 	#derivedLine(command: Command, atUs: number): GivenLine {
 		return { atUs, line: formatCommand(command, this.#plan), origin: "rule" };
 	}
 
-	#apply(command: Command, given: GivenLine, durationUs: number | null): void {
+	#apply(command: Command, given: GivenLine, { durationUs, source }: GivenRule): void {
 		const reason = this.#rejectionReason(command);
 		this.log(given, reason);
 		if (reason !== null) return;
+		if (command.kind === "skip") {
+			this.#skip(command.skipped);
+			return;
+		}
 		const accepted =
 			"nodes" in command
 				? {
@@ -206,7 +244,7 @@ export class RuleRunner {
 		}
 		const fault = this.#faults.begin(accepted);
 		const atUs = given.atUs + durationUs;
-		this.#control.add({ kind: "ending", atUs, fault, run: () => this.#revert(this.#faults.end(fault), atUs) });
+		this.#control.add({ kind: "ending", atUs, fault, source, run: () => this.#revert(this.#faults.end(fault), atUs) });
 	}
 
 	#revert(commands: readonly Command[], atUs: number): void {

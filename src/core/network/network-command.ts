@@ -7,10 +7,13 @@ import { unreachable } from "../../shared/errors.ts";
 import type { LinkModel, Plan } from "../../shared/plan/plan.ts";
 import type { LinkDirection } from "./link-direction.ts";
 
-export type NetworkCommand = Exclude<Command, { readonly nodes: unknown } | { readonly node: unknown }>;
+export type NetworkCommand = Exclude<
+	Command,
+	{ readonly nodes: unknown } | { readonly node: unknown } | { readonly kind: "skip" }
+>;
 
 export function isNetworkCommand(command: Command): command is NetworkCommand {
-	return !("nodes" in command || "node" in command);
+	return !("nodes" in command || "node" in command || command.kind === "skip");
 }
 
 /** Why the value is invalid for the property, or null. */

@@ -136,7 +136,7 @@ describe("a hand-in is flagged without aborting marking", () => {
 
 	test("when its session format is newer, and gets no total", () => {
 		const path = writeHandIn();
-		edit(path, "PRAGMA user_version = 4");
+		edit(path, "PRAGMA user_version = 5");
 		expect(flagKinds(path)).toEqual(["version"]);
 		expect(computeTotal(mark(path)).points).toBeNull();
 	});

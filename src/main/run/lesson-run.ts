@@ -10,6 +10,8 @@ import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel } from "../../core/kernel.ts";
 import { registry } from "../../os/registry.ts";
 import { parseValueExpression } from "../../shared/check/value-expression.ts";
+import { canonicalLine } from "../../shared/command/command-grammar.ts";
+import { rejectSkip } from "../../shared/command/descriptors/skip.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { GrammarError } from "../../shared/text/scanner.ts";
 import { usMax } from "../../shared/units.ts";
@@ -88,7 +90,10 @@ export class LessonRun {
 	 * @throws GrammarError `command-invalid`
 	 */
 	advanceTo(target: RunPoint): void {
-		for (const { line, atUs } of target.commands.slice(this.#point.commands.length)) this.kernel.command(line, atUs);
+		for (const { line, atUs } of target.commands.slice(this.#point.commands.length)) {
+			rejectSkip(canonicalLine(line, this.kernel.plan));
+			this.kernel.command(line, atUs);
+		}
 		this.#point = { ...this.#point, commands: target.commands };
 		this.#advance(target.atUs);
 	}

@@ -2,14 +2,13 @@
  * The tables of a session file. A file whose schema does not match its format is rejected before any table is queried.
  * Later versions may add plain data columns and tables. docs/reference/session-format.md describes the columns.
  */
+import { moduleSessionFormatVersion, skipSessionFormatVersion } from "../../application/session/session.ts";
 
 /** "Quor" in ASCII. Identifies a session among SQLite files. */
 export const applicationId = 0x51_75_6f_72;
 /** `user_version` of a new file; equals sessionFormatVersion. */
 export const schemaVersion = 2;
-/** `user_version` of a file with a WebAssembly module; equals moduleSessionFormatVersion. */
-const schemaVersionMax = 3;
-export const sessionFormatLimit = { name: "session format", versionMax: schemaVersionMax } as const;
+export const sessionFormatLimit = { name: "session format", versionMax: skipSessionFormatVersion } as const;
 
 type Tables = readonly (readonly [name: string, sql: string])[];
 
@@ -109,7 +108,8 @@ function isAutoIndex({ type, name, tbl_name: table, sql }: SchemaRow): boolean {
 const formats: ReadonlyMap<unknown, { readonly created: Tables; readonly isExtensible: boolean }> = new Map([
 	[1, { created: tablesOfFormat1, isExtensible: false }],
 	[schemaVersion, { created: tables, isExtensible: true }],
-	[schemaVersionMax, { created: tables, isExtensible: true }],
+	[moduleSessionFormatVersion, { created: tables, isExtensible: true }],
+	[skipSessionFormatVersion, { created: tables, isExtensible: true }],
 ]);
 
 export function isKnownFormat(version: unknown): version is number {

@@ -6,8 +6,9 @@
  */
 import { existsSync } from "node:fs";
 import type { RecordedCheckResult, RecordedCommand, SessionHeader } from "../../application/session/session.ts";
-import { sessionLimits } from "../../application/session/session.ts";
+import { sessionLimits, skipSessionFormatVersion } from "../../application/session/session.ts";
 import { blockEvents } from "../../core/log-sink.ts";
+import { isSkipLine } from "../../shared/command/descriptors/skip.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { assert, QuorateError } from "../../shared/errors.ts";
 import { type Database, pageBytes } from "../database/database.ts";
@@ -211,7 +212,9 @@ export class SessionWriter {
 	static #copyRunInto(file: WritableFile, source: Session, runs: readonly SealedRun[]): SessionWriter {
 		const run = runs.length;
 		source.copyInto(file.database, run);
-		requireFormat(file.database, source.header.formatVersion);
+		const commands = source.branches.flatMap(({ branch }) => [...source.commands(branch)]);
+		const hasSkip = commands.some(({ line }) => isSkipLine(line));
+		requireFormat(file.database, hasSkip ? skipSessionFormatVersion : source.header.formatVersion);
 		const writer = new SessionWriter(file, {
 			header: source.header,
 			run,
@@ -340,6 +343,9 @@ export class SessionWriter {
 			insertCommand(this.#database, storedBranch(this.#runIndex, branch), command, seal);
 			branchState.row = { ...branchState.row, commandCount: branchState.row.commandCount + 1, commandSeal: seal };
 			branchState.lastSequence = command.sequence;
+			if (!isSkipLine(command.line)) return;
+			requireFormat(this.#database, skipSessionFormatVersion);
+			this.#annotationsDigest = annotationsDigest(this.#database, formatOf(this.#database));
 		});
 	}
 

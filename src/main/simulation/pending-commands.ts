@@ -3,7 +3,11 @@
  * the kernel has applied or rejected it. A command for a later time is answered as soon as it is scheduled. Runs on the
  * cluster thread.
  */
+import { skipOfPlannedFaults } from "../../core/fault-search/omitted-faults.ts";
 import type { Kernel, RecordedCommand } from "../../core/kernel.ts";
+import { registry } from "../../os/registry.ts";
+import { canonicalLine } from "../../shared/command/command-grammar.ts";
+import { skipFaultsLine } from "../../shared/command/descriptors/skip.ts";
 import { QuorateError, serialiseError } from "../../shared/errors.ts";
 import { normaliseLine } from "../../shared/text/typed-text.ts";
 import { formatDurationUs } from "../../shared/units.ts";
@@ -45,7 +49,7 @@ export class PendingCommands {
 					"command-invalid",
 					`The run ends at ${formatDurationUs(this.#untilUs)}, before this command`,
 				);
-			const command = this.#kernel.command(normaliseLine(line), atUs);
+			const command = this.#schedule(normaliseLine(line), atUs);
 			this.#post({ kind: "commandAccepted", id, command });
 			const { commandUs } = this.#kernel;
 			if (command.atUs > commandUs) this.#post({ kind: "commandDone", id, rejectionReason: "" });
@@ -68,11 +72,18 @@ export class PendingCommands {
 		initialCommands: RunTask["initialCommands"],
 		applyDue: (commands: readonly RecordedCommand[]) => void,
 	): void {
-		const commands = initialCommands.map(({ atUs, line }) => this.#kernel.command(line, atUs));
+		const commands = initialCommands.map(({ atUs, line }) => this.#schedule(line, atUs));
 		this.#rejectionReasons = [];
 		applyDue(commands);
 		this.#post({ kind: "initialCommandsAccepted", commands, rejectionReasons: this.#rejectionReasons });
 		this.#rejectionReasons = null;
+	}
+
+	/** Records the list of the skipped faults, so that a replay does not depend on how they are told from other commands. */
+	#schedule(line: string, atUs: number): RecordedCommand {
+		const kernel = this.#kernel;
+		if (canonicalLine(line, kernel.plan) !== skipFaultsLine) return kernel.command(line, atUs);
+		return kernel.command(skipOfPlannedFaults(kernel, Math.max(atUs, kernel.skipUs), registry), atUs);
 	}
 
 	/**

@@ -7,6 +7,7 @@ import { parseRule } from "./command-rule.ts";
 import { nodeName, verticesOf } from "./command-targets.ts";
 import { withDisplayWords } from "./command-verbs.ts";
 import { describeGroups } from "./descriptors/partition.ts";
+import { isSkipLine } from "./descriptors/skip.ts";
 import { timeText } from "./wording.ts";
 
 const lineCharsMax = 72;
@@ -25,6 +26,7 @@ export function abridgedCommand(line: string, plan: Plan): string {
 
 /** Confirms the canonical line of a user's command. */
 export function commandNotice(line: string, plan: Plan): string {
+	if (isSkipLine(line)) return "The lab’s planned faults are skipped. Undo brings them back.";
 	const rule = line.startsWith("partition ") ? parseRule(line, plan) : null;
 	if (rule?.template.kind !== "partition") return abridgedCommand(line, plan);
 	const { groups } = rule.template;

@@ -90,7 +90,10 @@ export function takeRule(cursor: Cursor, plan: Plan): Rule {
 		if (timingWords.includes(cursor.peek().text))
 			cursor.failAt(cursor.peek().at, "a line can have only one every or when");
 	}
+	const { at } = cursor.peek();
 	const template = takeTemplate(cursor, plan);
+	if (template.kind === "skip" && (startUs !== null || timing !== null))
+		cursor.failAt(at, "skip acts at once, so it cannot have at, every or when");
 	const durationUs = takeFaultDuration(cursor, template, plan);
 	cursor.expectEnd();
 	return { startUs, timing, template, durationUs };

@@ -18,6 +18,7 @@ import { linkSettingCommands } from "./descriptors/link-settings.ts";
 import { messageCommands } from "./descriptors/message.ts";
 import { partitionCommands } from "./descriptors/partition.ts";
 import { serviceCommands } from "./descriptors/service.ts";
+import { skip } from "./descriptors/skip.ts";
 
 /** By command kind. Completion and the sections of the menus follow this order. */
 const registry = {
@@ -30,6 +31,7 @@ const registry = {
 	...clockCommands,
 	ask,
 	...messageCommands,
+	skip,
 	halt,
 };
 type Registry = typeof registry;

@@ -9,6 +9,8 @@ export interface PlannedFault {
 	readonly mark: ControlMark;
 	/** A node's name, a phrase such as "the leader", or a text that tells links apart. Otherwise empty. */
 	readonly subject: string;
+	/** Whose line plans it. */
+	readonly owner: "scenario" | "user";
 }
 
 export const plannedFaultsMax = 2_000;

@@ -9,6 +9,7 @@ import { resolveSentence } from "../check/check-sentence.ts";
 import type { PlainValue } from "../codec.ts";
 import { parseScheduled } from "../command/command-grammar.ts";
 import { describeLateness } from "../command/command-rule.ts";
+import { rejectSkip } from "../command/descriptors/skip.ts";
 import { formatHiddenFault, isHiddenFault, parseHiddenFault } from "../command/hidden-fault.ts";
 import type { CheckPlan, HiddenFault, NodePlan, Plan, ScheduledCommand } from "../plan/plan.ts";
 import type { Program } from "../program/program.ts";
@@ -333,8 +334,11 @@ function parseOrReport<Result>(
 
 type ScenarioLine = ScheduledCommand | HiddenFault;
 
-const parseScenarioLine = (line: string, plan: Plan): ScenarioLine =>
-	isHiddenFault(line) ? parseHiddenFault(line, plan) : parseScheduled(line, plan);
+function parseScenarioLine(line: string, plan: Plan): ScenarioLine {
+	const parsed = isHiddenFault(line) ? parseHiddenFault(line, plan) : parseScheduled(line, plan);
+	rejectSkip(parsed.line);
+	return parsed;
+}
 
 /** Parses a user-supplied scenario line, quoting it in errors because there may be several. */
 function parseAddedLine(line: string, plan: Plan): ScenarioLine {

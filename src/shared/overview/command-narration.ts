@@ -9,6 +9,8 @@ import {
 } from "../command/command-owners.ts";
 import { plainCommand } from "../command/command-rule.ts";
 import { withDisplayWords } from "../command/command-verbs.ts";
+import { isSkipLine } from "../command/descriptors/skip.ts";
+import { skippedBy } from "../command/skipped-commands.ts";
 import type { DecodedEvent } from "../events/event-record.ts";
 import { decodeOrNull, oneLine } from "../events/preview.ts";
 import { ignoredErrorRateText, parseRefusal } from "../events/recorded-texts.ts";
@@ -16,7 +18,7 @@ import type { FaultOrigin } from "./fault-periods.ts";
 import type { Narration, Telling } from "./narration.ts";
 import { RecentMap } from "./recent-map.ts";
 import { who } from "./turning-point.ts";
-import { quoted } from "./turning-point-text.ts";
+import { counted, quoted } from "./turning-point-text.ts";
 
 const withoutEffect = {
 	topic: "commands without effect",
@@ -26,7 +28,7 @@ const withoutEffect = {
 } as const;
 
 /** No fault event shows their effect. */
-const kindsWithoutFaultEvent: readonly CommandKind[] = ["ask", "drop", "delay", "halt"];
+const kindsWithoutFaultEvent: readonly CommandKind[] = ["ask", "drop", "delay", "skip", "halt"];
 
 interface AppliedCommand extends LoggedCommand {
 	readonly owner: CommandOwner | null;
@@ -96,6 +98,7 @@ export class CommandNarration {
 		const command = { ...logged, owner: this.#owners.take(logged), outcome };
 		this.#latest = command;
 		this.#tellMessageFault(command);
+		this.#tellSkip(command);
 		this.#run.tellAfterInstant(() => (outcome.hasEffect ? [] : this.#describeNoChange(command)));
 	}
 
@@ -122,6 +125,12 @@ export class CommandNarration {
 			nodes: [this.#run.nodeOf(sender)],
 			owner,
 		});
+	}
+
+	#tellSkip({ line, owner }: AppliedCommand): void {
+		if (!isSkipLine(line)) return;
+		const text = `${counted(skippedBy(line, this.#run.plan).length, "planned command was", "planned commands were")} skipped`;
+		this.#run.tell({ topic: "skipped commands", tone: "progress", text, label: "faults skipped", owner });
 	}
 
 	#narrateIgnoredErrorRates(): void {

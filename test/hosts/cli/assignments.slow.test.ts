@@ -62,8 +62,8 @@ const defects: readonly { readonly name: string; readonly remark: RegExp; make(p
 		{ name: "Student 24", remark: /another assignment: Two links/, make: () => {} },
 		{
 			name: "Student 25",
-			remark: /Not marked: this file has session format 4/,
-			make: (path) => edit(path, "PRAGMA user_version = 4"),
+			remark: /Not marked: this file has session format 5/,
+			make: (path) => edit(path, "PRAGMA user_version = 5"),
 		},
 	];
 

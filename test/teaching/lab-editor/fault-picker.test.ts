@@ -44,7 +44,9 @@ class Session {
 }
 
 test("every command that a user can give is offered", () => {
-	expect(new Set(offers.map(({ kind }) => kind))).toEqual(new Set(commandKinds.filter((kind) => kind !== "halt")));
+	expect(new Set(offers.map(({ kind }) => kind))).toEqual(
+		new Set(commandKinds.filter((kind) => kind !== "halt" && kind !== "skip")),
+	);
 });
 
 test("a fault that no node of the lab can have has no item", () => {

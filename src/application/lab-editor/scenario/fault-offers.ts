@@ -108,9 +108,9 @@ function offersOf(kind: CommandKind, plan: Plan): readonly OfferItem[] {
 	return [{ id: kind, label: commandLabel(kind), icon, kind, values: exampleValues(kind) }];
 }
 
-/** Every command that a user can give, in the order of the registry. */
+/** Every command that a scenario can have, in the order of the registry. */
 export function faultOffers(plan: Plan): readonly CommandOffers[] {
 	return commandKinds
-		.filter((kind) => commandVerbs.includes(descriptors[kind].grammar.verb))
+		.filter((kind) => kind !== "skip" && commandVerbs.includes(descriptors[kind].grammar.verb))
 		.map((kind) => ({ kind, isRepair: isRepair(kind), items: offersOf(kind, plan) }));
 }
