@@ -1,9 +1,12 @@
 /** Why a run failed, as running it again has shown. Plain data. */
 import type { CommandOwner } from "../../shared/command/command-owners.ts";
+import type { ScheduledCommand } from "../../shared/plan/plan.ts";
 
 export interface ExplainedFault {
 	/** As in a scenario: `6s crash web-3`. All hidden faults together have one line that names no time or node. */
 	readonly line: string;
+	/** Its time and its line without that; null for the hidden faults. */
+	readonly command: ScheduledCommand | null;
 	/** The lines that end it. A run without the fault lacks them too. */
 	readonly repairs: readonly string[];
 	readonly owner: CommandOwner;

@@ -3,6 +3,7 @@
  * Increment `contractVersion` for a change that an older peer would misread. Pure.
  */
 
+import { commandOwners } from "../../shared/command/command-owners.ts";
 import {
 	branchNumber,
 	bytes,
@@ -31,6 +32,7 @@ import { threadUsage } from "../../shared/thread-usage.ts";
 import { exportFormats } from "../session/export-formats.ts";
 import { assignmentCalls } from "./assignment-calls.ts";
 import { batchCalls } from "./batch-calls.ts";
+import { causeCalls } from "./cause-calls.ts";
 import { editorCalls, guideCharsMax } from "./editor-calls.ts";
 import { lessonCalls } from "./lesson-calls.ts";
 import { branchView, jobView, labDescription, labSummary, noteView, sessionView } from "./library-views.ts";
@@ -225,7 +227,13 @@ export const calls = {
 		request: runRequest,
 		reply: z.strictObject({
 			faults: list(
-				z.strictObject({ atUs: timeUs, kind, mark: z.enum(controlMarks), subject: text(1_024) }),
+				z.strictObject({
+					atUs: timeUs,
+					kind,
+					mark: z.enum(controlMarks),
+					subject: text(1_024),
+					owner: z.enum(commandOwners),
+				}),
 				plannedFaultsMax,
 			),
 		}),
@@ -247,6 +255,7 @@ export const calls = {
 	...ownLabCalls,
 	...editorCalls,
 	...batchCalls,
+	...causeCalls,
 
 	// --- nodes
 	/**

@@ -212,7 +212,8 @@ export const editorCalls = {
 	/** The commands that users gave in a run and that took effect, as scenario lines such as `6.25s crash web-3`. */
 	"editor.scenario": {
 		request: z.strictObject({ runId }),
-		reply: z.strictObject({ lines: list(text(65_536), 100_000) }),
+		/** `hasSkips`: the run skipped faults, which a scenario cannot do. */
+		reply: z.strictObject({ lines: list(text(65_536), 100_000), hasSkips: z.boolean().optional() }),
 	},
 
 	/** Newest first. */

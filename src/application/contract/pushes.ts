@@ -11,6 +11,7 @@ import {
 	timeUs,
 	z,
 } from "../../shared/encoding/schema.ts";
+import { causesView } from "./cause-calls.ts";
 import { jobView } from "./library-views.ts";
 import { ownLabView } from "./own-lab-calls.ts";
 import { errorView, lineView, runView, speed, stateView } from "./views.ts";
@@ -48,6 +49,8 @@ export const pushes = {
 	 */
 	scanProgress: z.strictObject({ runId, done: count, total: count }),
 	job: z.strictObject({ job: jobView }),
+	/** The answers so far to this window's `causes.find`. */
+	causes: z.strictObject({ runId, atUs: timeUs, found: causesView }),
 	/** Progress of `assignments.make` (seeds tested) or `marking.run` (hand-ins marked). */
 	assignmentProgress: z.strictObject({ done: count, total: count }),
 	/** The library changed and should be listed again. */

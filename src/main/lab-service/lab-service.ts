@@ -32,6 +32,7 @@ import { assignmentCalls } from "./marking/assignment-calls.ts";
 import { Assignments } from "./marking/assignments.ts";
 import { ProgressService } from "./progress/progress-service.ts";
 import type { ResourceUsage } from "./resource-usage.ts";
+import { CauseFinder } from "./runs/cause-finder.ts";
 import { logCalls } from "./runs/log-calls.ts";
 import { ReadyThreads } from "./runs/ready-threads.ts";
 import { runCalls } from "./runs/run-calls.ts";
@@ -81,6 +82,7 @@ export class LabService {
 	readonly #queuedPushes: ((connection: Connection) => void)[] = [];
 	readonly #readyThreads: ReadyThreads;
 	readonly #runs: Runs;
+	readonly #causes: CauseFinder;
 	readonly #jobs: Jobs;
 	readonly #summaries: SummaryCache;
 	readonly #access: SessionFileAccess;
@@ -126,6 +128,7 @@ export class LabService {
 			isWatched: (run) => this.#connections.isWatched(run),
 			listener: pushRunChanges(this.#connections),
 		});
+		this.#causes = new CauseFinder(this.#runs, this.#reader);
 		this.#access = new SessionFileAccess({
 			library: this.library,
 			reader: this.#reader,
@@ -242,6 +245,7 @@ export class LabService {
 		await this.#editor.close();
 		this.#ownLabs.close();
 		await this.#jobs.closeAll();
+		await this.#causes.whenIdle();
 		// Close the readers first: the last connection to a session checkpoints its WAL, and that must be the writer.
 		await Promise.all([
 			this.#reader.close(),
@@ -342,6 +346,12 @@ export class LabService {
 					this.files.discard(path);
 				}
 			},
+
+			"causes.find": (request, connection, signal) =>
+				this.#causes.find(request, {
+					signal,
+					onProgress: (found) => connection.push("causes", { runId: request.runId, atUs: request.atUs, found }),
+				}),
 
 			"nodes.inspect": (request) => this.#runs.inspect(request),
 

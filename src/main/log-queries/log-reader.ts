@@ -4,15 +4,19 @@
  */
 
 import { pageBytesMax } from "../../application/contract/views.ts";
+import { omitFault } from "../../core/fault-search/omitted-faults.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { scenarioLine } from "../../shared/command/command-grammar.ts";
+import { isSkipLine } from "../../shared/command/descriptors/skip.ts";
 import { QuorateError, type SerialisedError, serialiseError } from "../../shared/errors.ts";
+import { runsProcess } from "../../shared/projection/program-nodes.ts";
 import { questionsToAssign } from "../assignment/new-assignment.ts";
 import { extractRun } from "../assignment/save-hand-in.ts";
 import { readSavedBatch } from "../batch/saved-batch.ts";
 import { prepareSearch } from "../batch/search-setup.ts";
 import { prepareSweep } from "../batch/sweep.ts";
 import { withSweptSettings } from "../batch/swept-settings.ts";
+import { explainShownRun, shownRunOf } from "../batch/why/shown-failures.ts";
 import { SeriesFold } from "../export/series.ts";
 import { FileError } from "../files/file-error.ts";
 import { exportLessons } from "../lesson-export/export-lessons.ts";
@@ -208,7 +212,9 @@ export class LogReader {
 		checkLab: (request) => checkEditedLab(request, this.#registry.values()),
 		scenario: async ({ location, plan, labText }, hooks) => {
 			const commands = await manualCommands(this.#scanContext(location, hooks));
-			return { lines: [...addedCommandLines(plan, labText), ...commands.map(scenarioLine)] };
+			const given = commands.filter(({ line }) => !isSkipLine(line));
+			const lines = [...addedCommandLines(plan, labText), ...given.map(scenarioLine)];
+			return { lines, ...(given.length < commands.length && { hasSkips: true }) };
 		},
 		lessons: ({ language, library }) => listLessons(language, { library, summaries: this.#summaries }),
 		lesson: ({ lesson, language, library }) => ({ lesson: readLesson(lesson, language, { library }).lesson }),
@@ -283,6 +289,12 @@ export class LogReader {
 			}
 		},
 		prepareFork: ({ options }) => prepareFork(options),
+		omitFault: ({ path, branch, fault }) =>
+			withSession(path, "structure", (session) =>
+				session.plan.nodes.some(runsProcess)
+					? null
+					: omitFault({ plan: session.plan, commands: externalCommands(session, branch) }, fault, this.#registry),
+			),
 		prepareRerun: ({ path, branch }) => prepareRerun(path, branch),
 		prepareContinue: (params) => prepareContinue(params),
 		questions: ({ lessons }) => questionsToAssign(lessons),
@@ -313,6 +325,9 @@ export class LogReader {
 			return null;
 		},
 		verify: ({ path, branch }, { onProgress }) => verifySession(path, { branch, registry: this.#registry, onProgress }),
+		shownRun: ({ location, question }) => shownRunOf(this.#logs.open(location), question),
+		causes: (saved, { onProgress }) =>
+			explainShownRun(saved, (found) => onProgress(found.runCount, found.runCount, found)),
 		coupling: (_, { onProgress }) => runCouplingBenchmark({ onProgress }),
 		export: ({ location, request, target }, { onProgress }) =>
 			exportLog(this.#logs.open(location), { request, target, onProgress }),

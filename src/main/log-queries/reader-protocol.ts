@@ -5,15 +5,19 @@
 
 import type { SweepSpec } from "../../application/batch/sweep-spec.ts";
 import type { CallName, CallReply, CallRequest } from "../../application/contract/calls.ts";
+import type { CausesView } from "../../application/contract/cause-calls.ts";
 import type { CouplingReport } from "../../application/contract/coupling.ts";
 import type { NoteChange, RecordedCommand, SessionBranch, SessionHeader } from "../../application/session/session.ts";
+import type { Omission } from "../../core/fault-search/omitted-faults.ts";
 import type { SerialisedError } from "../../shared/errors.ts";
-import type { Plan } from "../../shared/plan/plan.ts";
+import type { Plan, ScheduledCommand } from "../../shared/plan/plan.ts";
 import type { SearchSpec } from "../../shared/search/search-spec.ts";
 import type { AssignedLesson, LessonQuestions } from "../assignment/new-assignment.ts";
 import type { SavedBatch } from "../batch/saved-batch.ts";
 import type { SearchSetup } from "../batch/search-setup.ts";
 import type { SweepSetup } from "../batch/sweep-job.ts";
+import type { SavedRun } from "../batch/why/saved-run.ts";
+import type { ShownQuestion } from "../batch/why/shown-failures.ts";
 import type { EditorCheck } from "../run/editor-check.ts";
 import type { LabText } from "../run/lab-catalog.ts";
 import type { ExecutorOverrides, LabOptions } from "../run/options.ts";
@@ -132,6 +136,10 @@ interface OtherQueries {
 	};
 	readonly changeNote: { readonly params: { readonly path: string; readonly note: NoteChange }; readonly result: null };
 	readonly prepareFork: { readonly params: { readonly options: BranchOptions }; readonly result: RunTask };
+	readonly omitFault: {
+		readonly params: { readonly path: string; readonly branch: number; readonly fault: ScheduledCommand };
+		readonly result: Omission | null;
+	};
 	readonly prepareRerun: {
 		readonly params: { readonly path: string; readonly branch: number };
 		readonly result: Rerun;
@@ -170,6 +178,13 @@ interface OtherQueries {
 		readonly params: { readonly path: string; readonly branch: number | null };
 		readonly result: VerifyReport;
 	};
+	/** The input of `causes`, or why there is none. */
+	readonly shownRun: {
+		readonly params: { readonly location: LogLocation; readonly question: ShownQuestion };
+		readonly result: SavedRun | NonNullable<CausesView["obstacle"]>;
+	};
+	/** Needs a thread of its own. Its progress has the answers so far. */
+	readonly causes: { readonly params: SavedRun; readonly result: CausesView };
 	/** Runs the coupling benchmark on this computer, on its own threads. */
 	readonly coupling: { readonly params: null; readonly result: CouplingReport };
 	readonly export: {

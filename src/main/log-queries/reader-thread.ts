@@ -16,11 +16,11 @@ const progressIntervalMs = 100;
 let lastProgressMs = 0;
 
 function runQuery({ id, name, params }: WorkerRequest, yieldControl: () => Promise<void>): Promise<void> {
-	const onProgress = (done: number, total: number): void => {
+	const onProgress = (done: number, total: number, partial?: unknown): void => {
 		const nowMs = performance.now();
 		if (nowMs - lastProgressMs < progressIntervalMs && done < total) return;
 		lastProgressMs = nowMs;
-		reportProgress(id, done, total);
+		reportProgress(id, done, total, partial);
 	};
 	return reply(id, () => reader.handle(name as QueryName, params as never, { onProgress, yieldControl }));
 }

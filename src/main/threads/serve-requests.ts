@@ -17,8 +17,8 @@ export function receiveRequests(onRequest: (request: WorkerRequest) => void, onC
 	port.on("message", (message: ToWorker) => (message.kind === "request" ? onRequest(message) : onCancel?.(message.id)));
 }
 
-export function reportProgress(id: number, done: number, total: number): void {
-	post({ kind: "progress", id, done, total });
+export function reportProgress(id: number, done: number, total: number, partial?: unknown): void {
+	post({ kind: "progress", id, done, total, partial });
 }
 
 /** Replies with the result or the error of `work`. Never rejects. */

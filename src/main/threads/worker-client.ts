@@ -115,6 +115,6 @@ export class WorkerClient {
 	#handleMessage(message: FromWorker): void {
 		if (message.kind === "result") this.#replies.resolve(message.id, message.result);
 		else if (message.kind === "error") this.#replies.reject(message.id, deserialiseError(message.error));
-		else this.#requests.get(message.id)?.onProgress?.(message.done, message.total);
+		else this.#requests.get(message.id)?.onProgress?.(message.done, message.total, message.partial);
 	}
 }

@@ -15,10 +15,16 @@ export type ToWorker =
 export type FromWorker =
 	| { readonly kind: "result"; readonly id: number; readonly result: unknown }
 	| { readonly kind: "error"; readonly id: number; readonly error: SerialisedError }
-	| { readonly kind: "progress"; readonly id: number; readonly done: number; readonly total: number };
+	| {
+			readonly kind: "progress";
+			readonly id: number;
+			readonly done: number;
+			readonly total: number;
+			readonly partial?: unknown;
+	  };
 
-/** Called periodically during a long request. */
-export type ProgressListener = (done: number, total: number) => void;
+/** Called periodically during a long request. `partial` is its result so far, if it has one. */
+export type ProgressListener = (done: number, total: number, partial?: unknown) => void;
 
 export const cancelledError = (): QuorateError => new QuorateError("cancelled", "Cancelled");
 

@@ -1,5 +1,6 @@
 /** Opens, closes and swaps the second run of a side-by-side comparison, and finishes both runs. No rendering. */
 
+import type { ScheduledCommand } from "../../shared/plan/plan.ts";
 import { attemptToContinue } from "../features/explore/state/outdated-session.ts";
 import { canAdvance, canBeResumed } from "../features/explore/state/run-commands.ts";
 import { RunComparison } from "../features/explore/state/run-comparison.ts";
@@ -10,8 +11,12 @@ import { shownUs } from "../features/explore/state/run-state.ts";
 import type { Contrast } from "../features/library/state/contrasts.ts";
 import { defaultRunRequest, type StartableLab } from "../features/library/state/default-run.ts";
 import type { RunView } from "../state/contract-types.ts";
+import type { Store } from "../state/store.ts";
+import { strings } from "../strings.ts";
 import type { AppHost } from "./app-host.ts";
 import { comparisonStages } from "./app-state.ts";
+
+const labels = strings.comparison;
 
 export class ComparisonController {
 	readonly #app: AppHost;
@@ -26,6 +31,39 @@ export class ComparisonController {
 		const run = await this.#app.storedRuns.open(session, branch);
 		if (current !== null && run !== undefined && (await this.#showBeside(current, run)))
 			current.panels.setStage("changes");
+	}
+
+	/**
+	 * Shows the current run beside a new branch that lacks one fault, and runs that as far as the current one.
+	 * @param name of the fault within a sentence, such as "the partition"
+	 */
+	async openWithout(fault: ScheduledCommand, name: string): Promise<void> {
+		const app = this.#app;
+		const { current } = app.state;
+		if (current === null || current.state.busy === "forking") return;
+		current.busyIndicator.setForking(true);
+		const request = { runId: current.id, fault: { atUs: fault.atUs, line: fault.line } };
+		const reply = await attemptToContinue(app, current.state.run, app.client.call("causes.branchWithout", request));
+		const isShown = reply !== undefined && (await this.#showBeside(current, reply.run, labels.withAndWithout(name)));
+		current.busyIndicator.setForking(false);
+		if (reply === undefined) return;
+		const { id: runId, untilUs } = reply.run;
+		// A paused run has already applied the commands of its latest time.
+		const goalUs = Math.min(current.state.run.virtualUs + 1, untilUs);
+		const advance = { runId, untilUs: goalUs, waitFor: null, isFullSpeed: true };
+		if (isShown && (await app.attempt(app.client.call("runs.runUntil", advance))) !== undefined)
+			await this.#untilReached(goalUs);
+		// A session records one branch at a time, and the user goes on with the original.
+		await app.attempt(app.client.call("runs.stop", { runId }));
+	}
+
+	/** Resolves when the second run has reached a time or has ended, or the comparison is closed. */
+	#untilReached(atUs: number): Promise<void> {
+		const { beside } = this.#app.state;
+		return until([this.#app.store, ...(beside === null ? [] : [beside.other.store])], () => {
+			const run = this.#app.state.beside === beside ? beside?.other.state.run : undefined;
+			return run === undefined || !canAdvance(run) || run.virtualUs >= atUs;
+		});
 	}
 
 	/**
@@ -45,7 +83,7 @@ export class ComparisonController {
 		const failing = await app.start({ ...request, variant });
 		const { current } = app.state;
 		if (current === null || current.id !== failing?.id || !(await this.#showBeside(current, other, names))) return;
-		if (current.state.stage === "split") current.panels.setStage("topology");
+		current.panels.setStage("services");
 		await app.attempt(app.client.call("runs.toEnd", { runId: other.id }));
 		await current.play();
 	}
@@ -54,7 +92,7 @@ export class ComparisonController {
 		const { beside } = this.#app.state;
 		beside?.close();
 		this.#app.store.set({ beside: null });
-		if (beside?.current.state.stage === "changes") beside.current.panels.setStage("split");
+		if (beside?.current.state.stage === "changes") beside.current.panels.setStage("topology");
 	}
 
 	/** Makes the second run the current one, and vice versa. */
@@ -100,15 +138,9 @@ export class ComparisonController {
 	#untilStopped(runId: string): Promise<void> {
 		const { store } = this.#app;
 		const { beside } = store.get();
-		return new Promise((resolve) => {
-			const check = (): void => {
-				const state = store.get();
-				if (state.beside === beside && state.runs.some((run) => run.id === runId && canAdvance(run))) return;
-				unsubscribe();
-				resolve();
-			};
-			const unsubscribe = store.subscribe(check);
-			check();
+		return until([store], () => {
+			const state = store.get();
+			return state.beside !== beside || !state.runs.some((run) => run.id === runId && canAdvance(run));
 		});
 	}
 
@@ -137,9 +169,21 @@ export class ComparisonController {
 		}
 		this.close();
 		this.#app.store.set({ beside: new RunComparison([current, other], names), dialog: null });
-		if (!comparisonStages.includes(current.state.stage)) current.panels.setStage("split");
+		if (!comparisonStages.includes(current.state.stage)) current.panels.setStage("topology");
 		return true;
 	}
+}
+
+function until(stores: readonly Pick<Store<object>, "subscribe">[], isMet: () => boolean): Promise<void> {
+	return new Promise((resolve) => {
+		const check = (): void => {
+			if (!isMet()) return;
+			for (const unsubscribe of unsubscribes) unsubscribe();
+			resolve();
+		};
+		const unsubscribes = stores.map((store) => store.subscribe(check));
+		check();
+	});
 }
 
 /** The host of the second run. Its notes, such as "The run has ended", would seem to be about the current run. */

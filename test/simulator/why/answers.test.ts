@@ -114,7 +114,8 @@ test("of a repeating fault, the repetition that matters is named", () => {
 	const { failures } = explain(pingLab("errors of ping == 0 after 7s"), {
 		typed: ["0s every 4s from 4s to 12s crash server for 1s"],
 	});
-	expect(failures[0]?.causes).toEqual([[{ line: "8s crash server for 1s", repairs: [], owner: "user" }]]);
+	const command = { atUs: 8_000_000, line: "crash server for 1s" };
+	expect(failures[0]?.causes).toEqual([[{ line: "8s crash server for 1s", command, repairs: [], owner: "user" }]]);
 });
 
 test("a fault without which the check is undecided is neither blamed nor excused", () => {

@@ -21,18 +21,21 @@ export interface ExplainOptions {
 	readonly runsMax?: number | undefined;
 	readonly signal?: AbortSignal;
 	onProgress?(runCount: number, runsMax: number): void;
+	/** Gets the answers so far, as if the experiments were cancelled now. */
+	onPartial?(explanation: Explanation): void;
 }
 
 /** The default limit counts events, not seconds, so that every computer gives the same answer. */
 const defaultLimit = { runsMin: 12, runsMax: 200, events: 20_000_000 } as const;
 const earlyThreadsMax = 4;
+const nothingExplained = { failures: [], omittedOutageCount: 0, undecidedCheckCount: 0, runCount: 0 } as const;
 
 function defaultRunsMax(eventCount: number): number {
 	const { runsMin, runsMax, events } = defaultLimit;
 	return Math.max(runsMin, Math.min(runsMax, Math.floor(events / eventCount)));
 }
 
-function savedRunOf(session: Session, branch: number): SavedRun {
+export function savedRunOf(session: Session, branch: number): SavedRun {
 	const { eventCount, untilUs, finished, digest } = session.head(branch);
 	return {
 		plan: session.plan,
@@ -65,18 +68,19 @@ function unexplained(session: Session, branch: number, obstacle: Obstacle): Expl
 		steps: [],
 		obstacle,
 	}));
-	return { failures, omittedOutageCount: 0, undecidedCheckCount: 0, runCount: 0, obstacle };
+	return { ...nothingExplained, failures, obstacle };
 }
 
 async function runExperiments(
 	explainer: Explainer,
 	options: ExplainOptions & { readonly pool: BatchPool; readonly runsMax: number },
 ): Promise<Obstacle | null> {
-	const { pool, runsMax, onProgress } = options;
+	const { pool, runsMax, onProgress, onPartial } = options;
 	const experiments = explainer.experiments();
 	let step = experiments.next();
 	while (step.done !== true) {
 		onProgress?.(explainer.runCount, runsMax);
+		onPartial?.(explainer.result("cancelled"));
 		const trials = step.value.trials.slice(0, runsMax - explainer.runCount);
 		if (trials.length === 0) return "runLimit";
 		const runs = await runUntilWanted({ ...step.value, trials }, options, (trial, cancelFlag) =>
@@ -89,26 +93,34 @@ async function runExperiments(
 }
 
 /** When it is cancelled or reaches its limit, it returns the answers that it has. */
+export async function explainRun(saved: SavedRun, options: ExplainOptions): Promise<Explanation> {
+	const { pool = new BatchPool(), runsMax = defaultRunsMax(saved.eventCount), signal } = options;
+	// A hung handler never looks at the cancel flag.
+	signal?.addEventListener("abort", () => void pool.close(), { once: true });
+	try {
+		pool.startThreads(earlyThreadsMax);
+		const explainer = unlessInvalid(() => new Explainer(saved));
+		if (explainer === null) return { ...nothingExplained, obstacle: "notRepeated" };
+		return explainer.result(await runExperiments(explainer, { ...options, pool, runsMax }));
+	} finally {
+		await pool.close();
+	}
+}
+
+/** Like `explainRun`. If the experiments find nothing, it lists the failed checks that the session has. */
 export async function explainSession(
 	session: Session,
 	branch: number,
 	options: ExplainOptions = {},
 ): Promise<Explanation> {
-	const { pool = new BatchPool(), runsMax = defaultRunsMax(session.head(branch).eventCount), signal } = options;
-	// A hung handler never looks at the cancel flag.
-	signal?.addEventListener("abort", () => void pool.close(), { once: true });
-	try {
-		if (session.plan.nodes.some(runsProcess)) return unexplained(session, branch, "processes");
-		pool.startThreads(earlyThreadsMax);
-		const explainer = unlessInvalid(() => new Explainer(savedRunOf(session, branch)));
-		if (explainer === null || session.unknownFields.length > 0) return unexplained(session, branch, "notRepeated");
-		const obstacle = await runExperiments(explainer, { ...options, pool, runsMax });
-		const explanation = explainer.result(obstacle);
-		if (obstacle === null || explanation.failures.length > 0) return explanation;
-		return { ...unexplained(session, branch, obstacle), runCount: explanation.runCount };
-	} finally {
-		await pool.close();
+	const hasProcesses = session.plan.nodes.some(runsProcess);
+	if (hasProcesses || session.unknownFields.length > 0) {
+		await options.pool?.close();
+		return unexplained(session, branch, hasProcesses ? "processes" : "notRepeated");
 	}
+	const explanation = await explainRun(savedRunOf(session, branch), options);
+	if (explanation.obstacle === null || explanation.failures.length > 0) return explanation;
+	return { ...unexplained(session, branch, explanation.obstacle), runCount: explanation.runCount };
 }
 
 /** False if the file itself shows that there is nothing to explain, which saves repeating the run. */

@@ -79,7 +79,7 @@ export class Explainer {
 		const { firedStory } = original.repetition;
 		// The commands of a rule can follow from a hidden fault.
 		const fired = firedStory === null || this.#hasHiddenFaults ? null : suspectsOf(this.#saved, firedStory);
-		const { tracked: failures, omittedOutageCount } = trackFailures(original, this.#toleranceUs);
+		const { tracked: failures, omittedOutageCount } = trackFailures(original, this.#toleranceUs, this.#saved.focus);
 		this.#omittedOutageCount = omittedOutageCount;
 		for (const tracked of failures) this.#answers.set(tracked, {});
 		if (failures.length > 0) yield* this.#runs.all(opening);
@@ -98,7 +98,7 @@ export class Explainer {
 			const explained = { ...tracked.failure, ...noFaultFindings, remedies: [], steps: [], obstacle, ...answer };
 			const isCovered =
 				explained.check === null && failures.some((other) => this.#covers(other, explained, tracked.lastUs));
-			if (!isCovered) failures.push(explained);
+			if (!isCovered || this.#saved.focus !== undefined) failures.push(explained);
 		}
 		const checks = this.#original?.checks ?? [];
 		return {
@@ -116,7 +116,7 @@ export class Explainer {
 
 	#leavesNothingToExplain(run: ObservedRun): boolean {
 		if (run.repetition === undefined) return false;
-		return !run.repetition.isExact || trackFailures(run, this.#toleranceUs).tracked.length === 0;
+		return !run.repetition.isExact || trackFailures(run, this.#toleranceUs, this.#saved.focus).tracked.length === 0;
 	}
 
 	/** An outage needs no answer of its own if a check failed during it, for the same reason. */

@@ -1,10 +1,12 @@
 /** The failures of a run, and whether another run has the same one. Pure. */
 import type { Failure, Outcome } from "../../../application/batch/explanation.ts";
+import { type Trouble, troubleKinds } from "../../../shared/overview/health.ts";
 import type { Outage } from "../../../shared/overview/outage-list.ts";
 import { isFaultOrRepair } from "../../../shared/overview/phases.ts";
 import { counted, turningPointTime } from "../../../shared/overview/turning-point-text.ts";
 import type { ObservedCheck } from "./check-watch.ts";
 import type { ObservedRun } from "./observed-run.ts";
+import type { Focus } from "./saved-run.ts";
 
 export interface TrackedFailure {
 	readonly failure: Failure;
@@ -12,6 +14,11 @@ export interface TrackedFailure {
 	/** The last loss of an outage, or the time at which a check failed. */
 	readonly lastUs: number;
 	outcomeIn(run: ObservedRun | null): Outcome;
+}
+
+interface Period {
+	readonly fromUs: number;
+	readonly endUs: number;
 }
 
 function trackCheck(original: ObservedCheck, toleranceUs: number): TrackedFailure {
@@ -76,20 +83,69 @@ function joinOutages({ outages, occurrences }: ObservedRun, toleranceUs: number)
 
 const outagesMax = 12;
 
-/** The failed checks and then the first outages, each in order of time. */
+/** The periods of one trouble, with adjacent ones joined. */
+function periodsOf({ troubles }: ObservedRun, id: string, untilUs: number): readonly Period[] {
+	const periods: Period[] = [];
+	for (const { fromUs, endUs } of troubles.filter((trouble) => trouble.id === id)) {
+		const adjacent = periods.at(-1)?.endUs === fromUs ? periods.pop() : undefined;
+		periods.push({ fromUs: adjacent?.fromUs ?? fromUs, endUs: Math.min(endUs ?? untilUs, untilUs) });
+	}
+	return periods;
+}
+
+/**
+ * An outage without losses: a service is unavailable, or requests only wait. Another run has the same one if it has
+ * this trouble for most of the time since the last fault or repair. So an ordinary election does not pass for it.
+ */
+function trackStall({ id, text, fromUs }: Trouble, original: ObservedRun, focus: Focus): TrackedFailure {
+	const endUs = periodsOf(original, id, focus.untilUs).findLast((period) => period.fromUs <= fromUs)?.endUs ?? fromUs;
+	const changes = original.occurrences.filter(isFaultOrRepair);
+	const changeUs = changes.findLast(({ atUs }) => atUs <= focus.atUs && atUs < endUs)?.atUs ?? 0;
+	const atUs = Math.max(fromUs, changeUs);
+	return {
+		failure: { check: null, title: text, atUs, isTimeExact: true, observed: "", amount: "" },
+		severity: 0,
+		lastUs: endUs,
+		outcomeIn(run) {
+			if (run === null) return { kind: "undecided" };
+			const sharedUs = periodsOf(run, id, focus.untilUs)
+				.map((period) => Math.max(0, Math.min(period.endUs, endUs) - Math.max(period.fromUs, atUs)))
+				.reduce((sum, us) => sum + us, 0);
+			return 2 * sharedUs > endUs - atUs ? { kind: "same", amount: "", severity: 0 } : { kind: "cured" };
+		},
+	};
+}
+
+/** The outage that a user sees. Of several that begin together, that is the worst. */
+function trackShownOutage(run: ObservedRun, toleranceUs: number, focus: Focus): readonly TrackedFailure[] {
+	const [trouble] = troubleKinds.flatMap((wanted) =>
+		run.troubles.filter(({ kind, fromUs }) => kind === wanted && fromUs === focus.outageSinceUs),
+	);
+	if (trouble === undefined) return [];
+	if (trouble.kind !== "losses") return [trackStall(trouble, run, focus)];
+	const outages = joinOutages(run, toleranceUs);
+	return outages
+		.filter(({ kind, timesUs }) => kind.id === trouble.id && timesUs.includes(trouble.fromUs))
+		.map((outage) => trackOutage(outage, outages, toleranceUs));
+}
+
+/** The failed checks and then the first outages, each in order of time. With a focus, its outage comes first. */
 export function trackFailures(
 	run: ObservedRun,
 	toleranceUs: number,
+	focus?: Focus,
 ): { readonly tracked: readonly TrackedFailure[]; readonly omittedOutageCount: number } {
-	const failed = run.checks
+	const checks = run.checks
 		.filter(({ result, isAdded }) => result === "failed" && !isAdded)
-		.sort((a, b) => a.atUs - b.atUs);
+		.sort((a, b) => a.atUs - b.atUs)
+		.map((check) => trackCheck(check, toleranceUs));
+	if (focus !== undefined) {
+		const shown = checks.filter(({ failure }) => focus.checks.some((id) => id === failure.check));
+		return { tracked: [...trackShownOutage(run, toleranceUs, focus), ...shown], omittedOutageCount: 0 };
+	}
 	const outages = joinOutages(run, toleranceUs);
 	return {
-		tracked: [
-			...failed.map((check) => trackCheck(check, toleranceUs)),
-			...outages.slice(0, outagesMax).map((outage) => trackOutage(outage, outages, toleranceUs)),
-		],
+		tracked: [...checks, ...outages.slice(0, outagesMax).map((outage) => trackOutage(outage, outages, toleranceUs))],
 		omittedOutageCount: Math.max(0, outages.length - outagesMax),
 	};
 }

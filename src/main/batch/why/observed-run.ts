@@ -5,6 +5,7 @@ import type { Kernel, RecordedCommand } from "../../../core/kernel.ts";
 import { narrators } from "../../../os/narrators.ts";
 import { registry } from "../../../os/registry.ts";
 import { QuorateError } from "../../../shared/errors.ts";
+import type { Trouble } from "../../../shared/overview/health.ts";
 import { toOccurrence } from "../../../shared/overview/occurrence-list.ts";
 import type { Outage } from "../../../shared/overview/outage-list.ts";
 import type { Occurrence } from "../../../shared/overview/turning-point.ts";
@@ -29,6 +30,7 @@ export interface ObservedRun {
 	/** The lab's checks, and the other invariants of its services. */
 	readonly checks: readonly ObservedCheck[];
 	readonly outages: readonly Outage[];
+	readonly troubles: readonly Trouble[];
 	readonly occurrences: readonly Occurrence[];
 	/** Only for the repetition of the saved run. See `FiredCommands.story`. */
 	readonly repetition?: { readonly isExact: boolean; readonly firedStory: readonly StoryCommand[] | null };
@@ -86,6 +88,7 @@ export function* observedRun({
 	return {
 		checks: watches.map((watch) => watch.finish(untilUs)),
 		outages: account.outages,
+		troubles: account.health.at(untilUs).troubles,
 		occurrences: [...account.occurrences, ...account.totals.map((telling) => toOccurrence(telling, end))],
 		...(saved !== undefined && { repetition: { isExact, firedStory: fired.story() } }),
 	};
@@ -94,6 +97,7 @@ export function* observedRun({
 const notRepeated: ObservedRun = {
 	checks: [],
 	outages: [],
+	troubles: [],
 	occurrences: [],
 	repetition: { isExact: false, firedStory: null },
 };

@@ -1,5 +1,7 @@
 /** The run to explain, and the other runs that can be made from it. Pure. */
 import type { ExplainedFault } from "../../../application/batch/explanation.ts";
+import type { Symptoms } from "../../../application/contract/cause-calls.ts";
+import { isTyped, splitSharedRestarts, wholeStory } from "../../../core/fault-search/omitted-faults.ts";
 import {
 	isHarmless,
 	type ScenarioFault,
@@ -9,12 +11,18 @@ import {
 } from "../../../core/fault-search/scenario-faults.ts";
 import type { RecordedCommand } from "../../../core/kernel.ts";
 import { registry } from "../../../os/registry.ts";
-import { formatCommand, scenarioLine } from "../../../shared/command/command-grammar.ts";
+import { scenarioLine } from "../../../shared/command/command-grammar.ts";
 import { ownerOf } from "../../../shared/command/command-owners.ts";
-import { parseRule, plainCommand } from "../../../shared/command/command-rule.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { LabChange } from "./lab-changes.ts";
 import type { RunInput } from "./observed-run.ts";
+
+/** The failures that a user sees at one time. */
+export interface Focus extends Symptoms {
+	readonly atUs: number;
+	/** The end of the experiments. */
+	readonly untilUs: number;
+}
 
 export interface SavedRun {
 	readonly plan: Plan;
@@ -25,6 +33,8 @@ export interface SavedRun {
 	readonly untilUs: number;
 	readonly eventCount: number;
 	readonly digest: string;
+	/** Default: all failures are explained. */
+	readonly focus?: Focus;
 }
 
 export type Trial =
@@ -39,14 +49,8 @@ export const savedTrial: Trial = { kind: "saved" };
 const eventGrowthMax = 10;
 const eventLimitMin = 2_000_000;
 
-const isTyped = (command: StoryCommand): command is RecordedCommand => "origin" in command && command.origin === "user";
-
-/** The scenario and the commands that were typed during the run, in the kernel's order. */
-function wholeStory({ plan, commands, untilUs }: SavedRun): readonly StoryCommand[] {
-	return [...plan.story, ...commands.filter(isTyped)]
-		.filter(({ atUs }) => atUs < untilUs)
-		.sort((a, b) => a.atUs - b.atUs);
-}
+const storyOf = (saved: SavedRun): readonly StoryCommand[] =>
+	wholeStory(saved).filter(({ atUs }) => atUs < saved.untilUs);
 
 export function runInputOf(trial: Trial, saved: SavedRun, changes: readonly LabChange[]): RunInput {
 	const { plan, seed, commands, untilUs, eventCount, digest } = saved;
@@ -54,7 +58,7 @@ export function runInputOf(trial: Trial, saved: SavedRun, changes: readonly LabC
 	// The watchdog's commands refer to handlers of the saved run, so only that run gets them.
 	switch (trial.kind) {
 		case "saved":
-			return { ...common, plan, commands, saved: { eventCount, digest, story: wholeStory(saved) } };
+			return { ...common, plan, commands, saved: { eventCount, digest, story: storyOf(saved) } };
 		case "change":
 			return { ...common, plan: (changes[trial.index] as LabChange).plan, commands: commands.filter(isTyped) };
 		case "faults": {
@@ -67,22 +71,6 @@ export function runInputOf(trial: Trial, saved: SavedRun, changes: readonly LabC
 			};
 		}
 	}
-}
-
-/** One `restart` for several crashes would crash the node of a crash that is left out, so each node gets its own. */
-function splitSharedRestarts(story: readonly StoryCommand[], plan: Plan): readonly StoryCommand[] {
-	const repairs = scenarioFaults(story, plan, registry).flatMap((fault) => fault.repairs);
-	return story.flatMap((command) => {
-		const isShared = repairs.indexOf(command) !== repairs.lastIndexOf(command);
-		const repair = isShared ? plainCommand(parseRule(command.line, plan), plan) : null;
-		if (repair?.kind !== "restart") return [command];
-		const source = command.source ?? command;
-		return repair.nodes.map((node) => ({
-			...command,
-			source,
-			line: formatCommand({ ...repair, nodes: [node] }, plan),
-		}));
-	});
 }
 
 /** A fault that a trial can leave out. */
@@ -103,20 +91,25 @@ export interface Suspects {
 /** @param firedStory replaces the saved story */
 export function suspectsOf(saved: SavedRun, firedStory?: readonly StoryCommand[]): Suspects {
 	const { plan } = saved;
-	const story = splitSharedRestarts(firedStory ?? wholeStory(saved), plan);
+	const story = splitSharedRestarts(firedStory ?? storyOf(saved), plan, registry);
 	const faults = scenarioFaults(story, plan, registry).filter((fault) => !isHarmless(fault, plan));
 	const all = faults.map((commands): Suspect => {
 		const { command, repairs } = commands;
 		const owner = ownerOf({ origin: "lab", ...(command.source ?? command) }, plan) ?? "scenario";
 		return {
-			fault: { line: scenarioLine(command), repairs: repairs.map(scenarioLine), owner },
+			fault: {
+				line: scenarioLine(command),
+				command: { atUs: command.atUs, line: command.line },
+				repairs: repairs.map(scenarioLine),
+				owner,
+			},
 			atUs: command.atUs,
 			commands,
 		};
 	});
 	if (plan.hiddenFaults !== undefined) {
 		const line = plan.hiddenFaults.length === 1 ? "a hidden fault" : "hidden faults";
-		all.push({ fault: { line, repairs: [], owner: "scenario" }, atUs: 0, commands: null });
+		all.push({ fault: { line, command: null, repairs: [], owner: "scenario" }, atUs: 0, commands: null });
 	}
 	return {
 		all,

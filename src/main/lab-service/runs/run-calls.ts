@@ -1,8 +1,11 @@
 /** Handlers of the `runs.*` calls. */
 
 import type { CallName } from "../../../application/contract/calls.ts";
+import { canonicalLine } from "../../../shared/command/command-grammar.ts";
+import { rejectSkip } from "../../../shared/command/descriptors/skip.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { mapPlanModules, toReference } from "../../../shared/program/module-references.ts";
+import { normaliseLine } from "../../../shared/text/typed-text.ts";
 import type { StoredLab } from "../../log-queries/labs.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
@@ -14,7 +17,7 @@ import { type RunEntry, type RunView, toRunView } from "./run-entry.ts";
 import { statusPush } from "./run-pushes.ts";
 import type { Runs } from "./runs.ts";
 
-export type RunCall = CallName & `runs.${string}`;
+export type RunCall = (CallName & `runs.${string}`) | "causes.branchWithout";
 
 export interface RunCallsDependencies {
 	readonly library: Library;
@@ -72,6 +75,10 @@ export function runCalls({
 			const entry = await (request.separate ? fork() : access.withExclusiveAccess(library.pathOf(session), fork));
 			return { ...runReply(entry), refusals: (await entry.live?.forkRejections) ?? [] };
 		},
+		"causes.branchWithout": (request) =>
+			access.withExclusiveAccess(library.pathOf(runs.get(request.runId).session), async () =>
+				runReply(await runs.forkWithout(request)),
+			),
 		"runs.stop": async ({ runId }) => runReply(await runs.stop(runId)),
 		"runs.watch": ({ runId }, connection) => {
 			const entry = runs.get(runId);
@@ -110,7 +117,11 @@ export function runCalls({
 				scratch === undefined ? control.toEnd() : control.runUntil({ untilUs: plan.untilUs, waitFor: null }),
 			);
 		},
-		"runs.command": ({ runId, line, atUs }) => runs.live(runId).command(line, atUs),
+		"runs.command": ({ runId, line, atUs }) => {
+			const { scratch, plan } = runs.get(runId);
+			if (scratch !== undefined) rejectSkip(canonicalLine(normaliseLine(line), plan));
+			return runs.live(runId).command(line, atUs);
+		},
 	};
 }
 

@@ -10,15 +10,21 @@ import { isActive, type RunEntry, requireLive } from "./run-entry.ts";
 import { type RunRegistry, sessionStartingError } from "./run-registry.ts";
 import type { RunContext } from "./run-starts.ts";
 
-/** Starts a branch of a run; see `runs.fork` in the contract. */
-export async function forkRun(context: RunContext, request: CallRequest<"runs.fork">): Promise<RunEntry> {
+/**
+ * Starts a branch of a run; see `runs.fork` in the contract.
+ * @param scenario the commands of a branch in the same session, with their times
+ */
+export async function forkRun(
+	context: RunContext,
+	request: CallRequest<"runs.fork">,
+	scenario: readonly string[] = request.commands.map((line) => `${formatDurationUs(request.atUs)} ${line}`),
+): Promise<RunEntry> {
 	const { registry, launcher, library, fileReader, executor, nowMs } = context;
 	const { runId, atUs, commands, untilUs, separate, speed, startPaused } = request;
 	const parent = registry.get(runId);
 	if (parent.scratch !== undefined) return forkScratch(context, parent, parent.scratch.title, request);
 	await registry.limit.ensureLiveSlot({ replacedSession: separate ? null : parent.session });
 	const { plan, seed, detail, labText, guide, live } = parent;
-	const scenario = commands.map((line) => `${formatDurationUs(atUs)} ${line}`);
 	const session = separate ? registry.uniqueSessionName(`${parent.session} branch`) : parent.session;
 	if (!separate) await stopWriters(registry, parent.session);
 	if (separate && live !== null && !live.isOver) {
@@ -59,6 +65,24 @@ export async function forkRun(context: RunContext, request: CallRequest<"runs.fo
 		fingerprint: fingerprintOfTask(task, parent.fingerprint),
 		task: { ...task, startPaused },
 	});
+}
+
+/** See `causes.branchWithout` in the contract. */
+export async function forkWithoutFault(
+	context: RunContext,
+	{ runId, fault }: CallRequest<"causes.branchWithout">,
+): Promise<RunEntry> {
+	const { session, branch, live, scratch } = context.registry.get(runId);
+	await live?.flush();
+	const path = context.library.pathOf(session);
+	const omission = scratch === undefined ? await context.fileReader.query("omitFault", { path, branch, fault }) : null;
+	if (omission === null)
+		throw new QuorateError("usage", "This fault cannot be left out", {
+			advice: "Only a command of the scenario or of yours can.",
+		});
+	const request = { runId, atUs: omission.forkUs, commands: [], untilUs: null, separate: false, startPaused: true };
+	const scenario = omission.commands.map(({ atUs, line }) => `${formatDurationUs(atUs)} ${line}`);
+	return forkRun(context, { ...request, speed: "max" }, scenario);
 }
 
 /** Replays a scratch run into the main branch of a new library session. */

@@ -13,7 +13,7 @@ import type { LiveRun } from "./live-run.ts";
 import { PastNodeState } from "./past-node-state.ts";
 import type { RunsDependencies } from "./run-dependencies.ts";
 import { isActive, type RunEntry, requireLive } from "./run-entry.ts";
-import { forkRun } from "./run-forks.ts";
+import { forkRun, forkWithoutFault } from "./run-forks.ts";
 import { RunLauncher } from "./run-launcher.ts";
 import { RunRegistry, sessionStartingError } from "./run-registry.ts";
 import { continueRun, type Reproduction, type RunContext, reproduceRun, rerunSession, startRun } from "./run-starts.ts";
@@ -129,6 +129,10 @@ export class Runs {
 
 	fork(request: CallRequest<"runs.fork">): Promise<RunEntry> {
 		return forkRun(this.#context, request);
+	}
+
+	forkWithout(request: CallRequest<"causes.branchWithout">): Promise<RunEntry> {
+		return forkWithoutFault(this.#context, request);
 	}
 
 	/** Opens a recorded branch for viewing. */

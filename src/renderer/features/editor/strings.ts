@@ -72,6 +72,7 @@ export const editorStrings = {
 		keepScenario: "Save as scenario",
 		noCommands: "No commands yet. Crash a node or cut a link first.",
 		addedToScenario: (lines: number) => `${plural(lines, "command")} added to the scenario.`,
+		skipsNotKept: "The faults that you skipped are still in the scenario. Delete them here.",
 
 		selectNodeFirst: "Select a node first, or drag the service onto a node.",
 

@@ -10,6 +10,7 @@ import { comparisonHeadline } from "./state/comparison-text.ts";
 import { canAdvance } from "./state/run-commands.ts";
 import type { RunComparison } from "./state/run-comparison.ts";
 import { isAtEnd, listedUs, type StageView } from "./state/run-state.ts";
+import { StatusLine } from "./status/StatusLine.tsx";
 import "./comparison.css";
 
 const labels = strings.comparison;
@@ -105,6 +106,7 @@ function Pane({
 				{!isCurrent && <BehindWarning comparison={comparison} />}
 				<PaneChecks comparison={comparison} />
 			</header>
+			<StatusLine />
 			{children}
 		</section>
 	);

@@ -115,7 +115,7 @@ export class Editors {
 			]),
 		);
 		if (replies === undefined) return;
-		const [{ lines }, { document }] = replies;
+		const [{ lines, hasSkips }, { document }] = replies;
 		if (lines.length === 0) return this.#host.notify("note", labels.noCommands);
 		if (this.current?.editing.document.matches(document.text)) this.show();
 		else {
@@ -127,6 +127,7 @@ export class Editors {
 		if (!editing?.apply({ kind: "addScenario", lines, variant: variant === "" ? undefined : variant })) return;
 		editing.showSection(variant === "" ? "scenario" : "variant");
 		this.#host.notify("note", labels.addedToScenario(lines.length));
+		if (hasSkips === true) this.#host.notify("warning", labels.skipsNotKept);
 	}
 
 	async refreshDrafts(): Promise<void> {

@@ -5,9 +5,11 @@
 
 import { readEventPage } from "../../../../application/contract/event-page.ts";
 import { abridgedCommand, commandNotice } from "../../../../shared/command/command-notices.ts";
+import { skipFaultsLine } from "../../../../shared/command/descriptors/skip.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import type { EventKind } from "../../../../shared/events/event-schema.ts";
 import { decodeOrNull } from "../../../../shared/events/preview.ts";
+import { runsProcess } from "../../../../shared/projection/program-nodes.ts";
 import type { RunView } from "../../../state/contract-types.ts";
 import type { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
@@ -136,6 +138,11 @@ export class RunCommands {
 		const { isAccepted, rejection } = await this.submit(line);
 		if (rejection !== "") this.#dependencies.host.showRejection(rejection, at);
 		return isAccepted && rejection === "";
+	}
+
+	/** The lab's faults from the displayed time on do not happen. */
+	skipPlanned(): Promise<boolean> {
+		return this.command(skipFaultsLine);
 	}
 
 	/** Starts a new branch at `atUs`. The current branch is kept. */
@@ -274,6 +281,11 @@ export function commandsBeforeLast(
 /** Whether the run is live and has not ended. */
 export function canAdvance({ kind, mode }: RunView): boolean {
 	return kind === "live" && (mode === "running" || mode === "paused");
+}
+
+/** Whether the run's faults can be left out. Lessons decide their own scenario, and real processes are not repeatable. */
+export function canOmitFaults({ run, plan }: Pick<RunState, "run" | "plan">): boolean {
+	return run.isScratch !== true && !plan.nodes.some(runsProcess);
 }
 
 /** Whether the run was stopped early without an error. */

@@ -49,6 +49,8 @@ export class RunComparison {
 		[this.current, this.other] = runs;
 		this.runs = runs;
 		this.names = names ?? nameRuns(mapPair(runs, ({ state }) => state.run));
+		const range = new Store({ fromUs: 0, toUs: this.current.state.run.untilUs, isManual: false });
+		for (const run of runs) run.sharedRange = { store: range, isLeading: run === this.current };
 		this.#labs = mapPair(runs, describeLab);
 		this.#unsubscribes = mapPair(runs, ({ store }) => store.subscribe(() => this.#onChange()));
 		this.#onChange();
@@ -57,6 +59,7 @@ export class RunComparison {
 	close(): void {
 		for (const unsubscribe of this.#unsubscribes) unsubscribe();
 		this.#refreshes.close();
+		this.current.sharedRange = null;
 		this.current.panels.setDivergence(null);
 		this.other.close();
 	}

@@ -17,6 +17,7 @@ import { ignoreEndedRun } from "../../../state/ignore-rejection.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { BusyIndicator } from "./busy-indicator.ts";
+import { CauseFeed } from "./cause-feed.ts";
 import { loadEventDetail } from "./event-detail.ts";
 import { LayoutController } from "./layout-controller.ts";
 import { createMarksFeed } from "./marks-feed.ts";
@@ -38,6 +39,12 @@ const readProgressTimeoutMs = 3_000;
 
 type LogCall = Extract<CallName, `log.${string}`>;
 
+/** The period that the timelines of two compared runs show. The leading one moves it; a user can move either. */
+export interface SharedRange {
+	readonly store: Store<{ readonly fromUs: number; readonly toUs: number; readonly isManual: boolean }>;
+	readonly isLeading: boolean;
+}
+
 export class RunController {
 	readonly store: Store<RunState>;
 	readonly plan: Plan;
@@ -45,6 +52,7 @@ export class RunController {
 	readonly bodies: MessageShapes;
 	readonly arrangement: LayoutController;
 	readonly busyIndicator: BusyIndicator;
+	readonly causes: CauseFeed;
 	readonly commands: RunCommands;
 	readonly notes: RunNotes;
 	readonly panels: PanelController;
@@ -53,6 +61,8 @@ export class RunController {
 	readonly programNodes: readonly number[];
 	readonly programSteps: ProgramStepFeed = new ProgramStepFeed(this);
 	readonly stepper: ProgramStepper = new ProgramStepper(this);
+	/** Set while the run is compared with another. */
+	sharedRange: SharedRange | null = null;
 	readonly #host: RunHost;
 	readonly #playback: Playback;
 	readonly #snapshots: SnapshotFeed;
@@ -78,6 +88,7 @@ export class RunController {
 			fail: (error) => this.fail(error),
 		});
 		this.arrangement = new LayoutController(host.client, plan, this.store);
+		this.causes = new CauseFeed({ client: host.client, store: this.store, fail: (error) => this.fail(error) });
 		this.#snapshots = new SnapshotFeed(this);
 		this.#marksThrottle = createMarksFeed(this, this.#lifetime.signal);
 		this.#playback = new Playback(this.store, {
@@ -117,6 +128,7 @@ export class RunController {
 
 	close(): void {
 		this.#isClosed = true;
+		this.causes.close();
 		this.commands.close();
 		this.#lifetime.abort();
 		this.#playback.cancelFrame();

@@ -8,6 +8,7 @@ export const comparisonStrings = {
 		close: "Close comparison",
 		thisRun: (name: string) => `This run: ${name}`,
 		otherRun: (name: string) => `Other run: ${name}`,
+		withAndWithout: (fault: string): readonly [string, string] => [`With ${fault}`, `Without ${fault}`],
 		withoutVariant: "no variant",
 		ended: (at: string) => `ended at ${at}`,
 		recordedUntil: (at: string) => `only recorded up to ${at}`,

@@ -71,6 +71,7 @@ export class Diagram implements Drawing {
 	readonly model: TimelineModel;
 	readonly #unregisterViewport: () => void;
 	readonly #unregisterDrawing: () => void;
+	readonly #unsubscribeRange: (() => void) | undefined;
 	#legendKind = "";
 	#isDirty = true;
 	#hasUnshownData = false;
@@ -126,6 +127,7 @@ export class Diagram implements Drawing {
 			range: { fromUs: this.#simulationUs(this.scale.fromUs), toUs: this.#simulationUs(this.scale.toUs) },
 			aroundUs: this.#pannedToUs ?? shownUs(run.state),
 		}));
+		this.#unsubscribeRange = run.sharedRange?.store.subscribe(() => this.#showSharedRange());
 		this.requestData();
 	}
 
@@ -134,6 +136,7 @@ export class Diagram implements Drawing {
 		this.model.dispose();
 		this.#autoZoom.dispose();
 		this.#unregisterViewport();
+		this.#unsubscribeRange?.();
 	}
 
 	/** Call when the run's state has changed. Most changes concern other parts of the page. */
@@ -243,7 +246,7 @@ export class Diagram implements Drawing {
 	/** Sets the scale in response to user input and paints in the next frame. */
 	moveTo(scale: TimeScale): void {
 		this.#isUserDriven = true;
-		this.setScale(scale);
+		this.setScale(scale, { isByUser: true });
 	}
 
 	get bounds(): TimeBounds {
@@ -297,11 +300,25 @@ export class Diagram implements Drawing {
 
 	resize(): void {
 		this.#size = scaledCanvasSize(this.#canvas);
-		this.moveTo({ ...this.scale, widthPx: Math.max(50, this.#size.width - nameColumnPx) });
+		this.#isUserDriven = true;
+		this.setScale({ ...this.scale, widthPx: Math.max(50, this.#size.width - nameColumnPx) });
 	}
 
-	setScale(scale: TimeScale): void {
-		this.scale = clampScale(scale, this.bounds);
+	setScale(scale: TimeScale, { isByUser = false } = {}): void {
+		const { sharedRange } = this.#run;
+		const isFollowing = sharedRange?.isLeading === false && !isByUser;
+		const { fromUs, toUs } = isFollowing ? sharedRange.store.get() : clampScale(scale, this.bounds);
+		this.scale = { ...scale, fromUs, toUs };
+		if (!isFollowing) sharedRange?.store.set({ fromUs, toUs, isManual: !this.#autoZoom.isOn });
+		this.invalidate();
+		this.requestData();
+	}
+
+	#showSharedRange(): void {
+		const range = this.#run.sharedRange?.store.get();
+		if (range === undefined || (range.fromUs === this.scale.fromUs && range.toUs === this.scale.toUs)) return;
+		if (range.isManual) this.#autoZoom.turnOff();
+		this.scale = { ...this.scale, fromUs: range.fromUs, toUs: range.toUs };
 		this.invalidate();
 		this.requestData();
 	}

@@ -1,0 +1,63 @@
+/** Calls that find the causes of a run's failures with `quorate why`, and run it without one of them. Pure. */
+import { commandOwners } from "../../shared/command/command-owners.ts";
+import { count, type Infer, list, runId, text, timeUs, z } from "../../shared/encoding/schema.ts";
+import { runView } from "./views.ts";
+
+const listedMax = 10_000;
+const sentence = text(65_536);
+
+/** A command by its time and its canonical line; see `givesCommand`. */
+const timedCommand = z.strictObject({ atUs: timeUs, line: sentence });
+const faults = list(timedCommand.extend({ owner: z.enum(commandOwners) }), listedMax);
+
+/** What is wrong at the displayed time. */
+const symptoms = z.strictObject({
+	/** The ids of the failed checks. */
+	checks: list(text(1_024), listedMax),
+	/** When the outage began, as `Trouble.fromUs`; null if there is none. */
+	outageSinceUs: timeUs.nullable(),
+	/** It has ended, so later faults do not change its cause. */
+	isOutageOver: z.boolean().optional(),
+});
+export type Symptoms = Infer<typeof symptoms>;
+
+/** A failure whose experiments have found at least one answer; see `ExplainedFailure`. */
+const failureCauses = z.strictObject({
+	/** Null for an outage. */
+	check: text(1_024).nullable(),
+	title: sentence,
+	atUs: timeUs,
+	/** Each set suffices, and none of its faults can be left out. Empty if no fault is to blame. */
+	causes: list(faults, listedMax),
+	notNeeded: faults,
+	failsWithoutFaults: z.boolean(),
+	/** Changes to the lab that each prevent the failure, such as `sync: on`. */
+	settings: list(sentence, listedMax),
+	/** Turning points that the run without the causes lacks. */
+	steps: list(z.strictObject({ atUs: timeUs, text: sentence }), listedMax),
+});
+export type FailureCauses = Infer<typeof failureCauses>;
+
+export const causesView = z.strictObject({
+	failures: list(failureCauses, listedMax),
+	runCount: count,
+	/** Why the experiments did not finish. `withheld`: the run is a lesson's, or has hidden faults. */
+	obstacle: z.enum(["runLimit", "cancelled", "notRepeated", "tooLarge", "processes", "withheld"]).nullable(),
+});
+export type CausesView = Infer<typeof causesView>;
+
+export const causeCalls = {
+	/**
+	 * Explains the symptoms that a run has at `atUs`, by running it again. `causes` pushes bring the answers so far.
+	 * Cancelling the call ends the experiments.
+	 */
+	"causes.find": { request: z.strictObject({ runId, atUs: timeUs, symptoms }), reply: causesView },
+	/**
+	 * Starts a paused branch of the same session that lacks one fault and its repairs, and has all other commands. Like
+	 * `runs.fork`, it ends the recording of a live run.
+	 */
+	"causes.branchWithout": {
+		request: z.strictObject({ runId, fault: timedCommand }),
+		reply: z.strictObject({ run: runView }),
+	},
+} as const;

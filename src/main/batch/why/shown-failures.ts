@@ -1,0 +1,94 @@
+/** `quorate why` for the window: explains what is wrong at one time of a run, which may still be going on. */
+import { availableParallelism, getPriority, setPriority } from "node:os";
+import { blamedFaults, type ExplainedFault, type Explanation } from "../../../application/batch/explanation.ts";
+import type { CausesView, FailureCauses, Symptoms } from "../../../application/contract/cause-calls.ts";
+import { lessonTitleFile } from "../../../application/session/session.ts";
+import { toHex } from "../../../core/digest.ts";
+import { wholeStory } from "../../../core/fault-search/omitted-faults.ts";
+import { scenarioFaults } from "../../../core/fault-search/scenario-faults.ts";
+import { registry } from "../../../os/registry.ts";
+import { runsProcess } from "../../../shared/projection/program-nodes.ts";
+import { changedPartNames } from "../../run/parts.ts";
+import type { OpenLog } from "../../session-store/log-location.ts";
+import { BatchPool } from "../batch-pool.ts";
+import { timeToleranceRatio } from "../trials.ts";
+import { explainRun, savedRunOf } from "./explain-session.ts";
+import type { SavedRun } from "./saved-run.ts";
+
+const threadsMax = 4;
+/** A third of the CPU time that a playing run gets. */
+const backgroundNiceness = 5;
+
+export interface ShownQuestion {
+	readonly atUs: number;
+	readonly symptoms: Symptoms;
+}
+
+/**
+ * The experiments go a little beyond the displayed time, or a failure that another run has a moment later would pass
+ * for prevented. They end before the next fault, which must not be blamed for the present.
+ */
+function experimentEndUs(saved: SavedRun, atUs: number, isFinished: boolean): number {
+	const { plan } = saved;
+	const runEndUs = isFinished ? saved.untilUs : Math.max(plan.untilUs, saved.untilUs);
+	const next = scenarioFaults(wholeStory(saved), plan, registry).find(({ command }) => command.atUs > atUs);
+	return Math.min(runEndUs, atUs + Math.ceil(plan.untilUs * timeToleranceRatio), next?.command.atUs ?? runEndUs);
+}
+
+/** Reads all that the experiments need, so that they do not keep the file open. @returns the run, or an obstacle */
+export function shownRunOf(
+	{ session, branch }: OpenLog,
+	{ atUs, symptoms }: ShownQuestion,
+): SavedRun | NonNullable<CausesView["obstacle"]> {
+	const { plan } = session;
+	if (plan.nodes.some(runsProcess)) return "processes";
+	if (plan.hiddenFaults !== undefined || session.labFilePaths().includes(lessonTitleFile)) return "withheld";
+	if (session.damage !== null || session.unknownFields.length > 0) return "notRepeated";
+	const saved = savedRunOf(session, branch);
+	const untilUs = experimentEndUs(saved, atUs, session.head(branch).finished);
+	const blocks = [...session.blocks({ branch })].filter((block) => block.untilUs < untilUs);
+	const last = blocks.at(-1);
+	// No digest would show that another version gives other events.
+	if (last === undefined && changedPartNames(session, registry).length > 0) return "notRepeated";
+	return {
+		...saved,
+		commands: saved.commands.filter((command) => command.atUs < untilUs),
+		untilUs,
+		eventCount: blocks.reduce((sum, { eventCount }) => sum + eventCount, 0),
+		digest: last === undefined ? "" : toHex(last.digest),
+		focus: { ...symptoms, atUs, untilUs },
+	};
+}
+
+function toView({ failures, runCount, obstacle }: Explanation): CausesView {
+	const describe = (faults: readonly ExplainedFault[]): FailureCauses["notNeeded"] =>
+		faults.flatMap(({ command, owner }) => (command === null ? [] : { ...command, owner }));
+	const answered = failures.filter((failure) => failure.obstacle === null);
+	return {
+		failures: answered.map((failure) => ({
+			check: failure.check,
+			title: failure.title,
+			atUs: failure.atUs,
+			causes: blamedFaults(failure).map(describe),
+			notNeeded: describe(failure.notNeeded),
+			failsWithoutFaults: failure.failsWithoutFaults,
+			settings: failure.remedies.map(({ setting }) => setting),
+			steps: failure.steps,
+		})),
+		runCount,
+		obstacle,
+	};
+}
+
+/** Call it on a thread of its own, whose priority it lowers. */
+export async function explainShownRun(saved: SavedRun, onProgress: (found: CausesView) => void): Promise<CausesView> {
+	// Only Linux has a priority for each thread, which the pool's threads inherit. Elsewhere one core stays free.
+	const hasThreadPriority = process.platform === "linux";
+	if (hasThreadPriority) setPriority(Math.max(backgroundNiceness, getPriority()));
+	const cores = availableParallelism() - (hasThreadPriority ? 0 : 1);
+	const explanation = await explainRun(saved, {
+		pool: new BatchPool({ threads: Math.max(1, Math.min(threadsMax, cores)) }),
+		onPartial: (partial) => onProgress({ ...toView(partial), obstacle: null }),
+	});
+	return toView(explanation);
+}

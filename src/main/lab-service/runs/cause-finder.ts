@@ -1,0 +1,66 @@
+/**
+ * Answers `causes.find` in the background, one search at a time. A search is no job: it has a thread of its own, so it
+ * takes no place from exports and sweeps, and it ends with its call.
+ */
+import { hash } from "node:crypto";
+import { LRUCache } from "lru-cache";
+import type { CallRequest } from "../../../application/contract/calls.ts";
+import type { CausesView } from "../../../application/contract/cause-calls.ts";
+import type { SavedRun } from "../../batch/why/saved-run.ts";
+import { ReaderClient } from "../../log-queries/reader-client.ts";
+import { cancelledError } from "../../threads/worker-protocol.ts";
+import type { Runs } from "./runs.ts";
+
+const answersMax = 64;
+
+interface SearchOptions {
+	readonly signal: AbortSignal;
+	onProgress(found: CausesView): void;
+}
+
+export class CauseFinder {
+	readonly #runs: Runs;
+	readonly #reader: ReaderClient;
+	readonly #answers = new LRUCache<string, CausesView>({ max: answersMax });
+	#lastSearch: Promise<unknown> = Promise.resolve();
+
+	constructor(runs: Runs, reader: ReaderClient) {
+		this.#runs = runs;
+		this.#reader = reader;
+	}
+
+	/** @throws QuorateError `cancelled` once `signal` is aborted */
+	async find({ runId, ...question }: CallRequest<"causes.find">, options: SearchOptions): Promise<CausesView> {
+		const { scratch, fingerprint } = this.#runs.get(runId);
+		if (scratch !== undefined) return { failures: [], runCount: 0, obstacle: "withheld" };
+		const location = await this.#runs.locateLog(runId);
+		const saved = await this.#reader.query("shownRun", { location, question }, { signal: options.signal });
+		if (typeof saved === "string") return { failures: [], runCount: 0, obstacle: saved };
+		const key = hash("sha256", JSON.stringify([fingerprint, location.path, saved.commands, saved.untilUs, question]));
+		const known = this.#answers.get(key);
+		if (known !== undefined) return known;
+		const search = this.#lastSearch.then(() => this.#search(saved, options));
+		this.#lastSearch = Promise.allSettled([search]);
+		const found = await search;
+		this.#answers.set(key, found);
+		return found;
+	}
+
+	/** Resolves when the threads of all searches have exited. Abort their calls first. */
+	async whenIdle(): Promise<void> {
+		await this.#lastSearch;
+	}
+
+	async #search(saved: SavedRun, { signal, onProgress }: SearchOptions): Promise<CausesView> {
+		if (signal.aborted) throw cancelledError();
+		const thread = new ReaderClient();
+		signal.addEventListener("abort", () => void thread.close());
+		try {
+			return await thread.query("causes", saved, {
+				onProgress: (_done, _total, partial) => onProgress(partial as CausesView),
+			});
+		} finally {
+			await thread.close();
+		}
+	}
+}

@@ -1,0 +1,161 @@
+/**
+ * Finds the causes of what is wrong at the displayed time, in the background. One search runs at a time. A playing run
+ * lets it finish, because faults can follow each other faster than answers. No rendering.
+ */
+import type { CausesView, FailureCauses, Symptoms } from "../../../../application/contract/cause-calls.ts";
+import type { LabClient } from "../../../../application/contract/client.ts";
+import { LatestRequest } from "../../../state/latest-request.ts";
+import { Store } from "../../../state/store.ts";
+import { isPlaying, type RunState, shownUs } from "./run-state.ts";
+
+/** Answers that are kept, for moving back and forth in a run. */
+const answersMax = 32;
+
+export interface CauseState {
+	/** `stopped`: by the user or by an error, until `retry`. `unavailable`: see `obstacle`. */
+	readonly status: "idle" | "running" | "done" | "stopped" | "unavailable";
+	/** Only those that explain the current symptoms. While it is running, further ones can follow. */
+	readonly failures: readonly FailureCauses[];
+	/** Experiments so far. */
+	readonly runCount: number;
+	readonly obstacle: CausesView["obstacle"];
+}
+
+export interface CauseFeedDependencies {
+	readonly client: Pick<LabClient, "call" | "on">;
+	readonly store: Pick<Store<RunState>, "get" | "subscribe">;
+	fail(error: unknown): void;
+}
+
+interface Question {
+	readonly symptoms: Symptoms;
+	/** Changes with each fault or repair during an outage, because that can change its cause. */
+	readonly outageKey: string;
+	readonly key: string;
+}
+
+interface Answer extends CausesView {
+	readonly question: Question;
+	readonly status: CauseState["status"];
+}
+
+function questionOf(symptoms: Symptoms, state: RunState): Question {
+	const nowUs = shownUs(state);
+	const changes = symptoms.isOutageOver === true ? [] : state.marks;
+	const lastChange = changes.findLast(({ atUs, mark }) => mark !== null && atUs <= nowUs);
+	const outageKey = symptoms.outageSinceUs === null ? "" : `${symptoms.outageSinceUs} ${lastChange?.index}`;
+	return { symptoms, outageKey, key: JSON.stringify([symptoms.checks.toSorted(), outageKey]) };
+}
+
+/** A check keeps its cause whatever happens later, so any answer about it holds. */
+function failuresFor({ symptoms, outageKey }: Question, answers: readonly Answer[]): readonly FailureCauses[] {
+	const latestFirst = answers.toReversed();
+	const known = latestFirst.flatMap(({ failures }) => failures);
+	const checks = symptoms.checks.flatMap((id) => known.find(({ check }) => check === id) ?? []);
+	const outages = latestFirst
+		.filter(({ question }) => question.outageKey === outageKey)
+		.map(({ failures }) => failures.filter(({ check }) => check === null))
+		.find((failures) => failures.length > 0);
+	return [...checks.sort((a, b) => a.atUs - b.atUs), ...(outages ?? [])];
+}
+
+export class CauseFeed {
+	readonly store = new Store<CauseState>({ status: "idle", failures: [], runCount: 0, obstacle: null });
+	readonly #dependencies: CauseFeedDependencies;
+	readonly #requests = new LatestRequest({ run: (_: void, signal) => this.#find(signal) });
+	readonly #unsubscribe: () => void;
+	/** By the key of their question, oldest first. */
+	readonly #answers = new Map<string, Answer>();
+	#question: Question | null = null;
+	/** Of the search that is under way. */
+	#runningKey: string | null = null;
+
+	constructor(dependencies: CauseFeedDependencies) {
+		const { store } = dependencies;
+		this.#dependencies = dependencies;
+		let seen = store.get();
+		this.#unsubscribe = store.subscribe(() => {
+			const state = store.get();
+			if (state.marks === seen.marks && state.cursorUs === seen.cursorUs && isPlaying(state) === isPlaying(seen))
+				return;
+			seen = state;
+			this.explain(this.#question?.symptoms ?? null);
+		});
+	}
+
+	/** Says what is wrong at the displayed time; null if nothing is. The same symptoms again cost nothing. */
+	explain(symptoms: Symptoms | null): void {
+		const state = this.#dependencies.store.get();
+		const hasSymptoms = symptoms !== null && (symptoms.checks.length > 0 || symptoms.outageSinceUs !== null);
+		const question = hasSymptoms ? questionOf(symptoms, state) : null;
+		const isNew = question?.key !== this.#question?.key;
+		this.#question = question;
+		if (question === null || (question.key !== this.#runningKey && !isPlaying(state))) this.#requests.abort();
+		if (!isNew) return;
+		if (question !== null) this.#requests.request();
+		this.#publish();
+	}
+
+	/** Stops the search for the current symptoms, and keeps the answers so far. */
+	cancel(): void {
+		if (this.#question === null || this.store.get().status !== "running") return;
+		this.#update(this.#question, { status: "stopped" });
+		this.#requests.abort();
+	}
+
+	retry(): void {
+		if (this.#question === null || this.store.get().status !== "stopped") return;
+		this.#update(this.#question, { status: "running" });
+		this.#requests.request();
+	}
+
+	close(): void {
+		this.#unsubscribe();
+		this.#requests.close();
+	}
+
+	async #find(signal: AbortSignal): Promise<void> {
+		const { client, store } = this.#dependencies;
+		const question = this.#question;
+		if (question === null || (this.#answers.get(question.key)?.status ?? "running") !== "running") return;
+		const request = { runId: store.get().run.id, atUs: Math.round(shownUs(store.get())), symptoms: question.symptoms };
+		const unsubscribe = client.on("causes", ({ runId, atUs, found }) => {
+			if (runId === request.runId && atUs === request.atUs) this.#update(question, found);
+		});
+		this.#runningKey = question.key;
+		try {
+			const found = await client.call("causes.find", request, { signal });
+			const isUnavailable = found.obstacle !== null && found.failures.length === 0;
+			this.#update(question, { ...found, status: isUnavailable ? "unavailable" : "done" });
+		} catch (error) {
+			if (signal.aborted) return;
+			this.#update(question, { status: "stopped" });
+			this.#dependencies.fail(error);
+		} finally {
+			this.#runningKey = null;
+			unsubscribe();
+		}
+	}
+
+	#update(question: Question, changes: Partial<Answer>): void {
+		const previous = this.#answers.get(question.key);
+		this.#answers.delete(question.key);
+		const empty = { question, status: "running", failures: [], runCount: 0, obstacle: null } as const;
+		this.#answers.set(question.key, { ...empty, ...previous, ...changes });
+		for (const key of [...this.#answers.keys()].slice(0, -answersMax)) this.#answers.delete(key);
+		this.#publish();
+	}
+
+	#publish(): void {
+		const question = this.#question;
+		const answer = question === null ? undefined : this.#answers.get(question.key);
+		const failures = question === null ? [] : failuresFor(question, [...this.#answers.values()]);
+		const previous = this.store.get().failures;
+		this.store.set({
+			status: question === null ? "idle" : (answer?.status ?? "running"),
+			failures: JSON.stringify(failures) === JSON.stringify(previous) ? previous : failures,
+			runCount: answer?.runCount ?? 0,
+			obstacle: answer?.obstacle ?? null,
+		});
+	}
+}
