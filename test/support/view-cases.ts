@@ -46,7 +46,7 @@ export const viewCases: readonly ViewCase[] = [
 		tab: "Commit",
 		lab: "two-phase-commit",
 		until: "2300ms",
-		expectedText: [/votes? blocked for .*: coordinator is down/, /4 \(N − 1\)/],
+		expectedText: [/votes? blocked: coordinator is down\. No decision for \d/, /4 \(N − 1\)/],
 		expectedElements: [".commit-cell", 12],
 	},
 	{

@@ -117,7 +117,7 @@ test.each([
 test("a fault that no command ends says so, and one that leaves no state is not listed", () => {
 	expect(listed("fail drive a 0", "restart b", "clock c +1s for 2s", "wipe d", "slow e 1x")).toEqual([
 		"b is starting again",
-		"a has 1 failed drive, which cannot be repaired",
+		"a has had 1 permanent drive failure",
 		"c has its clock set 1 s ahead until 2.001 s",
 	]);
 });

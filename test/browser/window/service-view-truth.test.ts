@@ -1,96 +1,26 @@
 /** Service views after crashes and partitions in real runs, compared with the state of the services themselves. */
 import { expect, test } from "vitest";
-import { InlineExecutor } from "../../../src/core/inline-executor.ts";
-import { Kernel } from "../../../src/core/kernel.ts";
-import { registry } from "../../../src/os/registry.ts";
+import { readDatabaseAccess } from "../../../src/renderer/views/carts/database.ts";
+import { buildShopModel } from "../../../src/renderer/views/carts/drawing-model.ts";
+import { readCarts } from "../../../src/renderer/views/carts/model.ts";
+import { countClocks, readSyncedClocks } from "../../../src/renderer/views/clocks/model.ts";
+import { readWorkloadRuns } from "../../../src/renderer/views/coupling/model.ts";
+import { buildDriveRacks } from "../../../src/renderer/views/drives/drawing-model.ts";
+import { countDriveFaults, readDriveYear } from "../../../src/renderer/views/drives/model.ts";
+import { currentStateOf, readJobs } from "../../../src/renderer/views/jobs/model.ts";
+import { readQuorum } from "../../../src/renderer/views/quorum-store/model.ts";
+import { readBank } from "../../../src/renderer/views/snapshot/model.ts";
 import { readCommit, summariseCommit } from "../../../src/renderer/views/commit/model.ts";
 import { readDeadlockMembers } from "../../../src/renderer/views/deadlock/model.ts";
-import { countCutOffFollowers, readElectionMembers } from "../../../src/renderer/views/elections/model.ts";
+import { countCutOffFollowers, findLeaderAbsence, readElectionMembers } from "../../../src/renderer/views/elections/model.ts";
 import { readFilesMap } from "../../../src/renderer/views/files/model.ts";
 import { readRumour } from "../../../src/renderer/views/gossip/model.ts";
 import { readMembers } from "../../../src/renderer/views/membership/model.ts";
 import { readContenders } from "../../../src/renderer/views/mutual-exclusion/model.ts";
 import { readPair } from "../../../src/renderer/views/pair/model.ts";
-import { explainLeadership } from "../../../src/renderer/views/raft/leadership.ts";
-import { findLeader, readServerRows } from "../../../src/renderer/views/raft/model.ts";
 import { readAudiences, readPlayers } from "../../../src/renderer/views/streaming/model.ts";
-import type { ViewProps } from "../../../src/renderer/views/view.ts";
-import type { Plan } from "../../../src/shared/plan/plan.ts";
-import { LatestFacts } from "../../../src/shared/projection/latest-facts.ts";
-import { Projection } from "../../../src/shared/projection/projection.ts";
-import { labPlan } from "../../support/lab-run.ts";
-
-type Props = Omit<ViewProps, "command">;
-type Run = (durationUs: number, ...lines: readonly string[]) => Props;
-
-/** @returns a function that applies commands, runs for a while, and returns the props that a view then gets */
-function start(labPlan: Plan): Run {
-	const plan = { ...labPlan, story: [] };
-	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
-	const facts = new LatestFacts();
-	const projection = new Projection(plan);
-	kernel.log.observe(facts);
-	kernel.log.observe({ onEvent: (words, offset) => projection.apply(words, offset) });
-	return (durationUs, ...lines) => {
-		for (const line of lines) kernel.command(line);
-		kernel.advance({ untilUs: kernel.nowUs + durationUs });
-		const cluster = projection.snapshot();
-		return {
-			plan,
-			cluster,
-			atUs: kernel.nowUs,
-			facts: facts.entries(new Set(plan.names.keys()), 4_000),
-			statusOf: (node) => cluster.nodes[node]?.status ?? "down",
-			nameOf: ({ name }) => plan.names[name] ?? "",
-		};
-	};
-}
-
-function runUntil(run: Run, isReached: (props: Props) => boolean): Props {
-	for (let step = 0; step < 2_000; step++) {
-		const props = run(5_000);
-		if (isReached(props)) return props;
-	}
-	throw new Error("The run did not reach the state that the test needs.");
-}
-
-/** The command that separates these nodes from all others. */
-function separate({ plan }: Props, ...names: readonly (string | undefined)[]): string {
-	const others = plan.nodes.map(({ name }) => name).filter((name) => !names.includes(name));
-	return `partition {${names.join(" ")}} {${others.join(" ")}}`;
-}
-
-/** @returns the props just after the node is up again */
-function restart(run: Run, name: string): Props {
-	run(1, `restart ${name}`);
-	return runUntil(run, ({ cluster }) => cluster?.nodes.find((node) => node.name === name)?.status === "up");
-}
-
-test("Raft's view says who is cut off, when a leader cannot commit, and which leader is the old one", () => {
-	const run = start(labPlan("leader-election", { variant: "few-writes" }));
-	const explain = (props: ReturnType<typeof run>): string => {
-		const { headline, reasons } = explainLeadership(readServerRows(props));
-		return [`${headline}.`, ...reasons].join(" ");
-	};
-	const first = findLeader(readServerRows(run(600_000)))?.name;
-	expect(explain(run(1, "partition {leader of server-*} {server-*}"))).toMatch(
-		/but cannot commit\..* It reaches 1 of 5 servers\. A commit needs 3\./,
-	);
-	// Paused, it cannot notice that it has lost its majority.
-	const replaced = run(700_000, `pause ${first}`);
-	expect(
-		readServerRows(replaced)
-			.filter(({ isOldLeader }) => isOldLeader)
-			.map(({ name }) => name),
-	).toEqual([first]);
-	const resumed = run(1, `resume ${first}`);
-	expect(explain(resumed)).toMatch(
-		new RegExp(`term \\d\\. Elected by .* It reaches 4 of 5 servers\\..* Cut off: ${first}\\.$`),
-	);
-	const split = run(1_000_000, "partition {server-1 server-2} {server-3 server-4} {server-5}");
-	expect(explain(split)).toBe("No leader. A leader needs 3 votes. The network lets no server reach more than 2.");
-	expect(explain(run(1_000_000, "heal all"))).toMatch(/5 of 5 servers up\.$/);
-});
+import { labPlan, reducedParameters } from "../../support/lab-run.ts";
+import { type Props, restart, runUntil, separate, start } from "./view-run.ts";
 
 test("a member that has restarted is neither in the critical section nor waiting for it", () => {
 	const run = start(labPlan("mutual-exclusion"));
@@ -197,4 +127,115 @@ test("a crash stops a player's film and an audience's viewers", () => {
 	const crashed = run(1, "crash laptop viewers-chicago");
 	expect(readPlayers(crashed)[0]).toMatchObject({ phase: "stopped", bufferedUs: 0 });
 	expect(countPlaying(crashed)).toBe(0);
+});
+
+test("the shop's database is usable only with a leader, and only by the servers that reach it", () => {
+	const run = start(labPlan("shopping-cart", { variant: "no-faults", parameters: { carts: "database" } }));
+	const lastWriteOf = (props: Props): number =>
+		Math.max(...(readCarts(props).database ?? []).map(({ eventIndex }) => eventIndex));
+	const working = run(2_000_000);
+	expect(readDatabaseAccess(working)).toEqual({ kind: "serving", userCount: 3, runningCount: 3 });
+	expect(readDatabaseAccess(run(1, separate(working, "web-1")))).toMatchObject({ userCount: 2, runningCount: 3 });
+	const split = run(1, "partition {db-1} {db-2} {db-3}");
+	expect(readDatabaseAccess(split)).toEqual({ kind: "blocked" });
+	expect(buildShopModel({ ...split, view: split.cluster }).database).toMatchObject({
+		runningCount: 3,
+		hasMajority: false,
+	});
+	const stopped = run(1_000_000, "heal all", "crash db-1 db-3");
+	expect(readDatabaseAccess(stopped)).toEqual({ kind: "noLeader" });
+	expect(lastWriteOf(run(2_000_000))).toBe(lastWriteOf(stopped));
+	const repaired = run(3_000_000, "restart db-1");
+	expect(readDatabaseAccess(repaired)).toMatchObject({ kind: "serving" });
+	expect(lastWriteOf(repaired)).toBeGreaterThan(lastWriteOf(stopped));
+});
+
+test("items that a crash erased count as lost before a shopper misses them, and only once afterwards", () => {
+	const run = start(labPlan("shopping-cart", { variant: "no-faults", parameters: { carts: "memory" } }));
+	const carts = readCarts(run(5_000_000)).servers[1]?.carts ?? [];
+	const losses = { cartCount: carts.length, itemCount: carts.reduce((sum, { itemCount }) => sum + itemCount, 0) };
+	expect(losses.itemCount).toBeGreaterThan(0);
+	expect(readCarts(run(1, "crash web-2")).losses).toEqual(losses);
+	const noticed = readCarts(run(4_000_000));
+	expect(noticed.rows.some(({ lost }) => lost.length > 0)).toBe(true);
+	expect(noticed.losses).toEqual(losses);
+});
+
+test("nodes and drives count as down and failed at once, and a rack is destroyed only by a wipe", () => {
+	const lab = "ten-thousand-drives";
+	const run = start(labPlan(lab, { variant: "no-faults", parameters: { ...reducedParameters[lab] } }));
+	const firstRack = (props: Props) => buildDriveRacks({ ...props, view: props.cluster }).regions[0]?.racks[0];
+	const before = run(86_400_000_000);
+	const nodes = firstRack(before)?.nodes ?? [];
+	const crashed = run(1, `fail drive ${nodes[0]} 0`, `crash ${nodes.join(" ")}`);
+	expect(countDriveFaults(crashed)).toEqual({
+		downNodes: nodes.length,
+		failedDrives: countDriveFaults(before).failedDrives + 1,
+	});
+	expect(readDriveYear(crashed.facts, crashed.nameOf)?.days.at(-1)?.consideredDead).toBe(0);
+	expect(firstRack(crashed)).toMatchObject({ liveNodes: 0, isWiped: false });
+	expect(firstRack(run(1, `wipe ${nodes.join(" ")}`))?.isWiped).toBe(true);
+});
+
+test("a paused server's replicas are missing, and a wiped server has none", () => {
+	const run = start(labPlan("three-copies"));
+	const listHolders = (props: Props) =>
+		readFilesMap(props)
+			.regions.flatMap(({ machines }) => machines)
+			.filter(({ drives }) => drives.some(({ replicas }) => replicas.length > 0));
+	run(4_000_000);
+	const [holder, ...others] = listHolders(run(4_000_000, 'ask laptop "save a.txt"'));
+	const replicaCount = holder?.drives.flatMap(({ replicas }) => replicas).length;
+	expect(readFilesMap(run(1, `pause ${holder?.name}`)).undetectedLosses).toBe(replicaCount);
+	expect(listHolders(run(1, `crash ${holder?.name}`, `wipe ${holder?.name}`))).toEqual(others);
+});
+
+test("a replica of the quorum store is empty once its node has crashed and lost its disk", () => {
+	const run = start(labPlan("leaderless"));
+	const firstReplica = (props: Props) => readQuorum(props).keys[0]?.replicas[0];
+	const name = firstReplica(run(4_000_000))?.name;
+	expect(firstReplica(run(1, `crash ${name}`))?.versions).not.toEqual([]);
+	expect(firstReplica(run(1, `wipe ${name}`))).toMatchObject({ versions: [], isInSync: false });
+});
+
+test("a paused leader does not lead, although the others still follow it", () => {
+	const run = start(labPlan("elections"));
+	const absenceIn = (props: Props) => findLeaderAbsence(readElectionMembers(props), "node-5");
+	const elected = runUntil(run, (props) => readElectionMembers(props).every(({ leader }) => leader === "node-5"));
+	expect(absenceIn(elected)).toBeNull();
+	expect(absenceIn(run(1, "pause node-5"))).toBe("paused");
+});
+
+test("a job whose node has crashed is interrupted until another node takes it over", () => {
+	const plan = labPlan("server-on-fire");
+	const run = start(plan, { keepsRequests: true });
+	const statesIn = (props: Props) => readJobs(props).map((job) => currentStateOf(job, props));
+	const owner = readJobs(runUntil(run, (props) => statesIn(props)[0] === "running"))[0]?.owner;
+	expect(statesIn(run(1, `crash ${owner}`))).toEqual(["interrupted"]);
+	expect(readJobs(runUntil(run, (props) => statesIn(props)[0] === "running"))[0]?.owner).not.toBe(owner);
+});
+
+test("the bank's money adds up until a message is lost, and then the part in transit is unknown", () => {
+	const run = start(labPlan("bank-snapshot"));
+	const before = run(300_000);
+	const { totalBalance, inFlight, openingTotal } = readBank(before);
+	expect(inFlight).toBe(openingTotal - totalBalance);
+	expect(readBank(run(300_000, separate(before, before.plan.nodes[0]?.name))).inFlight).toBeNull();
+});
+
+test("a crash takes away a clock's correction and its limit", () => {
+	const run = start(labPlan("clock-sync"));
+	const clocks = readSyncedClocks(run(8_000_000));
+	const total = clocks.length - 1;
+	expect(countClocks(clocks)).toEqual({ total, set: total, bounded: total });
+	const crashed = readSyncedClocks(run(1, `crash ${clocks[1]?.name}`));
+	expect(countClocks(crashed)).toEqual({ total, set: total - 1, bounded: total - 1 });
+});
+
+test("a task does not keep running on a crashed node", () => {
+	const run = start(labPlan("one-box-or-many"));
+	const statesIn = (props: Props) => readWorkloadRuns(props, "many").map(({ state }) => state);
+	const working = runUntil(run, (props) => statesIn(props).includes("working"));
+	const crashed = statesIn(run(1, `crash ${working.plan.nodes.map(({ name }) => name).join(" ")}`));
+	expect(crashed).toEqual(statesIn(working).map((state) => (state === "working" ? "crashed" : state)));
 });

@@ -88,7 +88,7 @@ test("a corrected clock's error is that of the node's own time, and drifts while
 test.each(["none", "no-markers"])("with the mistake %s, the bank shows the total that branch-1 got", (mistake) => {
 	const { run, inspect } = start(labPlan("bank-snapshot", { parameters: { branches: "3", mistake } }));
 	const props = run(1_000_000);
-	const { inBranches, inTransit, count } = buildBankModel(props, props.cluster);
+	const { inBranches, inTransit, count } = buildBankModel(props);
 	expect(inBranches + Number(inTransit)).toBe(3_000);
 	expect(count?.usesMarkers).toBe(mistake === "none");
 	expect([Number(count?.result?.balances) + Number(count?.result?.inFlight)]).toEqual(inspect(0, "snapshot").totals);
@@ -99,7 +99,7 @@ test("after a lost marker, the bank names the branches that still record, and gi
 	const props = run(2_000_000);
 	const recording = props.plan.nodes.filter((_, node) => inspect(node, "snapshot").recording).map(({ name }) => name);
 	expect(recording).not.toEqual([]);
-	expect(buildBankModel(props, props.cluster)).toMatchObject({
+	expect(buildBankModel(props)).toMatchObject({
 		inTransit: null,
 		count: { unfinished: recording, result: null },
 	});

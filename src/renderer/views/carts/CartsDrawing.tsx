@@ -5,14 +5,17 @@ import { useStore } from "../../state/store.ts";
 import { NodeButton } from "../drawing/NodeButton.tsx";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
+import { databaseFacts } from "./database.ts";
 import { buildShopModel, type CartModel, type DatabaseModel, type ShopModel } from "./drawing-model.ts";
 import { lessonCartsStrings as labels } from "./lesson-strings.ts";
 import { cartFacts } from "./model.ts";
 import "../drawing/boxes.css";
 import "./carts-drawing.css";
 
+const factNames = [...cartFacts, ...databaseFacts];
+
 export function CartsDrawing({ run, isInteractive, acceptsCommands }: DrawingProps): ReactElement {
-	const facts = useRunFacts(run, cartFacts);
+	const facts = useRunFacts(run, factNames);
 	const view = useStore(run.store, ({ shown }) => shown?.view);
 	const { plan } = run;
 	const { servers, database, losses } = useMemo(() => buildShopModel({ plan, facts, view }), [plan, facts, view]);

@@ -5,6 +5,7 @@
 
 import type { ReactElement } from "react";
 import { CartsDrawing } from "./CartsDrawing.tsx";
+import { type DatabaseAccess, databaseFacts, readDatabaseAccess } from "./database.ts";
 import { type CartRow, cartFacts, readCarts, type ServerStorage, type StoredCart } from "./model.ts";
 import { cartsStrings as labels } from "./strings.ts";
 import "./carts.css";
@@ -23,27 +24,27 @@ const cellsMin = 8;
 const rowsMax = 200;
 
 function CartsView(props: ViewProps): ReactElement {
-	const { rows, servers, database } = readCarts(props);
+	const { rows, servers, database, losses } = readCarts(props);
 	if (servers.length === 0 && rows.length === 0) return <EmptyView />;
-	const rowsWithLoss = rows.filter(({ lost }) => lost.length > 0);
-	const lostItems = rowsWithLoss.reduce((sum, { lost }) => sum + lost.length, 0);
+	const access = database === null ? null : readDatabaseAccess(props);
 	return (
 		<div className="view carts">
 			<StatusLine>
 				{rows.length === 0 ? (
 					<Badge tone="quiet" icon="empty" text={labels.noCarts} />
-				) : rowsWithLoss.length === 0 ? (
+				) : losses.itemCount === 0 ? (
 					<Badge tone="good" icon="check" text={labels.nothingLost(rows.length)} />
 				) : (
-					<Badge tone="bad" icon="cross" text={labels.lossSummary(lostItems, rowsWithLoss.length)} />
+					<Badge tone="bad" icon="cross" text={labels.lossSummary(losses.itemCount, losses.cartCount)} />
 				)}
+				{access !== null && access.kind !== "serving" && <Badge tone="bad" icon="warning" text={labels.databaseStopped} />}
 			</StatusLine>
 			<Section title={labels.storageTitle} aside={<span className="soft">{labels.storageHint}</span>}>
 				<ul className="carts-shelves">
 					{servers.map((storage) => (
 						<ServerCarts key={storage.node} storage={storage} />
 					))}
-					{database !== null && <DatabaseCarts carts={database} />}
+					{database !== null && access !== null && <DatabaseCarts carts={database} access={access} />}
 				</ul>
 			</Section>
 			<Section title={labels.shoppersTitle} aside={<Legend items={legend} />}>
@@ -88,19 +89,28 @@ const ServerCarts = memoRow(function ServerCarts({
 
 const DatabaseCarts = memoRow(function DatabaseCarts({
 	carts,
+	access,
 }: {
 	readonly carts: readonly StoredCart[];
+	readonly access: DatabaseAccess;
 }): ReactElement {
 	return (
 		<li className="carts-shelf is-database">
 			<p className="carts-shelf-head">
 				<strong>{labels.database}</strong>
-				<Badge tone="accent" icon="disk" text={labels.databaseNote} />
+				<AccessBadge access={access} />
 			</p>
 			<Chips carts={carts} />
 		</li>
 	);
 });
+
+function AccessBadge({ access }: { readonly access: DatabaseAccess }): ReactElement {
+	if (access.kind !== "serving") return <Badge tone="bad" icon="cross" text={labels.unusable[access.kind]} />;
+	const { userCount, runningCount } = access;
+	const tone = userCount < runningCount ? "warning" : "accent";
+	return <Badge tone={tone} icon="disk" text={labels.usable(userCount, runningCount)} />;
+}
 
 function Chips({
 	carts,
@@ -178,7 +188,7 @@ export const view: ServiceView = {
 	services: ["cart-server", "shoppers"],
 	title: labels.title,
 	description: labels.description,
-	factNames: cartFacts,
+	factNames: [...cartFacts, ...databaseFacts],
 	Component: CartsView,
 	LessonDrawing: CartsDrawing,
 };

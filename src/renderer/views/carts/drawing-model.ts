@@ -4,7 +4,9 @@ import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { type NodeModel, nodesRunning } from "../drawing/node-models.ts";
-import { type CartRow, readCarts, type StoredCart } from "./model.ts";
+import { hasQuorumInReach, readServerRows } from "../raft/model.ts";
+import type { ViewProps } from "../view.ts";
+import { type CartRow, type CartsModel, readCarts, type StoredCart } from "./model.ts";
 
 export interface CartModel {
 	readonly number: string;
@@ -20,6 +22,7 @@ export interface CartModel {
 export interface DatabaseModel {
 	readonly nodes: readonly NodeModel[];
 	readonly runningCount: number;
+	/** A majority is running, and its votes are in reach of one node. */
 	readonly hasMajority: boolean;
 	readonly carts: readonly CartModel[];
 }
@@ -28,8 +31,7 @@ export interface ShopModel {
 	readonly servers: readonly (NodeModel & { readonly carts: readonly CartModel[] })[];
 	/** Null if servers store carts in memory. */
 	readonly database: DatabaseModel | null;
-	/** Totals of the crossed-out items in `servers` and `database`. */
-	readonly losses: { readonly itemCount: number; readonly cartCount: number };
+	readonly losses: CartsModel["losses"];
 }
 
 interface ShopInput {
@@ -43,12 +45,16 @@ const cartNumber = (cart: string): string => cart.slice(cart.lastIndexOf("-") + 
 
 export function buildShopModel({ plan, facts, view }: ShopInput): ShopModel {
 	const webServers = nodesRunning("cart-server", plan, view);
-	const { rows, servers, database } = readCarts({
+	const storeNodes = nodesRunning("store", plan, view);
+	const props: Omit<ViewProps, "command"> = {
 		plan,
 		facts,
-		statusOf: (node) => webServers.find((server) => server.node === node)?.status ?? "up",
+		atUs: view?.virtualUs ?? 0,
+		cluster: view,
+		statusOf: (node) => [...webServers, ...storeNodes].find((server) => server.node === node)?.status ?? "up",
 		nameOf: ({ name }) => plan.names[name] ?? "",
-	});
+	};
+	const { rows, servers, database, losses } = readCarts(props);
 	const answers = new Map(rows.map((row) => [row.cart, row]));
 	const lostCartNames = new Set(servers.flatMap(({ lostCarts }) => lostCarts.map(({ cart }) => cart)));
 	const toLiveCart = ({ cart, itemCount, eventIndex }: StoredCart, serverName: string | null): CartModel => {
@@ -73,8 +79,8 @@ export function buildShopModel({ plan, facts, view }: ShopInput): ShopModel {
 	const databaseCarts = (database ?? []).map((cart) => toLiveCart(cart, null));
 	return {
 		servers: serverModels,
-		database: database === null ? null : toDatabase(nodesRunning("store", plan, view), databaseCarts),
-		losses: sumLosses([...serverModels.flatMap(({ carts }) => carts), ...databaseCarts]),
+		database: database === null ? null : toDatabase(props, storeNodes, databaseCarts),
+		losses,
 	};
 }
 
@@ -97,15 +103,12 @@ function toLostCarts(carts: readonly StoredCart[], answers: ReadonlyMap<string, 
 	}));
 }
 
-function toDatabase(nodes: readonly NodeModel[], carts: readonly CartModel[]): DatabaseModel {
+function toDatabase(
+	props: Omit<ViewProps, "command">,
+	nodes: readonly NodeModel[],
+	carts: readonly CartModel[],
+): DatabaseModel {
 	const runningCount = nodes.filter(({ status }) => status === "up").length;
-	return { nodes, runningCount, hasMajority: runningCount > nodes.length / 2, carts };
-}
-
-function sumLosses(carts: readonly CartModel[]): ShopModel["losses"] {
-	const cartsWithLoss = carts.filter(({ lostCount }) => lostCount > 0);
-	return {
-		itemCount: cartsWithLoss.reduce((sum, { lostCount }) => sum + lostCount, 0),
-		cartCount: new Set(cartsWithLoss.map(({ number }) => number)).size,
-	};
+	const hasMajority = runningCount > nodes.length / 2 && hasQuorumInReach(readServerRows(props));
+	return { nodes, runningCount, hasMajority, carts };
 }

@@ -11,7 +11,8 @@ export const lessonCartsStrings = {
 	noCarts: "no carts",
 	database: "Database",
 	running: (running: number, nodes: number) => `${running} of ${nodes} nodes running`,
-	stopped: (running: number, nodes: number) => `Stopped: ${running} of ${nodes} nodes running, no majority`,
+	stopped: (running: number, nodes: number) =>
+		`Stopped: ${running} of ${nodes} nodes running, no majority${running > nodes / 2 ? " in reach" : ""}`,
 	lost: (items: number, carts: number) => `${plural(carts, "cart")} lost ${plural(items, "item")}`,
 	nothingLost: "No item is lost",
 	item: "item",

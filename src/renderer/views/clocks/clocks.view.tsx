@@ -19,6 +19,7 @@ import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import {
 	chooseDialPeriodUs,
+	countClocks,
 	clockFacts,
 	handDegrees,
 	isWithinBound,
@@ -56,19 +57,13 @@ interface SyncedClocksProps {
 
 function SyncedClocks({ clocks, atUs }: SyncedClocksProps): ReactElement {
 	const periodUs = chooseDialPeriodUs(clocks.flatMap(({ wallErrorUs, errorUs }) => [wallErrorUs ?? 0, errorUs ?? 0]));
-	const outOfBound = clocks.filter((clock) => !isWithinBound(clock));
-	const isAnySynced = clocks.some(({ isServer, errorUs }) => !isServer && errorUs !== null);
 	return (
 		<>
 			<StatusLine>
-				{!isAnySynced && <Badge tone="quiet" icon="wait" text={labels.notSynchronised} />}
-				{isAnySynced && outOfBound.length === 0 && <Badge tone="good" icon="check" text={labels.allWithinBound} />}
-				{outOfBound.length > 0 && (
-					<Badge tone="bad" icon="cross" text={labels.outOfBoundNodes(outOfBound.map(({ name }) => name))} />
-				)}
+				<BoundsBadge clocks={clocks} />
 			</StatusLine>
 			<Section
-				title={labels.clockFacesTitle}
+				title={labels.syncedFacesTitle}
 				aside={<span className="soft">{labels.dialPeriod(shortDuration(periodUs))}</span>}
 			>
 				<ul className="clocks-faces">
@@ -111,6 +106,16 @@ function SyncedClocks({ clocks, atUs }: SyncedClocksProps): ReactElement {
 			</Section>
 		</>
 	);
+}
+
+function BoundsBadge({ clocks }: Pick<SyncedClocksProps, "clocks">): ReactElement {
+	const outOfBound = clocks.filter((clock) => !isWithinBound(clock)).map(({ name }) => name);
+	if (outOfBound.length > 0) return <Badge tone="bad" icon="cross" text={labels.outOfBoundNodes(outOfBound)} />;
+	const { total, set, bounded } = countClocks(clocks);
+	if (set === 0) return <Badge tone="quiet" icon="wait" text={labels.notSynchronised} />;
+	if (bounded === 0) return <Badge tone="quiet" icon="question" text={labels.noBounds(set, total)} />;
+	const text = bounded < total ? labels.someWithinBound(bounded, total) : labels.allWithinBound;
+	return <Badge tone="good" icon="check" text={text} />;
 }
 
 function boundCells(clock: SyncedClock): { readonly [column: string]: ReactElement | string } {
@@ -181,7 +186,7 @@ function LogicalClocks({ clocks, notes, atUs }: LogicalClocksProps): ReactElemen
 				)}
 			</StatusLine>
 			<Section
-				title={labels.clockFacesTitle}
+				title={labels.logicalFacesTitle}
 				aside={<span className="soft">{labels.dialPeriod(shortDuration(periodUs))}</span>}
 			>
 				<ul className="clocks-faces">

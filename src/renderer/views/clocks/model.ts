@@ -4,12 +4,12 @@
  */
 import { noteKept, noteWritten } from "../../../os/logical-clocks/fact-names.ts";
 import { clockSet, timeServed } from "../../../os/time-sync/fact-names.ts";
-import { latestByNode, listMembers, type Member, selectFacts, type TypedEntry } from "../parts/members.ts";
+import { latestByNode, listMembers, type Member, selectFacts, selectMemoryFacts, type TypedEntry } from "../parts/members.ts";
 import type { ViewProps } from "../view.ts";
 
 export const clockFacts = [clockSet, timeServed, noteWritten, noteKept];
 
-type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf" | "cluster">;
 
 /** A clock synchronised with a time server. Errors are relative to simulation time; positive means ahead. */
 export interface SyncedClock extends Member {
@@ -29,7 +29,7 @@ export interface SyncedClock extends Member {
 }
 
 export function readSyncedClocks(props: ModelInput): readonly SyncedClock[] {
-	const synced = latestByNode(selectFacts(props, clockSet));
+	const synced = latestByNode(selectMemoryFacts(props, clockSet));
 	const served = latestByNode(selectFacts(props, timeServed));
 	const members = listMembers(props, "time-sync");
 	const reference = members[0] === undefined ? undefined : (served.get(members[0].node) ?? synced.get(members[0].node));
@@ -71,6 +71,20 @@ export function isWithinBound({
 		boundUs === null ||
 		Math.abs(serverOffsetUs) <= boundUs + 2 + Math.ceil(roundTripUs / 2_000)
 	);
+}
+
+/** How many clocks other than the server's there are, have been set, and have an error bound that can be checked. */
+export function countClocks(clocks: readonly SyncedClock[]): {
+	readonly total: number;
+	readonly set: number;
+	readonly bounded: number;
+} {
+	const clients = clocks.filter(({ isServer }) => !isServer);
+	return {
+		total: clients.length,
+		set: clients.filter(({ errorUs }) => errorUs !== null).length,
+		bounded: clients.filter(({ boundUs, serverOffsetUs }) => boundUs !== null && serverOffsetUs !== null).length,
+	};
 }
 
 /** A write to the shared note. */

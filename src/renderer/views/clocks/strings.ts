@@ -4,7 +4,8 @@ import { plural } from "../../strings/words.ts";
 export const clockStrings = {
 	title: "Clocks",
 	description: "Compares the clocks of the nodes with simulation time, which nodes cannot read.",
-	clockFacesTitle: "Node clocks and simulation time",
+	syncedFacesTitle: "Clocks, with their error when last set",
+	logicalFacesTitle: "Clocks, with their error at the last write",
 	dialPeriod: (duration: string) => `one turn: ${duration}`,
 	legend: {
 		true: "simulation time",
@@ -26,6 +27,8 @@ export const clockStrings = {
 	outOfBound: "no",
 	unknown: "unknown",
 	allWithinBound: "All clock errors are within their limits",
+	someWithinBound: (bounded: number, total: number) => `${bounded} of ${total} clocks have a limit, and keep it`,
+	noBounds: (set: number, total: number) => `${set} of ${plural(total, "clock")} set, with no known limit`,
 	outOfBoundNodes: (names: readonly string[]) => `Clock error above its limit: ${names.join(", ")}`,
 	notSynchronised: "No clock has been set yet",
 	calculation: (roundTrip: string, minDelay: string) => `${roundTrip}/2 − ${minDelay}`,

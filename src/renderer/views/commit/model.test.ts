@@ -50,7 +50,7 @@ test("in-doubt members are blocked while the coordinator is down", () => {
 		blockedCount: 2,
 		blockedUs: 900,
 		nonAtomic: [2],
-		committed: 1,
-		aborted: 1,
+		committed: 0,
+		aborted: 0,
 	});
 });

@@ -168,10 +168,10 @@ function markInDoubt(
 	return { ...cell, inDoubtUs: Math.max(0, atUs - (sinceUs ?? atUs)), isBlocked };
 }
 
-/** Counts blocked members and transaction outcomes. */
+/** Counts blocked members and outcomes. A transaction that violates atomicity has neither outcome. */
 export function summariseCommit({ transactions }: CommitModel): {
 	readonly blockedCount: number;
-	/** Longest blocking time. */
+	/** The longest time since a blocked member voted. */
 	readonly blockedUs: number;
 	/** Numbers of the transactions that violate atomicity. */
 	readonly nonAtomic: readonly number[];
@@ -179,8 +179,9 @@ export function summariseCommit({ transactions }: CommitModel): {
 	readonly aborted: number;
 } {
 	const cells = transactions.flatMap((transaction) => transaction.cells);
+	const atomic = transactions.filter(({ violatesAtomicity }) => !violatesAtomicity);
 	const countWithState = (state: CommitState): number =>
-		transactions.filter((transaction) => transaction.cells.some((cell) => cell.state === state)).length;
+		atomic.filter((transaction) => transaction.cells.some((cell) => cell.state === state)).length;
 	return {
 		blockedCount: cells.filter(({ isBlocked }) => isBlocked).length,
 		blockedUs: Math.max(0, ...cells.map(({ isBlocked, inDoubtUs }) => (isBlocked ? (inDoubtUs ?? 0) : 0))),

@@ -8,7 +8,7 @@ export const commitStrings = {
 		readonly [protocol: string]: string;
 	},
 	blocked: (count: number, duration: string, reason: string) =>
-		`${plural(count, "vote")} blocked for ${duration}: ${reason}`,
+		`${plural(count, "vote")} blocked: ${reason}. No decision for ${duration}`,
 	/** By the status of the coordinator. */
 	blockedReasons: {
 		down: (name: string) => `${name} is down`,

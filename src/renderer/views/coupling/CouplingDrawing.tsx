@@ -2,7 +2,7 @@
 import { type CSSProperties, type ReactElement, useMemo } from "react";
 import { formatDurationText } from "../../../shared/units.ts";
 import { MessageIcon } from "../drawing/NodeIcon.tsx";
-import { useRunFacts } from "../drawing/use-run-facts.ts";
+import { useViewProps } from "../drawing/use-view-props.ts";
 import type { DrawingProps } from "../view.ts";
 import { buildCouplingModel, type WorkloadTimes } from "./drawing-model.ts";
 import { lessonCouplingStrings as labels } from "./lesson-strings.ts";
@@ -10,8 +10,8 @@ import { couplingFacts } from "./model.ts";
 import "./coupling-drawing.css";
 
 export function CouplingDrawing({ run }: Pick<DrawingProps, "run">): ReactElement {
-	const facts = useRunFacts(run, couplingFacts);
-	const { workers, latencyUs, workloads } = useMemo(() => buildCouplingModel({ plan: run.plan, facts }), [run, facts]);
+	const props = useViewProps(run, couplingFacts);
+	const { workers, latencyUs, workloads } = useMemo(() => buildCouplingModel(props), [props]);
 	return (
 		<div className="coupling-drawing">
 			<ul className="coupling-teams" aria-label={labels.teams}>
@@ -51,7 +51,7 @@ function Workload({ workload, rows, slowdown }: WorkloadTimes): ReactElement {
 					<span>{labels.row[architecture]}</span>
 					<span className="coupling-bar" style={{ "--ratio": ratio } as CSSProperties} aria-hidden="true" />
 					<strong className="number">
-						{state === "notBegun" ? labels.notStarted : state === "working" ? labels.running : roundedTime(durationUs)}
+						{state === "right" || state === "wrong" ? roundedTime(durationUs) : labels.unfinished[state]}
 					</strong>
 					<span className="soft">
 						{state === "wrong"

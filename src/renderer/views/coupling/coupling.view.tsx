@@ -22,11 +22,11 @@ const scale = { fromNs: 1e3, toNs: 2e10 };
 
 type Cells = readonly (readonly [world: string, cell: WorkloadRun])[];
 
-function CouplingView({ facts, nameOf }: ViewProps): ReactElement {
-	const cells = worlds.flatMap((world) => readWorkloadRuns(facts, nameOf, world).map((cell) => [world, cell] as const));
+function CouplingView(props: ViewProps): ReactElement {
+	const cells = worlds.flatMap((world) => readWorkloadRuns(props, world).map((cell) => [world, cell] as const));
 	return (
 		<div className="view">
-			{facts.length === 0 ? (
+			{props.facts.length === 0 ? (
 				<EmptyView />
 			) : (
 				<>
@@ -111,6 +111,8 @@ function WorkloadBadge({ cell: { state, actual, expected } }: { readonly cell: W
 			return <Badge tone="quiet" icon="empty" text={labels.notStarted} />;
 		case "working":
 			return <Badge tone="accent" icon="working" text={labels.running} />;
+		case "crashed":
+			return <Badge tone="bad" icon="down" text={labels.crashed} />;
 		case "right":
 			return <Badge tone="good" icon="check" text={labels.correct} />;
 		case "wrong":

@@ -25,9 +25,11 @@ const entry = (name: string, world: string, work: string, more: object = {}): Fa
 };
 const result = (world: string, work: string, tookUs: number, got = 400): FactEntry =>
 	entry(workDone, world, work, { tookUs, got, expected: 400, touches: 400 });
+const build = (facts: readonly FactEntry[]) =>
+	buildCouplingModel({ plan, facts, statusOf: () => "up", nameOf: ({ name }) => names[name] ?? "" });
 
 test("shows the worker counts and the first workload before any has started", () => {
-	const { workers, workloads } = buildCouplingModel({ plan, facts: [] });
+	const { workers, workloads } = build([]);
 	expect(workers).toEqual({ box: 4, many: 2 });
 	expect(workloads.map(({ workload, rows }) => [workload, rows.map(({ state }) => state)])).toEqual([
 		["counter", ["notBegun", "notBegun"]],
@@ -40,15 +42,12 @@ test("durations share one scale, which grows only for a longer workload", () => 
 		result("many", "counter", 60_000),
 		entry(workBegun, "box", "sum", { workers: 4 }),
 	];
-	const { workloads } = buildCouplingModel({ plan, facts });
+	const { workloads } = build(facts);
 	expect(workloads.map(({ workload, slowdown }) => [workload, slowdown])).toEqual([
 		["counter", 150],
 		["sum", null],
 	]);
 	expect(workloads[0]?.rows[1]?.ratio).toBeCloseTo(0.05);
-	const slow = buildCouplingModel({
-		plan,
-		facts: [...facts, result("box", "sum", 2_000_000), result("many", "sum", 2_400_000)],
-	});
+	const slow = build([...facts, result("box", "sum", 2_000_000), result("many", "sum", 2_400_000)]);
 	expect(slow.workloads[1]).toMatchObject({ slowdown: null, rows: [{ ratio: 2 / 2.4 }, { ratio: 1 }] });
 });

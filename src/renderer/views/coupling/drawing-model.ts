@@ -2,9 +2,8 @@
  * View model for the coupling lesson drawing: workload durations with shared memory ("box") and message passing
  * ("many") on one scale. Pure.
  */
-import type { Plan } from "../../../shared/plan/plan.ts";
-import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { readWorkloadRuns, type WorkloadRun } from "./model.ts";
+import type { ViewProps } from "../view.ts";
 
 export type Architecture = "box" | "many";
 
@@ -32,18 +31,12 @@ const slowdownMin = 1.5;
 
 const isDone = ({ state }: WorkloadRun): boolean => state === "right" || state === "wrong";
 
-export function buildCouplingModel({
-	plan,
-	facts,
-}: {
-	readonly plan: Plan;
-	readonly facts: readonly FactEntry[];
-}): CouplingModel {
-	const nameOf = ({ name }: FactEntry): string => plan.names[name] ?? "";
+export function buildCouplingModel(props: Omit<ViewProps, "command" | "atUs">): CouplingModel {
+	const { plan } = props;
 	const nodesRunning = (service: string) =>
 		plan.nodes.filter(({ services }) => services.some((used) => used.service === service));
 	const cells = (["box", "many"] as const).flatMap((architecture) =>
-		readWorkloadRuns(facts, nameOf, architecture).map((cell) => ({ ...cell, architecture })),
+		readWorkloadRuns(props, architecture).map((cell) => ({ ...cell, architecture })),
 	);
 	const visibleCells = cells.filter(({ workload }) => shownWorkloads.includes(workload));
 	const scaleUs = Math.max(scaleUsMin, ...visibleCells.filter(isDone).map(({ durationUs }) => durationUs));

@@ -20,8 +20,7 @@ export const lessonCouplingStrings = {
 	workloadNames: { counter: "Counter", sum: "Sum" } as { readonly [work: string]: string },
 	row: { box: "threads", many: "nodes" },
 	messages: (count: number) => plural(count, "message"),
-	running: "running…",
-	notStarted: "not started",
+	unfinished: { notBegun: "not started", working: "running…", crashed: "crashed" },
 	slowdown: (ratio: number) => `nodes: about ${formatRatio(ratio)} times as long`,
 	wrong: "wrong result",
 } as const;

@@ -10,8 +10,7 @@ const begun = ["box", workBegun, { ...counter, workers: 4 }] as const;
 const result = (got: number) => ["box", workDone, { ...counter, got, expected: 400, tookUs: 7, touches: 400 }] as const;
 
 function statesOf(rows: Parameters<typeof propsFor>[0], world = "box"): readonly string[] {
-	const { facts, nameOf } = propsFor(rows);
-	return readWorkloadRuns(facts, nameOf, world).map(({ state }) => state);
+	return readWorkloadRuns(propsFor(rows), world).map(({ state }) => state);
 }
 
 test("a restarted workload is working again, and an unexpected result is wrong", () => {

@@ -3,8 +3,8 @@
  * Pure.
  */
 import { workBegun, workDone } from "../../../os/coupling/fact-names.ts";
-import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { selectFacts } from "../parts/members.ts";
+import { isInMemory, selectFacts } from "../parts/members.ts";
+import type { ViewProps } from "../view.ts";
 
 export const couplingFacts = [workBegun, workDone];
 export const worlds = ["box", "many"] as const;
@@ -13,7 +13,7 @@ export const workloads = ["counter", "sum", "matrix"] as const;
 /** One workload on one architecture. */
 export interface WorkloadRun {
 	readonly workload: string;
-	readonly state: "notBegun" | "working" | "right" | "wrong";
+	readonly state: "notBegun" | "working" | "crashed" | "right" | "wrong";
 	readonly actual: number;
 	readonly expected: number;
 	readonly durationUs: number;
@@ -28,19 +28,18 @@ const noResult = { actual: 0, expected: 0, durationUs: 0, accessCount: 0 } as co
 
 /** A workload restarted after its result counts as working again. */
 export function readWorkloadRuns(
-	facts: readonly FactEntry[],
-	nameOf: (entry: FactEntry) => string,
+	props: Pick<ViewProps, "facts" | "nameOf" | "statusOf" | "cluster">,
 	world: string,
 ): readonly WorkloadRun[] {
-	const begunFacts = selectFacts({ facts, nameOf }, workBegun).filter(({ value }) => value.world === world);
-	const results = selectFacts({ facts, nameOf }, workDone).filter(({ value }) => value.world === world);
+	const begunFacts = selectFacts(props, workBegun).filter(({ value }) => value.world === world);
+	const results = selectFacts(props, workDone).filter(({ value }) => value.world === world);
 	return workloads.map((workload): WorkloadRun => {
 		const begun = begunFacts.findLast(({ value }) => value.work === workload);
 		const result = results.findLast(({ value }) => value.work === workload);
 		if (result === undefined || (begun !== undefined && begun.index > result.index))
 			return {
 				workload,
-				state: begun === undefined ? "notBegun" : "working",
+				state: begun === undefined ? "notBegun" : isInMemory(props, begun) ? "working" : "crashed",
 				...noResult,
 				eventIndex: begun?.index ?? -1,
 			};

@@ -13,6 +13,7 @@ export const couplingStrings = {
 	axis: "scale",
 	notStarted: "not started",
 	running: "running",
+	crashed: "crashed",
 	correct: "correct",
 	wrong: (actual: number, expected: number) => `${actual}, expected ${expected}`,
 	allCorrect: (done: number, total: number) =>

@@ -199,12 +199,7 @@ function Members({
 				cells: {
 					holds: member.heldResources.map(nameOf).join(", "),
 					wants: nameOf(member.requestedResource),
-					held:
-						member.requestedResource === null
-							? ""
-							: member.waitsFor === null
-								? labels.grantInFlight
-								: nameOf(member.waitsFor),
+					held: describeHolder(member, members),
 					state: (
 						<StateBadge
 							member={member}
@@ -217,6 +212,17 @@ function Members({
 			}))}
 		/>
 	);
+}
+
+function describeHolder(
+	{ requestedResource, waitsFor, heldResources }: DeadlockMember,
+	members: readonly DeadlockMember[],
+): string {
+	if (requestedResource === null) return "";
+	if (waitsFor !== null) return members[waitsFor]?.name ?? "";
+	if (heldResources.includes(requestedResource)) return labels.noHolder.granted;
+	const owner = members[requestedResource];
+	return owner === undefined || owner.status === "up" ? labels.noHolder.free : labels.noHolder.stopped(owner.name);
 }
 
 /** @param waitText preformatted, so that the row re-renders only when the text changes */

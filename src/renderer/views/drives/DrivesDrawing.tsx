@@ -61,15 +61,16 @@ interface RackProps extends Pick<DrawingProps, "command"> {
 }
 
 function Rack({ rack, canAct, command }: RackProps): ReactElement {
-	const { region, name, nodes, driveCount, failedDrives, liveNodes } = rack;
+	const { region, name, nodes, driveCount, failedDrives, liveNodes, isWiped } = rack;
 	const isDown = liveNodes === 0;
+	const downText = isWiped ? labels.destroyed : labels.down;
 	const destroy = (): void => command(...["crash", "wipe"].map((verb) => `${verb} ${nodes.join(" ")}`));
 	return (
 		<div className={isDown ? "drive-rack is-down" : "drive-rack"}>
 			{!canAct && <HardDrive className="drive-picture" strokeWidth={1.7} aria-hidden="true" />}
 			<span>
 				<strong>{labels.rack(name)}</strong>
-				<span className={isDown ? "tone-bad" : "soft"}>{isDown ? labels.destroyed : labels.drives(driveCount)}</span>
+				<span className={isDown ? "tone-bad" : "soft"}>{isDown ? downText : labels.drives(driveCount)}</span>
 				{!isDown && <span className={failedDrives > 0 ? "tone-bad" : "soft"}>{labels.failed(failedDrives)}</span>}
 			</span>
 			{canAct && !isDown && (

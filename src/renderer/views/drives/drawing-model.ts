@@ -17,6 +17,8 @@ export interface RackModel {
 	readonly failedDrives: number;
 	/** Number of nodes that are not down. */
 	readonly liveNodes: number;
+	/** The disks of all its nodes have been wiped. */
+	readonly isWiped: boolean;
 }
 
 export interface DriveRacks {
@@ -41,13 +43,14 @@ export function buildDriveRacks({ plan, facts, view }: DriveRacksInput): DriveRa
 		const config = services.find(({ service }) => service === "drives")?.config;
 		const location = { region: plan.regions[region] ?? "", name: readString(config, "rack", name) };
 		const key = `${location.region} ${location.name}`;
-		const rack: RackModel = racks.get(key) ?? { ...location, nodes: [], driveCount: 0, failedDrives: 0, liveNodes: 0 };
+		const rack: RackModel = racks.get(key) ?? { ...location, nodes: [], driveCount: 0, failedDrives: 0, liveNodes: 0, isWiped: true };
 		racks.set(key, {
 			...rack,
 			nodes: [...rack.nodes, name],
 			driveCount: rack.driveCount + disk.drives - readNumber(config, "spares"),
 			failedDrives: rack.failedDrives + (view?.nodes[node]?.hardware?.failedDrives ?? 0),
 			liveNodes: rack.liveNodes + (status === "down" ? 0 : 1),
+			isWiped: rack.isWiped && view?.nodes[node]?.hardware?.wiped !== undefined,
 		});
 	}
 	const sample = selectFacts({ facts, nameOf: ({ name }) => plan.names[name] ?? "" }, stateSampled).at(-1)?.value;

@@ -14,7 +14,7 @@ import { MiniChart } from "../parts/MiniChart.tsx";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import { DrivesDrawing } from "./DrivesDrawing.tsx";
-import { type DriveDay, type DriveYear, drivesFacts, readDriveYear } from "./model.ts";
+import { countDriveFaults, type DriveDay, type DriveYear, drivesFacts, readDriveYear } from "./model.ts";
 import { drivesStrings as labels } from "./strings.ts";
 import "./drives.css";
 import type { ServiceView, ViewProps } from "../view.ts";
@@ -22,18 +22,22 @@ import type { ServiceView, ViewProps } from "../view.ts";
 const dayUs = 86_400_000_000;
 const lossesMax = 6;
 
-function DrivesView({ plan, atUs, facts, nameOf }: ViewProps): ReactElement {
+function DrivesView(props: ViewProps): ReactElement {
+	const { plan, atUs, facts, nameOf } = props;
 	const year = readDriveYear(facts, nameOf);
 	const days = Math.max(1, Math.round(plan.untilUs / dayUs));
 	const latest = year?.days.at(-1);
 	if (year === null || latest === undefined) return <EmptyView />;
+	const { downNodes, failedDrives } = countDriveFaults(props);
+	const undetectedCount = downNodes - latest.consideredDead;
 	const totalRepairGigabytes = year.days.reduce((sum, { repairGigabytes }) => sum + repairGigabytes, 0);
 	return (
 		<div className="view">
 			<StatusLine>
 				<FactLink sourceEvents={latest.eventIndex} className="view-link">
-					<StateBadge latest={latest} />
+					<StateBadge lostStripes={year.lostStripes} latest={latest} isOutdated={undetectedCount > 0} />
 				</FactLink>
+				{undetectedCount > 0 && <Badge tone="warning" icon="clock" text={labels.undetected(undetectedCount)} />}
 				{year.layout !== undefined && (
 					<FactLink sourceEvents={year.layout.index} className="view-link soft">
 						{labels.layout(year.layout.value)}
@@ -57,14 +61,21 @@ function DrivesView({ plan, atUs, facts, nameOf }: ViewProps): ReactElement {
 			<KeyValue
 				items={[
 					{ key: labels.drives, value: year.drives },
-					{ key: labels.failedDrives, value: latest.failedDrives },
-					{ key: labels.replaced, value: latest.replaced },
-					{ key: labels.unresponsiveNodes, value: latest.unresponsiveNodes },
 					{ key: labels.stripes, value: year.stripes },
-					{ key: labels.repairTraffic, value: labels.terabytes(totalRepairGigabytes) },
+					{ key: labels.failedDrives, value: failedDrives },
+					{ key: labels.downNodes, value: downNodes },
 				]}
 			/>
-			<Curves year={year} days={days} />
+			<Section title={labels.sampled(latest.day)}>
+				<KeyValue
+					items={[
+						{ key: labels.replaced, value: latest.replaced },
+						{ key: labels.consideredDead, value: latest.consideredDead },
+						{ key: labels.repairTraffic, value: labels.terabytes(totalRepairGigabytes) },
+					]}
+				/>
+				<Curves year={year} days={days} />
+			</Section>
 			{year.losses.length > 0 && (
 				<Section title={labels.losses}>
 					<ul>
@@ -82,13 +93,17 @@ function DrivesView({ plan, atUs, facts, nameOf }: ViewProps): ReactElement {
 	);
 }
 
-function StateBadge({ latest: { incompleteStripes, lostStripes } }: { readonly latest: DriveDay }): ReactElement {
+interface StateBadgeProps extends Pick<DriveYear, "lostStripes"> {
+	readonly latest: DriveDay;
+	/** Nodes are down that the sample does not include. */
+	readonly isOutdated: boolean;
+}
+
+function StateBadge({ lostStripes, latest: { incompleteStripes, day }, isOutdated }: StateBadgeProps): ReactElement {
 	if (lostStripes > 0) return <Badge tone="bad" icon="cross" text={labels.lost(lostStripes)} />;
-	return incompleteStripes > 0 ? (
-		<Badge tone="warning" icon="copy" text={labels.incomplete(incompleteStripes)} />
-	) : (
-		<Badge tone="good" icon="check" text={labels.allComplete} />
-	);
+	if (incompleteStripes > 0) return <Badge tone="warning" icon="copy" text={labels.incomplete(incompleteStripes)} />;
+	if (isOutdated) return <Badge tone="quiet" icon="question" text={labels.noneCounted(day)} />;
+	return <Badge tone="good" icon="check" text={labels.allComplete} />;
 }
 
 function Curves({ year, days }: { readonly year: DriveYear; readonly days: number }): ReactElement {

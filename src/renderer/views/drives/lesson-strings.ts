@@ -7,6 +7,7 @@ export const lessonDrivesStrings = {
 	failed: (count: number) => `${count.toLocaleString("en")} failed`,
 	sampled: "The system counts once a day, and only the losses that it has noticed.",
 	destroyed: "destroyed",
+	down: "down",
 	destroyLabel: (rack: string) => `Destroy ${rack}`,
 	destroyButton: "Destroy",
 	degradedBlocks: "Blocks with missing copies",

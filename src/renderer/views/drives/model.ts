@@ -1,7 +1,8 @@
 /** View model for a simulated year of drive failures, from the coordinator's daily samples. Pure. */
 import { stateSampled, stripesFound, stripesLost, stripesPlaced } from "../../../os/drives/fact-names.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { selectFacts, type TypedEntry } from "../parts/members.ts";
+import { listMembers, selectFacts, type TypedEntry } from "../parts/members.ts";
+import type { ViewProps } from "../view.ts";
 
 export const drivesFacts = [stripesPlaced, stateSampled, stripesLost, stripesFound];
 
@@ -10,7 +11,8 @@ export interface DriveDay {
 	readonly failedDrives: number;
 	/** Cumulative number of failed drives replaced by spares. */
 	readonly replaced: number;
-	readonly unresponsiveNodes: number;
+	/** Nodes whose heartbeats have been missing for long enough. */
+	readonly consideredDead: number;
 	readonly incompleteStripes: number;
 	readonly lostStripes: number;
 	readonly repairGigabytes: number;
@@ -31,6 +33,8 @@ export interface DriveYear {
 	readonly layout: TypedEntry<typeof stripesPlaced> | undefined;
 	readonly days: readonly DriveDay[];
 	readonly losses: readonly DriveLoss[];
+	/** The coordinator publishes this count at once, so it can be newer than the last of `days`. */
+	readonly lostStripes: number;
 	/** Latest count of stripes that were presumed lost and reappeared; null if none. */
 	readonly recovered: { readonly count: number; readonly eventIndex: number } | null;
 }
@@ -44,7 +48,11 @@ export function readDriveYear(facts: readonly FactEntry[], nameOf: (entry: FactE
 	const losses = selectFacts(props, stripesLost).map(
 		({ index: eventIndex, value }): DriveLoss => ({ eventIndex, reason: value.why, count: value.count }),
 	);
+	const [lastTotal] = [...selectFacts(props, stripesLost), ...selectFacts(props, stripesFound)]
+		.filter(({ index }) => index > (samples.at(-1)?.index ?? -1))
+		.sort((a, b) => b.index - a.index);
 	return {
+		lostStripes: lastTotal?.value.total ?? latest.lost,
 		drives: latest.drives,
 		stripes: latest.stripes,
 		layout: selectFacts(props, stripesPlaced).at(-1),
@@ -53,7 +61,7 @@ export function readDriveYear(facts: readonly FactEntry[], nameOf: (entry: FactE
 				day: value.day,
 				failedDrives: value.dead,
 				replaced: value.replaced,
-				unresponsiveNodes: value.silent,
+				consideredDead: value.silent,
 				incompleteStripes: value.missing,
 				lostStripes: value.lost,
 				repairGigabytes: value.movedGigabytes,
@@ -62,5 +70,20 @@ export function readDriveYear(facts: readonly FactEntry[], nameOf: (entry: FactE
 		),
 		recovered: recovery === undefined ? null : { count: recovery.value.count, eventIndex: recovery.index },
 		losses: losses.sort((a, b) => b.count - a.count),
+	};
+}
+
+export interface DriveFaults {
+	readonly downNodes: number;
+	/** Including spares, and drives that a spare has replaced. */
+	readonly failedDrives: number;
+}
+
+/** The true counts, from the cluster's state. The coordinator learns of these faults later, if at all. */
+export function countDriveFaults(props: Pick<ViewProps, "plan" | "statusOf" | "cluster">): DriveFaults {
+	const members = listMembers(props, "drives");
+	return {
+		downNodes: members.filter(({ status }) => status === "down").length,
+		failedDrives: members.reduce((sum, { node }) => sum + (props.cluster?.nodes[node]?.hardware?.failedDrives ?? 0), 0),
 	};
 }

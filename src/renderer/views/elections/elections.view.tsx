@@ -11,6 +11,7 @@ import type { ServiceView, ViewProps } from "../view.ts";
 import {
 	countCutOffFollowers,
 	countFollowers,
+	findLeaderAbsence,
 	type ElectionMember,
 	electionFacts,
 	type Round,
@@ -62,25 +63,25 @@ function StatusSummary({
 	const electingCount = liveMembers.filter(({ isElecting }) => isElecting).length;
 	const leaderNames = liveMembers.filter(({ isLeader }) => isLeader).map(({ name }) => name);
 	const [topLeader] = countFollowers(members);
-	const isLeaderDown =
-		topLeader !== undefined && members.some(({ name, status }) => name === topLeader.name && status === "down");
+	const absence = topLeader === undefined ? null : findLeaderAbsence(members, topLeader.name);
 	const cutOffCount =
-		topLeader === undefined || isLeaderDown ? 0 : countCutOffFollowers(props, members, topLeader.name);
+		topLeader === undefined || absence !== null ? 0 : countCutOffFollowers(props, members, topLeader.name);
+	const upCount = members.filter(({ status }) => status === "up").length;
 	return (
 		<StatusLine>
 			{latest !== undefined && latest.winners.length > 1 && (
 				<Badge tone="bad" icon="warning" text={labels.bothWon(latest.winners, latest.round)} />
 			)}
 			{leaderNames.length > 1 && <Badge tone="bad" icon="warning" text={labels.multipleLeaders(leaderNames)} />}
-			{leaderNames.length <= 1 && topLeader !== undefined && !isLeaderDown && (
+			{leaderNames.length <= 1 && topLeader !== undefined && absence === null && (
 				<Badge
 					tone="accent"
 					icon="crown"
-					text={labels.leaderSummary(topLeader.name, topLeader.followers, liveMembers.length)}
+					text={labels.leaderSummary(topLeader.name, topLeader.followers, upCount)}
 				/>
 			)}
 			{cutOffCount > 0 && <Badge tone="warning" icon="ban" text={labels.cutOff(cutOffCount, topLeader?.name ?? "")} />}
-			{isLeaderDown && <Badge tone="warning" icon="warning" text={labels.leaderDown(topLeader.name)} />}
+			{absence !== null && <Badge tone="warning" icon="warning" text={labels.leaderAbsent[absence](topLeader?.name ?? "")} />}
 			{topLeader === undefined && <Badge tone="warning" icon="question" text={labels.noLeader} />}
 			{electingCount > 0 && <Badge tone="warning" icon="vote" text={labels.electing(electingCount)} />}
 		</StatusLine>

@@ -29,13 +29,20 @@ export function readElectionMembers(props: ModelInput): readonly ElectionMember[
 	});
 }
 
-/** Leaders with at least one live follower, most followers first. */
+/** Leaders with at least one follower that is up, most followers first. */
 export function countFollowers(
 	members: readonly ElectionMember[],
 ): readonly { readonly name: string; readonly followers: number }[] {
 	const followers = new Map<string, number>();
-	for (const { leader } of members) if (leader !== "") followers.set(leader, (followers.get(leader) ?? 0) + 1);
+	for (const { leader, status } of members)
+		if (leader !== "" && status === "up") followers.set(leader, (followers.get(leader) ?? 0) + 1);
 	return [...followers].map(([name, count]) => ({ name, followers: count })).sort((a, b) => b.followers - a.followers);
+}
+
+/** Why a member that others follow does not lead; null if it does. `up`: it no longer considers itself the leader. */
+export function findLeaderAbsence(members: readonly ElectionMember[], leaderName: string): Member["status"] | null {
+	const leader = members.find(({ name }) => name === leaderName);
+	return leader === undefined || (leader.status === "up" && leader.isLeader) ? null : leader.status;
 }
 
 /** Number of members that follow this leader although the network separates them from it. */

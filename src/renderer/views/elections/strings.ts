@@ -10,7 +10,13 @@ export const electionStrings = {
 	bothWon: (names: readonly string[], round: number) => `${names.join(" and ")} both won round ${round}`,
 	noLeader: "No leader",
 	electing: (count: number) => `${plural(count, "node")} in an election`,
-	leaderDown: (name: string) => `Leader ${name} is down, not detected yet`,
+	/** By the status of the node that the others follow. */
+	leaderAbsent: {
+		down: (name: string) => `Leader ${name} is down, not detected yet`,
+		booting: (name: string) => `Leader ${name} is restarting, not detected yet`,
+		paused: (name: string) => `Leader ${name} is paused, not detected yet`,
+		up: (name: string) => `Nodes follow ${name}, which does not lead now`,
+	},
 	cutOff: (count: number, leader: string) => `${plural(count, "follower")} cut off from ${leader}`,
 	leadersTitle: "Leader of each node",
 	node: "Node",

@@ -48,7 +48,7 @@ export function buildFileLocations({ plan, facts, view }: FileLocationsInput): F
 	const nameOf = ({ name }: FactEntry): string => plan.names[name] ?? "";
 	const statusOf = (node: number): NodeModel["status"] =>
 		servers.find((server) => server.node === node)?.status ?? "up";
-	const { regions } = readFilesMap({ plan, facts, statusOf, nameOf });
+	const { regions } = readFilesMap({ plan, facts, statusOf, nameOf, cluster: view });
 	// Drives are also empty at the first boot.
 	const rebuiltNodes = new Set(
 		selectFacts({ facts, nameOf }, copiesFound)

@@ -11,7 +11,7 @@ import {
 	drivesStated,
 } from "../../../os/files/fact-names.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { selectFacts, selectTombstones, type TypedEntry } from "../parts/members.ts";
+import { isWipedSince, selectFacts, selectTombstones, type TypedEntry } from "../parts/members.ts";
 import { findSeparations } from "../parts/reachability.ts";
 import type { ViewProps } from "../view.ts";
 
@@ -126,16 +126,16 @@ export function readFilesMap(props: ModelInput): FilesMap {
 }
 
 /**
- * Over all blocks reported as fully replicated, sums the target replica count minus the replicas on machines that are
- * not down.
+ * Over all blocks reported as fully replicated, sums the target replica count minus the intact replicas on machines
+ * that are up.
  * @param machines those that the steward can reach
  */
 function countUndetectedLosses(machines: readonly MachineBox[], files: readonly FileRow[]): number {
 	const available = new Map<string, number>();
-	for (const { part } of machines
-		.filter(({ status }) => status !== "down")
-		.flatMap(({ drives }) => drives.flatMap(({ replicas }) => replicas)))
-		available.set(blockIdOf(part), (available.get(blockIdOf(part)) ?? 0) + 1);
+	const drives = machines.filter(({ status }) => status === "up").flatMap((machine) => machine.drives);
+	const replicas = drives.filter(({ hasFailed }) => !hasFailed).flatMap((drive) => drive.replicas);
+	for (const { part, isCorrupted } of replicas)
+		if (!isCorrupted) available.set(blockIdOf(part), (available.get(blockIdOf(part)) ?? 0) + 1);
 	const fullyReplicated = files.flatMap(({ blocks }) => blocks.filter(({ state }) => state === "whole"));
 	return fullyReplicated.reduce(
 		(sum, { block, replicaTarget }) => sum + Math.max(0, replicaTarget - (available.get(block) ?? 0)),
@@ -212,8 +212,13 @@ function readMachines(
 		if (!services.some(({ service }) => service === "files-blocks")) return [];
 		const ofNode = <Entry extends FactEntry>(entries: readonly Entry[]): readonly Entry[] =>
 			entries.filter((entry) => entry.node === node);
+		const isOnDisk = (entry: FactEntry): boolean => !isWipedSince(props, entry);
 		const [inventory] = ofNode(published.found);
-		const held = readStoredReplicas({ inventory, held: ofNode(published.held), removed: ofNode(published.removed) });
+		const held = readStoredReplicas({
+			inventory: inventory !== undefined && isOnDisk(inventory) ? inventory : undefined,
+			held: ofNode(published.held).filter(isOnDisk),
+			removed: ofNode(published.removed),
+		});
 		const corrupted = new Map(
 			ofNode(published.harmed).map(({ key, value, index }) => [key, { copy: value.copy, index }]),
 		);

@@ -13,7 +13,7 @@ import { Legend, type LegendItem } from "../parts/Legend.tsx";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import { JobDrawing } from "./JobDrawing.tsx";
-import { type JobRow, jobFacts, readJobs, readTakeovers, type Takeover } from "./model.ts";
+import { currentStateOf, type JobRow, jobFacts, readJobs, readTakeovers, type Takeover } from "./model.ts";
 import { jobsStrings as labels } from "./strings.ts";
 import "./jobs.css";
 import { memoRow } from "../parts/memo-row.ts";
@@ -26,13 +26,19 @@ const hueCount = 6;
 const stateBadges: { readonly [state: string]: Pick<BadgeProps, "tone" | "icon"> } = {
 	queued: { tone: "quiet", icon: "wait" },
 	running: { tone: "accent", icon: "play" },
+	interrupted: { tone: "warning", icon: "pause" },
 	done: { tone: "good", icon: "check" },
 	failed: { tone: "bad", icon: "cross" },
 	killed: { tone: "bad", icon: "ban" },
 };
 
+const summaryStates = ["interrupted", "running", "queued", "done", "failed", "killed"] as const;
+
+const badgeOf = (state: string): Pick<BadgeProps, "tone" | "icon"> =>
+	stateBadges[state] ?? { tone: "quiet", icon: "question" };
+
 function JobsView(props: ViewProps): ReactElement {
-	const jobs = readJobs(props);
+	const jobs = readJobs(props).map((job): JobRow => ({ ...job, state: currentStateOf(job, props) }));
 	if (jobs.length === 0) return <EmptyView />;
 	const takeovers = readTakeovers(props).toReversed();
 	return (
@@ -70,16 +76,12 @@ function StatusSummary({
 	readonly jobs: readonly JobRow[];
 	readonly takeovers: number;
 }): ReactElement {
-	const count = (state: string): number => jobs.filter((job) => job.state === state).length;
-	const running = count("running");
-	const done = count("done");
-	const failed = count("failed");
 	return (
 		<StatusLine>
-			{running > 0 && <Badge tone="accent" icon="play" text={labels.running(running)} />}
-			{done > 0 && <Badge tone="good" icon="check" text={labels.done(done)} />}
-			{failed > 0 && <Badge tone="bad" icon="cross" text={labels.failed(failed)} />}
-			{running + done + failed === 0 && <Badge tone="quiet" icon="wait" text={labels.waiting(count("queued"))} />}
+			{summaryStates.map((state) => {
+				const count = jobs.filter((job) => job.state === state).length;
+				return count > 0 && <Badge key={state} {...badgeOf(state)} text={labels.counts[state](count)} />;
+			})}
 			{takeovers > 0 && <Badge tone="warning" icon="fire" text={labels.takeoverCount(takeovers)} />}
 		</StatusLine>
 	);
@@ -99,14 +101,13 @@ function statusOfOwner({ owner }: JobRow, { plan, statusOf }: ViewProps): Status
 }
 
 const Job = memoRow(function Job({ job, plan, ownerStatus }: JobProps): ReactElement {
-	const badge = stateBadges[job.state] ?? { tone: "quiet", icon: "question" };
 	return (
 		<li className={`jobs-row ${highlightClass(useHighlight(job.eventIndex))}`}>
 			<p className="jobs-head">
 				<FactLink sourceEvents={job.eventIndex} className="view-link jobs-name of-box">
 					{labels.name(job.id, job.program, job.argument)}
 				</FactLink>
-				<Badge {...badge} text={labels.states[job.state] ?? job.state} />
+				<Badge {...badgeOf(job.state)} text={labels.states[job.state] ?? job.state} />
 				<span className="jobs-steps number">{labels.steps(job.completedSteps, job.steps)}</span>
 			</p>
 			<Track job={job} plan={plan} />
@@ -190,7 +191,7 @@ function Placement({
 	return (
 		<>
 			<span>{labels.runningOn(owner)}</span>
-			{status !== "up" && state === "running" && <StatusBadge status={status} />}
+			{status !== "up" && (state === "running" || state === "interrupted") && <StatusBadge status={status} />}
 			{checkpointStep !== null && <Badge tone="quiet" icon="disk" text={labels.checkpointAt(checkpointStep)} />}
 			{backupNode !== "" && <Badge tone="warning" icon="copy" text={labels.backupNode(backupNode)} />}
 			{migrationTarget !== "" && <Badge tone="accent" icon="play" text={labels.migratingTo(migrationTarget)} />}

@@ -116,3 +116,12 @@ function buildSegments(takeovers: readonly Takeover[], owner: string, done: numb
 		(segment) => segment.toStep > segment.fromStep,
 	);
 }
+
+/** The job's recorded state, or `interrupted` if it is recorded as running but none of its nodes is up. */
+export function currentStateOf(
+	{ state, owner, backupNode }: JobRow,
+	{ plan, statusOf }: Pick<ViewProps, "plan" | "statusOf">,
+): string {
+	const isUp = (name: string): boolean => plan.nodes.some((node, index) => node.name === name && statusOf(index) === "up");
+	return state === "running" && !isUp(owner) && !isUp(backupNode) ? "interrupted" : state;
+}

@@ -7,12 +7,16 @@ export const jobsStrings = {
 	table: "Jobs, newest first",
 	name: (id: string, program: string, argument: number) => `${id}: ${program} ${argument.toLocaleString("en")}`,
 	older: (count: number) => `${count} older`,
-	running: (count: number) => `${plural(count, "job")} running`,
-	done: (count: number) => `${count} done`,
-	failed: (count: number) => `${count} failed`,
-	waiting: (count: number) => `${plural(count, "job")} waiting`,
+	counts: {
+		interrupted: (count: number) => `${plural(count, "job")} interrupted`,
+		running: (count: number) => `${plural(count, "job")} running`,
+		queued: (count: number) => `${plural(count, "job")} waiting`,
+		done: (count: number) => `${count} done`,
+		failed: (count: number) => `${count} failed`,
+		killed: (count: number) => `${count} killed`,
+	},
 	takeoverCount: (count: number) => plural(count, "takeover"),
-	states: { queued: "waiting", running: "running", done: "done", failed: "failed", killed: "killed" } as {
+	states: { queued: "waiting", running: "running", interrupted: "interrupted", done: "done", failed: "failed", killed: "killed" } as {
 		readonly [state: string]: string;
 	},
 	steps: (done: number, steps: number) => `${done} of ${plural(steps, "step")}`,

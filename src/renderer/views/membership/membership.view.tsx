@@ -5,7 +5,7 @@
 
 import type { ReactElement } from "react";
 import { viewStrings } from "../parts/strings.ts";
-import { membershipFacts, type PeerState, readMembers, type Summary, summariseMembership } from "./model.ts";
+import { membershipFacts, type PeerState, readMembers, type Member, summariseMembership } from "./model.ts";
 import { membershipStrings as labels } from "./strings.ts";
 import "./membership.css";
 import { Badge } from "../parts/Badge.tsx";
@@ -28,7 +28,7 @@ function MembershipView(props: ViewProps): ReactElement {
 	if (members.every(({ peerStates }) => peerStates.size === 0)) return <EmptyView />;
 	return (
 		<div className="view members">
-			<StatusSummary summary={summariseMembership(allMembers)} />
+			<StatusSummary members={allMembers} />
 			<Section title={labels.matrix}>
 				<div className="members-scroll">
 					<table className="members-matrix" aria-label={labels.matrix}>
@@ -78,14 +78,17 @@ function MembershipView(props: ViewProps): ReactElement {
 }
 
 function StatusSummary({
-	summary: { suspicions, falselyDead, undetected },
+	members,
 }: {
-	readonly summary: Summary;
+	readonly members: readonly Member[];
 }): ReactElement {
+	const { suspicions, falselyDead, undetected } = summariseMembership(members);
+	const hasPeers = members.filter(({ status }) => status === "up").length > 1;
 	const isAccurate = suspicions === 0 && falselyDead.length === 0 && undetected.length === 0;
 	return (
 		<StatusLine>
-			{isAccurate && <Badge tone="good" icon="check" text={labels.allAlive} />}
+			{isAccurate && !hasPeers && <Badge tone="warning" icon="warning" text={labels.tooFew} />}
+{isAccurate && hasPeers && <Badge tone="good" icon="check" text={labels.allAlive} />}
 			{falselyDead.length > 0 && <Badge tone="bad" icon="cross" text={labels.falselyDead(falselyDead)} />}
 			{undetected.map(({ name, observerCount }) => (
 				<Badge key={name} tone="warning" icon="clock" text={labels.undetected(name, observerCount)} />

@@ -13,6 +13,7 @@ export const membershipStrings = {
 		`${observer} considers ${subject} ${state}${startCount > 0 ? `; last heard of: start ${startCount}, incarnation ${incarnation}` : "; never heard of it"}`,
 	falsePositive: (text: string) => `${text}; it is up`,
 	allAlive: "All running nodes consider each other alive",
+	tooFew: "Fewer than two nodes are running",
 	suspected: (count: number) => plural(count, "suspicion"),
 	falselyDead: (names: readonly string[]) => `Considered dead, but up: ${names.join(", ")}`,
 	undetected: (name: string, observerCount: number) =>

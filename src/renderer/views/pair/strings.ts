@@ -44,6 +44,7 @@ export const pairStrings = {
 	term: (term: number) => `term ${term}`,
 	bothActive: "Both servers are active",
 	oneActive: (name: string) => `${name} is active`,
+	activePaused: (name: string) => `${name} is active, but paused`,
 	noneActive: "No server is active",
 	intact: (count: number) => `${plural(count, "record")}, none overwritten`,
 	overwrittenCount: (count: number) => `${plural(count, "record")} ${count === 1 ? "was" : "were"} overwritten`,

@@ -57,6 +57,14 @@ export function isInMemory(
 	return (status === "up" || status === "paused") && atUs >= (cluster?.nodes[node]?.restartedUs ?? 0);
 }
 
+/** Whether the node's disks have been wiped since it published the fact. */
+export function isWipedSince(
+	{ cluster }: Pick<ViewProps, "cluster">,
+	{ node, atUs }: Pick<FactEntry, "node" | "atUs">,
+): boolean {
+	return atUs <= (cluster?.nodes[node]?.hardware?.wiped?.lastUs ?? -1);
+}
+
 /** The removals of a fact that gave a reason; see `LatestFacts`. */
 export function selectTombstones(
 	{ facts, nameOf }: Pick<ViewProps, "facts" | "nameOf">,

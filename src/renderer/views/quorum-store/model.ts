@@ -6,7 +6,7 @@ import {
 	type Version,
 	versionsStored,
 } from "../../../os/quorum-store/fact-names.ts";
-import { selectFacts } from "../parts/members.ts";
+import { isInMemory, isWipedSince, selectFacts } from "../parts/members.ts";
 import type { ViewProps } from "../view.ts";
 
 export const quorumFacts: readonly string[] = [versionsStored, hintStored, itemsDropped, itemAdded];
@@ -63,7 +63,7 @@ export interface QuorumModel {
 /** A replica before it is compared with the others. */
 type StoredReplica = Omit<Replica, "missingCount" | "isInSync">;
 type Dropped = Omit<Loss, "wasAcknowledged" | "eventIndexes"> & { readonly eventIndex: number };
-type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf" | "cluster">;
 
 function describeVersion({ by: writer, items, vector }: Version): VersionView {
 	const counts = Object.entries(vector).map(([name, count]) => `${name}: ${count}`);
@@ -76,12 +76,14 @@ export function readQuorum(props: ModelInput): QuorumModel {
 	const { plan, statusOf } = props;
 	const nodeName = (node: number): string => plan.nodes[node]?.name ?? "";
 	const byKey = new Map<string, StoredReplica[]>();
-	for (const { node, key, value, index: eventIndex } of selectFacts(props, versionsStored)) {
+	for (const entry of selectFacts(props, versionsStored)) {
+		const { node, key, value, index: eventIndex } = entry;
+		const isErased = isWipedSince(props, entry) && !isInMemory(props, entry);
 		const replica: StoredReplica = {
 			node,
 			name: nodeName(node),
 			status: statusOf(node),
-			versions: value.versions.map(describeVersion),
+			versions: isErased ? [] : value.versions.map(describeVersion),
 			eventIndex,
 		};
 		byKey.set(key, [...(byKey.get(key) ?? []), replica]);

@@ -13,7 +13,7 @@ export const quorumStrings = {
 	behind: (missing: number) => (missing === 0 ? "other versions" : `${plural(missing, "item")} missing`),
 	siblings: (count: number) => `${count} concurrent`,
 	hint: (key: string, owner: string, items: number) => `${key} for ${owner}: ${plural(items, "item")}`,
-	hints: "Stored for nodes that are not reachable",
+	hints: "Stored for other nodes, not handed over yet",
 	allInSync: "All replicas are equal",
 	divergentKeys: (keys: number) => `${plural(keys, "key")} with different replicas`,
 	lost: (items: number) => `${plural(items, "item")} lost in ${items === 1 ? "a conflict" : "conflicts"}`,

@@ -23,10 +23,10 @@ export function LogDrawing({ run, isInteractive }: DrawingProps): ReactElement {
 	return (
 		<section className="log-drawing" aria-label={labels.label}>
 			<p className="log-summary number">
-				{model.hasMajority ? (
+				{model.hasMajority && model.hasQuorum ? (
 					<Badge tone="good" icon="check" text={labels.majority(running)} />
 				) : (
-					<Badge tone="bad" icon="warning" text={labels.noMajority(running)} />
+					<Badge tone="bad" icon="warning" text={(model.hasMajority ? labels.noQuorum : labels.noMajority)(running)} />
 				)}
 				{failed > 0 && <Badge tone="bad" icon="cross" text={labels.failed(failed)} />}
 			</p>

@@ -1,8 +1,7 @@
 /** View model for the replicated log lesson drawing: the state of each entry on each server. Pure. */
-import { entriesCommitted } from "../../../os/raft/fact-names.ts";
-import { listMembers, selectFacts } from "../parts/members.ts";
+import { listMembers } from "../parts/members.ts";
 import type { ViewProps } from "../view.ts";
-import { raftFacts, readServerRows } from "./model.ts";
+import { hasQuorumInReach, raftFacts, readServerRows } from "./model.ts";
 
 export const logFacts = raftFacts;
 
@@ -33,20 +32,16 @@ export interface LogModel {
 	readonly runningCount: number;
 	/** Whether more than half of the servers are running. */
 	readonly hasMajority: boolean;
+	/** Whether enough of them have a vote and reach each other. */
+	readonly hasQuorum: boolean;
 }
 
 /** @param entriesMax number of entries shown per row */
 export function buildLogModel(props: Omit<ViewProps, "command">, entriesMax: number): LogModel {
 	const servers = readServerRows(props);
-	const committed = selectFacts(props, entriesCommitted);
-	const [latest] = committed.toSorted((a, b) => b.value.index - a.value.index);
-	const commitIndex = latest?.value.index ?? 0;
 	const lastIndex = Math.max(0, ...servers.map((server) => server.lastIndex));
 	const firstIndex = Math.max(1, lastIndex - entriesMax + 1);
 	const logIndexes = Array.from({ length: entriesMax }, (_, offset) => firstIndex + offset);
-	const termAt = (server: (typeof servers)[number] | undefined, logIndex: number): number | undefined =>
-		server?.terms[server.terms.length - 1 - (server.lastIndex - logIndex)];
-	const committer = servers.find(({ node }) => node === latest?.node);
 	// A server that has not published anything yet has an empty log.
 	const rows = listMembers(props, "store").map(({ node, name, status }): LogRow => {
 		const server = servers.find((candidate) => candidate.node === node);
@@ -54,8 +49,7 @@ export function buildLogModel(props: Omit<ViewProps, "command">, entriesMax: num
 		const entries = logIndexes.map((logIndex): EntryState => {
 			if (logIndex > lastIndex) return "none";
 			if (logIndex > ownLastIndex) return "missing";
-			// An entry with the same index but another term is not the committed one.
-			return logIndex <= commitIndex && termAt(server, logIndex) === termAt(committer, logIndex) ? "confirmed" : "open";
+			return logIndex <= (server?.lastCommitted ?? 0) ? "confirmed" : "open";
 		});
 		return {
 			node,
@@ -69,5 +63,5 @@ export function buildLogModel(props: Omit<ViewProps, "command">, entriesMax: num
 		};
 	});
 	const runningCount = rows.filter(({ status }) => status === "up").length;
-	return { rows, logIndexes, runningCount, hasMajority: runningCount > rows.length / 2 };
+	return { rows, logIndexes, runningCount, hasMajority: runningCount > rows.length / 2, hasQuorum: hasQuorumInReach(servers) };
 }

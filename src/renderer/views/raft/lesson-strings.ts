@@ -9,6 +9,7 @@ export const lessonLogStrings = {
 	running: (count: number, total: number) => `${count} of ${plural(total, "server")} running`,
 	majority: (running: string) => `${running}: a majority`,
 	noMajority: (running: string) => `${running}: no majority`,
+	noQuorum: (running: string) => `${running}, but too few votes in reach`,
 	failed: (count: number) => `${plural(count, "order")} failed`,
 	entries: (server: string, missing: number) =>
 		`Last entries of ${server}${missing === 0 ? "" : `; ${plural(missing, "entry", "entries")} missing`}`,

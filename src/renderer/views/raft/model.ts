@@ -8,7 +8,7 @@ import {
 	serverState,
 	snapshotInstalled,
 } from "../../../os/raft/fact-names.ts";
-import { latestByNode, selectFacts, type TypedEntry } from "../parts/members.ts";
+import { isWipedSince, latestByNode, listMembers, selectFacts, type TypedEntry } from "../parts/members.ts";
 import { findSeparations } from "../parts/reachability.ts";
 import type { ViewProps } from "../view.ts";
 import { findNoVoteReason, isDegraded, type NoVoteReason } from "./voters.ts";
@@ -139,7 +139,9 @@ function factsByNode(props: ModelInput): ReadonlyMap<number, ServerFacts> {
 	const publishers = [state, progress, silence, recovered, appended, installed, committed].flatMap((facts) => [
 		...facts.keys(),
 	]);
-	const nodes = [...new Set(publishers)].sort((a, b) => a - b);
+	// A server that crashed before it published anything still counts.
+	const members = publishers.length === 0 ? [] : listMembers(props, "store").map(({ node }) => node);
+	const nodes = [...new Set([...publishers, ...members])].sort((a, b) => a - b);
 	return new Map(
 		nodes.map((node) => [
 			node,
@@ -157,13 +159,12 @@ function factsByNode(props: ModelInput): ReadonlyMap<number, ServerFacts> {
 }
 
 function buildRow(props: ModelInput, node: number, facts: ServerFacts): ServerRow {
-	const { plan, atUs, cluster } = props;
+	const { plan, atUs } = props;
 	const { state, silence, committed, installed } = facts;
 	const status = props.statusOf(node);
 	const isUp = status === "up" || status === "paused";
-	const wipedUs = cluster?.nodes[node]?.hardware?.wiped?.lastUs ?? -1;
 	const isLogWiped =
-		!isUp && [facts.recovered, facts.appended, installed].every((fact) => (fact?.atUs ?? 0) <= wipedUs);
+		!isUp && [facts.recovered, facts.appended, installed].every((fact) => !fact || isWipedSince(props, fact));
 	const { lastIndex, terms, eventIndex } = isLogWiped ? emptyLog : readLogTail(facts);
 	const recoveredIndex = facts.recovered?.index ?? -1;
 	const committedIndex = committed !== undefined && committed.index > recoveredIndex ? committed.value.index : 0;
@@ -285,4 +286,10 @@ function findLastCommitted(
 /** The leader of the latest term that has had one; undefined if it is down or has stepped down. */
 export function findLeader(rows: readonly ServerRow[]): ServerRow | undefined {
 	return rows.find(({ role, isOldLeader }) => role === "leader" && !isOldLeader);
+}
+
+/** Whether some server that is up reaches enough voters to be elected and to commit. True before any has started. */
+export function hasQuorumInReach(rows: readonly ServerRow[]): boolean {
+	const quorum = Math.max(0, ...rows.map((row) => row.quorum));
+	return quorum === 0 || rows.some(({ votesInReach }) => votesInReach >= quorum);
 }

@@ -2,7 +2,6 @@
 import type { ReactElement } from "react";
 import { formatThousands } from "../../../shared/units.ts";
 import { clockText } from "../../parts/time-text.ts";
-import { useStore } from "../../state/store.ts";
 import { ClusterWithTable } from "../drawing/ClusterWithTable.tsx";
 import { useViewProps } from "../drawing/use-view-props.ts";
 import type { Caption, DrawingProps } from "../view.ts";
@@ -12,8 +11,7 @@ import { snapshotFacts } from "./model.ts";
 import "./snapshot.css";
 
 export function BankDrawing(props: DrawingProps): ReactElement {
-	const cluster = useStore(props.run.store, ({ shown }) => shown?.view);
-	const bank = buildBankModel(useViewProps(props.run, snapshotFacts), cluster);
+	const bank = buildBankModel(useViewProps(props.run, snapshotFacts));
 	const byNode = new Map(
 		[...bank.balances].map(([node, coins]): [number, Caption] => [
 			node,

@@ -1,10 +1,9 @@
 /** View model for the bank drawing: where the coins are now, and what the latest snapshot recorded. Pure. */
 import { partFinished, snapshotBegun } from "../../../os/snapshot/fact-names.ts";
-import { countLost, type ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import { listMembers, selectFacts } from "../parts/members.ts";
 import { readNumber, readString } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
-import { readBank, readSnapshots, type SnapshotRow } from "./model.ts";
+import { type Bank, readBank, readSnapshots, type SnapshotRow } from "./model.ts";
 
 export interface LatestCount {
 	readonly begunUs: number;
@@ -21,19 +20,15 @@ export interface BankModel {
 	readonly balances: ReadonlyMap<number, number>;
 	readonly branchCount: number;
 	readonly inBranches: number;
-	/** Null after a crash or a lost message: the facts do not say how many coins were lost. */
-	readonly inTransit: number | null;
+	readonly inTransit: Bank["inFlight"];
 	readonly count: LatestCount | null;
 }
 
 const service = "snapshot";
 
-type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf" | "cluster">;
 
-export function buildBankModel(
-	props: ModelInput,
-	cluster: Pick<ProjectionSnapshot, "nodes" | "messages"> | undefined,
-): BankModel {
+export function buildBankModel(props: ModelInput): BankModel {
 	const { accounts, inFlight } = readBank(props);
 	// A branch publishes its balance only once it has started.
 	const balances = new Map(
@@ -41,13 +36,11 @@ export function buildBankModel(
 			.filter(({ isAlive }) => isAlive)
 			.map(({ node, balance }) => [node, balance ?? readNumber(configOf(props, node), "balance")]),
 	);
-	const hasLosses =
-		cluster !== undefined && (countLost(cluster.messages) > 0 || cluster.nodes.some(({ crashes }) => crashes > 0));
 	return {
 		balances,
 		branchCount: accounts.length,
 		inBranches: [...balances.values()].reduce((sum, balance) => sum + balance, 0),
-		inTransit: hasLosses ? null : inFlight,
+		inTransit: inFlight,
 		count: readLatestCount(props),
 	};
 }

@@ -1,14 +1,14 @@
 /** View model for snapshots of a bank: balances, money in flight, and each snapshot's totals. Pure. */
 import { accountChanged, partFinished, snapshotBegun } from "../../../os/snapshot/fact-names.ts";
-import { latestByNode, listMembers, type Member, selectFacts } from "../parts/members.ts";
+import { latestByNode, listMembers, type Member, selectFacts, selectMemoryFacts } from "../parts/members.ts";
 import type { ViewProps } from "../view.ts";
 
 export const snapshotFacts: readonly string[] = [accountChanged, snapshotBegun, partFinished];
 
-type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
+type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf" | "cluster">;
 
 export interface Account extends Member {
-	/** Null until it is published. */
+	/** Null until it is published, and after a crash. */
 	readonly balance: number | null;
 	/** Index of the source event, or -1. */
 	readonly eventIndex: number;
@@ -18,27 +18,30 @@ export interface Bank {
 	readonly accounts: readonly Account[];
 	/** Sum of all balances. */
 	readonly totalBalance: number;
-	/** Money in flight: sent but not yet received. */
-	readonly inFlight: number;
+	/** Money sent but not yet received. Null after a crash or a lost message: the facts do not say how much was lost. */
+	readonly inFlight: number | null;
 	/** Sum of the opening balances. */
 	readonly openingTotal: number;
 }
 
 export function readBank(props: ModelInput): Bank {
 	const accountFacts = latestByNode(selectFacts(props, accountChanged));
+	const inMemory = latestByNode(selectMemoryFacts(props, accountChanged));
 	const members = listMembers(props, "snapshot");
-	const sum = (field: "balance" | "sent" | "received" | "opening"): number =>
+	const { nodes = [], links = [] } = props.cluster ?? {};
+	const hasLosses = nodes.some(({ crashes }) => crashes > 0) || links.some(({ dropped }) => dropped > 0);
+	const sum = (field: "sent" | "received" | "opening"): number =>
 		[...accountFacts.values()].reduce((total, { value }) => total + value[field], 0);
 	return {
 		accounts: members.map(
 			(member): Account => ({
 				...member,
-				balance: accountFacts.get(member.node)?.value.balance ?? null,
+				balance: inMemory.get(member.node)?.value.balance ?? null,
 				eventIndex: accountFacts.get(member.node)?.index ?? -1,
 			}),
 		),
-		totalBalance: sum("balance"),
-		inFlight: sum("sent") - sum("received"),
+		totalBalance: [...inMemory.values()].reduce((total, { value }) => total + value.balance, 0),
+		inFlight: hasLosses ? null : sum("sent") - sum("received"),
 		openingTotal: sum("opening"),
 	};
 }

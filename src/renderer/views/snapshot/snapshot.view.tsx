@@ -87,7 +87,7 @@ function Accounts({ bank: { accounts, inFlight, totalBalance, openingTotal } }: 
 						{balance !== null && balance / openingTotal > 0.06 ? formatMoney(balance) : ""}
 					</Segment>
 				))}
-				<span className="bank-piece is-underway" style={styleFor(inFlight)} />
+				<span className="bank-piece is-underway" style={styleFor(inFlight ?? 0)} />
 			</div>
 			<ul className="bank-accounts">
 				{accounts.map(({ node, name, status, balance, eventIndex }, position) => (
@@ -106,13 +106,13 @@ function Accounts({ bank: { accounts, inFlight, totalBalance, openingTotal } }: 
 				<li>
 					<span className="bank-key is-underway" aria-hidden="true" />
 					{labels.inFlight}
-					<span className="number">{formatMoney(inFlight)}</span>
+					<span className="number">{inFlight === null ? labels.unknown : formatMoney(inFlight)}</span>
 				</li>
 			</ul>
-			<p className="bank-sum number">
+{inFlight === null ? <p className="soft">{labels.unknownInFlight}</p> : (<p className="bank-sum number">
 				{formatMoney(totalBalance)} {labels.inAccounts} + {formatMoney(inFlight)} {labels.inFlight} ={" "}
 				<strong>{formatMoney(totalBalance + inFlight)}</strong>
-			</p>
+			</p>)}
 		</>
 	);
 }

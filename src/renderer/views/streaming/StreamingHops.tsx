@@ -5,7 +5,7 @@ import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { Legend } from "../parts/Legend.tsx";
 import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
-import { buildRoute, type Hop, type LoadedSegment, type PlayerState } from "./model.ts";
+import { buildRoute, networkUsOf, type Hop, type LoadedSegment, type PlayerState } from "./model.ts";
 import { streamingStrings as labels } from "./strings.ts";
 
 const latestMax = 3;
@@ -92,14 +92,15 @@ function Route({ loaded, hops }: { readonly loaded: LoadedSegment; readonly hops
 
 /** A stacked bar of a segment's network, edge and origin time. */
 function LatencyBar({
-	loaded: { attemptUs, edgeUs, originUs },
+	loaded,
 	longestUs,
 }: {
 	readonly loaded: LoadedSegment;
 	readonly longestUs: number;
 }): ReactElement {
+	const { edgeUs, originUs } = loaded;
 	const allParts = [
-		["road", Math.max(0, attemptUs - edgeUs)],
+		["road", networkUsOf(loaded)],
 		["here", Math.max(0, edgeUs - originUs)],
 		["origin", originUs],
 	] as const;

@@ -150,15 +150,21 @@ function toSegment({ value, index: eventIndex }: TypedEntry<typeof segmentLoaded
 	};
 }
 
+/** The part of a segment's successful attempt that no server accounts for. */
+export function networkUsOf({ attemptUs, edgeUs, originUs }: LoadedSegment): number {
+	return Math.max(0, attemptUs - Math.max(edgeUs, originUs));
+}
+
 /** The published route from the player to the node that had the segment. */
 export function buildRoute(
-	{ from, edge, cacheResult, attemptUs, edgeUs, originUs, origin }: LoadedSegment,
+	loaded: LoadedSegment,
 	player: string,
 ): readonly Hop[] {
+	const { from, edge, cacheResult, edgeUs, originUs, origin } = loaded;
 	const frontDoor: readonly Hop[] =
 		from === edge || from === origin ? [] : [{ nodeName: from, action: "passed", selfUs: null }];
 	return [
-		{ nodeName: player, action: "road", selfUs: Math.max(0, attemptUs - Math.max(edgeUs, originUs)) },
+		{ nodeName: player, action: "road", selfUs: networkUsOf(loaded) },
 		...frontDoor,
 		...(edge === "" ? [] : [{ nodeName: edge, action: cacheResult, selfUs: Math.max(0, edgeUs - originUs) }]),
 		...(origin === "" ? [] : [{ nodeName: origin, action: "read", selfUs: originUs }]),

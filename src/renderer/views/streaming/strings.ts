@@ -40,7 +40,6 @@ export const streamingStrings = {
 		readonly [phase: string]: string;
 	},
 	noPlayer: "No player has started",
-	noPlayerHint: "Other viewers already fill the caches below.",
 	filmTitle: (player: string, film: string) => `“${film}” on ${player}, by segment`,
 	position: (atUs: number, lengthUs: number) => `${formatPosition(atUs)} of ${formatPosition(lengthUs)}`,
 	neverStalled: "no stalls",

@@ -83,8 +83,9 @@ const failDrive: CommandDescriptor<"nodes", { readonly drive: number }, "driveFa
 		node({ view }) {
 			const count = view.hardware?.failedDrives ?? 0;
 			if (count === 0) return [];
-			const one = `has ${formatCount(count, "failed drive")}, which cannot be repaired`;
-			return [{ one, many: "have failed drives, which cannot be repaired", repair: null }];
+			// A service may have replaced the drive with a spare, which the cluster's state does not show.
+			const one = `has had ${formatCount(count, "permanent drive failure")}`;
+			return [{ one, many: "have had permanent drive failures", repair: null }];
 		},
 		isListedWhileDown: true,
 	},
