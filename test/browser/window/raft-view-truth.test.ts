@@ -94,7 +94,7 @@ test("after the leader's crash the servers wait for a timeout, then hold an elec
 
 test("slow links are named while they keep elections from ending", () => {
 	const run = startLed();
-	run(1_000_000, "crash server-1", "set link server-* server-* delay 2s");
+	run(1_000_000, "crash server-1", "set link server-* server-* floorUs 2s");
 	expect(explain(run(2_000_000))).toMatch(/^No leader\..* Votes of server-2, .* can be late or lost\.$/);
 });
 

@@ -28,7 +28,7 @@ function CartsView(props: ViewProps): ReactElement {
 	if (servers.length === 0 && rows.length === 0) return <EmptyView />;
 	const access = database === null ? null : readDatabaseAccess(props);
 	return (
-		<div className="view carts">
+		<div className="view">
 			<StatusLine>
 				{rows.length === 0 ? (
 					<Badge tone="quiet" icon="empty" text={labels.noCarts} />

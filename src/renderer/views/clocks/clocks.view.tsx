@@ -225,7 +225,6 @@ function LogicalClocks({ clocks, notes, atUs }: LogicalClocksProps): ReactElemen
 					</span>
 				}
 			>
-				<div className="clocks-writes">
 					<Grid
 						label={labels.writes}
 						rowHeaderTitle={labels.write}
@@ -247,7 +246,6 @@ function LogicalClocks({ clocks, notes, atUs }: LogicalClocksProps): ReactElemen
 							}),
 						)}
 					/>
-				</div>
 			</Section>
 		</>
 	);

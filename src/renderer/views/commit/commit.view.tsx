@@ -8,6 +8,7 @@ import { Badge, type BadgeProps, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink } from "../parts/FactLink.tsx";
 import { FormulaComparison } from "../parts/FormulaComparison.tsx";
+import { Legend, type LegendItem } from "../parts/Legend.tsx";
 import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
@@ -35,8 +36,11 @@ function CommitView(props: ViewProps): ReactElement {
 				title={labels.transactions}
 				aside={<span className="soft">{labels.protocols[model.protocol] ?? ""}</span>}
 			>
-				<div className="commit-scroll">
+				<div className="view-matrix">
 					<Table model={model} />
+				</div>
+				<div className="commit-legend">
+					<Legend items={buildLegend(model)} />
 				</div>
 			</Section>
 			{lastCompleted !== undefined && (
@@ -84,8 +88,10 @@ function Table({ model: { members, transactions } }: { readonly model: CommitMod
 					<th scope="col">{labels.transactionColumn}</th>
 					{visibleMembers.map(({ node, name, status }) => (
 						<th key={node} scope="col">
+							<span>
 							{name}
 							{status !== "up" && <StatusBadge status={status} />}
+							</span>
 						</th>
 					))}
 				</tr>
@@ -116,6 +122,20 @@ const stateBadges: { readonly [state in CommitState]: Pick<BadgeProps, "tone" | 
 	abort: { tone: "bad", icon: "cross" },
 };
 
+function badgeOf({ state, isBlocked }: Pick<CommitCell, "state" | "isBlocked">): BadgeProps {
+	if (isBlocked) return { tone: "warning", icon: "lock", text: labels.blockedState };
+	return { ...stateBadges[state], text: labels.states[state] };
+}
+
+/** The states in the table, for a view so narrow that its cells show only icons. */
+function buildLegend({ transactions }: CommitModel): readonly LegendItem[] {
+	const cells = transactions.slice(0, transactionsMax).flatMap((transaction) => transaction.cells);
+	const badges = new Map(cells.filter(({ state }) => state !== "none").map(badgeOf).map((badge) => [badge.text, badge]));
+	return [...badges]
+.sort(([a], [b]) => a.localeCompare(b))
+.map(([text, badge]) => ({ id: text, symbol: <Badge {...badge} text="" />, text }));
+}
+
 interface CellProps extends Pick<CommitCell, "state" | "isBlocked" | "eventIndex"> {
 	/** Time in doubt, preformatted so that the cell re-renders only when the text changes. Null if not in doubt. */
 	readonly inDoubtText: string | null;
@@ -131,8 +151,6 @@ function toCellProps(cell: CommitCell | undefined): CellProps {
 
 const Cell = memoRow(function Cell({ state, isBlocked, eventIndex, inDoubtText }: CellProps): ReactElement {
 	if (state === "none") return <span className="commit-cell is-none">{labels.states.none}</span>;
-	const text = isBlocked ? labels.blockedState : labels.states[state];
-	const badge = isBlocked ? { tone: "warning" as const, icon: "lock" as const } : stateBadges[state];
 	const hint = inDoubtText === null ? labels.states[state] : labels.inDoubt(labels.states[state], inDoubtText);
 	return (
 		<FactLink
@@ -140,7 +158,7 @@ const Cell = memoRow(function Cell({ state, isBlocked, eventIndex, inDoubtText }
 			className={`commit-cell is-${state} ${isBlocked ? "is-blocked" : ""}`}
 			title={hint}
 		>
-			<Badge {...badge} text={text} />
+			<Badge {...badgeOf({ state, isBlocked })} />
 		</FactLink>
 	);
 });

@@ -42,6 +42,7 @@ function DeadlockView(props: ViewProps): ReactElement {
 					{labels.waitingCount(members.filter(({ requestedResource }) => requestedResource !== null).length)}
 				</span>
 			</StatusLine>
+<div className="deadlock-locks">
 			{members.length <= graphNodesMax && (
 				<Section title={labels.graph}>
 					<Graph members={members} />
@@ -49,7 +50,7 @@ function DeadlockView(props: ViewProps): ReactElement {
 			)}
 			<Section title={labels.locksTitle}>
 				<Members members={members} atUs={props.atUs} />
-			</Section>
+			</Section></div>
 			<Section
 				title={labels.detectionsTitle}
 				aside={<span className="soft">{labels.detectionCount(detections.count)}</span>}
@@ -69,29 +70,39 @@ interface Point {
 	readonly y: number;
 }
 
-const centre: Point = { x: 220, y: 108 };
-const radius = { x: 170, y: 86 } as const;
+/** Fits the side panel without scaling the names down. */
+const graphWidthPx = 300;
 const box = { widthPx: 82, heightPx: 30 } as const;
+const marginPx = 8;
+const origin: Point = { x: 0, y: 0 };
 
+/** Grows with the number of nodes, so that the boxes on one side of the ring never overlap. */
+const ringHeightPx = (count: number): number => Math.max(170, count * 24);
+
+/** A point on an ellipse. The nodes are spaced evenly by height, not by angle, because their boxes are wide. */
 function nodePosition(memberIndex: number, count: number): Point {
-	const angle = (memberIndex / count) * 2 * Math.PI - Math.PI / 2;
-	return { x: centre.x + radius.x * Math.cos(angle), y: centre.y + radius.y * Math.sin(angle) };
+	const turn = memberIndex / count;
+	const depth = 1 - Math.abs(1 - 2 * turn);
+	const radiusPx = (graphWidthPx - box.widthPx) / 2 - marginPx;
+	const offsetPx = radiusPx * Math.sqrt(1 - (2 * depth - 1) ** 2) * (turn < 0.5 ? 1 : -1);
+	return { x: graphWidthPx / 2 + offsetPx, y: marginPx + box.heightPx / 2 + depth * ringHeightPx(count) };
 }
 
 function Graph({ members }: { readonly members: readonly DeadlockMember[] }): ReactElement {
 	const positions = members.map((_, memberIndex) => nodePosition(memberIndex, members.length));
+	const heightPx = Math.max(...positions.map(({ y }) => y)) + box.heightPx / 2 + marginPx;
 	const edges = members.flatMap(({ name, waitsFor, isInCycle }, memberIndex) =>
 		waitsFor === null ? [] : [{ name, memberIndex, waitsFor, isInCycle }],
 	);
 	const text = labels.graphText(edges.map(({ name, waitsFor }) => labels.edge(name, members[waitsFor]?.name ?? "")));
 	return (
 		// biome-ignore lint/a11y/useSemanticElements: fieldset is not available in SVG
-		<svg className="deadlock-graph" viewBox="0 0 440 216" role="group" aria-label={text}>
+		<svg className="deadlock-graph" viewBox={`0 0 ${graphWidthPx} ${heightPx}`} role="group" aria-label={text}>
 			{edges.map(({ memberIndex, waitsFor, isInCycle }) => (
 				<Arrow
 					key={memberIndex}
-					from={positions[memberIndex] ?? centre}
-					to={positions[waitsFor] ?? centre}
+					from={positions[memberIndex] ?? origin}
+					to={positions[waitsFor] ?? origin}
 					isInCycle={isInCycle}
 				/>
 			))}
@@ -188,10 +199,10 @@ function Members({
 			label={labels.locksTitle}
 			rowHeaderTitle={labels.node}
 			columns={[
+				{ id: "state", title: labels.columns.state },
 				{ id: "holds", title: labels.columns.heldLocks },
 				{ id: "wants", title: labels.columns.requestedLock },
 				{ id: "held", title: labels.columns.holder },
-				{ id: "state", title: labels.columns.state },
 			]}
 			rows={members.map((member) => ({
 				id: member.name,

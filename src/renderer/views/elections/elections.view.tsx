@@ -138,7 +138,7 @@ function Rounds({ rounds }: { readonly rounds: readonly Round[] }): ReactElement
 			]}
 			rows={rounds.map(({ round, winners, messageCount, expectedMessages, worstCaseMessages, eventIndexes }) => ({
 				id: String(round),
-				title: round,
+				title: labels.roundTitle(round),
 				cells: {
 					winner:
 						winners.length > 1 ? (

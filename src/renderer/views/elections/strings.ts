@@ -27,6 +27,7 @@ export const electionStrings = {
 	messages: (round: number) => `Messages of round ${round}`,
 	formulas: { bully: "n² − n − 1", ring: "n·Hₙ + n" } as { readonly [algorithm: string]: string },
 	round: "Round",
+	roundTitle: (round: number) => `round ${round}`,
 	roundColumns: { winner: "winner", messages: "messages", expected: "expected", worstCase: "maximum" },
 	noWinner: "none yet",
 	twoWinners: (names: readonly string[]) => `${names.join(" and ")}`,

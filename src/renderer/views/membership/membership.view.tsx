@@ -27,17 +27,17 @@ function MembershipView(props: ViewProps): ReactElement {
 	const members = allMembers.slice(0, membersMax);
 	if (members.every(({ peerStates }) => peerStates.size === 0)) return <EmptyView />;
 	return (
-		<div className="view members">
+		<div className="view">
 			<StatusSummary members={allMembers} />
 			<Section title={labels.matrix}>
-				<div className="members-scroll">
+				<div className="view-matrix">
 					<table className="members-matrix" aria-label={labels.matrix}>
 						<thead>
 							<tr>
 								<th scope="col">{labels.observerColumn}</th>
 								{members.map(({ node, name }) => (
 									<th key={node} scope="col">
-										{name}
+										<span>{name}</span>
 									</th>
 								))}
 							</tr>

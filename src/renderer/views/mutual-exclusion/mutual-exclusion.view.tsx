@@ -13,6 +13,7 @@ import { FactLink } from "../parts/FactLink.tsx";
 import { FormulaComparison } from "../parts/FormulaComparison.tsx";
 import { Grid, type GridRow } from "../parts/Grid.tsx";
 import { Section } from "../parts/Section.tsx";
+import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import { type Contender, computeMessageCost, mutexFacts, readContenders, shortName, waitingQueue } from "./model.ts";
 
@@ -27,11 +28,12 @@ function MutexView(props: ViewProps): ReactElement {
 	const cost = computeMessageCost(props, contenders);
 	return (
 		<div className="view mutex">
-			<Section
-				title={labels.criticalSection}
-				aside={<span className="soft">{labels.algorithms[cost.algorithm] ?? ""}</span>}
-			>
-				<CriticalSection contenders={contenders} />
+			<StatusLine>
+				<Occupant contenders={contenders} />
+				<span className="soft">{labels.algorithms[cost.algorithm] ?? ""}</span>
+			</StatusLine>
+			<Section title={labels.queue}>
+				<Queue contenders={contenders} />
 			</Section>
 			<FormulaComparison
 				title={labels.messages}
@@ -47,39 +49,32 @@ function MutexView(props: ViewProps): ReactElement {
 	);
 }
 
-function CriticalSection({ contenders }: { readonly contenders: readonly Contender[] }): ReactElement {
+function Occupant({ contenders }: Pick<MembersProps, "contenders">): ReactElement {
 	const inside = contenders.filter(({ state, isAlive }) => state === "inside" && isAlive);
-	const queue = waitingQueue(contenders).slice(0, queueMax);
-	const isViolated = inside.length > 1;
 	const names = inside.map(({ name }) => name);
-	const indexes = inside.map(({ eventIndex }) => eventIndex);
+	if (names[0] === undefined) return <Badge tone="quiet" icon="empty" text={labels.empty} />;
 	return (
-		<div className="mutex-door">
-			<ol className="mutex-queue" aria-label={labels.queue}>
-				{queue.toReversed().map(({ node, name, eventIndex }) => (
-					<li key={node}>
-						<FactLink sourceEvents={eventIndex}>{name}</FactLink>
-					</li>
-				))}
-				{queue.length === 0 && <li className="is-none">{labels.emptyQueue}</li>}
-			</ol>
-			<span className="mutex-arrow" aria-hidden="true">
-				➜
-			</span>
-			<p className={`mutex-room ${isViolated ? "is-broken" : names.length === 1 ? "is-taken" : ""}`} role="status">
-				{isViolated && (
-					<FactLink sourceEvents={indexes} className="view-link">
-						<Badge tone="bad" icon="warning" text={labels.multipleInside(names)} />
-					</FactLink>
-				)}
-				{names.length === 1 && (
-					<FactLink sourceEvents={indexes} className="view-link">
-						<Badge tone="accent" icon="lock" text={labels.inside(names[0] ?? "")} />
-					</FactLink>
-				)}
-				{names.length === 0 && <Badge tone="quiet" icon="empty" text={labels.empty} />}
-			</p>
-		</div>
+		<FactLink sourceEvents={inside.map(({ eventIndex }) => eventIndex)} className="view-link">
+			{names.length > 1 ? (
+				<Badge tone="bad" icon="warning" text={labels.multipleInside(names)} />
+			) : (
+				<Badge tone="accent" icon="lock" text={labels.inside(names[0])} />
+			)}
+		</FactLink>
+	);
+}
+
+function Queue({ contenders }: Pick<MembersProps, "contenders">): ReactElement {
+	const queue = waitingQueue(contenders).slice(0, queueMax);
+	return (
+		<ol className="mutex-queue">
+			{queue.map(({ node, name, eventIndex }) => (
+				<li key={node}>
+					<FactLink sourceEvents={eventIndex}>{name}</FactLink>
+				</li>
+			))}
+			{queue.length === 0 && <li className="is-none">{labels.emptyQueue}</li>}
+		</ol>
 	);
 }
 

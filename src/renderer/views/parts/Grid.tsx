@@ -6,6 +6,7 @@ import type { ReactElement, ReactNode } from "react";
 import { FactLink, highlightClass, useHighlight } from "./FactLink.tsx";
 import type { SourceEvents } from "./highlight.ts";
 import { memoRow } from "./memo-row.ts";
+import "./grid.css";
 
 export interface GridColumn {
 	readonly id: string;
@@ -31,16 +32,22 @@ export interface GridProps {
 	readonly label: string;
 	/** The heading of the first column. */
 	readonly rowHeaderTitle: string;
+	/** The most important one first: in a narrow view, it alone stays next to the row's title. */
 	readonly columns: readonly GridColumn[];
 	readonly rows: readonly GridRow[];
+	/** Whether a narrow view stacks each row's cells. By default it does if there are many columns. */
+	readonly isStackable?: boolean;
 }
+
+/** More columns than this, besides the row titles, do not fit the side panel. */
+const unstackedColumnsMax = 3;
 
 const columnClass = ({ isNumber, isWide }: GridColumn): string =>
 	`${isNumber ? "right number" : ""} ${isWide ? "wide" : ""}`.trim();
 
-export function Grid({ label, rowHeaderTitle, columns, rows }: GridProps): ReactElement {
+export function Grid({ label, rowHeaderTitle, columns, rows, isStackable = columns.length > unstackedColumnsMax }: GridProps): ReactElement {
 	return (
-		<table className="view-grid" aria-label={label}>
+		<table className={`view-grid ${isStackable ? "is-stackable" : ""}`} aria-label={label}>
 			<thead>
 				<tr>
 					<th scope="col">{rowHeaderTitle}</th>
@@ -73,12 +80,12 @@ const Row = memoRow(function Row({
 	return (
 		<tr className={`${variant === undefined ? "" : `is-${variant}`} ${highlightClass(highlight)}`.trim()}>
 			<th scope="row">
-				<FactLink sourceEvents={sourceEvents} className="row-button">
+				<FactLink sourceEvents={sourceEvents} className="view-link">
 					{title}
 				</FactLink>
 			</th>
 			{columns.map((column) => (
-				<td key={column.id} className={columnClass(column)}>
+				<td key={column.id} className={columnClass(column)} data-title={column.title}>
 					{cells[column.id]}
 				</td>
 			))}

@@ -8,6 +8,7 @@ export const viewStrings = {
 	loading: "Reading the run…",
 	noDataUntil: (time: string) => `No data up to ${time}.`,
 	malformed: (count: number) => `This view may be wrong: ${plural(count, "value")} in the session cannot be read`,
+	truncated: (count: number) => `The counts above cover only the latest ${plural(count, "fact")}.`,
 	status: drawingLabels.nodeStates,
 	node: "Node",
 	/** Summarises which facts in the view are in the selected event's causal past or future (its cone). */

@@ -33,7 +33,7 @@ function QuorumView(props: ViewProps): ReactElement {
 	const model = readQuorum(props);
 	if (model.keys.length === 0) return <EmptyView />;
 	return (
-		<div className="view quorum">
+		<div className="view">
 			<StatusSummary model={model} />
 			{model.keys.slice(0, keysMax).map((key) => (
 				<Replicas key={key.key} entry={key} />
@@ -64,11 +64,12 @@ function Replicas({ entry: { key, replicas } }: { readonly entry: KeyReplicas })
 		<Section title={labels.replicasTitle(key)}>
 			<Grid
 				label={labels.replicasTitle(key)}
+				isStackable
 				rowHeaderTitle={columns.node}
 				columns={[
+					{ id: "state", title: columns.state },
 					{ id: "versions", title: columns.versions, isWide: true },
 					{ id: "items", title: columns.items, isNumber: true },
-					{ id: "state", title: columns.state },
 				]}
 				rows={replicas.map((replica) => ({
 					id: String(replica.node),

@@ -3,7 +3,8 @@
  * and election countdown.
  */
 
-import type { CSSProperties, ReactElement } from "react";
+import { type CSSProperties, Fragment, type ReactElement } from "react";
+import { Partition } from "../../../shared/network/partition.ts";
 import { shortDuration } from "../../../application/drawing/time-scale.ts";
 import { Badge, type BadgeProps, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
@@ -40,20 +41,22 @@ function RaftView(props: ViewProps): ReactElement {
 	const lastIndex = Math.max(1, ...rows.map((row) => row.lastIndex));
 	const firstIndex = Math.max(1, lastIndex - cellsMax + 1);
 	const logIndexes = Array.from({ length: Math.min(cellsMax, Math.max(lastIndex, 8)) }, (_, i) => firstIndex + i);
+	const partition = new Partition(props.plan.nodes.length);
+	partition.set(props.cluster?.partition ?? []);
 	return (
 		<div className="view raft">
 			<StatusLine>
 				<Badge {...headlineBadges[kind]} text={headline} />
-				{reasons.map((reason) => (
-					<span key={reason} className="soft">
-						{reason}{" "}
-					</span>
-				))}
-				{explainsPreVote && <span className="soft">{labels.preVote}</span>}
+				<span className="soft">{[...reasons, ...(explainsPreVote ? [labels.preVote] : [])].join(" ")}</span>
 			</StatusLine>
 			<ol className="raft-rows">
-				{rows.map((row) => (
-					<Server key={row.node} row={row} logIndexes={logIndexes} isCutOff={cutOff.has(row.node)} />
+				{rows.map((row, position) => (
+					<Fragment key={row.node}>
+						{partition.separates(row.node, rows[position - 1]?.node ?? row.node) && (
+							<li className="raft-wall">{labels.partition}</li>
+						)}
+						<Server row={row} logIndexes={logIndexes} isCutOff={cutOff.has(row.node)} />
+					</Fragment>
 				))}
 			</ol>
 			<Legend items={legend} />
@@ -77,6 +80,7 @@ const Server = memoRow(function Server({ row, logIndexes, isCutOff }: ServerProp
 	];
 	return (
 		<li className={classes.join(" ")}>
+			<p className="raft-head">
 			<FactLink sourceEvents={row.eventIndexes.role} className="view-link raft-name of-box">
 				{row.name}
 			</FactLink>
@@ -85,6 +89,7 @@ const Server = memoRow(function Server({ row, logIndexes, isCutOff }: ServerProp
 			<span className="raft-doing">
 				<Activity row={row} isCutOff={isCutOff} />
 			</span>
+			</p>
 			<Log row={row} logIndexes={logIndexes} />
 		</li>
 	);

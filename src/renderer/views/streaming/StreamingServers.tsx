@@ -56,6 +56,7 @@ export function Caches({ caches }: { readonly caches: readonly CacheState[] }): 
 		>
 			<Grid
 				label={labels.caches}
+				isStackable
 				rowHeaderTitle={cacheColumns.edge}
 				columns={[
 					{ id: "hits", title: cacheColumns.hits, isWide: true },

@@ -5,7 +5,7 @@
 import * as Tabs from "@radix-ui/react-tabs";
 import { Columns2, Maximize2 } from "lucide-react";
 import { type ReactElement, useEffect, useMemo, useState } from "react";
-import type { FactEntry } from "../../../../shared/projection/latest-facts.ts";
+import { type FactEntry, queryEntriesMax } from "../../../../shared/projection/latest-facts.ts";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
@@ -13,6 +13,7 @@ import { ConeLine } from "../../../views/parts/ConeLine.tsx";
 import { EmptyView, LoadingContext } from "../../../views/parts/EmptyView.tsx";
 import { type EventSelection, SelectionContext } from "../../../views/parts/FactLink.tsx";
 import { MalformedFacts } from "../../../views/parts/MalformedFacts.tsx";
+import { viewStrings } from "../../../views/parts/strings.ts";
 import { viewsForPlan } from "../../../views/registry.ts";
 import type { ServiceView, ViewProps } from "../../../views/view.ts";
 import { isSameRequest, LatestFactsFeed, type LatestFactsRequest } from "../state/latest-facts-feed.ts";
@@ -54,7 +55,6 @@ export function ServicesStage(): ReactElement {
 							</Tabs.Trigger>
 						))}
 					</Tabs.List>
-					{views.length === 1 && <p className="view-explains">{selectedView.description}</p>}
 					{isSinglePane && (
 						<button
 							type="button"
@@ -70,7 +70,6 @@ export function ServicesStage(): ReactElement {
 				</div>
 				{views.map((view) => (
 					<Tabs.Content key={view.title} value={toTabId(view)} className="service-view scroll" tabIndex={0}>
-						{views.length > 1 && <p className="view-explains">{view.description}</p>}
 						<ServiceViewHost view={view} />
 					</Tabs.Content>
 				))}
@@ -128,6 +127,8 @@ export function ServiceViewHost({ view }: { readonly view: ServiceView }): React
 						{...callbacks}
 					/>
 				</LoadingContext>
+				{facts.length >= queryEntriesMax && <p className="view-explains">{viewStrings.truncated(facts.length)}</p>}
+				<p className="view-explains">{view.description}</p>
 				{causality !== null && <ConeLine facts={facts} causality={causality} />}
 			</div>
 		</SelectionContext>
