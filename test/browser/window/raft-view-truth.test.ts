@@ -18,7 +18,9 @@ function explain(props: Props): string {
 function startLed(): Run {
 	const run = start(labPlan("leader-election", { parameters: { think: "300ms" } }));
 	const leader = leaderOf(run(600_000));
-	expect(leaderOf(run(400_000, ...(leader === "server-1" ? [] : [`ask ${leader} "transfer server-1"`])))).toBe("server-1");
+	expect(leaderOf(run(400_000, ...(leader === "server-1" ? [] : [`ask ${leader} "transfer server-1"`])))).toBe(
+		"server-1",
+	);
 	return run;
 }
 
@@ -58,7 +60,12 @@ test.each([
 		reason: "The network lets no server reach more than 2. server-3 is down.",
 	},
 	{
-		lines: ["crash server-1 server-2", "cut server-3 -> server-4", "cut server-3 -> server-5", "cut server-4 -> server-5"],
+		lines: [
+			"crash server-1 server-2",
+			"cut server-3 -> server-4",
+			"cut server-3 -> server-5",
+			"cut server-4 -> server-5",
+		],
 		reason: "The network lets no server reach more than 1. server-1 and server-2 are down.",
 	},
 ])("after $lines no leader is elected, and the view says why", ({ lines, reason }) => {

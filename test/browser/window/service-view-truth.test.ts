@@ -4,20 +4,24 @@ import { readDatabaseAccess } from "../../../src/renderer/views/carts/database.t
 import { buildShopModel } from "../../../src/renderer/views/carts/drawing-model.ts";
 import { readCarts } from "../../../src/renderer/views/carts/model.ts";
 import { countClocks, readSyncedClocks } from "../../../src/renderer/views/clocks/model.ts";
+import { readCommit, summariseCommit } from "../../../src/renderer/views/commit/model.ts";
 import { readWorkloadRuns } from "../../../src/renderer/views/coupling/model.ts";
+import { readDeadlockMembers } from "../../../src/renderer/views/deadlock/model.ts";
 import { buildDriveRacks } from "../../../src/renderer/views/drives/drawing-model.ts";
 import { countDriveFaults, readDriveYear } from "../../../src/renderer/views/drives/model.ts";
-import { currentStateOf, readJobs } from "../../../src/renderer/views/jobs/model.ts";
-import { readQuorum } from "../../../src/renderer/views/quorum-store/model.ts";
-import { readBank } from "../../../src/renderer/views/snapshot/model.ts";
-import { readCommit, summariseCommit } from "../../../src/renderer/views/commit/model.ts";
-import { readDeadlockMembers } from "../../../src/renderer/views/deadlock/model.ts";
-import { countCutOffFollowers, findLeaderAbsence, readElectionMembers } from "../../../src/renderer/views/elections/model.ts";
+import {
+	countCutOffFollowers,
+	findLeaderAbsence,
+	readElectionMembers,
+} from "../../../src/renderer/views/elections/model.ts";
 import { readFilesMap } from "../../../src/renderer/views/files/model.ts";
 import { readRumour } from "../../../src/renderer/views/gossip/model.ts";
+import { currentStateOf, readJobs } from "../../../src/renderer/views/jobs/model.ts";
 import { readMembers } from "../../../src/renderer/views/membership/model.ts";
 import { readContenders } from "../../../src/renderer/views/mutual-exclusion/model.ts";
 import { readPair } from "../../../src/renderer/views/pair/model.ts";
+import { readQuorum } from "../../../src/renderer/views/quorum-store/model.ts";
+import { readBank } from "../../../src/renderer/views/snapshot/model.ts";
 import { readAudiences, readPlayers } from "../../../src/renderer/views/streaming/model.ts";
 import { labPlan, reducedParameters } from "../../support/lab-run.ts";
 import { type Props, restart, runUntil, separate, start } from "./view-run.ts";

@@ -37,7 +37,9 @@ function CartsView(props: ViewProps): ReactElement {
 				) : (
 					<Badge tone="bad" icon="cross" text={labels.lossSummary(losses.itemCount, losses.cartCount)} />
 				)}
-				{access !== null && access.kind !== "serving" && <Badge tone="bad" icon="warning" text={labels.databaseStopped} />}
+				{access !== null && access.kind !== "serving" && (
+					<Badge tone="bad" icon="warning" text={labels.databaseStopped} />
+				)}
 			</StatusLine>
 			<Section title={labels.storageTitle} aside={<span className="soft">{labels.storageHint}</span>}>
 				<ul className="carts-shelves">

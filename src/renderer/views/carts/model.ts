@@ -67,7 +67,10 @@ export function readCarts(props: ModelInput): CartsModel {
 	return {
 		rows,
 		servers,
-		losses: countLosses(rows, stored.filter(({ index }) => erasedIndexes.has(index))),
+		losses: countLosses(
+			rows,
+			stored.filter(({ index }) => erasedIndexes.has(index)),
+		),
 		database: servers.some(({ location }) => location === "database") ? latestCarts(stored) : null,
 	};
 }

@@ -19,8 +19,8 @@ import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import {
 	chooseDialPeriodUs,
-	countClocks,
 	clockFacts,
+	countClocks,
 	handDegrees,
 	isWithinBound,
 	type LogicalClock,
@@ -225,27 +225,27 @@ function LogicalClocks({ clocks, notes, atUs }: LogicalClocksProps): ReactElemen
 					</span>
 				}
 			>
-					<Grid
-						label={labels.writes}
-						rowHeaderTitle={labels.write}
-						columns={[
-							{ id: "result", title: labels.writeColumns.result },
-							{ id: "true", title: labels.writeColumns.true, isNumber: true },
-							{ id: "wall", title: labels.writeColumns.wall, isNumber: true },
-							{ id: "lamport", title: labels.writeColumns.lamport, isNumber: true },
-							{ id: "hybrid", title: labels.writeColumns.hybrid, isNumber: true },
-							{ id: "vector", title: labels.writeColumns.vector, isNumber: true },
-						]}
-						rows={visibleWrites.toReversed().map(
-							(note): GridRow => ({
-								id: note.id,
-								title: note.text.startsWith(note.writer) ? note.text : labels.writeTitle(note.writer, note.text),
-								cells: writeCells(note),
-								sourceEvents: [note.eventIndex, ...note.discardEventIndexes],
-								...(note.lostTo.length > 0 ? { variant: "bad" as const } : {}),
-							}),
-						)}
-					/>
+				<Grid
+					label={labels.writes}
+					rowHeaderTitle={labels.write}
+					columns={[
+						{ id: "result", title: labels.writeColumns.result },
+						{ id: "true", title: labels.writeColumns.true, isNumber: true },
+						{ id: "wall", title: labels.writeColumns.wall, isNumber: true },
+						{ id: "lamport", title: labels.writeColumns.lamport, isNumber: true },
+						{ id: "hybrid", title: labels.writeColumns.hybrid, isNumber: true },
+						{ id: "vector", title: labels.writeColumns.vector, isNumber: true },
+					]}
+					rows={visibleWrites.toReversed().map(
+						(note): GridRow => ({
+							id: note.id,
+							title: note.text.startsWith(note.writer) ? note.text : labels.writeTitle(note.writer, note.text),
+							cells: writeCells(note),
+							sourceEvents: [note.eventIndex, ...note.discardEventIndexes],
+							...(note.lostTo.length > 0 ? { variant: "bad" as const } : {}),
+						}),
+					)}
+				/>
 			</Section>
 		</>
 	);

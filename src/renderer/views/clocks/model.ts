@@ -4,7 +4,14 @@
  */
 import { noteKept, noteWritten } from "../../../os/logical-clocks/fact-names.ts";
 import { clockSet, timeServed } from "../../../os/time-sync/fact-names.ts";
-import { latestByNode, listMembers, type Member, selectFacts, selectMemoryFacts, type TypedEntry } from "../parts/members.ts";
+import {
+	latestByNode,
+	listMembers,
+	type Member,
+	selectFacts,
+	selectMemoryFacts,
+	type TypedEntry,
+} from "../parts/members.ts";
 import type { ViewProps } from "../view.ts";
 
 export const clockFacts = [clockSet, timeServed, noteWritten, noteKept];

@@ -89,8 +89,8 @@ function Table({ model: { members, transactions } }: { readonly model: CommitMod
 					{visibleMembers.map(({ node, name, status }) => (
 						<th key={node} scope="col">
 							<span>
-							{name}
-							{status !== "up" && <StatusBadge status={status} />}
+								{name}
+								{status !== "up" && <StatusBadge status={status} />}
 							</span>
 						</th>
 					))}
@@ -130,10 +130,15 @@ function badgeOf({ state, isBlocked }: Pick<CommitCell, "state" | "isBlocked">):
 /** The states in the table, for a view so narrow that its cells show only icons. */
 function buildLegend({ transactions }: CommitModel): readonly LegendItem[] {
 	const cells = transactions.slice(0, transactionsMax).flatMap((transaction) => transaction.cells);
-	const badges = new Map(cells.filter(({ state }) => state !== "none").map(badgeOf).map((badge) => [badge.text, badge]));
+	const badges = new Map(
+		cells
+			.filter(({ state }) => state !== "none")
+			.map(badgeOf)
+			.map((badge) => [badge.text, badge]),
+	);
 	return [...badges]
-.sort(([a], [b]) => a.localeCompare(b))
-.map(([text, badge]) => ({ id: text, symbol: <Badge {...badge} text="" />, text }));
+		.sort(([a], [b]) => a.localeCompare(b))
+		.map(([text, badge]) => ({ id: text, symbol: <Badge {...badge} text="" />, text }));
 }
 
 interface CellProps extends Pick<CommitCell, "state" | "isBlocked" | "eventIndex"> {

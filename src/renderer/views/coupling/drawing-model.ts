@@ -2,8 +2,9 @@
  * View model for the coupling lesson drawing: workload durations with shared memory ("box") and message passing
  * ("many") on one scale. Pure.
  */
-import { readWorkloadRuns, type WorkloadRun } from "./model.ts";
+
 import type { ViewProps } from "../view.ts";
+import { readWorkloadRuns, type WorkloadRun } from "./model.ts";
 
 export type Architecture = "box" | "many";
 

@@ -42,15 +42,16 @@ function DeadlockView(props: ViewProps): ReactElement {
 					{labels.waitingCount(members.filter(({ requestedResource }) => requestedResource !== null).length)}
 				</span>
 			</StatusLine>
-<div className="deadlock-locks">
-			{members.length <= graphNodesMax && (
-				<Section title={labels.graph}>
-					<Graph members={members} />
+			<div className="deadlock-locks">
+				{members.length <= graphNodesMax && (
+					<Section title={labels.graph}>
+						<Graph members={members} />
+					</Section>
+				)}
+				<Section title={labels.locksTitle}>
+					<Members members={members} atUs={props.atUs} />
 				</Section>
-			)}
-			<Section title={labels.locksTitle}>
-				<Members members={members} atUs={props.atUs} />
-			</Section></div>
+			</div>
 			<Section
 				title={labels.detectionsTitle}
 				aside={<span className="soft">{labels.detectionCount(detections.count)}</span>}

@@ -13,7 +13,11 @@ export const deadlockStrings = {
 	locksTitle: "Locks of each node",
 	node: "Node",
 	columns: { heldLocks: "holds", requestedLock: "requests", holder: "held by", state: "state" },
-	noHolder: { granted: "itself: grant not received", stopped: (owner: string) => `none: ${owner} is not up`, free: "none" },
+	noHolder: {
+		granted: "itself: grant not received",
+		stopped: (owner: string) => `none: ${owner} is not up`,
+		free: "none",
+	},
 	running: "running",
 	waitingFor: (duration: string) => `waiting ${duration}`,
 	deadlockedFor: (duration: string) => `deadlocked ${duration}`,

@@ -43,7 +43,14 @@ export function buildDriveRacks({ plan, facts, view }: DriveRacksInput): DriveRa
 		const config = services.find(({ service }) => service === "drives")?.config;
 		const location = { region: plan.regions[region] ?? "", name: readString(config, "rack", name) };
 		const key = `${location.region} ${location.name}`;
-		const rack: RackModel = racks.get(key) ?? { ...location, nodes: [], driveCount: 0, failedDrives: 0, liveNodes: 0, isWiped: true };
+		const rack: RackModel = racks.get(key) ?? {
+			...location,
+			nodes: [],
+			driveCount: 0,
+			failedDrives: 0,
+			liveNodes: 0,
+			isWiped: true,
+		};
 		racks.set(key, {
 			...rack,
 			nodes: [...rack.nodes, name],

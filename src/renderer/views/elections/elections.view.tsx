@@ -11,9 +11,9 @@ import type { ServiceView, ViewProps } from "../view.ts";
 import {
 	countCutOffFollowers,
 	countFollowers,
-	findLeaderAbsence,
 	type ElectionMember,
 	electionFacts,
+	findLeaderAbsence,
 	type Round,
 	readElectionMembers,
 	readRounds,
@@ -74,14 +74,12 @@ function StatusSummary({
 			)}
 			{leaderNames.length > 1 && <Badge tone="bad" icon="warning" text={labels.multipleLeaders(leaderNames)} />}
 			{leaderNames.length <= 1 && topLeader !== undefined && absence === null && (
-				<Badge
-					tone="accent"
-					icon="crown"
-					text={labels.leaderSummary(topLeader.name, topLeader.followers, upCount)}
-				/>
+				<Badge tone="accent" icon="crown" text={labels.leaderSummary(topLeader.name, topLeader.followers, upCount)} />
 			)}
 			{cutOffCount > 0 && <Badge tone="warning" icon="ban" text={labels.cutOff(cutOffCount, topLeader?.name ?? "")} />}
-			{absence !== null && <Badge tone="warning" icon="warning" text={labels.leaderAbsent[absence](topLeader?.name ?? "")} />}
+			{absence !== null && (
+				<Badge tone="warning" icon="warning" text={labels.leaderAbsent[absence](topLeader?.name ?? "")} />
+			)}
 			{topLeader === undefined && <Badge tone="warning" icon="question" text={labels.noLeader} />}
 			{electingCount > 0 && <Badge tone="warning" icon="vote" text={labels.electing(electingCount)} />}
 		</StatusLine>

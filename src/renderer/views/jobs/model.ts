@@ -122,6 +122,7 @@ export function currentStateOf(
 	{ state, owner, backupNode }: JobRow,
 	{ plan, statusOf }: Pick<ViewProps, "plan" | "statusOf">,
 ): string {
-	const isUp = (name: string): boolean => plan.nodes.some((node, index) => node.name === name && statusOf(index) === "up");
+	const isUp = (name: string): boolean =>
+		plan.nodes.some((node, index) => node.name === name && statusOf(index) === "up");
 	return state === "running" && !isUp(owner) && !isUp(backupNode) ? "interrupted" : state;
 }

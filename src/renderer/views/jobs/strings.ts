@@ -16,7 +16,14 @@ export const jobsStrings = {
 		killed: (count: number) => `${count} killed`,
 	},
 	takeoverCount: (count: number) => plural(count, "takeover"),
-	states: { queued: "waiting", running: "running", interrupted: "interrupted", done: "done", failed: "failed", killed: "killed" } as {
+	states: {
+		queued: "waiting",
+		running: "running",
+		interrupted: "interrupted",
+		done: "done",
+		failed: "failed",
+		killed: "killed",
+	} as {
 		readonly [state: string]: string;
 	},
 	steps: (done: number, steps: number) => `${done} of ${plural(steps, "step")}`,

@@ -5,7 +5,7 @@
 
 import type { ReactElement } from "react";
 import { viewStrings } from "../parts/strings.ts";
-import { membershipFacts, type PeerState, readMembers, type Member, summariseMembership } from "./model.ts";
+import { type Member, membershipFacts, type PeerState, readMembers, summariseMembership } from "./model.ts";
 import { membershipStrings as labels } from "./strings.ts";
 import "./membership.css";
 import { Badge } from "../parts/Badge.tsx";
@@ -77,18 +77,14 @@ function MembershipView(props: ViewProps): ReactElement {
 	);
 }
 
-function StatusSummary({
-	members,
-}: {
-	readonly members: readonly Member[];
-}): ReactElement {
+function StatusSummary({ members }: { readonly members: readonly Member[] }): ReactElement {
 	const { suspicions, falselyDead, undetected } = summariseMembership(members);
 	const hasPeers = members.filter(({ status }) => status === "up").length > 1;
 	const isAccurate = suspicions === 0 && falselyDead.length === 0 && undetected.length === 0;
 	return (
 		<StatusLine>
 			{isAccurate && !hasPeers && <Badge tone="warning" icon="warning" text={labels.tooFew} />}
-{isAccurate && hasPeers && <Badge tone="good" icon="check" text={labels.allAlive} />}
+			{isAccurate && hasPeers && <Badge tone="good" icon="check" text={labels.allAlive} />}
 			{falselyDead.length > 0 && <Badge tone="bad" icon="cross" text={labels.falselyDead(falselyDead)} />}
 			{undetected.map(({ name, observerCount }) => (
 				<Badge key={name} tone="warning" icon="clock" text={labels.undetected(name, observerCount)} />

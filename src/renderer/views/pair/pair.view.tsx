@@ -46,8 +46,12 @@ function StatusSummary({ model: { servers, records, fenced } }: { readonly model
 	return (
 		<StatusLine>
 			{active.length > 1 && <Badge tone="bad" icon="warning" text={labels.bothActive} />}
-			{active.length === 1 && paused.length === 0 && <Badge tone="accent" icon="crown" text={labels.oneActive(active[0]?.name ?? "")} />}
-{paused.map(({ name }) => <Badge key={name} tone="warning" icon="pause" text={labels.activePaused(name)} />)}
+			{active.length === 1 && paused.length === 0 && (
+				<Badge tone="accent" icon="crown" text={labels.oneActive(active[0]?.name ?? "")} />
+			)}
+			{paused.map(({ name }) => (
+				<Badge key={name} tone="warning" icon="pause" text={labels.activePaused(name)} />
+			))}
 			{active.length === 0 && <Badge tone="warning" icon="question" text={labels.noneActive} />}
 			{conflicts > 0 && <Badge tone="bad" icon="cross" text={labels.overwrittenCount(conflicts)} />}
 			{conflicts === 0 && records.length > 0 && <Badge tone="good" icon="check" text={labels.intact(records.length)} />}

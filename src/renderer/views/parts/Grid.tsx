@@ -45,7 +45,13 @@ const unstackedColumnsMax = 3;
 const columnClass = ({ isNumber, isWide }: GridColumn): string =>
 	`${isNumber ? "right number" : ""} ${isWide ? "wide" : ""}`.trim();
 
-export function Grid({ label, rowHeaderTitle, columns, rows, isStackable = columns.length > unstackedColumnsMax }: GridProps): ReactElement {
+export function Grid({
+	label,
+	rowHeaderTitle,
+	columns,
+	rows,
+	isStackable = columns.length > unstackedColumnsMax,
+}: GridProps): ReactElement {
 	return (
 		<table className={`view-grid ${isStackable ? "is-stackable" : ""}`} aria-label={label}>
 			<thead>

@@ -63,5 +63,11 @@ export function buildLogModel(props: Omit<ViewProps, "command">, entriesMax: num
 		};
 	});
 	const runningCount = rows.filter(({ status }) => status === "up").length;
-	return { rows, logIndexes, runningCount, hasMajority: runningCount > rows.length / 2, hasQuorum: hasQuorumInReach(servers) };
+	return {
+		rows,
+		logIndexes,
+		runningCount,
+		hasMajority: runningCount > rows.length / 2,
+		hasQuorum: hasQuorumInReach(servers),
+	};
 }

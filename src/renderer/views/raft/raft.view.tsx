@@ -4,8 +4,8 @@
  */
 
 import { type CSSProperties, Fragment, type ReactElement } from "react";
-import { Partition } from "../../../shared/network/partition.ts";
 import { shortDuration } from "../../../application/drawing/time-scale.ts";
+import { Partition } from "../../../shared/network/partition.ts";
 import { Badge, type BadgeProps, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { Legend, type LegendItem } from "../parts/Legend.tsx";
@@ -81,14 +81,14 @@ const Server = memoRow(function Server({ row, logIndexes, isCutOff }: ServerProp
 	return (
 		<li className={classes.join(" ")}>
 			<p className="raft-head">
-			<FactLink sourceEvents={row.eventIndexes.role} className="view-link raft-name of-box">
-				{row.name}
-			</FactLink>
-			<RoleBadge row={row} />
-			<span className={`raft-term hue-${row.term % hueCount}`}>{row.role !== "" && labels.term(row.term)}</span>
-			<span className="raft-doing">
-				<Activity row={row} isCutOff={isCutOff} />
-			</span>
+				<FactLink sourceEvents={row.eventIndexes.role} className="view-link raft-name of-box">
+					{row.name}
+				</FactLink>
+				<RoleBadge row={row} />
+				<span className={`raft-term hue-${row.term % hueCount}`}>{row.role !== "" && labels.term(row.term)}</span>
+				<span className="raft-doing">
+					<Activity row={row} isCutOff={isCutOff} />
+				</span>
 			</p>
 			<Log row={row} logIndexes={logIndexes} />
 		</li>

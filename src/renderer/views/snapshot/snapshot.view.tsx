@@ -109,10 +109,14 @@ function Accounts({ bank: { accounts, inFlight, totalBalance, openingTotal } }: 
 					<span className="number">{inFlight === null ? labels.unknown : formatMoney(inFlight)}</span>
 				</li>
 			</ul>
-{inFlight === null ? <p className="soft">{labels.unknownInFlight}</p> : (<p className="bank-sum number">
-				{formatMoney(totalBalance)} {labels.inAccounts} + {formatMoney(inFlight)} {labels.inFlight} ={" "}
-				<strong>{formatMoney(totalBalance + inFlight)}</strong>
-			</p>)}
+			{inFlight === null ? (
+				<p className="soft">{labels.unknownInFlight}</p>
+			) : (
+				<p className="bank-sum number">
+					{formatMoney(totalBalance)} {labels.inAccounts} + {formatMoney(inFlight)} {labels.inFlight} ={" "}
+					<strong>{formatMoney(totalBalance + inFlight)}</strong>
+				</p>
+			)}
 		</>
 	);
 }

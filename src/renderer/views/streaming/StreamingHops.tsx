@@ -5,7 +5,7 @@ import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { Legend } from "../parts/Legend.tsx";
 import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
-import { buildRoute, networkUsOf, type Hop, type LoadedSegment, type PlayerState } from "./model.ts";
+import { buildRoute, type Hop, type LoadedSegment, networkUsOf, type PlayerState } from "./model.ts";
 import { streamingStrings as labels } from "./strings.ts";
 
 const latestMax = 3;

@@ -156,10 +156,7 @@ export function networkUsOf({ attemptUs, edgeUs, originUs }: LoadedSegment): num
 }
 
 /** The published route from the player to the node that had the segment. */
-export function buildRoute(
-	loaded: LoadedSegment,
-	player: string,
-): readonly Hop[] {
+export function buildRoute(loaded: LoadedSegment, player: string): readonly Hop[] {
 	const { from, edge, cacheResult, edgeUs, originUs, origin } = loaded;
 	const frontDoor: readonly Hop[] =
 		from === edge || from === origin ? [] : [{ nodeName: from, action: "passed", selfUs: null }];

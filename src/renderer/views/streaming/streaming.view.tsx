@@ -5,8 +5,8 @@
 
 import type { ReactElement } from "react";
 import { Badge } from "../parts/Badge.tsx";
-import { StatusLine } from "../parts/StatusLine.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
+import { StatusLine } from "../parts/StatusLine.tsx";
 import { FilmDrawing } from "./FilmDrawing.tsx";
 import { Player } from "./StreamingPlayer.tsx";
 import { Audiences, Caches, ServerHealthList } from "./StreamingServers.tsx";
@@ -23,7 +23,11 @@ function StreamingView(props: ViewProps): ReactElement {
 	if (players.length + caches.length + servers.length + audiences.length === 0) return <EmptyView />;
 	return (
 		<div className="view streaming">
-			{players.length === 0 && (<StatusLine><Badge tone="quiet" icon="empty" text={labels.noPlayer} /></StatusLine>)}
+			{players.length === 0 && (
+				<StatusLine>
+					<Badge tone="quiet" icon="empty" text={labels.noPlayer} />
+				</StatusLine>
+			)}
 			{players.map((player) => (
 				<Player key={player.node} player={player} />
 			))}
