@@ -1,6 +1,6 @@
 /**
- * Opens every service view at a representative time of a lab, and checks its summary line, its published facts and its
- * accessibility in both themes. The runs are recorded once, by the command line, and opened in turn in one window.
+ * Opens every service view at a representative time of a lab, and checks its published facts, its fit in the narrowest
+ * side panel and its accessibility in both themes. The runs are recorded once, by the command line, and opened in turn in one window.
  */
 import { cpSync, globSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -20,11 +20,29 @@ const viewSelector = ".service-view[data-state=active]";
 /** Name of the recorded session in the library. */
 const sessionNameOf = ({ lab, variant }: ViewCase): string => (variant === undefined ? lab : `${lab} ${variant}`);
 
-/** Runs in the page: the element's horizontal overflow in pixels. */
-function overflowPx(element: unknown): number {
-	const { scrollWidth, clientWidth } = element as { readonly scrollWidth: number; readonly clientWidth: number };
-	return scrollWidth - clientWidth;
-}
+/** The smallest window, in which the side panel is narrowest. */
+const smallViewport = { width: 1024, height: 768 } as const;
+const fontPxMin = 14;
+
+/** Runs in the page: describes what in the view sticks out of the panel, scrolls sideways, is cut off or is too small. */
+const findMisfits = `(() => {
+	const view = document.querySelector("${viewSelector}");
+	const panel = view.getBoundingClientRect();
+	return [view, ...view.querySelectorAll("*")].flatMap((element) => {
+		const box = element.getBoundingClientRect();
+		const style = getComputedStyle(element);
+		if (box.width <= 1 || element.closest(".is-stackable > thead, .hidden-visually, .uplot *")) return [];
+		const hasText = [...element.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && /\\w/.test(node.data));
+		const fontPx = parseFloat(style.fontSize) * (element.getScreenCTM?.().a ?? 1);
+		const problems = {
+			outside: box.left < panel.left - 1 || box.right > panel.right + 1,
+			clipped: style.overflowX !== "visible" && element.scrollWidth > element.clientWidth + 1,
+			tiny: hasText && fontPx > 0 && fontPx < ${fontPxMin},
+		};
+		const name = element.tagName + "." + element.getAttribute("class");
+		return Object.keys(problems).filter((problem) => problems[problem]).map((problem) => problem + ": " + name);
+	});
+})()`;
 
 const recordingsFolder = mkdtempSync(join(tmpdir(), "quorate-recorded-"));
 
@@ -75,11 +93,11 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		"the view of %s shows the published facts",
 		async (_, viewCase) => {
 			const { page } = driver;
+			await page.setViewportSize(smallViewport);
 			await driver.openSession(sessionNameOf(viewCase));
-			await driver.button("Services").click();
 			// Press End before a tab has the focus, because in a tab list End selects the last tab.
 			await driver.keyboard.press("End");
-			await page.locator(".service-bar").getByRole("tab", { name: viewCase.tab, exact: true }).click();
+			await driver.showPanel(viewCase.tab);
 			const view = page.locator(viewSelector);
 			for (const pattern of viewCase.expectedText) await waitForText(view, pattern);
 			const [selector, countMin] = viewCase.expectedElements;
@@ -87,7 +105,9 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 				.locator(selector)
 				.nth(countMin - 1)
 				.waitFor({ state: "attached" });
-			expect(await view.evaluate(overflowPx), "horizontal overflow").toBe(0);
+			expect(await page.evaluate(findMisfits)).toEqual([]);
+			const conclusion = viewCase.view === "shell" ? ".view-section" : ".view-verdicts";
+			expect(await view.locator(`.view-body > .view > ${conclusion}:first-child`).count(), "conclusion first").toBe(1);
 			await page.emulateMedia({ colorScheme: "dark" });
 			expect(await driver.axe(["color-contrast"], { within: viewSelector }), "dark").toEqual([]);
 			// Activating a fact selects its event and highlights the event's causes and effects.
@@ -104,7 +124,6 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 			expect(await driver.axe(["color-contrast"], scope), "highlighted, dark").toEqual([]);
 			await page.emulateMedia({ colorScheme: "light" });
 			expect(await driver.axe(undefined, scope), "highlighted, light").toEqual([]);
-			expect(await view.evaluate(overflowPx), "horizontal overflow when highlighted").toBe(0);
 			expect(driver.pageErrors).toEqual([]);
 			await driver.home();
 		},
@@ -115,7 +134,7 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		async () => {
 			const { page } = driver;
 			await driver.start("one-box-or-many", "Start");
-			await driver.button("Services").click();
+			await driver.showPanel("Memory or messages");
 			const view = page.locator(viewSelector);
 			await waitForText(view, /[1-5] of 6 tasks finished|All results are correct/);
 			await view.getByRole("button", { name: "Start measurement" }).click();
@@ -125,6 +144,7 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 			await waitForText(view, /One access to shared data/);
 			await waitForText(view, /atomic operations\s*no updates lost/);
 			await waitForText(view, /the crashed thread keeps the lock/);
+			expect(await page.evaluate(findMisfits)).toEqual([]);
 			expect(await driver.axe(), "light").toEqual([]);
 			await page.emulateMedia({ colorScheme: "dark" });
 			expect(await driver.axe(["color-contrast"]), "dark").toEqual([]);

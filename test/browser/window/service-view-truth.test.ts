@@ -213,7 +213,7 @@ test("a paused leader does not lead, although the others still follow it", () =>
 test("a job whose node has crashed is interrupted until another node takes it over", () => {
 	const run = start(labPlan("server-on-fire"));
 	run(3_000_000);
-	run(1, 'ask laptop "run primes 300000"');
+	run(1, 'ask laptop "run primes 6000000"');
 	const statesIn = (props: Props) => readJobs(props).map((job) => currentStateOf(job, props));
 	const owner = readJobs(runUntil(run, (props) => statesIn(props)[0] === "running"))[0]?.owner;
 	expect(statesIn(run(1, `crash ${owner}`))).toEqual(["interrupted"]);

@@ -14,8 +14,9 @@ import { causality, createViewHost, loadViewFixture, type ViewFixture } from "..
 const viewsFolder = join(rootDirectory, "src/renderer/views");
 const viewFileNames = globSync("*/*.view.tsx", { cwd: viewsFolder }).map((path) => basename(path));
 
-/** Facts that are superseded before the viewed time, or drawn only after a loss. */
+/** Facts that are superseded before the viewed time, drawn only after a loss, or only summarised. */
 const undrawnFacts: { readonly [view: string]: readonly string[] } = {
+	carts: ["raft.server", "raft.recovered", "raft.waiting"],
 	coupling: ["coupling.begun"],
 	raft: ["raft.recovered", "raft.waiting", "raft.installed"],
 	"quorum-store": ["quorum.added"],

@@ -12,7 +12,7 @@ import { strings } from "../../strings.ts";
 import { CaptionedDrawing } from "../../views/drawing/CaptionedDrawing.tsx";
 import { ClusterDrawing } from "../../views/drawing/ClusterDrawing.tsx";
 import { captionsByName, viewsByName, viewsForPlan } from "../../views/registry.ts";
-import { ServiceViewHost } from "../explore/panels/ServicesStage.tsx";
+import { ServiceViewHost } from "../explore/panels/ServiceViewHost.tsx";
 import type { RunController } from "../explore/state/run-controller.ts";
 import { isPlaying, type RunState, shownUs } from "../explore/state/run-state.ts";
 import { Timeline } from "../explore/timeline/Timeline.tsx";

@@ -12,7 +12,7 @@ export const captions: CaptionSource = {
 	factNames: couplingFacts,
 	read(props) {
 		const captionWorld = (service: string, world: string): Captions["byNode"] =>
-			captionEach(listMembers(props, service), () => describeRuns(readWorkloadRuns(props.facts, props.nameOf, world)));
+			captionEach(listMembers(props, service), () => describeRuns(readWorkloadRuns(props, world)));
 		return { byNode: new Map([...captionWorld("coupling-box", "box"), ...captionWorld("coupling-lead", "many")]) };
 	},
 };

@@ -6,7 +6,7 @@ import { Scroll } from "../../../parts/Scroll.tsx";
 import { strings } from "../../../strings.ts";
 import { viewsForPlan } from "../../../views/registry.ts";
 import { ComparisonButtons } from "../panels/comparison/ComparisonButtons.tsx";
-import { ServiceViewHost } from "../panels/ServicesStage.tsx";
+import { ServiceViewHost } from "../panels/ServiceViewHost.tsx";
 import { SideBySide } from "../SideBySide.tsx";
 import type { RunComparison } from "../state/run-comparison.ts";
 import { drawerViewOf, type StageView } from "../state/run-state.ts";

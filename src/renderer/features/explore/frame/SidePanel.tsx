@@ -10,7 +10,7 @@ import { Events } from "../panels/Events.tsx";
 import { Inspector } from "../panels/inspect/Inspector.tsx";
 import { Notes } from "../panels/Notes.tsx";
 import { Overview } from "../panels/overview/Overview.tsx";
-import { ServiceViewHost } from "../panels/ServicesStage.tsx";
+import { ServiceViewHost } from "../panels/ServiceViewHost.tsx";
 import { NodesPanel } from "../panels/workspace/NodesPanel.tsx";
 import type { SidePanelTab } from "../state/run-state.ts";
 import { WindowActionItem } from "./WindowActionItem.tsx";

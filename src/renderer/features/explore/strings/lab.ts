@@ -76,10 +76,7 @@ export const labStrings = {
 		},
 	},
 	services: {
-		label: "Views of services",
 		none: "The services of this lab have no views",
-		noneHint: "Use the topology or the timeline.",
-		hideTopology: "Hide drawing",
 	},
 	side: {
 		label: "Panels",

@@ -1,94 +1,26 @@
-/**
- * The services stage: the topology next to (or above) one tab per service view. Supplies each view with the facts at
- * the displayed time.
- */
-import * as Tabs from "@radix-ui/react-tabs";
-import { Columns2, Maximize2 } from "lucide-react";
+/** Renders a service view with the facts at the displayed time, for the side panel, a comparison or a lesson. */
 import { type ReactElement, useEffect, useMemo, useState } from "react";
 import { type FactEntry, queryEntriesMax } from "../../../../shared/projection/latest-facts.ts";
-import { useApp, useRun, useRunState } from "../../../parts/context.ts";
-import { useStore } from "../../../state/store.ts";
-import { strings } from "../../../strings.ts";
+import { useRun, useRunState } from "../../../parts/context.ts";
 import { ConeLine } from "../../../views/parts/ConeLine.tsx";
-import { EmptyView, LoadingContext } from "../../../views/parts/EmptyView.tsx";
+import { LoadingContext } from "../../../views/parts/EmptyView.tsx";
 import { type EventSelection, SelectionContext } from "../../../views/parts/FactLink.tsx";
 import { MalformedFacts } from "../../../views/parts/MalformedFacts.tsx";
 import { viewStrings } from "../../../views/parts/strings.ts";
-import { viewsForPlan } from "../../../views/registry.ts";
 import type { ServiceView, ViewProps } from "../../../views/view.ts";
 import { isSameRequest, LatestFactsFeed, type LatestFactsRequest } from "../state/latest-facts-feed.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isPlaying, type RunState, shownUs } from "../state/run-state.ts";
 import { Throttle } from "../state/throttle.ts";
-import { Topology } from "../topology/Topology.tsx";
 
-const labels = strings.services;
 /** Faster updates would make numbers unreadable. */
 const renderIntervalMs = 100;
-
-export function ServicesStage(): ReactElement {
-	const run = useRun();
-	const views = useMemo(() => viewsForPlan(run.plan), [run]);
-	// Next to a second run, only the topology or the view fits.
-	const isComparing = useStore(useApp().store, (state) => state.beside !== null);
-	const [isWide, setWide] = useState(isComparing);
-	// A split stage has no room for the topology, and the other pane may already show it.
-	const isSinglePane = useRunState((state) => state.below === null);
-	const hasTopology = isSinglePane && !isWide;
-	const selectedTitle = useRunState((state) => state.serviceView);
-	const selectedView = views.find(({ title }) => title === selectedTitle) ?? views[0];
-	if (selectedView === undefined) return <EmptyView title={labels.none} hint={labels.noneHint} />;
-	return (
-		<div className={`services ${hasTopology ? "" : "is-wide"}`}>
-			{hasTopology && <Topology />}
-			<Tabs.Root
-				className="service-tabs"
-				value={toTabId(selectedView)}
-				onValueChange={(id) => run.panels.setServiceView(views.find((view) => toTabId(view) === id)?.title ?? "")}
-				activationMode="manual"
-			>
-				<div className="service-bar">
-					<Tabs.List className="tabs" aria-label={labels.label}>
-						{views.map((view) => (
-							<Tabs.Trigger key={view.title} value={toTabId(view)} className="tab">
-								{view.title}
-							</Tabs.Trigger>
-						))}
-					</Tabs.List>
-					{isSinglePane && (
-						<button
-							type="button"
-							className="button quiet icon"
-							aria-pressed={isWide}
-							aria-label={labels.hideTopology}
-							title={labels.hideTopology}
-							onClick={() => setWide(!isWide)}
-						>
-							{isWide ? <Columns2 size={16} aria-hidden="true" /> : <Maximize2 size={16} aria-hidden="true" />}
-						</button>
-					)}
-				</div>
-				{views.map((view) => (
-					<Tabs.Content key={view.title} value={toTabId(view)} className="service-view scroll" tabIndex={0}>
-						<ServiceViewHost view={view} />
-					</Tabs.Content>
-				))}
-			</Tabs.Root>
-		</div>
-	);
-}
-
-/** Tab values become element ids, which cannot contain spaces. */
-function toTabId({ title }: ServiceView): string {
-	return title.replace(/\W+/g, "-");
-}
 
 const noFacts: readonly FactEntry[] = [];
 
 /** Calls back after the next paint: a timer set in an animation frame fires once that frame is painted. */
 const afterPaint = (callback: () => void): void => void requestAnimationFrame(() => setTimeout(callback));
 
-/** Renders a service view at the displayed time. */
 export function ServiceViewHost({ view }: { readonly view: ServiceView }): ReactElement {
 	const run = useRun();
 	const { plan } = run;
