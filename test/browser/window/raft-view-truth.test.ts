@@ -5,7 +5,7 @@ import { explainLeadership } from "../../../src/renderer/views/raft/leadership.t
 import { findLeader, readServerRows } from "../../../src/renderer/views/raft/model.ts";
 import { explainVacancy } from "../../../src/renderer/views/raft/no-leader.ts";
 import { labPlan } from "../../support/lab-run.ts";
-import { type Props, type Run, runUntil, start } from "./view-run.ts";
+import { type Props, type Run, restart, runUntil, start } from "./view-run.ts";
 
 const leaderOf = (props: Props): string | undefined => findLeader(readServerRows(props))?.name;
 
@@ -111,4 +111,10 @@ test("a wipe empties the log of a server that is down, and a running server keep
 	expect(running).toMatchObject({ noVoteReason: null, votesInReach: 4 });
 	expect(running?.lastIndex).toBeGreaterThan(0);
 	expect(crashed).toMatchObject({ lastIndex: 0, terms: [] });
+});
+
+test("a restarted leader has no role and no commit index while it reads its disk", () => {
+	const run = startLed();
+	run(1, "slow disk server-1 1000x", "crash server-1");
+	expect(readServerRows(restart(run, "server-1"))[0]).toMatchObject({ status: "up", role: "", commitIndex: 0 });
 });

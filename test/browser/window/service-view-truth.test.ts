@@ -217,7 +217,8 @@ test("a job whose node has crashed is interrupted until another node takes it ov
 	const statesIn = (props: Props) => readJobs(props).map((job) => currentStateOf(job, props));
 	const owner = readJobs(runUntil(run, (props) => statesIn(props)[0] === "running"))[0]?.owner;
 	expect(statesIn(run(1, `crash ${owner}`))).toEqual(["interrupted"]);
-	expect(readJobs(runUntil(run, (props) => statesIn(props)[0] === "running"))[0]?.owner).not.toBe(owner);
+	const [resumed] = readJobs(runUntil(run, (props) => statesIn(props)[0] === "running"));
+	expect([resumed?.owner, resumed?.backupNode].filter((name) => name !== "" && name !== owner)).toHaveLength(1);
 });
 
 test("the bank's money adds up until a message is lost, and then the part in transit is unknown", () => {

@@ -21,7 +21,12 @@ const entry = (
 	value,
 });
 const viewOf = (statuses: readonly string[]): ProjectionSnapshot =>
-	({ virtualUs: 1, nodes: statuses.map((status) => ({ status })) }) as unknown as ProjectionSnapshot;
+	({
+		virtualUs: 1,
+		nodes: statuses.map((status) => ({ status })),
+		links: [],
+		partition: null,
+	}) as unknown as ProjectionSnapshot;
 const services = (...names: string[]) => new Map(names.map((name) => [name, {} as never]));
 
 describe("file locations", () => {

@@ -8,7 +8,8 @@ import {
 	serverState,
 	snapshotInstalled,
 } from "../../../os/raft/fact-names.ts";
-import { isWipedSince, latestByNode, listMembers, selectFacts, type TypedEntry } from "../parts/members.ts";
+import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
+import { isInMemory, isWipedSince, latestByNode, listMembers, selectFacts, type TypedEntry } from "../parts/members.ts";
 import { findSeparations } from "../parts/reachability.ts";
 import type { ViewProps } from "../view.ts";
 import { findNoVoteReason, isDegraded, type NoVoteReason } from "./voters.ts";
@@ -160,19 +161,25 @@ function factsByNode(props: ModelInput): ReadonlyMap<number, ServerFacts> {
 
 function buildRow(props: ModelInput, node: number, facts: ServerFacts): ServerRow {
 	const { plan, atUs } = props;
-	const { state, silence, committed, installed } = facts;
+	const { state, installed } = facts;
 	const status = props.statusOf(node);
 	const isUp = status === "up" || status === "paused";
 	const isLogWiped =
 		!isUp && [facts.recovered, facts.appended, installed].every((fact) => !fact || isWipedSince(props, fact));
 	const { lastIndex, terms, eventIndex } = isLogWiped ? emptyLog : readLogTail(facts);
-	const recoveredIndex = facts.recovered?.index ?? -1;
-	const committedIndex = committed !== undefined && committed.index > recoveredIndex ? committed.value.index : 0;
+	// A server is up before it has recovered its log, and by then has lost its role, its timer and its commit index.
+	const ifCurrent = <Entry extends FactEntry>(entry: Entry | undefined): Entry | undefined =>
+		entry !== undefined && entry.index > (facts.recovered?.index ?? -1) && isInMemory(props, entry) ? entry : undefined;
+	const currentState = ifCurrent(state)?.value;
+	const silence = ifCurrent(facts.silence);
+	const committed = ifCurrent(facts.committed);
+	const committedIndex = committed?.value.index ?? 0;
+	const hasVoted = currentState !== undefined && (currentState.role !== "follower" || currentState.vote !== null);
 	return {
 		node,
 		name: plan.nodes[node]?.name ?? "",
 		status,
-		role: state === undefined || state.index < recoveredIndex || !isUp ? "" : state.value.role,
+		role: currentState?.role ?? "",
 		term: state?.value.term ?? 0,
 		votedFor: state?.value.vote ?? "",
 		leader: state?.value.leader ?? "",
@@ -180,7 +187,7 @@ function buildRow(props: ModelInput, node: number, facts: ServerFacts): ServerRo
 		isOldLeader: false,
 		wasLeader: false,
 		quorum: state?.value.quorum ?? 0,
-		noVoteReason: findNoVoteReason(props, node, actsAsVoter(facts, recoveredIndex)),
+		noVoteReason: findNoVoteReason(props, node, hasVoted || silence !== undefined),
 		reachedNodes: [],
 		votesInReach: 0,
 		isDegraded: false,
@@ -189,7 +196,7 @@ function buildRow(props: ModelInput, node: number, facts: ServerFacts): ServerRo
 		terms,
 		commitIndex: isUp ? Math.max(committedIndex, installed?.value.index ?? 0) : 0,
 		lastCommitted: 0,
-		electionInUs: status === "up" ? timeUntilElectionUs(silence, recoveredIndex, atUs) : null,
+		electionInUs: status === "up" && silence ? Math.max(0, silence.atUs + silence.value.inUs - atUs) : null,
 		electionTimeoutUs: silence?.value.inUs ?? 0,
 		progress: null,
 		eventIndexes: {
@@ -199,17 +206,6 @@ function buildRow(props: ModelInput, node: number, facts: ServerFacts): ServerRo
 			silence: silence?.index ?? -1,
 		},
 	};
-}
-
-function actsAsVoter({ state, silence }: ServerFacts, recoveredIndex: number): boolean {
-	if (silence !== undefined && silence.index > recoveredIndex) return true;
-	if (state === undefined || state.index < recoveredIndex) return false;
-	return state.value.role !== "follower" || state.value.vote !== null;
-}
-
-function timeUntilElectionUs(silence: ServerFacts["silence"], recoveredIndex: number, atUs: number): number | null {
-	if (silence === undefined || silence.index < recoveredIndex) return null;
-	return Math.max(0, silence.atUs + silence.value.inUs - atUs);
 }
 
 interface LogTail extends Pick<ServerRow, "lastIndex" | "terms"> {
