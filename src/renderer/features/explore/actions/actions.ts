@@ -4,11 +4,9 @@
  */
 import type { CommandKind } from "../../../../shared/command/command.ts";
 import { formatCommand } from "../../../../shared/command/command-grammar.ts";
-import type { MenuIcon } from "../../../../shared/command/descriptor.ts";
 import { separateFromRest } from "../../../../shared/command/descriptors/partition.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
-
-export type ActionIcon = MenuIcon | "inspect" | "events" | "pick" | "select" | "partition" | "repair";
+import type { ActionIcon } from "../state/tool.ts";
 
 export interface Action {
 	readonly id: string;

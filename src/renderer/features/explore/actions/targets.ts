@@ -3,16 +3,14 @@ import { messageLabel } from "../../../../shared/events/program-messages.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
 import { strings } from "../../../strings.ts";
-import { isSameFlight, type Target } from "../state/run-state.ts";
+import { isSameFlight } from "../state/run-state.ts";
+import type { DrawnTarget } from "../state/tool.ts";
 
 export interface GroupTarget {
 	readonly kind: "group";
 	readonly name: string;
 	readonly nodes: readonly number[];
 }
-
-/** One thing on the topology. The wall stands for the current partition. */
-export type DrawnTarget = Target | { readonly kind: "wall" };
 
 export type ActionTarget = DrawnTarget | GroupTarget;
 

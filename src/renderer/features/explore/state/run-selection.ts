@@ -3,9 +3,9 @@
  * armed tool.
  */
 import { Store } from "../../../state/store.ts";
-import { partitionTool, selectTool, type Tool, type ToolState } from "../tools/tool.ts";
 import { CausalityRefresh, type CausalityRefreshDependencies, type LoadedEvent } from "./causality-refresh.ts";
 import { isSameFlight, type Selection } from "./run-state.ts";
+import { partitionTool, selectTool, type Tool, type ToolState } from "./tool.ts";
 
 export class RunSelection {
 	/** Apart from the run's store, so that moving the pointer wakes no drawing or panel. */

@@ -6,8 +6,8 @@ import { Menu, MenuColumn, MenuHeading, MenuItem } from "../../../parts/Menu.tsx
 import { strings } from "../../../strings.ts";
 import { ActionGlyph } from "../actions/ActionGlyph.tsx";
 import { networkActions } from "../actions/menus.ts";
+import { barTools, selectTool } from "../state/tool.ts";
 import { type MoreTools, moreTools } from "./more-tools.ts";
-import { barTools, selectTool } from "./tool.ts";
 import { useTool } from "./use-tool.ts";
 import "./tools.css";
 

@@ -7,7 +7,7 @@ import { sentence } from "../../../strings/words.ts";
 import { strings } from "../../../strings.ts";
 import { partitionCommand } from "../actions/actions.ts";
 import { isAtEnd } from "../state/run-state.ts";
-import { crashTool, cutTool, type Tool } from "./tool.ts";
+import { crashTool, cutTool, type Tool } from "../state/tool.ts";
 
 const labels = strings.faultTools;
 /** The hint fades when the pointer comes this close, because it may cover a target. */

@@ -2,10 +2,10 @@
 import type { AppController } from "../../../app/app-controller.ts";
 import { sentence } from "../../../strings/words.ts";
 import { type MenuAnchor, performAction } from "../actions/ActionMenu.tsx";
-import type { DrawnTarget } from "../actions/targets.ts";
 import type { RunController } from "../state/run-controller.ts";
 import type { Point } from "../state/run-state.ts";
-import { selectTool } from "./tool.ts";
+import type { DrawnTarget } from "../state/tool.ts";
+import { selectTool } from "../state/tool.ts";
 import { effectOf, toolContextOf } from "./tool-effect.ts";
 
 export interface ToolHost {

@@ -9,10 +9,11 @@ import { strings } from "../../../strings.ts";
 import type { Action } from "../actions/actions.ts";
 import { statusDisabledReason } from "../actions/disabled-reason.ts";
 import { linkActions, messageActions, nodeActions } from "../actions/menus.ts";
-import { type DrawnTarget, isSameTarget, targetName } from "../actions/targets.ts";
+import { isSameTarget, targetName } from "../actions/targets.ts";
 import { isAtEnd, type RunState, type Target } from "../state/run-state.ts";
+import type { DrawnTarget } from "../state/tool.ts";
+import { type ActionTool, crashTool, cutTool, type FaultTool } from "../state/tool.ts";
 import { diskMenuId } from "./more-tools.ts";
-import { type ActionTool, crashTool, cutTool, type FaultTool } from "./tool.ts";
 
 /** The cluster at the displayed time. */
 export interface ToolContext {

@@ -2,8 +2,8 @@
 import { isLost } from "../../../../application/drawing/flights.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { FlightView } from "../../../state/contract-types.ts";
-import { type DrawnTarget, isSameTarget } from "../actions/targets.ts";
-import type { Tool } from "./tool.ts";
+import { isSameTarget } from "../actions/targets.ts";
+import type { DrawnTarget, Tool } from "../state/tool.ts";
 import { singleFaults, type ToolContext, targetOfFault } from "./tool-effect.ts";
 
 /** The links of one node follow each other, as far as possible. */

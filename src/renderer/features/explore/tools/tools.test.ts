@@ -5,9 +5,10 @@ import { commandKinds, descriptors, repairKindOf } from "../../../../shared/comm
 import { Projection } from "../../../../shared/projection/projection.ts";
 import type { FlightView } from "../../../state/contract-types.ts";
 import { flattenActions } from "../actions/actions.ts";
-import { type DrawnTarget, targetName } from "../actions/targets.ts";
+import { targetName } from "../actions/targets.ts";
+import type { DrawnTarget } from "../state/tool.ts";
+import { type ActionTool, crashTool, cutTool, partitionTool, repairTool } from "../state/tool.ts";
 import { moreTools } from "./more-tools.ts";
-import { type ActionTool, crashTool, cutTool, partitionTool, repairTool } from "./tool.ts";
 import { effectOf, singleFaults, type ToolContext, type ToolEffect } from "./tool-effect.ts";
 import { stepTarget, targetsOf } from "./tool-targets.ts";
 

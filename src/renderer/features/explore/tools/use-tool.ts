@@ -1,8 +1,8 @@
+/** The tool in use, which depends on both the armed tool and the picked nodes. */
 import { useRun, useRunState } from "../../../parts/context.ts";
 import { useStore } from "../../../state/store.ts";
-import type { Tool } from "./tool.ts";
+import type { Tool } from "../state/tool.ts";
 
-/** The tool in use, which depends on both the armed tool and the picked nodes. */
 export function useTool(): Tool {
 	const { selection } = useRun();
 	useRunState((state) => state.picked.size > 0);

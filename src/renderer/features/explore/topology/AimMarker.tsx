@@ -4,8 +4,9 @@ import type { Point } from "../../../../application/drawing/message-path.ts";
 import { useRunState } from "../../../parts/context.ts";
 import { useStore } from "../../../state/store.ts";
 import { ActionGlyph } from "../actions/ActionGlyph.tsx";
-import { type DrawnTarget, targetName } from "../actions/targets.ts";
-import { acceptsTarget, type FaultTool, type Tool } from "../tools/tool.ts";
+import { targetName } from "../actions/targets.ts";
+import type { DrawnTarget } from "../state/tool.ts";
+import { acceptsTarget, type FaultTool, type Tool } from "../state/tool.ts";
 import { effectOf, toolContextOf } from "../tools/tool-effect.ts";
 import { stagePositionOf, type TopologyView } from "./topology-view.ts";
 

@@ -4,8 +4,8 @@
  */
 import { type ReactElement, useLayoutEffect, useState } from "react";
 import { distance, type Point } from "../../../../application/drawing/message-path.ts";
+import { partitionTool } from "../state/tool.ts";
 import { applyTool } from "../tools/apply-tool.ts";
-import { partitionTool } from "../tools/tool.ts";
 import { hitTest, isInPolygon } from "./hit-testing.ts";
 import { stagePositionOf, type TopologyView, toggleGroupOf, toScreen } from "./topology-view.ts";
 

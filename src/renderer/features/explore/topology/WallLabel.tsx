@@ -3,8 +3,8 @@ import type { MouseEvent, ReactElement } from "react";
 import type { Point } from "../../../../application/drawing/message-path.ts";
 import { strings } from "../../../strings.ts";
 import { ActionGlyph } from "../actions/ActionGlyph.tsx";
+import { acceptsTarget, type Tool } from "../state/tool.ts";
 import { applyTool } from "../tools/apply-tool.ts";
-import { acceptsTarget, type Tool } from "../tools/tool.ts";
 import { aimAt, type TopologyView } from "./topology-view.ts";
 
 const target = { kind: "wall" } as const;

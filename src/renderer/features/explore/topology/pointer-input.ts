@@ -2,10 +2,10 @@
 import type { EventObject } from "cytoscape";
 import { strings } from "../../../strings.ts";
 import { regionTarget } from "../actions/ActionMenu.tsx";
-import type { DrawnTarget } from "../actions/targets.ts";
 import { isPlaying } from "../state/run-state.ts";
+import type { DrawnTarget } from "../state/tool.ts";
+import { acceptsTarget } from "../state/tool.ts";
 import { applyTool } from "../tools/apply-tool.ts";
-import { acceptsTarget } from "../tools/tool.ts";
 import { type Hit, hitTest } from "./hit-testing.ts";
 import { aimAt, pointAt, type TopologyView, toggleGroupOf, toScreen } from "./topology-view.ts";
 

@@ -2,8 +2,9 @@
 import { centreOf } from "../../../../application/drawing/boxes.ts";
 import { type Point, pointAlong } from "../../../../application/drawing/message-path.ts";
 import { toggleExpanded } from "../../../../application/drawing/topology/topology-model.ts";
-import { type DrawnTarget, isSameTarget } from "../actions/targets.ts";
+import { isSameTarget } from "../actions/targets.ts";
 import { isSameFlight } from "../state/run-state.ts";
+import type { DrawnTarget } from "../state/tool.ts";
 import type { ToolHost } from "../tools/apply-tool.ts";
 import type { TopologyGraph } from "./graph.ts";
 import type { Scene } from "./scene.ts";

@@ -1,8 +1,14 @@
 /** The tools of the topology: the five on the tool bar, and the type of those under "More". Pure. */
+
+import type { MenuIcon } from "../../../../shared/command/descriptor.ts";
 import { strings } from "../../../strings.ts";
-import type { ActionIcon } from "../actions/actions.ts";
-import type { DrawnTarget } from "../actions/targets.ts";
-import type { Target } from "../state/run-state.ts";
+import type { Target } from "./run-state.ts";
+
+/** One thing on the topology. The wall stands for the current partition. */
+export type DrawnTarget = Target | { readonly kind: "wall" };
+
+/** Tools and the actions of menus share their icons. */
+export type ActionIcon = MenuIcon | "inspect" | "events" | "pick" | "select" | "partition" | "repair";
 
 interface ToolLook {
 	readonly label: string;
