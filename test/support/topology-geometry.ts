@@ -1,5 +1,5 @@
 /** Checks a topology layout geometrically. It samples the links instead of using the layout's own intersection code. */
-import { type Box, contains, overlapArea } from "../../src/application/drawing/boxes.ts";
+import { type Box, boxAround, contains, overlapArea } from "../../src/application/drawing/boxes.ts";
 import { distance, interpolate, type Point } from "../../src/application/drawing/message-path.ts";
 import { displayName, estimateWidth } from "../../src/application/drawing/topology/item-sizes.ts";
 import type { TopologyLayout } from "../../src/application/drawing/topology/topology-layout.ts";
@@ -28,8 +28,8 @@ export function layoutProblems({ size, style, items, edges, regions }: TopologyL
 		{ name, box: body, item, region, isLabel: false },
 		{ name: `label of ${name}`, box: label, item, region, isLabel: true },
 	]);
-	const problems = items.flatMap(({ kind, name, label }) =>
-		kind === "node" && estimateWidth(displayName(name), style.fontPx) > label.right - label.left + 0.01
+	const problems = items.flatMap(({ kind, name, label, isBead }) =>
+		kind === "node" && !isBead && estimateWidth(displayName(name), style.fontPx) > label.right - label.left + 0.01
 			? [`${name} does not fit its label`]
 			: [],
 	);
@@ -50,3 +50,44 @@ export function layoutProblems({ size, style, items, edges, regions }: TopologyL
 				problems.push(`${frame.name} overlaps ${other.name}`);
 	return problems;
 }
+
+/** By the winding of the outline around the point. */
+function isInside(outline: readonly Point[], { x, y }: Point): boolean {
+	const angles = outline.map((corner) => Math.atan2(corner.y - y, corner.x - x));
+	const turns = angles.map((angle, index) => (angle - (angles.at(index - 1) as number)) / (2 * Math.PI));
+	return Math.abs(turns.reduce((sum, turn) => sum + turn - Math.round(turn), 0)) > 0.5;
+}
+
+/**
+ * Lists the nodes that the drawn walls put with the wrong group. Nodes are together if they are in one wall, in walls
+ * of one group, or outside all walls. Empty for a true drawing.
+ */
+export function wallProblems(
+	{ vertices, boundary }: TopologyLayout,
+	groups: readonly (readonly number[])[],
+	nodeCount: number,
+): readonly string[] {
+	const enclosures = boundary?.enclosures ?? [];
+	const problems: string[] = [];
+	const outsideGroups = new Set<number>();
+	for (const [node, vertex] of vertices.slice(0, nodeCount).entries()) {
+		if (vertex === undefined) continue;
+		const group = groups.findIndex((members) => members.includes(node));
+		const around = enclosures.filter(({ outline }) => isInside(outline, vertex));
+		if (around.length === 0 && group >= 0) outsideGroups.add(group);
+		if (around.length > 1 || around.some((wall) => wall.group !== group)) problems.push(`${node} is in a wrong wall`);
+		const core = boxAround(vertex, { width: vertex.radius * 1.3, height: vertex.radius * 1.3 });
+		if (enclosures.some(({ outline }) => runsThrough([...outline, outline[0] as Point], core)))
+			problems.push(`a wall runs through ${node}`);
+	}
+	const walledGroups = new Set(enclosures.map(({ group }) => group));
+	if (outsideGroups.size > 1) problems.push(`no wall is between the groups ${[...outsideGroups]}`);
+	for (const group of outsideGroups) if (walledGroups.has(group)) problems.push(`group ${group} is partly outside`);
+	if (walledGroups.size > 1 && enclosures.some(({ letterAt }) => letterAt === undefined))
+		problems.push("a wall does not name its group");
+	return problems;
+}
+
+/** The centres of the vertices. */
+export const centresOf = ({ vertices }: TopologyLayout): readonly Point[] =>
+	vertices.map((vertex) => ({ x: vertex?.x ?? 0, y: vertex?.y ?? 0 }));

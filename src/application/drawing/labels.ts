@@ -31,11 +31,13 @@ export const drawingLabels = {
 	held: "held",
 	copy: "duplicate",
 	queue: (count: number) => `queue ${count}`,
-	suspectedBy: (count: number) => `suspected by ${count}`,
+	suspectedBy: (who: string | number) => `suspected by ${who}`,
+	someOf: (count: number, total: number) => `${count} of ${total}`,
+	each: (text: string) => `${text} each`,
+	linkCount: (count: number) => `${count} links`,
 	faultyLinks: (count: number, fault: string) => `${count} ${count === 1 ? "link" : "links"} ${fault}`,
 	linkFaults: { cut: "cut", blocked: "blocked", lossy: "losing all", clogged: "holding" },
 	via: (names: string) => `detour via ${names}`,
-	ungrouped: "In no group: can reach all groups",
 	partitionGroups: (groups: readonly string[]) => `partition: ${groups.join(" | ")}`,
 	topologyLegend: {
 		links: {
@@ -49,6 +51,7 @@ export const drawingLabels = {
 		oneWay: "one direction",
 		detour: "detour",
 		bundle: "several links",
+		ungrouped: "nodes outside the walls reach all groups",
 		letter: "group of the partition",
 		load: "load: low, over 60%, over 80%",
 		titledLeader: (title: string) => `${title} (leader)`,

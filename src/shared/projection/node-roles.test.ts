@@ -55,6 +55,10 @@ test("suspicions are counted from running nodes only", () => {
 	];
 	expect([...roleResolver.resolve(plan, entries, nodesWithDown()).suspicionCounts]).toEqual([[2, 2]]);
 	expect([...roleResolver.resolve(plan, entries, nodesWithDown(1)).suspicionCounts]).toEqual([[2, 1]]);
+	expect(roleResolver.resolve(plan, entries, nodesWithDown(1)).suspicions?.get(2)).toEqual({
+		by: [0],
+		observerCount: 1,
+	});
 });
 
 test("each running active server of a pair is a leader with the title active", () => {

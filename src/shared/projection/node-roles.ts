@@ -25,6 +25,14 @@ export interface NodeRoles {
 	readonly leaderTitles?: ReadonlyMap<number, string>;
 	/** For each node, the number of nodes that suspect it or consider it dead. */
 	readonly suspicionCounts: ReadonlyMap<number, number>;
+	/** Who they are, for each node in `suspicionCounts`. */
+	readonly suspicions?: ReadonlyMap<number, Suspicion>;
+}
+
+export interface Suspicion {
+	readonly by: readonly number[];
+	/** The other running nodes that have the role of one of them, including themselves. */
+	readonly observerCount: number;
 }
 
 export const noNodeRoles: NodeRoles = { leaders: new Set(), suspicionCounts: new Map() };
@@ -56,13 +64,15 @@ export class NodeRoleResolver {
 		const isRunning: IsRunning = (node) => nodes[node]?.status === "up" || nodes[node]?.status === "paused";
 		const entriesNamed = (names: ReadonlySet<string>): readonly FactEntry[] =>
 			entries.filter(({ name }) => names.has(plan.names[name] ?? ""));
+		const suspicions = findSuspicions(plan, entriesNamed(this.#peerStateNames), isRunning);
 		return {
 			...findLeaders(
 				plan,
 				{ roles: entriesNamed(this.#roleNames), elected: entriesNamed(this.#electedNames) },
 				isRunning,
 			),
-			suspicionCounts: countSuspicions(plan, entriesNamed(this.#peerStateNames), isRunning),
+			suspicionCounts: new Map([...suspicions].map(([node, { by }]) => [node, by.length])),
+			suspicions,
 		};
 	}
 
@@ -107,22 +117,28 @@ function findLeaders(
 	return { leaders: new Set(latest !== undefined && isRunning(latest.node) ? [latest.node] : []) };
 }
 
-/** Counts the running nodes that suspect each node or consider it dead. */
-function countSuspicions(
+/** Finds the running nodes that suspect each node or consider it dead. */
+function findSuspicions(
 	plan: Plan,
 	peerStates: readonly FactEntry[],
 	isRunning: IsRunning,
-): ReadonlyMap<number, number> {
+): ReadonlyMap<number, Suspicion> {
 	const nodeIndexByName = new Map(plan.nodes.map(({ name }, index) => [name, index]));
-	const counts = new Map<number, number>();
+	const suspecters = new Map<number, readonly number[]>();
 	for (const entry of peerStates) {
 		if (!isRunning(entry.node)) continue;
 		const state = readField(entry.value, "state");
 		const peer = nodeIndexByName.get(entry.key);
 		if (peer === undefined || peer === entry.node || (state !== "suspected" && state !== "dead")) continue;
-		counts.set(peer, (counts.get(peer) ?? 0) + 1);
+		suspecters.set(peer, [...(suspecters.get(peer) ?? []), entry.node]);
 	}
-	return counts;
+	return new Map(
+		[...suspecters].map(([peer, by]) => {
+			const roles = new Set(by.map((node) => plan.nodes[node]?.role));
+			const observers = plan.nodes.filter(({ role }, node) => node !== peer && roles.has(role) && isRunning(node));
+			return [peer, { by, observerCount: observers.length }];
+		}),
+	);
 }
 
 function readField(value: FactEntry["value"], name: string): unknown {

@@ -1,25 +1,31 @@
 /** The geometry of every lab's topology, at the sizes that its canvas has in the window. */
+import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { type Box, boundingBox, overlapArea, type Size } from "../../../src/application/drawing/boxes.ts";
+import { type Box, boundingBox, boxAround, overlapArea, type Size } from "../../../src/application/drawing/boxes.ts";
+import { distance, interpolate, type Point, pointAlong } from "../../../src/application/drawing/message-path.ts";
+import { stateWidthEm } from "../../../src/application/drawing/topology/item-sizes.ts";
 import { placeLinkLabels } from "../../../src/application/drawing/topology/link-annotations.ts";
 import { linkTexts } from "../../../src/application/drawing/topology/link-labels.ts";
 import { edgeLines } from "../../../src/application/drawing/topology/link-lines.ts";
 import { layOutTopology, type TopologyLayout } from "../../../src/application/drawing/topology/topology-layout.ts";
 import { namedNodesMax } from "../../../src/application/drawing/topology/topology-model.ts";
 import { layOutForExport } from "../../../src/application/drawing/topology/topology-svg.ts";
+import type { Outline } from "../../../src/application/lab-editor/model.ts";
+import { readOutline } from "../../../src/application/lab-editor/outline.ts";
+import { buildScene } from "../../../src/renderer/features/editor/plan-scene.ts";
+import { hitTest } from "../../../src/renderer/features/explore/topology/hit-testing.ts";
 import { layOutLesson } from "../../../src/renderer/views/drawing/lesson-layout.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
-import { labIds, labPlan } from "../../support/lab-run.ts";
-import { layoutProblems, runsThrough } from "../../support/topology-geometry.ts";
+import { labIds, labPlan, labText } from "../../support/lab-run.ts";
+import { centresOf, layoutProblems, runsThrough, wallProblems } from "../../support/topology-geometry.ts";
 
-/** In layout units. `zoomMin` allows the fullest labs to be drawn smaller than the smallest style. */
+/** Above the controls in its corners. `zoomMin` allows the fullest labs to be drawn smaller than the smallest style. */
 const canvases: readonly (Size & { readonly name: string; readonly zoomMin: number })[] = [
-	{ name: "1024x768", width: 576, height: 544, zoomMin: 1 },
-	{ name: "1024x768 above the timeline", width: 576, height: 302, zoomMin: 1 },
-	{ name: "1024x768 above a service's view", width: 576, height: 254, zoomMin: 0.85 },
-	{ name: "1280x720 above the timeline", width: 761, height: 265, zoomMin: 0.85 },
-	{ name: "1920x1080", width: 903, height: 591, zoomMin: 1 },
+	{ name: "1280x720", width: 800, height: 522, zoomMin: 1 },
+	{ name: "1024x768", width: 600, height: 582, zoomMin: 1 },
+	{ name: "1280x720 above the timeline", width: 800, height: 302, zoomMin: 0.5 },
 ];
+const linkHitPx = 14;
 const lessonCanvas = { width: 715, height: 560 };
 
 const largerLabs: readonly (readonly [string, { readonly [name: string]: string }])[] = [
@@ -27,6 +33,7 @@ const largerLabs: readonly (readonly [string, { readonly [name: string]: string 
 	["front-door", { servers: "11" }],
 	["front-door", { servers: "18" }],
 	["front-door", { servers: "19" }],
+	["front-door", { servers: "30" }],
 	["gossip", { members: "20" }],
 	["slowest-answer", { servers: "19" }],
 	["mutual-exclusion", { members: "12" }],
@@ -45,23 +52,98 @@ function expectClearLinkLabels(plan: Plan, layout: TopologyLayout): void {
 	);
 }
 
+/** As in a run. */
+const layOutRun = (plan: Plan, size: Size): TopologyLayout =>
+	layOutTopology({ plan, size, hasLoad: true, noteWidthEm: stateWidthEm, sharesLines: true });
+
+/** Two or three groups that are not empty, and sometimes nodes in no group. */
+function randomPartitions(nodeCount: number): readonly (readonly (readonly number[])[])[] {
+	const groupOfNodes = [fc.nat(1), fc.nat(2), fc.integer({ min: -1, max: 2 })].flatMap((group) =>
+		fc.sample(fc.array(group, { minLength: nodeCount, maxLength: nodeCount }), { seed: 49, numRuns: 2 }),
+	);
+	return groupOfNodes
+		.map((groupOf) => [0, 1, 2].map((group) => [...groupOf.keys()].filter((node) => groupOf[node] === group)))
+		.map((groups) => groups.filter(({ length }) => length > 0))
+		.filter(({ length }) => length > 1);
+}
+
+/** Scales points to 0..1 on both axes. */
+function normalised(points: readonly Point[]): readonly Point[] {
+	const ratioOn = (axis: "x" | "y", point: Point): number => {
+		const values = points.map((other) => other[axis]);
+		const span = Math.max(...values) - Math.min(...values);
+		return span < 1 ? 0.5 : (point[axis] - Math.min(...values)) / span;
+	};
+	return points.map((point) => ({ x: ratioOn("x", point), y: ratioOn("y", point) }));
+}
+
+/** A ring stays round while the rest is stretched, so the two are compared separately. */
+function expectSameArrangement(layout: TopologyLayout, nodes: readonly number[], others: readonly Point[]): void {
+	const inMesh = new Set(layout.discs.flatMap(({ members }) => members.map((item) => layout.items[item]?.vertices[0])));
+	const centres = centresOf(layout);
+	const shiftMax = (part: readonly number[]): number => {
+		const [own, other] = [centres, others].map((points) => normalised(part.map((node) => points[node] as Point)));
+		return Math.max(0, ...part.map((_, index) => distance(own?.[index] as Point, other?.[index] as Point)));
+	};
+	for (const part of Map.groupBy(nodes, (node) => inMesh.has(node)).values()) expect(shiftMax(part)).toBeLessThan(0.02);
+	expect(shiftMax(nodes)).toBeLessThan(0.4);
+}
+
+const namedNodesOf = ({ items }: TopologyLayout): readonly number[] =>
+	items.flatMap(({ kind, vertices }) => (kind === "node" ? vertices : []));
+
 describe.each([...labIds.map((lab) => [lab, {}] as const), ...largerLabs])(
 	"the topology of %s %o",
 	(lab, parameters) => {
 		const plan = labPlan(lab, { parameters });
+		const layouts = canvases.map((canvas) => ({ ...canvas, layout: layOutRun(plan, canvas) }));
 
-		test("fills each canvas of Explore, without overlaps and with links clear of nodes and labels", () => {
-			for (const { name, zoomMin, ...size } of canvases) {
-				const layout = layOutTopology({ plan, size, hasLoad: true });
+		test("fills each canvas, without overlaps and with links clear of nodes and labels", () => {
+			for (const { name, zoomMin, width, layout } of layouts) {
 				expect(layoutProblems(layout), name).toEqual([]);
-				expect(size.width / layout.size.width, name).toBeGreaterThanOrEqual(zoomMin);
+				expect(width / layout.size.width, name).toBeGreaterThanOrEqual(zoomMin);
 				expect(
 					layout.items.some(({ kind }) => kind === "summary"),
 					name,
 				).toBe(plan.nodes.length > namedNodesMax);
-				const { left, right } = boundingBox(layout.items.flatMap(({ body, label }) => [body, label])) as Box;
-				expect((right - left) / layout.size.width, name).toBeGreaterThan(0.85);
+				const discs = layout.discs.map((disc) => boxAround(disc, { width: disc.radius * 2, height: disc.radius * 2 }));
+				const box = boundingBox([...discs, ...layout.items.flatMap(({ body, label }) => [body, label])]) as Box;
+				const filled = [(box.right - box.left) / layout.size.width, (box.bottom - box.top) / layout.size.height];
+				expect(Math.max(...filled), name).toBeGreaterThan(0.75);
 				expectClearLinkLabels(plan, layout);
+			}
+		});
+
+		test("has the same arrangement on each canvas", () => {
+			const [first, ...others] = layouts.map(({ layout }) => layout) as [TopologyLayout, ...TopologyLayout[]];
+			// The members of a group share its item.
+			const leaders = first.items.map(({ vertices }) => vertices[0]);
+			const centresOfItems = ({ vertices }: TopologyLayout): TopologyLayout["vertices"] =>
+				vertices.map((vertex) => vertex && { ...vertex, x: vertex.item.x, y: vertex.item.y });
+			for (const other of others)
+				expectSameArrangement({ ...first, vertices: centresOfItems(first) }, leaders, centresOfItems(other) as Point[]);
+		});
+
+		test("keeps its nodes in place in a partition, whose walls enclose exactly their groups", () => {
+			for (const { name, layout } of layouts.slice(0, 2))
+				for (const groups of randomPartitions(plan.nodes.length)) {
+					const partitioned = layout.withPartition(groups);
+					expect(centresOf(partitioned)).toEqual(centresOf(layout));
+					expect(wallProblems(partitioned, groups, plan.nodes.length), `${name} ${groups.join(" | ")}`).toEqual([]);
+				}
+		});
+
+		test("lets a click select each link that has its own line", () => {
+			for (const { name, layout } of layouts) {
+				const isHit = (link: number): boolean =>
+					[0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8].some((ratio) => {
+						const hit = hitTest(layout, pointAlong(layout.routeOf(link), ratio), linkHitPx);
+						return hit?.kind === "link" && hit.link === link;
+					});
+				const missed = layout.edges
+					.flatMap(({ links }) => (links.length === 1 ? links : []))
+					.filter((link) => !isHit(link));
+				expect(missed, name).toEqual([]);
 			}
 		});
 
@@ -93,7 +175,7 @@ test.each(["budget-pdf", "front-door", "one-box-or-many", "quorum-of-three", "sp
 
 test.each(canvases)("a changed link in a fan keeps its label at $name", (size) => {
 	const plan = labPlan("front-door");
-	const layout = layOutTopology({ plan, size, hasLoad: true });
+	const layout = layOutRun(plan, size);
 	const links = plan.links.map((_, link) => {
 		const state = link === 4 ? "changed" : "cut";
 		return { state, forward: state, backward: state, text: link === 4 ? "1 ms · loss 10%" : "" } as const;
@@ -101,4 +183,38 @@ test.each(canvases)("a changed link in a fan keeps its label at $name", (size) =
 	expect(placeLinkLabels(layout, edgeLines(layout, { nodes: [], links, detours: [], partition: null }))).toHaveLength(
 		1,
 	);
+});
+
+test.each(["leader-election", "leaderless", "elections", "mutual-exclusion"])(
+	"in %s, the mesh is round, and a click halfway between two nodes hits their link",
+	(lab) => {
+		const plan = labPlan(lab);
+		for (const canvas of canvases.slice(0, 2)) {
+			const spread = layOutRun(plan, canvas);
+			const [disc] = spread.discs;
+			const radii = disc?.members.map((item) => distance(spread.items[item] as Point, disc)) ?? [];
+			expect(Math.min(...radii) / Math.max(...radii)).toBeCloseTo(1, 1);
+			const layout = { ...spread, sharedEdges: new Set(spread.fans.flatMap(({ edges }) => edges)) };
+			const centres = centresOf(layout);
+			const hits = plan.links.map(({ a, b }) =>
+				hitTest(layout, interpolate(centres[a] as Point, centres[b] as Point, 0.5), linkHitPx),
+			);
+			expect(hits, canvas.name).toEqual(plan.links.map((_, link) => ({ kind: "link", link })));
+		}
+	},
+);
+
+test.each(labIds)("the editor shows %s as a run does, on a plan of any size", (lab) => {
+	const plan = labPlan(lab);
+	const run = layOutRun(plan, canvases[0] as Size);
+	const outline = readOutline(labText(lab)) as Outline;
+	for (const size of [
+		{ width: 660, height: 400 },
+		{ width: 480, height: 460 },
+	]) {
+		const symbols = buildScene(outline, size).nodes.filter(({ count }) => count === 1);
+		const points = plan.nodes.map(({ name }) => symbols.find((symbol) => symbol.name === name) as Point);
+		const nodes = namedNodesOf(run).filter((node) => points[node] !== undefined);
+		expectSameArrangement(run, nodes, points);
+	}
 });

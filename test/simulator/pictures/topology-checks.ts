@@ -6,6 +6,7 @@ import type { Point } from "../../../src/application/drawing/message-path.ts";
 import { layOutForExport } from "../../../src/application/drawing/topology/topology-svg.ts";
 import { required } from "../../../src/shared/errors.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
+import { wallProblems } from "../../support/topology-geometry.ts";
 import type { Moment, RunTruth } from "./kernel-truth.ts";
 import { messageKey } from "./kernel-truth.ts";
 import { descendants, distancePx, labelsOf, type Outline, outlinesOf, textOf } from "./markup.ts";
@@ -71,24 +72,6 @@ function checkLinkLines(svg: Element, drawing: Element, layout: Layout, plan: Pl
 	}
 }
 
-/** A wall stands between two nodes exactly when they are in different groups. */
-function checkBoundary(layout: Layout, { groups }: Moment): void {
-	const members = groups.flatMap((nodes, group) => nodes.map((node) => ({ node, group })));
-	const isBetween = (value: number, a: number, b: number): boolean => (value - a) * (value - b) <= 0;
-	const isSeparated = (a: Point, b: Point): boolean =>
-		(layout.boundary?.walls ?? []).some(({ from, to }) => {
-			const [across, along] = from.x === to.x ? (["x", "y"] as const) : (["y", "x"] as const);
-			const ratio = (from[across] - a[across]) / (b[across] - a[across]);
-			return isBetween(ratio, 0, 1) && isBetween(a[along] + ratio * (b[along] - a[along]), from[along], to[along]);
-		});
-	const positionOf = (node: number): Point => required(layout.vertices[node], `the position of n${node}`);
-	for (const a of members)
-		for (const b of members.filter(({ node }) => node > a.node))
-			expect(isSeparated(positionOf(a.node), positionOf(b.node)), `a wall between n${a.node} and n${b.node}`).toBe(
-				a.group !== b.group,
-			);
-}
-
 /** Each node has the sign that the legend gives to its state. The state's word, where it has room, is the same. */
 function checkNodeStates(svg: Element, drawing: Element, layout: Layout, moment: Moment): void {
 	const nodeAt = (at: Point): number => {
@@ -136,5 +119,5 @@ export function checkTopologySvg(svg: Element, plan: Plan, moment: Moment): void
 	checkDescription(svg, plan, moment);
 	checkNodeStates(svg, drawing, layout, moment);
 	checkLinkLines(svg, drawing, layout, plan, moment);
-	checkBoundary(layout, moment);
+	expect(wallProblems(layout, moment.groups, plan.nodes.length), "the walls").toEqual([]);
 }

@@ -1,12 +1,15 @@
 /**
- * Searches for the clearest drawing of a model: tries each arrangement in each style, and keeps the best without
- * overlaps. Pure.
+ * Searches for the clearest drawing of a model: tries each shape in each style, and keeps the best without overlaps.
+ * Pure.
  */
-import { type Box, centreOf, type Size } from "../boxes.ts";
+import { type Box, boundingBox, centreOf, type Size } from "../boxes.ts";
 import { distance, type Point } from "../message-path.ts";
-import { facingColumns } from "./facing-columns.ts";
 import {
+	beadLegendPx,
+	beadSize,
 	estimateWidth,
+	hubSize,
+	type ItemSize,
 	itemSize,
 	loadWidthEm,
 	notePx,
@@ -16,46 +19,44 @@ import {
 	topologyStyles,
 } from "./item-sizes.ts";
 import { createRouter, type Route } from "./link-routes.ts";
-import { wallBox, wallsBetween, type Zone } from "./partition-boundary.ts";
-import { areRegionsClear, type Board, chooseSides, fillCanvas, isClear, placeItems } from "./placement.ts";
-import { busyRole, type TopologyModel } from "./topology-model.ts";
 import {
-	bendMeshedLines,
-	hintedPositions,
-	prefersRing,
-	ringPlaces,
-	rowPlaces,
-	spaceEvenly,
-	withOuterLabels,
-} from "./unit-positions.ts";
+	areRegionsClear,
+	type Board,
+	chooseSides,
+	fillCanvas,
+	isClear,
+	type PlacedItem,
+	placeItems,
+} from "./placement.ts";
+import { isClientLink, type Shape, scaleShape, shapesFor } from "./shapes.ts";
+import { busyRole, type Edge, type TopologyModel } from "./topology-model.ts";
+import { rowPlaces, withOuterLabels } from "./unit-positions.ts";
 
 export interface Arrangement extends Board {
 	readonly context: SizeContext;
 	readonly places: readonly Place[];
 	/** By edge. */
 	readonly routes: readonly Route[];
-	/** Set during a partition. */
-	readonly zones?: readonly Zone[];
+	/** Undefined for the last resort. */
+	readonly shape?: Shape;
 }
 
 export interface ArrangeOptions extends Omit<SizeContext, "style"> {
 	readonly radiusMax: number;
 	readonly hasLoad: boolean;
+	readonly canWrap: boolean;
 	/** Fixed positions on the canvas, if every item has one. */
-	readonly fixed: readonly Point[] | undefined;
-}
-
-interface Candidate {
-	/** In steps of `topologyStyles`: how much larger it must draw the nodes to be chosen. */
-	readonly penalty: number;
-	place(board: Board, style: TopologyStyle): Pick<Arrangement, "sizes" | "places"> | undefined;
+	readonly fixed?: readonly Point[] | undefined;
+	readonly keepsPositions?: boolean;
+	/** The only shape to try. */
+	readonly shape?: Shape | undefined;
 }
 
 /** Larger models get rows and straight links, because the search would take too long. */
 export const searchedItemsMax = 48;
 const routePenalties: { readonly [kind in Route["kind"]]: number } = {
 	straight: 0,
-	curve: 0.4,
+	curve: 0.9,
 	detour: 3,
 	blocked: Number.POSITIVE_INFINITY,
 };
@@ -63,75 +64,31 @@ const routePenalties: { readonly [kind in Route["kind"]]: number } = {
 const coveredRatioMax = 0.36;
 const smallestStyle = topologyStyles.at(-1) as TopologyStyle;
 
-function stretched(units: readonly Place[], penalty: number): Candidate {
-	const place = (board: Board): ReturnType<Candidate["place"]> => {
-		const filled = fillCanvas(board, chooseSides(board, fillCanvas(board, units), true));
-		return { sizes: board.sizes, places: chooseSides(board, filled, false) };
-	};
-	return { penalty, place };
-}
+/** The ways to set the labels, in steps of `topologyStyles`. */
+const labelPenalties = { withLoad: -2.2, plain: 0, wrapped: 1.6 };
+/** Nodes that span less of the width than this ratio look squeezed between their labels. */
+const squeezing = { spanRatioMin: 0.62, penalty: 12 };
 
-/** Widens the labels of the web servers in the right column, so that each load bar fits on the line of its name. */
-function withLoadColumn(units: readonly Place[], penalty: number): Candidate {
-	const place: Candidate["place"] = (board, style) => {
-		const names = board.model.items.map(({ kind, name, role }, item) =>
-			kind === "node" && role === busyRole && units[item]?.side === "right" ? name : "",
-		);
-		const loadOffsetPx = Math.max(...names.map((name) => estimateWidth(name, style.fontPx))) + 2;
-		const width = loadOffsetPx + notePx(style) * (loadWidthEm + 0.4);
-		if (names.every((name) => name === "") || width > board.canvas.width * 0.31) return undefined;
-		const sizes = board.sizes.map((size, item) =>
-			names[item] === ""
-				? size
-				: { ...size, loadOffsetPx, label: { ...size.label, width: Math.max(width, size.label.width) } },
-		);
-		return stretched(units, penalty).place({ ...board, sizes }, style);
-	};
-	return { penalty, place };
-}
-
-function inRows(penalty: number): Candidate {
-	const place: Candidate["place"] = (board) => {
-		const { model, sizes, canvas } = board;
-		const count = model.items.length;
-		const columns = Math.ceil(count / Math.max(1, Math.round(Math.sqrt((count * canvas.height) / canvas.width))));
-		return { sizes, places: fillCanvas(board, rowPlaces(count, columns)) };
-	};
-	return { penalty, place };
-}
-
-function candidatesFor(model: TopologyModel, options: ArrangeOptions): readonly Candidate[] {
-	const { fixed, hasLoad } = options;
-	if (fixed !== undefined)
-		return [
-			{
-				penalty: 0,
-				place: (board) => ({ sizes: board.sizes, places: chooseSides(board, withOuterLabels(fixed), false) }),
-			},
-		];
-	const hinted = hintedPositions(model);
-	const inColumns = ({ sizes, canvas }: Board): readonly Place[] => facingColumns(model, hinted, sizes, canvas);
-	// A label that moves away from links may push a region's frame into another.
-	const compact = (penalty: number): Candidate[] => [
-		{ penalty, place: (board) => ({ sizes: board.sizes, places: chooseSides(board, inColumns(board), false) }) },
-		{ penalty: penalty + 0.1, place: (board) => ({ sizes: board.sizes, places: inColumns(board) }) },
-	];
-	const isRow = hinted.every(({ y }) => y === hinted[0]?.y);
-	if (model.edges.length === 0 && (isRow || model.items.some(({ hint }) => hint === undefined)))
-		return [inRows(0), ...compact(3.5)];
-	const rings = (penalty: number): Candidate[] => [
-		stretched(ringPlaces(model, true), penalty),
-		stretched(ringPlaces(model, false), penalty + 0.1),
-	];
-	if (prefersRing(model, hinted)) return [...rings(0), ...compact(1.5)];
-	const bent = bendMeshedLines(model, withOuterLabels(hinted));
-	return [
-		...(hasLoad ? [withLoadColumn(bent, -1.2)] : []),
-		stretched(bent, 0),
-		stretched(spaceEvenly(bent), 1.2),
-		...compact(3.5),
-		...rings(4.5),
-	];
+/**
+ * Widens the labels of the web servers in the right column, so that each load bar fits on the line of its name.
+ * @returns undefined if there is no such column, or no room
+ */
+function withLoadColumn(
+	{ model, sizes, canvas }: Board,
+	{ units }: Shape,
+	style: TopologyStyle,
+): ItemSize[] | undefined {
+	const names = model.items.map(({ kind, name, role }, item) =>
+		kind === "node" && role === busyRole && units[item]?.side === "right" && !units[item].offset ? name : "",
+	);
+	const loadOffsetPx = Math.max(...names.map((name) => estimateWidth(name, style.fontPx))) + 2;
+	const width = loadOffsetPx + notePx(style) * (loadWidthEm + 0.4);
+	if (names.every((name) => name === "") || width > canvas.width * 0.31) return undefined;
+	return sizes.map((size, item) =>
+		names[item] === ""
+			? size
+			: { ...size, loadOffsetPx, label: { ...size.label, width: Math.max(width, size.label.width) } },
+	);
 }
 
 /** An expanded group is meant to be large, so it does not count. */
@@ -144,68 +101,109 @@ function isCrowded({ model, sizes, canvas }: Board): boolean {
 
 /** In steps of `topologyStyles`. A link must be direct, but long enough to be clicked and to show a message. */
 function routeCost({ kind, points }: Route, [a, b]: readonly [Box, Box], { radius }: TopologyStyle): number {
-	const isShort = Math.max(a.left - b.right, b.left - a.right, a.top - b.bottom, b.top - a.bottom) < 10 + radius;
+	const isShort = Math.max(a.left - b.right, b.left - a.right, a.top - b.bottom, b.top - a.bottom) < 20 + radius;
 	const length = points.slice(1).reduce((sum, point, index) => sum + distance(points[index] as Point, point), 0);
-	return routePenalties[kind] + (isShort ? 1.2 : 0) + (length / distance(centreOf(a), centreOf(b)) - 1) * 6;
+	return routePenalties[kind] + (isShort ? 2.2 : 0) + (length / distance(centreOf(a), centreOf(b)) - 1) * 6;
 }
 
 const clearancePx = ({ radius }: TopologyStyle): number => 2 + radius * 0.25;
-
-const wallClearancePx = 8;
 
 const straightRoutes = ({ edges }: TopologyModel, places: readonly Place[]): readonly Route[] =>
 	edges.map(({ a, b }) => ({ kind: "straight", points: [places[a] as Place, places[b] as Place] }));
 
 /** Routes for items that already have their places. */
 export function routeEdges(arrangement: Omit<Arrangement, "routes">): readonly Route[] {
-	const { model, places, context, zones } = arrangement;
+	const { model, places, context, canvas } = arrangement;
 	if (model.items.length > searchedItemsMax) return straightRoutes(model, places);
-	const walls = zones && wallsBetween(zones).map((wall) => wallBox(wall, wallClearancePx));
-	return model.edges.map(createRouter(placeItems(arrangement, places), arrangement, clearancePx(context.style), walls));
+	return model.edges.map(createRouter(placeItems(arrangement, places), canvas, clearancePx(context.style)));
 }
 
-/** @param canvas that of the options, a larger one, or a part of it */
+/** A bend matters less in a mesh, which has many links, and hardly at all in a client's link into a ring. */
+const routeWeight = (model: TopologyModel, shape: Shape, edge: Edge): number =>
+	Math.min(1, 12 / model.edges.length) * (isClientLink(model, shape, edge) ? 0.25 : 1);
+
+function squeezeCost(items: readonly PlacedItem[], { width, height }: Size): number {
+	const { left, right } = boundingBox(items.map(({ body }) => body)) as Box;
+	return Math.max(0, squeezing.spanRatioMin - (right - left) / Math.min(width, height * 1.2)) * squeezing.penalty;
+}
+
+interface Attempt {
+	readonly shape: Shape;
+	readonly style: TopologyStyle;
+	readonly labels: keyof typeof labelPenalties;
+	readonly cost: number;
+}
+
+/** @returns undefined if the items overlap */
+function place(
+	model: TopologyModel,
+	{ shape, style, labels }: Attempt,
+	options: ArrangeOptions,
+	canvas: Size,
+): Omit<Arrangement, "routes"> | undefined {
+	const context = { ...options, style, isWrapped: labels === "wrapped" };
+	const plainSizes = model.items.map((item, index) => {
+		if (shape.beads === undefined) return itemSize(item, context);
+		return shape.beads.has(index)
+			? beadSize(style)
+			: item.kind === "switch"
+				? hubSize(item, style)
+				: itemSize(item, context);
+	});
+	const sizes = labels === "withLoad" ? withLoadColumn({ model, sizes: plainSizes, canvas }, shape, style) : plainSizes;
+	const isSmallest = style === smallestStyle;
+	if (sizes === undefined || (!isSmallest && isCrowded({ model, sizes, canvas }))) return undefined;
+	const board = { model, sizes, canvas };
+	if (options.fixed !== undefined) {
+		const places = chooseSides(board, shape.units, false);
+		const fits = isClear(placeItems(board, places), canvas, isSmallest ? 2 : style.radius * 0.3);
+		return fits ? { ...board, places, context, shape } : undefined;
+	}
+	const room = { ...canvas, height: canvas.height - (shape.beads === undefined ? 0 : beadLegendPx) };
+	const places = scaleShape({ ...board, canvas: room }, { shape, style, isTight: isSmallest });
+	return places && areRegionsClear(placeItems(board, places)) ? { ...board, places, context, shape } : undefined;
+}
+
+/** @param canvas that of the options, or a larger one */
 function search(
 	model: TopologyModel,
 	options: ArrangeOptions,
 	canvas: Size,
 	styles: readonly TopologyStyle[],
 ): Arrangement | undefined {
-	const { fixed } = options;
-	const attempts = candidatesFor(model, options)
-		.flatMap((candidate) => styles.map((style, step) => ({ candidate, style, cost: step + candidate.penalty })))
-		.sort((a, b) => a.cost - b.cost);
-	const sizesByStyle = new Map(
-		styles.map((style) => [style, model.items.map((item) => itemSize(item, { ...options, style }))]),
+	const given = options.fixed === undefined ? options.shape : { units: withOuterLabels(options.fixed), penalty: 0 };
+	const shapes =
+		given === undefined
+			? shapesFor(model, { ...options, canvas, style: smallestStyle }, options.keepsPositions === true)
+			: [given];
+	const ways = [
+		...(options.hasLoad ? (["withLoad"] as const) : []),
+		"plain",
+		...(options.canWrap ? (["wrapped"] as const) : []),
+	] as const;
+	const attempts = shapes.flatMap((shape) =>
+		styles.flatMap((style, step) =>
+			ways.map((labels): Attempt => ({ shape, style, labels, cost: step + shape.penalty + labelPenalties[labels] })),
+		),
 	);
-	// A bend matters less in a mesh, which has many.
-	const routeWeight = Math.min(1, 12 / Math.max(1, model.edges.length));
 	let best: { readonly arrangement: Arrangement; readonly cost: number } | undefined;
-	for (const { candidate, style, cost: baseCost } of attempts) {
+	for (const attempt of attempts.sort((a, b) => a.cost - b.cost)) {
 		const costMax = best?.cost ?? Number.POSITIVE_INFINITY;
-		if (baseCost >= costMax) break;
-		const sizes = sizesByStyle.get(style) ?? [];
-		const isSmallest = style === smallestStyle;
-		const placement =
-			!isSmallest && isCrowded({ model, sizes, canvas }) ? undefined : candidate.place({ model, sizes, canvas }, style);
+		if (attempt.cost >= costMax) break;
+		const placement = place(model, attempt, options, canvas);
 		if (placement === undefined) continue;
-		const items = placeItems({ model, canvas, ...placement }, placement.places);
-		if (
-			!isClear(items, canvas, isSmallest ? 2 : style.radius * 0.3) ||
-			(fixed === undefined && !areRegionsClear(items))
-		)
-			continue;
-		const route = createRouter(items, { canvas }, clearancePx(style));
+		const items = placeItems(placement, placement.places);
+		const route = createRouter(items, canvas, clearancePx(attempt.style));
 		const routes: Route[] = [];
-		let cost = baseCost;
+		let cost = attempt.cost + (options.fixed === undefined ? squeezeCost(items, canvas) : 0);
 		for (const edge of model.edges) {
 			if (cost >= costMax) break;
 			const next = route(edge);
 			routes.push(next);
-			cost += routeCost(next, [items[edge.a]?.body as Box, items[edge.b]?.body as Box], style) * routeWeight;
+			const ends = [items[edge.a]?.body as Box, items[edge.b]?.body as Box] as const;
+			cost += routeCost(next, ends, attempt.style) * routeWeight(model, attempt.shape, edge);
 		}
-		if (cost < costMax)
-			best = { arrangement: { model, canvas, ...placement, routes, context: { ...options, style } }, cost };
+		if (cost < costMax) best = { arrangement: { ...placement, routes }, cost };
 	}
 	return best?.arrangement;
 }
@@ -235,29 +233,22 @@ function arrangeUnchecked(model: TopologyModel, options: ArrangeOptions, canvas:
 	return { ...board, context, places, routes: straightRoutes(model, places) };
 }
 
-/** Like `arrange`, but undefined if the model does not fit on the canvas. @param styles end with the smallest */
-export function arrangeWithin(
-	model: TopologyModel,
-	options: ArrangeOptions,
-	canvas: Size,
-	styles: readonly TopologyStyle[],
-): Arrangement | undefined {
-	if (canvas.width <= 0 || canvas.height <= 0) return undefined;
-	const found = model.items.length > searchedItemsMax ? undefined : search(model, options, canvas, styles);
-	if (found !== undefined) return found;
-	const rows = arrangeUnchecked(model, options, canvas);
-	return rows.canvas.width <= canvas.width ? rows : undefined;
-}
-
 const denseEdgesMin = 20;
-export const growthRatio = 1.12;
-const growthStepsMax = 20;
+const growthRatio = 1.08;
+const growthStepsMax = 30;
+/** Rather than draw a given shape with more detours, the canvas grows by a few more steps. */
+const detoursMax = 2;
+const straighteningStepsMax = 3;
+
+const countDetours = ({ model, shape, routes }: Arrangement): number =>
+	model.edges.filter((edge, index) => routes[index]?.kind === "detour" && !(shape && isClientLink(model, shape, edge)))
+		.length;
 
 /** If nothing fits even in the smallest style, the result has a larger canvas of the same proportions. */
 export function arrange(model: TopologyModel, options: ArrangeOptions): Arrangement {
 	let { canvas } = options;
-	// Many links need room between the nodes.
-	const [columns, rows] = model.edges.length >= denseEdgesMin ? [22, 14] : [17, 8];
+	// Many links, and the states under the names, need room between the nodes.
+	const [columns, rows] = model.edges.length >= denseEdgesMin ? [25, 14] : [options.canWrap ? 24 : 17, 8];
 	const radiusMax = Math.max(
 		smallestStyle.radius,
 		Math.min(options.radiusMax, canvas.width / columns, canvas.height / rows),
@@ -269,11 +260,17 @@ export function arrange(model: TopologyModel, options: ArrangeOptions): Arrangem
 			: options.fixed === undefined
 				? growthStepsMax
 				: 1;
-	for (let step = 0; step < stepCount; step++) {
+	let crooked: Arrangement | undefined;
+	for (let step = 0, lastStep = stepCount - 1; step <= lastStep; step++) {
 		const arrangement = search(model, options, canvas, styles);
-		if (arrangement !== undefined) return arrangement;
+		const detourCount = arrangement === undefined ? 0 : countDetours(arrangement);
+		if (arrangement !== undefined && (detourCount <= detoursMax || options.shape === undefined)) return arrangement;
+		if (arrangement !== undefined && crooked === undefined) {
+			crooked = arrangement;
+			lastStep = step + straighteningStepsMax;
+		}
 		canvas = { width: canvas.width * growthRatio, height: canvas.height * growthRatio };
 		styles = [smallestStyle];
 	}
-	return arrangeUnchecked(model, options, options.canvas);
+	return crooked ?? arrangeUnchecked(model, options, options.canvas);
 }

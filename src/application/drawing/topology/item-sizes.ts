@@ -69,10 +69,12 @@ export const displayName = (name: string): string =>
 export const loadWidthEm = 6.8;
 /** Room for a status such as "suspected". */
 const noteWidthEmMin = 5.4;
-const programStateWidthEm = 11;
-/** Smaller styles reserve no room for a load bar, or for a program's state. */
+/** Room for a state of about 20 characters, such as "down, was the leader". */
+export const stateWidthEm = 11;
+/** More than half, because lines break between words. */
+const wrappedWidthRatio = 0.66;
+/** Smaller styles reserve no room for a load bar. */
 const loadFontPxMin = 15;
-const programStateFontPxMin = 14;
 const switchRadius = { ratio: 0.6, pxMin: 9 };
 
 export interface ItemSize {
@@ -81,6 +83,8 @@ export interface ItemSize {
 	readonly label: Size;
 	/** Set if the load is on the line of the name: the room for the name. */
 	readonly loadOffsetPx?: number;
+	/** A round node without a label, in a ring that is too full for labels. */
+	readonly isBead?: boolean;
 }
 
 export interface SizeContext {
@@ -88,8 +92,8 @@ export interface SizeContext {
 	readonly style: TopologyStyle;
 	/** Room for the line under each name. */
 	readonly noteWidthEm: number;
-	/** Nodes that show the state of a program on that line. */
-	readonly programNodes?: readonly number[] | undefined;
+	/** Gives that room as two shorter lines. */
+	readonly isWrapped?: boolean;
 	readonly canvas: Size;
 }
 
@@ -184,16 +188,32 @@ export function groupGrid(item: Item, context: SizeContext): GroupGrid {
 	return { headerPx, columns, cell, radius, width, height };
 }
 
+/** Below a ring of beads, for their legend. */
+export const beadLegendPx = 26;
+/** The square of a bead is smaller than its circle, so that its corners do not keep diagonal neighbours apart. */
+const beadSideRatio = 1.65;
+
+export function beadSize({ radius }: TopologyStyle): ItemSize {
+	const side = radius * beadSideRatio;
+	return { body: { width: side, height: side }, label: { width: 0, height: 0 }, isBead: true };
+}
+
+/** A switch among beads has its name inside, because its links leave no room for a label. */
+export function hubSize({ name }: Item, style: TopologyStyle): ItemSize {
+	const side = Math.max(style.radius * 3.4, estimateWidth(displayName(name), notePx(style)) + groupPaddingPx * 2);
+	return { body: { width: side, height: style.radius * 3.4 }, label: { width: 0, height: 0 } };
+}
+
 export function itemSize(item: Item, context: SizeContext): ItemSize {
-	const { style, noteWidthEm } = context;
+	const { style, noteWidthEm, isWrapped } = context;
 	const square = (radius: number): Size => ({ width: radius * 2, height: radius * 2 });
 	const name = displayName(item.name);
 	switch (item.kind) {
 		case "node": {
-			const showsState = style.fontPx >= programStateFontPxMin && context.programNodes?.includes(item.vertices[0]);
 			const statusWidthEm = style.fontPx >= loadFontPxMin ? loadWidthEm : noteWidthEmMin;
-			const noteWidth = notePx(style) * Math.max(noteWidthEm, showsState ? programStateWidthEm : 0, statusWidthEm);
-			const label = { width: Math.max(estimateWidth(name, style.fontPx), noteWidth), height: lineHeight(style) * 2 };
+			const noteWidth = notePx(style) * Math.max(noteWidthEm * (isWrapped ? wrappedWidthRatio : 1), statusWidthEm);
+			const height = lineHeight(style) * (isWrapped ? 3 : 2);
+			const label = { width: Math.max(estimateWidth(name, style.fontPx), noteWidth), height };
 			return { body: square(symbolExtent(item.role, style.radius)), label };
 		}
 		case "switch":

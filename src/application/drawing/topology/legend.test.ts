@@ -32,7 +32,7 @@ interface Case {
 	readonly message?: MessageStyle;
 }
 
-const servers = Array.from({ length: 21 }, (_, index) => ({ name: `web-${index + 1}`, role: "web", region: -1 }));
+const servers = Array.from({ length: 33 }, (_, index) => ({ name: `web-${index + 1}`, role: "web", region: -1 }));
 const others = ["balancer", "client", "witness"].map((role) => ({ name: role, role, region: -1 }));
 const nodes = [...others, ...servers];
 const plan = {

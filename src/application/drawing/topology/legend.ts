@@ -6,15 +6,17 @@ import type { MessageForm, MessageStyle } from "../flights.ts";
 import { drawingLabels } from "../labels.ts";
 import { type NodeState, nodeStates } from "../node-state.ts";
 import type { DrawingPalette } from "../palette.ts";
+import { cornersOf } from "../polygons.ts";
 import type { Surface } from "../surface.ts";
 import { paintGroupIcon, paintTile } from "./group-painter.ts";
 import { displayName } from "./item-sizes.ts";
 import { linkLines } from "./link-lines.ts";
 import { bundleWidthPx, detourPaths } from "./link-painter.ts";
 import { paintArrow, paintDetourBand, paintLinkMark, paintStrand } from "./link-symbols.ts";
-import { paintRings } from "./node-painter.ts";
+import { hasSuspicionBadge, paintRings } from "./node-painter.ts";
 import { paintNodeSymbol, paintStateBadge, roleSymbolKey } from "./node-symbol.ts";
-import { paintGroupLetter, paintWall } from "./partition-painter.ts";
+import { noGroup } from "./partition-groups.ts";
+import { paintFloor, paintGroupLetter, paintWall } from "./partition-painter.ts";
 import { paintClock, paintLoadBar, paintMessage, paintQueueBadge } from "./small-symbols.ts";
 import type { TopologyLayout } from "./topology-layout.ts";
 import { groupBy } from "./topology-model.ts";
@@ -92,9 +94,12 @@ const entries = {
 	lost: messageEntry(drawingLabels.lost, "lost"),
 	held: messageEntry(drawingLabels.held, "held"),
 	duplicate: messageEntry(drawingLabels.copy, "message", true),
-	wall: line(drawingLabels.partition, (surface, palette) =>
-		paintWall(surface, { from: { x: -9, y: 0 }, to: { x: 9, y: 0 } }, palette),
-	),
+	wall: line(drawingLabels.partition, (surface, palette) => {
+		const wall = { outline: cornersOf({ left: -11, top: -5, right: 11, bottom: 5 }), widthPx: 5 };
+		paintFloor(surface, wall, palette);
+		paintWall(surface, wall, palette);
+	}),
+	ungrouped: { text: labels.ungrouped, widthPx: 0, paint: () => {} },
 	letter: icon(labels.letter, (surface, palette) => paintGroupLetter(surface, 0, { ...origin, radius: 8 }, palette)),
 	oneWay: line(labels.oneWay, (surface, palette) => {
 		paintStrand(surface, sampleLine, { state: "up", widthPx: 1.8, opacity: 1 }, palette);
@@ -150,7 +155,7 @@ export function legendOf({ layout, scene, messages, isConeNarrowed = false }: Le
 	const strands = lines.flatMap((drawn) => drawn.strands);
 	const linkStates = new Set(strands.map(({ state }) => state));
 	const states = new Set(nodes.map(({ state }) => state));
-	if (nodes.some(({ suspicionCount }) => suspicionCount > 0)) states.add("suspected");
+	if (nodes.some(hasSuspicionBadge)) states.add("suspected");
 	const leaderTitle = nodes.find((node) => node.leaderTitle !== undefined)?.leaderTitle;
 	const leaderText = leaderTitle === undefined ? undefined : labels.titledLeader(leaderTitle);
 	const emphases: readonly Emphasis[] = [...nodes, ...lines];
@@ -173,6 +178,7 @@ export function legendOf({ layout, scene, messages, isConeNarrowed = false }: Le
 			entries.duplicate,
 		),
 		...when(layout.boundary !== undefined, entries.wall),
+		...when(layout.boundary?.outsideGroup === noGroup, entries.ungrouped),
 		...directionStates.filter((state) => state !== "up" && linkStates.has(state)).map(linkEntry),
 		...when(
 			strands.some(({ isOneWay }) => isOneWay),
@@ -202,7 +208,7 @@ export function legendOf({ layout, scene, messages, isConeNarrowed = false }: Le
 		...when(states.has("up"), stateEntry("up")),
 		...when(hasKind("summary"), entries.tile, entries.expand),
 		...when(hasKind("grid"), entries.collapse),
-		...when(layout.boundary !== undefined, entries.letter),
+		...when(layout.boundary?.enclosures[0]?.letterAt !== undefined, entries.letter),
 		...when(linkStates.has("up"), linkEntry("up")),
 		...when(hasBundle, entries.bundle),
 		...roleEntries([...nodes, ...layout.items].map(({ role }) => role)),

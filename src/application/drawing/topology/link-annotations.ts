@@ -1,10 +1,11 @@
 /** Finds places for the marks and labels of links. Pure. */
 import { type Box, boxAround, inflate, overlapArea, polylineCrosses } from "../boxes.ts";
 import { type Point, pointAlong } from "../message-path.ts";
+import { closed } from "../polygons.ts";
 import { estimateWidth, notePx } from "./item-sizes.ts";
 import { type LinkLine, worstState } from "./link-lines.ts";
 import { linkIcons } from "./link-symbols.ts";
-import { letterRadiusPx, ungroupedCaptionPx, wallBox } from "./partition-boundary.ts";
+import { letterRadiusPx } from "./partition-boundary.ts";
 import { messageSizePx } from "./small-symbols.ts";
 import type { TopologyLayout } from "./topology-layout.ts";
 import type { DirectionState } from "./topology-scene.ts";
@@ -20,20 +21,18 @@ export interface LinkMark {
 
 /** Off the middle, where the links of a mesh cross. A one-way fault is marked near the end that cannot send. */
 const markRatios = { bothWays: [0.44, 0.32, 0.62, 0.22], oneWay: [0.3, 0.2, 0.4] };
-const wallMarginPx = 6;
 
-/** What a partition paints over the links. */
+/** What a partition paints over the links, besides its walls. */
 function boundaryBoxes({ boundary }: TopologyLayout): readonly Box[] {
 	if (boundary === undefined) return [];
 	const size = { width: letterRadiusPx * 2, height: letterRadiusPx * 2 };
-	const { ungrouped } = boundary;
-	return [
-		boundary.label,
-		...(ungrouped === undefined ? [] : [{ ...ungrouped, bottom: ungrouped.top + ungroupedCaptionPx }]),
-		...boundary.walls.map((wall) => wallBox(wall, wallMarginPx)),
-		...boundary.zones.flatMap(({ letterAt, lossAt }) => [boxAround(letterAt, size), boxAround(lossAt, size)]),
-	];
+	const spots = boundary.enclosures.flatMap(({ letterAt, lossAt }) => [letterAt ?? lossAt, lossAt]);
+	return [boundary.label, ...spots.map((spot) => boxAround(spot, size))];
 }
+
+const touchesWall = ({ boundary }: TopologyLayout, box: Box): boolean =>
+	boundary?.enclosures.some(({ outline, widthPx }) => polylineCrosses(closed(outline), inflate(box, widthPx / 2))) ===
+	true;
 
 /** One mark for each strand that has an icon, clear of the boundary and of the line's other marks if possible. */
 export function placeLinkMarks(layout: TopologyLayout, lines: readonly LinkLine[]): readonly LinkMark[] {
@@ -42,6 +41,7 @@ export function placeLinkMarks(layout: TopologyLayout, lines: readonly LinkLine[
 	return lines.flatMap(({ kind, strands }) => {
 		const own: Box[] = [];
 		const isFree = (at: Point): boolean =>
+			!touchesWall(layout, boxAround(at, size)) &&
 			[covered, own].every((boxes) => boxes.every((box) => overlapArea(box, boxAround(at, size)) === 0));
 		const marked = strands.filter(({ state }) => kind !== "bus" && linkIcons[state] !== undefined);
 		return marked.map(({ state, points, isOneWay }): LinkMark => {
@@ -104,7 +104,8 @@ export function placeLinkLabels(layout: TopologyLayout, lines: readonly LinkLine
 				line.points === own.points
 					? gapPx !== undefined && polylineCrosses(line.points, near)
 					: polylineCrosses(line.points, far);
-			if (isOnCanvas && taken.every((box) => overlapArea(box, near) === 0) && !lines.some(isCrossed)) return spot;
+			const isFree = isOnCanvas && taken.every((box) => overlapArea(box, near) === 0) && !touchesWall(layout, near);
+			if (isFree && !lines.some(isCrossed)) return spot;
 		}
 		return undefined;
 	};

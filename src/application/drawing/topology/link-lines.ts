@@ -2,7 +2,9 @@
  * The lines that stand for links, as plain data. A line has one strand for each state among its links and their
  * directions, so a solid strand is drawn exactly where a message can cross. Pure.
  */
+import { drawingLabels } from "../labels.ts";
 import { offsetFromLine, type Point } from "../message-path.ts";
+import type { Fan } from "./fans.ts";
 import type { PlacedItem } from "./placement.ts";
 import { busGapPx, type PlacedEdge, type PlacedVertex, type TopologyLayout } from "./topology-layout.ts";
 import { groupBy } from "./topology-model.ts";
@@ -29,6 +31,8 @@ export interface LinkLine extends Emphasis {
 	readonly strands: readonly Strand[];
 	readonly text: string;
 	readonly isBackground: boolean;
+	/** Between two members of a mesh. */
+	readonly isInMesh?: boolean;
 }
 
 /** Messages travel beside the middle of a line, and must not seem to use a faulty strand of a bundle. */
@@ -98,12 +102,13 @@ function orient({ links }: TopologyScene, link: number, isAlong: boolean): LinkL
 
 /** One for each of the layout's edges. */
 export function edgeLines(
-	{ edges, items, vertices, startOf }: TopologyLayout,
+	{ edges, items, vertices, discs, startOf }: TopologyLayout,
 	scene: TopologyScene,
 ): readonly LinkLine[] {
-	return edges.map(({ a, points, links }) => {
+	return edges.map(({ a, b, points, links }) => {
 		const looks = links.map((link) => orient(scene, link, vertices[startOf(link)]?.item === items[a]));
-		return createLine("edge", points, looks);
+		const isInMesh = discs.some(({ members }) => members.includes(a) && members.includes(b));
+		return { ...createLine("edge", points, looks), isInMesh };
 	});
 }
 
@@ -124,17 +129,52 @@ function gridLines(layout: TopologyLayout, scene: TopologyScene, { body, vertice
 	return [...buses, ...members.map(({ top, bottom, looks }) => createLine("stub", [top, bottom], looks))];
 }
 
+/**
+ * The fans, each with the edges that its line stands for now. A link leaves the line when the user points at the client,
+ * or when there is something to see on it.
+ */
+export function sharedLines({ fans, edges, spreadClient }: TopologyLayout, scene: TopologyScene): readonly Fan[] {
+	const isPlain = (link: number): boolean => {
+		const { state, isSelected, isMarked, cone } = scene.links[link] ?? healthy;
+		return state === "up" && !isSelected && !isMarked && cone === undefined;
+	};
+	return fans
+		.map((fan) => ({ ...fan, edges: fan.edges.filter((edge) => edges[edge]?.links.every(isPlain)) }))
+		.filter((fan) => fan.client !== spreadClient && fan.edges.length > 1);
+}
+
+/** If the idle links of a mesh are all alike, one label stands for them. */
+function withOneMeshLabel(lines: readonly LinkLine[]): readonly LinkLine[] {
+	const idle = new Set(lines.filter((line) => line.isInMesh && worstState(line) === "up"));
+	const [first] = idle;
+	if (!first?.text || idle.size < 2 || [...idle].some(({ text }) => text !== first.text)) return lines;
+	const text = drawingLabels.each(first.text);
+	return lines.map((line) => (idle.has(line) ? { ...line, text: line === first ? text : "" } : line));
+}
+
 export function linkLines(layout: TopologyLayout, scene: TopologyScene): readonly LinkLine[] {
+	const shared = sharedLines(layout, scene);
+	const trunks = shared.map(({ trunk, edges }) => {
+		const looks = edges.flatMap((edge) => layout.edges[edge]?.links.map((link) => scene.links[link] ?? healthy) ?? []);
+		return { ...createLine("edge", trunk, looks), text: drawingLabels.linkCount(looks.length), isBackground: false };
+	});
+	const separate = edgeLines(layout, scene).filter((_, edge) => !shared.some(({ edges }) => edges.includes(edge)));
 	const grids = layout.items.filter(({ kind }) => kind === "grid");
-	return [...edgeLines(layout, scene), ...grids.flatMap((item) => gridLines(layout, scene, item))];
+	return [...withOneMeshLabel(separate), ...trunks, ...grids.flatMap((item) => gridLines(layout, scene, item))];
 }
 
 /**
  * The path of each link's messages, from its end `a` to `b`. In a bundle, that of a faulty link is its own strand, so
- * that a lost or held message does not seem to be on the usable one.
+ * that a lost or held message does not seem to be on the usable one. From a shared line, they go on across the mesh.
  */
 export function linkPaths(layout: TopologyLayout, scene: TopologyScene): (link: number) => readonly Point[] {
 	const paths = new Map<number, readonly Point[]>();
+	for (const { client, edges, trunk } of sharedLines(layout, scene))
+		for (const { a, b, links } of edges.map((edge) => layout.edges[edge] as PlacedEdge)) {
+			const path = [...trunk, layout.items[a === client ? b : a] as Point];
+			for (const link of links)
+				paths.set(link, layout.startOf(link) === layout.items[client]?.vertices[0] ? path : path.toReversed());
+		}
 	for (const [index, { strands }] of edgeLines(layout, scene).entries()) {
 		const { a, links } = layout.edges[index] as PlacedEdge;
 		for (const link of strands.length > 1 ? links : []) {

@@ -3,7 +3,7 @@ import { areaOf, centreOf, inflate } from "../boxes.ts";
 import type { Point } from "../message-path.ts";
 import { linkTones } from "../node-state.ts";
 import { markSizePx, placeLinkLabels, placeLinkMarks } from "./link-annotations.ts";
-import { type LinkLine, linkLines, worstState } from "./link-lines.ts";
+import { type LinkLine, linkLines, sharedLines, worstState } from "./link-lines.ts";
 import { paintArrow, paintDetourBand, paintLinkMark, paintStrand, strandColour, toStroke } from "./link-symbols.ts";
 import { dimOpacity, type Painter, textRun } from "./node-painter.ts";
 import type { TopologyLayout } from "./topology-layout.ts";
@@ -12,6 +12,8 @@ import type { TopologyScene } from "./topology-scene.ts";
 /** From this many edges on, they are drawn thinner. */
 const thinEdgesMin = 24;
 const thinOpacity = 0.7;
+const meshOpacity = 0.5;
+const portRadiusPx = 5.5;
 const backgroundOpacity = 0.22;
 export const bundleWidthPx = 4.5;
 const smallMarkRatio = 0.75;
@@ -27,8 +29,8 @@ function paintLine({ surface, palette, layout }: Painter, line: LinkLine): void 
 	if (cone !== undefined && cone !== "future")
 		surface.lines(strokes, { stroke: palette.past, widthPx: 5, dash: [3, cone === "past" ? 5 : 9] });
 	const isThin = layout.edges.length >= thinEdgesMin;
-	const singleWidthPx = isThin ? 1.2 : Math.min(2.5, 1.2 + layout.style.radius * 0.04);
-	const upOpacity = isBackground ? backgroundOpacity : isThin ? thinOpacity : 1;
+	const singleWidthPx = isThin || line.isInMesh ? 1.4 : Math.min(2.5, 1.2 + layout.style.radius * 0.04);
+	const upOpacity = isBackground ? backgroundOpacity : line.isInMesh ? meshOpacity : isThin ? thinOpacity : 1;
 	for (const { state, points, isOneWay, linkCount } of line.strands) {
 		const widthPx = kind === "edge" && linkCount > 1 ? bundleWidthPx : singleWidthPx;
 		const opacity = Math.min(isDimmed ? dimOpacity : 1, state === "up" ? upOpacity : 1);
@@ -52,6 +54,8 @@ export function paintLinks(painter: Painter, scene: TopologyScene): void {
 	const standsOut = (line: LinkLine): number =>
 		Number(!["up", "blocked"].includes(worstState(line)) || line.isSelected === true);
 	for (const line of lines.toSorted((a, b) => standsOut(a) - standsOut(b))) paintLine(painter, line);
+	for (const { trunk } of sharedLines(layout, scene))
+		surface.circle(trunk[1].x, trunk[1].y, portRadiusPx, { fill: palette.faint });
 	for (const points of detours) paintArrow(surface, points, arrowRatios.detour, palette.message);
 	for (const { state, at, isSmall } of placeLinkMarks(layout, lines))
 		paintLinkMark(surface, state, { ...at, sizePx: markSizePx(layout) * (isSmall ? smallMarkRatio : 1) }, palette);

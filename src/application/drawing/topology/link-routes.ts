@@ -2,10 +2,9 @@
  * Routes an edge around symbols and labels: straight if possible, else as the flattest free curve, else as the shortest
  * detour. Pure.
  */
-import { type Box, contains, inflate, polylineCrosses, segmentCrosses } from "../boxes.ts";
+import { type Box, contains, inflate, polylineCrosses, type Size, segmentCrosses } from "../boxes.ts";
 import { distance, interpolate, offsetFromLine, type Point } from "../message-path.ts";
-import { noGroup } from "./partition-groups.ts";
-import type { Board, PlacedItem } from "./placement.ts";
+import type { PlacedItem } from "./placement.ts";
 import type { Edge } from "./topology-model.ts";
 
 export interface Route {
@@ -69,17 +68,9 @@ function findDetour(from: Point, to: Point, obstacles: readonly Box[], bounds: B
 	return undefined;
 }
 
-/**
- * @param clearancePx distance to keep from unrelated symbols, where there is room
- * @param walls of a partition; the links of a node in no group go round them, because they are not blocked
- */
-export function createRouter(
-	items: readonly PlacedItem[],
-	{ canvas, bounds: itemBounds }: Pick<Board, "canvas" | "bounds">,
-	clearancePx: number,
-	walls: readonly Box[] = [],
-): (edge: Edge) => Route {
-	const whole = { left: 0, top: 0, right: canvas.width, bottom: canvas.height };
+/** @param clearancePx distance to keep from unrelated symbols, where there is room */
+export function createRouter(items: readonly PlacedItem[], canvas: Size, clearancePx: number): (edge: Edge) => Route {
+	const bounds = inflate({ left: 0, top: 0, right: canvas.width, bottom: canvas.height }, 4);
 	const labels = items.flatMap(({ label }) => (label.right > label.left ? [inflate(label, 1)] : []));
 	const [nearBodies, farBodies] = [1.5, clearancePx].map((px) => items.map(({ body }) => inflate(body, px))) as [
 		Box[],
@@ -90,11 +81,8 @@ export function createRouter(
 		const [near, far] = [nearBodies, farBodies].map((bodies) => [
 			...bodies.filter((_, item) => item !== a && item !== b),
 			...labels,
-			...([a, b].some((item) => items[item]?.partitionGroup === noGroup) ? walls : []),
 		]) as [Box[], Box[]];
 		if (!near.some((box) => segmentCrosses(from, to, box))) return { kind: "straight", points: [from, to] };
-		// A link within a group of a partition stays on that side of the boundary.
-		const bounds = inflate((itemBounds?.[a] === itemBounds?.[b] ? itemBounds?.[a] : undefined) ?? whole, 4);
 		const bent = findCurve(from, to, far, bounds) ?? findCurve(from, to, near, bounds);
 		if (bent !== undefined) return { kind: "curve", points: bent };
 		const detour = findDetour(from, to, far, bounds) ?? findDetour(from, to, near, bounds);

@@ -1,8 +1,10 @@
 import { expect, test } from "vitest";
+import { runsThrough } from "../../../../test/support/topology-geometry.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
-import { contains } from "../boxes.ts";
+import { boxAround } from "../boxes.ts";
 import { type FlightInfo, InFlightPositions } from "../flights.ts";
 import { distance, type Point } from "../message-path.ts";
+import { closed } from "../polygons.ts";
 import { placeMessages } from "./message-marks.ts";
 import { layOutTopology, type PlacedVertex } from "./topology-layout.ts";
 
@@ -30,15 +32,15 @@ function crosses(flights: readonly FlightInfo[], { layout = whole, downNode = -1
 	);
 }
 
-test("the messages that a partition stops get one cross on the side of each sending group", () => {
-	const layout = whole.withPartition([
-		[0, 2],
-		[1, 3],
-	]);
-	const flights = [lost(0, 1, "partition"), lost(2, 3, "partition"), lost(0, 3, "partition"), lost(1, 2, "partition")];
-	const groupAt = (at: Point): number | undefined => layout.boundary?.zones.find((zone) => contains(zone, at))?.group;
-	expect(crosses(flights, { layout }).map(groupAt)).toEqual([0, 1]);
-	expect(crosses(flights.slice(0, 3), { layout }).map(groupAt)).toEqual([0]);
+test("the messages that a partition stops get one cross on each wall that stopped them", () => {
+	const layout = whole.withPartition([[0, 2], [1], [3]]);
+	const flights = [lost(1, 0, "partition"), lost(1, 3, "partition"), lost(2, 1, "partition"), lost(0, 3, "partition")];
+	const wallAt = (at: Point): readonly number[] | undefined =>
+		layout.boundary?.enclosures.find(({ outline }) =>
+			runsThrough(closed(outline), boxAround(at, { width: 4, height: 4 })),
+		)?.vertices;
+	expect(crosses(flights, { layout }).map(wallAt)).toEqual([[1], [3]]);
+	expect(crosses(flights.slice(0, 3), { layout }).map(wallAt)).toEqual([[1]]);
 	expect(crosses([lost(0, 2, "partition")], { layout }), "lost in an earlier partition").toEqual([]);
 });
 

@@ -26,8 +26,8 @@ export interface MessagePlacement<Flight> {
 const nodeCornerRatio = 0.95;
 
 /**
- * Where a message that was lost on no link gets its cross: at a receiver that is down, or on the sender's side of a
- * partition. Undefined if the drawing does not show that fault, as when it has ended or is hidden.
+ * Where a message that was lost on no link gets its cross: at a receiver that is down, or on the wall that stopped
+ * it. Undefined if the drawing does not show that fault, as when it has ended or is hidden.
  */
 export function lossSpot(
 	{ vertices, boundary }: TopologyLayout,
@@ -35,9 +35,10 @@ export function lossSpot(
 	{ from, to, reason }: Pick<FlightInfo, "from" | "to" | "reason">,
 ): Point | undefined {
 	if (reason === "partition") {
-		const [ofSender, ofReceiver = noGroup] = [from, to].map((node) => vertices[node]?.item.partitionGroup);
-		const isSeparated = ofReceiver !== noGroup && ofReceiver !== ofSender;
-		return isSeparated ? boundary?.zones.find(({ group }) => group === ofSender)?.lossAt : undefined;
+		const [ofSender = noGroup, ofReceiver = noGroup] = [from, to].map((node) => boundary?.groupOf[node]);
+		if (ofSender === noGroup || ofReceiver === noGroup || ofSender === ofReceiver) return undefined;
+		const enclosed = ofSender === boundary?.outsideGroup ? to : from;
+		return boundary?.enclosures.find((enclosure) => enclosure.vertices.includes(enclosed))?.lossAt;
 	}
 	const receiver = vertices[to];
 	const isDown = nodes[to]?.status === "down" || nodes[to]?.status === "booting";

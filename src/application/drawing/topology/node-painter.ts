@@ -116,47 +116,74 @@ export class Line {
 }
 
 /** From the longest: all fields, fewer fields, then the beginning of the first. */
-function abbreviations(programState: string): readonly string[] {
-	const fields = programState.split(" · ");
+function abbreviations(text: string): readonly string[] {
+	const fields = text.split(" · ");
 	const first = [...(fields[0] ?? "")];
-	const beginnings = [12, 9, 7, 5].map((length) => `${first.slice(0, length).join("")}…`);
+	const beginnings = [20, 18, 16, 12, 9, 7, 5].map((length) => `${first.slice(0, length).join("")}…`);
 	return [...fields.map((_, omitted) => fields.slice(0, fields.length - omitted).join(" · ")), ...beginnings];
+}
+
+/** The lines of a label under its name. */
+class Notes {
+	readonly lines: readonly Line[];
+	readonly #painter: Painter;
+
+	constructor(painter: Painter, { left, top, right, bottom }: Box) {
+		const { style } = painter.layout;
+		const length = Math.round((bottom - top) / lineHeight(style)) - 1;
+		this.lines = Array.from({ length }, () => new Line(right - left, style));
+		this.#painter = painter;
+	}
+
+	/** Adds a run to the first line that has room for it. */
+	add(runFor: (roomPx: number) => Run | undefined): boolean {
+		return this.lines.some((line) => line.add(runFor(line.roomPx)));
+	}
+
+	/** Adds the first alternative that fits on one line, or on two. */
+	addText(alternatives: readonly string[], tone: Tone | "soft"): boolean {
+		const run = (text: string): Run => textRun(this.#painter, text, notePx(this.#painter.layout.style), tone);
+		const [upper, lower] = this.lines;
+		return alternatives.some((text) => {
+			if (this.add(() => run(text))) return true;
+			if (upper === undefined || lower === undefined || lower.runs.length > 0) return false;
+			const breaks = [...text.matchAll(/ /g)].map(({ index }) => [
+				run(text.slice(0, index)),
+				run(text.slice(index + 1)),
+			]);
+			const [head, tail] = breaks.findLast(([start]) => (start as Run).widthPx <= upper.roomPx) ?? [];
+			return lower.add(tail) && upper.add(head);
+		});
+	}
 }
 
 /** @returns whether the label shows the queue */
 function paintLabel(painter: Painter, { label, side, item }: PlacedVertex, look: NodeLook): boolean {
 	const { style } = painter.layout;
-	const { state, skew, caption, loadRatio, queueLength, suspicionCount } = look;
+	const { state, skew, caption, loadRatio, queueLength, suspicionCount, suspectedBy = suspicionCount } = look;
 	const sizePx = notePx(style);
-	const widthPx = label.right - label.left;
-	const first = new Line(widthPx, style);
-	const second = new Line(widthPx, style);
+	const first = new Line(label.right - label.left, style);
+	const notes = new Notes(painter, label);
 	const name = textRun(painter, displayName(look.name), style.fontPx, "ink");
 	const loadOffsetPx = side === "right" ? item.loadOffsetPx : undefined;
 	first.add(loadOffsetPx === undefined ? name : { ...name, widthPx: loadOffsetPx });
-	const suspicion =
-		suspicionCount === 0 ? undefined : textRun(painter, drawingLabels.suspectedBy(suspicionCount), sizePx, "warning");
-	const stateWord = textRun(painter, look.leaderTitle ?? drawingLabels.nodeStates[state], sizePx, nodeTones[state]);
+	const suspicions = suspicionCount === 0 ? [] : [suspectedBy, suspicionCount].map(drawingLabels.suspectedBy);
+	const stateWord = look.leaderTitle ?? drawingLabels.nodeStates[state];
 	// The skew comes first, because the badge also shows the state.
-	if (skew !== "") second.add(skewRun(painter, skew, sizePx), textRun(painter, skew, sizePx, "warning"));
-	const hasCaption = caption !== undefined && (state === "up" || state === "leader");
-	if (hasCaption) second.add(textRun(painter, caption.text, sizePx, caption.tone));
-	else if (state !== "up")
-		(loadOffsetPx !== undefined && loadRatio === null ? first : second).add(
-			state === "suspected" ? suspicion : undefined,
-			stateWord,
-		);
-	const loadLine = loadOffsetPx === undefined ? second : first;
-	if (loadRatio !== null) loadLine.add(loadRun(painter, loadRatio, sizePx, loadLine.roomPx));
-	const showsQueue =
-		queueLength > 0 && second.add(textRun(painter, drawingLabels.queue(queueLength), sizePx, "warning"));
-	if (state !== "suspected") second.add(suspicion);
-	if (look.programState)
-		second.add(...abbreviations(look.programState).map((text) => textRun(painter, text, sizePx, "soft")));
-	// A single line stays next to the symbol.
-	const top = label.top + (second.runs.length > 0 ? 0 : (lineHeight(style) * (1 - labelSides[side].y)) / 2);
-	first.paint(label, top + lineHeight(style) * 0.5, side);
-	second.paint(label, top + lineHeight(style) * 1.5, side);
+	if (skew !== "" && !notes.add(() => skewRun(painter, skew, sizePx))) notes.addText([skew], "warning");
+	if (state === "suspected") notes.addText([...suspicions, stateWord], "warning");
+	else if (caption !== undefined) notes.addText(abbreviations(caption.text), caption.tone);
+	else if (state !== "up") notes.addText([stateWord], nodeTones[state]);
+	if (loadRatio !== null && loadOffsetPx !== undefined) first.add(loadRun(painter, loadRatio, sizePx, first.roomPx));
+	else if (loadRatio !== null) notes.add((roomPx) => loadRun(painter, loadRatio, sizePx, roomPx));
+	const showsQueue = queueLength > 0 && notes.addText([drawingLabels.queue(queueLength)], "warning");
+	if (state !== "suspected") notes.addText(suspicions, "soft");
+	if (look.programState) notes.addText(abbreviations(look.programState), "soft");
+	// Fewer lines stay next to the symbol.
+	const lines = [first, ...notes.lines].filter(({ runs }) => runs.length > 0);
+	const sparePx = label.bottom - label.top - lines.length * lineHeight(style);
+	const top = label.top + (sparePx * (1 - labelSides[side].y)) / 2;
+	for (const [index, line] of lines.entries()) line.paint(label, top + lineHeight(style) * (index + 0.5), side);
 	return showsQueue;
 }
 
@@ -183,6 +210,10 @@ export function paintRings(
 	if (cone !== undefined && cone !== "past") paintRing(palette.future, coneWidthPx);
 }
 
+/** A node that is paused or down may be suspected as well. */
+export const hasSuspicionBadge = ({ state, suspicionCount }: NodeLook): boolean =>
+	suspicionCount > 0 && (state === "paused" || state === "down" || state === "booting");
+
 /** @param paintText replaces the label; returns whether it shows the queue */
 export function paintNode(painter: Painter, vertex: PlacedVertex, look: NodeLook, paintText = paintLabel): void {
 	const { surface, palette } = painter;
@@ -192,9 +223,7 @@ export function paintNode(painter: Painter, vertex: PlacedVertex, look: NodeLook
 	const isDimmed = look.isDimmed === true && !look.isSelected;
 	if (isDimmed) paintOutline(surface, symbol, { fill: palette.paper });
 	surface.faded(isDimmed ? dimOpacity : 1, () => paintNodeSymbol(surface, symbol, palette));
-	// A node that is paused or down may be suspected as well.
-	if (look.suspicionCount > 0 && look.state !== "suspected")
-		paintBadge(surface, { ...symbol, state: "suspected" }, "left", palette);
+	if (hasSuspicionBadge(look)) paintBadge(surface, { ...symbol, state: "suspected" }, "left", palette);
 	if (!paintText(painter, vertex, look) && look.queueLength > 0)
 		paintQueueBadge(
 			surface,

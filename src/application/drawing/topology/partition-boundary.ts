@@ -1,128 +1,129 @@
-/**
- * The boundary of a partition: the walls between the groups' zones, and free spots beside them for letters, lost
- * messages and the boundary's label. Pure.
- */
-import { type Box, boundingBox, boxAround, inflate, overlapArea, polylineCrosses, type Size } from "../boxes.ts";
-import { distance, interpolate, type Point } from "../message-path.ts";
-import { noGroup, sharedSwitch } from "./partition-groups.ts";
-import type { PlacedItem } from "./placement.ts";
+/** The boundary of a partition: its walls, and free spots on them for letters, lost messages and its label. Pure. */
+import { type Box, boxAround, centreOf, overlapArea, polylineCrosses, type Size } from "../boxes.ts";
+import { distance, offsetFromLine, type Point, pointAlong } from "../message-path.ts";
+import { shapeForRole } from "../node-state.ts";
+import { closed, cornersOf } from "../polygons.ts";
+import { findWalls, type Occupant, type Wall } from "./enclosures.ts";
+import { noGroup } from "./partition-groups.ts";
+import { circlePoints } from "./rings.ts";
+import type { PlacedVertex, TopologyLayout } from "./topology-layout.ts";
 import { groupBy } from "./topology-model.ts";
 
-/** The part of the canvas that holds exactly the nodes of one group, or those in no group. Zones tile the canvas. */
-export interface Zone extends Box {
-	readonly group: number;
-}
-
-/** Horizontal or vertical. */
-export interface Wall {
-	readonly from: Point;
-	readonly to: Point;
-}
-
-export interface GroupZone extends Zone {
-	readonly letterAt: Point;
-	/** Where one cross stands for all messages of the group that the partition has stopped. */
+export interface Enclosure extends Wall {
+	/** Undefined if it is clear without a letter which group is inside. */
+	readonly letterAt: Point | undefined;
+	/** Where one cross stands for all messages that this wall has stopped. */
 	readonly lossAt: Point;
 }
 
 export interface Boundary {
-	readonly zones: readonly GroupZone[];
-	/** Below the other zones, where no wall reaches. */
-	readonly ungrouped: Zone | undefined;
-	readonly walls: readonly Wall[];
+	/** By vertex: the index of its group, `noGroup` or `sharedSwitch`. */
+	readonly groupOf: readonly number[];
+	readonly enclosures: readonly Enclosure[];
+	/** The group that has no wall; `noGroup` if that is where the nodes in no group are. */
+	readonly outsideGroup: number;
 	/** On a wall: the room for the boundary's label, or for the button that heals it. */
 	readonly label: Box;
 }
 
-export const boundaryLabelSize: Size = { width: 80, height: 42 };
+type Drawing = Pick<TopologyLayout, "size" | "items" | "vertices" | "edges">;
+
+const labelSize: Size = { width: 112, height: 30 };
 export const letterRadiusPx = 10;
-/** Room for the caption at the top of the zone of the nodes in no group. */
-export const ungroupedCaptionPx = 22;
-/** From a wall to the centre of a letter or a cross. */
-const besideWallPx = 21;
-const spotsPerWallMax = 40;
-const spotStepPxMin = 8;
 const letterSize: Size = { width: letterRadiusPx * 2 + 4, height: letterRadiusPx * 2 + 4 };
-/** Covering a node is worse than any number of crossed links, which are worse than the distance from the best spot. */
-const costs = { overlapPerPx2: 100, link: 1, perPx: 0.02 };
+/** With more walls, the search for free spots is simplified. */
+const searchedWallsMax = 8;
+const spotsPerWall = 32;
+/** Distances of the label's centre from its wall, where 1 just touches it. */
+const labelShifts = [0, 0.5, 0.85, 2, 4];
+/** Covering a node is worse than leaving the wall, which is worse than covering a link. */
+const costs = { overlapPerPx2: 1, shift: 12, link: 1 };
+const beadCorners = circlePoints(12);
 
-export const wallBox = ({ from, to }: Wall, marginPx: number): Box =>
-	inflate({ left: from.x, top: from.y, right: to.x, bottom: to.y }, marginPx);
-
-export function wallsBetween(zones: readonly Zone[]): readonly Wall[] {
-	const grouped = zones.filter(({ group }) => group !== noGroup);
-	const area = boundingBox(grouped) as Box;
-	return grouped.flatMap(({ left, top, right, bottom }) => [
-		...(right < area.right - 1 ? [{ from: { x: right, y: top }, to: { x: right, y: bottom } }] : []),
-		...(bottom < area.bottom - 1 ? [{ from: { x: left, y: bottom }, to: { x: right, y: bottom } }] : []),
-	]);
+function occupantOf(vertex: number, { x, y, radius, label, item }: PlacedVertex, group: number): Occupant {
+	const square = item.vertices.length > 1 ? boxAround({ x, y }, { width: radius * 2, height: radius * 2 }) : item.body;
+	const body = item.isBead
+		? beadCorners.map((corner) => ({ x: x + corner.x * radius, y: y + corner.y * radius }))
+		: cornersOf(square);
+	return { group, vertices: [vertex], body, label: label.right > label.left ? cornersOf(label) : undefined };
 }
 
-/** Points along a line that keep `marginPx` from its ends. */
-function spotsAlong({ from, to }: Wall, marginPx: number): readonly Point[] {
-	const lengthPx = distance(from, to);
-	const spanPx = Math.max(0, lengthPx - marginPx * 2);
-	const stepCount = Math.max(1, Math.min(spotsPerWallMax, Math.floor(spanPx / spotStepPxMin)));
-	return Array.from({ length: stepCount + 1 }, (_, step) =>
-		interpolate(from, to, 0.5 + ((step / stepCount - 0.5) * spanPx) / lengthPx),
-	);
-}
-
-interface Surroundings {
-	readonly boxes: readonly Box[];
-	readonly lines: readonly (readonly Point[])[];
-}
-
-function bestSpot(spots: readonly Point[], preferred: Point, size: Size, { boxes, lines }: Surroundings): Point {
-	const spotCosts = spots.map((spot) => {
-		const box = boxAround(spot, size);
-		const overlap = boxes.reduce((sum, other) => sum + overlapArea(box, other), 0);
-		const crossings = lines.filter((points) => polylineCrosses(points, box)).length;
-		return overlap * costs.overlapPerPx2 + crossings * costs.link + distance(spot, preferred) * costs.perPx;
+/** A wall goes round a group of nodes as a whole, unless the partition splits it. */
+function occupantsOf({ items, vertices }: Drawing, groupOf: readonly number[]): readonly Occupant[] {
+	return items.flatMap((item) => {
+		const group = groupOf[item.vertices[0]] as number;
+		return item.vertices.length > 1 && item.vertices.every((vertex) => groupOf[vertex] === group)
+			? { group, vertices: item.vertices, body: cornersOf(item.body), label: undefined }
+			: item.vertices.map((vertex) => occupantOf(vertex, vertices[vertex] as PlacedVertex, groupOf[vertex] as number));
 	});
-	return spots[spotCosts.indexOf(Math.min(...spotCosts))] ?? preferred;
 }
 
-/** A line inside the zone, along one of its walls. */
-function lineBesideWall({ left, top, right, bottom }: Zone, area: Box): Wall {
-	if (left > area.left + 1 || right < area.right - 1) {
-		const x = right < area.right - 1 ? right - besideWallPx : left + besideWallPx;
-		return { from: { x, y: top }, to: { x, y: bottom } };
-	}
-	const y = bottom < area.bottom - 1 ? bottom - besideWallPx : top + besideWallPx;
-	return { from: { x: left, y }, to: { x: right, y } };
+interface Spot {
+	readonly box: Box;
+	readonly shift: number;
 }
 
-const boxesOf = (items: readonly PlacedItem[]): readonly Box[] => items.flatMap(({ body, label }) => [body, label]);
+function spotsOn({ outline }: Wall, size: Size, shifts: readonly number[] = [0]): readonly Spot[] {
+	const points = closed(outline);
+	return Array.from({ length: spotsPerWall }).flatMap((_, step) => {
+		const at = pointAlong(points, step / spotsPerWall);
+		const ahead = pointAlong(points, (step + 0.1) / spotsPerWall);
+		const reachPx =
+			(Math.abs(ahead.y - at.y) * size.width + Math.abs(ahead.x - at.x) * size.height) / 2 / distance(at, ahead);
+		return shifts.map((shift) => ({ box: boxAround(offsetFromLine(at, ahead, at, -shift * reachPx), size), shift }));
+	});
+}
 
-/** @param lines the links, which the spots avoid where they can */
-export function describeBoundary(
-	zones: readonly Zone[],
-	items: readonly PlacedItem[],
-	lines: Surroundings["lines"],
-): Boundary {
-	const grouped = zones.filter(({ group }) => group !== noGroup);
-	const area = boundingBox(grouped) as Box;
-	const walls = wallsBetween(zones);
-	const wall = walls[0] as Wall;
-	const labelMarginPx = (wall.from.x === wall.to.x ? boundaryLabelSize.height : boundaryLabelSize.width) / 2 + 4;
-	// The letters take the start of the wall.
-	const labelSpots = spotsAlong(wall, labelMarginPx);
-	const labelAt = bestSpot(labelSpots, wall.to, boundaryLabelSize, { boxes: boxesOf(items), lines });
-	const label = boxAround(labelAt, boundaryLabelSize);
-	const itemsByGroup = new Map(
-		groupBy(items, ({ partitionGroup }) => partitionGroup).map((members) => [members[0]?.partitionGroup, members]),
+function bestSpot(spots: readonly Spot[], taken: readonly Box[], { size, edges }: Drawing): Box {
+	const canvas = { left: 0, top: 0, right: size.width, bottom: size.height };
+	const spotCosts = spots.map(({ box, shift }) => {
+		const outside = overlapArea(box, box) - overlapArea(box, canvas);
+		const overlap = taken.reduce((sum, other) => sum + overlapArea(box, other), outside * 2);
+		const crossings = edges.filter(({ points }) => polylineCrosses(points, box)).length;
+		return overlap * costs.overlapPerPx2 + shift * costs.shift + crossings * costs.link;
+	});
+	return (spots[spotCosts.indexOf(Math.min(...spotCosts))] as Spot).box;
+}
+
+/**
+ * The largest group is the rest of the cluster, and needs no wall. Servers in no group would seem to belong to it, so
+ * then all groups get walls. The links of a client show whom it reaches.
+ */
+function outsideGroupOf({ vertices }: Drawing, groups: readonly (readonly Occupant[])[]): number {
+	const membersOf = (group: readonly Occupant[]): readonly number[] => group.flatMap((occupant) => occupant.vertices);
+	const ungrouped = membersOf(groups.find(([first]) => first?.group === noGroup) ?? []);
+	if (ungrouped.some((vertex) => shapeForRole(vertices[vertex]?.item.role ?? "") !== "circle")) return noGroup;
+	const grouped = groups.filter(([first]) => (first as Occupant).group >= 0);
+	return grouped.sort((a, b) => membersOf(a).length - membersOf(b).length).at(-1)?.[0]?.group ?? noGroup;
+}
+
+/** @returns undefined if the drawing shows fewer than two groups */
+export function describeBoundary(drawing: Drawing, groupOf: readonly number[]): Boundary | undefined {
+	const occupants = occupantsOf(drawing, groupOf);
+	const drawnGroups = [...new Set(occupants.map(({ group }) => group))].filter((group) => group >= 0);
+	if (drawnGroups.length < 2) return undefined;
+	const outsideGroup = outsideGroupOf(
+		drawing,
+		groupBy(occupants, ({ group }) => group),
 	);
-	const withSpots = (zone: Zone): GroupZone => {
-		const line = lineBesideWall(zone, area);
-		const spots = spotsAlong(line, letterSize.width / 2 + 4);
-		const boxes = [label, ...[zone.group, sharedSwitch].flatMap((group) => boxesOf(itemsByGroup.get(group) ?? []))];
-		const letterAt = bestSpot(spots, line.from, letterSize, { boxes, lines: [] });
-		const lossAt = bestSpot(spots, letterAt, letterSize, {
-			boxes: [...boxes, boxAround(letterAt, letterSize)],
-			lines: [],
-		});
-		return { ...zone, letterAt, lossAt };
+	const walledGroups = drawnGroups.filter((group) => group !== outsideGroup);
+	const walls = findWalls(occupants, walledGroups);
+	const boxes = drawing.items.flatMap(({ body, label }) => [body, label]);
+	const labelSpots = walls.slice(0, searchedWallsMax).flatMap((wall) => spotsOn(wall, labelSize, labelShifts));
+	const label = bestSpot(labelSpots, boxes, drawing);
+	// On the tiles of a collapsed group, letters hide nodes.
+	const isOnTiles = ({ vertices }: Wall): boolean => drawing.vertices[vertices[0] ?? -1]?.item.kind === "summary";
+	const hasLetters = walledGroups.length > 1 || (walls.length > 1 && !walls.some(isOnTiles));
+	const taken = [...boxes, label];
+	const take = (wall: Wall): Point => {
+		const box = bestSpot(spotsOn(wall, letterSize), taken, drawing);
+		if (walls.length <= searchedWallsMax) taken.push(box);
+		return centreOf(box);
 	};
-	return { zones: grouped.map(withSpots), ungrouped: zones.find(({ group }) => group === noGroup), walls, label };
+	const enclosures = walls.map((wall) => ({
+		...wall,
+		letterAt: hasLetters ? take(wall) : undefined,
+		lossAt: take(wall),
+	}));
+	return { groupOf, enclosures, outsideGroup, label };
 }

@@ -1,11 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { layoutProblems, runsThrough } from "../../../../test/support/topology-geometry.ts";
-import { contains, overlapArea } from "../boxes.ts";
-import type { Point } from "../message-path.ts";
-import { type Boundary, wallBox } from "./partition-boundary.ts";
+import { centresOf, wallProblems } from "../../../../test/support/topology-geometry.ts";
 import type { PartitionGroups } from "./partition-groups.ts";
-import { layOutTopology, type PlacedVertex, type TopologyLayout, type TopologyPlan } from "./topology-layout.ts";
+import { layOutTopology, type TopologyPlan } from "./topology-layout.ts";
 
 const size = { width: 761, height: 265 };
 
@@ -25,103 +22,79 @@ function createPlan(shape: "chain" | "star" | "regions", count: number): Topolog
 	return { nodes, regions, switches, links: [...links, { a: count, b: count + 1 }] };
 }
 
-/** Judges by the drawn walls: one lies between two nodes exactly if their groups differ. */
-function wrongSides(
-	{ vertices, boundary }: TopologyLayout,
-	groups: PartitionGroups,
-	nodeCount: number,
-): readonly string[] {
-	const { walls, zones } = boundary as Boundary;
-	const wallBoxes = walls.map((wall) => wallBox(wall, 1.5));
-	const groupOf = (node: number): number => groups.findIndex((members) => members.includes(node));
-	return (vertices.slice(0, nodeCount) as readonly PlacedVertex[]).flatMap((vertex, node) => {
-		const { body, label } = vertex.item;
-		const problems = wallBoxes.some((wall) => overlapArea(wall, body) + overlapArea(wall, label) > 0)
-			? [`${node} touches a wall`]
-			: [];
-		if ((zones.find((zone) => contains(zone, vertex))?.group ?? -1) !== groupOf(node))
-			problems.push(`${node} is on the wrong panel`);
-		for (const { group, letterAt } of groupOf(node) < 0 ? [] : zones)
-			if (wallBoxes.some((wall) => runsThrough([vertex, letterAt], wall)) === (group === groupOf(node)))
-				problems.push(`${node} is on the wrong side of letter ${group}`);
-		return problems;
-	});
-}
-
-test("every node is on the side of its group, for any grouping, canvas and dragging", () => {
-	const ratio = fc.integer({ min: 0, max: 10 }).map((tenths) => tenths / 10);
-	const pins = fc.array(fc.tuple(fc.nat(5), fc.record({ x: ratio, y: ratio })), { maxLength: 3 });
+test("no node moves, and the walls enclose exactly their groups, for any grouping and canvas", () => {
 	const cases = fc.record({
 		shape: fc.constantFrom("chain", "star", "regions"),
 		others: fc.oneof(
-			...[4, 30].map((length) =>
+			...[4, 22, 40].map((length) =>
 				fc.array(fc.integer({ min: -1, max: 2 }), { minLength: length - 4, maxLength: length }),
 			),
 		),
 		canvas: fc.constantFrom(size, { width: 280, height: 200 }, { width: 400, height: 544 }),
-		pinsBefore: pins,
-		pinsDuring: pins,
 	});
-	const check = fc.property(cases, ({ shape, others, canvas, pinsBefore, pinsDuring }) => {
+	const check = fc.property(cases, ({ shape, others, canvas }) => {
 		const groupOfNode = [0, 1, ...others];
 		const groups = [0, 1, 2].map((group) => groupOfNode.flatMap((own, node) => (own === group ? [node] : [])));
 		const plan = createPlan(shape, groupOfNode.length);
-		const layout = layOutTopology({ plan, size: canvas, pinned: new Map(pinsBefore) }).withPartition(groups);
-		for (const drawn of [layout, layout.withPinned(new Map(pinsDuring))])
-			expect(wrongSides(drawn, groups, plan.nodes.length)).toEqual([]);
-		const overlaps = layoutProblems(layout).filter((problem) => !problem.includes("runs through"));
-		if (pinsBefore.length === 0) expect(overlaps).toEqual([]);
+		const whole = layOutTopology({ plan, size: canvas });
+		const layout = whole.withPartition(groups);
+		expect(centresOf(layout)).toEqual(centresOf(whole));
+		expect(wallProblems(layout, groups, plan.nodes.length)).toEqual([]);
+		expect(layout.withPartition(null)).toBe(whole);
 	});
 	fc.assert(check, { seed: 32, numRuns: 12 });
 });
 
-const centres = ({ vertices }: TopologyLayout): readonly Point[] =>
-	vertices.map((at) => ({ x: at?.x ?? 0, y: at?.y ?? 0 }));
+function enclosed(plan: TopologyPlan, groups: PartitionGroups): readonly (readonly number[])[] | undefined {
+	const { boundary } = layOutTopology({ plan, size }).withPartition(groups);
+	return boundary?.enclosures.map(({ vertices }) => vertices.toSorted((a, b) => a - b));
+}
 
-test("nodes stay in place if a straight wall separates the groups, and return after a partition that moved them", () => {
-	const whole = layOutTopology({ plan: createPlan("chain", 4), size });
-	const clean = whole.withPartition([
-		[0, 1],
-		[2, 3],
-	]);
-	const interleaved = clean.withPartition([
-		[0, 2],
-		[1, 3],
-	]);
-	expect(centres(clean)).toEqual(centres(whole));
-	expect(centres(interleaved)).not.toEqual(centres(whole));
-	expect([clean, interleaved].map(({ boundary }) => boundary?.walls.length)).toEqual([1, 1]);
-	expect(interleaved.withPartition(null)).toBe(whole);
-});
-
-test("a switch that both groups use is on the wall, and one that only one group uses is on its side", () => {
-	const whole = layOutTopology({ plan: createPlan("star", 4), size });
-	const isOnWall = ({ boundary, vertices }: TopologyLayout): boolean | undefined =>
-		boundary?.walls.some((wall) => contains(wallBox(wall, 2), vertices[4] as Point));
+test("neighbours share a wall, and nodes with another group between them get one each", () => {
+	const plan = createPlan("chain", 5);
 	expect(
-		isOnWall(
-			whole.withPartition([
-				[0, 2],
-				[1, 3],
-			]),
-		),
-	).toBe(true);
-	expect(isOnWall(whole.withPartition([[0], [1, 2, 3]]))).toBe(false);
+		enclosed(plan, [
+			[0, 1],
+			[2, 3, 4],
+		]),
+	).toEqual([[0, 1]]);
+	expect(
+		enclosed(plan, [
+			[0, 2],
+			[1, 3, 4],
+		]),
+	).toEqual([[0], [2]]);
 });
 
-test("the links of a node in no group go round the wall", () => {
-	const plan = { ...createPlan("chain", 6), links: [0, 1, 2, 3].flatMap((a) => [4, 5].map((b) => ({ a, b }))) };
-	const { edges, boundary } = layOutTopology({ plan, size }).withPartition([
+test("the largest group also gets a wall if a server is in no group", () =>
+	expect(enclosed(createPlan("chain", 5), [[0], [1, 2, 3]])).toEqual([[0], [1, 2, 3]]));
+
+test("a region's switch is inside its wall, and a switch that both groups use is outside", () => {
+	const groups = [
 		[0, 2],
-		[1, 3],
-	]);
-	const walls = (boundary as Boundary).walls.map((wall) => wallBox(wall, 2));
-	expect(edges.filter(({ points }) => walls.some((wall) => runsThrough(points, wall)))).toEqual([]);
+		[1, 3, 4],
+	];
+	expect(
+		enclosed(createPlan("regions", 4), [
+			[1, 3],
+			[0, 2],
+		])
+			?.flat()
+			.sort(),
+	).toEqual([0, 2, 4]);
+	expect(enclosed(createPlan("star", 5), groups)?.flat().sort()).toEqual([0, 2]);
 });
 
-test("a partition splits a collapsed group of 1,000 nodes into one box for each side", () => {
+test("the wall follows a node that is dragged during the partition", () => {
+	const groups = [[0], [1, 2, 3]];
+	const before = layOutTopology({ plan: createPlan("chain", 4), size }).withPartition(groups);
+	const after = before.withPinned(new Map([[0, { x: 0.5, y: 0 }]]));
+	expect(centresOf(after)[0]).not.toEqual(centresOf(before)[0]);
+	expect(wallProblems(after, groups, 4)).toEqual([]);
+});
+
+test("a partition of a collapsed group of 1,000 nodes puts walls around its tiles", () => {
 	const plan = createPlan("star", 1_000);
-	const groups = [0, 1].map((group) => [...plan.nodes.keys()].filter((node) => node % 2 === group));
-	const { items } = layOutTopology({ plan, size }).withPartition(groups);
-	expect(items.filter(({ kind }) => kind === "summary").map(({ vertices }) => vertices)).toEqual(groups);
+	const groups = [0, 1].map((group) => [...plan.nodes.keys()].filter((node) => Number(node % 100 >= 30) === group));
+	expect(wallProblems(layOutTopology({ plan, size }).withPartition(groups), groups, 1_000)).toEqual([]);
 });

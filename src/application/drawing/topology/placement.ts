@@ -1,5 +1,6 @@
 /** Scales an arrangement to the canvas, chooses the side of each label, and finds the boxes that overlap. Pure. */
 import { type Box, boundingBox, boxAround, inflate, overlapArea, type Size, segmentCrosses } from "../boxes.ts";
+import type { Point } from "../message-path.ts";
 import { regionPaddingPx } from "./facing-columns.ts";
 import { type ItemSize, type LabelSide, labelBox, labelSides, type Place } from "./item-sizes.ts";
 import { groupBy, type Item, type TopologyModel } from "./topology-model.ts";
@@ -8,6 +9,7 @@ export interface PlacedItem extends Item, Place {
 	readonly body: Box;
 	readonly label: Box;
 	readonly loadOffsetPx: ItemSize["loadOffsetPx"];
+	readonly isBead: boolean;
 }
 
 export interface RegionBox extends Box {
@@ -18,8 +20,7 @@ export interface Board {
 	readonly model: TopologyModel;
 	readonly sizes: readonly ItemSize[];
 	readonly canvas: Size;
-	/** During a partition, by item: the part of the canvas that it must not leave. Items of a group share one box. */
-	readonly bounds?: readonly Box[] | undefined;
+	allowsSide?(item: number, side: LabelSide): boolean;
 }
 
 export function placeItems({ model, sizes }: Board, places: readonly Place[]): readonly PlacedItem[] {
@@ -34,13 +35,30 @@ export function placeItems({ model, sizes }: Board, places: readonly Place[]): r
 			body: boxAround(place, size.body),
 			label: labelBox(place, size),
 			loadOffsetPx: size.loadOffsetPx,
+			isBead: size.isBead === true,
 		};
 	});
 }
 
-/** Stretches the places on both axes as far as all symbols and labels stay on the canvas. */
-export function fillCanvas(board: Board, places: readonly Place[]): readonly Place[] {
-	const atOrigin = places.map(({ side }) => ({ x: 0, y: 0, side }));
+/** A place without a scale. The members of a ring share that of its centre. */
+export interface Unit extends Place {
+	/** From the centre of its ring, in radii. */
+	readonly offset?: Point;
+}
+
+/** Units of 0..1 around a ring are spread over at most this multiple of the canvas, so that they stay near it. */
+const besideRingScaleMax = 1.25;
+
+/**
+ * Stretches the units on both axes as far as all symbols and labels stay on the canvas. Rings stay round.
+ * @param ringPx the radius of the rings; 0 if there is none
+ */
+export function fillCanvas(board: Board, places: readonly Unit[], ringPx = 0): readonly Place[] {
+	const atOrigin = places.map(({ side, offset = { x: 0, y: 0 } }) => ({
+		x: offset.x * ringPx,
+		y: offset.y * ringPx,
+		side,
+	}));
 	const extents = placeItems(board, atOrigin).map(({ body, label, region }) =>
 		inflate(boundingBox([body, label]) as Box, region < 0 ? 1 : regionPaddingPx + 1),
 	);
@@ -55,7 +73,7 @@ export function fillCanvas(board: Board, places: readonly Place[]): readonly Pla
 			start: (extents[item] as Box)[start],
 			end: (extents[item] as Box)[end],
 		}));
-		let scale = Number.POSITIVE_INFINITY;
+		let scale = ringPx > 0 ? lengthPx * besideRingScaleMax : Number.POSITIVE_INFINITY;
 		for (const a of spans)
 			for (const b of spans)
 				if (b.at - a.at > 1e-6) scale = Math.min(scale, (lengthPx + a.start - b.end) / (b.at - a.at));
@@ -65,7 +83,7 @@ export function fillCanvas(board: Board, places: readonly Place[]): readonly Pla
 				Math.min(...spans.map((span) => span.at * scale + span.start)) -
 				Math.max(...spans.map((span) => span.at * scale + span.end))) /
 			2;
-		return spans.map(({ at }) => at * scale + shift);
+		return spans.map(({ at }, item) => at * scale + shift + (atOrigin[item] as Point)[axis]);
 	};
 	const xs = stretch("x", "left", "right", board.canvas.width);
 	const ys = stretch("y", "top", "bottom", board.canvas.height);
@@ -89,9 +107,6 @@ export function chooseSides(board: Board, initial: readonly Place[], canMove: bo
 	const labels = placed.map(({ label }) => label);
 	const costOf = (item: number, side: LabelSide, box: Box): number => {
 		let overlap = canMove ? 0 : areaOutside(box, board.canvas);
-		const bounds = board.bounds?.[item];
-		if (bounds !== undefined && overlapArea(box, box) - overlapArea(box, bounds) > 0.01)
-			return Number.POSITIVE_INFINITY;
 		for (const [other, body] of bodies.entries())
 			if (other !== item) overlap += overlapArea(box, body) + overlapArea(box, labels[other] as Box);
 		let cost = overlap > 0.01 ? costs.overlap * board.model.items.length + overlap * costs.overlapPerPx2 : 0;
@@ -106,8 +121,10 @@ export function chooseSides(board: Board, initial: readonly Place[], canMove: bo
 	for (let round = 0, hasChanged = true; round < 3 && hasChanged; round++) {
 		hasChanged = false;
 		for (const [item, place] of places.entries()) {
+			if (board.sizes[item]?.label.width === 0) continue;
 			let bestCost = costOf(item, place.side, labels[item] as Box);
 			for (const side of bestCost === 0 ? [] : sideNames) {
+				if (board.allowsSide?.(item, side) === false) continue;
 				const box = labelBox({ ...place, side }, board.sizes[item] as ItemSize);
 				const cost = costOf(item, side, box);
 				if (cost < bestCost) {

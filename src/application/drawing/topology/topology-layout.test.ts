@@ -36,7 +36,8 @@ test.each([0, 1, 2, 7, 20])(
 	},
 );
 
-test("any links and positions of up to 20 nodes give a clear drawing at full size", () => {
+test("any links and positions of up to 20 nodes give a clear drawing, at full size in the smallest window", () => {
+	const window = { width: 600, height: 520 };
 	const ratio = fc.integer({ min: 0, max: 10 }).map((tenths) => tenths / 10);
 	const positions = fc.array(fc.option(fc.tuple(ratio, ratio), { nil: undefined }), {
 		minLength: 2,
@@ -46,11 +47,10 @@ test("any links and positions of up to 20 nodes give a clear drawing at full siz
 	fc.assert(
 		fc.property(positions, fc.integer({ min: 2, max: 9 }), (hints, modulus) => {
 			const plan = createPlan(hints.length, (a, b) => (a * 7 + b * b) % modulus === 0);
-			const layout = layOutTopology({
-				plan: { ...plan, nodes: plan.nodes.map((node, index) => ({ ...node, position: hints[index] })) },
-				size,
-			});
-			expect([layoutProblems(layout), layout.size]).toEqual([[], size]);
+			const placed = { ...plan, nodes: plan.nodes.map((node, index) => ({ ...node, position: hints[index] })) };
+			const layout = layOutTopology({ plan: placed, size: window });
+			expect([layoutProblems(layout), layout.size]).toEqual([[], window]);
+			expect(layoutProblems(layOutTopology({ plan: placed, size }))).toEqual([]);
 		}),
 		{ seed: 22, numRuns: 25 },
 	);
@@ -88,11 +88,11 @@ describe("pinned nodes", () => {
 });
 
 describe("a group", () => {
-	test("collapses above 20 nodes, with its links in one bundle", () => {
-		expect(layOutTopology({ plan: createStar(19), size }).items).toHaveLength(20);
-		const { items, edges } = layOutTopology({ plan: createStar(20), size });
+	test("collapses above 32 nodes, with its links in one bundle", () => {
+		expect(layOutTopology({ plan: createStar(31), size }).items).toHaveLength(32);
+		const { items, edges } = layOutTopology({ plan: createStar(32), size });
 		expect(items.map(({ kind, name }) => `${kind} ${name}`)).toEqual(["node door", "summary node-*"]);
-		expect(edges.map(({ links }) => links.length)).toEqual([20]);
+		expect(edges.map(({ links }) => links.length)).toEqual([32]);
 	});
 
 	test("that is expanded has a route to each member, clear of the other members and of all labels", () => {

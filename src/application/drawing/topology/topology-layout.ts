@@ -1,27 +1,25 @@
 /**
  * The layout of a cluster on a canvas, shared by Explore, lessons, the editor and exports. It fills the canvas, labels
- * overlap nothing, and links avoid unrelated nodes and all labels. Of a run's state, only a partition
- * changes it. Pure.
+ * overlap nothing, and links avoid unrelated nodes and all labels. Its shape depends only on the plan, and no state of a
+ * run moves a node. Pure.
  */
-import { type Box, boundingBox, boxAround, inflate, overlapArea, type Size } from "../boxes.ts";
+import { type Box, boxAround, inflate, overlapArea, type Size } from "../boxes.ts";
 import { distance, type Point } from "../message-path.ts";
 import { type Arrangement, arrange, routeEdges, searchedItemsMax } from "./arrange.ts";
+import { type Disc, type Fan, findDiscs, findFans } from "./fans.ts";
 import {
 	groupGrid,
 	groupPaddingPx,
-	type ItemSize,
-	labelBox,
 	type Place,
 	type SizeContext,
+	stateWidthEm,
 	type TopologyStyle,
 } from "./item-sizes.ts";
 import { trimRoute } from "./link-routes.ts";
-import { arrangeInZones } from "./partition-arrange.ts";
 import { type Boundary, describeBoundary } from "./partition-boundary.ts";
 import { groupsOfVertices, type PartitionGroups, partitionKey } from "./partition-groups.ts";
-import { separateInPlace } from "./partition-in-place.ts";
 import { chooseSides, type PlacedItem, placeItems, type RegionBox, regionBoxes } from "./placement.ts";
-import { buildModel, type Edge, type ModelOptions, type TopologyPlan } from "./topology-model.ts";
+import { buildModel, type Edge, type ModelOptions, type TopologyModel, type TopologyPlan } from "./topology-model.ts";
 
 export type { TopologyPlan };
 
@@ -32,8 +30,10 @@ export interface LayoutRequest extends ModelOptions {
 	readonly pinned?: ReadonlyMap<number, Point>;
 	/** Room for the line under each name, in multiples of its font size. */
 	readonly noteWidthEm?: number;
-	/** These nodes get more room on that line, for the state of their programs. */
-	readonly programNodes?: readonly number[];
+	/** Chooses the shape for this size. Only for a drawing that the user never sees at another size. */
+	readonly adaptsShape?: boolean;
+	/** A client's links into a mesh share one line. Only for a drawing in which the user can point at it. */
+	readonly sharesLines?: boolean;
 	/** Reserves room for load bars on the line of the names, where possible. */
 	readonly hasLoad?: boolean;
 	readonly radiusMax?: number;
@@ -61,6 +61,14 @@ export interface TopologyLayout {
 	readonly vertices: readonly (PlacedVertex | undefined)[];
 	readonly edges: readonly PlacedEdge[];
 	readonly regions: readonly (RegionBox & { readonly name: string })[];
+	/** False if the lab's positions are missing, or would give no clear drawing. */
+	readonly followsPositions: boolean;
+	readonly discs: readonly Disc[];
+	readonly fans: readonly Fan[];
+	/** The client whose fan is spread, because the user points at it; an item. */
+	readonly spreadClient?: number | undefined;
+	/** The edges that are hidden in a shared line, as last painted. */
+	readonly sharedEdges?: ReadonlySet<number>;
 	/** Undefined without a partition. */
 	readonly boundary: Boundary | undefined;
 	/** A link's path from its end `a` to `b`; empty if it is hidden or inside a collapsed group. */
@@ -68,16 +76,23 @@ export interface TopologyLayout {
 	linksOf(vertex: number): readonly number[];
 	/** The vertex at a link's end `a`. */
 	startOf(link: number): number;
-	/** The same layout with these items moved, but never across the boundary. Much cheaper than a new layout. */
+	/** The same layout with these items moved. Much cheaper than a new layout. */
 	withPinned(pinned: ReadonlyMap<number, Point>): TopologyLayout;
-	/**
-	 * The layout with each group on its own side of a boundary. Nodes move only if no straight walls separate the groups.
-	 * Null gives the layout from before the partition.
-	 */
+	/** The same layout with walls around the groups; null gives it without walls. */
 	withPartition(groups: PartitionGroups | null): TopologyLayout;
 }
 
-const marginPx = 8;
+/** Leaves room for a wall. */
+const marginPx = 15;
+/** The shape is chosen for a run's drawing in the narrowest and lowest window, and then only scaled. */
+const reference = {
+	canvas: { width: 570, height: 490 },
+	noteWidthEm: stateWidthEm,
+	hasLoad: true,
+	canWrap: true,
+	keepsPositions: true,
+	radiusMax: 37,
+};
 /** Keeps a pinned symbol and its label on the canvas. */
 const pinMarginPx = 44;
 
@@ -118,6 +133,16 @@ const shift = <Value extends Point>(point: Value, px: number): Value => ({
 	y: point.y + px,
 });
 
+/** A resized canvas asks for the same shape again and again. */
+const lastShapes = new WeakMap<TopologyPlan, { readonly key: string; readonly shape: Arrangement["shape"] }>();
+
+function referenceShape(model: TopologyModel, plan: TopologyPlan): Arrangement["shape"] {
+	const key = model.items.map(({ kind, vertices }) => `${kind} ${vertices[0]}`).join();
+	if (lastShapes.get(plan)?.key !== key)
+		lastShapes.set(plan, { key, shape: arrange(model, { ...reference, plan }).shape });
+	return lastShapes.get(plan)?.shape;
+}
+
 export function layOutTopology(request: LayoutRequest): TopologyLayout {
 	const { plan, size, pinned = new Map<number, Point>(), noteWidthEm = 0, hasLoad = false, radiusMax = 37 } = request;
 	const model = buildModel(plan, request);
@@ -125,71 +150,38 @@ export function layOutTopology(request: LayoutRequest): TopologyLayout {
 	const pins = model.items.flatMap(({ vertices }) => pinned.get(vertices[0]) ?? []);
 	const fixed =
 		pins.length === model.items.length ? pins.map((pin) => shift(toCanvas(pin, size), -marginPx)) : undefined;
-	const options = { plan, canvas, noteWidthEm, programNodes: request.programNodes, hasLoad, radiusMax, fixed };
-	const separate: Separate = (before, groups) => {
-		const split = buildModel(plan, request, groupsOfVertices(plan, groups));
-		const drawnGroups = new Set(
-			split.items.map(({ partitionGroup = -1 }) => partitionGroup).filter((group) => group >= 0),
-		);
-		return drawnGroups.size < 2 ? before : (separateInPlace(before, split) ?? arrangeInZones(before, split, options));
-	};
-	const arrangement = arrange(model, options);
-	return wholeLayout(arrangement, fixed === undefined ? pinned : new Map(), separate);
+	const shape = fixed !== undefined || request.adaptsShape ? undefined : referenceShape(model, plan);
+	const canWrap = !request.adaptsShape && noteWidthEm >= stateWidthEm;
+	const arrangement = arrange(model, { plan, canvas, noteWidthEm, hasLoad, canWrap, radiusMax, fixed, shape });
+	return createLayout(arrangement, fixed === undefined ? pinned : new Map(), request);
 }
-
-type Separate = (before: Arrangement, groups: PartitionGroups) => Arrangement;
 
 /** Scrubbing passes the same partitions again and again. */
 const cachedPartitionsMax = 16;
 
-function wholeLayout(base: Arrangement, pinned: ReadonlyMap<number, Point>, separate: Separate): TopologyLayout {
-	const arrangement = pin(base, pinned);
+function createLayout(base: Arrangement, pinned: ReadonlyMap<number, Point>, request: LayoutRequest): TopologyLayout {
 	const cache = new Map<string, TopologyLayout>();
+	const withPartition = (groups: PartitionGroups | null): TopologyLayout => {
+		if (groups === null) return whole;
+		const key = partitionKey(groups);
+		const layout = cache.get(key) ?? {
+			...whole,
+			boundary: describeBoundary(whole, groupsOfVertices(request.plan, groups)),
+			withPinned: (next) => whole.withPinned(next).withPartition(groups),
+		};
+		if (cache.size >= cachedPartitionsMax) cache.clear();
+		cache.set(key, layout);
+		return layout;
+	};
 	const whole: TopologyLayout = {
-		...describe(arrangement),
-		withPinned: (next) => wholeLayout(base, next, separate),
-		withPartition: (groups) => {
-			if (groups === null) return whole;
-			const key = partitionKey(groups);
-			const layout =
-				cache.get(key) ?? partitionedLayout({ whole, key, base: separate(arrangement, groups) }, new Map());
-			if (cache.size >= cachedPartitionsMax) cache.clear();
-			cache.set(key, layout);
-			return layout;
-		},
+		...describe(pin(base, pinned), request),
+		withPinned: (next) => createLayout(base, next, request),
+		withPartition,
 	};
 	return whole;
 }
 
-interface Partitioned {
-	readonly whole: TopologyLayout;
-	readonly key: string;
-	readonly base: Arrangement;
-}
-
-function partitionedLayout(source: Partitioned, pinned: ReadonlyMap<number, Point>): TopologyLayout {
-	const layout: TopologyLayout = {
-		...describe(pin(source.base, pinned)),
-		withPinned: (next) => partitionedLayout(source, next),
-		withPartition: (groups) => (partitionKey(groups) === source.key ? layout : source.whole.withPartition(groups)),
-	};
-	return layout;
-}
-
 const outerSize = ({ width, height }: Size): Size => ({ width: width + marginPx * 2, height: height + marginPx * 2 });
-
-/** The nearest place at which the item and its label are within their bounds. */
-function keepInBounds({ bounds, sizes }: Arrangement, item: number, place: Place): Place {
-	const box = bounds?.[item];
-	if (box === undefined) return place;
-	const size = sizes[item] as ItemSize;
-	const extent = boundingBox([boxAround(place, size.body), labelBox(place, size)]) as Box;
-	return {
-		...place,
-		x: place.x + Math.max(0, box.left - extent.left) - Math.max(0, extent.right - box.right),
-		y: place.y + Math.max(0, box.top - extent.top) - Math.max(0, extent.bottom - box.bottom),
-	};
-}
 
 /** Moves the pinned items, moves aside the items that they would cover, and places labels and links again. */
 function pin(arrangement: Arrangement, pinned: ReadonlyMap<number, Point>): Arrangement {
@@ -199,7 +191,7 @@ function pin(arrangement: Arrangement, pinned: ReadonlyMap<number, Point>): Arra
 	const moved = arrangement.places.map((place, item) => {
 		const position = pins[item];
 		if (position === undefined) return place;
-		return keepInBounds(arrangement, item, { ...place, ...shift(toCanvas(position, outerSize(canvas)), -marginPx) });
+		return { ...place, ...shift(toCanvas(position, outerSize(canvas)), -marginPx) };
 	});
 	const withPlaces = (places: readonly Place[]): Arrangement => ({
 		...arrangement,
@@ -215,7 +207,7 @@ function pin(arrangement: Arrangement, pinned: ReadonlyMap<number, Point>): Arra
 		const spots = Array.from({ length: 144 }, (_, spot) => ({
 			x: (((spot % 12) + 1) * canvas.width) / 13,
 			y: (Math.floor(spot / 12 + 1) * canvas.height) / 13,
-		})).map((spot) => keepInBounds(arrangement, item, { ...place, ...spot }));
+		}));
 		moved[item] = { ...place, ...spots.filter(isFree).sort((a, b) => distance(a, place) - distance(b, place))[0] };
 	}
 	return withPlaces(chooseSides(arrangement, moved, false));
@@ -265,7 +257,10 @@ function pathToMember(entry: Point, { x, y, radius, item }: PlacedVertex): reado
 	];
 }
 
-function describe(arrangement: Arrangement): Omit<TopologyLayout, "withPinned" | "withPartition"> {
+function describe(
+	arrangement: Arrangement,
+	{ sharesLines }: LayoutRequest,
+): Omit<TopologyLayout, "withPinned" | "withPartition"> {
 	const { model, context } = arrangement;
 	const { plan, style } = context;
 	const places = arrangement.places.map((place) => shift(place, marginPx));
@@ -304,14 +299,7 @@ function describe(arrangement: Arrangement): Omit<TopologyLayout, "withPinned" |
 	};
 	const regions = regionBoxes(items).map((box) => ({ ...box, name: plan.regions[box.region] ?? "" }));
 	const linksOf = (vertex: number): readonly number[] => model.linksOfVertex[vertex] ?? [];
-	const zones = arrangement.zones?.map(({ group, left, top, right, bottom }) => ({
-		group,
-		left: left + marginPx,
-		top: top + marginPx,
-		right: right + marginPx,
-		bottom: bottom + marginPx,
-	}));
-	const lines = edges.map(({ points }) => points);
+	const discs = findDiscs(model, items);
 	return {
 		size: outerSize(arrangement.canvas),
 		style,
@@ -322,6 +310,9 @@ function describe(arrangement: Arrangement): Omit<TopologyLayout, "withPinned" |
 		routeOf,
 		linksOf,
 		startOf: (link) => plan.links[link]?.a ?? -1,
-		boundary: zones && describeBoundary(zones, items, lines),
+		followsPositions: arrangement.shape?.followsPositions === true,
+		discs,
+		fans: sharesLines ? findFans(model, items, discs) : [],
+		boundary: undefined,
 	};
 }

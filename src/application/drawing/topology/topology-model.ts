@@ -26,8 +26,6 @@ export interface Item {
 	readonly role: string;
 	/** Index into the plan's regions, or -1. */
 	readonly region: number;
-	/** In a partition: the index of its group, `noGroup` or `sharedSwitch`. */
-	readonly partitionGroup?: number | undefined;
 	/** The lab's position, 0..1. */
 	readonly hint: Point | undefined;
 	/** Links with at least one end at the item. */
@@ -58,17 +56,19 @@ export interface ModelOptions {
 	readonly collapses?: boolean;
 }
 
-/** Expands or collapses a group. All members are listed, so that both parts stay expanded if a partition splits it. */
+/** Expands or collapses a group. */
 export function toggleExpanded(expanded: ReadonlySet<number>, members: readonly number[]): ReadonlySet<number> {
 	const isExpanded = expanded.has(members[0] ?? -1);
 	return new Set(isExpanded ? [...expanded].filter((node) => !members.includes(node)) : [...expanded, ...members]);
 }
 
 /** With more nodes, groups are collapsed. */
-export const namedNodesMax = 20;
+export const namedNodesMax = 32;
 /** Nodes of this role always show their load; others once they have some. */
 export const busyRole = "web";
 const groupSizeMin = 3;
+/** Once groups are collapsed, this many items are left at most, if possible. */
+const collapsedItemsMax = 20;
 
 type PlanNode = TopologyPlan["nodes"][number];
 
@@ -98,6 +98,7 @@ export const centroid = (points: readonly Point[]): Point => ({
 
 /** Collapses the largest groups first, and groups of the same size alike. */
 function findGroups({ nodes }: TopologyPlan, visible: readonly number[]): readonly (readonly number[])[] {
+	if (visible.length <= namedNodesMax) return [];
 	let collapsed: number[][] = [];
 	for (const keyOf of groupKeys) {
 		let itemCount = visible.length;
@@ -105,12 +106,12 @@ function findGroups({ nodes }: TopologyPlan, visible: readonly number[]): readon
 		for (const group of groupBy(visible, (node) => keyOf(nodes[node] as PlanNode)).sort(
 			(a, b) => b.length - a.length,
 		)) {
-			if (group.length < groupSizeMin || (itemCount <= namedNodesMax && group.length !== collapsed.at(-1)?.length))
+			if (group.length < groupSizeMin || (itemCount <= collapsedItemsMax && group.length !== collapsed.at(-1)?.length))
 				break;
 			collapsed.push(group);
 			itemCount -= group.length - 1;
 		}
-		if (itemCount <= namedNodesMax) break;
+		if (itemCount <= collapsedItemsMax) break;
 	}
 	return collapsed;
 }
@@ -146,40 +147,7 @@ function createItem(
 	return { ...item, kind: expanded?.has(first) ? "grid" : "summary", name: globOf(members.map(({ name }) => name)) };
 }
 
-/** Regions whose vertices are in more than one group of a partition. No frame can hold them. */
-function splitRegions({ nodes, switches }: TopologyPlan, partitionGroups: readonly number[]): ReadonlySet<number> {
-	const regions = [...nodes, ...switches].map(({ region }) => region);
-	const members = groupBy([...partitionGroups.keys()], (vertex) => regions[vertex]);
-	const split = members.filter((vertices) => new Set(vertices.map((vertex) => partitionGroups[vertex])).size > 1);
-	return new Set(split.map(([vertex = -1]) => regions[vertex] ?? -1));
-}
-
-function withNeighbours(model: Omit<TopologyModel, "neighbours">): TopologyModel {
-	const neighbours = model.items.map((): number[] => []);
-	for (const { a, b } of model.edges) {
-		neighbours[a]?.push(b);
-		neighbours[b]?.push(a);
-	}
-	return { ...model, neighbours };
-}
-
-/** The given items, renumbered in that order, with the edges between them. */
-export function subModel({ items, edges, linksOfVertex }: TopologyModel, kept: readonly number[]): TopologyModel {
-	const indices = new Map(kept.map((item, index) => [item, index]));
-	const inner = edges.filter(({ a, b }) => indices.has(a) && indices.has(b));
-	return withNeighbours({
-		items: kept.map((item) => items[item] as Item),
-		edges: inner.map((edge) => ({ ...edge, a: indices.get(edge.a) as number, b: indices.get(edge.b) as number })),
-		linksOfVertex,
-	});
-}
-
-/** @param partitionGroups by vertex, during a partition; no item then has members in two groups */
-export function buildModel(
-	plan: TopologyPlan,
-	{ hidden, expanded, collapses = true }: ModelOptions,
-	partitionGroups: readonly number[] = [],
-): TopologyModel {
+export function buildModel(plan: TopologyPlan, { hidden, expanded, collapses = true }: ModelOptions): TopologyModel {
 	const vertices = Array.from({ length: plan.nodes.length + plan.switches.length }, (_, vertex) => vertex).filter(
 		(vertex) => !hidden?.has(vertex),
 	);
@@ -189,17 +157,12 @@ export function buildModel(
 	);
 	const linksOfVertex = Array.from({ length: plan.nodes.length + plan.switches.length }, (): number[] => []);
 	for (const [link, { a, b }] of plan.links.entries()) for (const end of [a, b]) linksOfVertex[end]?.push(link);
-	const unframed = splitRegions(plan, partitionGroups);
-	const itemKey = (vertex: number): string => `${leaderOf.get(vertex) ?? vertex} ${partitionGroups[vertex]}`;
-	const items = groupBy(vertices, itemKey).map((group): Item => {
-		const item = createItem(plan, group as [number, ...number[]], expanded);
-		return {
-			...item,
-			region: unframed.has(item.region) ? -1 : item.region,
-			partitionGroup: partitionGroups[item.vertices[0]],
+	const items = groupBy(vertices, (vertex) => leaderOf.get(vertex) ?? vertex).map(
+		(group): Item => ({
+			...createItem(plan, group as [number, ...number[]], expanded),
 			links: [...new Set(group.flatMap((vertex) => linksOfVertex[vertex] ?? []))],
-		};
-	});
+		}),
+	);
 	const itemOfVertex = new Map(items.flatMap((item, index) => item.vertices.map((vertex) => [vertex, index] as const)));
 	const ends = plan.links.flatMap((planLink, link) => {
 		const a = itemOfVertex.get(planLink.a);
@@ -210,7 +173,12 @@ export function buildModel(
 		const { a, b } = bundle[0] as (typeof ends)[number];
 		return { a, b, links: bundle.map(({ link }) => link) };
 	});
-	return withNeighbours({ items, edges, linksOfVertex });
+	const neighbours = items.map((): number[] => []);
+	for (const { a, b } of edges) {
+		neighbours[a]?.push(b);
+		neighbours[b]?.push(a);
+	}
+	return { items, edges, neighbours, linksOfVertex };
 }
 
 /**

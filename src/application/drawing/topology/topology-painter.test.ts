@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
+import type { Size } from "../boxes.ts";
 import { palettes } from "../palette.ts";
 import { SvgSurface } from "../svg-surface.ts";
-import { topologyStyles } from "./item-sizes.ts";
+import { stateWidthEm, topologyStyles } from "./item-sizes.ts";
 import { layOutTopology } from "./topology-layout.ts";
 import { paintTopology } from "./topology-painter.ts";
 import { type NodeLook, skewText } from "./topology-scene.ts";
@@ -13,10 +14,19 @@ interface Cluster {
 	readonly cutLinks?: readonly number[];
 	readonly radiusMax?: number;
 	readonly name?: string;
+	/** Also reserves room for captions. */
+	readonly size?: Size;
 }
 
 /** Paints a balancer with its servers. @returns the texts, as markup */
-function paintedTexts({ serverCount, look, cutLinks = [], radiusMax = 44, name = "door" }: Cluster): readonly string[] {
+function paintedTexts({
+	serverCount,
+	look,
+	cutLinks = [],
+	radiusMax = 44,
+	name = "door",
+	size,
+}: Cluster): readonly string[] {
 	const servers = Array.from({ length: serverCount }, (_, index) => ({
 		name: `web-${index + 1}`,
 		role: "web",
@@ -35,7 +45,9 @@ function paintedTexts({ serverCount, look, cutLinks = [], radiusMax = 44, name =
 		return { state, forward: state, backward: state, text: "" } as const;
 	});
 	const surface = new SvgSurface("test");
-	const layout = layOutTopology({ plan, size: { width: 576, height: 302 }, hasLoad: true, radiusMax });
+	const room =
+		size === undefined ? { size: { width: 576, height: 302 }, hasLoad: true } : { size, noteWidthEm: stateWidthEm };
+	const layout = layOutTopology({ plan, radiusMax, ...room });
 	paintTopology({ surface, layout, palette: palettes.light }, { nodes, links, detours: [], partition: null });
 	return [...surface.take().matchAll(/<text[^>]*>(.*?)<\/text>/g)].map(([, text = ""]) => text);
 }
@@ -85,4 +97,15 @@ test("a suspected node says by how many", () => {
 	expect(paintedTexts({ serverCount: 2, look: { state: "suspected", suspicionCount: 3, loadRatio: 0.1 } })).toContain(
 		"suspected by 3",
 	);
+});
+
+test("a suspicion says who has it", () => {
+	const look = { suspicionCount: 1, suspectedBy: "db-3" };
+	expect(paintedTexts({ serverCount: 2, look })).toContain("suspected by db-3");
+});
+
+test("a caption replaces the word for the state, and breaks into two lines in a narrow label", () => {
+	const look = { state: "down", caption: { text: "down, was the leader", tone: "bad" } } as const;
+	const texts = paintedTexts({ serverCount: 2, look, size: { width: 260, height: 500 } });
+	expect(texts).toEqual(["door", "web-1", "down, was", "the leader", "web-2"]);
 });

@@ -2,24 +2,25 @@
  * Paints a scene in a layout, on any surface: regions, partition, links, nodes and groups. Messages are the caller's.
  * Pure.
  */
-import { areaOf, centreOf, inflate } from "../boxes.ts";
+import { areaOf, centreOf } from "../boxes.ts";
+import { paintBeads } from "./bead-painter.ts";
 import { paintGroup, paintGroupFrame } from "./group-painter.ts";
 import { displayName, notePx } from "./item-sizes.ts";
 import { paintLinks } from "./link-painter.ts";
 import { type Painter, paintNode } from "./node-painter.ts";
 import { paintNodeSymbol } from "./node-symbol.ts";
-import { sharedSwitch } from "./partition-groups.ts";
-import { paintBoundary, paintZones } from "./partition-painter.ts";
+import { paintBoundary, paintFloor } from "./partition-painter.ts";
 import type { PlacedItem } from "./placement.ts";
 import type { TopologyScene } from "./topology-scene.ts";
 
 /** A region's switch bears the region's name. */
 function paintSwitch({ surface, palette, layout }: Painter, item: PlacedItem): void {
 	const { x, y, body, label, name, role } = item;
-	// Its name may lie on the wall.
-	if (item.partitionGroup === sharedSwitch) surface.rect(areaOf(inflate(label, 1), 4), { fill: palette.raised });
-	paintNodeSymbol(surface, { x, y, radius: body.right - x, role }, palette);
-	const centre = centreOf(label);
+	const isNameInside = label.right === label.left;
+	const radius = (body.bottom - y) * (isNameInside ? 0.4 : 1);
+	if (isNameInside) surface.rect(areaOf(body, 10), { fill: palette.raised, stroke: palette.faint, widthPx: 2 });
+	paintNodeSymbol(surface, { x, y: isNameInside ? y - radius : y, radius, role }, palette);
+	const centre = isNameInside ? { x, y: y + radius * 1.2 } : centreOf(label);
 	const sizePx = notePx(layout.style);
 	surface.text(displayName(name), {
 		x: centre.x,
@@ -34,9 +35,11 @@ function paintSwitch({ surface, palette, layout }: Painter, item: PlacedItem): v
 /** @param painter its layout must be the one for the scene's partition */
 export function paintTopology(painter: Painter, scene: TopologyScene): void {
 	const { surface, palette, layout } = painter;
-	if (layout.boundary !== undefined) paintZones(painter, layout.boundary);
 	for (const region of layout.regions)
 		surface.rect(areaOf(region, 9), { fill: palette.surface, stroke: palette.line, widthPx: 1.5 });
+	for (const { x, y, radius } of layout.discs)
+		surface.circle(x, y, radius, { fill: palette.surface, stroke: palette.line, widthPx: 1.5 });
+	for (const enclosure of layout.boundary?.enclosures ?? []) paintFloor(surface, enclosure, palette);
 	for (const item of layout.items) if (item.vertices.length > 1) paintGroupFrame(painter, item, scene);
 	paintLinks(painter, scene);
 	if (layout.boundary !== undefined) paintBoundary(painter, layout.boundary);
@@ -45,6 +48,7 @@ export function paintTopology(painter: Painter, scene: TopologyScene): void {
 		const look = scene.nodes[item.vertices[0]];
 		if (item.kind === "switch") paintSwitch(painter, item);
 		else if (item.kind !== "node") paintGroup(painter, item, scene);
-		else if (vertex !== undefined && look !== undefined) paintNode(painter, vertex, look);
+		else if (vertex !== undefined && look !== undefined && !item.isBead) paintNode(painter, vertex, look);
 	}
+	paintBeads(painter, scene);
 }

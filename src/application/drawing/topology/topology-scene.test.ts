@@ -19,3 +19,17 @@ test("before the first event, every node is starting and every link is up", () =
 	expect(nodes.map(({ name, state }) => [name, state])).toEqual(plan.nodes.map(({ name }) => [name, "booting"]));
 	expect(links.map(({ state }) => state)).toEqual(plan.links.map(() => "up"));
 });
+
+test("a node is suspected only if most of its observers suspect it, and says who does", () => {
+	const plan = syntheticPlan();
+	const snapshot = new Projection(plan).snapshot();
+	const view = { ...snapshot, nodes: snapshot.nodes.map((node) => ({ ...node, status: "up" as const })) };
+	const lookIfSuspected = (by: readonly number[]): unknown => {
+		const suspicions = new Map([[0, { by, observerCount: 5 }]]);
+		const nodeRoles = { ...noNodeRoles, suspicions, suspicionCounts: new Map([[0, by.length]]) };
+		const [look] = describeScene({ plan, view, nodeRoles, skewsUs: [] }).nodes;
+		return [look?.state, look?.suspectedBy];
+	};
+	expect(lookIfSuspected([1])).toEqual(["up", plan.nodes[1]?.name]);
+	expect(lookIfSuspected([1, 2, 3, 4])).toEqual(["suspected", "4 of 5"]);
+});

@@ -4,7 +4,7 @@ import type { LinkSide, LinkView, ProjectionSnapshot } from "../../../shared/eve
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import type { ConeSide } from "../../../shared/projection/causal-cone.ts";
-import { type NodeRoles, noNodeRoles } from "../../../shared/projection/node-roles.ts";
+import { type NodeRoles, noNodeRoles, type Suspicion } from "../../../shared/projection/node-roles.ts";
 import { programNodesOf } from "../../../shared/projection/program-nodes.ts";
 import { Projection } from "../../../shared/projection/projection.ts";
 import { linksOfRoute } from "../../../shared/projection/routes.ts";
@@ -43,6 +43,8 @@ export interface NodeLook extends Emphasis {
 	readonly loadRatio: number | null;
 	readonly queueLength: number;
 	readonly suspicionCount: number;
+	/** Who suspects it: a name, or such as "4 of 5". */
+	readonly suspectedBy?: string | undefined;
 	/** Offset of its clock; empty if there is none. */
 	readonly skew: string;
 	/** Of a node that is too small for a caption: solid or hollow. The scene's legend says what that means. */
@@ -132,6 +134,10 @@ function faultText(plan: Plan, link: number, view: LinkView): string {
 	return via === undefined ? state : `${state} · ${drawingLabels.via(displayName(vertexNames[via] ?? ""))}`;
 }
 
+function suspecterText({ nodes }: Plan, { by, observerCount }: Suspicion): string {
+	return by.length === 1 ? (nodes[by[0] as number]?.name ?? "") : drawingLabels.someOf(by.length, observerCount);
+}
+
 export function describeScene({ plan, view, nodeRoles, skewsUs, isLoadKnown = true }: SceneSource): TopologyScene {
 	const busyRoles = new Set([
 		busyRole,
@@ -139,9 +145,12 @@ export function describeScene({ plan, view, nodeRoles, skewsUs, isLoadKnown = tr
 	]);
 	const nodes = view.nodes.map((nodeView, node): NodeLook => {
 		const { name, role, utilisationRatio } = nodeView;
+		const suspicionCount = nodeRoles.suspicionCounts.get(node) ?? 0;
+		const suspicion = suspicionCount === 0 ? undefined : nodeRoles.suspicions?.get(node);
 		const state = nodeStateOf(nodeView, {
 			isLeader: nodeRoles.leaders.has(node),
-			isSuspected: nodeRoles.suspicionCounts.has(node),
+			// A node that is cut off suspects all others, which says little about them.
+			isSuspected: suspicionCount * 2 > (suspicion?.observerCount ?? 0),
 		});
 		const hasLoad =
 			isLoadKnown &&
@@ -154,7 +163,8 @@ export function describeScene({ plan, view, nodeRoles, skewsUs, isLoadKnown = tr
 			leaderTitle: state === "leader" ? nodeRoles.leaderTitles?.get(node) : undefined,
 			loadRatio: hasLoad ? Math.round(utilisationRatio * 100) / 100 : null,
 			queueLength: estimateQueueLength(nodeView),
-			suspicionCount: nodeRoles.suspicionCounts.get(node) ?? 0,
+			suspicionCount,
+			suspectedBy: suspicion && suspecterText(plan, suspicion),
 			skew: state === "down" ? "" : skewText(skewsUs[node] ?? 0),
 		};
 	});

@@ -9,10 +9,12 @@ import type { Point } from "../message-path.ts";
 import type { DrawingPalette } from "../palette.ts";
 import { element, type Heading, headingPx, headingSvg, svgDocument } from "../svg.ts";
 import { SvgSurface } from "../svg-surface.ts";
+import { stateWidthEm } from "./item-sizes.ts";
 import { type LegendEntry, legendOf } from "./legend.ts";
 import { commonLinkLabel } from "./link-labels.ts";
 import { linkPaths } from "./link-lines.ts";
 import { placeMessages } from "./message-marks.ts";
+import { paintBoundaryLabel } from "./partition-painter.ts";
 import { messageSizePx, paintMessage } from "./small-symbols.ts";
 import { fromSavedPositions, layOutTopology, type TopologyLayout } from "./topology-layout.ts";
 import { paintTopology } from "./topology-painter.ts";
@@ -48,6 +50,7 @@ export function layOutForExport(plan: Plan, positions: ReadonlyMap<number, Point
 		plan,
 		size: exportSize,
 		hasLoad: true,
+		noteWidthEm: stateWidthEm,
 		expanded: new Set(plan.nodes.keys()),
 		pinned: fromSavedPositions(positions),
 	});
@@ -98,12 +101,14 @@ function legendSvg(
 /** @returns a document, or with `isInline` an element for a page */
 export function topologySvg(input: TopologySvgInput): string {
 	const { plan, view, flights, heading, palette, isInline, id = "topology" } = input;
-	const layout = input.layout.withPartition(view.partition);
+	// Nobody can point at a shared line in a file.
+	const layout = { ...input.layout.withPartition(view.partition), fans: [] };
 	const widthPx = Math.max(widthPxMin, layout.size.width) + marginPx * 2;
 	const surface = new SvgSurface(id);
 	const scene = input.scene ?? describeScene(input);
 	const positions = new InFlightPositions(plan);
 	paintTopology({ surface, palette, layout }, scene);
+	paintBoundaryLabel({ surface, palette, layout });
 	const messages = placeMessages(flights.slice(0, flightsDrawnMax), {
 		layout,
 		nodes: view.nodes,

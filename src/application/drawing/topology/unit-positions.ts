@@ -1,39 +1,40 @@
-/** Arrangements of items without a scale: the lab's positions with the gaps filled in, a ring, and rows. Pure. */
+/** Arrangements of items without a scale: the lab's positions with the gaps filled in, rings, and rows. Pure. */
 import { distance, type Point } from "../message-path.ts";
 import { shapeForRole } from "../node-state.ts";
 import type { Place } from "./item-sizes.ts";
-import { centroid, findHub, groupBy, mean, type TopologyModel } from "./topology-model.ts";
+import type { Unit } from "./placement.ts";
+import { circlePoints, findRings, firstTurnAlone } from "./rings.ts";
+import { centroid, findHub, groupBy, type TopologyModel } from "./topology-model.ts";
 
-/**
- * Bhaskara's approximation, accurate to 0.002, because `Math.sin` differs between machines.
- * @param turn 1 is a full turn; at least 0
- */
-function sine(turn: number): number {
-	const half = (turn * 2) % 1;
-	const product = half * (1 - half);
-	return ((turn % 1 < 0.5 ? 16 : -16) * product) / (5 - 4 * product);
+/** Its label is outside the ring. */
+function onRing(centre: Point, offset: Point): Unit {
+	const side = Math.abs(offset.x) > 0.65 ? (offset.x > 0 ? "right" : "left") : offset.y < 0 ? "above" : "below";
+	return { ...centre, offset, side };
 }
 
-/**
- * Clockwise from the top with labels outside, around the hub if there is one.
- * @param isFlat puts the labels beside the items, which suits a low canvas
- */
-export function ringPlaces(model: TopologyModel, isFlat: boolean): readonly Place[] {
+/** All items in one ring, clockwise from the top, around the hub if there is one. */
+export function ringUnits(model: TopologyModel): readonly Unit[] {
 	const hub = findHub(model);
+	const centre = { x: 0, y: 0 };
 	const count = model.items.length - (hub === undefined ? 0 : 1);
-	// Half a step back leaves no item at the top or the bottom.
-	const firstTurn = isFlat && count % 2 === 0 ? 1 - 0.5 / count : 0;
-	return model.items.map((_, item): Place => {
-		if (item === hub) return { x: 0, y: 0, side: "below" };
-		const turn = firstTurn + (item - (hub !== undefined && item > hub ? 1 : 0)) / count;
-		const x = sine(turn);
-		const y = -sine(turn + 0.25);
-		return {
-			x,
-			y,
-			side: Math.abs(x) > (isFlat ? 0.05 : 0.65) ? (x > 0 ? "right" : "left") : y < 0 ? "above" : "below",
-		};
-	});
+	const units = circlePoints(count, firstTurnAlone(count)).map((offset) => onRing(centre, offset));
+	return hub === undefined ? units : units.toSpliced(hub, 0, { ...centre, side: "below" });
+}
+
+/** The positions, with each ring around the middle of its members' positions. */
+export function withRings(model: TopologyModel, positions: readonly Point[]): readonly Unit[] {
+	const rings = findRings(model, positions);
+	// Beside a ring, the width is scarce.
+	const units: Unit[] =
+		rings.length === 0
+			? [...withOuterLabels(positions)]
+			: positions.map((position) => ({ ...position, side: position.y < 0.5 ? "above" : "below" }));
+	for (const { members, offsets, hub } of rings) {
+		const centre = centroid(members.map((item) => positions[item] as Point));
+		for (const [index, item] of members.entries()) units[item] = onRing(centre, offsets[index] as Point);
+		if (hub !== undefined) units[hub] = { ...centre, side: "below" };
+	}
+	return units;
 }
 
 export function rowPlaces(count: number, columns: number): readonly Place[] {
@@ -107,56 +108,6 @@ export function hintedPositions(model: TopologyModel): readonly Point[] {
 			: freeSpot(neighbours[item]?.flatMap((other) => positions[other] ?? []) ?? [], placed);
 	}
 	return positions as readonly Point[];
-}
-
-const axisPairs = [
-	["x", "y"],
-	["y", "x"],
-] as const;
-
-/** Rows or columns, in order, in which a link skips an item. */
-function meshedLines(
-	{ edges }: TopologyModel,
-	positions: readonly Point[],
-	[across, along]: (typeof axisPairs)[number],
-): readonly (readonly number[])[] {
-	return groupBy([...positions.keys()], (item) => Math.round((positions[item] as Point)[across] * 1_000))
-		.map((line) => line.sort((a, b) => (positions[a] as Point)[along] - (positions[b] as Point)[along]))
-		.filter((line) =>
-			edges.some(({ a, b }) => line.includes(a) && line.includes(b) && Math.abs(line.indexOf(a) - line.indexOf(b)) > 1),
-		);
-}
-
-/**
- * Whether the items have no structure that a ring would hide: a full mesh without positions, or one line whose links
- * overlap.
- */
-export function prefersRing(model: TopologyModel, positions: readonly Point[]): boolean {
-	const { items, edges } = model;
-	if (items.length < 3) return false;
-	if (edges.length * 2 === items.length * (items.length - 1) && items.every(({ hint }) => hint === undefined))
-		return true;
-	const hub = findHub(model);
-	const others = positions.filter((_, item) => item !== hub || items[item]?.hint !== undefined);
-	if (others.length < items.length) return items.every(({ hint }, item) => item === hub || hint?.y === others[0]?.y);
-	return axisPairs.some((axes) => meshedLines(model, positions, axes)[0]?.length === items.length);
-}
-
-/** Bends each meshed row or column into an arc, away from the other items, so that its links do not overlap. */
-export function bendMeshedLines(model: TopologyModel, positions: readonly Place[]): readonly Place[] {
-	const bent = [...positions];
-	for (const axes of axisPairs) {
-		const [across] = axes;
-		const middle = mean(positions.map((position) => position[across]));
-		for (const line of meshedLines(model, positions, axes))
-			for (const [index, item] of line.entries()) {
-				const position = bent[item] as Place;
-				const offset = (2 * index) / (line.length - 1) - 1;
-				const depth = (position[across] >= middle ? 1 : -1) * Math.min(0.22, line.length * 0.06);
-				bent[item] = { ...position, [across]: position[across] + depth * (1 - offset * offset) };
-			}
-	}
-	return bent;
 }
 
 /** Keeps the order on both axes, but spaces the rows and columns evenly. */

@@ -4,6 +4,7 @@
  */
 import { type Box, boxAround, contains, inflate, type Size } from "../../../application/drawing/boxes.ts";
 import { distance, type Point } from "../../../application/drawing/message-path.ts";
+import { circlePoints, type Ring } from "../../../application/drawing/topology/rings.ts";
 import { toCanvas, toUnit } from "../../../application/drawing/topology/topology-layout.ts";
 import { centroid } from "../../../application/drawing/topology/topology-model.ts";
 import type { OutlineEdge, OutlineVertex, Point as Position } from "../../../application/lab-editor/model.ts";
@@ -19,15 +20,8 @@ export const symbolDistancePxMin = 46;
 const roomyDistancePx = 84;
 const sparse = { symbolsMax: 8, distancePx: 120 };
 const regionDistancePx = 150;
-const ring = { radiusPxMin: 62, radiusPxPerMember: 18, clearancePxMax: 120 };
-/** Of the width and the height. The flat ones fit into the band of a part that shares the plan with others. */
-const ringRatios = [
-	[1, 1],
-	[0.75, 1],
-	[0.5, 1],
-	[1.4, 0.55],
-	[1.6, 0.3],
-] as const;
+const ring = { radiusPxMin: 62, radiusPxPerMember: 18, clearanceRatio: 1.7 };
+const ovalPxPerMember = { x: 25, y: 8 };
 const regionFrame = { sidePx: 190, canvasRatioMax: 0.45, switchInsetPx: 26 };
 const spotStepPx = 12;
 /** With more links, they are everywhere, and avoiding them only takes time. */
@@ -120,65 +114,62 @@ function shapeAround(line: readonly Point[], offsetAt: (index: number) => Point,
 	return points.map((point) => ({ ...plus(point, offset), source: "shape" }));
 }
 
-/** Circles and ovals, each with the first member at the top, the right, the bottom and the left. */
-function ringsAround(line: readonly Point[], size: Size): readonly (readonly SymbolPlace[])[] {
-	const radiusPx = Math.max(
-		ring.radiusPxMin,
-		line.length * ring.radiusPxPerMember,
-		distance(line[0] as Point, line.at(-1) as Point) / 2,
-	);
+/** The ring that a run shows, as large as the plan and the other nodes allow. */
+function ringAround(
+	line: readonly Point[],
+	{ offsets }: Ring,
+	others: readonly Point[],
+	size: Size,
+): readonly SymbolPlace[] {
 	const span = minus(toPoint([1, 1], size), toPoint([0, 0], size));
-	return ringRatios.flatMap(([widthRatio, heightRatio]) =>
-		[0, 1, 2, 3].map((quarters) => {
-			const offsetAt = (index: number): Point => {
-				const angle = 2 * Math.PI * (index / line.length + quarters / 4);
-				return {
-					x: Math.min(radiusPx * widthRatio, span.x / 2) * Math.sin(angle),
-					y: -Math.min(radiusPx * heightRatio, span.y / 2) * Math.cos(angle),
-				};
-			};
-			return shapeAround(line, offsetAt, size);
-		}),
-	);
+	const wantedPx = Math.max(line.length * ring.radiusPxPerMember, distance(line[0] as Point, line.at(-1) as Point) / 2);
+	const freePx = Math.min(...others.map((other) => distance(other, centroid(line)) / ring.clearanceRatio));
+	const radiusPx = Math.min(span.x / 2, span.y / 2, Math.max(ring.radiusPxMin, Math.min(wantedPx, freePx)));
+	const offsetAt = (index: number): Point => {
+		const { x, y } = offsets[index] as Point;
+		return { x: x * radiusPx, y: y * radiusPx };
+	};
+	return shapeAround(line, offsetAt, size);
 }
 
-/** The line as a roomy and as a tight column; none if the plan is too low. */
-function columnsAround(line: readonly Point[], size: Size): readonly (readonly SymbolPlace[])[] {
-	const stepPx = Math.min(roomyDistancePx, (toPoint([1, 1], size).y - toPoint([0, 0], size).y) / (line.length - 1));
-	const column = (px: number): readonly SymbolPlace[] =>
-		shapeAround(line, (index) => ({ x: 0, y: (index - (line.length - 1) / 2) * px }), size);
-	return stepPx < symbolDistancePxMin ? [] : [column(stepPx), column(symbolDistancePxMin)];
+/** A crowded line as a column or, if the plan is too low for one, as a flat oval. */
+function spreadLine(line: readonly Point[], size: Size): readonly SymbolPlace[] {
+	const span = minus(toPoint([1, 1], size), toPoint([0, 0], size));
+	const middle = (line.length - 1) / 2;
+	if (middle * 2 * symbolDistancePxMin <= span.y)
+		return shapeAround(line, (index) => ({ x: 0, y: (index - middle) * symbolDistancePxMin }), size);
+	const radii = {
+		x: Math.min(span.x / 2, line.length * ovalPxPerMember.x),
+		y: Math.min(span.y / 2, line.length * ovalPxPerMember.y),
+	};
+	const offsets = circlePoints(line.length).map(({ x, y }) => ({ x: x * radii.x, y: y * radii.y }));
+	return shapeAround(line, (index) => offsets[index] as Point, size);
 }
 
 /** Gives a group another shape if its line would hide members, or the links between them. */
 function reshapeLines(
 	symbols: readonly Members[],
-	edges: readonly OutlineEdge[],
+	rings: readonly Ring[],
 	places: (SymbolPlace | undefined)[],
 	size: Size,
 ): void {
-	const onLines = [...symbols.keys()].filter((index) => symbols[index]?.[0].hasGroupPosition);
+	const reshape = (group: readonly number[], shape: readonly SymbolPlace[]): void => {
+		for (const [member, place] of shape.entries()) places[group[member] as number] = place;
+	};
+	for (const found of rings) {
+		const { members, hub } = found;
+		const line = members.flatMap((index) => places[hub ?? index] ?? places[index] ?? []);
+		const isOther = (index: number): boolean => symbols[index]?.[0].kind === "node" && !members.includes(index);
+		const others = places.flatMap((place, index) => (place !== undefined && isOther(index) ? [place] : []));
+		if (line.length > 0) reshape(members, ringAround(line, found, others, size));
+	}
+	const onLines = [...symbols.keys()].filter(
+		(index) => symbols[index]?.[0].hasGroupPosition && places[index]?.source === "position",
+	);
 	for (const group of Map.groupBy(onLines, (index) => symbols[index]?.[0].entry).values()) {
 		const line = group.map((index) => places[index] as Point);
-		const names = new Set(group.map((index) => symbols[index]?.[0].name));
-		const isMeshed = line.length > 2 && edges.some(({ between }) => between.every((name) => names.has(name)));
-		const isCrowded = line.length > 1 && distance(line[0] as Point, line[1] as Point) < symbolDistancePxMin;
-		if (!isMeshed && !isCrowded) continue;
-		const others = places.filter(
-			(place, index) => place !== undefined && symbols[index]?.[0].kind === "node" && !group.includes(index),
-		) as readonly Point[];
-		const clearanceOf = (shape: readonly Point[]): number =>
-			Math.min(
-				ring.clearancePxMax,
-				...shape.flatMap((point, index) =>
-					[...others, ...shape.slice(index + 1)].map((other) => distance(point, other)),
-				),
-			);
-		const columns = isMeshed ? [] : columnsAround(line, size);
-		const [best = []] = (columns.length > 0 ? columns : ringsAround(line, size)).toSorted(
-			(a, b) => clearanceOf(b) - clearanceOf(a),
-		);
-		for (const [member, place] of best.entries()) places[group[member] as number] = place;
+		if (line.length < 2 || distance(line[0] as Point, line[1] as Point) >= symbolDistancePxMin) continue;
+		reshape(group, spreadLine(line, size));
 	}
 }
 
@@ -231,7 +222,7 @@ const symbolsPerPositionMax = 3;
 /** @returns by symbol; all undefined if the lab has few positions or none, so that the shared layout arranges it */
 export function placeSymbols(
 	symbols: readonly Members[],
-	edges: readonly OutlineEdge[],
+	{ edges, rings }: { readonly edges: readonly OutlineEdge[]; readonly rings: readonly Ring[] },
 	size: Size,
 ): readonly (SymbolPlace | undefined)[] {
 	const places = symbols.map((members) => ownPlace(members, size));
@@ -239,7 +230,7 @@ export function placeSymbols(
 	const isMostlyUnplaced =
 		symbols.length > (placed.length + 1) * symbolsPerPositionMax && placed.every(([{ kind }]) => kind === "node");
 	if (placed.length === 0 || isMostlyUnplaced) return places.map(() => undefined);
-	reshapeLines(symbols, edges, places, size);
+	reshapeLines(symbols, rings, places, size);
 	if (symbols.length <= filledSymbolsMax) fillGaps(symbols, edges, places, size);
 	return places;
 }

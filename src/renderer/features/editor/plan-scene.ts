@@ -18,6 +18,7 @@ import {
 } from "../../../application/drawing/topology/item-sizes.ts";
 import { placeLinkLabels } from "../../../application/drawing/topology/link-annotations.ts";
 import { plainLine } from "../../../application/drawing/topology/link-lines.ts";
+import { findRings } from "../../../application/drawing/topology/rings.ts";
 import {
 	type LayoutRequest,
 	layOutTopology,
@@ -25,13 +26,16 @@ import {
 	type TopologyLayout,
 	toUnit,
 } from "../../../application/drawing/topology/topology-layout.ts";
-import { centroid, namedNodesMax } from "../../../application/drawing/topology/topology-model.ts";
+import { buildModel, centroid } from "../../../application/drawing/topology/topology-model.ts";
+import { hintedPositions } from "../../../application/drawing/topology/unit-positions.ts";
 import type { Outline, OutlineEdge, OutlineVertex } from "../../../application/lab-editor/model.ts";
 import { type Members, minus, placeSymbols, type SymbolPlace, smallestFrame, toPoint } from "./plan-places.ts";
 import type { PlanTarget } from "./state/editing-state.ts";
 import type { LinkEnds } from "./state/plan-picking.ts";
 
 const nodeRadiusMax = 31;
+/** With more nodes, a group is one symbol. */
+const namedNodesMax = 20;
 const framePaddingPx = 8;
 
 export interface SceneNode extends PlanTarget, Pick<PlacedVertex, "x" | "y" | "radius" | "side" | "label"> {
@@ -93,7 +97,7 @@ interface Placement {
 	readonly places: readonly (SymbolPlace | undefined)[];
 }
 
-/** Until a region has a position, the positions of nodes are only hints if they would make regions overlap. */
+/** Shows the shape that a run has. Until a region has a position, a run may arrange the regions by itself. */
 function layOut(
 	{ plan, size }: Pick<LayoutRequest, "plan" | "size">,
 	symbols: readonly Members[],
@@ -106,17 +110,19 @@ function layOut(
 	]);
 	if (key === lastLayout?.key) return lastLayout;
 	const request = { plan, size, collapses: false, radiusMax: nodeRadiusMax };
-	const places = placeSymbols(symbols, edges, size);
+	const model = buildModel(plan, request);
+	const rings = findRings(model, hintedPositions(model));
+	const hasPlacedRegion = symbols.some(([{ kind, position }]) => kind === "region" && position !== undefined);
+	const automatic = hasPlacedRegion || plan.regions.length === 0 ? undefined : layOutTopology(request);
+	const places = automatic?.followsPositions === false ? [] : placeSymbols(symbols, { edges, rings }, size);
 	const pinned = new Map(
 		places.flatMap((place, index) => (place === undefined ? [] : [[index, toUnit(place, size)] as const])),
 	);
-	const layout = layOutTopology({ ...request, pinned });
-	const hasPlacedRegion = symbols.some(([{ kind, position }]) => kind === "region" && position !== undefined);
+	const layout = pinned.size === 0 && automatic !== undefined ? automatic : layOutTopology({ ...request, pinned });
 	const hasOverlap = layout.regions.some((box, index) =>
 		layout.regions.slice(index + 1).some((other) => overlapArea(box, other) > 0),
 	);
-	lastLayout =
-		hasOverlap && !hasPlacedRegion ? { key, layout: layOutTopology(request), places: [] } : { key, layout, places };
+	lastLayout = hasOverlap && automatic !== undefined ? { key, layout: automatic, places: [] } : { key, layout, places };
 	return lastLayout;
 }
 

@@ -11,6 +11,7 @@ import { polylinePath } from "../../../application/drawing/svg.ts";
 import { summariseGroup } from "../../../application/drawing/topology/group-painter.ts";
 import { estimateWidth } from "../../../application/drawing/topology/item-sizes.ts";
 import { legendOf } from "../../../application/drawing/topology/legend.ts";
+import { paintBoundaryLabel } from "../../../application/drawing/topology/partition-painter.ts";
 import type { TopologyLayout } from "../../../application/drawing/topology/topology-layout.ts";
 import { toggleExpanded } from "../../../application/drawing/topology/topology-model.ts";
 import { paintTopology } from "../../../application/drawing/topology/topology-painter.ts";
@@ -94,6 +95,7 @@ function NodesAndLinks(props: ClusterDrawingProps): ReactElement {
 					aria-label={labels.label}
 				>
 					<Painted paint={(surface) => paintTopology({ surface, palette: pagePalette, layout }, scene)} />
+					<Painted paint={(surface) => paintBoundaryLabel({ surface, palette: pagePalette, layout })} />
 					<ClusterTraffic run={run} layout={layout} />
 					<Targets {...props} layout={layout} scene={scene} onToggleGroup={toggleGroup} />
 				</svg>

@@ -37,6 +37,7 @@ export function layOutLesson(plan: Plan, size: Size, { hide = [], ...options }: 
 		size,
 		hidden,
 		radiusMax: 44,
+		adaptsShape: true,
 		collapses: !hasOnlyHub || firstSwitch > unlinkedNodesMax,
 	});
 }

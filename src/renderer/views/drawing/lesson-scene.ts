@@ -76,7 +76,8 @@ export function describeLessonScene({
 		queueLength: 0,
 		suspicionCount: 0,
 		skew: captions?.hidesSkew ? "" : look.skew,
-		caption: captionOf(node, look.role),
+		caption:
+			view.virtualUs === 0 || look.state === "up" || look.state === "leader" ? captionOf(node, look.role) : undefined,
 		isSelected: selection?.kind === "node" && selection.node === node,
 		isMarked: highlighted.has(node),
 		isDimmed: captions?.dimmed?.has(node) ?? false,

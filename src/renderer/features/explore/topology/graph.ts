@@ -1,12 +1,14 @@
 /**
  * The invisible Cytoscape graph under the topology's canvases. It provides panning, zooming, dragging and pointer
- * events for the shared layout, which it recomputes for each size of the stage. Of the run's state, it knows only
- * the partition.
+ * events for the shared layout, which it scales to each size of the stage. Of the run's state, it knows only the
+ * partition.
  */
 
 import type { Core, ElementDefinition, NodeSingular, StylesheetJson } from "cytoscape";
 import { type Box, centreOf } from "../../../../application/drawing/boxes.ts";
 import type { Point } from "../../../../application/drawing/message-path.ts";
+import { stateWidthEm } from "../../../../application/drawing/topology/item-sizes.ts";
+import { sharedLines } from "../../../../application/drawing/topology/link-lines.ts";
 import { type PartitionGroups, partitionKey } from "../../../../application/drawing/topology/partition-groups.ts";
 import {
 	fromSavedPositions,
@@ -15,8 +17,8 @@ import {
 	toSavedPosition,
 	toUnit,
 } from "../../../../application/drawing/topology/topology-layout.ts";
+import type { TopologyScene } from "../../../../application/drawing/topology/topology-scene.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
-import { programNodesOf } from "../../../../shared/projection/program-nodes.ts";
 import { createCytoscape } from "../../../drawing/cytoscape.ts";
 import { textScale } from "../../../state/text-size.ts";
 import type { Hit } from "./hit-testing.ts";
@@ -39,6 +41,8 @@ const handleStyles = [
 ] as unknown as StylesheetJson;
 /** For a stage that is not visible yet. */
 const defaultSize = { width: 760, height: 400 };
+/** Controls cover the bottom corners of the stage. The layout's own margin makes up the rest of their height. */
+const controlsPx = 28;
 
 /** @param vertices identify the items that move with the element */
 function handle(id: string, box: Box, vertices: readonly number[]): ElementDefinition {
@@ -73,13 +77,11 @@ export class TopologyGraph {
 	readonly #options: GraphOptions;
 	#expanded: ReadonlySet<number>;
 	#positions: ReadonlyMap<number, Point>;
-	/** The stage's size when it was last visible. */
+	/** The stage's size above its controls, when it was last visible. */
 	#stage = defaultSize;
 	#layout: TopologyLayout;
 	#laidOutSizeKey = "";
 	#partition: PartitionGroups | null = null;
-	/** Of the nodes that the user has moved during the partition. They are not saved, and end with it. */
-	#partitionPositions: ReadonlyMap<number, Point> = new Map();
 	/** Incremented whenever the layout or the viewport changes. */
 	version = 0;
 
@@ -158,16 +160,29 @@ export class TopologyGraph {
 		const isSame = partitionKey(groups) === partitionKey(this.#partition);
 		this.#partition = groups;
 		if (isSame) return;
-		const { viewport } = this.view;
-		this.#partitionPositions = new Map();
 		this.#layout = this.#layout.withPartition(groups);
-		// A drag in progress began in the previous layout.
-		this.core.remove(this.core.nodes(":grabbed"));
-		this.#show(viewport);
+		this.#noteChange();
 	}
 
 	/** Spreads the shared line of the client, or of the link, that the user points at. */
-	pointAt(_target: Extract<Hit, { readonly kind: "node" | "link" }> | null): void {}
+	pointAt(target: Extract<Hit, { readonly kind: "node" | "link" }> | null): void {
+		const { fans, items, edges } = this.#layout;
+		const pointed = fans.find((fan) =>
+			target?.kind === "link"
+				? fan.edges.some((edge) => edges[edge]?.links.includes(target.link))
+				: items[fan.client]?.vertices[0] === target?.node,
+		);
+		if (pointed?.client === this.#layout.spreadClient) return;
+		this.#layout = { ...this.#layout, spreadClient: pointed?.client };
+		this.#noteChange();
+	}
+
+	/** Call after painting, so that clicks hit the links that are visible. */
+	notePainted(scene: TopologyScene): void {
+		if (this.#layout.fans.length === 0) return;
+		const sharedEdges = new Set(sharedLines(this.#layout, scene).flatMap(({ edges }) => edges));
+		this.#layout = { ...this.#layout, sharedEdges };
+	}
 
 	/** @param expanded the members of the groups to expand */
 	expand(expanded: ReadonlySet<number>): void {
@@ -179,7 +194,6 @@ export class TopologyGraph {
 	/** Returns the nodes that the user has moved to their places. */
 	arrange(): void {
 		this.#positions = new Map();
-		this.#partitionPositions = new Map();
 		this.#options.onMoved(this.#positions);
 		this.expand(this.#expanded);
 	}
@@ -202,19 +216,17 @@ export class TopologyGraph {
 		this.#laidOutSizeKey = this.#sizeKey;
 		const { container, plan } = this.#options;
 		if (container.clientWidth > 0 && container.clientHeight > 0)
-			this.#stage = { width: container.clientWidth, height: container.clientHeight };
+			this.#stage = {
+				width: container.clientWidth,
+				height: Math.max(1, container.clientHeight - controlsPx * textScale()),
+			};
 		// The smallest style is already at the limit of legibility.
 		const scale = Math.max(1, textScale());
 		const size = { width: this.#stage.width / scale, height: this.#stage.height / scale };
-		const whole = layOutTopology({
-			plan,
-			size,
-			expanded: this.#expanded,
-			hasLoad: true,
-			programNodes: programNodesOf(plan),
-		}).withPinned(fromSavedPositions(this.#positions));
-		if (this.#partition === null) return whole;
-		return whole.withPartition(this.#partition).withPinned(fromSavedPositions(this.#partitionPositions));
+		const options = { expanded: this.#expanded, hasLoad: true, noteWidthEm: stateWidthEm, sharesLines: true };
+		return layOutTopology({ plan, size, ...options })
+			.withPinned(fromSavedPositions(this.#positions))
+			.withPartition(this.#partition);
 	}
 
 	#show({ zoomRatio, centre }: Viewport): void {
@@ -245,15 +257,13 @@ export class TopologyGraph {
 	}
 
 	#drag(node: NodeSingular, start: { readonly layout: TopologyLayout; readonly position: Point }): void {
-		if (node.removed()) return;
-		const positions = new Map(this.#partition === null ? this.#positions : this.#partitionPositions);
+		const positions = new Map(this.#positions);
 		for (const { x, y, vertices } of start.layout.items) {
 			if (!(node.data("vertices") as readonly number[]).includes(vertices[0])) continue;
 			const moved = { x: x + node.position("x") - start.position.x, y: y + node.position("y") - start.position.y };
 			positions.set(vertices[0], toSavedPosition(toUnit(moved, start.layout.size)));
 		}
-		if (this.#partition === null) this.#positions = positions;
-		else this.#partitionPositions = positions;
+		this.#positions = positions;
 		this.#layout = this.#layout.withPinned(fromSavedPositions(positions));
 		this.#noteChange();
 	}

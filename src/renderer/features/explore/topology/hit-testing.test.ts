@@ -61,7 +61,7 @@ test("a click hits a node on its symbol or label, and a link from some distance"
 });
 
 test("a click hits each tile of a collapsed group as its node, and the header and the bundle as the group", () => {
-	const { layout, server, hitAt } = layOutStar(30);
+	const { layout, server, hitAt } = layOutStar(40);
 	for (const node of server.item.vertices)
 		expect(hitAt(layout.vertices[node] as Point)).toEqual({ kind: "node", node });
 	for (const point of [{ x: server.item.x, y: server.item.body.top + 10 }, pointAlong(layout.routeOf(1), 0.5)])
@@ -69,7 +69,7 @@ test("a click hits each tile of a collapsed group as its node, and the header an
 });
 
 test("a click hits the members of an expanded group with their links", () => {
-	const { server, hitAt } = layOutStar(30, [1]);
+	const { server, hitAt } = layOutStar(40, [1]);
 	expect(hitAt(server)).toEqual({ kind: "node", node: 2 });
 	expect(hitAt(server, -server.radius - 8)).toEqual({ kind: "link", link: 1 });
 	expect(hitAt({ x: server.x, y: server.item.body.top }, 10)).toEqual({ kind: "group", first: 1 });

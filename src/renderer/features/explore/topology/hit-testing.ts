@@ -1,6 +1,7 @@
 /** Geometry for clicks and arrow key navigation. Pure. */
 import { boxAround, contains, inflate } from "../../../../application/drawing/boxes.ts";
 import { distance, interpolate, type Point } from "../../../../application/drawing/message-path.ts";
+import { closed } from "../../../../application/drawing/polygons.ts";
 import {
 	busGapPx,
 	type PlacedVertex,
@@ -12,6 +13,8 @@ export type Hit =
 	| { readonly kind: "link"; readonly link: number }
 	/** The header of a group, or the links of a collapsed one. */
 	| { readonly kind: "group"; readonly first: number }
+	/** A wall of the partition. */
+	| { readonly kind: "wall" }
 	| { readonly kind: "region"; readonly region: number };
 
 function distanceToPolyline(point: Point, points: readonly Point[]): number {
@@ -55,22 +58,46 @@ function hitInGroup(
 	return link === undefined || other !== undefined ? undefined : { kind: "link", link };
 }
 
-/** Finds what a click means: a symbol or a label before a link, and the nearest link before a region. */
+/** Where links cross, the one whose nodes the point is halfway between wins by this share of the tolerance. */
+const halfwayBonusRatio = 0.5;
+
+/**
+ * How far each edge is from a point. It is also hit halfway between its nodes if it curves round something, or if it is
+ * hidden in a shared line.
+ */
+function edgeDistances({ edges, items, sharedEdges }: TopologyLayout, point: Point, tolerance: number): number[] {
+	return edges.map(({ a, b, points }, edge) => {
+		const halfwayPx = distance(point, interpolate(items[a] as Point, items[b] as Point, 0.5));
+		const linePx = sharedEdges?.has(edge) ? Number.POSITIVE_INFINITY : distanceToPolyline(point, points);
+		return Math.min(linePx, halfwayPx * 2 - tolerance * halfwayBonusRatio);
+	});
+}
+
+/**
+ * Finds what a click means: a symbol or a label before the nearest link or wall, and these before a region. A shared
+ * line stands for its client.
+ * @param prefer ignores labels and walls
+ */
 export function hitTest(layout: TopologyLayout, point: Point, linkTolerance: number, prefer?: "link"): Hit | undefined {
-	const { vertices, items, edges, regions } = layout;
+	const { vertices, items, edges, regions, fans, boundary } = layout;
 	const symbol = vertices.findIndex(
 		(vertex) =>
 			isNamedNode(vertex) && distance(vertex, point) <= vertex.radius * 1.2 + (vertex.item.kind === "node" ? 3 : 0),
 	);
-	const node =
-		symbol >= 0 || prefer === "link"
-			? symbol
-			: vertices.findIndex((vertex) => isNamedNode(vertex) && contains(vertex.label, point));
-	if (node >= 0) return { kind: "node", node };
+	if (symbol >= 0) return { kind: "node", node: symbol };
+	const distances = edgeDistances(layout, point, linkTolerance);
+	const nearestPx = distances.reduce((min, px) => Math.min(min, px), linkTolerance);
+	const labelled = vertices.findIndex((vertex) => isNamedNode(vertex) && contains(vertex.label, point));
+	if (labelled >= 0 && prefer !== "link" && nearestPx >= 0) return { kind: "node", node: labelled };
 	const group = items.find((item) => item.vertices.length > 1 && contains(inflate(item.body, 2), point));
 	if (group !== undefined) return hitInGroup(layout, group.vertices, point);
-	const distances = edges.map(({ points }) => distanceToPolyline(point, points));
-	const edge = edges[distances.indexOf(distances.reduce((min, px) => Math.min(min, px), linkTolerance))];
+	const isNearer = (points: readonly Point[]): boolean => distanceToPolyline(point, points) < nearestPx;
+	if (prefer !== "link" && boundary?.enclosures.some(({ outline }) => isNearer(closed(outline))))
+		return { kind: "wall" };
+	const edge = edges[distances.indexOf(nearestPx)];
+	// A spread fan still answers where its line was, or it would close under the pointer.
+	const fan = fans.find(({ client, trunk }) => isNearer(trunk) && (client !== layout.spreadClient || !edge));
+	if (fan !== undefined) return { kind: "node", node: items[fan.client]?.vertices[0] ?? -1 };
 	if (edge?.links.length === 1) return { kind: "link", link: edge.links[0] ?? -1 };
 	const summary = [edge?.a, edge?.b].map((item) => items[item ?? -1]).find((item) => item?.kind === "summary");
 	if (summary !== undefined) return { kind: "group", first: summary.vertices[0] };

@@ -78,6 +78,7 @@ export class Scene implements Drawing {
 
 	paint(nowMs: number): void {
 		this.#cluster.paint(this.#size);
+		if (this.#cluster.scene !== null) this.#graph.notePainted(this.#cluster.scene);
 		this.messages.scene = this.#cluster.scene;
 		// Their paths follow the links that were just painted.
 		this.#paintMessages(nowMs);

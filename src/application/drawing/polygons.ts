@@ -1,0 +1,49 @@
+/** Geometry of convex polygons, whose corners run clockwise on the screen. Pure. */
+import type { Box } from "./boxes.ts";
+import { distance, type Point } from "./message-path.ts";
+
+export type Polygon = readonly Point[];
+
+export const cornersOf = ({ left, top, right, bottom }: Box): Polygon => [
+	{ x: left, y: top },
+	{ x: right, y: top },
+	{ x: right, y: bottom },
+	{ x: left, y: bottom },
+];
+
+/** Positive if `point` is to the right of the line, which is inside for the side of a polygon. */
+const cross = (from: Point, to: Point, point: Point): number =>
+	(to.x - from.x) * (point.y - from.y) - (to.y - from.y) * (point.x - from.x);
+
+/** Less is a rounding error. */
+const crossMin = 1e-6;
+
+/** @source Andrew (1979), the monotone chain */
+export function convexHull(points: readonly Point[]): Polygon {
+	const sorted = points.toSorted((a, b) => a.x - b.x || a.y - b.y);
+	return [sorted, sorted.toReversed()].flatMap((ordered) => {
+		const chain: Point[] = [];
+		for (const point of ordered) {
+			while (chain.length >= 2 && cross(chain.at(-2) as Point, chain.at(-1) as Point, point) < crossMin) chain.pop();
+			chain.push(point);
+		}
+		return chain.slice(0, -1);
+	});
+}
+
+/** The corners, with the first one again at the end. */
+export const closed = (polygon: Polygon): readonly Point[] => [...polygon, ...polygon.slice(0, 1)];
+
+/** How far `other` stays outside the side of `polygon` that separates them best. */
+function clearanceOutside(polygon: Polygon, other: Polygon): number {
+	let best = Number.NEGATIVE_INFINITY;
+	for (const [index, from] of polygon.entries()) {
+		const to = polygon[(index + 1) % polygon.length] as Point;
+		const deepest = other.reduce((max, point) => Math.max(max, cross(from, to, point)), Number.NEGATIVE_INFINITY);
+		best = Math.max(best, -deepest / distance(from, to));
+	}
+	return best;
+}
+
+/** At most the distance between the polygons, and positive exactly if they are apart. */
+export const gapBetween = (a: Polygon, b: Polygon): number => Math.max(clearanceOutside(a, b), clearanceOutside(b, a));
