@@ -67,6 +67,6 @@ export const accountReply = z.strictObject({
 		troubles: list(trouble, periodsMax),
 		faults: list(faultPeriod, periodsMax),
 		requests: list(requestTotal, periodsMax),
-		checkFailures: list(z.strictObject({ id: sentence, atUs: timeUs, isTimeLimit: z.boolean() }), 65_536),
+		checkFailures: list(z.strictObject({ id: sentence, atUs: timeUs }), 65_536),
 	}),
 });

@@ -111,11 +111,7 @@ export class CheckViolations implements EventObserver {
 	/** @param reachedUs as for `occurrences` */
 	failures(reachedUs: number): readonly CheckFailure[] {
 		const failures = this.#checks.flatMap((check) =>
-			this.#violationOf(check, reachedUs).map(({ atUs }) => ({
-				id: check.checkPlan.id,
-				atUs,
-				isTimeLimit: check.kind === "deadline",
-			})),
+			this.#violationOf(check, reachedUs).map(({ atUs }) => ({ id: check.checkPlan.id, atUs })),
 		);
 		return failures.sort((a, b) => a.atUs - b.atUs);
 	}

@@ -1,4 +1,5 @@
 /** Words a group of faults and repairs as one short label. Pure. */
+import type { CommandOwner } from "../../shared/command/command-owners.ts";
 import { faultEvents } from "../../shared/command/fault-events.ts";
 import type { ControlMark } from "../../shared/events/control-mark.ts";
 import { strings } from "../strings.ts";
@@ -12,6 +13,7 @@ export interface BarMark {
 	/** The node's name, or a text that tells links apart. */
 	readonly subject: string;
 	readonly isPlanned?: boolean;
+	readonly owner?: CommandOwner | null;
 }
 
 const labels = strings.lesson.marks;

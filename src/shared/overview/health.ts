@@ -61,7 +61,6 @@ export interface RequestTotal {
 export interface CheckFailure {
 	readonly id: string;
 	readonly atUs: number;
-	readonly isTimeLimit: boolean;
 }
 
 export interface Health {

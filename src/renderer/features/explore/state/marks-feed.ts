@@ -49,7 +49,7 @@ export function createMarksFeed(dependencies: MarksFeedDependencies, closeSignal
 }
 
 /** Most replies repeat the previous one, and need no repaint. */
-function keepIfEqual<List>(previous: List, next: List): List {
+export function keepIfEqual<List>(previous: List, next: List): List {
 	return JSON.stringify(previous) === JSON.stringify(next) ? previous : next;
 }
 

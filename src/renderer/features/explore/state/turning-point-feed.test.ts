@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { LabClient } from "../../../../application/contract/client.ts";
+import { unknownHealth as health } from "../../../../shared/overview/health.ts";
 import type { TurningPoint } from "../../../../shared/overview/turning-point.ts";
 import { Store } from "../../../state/store.ts";
 import type { RunState } from "./run-state.ts";
@@ -12,7 +13,7 @@ interface PendingCall extends PromiseWithResolvers<unknown> {
 
 const crash = { text: "a crashed" } as TurningPoint;
 const restart = { text: "a restarted" } as TurningPoint;
-const reply = { points: [crash], later: [restart] };
+const reply = { points: [crash], later: [restart], health };
 
 async function settle(): Promise<void> {
 	for (let turn = 0; turn < 10; turn++) await Promise.resolve();
@@ -37,12 +38,12 @@ function setUp() {
 test("the feed follows the latest displayed time, and reads the present up to the end of the log", async () => {
 	const { store, calls, feed } = setUp();
 	for (const cursorUs of [1, 2, 3]) store.set({ cursorUs });
-	calls[0]?.resolve({ points: [crash], later: [] });
+	calls[0]?.resolve({ points: [crash], later: [], health });
 	await settle();
 	expect(feed.store.get().points).toEqual([crash]);
 	calls[1]?.resolve(reply);
 	await settle();
-	expect(feed.store.get()).toEqual({ status: "ready", points: [crash, restart], readUs: 9_000_000 });
+	expect(feed.store.get()).toEqual({ status: "ready", points: [crash, restart], health, readUs: 9_000_000 });
 	expect(calls.map(({ toUs }) => toUs)).toEqual([20_000_000, 3]);
 });
 
@@ -52,13 +53,13 @@ test("the account is behind while the run plays, and catches up as soon as it pa
 		store.set({ run: { ...store.get().run, virtualUs, mode } });
 	const isBehind = (): boolean => isAccountBehind(store.get(), feed.store.get().readUs);
 	moveTo(10_000_000, "running");
-	calls[0]?.resolve({ points: [], later: [] });
+	calls[0]?.resolve({ points: [], later: [], health });
 	await settle();
 	expect([calls.length, isBehind()]).toEqual([1, true]);
 	moveTo(11_000_000, "paused");
 	await settle();
 	expect([calls.length, isBehind()]).toEqual([2, true]);
-	calls[1]?.resolve({ points: [], later: [] });
+	calls[1]?.resolve({ points: [], later: [], health });
 	await settle();
 	expect(isBehind()).toBe(false);
 });

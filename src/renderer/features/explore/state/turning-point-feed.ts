@@ -3,19 +3,25 @@
  * while the run plays. After an error it waits for `retry`. No rendering.
  */
 import type { LabClient } from "../../../../application/contract/client.ts";
+import { type Health, unknownHealth } from "../../../../shared/overview/health.ts";
 import type { TurningPoint } from "../../../../shared/overview/turning-point.ts";
+import { usPerSecond } from "../../../../shared/units.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import { Store } from "../../../state/store.ts";
+import { keepIfEqual } from "./marks-feed.ts";
 import { isPlaying, listedUs, type RunState, shownUs } from "./run-state.ts";
 
 const playingIntervalMs = 500;
 /** While the run plays, a slow query is followed by a pause of its own length, up to this limit. */
 const cooldownMsMax = 1_000;
+/** The account counts as current while it lags by less than this much playing. Longer than the longest cooldown. */
+const lagSecondsMax = 1.5;
 
 export interface Account {
 	readonly status: "loading" | "ready" | "failed";
 	/** In log order. They continue beyond the displayed time, to the end of the log. */
 	readonly points: readonly TurningPoint[];
+	readonly health: Health;
 	/** The log has been read at least up to this time. */
 	readonly readUs: number;
 }
@@ -31,6 +37,15 @@ export function isAccountBehind(state: RunState, readUs: number): boolean {
 	return readUs < shownUs(state) || (state.cursorUs === null && isPlaying(state));
 }
 
+/** Whether the account can speak for the displayed time. A fast run at full speed outruns it. */
+export function accountStanding({ status, readUs }: Account, state: RunState): "current" | "behind" | "failed" {
+	if (status !== "ready") return status === "failed" ? "failed" : "behind";
+	const { speed, runAhead, paceRatio } = state;
+	const pace = runAhead !== null || speed === "max" ? Math.min(1, paceRatio) : speed;
+	const lagUsMax = pace * lagSecondsMax * usPerSecond;
+	return (state.listed?.view.virtualUs ?? 0) - readUs <= lagUsMax ? "current" : "behind";
+}
+
 /** Changes whenever the answer could. */
 function versionOf(state: RunState): string {
 	const { cursorUs, listed, present, run } = state;
@@ -38,14 +53,30 @@ function versionOf(state: RunState): string {
 }
 
 export class TurningPointFeed {
-	readonly store = new Store<Account>({ status: "loading", points: [], readUs: 0 });
+	readonly store = new Store<Account>({ status: "loading", points: [], health: unknownHealth, readUs: 0 });
 	readonly #dependencies: TurningPointFeedDependencies;
 	#requests: LatestRequest | null = null;
 	#version = "";
+	#readerCount = 0;
+	#stop: (() => void) | null = null;
 
 	constructor(dependencies: TurningPointFeedDependencies) {
 		this.#dependencies = dependencies;
 	}
+
+	get(): Account {
+		return this.store.get();
+	}
+
+	/** The feed runs for as long as it has a subscriber. */
+	subscribe = (listener: () => void): (() => void) => {
+		const unsubscribe = this.store.subscribe(listener);
+		if (this.#readerCount++ === 0) this.#stop = this.start();
+		return () => {
+			unsubscribe();
+			if (--this.#readerCount === 0) this.#stop?.();
+		};
+	};
 
 	/** @returns a function that stops the feed and cancels its request */
 	start(): () => void {
@@ -88,8 +119,8 @@ export class TurningPointFeed {
 		const toUs = state.cursorUs ?? Math.max(readUs, state.run.untilUs);
 		const request = { runId: state.run.id, fromUs: 0, toUs: Math.round(toUs) };
 		try {
-			const { points, later } = await client.call("log.turningPoints", request, { signal });
-			if (!signal.aborted) this.#publish([...points, ...later], readUs);
+			const { points, later, health } = await client.call("log.turningPoints", request, { signal });
+			if (!signal.aborted) this.#publish({ points: [...points, ...later], health, readUs });
 		} catch (error) {
 			if (signal.aborted) return;
 			this.store.set({ status: "failed" });
@@ -98,9 +129,18 @@ export class TurningPointFeed {
 	}
 
 	/** Most replies repeat the previous one, and need no rendering. */
-	#publish(points: readonly TurningPoint[], readUs: number): void {
+	#publish({ points, health, readUs }: Omit<Account, "status">): void {
 		const previous = this.store.get();
-		const isUnchanged = JSON.stringify(points) === JSON.stringify(previous.points);
-		this.store.set({ status: "ready", points: isUnchanged ? previous.points : points, readUs });
+		const faults = keepIfEqual(previous.health.faults, health.faults);
+		this.store.set({ status: "ready", points: keepIfEqual(previous.points, points), health: { ...health, faults }, readUs });
 	}
+}
+
+const feeds = new WeakMap<TurningPointFeedDependencies, TurningPointFeed>();
+
+/** One feed serves the status sentence, the Overview and the time bar of a run. */
+export function accountFeedOf(run: TurningPointFeedDependencies): TurningPointFeed {
+	const feed = feeds.get(run) ?? new TurningPointFeed(run);
+	feeds.set(run, feed);
+	return feed;
 }

@@ -1,18 +1,49 @@
-/** One sentence that says whether the cluster works at the displayed time. */
-import type { CSSProperties, ReactElement } from "react";
-import { useCheckSummary } from "../panels/use-check-summary.ts";
+/** One sentence that says whether the cluster works at the displayed time, since when, and why. */
+import { CircleCheck, CircleDashed, CircleX, type LucideIcon, TriangleAlert } from "lucide-react";
+import { type CSSProperties, type ReactElement, useEffect } from "react";
+import { useRun } from "../../../parts/context.ts";
+import { useDerived, useStore } from "../../../state/store.ts";
+import { strings } from "../../../strings.ts";
+import { useServiceConclusion } from "../../../views/caption-feed.ts";
+import { accountFeedOf, accountStanding } from "../state/turning-point-feed.ts";
+import { assessSituation, symptomsOf } from "./situation.ts";
+import { describeSituation, type StatusSentence } from "./status-sentence.ts";
 import "./status.css";
 
+const icons: { readonly [tone in StatusSentence["tone"]]: LucideIcon } = {
+	quiet: CircleDashed,
+	good: CircleCheck,
+	warning: TriangleAlert,
+	bad: CircleX,
+};
+
 export function StatusLine(): ReactElement {
-	const summary = useCheckSummary();
-	const text = summary?.text ?? "";
+	const run = useRun();
+	const { plan } = run;
+	const account = useStore(accountFeedOf(run), (state) => state);
+	const conclusion = useServiceConclusion(run);
+	const { health } = account;
+	const situation = useDerived(
+		run.store,
+		(state) => state.listed,
+		(snapshot) => assessSituation({ plan, snapshot, health, conclusion, account: accountStanding(account, run.state) }),
+	);
+	useEffect(() => run.causes.explain(symptomsOf(situation)), [run, situation]);
+	useEffect(() => () => run.causes.explain(null), [run]);
+	const causes = useStore(run.causes.store, (state) => state);
+	const { tone, headline, text, announcement } = describeSituation(situation, { ...causes, plan, periods: health.faults });
+	const Icon = icons[tone];
 	return (
-		<div className={summary?.status === "failed" ? "status-line is-bad" : "status-line"}>
+		<section className={`status-line is-${tone}`} aria-label={strings.runStatus.label}>
+			<Icon size={26} aria-hidden="true" />
 			<div className="status-text">
-				<p className="status-sentence" style={{ "--chars": text.length } as CSSProperties}>
-					{text}
+				<p className="status-sentence" style={{ "--chars": headline.length + text.length + 2 } as CSSProperties}>
+					<strong>{text === "" ? headline : `${headline}:`}</strong> {text}
 				</p>
 			</div>
-		</div>
+			<p className="hidden-visually" aria-live="polite">
+				{announcement}
+			</p>
+		</section>
 	);
 }

@@ -1,7 +1,9 @@
 /** UI strings for the Overview panel. The sentences about faults and turning points come from src/shared. */
+import type { CommandOwner } from "../../../../shared/command/command-owners.ts";
 import type { TurningPointTone } from "../../../../shared/overview/turning-point.ts";
 import { counted } from "../../../../shared/overview/turning-point-text.ts";
 import { formatThousands } from "../../../../shared/units.ts";
+import { statusStrings } from "./status.ts";
 
 const tones: { readonly [tone in TurningPointTone]: string } = {
 	fault: "Fault",
@@ -11,25 +13,48 @@ const tones: { readonly [tone in TurningPointTone]: string } = {
 	progress: "Progress",
 };
 
+const owners: { readonly [owner in CommandOwner]: string } = { scenario: "Lab", user: "You" };
+
 export const overviewStrings = {
+	runStatus: statusStrings,
 	overview: {
+		owners,
+		outage: "outage",
 		faults: {
-			heading: "What is broken now?",
-			none: "No faults are active.",
-			howToBreak: "Right-click a node or a link to break it.",
-			openGuide: "Read the guide",
-			startsBranch: "A repair here starts a new branch.",
+			label: "Faults",
+			broken: "Broken now",
+			subjects: { outage: "the outage", check: "the failed check" },
+			needed: (count: number, subject: string) =>
+				`${count === 1 ? "This fault was" : count === 2 ? "Both faults were" : `All ${count} faults were`} needed for ${subject}`,
+			eachEnough: (subject: string) => `Each of these faults is enough for ${subject}`,
+			combinations: (subject: string) => `Several sets of these faults cause ${subject}`,
+			noCause: (subject: string) => `No fault explains ${subject}`,
+			notNeeded: (subject: string) => `Not needed for ${subject}`,
+			failsWithout: "The run fails without it too.",
+			checkFailed: "Failed:",
+			repaired: "It ended.",
+			now: "now",
+			repair: "Repair",
 			repairOf: (label: string, fault: string) => `${label}: ${fault}`,
-			count: (count: number) => counted(count, "fault"),
+			runWithout: "Run without this fault",
+			startsBranch: "A repair here starts a new branch.",
+			more: (count: number) => `and ${formatThousands(count)} more`,
 			hidden: (count: number) => `${formatThousands(count)} more`,
 			showHidden: "Scroll to the other faults",
-			more: (count: number) => `and ${formatThousands(count)} more`,
+		},
+		search: {
+			running: (runCount: number) => `Finding the cause…${runCount === 0 ? "" : ` ${counted(runCount, "run")}`}`,
+			cancel: "Cancel",
+			stopped: "The search for the cause has stopped.",
+			retry: "Find the cause",
 		},
 		account: {
-			heading: "What happened?",
+			heading: "So far",
+			earlier: "Earlier events",
 			tones,
 			loading: "Reading the run…",
 			noneUntil: (time: string) => `Reading the run… Nothing up to ${time}.`,
+			noFaults: "No faults yet. Select Crash, Cut or Partition to cause one.",
 			none: "Nothing yet. Faults and their effects appear here as the run plays.",
 			failed: "The events of this run could not be read.",
 			retry: "Try again",
@@ -38,6 +63,12 @@ export const overviewStrings = {
 			inspect: "Inspect event",
 			toLive: "Back to live",
 		},
-		checks: { heading: "Does it still work?" },
+		planned: { byLab: "Planned by the lab", byAnyone: "Planned", skip: "Skip these faults" },
+		links: {
+			guide: "Guide:",
+			guideContents: "lessons and variants of this lab",
+			checks: "Checks:",
+			noChecks: "none in this lab",
+		},
 	},
 } as const;

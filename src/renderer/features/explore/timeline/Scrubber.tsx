@@ -9,8 +9,10 @@ import { useApp, useRun, useRunState } from "../../../parts/context.ts";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { listedUs } from "../state/run-state.ts";
+import { accountFeedOf } from "../state/turning-point-feed.ts";
 import { describeMarks, snapSliderMove } from "./scrubber-model.ts";
 import { ScrubberPainter } from "./scrubber-painter.ts";
+import "./scrubber-bar.css";
 
 const labels = strings.transport;
 const stepCount = 2_000;
@@ -37,7 +39,8 @@ export function Scrubber(): ReactElement {
 	const stepUs = Math.max(1, Math.round(untilUs / stepCount));
 	useEffect(() => {
 		if (canvas.current === null) return;
-		const created = new ScrubberPainter(run.store, canvas.current, { showsPlanned });
+		const account = accountFeedOf(run);
+		const created = new ScrubberPainter(run.store, account.store, canvas.current, { showsPlanned });
 		painter.current = created;
 		const resizeObserver = new ResizeObserver(() => {
 			created.resize();
@@ -46,8 +49,10 @@ export function Scrubber(): ReactElement {
 		resizeObserver.observe(canvas.current);
 		const unregister = frameScheduler.register(created);
 		const unsubscribe = run.store.subscribe(frameScheduler.wake);
+		const unsubscribeAccount = account.subscribe(frameScheduler.wake);
 		return () => {
 			unsubscribe();
+			unsubscribeAccount();
 			unregister();
 			resizeObserver.disconnect();
 		};
@@ -102,7 +107,7 @@ export function Scrubber(): ReactElement {
 				onPointerUp={endDrag}
 				onPointerCancel={endDrag}
 				onPointerMove={({ nativeEvent }) =>
-					setHoverText(describeMarks(painter.current?.marksAt(nativeEvent.offsetX) ?? []).join("\n"))
+					setHoverText(describeMarks(painter.current?.marksAt(nativeEvent) ?? []).join("\n"))
 				}
 			/>
 		</div>

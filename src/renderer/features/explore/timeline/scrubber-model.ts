@@ -1,7 +1,13 @@
 /** The scrubber's marks as plain data, their descriptions, and the time that a slider position stands for. Pure. */
 import { shortDuration } from "../../../../application/drawing/time-scale.ts";
+import type { CommandOwner } from "../../../../shared/command/command-owners.ts";
+import { nodeSlot } from "../../../../shared/command/fault-slots.ts";
+import { commandKindsByEvent } from "../../../../shared/overview/fault-periods.ts";
+import type { FaultPeriod, Trouble } from "../../../../shared/overview/health.ts";
+import type { Plan } from "../../../../shared/plan/plan.ts";
+import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
 import { toBarMarks } from "../../../parts/fault-marks.ts";
-import { type BarMark, describeKind, phraseKeyOf, withoutConsequences } from "../../../parts/fault-wording.ts";
+import { type BarMark, describeKind, endsFault, phraseKeyOf, withoutConsequences } from "../../../parts/fault-wording.ts";
 import { strings } from "../../../strings.ts";
 import type { RunState } from "../state/run-state.ts";
 
@@ -10,25 +16,93 @@ const linesMax = 8;
 /** Up to this many nodes are listed by name. */
 const namedMax = 3;
 
+export interface MarkOptions {
+	readonly showsPlanned: boolean;
+	/** They tell the owners of the faults that have happened. */
+	readonly periods?: readonly FaultPeriod[];
+}
+
 /** The faults and repairs that have happened, followed by the planned ones. */
 export function listBarMarks(
 	{ marks, plannedFaults, plan }: Pick<RunState, "marks" | "plannedFaults" | "plan">,
-	{ showsPlanned }: { readonly showsPlanned: boolean },
+	{ showsPlanned, periods = [] }: MarkOptions,
 ): readonly BarMark[] {
+	const periodsByTime = Map.groupBy(periods, ({ atUs }) => atUs);
+	const happened = marks.flatMap((mark) => {
+		const period = periodsByTime.get(mark.atUs)?.findLast(({ index }) => index <= mark.index);
+		const owner = mark.mark === "fault" ? (period?.owner ?? null) : null;
+		return toBarMarks([mark], plan).map((barMark) => ({ ...barMark, owner }));
+	});
 	const planned = showsPlanned ? plannedFaults.map((fault) => ({ ...fault, isPlanned: true })) : [];
-	return [...toBarMarks(marks, plan), ...planned].filter(({ mark }) => mark !== "start");
+	return [...happened, ...planned].filter(({ mark }) => mark !== "start");
 }
 
-/** One line per time and kind, such as "4 s: server-1 crashes (planned)". */
-export function describeMarks(marks: readonly BarMark[]): readonly string[] {
-	const groups = Map.groupBy(withoutConsequences(marks), (mark) => `${mark.atUs} ${phraseKeyOf(mark)}`);
-	const lines = [...groups.values()].slice(0, linesMax).flatMap((group) => {
-		const { atUs, isPlanned = false } = group[0] as BarMark;
-		const each = new Set(group.map((mark) => describeKind([mark])));
-		const texts = each.size === group.length && each.size <= namedMax ? [...each] : [describeKind(group)];
-		return texts.map((text) => labels.mark(shortDuration(atUs), text, isPlanned));
+export interface MarkLine extends Pick<BarMark, "atUs" | "owner" | "isPlanned"> {
+	/** "server-1 crashes" */
+	readonly text: string;
+}
+
+/** One line per time, kind and owner, or one for each of a few nodes. */
+export function toMarkLines(marks: readonly BarMark[]): readonly MarkLine[] {
+	const groups = Map.groupBy(withoutConsequences(marks), (mark) => `${mark.atUs} ${phraseKeyOf(mark)} ${mark.owner}`);
+	return [...groups.values()].flatMap((group) => {
+		const { atUs, owner = null, isPlanned = false } = group[0] as BarMark;
+		const each = new Set(group.slice(0, namedMax).map((mark) => describeKind([mark])));
+		const texts = each.size === group.length ? [...each] : [describeKind(group)];
+		return texts.map((text) => ({ atUs, owner, isPlanned, text }));
 	});
-	return groups.size > linesMax ? [...lines, labels.moreMarks(groups.size - linesMax)] : lines;
+}
+
+/** Lines such as "4 s: server-1 crashes (planned)". */
+export function describeMarks(marks: readonly BarMark[]): readonly string[] {
+	const lines = toMarkLines(marks);
+	const texts = lines
+		.slice(0, linesMax)
+		.map(({ atUs, text, isPlanned = false }) => labels.mark(shortDuration(atUs), text, isPlanned));
+	return lines.length > linesMax ? [...texts, labels.moreMarks(lines.length - linesMax)] : texts;
+}
+
+/** How long a fault lasts. */
+export interface BarSpan {
+	readonly owner: CommandOwner | null;
+	readonly fromUs: number;
+	/** Null for a fault that is active, and lasts up to the present. */
+	readonly toUs: number | null;
+	readonly isPlanned: boolean;
+}
+
+/** The same for the events of a fault and of its repair. */
+function familyOf({ kind }: BarMark): string {
+	const commandKind = commandKindsByEvent.get(kind);
+	return commandKind === undefined ? kind : nodeSlot(commandKind, 0);
+}
+
+/** A fault without a planned repair has no planned span. */
+export function listBarSpans(marks: readonly BarMark[], periods: readonly FaultPeriod[], plan: Plan): readonly BarSpan[] {
+	const isNode = ({ subject }: BarMark): boolean => planIndexOf(plan).vertexOf(subject) !== undefined;
+	const repairs = marks.filter((mark) => mark.isPlanned === true && endsFault(mark));
+	const ends = (repair: BarMark, fault: BarMark): boolean =>
+		repair.kind === "networkHealed"
+			? /^(link|network)/.test(fault.kind)
+			: familyOf(repair) === familyOf(fault) && (repair.subject === fault.subject || !isNode(fault));
+	const faults = marks.filter((mark) => !endsFault(mark));
+	const firsts = new Map(faults.toReversed().map((mark) => [`${mark.atUs} ${mark.kind} ${mark.owner}`, mark]));
+	const periodsByTime = Map.groupBy(periods, ({ atUs }) => atUs);
+	return [...firsts.values()].flatMap((fault) => {
+		const { atUs: fromUs, owner = null, kind } = fault;
+		const own = periodsByTime.get(fromUs)?.filter((period) => period.kind === kind && period.owner === owner) ?? [];
+		const spans = own.map(({ endUs }) => ({ owner, fromUs, toUs: endUs, isPlanned: false }));
+		if (fault.isPlanned !== true && !spans.some(({ toUs }) => toUs === null)) return spans;
+		const repair = repairs.find((candidate) => candidate.atUs >= fromUs && ends(candidate, fault));
+		return repair === undefined ? spans : [{ owner, fromUs, toUs: repair.atUs, isPlanned: true }, ...spans];
+	});
+}
+
+/** The periods in which users were not served. A service that is still starting has had no outage. */
+export function listOutages(troubles: readonly Trouble[]): readonly Pick<BarSpan, "fromUs" | "toUs">[] {
+	return troubles
+		.filter(({ fromUs }) => fromUs > 0)
+		.map(({ fromUs, endUs, lastLossUs }) => ({ fromUs, toUs: lastLossUs ?? endUs }));
 }
 
 export interface SliderMove {

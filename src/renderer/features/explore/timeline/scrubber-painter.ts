@@ -1,30 +1,50 @@
 /**
- * Paints the scrubber: elapsed and recorded ranges, labelled past and planned faults, and the time cursor.
+ * Paints the scrubber: elapsed and recorded ranges, outages, the lab's and the user's faults, and the time cursor.
  * Repaints once something has moved by half a pixel.
  */
 
 import { computeTicks, xOf } from "../../../../application/drawing/time-scale.ts";
-import type { ControlMark } from "../../../../shared/events/control-mark.ts";
-import { measureTextWidth, monoFont, prepareCanvas, sansFont, scaledCanvasSize } from "../../../drawing/canvas.ts";
+import type { CommandOwner } from "../../../../shared/command/command-owners.ts";
+import { measureTextWidth, prepareCanvas, sansFont, scaledCanvasSize } from "../../../drawing/canvas.ts";
 import type { Drawing } from "../../../drawing/frame-scheduler.ts";
-import { centredLayout, type LabelledMarks, labelAllMarks } from "../../../parts/fault-marks.ts";
-import type { BarMark } from "../../../parts/fault-wording.ts";
+import { centredLayout, type LabelLayout, type LabelledMarks, labelAllMarks } from "../../../parts/fault-marks.ts";
+import { type BarMark, endsFault } from "../../../parts/fault-wording.ts";
 import type { Store } from "../../../state/store.ts";
-import { readPalette } from "../../../state/theme.ts";
+import { type Palette, readPalette } from "../../../state/theme.ts";
+import { strings } from "../../../strings.ts";
+import { keepIfEqual } from "../state/marks-feed.ts";
+import type { Account } from "../state/turning-point-feed.ts";
 import { type RunState, shownUs } from "../state/run-state.ts";
-import { listBarMarks } from "./scrubber-model.ts";
+import { type BarSpan, listBarMarks, listBarSpans, listOutages } from "./scrubber-model.ts";
 
-/** Height of the row of fault labels. The other vertical positions are measured from its bottom. */
-const labelRowPx = 14;
+/** The faults of one owner: their labels, and a line for their durations. */
+interface Row {
+	readonly owner: CommandOwner;
+	readonly textY: number;
+	readonly lineY: number;
+}
+
+const labRow: Row = { owner: "scenario", textY: 11.5, lineY: 18 };
+const userRow: Row = { owner: "user", textY: 61, lineY: 46 };
+/** Faults without an owner, such as worn drives, belong to the lab. */
+const rowOf = (owner: BarMark["owner"]): Row => (owner === "user" ? userRow : labRow);
+
+const bandY = 23;
+const bandHeightPx = 18;
+const trackY = bandY + bandHeightPx / 2;
+/** The captions of the rows are in the left margin. scrubber-bar.css aligns the input with both margins. */
+const leftPx = 38;
+const rightPx = 11;
 const labelGapPx = 10;
-const labelFont = `650 12px ${sansFont}`;
-const plannedLabelFont = `italic 450 12px ${sansFont}`;
-const trackY = 15;
-const marginPx = 8;
-const tickFont = `11px ${monoFont}`;
-
-/** The cursor's radius with its outline, and a margin. */
-const cursorReachPx = 12;
+const labelFont = `650 13px ${sansFont}`;
+const plannedLabelFont = `450 13px ${sansFont}`;
+const tickFont = `450 13px ${sansFont}`;
+const outageWidthPxMin = 3;
+const cursorRadiusPx = 10;
+/** The cursor with its outline, and the word of an outage that has just become long enough for it. */
+const cursorReachPx = 56;
+/** A pointer this close to a mark describes it. */
+const hoverReachPx = 6;
 
 interface PaintInputs {
 	/** Of the displayed time and of the end of the recording, in steps of half a pixel. */
@@ -36,25 +56,29 @@ const isSameList = (a: readonly unknown[], b: readonly unknown[]): boolean =>
 	a.length === b.length && a.every((item, index) => Object.is(item, b[index]));
 
 interface MarkLayout {
-	readonly key: string;
+	readonly key: readonly unknown[];
 	readonly marks: readonly BarMark[];
-	readonly labels: readonly LabelledMarks[];
+	readonly labels: ReadonlyMap<Row, readonly LabelledMarks[]>;
+	readonly spans: readonly BarSpan[];
 }
 
 export class ScrubberPainter implements Drawing {
 	readonly #store: Store<RunState>;
+	readonly #account: Store<Account>;
 	readonly #canvas: HTMLCanvasElement;
 	readonly #options: { readonly showsPlanned: boolean };
 	/** Cached, because measuring on every frame would force a layout. */
 	#size = { width: 0, height: 0, scale: 1 };
 	#painted: PaintInputs = { xs: [], rest: [] };
 	#layout: MarkLayout | null = null;
+	#listedOutages: { readonly troubles: unknown; readonly outages: ReturnType<typeof listOutages> } | null = null;
 	/** The time ahead at which the user holds the thumb. */
 	#previewUs: number | null = null;
 
-	constructor(store: Store<RunState>, canvas: HTMLCanvasElement, options: { readonly showsPlanned: boolean }) {
+	constructor(store: Store<RunState>, account: Store<Account>, canvas: HTMLCanvasElement, options: { readonly showsPlanned: boolean }) {
 		this.#options = options;
 		this.#store = store;
+		this.#account = account;
 		this.#canvas = canvas;
 		this.resize();
 	}
@@ -71,13 +95,15 @@ export class ScrubberPainter implements Drawing {
 		this.#previewUs = atUs;
 	}
 
-	/** The marks of the label above a position, given in CSS pixels. */
-	marksAt(offsetX: number): readonly BarMark[] {
-		const atUs = ((offsetX * this.#size.width) / this.#canvas.clientWidth - marginPx) * this.usPerPx;
+	/** The marks near a pointer, and those of the label that it is over. */
+	marksAt({ clientX, clientY }: Pick<MouseEvent, "clientX" | "clientY">): readonly BarMark[] {
+		const box = this.#canvas.getBoundingClientRect();
+		const atUs = (((clientX - box.x) * this.#size.width) / box.width - leftPx) * this.usPerPx;
+		const row = clientY - box.y > box.height / 2 ? userRow : labRow;
 		const { marks, labels } = this.#markLayout;
-		const label = labels.find(({ fromUs, toUs }) => fromUs <= atUs && atUs <= toUs);
+		const label = labels.get(row)?.find(({ fromUs, toUs }) => fromUs <= atUs && atUs <= toUs);
 		const times = new Set(label?.markers.map((marker) => marker.atUs));
-		return marks.filter((mark) => times.has(mark.atUs));
+		return marks.filter((mark) => times.has(mark.atUs) || Math.abs(mark.atUs - atUs) <= hoverReachPx * this.usPerPx);
 	}
 
 	update(): boolean {
@@ -97,8 +123,8 @@ export class ScrubberPainter implements Drawing {
 			rest: [
 				untilUs,
 				forkUs,
-				state.marks,
-				state.plannedFaults,
+				this.#markLayout,
+				this.#outages,
 				this.#previewUs ?? state.runAhead,
 				state.divergence,
 				this.#size,
@@ -121,74 +147,137 @@ export class ScrubberPainter implements Drawing {
 	}
 
 	#xAt(us: number): number {
-		return marginPx + xOf(this.#scale, us);
+		return leftPx + xOf(this.#scale, us);
 	}
 
 	get #scale(): { readonly fromUs: number; readonly toUs: number; readonly widthPx: number } {
-		return { fromUs: 0, toUs: Math.max(1, this.#store.get().run.untilUs), widthPx: this.#size.width - marginPx * 2 };
+		return { fromUs: 0, toUs: Math.max(1, this.#store.get().run.untilUs), widthPx: this.#size.width - leftPx - rightPx };
 	}
 
 	/** Memoised, because placing the labels is slow. */
 	get #markLayout(): MarkLayout {
 		const state = this.#store.get();
+		const { faults: periods } = this.#account.get().health;
 		const { toUs, widthPx } = this.#scale;
-		const planned = state.plannedFaults.map(({ atUs, kind, mark, subject }) => [atUs, kind, mark, subject]);
-		const key = [state.marks.length, state.marks.at(-1)?.index, toUs, widthPx, planned].join();
-		if (this.#layout?.key !== key) {
-			const layout = centredLayout(toUs, (text) => (measureTextWidth(text, labelFont) + labelGapPx) * this.usPerPx);
-			const marks = listBarMarks(state, this.#options);
-			this.#layout = { key, marks, labels: labelAllMarks(marks, layout) };
+		const key = [this.#readMarkCount(), state.marks, state.plannedFaults, periods, toUs, widthPx];
+		if (this.#layout === null || !isSameList(this.#layout.key, key)) {
+			const read = { ...state, marks: state.marks.slice(0, this.#readMarkCount()) };
+			const marks = listBarMarks(read, { ...this.#options, periods });
+			const faults = marks.filter((mark) => !endsFault(mark));
+			const widthUsOf = (text: string): number => (measureTextWidth(text, labelFont) + labelGapPx) * this.usPerPx;
+			const centred = centredLayout(toUs, widthUsOf);
+			// A label begins where its fault does.
+			const layOut: LabelLayout = (text, { fromUs }) => centred(text, { fromUs, toUs: fromUs + widthUsOf(text) });
+			const labelsOf = (row: Row): readonly LabelledMarks[] =>
+				labelAllMarks(faults.filter(({ owner }) => rowOf(owner) === row), layOut);
+			const labels = new Map([labRow, userRow].map((row) => [row, labelsOf(row)]));
+			this.#layout = { key, marks, labels, spans: listBarSpans(marks, periods, state.plan) };
 		}
 		return this.#layout;
 	}
 
+	/** Only the account knows the row of a mark, so a newer mark waits for it. */
+	#readMarkCount(): number {
+		const { marks } = this.#store.get();
+		const { status, health } = this.#account.get();
+		return status === "failed" ? marks.length : marks.findLastIndex(({ index }) => index < health.eventCount) + 1;
+	}
+
 	#draw(context: CanvasRenderingContext2D): void {
 		const state = this.#store.get();
-		const { untilUs, virtualUs, forkUs } = state.run;
-		const width = this.#size.width;
-		const height = this.#size.height - labelRowPx;
 		const palette = readPalette();
-		const { marks, labels } = this.#markLayout;
-		context.textAlign = "center";
-		for (const { text, fromUs, toUs, markers, isPlanned = false } of labels) {
-			const colour = markers.every(({ isHealed }) => isHealed) ? palette.good : palette.bad;
-			context.font = isPlanned ? plannedLabelFont : labelFont;
-			context.fillStyle = isPlanned ? palette.soft : colour;
-			context.fillText(text, this.#xAt((fromUs + toUs) / 2), labelRowPx - 3);
-		}
-		context.translate(0, labelRowPx);
-		const drawTrack = (toUs: number, colour: string): void => {
-			context.strokeStyle = colour;
-			context.lineWidth = 7;
-			context.lineCap = "round";
-			context.beginPath();
-			context.moveTo(this.#xAt(0), trackY);
-			context.lineTo(this.#xAt(toUs), trackY);
-			context.stroke();
-		};
-		drawTrack(untilUs, palette.line);
-		drawTrack(virtualUs, palette.faint);
-		drawTrack(shownUs(state), palette.ink);
-		context.font = tickFont;
-		context.fillStyle = palette.soft;
-		for (const tick of computeTicks(this.#scale, 110))
-			context.fillText(tick.label, Math.min(width - 16, Math.max(12, marginPx + tick.xPx)), height - 1);
-		if (forkUs > 0) paintFork(context, this.#xAt(forkUs), palette.accent);
+		this.#drawRows(context, palette);
+		this.#drawBand(context, palette);
+		if (state.run.forkUs > 0) paintFork(context, this.#xAt(state.run.forkUs), palette.accent);
 		if (state.divergence !== null) paintDivergence(context, this.#xAt(state.divergence.atUs), palette.bad);
-		for (const { atUs, mark, isPlanned = false } of marks) {
-			if (isPlanned) paintPlannedMark(context, this.#xAt(atUs), mark, palette.soft);
-			else paintMark(context, this.#xAt(atUs), mark, mark === "repair" ? palette.good : palette.bad);
-		}
 		const goalUs = this.#previewUs ?? state.runAhead?.toUs;
 		if (goalUs !== undefined) paintGoal(context, this.#xAt(goalUs), palette.ink);
 		context.fillStyle = palette.select;
 		context.strokeStyle = palette.ink;
-		context.lineWidth = 2.5;
+		context.lineWidth = 2;
 		context.beginPath();
-		context.arc(this.#xAt(shownUs(state)), trackY, 8, 0, Math.PI * 2);
+		context.arc(this.#xAt(shownUs(state)), trackY, cursorRadiusPx, 0, Math.PI * 2);
 		context.fill();
 		context.stroke();
 	}
+
+	#drawRows(context: CanvasRenderingContext2D, palette: Palette): void {
+		const { marks, labels, spans } = this.#markLayout;
+		context.textAlign = "left";
+		for (const [row, rowLabels] of labels) {
+			context.font = labelFont;
+			context.fillStyle = palette.soft;
+			context.fillText(strings.overview.owners[row.owner], 0, row.textY);
+			for (const { text, fromUs, isPlanned = false } of rowLabels) {
+				context.font = isPlanned ? plannedLabelFont : labelFont;
+				context.fillStyle = isPlanned ? palette.soft : palette.bad;
+				context.fillText(text, this.#xAt(fromUs), row.textY);
+			}
+		}
+		context.lineWidth = 3;
+		for (const { owner, fromUs, toUs, isPlanned } of spans) {
+			context.strokeStyle = isPlanned ? palette.soft : palette.bad;
+			context.setLineDash(isPlanned ? [3, 3] : []);
+			context.beginPath();
+			context.moveTo(this.#xAt(fromUs), rowOf(owner).lineY);
+			context.lineTo(this.#xAt(toUs ?? Math.max(fromUs, this.#store.get().run.virtualUs)), rowOf(owner).lineY);
+			context.stroke();
+		}
+		context.setLineDash([]);
+		for (const mark of marks)
+			if (!endsFault(mark)) paintPin(context, this.#xAt(mark.atUs), mark, mark.isPlanned ? palette.soft : palette.bad);
+	}
+
+	#drawBand(context: CanvasRenderingContext2D, palette: Palette): void {
+		const state = this.#store.get();
+		const { untilUs, virtualUs } = state.run;
+		const outages = this.#outages.map(({ fromUs, toUs }) => {
+			const fromX = this.#xAt(fromUs);
+			return { fromX, toX: Math.max(fromX + outageWidthPxMin, this.#xAt(toUs ?? virtualUs)) };
+		});
+		const ticks = computeTicks(this.#scale, 110);
+		const [startX, endX] = [this.#xAt(0), this.#xAt(untilUs)];
+		// Each part of the band writes the ticks in a colour of its own.
+		const drawPart = (fromX: number, toX: number, colour: string, textColour: string): void => {
+			context.save();
+			context.beginPath();
+			context.roundRect(fromX, bandY, Math.max(0, toX - fromX), bandHeightPx, 3);
+			context.clip();
+			context.fillStyle = colour;
+			context.fill();
+			context.fillStyle = textColour;
+			for (const { xPx, label } of ticks) {
+				const reachPx = measureTextWidth(label, tickFont) / 2 + 4;
+				context.fillText(label, Math.min(endX - reachPx, Math.max(startX + reachPx, startX + xPx)), trackY + 4.5);
+			}
+			context.restore();
+		};
+		context.font = tickFont;
+		context.textAlign = "center";
+		drawPart(startX, endX, palette.line, palette.ink);
+		drawPart(startX, this.#xAt(virtualUs), palette.soft, palette.paper);
+		drawPart(startX, this.#xAt(shownUs(state)), palette.ink, palette.paper);
+		for (const { fromX, toX } of outages) paintOutage(context, fromX, toX, palette);
+	}
+
+	get #outages(): ReturnType<typeof listOutages> {
+		const { troubles } = this.#account.get().health;
+		if (this.#listedOutages?.troubles !== troubles)
+			this.#listedOutages = { troubles, outages: keepIfEqual(this.#listedOutages?.outages ?? [], listOutages(troubles)) };
+		return this.#listedOutages.outages;
+	}
+}
+
+/** Taller than the band, so that a short one is not told by colour alone. A long one gets its word. */
+function paintOutage(context: CanvasRenderingContext2D, fromX: number, toX: number, palette: Palette): void {
+	const word = strings.overview.outage;
+	const wordPx = measureTextWidth(word, labelFont);
+	context.fillStyle = palette.bad;
+	context.fillRect(fromX, bandY - 1, toX - fromX, bandHeightPx + 2);
+	context.fillStyle = palette.paper;
+	context.font = labelFont;
+	context.textAlign = "left";
+	if (toX - fromX > wordPx + 8) context.fillText(word, fromX + 4, trackY + 4);
 }
 
 function paintFork(context: CanvasRenderingContext2D, x: number, colour: string): void {
@@ -196,8 +285,8 @@ function paintFork(context: CanvasRenderingContext2D, x: number, colour: string)
 	context.lineWidth = 2.5;
 	context.setLineDash([3, 3]);
 	context.beginPath();
-	context.moveTo(x, 2);
-	context.lineTo(x, trackY + 8);
+	context.moveTo(x, labRow.lineY - 3);
+	context.lineTo(x, userRow.lineY + 3);
 	context.stroke();
 	context.setLineDash([]);
 }
@@ -218,43 +307,23 @@ function paintGoal(context: CanvasRenderingContext2D, x: number, colour: string)
 	context.lineWidth = 2;
 	context.setLineDash([4, 3]);
 	context.beginPath();
-	context.arc(x, trackY, 8, 0, Math.PI * 2);
+	context.arc(x, trackY, cursorRadiusPx, 0, Math.PI * 2);
 	context.stroke();
 	context.setLineDash([]);
 }
 
-/** A fault points down, a repair up. */
-function traceMark(context: CanvasRenderingContext2D, x: number, mark: ControlMark): void {
-	context.beginPath();
-	if (mark === "repair") {
-		context.moveTo(x - 4.5, 9);
-		context.lineTo(x, 2);
-		context.lineTo(x + 4.5, 9);
-	} else {
-		context.moveTo(x - 5, 1);
-		context.lineTo(x + 5, 1);
-		context.lineTo(x, 10);
-	}
-	context.closePath();
-}
-
-/** A fault is filled, a repair is hollow. */
-function paintMark(context: CanvasRenderingContext2D, x: number, mark: ControlMark, colour: string): void {
+/** A triangle that points at the band. That of a planned fault is hollow. */
+function paintPin(context: CanvasRenderingContext2D, x: number, { owner, isPlanned }: BarMark, colour: string): void {
+	const { lineY } = rowOf(owner);
+	const towardsBand = Math.sign(trackY - lineY);
 	context.fillStyle = colour;
 	context.strokeStyle = colour;
-	context.lineWidth = 2;
-	traceMark(context, x, mark);
-	if (mark === "repair") context.stroke();
-	else context.fill();
-}
-
-/** A thin, dotted outline. */
-function paintPlannedMark(context: CanvasRenderingContext2D, x: number, mark: ControlMark, colour: string): void {
-	context.strokeStyle = colour;
 	context.lineWidth = 1.25;
-	context.lineCap = "butt";
-	context.setLineDash([2.5, 1.25]);
-	traceMark(context, x, mark);
-	context.stroke();
-	context.setLineDash([]);
+	context.beginPath();
+	context.moveTo(x - 4.5, lineY - 3 * towardsBand);
+	context.lineTo(x + 4.5, lineY - 3 * towardsBand);
+	context.lineTo(x, lineY + 4.5 * towardsBand);
+	context.closePath();
+	if (isPlanned === true) context.stroke();
+	else context.fill();
 }

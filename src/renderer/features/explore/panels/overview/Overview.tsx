@@ -1,16 +1,77 @@
-/** The Overview panel: the active faults, the turning points and the checks of a run, all visible at once. */
-import type { ReactElement } from "react";
-import { ActiveFaults } from "./ActiveFaults.tsx";
-import { CheckOverview } from "./CheckOverview.tsx";
+/** The Overview panel: the faults with their effects, the events so far, and the faults that are planned. */
+import { BookOpen, ChevronDown, ChevronRight, CircleDashed, List } from "lucide-react";
+import { type ReactElement, useState } from "react";
+import { useRun } from "../../../../parts/context.ts";
+import { useDerived, useStore } from "../../../../state/store.ts";
+import { strings } from "../../../../strings.ts";
+import { accountFeedOf } from "../../state/turning-point-feed.ts";
+import { activeFaultsOf } from "../../status/fault-groups.ts";
+import { useCheckSummary } from "../use-check-summary.ts";
+import { CauseSearch, Faults } from "./Faults.tsx";
+import { listFaultSections } from "./fault-sections.ts";
+import { PlannedFaults } from "./PlannedFaults.tsx";
 import { TurningPoints } from "./TurningPoints.tsx";
 import "./overview.css";
 
+const labels = strings.overview;
+
 export function Overview(): ReactElement {
+	const run = useRun();
+	const { plan } = run;
+	const periods = useStore(accountFeedOf(run), ({ health }) => health.faults);
+	const failures = useStore(run.causes.store, (state) => state.failures);
+	const sections = useDerived(
+		run.store,
+		(state) => state.listed?.view,
+		(view) =>
+			view === undefined
+				? []
+				: listFaultSections({ plan, atUs: view.virtualUs, faults: activeFaultsOf(view, plan), periods, failures }),
+	);
+	// The causes need the room, but must not take away a list that the user is reading.
+	const [keepsEvents, setKeepsEvents] = useState(false);
+	const hasCauses = sections.some(({ kind, cards }) => kind === "needed" && cards.length > 0);
+	const showsEvents = keepsEvents || !hasCauses;
+	const Chevron = showsEvents ? ChevronDown : ChevronRight;
 	return (
-		<div className="overview">
-			<ActiveFaults />
-			<TurningPoints />
-			<CheckOverview />
+		<div className={showsEvents ? "overview has-events" : "overview"} tabIndex={-1}>
+			{sections.length > 0 && <Faults sections={sections}>{!showsEvents && <PlannedFaults />}</Faults>}
+			<CauseSearch />
+			{showsEvents && <TurningPoints onVisit={() => setKeepsEvents(true)} />}
+			{showsEvents && <PlannedFaults />}
+			<div className="overview-foot">
+				{hasCauses ? (
+					<button type="button" aria-expanded={showsEvents} onClick={() => setKeepsEvents(!keepsEvents)}>
+						<List size={20} aria-hidden="true" /> <strong>{labels.account.earlier}</strong>
+						<Chevron size={18} aria-hidden="true" />
+					</button>
+				) : (
+					sections.length === 0 && (
+						<button type="button" onClick={() => run.panels.setSide("guide")}>
+							<BookOpen size={20} aria-hidden="true" />
+							<span>
+								<strong>{labels.links.guide}</strong> {labels.links.guideContents}
+							</span>
+							<ChevronRight size={18} aria-hidden="true" />
+						</button>
+					)
+				)}
+				<ChecksLink />
+			</div>
 		</div>
+	);
+}
+
+function ChecksLink(): ReactElement {
+	const run = useRun();
+	const { Icon = CircleDashed, tone = "quiet", text = labels.links.noChecks } = useCheckSummary() ?? {};
+	return (
+		<button type="button" onClick={() => run.panels.setSide("checks")}>
+			<Icon size={20} className={`tone-${tone}`} aria-hidden="true" />
+			<span>
+				<strong>{labels.links.checks}</strong> <span className={tone === "bad" ? "tone-bad" : undefined}>{text}</span>
+			</span>
+			<ChevronRight size={18} aria-hidden="true" />
+		</button>
 	);
 }

@@ -1,17 +1,18 @@
-/** "What happened?": the turning points up to the displayed time and, in the past of a run, the later ones. */
+/** "So far": the turning points up to the displayed time and, in the past of a run, the later ones. */
 import { CircleCheck, Dot, type LucideIcon, TriangleAlert, Wrench, Zap } from "lucide-react";
-import { type ReactElement, useEffect, useMemo, useState } from "react";
+import { type ReactElement, useState } from "react";
 import { shortDuration } from "../../../../../application/drawing/time-scale.ts";
 import type { TurningPoint, TurningPointTone } from "../../../../../shared/overview/turning-point.ts";
-import { turningPointText, turningPointTime } from "../../../../../shared/overview/turning-point-text.ts";
+import { turningPointTime } from "../../../../../shared/overview/turning-point-text.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";
 import { useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
 import { canAdvance } from "../../state/run-commands.ts";
-import type { RunController } from "../../state/run-controller.ts";
 import { isPlaying, shownUs } from "../../state/run-state.ts";
-import { isAccountBehind, TurningPointFeed } from "../../state/turning-point-feed.ts";
+import { accountFeedOf, isAccountBehind, type TurningPointFeed } from "../../state/turning-point-feed.ts";
+import { goTo } from "./go-to.ts";
+import { OwnerBadge } from "./OwnerBadge.tsx";
 import { Sentence } from "./Sentence.tsx";
 import { followedClass, useFollowedRow } from "./use-followed-row.ts";
 
@@ -25,24 +26,18 @@ const toneStyles: { readonly [tone in TurningPointTone]: readonly [Icon: LucideI
 	progress: [Dot, "soft"],
 };
 
-/** Shows the event's time and selects it. The panel stays open. */
-function goTo(run: RunController, { atUs, index }: TurningPoint): void {
-	if (run.state.isReplaying) void run.pause();
-	run.seek(atUs);
-	void run.selection.select({ kind: "event", index });
-}
-
 /** One event can have several lines, and their texts change as repetitions are folded. */
 function keyOf(point: TurningPoint, points: readonly TurningPoint[]): string {
 	return `${point.index} ${points.filter(({ index }) => index === point.index).indexOf(point)}`;
 }
 
-export function TurningPoints(): ReactElement {
+/** @param onVisit the user has gone to one of them */
+export function TurningPoints({ onVisit }: { onVisit(): void }): ReactElement {
 	const run = useRun();
-	const feed = useMemo(() => new TurningPointFeed(run), [run]);
-	useEffect(() => feed.start(), [feed]);
-	const status = useStore(feed.store, (account) => account.status);
-	const readPoints = useStore(feed.store, (account) => account.points);
+	const feed = accountFeedOf(run);
+	const status = useStore(feed, (account) => account.status);
+	const readPoints = useStore(feed, (account) => account.points);
+	const isUntouched = useStore(feed, ({ health }) => health.eventCount > 0 && health.faults.length === 0);
 	const isPast = useRunState((state) => state.cursorUs !== null);
 	const isLive = useRunState((state) => canAdvance(state.run));
 	const pastCount = useRunState((state) => readPoints.filter(({ atUs }) => atUs <= shownUs(state)).length);
@@ -57,14 +52,15 @@ export function TurningPoints(): ReactElement {
 	const followed = isAtSelected ? selected : points[Math.max(0, pastCount - 1)];
 	return (
 		<div className="overview-part overview-account">
-			<h2>{labels.heading}</h2>
+			<header><h2>{labels.heading}</h2>
 			{isPast && isLive && (
 				<button type="button" className="overview-link" onClick={() => void run.toEnd()}>
 					{labels.toLive}
 				</button>
 			)}
+			</header>
 			<Scroll label={labels.heading} ref={scrollerRef}>
-				{points.length === 0 && <EmptyAccount feed={feed} />}
+				{points.length === 0 && !(isUntouched && isLive) && <EmptyAccount feed={feed} />}
 				<ol>
 					{points.map((point, position) => (
 						<Entry
@@ -75,11 +71,13 @@ export function TurningPoints(): ReactElement {
 							isFollowed={point === followed}
 							onClick={() => {
 								setClickedKey(keyOf(point, points));
+								onVisit();
 								goTo(run, point);
 							}}
 						/>
 					))}
 				</ol>
+				{isUntouched && isLive && <p className="overview-text soft">{labels.noFaults}</p>}
 			</Scroll>
 			{status === "failed" && (
 				<p className="overview-note tone-bad" role="alert">
@@ -94,7 +92,7 @@ export function TurningPoints(): ReactElement {
 }
 
 function EmptyAccount({ feed }: { readonly feed: TurningPointFeed }): ReactElement | null {
-	const { status, points, readUs } = useStore(feed.store, (account) => account);
+	const { status, points, readUs } = useStore(feed, (account) => account);
 	const isBehind = useRunState((state) => isAccountBehind(state, readUs));
 	if (status === "failed") return null;
 	if (status === "ready" && !isBehind) return <p className="overview-text soft">{labels.none}</p>;
@@ -127,20 +125,18 @@ function Entry({ point, place, isSelected, isFollowed, onClick }: EntryProps): R
 				title={labels.goTo}
 				onClick={onClick}
 			>
-				<span className="number soft">{turningPointTime(point.atUs)}</span>{" "}
+				<span className="overview-time">{turningPointTime(point.atUs)}</span>{" "}
 				<Icon className={colour} role="img" aria-label={labels.tones[tone]} />{" "}
-				<Sentence text={turningPointText(point)} />
+				<span><Sentence text={point.text} /> <OwnerBadge owner={point.owner} /></span>
 			</button>
 			{isSelected && (
-				<div className="turning-point-links">
 					<button
 						type="button"
-						className="overview-link"
+						className="overview-link turning-point-link"
 						onClick={() => run.selection.inspect({ kind: "event", index })}
 					>
 						{labels.inspect}
 					</button>
-				</div>
 			)}
 		</li>
 	);

@@ -24,8 +24,8 @@ function findHidden(scroller: HTMLElement, selector: string): { above: Element[]
 }
 
 /**
- * @param rowSelector matches the rows, also nested ones
- * @param keys one for each item of the list in the scroll container
+ * @param rowSelector matches the rows
+ * @param keys one for each row
  */
 export function useHiddenRows(rowSelector: string, keys: readonly string[]): HiddenRows {
 	const scrollerRef = useRef<HTMLElement>(null);
@@ -41,8 +41,7 @@ export function useHiddenRows(rowSelector: string, keys: readonly string[]): Hid
 	useLayoutEffect(() => {
 		const newPosition = keys.findLastIndex((key) => !knownKeys.current.has(key));
 		knownKeys.current = new Set(keys);
-		const item = scrollerRef.current?.firstElementChild?.children[newPosition];
-		item?.querySelector(rowSelector)?.scrollIntoView({ block: "nearest" });
+		scrollerRef.current?.querySelectorAll(rowSelector)[newPosition]?.scrollIntoView({ block: "nearest" });
 		count();
 	}, [keys, rowSelector, count]);
 	const isEmpty = keys.length === 0;

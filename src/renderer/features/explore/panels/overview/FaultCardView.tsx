@@ -1,0 +1,172 @@
+/** One fault in the Overview: whose it is, what it did, and the ways to end it or to run without it. */
+import { ChevronDown, ChevronRight, CircleX, GitCompareArrows, Wrench } from "lucide-react";
+import { type MouseEvent, type ReactElement, useRef, useState } from "react";
+import type { ActiveFault } from "../../../../../shared/overview/active-faults.ts";
+import { turningPointTime } from "../../../../../shared/overview/turning-point-text.ts";
+import { useApp, useRun, useRunState } from "../../../../parts/context.ts";
+import { strings } from "../../../../strings.ts";
+import { canOmitFaults } from "../../state/run-commands.ts";
+import { shownUs } from "../../state/run-state.ts";
+import type { Effect, FaultCard, FaultSection } from "./fault-sections.ts";
+import { goTo } from "./go-to.ts";
+import { OwnerBadge } from "./OwnerBadge.tsx";
+import { Sentence } from "./Sentence.tsx";
+
+const labels = strings.overview.faults;
+/** Rows in one list. Repairs make room for the others. */
+export const rowsMax = 100;
+
+/** Nothing can follow the end of a run, not even a branch. */
+export function useCanRepair(): boolean {
+	return useRunState((state) => shownUs(state) < state.run.untilUs);
+}
+
+interface FaultCardProps {
+	readonly card: FaultCard;
+	readonly kind: FaultSection["kind"];
+}
+
+export function FaultCardView({ card, kind }: FaultCardProps): ReactElement {
+	const run = useRun();
+	const app = useApp();
+	const canOmit = useRunState(canOmitFaults) && run.plan.hiddenFaults === undefined;
+	const { title, atUs, index, owner, command, active, effects } = card;
+	const [only] = active.length === 1 ? active : [];
+	return (
+		<li className={`fault-card is-${kind}`}>
+			<div className="fault-row">
+				{atUs !== null && (
+					<button type="button" className="fault-origin" title={strings.overview.account.goTo} onClick={() => goTo(run, { atUs, index })}>
+						<OwnerBadge owner={owner} /> <span className="overview-time">{turningPointTime(atUs)}</span>
+					</button>
+				)}
+				<h3>
+					<Sentence text={title} />
+				</h3>
+				{only !== undefined && <RepairButton fault={only} />}
+			</div>
+			{only === undefined ? <FaultRows faults={active} /> : only.members.length > 0 && <FaultRows faults={active} hasRepairs={false} />}
+			{kind === "notNeeded" && <p className="fault-verdict">{labels.failsWithout}</p>}
+			{effects.length > 0 && (
+				<ol className="fault-effects">
+					{effects.map((effect) => (
+						<EffectRow key={`${effect.atUs} ${effect.text}`} effect={effect} />
+					))}
+				</ol>
+			)}
+			{command !== null && canOmit && kind !== "notNeeded" && (
+				<button
+					type="button"
+					className="overview-link fault-without"
+					aria-description={title}
+					onClick={() => void app.beside.openWithout({ atUs: command.atUs, line: command.line }, command.name)}
+				>
+					<GitCompareArrows size={15} aria-hidden="true" /> {labels.runWithout}
+				</button>
+			)}
+		</li>
+	);
+}
+
+function EffectRow({ effect: { atUs, text, check } }: { readonly effect: Effect }): ReactElement {
+	const run = useRun();
+	const content = (
+		<>
+			<span className="overview-time">{atUs === null ? labels.now : turningPointTime(atUs)}</span>{" "}
+			<span>
+				{check !== undefined && (
+					<strong className="tone-bad">
+						<CircleX size={14} aria-hidden="true" /> {labels.checkFailed}{" "}
+					</strong>
+				)}
+				<Sentence text={text} />
+			</span>
+		</>
+	);
+	if (atUs === null) return <li className="fault-effect">{content}</li>;
+	const onClick = (): void =>
+		check === undefined ? goTo(run, { atUs, index: null }) : run.selection.inspect({ kind: "check", id: check });
+	return (
+		<li>
+			<button type="button" className="fault-effect" onClick={onClick}>
+				{content}
+			</button>
+		</li>
+	);
+}
+
+interface FaultRowsProps {
+	readonly faults: readonly ActiveFault[];
+	/** False if the card has the button already. */
+	readonly hasRepairs?: boolean;
+}
+
+export function FaultRows({ faults, hasRepairs = true }: FaultRowsProps): ReactElement | null {
+	if (faults.length === 0) return null;
+	return (
+		<ul className="fault-rows">
+			{faults.slice(0, rowsMax).map((fault) => (
+				<FaultRow key={fault.key} fault={fault} hasRepair={hasRepairs} />
+			))}
+			{faults.length > rowsMax && <li className="overview-note">{labels.more(faults.length - rowsMax)}</li>}
+		</ul>
+	);
+}
+
+function FaultRow({ fault, hasRepair }: { readonly fault: ActiveFault; readonly hasRepair: boolean }): ReactElement {
+	const [isOpen, setOpen] = useState(false);
+	const { text, detour, members } = fault;
+	const Chevron = isOpen ? ChevronDown : ChevronRight;
+	return (
+		<li>
+			<div className="fault-row">
+				<div>
+					{members.length === 0 ? (
+						<Sentence text={text} />
+					) : (
+						<button type="button" className="fault-fold" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+							<Chevron size={16} aria-hidden="true" /> {text}
+						</button>
+					)}
+					{hasRepair && detour !== "" && (
+						<p className="soft">
+							<Sentence text={detour} />
+						</p>
+					)}
+				</div>
+				{hasRepair && <RepairButton fault={fault} />}
+			</div>
+			{isOpen && <FaultRows faults={members} />}
+		</li>
+	);
+}
+
+function RepairButton({ fault: { repair, text, members } }: { readonly fault: ActiveFault }): ReactElement | null {
+	const run = useRun();
+	const isSending = useRef(false);
+	const canRepair = useCanRepair();
+	if (repair === null || !canRepair) return null;
+	const onClick = async ({ currentTarget, detail }: MouseEvent<HTMLButtonElement>): Promise<void> => {
+		// The second click of a double click would repeat the repair, or hit the card that has moved up.
+		if (detail > 1 || isSending.current) return;
+		const { x, bottom } = currentTarget.getBoundingClientRect();
+		// The button disappears with its fault.
+		currentTarget.closest<HTMLElement>(".overview")?.focus({ preventScroll: true });
+		isSending.current = true;
+		await run.command(repair.line, { x, y: bottom });
+		isSending.current = false;
+	};
+	// The repair of many faults can do more than that, such as healing the whole network.
+	const label = members.length === 0 ? labels.repair : repair.label;
+	return (
+		<button
+			type="button"
+			className="button"
+			title={repair.label}
+			aria-label={labels.repairOf(label, text)}
+			onClick={(event) => void onClick(event)}
+		>
+			<Wrench size={16} aria-hidden="true" /> {label}
+		</button>
+	);
+}

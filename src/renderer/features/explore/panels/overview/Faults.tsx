@@ -1,0 +1,73 @@
+/** The faults at the displayed time, sorted by what the search for the cause has shown so far. */
+import { ArrowDown, ArrowUp } from "lucide-react";
+import { Fragment, type ReactElement, type ReactNode, useMemo } from "react";
+import { useRun, useRunState } from "../../../../parts/context.ts";
+import { Scroll } from "../../../../parts/Scroll.tsx";
+import { useStore } from "../../../../state/store.ts";
+import { strings } from "../../../../strings.ts";
+import { commandDestination } from "../../state/run-commands.ts";
+import { FaultCardView, FaultRows, rowsMax, useCanRepair } from "./FaultCardView.tsx";
+import type { FaultSection } from "./fault-sections.ts";
+import { useHiddenRows } from "./use-hidden-rows.ts";
+
+const labels = strings.overview.faults;
+
+interface FaultsProps {
+	readonly sections: readonly FaultSection[];
+	/** Scrolls together with the faults. */
+	readonly children: ReactNode;
+}
+
+export function Faults({ sections, children }: FaultsProps): ReactElement {
+	const canRepair = useCanRepair();
+	const startsBranch = useRunState((state) => commandDestination(state) === "branch");
+	const cards = useMemo(() => sections.flatMap((section) => section.cards.slice(0, rowsMax)), [sections]);
+	const keys = useMemo(() => cards.map(({ key }) => key), [cards]);
+	const { scrollerRef, aboveCount, belowCount, showMore } = useHiddenRows(".fault-card", keys);
+	const Arrow = belowCount > 0 ? ArrowDown : ArrowUp;
+	return (
+		<div className="overview-part overview-faults">
+			<Scroll label={labels.label} ref={scrollerRef}>
+				{sections.map(({ kind, heading, note, folded, cards: own }) => (
+					<Fragment key={`${kind} ${kind === "needed" ? own.map(({ key }) => key).join() : ""}`}>
+						<h2>{heading}</h2>
+						{note !== "" && <p className="overview-text">{note}</p>}
+						<FaultRows faults={folded} />
+						<ul>
+							{own.slice(0, rowsMax).map((card) => (
+								<FaultCardView key={card.key} card={card} kind={kind} />
+							))}
+							{own.length > rowsMax && <li className="overview-note">{labels.more(own.length - rowsMax)}</li>}
+						</ul>
+					</Fragment>
+				))}
+				{children}
+			</Scroll>
+			{aboveCount + belowCount > 0 && (
+				<button type="button" className="overview-link overview-more" title={labels.showHidden} onClick={showMore}>
+					{labels.hidden(aboveCount + belowCount)} <Arrow size={14} aria-hidden="true" />
+				</button>
+			)}
+			{startsBranch && canRepair && cards.some(({ active }) => active.some(({ repair }) => repair !== null)) && (
+				<p className="overview-note">{labels.startsBranch}</p>
+			)}
+		</div>
+	);
+}
+
+export function CauseSearch(): ReactElement | null {
+	const { causes } = useRun();
+	const status = useStore(causes.store, (state) => state.status);
+	const runCount = useStore(causes.store, (state) => state.runCount);
+	if (status !== "running" && status !== "stopped") return null;
+	const isRunning = status === "running";
+	const { search } = strings.overview;
+	return (
+		<p className="overview-note overview-search">
+			{isRunning ? search.running(runCount) : search.stopped}{" "}
+			<button type="button" className="overview-link" onClick={() => (isRunning ? causes.cancel() : causes.retry())}>
+				{isRunning ? search.cancel : search.retry}
+			</button>
+		</p>
+	);
+}

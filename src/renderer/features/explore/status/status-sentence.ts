@@ -1,0 +1,154 @@
+/** Words a situation as one sentence. Only an explanation can put a cause into it. Pure. */
+import type { FailureCauses } from "../../../../application/contract/cause-calls.ts";
+import { joinWithAnd } from "../../../../shared/command/wording.ts";
+import type { FaultPeriod, RequestTotal } from "../../../../shared/overview/health.ts";
+import { counted, quoted, turningPointTime } from "../../../../shared/overview/turning-point-text.ts";
+import type { Plan } from "../../../../shared/plan/plan.ts";
+import { formatThousands } from "../../../../shared/units.ts";
+import { strings } from "../../../strings.ts";
+import type { CauseState } from "../state/cause-feed.ts";
+import { type BlamedFault, resolveFault } from "./fault-groups.ts";
+import type { FailedCheck, Situation, Verdict } from "./situation.ts";
+
+const labels = strings.runStatus;
+const { headlines } = labels;
+/** More faults are only counted. */
+const namesMax = 3;
+
+export interface StatusSentence {
+	readonly tone: "quiet" | "good" | "warning" | "bad";
+	readonly headline: string;
+	/** Follows the headline and a colon; can be empty. */
+	readonly text: string;
+	/** For screen readers. It has no counts, so it changes only with the state or its cause. */
+	readonly announcement: string;
+}
+
+export interface CauseInput extends Pick<CauseState, "status" | "failures"> {
+	readonly plan: Plan;
+	readonly periods: readonly FaultPeriod[];
+}
+
+/** What is known about the reason for one failure. */
+interface Reason {
+	/** "because of …"; empty if no fault is blamed. */
+	readonly clause: string;
+	/** Whole sentences. */
+	readonly remarks: readonly string[];
+	/** The time of the latest fault that `clause` blames. */
+	readonly blamedUs: number;
+}
+
+const namesOf = (faults: readonly BlamedFault[]): string =>
+	faults.length > namesMax || new Set(faults.map(({ name }) => name)).size < faults.length
+		? labels.together(faults.length)
+		: joinWithAnd(faults.map(({ name }) => name));
+
+/** Why a failure has no fault to blame. */
+export function remarksWithoutCause({ failsWithoutFaults, settings: [setting] }: FailureCauses): readonly string[] {
+	const answer = setting === undefined ? labels.cannotTell : labels.setting(setting);
+	return failsWithoutFaults ? [labels.withoutFaults, answer] : [answer];
+}
+
+function activeFaultRemarks({ faultCount, faultNames: names }: Situation): readonly string[] {
+	if (faultCount === 0) return [];
+	const isListable = names !== null && names.length <= namesMax && new Set(names).size === names.length;
+	return [isListable ? labels.activeFaults(joinWithAnd(names), faultCount) : labels.manyActiveFaults(faultCount)];
+}
+
+/**
+ * @param check null for the outage
+ * @param untested the remarks for as long as there is no answer
+ */
+function reasonFor(check: string | null, input: CauseInput, untested: readonly string[]): Reason {
+	const failure = input.failures.find((candidate) => candidate.check === check);
+	if (failure === undefined)
+		return { clause: "", remarks: input.status === "done" ? [...untested, labels.cannotTell] : untested, blamedUs: 0 };
+	const causes = failure.causes.map((cause) => cause.map((fault) => resolveFault(fault, input.periods, input.plan)));
+	const [first] = causes;
+	if (first === undefined) return { clause: "", remarks: remarksWithoutCause(failure), blamedUs: 0 };
+	const alternatives = [...new Set(causes.map(namesOf))];
+	const isEachEnough = alternatives.length === 2 && causes.every((cause) => cause.length === 1);
+	const firstNames = causes.length === 1 ? namesOf(first) : labels.amongOthers(namesOf(first));
+	return {
+		clause: labels.because(isEachEnough ? labels.eachEnough(alternatives) : firstNames),
+		remarks: [],
+		blamedUs: Math.max(...(isEachEnough ? causes.flat() : first).map(({ atUs }) => atUs)),
+	};
+}
+
+function toSentence(
+	tone: StatusSentence["tone"],
+	headline: string,
+	finding: string,
+	{ clause = "", remarks = [] }: Partial<Reason> = {},
+): StatusSentence {
+	const text = finding === "" ? "" : [`${finding}${clause === "" ? "" : `, ${clause}`}.`, ...remarks].join(" ");
+	return { tone, headline, text, announcement: clause === "" ? headline : `${headline}, ${clause}` };
+}
+
+function troubleSentence(
+	{ trouble, isQuiet }: Extract<Verdict, { kind: "trouble" }>,
+	situation: Situation,
+	causes: CauseInput,
+): StatusSentence {
+	const reason = reasonFor(null, causes, activeFaultRemarks(situation));
+	const since = turningPointTime(Math.max(trouble.fromUs, reason.blamedUs));
+	const { text, lastLossUs, fromUs, kind } = trouble;
+	const hasLast = isQuiet && lastLossUs !== null && lastLossUs > fromUs;
+	const finding = hasLast ? labels.lastLossAt(text, turningPointTime(lastLossUs)) : text;
+	return toSentence(kind === "overdue" ? "warning" : "bad", headlines.since(headlines[kind], since), finding, reason);
+}
+
+function checkSentence(check: FailedCheck, situation: Situation, causes: CauseInput): StatusSentence {
+	const reason = reasonFor(check.id, causes, activeFaultRemarks(situation));
+	const count = situation.failedChecks.length;
+	const headline =
+		check.atUs === null || check.atUs < reason.blamedUs
+			? headlines.checksFailed(count)
+			: headlines.firstAt(headlines.checksFailed(count), count, turningPointTime(check.atUs));
+	return toSentence("bad", headline, quoted(check.sentence.replace(/\.$/, "")), reason);
+}
+
+function totalText({ noun, successCount, errorCount }: RequestTotal): string {
+	const successes = counted(Math.max(1, successCount), ...noun);
+	return errorCount === 0 ? labels.served(successes) : labels.servedWithErrors(successes, formatThousands(errorCount));
+}
+
+export function describeSituation(situation: Situation, causes: CauseInput): StatusSentence {
+	const { verdict, faultCount } = situation;
+	const remarks = activeFaultRemarks(situation);
+	switch (verdict.kind) {
+		case "checking":
+			return toSentence("quiet", headlines.checking, "");
+		case "unreadable":
+			return toSentence("warning", headlines.unknown, labels.unreadable);
+		case "starting":
+			return toSentence("quiet", headlines.starting, verdict.obstacle === null ? labels.booting : labels.notYet(verdict.obstacle));
+		case "newFault":
+			return toSentence("quiet", headlines.unknown, labels.newFault);
+		case "untested":
+			return toSentence("quiet", headlines.unknown, labels.noSuccessSinceFault(verdict.noun), { remarks });
+		case "trouble":
+			return troubleSentence(verdict, situation, causes);
+		case "unavailable":
+			return toSentence("bad", headlines.unavailable, verdict.text, { remarks });
+		case "problem":
+			return toSentence("warning", headlines.problem, verdict.text, { remarks });
+		case "checkFailed":
+			return checkSentence(verdict.check, situation, causes);
+		case "running": {
+			const finding = faultCount === 0 ? labels.nothingBroken : labels.noErrorSeen;
+			return { ...toSentence("quiet", headlines.running(faultCount), finding), announcement: headlines.running(0) };
+		}
+		case "recovered": {
+			const reason = reasonFor(null, causes, []);
+			const finding = labels.lostFrom(verdict.outage.text, turningPointTime(verdict.outage.fromUs));
+			return { ...toSentence("good", headlines.recovered(faultCount), finding, reason), announcement: headlines.recovered(0) };
+		}
+		case "working": {
+			const finding = verdict.conclusion ?? (verdict.total === null ? "" : totalText(verdict.total));
+			return { ...toSentence("good", headlines.working(faultCount), finding), announcement: headlines.working(0) };
+		}
+	}
+}

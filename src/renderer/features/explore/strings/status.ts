@@ -1,0 +1,45 @@
+/** UI strings for the status sentence. Its clauses about troubles and faults come from the account of the run. */
+import { counted } from "../../../../shared/overview/turning-point-text.ts";
+
+const withFaults = (word: string, faultCount: number): string =>
+	faultCount === 0 ? word : `${word}, with ${counted(faultCount, "fault")}`;
+
+export const statusStrings = {
+	label: "Status",
+	headlines: {
+		checking: "Checking…",
+		unknown: "Not known yet",
+		starting: "Starting",
+		running: (faultCount: number) => withFaults("Running", faultCount),
+		working: (faultCount: number) => withFaults("Working", faultCount),
+		recovered: (faultCount: number) => withFaults("Working again", faultCount),
+		unavailable: "Not working",
+		problem: "Problem",
+		losses: "Errors",
+		overdue: "Waiting",
+		since: (headline: string, time: string) => `${headline} since ${time}`,
+		checksFailed: (count: number) => (count === 1 ? "Check failed" : `${count} checks failed`),
+		firstAt: (headline: string, count: number, time: string) =>
+			`${headline}${count === 1 ? "" : ", the first"} at ${time}`,
+	},
+	unreadable: "the events of this run could not be read",
+	booting: "nothing has happened yet",
+	notYet: (clause: string) => `${clause} yet`,
+	noSuccessSinceFault: (noun: string) => `no new ${noun} has succeeded since the last fault`,
+	newFault: "a fault has just happened",
+	nothingBroken: "nothing is broken",
+	noErrorSeen: "no error has been seen",
+	served: (successes: string) => `${successes} succeeded without an error`,
+	servedWithErrors: (successes: string, errors: string) => `${successes} succeeded, and ${errors} failed`,
+	lastLossAt: (losses: string, time: string) => `${losses}, the last at ${time}`,
+	lostFrom: (losses: string, time: string) => `from ${time}, ${losses}`,
+	activeFaults: (names: string, count: number) => `Active ${count === 1 ? "fault" : "faults"}: ${names}.`,
+	manyActiveFaults: (count: number) => `${counted(count, "fault is", "faults are")} active.`,
+	because: (names: string) => `because of ${names}`,
+	together: (count: number) => `${count} faults together`,
+	eachEnough: (names: readonly string[]) => `${names.join(" or ")} (each is enough)`,
+	amongOthers: (names: string) => `${names}, among other causes`,
+	withoutFaults: "It happens without any fault.",
+	setting: (setting: string) => `The setting “${setting}” prevents it.`,
+	cannotTell: "Quorate cannot tell why.",
+} as const;
