@@ -1,39 +1,73 @@
-/** The wiring of the Overview panel. Its sentences are tested in src/shared/overview. */
+/** The wiring of the Overview and the status sentence. Their wording is tested in test/simulator/pictures/status*. */
+import type { Locator } from "playwright-core";
 import { expect, test } from "vitest";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
 const { driver } = setUpWindow({ colours: "light" });
 
+const status = (text: RegExp): Locator => driver.page.locator(".status-sentence", { hasText: text });
+const card = (text: RegExp): Locator => driver.page.locator(".fault-card", { has: driver.page.locator("h3", { hasText: text }) });
+const repairOf = (text: RegExp): Locator => card(text).getByRole("button", { name: /^Repair/ });
+
 test("a run opens with the Overview, which repairs faults in the present and in the past and leads to events", async () => {
 	const { page } = driver;
-	const faults = page.getByRole("region", { name: "What is broken now?" });
-	const entry = (text: RegExp) => page.locator(".turning-point", { hasText: text });
+	const entry = (text: RegExp): Locator => page.locator(".turning-point", { hasText: text });
 	await driver.start("ping", "Start paused");
-	await faults.getByText("No faults are active.").waitFor();
+	await status(/^Starting/).waitFor();
 	await driver.runUntil("100ms");
+	await page.getByText(/^No faults yet/).waitFor();
 	await driver.command("clock server-1 +2s");
 	await driver.command("pause client-1");
 	await driver.runUntil("200ms");
 
-	await faults.getByRole("button", { name: /^Reset clock/ }).dblclick();
+	await repairOf(/clock/).dblclick();
 	await entry(/server-1 was reset/).waitFor();
-	await expect
-		.poll(() => faults.getByRole("listitem").allTextContents(), eventually)
-		.toEqual(["client-1 is paused Resume"]);
+	await expect.poll(() => page.locator(".fault-card h3").allTextContents(), eventually).toEqual(["client-1 was paused"]);
 	await driver.runUntil("300ms");
 
 	await entry(/jumped 2 s ahead/).click();
 	await driver.clock.filter({ hasText: "00:00.100" }).waitFor();
 	await page.locator(".turning-point.is-later", { hasText: /server-1 was reset/ }).waitFor();
 	await page.getByText("A repair here starts a new branch.").waitFor();
-	await faults.getByRole("button", { name: /^Reset clock/ }).waitFor();
+	await repairOf(/clock/).waitFor();
 	expect(await driver.axe()).toEqual([]);
 
 	// The branch keeps the faults that were given at the displayed time.
-	await faults.getByRole("button", { name: /^Resume/ }).click();
-	await page.getByText("branch 1", { exact: true }).waitFor();
+	await repairOf(/paused/).click();
+	await page.locator(".branch-menu", { hasText: "branch 1" }).waitFor();
 	await entry(/client-1 resumed/).waitFor();
-	await faults.getByRole("button", { name: /^Reset clock/ }).click();
-	await faults.getByText("No faults are active.").waitFor();
+	await repairOf(/clock/).click();
+	await page.getByRole("region", { name: "Faults", exact: true }).waitFor({ state: "detached" });
+});
+
+test("an outage of Raft names the faults that were needed, and runs without one of them", async () => {
+	const { page } = driver;
+	await driver.start("leader-election", "Start paused");
+	await driver.runUntil("1s");
+	await status(/^Working/).waitFor();
+	await driver.command("cut server-2 server-3");
+	await driver.command("partition {server-2 server-3} {server-1 server-4 server-5 clients-1 clients-2}");
+	await driver.runUntil("2s");
+	await driver.command("crash server-1");
+	await driver.runUntil("2500ms");
+
+	await status(/^Not working since 2\.0 s: no leader, because of the partition and server-1’s crash\.$/).waitFor();
+	await page.getByRole("heading", { name: "Both faults were needed for the outage" }).waitFor();
+	await card(/was cut/).getByText("The run fails without it too.").waitFor();
+	await card(/server-1 crashed/).getByText("You", { exact: true }).waitFor();
+	expect(await driver.axe()).toEqual([]);
+
+	await card(/server-1 crashed/).getByRole("button", { name: "Run without this fault" }).click();
+	await page.getByText("Without server-1’s crash").first().waitFor();
+});
+
+test("the lab's planned faults can be skipped", async () => {
+	const { page } = driver;
+	await driver.start("tickets", "Start paused");
+	await page.locator(".planned-fault", { hasText: /4\.0 s Lab server crashes/ }).waitFor();
+	await driver.button("Skip these faults").click();
+	await page.locator(".overview-planned").waitFor({ state: "detached" });
+	await driver.runUntil("4500ms");
+	await status(/^Working: [\d,]+ ticket requests succeeded without an error/).waitFor();
 });

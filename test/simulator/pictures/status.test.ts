@@ -1,0 +1,138 @@
+/** The status sentence and the Overview's faults, for short runs of real labs and given answers of `quorate why`. */
+import { expect, test, vi } from "vitest";
+import type { FailureCauses } from "../../../src/application/contract/cause-calls.ts";
+import { listFaultSections } from "../../../src/renderer/features/explore/panels/overview/fault-sections.ts";
+import { activeFaultsOf } from "../../../src/renderer/features/explore/status/fault-groups.ts";
+import { assessSituation, type SituationInput } from "../../../src/renderer/features/explore/status/situation.ts";
+import { describeSituation } from "../../../src/renderer/features/explore/status/status-sentence.ts";
+import { required } from "../../../src/shared/errors.ts";
+import { unknownHealth } from "../../../src/shared/overview/health.ts";
+import { type LabCase, observeLab } from "./lab-truth.ts";
+import { StatusOracle } from "./status-checks.ts";
+
+// The registry of captions also loads the views.
+vi.mock("uplot", () => ({ default: {} }));
+vi.hoisted(() => vi.stubGlobal("matchMedia", () => new EventTarget()));
+
+/** What the window gets shortly before `untilSeconds`. */
+function inputAt(lab: string, untilSeconds: number, ...faults: LabCase["faults"]): SituationInput {
+	let oracle: StatusOracle | undefined;
+	let input: SituationInput | undefined;
+	const labCase = { title: lab, lab, variant: undefined, untilSeconds, faults, labels: [] };
+	for (const moment of observeLab(labCase, (kernel) => (oracle = new StatusOracle(kernel)))) {
+		oracle?.check(moment);
+		input = oracle?.windowInput(moment);
+	}
+	return required(input, "a moment");
+}
+
+function sentenceOf(input: SituationInput, ...failures: readonly FailureCauses[]): string {
+	const causes = { plan: input.plan, periods: input.health.faults, status: "running", failures } as const;
+	const { headline, text } = describeSituation(assessSituation(input), causes);
+	return `${headline}: ${text}`;
+}
+
+function sectionsOf({ plan, snapshot, health }: SituationInput, ...failures: readonly FailureCauses[]): unknown {
+	const { view } = required(snapshot, "a snapshot");
+	const faults = activeFaultsOf(view, plan);
+	return listFaultSections({ plan, atUs: view.virtualUs, faults, periods: health.faults, failures }).map(
+		({ heading, cards }) => [
+			heading,
+			...cards.map(({ owner, title, active, effects }) => [
+				`${owner}: ${title}`,
+				active.map(({ repair }) => repair?.line).join(),
+				...effects.map(({ text }) => text),
+			]),
+		],
+	);
+}
+
+function answer(changes: Partial<FailureCauses>): FailureCauses {
+	const nothing = { causes: [], notNeeded: [], failsWithoutFaults: false, settings: [], steps: [] };
+	return { check: null, title: "", atUs: 2_000_000, lastUs: 2_000_000, ...nothing, ...changes };
+}
+
+const fault = (seconds: number, line: string) => ({ atUs: seconds * 1_000_000, line, owner: "user" }) as const;
+const cut = fault(0.5, "cut server-1 server-2");
+const crashes = fault(1, "crash server-4 server-5");
+const crash = fault(2, "crash server-1");
+const leaderless = inputAt(
+	"leader-election",
+	2.5,
+	...[cut, crashes, crash].map(({ atUs, line }) => [atUs / 1_000_000, line] as const),
+);
+
+test("Raft without a leader is not working before any request has failed, and nothing is blamed untested", () => {
+	expect(sentenceOf(leaderless)).toMatch(
+		/^Not working since [\d.]+ s: no leader\. Active faults: the cut link, 2 crashes and server-1’s crash\.$/,
+	);
+});
+
+test("the sentence blames only the needed faults, and its time is not before the last of them", () => {
+	expect(sentenceOf(leaderless, answer({ causes: [[crashes, crash]], notNeeded: [cut] }))).toBe(
+		"Not working since 2.0 s: no leader, because of 2 crashes and server-1’s crash.",
+	);
+	expect(sentenceOf(leaderless, answer({ causes: [[cut], [crash]] }))).toContain(
+		"because of the cut link or server-1’s crash (each is enough).",
+	);
+});
+
+test("the cause of a failed check is not given as the cause of the outage", () => {
+	expect(sentenceOf(leaderless, answer({ check: "any", causes: [[cut]] }))).not.toContain("because");
+});
+
+test("without a fault to blame, the sentence names the setting, or says that Quorate cannot tell", () => {
+	expect(sentenceOf(leaderless, answer({ failsWithoutFaults: true, settings: ["sync: on"] }))).toMatch(
+		/no leader\. It happens without any fault\. The setting “sync: on” prevents it\.$/,
+	);
+	expect(sentenceOf(leaderless, answer({}))).toMatch(/no leader\. Quorate cannot tell why\.$/);
+});
+
+test("an account that lags behind the drawing never gives “Working”", () => {
+	const healthy = inputAt("ping", 0.5);
+	expect(sentenceOf(healthy)).toMatch(/^Working: \d+ pings succeeded without an error\.$/);
+	expect(sentenceOf({ ...healthy, account: "behind" })).toBe("Checking…: ");
+	expect(sentenceOf({ ...healthy, account: "failed" })).toMatch(/^Not known yet/);
+	expect(sentenceOf({ ...healthy, snapshot: null, health: unknownHealth })).toMatch(/^Starting/);
+	const { snapshot } = inputAt("ping", 0.7, [0.6, "crash server-1"]);
+	expect(sentenceOf({ ...healthy, snapshot })).toBe("Not known yet: a fault has just happened.");
+});
+
+test("after a fault, “Working” needs a new request that has succeeded", () => {
+	expect(sentenceOf(inputAt("ping", 0.7, [0.6, "pause client-1"]))).toBe(
+		"Not known yet: no new ping has succeeded since the last fault. Active fault: client-1’s pause.",
+	);
+	expect(sentenceOf(inputAt("ping", 1, [0.6, "clock server-1 +1s"]))).toMatch(/^Working, with 1 fault: /);
+});
+
+test("until the causes are known, all faults are “Broken now”, with only what they did by themselves", () => {
+	expect(sectionsOf(leaderless)).toEqual([
+		[
+			"Broken now",
+			["user: the link between server-1 and server-2 was cut", "heal server-1 server-2"],
+			["user: server-4 and server-5 crashed", "restart server-4,restart server-5"],
+			["user: server-1 crashed", "restart server-1", "server-1 was the leader"],
+		],
+	]);
+});
+
+test("an effect goes under the latest needed fault before it, and a later one is not shown", () => {
+	const steps = [1.5, 2.2, 9].map((seconds) => ({ atUs: seconds * 1_000_000, text: `step at ${seconds}` }));
+	expect(sectionsOf(leaderless, answer({ causes: [[crash, crashes]], notNeeded: [cut], steps }))).toEqual([
+		[
+			"Both faults were needed for the outage",
+			["user: server-4 and server-5 crashed", "restart server-4,restart server-5", "step at 1.5"],
+			["user: server-1 crashed", "restart server-1", "server-1 was the leader", "step at 2.2"],
+		],
+		["Not needed for the outage", ["user: the link between server-1 and server-2 was cut", "heal server-1 server-2"]],
+	]);
+});
+
+test("a needed fault keeps its card after its end, and an untested one stays “Broken now”", () => {
+	const timed = fault(0.2, "crash server-1 for 300ms");
+	const input = inputAt("ping", 1, [0.2, timed.line], [0.8, "pause client-1"]);
+	expect(sectionsOf(input, answer({ check: "any", title: "A rule.", atUs: 400_000, causes: [[timed]] }))).toEqual([
+		["This fault was needed for the failed check", ["user: server-1 crashed", "", "A rule.", "It ended."]],
+		["Broken now", ["user: client-1 was paused", "resume client-1"]],
+	]);
+});
