@@ -109,7 +109,7 @@ for (const { name, skipReason, open } of browserEngines) {
 				await driver.session.type("/");
 				await driver.waitFor("[role=combobox]:focus");
 				await driver.session.type("crash server-1\n");
-				await driver.waitFor(".fault-row", /^server-1 is down/);
+				await driver.waitFor(".fault-row", /server-1 crashed/);
 				await driver.session.type("n");
 				await driver.waitFor("tr", /server-1.*down/);
 				// WebKit draws its scrollbar over the content.

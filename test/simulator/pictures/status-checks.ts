@@ -55,7 +55,7 @@ export class StatusOracle {
 	/** Not truth: what the window gets. */
 	windowInput({ plan, atUs, window: { view, facts } }: LabMoment): SituationInput {
 		const health = { ...this.#account.healthAt({ atUs, reachedUs: atUs }), eventCount: view.events };
-		const { conclusion } = readCaptions(plan, facts.entries(captionFactNames(plan)), view);
+		const { conclusion } = readCaptions(plan, facts.query(new Set(captionFactNames(plan))).entries, view);
 		return { plan, snapshot: { view, checks: this.#checks.verdicts(atUs) }, health, conclusion, account: "current" };
 	}
 

@@ -69,6 +69,7 @@ export interface BarSpan {
 	/** Null for a fault that is active, and lasts up to the present. */
 	readonly toUs: number | null;
 	readonly isPlanned: boolean;
+	readonly isRepaired?: boolean;
 }
 
 /** The same for the events of a fault and of its repair. */
@@ -91,7 +92,7 @@ export function listBarSpans(marks: readonly BarMark[], periods: readonly FaultP
 	return [...firsts.values()].flatMap((fault) => {
 		const { atUs: fromUs, owner = null, kind } = fault;
 		const own = periodsByTime.get(fromUs)?.filter((period) => period.kind === kind && period.owner === owner) ?? [];
-		const spans = own.map(({ endUs }) => ({ owner, fromUs, toUs: endUs, isPlanned: false }));
+		const spans = own.map(({ endUs, slots }) => ({ owner, fromUs, toUs: endUs, isPlanned: false, isRepaired: endUs !== null && slots.length > 0 }));
 		if (fault.isPlanned !== true && !spans.some(({ toUs }) => toUs === null)) return spans;
 		const repair = repairs.find((candidate) => candidate.atUs >= fromUs && ends(candidate, fault));
 		return repair === undefined ? spans : [{ owner, fromUs, toUs: repair.atUs, isPlanned: true }, ...spans];

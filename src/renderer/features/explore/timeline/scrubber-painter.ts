@@ -224,6 +224,8 @@ export class ScrubberPainter implements Drawing {
 			context.stroke();
 		}
 		context.setLineDash([]);
+		for (const { owner, toUs, isRepaired = false } of spans)
+			if (isRepaired && toUs !== null) paintRepair(context, this.#xAt(toUs), rowOf(owner).lineY, palette.good);
 		for (const mark of marks)
 			if (!endsFault(mark)) paintPin(context, this.#xAt(mark.atUs), mark, mark.isPlanned ? palette.soft : palette.bad);
 	}
@@ -310,6 +312,16 @@ function paintGoal(context: CanvasRenderingContext2D, x: number, colour: string)
 	context.arc(x, trackY, cursorRadiusPx, 0, Math.PI * 2);
 	context.stroke();
 	context.setLineDash([]);
+}
+
+/** A stroke across the end of a fault's line. */
+function paintRepair(context: CanvasRenderingContext2D, x: number, y: number, colour: string): void {
+	context.strokeStyle = colour;
+	context.lineWidth = 2.5;
+	context.beginPath();
+	context.moveTo(x, y - 4);
+	context.lineTo(x, y + 4);
+	context.stroke();
 }
 
 /** A triangle that points at the band. That of a planned fault is hollow. */
