@@ -53,7 +53,7 @@ const faultPeriod = z.strictObject({
 });
 
 const requestTotal = z.strictObject({
-	noun: z.tuple([sentence, sentence]).readonly(),
+	noun: z.strictObject({ one: sentence, many: sentence }),
 	successCount: count,
 	errorCount: count,
 	firstSuccessUs: timeUs.nullable(),

@@ -1,5 +1,6 @@
 /** Tells how the requests of a service's clients fare: the first answer, when errors begin and stop, a total. Pure. */
 
+import type { RequestTotal } from "../../shared/overview/health.ts";
 import type { FinishedSpan, Narration, Source, Telling } from "../../shared/overview/narration.ts";
 import type { LossKind } from "../../shared/overview/outage-list.ts";
 import { counted, listText, spanText, turningPointTime } from "../../shared/overview/turning-point-text.ts";
@@ -67,6 +68,7 @@ export class RequestNarration {
 	readonly #run: Narration;
 	readonly #wording: RequestWording;
 	readonly #loss: LossKind;
+	readonly #noun: RequestTotal["noun"];
 	#successCount = 0;
 	#errorCount = 0;
 	#episodeCount = 0;
@@ -76,6 +78,7 @@ export class RequestNarration {
 		this.#run = run;
 		this.#wording = wording;
 		const [one, many] = wording.noun;
+		this.#noun = { one, many };
 		this.#loss = { id: wording.spans.join(), text: [`${one} failed`, `${many} failed`] };
 		for (const name of wording.spans)
 			run.watchSpans(name, { text: `${many} are overdue`, firstLimitUs: firstRequestLimitUs });
@@ -83,14 +86,14 @@ export class RequestNarration {
 	}
 
 	onFinished(span: FinishedSpan, source: Source): void {
-		this.#run.countRequest(this.#wording.noun, span);
+		this.#run.countRequest(this.#noun, span);
 		if (span.isOk) this.#onSuccess(span, source);
 		else this.#onError(span, source);
 	}
 
 	/** An error that says nothing about the whole service. Checks count it, so the total does too. */
 	countIsolatedError(span: FinishedSpan): void {
-		this.#run.countRequest(this.#wording.noun, span);
+		this.#run.countRequest(this.#noun, span);
 		this.#errorCount++;
 	}
 

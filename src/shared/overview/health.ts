@@ -50,7 +50,7 @@ export interface FaultPeriod {
 }
 
 export interface RequestTotal {
-	readonly noun: readonly [one: string, many: string];
+	readonly noun: { readonly one: string; readonly many: string };
 	readonly successCount: number;
 	readonly errorCount: number;
 	/** Null if no request has succeeded in the whole log. */

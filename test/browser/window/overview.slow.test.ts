@@ -7,7 +7,8 @@ import { setUpWindow } from "../e2e/window-fixture.ts";
 const { driver } = setUpWindow({ colours: "light" });
 
 const status = (text: RegExp): Locator => driver.page.locator(".status-sentence", { hasText: text });
-const card = (text: RegExp): Locator => driver.page.locator(".fault-card", { has: driver.page.locator("h3", { hasText: text }) });
+const card = (text: RegExp): Locator =>
+	driver.page.locator(".fault-card", { has: driver.page.locator("h3", { hasText: text }) });
 const repairOf = (text: RegExp): Locator => card(text).getByRole("button", { name: /^Repair/ });
 
 test("a run opens with the Overview, which repairs faults in the present and in the past and leads to events", async () => {
@@ -23,7 +24,9 @@ test("a run opens with the Overview, which repairs faults in the present and in 
 
 	await repairOf(/clock/).dblclick();
 	await entry(/server-1 was reset/).waitFor();
-	await expect.poll(() => page.locator(".fault-card h3").allTextContents(), eventually).toEqual(["client-1 was paused"]);
+	await expect
+		.poll(() => page.locator(".fault-card h3").allTextContents(), eventually)
+		.toEqual(["client-1 was paused"]);
 	await driver.runUntil("300ms");
 
 	await entry(/jumped 2 s ahead/).click();
@@ -54,11 +57,17 @@ test("an outage of Raft names the faults that were needed, and runs without one 
 
 	await status(/^Not working since 2\.0 s: no leader, because of the partition and server-1’s crash\.$/).waitFor();
 	await page.getByRole("heading", { name: "Both faults were needed for the outage" }).waitFor();
-	await card(/was cut/).getByText("The run fails without it too.").waitFor();
-	await card(/server-1 crashed/).getByText("You", { exact: true }).waitFor();
+	await card(/was cut/)
+		.getByText("The run fails without it too.")
+		.waitFor();
+	await card(/server-1 crashed/)
+		.getByText("You", { exact: true })
+		.waitFor();
 	expect(await driver.axe()).toEqual([]);
 
-	await card(/server-1 crashed/).getByRole("button", { name: "Run without this fault" }).click();
+	await card(/server-1 crashed/)
+		.getByRole("button", { name: "Run without this fault" })
+		.click();
 	await page.getByText("Without server-1’s crash").first().waitFor();
 });
 

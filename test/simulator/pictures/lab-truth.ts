@@ -119,12 +119,17 @@ function trackSpans(kernel: Kernel): LabMoment["spans"] {
 	return spans;
 }
 
-export function* observeLab({ lab, variant, untilSeconds, faults }: LabCase): Generator<LabMoment> {
+/** @param onStart called before the first event */
+export function* observeLab(
+	{ lab, variant, untilSeconds, faults }: LabCase,
+	onStart?: (kernel: Kernel) => void,
+): Generator<LabMoment> {
 	const plan = labPlan(lab, { parameters: reducedParameters[lab] ?? {}, ...(variant && { variant }) });
 	const kernel = new Kernel({ plan, seed: 42, executor: new InlineExecutor(registry) });
 	const projection = new Projection(plan);
 	const facts = new LatestFacts();
 	const spans = trackSpans(kernel);
+	onStart?.(kernel);
 	kernel.log.observe(facts);
 	kernel.log.observe({ onEvent: (words, start, index) => projection.apply(words, start, index) });
 	for (const [atSeconds, line] of faults) kernel.command(line, atSeconds * usPerSecond);

@@ -22,7 +22,7 @@ interface Inspected {
 	readonly state: { readonly [field: string]: unknown };
 }
 
-function inspectAll({ kernel, plan }: LabMoment, service: string): readonly Inspected[] {
+export function inspectAll({ kernel, plan }: LabMoment, service: string): readonly Inspected[] {
 	return plan.nodes.flatMap(({ name, services }, node) => {
 		const state = services.some((used) => used.service === service) ? kernel.inspect(node)?.[service] : undefined;
 		return state === undefined ? [] : [{ node, name, isUp: kernel.nodes[node]?.status === "up", state }];
@@ -40,7 +40,7 @@ const countReach = ({ node }: Inspected, all: readonly Inspected[], { canTalk }:
 	all.filter((other) => other.isUp && canTalk(node, other.node)).length;
 
 /** The Raft leader that a majority would obey. */
-function findWorkingLeader(all: readonly Inspected[], moment: LabMoment): Inspected | undefined {
+export function findWorkingLeader(all: readonly Inspected[], moment: LabMoment): Inspected | undefined {
 	const serverCount = moment.plan.nodes.filter(({ services }) =>
 		services.some(({ service }) => service === "store"),
 	).length;

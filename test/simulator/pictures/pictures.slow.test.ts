@@ -19,6 +19,7 @@ import { checkLabels } from "./label-checks.ts";
 import { descendants, parseMarkup } from "./markup.ts";
 import { pictureCase } from "./random-cases.ts";
 import { checkReport } from "./report-checks.ts";
+import { StatusOracle } from "./status-checks.ts";
 import { checkTables } from "./table-checks.ts";
 import { checkArrows, checkBands, checkTimelineSvg, type TimeRange } from "./timeline-checks.ts";
 import { checkFlights, checkTopologySvg } from "./topology-checks.ts";
@@ -123,8 +124,12 @@ test("the topology, tables, timeline, SVG files and report show what the kernel 
 	);
 });
 
-test.each(labCases)("$title: the nodes' labels agree with the state of their services", (labCase) => {
+test.each(labCases)("$title: the nodes' labels and the status sentence agree with the kernel", (labCase) => {
 	const labels = new Set<string>();
-	for (const moment of observeLab(labCase)) for (const label of checkLabels(moment)) labels.add(label);
+	let status: StatusOracle | undefined;
+	for (const moment of observeLab(labCase, (kernel) => (status = new StatusOracle(kernel)))) {
+		for (const label of checkLabels(moment)) labels.add(label);
+		required(status, "the oracle").check(moment);
+	}
 	expect([...labels]).toEqual(expect.arrayContaining(labCase.labels.map((label) => expect.stringMatching(label))));
 });

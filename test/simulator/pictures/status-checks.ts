@@ -13,8 +13,8 @@ import { captionFactNames, readCaptions } from "../../../src/renderer/views/run-
 import { decodeRecord, kindId, recordKindWord } from "../../../src/shared/events/event-record.ts";
 import { requestSpansByService } from "../../../src/shared/projection/client-requests.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
-import { findWorkingLeader, inspectAll } from "./label-checks.ts";
 import type { LabMoment } from "./lab-truth.ts";
+import { findWorkingLeader, inspectAll } from "./label-checks.ts";
 
 const requestSpans = new Set([...requestSpansByService.values()].flat());
 const readKinds = new Set([kindId("spanStarted"), kindId("spanFinished"), kindId("nodeCrashed")]);
@@ -93,6 +93,7 @@ export class StatusOracle {
 		if (!Number.isNaN(successCount)) expect(successCount, context).toBe(this.#successesUs.length);
 		if (sentence.includes("without an error")) expect(this.#errorsUs, context).toEqual([]);
 		const errorCount = numberOf(/^Errors since [\d.]+ s: ([\d,]+) [a-z ]+ failed/);
-		if (!Number.isNaN(errorCount)) expect(errorCount, context).toBe(this.#errorsUs.filter((us) => us >= sinceUs).length);
+		if (!Number.isNaN(errorCount))
+			expect(errorCount, context).toBe(this.#errorsUs.filter((us) => us >= sinceUs).length);
 	}
 }

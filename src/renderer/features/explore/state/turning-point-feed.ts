@@ -132,7 +132,12 @@ export class TurningPointFeed {
 	#publish({ points, health, readUs }: Omit<Account, "status">): void {
 		const previous = this.store.get();
 		const faults = keepIfEqual(previous.health.faults, health.faults);
-		this.store.set({ status: "ready", points: keepIfEqual(previous.points, points), health: { ...health, faults }, readUs });
+		this.store.set({
+			status: "ready",
+			points: keepIfEqual(previous.points, points),
+			health: { ...health, faults },
+			readUs,
+		});
 	}
 }
 

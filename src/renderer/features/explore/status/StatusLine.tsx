@@ -1,7 +1,7 @@
 /** One sentence that says whether the cluster works at the displayed time, since when, and why. */
 import { CircleCheck, CircleDashed, CircleX, type LucideIcon, TriangleAlert } from "lucide-react";
 import { type CSSProperties, type ReactElement, useEffect } from "react";
-import { useRun } from "../../../parts/context.ts";
+import { useApp, useRun } from "../../../parts/context.ts";
 import { useDerived, useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { useServiceConclusion } from "../../../views/caption-feed.ts";
@@ -28,10 +28,16 @@ export function StatusLine(): ReactElement {
 		(state) => state.listed,
 		(snapshot) => assessSituation({ plan, snapshot, health, conclusion, account: accountStanding(account, run.state) }),
 	);
-	useEffect(() => run.causes.explain(symptomsOf(situation)), [run, situation]);
+	// The search for the other run of a comparison would delay that for the current one.
+	const isCurrent = useStore(useApp().store, (state) => state.current === run);
+	useEffect(() => run.causes.explain(isCurrent ? symptomsOf(situation) : null), [run, isCurrent, situation]);
 	useEffect(() => () => run.causes.explain(null), [run]);
 	const causes = useStore(run.causes.store, (state) => state);
-	const { tone, headline, text, announcement } = describeSituation(situation, { ...causes, plan, periods: health.faults });
+	const { tone, headline, text, announcement } = describeSituation(situation, {
+		...causes,
+		plan,
+		periods: health.faults,
+	});
 	const Icon = icons[tone];
 	return (
 		<section className={`status-line is-${tone}`} aria-label={strings.runStatus.label}>

@@ -49,7 +49,9 @@ export type TestedFault = FailureCauses["notNeeded"][number];
 
 /** What a fault of an explanation has done. A rule can have several periods, and an `ask` has none. */
 export function periodsOf(fault: TestedFault, periods: readonly FaultPeriod[], plan: Plan): readonly FaultPeriod[] {
-	return periods.filter((period) => period.line !== "" && period.atUs >= fault.atUs && givesCommand(fault, period, plan));
+	return periods.filter(
+		(period) => period.line !== "" && period.atUs >= fault.atUs && givesCommand(fault, period, plan),
+	);
 }
 
 export interface BlamedFault extends TestedFault {

@@ -86,9 +86,7 @@ function findProblem({ health, conclusion }: SituationInput, atUs: number, check
 	if (worst !== undefined && (worst.kind !== "overdue" || check === undefined))
 		return { kind: "trouble", trouble: worst, isQuiet: atUs - (worst.lastLossUs ?? atUs) > quietUs };
 	if (conclusion?.isUnavailable === true)
-		return isUntouched && check === undefined
-			? { kind: "running" }
-			: { kind: "unavailable", text: conclusion.text };
+		return isUntouched && check === undefined ? { kind: "running" } : { kind: "unavailable", text: conclusion.text };
 	if (check !== undefined) return { kind: "checkFailed", check };
 	return conclusion?.isProblem === true ? { kind: "problem", text: conclusion.text } : null;
 }
@@ -97,7 +95,7 @@ function findProblem({ health, conclusion }: SituationInput, atUs: number, check
 function weighEvidence({ health, conclusion }: SituationInput, atUs: number, groups: readonly FaultGroup[]): Verdict {
 	const total = health.requests.find(({ firstSuccessUs }) => firstSuccessUs !== null && firstSuccessUs <= atUs) ?? null;
 	const isUntested = groups.some(({ period }) => period !== null && (period.servedUs ?? Infinity) > atUs);
-	if (total !== null && isUntested) return { kind: "untested", noun: total.noun[0] };
+	if (total !== null && isUntested) return { kind: "untested", noun: total.noun.one };
 	const outage = health.troubles.findLast(({ kind, fromUs }) => kind === "losses" && fromUs <= atUs);
 	if (outage !== undefined) return { kind: "recovered", outage };
 	if (total === null && conclusion === undefined) return { kind: "running" };
@@ -136,5 +134,9 @@ export function assessSituation(input: SituationInput): Situation {
 export function symptomsOf({ verdict, failedChecks }: Situation): Symptoms | null {
 	const outage = verdict.kind === "trouble" ? verdict.trouble : verdict.kind === "recovered" ? verdict.outage : null;
 	if (outage === null && failedChecks.length === 0) return null;
-	return { checks: failedChecks.map(({ id }) => id), outageSinceUs: outage?.fromUs ?? null, isOutageOver: verdict.kind === "recovered" };
+	return {
+		checks: failedChecks.map(({ id }) => id),
+		outageSinceUs: outage?.fromUs ?? null,
+		isOutageOver: verdict.kind === "recovered",
+	};
 }

@@ -111,7 +111,7 @@ function checkSentence(check: FailedCheck, situation: Situation, causes: CauseIn
 }
 
 function totalText({ noun, successCount, errorCount }: RequestTotal): string {
-	const successes = counted(Math.max(1, successCount), ...noun);
+	const successes = counted(Math.max(1, successCount), noun.one, noun.many);
 	return errorCount === 0 ? labels.served(successes) : labels.servedWithErrors(successes, formatThousands(errorCount));
 }
 
@@ -124,7 +124,11 @@ export function describeSituation(situation: Situation, causes: CauseInput): Sta
 		case "unreadable":
 			return toSentence("warning", headlines.unknown, labels.unreadable);
 		case "starting":
-			return toSentence("quiet", headlines.starting, verdict.obstacle === null ? labels.booting : labels.notYet(verdict.obstacle));
+			return toSentence(
+				"quiet",
+				headlines.starting,
+				verdict.obstacle === null ? labels.booting : labels.notYet(verdict.obstacle),
+			);
 		case "newFault":
 			return toSentence("quiet", headlines.unknown, labels.newFault);
 		case "untested":
@@ -144,7 +148,10 @@ export function describeSituation(situation: Situation, causes: CauseInput): Sta
 		case "recovered": {
 			const reason = reasonFor(null, causes, []);
 			const finding = labels.lostFrom(verdict.outage.text, turningPointTime(verdict.outage.fromUs));
-			return { ...toSentence("good", headlines.recovered(faultCount), finding, reason), announcement: headlines.recovered(0) };
+			return {
+				...toSentence("good", headlines.recovered(faultCount), finding, reason),
+				announcement: headlines.recovered(0),
+			};
 		}
 		case "working": {
 			const finding = verdict.conclusion ?? (verdict.total === null ? "" : totalText(verdict.total));

@@ -7,7 +7,13 @@ import type { FaultPeriod, Trouble } from "../../../../shared/overview/health.ts
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
 import { toBarMarks } from "../../../parts/fault-marks.ts";
-import { type BarMark, describeKind, endsFault, phraseKeyOf, withoutConsequences } from "../../../parts/fault-wording.ts";
+import {
+	type BarMark,
+	describeKind,
+	endsFault,
+	phraseKeyOf,
+	withoutConsequences,
+} from "../../../parts/fault-wording.ts";
 import { strings } from "../../../strings.ts";
 import type { RunState } from "../state/run-state.ts";
 
@@ -79,7 +85,11 @@ function familyOf({ kind }: BarMark): string {
 }
 
 /** A fault without a planned repair has no planned span. */
-export function listBarSpans(marks: readonly BarMark[], periods: readonly FaultPeriod[], plan: Plan): readonly BarSpan[] {
+export function listBarSpans(
+	marks: readonly BarMark[],
+	periods: readonly FaultPeriod[],
+	plan: Plan,
+): readonly BarSpan[] {
 	const isNode = ({ subject }: BarMark): boolean => planIndexOf(plan).vertexOf(subject) !== undefined;
 	const repairs = marks.filter((mark) => mark.isPlanned === true && endsFault(mark));
 	const ends = (repair: BarMark, fault: BarMark): boolean =>
@@ -92,7 +102,13 @@ export function listBarSpans(marks: readonly BarMark[], periods: readonly FaultP
 	return [...firsts.values()].flatMap((fault) => {
 		const { atUs: fromUs, owner = null, kind } = fault;
 		const own = periodsByTime.get(fromUs)?.filter((period) => period.kind === kind && period.owner === owner) ?? [];
-		const spans = own.map(({ endUs, slots }) => ({ owner, fromUs, toUs: endUs, isPlanned: false, isRepaired: endUs !== null && slots.length > 0 }));
+		const spans = own.map(({ endUs, slots }) => ({
+			owner,
+			fromUs,
+			toUs: endUs,
+			isPlanned: false,
+			isRepaired: endUs !== null && slots.length > 0,
+		}));
 		if (fault.isPlanned !== true && !spans.some(({ toUs }) => toUs === null)) return spans;
 		const repair = repairs.find((candidate) => candidate.atUs >= fromUs && ends(candidate, fault));
 		return repair === undefined ? spans : [{ owner, fromUs, toUs: repair.atUs, isPlanned: true }, ...spans];

@@ -13,8 +13,8 @@ import type { Store } from "../../../state/store.ts";
 import { type Palette, readPalette } from "../../../state/theme.ts";
 import { strings } from "../../../strings.ts";
 import { keepIfEqual } from "../state/marks-feed.ts";
-import type { Account } from "../state/turning-point-feed.ts";
 import { type RunState, shownUs } from "../state/run-state.ts";
+import type { Account } from "../state/turning-point-feed.ts";
 import { type BarSpan, listBarMarks, listBarSpans, listOutages } from "./scrubber-model.ts";
 
 /** The faults of one owner: their labels, and a line for their durations. */
@@ -75,7 +75,12 @@ export class ScrubberPainter implements Drawing {
 	/** The time ahead at which the user holds the thumb. */
 	#previewUs: number | null = null;
 
-	constructor(store: Store<RunState>, account: Store<Account>, canvas: HTMLCanvasElement, options: { readonly showsPlanned: boolean }) {
+	constructor(
+		store: Store<RunState>,
+		account: Store<Account>,
+		canvas: HTMLCanvasElement,
+		options: { readonly showsPlanned: boolean },
+	) {
 		this.#options = options;
 		this.#store = store;
 		this.#account = account;
@@ -151,7 +156,11 @@ export class ScrubberPainter implements Drawing {
 	}
 
 	get #scale(): { readonly fromUs: number; readonly toUs: number; readonly widthPx: number } {
-		return { fromUs: 0, toUs: Math.max(1, this.#store.get().run.untilUs), widthPx: this.#size.width - leftPx - rightPx };
+		return {
+			fromUs: 0,
+			toUs: Math.max(1, this.#store.get().run.untilUs),
+			widthPx: this.#size.width - leftPx - rightPx,
+		};
 	}
 
 	/** Memoised, because placing the labels is slow. */
@@ -169,7 +178,10 @@ export class ScrubberPainter implements Drawing {
 			// A label begins where its fault does.
 			const layOut: LabelLayout = (text, { fromUs }) => centred(text, { fromUs, toUs: fromUs + widthUsOf(text) });
 			const labelsOf = (row: Row): readonly LabelledMarks[] =>
-				labelAllMarks(faults.filter(({ owner }) => rowOf(owner) === row), layOut);
+				labelAllMarks(
+					faults.filter(({ owner }) => rowOf(owner) === row),
+					layOut,
+				);
 			const labels = new Map([labRow, userRow].map((row) => [row, labelsOf(row)]));
 			this.#layout = { key, marks, labels, spans: listBarSpans(marks, periods, state.plan) };
 		}
@@ -265,7 +277,10 @@ export class ScrubberPainter implements Drawing {
 	get #outages(): ReturnType<typeof listOutages> {
 		const { troubles } = this.#account.get().health;
 		if (this.#listedOutages?.troubles !== troubles)
-			this.#listedOutages = { troubles, outages: keepIfEqual(this.#listedOutages?.outages ?? [], listOutages(troubles)) };
+			this.#listedOutages = {
+				troubles,
+				outages: keepIfEqual(this.#listedOutages?.outages ?? [], listOutages(troubles)),
+			};
 		return this.#listedOutages.outages;
 	}
 }

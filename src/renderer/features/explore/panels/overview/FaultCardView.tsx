@@ -36,7 +36,12 @@ export function FaultCardView({ card, kind }: FaultCardProps): ReactElement {
 		<li className={`fault-card is-${kind}`}>
 			<div className="fault-row">
 				{atUs !== null && (
-					<button type="button" className="fault-origin" title={strings.overview.account.goTo} onClick={() => goTo(run, { atUs, index })}>
+					<button
+						type="button"
+						className="fault-origin"
+						title={strings.overview.account.goTo}
+						onClick={() => goTo(run, { atUs, index })}
+					>
 						<OwnerBadge owner={owner} /> <span className="overview-time">{turningPointTime(atUs)}</span>
 					</button>
 				)}
@@ -45,7 +50,11 @@ export function FaultCardView({ card, kind }: FaultCardProps): ReactElement {
 				</h3>
 				{only !== undefined && <RepairButton fault={only} />}
 			</div>
-			{only === undefined ? <FaultRows faults={active} /> : only.members.length > 0 && <FaultRows faults={active} hasRepairs={false} />}
+			{only === undefined ? (
+				<FaultRows faults={active} />
+			) : (
+				only.members.length > 0 && <FaultRows faults={active} hasRepairs={false} />
+			)}
 			{kind === "notNeeded" && <p className="fault-verdict">{labels.failsWithout}</p>}
 			{effects.length > 0 && (
 				<ol className="fault-effects">

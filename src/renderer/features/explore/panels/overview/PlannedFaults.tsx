@@ -28,9 +28,10 @@ export function PlannedFaults(): ReactElement | null {
 		({ cursorUs }) => (cursorUs === null ? -1 : marks.findIndex(({ atUs }) => atUs > cursorUs)),
 		(firstLater) => {
 			const later = firstLater < 0 ? [] : marks.slice(firstLater);
-			const coming = listBarMarks({ marks: later, plannedFaults, plan: run.plan }, { showsPlanned: true, periods }).filter(
-				({ isPlanned, owner }) => isPlanned === true || owner === "scenario",
-			);
+			const coming = listBarMarks(
+				{ marks: later, plannedFaults, plan: run.plan },
+				{ showsPlanned: true, periods },
+			).filter(({ isPlanned, owner }) => isPlanned === true || owner === "scenario");
 			return {
 				lines: toMarkLines(coming),
 				hasLabFaults: coming.some(({ mark, owner }) => mark === "fault" && owner === "scenario"),

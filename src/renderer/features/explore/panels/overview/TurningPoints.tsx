@@ -52,12 +52,13 @@ export function TurningPoints({ onVisit }: { onVisit(): void }): ReactElement {
 	const followed = isAtSelected ? selected : points[Math.max(0, pastCount - 1)];
 	return (
 		<div className="overview-part overview-account">
-			<header><h2>{labels.heading}</h2>
-			{isPast && isLive && (
-				<button type="button" className="overview-link" onClick={() => void run.toEnd()}>
-					{labels.toLive}
-				</button>
-			)}
+			<header>
+				<h2>{labels.heading}</h2>
+				{isPast && isLive && (
+					<button type="button" className="overview-link" onClick={() => void run.toEnd()}>
+						{labels.toLive}
+					</button>
+				)}
 			</header>
 			<Scroll label={labels.heading} ref={scrollerRef}>
 				{points.length === 0 && !(isUntouched && isLive) && <EmptyAccount feed={feed} />}
@@ -127,16 +128,18 @@ function Entry({ point, place, isSelected, isFollowed, onClick }: EntryProps): R
 			>
 				<span className="overview-time">{turningPointTime(point.atUs)}</span>{" "}
 				<Icon className={colour} role="img" aria-label={labels.tones[tone]} />{" "}
-				<span><Sentence text={point.text} /> <OwnerBadge owner={point.owner} /></span>
+				<span>
+					<Sentence text={point.text} /> <OwnerBadge owner={point.owner} />
+				</span>
 			</button>
 			{isSelected && (
-					<button
-						type="button"
-						className="overview-link turning-point-link"
-						onClick={() => run.selection.inspect({ kind: "event", index })}
-					>
-						{labels.inspect}
-					</button>
+				<button
+					type="button"
+					className="overview-link turning-point-link"
+					onClick={() => run.selection.inspect({ kind: "event", index })}
+				>
+					{labels.inspect}
+				</button>
 			)}
 		</li>
 	);

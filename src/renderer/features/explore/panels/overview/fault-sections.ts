@@ -86,7 +86,16 @@ function toBlamedCard(fault: TestedFault, groups: readonly FaultGroup[], input: 
 	const active = groups.flatMap((group) => (ownPeriods.some((own) => own === group.period) ? group.active : []));
 	const command = { atUs: fault.atUs, line, name };
 	if (period === null)
-		return { key: `${atUs} ${line}`, title: readableLine(line), atUs, index: null, owner, command, active, effects: [] };
+		return {
+			key: `${atUs} ${line}`,
+			title: readableLine(line),
+			atUs,
+			index: null,
+			owner,
+			command,
+			active,
+			effects: [],
+		};
 	const card = toCard({ period, active });
 	const hasEnded = period.endUs !== null && period.endUs > atUs && period.endUs <= input.atUs;
 	const ending = hasEnded ? [{ atUs: period.endUs, text: labels.repaired }] : [];
@@ -105,11 +114,18 @@ function neededHeading({ causes }: FailureCauses, subject: string): string {
 }
 
 /** @param failures with the same causes */
-function neededSection(failures: readonly FailureCauses[], groups: readonly FaultGroup[], input: SectionInput): FaultSection {
+function neededSection(
+	failures: readonly FailureCauses[],
+	groups: readonly FaultGroup[],
+	input: SectionInput,
+): FaultSection {
 	const first = failures[0] as FailureCauses;
 	const faults = new Map(first.causes.flat().map((fault) => [faultKey(fault), fault]));
 	const cards = [...faults.values()].sort((a, b) => a.atUs - b.atUs).map((fault) => toBlamedCard(fault, groups, input));
-	const all = failures.flatMap(({ steps, check, title, atUs }) => [...steps, ...(check === null ? [] : [{ atUs, text: title, check }])]);
+	const all = failures.flatMap(({ steps, check, title, atUs }) => [
+		...steps,
+		...(check === null ? [] : [{ atUs, text: title, check }]),
+	]);
 	const effects = [...new Map(all.map((effect) => [`${effect.atUs} ${effect.text}`, effect])).values()];
 	// The faults act together, so an effect goes under the latest one before it.
 	const effectsByCard = Map.groupBy(
@@ -135,17 +151,24 @@ export function listFaultSections(input: SectionInput): readonly FaultSection[] 
 	const groups = groupFaults(faults, periods, atUs);
 	// The outage is the present, so it comes before the checks.
 	const failures = input.failures.toSorted((a, b) => Number(a.check !== null) - Number(b.check !== null));
-	const byCauses = Map.groupBy(failures, ({ causes }) => JSON.stringify(causes.map((cause) => cause.map(faultKey).sort()).sort()));
+	const byCauses = Map.groupBy(failures, ({ causes }) =>
+		JSON.stringify(causes.map((cause) => cause.map(faultKey).sort()).sort()),
+	);
 	const needed = [...byCauses.values()].map((alike) => neededSection(alike, groups, input));
 	const blamed = new Set(needed.flatMap(({ cards }) => cards.flatMap(({ active }) => active)));
 	const others = groups.filter(({ active }) => !active.some((fault) => blamed.has(fault)));
 	// A fault that came after a failure was never tested for it.
 	const isExcused = ({ period }: FaultGroup): boolean =>
-		period !== null &&
-		failures[0]?.notNeeded.some((fault) => periodsOf(fault, [period], plan).length > 0) === true;
+		period !== null && failures[0]?.notNeeded.some((fault) => periodsOf(fault, [period], plan).length > 0) === true;
 	const folded = faults.filter((fault) => !groups.some(({ active }) => active.includes(fault)));
 	const rest: readonly FaultSection[] = [
-		{ kind: "broken", heading: labels.broken, note: "", folded, cards: others.filter((group) => !isExcused(group)).map(toCard) },
+		{
+			kind: "broken",
+			heading: labels.broken,
+			note: "",
+			folded,
+			cards: others.filter((group) => !isExcused(group)).map(toCard),
+		},
 		{
 			kind: "notNeeded",
 			heading: labels.notNeeded(subjectOf(failures)),
