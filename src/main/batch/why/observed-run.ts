@@ -22,6 +22,8 @@ export interface RunInput {
 	readonly commands: readonly RecordedCommand[];
 	readonly untilUs: number;
 	readonly limits: RunLimits;
+	/** Default: all checks and invariants, which can take a third of the time. */
+	readonly checkIds?: readonly string[] | undefined;
 	/** Only for the repetition of the saved run. `story` has the lab's and the user's commands. */
 	readonly saved?: { readonly eventCount: number; readonly digest: string; readonly story: readonly StoryCommand[] };
 }
@@ -60,9 +62,12 @@ export function* observedRun({
 	commands,
 	untilUs,
 	limits,
+	checkIds,
 	saved,
 }: RunInput): RunSequence<ObservedRun | null> {
-	const watches = defaultChecks(plan).map((check) => new CheckWatch(check, plan));
+	const watches = defaultChecks(plan)
+		.filter(({ id }) => checkIds?.includes(id) ?? true)
+		.map((check) => new CheckWatch(check, plan));
 	const checks = new CheckSet(
 		plan,
 		registry,

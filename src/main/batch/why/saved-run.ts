@@ -54,7 +54,8 @@ const storyOf = (saved: SavedRun): readonly StoryCommand[] =>
 
 export function runInputOf(trial: Trial, saved: SavedRun, changes: readonly LabChange[]): RunInput {
 	const { plan, seed, commands, untilUs, eventCount, digest } = saved;
-	const common = { seed, untilUs, limits: { eventsMax: Math.max(eventLimitMin, eventCount * eventGrowthMax) } };
+	const limits = { eventsMax: Math.max(eventLimitMin, eventCount * eventGrowthMax) };
+	const common = { seed, untilUs, limits, checkIds: saved.focus?.checks };
 	// The watchdog's commands refer to handlers of the saved run, so only that run gets them.
 	switch (trial.kind) {
 		case "saved":
