@@ -8,6 +8,8 @@ import { shortDuration } from "../../../../application/drawing/time-scale.ts";
 import { checkDescription } from "../../../../shared/check/check.ts";
 import { type CheckStatus, checkStatusOf } from "../../../../shared/check/result.ts";
 import { commandClause } from "../../../../shared/command/command-sentence.ts";
+import { isSkipLine } from "../../../../shared/command/descriptors/skip.ts";
+import { remainingStory, skippedBy } from "../../../../shared/command/skipped-commands.ts";
 import { canonicalJson } from "../../../../shared/encoding/canonical-json.ts";
 import { isUnloggedBug, QuorateError } from "../../../../shared/errors.ts";
 import { findingText } from "../../../../shared/overview/finding-text.ts";
@@ -149,10 +151,17 @@ function subtract(own: readonly ScheduledCommand[], others: readonly ScheduledCo
 	return own.filter((command) => unmatched.get(keyOf(command))?.pop() === undefined);
 }
 
+/** A `skip` shows in the commands that are missing. It is listed itself only if it stops a rule that had begun. */
+function effectiveCommands({ plan, commands }: ComparedRun): readonly ScheduledCommand[] {
+	const isListed = ({ atUs, line }: ScheduledCommand): boolean =>
+		!isSkipLine(line) || skippedBy(line, plan).some((skipped) => skipped.atUs < atUs);
+	return [...remainingStory(plan, commands), ...commands.filter(isListed)];
+}
+
 function compareCommands(
 	runs: Pair<ComparedRun>,
 ): Pick<RunDifferences, "commands" | "commandTimesOmitted" | "commandCount"> {
-	const [left, right] = mapPair(runs, ({ plan, commands }) => [...plan.story, ...commands]);
+	const [left, right] = mapPair(runs, effectiveCommands);
 	const exclusive = [subtract(left, right), subtract(right, left)] as const;
 	const byTime = mapPair(exclusive, (commands) => Map.groupBy(commands, ({ atUs }) => atUs));
 	const timesUs = [...new Set([...byTime[0].keys(), ...byTime[1].keys()])].sort((a, b) => a - b);
