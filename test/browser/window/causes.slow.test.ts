@@ -109,7 +109,7 @@ test("an outage is explained before any check fails, and each run without a need
 	}
 	expect(await verify("outage")).toBe("same");
 
-	// The original goes on, and a repair makes the outage's answer stale.
+	// The original goes on.
 	await run.command("restart server-3");
 	expect(current(app).state.run).toMatchObject({ branch: 0, kind: "live" });
 	app.leaveRun();
@@ -179,7 +179,8 @@ test("a lesson's run and a lab with a hidden fault get no causes, and a lesson's
 	}
 	const setup = { lab: "leader-election", variant: null, parameters: {}, commands: [] };
 	const point = { setup, seed: 1, atUs: 1, commands: [{ atUs: 0, line: 'skip 4s "crash server-1"' }] };
-	await expect(client.call("lessons.simulate", { point, watch: [] })).rejects.toThrow("cannot be skipped");
+	const query = { kind: "values", point, expressions: [] } as const;
+	await expect(client.call("lessons.simulate", { query, watch: [] })).rejects.toThrow("cannot be skipped");
 });
 
 test("a search ends with its call and with the service, and a reopened session has the same answer", async () => {

@@ -10,6 +10,8 @@ import { isPlaying, type RunState, shownUs } from "./run-state.ts";
 
 /** Answers that are kept, for moving back and forth in a run. */
 const answersMax = 32;
+/** A playing run has many short outages, such as elections, which are over before their answer could come. */
+export const playingDelayMs = 1_000;
 
 export interface CauseState {
 	/** `stopped`: by the user or by an error, until `retry`. `unavailable`: see `obstacle`. */
@@ -69,6 +71,7 @@ export class CauseFeed {
 	#question: Question | null = null;
 	/** Of the search that is under way. */
 	#runningKey: string | null = null;
+	#delay: ReturnType<typeof setTimeout> | undefined;
 
 	constructor(dependencies: CauseFeedDependencies) {
 		const { store } = dependencies;
@@ -91,9 +94,18 @@ export class CauseFeed {
 		const isNew = question?.key !== this.#question?.key;
 		this.#question = question;
 		if (question === null || (question.key !== this.#runningKey && !isPlaying(state))) this.#requests.abort();
-		if (!isNew) return;
-		if (question !== null) this.#requests.request();
-		this.#publish();
+		if (isNew || this.#delay !== undefined) this.#schedule(isPlaying(state));
+		if (isNew) this.#publish();
+	}
+
+	#schedule(isDelayed: boolean): void {
+		if (this.#question !== null && isDelayed) {
+			this.#delay ??= setTimeout(() => this.#schedule(false), playingDelayMs);
+			return;
+		}
+		clearTimeout(this.#delay);
+		this.#delay = undefined;
+		if (this.#question !== null) this.#requests.request();
 	}
 
 	/** Stops the search for the current symptoms, and keeps the answers so far. */
@@ -110,6 +122,7 @@ export class CauseFeed {
 	}
 
 	close(): void {
+		clearTimeout(this.#delay);
 		this.#unsubscribe();
 		this.#requests.close();
 	}
