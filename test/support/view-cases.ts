@@ -76,7 +76,7 @@ export const viewCases: readonly ViewCase[] = [
 		tab: "Drives",
 		lab: "ten-thousand-drives",
 		until: "6d",
-		expectedText: [/day 6 of 6/, /3 replicas, on random drives/, /Drives\s*10000/],
+		expectedText: [/day 6 of 6/, /3 replicas, on random drives/, /Drives\s*10,000/],
 		expectedElements: [".uplot canvas", 4],
 	},
 	{

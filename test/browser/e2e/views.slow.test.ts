@@ -22,22 +22,24 @@ const sessionNameOf = ({ lab, variant }: ViewCase): string => (variant === undef
 
 /** The smallest window, in which the side panel is narrowest. */
 const smallViewport = { width: 1024, height: 768 } as const;
-const fontPxMin = 14;
+/** Just below the smallest size of the type scale. */
+const fontRemMin = 0.87;
 
 /** Runs in the page: describes what in the view sticks out of the panel, scrolls sideways, is cut off or is too small. */
 const findMisfits = `(() => {
 	const view = document.querySelector("${viewSelector}");
 	const panel = view.getBoundingClientRect();
+	const fontPxMin = ${fontRemMin} * parseFloat(getComputedStyle(document.documentElement).fontSize);
 	return [view, ...view.querySelectorAll("*")].flatMap((element) => {
 		const box = element.getBoundingClientRect();
 		const style = getComputedStyle(element);
-		if (box.width <= 1 || element.closest(".is-stackable > thead, .hidden-visually, .uplot *")) return [];
+		if (box.width <= 1 || element.closest(".is-stackable > thead, .hidden-visually, .uplot *, .view-sign svg")) return [];
 		const hasText = [...element.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && /\\w/.test(node.data));
 		const fontPx = parseFloat(style.fontSize) * (element.getScreenCTM?.().a ?? 1);
 		const problems = {
 			outside: box.left < panel.left - 1 || box.right > panel.right + 1,
 			clipped: style.overflowX !== "visible" && element.scrollWidth > element.clientWidth + 1,
-			tiny: hasText && fontPx > 0 && fontPx < ${fontPxMin},
+			tiny: hasText && fontPx > 0 && fontPx < fontPxMin,
 		};
 		const name = element.tagName + "." + element.getAttribute("class");
 		return Object.keys(problems).filter((problem) => problems[problem]).map((problem) => problem + ": " + name);

@@ -6,7 +6,7 @@ import { readCarts } from "../../../src/renderer/views/carts/model.ts";
 import { countClocks, readSyncedClocks } from "../../../src/renderer/views/clocks/model.ts";
 import { readCommit, summariseCommit } from "../../../src/renderer/views/commit/model.ts";
 import { readWorkloadRuns } from "../../../src/renderer/views/coupling/model.ts";
-import { readDeadlockMembers } from "../../../src/renderer/views/deadlock/model.ts";
+import { countStranded, readDeadlockMembers } from "../../../src/renderer/views/deadlock/model.ts";
 import { buildDriveRacks } from "../../../src/renderer/views/drives/drawing-model.ts";
 import { countDriveFaults, readDriveYear } from "../../../src/renderer/views/drives/model.ts";
 import {
@@ -18,7 +18,7 @@ import { readFilesMap } from "../../../src/renderer/views/files/model.ts";
 import { readRumour } from "../../../src/renderer/views/gossip/model.ts";
 import { currentStateOf, readJobs } from "../../../src/renderer/views/jobs/model.ts";
 import { readMembers } from "../../../src/renderer/views/membership/model.ts";
-import { readContenders } from "../../../src/renderer/views/mutual-exclusion/model.ts";
+import { listMissingVoters, readContenders } from "../../../src/renderer/views/mutual-exclusion/model.ts";
 import { readPair } from "../../../src/renderer/views/pair/model.ts";
 import { readQuorum } from "../../../src/renderer/views/quorum-store/model.ts";
 import { readBank } from "../../../src/renderer/views/snapshot/model.ts";
@@ -244,4 +244,13 @@ test("a task does not keep running on a crashed node", () => {
 	const working = runUntil(run, (props) => statesIn(props).includes("working"));
 	const crashed = statesIn(run(1, `crash ${working.plan.nodes.map(({ name }) => name).join(" ")}`));
 	expect(crashed).toEqual(statesIn(working).map((state) => (state === "working" ? "crashed" : state)));
+});
+
+test("members that wait for a crashed one are reported, although no cycle and no occupant shows it", () => {
+	const locks = start(labPlan("deadlock"));
+	expect(countStranded(readDeadlockMembers(locks(1_000_000)))).toBe(0);
+	expect(countStranded(readDeadlockMembers(locks(1_000_000, "crash node-2")))).toBeGreaterThan(0);
+	const mutex = start(labPlan("mutual-exclusion"));
+	expect(listMissingVoters(readContenders(mutex(1_000_000)))).toEqual([]);
+	expect(listMissingVoters(readContenders(mutex(1_000_000, "crash node-2")))).toEqual(["node-2"]);
 });

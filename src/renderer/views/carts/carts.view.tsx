@@ -30,15 +30,15 @@ function CartsView(props: ViewProps): ReactElement {
 	return (
 		<div className="view">
 			<StatusLine>
+				{access !== null && access.kind !== "serving" && (
+					<Badge tone="bad" icon="warning" text={labels.databaseStopped} />
+				)}
 				{rows.length === 0 ? (
 					<Badge tone="quiet" icon="empty" text={labels.noCarts} />
 				) : losses.itemCount === 0 ? (
 					<Badge tone="good" icon="check" text={labels.nothingLost(rows.length)} />
 				) : (
 					<Badge tone="bad" icon="cross" text={labels.lossSummary(losses.itemCount, losses.cartCount)} />
-				)}
-				{access !== null && access.kind !== "serving" && (
-					<Badge tone="bad" icon="warning" text={labels.databaseStopped} />
 				)}
 			</StatusLine>
 			<Section title={labels.storageTitle} aside={<span className="soft">{labels.storageHint}</span>}>

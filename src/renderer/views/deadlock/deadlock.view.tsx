@@ -13,6 +13,7 @@ import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import {
+	countStranded,
 	type DeadlockMember,
 	type DetectedCycle,
 	deadlockFacts,
@@ -30,6 +31,7 @@ function DeadlockView(props: ViewProps): ReactElement {
 	const detections = readDetectedCycles(props);
 	if (members.every(({ eventIndexes }) => eventIndexes.length === 0)) return <EmptyView />;
 	const cycles = findCycles(members.map(({ waitsFor }) => waitsFor));
+	const strandedCount = countStranded(members);
 	const nameOf = (memberIndex: number): string => members[memberIndex]?.name ?? "";
 	return (
 		<div className="view">
@@ -38,6 +40,7 @@ function DeadlockView(props: ViewProps): ReactElement {
 				{cycles.map((cycle) => (
 					<Badge key={cycle[0]} tone="bad" icon="lock" text={labels.cycle(cycle.map(nameOf))} />
 				))}
+				{strandedCount > 0 && <Badge tone="warning" icon="wait" text={labels.stranded(strandedCount)} />}
 				<span className="soft">
 					{labels.waitingCount(members.filter(({ requestedResource }) => requestedResource !== null).length)}
 				</span>

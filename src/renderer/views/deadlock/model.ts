@@ -106,3 +106,10 @@ export function readDetectedCycles(props: ModelInput): {
 		count: entries.reduce((sum, { value }) => sum + value.count, 0),
 	};
 }
+
+/** Number of members that wait for a lock whose owner or holder is not up. No cycle shows this. */
+export function countStranded(members: readonly DeadlockMember[]): number {
+	const isStopped = (member: number | null): boolean => member !== null && members[member]?.status !== "up";
+	return members.filter(({ requestedResource, waitsFor }) => isStopped(requestedResource) || isStopped(waitsFor))
+		.length;
+}

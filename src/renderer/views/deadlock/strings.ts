@@ -6,6 +6,7 @@ export const deadlockStrings = {
 	description: "Arrows lead from waiting nodes to lock holders. A cycle is a deadlock.",
 	cycle: (names: readonly string[]) => `Deadlock: ${[...names, names[0] ?? ""].join(" → ")}`,
 	noCycle: "No deadlock",
+	stranded: (count: number) => `${plural(count, "node waits", "nodes wait")} for a node that is not up`,
 	waitingCount: (count: number) => `${plural(count, "node")} waiting`,
 	graph: "Wait-for graph",
 	graphText: (edges: readonly string[]) => (edges.length === 0 ? "No node waits" : edges.join("; ")),

@@ -4,6 +4,7 @@
  */
 
 import type { ReactElement } from "react";
+import { formatThousands } from "../../../shared/units.ts";
 import { useRun, useRunState } from "../../parts/context.ts";
 import { Badge } from "../parts/Badge.tsx";
 import { Bar } from "../parts/Bar.tsx";
@@ -60,8 +61,8 @@ function DrivesView(props: ViewProps): ReactElement {
 			</div>
 			<KeyValue
 				items={[
-					{ key: labels.drives, value: year.drives },
-					{ key: labels.stripes, value: year.stripes },
+					{ key: labels.drives, value: formatThousands(year.drives) },
+					{ key: labels.stripes, value: formatThousands(year.stripes) },
 					{ key: labels.failedDrives, value: failedDrives },
 					{ key: labels.downNodes, value: downNodes },
 				]}
@@ -101,9 +102,10 @@ interface StateBadgeProps extends Pick<DriveYear, "lostStripes"> {
 
 function StateBadge({ lostStripes, latest: { incompleteStripes, day }, isOutdated }: StateBadgeProps): ReactElement {
 	if (lostStripes > 0) return <Badge tone="bad" icon="cross" text={labels.lost(lostStripes)} />;
-	if (incompleteStripes > 0) return <Badge tone="warning" icon="copy" text={labels.incomplete(incompleteStripes)} />;
-	if (isOutdated) return <Badge tone="quiet" icon="question" text={labels.noneCounted(day)} />;
-	return <Badge tone="good" icon="check" text={labels.allComplete} />;
+	if (incompleteStripes > 0)
+		return <Badge tone="warning" icon="copy" text={labels.incomplete(incompleteStripes, day)} />;
+	if (isOutdated) return <Badge tone="quiet" icon="question" text={labels.allComplete(day)} />;
+	return <Badge tone="good" icon="check" text={labels.allComplete(day)} />;
 }
 
 function Curves({ year, days }: { readonly year: DriveYear; readonly days: number }): ReactElement {

@@ -6,9 +6,8 @@ export const drivesStrings = {
 	description: "Shows which drives failed, what data was lost, and the repair traffic.",
 	progress: "Progress",
 	day: (day: number, days: number) => `day ${day} of ${days}`,
-	allComplete: "All stripes are complete",
-	noneCounted: (day: number) => `No incomplete stripe counted on day ${day}`,
-	incomplete: (stripes: number) => `${plural(stripes, "stripe")} incomplete`,
+	allComplete: (day: number) => `All stripes were complete on day ${day}`,
+	incomplete: (stripes: number, day: number) => `${plural(stripes, "stripe")} incomplete on day ${day}`,
 	lost: (stripes: number) => `${plural(stripes, "stripe")} lost`,
 	recovered: (stripes: number) => `${plural(stripes, "stripe")} available again`,
 	layout: ({ units, needed, sets }: { readonly units: number; readonly needed: number; readonly sets: number }) =>

@@ -147,7 +147,7 @@ function Track({ job, plan }: Pick<JobProps, "job" | "plan">): ReactElement {
 					}`}
 					style={{ "--from": progressRatio(job, fromStep), "--to": progressRatio(job, toStep) } as CSSProperties}
 				>
-					{progressRatio(job, toStep) - progressRatio(job, fromStep) > 0.14 ? machine : ""}
+					<span className="jobs-machine">{machine}</span>
 				</span>
 			))}
 			{takeovers.map(({ step, eventIndex }) => (

@@ -124,3 +124,10 @@ export function waitingQueue(contenders: readonly Contender[]): readonly Contend
 		.filter(({ state, isAlive }) => state === "waiting" && isAlive)
 		.sort((a, b) => a.sinceUs - b.sinceUs || a.node - b.node);
 }
+
+/** Names of the crashed members whose reply a waiting member still needs. */
+export function listMissingVoters(contenders: readonly Contender[]): readonly string[] {
+	const awaited = waitingQueue(contenders).flatMap(({ voters }) => voters.filter(({ consent }) => consent === "none"));
+	const awaitedNames = new Set(awaited.map(({ name }) => name));
+	return contenders.filter(({ name, isAlive }) => !isAlive && awaitedNames.has(name)).map(({ name }) => name);
+}

@@ -15,7 +15,15 @@ import { Grid, type GridRow } from "../parts/Grid.tsx";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
-import { type Contender, computeMessageCost, mutexFacts, readContenders, shortName, waitingQueue } from "./model.ts";
+import {
+	type Contender,
+	computeMessageCost,
+	listMissingVoters,
+	mutexFacts,
+	readContenders,
+	shortName,
+	waitingQueue,
+} from "./model.ts";
 
 const queueMax = 12;
 /** Up to this many voters get a chip each; beyond it, only a few that have not consented do. */
@@ -30,6 +38,9 @@ function MutexView(props: ViewProps): ReactElement {
 		<div className="view mutex">
 			<StatusLine>
 				<Occupant contenders={contenders} />
+				{listMissingVoters(contenders).map((name) => (
+					<Badge key={name} tone="bad" icon="down" text={labels.consents.down(name)} />
+				))}
 				<span className="soft">{labels.algorithms[cost.algorithm] ?? ""}</span>
 			</StatusLine>
 			<Section title={labels.queue}>

@@ -28,6 +28,14 @@ const tolerance = 0.001;
 
 const rounded = (count: number): string => String(Math.round(count * 10) / 10);
 
+/** Shows more digits if rounding would make a count that misses a limit look equal to it. */
+function measuredText(measured: number, limits: readonly number[]): string {
+	const isAmbiguous = limits.some(
+		(limit) => rounded(limit) === rounded(measured) && Math.abs(limit - measured) > tolerance,
+	);
+	return isAmbiguous ? String(Number(measured.toFixed(3))) : rounded(measured);
+}
+
 export function FormulaComparison({
 	title,
 	sourceEvents = [],
@@ -60,7 +68,7 @@ export function FormulaComparison({
 						label={labels.measured}
 						tone={isWithin ? "accent" : "bad"}
 						ratio={(measured ?? 0) / scale}
-						text={measured === null ? labels.none : rounded(measured)}
+						text={measured === null ? labels.none : measuredText(measured, [low, limit])}
 					/>
 				</dd>
 				<dt>

@@ -39,7 +39,7 @@ export function LogBars({ label, scale, groups, axisLabel }: LogBarsProps): Reac
 		<ul className="log-bars" aria-label={label}>
 			{groups.map(({ id, heading, rows }) => (
 				<Fragment key={id}>
-					<li className="log-head is-first">{heading}</li>
+					<li className="log-group is-first">{heading}</li>
 					{rows.map((row) => (
 						<Row key={row.id} row={row} scale={scale} />
 					))}

@@ -7,7 +7,7 @@ export const shellStrings = {
 	terminal: (laptop: string) => `Terminal of ${laptop}`,
 	prompt: "$",
 	commandCount: (commands: number) => `help lists ${plural(commands, "command")}`,
-	placeholder: "Type a command, for example help",
+	placeholder: "Type a command or help",
 	inputLabel: "Command",
 	submit: "Run",
 	waiting: "no answer yet",
