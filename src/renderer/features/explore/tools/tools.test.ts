@@ -110,7 +110,7 @@ describe("the repair tool", () => {
 	test.each([
 		[node("a"), ["crash b"], /^a is not broken$/],
 		[node("a"), ["partition {a} {b}"], /select its wall$/],
-		[node("a"), ["fail drive a 0"], /^a has 1 failed drive/],
+		[node("a"), ["fail drive a 0"], /^a has had 1 permanent drive failure/],
 		[null, [], /^Nothing is broken$/],
 		[null, ["crash b"], /^Select a broken node/],
 	] as const)("says why it does nothing (%#)", (target, lines, text) => {
