@@ -119,13 +119,15 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 			await driver.keyboard.press("Enter");
 			await view.locator(".view-cone", { hasText: "selected event" }).waitFor();
 			await view.locator(".cone-self").first().waitFor();
-			const selectedEventIndex = (await page.locator(".inspect-event").innerText()).match(/#(\d+)/)?.[1] ?? "none";
-			expect(eventIndexes).toContain(selectedEventIndex);
 			// The page around the view is the same for all views.
 			const scope = isDeep || viewCase === viewCases[0] ? {} : { within: viewSelector };
 			expect(await driver.axe(["color-contrast"], scope), "highlighted, dark").toEqual([]);
 			await page.emulateMedia({ colorScheme: "light" });
 			expect(await driver.axe(undefined, scope), "highlighted, light").toEqual([]);
+			expect(await page.evaluate(findMisfits), "highlighted").toEqual([]);
+			await driver.showPanel("Inspect");
+			const selectedEventIndex = (await page.locator(".inspect-event").innerText()).match(/#(\d+)/)?.[1] ?? "none";
+			expect(eventIndexes).toContain(selectedEventIndex);
 			expect(driver.pageErrors).toEqual([]);
 			await driver.home();
 		},

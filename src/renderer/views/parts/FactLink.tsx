@@ -12,7 +12,7 @@ import { computeHighlight, type Highlight, type SourceEvents, toEventIndexes } f
 export interface EventSelection {
 	/** Null if no event is selected. */
 	readonly causality: Causality | null;
-	/** Selects an event and opens it in the inspector. */
+	/** Selects an event. */
 	select(index: number): void;
 }
 

@@ -37,8 +37,9 @@ export function ServiceViewHost({ view }: { readonly view: ServiceView }): React
 	const nodes = state.shown?.view.nodes;
 	const causality = useRunState(({ causality: value }) => value);
 	const { Component } = view;
+	// Opening the inspector would replace the view, and with it the highlights.
 	const selection = useMemo<EventSelection>(
-		() => ({ causality, select: (index) => run.selection.inspect({ kind: "event", index }) }),
+		() => ({ causality, select: (index) => void run.selection.select({ kind: "event", index }) }),
 		[run, causality],
 	);
 	const callbacks = useMemo<Pick<ViewProps, "nameOf" | "command">>(
