@@ -38,7 +38,7 @@ const viteLoader = { server: { deps: { external: [/\/src\/(shared|application|co
 /** Only Vite can load these. */
 const mocksElectron = "test/hosts/fuzz-hosts";
 const rendersViews = "test/browser/window/view-highlighting";
-const rendersTables = "test/simulator/pictures/{pictures,status*}";
+const rendersTables = "test/simulator/pictures/{pictures,status}";
 const viteOnly = [mocksElectron, rendersViews, rendersTables];
 /** Files that replace modules, or leave writes unsaved in the window's registry, get a process of their own. */
 const findMocking = (folder: string): string[] =>

@@ -13,6 +13,8 @@ export interface RequestWording {
 	readonly noun: readonly [one: string, many: string];
 	/** Default: "visits began to fail, first at NODE". */
 	readonly firstErrorText?: string;
+	/** See `WaitKind`. */
+	readonly limitUsMin?: number;
 	/** Why a request failed, as a clause. */
 	reasonOf?(span: FinishedSpan): string;
 	/** Follows the total, with its own punctuation. */
@@ -21,9 +23,6 @@ export interface RequestWording {
 
 /** Errors have stopped once a request succeeds this long after the last one. */
 const quietUsMin = usPerSecond;
-
-/** How long the first requests may take. Later, their usual duration sets the limit. */
-export const firstRequestLimitUs = 5 * usPerSecond;
 
 /** A period with errors. */
 class Episode {
@@ -81,7 +80,7 @@ export class RequestNarration {
 		this.#noun = { one, many };
 		this.#loss = { id: wording.spans.join(), text: [`${one} failed`, `${many} failed`] };
 		for (const name of wording.spans)
-			run.watchSpans(name, { text: `${many} are overdue`, firstLimitUs: firstRequestLimitUs });
+			run.watchSpans(name, { text: `${many} are overdue`, limitUsMin: wording.limitUsMin ?? usPerSecond });
 		run.tellAtEnd(() => [...this.#openEpisode(), ...this.#total()]);
 	}
 

@@ -5,7 +5,6 @@ import { who } from "../../shared/overview/turning-point.ts";
 import { spanText } from "../../shared/overview/turning-point-text.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { PendingWork } from "../common/period-narration.ts";
-import { firstRequestLimitUs } from "../common/request-narration.ts";
 import { partUnanswered, workBegun, workDone } from "./fact-names.ts";
 import { boxService, leadService } from "./protocol.ts";
 
@@ -19,7 +18,6 @@ export const couplingNarrator: Narrator = {
 			predicate: "had not finished",
 			subjectNoun: "computations",
 			label: "work unfinished",
-			overdue: { text: "a computation is overdue", firstLimitUs: firstRequestLimitUs },
 		});
 		run.onFact(workDone, ({ work }, { node }) => pending.end(`${node} ${work}`));
 		run.onFact(workBegun, ({ work }, source) => {

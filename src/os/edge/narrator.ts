@@ -5,9 +5,9 @@ import type { Narration, Narrator, Telling } from "../../shared/overview/narrati
 import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { who } from "../../shared/overview/turning-point.ts";
 import { counted, quoted, spanText } from "../../shared/overview/turning-point-text.ts";
+import { bulkLimitUsMin } from "../../shared/overview/wait-list.ts";
 import { formatThousands, usPerSecond } from "../../shared/units.ts";
 import { PendingWork } from "../common/period-narration.ts";
-import { firstRequestLimitUs } from "../common/request-narration.ts";
 import { giveUpLoss, narrateAudiences, stallLoss } from "./audience-narration.ts";
 import { nameServiceName } from "./contract.ts";
 import { cacheStated, playerStated, segmentLoaded, serverChecked } from "./fact-names.ts";
@@ -56,7 +56,7 @@ function narratePlayers(run: Narration): void {
 		predicate: "still waited for the film",
 		subjectNoun: "players",
 		label: "no picture",
-		overdue: { text: "a player waits for the film", firstLimitUs: firstRequestLimitUs },
+		overdue: { text: "a player waits for the film", limitUsMin: bulkLimitUsMin },
 	});
 	run.onEvent("nodeCrashed", (_event, { node }) => waits.end(node));
 	run.onFact(playerStated, (playback, source) => {

@@ -6,6 +6,7 @@ import type { LossKind } from "../../shared/overview/outage-list.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { who } from "../../shared/overview/turning-point.ts";
 import { counted } from "../../shared/overview/turning-point-text.ts";
+import { bulkLimitUsMin } from "../../shared/overview/wait-list.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { RequestNarration } from "../common/request-narration.ts";
 import { checkpointFolder } from "../jobs/checkpoints.ts";
@@ -85,6 +86,7 @@ function narrateFileRequests(run: Narration, files: FileLossNarration): void {
 	const requests = new RequestNarration(run, {
 		spans,
 		noun: ["file request", "file requests"],
+		limitUsMin: bulkLimitUsMin,
 		reasonOf: (span) => `it had asked for ${String(span.attributes().path)}`,
 		totalDetail: () =>
 			[

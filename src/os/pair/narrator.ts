@@ -25,10 +25,8 @@ class PairNarration {
 		this.#run = run;
 		for (const kind of repairKinds) run.onEvent(kind, () => this.#refused.clear());
 		const countActive = (): number => [...this.#active].filter((node) => run.faults.on(node, "paused") === null).length;
-		run.watchService(() => {
-			const length = countActive();
-			return length === 1 ? null : length === 0 ? "no active server" : "both servers are active";
-		});
+		// With fencing, two active servers still serve their customers.
+		run.watchService(() => (countActive() === 0 ? "no active server" : null));
 		tellProblemAtEnd(run, () => {
 			const length = countActive();
 			if (length === 0) return { text: "no running server was active", label: "no active server" };

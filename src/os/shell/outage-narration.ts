@@ -3,7 +3,7 @@ import type { Narration } from "../../shared/overview/narration.ts";
 import type { LossKind } from "../../shared/overview/outage-list.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { quoted } from "../../shared/overview/turning-point-text.ts";
-import { firstRequestLimitUs } from "../common/request-narration.ts";
+import { bulkLimitUsMin } from "../../shared/overview/wait-list.ts";
 import { isOrdinaryError } from "../files/client/refusal.ts";
 import { jobRecorded } from "../jobs/fact-names.ts";
 import { plainWordsOf } from "./command-line.ts";
@@ -21,6 +21,8 @@ const requestSpans = [
 	"files.whereis",
 ];
 
+const commandNoun = { one: "command", many: "commands" };
+
 /**
  * A mistake of the user is no outage. An answer has no error code, so a command counts if its request has just failed,
  * if it reads a name that was stored, or if it has waited for a job or the shop.
@@ -36,13 +38,13 @@ export function countFailedCommands(run: Narration): void {
 			const { error } = attributes();
 			if (error !== "refused" && !isOrdinaryError(error)) failureTimesUs.set(node, atUs);
 		});
-	for (const name of requestSpans)
-		run.watchSpans(name, { text: "a command is overdue", firstLimitUs: firstRequestLimitUs });
+	for (const name of requestSpans) run.watchSpans(name, { text: "a command is overdue", limitUsMin: bulkLimitUsMin });
 	run.onFact(jobRecorded, ({ state }, { atUs }) => {
 		if (state === "killed") killedUs = atUs;
 	});
 	run.onFact(lineTyped, ({ line, answer, ok, span, tookUs = 0 }, { node, atUs }) => {
 		if (answer === null || span === 0) return;
+		run.countRequest(commandNoun, { isOk: ok, startedUs: atUs - tookUs });
 		const [word = "", name] = plainWordsOf(line);
 		const loss: LossKind = {
 			id: `shell.${word}`,

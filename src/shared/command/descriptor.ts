@@ -189,6 +189,8 @@ export interface Recount {
 	readonly detail?: string;
 	/** A few words for a drawing, if the text is longer. */
 	readonly label?: string;
+	/** A shorter sentence for the card of the fault, if the text is long. */
+	readonly title?: string;
 	/** The event of a fault has set the normal value again. */
 	readonly isRepair?: boolean;
 }

@@ -2,6 +2,7 @@
 import { type Command, commandKinds, descriptors } from "../command/command.ts";
 import type { CommandOwner } from "../command/command-owners.ts";
 import type { LinkChange } from "../command/control-marks.ts";
+import type { Recount } from "../command/descriptor.ts";
 import { faultEvents } from "../command/fault-events.ts";
 import { settingsOf, slotsEndedBy } from "../command/fault-slots.ts";
 import { parseLinkProperty } from "../command/link-properties.ts";
@@ -20,11 +21,13 @@ export interface FaultOrigin {
 	readonly outcome: object;
 }
 
+type FaultTelling = Telling & Pick<Recount, "title">;
+
 interface TrackedFault {
 	readonly source: Source;
 	readonly kind: string;
 	readonly origin: FaultOrigin | null;
-	readonly telling: Telling;
+	readonly telling: FaultTelling;
 	readonly subjects: string[];
 	readonly slots: string[];
 	readonly effects: string[];
@@ -60,7 +63,7 @@ function nameOf({ kind, subjects, telling }: TrackedFault): string {
 
 function toPeriod(fault: TrackedFault): FaultPeriod {
 	const { source, kind, origin, telling, subjects, slots, effects, openCount, endUs, servedUs } = fault;
-	const sentence = subjects.length > 1 ? (telling.pluralText ?? telling.text) : telling.text;
+	const sentence = subjects.length > 1 ? (telling.pluralText ?? telling.text) : (telling.title ?? telling.text);
 	return {
 		atUs: source.atUs,
 		index: source.index,
@@ -100,7 +103,7 @@ export class FaultPeriods {
 		}
 	}
 
-	begin(event: DecodedEvent, source: Source, telling: Telling, origin: FaultOrigin | null): void {
+	begin(event: DecodedEvent, source: Source, telling: FaultTelling, origin: FaultOrigin | null): void {
 		this.end(event);
 		const latest = this.#faults.at(-1);
 		const isSameCommand = origin !== null && latest?.origin?.outcome === origin.outcome && latest.kind === event.kind;

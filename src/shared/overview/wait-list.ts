@@ -5,13 +5,14 @@ import type { Trouble } from "./health.ts";
 export interface WaitKind {
 	/** A clause for the time when some is overdue: "requests are overdue". */
 	readonly text: string;
-	/** The limit as long as none has finished. Default: a second. */
-	readonly firstLimitUs?: number;
+	/** Shorter waits are never overdue. Default: a second. */
+	readonly limitUsMin?: number;
 }
 
-/** Work is overdue after this multiple of the mean wait, but not before `limitUsMin`. */
+/** For work whose duration depends on its size, such as saving a file. */
+export const bulkLimitUsMin = 5 * usPerSecond;
+/** Work is overdue after this multiple of the mean wait. */
 const meanMultiple = 5;
-const limitUsMin = usPerSecond;
 /** Bounds the memory, because a session file can claim any number. */
 const entriesMax = 100_000;
 
@@ -41,7 +42,8 @@ export class WaitList {
 	begin(key: string | number, node: number): void {
 		const atUs = this.#nowUs();
 		if (this.#pending.has(key) || this.#pending.size === entriesMax) return;
-		const usualUs = this.#count === 0 ? (this.#kind.firstLimitUs ?? 0) : (meanMultiple * this.#totalUs) / this.#count;
+		const usualUs = (meanMultiple * this.#totalUs) / Math.max(1, this.#count);
+		const { limitUsMin = usPerSecond } = this.#kind;
 		this.#pending.set(key, { node, fromUs: atUs, dueUs: atUs + Math.max(limitUsMin, Math.round(usualUs)) });
 	}
 

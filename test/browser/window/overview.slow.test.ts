@@ -49,26 +49,26 @@ test("an outage of Raft names the faults that were needed, and runs without one 
 	await driver.start("leader-election", "Start paused");
 	await driver.runUntil("1s");
 	await status(/^Working/).waitFor();
-	await driver.command("cut server-2 server-3");
-	await driver.command("partition {server-2 server-3} {server-1 server-4 server-5 clients-1 clients-2}");
+	await driver.command("cut server-1 server-2");
+	await driver.command("partition {server-1 server-2} {server-3 server-4 server-5 clients-1 clients-2}");
 	await driver.runUntil("2s");
-	await driver.command("crash server-1");
+	await driver.command("crash server-3");
 	await driver.runUntil("2500ms");
 
-	await status(/^Not working since 2\.0 s: no leader, because of the partition and server-1’s crash\.$/).waitFor();
+	await status(/^Not working since 2\.0 s: no leader, because of the partition and server-3’s crash\.$/).waitFor();
 	await page.getByRole("heading", { name: "Both faults were needed for the outage" }).waitFor();
 	await card(/was cut/)
 		.getByText("The run fails without it too.")
 		.waitFor();
-	await card(/server-1 crashed/)
+	await card(/server-3 crashed/)
 		.getByText("You", { exact: true })
 		.waitFor();
 	expect(await driver.axe()).toEqual([]);
 
-	await card(/server-1 crashed/)
+	await card(/server-3 crashed/)
 		.getByRole("button", { name: "Run without this fault" })
 		.click();
-	await page.getByText("Without server-1’s crash").first().waitFor();
+	await page.getByText("Without server-3’s crash").first().waitFor();
 });
 
 test("the lab's planned faults can be skipped", async () => {

@@ -35,7 +35,7 @@ function sentenceOf(input: SituationInput, ...failures: readonly FailureCauses[]
 function sectionsOf({ plan, snapshot, health }: SituationInput, ...failures: readonly FailureCauses[]): unknown {
 	const { view } = required(snapshot, "a snapshot");
 	const faults = activeFaultsOf(view, plan);
-	return listFaultSections({ plan, atUs: view.virtualUs, faults, periods: health.faults, failures }).map(
+	return listFaultSections({ plan, atUs: view.virtualUs, faults, periods: health.faults, points: [], failures }).map(
 		({ heading, cards }) => [
 			heading,
 			...cards.map(({ owner, title, active, effects }) => [
@@ -55,7 +55,7 @@ function answer(changes: Partial<FailureCauses>): FailureCauses {
 const fault = (seconds: number, line: string) => ({ atUs: seconds * 1_000_000, line, owner: "user" }) as const;
 const cut = fault(0.5, "cut server-1 server-2");
 const crashes = fault(1, "crash server-4 server-5");
-const crash = fault(2, "crash server-1");
+const crash = fault(2, "crash server-3");
 const leaderless = inputAt(
 	"leader-election",
 	2.5,
@@ -64,16 +64,16 @@ const leaderless = inputAt(
 
 test("Raft without a leader is not working before any request has failed, and nothing is blamed untested", () => {
 	expect(sentenceOf(leaderless)).toMatch(
-		/^Not working since [\d.]+ s: no leader\. Active faults: the cut link, 2 crashes and server-1’s crash\.$/,
+		/^Not working since [\d.]+ s: no leader\. Active faults: the cut link, 2 crashes and server-3’s crash\.$/,
 	);
 });
 
 test("the sentence blames only the needed faults, and its time is not before the last of them", () => {
 	expect(sentenceOf(leaderless, answer({ causes: [[crashes, crash]], notNeeded: [cut] }))).toBe(
-		"Not working since 2.0 s: no leader, because of 2 crashes and server-1’s crash.",
+		"Not working since 2.0 s: no leader, because of 2 crashes and server-3’s crash.",
 	);
 	expect(sentenceOf(leaderless, answer({ causes: [[cut], [crash]] }))).toContain(
-		"because of the cut link or server-1’s crash (each is enough).",
+		"because of the cut link or server-3’s crash (each is enough).",
 	);
 });
 
@@ -90,7 +90,7 @@ test("without a fault to blame, the sentence names the setting, or says that Quo
 
 test("an account that lags behind the drawing never gives “Working”", () => {
 	const healthy = inputAt("ping", 0.5);
-	expect(sentenceOf(healthy)).toMatch(/^Working: \d+ pings succeeded without an error\.$/);
+	expect(sentenceOf(healthy)).toMatch(/^Working: 1 ping succeeded without an error\.$/);
 	expect(sentenceOf({ ...healthy, account: "behind" })).toBe("Checking…: ");
 	expect(sentenceOf({ ...healthy, account: "failed" })).toMatch(/^Not known yet/);
 	expect(sentenceOf({ ...healthy, snapshot: null, health: unknownHealth })).toMatch(/^Starting/);
@@ -102,7 +102,7 @@ test("after a fault, “Working” needs a new request that has succeeded", () =
 	expect(sentenceOf(inputAt("ping", 0.7, [0.6, "pause client-1"]))).toBe(
 		"Not known yet: no new ping has succeeded since the last fault. Active fault: client-1’s pause.",
 	);
-	expect(sentenceOf(inputAt("ping", 1, [0.6, "clock server-1 +1s"]))).toMatch(/^Working, with 1 fault: /);
+	expect(sentenceOf(inputAt("ping", 1.5, [0.6, "clock server-1 +1s"]))).toMatch(/^Working, with 1 fault: /);
 });
 
 test("until the causes are known, all faults are “Broken now”, with only what they did by themselves", () => {
@@ -111,7 +111,7 @@ test("until the causes are known, all faults are “Broken now”, with only wha
 			"Broken now",
 			["user: the link between server-1 and server-2 was cut", "heal server-1 server-2"],
 			["user: server-4 and server-5 crashed", "restart server-4,restart server-5"],
-			["user: server-1 crashed", "restart server-1", "server-1 was the leader"],
+			["user: server-3 crashed", "restart server-3", "server-3 was the leader"],
 		],
 	]);
 });
@@ -122,7 +122,7 @@ test("an effect goes under the latest needed fault before it, and a later one is
 		[
 			"Both faults were needed for the outage",
 			["user: server-4 and server-5 crashed", "restart server-4,restart server-5", "step at 1.5"],
-			["user: server-1 crashed", "restart server-1", "server-1 was the leader", "step at 2.2"],
+			["user: server-3 crashed", "restart server-3", "server-3 was the leader", "step at 2.2"],
 		],
 		["Not needed for the outage", ["user: the link between server-1 and server-2 was cut", "heal server-1 server-2"]],
 	]);

@@ -128,7 +128,9 @@ const partition: CommandDescriptor<"groups", NoArguments, "networkPartitioned"> 
 					groups.length > namedGroupsMax
 						? `a partition split the network into ${groups.length} groups`
 						: `a partition separated ${first} from ${others.join(", and both from ")}`;
-				return { topic: "partitions", text, label: "partition" };
+				const [smallest = []] = groups.toSorted((a, b) => a.length - b.length);
+				const title = groups.length === 2 ? `a partition cut off ${nodeList(smallest)}` : text;
+				return { topic: "partitions", text, title, label: "partition" };
 			},
 			mark: () => "partition",
 		},

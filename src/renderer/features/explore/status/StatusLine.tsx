@@ -41,7 +41,7 @@ export function StatusLine(): ReactElement {
 	const Icon = icons[tone];
 	return (
 		<section className={`status-line is-${tone}`} aria-label={strings.runStatus.label}>
-			<Icon size={26} aria-hidden="true" />
+			<Icon aria-hidden="true" />
 			<div className="status-text">
 				<p className="status-sentence" style={{ "--chars": headline.length + text.length + 2 } as CSSProperties}>
 					<strong>{text === "" ? headline : `${headline}:`}</strong> {text}

@@ -85,8 +85,10 @@ function findProblem({ health, conclusion }: SituationInput, atUs: number, check
 	// A failed check says more than a wait.
 	if (worst !== undefined && (worst.kind !== "overdue" || check === undefined))
 		return { kind: "trouble", trouble: worst, isQuiet: atUs - (worst.lastLossUs ?? atUs) > quietUs };
+	// The conclusion can be older than the account, which has seen the service start.
+	const hasStarted = isUntouched && check === undefined && health.troubles[0]?.fromUs === 0;
 	if (conclusion?.isUnavailable === true)
-		return isUntouched && check === undefined ? { kind: "running" } : { kind: "unavailable", text: conclusion.text };
+		return hasStarted ? { kind: "checking" } : { kind: "unavailable", text: conclusion.text };
 	if (check !== undefined) return { kind: "checkFailed", check };
 	return conclusion?.isProblem === true ? { kind: "problem", text: conclusion.text } : null;
 }
@@ -118,7 +120,8 @@ function verdictOf(input: SituationInput, groups: readonly FaultGroup[], check?:
 
 export function assessSituation(input: SituationInput): Situation {
 	const { snapshot, plan, health } = input;
-	const faults = snapshot === null ? [] : activeFaultsOf(snapshot.view, plan);
+	// A node that is starting again has been repaired.
+	const faults = snapshot === null ? [] : activeFaultsOf(snapshot.view, plan).filter(({ kind }) => kind !== "restart");
 	const groups = groupFaults(faults, health.faults, snapshot?.view.virtualUs ?? 0);
 	const names = groups.flatMap(({ period }) => period?.name ?? []);
 	const failedChecks = failedChecksOf(input);

@@ -147,9 +147,11 @@ export function describeSituation(situation: Situation, causes: CauseInput): Sta
 		}
 		case "recovered": {
 			const reason = reasonFor(null, causes, []);
-			const finding = labels.lostFrom(verdict.outage.text, turningPointTime(verdict.outage.fromUs));
+			const { text, endUs } = verdict.outage;
+			const word = headlines.recovered(faultCount);
+			const headline = faultCount > 0 || endUs === null ? word : headlines.since(word, turningPointTime(endUs));
 			return {
-				...toSentence("good", headlines.recovered(faultCount), finding, reason),
+				...toSentence("good", headline, labels.lostEarlier(text), reason),
 				announcement: headlines.recovered(0),
 			};
 		}

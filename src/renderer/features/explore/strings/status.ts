@@ -32,7 +32,7 @@ export const statusStrings = {
 	served: (successes: string) => `${successes} succeeded without an error`,
 	servedWithErrors: (successes: string, errors: string) => `${successes} succeeded, and ${errors} failed`,
 	lastLossAt: (losses: string, time: string) => `${losses}, the last at ${time}`,
-	lostFrom: (losses: string, time: string) => `from ${time}, ${losses}`,
+	lostEarlier: (losses: string) => `earlier, ${losses}`,
 	activeFaults: (names: string, count: number) => `Active ${count === 1 ? "fault" : "faults"}: ${names}.`,
 	manyActiveFaults: (count: number) => `${counted(count, "fault is", "faults are")} active.`,
 	because: (names: string) => `because of ${names}`,

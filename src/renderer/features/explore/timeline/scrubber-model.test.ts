@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
+import type { FaultPeriod, Trouble } from "../../../../shared/overview/health.ts";
+import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { RunState } from "../state/run-state.ts";
-import { describeMarks, listBarMarks, snapSliderMove } from "./scrubber-model.ts";
+import { describeMarks, listBarMarks, listBarSpans, listOutages, snapSliderMove } from "./scrubber-model.ts";
 
 test("the slider snaps to the present and to the end, but a key can leave the present", () => {
 	const run = { virtualUs: 1_234, untilUs: 9_990 };
@@ -31,4 +33,36 @@ test("planned faults are described as such, and can be left out", () => {
 		"2 s: c pauses (planned)",
 	]);
 	expect(describeMarks(listBarMarks(state, { showsPlanned: false }))).toEqual(["1 s: a crashes"]);
+});
+
+test("a planned fault lasts until the planned repair of its own node, and an active one continues to it", () => {
+	const plan = { nodes: [{ name: "a" }, { name: "b" }], switches: [], links: [] } as unknown as Plan;
+	const planned = { isPlanned: true, owner: "scenario" } as const;
+	const marks = [
+		{ atUs: 1, kind: "nodeCrashed", mark: "fault", subject: "a", owner: "user" },
+		{ atUs: 2, kind: "nodePaused", mark: "fault", subject: "b", ...planned },
+		{ atUs: 3, kind: "nodeRestarting", mark: "repair", subject: "b", ...planned },
+		{ atUs: 4, kind: "nodeResumed", mark: "repair", subject: "b", ...planned },
+		{ atUs: 5, kind: "nodeRestarting", mark: "repair", subject: "a", ...planned },
+	] as const;
+	const crash = { atUs: 1, kind: "nodeCrashed", owner: "user", endUs: null } as FaultPeriod;
+	const spans = listBarSpans(marks, [crash], plan).map((span) => [span.owner, span.fromUs, span.toUs, span.isPlanned]);
+	expect(spans).toEqual([
+		["scenario", 2, 4, true],
+		["user", 1, 5, true],
+		["user", 1, null, false],
+	]);
+});
+
+test("overlapping troubles are one outage, which ends with its last loss, and the start of a service is none", () => {
+	const troubles = [
+		{ fromUs: 0, endUs: 1, lastLossUs: null },
+		{ fromUs: 2, endUs: 5, lastLossUs: null },
+		{ fromUs: 3, endUs: 9, lastLossUs: 6 },
+		{ fromUs: 8, endUs: null, lastLossUs: null },
+	] as Trouble[];
+	expect(listOutages(troubles)).toEqual([
+		{ fromUs: 2, toUs: 6 },
+		{ fromUs: 8, toUs: null },
+	]);
 });

@@ -115,11 +115,16 @@ export function listBarSpans(
 	});
 }
 
-/** The periods in which users were not served. A service that is still starting has had no outage. */
+/** The disjoint periods in which users were not served. A service that is still starting has had no outage. */
 export function listOutages(troubles: readonly Trouble[]): readonly Pick<BarSpan, "fromUs" | "toUs">[] {
-	return troubles
-		.filter(({ fromUs }) => fromUs > 0)
-		.map(({ fromUs, endUs, lastLossUs }) => ({ fromUs, toUs: lastLossUs ?? endUs }));
+	const outages: Pick<BarSpan, "fromUs" | "toUs">[] = [];
+	for (const { fromUs, endUs, lastLossUs } of troubles.filter((trouble) => trouble.fromUs > 0)) {
+		const toUs = lastLossUs ?? endUs;
+		const last = outages.at(-1);
+		if (last === undefined || (last.toUs !== null && last.toUs < fromUs)) outages.push({ fromUs, toUs });
+		else if (last.toUs !== null && (toUs === null || toUs > last.toUs)) outages[outages.length - 1] = { ...last, toUs };
+	}
+	return outages;
 }
 
 export interface SliderMove {

@@ -24,8 +24,8 @@ interface Row {
 	readonly lineY: number;
 }
 
-const labRow: Row = { owner: "scenario", textY: 11.5, lineY: 18 };
-const userRow: Row = { owner: "user", textY: 61, lineY: 46 };
+const labRow: Row = { owner: "scenario", textY: 11.5, lineY: 17.5 };
+const userRow: Row = { owner: "user", textY: 61, lineY: 46.5 };
 /** Faults without an owner, such as worn drives, belong to the lab. */
 const rowOf = (owner: BarMark["owner"]): Row => (owner === "user" ? userRow : labRow);
 

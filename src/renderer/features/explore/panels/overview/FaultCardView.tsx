@@ -70,14 +70,14 @@ export function FaultCardView({ card, kind }: FaultCardProps): ReactElement {
 					aria-description={title}
 					onClick={() => void app.beside.openWithout({ atUs: command.atUs, line: command.line }, command.name)}
 				>
-					<GitCompareArrows size={15} aria-hidden="true" /> {labels.runWithout}
+					<GitCompareArrows aria-hidden="true" /> {labels.runWithout}
 				</button>
 			)}
 		</li>
 	);
 }
 
-function EffectRow({ effect: { atUs, text, check } }: { readonly effect: Effect }): ReactElement {
+function EffectRow({ effect: { atUs, text, point, check } }: { readonly effect: Effect }): ReactElement {
 	const run = useRun();
 	const content = (
 		<>
@@ -85,7 +85,7 @@ function EffectRow({ effect: { atUs, text, check } }: { readonly effect: Effect 
 			<span>
 				{check !== undefined && (
 					<strong className="tone-bad">
-						<CircleX size={14} aria-hidden="true" /> {labels.checkFailed}{" "}
+						<CircleX aria-hidden="true" /> {labels.checkFailed}{" "}
 					</strong>
 				)}
 				<Sentence text={text} />
@@ -94,10 +94,12 @@ function EffectRow({ effect: { atUs, text, check } }: { readonly effect: Effect 
 	);
 	if (atUs === null) return <li className="fault-effect">{content}</li>;
 	const onClick = (): void =>
-		check === undefined ? goTo(run, { atUs, index: null }) : run.selection.inspect({ kind: "check", id: check });
+		check === undefined
+			? goTo(run, { atUs, index: point?.index ?? null })
+			: run.selection.inspect({ kind: "check", id: check });
 	return (
 		<li>
-			<button type="button" className="fault-effect" onClick={onClick}>
+			<button type="button" className="fault-effect" title={point?.text} onClick={onClick}>
 				{content}
 			</button>
 		</li>
@@ -134,7 +136,7 @@ function FaultRow({ fault, hasRepair }: { readonly fault: ActiveFault; readonly 
 						<Sentence text={text} />
 					) : (
 						<button type="button" className="fault-fold" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-							<Chevron size={16} aria-hidden="true" /> {text}
+							<Chevron aria-hidden="true" /> {text}
 						</button>
 					)}
 					{hasRepair && detour !== "" && (
@@ -175,7 +177,7 @@ function RepairButton({ fault: { repair, text, members } }: { readonly fault: Ac
 			aria-label={labels.repairOf(label, text)}
 			onClick={(event) => void onClick(event)}
 		>
-			<Wrench size={16} aria-hidden="true" /> {label}
+			<Wrench aria-hidden="true" /> {label}
 		</button>
 	);
 }

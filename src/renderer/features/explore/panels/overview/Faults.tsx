@@ -45,7 +45,7 @@ export function Faults({ sections, children }: FaultsProps): ReactElement {
 			</Scroll>
 			{aboveCount + belowCount > 0 && (
 				<button type="button" className="overview-link overview-more" title={labels.showHidden} onClick={showMore}>
-					{labels.hidden(aboveCount + belowCount)} <Arrow size={14} aria-hidden="true" />
+					{labels.hidden(aboveCount + belowCount)} <Arrow aria-hidden="true" />
 				</button>
 			)}
 			{startsBranch && canRepair && cards.some(({ active }) => active.some(({ repair }) => repair !== null)) && (

@@ -19,6 +19,7 @@ export function Overview(): ReactElement {
 	const run = useRun();
 	const { plan } = run;
 	const periods = useStore(accountFeedOf(run), ({ health }) => health.faults);
+	const points = useStore(accountFeedOf(run), (account) => account.points);
 	const failures = useStore(run.causes.store, (state) => state.failures);
 	const sections = useDerived(
 		run.store,
@@ -26,7 +27,14 @@ export function Overview(): ReactElement {
 		(view) =>
 			view === undefined
 				? []
-				: listFaultSections({ plan, atUs: view.virtualUs, faults: activeFaultsOf(view, plan), periods, failures }),
+				: listFaultSections({
+						plan,
+						atUs: view.virtualUs,
+						faults: activeFaultsOf(view, plan),
+						periods,
+						points,
+						failures,
+					}),
 	);
 	// The causes need the room, but must not take away a list that the user is reading.
 	const [keepsEvents, setKeepsEvents] = useState(false);
@@ -35,24 +43,28 @@ export function Overview(): ReactElement {
 	const Chevron = showsEvents ? ChevronDown : ChevronRight;
 	return (
 		<div className={showsEvents ? "overview has-events" : "overview"} tabIndex={-1}>
-			{sections.length > 0 && <Faults sections={sections}>{!showsEvents && <PlannedFaults />}</Faults>}
+			{sections.length > 0 && (
+				<Faults key={String(hasCauses)} sections={sections}>
+					{!showsEvents && <PlannedFaults />}
+				</Faults>
+			)}
 			<CauseSearch />
 			{showsEvents && <TurningPoints onVisit={() => setKeepsEvents(true)} />}
 			{showsEvents && <PlannedFaults />}
 			<div className="overview-foot">
 				{hasCauses ? (
 					<button type="button" aria-expanded={showsEvents} onClick={() => setKeepsEvents(!keepsEvents)}>
-						<List size={20} aria-hidden="true" /> <strong>{labels.account.earlier}</strong>
-						<Chevron size={18} aria-hidden="true" />
+						<List aria-hidden="true" /> <strong>{labels.account.earlier}</strong>
+						<Chevron aria-hidden="true" />
 					</button>
 				) : (
 					sections.length === 0 && (
 						<button type="button" onClick={() => run.panels.setSide("guide")}>
-							<BookOpen size={20} aria-hidden="true" />
+							<BookOpen aria-hidden="true" />
 							<span>
 								<strong>{labels.links.guide}</strong> {labels.links.guideContents}
 							</span>
-							<ChevronRight size={18} aria-hidden="true" />
+							<ChevronRight aria-hidden="true" />
 						</button>
 					)
 				)}
@@ -67,11 +79,11 @@ function ChecksLink(): ReactElement {
 	const { Icon = CircleDashed, tone = "quiet", text = labels.links.noChecks } = useCheckSummary() ?? {};
 	return (
 		<button type="button" onClick={() => run.panels.setSide("checks")}>
-			<Icon size={20} className={`tone-${tone}`} aria-hidden="true" />
+			<Icon className={`tone-${tone}`} aria-hidden="true" />
 			<span>
 				<strong>{labels.links.checks}</strong> <span className={tone === "bad" ? "tone-bad" : undefined}>{text}</span>
 			</span>
-			<ChevronRight size={18} aria-hidden="true" />
+			<ChevronRight aria-hidden="true" />
 		</button>
 	);
 }

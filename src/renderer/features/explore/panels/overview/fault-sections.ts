@@ -4,6 +4,7 @@ import type { FailureCauses } from "../../../../../application/contract/cause-ca
 import type { CommandOwner } from "../../../../../shared/command/command-owners.ts";
 import type { ActiveFault } from "../../../../../shared/overview/active-faults.ts";
 import type { FaultPeriod } from "../../../../../shared/overview/health.ts";
+import type { TurningPoint } from "../../../../../shared/overview/turning-point.ts";
 import type { Plan, ScheduledCommand } from "../../../../../shared/plan/plan.ts";
 import { strings } from "../../../../strings.ts";
 import {
@@ -22,6 +23,8 @@ export interface Effect {
 	/** Null for the displayed time. */
 	readonly atUs: number | null;
 	readonly text: string;
+	/** The account's line, if `text` is only its label. */
+	readonly point?: Pick<TurningPoint, "index" | "text">;
 	/** The id of the check whose failure it is. */
 	readonly check?: string;
 }
@@ -54,6 +57,7 @@ export interface SectionInput {
 	readonly atUs: number;
 	readonly faults: readonly ActiveFault[];
 	readonly periods: readonly FaultPeriod[];
+	readonly points: readonly TurningPoint[];
 	readonly failures: readonly FailureCauses[];
 }
 
@@ -113,6 +117,16 @@ function neededHeading({ causes }: FailureCauses, subject: string): string {
 	return causes.every((cause) => cause.length === 1) ? labels.eachEnough(subject) : labels.combinations(subject);
 }
 
+/** Only the step nearest to the failure keeps its whole sentence, so that all cards fit into the panel. */
+function shortenSteps(effects: readonly Effect[], points: readonly TurningPoint[]): readonly Effect[] {
+	const lastUs = Math.max(...effects.map(({ atUs, check }) => (check === undefined ? (atUs ?? 0) : 0)));
+	return effects.map((effect) => {
+		const point = points.find(({ atUs, text }) => atUs === effect.atUs && text === effect.text);
+		if (point === undefined || point.atUs === lastUs) return effect;
+		return { ...effect, text: point.label, point: { index: point.index, text: point.text } };
+	});
+}
+
 /** @param failures with the same causes */
 function neededSection(
 	failures: readonly FailureCauses[],
@@ -129,8 +143,11 @@ function neededSection(
 	const effects = [...new Map(all.map((effect) => [`${effect.atUs} ${effect.text}`, effect])).values()];
 	// The faults act together, so an effect goes under the latest one before it.
 	const effectsByCard = Map.groupBy(
-		effects.filter(({ atUs }) => atUs <= input.atUs),
-		({ atUs }) => cards.findLast((card) => (card.atUs ?? 0) <= atUs) ?? cards[0],
+		shortenSteps(
+			effects.filter(({ atUs }) => atUs <= input.atUs),
+			input.points,
+		),
+		({ atUs }) => cards.findLast((card) => (card.atUs ?? 0) <= (atUs ?? 0)) ?? cards[0],
 	);
 	const timeOf = ({ atUs }: Effect): number => atUs ?? input.atUs;
 	return {
@@ -157,7 +174,7 @@ export function listFaultSections(input: SectionInput): readonly FaultSection[] 
 	const needed = [...byCauses.values()].map((alike) => neededSection(alike, groups, input));
 	const blamed = new Set(needed.flatMap(({ cards }) => cards.flatMap(({ active }) => active)));
 	const others = groups.filter(({ active }) => !active.some((fault) => blamed.has(fault)));
-	// A fault that came after a failure was never tested for it.
+	// A fault that the experiments have not tested stays under "Broken now".
 	const isExcused = ({ period }: FaultGroup): boolean =>
 		period !== null && failures[0]?.notNeeded.some((fault) => periodsOf(fault, [period], plan).length > 0) === true;
 	const folded = faults.filter((fault) => !groups.some(({ active }) => active.includes(fault)));

@@ -30,9 +30,12 @@ export function useFollowedRow(jumpKey: unknown): RefObject<HTMLElement | null> 
 	const scrollerRef = useRef<HTMLElement>(null);
 	const isFollowing = useRef(true);
 	const lastJumpKey = useRef(jumpKey);
+	const revealedTop = useRef(0);
 	const reveal = useCallback((): void => {
 		const scroller = scrollerRef.current;
-		if (scroller !== null && isFollowing.current) scroller.scrollTop += distanceToRow(scroller);
+		if (scroller === null || !isFollowing.current) return;
+		scroller.scrollTop += distanceToRow(scroller);
+		revealedTop.current = scroller.scrollTop;
 	}, []);
 	useLayoutEffect(() => {
 		if (lastJumpKey.current !== jumpKey) isFollowing.current = true;
@@ -43,7 +46,9 @@ export function useFollowedRow(jumpKey: unknown): RefObject<HTMLElement | null> 
 		const scroller = scrollerRef.current;
 		if (scroller === null) return;
 		const onScroll = (): void => {
-			isFollowing.current = Math.abs(distanceToRow(scroller)) <= tolerancePx;
+			// The event of a `reveal` comes a frame later, when the list can have shrunk.
+			isFollowing.current =
+				scroller.scrollTop === revealedTop.current || Math.abs(distanceToRow(scroller)) <= tolerancePx;
 		};
 		const observer = new ResizeObserver(reveal);
 		observer.observe(scroller);
