@@ -21,7 +21,11 @@ export interface ExplanationBlock {
 	readonly paragraphs: readonly Paragraph[];
 }
 
-export const explanationHeading = "Why did it fail?";
+export function explanationHeading({ failures }: Explanation): string {
+	return failures.some(({ check }) => check !== null)
+		? "Why did it fail?"
+		: "No check failed. Why was there an outage?";
+}
 
 const notNeededShownMax = 6;
 
@@ -149,10 +153,13 @@ function toBlock(failures: readonly ExplainedFailure[]): ExplanationBlock {
 	const answer =
 		first.causes.length === 0
 			? [{ text: noCauseText(first) }, ...remedies, stepsParagraph(first)]
-			: [...causeParagraphs(first), { text: withoutCausesText(first, curedText) }, stepsParagraph(first), ...remedies];
+			: [...causeParagraphs(first), { text: withoutCausesText(first, curedText) }, ...remedies, stepsParagraph(first)];
+	const subject = first.check === null ? "outages" : "checks";
+	const shared = { text: failures.length === 1 ? "" : `These ${failures.length} ${subject} have the same answer.` };
+	const paragraphs = [shared, ...answer, undecidedParagraph(first), ...notNeededParagraphs(first)];
 	return {
 		failures: failures.map((failure) => ({ heading: headingOf(failure), detail: failure.observed })),
-		paragraphs: [...answer, undecidedParagraph(first), ...notNeededParagraphs(first)].filter(({ text }) => text !== ""),
+		paragraphs: paragraphs.filter(({ text }) => text !== ""),
 	};
 }
 

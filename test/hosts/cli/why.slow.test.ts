@@ -51,6 +51,16 @@ test("a failed branch ends with the command that explains it, including its type
 	});
 });
 
+test.each(["tickets", "resources/labs/tickets/lab.yaml"])(
+	"for the lab %s, it says to save a run first",
+	async (lab) => {
+		expect(await runCli(["why", lab])).toMatchObject({
+			code: 2,
+			err: expect.stringContaining("save a run of it first"),
+		});
+	},
+);
+
 test("at its limit on runs, it reports only what it has shown", async () => {
 	const result = await whyJson(path, "--runs", "3");
 	expect(result).toMatchObject({ runs: 3, obstacle: "runLimit" });

@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { answerOf } from "../../../src/application/batch/explanation.ts";
+import { explanationHeading } from "../../../src/application/batch/explanation-text.ts";
 import { labText } from "../../support/lab-run.ts";
 import { briefly, explain, explainSaved, saveRun, wordsOf } from "./explain-inline.ts";
 
@@ -46,7 +47,7 @@ describe("labs modelled on incidents", () => {
 			{ check: "smooth", causes },
 		]);
 		expect(explanation.failures.slice(0, 2).map(({ atUs }) => atUs)).toEqual([20_280_000, 22_100_000]);
-		expect(wordsOf(explanation)).toContain("either of these faults is enough");
+		expect(wordsOf(explanation)).toContain("These 2 checks have the same answer.\nCause: either of these faults");
 	});
 
 	test("a crash beside slow disks is not blamed", () => {
@@ -102,6 +103,12 @@ test("a later failure excuses no fault, and its outage gets a cause of its own",
 	]);
 	expect(wordsOf(explanation)).toMatch(/Without it, this still happens, but later: at 10\.\d+ s/);
 	expect(wordsOf(explanation)).toContain("with it: 40 errors\nwithout it: 10 errors");
+});
+
+test("the heading does not call a run failed if it only had an outage", () => {
+	const story = ["2s cut client server for 300ms"];
+	expect(explanationHeading(explain(pingLab("errors of ping <= 100"), { story }))).toMatch(/^No check failed/);
+	expect(explanationHeading(explain(pingLab(), { story }))).toBe("Why did it fail?");
 });
 
 test("an outage is not blamed on the cause of the one just before it", () => {

@@ -27,7 +27,7 @@ export function withExperimentProgress<Result>(
 
 export function printExplanation(explanation: Explanation, terminal: Terminal): void {
 	const blocks = explanationBlocks(explanation);
-	if (blocks.length > 0) terminal.line(terminal.style(explanationHeading, "bold"));
+	if (blocks.length > 0) terminal.line(terminal.style(explanationHeading(explanation), "bold"));
 	for (const { failures, paragraphs } of blocks) {
 		for (const { heading, detail } of failures) {
 			terminal.line(`  ${terminal.style(printable(heading), "red")}`);

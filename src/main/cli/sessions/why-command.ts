@@ -64,6 +64,10 @@ function whyCommand(path: string, flags: WhyFlags, { terminal, standbyPool }: Co
 		throw new QuorateError("usage", `Session file not found: ${path}`, {
 			advice: `To explain a lab, save a run of it first: quorate run ${path} --save ${path}.quorate`,
 		});
+	if (/\.ya?ml$/i.test(path))
+		throw new QuorateError("usage", `${path} is a lab, not a session.`, {
+			advice: "To explain it, save a run of it first: quorate run with --save.",
+		});
 	return withSession(path, {}, terminal, async (session) => {
 		const branch = parseBranch(session, flags.branch);
 		if (flags.branch === undefined && session.branches.length > 1)

@@ -25,7 +25,7 @@ function blockHtml({ failures, paragraphs }: ExplanationBlock): string {
 
 export function explanationSection(explanation: Explanation): string {
 	return section(
-		explanationHeading,
+		explanationHeading(explanation),
 		...explanationBlocks(explanation).map(blockHtml),
 		...explanationNotes(explanation).map(note),
 	);
