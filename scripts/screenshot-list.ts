@@ -8,14 +8,13 @@ export type ColourScheme = (typeof colourSchemes)[number];
 export interface Scene {
 	readonly lab: string;
 	readonly seed: number;
-	/** Simulation time shown: `until` as typed into the dialog, `clock` as the window displays it. */
+	/** Simulation time shown, as typed into the dialog. */
 	readonly until: string;
-	readonly clock: string;
-	readonly stage: string;
-	/** Node to select in the table, followed by `keys` to press. */
-	readonly select?: string;
-	readonly keys?: readonly string[];
-	/** Regular expression for text that appears once the stage is fully drawn. */
+	/** Typed before the run plays, with their times. */
+	readonly commands?: readonly string[];
+	/** The view in the drawer; default: none. */
+	readonly view?: string;
+	/** Regular expression for text that appears once the screen is complete. */
 	readonly readyText: string;
 }
 
@@ -44,9 +43,7 @@ export const screenshots: readonly Screenshot[] = [
 			lab: "front-door",
 			seed: 42,
 			until: "6.25s",
-			clock: "00:06.250",
-			stage: "Split view",
-			select: "web-3",
+			view: "Timeline",
 			readyText: "[1-9][\\d,]* events",
 		},
 	},
@@ -55,10 +52,9 @@ export const screenshots: readonly Screenshot[] = [
 		scene: {
 			lab: "leader-election",
 			seed: 42,
-			until: "4s",
-			clock: "00:04.000",
-			stage: "Services",
-			readyText: "is the leader",
+			until: "19.9s",
+			commands: ["15s cut server-1 server-2", "16800ms crash server-3"],
+			readyText: "Both faults were needed",
 		},
 	},
 	{ name: "start", scene: null },

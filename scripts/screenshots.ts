@@ -25,29 +25,20 @@ const triesMax = 20;
 
 async function setScene(
 	driver: WindowDriver,
-	{ lab, seed, until, clock, stage, select, keys = [], readyText }: Scene,
+	{ lab, seed, until, commands = [], view, readyText }: Scene,
 ): Promise<void> {
 	const { page } = driver;
 	await driver.selectLab(lab);
 	await page.locator("#seed").fill(String(seed));
 	await page.getByRole("button", { name: "Start paused" }).click();
 	await page.locator(".lab").waitFor();
-	for (let i = 0; i < 20; i++) await driver.keyboard.press(">");
-	await page.getByRole("button", { name: "Run until…" }).click();
-	await page.getByRole("menuitem", { name: "a time" }).click();
-	await page.getByRole("dialog").getByRole("textbox").fill(until);
-	await driver.keyboard.press("Enter");
-	await page.getByRole("dialog").waitFor({ state: "detached" });
-	await page.locator(".clock", { hasText: clock }).waitFor();
-	await page.getByRole("button", { name: "Play", exact: true }).waitFor();
-	await page.getByRole("button", { name: stage, exact: true }).click();
-	if (select !== undefined) {
-		await driver.showNodes();
-		await driver.button(select).click();
-		await page.getByRole("tab", { name: "Overview" }).click();
-	}
-	for (const key of keys) await driver.keyboard.press(key);
-	await page.locator(".stage").getByText(new RegExp(readyText)).first().waitFor();
+	for (const line of commands) await driver.command(line);
+	await driver.chooseMenuItem("Speed", "As fast as possible");
+	await driver.runUntil(until);
+	await driver.chooseMenuItem("Speed", "1×");
+	if (view !== undefined) await driver.showView(view);
+	await page.locator(".lab").getByText(new RegExp(readyText)).first().waitFor();
+	await page.getByText("Finding the cause").waitFor({ state: "detached" });
 }
 
 async function setLessonScene(driver: WindowDriver, { lesson, step, answer }: LessonScene): Promise<void> {

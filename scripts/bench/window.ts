@@ -152,9 +152,10 @@ async function measureOpenMs(page: Page): Promise<number> {
 	await page.locator(".session-open").first().waitFor();
 	const startedMs = performance.now();
 	await page.locator(".session-open").first().click();
-	await page.locator(".overview .check-row, .overview .fault-row, .overview .state").first().waitFor();
+	await page.locator(".overview").waitFor();
+	await page.keyboard.press("1");
 	await page
-		.locator(".timeline-box")
+		.locator(".timeline-bar")
 		.getByText(/events/)
 		.first()
 		.waitFor();
@@ -166,9 +167,9 @@ async function measureOpenMs(page: Page): Promise<number> {
 
 /** Drags the scrubber back and forth over the whole run. */
 async function scrub(page: Page, durationMs: number): Promise<void> {
-	const box = await page.locator(".scrubber").boundingBox();
+	const box = await page.locator(".scrubber input").boundingBox();
 	if (box === null) throw new Error("the scrubber is not visible");
-	const y = box.y + 10;
+	const y = box.y + box.height / 2;
 	await page.mouse.move(box.x + 5, y);
 	await page.mouse.down();
 	const endMs = performance.now() + durationMs;
