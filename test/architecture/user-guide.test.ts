@@ -135,7 +135,9 @@ test("the guide lists all views and panels in order, and every action on nodes, 
 		return [...rows.matchAll(/^\| \*\*(.+?)\*\* \|/gm)].map(([, name = ""]) => name);
 	};
 	const { label: _, ...panels } = strings.side;
-	expect(readFirstColumn("view")).toEqual(Object.values(strings.stage.names));
+	// The topology is always there, and the services have tabs among the panels.
+	const { split: _split, topology: _topology, services: _services, ...views } = strings.stage.names;
+	expect(readFirstColumn("view")).toEqual(Object.values(views));
 	expect(readFirstColumn("panel")).toEqual(Object.values(panels));
 	const { continue: continueLabel, endRunAction, verify, download, rename, duplicate, trash } = strings.start;
 	const actionLabels = new Set([
