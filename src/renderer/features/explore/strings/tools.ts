@@ -38,6 +38,8 @@ export const toolStrings = {
 	},
 	refusals: {
 		needsTarget: (label: string, target: TargetKind) => `“${label}” needs ${targetNouns[target]}`,
+		/** Also for a line that stands for several links of a client. */
+		needsOneLink: (name: string) => `Select one of the links of ${name}`,
 		needsFault: "Select a broken node, a broken link or the wall of a partition",
 		notApplicable: (label: string, name: string) => `“${label}” does not apply to ${name}`,
 		already: (fault: string) => `${fault} already`,

@@ -1,5 +1,5 @@
 /** Says how to use the armed tool, and has the buttons that confirm or cancel a partition. */
-import { X } from "lucide-react";
+import { Check, X } from "lucide-react";
 import { type MouseEvent, type ReactElement, useEffect, useRef, useState } from "react";
 import { contains, inflate } from "../../../../application/drawing/boxes.ts";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
@@ -64,8 +64,8 @@ export function PartitionPrompt({ onDone }: { readonly onDone: () => void }): Re
 	};
 	return (
 		<div className="topology-prompt">
-			<button type="button" className="button primary" onClick={confirm}>
-				{labels.partitionPicked(picked.size)}
+			<button type="button" className="button partition-confirm" onClick={confirm}>
+				<Check aria-hidden="true" /> {labels.partitionPicked(picked.size)}
 			</button>
 			<button
 				type="button"

@@ -124,6 +124,8 @@ export function effectOf(tool: FaultTool, target: DrawnTarget | null, context: T
 			if (target !== null && target.kind !== "message") return repairEffect(target, context);
 			return refusal(singleFaults(context).length === 0 ? refusals.nothingBroken : refusals.needsFault);
 		case "action":
+			if (tool.target === "link" && target?.kind === "node")
+				return refusal(refusals.needsOneLink(targetName(context, target)));
 			if (target === null || target.kind === "wall" || target.kind !== tool.target)
 				return refusal(refusals.needsTarget(tool.label, tool.target));
 			return actionEffect(tool, target, context);

@@ -63,7 +63,8 @@ describe("a fault tool", () => {
 		[other("Fill disk"), node("a"), ["fill disk a"], "a has a full disk already"],
 		[crashTool, link("a", "b"), [], "“Crash” needs a node"],
 		[crashTool, wall, [], "“Crash” needs a node"],
-		[cutTool, node("a"), [], "“Cut” needs a link"],
+		[cutTool, node("a"), [], "Select one of the links of a"],
+		[cutTool, null, [], "“Cut” needs a link"],
 		[partitionTool, null, [], "“Partition” needs a node"],
 		[other("Drop message"), { kind: "message", flight: { ...flight, lostUs: 1 } }, [], "This message is already lost"],
 	] as const)("says why it does nothing (%#)", (tool, target, lines, text) => {
