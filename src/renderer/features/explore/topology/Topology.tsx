@@ -100,11 +100,11 @@ export function Topology(): ReactElement {
 	const armed = useStore(run.selection.tools, (state) => state.armed);
 	// After the render, because the menu that armed the tool holds the focus until it has closed.
 	useEffect(() => {
-		if (view === null || armed.kind === "select") return;
+		if (view?.run !== run || armed.kind === "select") return;
 		view.container.focus({ preventScroll: true });
 		// The focus is visible if the user came by keyboard.
 		if (view.container.matches(":focus-visible")) stepAim(view, 0);
-	}, [view, armed]);
+	}, [run, view, armed]);
 
 	const onKeyDown = (event: KeyboardEvent): void => {
 		if (view === null || !handleKey(view, event)) return;
