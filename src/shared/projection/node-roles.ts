@@ -37,6 +37,10 @@ export interface Suspicion {
 
 export const noNodeRoles: NodeRoles = { leaders: new Set(), suspicionCounts: new Map() };
 
+/** Whether most of its observers suspect the node. One that is cut off suspects all others, which says little of them. */
+export const isSuspectedByMost = ({ suspicionCounts, suspicions }: NodeRoles, node: number): boolean =>
+	(suspicionCounts.get(node) ?? 0) * 2 > (suspicions?.get(node)?.observerCount ?? 0);
+
 type IsRunning = (node: number) => boolean;
 
 export class NodeRoleResolver {

@@ -4,7 +4,12 @@ import type { LinkSide, LinkView, ProjectionSnapshot } from "../../../shared/eve
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import type { ConeSide } from "../../../shared/projection/causal-cone.ts";
-import { type NodeRoles, noNodeRoles, type Suspicion } from "../../../shared/projection/node-roles.ts";
+import {
+	isSuspectedByMost,
+	type NodeRoles,
+	noNodeRoles,
+	type Suspicion,
+} from "../../../shared/projection/node-roles.ts";
 import { programNodesOf } from "../../../shared/projection/program-nodes.ts";
 import { Projection } from "../../../shared/projection/projection.ts";
 import { linksOfRoute } from "../../../shared/projection/routes.ts";
@@ -149,8 +154,7 @@ export function describeScene({ plan, view, nodeRoles, skewsUs, isLoadKnown = tr
 		const suspicion = suspicionCount === 0 ? undefined : nodeRoles.suspicions?.get(node);
 		const state = nodeStateOf(nodeView, {
 			isLeader: nodeRoles.leaders.has(node),
-			// A node that is cut off suspects all others, which says little about them.
-			isSuspected: suspicionCount * 2 > (suspicion?.observerCount ?? 0),
+			isSuspected: isSuspectedByMost(nodeRoles, node),
 		});
 		const hasLoad =
 			isLoadKnown &&

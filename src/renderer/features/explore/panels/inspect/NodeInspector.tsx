@@ -8,6 +8,7 @@ import { describeFaults } from "../../../../../shared/command/fault-events.ts";
 import { messageLabel } from "../../../../../shared/events/program-messages.ts";
 import type { NodeView } from "../../../../../shared/events/snapshot.ts";
 import { turningPointTime } from "../../../../../shared/overview/turning-point-text.ts";
+import { isSuspectedByMost } from "../../../../../shared/projection/node-roles.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";
 import type { NodeInspection } from "../../../../state/contract-types.ts";
@@ -111,6 +112,7 @@ function activityItems(view: NodeView, { period, hasLoad, hasMessages }: Activit
 export function NodeInspector({ node }: { readonly node: number }): ReactElement | null {
 	const view = useRunState((state) => state.listed?.view.nodes[node]);
 	const isLeader = useRunState((state) => state.nodeRoles.leaders.has(node));
+	const isSuspected = useRunState((state) => isSuspectedByMost(state.nodeRoles, node));
 	const suspecterCount = useRunState((state) => state.nodeRoles.suspicionCounts.get(node) ?? 0);
 	const clock = useRunState((state) => state.listed?.clocks[node]);
 	const period = useRunState((state) => ratePeriodText(state.listed?.view.virtualUs ?? 0));
@@ -148,7 +150,7 @@ export function NodeInspector({ node }: { readonly node: number }): ReactElement
 			<div className="panel-body">
 				<div className="inspect-head">
 					<h2>{view.name}</h2>
-					<NodeStateText state={nodeStateOf(view, { isLeader, isSuspected: suspecterCount > 0 })} />
+					<NodeStateText state={nodeStateOf(view, { isLeader, isSuspected })} />
 					{suspecterCount > 0 && <span className="chip warning">{strings.topology.suspectedBy(suspecterCount)}</span>}
 					<span className="chip">{view.role}</span>
 				</div>

@@ -1,7 +1,9 @@
 /** Table of nodes with their state, load and incoming message rate. */
+
 import { memo, type ReactElement } from "react";
 import { nodeStateOf } from "../../../../../application/drawing/node-state.ts";
 import type { NodeView } from "../../../../../shared/events/snapshot.ts";
+import { isSuspectedByMost } from "../../../../../shared/projection/node-roles.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";
 import { areMessagesKnown, isLoadKnown } from "../../state/run-state.ts";
@@ -17,7 +19,7 @@ export function NodeTable({ filter, onMenu }: TableProps): ReactElement {
 	const nodes = useRunState((state) => state.listed?.view.nodes);
 	const selection = useRunState((state) => state.selection);
 	const picked = useRunState((state) => state.picked);
-	const { leaders, suspicionCounts } = useRunState((state) => state.nodeRoles);
+	const nodeRoles = useRunState((state) => state.nodeRoles);
 	const hasLoad = useRunState(isLoadKnown);
 	const hasMessages = useRunState(areMessagesKnown);
 	const period = useRunState((state) => ratePeriodText(state.listed?.view.virtualUs ?? 0));
@@ -47,8 +49,9 @@ export function NodeTable({ filter, onMenu }: TableProps): ReactElement {
 						index={index}
 						isSelected={selection?.kind === "node" && selection.node === index}
 						isPicked={picked.has(index)}
-						isLeader={leaders.has(index)}
-						suspectedBy={suspicionCounts.get(index) ?? 0}
+						isLeader={nodeRoles.leaders.has(index)}
+						isSuspected={isSuspectedByMost(nodeRoles, index)}
+						suspectedBy={nodeRoles.suspicionCounts.get(index) ?? 0}
 						hasLoad={hasLoad}
 						hasMessages={hasMessages}
 						onMenu={onMenu}
@@ -66,6 +69,7 @@ interface NodeRowProps extends Pick<TableProps, "onMenu"> {
 	readonly isSelected: boolean;
 	readonly isPicked: boolean;
 	readonly isLeader: boolean;
+	readonly isSuspected: boolean;
 	readonly suspectedBy: number;
 	/** Whether the session has the events from which the load and the rate follow. */
 	readonly hasLoad: boolean;
@@ -80,6 +84,7 @@ const NodeRow = memo(
 		isSelected,
 		isPicked,
 		isLeader,
+		isSuspected,
 		suspectedBy,
 		hasLoad,
 		hasMessages,
@@ -106,7 +111,7 @@ const NodeRow = memo(
 				onMenu={onMenu}
 			>
 				<td>
-					<NodeStateText state={nodeStateOf(node, { isLeader, isSuspected: suspectedBy > 0 })} />
+					<NodeStateText state={nodeStateOf(node, { isLeader, isSuspected })} />
 					{suspectedBy > 0 && (
 						<small className="tone-warning suspicion">{strings.topology.suspectedBy(suspectedBy)}</small>
 					)}
