@@ -21,9 +21,9 @@ import { centresOf, layoutProblems, runsThrough, wallProblems } from "../../supp
 
 /** Above the controls in its corners. `zoomMin` allows the fullest labs to be drawn smaller than the smallest style. */
 const canvases: readonly (Size & { readonly name: string; readonly zoomMin: number })[] = [
-	{ name: "1280x720", width: 800, height: 522, zoomMin: 1 },
-	{ name: "1024x768", width: 600, height: 582, zoomMin: 1 },
-	{ name: "1280x720 above the timeline", width: 800, height: 302, zoomMin: 0.5 },
+	{ name: "1280x720", width: 800, height: 520, zoomMin: 1 },
+	{ name: "1024x768", width: 600, height: 580, zoomMin: 1 },
+	{ name: "1280x720 above the timeline", width: 800, height: 300, zoomMin: 0.5 },
 ];
 const linkHitPx = 14;
 const lessonCanvas = { width: 715, height: 560 };

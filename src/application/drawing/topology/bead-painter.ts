@@ -64,7 +64,7 @@ function paintLegend(painter: Painter, entries: NonNullable<TopologyScene["legen
 	const runs = entries.map(({ mark, text }) => ({ mark, run: textRun(painter, text, fontPx, "ink") }));
 	const besideTextPx = markRadiusPx * 2 + markGapPx + entryGapPx;
 	const widthPx = runs.reduce((sum, { run }) => sum + run.widthPx + besideTextPx, -entryGapPx);
-	const y = size.height - beadLegendPx / 2 - 2;
+	const y = size.height - beadLegendPx + legend.markRadiusPx / 2;
 	let x = (size.width - widthPx) / 2;
 	for (const { mark, run } of runs) {
 		paintDisc(painter, { x: x + markRadiusPx, y, radius: markRadiusPx }, legendLooks[mark]);

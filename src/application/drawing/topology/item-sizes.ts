@@ -189,7 +189,7 @@ export function groupGrid(item: Item, context: SizeContext): GroupGrid {
 }
 
 /** Below a ring of beads, for their legend. */
-export const beadLegendPx = 26;
+export const beadLegendPx = 24;
 /** The square of a bead is smaller than its circle, so that its corners do not keep diagonal neighbours apart. */
 const beadSideRatio = 1.65;
 

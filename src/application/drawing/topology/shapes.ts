@@ -61,7 +61,8 @@ export function shapesFor(model: TopologyModel, context: SizeContext, keepsPosit
 	const isRow = hinted.every(({ y }) => y === hinted[0]?.y);
 	if (edges.length === 0 && (isRow || items.some(({ hint }) => hint === undefined))) {
 		const rowCount = Math.max(1, Math.round(Math.sqrt((items.length * canvas.height) / canvas.width)));
-		const units = rowPlaces(items.length, Math.ceil(items.length / rowCount));
+		const fittingCount = Math.floor(canvas.width / Math.max(...sizes.map(({ label }) => label.width + 2)));
+		const units = rowPlaces(items.length, Math.max(1, Math.min(fittingCount, Math.ceil(items.length / rowCount))));
 		return [{ units, keepsSides: true, penalty: 0 }, ...columns(3.5)];
 	}
 	const ring = (penalty: number): readonly Shape[] => withBeads(model, { units: ringUnits(model), penalty });
@@ -71,7 +72,7 @@ export function shapesFor(model: TopologyModel, context: SizeContext, keepsPosit
 	const asPlaced = withBeads(model, { units, followsPositions: true, penalty: 0 });
 	const isPlaced = keepsPositions && items.every(({ kind, hint }) => kind === "switch" || hint !== undefined);
 	if (units.some(({ offset }) => offset !== undefined))
-		return isPlaced ? asPlaced : [...asPlaced, ...ring(4.5), ...columns(6)];
+		return isPlaced ? asPlaced : [...asPlaced, ...ring(movingPenalty), ...columns(movingPenalty + 1.5)];
 	const penalty = isPlaced ? movingPenalty : 0;
 	return [
 		...asPlaced,

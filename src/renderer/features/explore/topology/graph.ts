@@ -42,7 +42,7 @@ const handleStyles = [
 /** For a stage that is not visible yet. */
 const defaultSize = { width: 760, height: 400 };
 /** Controls cover the bottom corners of the stage. The layout's own margin makes up the rest of their height. */
-const controlsPx = 28;
+const controlsPx = 30;
 
 /** @param vertices identify the items that move with the element */
 function handle(id: string, box: Box, vertices: readonly number[]): ElementDefinition {

@@ -74,3 +74,9 @@ test("a click hits the members of an expanded group with their links", () => {
 	expect(hitAt(server, -server.radius - 8)).toEqual({ kind: "link", link: 1 });
 	expect(hitAt({ x: server.x, y: server.item.body.top }, 10)).toEqual({ kind: "group", first: 1 });
 });
+
+test("a click hits the wall of a partition, unless it is aimed at a link", () => {
+	const layout = layOutStar(3).layout.withPartition([[1], [0, 2, 3]]);
+	const top = layout.boundary?.enclosures[0]?.outline.toSorted((a, b) => a.y - b.y)[0] as Point;
+	expect([hitTest(layout, top, 14), hitTest(layout, top, 14, "link")]).toEqual([{ kind: "wall" }, undefined]);
+});
