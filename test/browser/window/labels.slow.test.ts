@@ -99,11 +99,11 @@ test("charts shrink with the window and extend to the current time", async () =>
 });
 
 test("every branch has a unique name that is the same everywhere", async () => {
-	await driver.button("New branch here f").click();
-	await driver.page.locator(".lab-head .chip", { hasText: "branch 1" }).waitFor();
+	await driver.chooseMenuItem("Branch", "New branch here");
+	await driver.page.locator(".branch-menu", { hasText: "branch 1" }).waitFor();
 	await driver.keyboard.press("m");
-	await driver.button("New branch here f").click();
-	await driver.page.locator(".lab-head .chip", { hasText: "branch 2" }).waitFor();
+	await driver.chooseMenuItem("Branch", "New branch here");
+	await driver.page.locator(".branch-menu", { hasText: "branch 2" }).waitFor();
 	await driver.keyboard.press("5");
 	const rows = driver.page.locator(".branch-row");
 	await rows.nth(2).waitFor();

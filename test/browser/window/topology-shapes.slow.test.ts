@@ -9,8 +9,6 @@ const { driver } = setUpWindow({ recordsCanvas: true });
 
 async function openTopology(lab: string): Promise<void> {
 	await driver.start(lab, "Start paused");
-	await driver.button("Topology").click();
-	await driver.page.locator(".timeline-canvas").waitFor({ state: "detached" });
 	// Run until all nodes are up, because booting nodes have dashed outlines.
 	await driver.runUntil("200ms");
 }
