@@ -34,7 +34,7 @@ export const drawingLabels = {
 	suspectedBy: (who: string | number) => `suspected by ${who}`,
 	someOf: (count: number, total: number) => `${count} of ${total}`,
 	each: (text: string) => `${text} each`,
-	linkCount: (count: number) => `${count} links`,
+	linkCount: (count: number | string) => `${count} links`,
 	faultyLinks: (count: number, fault: string) => `${count} ${count === 1 ? "link" : "links"} ${fault}`,
 	linkFaults: { cut: "cut", blocked: "blocked", lossy: "losing all", clogged: "holding" },
 	via: (names: string) => `detour via ${names}`,

@@ -1,7 +1,7 @@
 /** Finds places for the marks and labels of links. Pure. */
 import { type Box, boxAround, inflate, overlapArea, polylineCrosses } from "../boxes.ts";
-import { type Point, pointAlong } from "../message-path.ts";
-import { closed } from "../polygons.ts";
+import { distance, type Point, pointAlong } from "../message-path.ts";
+import { closed, cornersOf } from "../polygons.ts";
 import { estimateWidth, notePx } from "./item-sizes.ts";
 import { type LinkLine, worstState } from "./link-lines.ts";
 import { linkIcons } from "./link-symbols.ts";
@@ -33,6 +33,9 @@ function boundaryBoxes({ boundary }: TopologyLayout): readonly Box[] {
 const touchesWall = ({ boundary }: TopologyLayout, box: Box): boolean =>
 	boundary?.enclosures.some(({ outline, widthPx }) => polylineCrosses(closed(outline), inflate(box, widthPx / 2))) ===
 	true;
+
+const touchesRim = ({ discs }: TopologyLayout, box: Box): boolean =>
+	discs.some((disc) => new Set(cornersOf(box).map((corner) => distance(corner, disc) < disc.radius)).size > 1);
 
 /** One mark for each strand that has an icon, clear of the boundary and of the line's other marks if possible. */
 export function placeLinkMarks(layout: TopologyLayout, lines: readonly LinkLine[]): readonly LinkMark[] {
@@ -105,7 +108,7 @@ export function placeLinkLabels(layout: TopologyLayout, lines: readonly LinkLine
 					? gapPx !== undefined && polylineCrosses(line.points, near)
 					: polylineCrosses(line.points, far);
 			const isFree = isOnCanvas && taken.every((box) => overlapArea(box, near) === 0) && !touchesWall(layout, near);
-			if (isFree && !lines.some(isCrossed)) return spot;
+			if (isFree && !touchesRim(layout, near) && !lines.some(isCrossed)) return spot;
 		}
 		return undefined;
 	};

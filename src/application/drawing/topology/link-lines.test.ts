@@ -73,12 +73,13 @@ test("a client's links into a mesh share one line until the user points at it or
 		size,
 		sharesLines: true,
 	});
-	const clientLines = (drawn: TopologyLayout, cutLink = -1): readonly string[] =>
+	const clientLines = (drawn: TopologyLayout, faultyLink = -1, fault: DirectionState = "cut"): readonly string[] =>
 		linkLines(
 			drawn,
-			sceneWith((link) => (link === cutLink ? ["cut", "cut"] : ["up", "up"])),
+			sceneWith((link) => (link === faultyLink ? [fault, fault] : ["up", "up"])),
 		).flatMap((line) => (line.isInMesh ? [] : `${worstState(line)} ${line.text}`.trim()));
 	expect(clientLines(layout)).toEqual(["up 5 links"]);
 	expect(clientLines(layout, 12)).toEqual(["cut", "up 4 links"]);
+	expect(clientLines(layout, 12, "blocked")).toEqual(["up 4 of 5 links"]);
 	expect(clientLines({ ...layout, spreadClient: 5 })).toEqual(["up", "up", "up", "up", "up"]);
 });

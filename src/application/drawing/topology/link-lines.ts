@@ -131,12 +131,12 @@ function gridLines(layout: TopologyLayout, scene: TopologyScene, { body, vertice
 
 /**
  * The fans, each with the edges that its line stands for now. A link leaves the line when the user points at the client,
- * or when there is something to see on it.
+ * or when there is something to see on it. The wall of a partition explains a blocked one.
  */
 export function sharedLines({ fans, edges, spreadClient }: TopologyLayout, scene: TopologyScene): readonly Fan[] {
 	const isPlain = (link: number): boolean => {
 		const { state, isSelected, isMarked, cone } = scene.links[link] ?? healthy;
-		return state === "up" && !isSelected && !isMarked && cone === undefined;
+		return (state === "up" || state === "blocked") && !isSelected && !isMarked && cone === undefined;
 	};
 	return fans
 		.map((fan) => ({ ...fan, edges: fan.edges.filter((edge) => edges[edge]?.links.every(isPlain)) }))
@@ -156,7 +156,10 @@ export function linkLines(layout: TopologyLayout, scene: TopologyScene): readonl
 	const shared = sharedLines(layout, scene);
 	const trunks = shared.map(({ trunk, edges }) => {
 		const looks = edges.flatMap((edge) => layout.edges[edge]?.links.map((link) => scene.links[link] ?? healthy) ?? []);
-		return { ...createLine("edge", trunk, looks), text: drawingLabels.linkCount(looks.length), isBackground: false };
+		const usable = looks.filter(({ state }) => state === "up");
+		const isMixed = usable.length > 0 && usable.length < looks.length;
+		const text = drawingLabels.linkCount(isMixed ? drawingLabels.someOf(usable.length, looks.length) : looks.length);
+		return { ...createLine("edge", trunk, isMixed ? usable : looks), text, isBackground: false };
 	});
 	const separate = edgeLines(layout, scene).filter((_, edge) => !shared.some(({ edges }) => edges.includes(edge)));
 	const grids = layout.items.filter(({ kind }) => kind === "grid");
