@@ -269,7 +269,8 @@ test("lanes are reordered and zoomed by keyboard, and every view highlights the 
 	await driver.showPanel("Events");
 	await driver.page.locator("#event-search").fill("kind=messageDelivered node=balancer");
 	await driver.page.locator(".event-row", { hasNotText: "balancer" }).first().waitFor({ state: "detached" });
-	await driver.page.locator(".event-row").nth(4).click();
+	// Early enough to have effects on other nodes.
+	await driver.page.locator(".event-row", { hasText: "balancer#319 delivered" }).click();
 	await driver.page.locator('.event-row[aria-selected="true"]').waitFor();
 	await expect.poll(readHighlights, eventually).toEqual({ topology: [true, true], timeline: [true, true] });
 	await driver.page.locator("#event-search").fill("");

@@ -20,7 +20,9 @@ async function canvasPositionsOf(
 	...nodes: readonly string[]
 ): Promise<readonly { readonly x: number; readonly y: number }[]> {
 	const box = await driver.page.locator(".topology-graph").boundingBox();
-	const positions = await Promise.all(nodes.map((node) => driver.positionOf(node)));
+	const positions = [];
+	// Each call may open a menu.
+	for (const node of nodes) positions.push(await driver.positionOf(node));
 	return positions.map(({ x, y }) => ({ x: x - (box?.x ?? 0), y: y - (box?.y ?? 0) }));
 }
 
