@@ -67,7 +67,7 @@ const rendererLevels: Levels = [
 	["drawing", "parts"],
 	["features/learners", "views"],
 	["features/explore/actions"],
-	["features/explore/tools"],
+	["features/explore/status", "features/explore/tools"],
 	["features/explore/timeline", "features/explore/topology", "keys.ts"],
 	["features/explore/export", "features/explore/panels"],
 	["features/library", "features/workbench"],

@@ -49,7 +49,7 @@ export function prepareCanvas(
 	return context;
 }
 
-export { monoFont, sansFont } from "./fonts.ts";
+export { sansFont } from "./fonts.ts";
 
 const widthCache = new Map<string, number>();
 const cacheSizeMax = 4_000;

@@ -109,7 +109,7 @@ test("until the causes are known, all faults are “Broken now”, with only wha
 	expect(sectionsOf(leaderless)).toEqual([
 		[
 			"Broken now",
-			["user: the link between server-1 and server-2 was cut", "heal server-1 server-2"],
+			["user: The link between server-1 and server-2 was cut", "heal server-1 server-2"],
 			["user: server-4 and server-5 crashed", "restart server-4,restart server-5"],
 			["user: server-3 crashed", "restart server-3", "server-3 was the leader"],
 		],
@@ -124,7 +124,7 @@ test("an effect goes under the latest needed fault before it, and a later one is
 			["user: server-4 and server-5 crashed", "restart server-4,restart server-5", "step at 1.5"],
 			["user: server-3 crashed", "restart server-3", "server-3 was the leader", "step at 2.2"],
 		],
-		["Not needed for the outage", ["user: the link between server-1 and server-2 was cut", "heal server-1 server-2"]],
+		["Not needed for the outage", ["user: The link between server-1 and server-2 was cut", "heal server-1 server-2"]],
 	]);
 });
 
@@ -132,7 +132,7 @@ test("a needed fault keeps its card after its end, and an untested one stays “
 	const timed = fault(0.2, "crash server-1 for 300ms");
 	const input = inputAt("ping", 1, [0.2, timed.line], [0.8, "pause client-1"]);
 	expect(sectionsOf(input, answer({ check: "any", title: "A rule.", atUs: 400_000, causes: [[timed]] }))).toEqual([
-		["This fault was needed for the failed check", ["user: server-1 crashed", "", "A rule.", "It ended."]],
+		["This fault was needed for the failed check", ["user: server-1 crashed", "", "A rule.", "the fault ended"]],
 		["Broken now", ["user: client-1 was paused", "resume client-1"]],
 	]);
 });

@@ -10,7 +10,7 @@ export interface CheckSummary extends CheckBadge {
 }
 
 /** The first status that occurs determines the summary. */
-export const statusesByUrgency = ["failed", "undecided", "open", "soFar", "passed"] as const;
+const statusesByUrgency = ["failed", "undecided", "open", "soFar", "passed"] as const;
 
 /** @returns null if there are no checks */
 export function summariseChecks(

@@ -32,7 +32,7 @@ export const overviewStrings = {
 			notNeeded: (subject: string) => `Not needed for ${subject}`,
 			failsWithout: "The run fails without it too.",
 			checkFailed: "Failed:",
-			repaired: "It ended.",
+			repaired: "the fault ended",
 			now: "now",
 			repair: "Repair",
 			repairOf: (label: string, fault: string) => `${label}: ${fault}`,

@@ -4,7 +4,6 @@
  */
 
 import { computeTicks, xOf } from "../../../../application/drawing/time-scale.ts";
-import type { CommandOwner } from "../../../../shared/command/command-owners.ts";
 import { measureTextWidth, prepareCanvas, sansFont, scaledCanvasSize } from "../../../drawing/canvas.ts";
 import type { Drawing } from "../../../drawing/frame-scheduler.ts";
 import { centredLayout, type LabelLayout, type LabelledMarks, labelAllMarks } from "../../../parts/fault-marks.ts";
@@ -16,33 +15,33 @@ import { keepIfEqual } from "../state/marks-feed.ts";
 import { type RunState, shownUs } from "../state/run-state.ts";
 import type { Account } from "../state/turning-point-feed.ts";
 import { type BarSpan, listBarMarks, listBarSpans, listOutages } from "./scrubber-model.ts";
+import {
+	bandHeightPx,
+	bandY,
+	cursorRadiusPx,
+	labelFont,
+	labRow,
+	paintDivergence,
+	paintFork,
+	paintGoal,
+	paintOutage,
+	paintPin,
+	paintRepair,
+	type Row,
+	rowOf,
+	trackY,
+	userRow,
+} from "./scrubber-shapes.ts";
 
-/** The faults of one owner: their labels, and a line for their durations. */
-interface Row {
-	readonly owner: CommandOwner;
-	readonly textY: number;
-	readonly lineY: number;
-}
-
-const labRow: Row = { owner: "scenario", textY: 11.5, lineY: 17.5 };
-const userRow: Row = { owner: "user", textY: 61, lineY: 46.5 };
-/** Faults without an owner, such as worn drives, belong to the lab. */
-const rowOf = (owner: BarMark["owner"]): Row => (owner === "user" ? userRow : labRow);
-
-const bandY = 23;
-const bandHeightPx = 18;
-const trackY = bandY + bandHeightPx / 2;
 /** The captions of the rows are in the left margin. scrubber-bar.css aligns the input with both margins. */
 const leftPx = 38;
 const rightPx = 11;
 const labelGapPx = 10;
-const labelFont = `650 13px ${sansFont}`;
 const plannedLabelFont = `450 13px ${sansFont}`;
 const tickFont = `450 13px ${sansFont}`;
 const outageWidthPxMin = 3;
-const cursorRadiusPx = 10;
-/** The cursor with its outline, and the word of an outage that has just become long enough for it. */
-const cursorReachPx = 56;
+/** The cursor, the tick label that it hides, and the word of an outage that has just become long enough for it. */
+const cursorReachPx = 80;
 /** A pointer this close to a mark describes it. */
 const hoverReachPx = 6;
 
@@ -249,8 +248,13 @@ export class ScrubberPainter implements Drawing {
 			const fromX = this.#xAt(fromUs);
 			return { fromX, toX: Math.max(fromX + outageWidthPxMin, this.#xAt(toUs ?? virtualUs)) };
 		});
-		const ticks = computeTicks(this.#scale, 110);
-		const [startX, endX] = [this.#xAt(0), this.#xAt(untilUs)];
+		const [startX, endX, cursorX] = [this.#xAt(0), this.#xAt(untilUs), this.#xAt(shownUs(state))];
+		const covers = [...outages, { fromX: cursorX - cursorRadiusPx, toX: cursorX + cursorRadiusPx }];
+		const ticks = computeTicks(this.#scale, 80).flatMap(({ xPx, label }) => {
+			const reachPx = measureTextWidth(label, tickFont) / 2 + 4;
+			const x = Math.min(endX - reachPx, Math.max(startX + reachPx, startX + xPx));
+			return covers.some(({ fromX, toX }) => fromX < x + reachPx && x - reachPx < toX) ? [] : { x, label };
+		});
 		// Each part of the band writes the ticks in a colour of its own.
 		const drawPart = (fromX: number, toX: number, colour: string, textColour: string): void => {
 			context.save();
@@ -260,17 +264,14 @@ export class ScrubberPainter implements Drawing {
 			context.fillStyle = colour;
 			context.fill();
 			context.fillStyle = textColour;
-			for (const { xPx, label } of ticks) {
-				const reachPx = measureTextWidth(label, tickFont) / 2 + 4;
-				context.fillText(label, Math.min(endX - reachPx, Math.max(startX + reachPx, startX + xPx)), trackY + 4.5);
-			}
+			for (const { x, label } of ticks) context.fillText(label, x, trackY + 4.5);
 			context.restore();
 		};
 		context.font = tickFont;
 		context.textAlign = "center";
 		drawPart(startX, endX, palette.line, palette.ink);
 		drawPart(startX, this.#xAt(virtualUs), palette.soft, palette.paper);
-		drawPart(startX, this.#xAt(shownUs(state)), palette.ink, palette.paper);
+		drawPart(startX, cursorX, palette.ink, palette.paper);
 		for (const { fromX, toX } of outages) paintOutage(context, fromX, toX, palette);
 	}
 
@@ -283,74 +284,4 @@ export class ScrubberPainter implements Drawing {
 			};
 		return this.#listedOutages.outages;
 	}
-}
-
-/** Taller than the band, so that a short one is not told by colour alone. A long one gets its word. */
-function paintOutage(context: CanvasRenderingContext2D, fromX: number, toX: number, palette: Palette): void {
-	const word = strings.overview.outage;
-	const wordPx = measureTextWidth(word, labelFont);
-	context.fillStyle = palette.bad;
-	context.fillRect(fromX, bandY - 1, toX - fromX, bandHeightPx + 2);
-	context.fillStyle = palette.paper;
-	context.font = labelFont;
-	context.textAlign = "left";
-	if (toX - fromX > wordPx + 8) context.fillText(word, fromX + 4, trackY + 4);
-}
-
-function paintFork(context: CanvasRenderingContext2D, x: number, colour: string): void {
-	context.strokeStyle = colour;
-	context.lineWidth = 2.5;
-	context.setLineDash([3, 3]);
-	context.beginPath();
-	context.moveTo(x, labRow.lineY - 3);
-	context.lineTo(x, userRow.lineY + 3);
-	context.stroke();
-	context.setLineDash([]);
-}
-
-function paintDivergence(context: CanvasRenderingContext2D, x: number, colour: string): void {
-	context.fillStyle = colour;
-	context.beginPath();
-	context.moveTo(x, trackY - 9);
-	context.lineTo(x + 7, trackY);
-	context.lineTo(x, trackY + 9);
-	context.lineTo(x - 7, trackY);
-	context.fill();
-}
-
-/** A dashed ring where the cursor will stop. */
-function paintGoal(context: CanvasRenderingContext2D, x: number, colour: string): void {
-	context.strokeStyle = colour;
-	context.lineWidth = 2;
-	context.setLineDash([4, 3]);
-	context.beginPath();
-	context.arc(x, trackY, cursorRadiusPx, 0, Math.PI * 2);
-	context.stroke();
-	context.setLineDash([]);
-}
-
-/** A stroke across the end of a fault's line. */
-function paintRepair(context: CanvasRenderingContext2D, x: number, y: number, colour: string): void {
-	context.strokeStyle = colour;
-	context.lineWidth = 2.5;
-	context.beginPath();
-	context.moveTo(x, y - 4);
-	context.lineTo(x, y + 4);
-	context.stroke();
-}
-
-/** A triangle that points at the band. That of a planned fault is hollow. */
-function paintPin(context: CanvasRenderingContext2D, x: number, { owner, isPlanned }: BarMark, colour: string): void {
-	const { lineY } = rowOf(owner);
-	const towardsBand = Math.sign(trackY - lineY);
-	context.fillStyle = colour;
-	context.strokeStyle = colour;
-	context.lineWidth = 1.25;
-	context.beginPath();
-	context.moveTo(x - 4.5, lineY - 3 * towardsBand);
-	context.lineTo(x + 4.5, lineY - 3 * towardsBand);
-	context.lineTo(x, lineY + 4.5 * towardsBand);
-	context.closePath();
-	if (isPlanned === true) context.stroke();
-	else context.fill();
 }

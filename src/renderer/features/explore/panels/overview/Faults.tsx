@@ -1,6 +1,6 @@
 /** The faults at the displayed time, sorted by what the search for the cause has shown so far. */
 import { ArrowDown, ArrowUp } from "lucide-react";
-import { Fragment, type ReactElement, type ReactNode, useMemo } from "react";
+import { Fragment, type ReactElement, type ReactNode } from "react";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";
 import { useStore } from "../../../../state/store.ts";
@@ -21,9 +21,8 @@ interface FaultsProps {
 export function Faults({ sections, children }: FaultsProps): ReactElement {
 	const canRepair = useCanRepair();
 	const startsBranch = useRunState((state) => commandDestination(state) === "branch");
-	const cards = useMemo(() => sections.flatMap((section) => section.cards.slice(0, rowsMax)), [sections]);
-	const keys = useMemo(() => cards.map(({ key }) => key), [cards]);
-	const { scrollerRef, aboveCount, belowCount, showMore } = useHiddenRows(".fault-card", keys);
+	const cards = sections.flatMap((section) => section.cards);
+	const { scrollerRef, aboveCount, belowCount, showMore } = useHiddenRows(".fault-card");
 	const Arrow = belowCount > 0 ? ArrowDown : ArrowUp;
 	return (
 		<div className="overview-part overview-faults">

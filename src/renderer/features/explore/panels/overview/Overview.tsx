@@ -14,6 +14,7 @@ import { TurningPoints } from "./TurningPoints.tsx";
 import "./overview.css";
 
 const labels = strings.overview;
+const cardsBesideEventsMax = 2;
 
 export function Overview(): ReactElement {
 	const run = useRun();
@@ -36,10 +37,13 @@ export function Overview(): ReactElement {
 						failures,
 					}),
 	);
-	// The causes need the room, but must not take away a list that the user is reading.
+	// The cards need the room, but must not take away a list that the user is reading.
 	const [keepsEvents, setKeepsEvents] = useState(false);
 	const hasCauses = sections.some(({ kind, cards }) => kind === "needed" && cards.length > 0);
-	const showsEvents = keepsEvents || !hasCauses;
+	const isFailing = useStore(run.causes.store, ({ status }) => status !== "idle");
+	const cardCount = sections.flatMap(({ cards }) => cards).length;
+	const foldsEvents = cardCount > (isFailing ? 0 : cardsBesideEventsMax);
+	const showsEvents = keepsEvents || !foldsEvents;
 	const Chevron = showsEvents ? ChevronDown : ChevronRight;
 	return (
 		<div className={showsEvents ? "overview has-events" : "overview"} tabIndex={-1}>
@@ -52,7 +56,7 @@ export function Overview(): ReactElement {
 			{showsEvents && <TurningPoints onVisit={() => setKeepsEvents(true)} />}
 			{showsEvents && <PlannedFaults />}
 			<div className="overview-foot">
-				{hasCauses ? (
+				{foldsEvents ? (
 					<button type="button" aria-expanded={showsEvents} onClick={() => setKeepsEvents(!keepsEvents)}>
 						<List aria-hidden="true" /> <strong>{labels.account.earlier}</strong>
 						<Chevron aria-hidden="true" />

@@ -6,6 +6,7 @@ import type { ActiveFault } from "../../../../../shared/overview/active-faults.t
 import type { FaultPeriod } from "../../../../../shared/overview/health.ts";
 import type { TurningPoint } from "../../../../../shared/overview/turning-point.ts";
 import type { Plan, ScheduledCommand } from "../../../../../shared/plan/plan.ts";
+import { planIndexOf } from "../../../../../shared/plan/plan-index.ts";
 import { strings } from "../../../../strings.ts";
 import {
 	type FaultGroup,
@@ -61,8 +62,14 @@ export interface SectionInput {
 	readonly failures: readonly FailureCauses[];
 }
 
+/** A node's name keeps its spelling. */
+function capitalised(text: string, plan: Plan): string {
+	const isName = planIndexOf(plan).vertexOf(text.split(/[ ,’]/, 1)[0] ?? "") !== undefined;
+	return isName ? text : text.charAt(0).toUpperCase() + text.slice(1);
+}
+
 /** Only what the fault did by itself. */
-function toCard({ period, active }: FaultGroup): FaultCard {
+function toCard({ period, active }: FaultGroup, plan: Plan): FaultCard {
 	const [only] = active.length === 1 ? active : [];
 	const detours = only === undefined || only.detour === "" ? [] : [{ atUs: null, text: only.detour }];
 	if (period === null) {
@@ -74,7 +81,7 @@ function toCard({ period, active }: FaultGroup): FaultCard {
 	const remainder = only !== undefined && isPartlyRepaired ? [{ atUs: null, text: only.text }] : [];
 	return {
 		key: String(index),
-		title: text,
+		title: capitalised(text, plan),
 		atUs,
 		index,
 		owner,
@@ -100,7 +107,7 @@ function toBlamedCard(fault: TestedFault, groups: readonly FaultGroup[], input: 
 			active,
 			effects: [],
 		};
-	const card = toCard({ period, active });
+	const card = toCard({ period, active }, input.plan);
 	const hasEnded = period.endUs !== null && period.endUs > atUs && period.endUs <= input.atUs;
 	const ending = hasEnded ? [{ atUs: period.endUs, text: labels.repaired }] : [];
 	return { ...card, owner, command, effects: [...card.effects, ...ending] };
@@ -184,14 +191,14 @@ export function listFaultSections(input: SectionInput): readonly FaultSection[] 
 			heading: labels.broken,
 			note: "",
 			folded,
-			cards: others.filter((group) => !isExcused(group)).map(toCard),
+			cards: others.filter((group) => !isExcused(group)).map((group) => toCard(group, plan)),
 		},
 		{
 			kind: "notNeeded",
 			heading: labels.notNeeded(subjectOf(failures)),
 			note: "",
 			folded: [],
-			cards: others.filter(isExcused).map(toCard),
+			cards: others.filter(isExcused).map((group) => toCard(group, plan)),
 		},
 	];
 	return [...needed, ...rest.filter((section) => section.cards.length + section.folded.length > 0)];

@@ -1,4 +1,4 @@
-/** Scrolls a list to its new rows, and counts the rows that are out of view. */
+/** Counts the rows of a list that are out of view. */
 import { type RefObject, useCallback, useEffect, useLayoutEffect, useRef, useState } from "react";
 
 export interface HiddenRows {
@@ -23,13 +23,9 @@ function findHidden(scroller: HTMLElement, selector: string): { above: Element[]
 	};
 }
 
-/**
- * @param rowSelector matches the rows
- * @param keys one for each row
- */
-export function useHiddenRows(rowSelector: string, keys: readonly string[]): HiddenRows {
+/** The component must render whenever the rows change. */
+export function useHiddenRows(rowSelector: string): HiddenRows {
 	const scrollerRef = useRef<HTMLElement>(null);
-	const knownKeys = useRef<ReadonlySet<string>>(new Set(keys));
 	const [aboveCount, setAboveCount] = useState(0);
 	const [belowCount, setBelowCount] = useState(0);
 	const count = useCallback((): void => {
@@ -38,16 +34,10 @@ export function useHiddenRows(rowSelector: string, keys: readonly string[]): Hid
 		setAboveCount(above.length);
 		setBelowCount(below.length);
 	}, [rowSelector]);
-	useLayoutEffect(() => {
-		const newPosition = keys.findLastIndex((key) => !knownKeys.current.has(key));
-		knownKeys.current = new Set(keys);
-		scrollerRef.current?.querySelectorAll(rowSelector)[newPosition]?.scrollIntoView({ block: "nearest" });
-		count();
-	}, [keys, rowSelector, count]);
-	const isEmpty = keys.length === 0;
+	useLayoutEffect(count);
 	useEffect(() => {
 		const scroller = scrollerRef.current;
-		if (scroller === null || isEmpty) return;
+		if (scroller === null) return;
 		// The list grows when a row is expanded.
 		const observer = new ResizeObserver(count);
 		for (const element of [scroller, ...scroller.children]) observer.observe(element);
@@ -56,7 +46,7 @@ export function useHiddenRows(rowSelector: string, keys: readonly string[]): Hid
 			observer.disconnect();
 			scroller.removeEventListener("scroll", count);
 		};
-	}, [count, isEmpty]);
+	}, [count]);
 	const showMore = (): void => {
 		const scroller = scrollerRef.current;
 		if (scroller === null) return;
