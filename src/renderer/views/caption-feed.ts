@@ -15,6 +15,8 @@ const intervalMs = 250;
 /** A model that grows with the run may take at most the inverse share of the time. */
 const restFactor = 20;
 
+const versionOf = ({ virtualUs, events }: ProjectionSnapshot): number => virtualUs + events;
+
 class CaptionFeed {
 	readonly #run: RunController;
 	readonly #store = new Store<RunCaptions>({ byNode: new Map(), conclusion: undefined });
@@ -48,18 +50,17 @@ class CaptionFeed {
 			runId: run.id,
 			names,
 			fail: (error) => run.fail(error),
-			onFacts: (facts, { atUs }) => {
-				const { shown, cursorUs } = run.state;
+			onFacts: (facts, { version }) => {
+				const cluster = run.state.shown?.view;
 				// After a seek, the answer to an earlier request does not belong to the cluster that is shown.
-				const isCurrent = atUs === (cursorUs === null ? null : shown?.view.virtualUs);
-				if (shown !== null && (isCurrent || isPlaying(run.state))) this.#publish(facts, shown.view);
+				if (cluster && (version === versionOf(cluster) || isPlaying(run.state))) this.#publish(facts, cluster);
 			},
 		});
 		const refresh = (): void => {
 			const { shown, cursorUs } = run.state;
 			if (shown === null || (isPlaying(run.state) && performance.now() < this.#restUntilMs)) return;
-			const { virtualUs, events } = shown.view;
-			if (names.length > 0) feed.request({ atUs: cursorUs === null ? null : virtualUs, version: virtualUs + events });
+			const atUs = cursorUs === null ? null : shown.view.virtualUs;
+			if (names.length > 0) feed.request({ atUs, version: versionOf(shown.view) });
 			else this.#publish([], shown.view);
 		};
 		const throttle = new Throttle({ action: refresh, intervalMs });
