@@ -58,6 +58,7 @@ export const captionStrings = {
 		waiting: "waits for a lock",
 		holds: (count: number) => `holds ${plural(count, "lock")}`,
 		deadlocked: (count: number) => `${count} nodes wait for each other`,
+		recent: "a deadlock formed less than a second ago",
 		none: "there is no deadlock",
 	},
 	mutex: {
@@ -95,8 +96,7 @@ export const captionStrings = {
 	},
 	drives: {
 		lost: (count: number) => `${plural(count, "stripe")} lost`,
-		noLoss: "no data lost",
-		asOf: (loss: string, day: number) => `${loss} by day ${day}`,
+		noLoss: "no known data loss",
 	},
 	files: {
 		replicas: (count: number) => plural(count, "replica"),

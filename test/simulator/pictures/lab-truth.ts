@@ -91,7 +91,7 @@ export const labCases: readonly LabCase[] = [
 	labCase("shopping-cart/in-memory", 14, [/carts in memory/]),
 	labCase("slowest-answer", 2, [/per second/], [1, "pause server-7"]),
 	labCase("split-brain/naive-pair", 14, [/active/]),
-	labCase("ten-thousand-drives", 3 * 86_400, [/no data lost/]),
+	labCase("ten-thousand-drives", 3 * 86_400, [/no known data loss/]),
 	labCase("three-copies", 24, [/replicas/, /^leader$/]),
 	labCase("tickets", 7, [/got ticket/]),
 	labCase("two-phase-commit", 3, [/blocked/, /committed/]),

@@ -48,7 +48,7 @@ function participantCaption(cell: CommitCell | undefined, item: string): Caption
 	}
 }
 
-function conclude(model: CommitModel): ServiceConclusion {
+function conclude(model: CommitModel): ServiceConclusion | undefined {
 	const texts = captionStrings.commit;
 	const { blockedCount, nonAtomic, committed, aborted } = summariseCommit(model);
 	if (nonAtomic.length > 0) return { text: texts.notAtomic(nonAtomic.length), isProblem: true };
@@ -56,7 +56,7 @@ function conclude(model: CommitModel): ServiceConclusion {
 	const [coordinator] = model.members;
 	if (coordinator?.status === "down" || coordinator?.status === "paused")
 		return { text: texts.stopped(coordinator.name, coordinator.status), isProblem: true };
-	return { text: texts.outcomes(committed, aborted) };
+	return committed + aborted === 0 ? undefined : { text: texts.outcomes(committed, aborted) };
 }
 
 /** Each node's latest transaction, unless an earlier one blocks it. */

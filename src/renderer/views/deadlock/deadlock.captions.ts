@@ -13,12 +13,11 @@ export const captions: CaptionSource = {
 	factNames: deadlockFacts,
 	read(props) {
 		const members = readDeadlockMembers(props);
+		const byNode = captionEach(members, (member) => describeMember(member, members));
 		const cycle = members.filter(({ isInCycle }) => isInCycle);
+		if (cycle.length === 0) return { byNode, conclusion: { text: labels.none } };
 		const isProblem = cycle.every(({ sinceUs }) => props.atUs - sinceUs >= lastingUs);
-		return {
-			byNode: captionEach(members, (member) => describeMember(member, members)),
-			conclusion: cycle.length > 0 ? { text: labels.deadlocked(cycle.length), isProblem } : { text: labels.none },
-		};
+		return { byNode, conclusion: { text: isProblem ? labels.deadlocked(cycle.length) : labels.recent, isProblem } };
 	},
 };
 

@@ -15,7 +15,9 @@ export function captionContenders(contenders: readonly Contender[], insideText: 
 	const insideCount = contenders.filter(({ state }) => state === "inside").length;
 	const captionOf = ({ state, voters }: Contender): Caption => {
 		if (state === "inside") return { text: insideText, tone: insideCount > 1 ? "bad" : "good" };
-		const missing = voters.filter(({ consent }) => consent !== "given").map(({ name }) => name);
+		const missing = voters
+			.filter(({ consent }) => consent !== "given" && consent !== "asked-back")
+			.map(({ name }) => name);
 		const tone = missing.some((name) => stopped.has(name)) ? "bad" : "plain";
 		if (missing.length === 0) return { text: labels.waiting, tone };
 		if (missing.length > listedVotersMax) return { text: labels.waitsForMany(missing.length), tone };
