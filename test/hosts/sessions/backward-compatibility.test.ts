@@ -25,6 +25,8 @@ const sampleSets = [
 	{ savedBy: "commit d9715dd9", folderName: "format-3" },
 	// The sample `program` has format 2, sandbox 2 and a branch with typed commands. `module` has format 3.
 	{ savedBy: "release 005b8fab", folderName: "005b8fab" },
+	// Its second branch skips a crash.
+	{ savedBy: "commit 6563a883", folderName: "format-4" },
 ];
 
 describe.each(sampleSets)("a session of $savedBy", ({ folderName, journalSuffix = "-journal" }) => {
