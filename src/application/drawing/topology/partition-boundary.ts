@@ -5,8 +5,8 @@ import { shapeForRole } from "../node-state.ts";
 import { closed, cornersOf } from "../polygons.ts";
 import { findWalls, type Occupant, type Wall } from "./enclosures.ts";
 import { noGroup } from "./partition-groups.ts";
+import type { PlacedItem } from "./placement.ts";
 import { circlePoints } from "./rings.ts";
-import type { PlacedVertex, TopologyLayout } from "./topology-layout.ts";
 import { groupBy } from "./topology-model.ts";
 
 export interface Enclosure extends Wall {
@@ -26,7 +26,19 @@ export interface Boundary {
 	readonly label: Box;
 }
 
-type Drawing = Pick<TopologyLayout, "size" | "items" | "vertices" | "edges">;
+interface Vertex extends Point {
+	readonly radius: number;
+	readonly label: Box;
+	readonly item: PlacedItem;
+}
+
+/** The part of a layout that the walls depend on. */
+interface Drawing {
+	readonly size: Size;
+	readonly items: readonly PlacedItem[];
+	readonly vertices: readonly (Vertex | undefined)[];
+	readonly edges: readonly { readonly points: readonly Point[] }[];
+}
 
 const labelSize: Size = { width: 112, height: 30 };
 export const letterRadiusPx = 10;
@@ -40,7 +52,7 @@ const labelShifts = [0, 0.5, 0.85, 2, 4];
 const costs = { overlapPerPx2: 1, shift: 12, link: 1 };
 const beadCorners = circlePoints(12);
 
-function occupantOf(vertex: number, { x, y, radius, label, item }: PlacedVertex, group: number): Occupant {
+function occupantOf(vertex: number, { x, y, radius, label, item }: Vertex, group: number): Occupant {
 	const square = item.vertices.length > 1 ? boxAround({ x, y }, { width: radius * 2, height: radius * 2 }) : item.body;
 	const body = item.isBead
 		? beadCorners.map((corner) => ({ x: x + corner.x * radius, y: y + corner.y * radius }))
@@ -54,7 +66,7 @@ function occupantsOf({ items, vertices }: Drawing, groupOf: readonly number[]): 
 		const group = groupOf[item.vertices[0]] as number;
 		return item.vertices.length > 1 && item.vertices.every((vertex) => groupOf[vertex] === group)
 			? { group, vertices: item.vertices, body: cornersOf(item.body), label: undefined }
-			: item.vertices.map((vertex) => occupantOf(vertex, vertices[vertex] as PlacedVertex, groupOf[vertex] as number));
+			: item.vertices.map((vertex) => occupantOf(vertex, vertices[vertex] as Vertex, groupOf[vertex] as number));
 	});
 }
 

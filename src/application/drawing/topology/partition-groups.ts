@@ -7,7 +7,7 @@ export type PartitionGroups = readonly (readonly number[])[];
 /** A node that the partition does not name. It reaches all nodes. */
 export const noGroup = -1;
 /** A switch that serves several groups. It stays outside all walls. */
-export const sharedSwitch = -2;
+const sharedSwitch = -2;
 
 const letterCount = 26;
 
