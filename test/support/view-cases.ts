@@ -92,8 +92,14 @@ export const viewCases: readonly ViewCase[] = [
 		tab: "Files",
 		lab: "three-copies",
 		until: "22s",
-		expectedText: [/\d blocks with missing replicas/, /photo\.jpg/, /ireland-3/, /2 of 3/],
-		expectedElements: ["button.files-chip", 12],
+		expectedText: [
+			/\d blocks with missing replicas/,
+			/3 replicas missing, not detected yet/,
+			/photo\.jpg/,
+			/ireland-3/,
+			/2 of 3/,
+		],
+		expectedElements: ["button.files-chip", 9],
 	},
 	{
 		view: "gossip",

@@ -87,7 +87,7 @@ export interface FilesMap {
 	readonly regions: readonly RegionBox[];
 	readonly files: readonly FileRow[];
 	readonly transfers: readonly Transfer[];
-	/** Missing replicas of blocks that the steward (the repair coordinator) still considers fully replicated. */
+	/** Missing replicas that the steward (the repair coordinator) still counts as available. */
 	readonly undetectedLosses: number;
 }
 
@@ -126,8 +126,7 @@ export function readFilesMap(props: ModelInput): FilesMap {
 }
 
 /**
- * Over all blocks reported as fully replicated, sums the target replica count minus the intact replicas on machines
- * that are up.
+ * Over all blocks, sums the replicas that the steward counts minus the intact ones on machines that are up.
  * @param machines those that the steward can reach
  */
 function countUndetectedLosses(machines: readonly MachineBox[], files: readonly FileRow[]): number {
@@ -136,11 +135,11 @@ function countUndetectedLosses(machines: readonly MachineBox[], files: readonly 
 	const replicas = drives.filter(({ hasFailed }) => !hasFailed).flatMap((drive) => drive.replicas);
 	for (const { part, isCorrupted } of replicas)
 		if (!isCorrupted) available.set(blockIdOf(part), (available.get(blockIdOf(part)) ?? 0) + 1);
-	const fullyReplicated = files.flatMap(({ blocks }) => blocks.filter(({ state }) => state === "whole"));
-	return fullyReplicated.reduce(
-		(sum, { block, replicaTarget }) => sum + Math.max(0, replicaTarget - (available.get(block) ?? 0)),
-		0,
-	);
+	const blocks = files.flatMap((file) => file.blocks).filter(({ state }) => state !== "lost");
+	return blocks.reduce((sum, row) => {
+		const assumedCount = Math.min(row.available, row.replicaTarget);
+		return sum + Math.max(0, assumedCount - (available.get(row.block) ?? 0));
+	}, 0);
 }
 
 function fileLetter(fileIndex: number): string {
