@@ -103,7 +103,7 @@ export interface ServiceView {
 	/** Service names as used in lab files. */
 	readonly services: readonly string[];
 	readonly title: string;
-	/** One line shown above the view, even while it is empty. */
+	/** One line shown below the view, even while it is empty. */
 	readonly description: string;
 	/** Full names of the facts to subscribe to. */
 	readonly factNames: readonly string[];
