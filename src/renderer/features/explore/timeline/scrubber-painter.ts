@@ -103,7 +103,7 @@ export class ScrubberPainter implements Drawing {
 	marksAt({ clientX, clientY }: Pick<MouseEvent, "clientX" | "clientY">): readonly BarMark[] {
 		const box = this.#canvas.getBoundingClientRect();
 		const atUs = (((clientX - box.x) * this.#size.width) / box.width - leftPx) * this.usPerPx;
-		const row = clientY - box.y > box.height / 2 ? userRow : labRow;
+		const row = this.#hasOwners && clientY - box.y > box.height / 2 ? userRow : labRow;
 		const { marks, labels } = this.#markLayout;
 		const label = labels.get(row)?.find(({ fromUs, toUs }) => fromUs <= atUs && atUs <= toUs);
 		const times = new Set(label?.markers.map((marker) => marker.atUs));
@@ -170,7 +170,9 @@ export class ScrubberPainter implements Drawing {
 		const key = [this.#readMarkCount(), state.marks, state.plannedFaults, periods, toUs, widthPx];
 		if (this.#layout === null || !isSameList(this.#layout.key, key)) {
 			const read = { ...state, marks: state.marks.slice(0, this.#readMarkCount()) };
-			const marks = listBarMarks(read, { ...this.#options, periods });
+			const shownPeriods = this.#hasOwners ? periods : periods.map((period) => ({ ...period, owner: null }));
+			const options = { ...this.#options, periods: shownPeriods };
+			const marks = listBarMarks(read, options).map((mark) => (this.#hasOwners ? mark : { ...mark, owner: null }));
 			const faults = marks.filter((mark) => !endsFault(mark));
 			const widthUsOf = (text: string): number => (measureTextWidth(text, labelFont) + labelGapPx) * this.usPerPx;
 			const centred = centredLayout(toUs, widthUsOf);
@@ -182,9 +184,14 @@ export class ScrubberPainter implements Drawing {
 					layOut,
 				);
 			const labels = new Map([labRow, userRow].map((row) => [row, labelsOf(row)]));
-			this.#layout = { key, marks, labels, spans: listBarSpans(marks, periods, state.plan) };
+			this.#layout = { key, marks, labels, spans: listBarSpans(marks, shownPeriods, state.plan) };
 		}
 		return this.#layout;
+	}
+
+	/** In the workbench, the faults of a test are added like the user's, so all share one row. */
+	get #hasOwners(): boolean {
+		return this.#store.get().run.isScratch !== true;
 	}
 
 	/** Only the account knows the row of a mark, so a newer mark waits for it. */
@@ -218,7 +225,7 @@ export class ScrubberPainter implements Drawing {
 		for (const [row, rowLabels] of labels) {
 			context.font = labelFont;
 			context.fillStyle = palette.soft;
-			context.fillText(strings.overview.owners[row.owner], 0, row.textY);
+			if (this.#hasOwners) context.fillText(strings.overview.owners[row.owner], 0, row.textY);
 			for (const { text, fromUs, isPlanned = false } of rowLabels) {
 				context.font = isPlanned ? plannedLabelFont : labelFont;
 				context.fillStyle = isPlanned ? palette.soft : palette.bad;

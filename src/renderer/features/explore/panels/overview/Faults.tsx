@@ -21,7 +21,7 @@ interface FaultsProps {
 export function Faults({ sections, children }: FaultsProps): ReactElement {
 	const canRepair = useCanRepair();
 	const startsBranch = useRunState((state) => commandDestination(state) === "branch");
-	const cards = sections.flatMap((section) => section.cards);
+	const active = sections.flatMap(({ cards, folded }) => [...folded, ...cards.flatMap((card) => card.active)]);
 	const { scrollerRef, aboveCount, belowCount, showMore } = useHiddenRows(".fault-card");
 	const Arrow = belowCount > 0 ? ArrowDown : ArrowUp;
 	return (
@@ -47,7 +47,7 @@ export function Faults({ sections, children }: FaultsProps): ReactElement {
 					{labels.hidden(aboveCount + belowCount)} <Arrow aria-hidden="true" />
 				</button>
 			)}
-			{startsBranch && canRepair && cards.some(({ active }) => active.some(({ repair }) => repair !== null)) && (
+			{startsBranch && canRepair && active.some(({ repair }) => repair !== null) && (
 				<p className="overview-note">{labels.startsBranch}</p>
 			)}
 		</div>

@@ -48,7 +48,7 @@ export interface FaultSection {
 	readonly kind: "needed" | "broken" | "notNeeded";
 	readonly heading: string;
 	readonly note: string;
-	/** Like faults of several cards, which one command repairs. */
+	/** Like faults that have several cards, or none. */
 	readonly folded: readonly ActiveFault[];
 	readonly cards: readonly FaultCard[];
 }
@@ -180,11 +180,13 @@ export function listFaultSections(input: SectionInput): readonly FaultSection[] 
 	);
 	const needed = [...byCauses.values()].map((alike) => neededSection(alike, groups, input));
 	const blamed = new Set(needed.flatMap(({ cards }) => cards.flatMap(({ active }) => active)));
-	const others = groups.filter(({ active }) => !active.some((fault) => blamed.has(fault)));
+	// Like faults that the account does not have, such as worn drives, need no card around their row.
+	const withCard = groups.filter(({ period, active }) => period !== null || active[0]?.members.length === 0);
+	const others = withCard.filter(({ active }) => !active.some((fault) => blamed.has(fault)));
 	// A fault that the experiments have not tested stays under "Broken now".
 	const isExcused = ({ period }: FaultGroup): boolean =>
 		period !== null && failures[0]?.notNeeded.some((fault) => periodsOf(fault, [period], plan).length > 0) === true;
-	const folded = faults.filter((fault) => !groups.some(({ active }) => active.includes(fault)));
+	const folded = faults.filter((fault) => !withCard.some(({ active }) => active.includes(fault)));
 	const rest: readonly FaultSection[] = [
 		{
 			kind: "broken",
