@@ -68,10 +68,10 @@ export class Explainer {
 
 	/** @returns null if all failures were examined */
 	*experiments(): Trials<Obstacle | null> {
-		// Every failure needs these runs, so the first starts beside the repetition, which may make it unnecessary.
+		// Every failure needs these runs, so they start beside the repetition, which may make them unnecessary.
 		const singleChanges = this.#changes.filter(({ isCombined }) => !isCombined);
 		const opening = [savedTrial, ...this.#trialsOf(singleChanges), this.#suspects.trialWith([])];
-		yield* this.#runs.first(opening.slice(0, 2), (run) => run === null || this.#leavesNothingToExplain(run));
+		yield* this.#runs.first(opening, (run) => run === null || this.#leavesNothingToExplain(run));
 		const original = yield* this.#runs.one(savedTrial);
 		if (original === null) return "tooLarge";
 		if (original.repetition?.isExact !== true) return "notRepeated";
