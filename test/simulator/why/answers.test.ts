@@ -117,6 +117,12 @@ test("an outage is not blamed on the cause of the one just before it", () => {
 	expect(failures.map(briefly)).toMatchObject(story.map((line) => ({ check: null, causes: [[line]] })));
 });
 
+test("errors that pause and return with another fault are two outages", () => {
+	const story = ["2s cut client-1 server for 1s"];
+	const outages = explain(labText("tickets"), { story }).failures.map(briefly);
+	expect(outages).toMatchObject([{ causes: [story] }, { causes: [["4s crash server"]] }]);
+});
+
 test("of a repeating fault, the repetition that matters is named", () => {
 	const { failures } = explain(pingLab("errors of ping == 0 after 7s"), {
 		typed: ["0s every 4s from 4s to 12s crash server for 1s"],

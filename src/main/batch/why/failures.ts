@@ -65,11 +65,27 @@ function trackOutage(outage: Outage, all: readonly Outage[], toleranceUs: number
 	};
 }
 
+/** The account waits for a certain recovery. For blame, a long pause with a new fault in it also ends an outage. */
+function splitAtFaults({ kind, timesUs }: Outage, faultsUs: readonly number[], toleranceUs: number): readonly Outage[] {
+	const parts: number[][] = [];
+	for (const [index, atUs] of timesUs.entries()) {
+		const previousUs = timesUs[index - 1];
+		const isNew =
+			previousUs === undefined ||
+			(atUs - previousUs > toleranceUs && faultsUs.some((us) => us > previousUs && us <= atUs));
+		if (isNew) parts.push([]);
+		parts.at(-1)?.push(atUs);
+	}
+	return parts.map((part) => ({ kind, timesUs: part }));
+}
+
 /** Joins the outages of one kind that follow each other closely, with no fault or repair since the first began. */
 function joinOutages({ outages, occurrences }: ObservedRun, toleranceUs: number): readonly Outage[] {
 	const changes = occurrences.filter(isFaultOrRepair);
+	const faultsUs = changes.filter(({ tone }) => tone === "fault").map(({ atUs }) => atUs);
+	const parts = outages.flatMap((outage) => splitAtFaults(outage, faultsUs, toleranceUs));
 	const joined: Outage[] = [];
-	for (const { kind, timesUs } of outages) {
+	for (const { kind, timesUs } of parts.sort((a, b) => (a.timesUs[0] as number) - (b.timesUs[0] as number))) {
 		const index = joined.findLastIndex((other) => other.kind.id === kind.id);
 		const earlierUs = joined[index]?.timesUs ?? [];
 		const beginUs = timesUs[0] as number;
@@ -124,9 +140,8 @@ function trackShownOutage(run: ObservedRun, toleranceUs: number, focus: Focus): 
 	if (trouble === undefined) return [];
 	if (trouble.kind !== "losses") return [trackStall(trouble, run, focus)];
 	const outages = joinOutages(run, toleranceUs);
-	return outages
-		.filter(({ kind, timesUs }) => kind.id === trouble.id && timesUs.includes(trouble.fromUs))
-		.map((outage) => trackOutage(outage, outages, toleranceUs));
+	const shown = outages.findLast(({ kind, timesUs }) => kind.id === trouble.id && (timesUs[0] as number) <= focus.atUs);
+	return shown === undefined ? [] : [trackOutage(shown, outages, toleranceUs)];
 }
 
 /** The failed checks and then the first outages, each in order of time. With a focus, its outage comes first. */
