@@ -7,6 +7,7 @@ import { assessSituation, type SituationInput } from "../../../src/renderer/feat
 import { describeSituation } from "../../../src/renderer/features/explore/status/status-sentence.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { unknownHealth } from "../../../src/shared/overview/health.ts";
+import type { TurningPoint } from "../../../src/shared/overview/turning-point.ts";
 import { type LabCase, observeLab } from "./lab-truth.ts";
 import { StatusOracle } from "./status-checks.ts";
 
@@ -126,6 +127,20 @@ test("an effect goes under the latest needed fault before it, and a later one is
 		],
 		["Not needed for the outage", ["user: The link between server-1 and server-2 was cut", "heal server-1 server-2"]],
 	]);
+});
+
+test("of two faults at one time, an effect goes under the one that precedes it in the log", () => {
+	const { plan, snapshot, health } = inputAt("leader-election", 2.5, [2, "crash server-4 server-5"], [2, crash.line]);
+	const step = { atUs: 2_000_000, text: "a step" };
+	const [needed] = listFaultSections({
+		plan,
+		atUs: 2_400_000,
+		faults: activeFaultsOf(snapshot!.view, plan),
+		periods: health.faults,
+		points: [{ ...step, index: health.faults[0]!.index + 1 } as TurningPoint],
+		failures: [answer({ causes: [[fault(2, "crash server-4 server-5"), crash]], steps: [step] })],
+	});
+	expect(needed?.cards.map(({ effects }) => effects.some(({ text }) => text === step.text))).toEqual([true, false]);
 });
 
 test("a needed fault keeps its card after its end, and an untested one stays “Broken now”", () => {

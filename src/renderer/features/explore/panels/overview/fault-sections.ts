@@ -124,14 +124,24 @@ function neededHeading({ causes }: FailureCauses, subject: string): string {
 	return causes.every((cause) => cause.length === 1) ? labels.eachEnough(subject) : labels.combinations(subject);
 }
 
+const pointOf = (effect: Effect, points: readonly TurningPoint[]): TurningPoint | undefined =>
+	points.find(({ atUs, text }) => atUs === effect.atUs && text === effect.text);
+
 /** Only the step nearest to the failure keeps its whole sentence, so that all cards fit into the panel. */
 function shortenSteps(effects: readonly Effect[], points: readonly TurningPoint[]): readonly Effect[] {
 	const lastUs = Math.max(...effects.map(({ atUs, check }) => (check === undefined ? (atUs ?? 0) : 0)));
 	return effects.map((effect) => {
-		const point = points.find(({ atUs, text }) => atUs === effect.atUs && text === effect.text);
+		const point = pointOf(effect, points);
 		if (point === undefined || point.atUs === lastUs) return effect;
 		return { ...effect, text: point.label, point: { index: point.index, text: point.text } };
 	});
+}
+
+/** Faults that the user gives while the run is paused have one time, and only the log has their order. */
+function precedes(card: FaultCard, effect: Effect, points: readonly TurningPoint[]): boolean {
+	if (card.atUs !== effect.atUs) return (card.atUs ?? 0) < (effect.atUs ?? 0);
+	const index = (effect.point ?? pointOf(effect, points))?.index ?? null;
+	return index === null || card.index === null || card.index <= index;
 }
 
 /** @param failures with the same causes */
@@ -154,7 +164,7 @@ function neededSection(
 			effects.filter(({ atUs }) => atUs <= input.atUs),
 			input.points,
 		),
-		({ atUs }) => cards.findLast((card) => (card.atUs ?? 0) <= (atUs ?? 0)) ?? cards[0],
+		(effect) => cards.findLast((card) => precedes(card, effect, input.points)) ?? cards[0],
 	);
 	const timeOf = ({ atUs }: Effect): number => atUs ?? input.atUs;
 	return {
