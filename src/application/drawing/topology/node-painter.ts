@@ -171,8 +171,10 @@ function paintLabel(painter: Painter, { label, side, item }: PlacedVertex, look:
 	const stateWord = look.leaderTitle ?? drawingLabels.nodeStates[state];
 	// The skew comes first, because the badge also shows the state.
 	if (skew !== "" && !notes.add(() => skewRun(painter, skew, sizePx))) notes.addText([skew], "warning");
+	// Beside a skew, too little of a shortened caption would be left.
+	const variantsOf = (text: string): readonly string[] => (skew === "" ? abbreviations(text) : [text]);
 	if (state === "suspected") notes.addText([...suspicions, stateWord], "warning");
-	else if (caption !== undefined) notes.addText(abbreviations(caption.text), caption.tone);
+	else if (caption !== undefined) notes.addText(variantsOf(caption.text), caption.tone);
 	else if (state !== "up") notes.addText([stateWord], nodeTones[state]);
 	if (loadRatio !== null && loadOffsetPx !== undefined) first.add(loadRun(painter, loadRatio, sizePx, first.roomPx));
 	else if (loadRatio !== null) notes.add((roomPx) => loadRun(painter, loadRatio, sizePx, roomPx));

@@ -106,7 +106,10 @@ function outsideGroupOf({ vertices }: Drawing, groups: readonly (readonly Occupa
 	const ungrouped = membersOf(groups.find(([first]) => first?.group === noGroup) ?? []);
 	if (ungrouped.some((vertex) => shapeForRole(vertices[vertex]?.item.role ?? "") !== "circle")) return noGroup;
 	const grouped = groups.filter(([first]) => (first as Occupant).group >= 0);
-	return grouped.sort((a, b) => membersOf(a).length - membersOf(b).length).at(-1)?.[0]?.group ?? noGroup;
+	const numberOf = ([first]: readonly Occupant[]): number => (first as Occupant).group;
+	// Of equal groups, the account calls the first one cut off.
+	const largest = grouped.sort((a, b) => membersOf(a).length - membersOf(b).length || numberOf(a) - numberOf(b)).at(-1);
+	return largest === undefined ? noGroup : numberOf(largest);
 }
 
 /** @returns undefined if the drawing shows fewer than two groups */
