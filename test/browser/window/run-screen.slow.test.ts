@@ -1,6 +1,7 @@
 /** The frame of the run screen: the topology's share of the window, the number of controls, the drawer and the panel. */
 import { expect, test } from "vitest";
 import { findClipped } from "../../support/clipping.ts";
+import { labIds } from "../../support/lab-run.ts";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
@@ -19,21 +20,22 @@ async function boxOf(selector: string): Promise<{ x: number; y: number; width: n
 	return box;
 }
 
-// The labs without a service view, with the most views, with the longest tab, and with the widest clock.
-test.each(["front-door", "budget-pdf", "one-box-or-many", "ten-thousand-drives"])(
-	"%s opens with half of the window for the topology, and at most 25 controls",
-	async (lab) => {
+// One test, because a reload for each lab would double the time.
+test("every lab opens with half of the window for the topology, and at most 25 controls", async () => {
+	for (const lab of labIds) {
 		await driver.start(lab, "Start paused");
+		await driver.button("Play").waitFor();
 		for (const size of sizes) {
 			await driver.page.setViewportSize(size);
 			const { width, height } = await boxOf(".topology");
-			expect((width * height) / (size.width * size.height)).toBeGreaterThanOrEqual(0.5);
+			expect((width * height) / (size.width * size.height), lab).toBeGreaterThanOrEqual(0.5);
 			const controls = await driver.page.locator(controlSelector).allInnerTexts();
-			expect(controls.length, controls.join(", ")).toBeLessThanOrEqual(25);
-			expect(await findClipped(driver.page)).toEqual([]);
+			expect(controls.length, `${lab}: ${controls.join(", ")}`).toBeLessThanOrEqual(25);
+			expect(await findClipped(driver.page), lab).toEqual([]);
 		}
-	},
-);
+		await driver.endRun();
+	}
+});
 
 test("the drawer is resized by pointer and keyboard, holds a second view, and closes to the topology's first size", async () => {
 	const { page, keyboard } = driver;
