@@ -48,7 +48,9 @@ export const commandKindsByEvent: ReadonlyMap<string, Command["kind"]> = new Map
 /** As much of the event's command as its slots depend on. */
 function commandOf({ kind: eventKind, node, fields, body }: DecodedEvent): Command {
 	const kind = commandKindsByEvent.get(eventKind);
-	if (fields.link === undefined) return (node < 0 ? { kind } : { kind, nodes: [node] }) as Command;
+	// A forged event can lack its node.
+	const hasNodes = node >= 0 || (kind !== undefined && descriptors[kind].target === "nodes");
+	if (fields.link === undefined) return { kind, ...(hasNodes && { nodes: node < 0 ? [] : [node] }) } as Command;
 	const property = parseLinkProperty((decodeOrNull(body) as LinkChange)?.property);
 	return { kind, link: fields.link, direction: fields.direction, property } as Command;
 }
