@@ -12,6 +12,8 @@ export type NodeFaults = {
 
 export const noNodeFaults: NodeFaults = { diskFactor: 1, isDiskFull: false, errorPpm: 0 };
 
+export const hasSlowDisk = (faults: NodeFaults = noNodeFaults): boolean => faults.diskFactor > 1;
+
 /** The change that an event makes, or null. */
 export function faultChangeOf({ kind, fields }: Pick<DecodedEvent, "kind" | "fields">): Partial<NodeFaults> | null {
 	if (kind === "diskSlowed") return { diskFactor: Number(fields.factor) };

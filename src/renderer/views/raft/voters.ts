@@ -3,6 +3,7 @@
  * settings, the disk wipes and the servers' behaviour. Pure.
  */
 import { getFieldByPath } from "../../../shared/check/fact-fields.ts";
+import { hasSlowDisk } from "../../../shared/events/node-faults.ts";
 import { type LinkOverrides, linkDirections } from "../../../shared/events/snapshot.ts";
 import type { LinkModel } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
@@ -36,7 +37,7 @@ export function findNoVoteReason(
 /** Whether a command has slowed the server's CPU or disk, or made a link towards the other servers slow or lossy. */
 export function isDegraded({ plan, cluster }: ClusterProps, node: number, servers: readonly number[]): boolean {
 	const { factorMilli = 0, faults } = cluster?.nodes[node] ?? {};
-	if (factorMilli > 1_000 || (faults?.diskFactor ?? 1) > 1) return true;
+	if (factorMilli > 1_000 || hasSlowDisk(faults)) return true;
 	const { neighboursOf, linkBetween } = planIndexOf(plan);
 	return neighboursOf(node).some((neighbour) => {
 		if (neighbour < plan.nodes.length && !servers.includes(neighbour)) return false;
