@@ -114,7 +114,12 @@ const brokenNode = { ...upNode, hardware: { ...unchangedHardware, clockStepUs: 1
 const repairLabels = listActiveFaults({ nodes: [brokenNode], links: [], partition: [[0], [1]] }, plan).map(
 	({ repair }) => repair?.label,
 );
-const uiLabels = new Set([...collectLabels(strings), ...menuLabels, ...repairLabels, ...collectDataLabels()]);
+const uiLabels = new Set([
+	...collectLabels([strings, windowActions.map(({ text }) => text)]),
+	...menuLabels,
+	...repairLabels,
+	...collectDataLabels(),
+]);
 
 test.each([...pages])("bold text in %s matches UI labels, and no label is in italics", (_, page) => {
 	expect(findBold(page).filter((name) => !uiLabels.has(name))).toEqual([]);

@@ -35,15 +35,15 @@ function createClient() {
 
 test("replies and progress reach their own requests in any order, and a request beyond the limit is rejected", async () => {
 	const { client, first } = createClient();
-	const progress: number[][] = [];
+	const progress: unknown[][] = [];
 	const slow = client.request("slow", null, { onProgress: (...report) => progress.push(report) });
 	const fast = client.request("fast", null);
 	await expect(client.request("third", null)).rejects.toMatchObject({ code: "too-busy" });
 	first.post({ kind: "progress", id: 2, done: 9, total: 9 });
 	first.post({ kind: "result", id: 2, result: "fast" });
-	first.post({ kind: "progress", id: 1, done: 1, total: 2 });
+	first.post({ kind: "progress", id: 1, done: 1, total: 2, partial: "half" });
 	first.post({ kind: "result", id: 1, result: "slow" });
-	expect([await slow, await fast, progress, client.pendingCount]).toEqual(["slow", "fast", [[1, 2]], 0]);
+	expect([await slow, await fast, progress, client.pendingCount]).toEqual(["slow", "fast", [[1, 2, "half"]], 0]);
 });
 
 test("an abort is forwarded only while its request is pending", async () => {

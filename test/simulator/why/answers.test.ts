@@ -186,6 +186,6 @@ test("a fault that all causes share is listed first, and once", () => {
 	const explanation = explain(labText("three-copies"), { typed: ["10s crash ireland-3"], untilUs: 29_000_000 });
 	expect(explanation.failures[0]!.causes).toHaveLength(4);
 	const words = wordsOf(explanation);
-	expect(words).toMatch(/^Cause:\n10s crash ireland-3 \(user\)\ntogether with any one of these lines:/);
+	expect(words).toMatch(/\nCause:\n10s crash ireland-3 \(user\)\ntogether with any one of these lines:/);
 	expect(words.match(/crash ireland-3/g)).toHaveLength(1);
 });

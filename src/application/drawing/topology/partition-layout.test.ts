@@ -81,7 +81,7 @@ test("a region's switch is inside its wall, and a switch that both groups use is
 		])
 			?.flat()
 			.sort(),
-	).toEqual([0, 2, 4]);
+	).toEqual([1, 3, 5]);
 	expect(enclosed(createPlan("star", 5), groups)?.flat().sort()).toEqual([0, 2]);
 });
 

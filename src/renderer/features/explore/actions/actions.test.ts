@@ -56,8 +56,9 @@ test("every action is a valid command or a prefix of one", () => {
 });
 
 test("the menus cover every command verb and link property", () => {
+	// The Overview offers skip.
 	expect(new Set(commands.map((line) => line.split(" ")[0]))).toEqual(
-		new Set(commandVerbs.filter((verb) => verb !== "hold")),
+		new Set(commandVerbs.filter((verb) => verb !== "hold" && verb !== "skip")),
 	);
 	for (const property of linkProperties) expect(commands.some((line) => line.includes(` ${property} `))).toBe(true);
 	for (const line of [
