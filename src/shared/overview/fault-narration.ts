@@ -10,12 +10,16 @@ import type { EventKind } from "../events/event-schema.ts";
 import { decodeOrNull } from "../events/preview.ts";
 import { planIndexOf } from "../plan/plan-index.ts";
 import type { CommandNarration } from "./command-narration.ts";
-import type { FaultPeriods } from "./fault-periods.ts";
-import type { Narration, Source, Telling } from "./narration.ts";
+import type { FaultPeriods, FaultTelling } from "./fault-periods.ts";
+import type { Narration, Source } from "./narration.ts";
 import { who } from "./turning-point.ts";
 import { listText, spanText } from "./turning-point-text.ts";
 
-function subjectOf(run: Narration, { fields }: DecodedEvent, source: Source): Partial<Telling> & { subject: string } {
+function subjectOf(
+	run: Narration,
+	{ fields }: DecodedEvent,
+	source: Source,
+): Partial<FaultTelling> & { subject: string } {
 	if (fields.link === undefined) return { subject: source.name };
 	const link = run.plan.links[Number(fields.link)];
 	if (link === undefined) return { subject: "a link" };
@@ -24,6 +28,7 @@ function subjectOf(run: Narration, { fields }: DecodedEvent, source: Source): Pa
 	return {
 		subject: fields.direction === "both" ? `the link between ${from} and ${to}` : `the link from ${from} to ${to}`,
 		subjectNoun: "links",
+		linkName: `${from} ${fields.direction === "both" ? "–" : "to"} ${to}`,
 		nodes: ends.filter((vertex) => vertex < run.plan.nodes.length),
 	};
 }

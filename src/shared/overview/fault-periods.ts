@@ -21,7 +21,8 @@ export interface FaultOrigin {
 	readonly outcome: object;
 }
 
-type FaultTelling = Telling & Pick<Recount, "title">;
+/** `linkName` tells the faults of different links apart. */
+export type FaultTelling = Telling & Pick<Recount, "title"> & { readonly linkName?: string };
 
 interface TrackedFault {
 	readonly source: Source;
@@ -59,6 +60,7 @@ function nameOf({ kind, subjects, telling }: TrackedFault): string {
 	const event = faultEvents.get(kind);
 	const [one, many] = event?.role === "fault" ? event.noun : ["fault", "faults"];
 	if (subjects.length > 1) return counted(subjects.length, one, many);
+	if (telling.linkName !== undefined) return `the ${one} (${telling.linkName})`;
 	const isOfNode = telling.subjectNoun === undefined && subjects[0] !== "";
 	return isOfNode ? `${subjects[0]}’s ${one}` : `the ${one}`;
 }
