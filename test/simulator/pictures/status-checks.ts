@@ -72,7 +72,12 @@ export class StatusOracle {
 		const isOverdue = [...this.#waiting.values()].some((request) => atUs - request.atUs > overdueUs);
 		const servers = inspectAll(moment, "store");
 		const leader = findWorkingLeader(servers, moment);
-		if (hasFailedCheck || isFailing) expect(tone, context).toBe("bad");
+		const claimsRecovery = headline.startsWith("Recovered, but");
+		if (isFailing || (hasFailedCheck && !claimsRecovery)) expect(tone, context).toBe("bad");
+		if (claimsRecovery) {
+			const lacksLeader = servers.length > 0 && leader === undefined;
+			expect([hasFailedCheck, isOverdue, lacksLeader], context).toEqual([true, false, false]);
+		}
 		if (isOverdue) expect(["bad", "warning"], context).toContain(tone);
 		if (servers.length > 0 && leader === undefined) expect(tone, context).not.toBe("good");
 		expect(headline.startsWith("Working"), context).toBe(tone === "good");

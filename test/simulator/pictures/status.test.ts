@@ -28,7 +28,11 @@ function inputAt(lab: string, untilSeconds: number, ...faults: LabCase["faults"]
 }
 
 function sentenceOf(input: SituationInput, ...failures: readonly FailureCauses[]): string {
-	const causes = { plan: input.plan, periods: input.health.faults, status: "running", failures } as const;
+	return sentenceWhile("running", input, ...failures);
+}
+
+function sentenceWhile(status: "running" | "done", input: SituationInput, ...failures: FailureCauses[]): string {
+	const causes = { plan: input.plan, periods: input.health.faults, status, failures };
 	const { headline, text } = describeSituation(assessSituation(input), causes);
 	return `${headline}: ${text}`;
 }
@@ -65,17 +69,35 @@ const leaderless = inputAt(
 
 test("Raft without a leader is not working before any request has failed, and nothing is blamed untested", () => {
 	expect(sentenceOf(leaderless)).toMatch(
-		/^Not working since [\d.]+ s: no leader\. Active faults: the cut link, 2 crashes and server-3’s crash\.$/,
+		/^Not working since [\d.]+ s: no leader\. Active faults: the cut link \(server-1 – server-2\), 2 crashes and server-3’s crash\.$/,
 	);
 });
 
-test("the sentence blames only the needed faults, and its time is not before the last of them", () => {
+test("the sentence blames only the needed faults", () => {
 	expect(sentenceOf(leaderless, answer({ causes: [[crashes, crash]], notNeeded: [cut] }))).toBe(
 		"Not working since 2.0 s: no leader, because of 2 crashes and server-3’s crash.",
 	);
 	expect(sentenceOf(leaderless, answer({ causes: [[cut], [crash]] }))).toContain(
-		"because of the cut link or server-3’s crash (each is enough).",
+		"because of the cut link (server-1 – server-2) or server-3’s crash (each is enough).",
 	);
+});
+
+test("a fault after the beginning of an outage does not move that beginning", () => {
+	const later = fault(2.2, "crash server-2");
+	const faults = [crashes, crash, later].map(({ atUs, line }) => [atUs / 1_000_000, line] as const);
+	const input = inputAt("leader-election", 2.5, ...faults);
+	const withLater = answer({ causes: [[crashes, later]] });
+	expect(sentenceOf(input, withLater)).not.toContain("because");
+	expect(sentenceWhile("done", input, withLater)).toBe(
+		"Not working since 2.0 s: no leader, now because of 2 crashes and server-2’s crash.",
+	);
+	const withBoth = answer({ causes: [...withLater.causes, [crashes, crash]] });
+	expect(sentenceOf(input, withBoth)).toContain("2.0 s: no leader, because of 2 crashes and server-3’s crash, among");
+});
+
+test("after a repair, the sentence reports the recovery together with the failed check", () => {
+	expect(sentenceOf(inputAt("ping", 3, [0.6, "crash server-1"]))).toMatch(/^Errors since/);
+	expect(sentenceOf(inputAt("ping", 9, [0.6, "crash server-1 for 1s"]))).toMatch(/^Recovered, but a check failed at/);
 });
 
 test("the cause of a failed check is not given as the cause of the outage", () => {
@@ -94,7 +116,7 @@ test("an account that lags behind the drawing never gives “Working”", () => 
 	expect(sentenceOf(healthy)).toMatch(/^Working: 1 ping succeeded without an error\.$/);
 	expect(sentenceOf({ ...healthy, account: "behind" })).toBe("Checking…: ");
 	expect(sentenceOf({ ...healthy, account: "failed" })).toMatch(/^Not known yet/);
-	expect(sentenceOf({ ...healthy, snapshot: null, health: unknownHealth })).toMatch(/^Starting/);
+	expect(sentenceOf({ ...healthy, snapshot: null, health: unknownHealth })).toBe("Checking…: ");
 	const { snapshot } = inputAt("ping", 0.7, [0.6, "crash server-1"]);
 	expect(sentenceOf({ ...healthy, snapshot })).toBe("Not known yet: a fault has just happened.");
 });

@@ -45,7 +45,9 @@ function Mode(): ReactElement {
 		return run.mode === "ended" ? (run.error?.message ?? null) : null;
 	});
 	const threadsText = useRunState(({ run }) => (run.kind === "live" ? labels.threads[run.executor] : undefined));
-	const isFallback = useRunState(({ run, cursorUs }) => cursorUs === null && run.isExecutorFallback === true);
+	const isFallback = useRunState(
+		({ run, cursorUs }) => cursorUs === null && run.isExecutorFallback === true && !canBeResumed(run),
+	);
 	const busyOperation = useRunState((state) => state.busy ?? (state.readRatio === null ? null : "reading"));
 	const isAhead = useRunState(isRunningAhead);
 	if (busyOperation !== null) return <Busy operation={busyOperation} />;

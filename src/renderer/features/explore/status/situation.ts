@@ -38,7 +38,8 @@ export type Verdict =
 	| { readonly kind: "trouble"; readonly trouble: Trouble; readonly isQuiet: boolean }
 	/** Only the service's view knows it, so there is no time. */
 	| { readonly kind: "unavailable" | "problem"; readonly text: string }
-	| { readonly kind: "checkFailed"; readonly check: FailedCheck }
+	/** `hasRecovered`: the trouble in which it failed is over, and requests succeed. */
+	| { readonly kind: "checkFailed"; readonly check: FailedCheck; readonly hasRecovered?: boolean }
 	| { readonly kind: "untested"; readonly noun: string }
 	| { readonly kind: "recovered"; readonly outage: Trouble }
 	| { readonly kind: "working"; readonly conclusion: string | null; readonly total: RequestTotal | null };
@@ -108,10 +109,17 @@ function verdictOf(input: SituationInput, groups: readonly FaultGroup[], check?:
 	const { snapshot, health, account } = input;
 	if (account !== "current" && check !== undefined) return { kind: "checkFailed", check };
 	if (account === "failed") return { kind: "unreadable" };
-	if (snapshot === null || snapshot.view.events === 0) return { kind: "starting", obstacle: null };
+	if (snapshot === null) return { kind: "checking" };
+	if (snapshot.view.events === 0) return { kind: "starting", obstacle: null };
 	if (account === "behind") return { kind: "checking" };
 	const { virtualUs, events } = snapshot.view;
 	const problem = findProblem(input, virtualUs, check);
+	if (problem?.kind === "checkFailed") {
+		const { kind } = verdictOf(input, groups);
+		const failedUs = problem.check.atUs ?? virtualUs;
+		const wasInTrouble = health.troubles.some((trouble) => isActiveAt(trouble, failedUs));
+		return { ...problem, hasRecovered: wasInTrouble && (kind === "recovered" || kind === "working") };
+	}
 	if (problem !== null) return problem;
 	const isUnread = ({ period, active }: FaultGroup): boolean => period === null && active[0]?.repair !== null;
 	if (health.eventCount < events && groups.some(isUnread)) return { kind: "newFault" };

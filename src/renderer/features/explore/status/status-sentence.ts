@@ -8,7 +8,7 @@ import { formatThousands } from "../../../../shared/units.ts";
 import { strings } from "../../../strings.ts";
 import type { CauseState } from "../state/cause-feed.ts";
 import { type BlamedFault, resolveFault } from "./fault-groups.ts";
-import type { FailedCheck, Situation, Verdict } from "./situation.ts";
+import type { Situation, Verdict } from "./situation.ts";
 
 const labels = strings.runStatus;
 const { headlines } = labels;
@@ -35,9 +35,10 @@ interface Reason {
 	readonly clause: string;
 	/** Whole sentences. */
 	readonly remarks: readonly string[];
-	/** The time of the latest fault that `clause` blames. */
-	readonly blamedUs: number;
 }
+
+/** The time of the last fault of a cause. */
+const completedUs = (cause: readonly BlamedFault[]): number => Math.max(...cause.map(({ atUs }) => atUs));
 
 const namesOf = (faults: readonly BlamedFault[]): string =>
 	faults.length > namesMax || new Set(faults.map(({ name }) => name)).size < faults.length
@@ -59,22 +60,25 @@ function activeFaultRemarks({ faultCount, faultNames: names }: Situation): reado
 /**
  * @param check null for the outage
  * @param untested the remarks for as long as there is no answer
+ * @param sinceUs when the failure began; later faults can only have kept it going
  */
-function reasonFor(check: string | null, input: CauseInput, untested: readonly string[]): Reason {
+function reasonFor(check: string | null, input: CauseInput, untested: readonly string[], sinceUs = Infinity): Reason {
 	const failure = input.failures.find((candidate) => candidate.check === check);
 	if (failure === undefined)
-		return { clause: "", remarks: input.status === "done" ? [...untested, labels.cannotTell] : untested, blamedUs: 0 };
-	const causes = failure.causes.map((cause) => cause.map((fault) => resolveFault(fault, input.periods, input.plan)));
+		return { clause: "", remarks: input.status === "done" ? [...untested, labels.cannotTell] : untested };
+	const causes = failure.causes
+		.map((cause) => cause.map((fault) => resolveFault(fault, input.periods, input.plan)))
+		.sort((a, b) => completedUs(a) - completedUs(b));
 	const [first] = causes;
-	if (first === undefined) return { clause: "", remarks: remarksWithoutCause(failure), blamedUs: 0 };
+	if (first === undefined) return { clause: "", remarks: remarksWithoutCause(failure) };
+	const isLater = completedUs(first) > sinceUs;
+	// The search may still find the faults that began it.
+	if (isLater && input.status === "running") return { clause: "", remarks: untested };
 	const alternatives = [...new Set(causes.map(namesOf))];
 	const isEachEnough = alternatives.length === 2 && causes.every((cause) => cause.length === 1);
 	const firstNames = causes.length === 1 ? namesOf(first) : labels.amongOthers(namesOf(first));
-	return {
-		clause: labels.because(isEachEnough ? labels.eachEnough(alternatives) : firstNames),
-		remarks: [],
-		blamedUs: Math.max(...(isEachEnough ? causes.flat() : first).map(({ atUs }) => atUs)),
-	};
+	const names = isEachEnough ? labels.eachEnough(alternatives) : firstNames;
+	return { clause: isLater ? labels.nowBecause(names) : labels.because(names), remarks: [] };
 }
 
 function toSentence(
@@ -92,22 +96,24 @@ function troubleSentence(
 	situation: Situation,
 	causes: CauseInput,
 ): StatusSentence {
-	const reason = reasonFor(null, causes, activeFaultRemarks(situation));
-	const since = turningPointTime(Math.max(trouble.fromUs, reason.blamedUs));
+	const reason = reasonFor(null, causes, activeFaultRemarks(situation), trouble.fromUs);
+	const since = turningPointTime(trouble.fromUs);
 	const { text, lastLossUs, fromUs, kind } = trouble;
 	const hasLast = isQuiet && lastLossUs !== null && lastLossUs > fromUs;
 	const finding = hasLast ? labels.lastLossAt(text, turningPointTime(lastLossUs)) : text;
 	return toSentence(kind === "overdue" ? "warning" : "bad", headlines.since(headlines[kind], since), finding, reason);
 }
 
-function checkSentence(check: FailedCheck, situation: Situation, causes: CauseInput): StatusSentence {
+function checkSentence(
+	{ check, hasRecovered = false }: Extract<Verdict, { kind: "checkFailed" }>,
+	situation: Situation,
+	causes: CauseInput,
+): StatusSentence {
 	const reason = reasonFor(check.id, causes, activeFaultRemarks(situation));
 	const count = situation.failedChecks.length;
-	const headline =
-		check.atUs === null || check.atUs < reason.blamedUs
-			? headlines.checksFailed(count)
-			: headlines.firstAt(headlines.checksFailed(count), count, turningPointTime(check.atUs));
-	return toSentence("bad", headline, quoted(check.sentence.replace(/\.$/, "")), reason);
+	const failed = hasRecovered ? headlines.recoveredAfterChecks(count) : headlines.checksFailed(count);
+	const headline = check.atUs === null ? failed : headlines.firstAt(failed, count, turningPointTime(check.atUs));
+	return toSentence(hasRecovered ? "warning" : "bad", headline, quoted(check.sentence.replace(/\.$/, "")), reason);
 }
 
 function totalText({ noun, successCount, errorCount }: RequestTotal): string {
@@ -140,7 +146,7 @@ export function describeSituation(situation: Situation, causes: CauseInput): Sta
 		case "problem":
 			return toSentence("warning", headlines.problem, verdict.text, { remarks });
 		case "checkFailed":
-			return checkSentence(verdict.check, situation, causes);
+			return checkSentence(verdict, situation, causes);
 		case "running": {
 			const finding = faultCount === 0 ? labels.nothingBroken : labels.noErrorSeen;
 			return { ...toSentence("quiet", headlines.running(faultCount), finding), announcement: headlines.running(0) };

@@ -26,6 +26,9 @@ export const overviewStrings = {
 			subjects: { outage: "the outage", check: "the failed check" },
 			needed: (count: number, subject: string) =>
 				`${count === 1 ? "This fault was" : count === 2 ? "Both faults were" : `All ${count} faults were`} needed for ${subject}`,
+			enough: (count: number, subject: string) =>
+				`${count === 1 ? "This fault is" : `These ${count} faults are`} enough for ${subject}`,
+			sets: (sets: readonly string[]) => `Each set is enough: ${sets.join("; ")}.`,
 			eachEnough: (subject: string) => `Each of these faults is enough for ${subject}`,
 			combinations: (subject: string) => `Several sets of these faults cause ${subject}`,
 			noCause: (subject: string) => `No fault explains ${subject}`,

@@ -19,6 +19,7 @@ export const statusStrings = {
 		overdue: "Waiting",
 		since: (headline: string, time: string) => `${headline} since ${time}`,
 		checksFailed: (count: number) => (count === 1 ? "Check failed" : `${count} checks failed`),
+		recoveredAfterChecks: (count: number) => `Recovered, but ${count === 1 ? "a check" : `${count} checks`} failed`,
 		firstAt: (headline: string, count: number, time: string) =>
 			`${headline}${count === 1 ? "" : ", the first"} at ${time}`,
 	},
@@ -36,6 +37,7 @@ export const statusStrings = {
 	activeFaults: (names: string, count: number) => `Active ${count === 1 ? "fault" : "faults"}: ${names}.`,
 	manyActiveFaults: (count: number) => `${counted(count, "fault is", "faults are")} active.`,
 	because: (names: string) => `because of ${names}`,
+	nowBecause: (names: string) => `now because of ${names}`,
 	together: (count: number) => `${count} faults together`,
 	eachEnough: (names: readonly string[]) => `${names.join(" or ")} (each is enough)`,
 	amongOthers: (names: string) => `${names}, among other causes`,

@@ -22,6 +22,7 @@ export function Overview(): ReactElement {
 	const periods = useStore(accountFeedOf(run), ({ health }) => health.faults);
 	const points = useStore(accountFeedOf(run), (account) => account.points);
 	const failures = useStore(run.causes.store, (state) => state.failures);
+	const isSearching = useStore(run.causes.store, ({ status }) => status !== "done");
 	const sections = useDerived(
 		run.store,
 		(state) => state.listed?.view,
@@ -35,6 +36,7 @@ export function Overview(): ReactElement {
 						periods,
 						points,
 						failures,
+						isSearching,
 					}),
 	);
 	// The cards need the room, but must not take away a list that the user is reading.
@@ -80,7 +82,8 @@ export function Overview(): ReactElement {
 
 function ChecksLink(): ReactElement {
 	const run = useRun();
-	const { Icon = CircleDashed, tone = "quiet", text = labels.links.noChecks } = useCheckSummary() ?? {};
+	const fallbackText = run.plan.checks.length === 0 ? labels.links.noChecks : "";
+	const { Icon = CircleDashed, tone = "quiet", text = fallbackText } = useCheckSummary() ?? {};
 	return (
 		<button type="button" onClick={() => run.panels.setSide("checks")}>
 			<Icon className={`tone-${tone}`} aria-hidden="true" />

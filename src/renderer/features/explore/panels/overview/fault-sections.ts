@@ -2,9 +2,11 @@
 import { readableLine } from "../../../../../application/batch/cause-text.ts";
 import type { FailureCauses } from "../../../../../application/contract/cause-calls.ts";
 import type { CommandOwner } from "../../../../../shared/command/command-owners.ts";
+import { joinWithAnd } from "../../../../../shared/command/wording.ts";
 import type { ActiveFault } from "../../../../../shared/overview/active-faults.ts";
 import type { FaultPeriod } from "../../../../../shared/overview/health.ts";
 import type { TurningPoint } from "../../../../../shared/overview/turning-point.ts";
+import { quoted } from "../../../../../shared/overview/turning-point-text.ts";
 import type { Plan, ScheduledCommand } from "../../../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../../../shared/plan/plan-index.ts";
 import { strings } from "../../../../strings.ts";
@@ -60,6 +62,8 @@ export interface SectionInput {
 	readonly periods: readonly FaultPeriod[];
 	readonly points: readonly TurningPoint[];
 	readonly failures: readonly FailureCauses[];
+	/** Further causes may follow, so no fault is known to be needed yet. */
+	readonly isSearching?: boolean;
 }
 
 /** A node's name keeps its spelling. */
@@ -118,10 +122,24 @@ const subjectOf = (failures: readonly FailureCauses[]): string =>
 
 const faultKey = ({ atUs, line }: TestedFault): string => `${atUs} ${line}`;
 
-function neededHeading({ causes }: FailureCauses, subject: string): string {
+function neededHeading({ causes }: FailureCauses, subject: string, { isSearching }: SectionInput): string {
 	if (causes.length === 0) return labels.noCause(subject);
-	if (causes.length === 1) return labels.needed(causes.flat().length, subject);
+	if (causes.length === 1) return (isSearching ? labels.enough : labels.needed)(causes.flat().length, subject);
 	return causes.every((cause) => cause.length === 1) ? labels.eachEnough(subject) : labels.combinations(subject);
+}
+
+/** @param failures with the same causes */
+function neededNote(failures: readonly FailureCauses[], input: SectionInput): string {
+	const first = failures[0] as FailureCauses;
+	const { causes, check, title } = first;
+	const setText = (cause: readonly TestedFault[]): string =>
+		joinWithAnd(cause.map((fault) => resolveFault(fault, input.periods, input.plan).name));
+	return [
+		// Several sections would otherwise look alike.
+		...(check !== null && failures.length < input.failures.length ? [quoted(title)] : []),
+		...(causes.length === 0 ? remarksWithoutCause(first) : []),
+		...(causes.length > 1 && causes.some((cause) => cause.length > 1) ? [labels.sets(causes.map(setText))] : []),
+	].join(" ");
 }
 
 const pointOf = (effect: Effect, points: readonly TurningPoint[]): TurningPoint | undefined =>
@@ -169,8 +187,8 @@ function neededSection(
 	const timeOf = ({ atUs }: Effect): number => atUs ?? input.atUs;
 	return {
 		kind: "needed",
-		heading: neededHeading(first, subjectOf(failures)),
-		note: cards.length === 0 ? remarksWithoutCause(first).join(" ") : "",
+		heading: neededHeading(first, subjectOf(failures), input),
+		note: neededNote(failures, input),
 		folded: [],
 		cards: cards.map((card) => ({
 			...card,
