@@ -30,10 +30,7 @@ test("two Windows-1252 lessons with the same file name are both added to an assi
 test("continuing a session saved by another version offers to run it again as a new session", async () => {
 	await driver.toLabs();
 	await driver.page.locator(".session-open").click();
-	await driver
-		.button(/^Continue/)
-		.first()
-		.click();
+	await driver.chooseMenuItem("Go to", "Continue");
 	await driver.button("Run again with this version").click();
 	await driver.page.getByText("This is a new session with the same lab").waitFor();
 	expect(readdirSync(fixture.library)).toEqual(expect.arrayContaining(["old.quorate", "old again.quorate"]));

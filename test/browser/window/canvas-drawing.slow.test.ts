@@ -267,9 +267,8 @@ test("lanes are reordered and zoomed by keyboard, and every view highlights the 
 	};
 	expect(await readHighlights()).toEqual({ topology: [false, false], timeline: [false, false] });
 	await driver.showPanel("Events");
-	await driver.page.locator("#event-search").fill("kind=messageDelivered node=balancer");
-	await driver.page.locator(".event-row", { hasNotText: "balancer" }).first().waitFor({ state: "detached" });
 	// Early enough to have effects on other nodes.
+	await driver.page.locator("#event-search").fill("kind=messageDelivered text~/balancer#319/");
 	await driver.page.locator(".event-row", { hasText: "balancer#319 delivered" }).click();
 	await driver.page.locator('.event-row[aria-selected="true"]').waitFor();
 	await expect.poll(readHighlights, eventually).toEqual({ topology: [true, true], timeline: [true, true] });
