@@ -42,7 +42,7 @@ export const screenshots: readonly Screenshot[] = [
 		scene: {
 			lab: "front-door",
 			seed: 42,
-			until: "6.25s",
+			until: "6250ms",
 			view: "Timeline",
 			readyText: "[1-9][\\d,]* events",
 		},
@@ -52,7 +52,7 @@ export const screenshots: readonly Screenshot[] = [
 		scene: {
 			lab: "leader-election",
 			seed: 42,
-			until: "19.9s",
+			until: "19900ms",
 			commands: ["15s cut server-1 server-2", "16800ms crash server-3"],
 			readyText: "Both faults were needed",
 		},

@@ -32,7 +32,10 @@ async function setScene(
 	await page.locator("#seed").fill(String(seed));
 	await page.getByRole("button", { name: "Start paused" }).click();
 	await page.locator(".lab").waitFor();
-	for (const line of commands) await driver.command(line);
+	for (const line of commands) {
+		await driver.command(line);
+		await driver.button("Dismiss").click();
+	}
 	await driver.chooseMenuItem("Speed", "As fast as possible");
 	await driver.runUntil(until);
 	await driver.chooseMenuItem("Speed", "1×");
