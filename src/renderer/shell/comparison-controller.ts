@@ -2,7 +2,7 @@
 
 import type { ScheduledCommand } from "../../shared/plan/plan.ts";
 import { attemptToContinue } from "../features/explore/state/outdated-session.ts";
-import { canAdvance, canBeResumed } from "../features/explore/state/run-commands.ts";
+import { canAdvance, canBeResumed, commandDestination } from "../features/explore/state/run-commands.ts";
 import { RunComparison } from "../features/explore/state/run-comparison.ts";
 import { RunController } from "../features/explore/state/run-controller.ts";
 import { mapPair, type Pair } from "../features/explore/state/run-differences.ts";
@@ -20,6 +20,8 @@ const labels = strings.comparison;
 
 export class ComparisonController {
 	readonly #app: AppHost;
+	/** Comparisons that stopped a live run, each with the end of the other branch's recording. */
+	readonly #interruptions = new WeakMap<RunComparison, Promise<void>>();
 
 	constructor(app: AppHost) {
 		this.#app = app;
@@ -41,20 +43,40 @@ export class ComparisonController {
 		const app = this.#app;
 		const { current } = app.state;
 		if (current === null || current.state.busy === "forking") return;
+		const wasLive = canAdvance(current.state.run);
 		current.busyIndicator.setForking(true);
 		const request = { runId: current.id, fault: { atUs: fault.atUs, line: fault.line } };
 		const reply = await attemptToContinue(app, current.state.run, app.client.call("causes.branchWithout", request));
 		const isShown = reply !== undefined && (await this.#showBeside(current, reply.run, labels.withAndWithout(name)));
 		current.busyIndicator.setForking(false);
 		if (reply === undefined) return;
-		const { id: runId, untilUs } = reply.run;
 		// A paused run has already applied the commands of its latest time.
-		const goalUs = Math.min(current.state.run.virtualUs + 1, untilUs);
-		const advance = { runId, untilUs: goalUs, waitFor: null, isFullSpeed: true };
-		if (isShown && (await app.attempt(app.client.call("runs.runUntil", advance))) !== undefined)
-			await this.#untilReached(goalUs);
-		// A session records one branch at a time, and the user goes on with the original.
+		const goalUs = Math.min(current.state.run.virtualUs + 1, reply.run.untilUs);
+		const recording = this.#recordBranch(reply.run.id, isShown ? goalUs : null);
+		if (isShown && wasLive && app.state.beside !== null) this.#interruptions.set(app.state.beside, recording);
+		await recording;
+	}
+
+	/** A session records one branch at a time, and the user goes on with the original. */
+	async #recordBranch(runId: string, untilUs: number | null): Promise<void> {
+		const app = this.#app;
+		if (untilUs !== null) {
+			const advance = { runId, untilUs, waitFor: null, isFullSpeed: true };
+			if ((await app.attempt(app.client.call("runs.runUntil", advance))) !== undefined)
+				await this.#untilReached(untilUs);
+		}
 		await app.attempt(app.client.call("runs.stop", { runId }));
+	}
+
+	/** Closes the comparison. If it had stopped the user's run, that is ready to play again. */
+	async closeAndResume(): Promise<void> {
+		const { beside } = this.#app.state;
+		this.close();
+		if (beside === null || !this.#interruptions.has(beside)) return;
+		await this.#interruptions.get(beside);
+		const { current } = beside;
+		if (this.#app.state.current === current && commandDestination(current.state) === "continuation")
+			await current.commands.resume();
 	}
 
 	/** Resolves when the second run has reached a time or has ended, or the comparison is closed. */

@@ -69,6 +69,11 @@ test("an outage of Raft names the faults that were needed, and runs without one 
 		.getByRole("button", { name: "Run without this fault" })
 		.click();
 	await page.getByText("Without server-3’s crash").first().waitFor();
+
+	await driver.button("Close comparison").click();
+	await page.getByText(/^Ready to continue/).waitFor();
+	await page.locator(".planned-fault").first().waitFor();
+	await driver.runUntil("2600ms");
 });
 
 test("the lab's planned faults can be skipped", async () => {

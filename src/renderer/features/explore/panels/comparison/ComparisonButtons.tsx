@@ -13,7 +13,7 @@ export function ComparisonButtons(): ReactElement {
 			<button type="button" className="button quiet" onClick={() => void app.beside.swap()}>
 				<ArrowRightLeft size={16} aria-hidden="true" /> {labels.swap}
 			</button>
-			<button type="button" className="button comparison-toggle" onClick={() => app.beside.close()}>
+			<button type="button" className="button comparison-toggle" onClick={() => void app.beside.closeAndResume()}>
 				<X size={16} aria-hidden="true" /> {labels.close}
 			</button>
 		</>
