@@ -100,6 +100,13 @@ test("after a repair, the sentence reports the recovery together with the failed
 	expect(sentenceOf(inputAt("ping", 9, [0.6, "crash server-1 for 1s"]))).toMatch(/^Recovered, but a check failed at/);
 });
 
+test("old errors are not shown as the present while all clients are served", () => {
+	const input = inputAt("leader-election", 10, [1, "crash server-1 server-2 server-3 for 7s"]);
+	expect(sentenceOf(input)).toMatch(/^Recovered, but 2 checks failed/);
+	const withoutChecks = { ...input, snapshot: { ...input.snapshot!, checks: [] } };
+	expect(sentenceOf(withoutChecks)).toMatch(/^No errors since 6[\d.]* s: earlier, 6 requests failed\.$/);
+});
+
 test("the cause of a failed check is not given as the cause of the outage", () => {
 	expect(sentenceOf(leaderless, answer({ check: "any", causes: [[cut]] }))).not.toContain("because");
 });

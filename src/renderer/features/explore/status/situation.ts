@@ -42,6 +42,8 @@ export type Verdict =
 	| { readonly kind: "checkFailed"; readonly check: FailedCheck; readonly hasRecovered?: boolean }
 	| { readonly kind: "untested"; readonly noun: string }
 	| { readonly kind: "recovered"; readonly outage: Trouble }
+	/** All clients are served again, but the account still waits for requests that might time out. */
+	| { readonly kind: "recovering"; readonly outage: Trouble; readonly lastLossUs: number }
 	| { readonly kind: "working"; readonly conclusion: string | null; readonly total: RequestTotal | null };
 
 export interface Situation {
@@ -73,8 +75,14 @@ function failedChecksOf({ plan, snapshot, health }: SituationInput): readonly Fa
 		.sort((a, b) => (a.atUs ?? Number.MAX_SAFE_INTEGER) - (b.atUs ?? Number.MAX_SAFE_INTEGER));
 }
 
+function areAllClientsServed({ snapshot }: SituationInput): boolean {
+	const clients = snapshot?.view.nodes.flatMap(({ requests }) => requests ?? []) ?? [];
+	return clients.length > 0 && clients.every(({ succeededPerSecond }) => succeededPerSecond > 0);
+}
+
 /** Null if nothing is known to be wrong. */
-function findProblem({ health, conclusion }: SituationInput, atUs: number, check?: FailedCheck): Verdict | null {
+function findProblem(input: SituationInput, atUs: number, check?: FailedCheck): Verdict | null {
+	const { health, conclusion } = input;
 	const active = health.troubles
 		.filter((trouble) => isActiveAt(trouble, atUs))
 		.map((trouble) => withEarliestStart(trouble, health.troubles))
@@ -83,9 +91,13 @@ function findProblem({ health, conclusion }: SituationInput, atUs: number, check
 	const isUntouched = !health.faults.some((fault) => fault.atUs <= atUs);
 	if (worst?.fromUs === 0 && active.length === 1 && isUntouched && check === undefined)
 		return { kind: "starting", obstacle: worst.text };
+	const lastLossUs = worst?.lastLossUs ?? atUs;
+	const isQuiet = atUs - lastLossUs > quietUs;
+	if (worst !== undefined && isQuiet && active.length === 1 && areAllClientsServed(input))
+		return check === undefined ? { kind: "recovering", outage: worst, lastLossUs } : { kind: "checkFailed", check };
 	// A failed check says more than a wait.
 	if (worst !== undefined && (worst.kind !== "overdue" || check === undefined))
-		return { kind: "trouble", trouble: worst, isQuiet: atUs - (worst.lastLossUs ?? atUs) > quietUs };
+		return { kind: "trouble", trouble: worst, isQuiet };
 	// The conclusion can be older than the account, which has seen the service start.
 	const hasStarted = isUntouched && check === undefined && health.troubles[0]?.fromUs === 0;
 	if (conclusion?.isUnavailable === true)
@@ -118,7 +130,7 @@ function verdictOf(input: SituationInput, groups: readonly FaultGroup[], check?:
 		const { kind } = verdictOf(input, groups);
 		const failedUs = problem.check.atUs ?? virtualUs;
 		const wasInTrouble = health.troubles.some((trouble) => isActiveAt(trouble, failedUs));
-		return { ...problem, hasRecovered: wasInTrouble && (kind === "recovered" || kind === "working") };
+		return { ...problem, hasRecovered: wasInTrouble && ["recovering", "recovered", "working"].includes(kind) };
 	}
 	if (problem !== null) return problem;
 	const isUnread = ({ period, active }: FaultGroup): boolean => period === null && active[0]?.repair !== null;
@@ -143,11 +155,11 @@ export function assessSituation(input: SituationInput): Situation {
 
 /** What there is to explain; null if there is nothing. */
 export function symptomsOf({ verdict, failedChecks }: Situation): Symptoms | null {
-	const outage = verdict.kind === "trouble" ? verdict.trouble : verdict.kind === "recovered" ? verdict.outage : null;
+	const outage = verdict.kind === "trouble" ? verdict.trouble : "outage" in verdict ? verdict.outage : null;
 	if (outage === null && failedChecks.length === 0) return null;
 	return {
 		checks: failedChecks.map(({ id }) => id),
 		outageSinceUs: outage?.fromUs ?? null,
-		isOutageOver: verdict.kind === "recovered",
+		isOutageOver: "outage" in verdict,
 	};
 }

@@ -151,6 +151,10 @@ export function describeSituation(situation: Situation, causes: CauseInput): Sta
 			const finding = faultCount === 0 ? labels.nothingBroken : labels.noErrorSeen;
 			return { ...toSentence("quiet", headlines.running(faultCount), finding), announcement: headlines.running(0) };
 		}
+		case "recovering": {
+			const headline = headlines.since(headlines.recovering, turningPointTime(verdict.lastLossUs));
+			return toSentence("warning", headline, labels.lostEarlier(verdict.outage.text), reasonFor(null, causes, []));
+		}
 		case "recovered": {
 			const reason = reasonFor(null, causes, []);
 			const { text, endUs } = verdict.outage;

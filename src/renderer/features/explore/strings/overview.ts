@@ -34,7 +34,7 @@ export const overviewStrings = {
 			noCause: (subject: string) => `No fault explains ${subject}`,
 			notNeeded: (subject: string) => `Not needed for ${subject}`,
 			failsWithout: "The run fails without it too.",
-			checkFailed: "Failed:",
+			checkFailed: "Check failed:",
 			repaired: "the fault ended",
 			now: "now",
 			repair: "Repair",

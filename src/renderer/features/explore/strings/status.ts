@@ -13,6 +13,7 @@ export const statusStrings = {
 		running: (faultCount: number) => withFaults("Running", faultCount),
 		working: (faultCount: number) => withFaults("Working", faultCount),
 		recovered: (faultCount: number) => withFaults("Working again", faultCount),
+		recovering: "No errors",
 		unavailable: "Not working",
 		problem: "Problem",
 		losses: "Errors",
