@@ -78,6 +78,7 @@ function press(
 	const parts = { commands: spyOn(calls, {}), selection: spyOn(calls, {}), panels: spyOn(calls, {}) };
 	const run = spyOn(calls, { state, plan, ...parts });
 	const app = spyOn(calls, {
+		beside: spyOn(calls, {}),
 		state: {
 			current: isRunOpen && !isInWorkbench ? run : null,
 			workbenchRun: isInWorkbench ? run : null,

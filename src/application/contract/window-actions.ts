@@ -150,11 +150,10 @@ export type MenuActionId = Extract<(typeof windowActions)[number], { readonly me
 /** Keys that lists, drawings and fields handle themselves; listed here only for the shortcut list. */
 export const listKeys: readonly Omit<WindowActionEntry, "id">[] = [
 	{ text: "Show all actions", group: "selection", keys: ["⇧F10"] },
-	{ text: "Apply the tool (⇧ keeps it)", group: "selection", keys: ["Enter"] },
 	{ text: "Move in lists and drawings", group: "lists", keys: ["↑", "↓", "←", "→"] },
 	{ text: "Page up or down in events and lanes", group: "lists", keys: ["PgUp", "PgDn"] },
 	{ text: "With an arrow key: move a lane", group: "lists", keys: ["Alt"] },
-	{ text: "Inspect", group: "lists", keys: ["Enter"] },
+	{ text: "Inspect, or apply the tool", group: "lists", keys: ["Enter"] },
 	{ text: "Zoom the topology or the timeline", group: "lists", keys: ["+", "−"] },
 	{ text: "Go to the next button", group: "lists", keys: ["Tab"] },
 	{ text: "Rename", group: "sessions", keys: ["F2"] },
