@@ -79,7 +79,7 @@ export class PendingCommands {
 		this.#rejectionReasons = null;
 	}
 
-	/** Records the list of the skipped faults, so that a replay does not depend on how they are told from other commands. */
+	/** Records the list of skipped faults, so that a replay does not depend on how commands are classified as faults. */
 	#schedule(line: string, atUs: number): RecordedCommand {
 		const kernel = this.#kernel;
 		if (canonicalLine(line, kernel.plan) !== skipFaultsLine) return kernel.command(line, atUs);
