@@ -53,14 +53,15 @@ function withoutExplanations(task: BlockOf<"wait" | "task">): LessonBlock {
 	return deadEnds === undefined ? task : { ...task, deadEnds: deadEnds.map((deadEnd) => ({ ...deadEnd, text: "" })) };
 }
 
-const withoutWaitFeedback = ({ feedback: _, ...block }: BlockOf<"wait">): BlockOf<"wait"> => block;
+/** Removes the texts that only practice shows. Marking does not use them, and no file format has them. */
+function withoutPracticeTexts(block: LessonBlock): LessonBlock {
+	const omittedFields = block.kind === "wait" ? ["remarks", "feedback"] : ["remarks"];
+	return Object.fromEntries(Object.entries(block).filter(([field]) => !omittedFields.includes(field))) as LessonBlock;
+}
 
-/** The lesson as the key stores it. Marking does not use the feedback of a `wait` block, and no file format has it. */
+/** The lesson as the key stores it. */
 export function forAnswerKey(lesson: Lesson): Lesson {
-	const steps = lesson.steps.map((step) => ({
-		...step,
-		blocks: step.blocks.map((block) => (block.kind === "wait" ? withoutWaitFeedback(block) : block)),
-	}));
+	const steps = lesson.steps.map((step) => ({ ...step, blocks: step.blocks.map(withoutPracticeTexts) }));
 	return { ...lesson, steps, earlier: null };
 }
 
@@ -85,7 +86,7 @@ export function withoutAnswers({ recap: _, ...lesson }: Lesson, salt: string): L
 			case "select":
 				return { ...block, condition: redactExpression(block, block.condition), feedback: "" };
 			case "wait":
-				return withoutExplanations({ ...withoutWaitFeedback(block), solution: [] });
+				return withoutExplanations({ ...block, solution: [] });
 			case "task":
 				return withoutExplanations({ ...block, solution: [], feedback: "" });
 			case "try":
@@ -96,6 +97,6 @@ export function withoutAnswers({ recap: _, ...lesson }: Lesson, salt: string): L
 				return block;
 		}
 	};
-	const steps = lesson.steps.map((step) => ({ ...step, blocks: step.blocks.map(strip) }));
+	const steps = lesson.steps.map((step) => ({ ...step, blocks: step.blocks.map(withoutPracticeTexts).map(strip) }));
 	return { ...lesson, steps, earlier: null };
 }

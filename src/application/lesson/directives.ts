@@ -168,6 +168,11 @@ const goalAttributes = {
 /** The condition that justifies the right answer; verified by `quorate lessons`. */
 const check = text("a condition such as errors of visit >= 1", 2_000).optional();
 
+const remarkAttributes = fields({
+	answer: text("a number, a comparison or a selection", 2_000).optional(),
+	condition: condition.optional(),
+});
+
 export const leafSchemas = {
 	run: fields(setupAttributes),
 	continue: fields({ commands, ...stopAttributes }),
@@ -178,6 +183,8 @@ export const leafSchemas = {
 	}),
 	claim: fields({ condition }),
 	stuck: fields({ condition }),
+	remark: remarkAttributes,
+	hint: remarkAttributes,
 	compare: fields({ ...setupAttributes, heading: text("a heading").optional() }),
 } as const;
 

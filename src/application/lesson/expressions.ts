@@ -2,7 +2,7 @@
  * Collects the value expressions (such as `errors of visit`) that a lesson uses in its text placeholders, goals and
  * answers. The simulator must know them before a run starts, in order to measure them. Pure.
  */
-import type { Lesson, LessonBlock } from "./lesson.ts";
+import { type Lesson, type LessonBlock, remarksOf } from "./lesson.ts";
 import { findPlaceholders } from "./lesson-text.ts";
 
 /** Splits a condition at semicolons outside of quotation marks. All parts must be true. */
@@ -64,19 +64,14 @@ export function blockTexts(block: LessonBlock): {
 
 function expressionsInBlock(block: LessonBlock): readonly string[] {
 	const { before, after } = blockTexts(block);
-	const placeholderExpressions = expressionsInTexts([...before, ...after]);
-	if (block.kind === "try") return [...placeholderExpressions, ...conditionParts(block.condition)];
-	if (block.kind === "wait" || block.kind === "task") {
-		const { deadEnds = [] } = block;
-		return [
-			...placeholderExpressions,
-			...expressionsInTexts(deadEnds.map(({ text }) => text)),
-			...[block, ...deadEnds].flatMap(({ condition }) => conditionParts(condition)),
-		];
-	}
-	return block.kind === "number" && isExpression(block.answer)
-		? [...placeholderExpressions, block.answer]
-		: placeholderExpressions;
+	const hasGoal = block.kind === "wait" || block.kind === "task" || block.kind === "try";
+	const responses = [...("deadEnds" in block ? (block.deadEnds ?? []) : []), ...remarksOf(block)];
+	return [
+		...expressionsInTexts([...before, ...after, ...responses.map(({ text }) => text)]),
+		...(hasGoal ? conditionParts(block.condition) : []),
+		...responses.flatMap(({ condition }) => (condition === undefined ? [] : conditionParts(condition))),
+		...(block.kind === "number" && isExpression(block.answer) ? [block.answer] : []),
+	];
 }
 
 export function expressionsInLesson({ steps }: Pick<Lesson, "steps">): readonly string[] {

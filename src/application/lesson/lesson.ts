@@ -21,6 +21,7 @@ export const lessonLimits = {
 	options: 12,
 	/** Per task. */
 	deadEnds: 10,
+	remarks: 10,
 	textChars: 8_192,
 	/** Students who may work together as one learner. */
 	people: 3,
@@ -62,6 +63,17 @@ const option = z.strictObject({
 	feedback: markdown,
 });
 
+/** A response to an unsuccessful attempt that matches `answer` and `condition`; see remarks.ts. Not in assignments. */
+const remark = z.strictObject({
+	text: markdown,
+	/** Replaces the block's `hints` once one is due, instead of appearing at once. */
+	isHint: z.boolean(),
+	/** A number, comparisons such as `> 2; <= 5`, or a selection such as `node web-*`. */
+	answer: line.optional(),
+	condition: line.optional(),
+});
+const remarks = list(remark, lessonLimits.remarks).optional();
+
 /** A goal that the student must reach before the next step. */
 const goalFields = {
 	/** `errors of visit >= 1`, `crashes of web-* >= 1`: several are separated by semicolons, and must all be true. */
@@ -77,6 +89,7 @@ const goalFields = {
 	turnUs: timeUs.optional(),
 	/** Once a `condition` has been true, the goal cannot be reached any more; `text` tells the student why. */
 	deadEnds: list(z.strictObject({ condition: line, text: markdown }), lessonLimits.deadEnds).optional(),
+	remarks,
 };
 
 const questionFields = { id, text: markdown };
@@ -96,6 +109,7 @@ const number = z.strictObject({
 	tolerance: z.number().min(0),
 	unit: label,
 	feedback: markdown,
+	remarks,
 });
 /** `items` are in the right order; the page shuffles them. */
 const order = z.strictObject({
@@ -162,6 +176,7 @@ const block = z.discriminatedUnion("kind", [
 		...questionFields,
 		condition: line,
 		hints: list(markdown, 5),
+		remarks,
 		feedback: markdown,
 	}),
 	/** An unnamed task: the student issues commands to the run, and the next step opens when the condition is true. */
@@ -190,6 +205,7 @@ const block = z.discriminatedUnion("kind", [
 		/** Template for the result displayed next to each tested value, such as `{errors} errors`. */
 		shows: markdown,
 		hints: list(markdown, 5),
+		remarks,
 		feedback: markdown,
 	}),
 	/**
@@ -264,5 +280,7 @@ export type LessonSummary = Infer<typeof lessonSummary>;
 export type LessonStep = Lesson["steps"][number];
 export type LessonBlock = LessonStep["blocks"][number];
 export type BlockOf<Kind extends LessonBlock["kind"]> = Extract<LessonBlock, { readonly kind: Kind }>;
-export type DeclaredDeadEnd = NonNullable<BlockOf<"task">["deadEnds"]>[number];
+export type Remark = Infer<typeof remark>;
 export type EarlierQuestion = Infer<typeof earlierQuestion>;
+
+export const remarksOf = (block: LessonBlock): readonly Remark[] => ("remarks" in block ? (block.remarks ?? []) : []);

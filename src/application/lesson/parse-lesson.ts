@@ -13,14 +13,7 @@ import { containerNames, headSchema, type LessonHead, leafNames } from "./direct
 import { programBlocksOf } from "./exercise.ts";
 import { conflictsWithProgram } from "./exercise-validation.ts";
 import { type LabFiles, LabValidator, type PlanCompiler } from "./lab-validator.ts";
-import {
-	type DeclaredDeadEnd,
-	type Lesson,
-	type LessonBlock,
-	type LessonStep,
-	lessonLimits,
-	lesson as lessonShape,
-} from "./lesson.ts";
+import { type Lesson, type LessonBlock, type LessonStep, lessonLimits, lesson as lessonShape } from "./lesson.ts";
 import {
 	findMalformedDirective,
 	type LessonSource,
@@ -202,7 +195,7 @@ class LessonReader {
 			validator,
 			textReader: this.#textReader,
 			addClaim: (condition, at) => this.#addClaim(condition, at),
-			addDeadEnd: (deadEnd, at) => this.#addDeadEnd(deadEnd, at),
+			amendLastBlock: (amend) => this.#amendLastBlock(amend),
 			addLevel: (level, at) => this.#addLevel(level, at),
 		});
 	}
@@ -295,12 +288,10 @@ class LessonReader {
 		step.lines.push(this.#lineNumberAt(at));
 	}
 
-	#addDeadEnd(deadEnd: DeclaredDeadEnd, at: number): void {
+	#amendLastBlock(amend: (block: LessonBlock | undefined) => LessonBlock | undefined): void {
 		const blocks = this.#steps.at(-1)?.blocks ?? [];
-		const task = blocks.at(-1);
-		if (task?.kind === "wait" || task?.kind === "task")
-			blocks[blocks.length - 1] = { ...task, deadEnds: [...(task.deadEnds ?? []), deadEnd] };
-		else this.#source.report(at, "expected ::stuck directly after the end of :::task or :::wait");
+		const amended = amend(blocks.at(-1));
+		if (amended !== undefined) blocks[blocks.length - 1] = amended;
 	}
 
 	#addLevel(level: Level, at: number): void {

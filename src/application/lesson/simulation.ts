@@ -5,7 +5,7 @@
  */
 import { type Infer, list, text, timeUs, z } from "../../shared/encoding/schema.ts";
 import { timedCommands } from "./action-log.ts";
-import { expressionsInTexts } from "./expressions.ts";
+import { conditionParts, expressionsInTexts } from "./expressions.ts";
 import { eventBreakpoint, labSetup, lessonLimits } from "./lesson.ts";
 import { fillPlaceholders } from "./lesson-text.ts";
 
@@ -94,6 +94,13 @@ export function* valuesAt(point: RunPoint | null, valueExpressions: readonly str
 	if (point === null || valueExpressions.length === 0) return new Map();
 	const { values } = yield { kind: "values", point, expressions: valueExpressions };
 	return new Map(valueExpressions.map((valueExpression, index) => [valueExpression, values[index] ?? null]));
+}
+
+/** Whether all parts of a condition are true at a run point. */
+export function* isMet(condition: string, point: RunPoint | null): Simulated<boolean> {
+	const parts = conditionParts(condition);
+	const values = yield* valuesAt(point, parts);
+	return parts.every((part) => values.get(part)?.number === 1);
 }
 
 /** Replaces the placeholders in Markdown with their values at a run point. */

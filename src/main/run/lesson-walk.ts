@@ -11,11 +11,13 @@ import {
 	expressionsInTexts,
 } from "../../application/lesson/expressions.ts";
 import type { PlanCompiler } from "../../application/lesson/lab-validator.ts";
+import { type Remark, remarksOf } from "../../application/lesson/lesson.ts";
 import { foldLog } from "../../application/lesson/lesson-work.ts";
 import { expectedNumber, findCorrectSelection } from "../../application/lesson/marking.ts";
 import type { ParsedLesson } from "../../application/lesson/parse-lesson.ts";
 import { type BlockProgress, isRunBlock, type StepProgress, stepAt } from "../../application/lesson/progress.ts";
-import { type RunPoint, type RunValue, type Simulated, valuesAt } from "../../application/lesson/simulation.ts";
+import { matchesNumber } from "../../application/lesson/remarks.ts";
+import { isMet, type RunPoint, type RunValue, type Simulated, valuesAt } from "../../application/lesson/simulation.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import { LessonSimulator } from "./lesson-simulator.ts";
 
@@ -82,6 +84,7 @@ export function* checkStep({ claims, lines }: ParsedLesson, step: StepProgress):
 			...(yield* checkBlock(progress)),
 			...(yield* missingValues(after, progress.after)),
 		];
+		for (const remark of remarksOf(progress.block)) messages.push(...(yield* checkRemark(remark, progress)));
 		report(lines[step.index]?.[index] ?? 1, messages);
 	}
 	return findings;
@@ -102,12 +105,6 @@ function* missingValues(texts: readonly string[], point: RunPoint | null): Simul
 		.map((name) => `{${name}} has no value${formatTimeSuffix(point)}`);
 }
 
-function* isMet(condition: string, point: RunPoint | null): Simulated<boolean> {
-	const parts = conditionParts(condition);
-	const values = yield* valuesAt(point, parts);
-	return parts.every((part) => values.get(part)?.number === 1);
-}
-
 /** Describes the first false part of a condition, with the value that was compared. */
 function* describeUnmet(
 	condition: string,
@@ -121,6 +118,24 @@ function* describeUnmet(
 		return [`${describe(part)}${observed === "" ? "" : `; the value is ${observed}`}${formatTimeSuffix(point)}`];
 	}
 	return [];
+}
+
+/** A remark must describe an attempt that the student can make, and that is not the solution. */
+function* checkRemark({ answer, condition }: Remark, { block, before }: BlockProgress): Simulated<readonly string[]> {
+	const subject = `the remark or hint for "${answer ?? condition}"`;
+	if (answer === undefined)
+		return block.kind !== "try" && condition !== undefined && (yield* isMet(condition, before))
+			? [`${subject} applies before the student has done anything${formatTimeSuffix(before)}`]
+			: [];
+	if (block.kind === "select")
+		return (yield* findCorrectSelection({ ...block, condition: answer }, before)) === ""
+			? [`${subject} matches nothing${formatTimeSuffix(before)}`]
+			: [];
+	const matchesSolution =
+		block.kind === "number"
+			? matchesNumber(answer, (yield* expectedNumber(block, before))?.value ?? Number.NaN, block.tolerance)
+			: block.kind === "try" && condition === undefined && matchesNumber(answer, Number(block.solution));
+	return matchesSolution ? [`${subject} applies to the right answer too`] : [];
 }
 
 function* checkBlock({

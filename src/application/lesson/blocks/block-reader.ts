@@ -5,7 +5,7 @@
  */
 import { suggestionHint } from "../../../shared/text/nearest.ts";
 import { type ContainerName, containerNames, type LeafName, leafNames } from "../directives.ts";
-import type { DeclaredDeadEnd, LessonBlock } from "../lesson.ts";
+import type { LessonBlock } from "../lesson.ts";
 import type { Directive } from "../lesson-source.ts";
 import type { Level } from "../level.ts";
 import { DirectiveReader, type LessonContext } from "./directive-reader.ts";
@@ -20,13 +20,14 @@ import {
 	readSelect,
 	readWrite,
 } from "./question-blocks.ts";
+import { addDeadEnd, addRemark } from "./response-lines.ts";
 import { readChart, readCompare, readContinue, readRun, readShow } from "./run-blocks.ts";
-import { readDeadEnd, readTask, readTry } from "./task-blocks.ts";
+import { readTask, readTry } from "./task-blocks.ts";
 
 export interface BlockReaderDependencies extends LessonContext {
 	readonly addClaim: ClaimSink;
-	/** Attaches a dead end to the task that precedes this offset of the file. */
-	addDeadEnd(deadEnd: DeclaredDeadEnd, at: number): void;
+	/** Replaces the step's last block with the result of `amend`, unless that is undefined. */
+	amendLastBlock(amend: (block: LessonBlock | undefined) => LessonBlock | undefined): void;
 	/** Attaches a level to the `program` block that precedes this offset of the file. */
 	addLevel(level: Level, at: number): void;
 }
@@ -54,7 +55,7 @@ export class BlockReader {
 		this.#dependencies = dependencies;
 	}
 
-	/** @returns undefined after an error, and for a claim, a dead end or a level, which are not blocks */
+	/** @returns undefined after an error, and for a claim, a dead end, a remark or a level, which are not blocks */
 	read(directive: Directive): LessonBlock | undefined {
 		const reader = new DirectiveReader(directive, this.#dependencies, this.#questionKinds);
 		const problem = findFormProblem(directive, reader.source.text);
@@ -73,7 +74,7 @@ export class BlockReader {
 	}
 
 	#readAs(name: LeafName | ContainerName, reader: DirectiveReader): LessonBlock | undefined {
-		const { addClaim, addDeadEnd, addLevel } = this.#dependencies;
+		const { addClaim, amendLastBlock, addLevel } = this.#dependencies;
 		switch (name) {
 			case "run":
 				return readRun(reader);
@@ -109,11 +110,11 @@ export class BlockReader {
 				return readTask(reader, name);
 			case "try":
 				return readTry(reader);
-			case "stuck": {
-				const deadEnd = readDeadEnd(reader);
-				if (deadEnd !== undefined) addDeadEnd(deadEnd, reader.directive.at);
+			case "stuck":
+			case "remark":
+			case "hint":
+				amendLastBlock((block) => (name === "stuck" ? addDeadEnd : addRemark)(reader, block));
 				return undefined;
-			}
 			case "program":
 				return this.#exercises.readProgram(reader);
 			case "level": {

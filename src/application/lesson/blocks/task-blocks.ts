@@ -1,6 +1,6 @@
 /** Reads the directives that give the student a goal to reach. Each function returns undefined after an error. Pure. */
 import { parseDelayedCommand } from "../delay.ts";
-import type { BlockOf, DeclaredDeadEnd } from "../lesson.ts";
+import type { BlockOf } from "../lesson.ts";
 import { findPlaceholders } from "../lesson-text.ts";
 import { parametersWithValue } from "../parameter-value.ts";
 import { itemTexts } from "./container-parts.ts";
@@ -28,15 +28,6 @@ export function readTask(reader: DirectiveReader, name: "wait" | "task"): BlockO
 	return "id" in attributes
 		? { kind: "task", id: attributes.id, ...goal, feedback: parts.quote }
 		: { kind: "wait", ...goal, ...(parts.quote !== "" && { feedback: parts.quote }) };
-}
-
-export function readDeadEnd(reader: DirectiveReader): DeclaredDeadEnd | undefined {
-	const { directive, source } = reader;
-	const text = reader.readLabel("web-2 has crashed, so it cannot be resumed.");
-	for (const { expression, at } of findPlaceholders(directive.label))
-		reader.textReader.validateValue(expression, source.text.indexOf("[", directive.at) + 1 + at);
-	const attributes = reader.readAttributes("stuck");
-	return attributes && { condition: reader.readGoalCondition(attributes.condition), text };
 }
 
 /**

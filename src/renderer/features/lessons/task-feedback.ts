@@ -19,6 +19,10 @@ export function taskFeedback({ missedClick, work }: LessonState, progress: Block
 	return labels.wrongSelection(node, work.blocks.get(key)?.attempts.length ?? 0);
 }
 
+/** Markdown: the author's immediate response to the latest attempt at the open block. */
+export const remarkText = ({ values, missedClick }: LessonState): string | undefined =>
+	missedClick === null ? values.remarks.find(({ isHint }) => !isHint)?.text : undefined;
+
 /** Markdown. Empty for a declared dead end in an assignment, which omits the author's explanation. */
 export function deadEndReason(deadEnd: DeadEnd): string {
 	switch (deadEnd.kind) {

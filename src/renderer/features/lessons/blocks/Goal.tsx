@@ -5,7 +5,7 @@ import { strings } from "../../../strings.ts";
 import { useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";
 import { chooseMainAction, currentInput } from "../state/lesson-state.ts";
-import { deadEndReason, selectionName, taskFeedback } from "../task-feedback.ts";
+import { deadEndReason, remarkText, selectionName, taskFeedback } from "../task-feedback.ts";
 import type { BlockProps } from "./block-props.ts";
 import { Hints } from "./Hints.tsx";
 import { SavedAnswer } from "./SavedAnswer.tsx";
@@ -21,6 +21,7 @@ export function Goal({ block, progress, index }: BlockProps<"select" | "wait" | 
 	const isAssignedSelection = state.isAssigned && block.kind === "select";
 	const selected = currentInput(state, progress).text;
 	const feedback = status === "open" && deadEnd === null ? taskFeedback(state, progress) : "";
+	const remark = remarkText(state);
 	const Icon = deadEnd === null ? icons[status] : CircleX;
 	return (
 		<div className={deadEnd === null ? classes[status] : "goal is-stuck"}>
@@ -29,7 +30,12 @@ export function Goal({ block, progress, index }: BlockProps<"select" | "wait" | 
 				<LessonText text={block.text} blockIndex={index} />
 				{isAssignedSelection && selected !== "" && <p>{strings.assignment.selected(selectionName(selected))}</p>}
 				{isAssignedSelection && <SavedAnswer progress={progress} />}
-				{feedback !== "" && <p role="status">{feedback}</p>}
+				{feedback !== "" && (
+					<div className="goal-body" role="status">
+						<p>{feedback}</p>
+						{remark !== undefined && <LessonText text={remark} blockIndex={index + 1} />}
+					</div>
+				)}
 				{deadEnd !== null && (
 					<div className="goal-body" role="alert">
 						<strong>{labels.deadEnd.title}</strong>
@@ -44,7 +50,7 @@ export function Goal({ block, progress, index }: BlockProps<"select" | "wait" | 
 						{block.feedback !== undefined && <LessonText text={block.feedback} blockIndex={index + 1} />}
 					</div>
 				)}
-				{status === "open" && deadEnd === null && <Hints hints={block.hints} index={index} />}
+				{status === "open" && deadEnd === null && <Hints hints={block.hints} index={index} attemptIndex={index + 1} />}
 			</div>
 		</div>
 	);

@@ -7,18 +7,26 @@ import { LessonText } from "../LessonText.tsx";
 
 const labels = strings.lesson;
 
-export function Hints({ hints, index }: { readonly hints: readonly string[]; readonly index: number }): ReactElement {
+interface HintsProps {
+	readonly hints: readonly string[];
+	/** Indices for `LessonText`: of the values in `hints`, and of those in a hint about the latest attempt. */
+	readonly index: number;
+	readonly attemptIndex?: number;
+}
+
+export function Hints({ hints, index, attemptIndex = index }: HintsProps): ReactElement {
 	const lesson = useLesson();
 	const shownCount = useLessonState((state) => state.shownHintCount);
 	const canShowSolution = useLessonState((state) => state.canShowSolution);
+	const attemptHint = useLessonState(({ values }) => values.remarks.find(({ isHint }) => isHint)?.text);
 	return (
 		<div className="goal-body" aria-live="polite">
-			{hints.slice(0, shownCount).map((hint) => (
+			{(attemptHint === undefined ? hints : [attemptHint]).slice(0, shownCount).map((hint) => (
 				<div key={hint} className="hint">
 					<Lightbulb aria-hidden="true" />
 					<div>
 						<strong className="hidden-visually">{labels.hint}</strong>
-						<LessonText text={hint} blockIndex={index} />
+						<LessonText text={hint} blockIndex={attemptHint === undefined ? index : attemptIndex} />
 					</div>
 				</div>
 			))}

@@ -7,6 +7,7 @@ import { strings } from "../../../strings.ts";
 import { useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";
 import { isRejected } from "../state/lesson-state.ts";
+import { remarkText } from "../task-feedback.ts";
 import type { BlockProps } from "./block-props.ts";
 import { Feedback } from "./Feedback.tsx";
 import { NumberField } from "./NumberField.tsx";
@@ -32,9 +33,10 @@ function NumberFeedback({ block, progress, index }: BlockProps<"number">): React
 	if (status === "open") {
 		const parsed = readTypedNumber(answer?.text ?? "", expected.unit);
 		if (!isRejected(state, progress) || verdict === null || "problem" in verdict || "problem" in parsed) return null;
+		const direction = parsed.value > expected.value ? labels.tooHigh : labels.tooLow;
 		return (
 			<Feedback tone="wrong" title={labels.tryAgain}>
-				{parsed.value > expected.value ? labels.tooHigh : labels.tooLow}
+				<LessonText text={remarkText(state) ?? direction} blockIndex={index} />
 			</Feedback>
 		);
 	}

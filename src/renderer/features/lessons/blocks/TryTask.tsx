@@ -8,6 +8,7 @@ import { inflectNoun } from "../../../../application/lesson/noun-after-number.ts
 import { strings } from "../../../strings.ts";
 import { useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";
+import { remarkText } from "../task-feedback.ts";
 import type { BlockProps } from "./block-props.ts";
 import { Feedback } from "./Feedback.tsx";
 import { Hints } from "./Hints.tsx";
@@ -20,6 +21,7 @@ export function TryTask(props: BlockProps<"try">): ReactElement {
 	const { block, progress, index } = props;
 	const { key, status, trials } = progress;
 	const { lesson, values } = useLessonState((state) => state);
+	const remark = useLessonState(remarkText);
 	return (
 		<div className="question">
 			<NumberField {...props} />
@@ -45,6 +47,11 @@ export function TryTask(props: BlockProps<"try">): ReactElement {
 			)}
 			{status === "open" && trials.at(-1)?.outcome === "notLimit" && (
 				<Feedback tone="neutral" title={labels.findLimit} />
+			)}
+			{status === "open" && remark !== undefined && (
+				<div role="status">
+					<LessonText text={remark} blockIndex={index + 1} />
+				</div>
 			)}
 			{status === "open" ? (
 				<Hints hints={block.hints} index={index + 1} />

@@ -5,7 +5,7 @@
  */
 import type { ProgramBlock } from "../../../../application/lesson/exercise.ts";
 import { expressionsInLesson } from "../../../../application/lesson/expressions.ts";
-import type { Lesson } from "../../../../application/lesson/lesson.ts";
+import type { Lesson, Remark } from "../../../../application/lesson/lesson.ts";
 import { fillPlaceholders } from "../../../../application/lesson/lesson-text.ts";
 import { expectedNumber } from "../../../../application/lesson/marking.ts";
 import {
@@ -18,6 +18,7 @@ import {
 	type LessonProgress,
 	type StepProgress,
 } from "../../../../application/lesson/progress.ts";
+import { findRemarks } from "../../../../application/lesson/remarks.ts";
 import {
 	isSameState,
 	type RunPoint,
@@ -36,6 +37,8 @@ export interface StepValues {
 	readonly trials: ReadonlyMap<string, readonly string[]>;
 	/** The correct answers to number questions, by block key. */
 	readonly expected: ReadonlyMap<string, Pick<TypedNumber, "value" | "unit"> | null>;
+	/** The remarks that apply to the latest attempt at the open block. */
+	readonly remarks: readonly Remark[];
 }
 
 /**
@@ -123,7 +126,9 @@ export function* queryStepValues(lesson: Lesson, step: StepProgress): Simulated<
 			texts.push(interpolateValues(block.shows, yield* valuesAt(point, expressions), lesson));
 		trialTexts.set(key, texts);
 	}
-	return { byBlockIndex, trials: trialTexts, expected };
+	const openBlock = findOpenBlock(step);
+	const remarks = openBlock === undefined ? [] : yield* findRemarks(openBlock);
+	return { byBlockIndex, trials: trialTexts, expected, remarks };
 }
 
 /** Replaces each `{expression}` placeholder with its value, or with a dash if it has none. */
