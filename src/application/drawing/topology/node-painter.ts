@@ -220,7 +220,7 @@ export const hasSuspicionBadge = ({ state, suspicionCount }: NodeLook): boolean 
 export function paintNode(painter: Painter, vertex: PlacedVertex, look: NodeLook, paintText = paintLabel): void {
 	const { surface, palette } = painter;
 	const { x, y, radius } = vertex;
-	const symbol = { x, y, radius, role: look.role, state: look.state };
+	const symbol = { x, y, radius, role: look.role, state: look.state, isUnserved: look.isUnserved };
 	paintRings(painter, symbol, look);
 	const isDimmed = look.isDimmed === true && !look.isSelected;
 	if (isDimmed) paintOutline(surface, symbol, { fill: palette.paper });

@@ -43,6 +43,8 @@ export interface NodeSymbol extends Point {
 	readonly role: string;
 	/** Without a state, as for a switch or a node that is being edited, there is no badge. */
 	readonly state?: NodeState | undefined;
+	/** See `NodeLook`. */
+	readonly isUnserved?: boolean | undefined;
 }
 
 /** Half the width of a symbol. A diamond's corners extend beyond the radius. */
@@ -71,9 +73,10 @@ export function paintIcon(
 }
 
 export function paintNodeSymbol(surface: Surface, symbol: NodeSymbol, palette: DrawingPalette): void {
-	const { x, y, radius, role, state } = symbol;
+	const { x, y, radius, role, state, isUnserved } = symbol;
 	const shape = shapeForRole(role);
-	const colour = state === undefined && role === "switch" ? palette.quiet : palette[nodeTones[state ?? "up"]];
+	const tone = isUnserved ? "warning" : nodeTones[state ?? "up"];
+	const colour = palette[state === undefined && role === "switch" ? "quiet" : tone];
 	const dash = state === "down" || state === "booting" ? { dash: [radius * 0.34, radius * 0.2] } : {};
 	paintOutline(surface, symbol, { fill: palette.raised });
 	paintOutline(surface, symbol, {
@@ -85,7 +88,7 @@ export function paintNodeSymbol(surface: Surface, symbol: NodeSymbol, palette: D
 	});
 	const sizePx = radius * (shape === "diamond" ? 1 : 1.14);
 	paintIcon(surface, iconOf(role), { x, y, sizePx }, { stroke: palette.ink, widthPx: Math.max(1.1, radius * 0.075) });
-	if (state !== undefined) paintBadge(surface, { ...symbol, state }, "right", palette);
+	if (state !== undefined && !isUnserved) paintBadge(surface, { ...symbol, state }, "right", palette);
 }
 
 /** Paints a state's badge at one of the symbol's upper corners. */

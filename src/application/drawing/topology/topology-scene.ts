@@ -54,6 +54,8 @@ export interface NodeLook extends Emphasis {
 	readonly skew: string;
 	/** Of a node that is too small for a caption: solid or hollow. The scene's legend says what that means. */
 	readonly isFilled?: boolean | undefined;
+	/** A running client that gets no answers. Its caption says so, and it has no badge. */
+	readonly isUnserved?: boolean;
 	/** Replaces the word for the state. */
 	readonly caption?: { readonly text: string; readonly tone: Tone | "soft" } | undefined;
 	/** The state of a user's program: fields separated by " · ", of which as many are shown as fit. */

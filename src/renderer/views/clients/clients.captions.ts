@@ -21,10 +21,19 @@ export const captions: CaptionSource = {
 	},
 };
 
+const isStalled = ({ waiting, waitingSinceUs }: ClientRequests, atUs: number): boolean =>
+	waiting > 0 && atUs - waitingSinceUs >= longWaitUs;
+
+/** Null unless the client gets no answers: it has waited long for one, or has had nothing but errors for a second. */
+export function describeUnserved(requests: ClientRequests | undefined, atUs: number): Caption | null {
+	if (requests === undefined) return null;
+	const hasOnlyErrors = requests.failedPerSecond > 0 && requests.succeededPerSecond === 0;
+	return hasOnlyErrors || isStalled(requests, atUs) ? describeRequests(requests, atUs) : null;
+}
+
 function describeRequests(requests: ClientRequests, atUs: number): Caption | null {
-	const { waiting, waitingSinceUs, succeededPerSecond, failedPerSecond } = requests;
-	const isStalled = waiting > 0 && atUs - waitingSinceUs >= longWaitUs;
-	if (isStalled && waiting >= failedPerSecond) return warning(labels.waiting(waiting));
+	const { waiting, succeededPerSecond, failedPerSecond } = requests;
+	if (isStalled(requests, atUs) && waiting >= failedPerSecond) return warning(labels.waiting(waiting));
 	if (failedPerSecond > 0) return bad(labels.errors(failedPerSecond));
 	if (succeededPerSecond > 0) return plain(labels.rate(succeededPerSecond));
 	return waiting > 0 ? plain(labels.waiting(waiting)) : null;

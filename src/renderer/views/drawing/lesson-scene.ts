@@ -12,6 +12,7 @@ import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { formatThousands } from "../../../shared/units.ts";
 import type { RunState } from "../../features/explore/state/run-state.ts";
 import { strings } from "../../strings.ts";
+import { describeUnserved } from "../clients/clients.captions.ts";
 import type { Captions } from "../view.ts";
 import { hasVisitors } from "./visitors.ts";
 
@@ -60,10 +61,11 @@ export function describeLessonScene({
 	const highlighted = new Set(highlight.flatMap((pattern) => nodesMatching(pattern)));
 	// The bar of a website's visitors counts finished visits. A second number for the same second would contradict it.
 	const showsRates = !hasVisitors(plan);
+	const unserved = view.nodes.map(({ requests }) => describeUnserved(requests, view.virtualUs));
 	const captionOf = (node: number, role: string): NodeLook["caption"] => {
-		const caption = captions?.byNode.get(node);
+		const caption = captions?.byNode.get(node) ?? (showsRates ? unserved[node] : null);
 		const rate = view.nodes[node]?.messagesOutPerSecond ?? 0;
-		if (caption !== undefined) return { text: caption.text, tone: caption.tone === "plain" ? "soft" : caption.tone };
+		if (caption) return { text: caption.text, tone: caption.tone === "plain" ? "soft" : caption.tone };
 		return showsRates && shapeForRole(role) === "circle" && rate >= shownRateMin
 			? { text: labels.perSecond(formatThousands(rate)), tone: "soft" }
 			: undefined;
@@ -78,6 +80,7 @@ export function describeLessonScene({
 		skew: captions?.hidesSkew ? "" : look.skew,
 		caption:
 			view.virtualUs === 0 || look.state === "up" || look.state === "leader" ? captionOf(node, look.role) : undefined,
+		isUnserved: look.state === "up" && unserved[node] !== null,
 		isSelected: selection?.kind === "node" && selection.node === node,
 		isMarked: highlighted.has(node),
 		isDimmed: captions?.dimmed?.has(node) ?? false,
