@@ -44,6 +44,7 @@ const iconWidthPx = 16;
 const lineWidthPx = 28;
 const sampleLine = [-lineWidthPx / 2, lineWidthPx / 2].map((x) => ({ x, y: 0 }));
 const namedRolesMax = 3;
+const basicForms = ["message", "reply", "lost"] as const;
 
 const icon = (text: string, paint: LegendEntry["paint"]): LegendEntry => ({ text, widthPx: iconWidthPx, paint });
 const line = (text: string, paint: LegendEntry["paint"]): LegendEntry => ({ text, widthPx: lineWidthPx, paint });
@@ -144,12 +145,15 @@ export interface LegendSource {
 	readonly scene: TopologyScene;
 	/** Of the drawn messages. */
 	readonly messages: readonly MessageStyle[];
+	/** The basic message symbols to list. By default all, because they come and go in every frame. */
+	readonly forms?: readonly MessageForm[];
 	/** The rings mark only the nearest causes and effects. */
 	readonly isConeNarrowed?: boolean;
 }
 
 /** Every symbol of the drawing. */
-export function legendOf({ layout, scene, messages, isConeNarrowed = false }: LegendSource): TopologyLegend {
+export function legendOf(source: LegendSource): TopologyLegend {
+	const { layout, scene, messages, forms = basicForms, isConeNarrowed = false } = source;
 	const nodes = scene.nodes.filter((_, node) => layout.vertices[node] !== undefined);
 	const lines = linkLines(layout, scene);
 	const strands = lines.flatMap((drawn) => drawn.strands);
@@ -165,10 +169,7 @@ export function legendOf({ layout, scene, messages, isConeNarrowed = false }: Le
 		({ kind, strands }) => kind === "edge" && strands.some(({ linkCount }) => linkCount > 1),
 	);
 	const notable = [
-		// These come and go in every frame, so they are always listed.
-		entries.message,
-		entries.reply,
-		entries.lost,
+		...basicForms.filter((form) => forms.includes(form)).map((form) => entries[form]),
 		...when(
 			messages.some(({ form }) => form === "held"),
 			entries.held,

@@ -10,7 +10,7 @@ import { pagePalette } from "../../../application/drawing/palette.ts";
 import { polylinePath } from "../../../application/drawing/svg.ts";
 import { summariseGroup } from "../../../application/drawing/topology/group-painter.ts";
 import { estimateWidth } from "../../../application/drawing/topology/item-sizes.ts";
-import { legendOf } from "../../../application/drawing/topology/legend.ts";
+import { type LegendSource, legendOf } from "../../../application/drawing/topology/legend.ts";
 import { paintBoundaryLabel } from "../../../application/drawing/topology/partition-painter.ts";
 import type { TopologyLayout } from "../../../application/drawing/topology/topology-layout.ts";
 import { toggleExpanded } from "../../../application/drawing/topology/topology-model.ts";
@@ -22,7 +22,7 @@ import { Painted } from "../../drawing/Painted.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import type { Captions, DrawingProps } from "../view.ts";
-import { ClusterTraffic } from "./ClusterTraffic.tsx";
+import { ClusterTraffic, usePlacedTraffic } from "./ClusterTraffic.tsx";
 import { layOutLesson } from "./lesson-layout.ts";
 import { describeLessonScene } from "./lesson-scene.ts";
 import { ServersDrawing } from "./ServersDrawing.tsx";
@@ -83,6 +83,7 @@ function NodesAndLinks(props: ClusterDrawingProps): ReactElement {
 		[plan, size, hide, hasLoad, noteWidthEm, expanded],
 	);
 	const layout = wholeLayout?.withPartition(scene?.partition ?? null) ?? null;
+	const traffic = usePlacedTraffic(run, layout);
 	const toggleGroup = (members: readonly number[]): void => setExpanded(toggleExpanded(expanded, members));
 	return (
 		<div ref={containerRef} className="lesson-figure">
@@ -96,23 +97,20 @@ function NodesAndLinks(props: ClusterDrawingProps): ReactElement {
 				>
 					<Painted paint={(surface) => paintTopology({ surface, palette: pagePalette, layout }, scene)} />
 					<Painted paint={(surface) => paintBoundaryLabel({ surface, palette: pagePalette, layout })} />
-					<ClusterTraffic run={run} layout={layout} />
+					<ClusterTraffic run={run} layout={layout} traffic={traffic} />
 					<Targets {...props} layout={layout} scene={scene} onToggleGroup={toggleGroup} />
 				</svg>
 			)}
-			{layout && scene && legendList && createPortal(<LegendItems layout={layout} scene={scene} />, legendList)}
+			{layout &&
+				scene &&
+				legendList &&
+				createPortal(<LegendItems layout={layout} scene={scene} forms={traffic.forms} />, legendList)}
 		</div>
 	);
 }
 
-function LegendItems({
-	layout,
-	scene,
-}: {
-	readonly layout: TopologyLayout;
-	readonly scene: TopologyScene;
-}): ReactElement {
-	const items = legendOf({ layout, scene, messages: [] }).notable.map((entry) => (
+function LegendItems(source: Omit<LegendSource, "messages">): ReactElement {
+	const items = legendOf({ ...source, messages: [] }).notable.map((entry) => (
 		<li key={entry.text}>
 			<LegendSymbol entry={entry} />
 			{entry.text}

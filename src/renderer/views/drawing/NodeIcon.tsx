@@ -18,7 +18,7 @@ export function NodeIcon({ nodeRole, ...symbol }: NodeIconProps): ReactElement {
 	return <Painted paint={(surface) => paintNodeSymbol(surface, { ...symbol, role: nodeRole }, pagePalette)} />;
 }
 
-const messageForms = { request: "message", answer: "reply", lost: "lost" } as const;
+export const messageForms = { request: "message", answer: "reply", lost: "lost" } as const;
 
 /** Centred on the origin. */
 export function MessageIcon({ kind }: { readonly kind: LinkTraffic["kind"] }): ReactElement {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Plan } from "../../../shared/plan/plan.ts";
-import { aggregateTraffic, type TrafficMessage } from "./traffic.ts";
+import { aggregateTraffic, type TrafficMessage, trafficAt } from "./traffic.ts";
 
 const forward = { floorUs: 1 };
 const plan = {
@@ -35,4 +35,14 @@ test("a lost message is shown only on the link where it was lost, and a faulty l
 	expect(shown({ fate: "lost", reason: "noRoute" }, "cut")).toEqual(["lost on 1"]);
 	expect(shown({}, "cut")).toEqual([]);
 	expect(shown({}, "clogged")).toEqual(["request on 0"]);
+});
+
+test("a paused run shows a message until it arrives, and a loss only once it has happened", () => {
+	const stillKinds = (fate: string, atUs: number): readonly string[] =>
+		trafficAt(plan, [{ ...message, fate, lostOnLink: 0, endUs: 10 }], atUs).still.map(({ kind }) => kind);
+	expect(stillKinds("delivered", 9)).toEqual(["request", "request"]);
+	expect(stillKinds("delivered", 10)).toEqual([]);
+	expect(stillKinds("lost", 9)).toEqual(["request", "request"]);
+	expect(stillKinds("lost", 10)).toEqual(["lost"]);
+	expect(trafficAt(plan, [{ ...message, endUs: 10 }], 10).flowing).toHaveLength(2);
 });

@@ -18,6 +18,11 @@ export interface TrafficMessage {
 	readonly lostOnLink?: number | undefined;
 }
 
+/** A message of the log, which also knows the fates that are still to come. */
+export interface TimedMessage extends TrafficMessage {
+	readonly endUs: number;
+}
+
 export interface LinkTraffic {
 	readonly link: number;
 	/** From end b to end a. */
@@ -73,4 +78,17 @@ export function aggregateTraffic(
 		}
 	}
 	return [...counts.values()];
+}
+
+export interface Traffic {
+	/** For a run that plays: all recent messages. */
+	readonly flowing: readonly LinkTraffic[];
+	/** For a paused run, in which an icon reads as a message in transit: none that has arrived. */
+	readonly still: readonly LinkTraffic[];
+}
+
+export function trafficAt(plan: Plan, recent: readonly TimedMessage[], atUs: number, network?: NetworkView): Traffic {
+	const messages = recent.map((message) => (message.endUs > atUs ? { ...message, fate: "underWay" } : message));
+	const undelivered = messages.filter(({ fate }) => fate !== "delivered");
+	return { flowing: aggregateTraffic(plan, messages, network), still: aggregateTraffic(plan, undelivered, network) };
 }
