@@ -1,7 +1,12 @@
 /** Builds the lab and the test for a Maelstrom workload from the options of `quorate test`. */
 import { stringify } from "yaml";
 import { testEventsMaxDefault, testSpec } from "../../application/batch/test-spec.ts";
-import { clientService, keyPoolWorkloads, type WorkloadName } from "../../os/maelstrom/config.ts";
+import {
+	clientService,
+	keyPoolWorkloads,
+	latestGeneratorVersion,
+	type WorkloadName,
+} from "../../os/maelstrom/config.ts";
 import { workloadInvariants } from "../../os/maelstrom/invariants.ts";
 import { finalPatienceUs } from "../../os/maelstrom/kafka/driver.ts";
 import type { TopologyName } from "../../os/maelstrom/topology.ts";
@@ -16,9 +21,10 @@ import type { LabText } from "../run/lab-catalog.ts";
 
 export const latencyDistributions = ["constant", "uniform", "exponential"] as const;
 
-/** The client's settings for transactions and `kafka`. Absent ones have the client's defaults. */
+/** The client's settings for transactions and `kafka`. Absent ones have the client's defaults, except the version. */
 export interface DataSettings {
 	readonly consistencyModels?: readonly ConsistencyModel[];
+	readonly generatorVersion?: number;
 	readonly keys?: number;
 	readonly transactionLength?: number;
 	readonly writesPerKey?: number;
@@ -85,13 +91,16 @@ const timeoutUs = ({ workload, latencyUs }: WorkloadOptions): number =>
 const recoveryUs = ({ workload }: WorkloadOptions): number =>
 	(workload === "echo" || workload === "unique-ids" ? 1 : 10) * usPerSecond;
 
+const usesKeyPool = ({ workload }: WorkloadOptions): boolean => keyPoolWorkloads.some((name) => name === workload);
+
 /** The time for the final requests, which are a sequence in some workloads. */
 function finalUs(options: WorkloadOptions): number {
 	switch (options.workload) {
 		case "lin-kv":
 			return 6 * timeoutUs(options);
 		case "kafka":
-			return finalPatienceUs + 2 * timeoutUs(options);
+			// The poll of all keys may time out before the smaller ones begin.
+			return finalPatienceUs + (options.dataSettings.generatorVersion === 1 ? 2 : 3) * timeoutUs(options);
 		case "txn-rw-register":
 		case "txn-list-append":
 			return 3 * timeoutUs(options);
@@ -125,6 +134,7 @@ function clientConfig(options: WorkloadOptions): object {
 		timeout: formatDurationUs(timeoutUs(options)),
 		availability: options.availabilityRatio ?? (workload === "echo" ? 1 : 0),
 		...(workload === "broadcast" && { topology: options.topology }),
+		...(usesKeyPool(options) && { generatorVersion: latestGeneratorVersion }),
 		...options.dataSettings,
 	};
 }
@@ -196,12 +206,12 @@ export function workloadLab(options: WorkloadOptions, { service, files }: Server
 
 /** Enough for flooding each value, and for gossip between all pairs of nodes ten times a second. */
 function eventsMaxDefault(options: WorkloadOptions): number {
-	const { workload, ratePerSecond, timeLimitUs } = options;
+	const { ratePerSecond, timeLimitUs } = options;
 	const nodeCount = options.nodes.length;
 	const operations = (ratePerSecond * timeLimitUs) / usPerSecond;
 	const gossip = (60 * nodeCount * nodeCount * durationUs(options)) / usPerSecond;
 	// A poll or a transaction can take a request to a service for each of its keys and values, and retries.
-	const storeEvents = keyPoolWorkloads.some((name) => name === workload) ? 300 : 0;
+	const storeEvents = usesKeyPool(options) ? 300 : 0;
 	return 100_000 * Math.ceil((testEventsMaxDefault + (100 * nodeCount + storeEvents) * operations + gossip) / 100_000);
 }
 

@@ -35,6 +35,8 @@ export const keyPoolWorkloads = ["kafka", ...transactionWorkloads] as const;
 const keyedWorkloads = ["lin-kv", ...keyPoolWorkloads] as const;
 
 export const rateMax = 100_000;
+/** Labs default to version 1, because saved sessions must keep their events. */
+export const latestGeneratorVersion = 2;
 
 export const clientSettings = [
 	{
@@ -134,9 +136,17 @@ export const clientSettings = [
 	{
 		key: "writesPerKey",
 		label: "Writes per key",
-		help: "The most writes to one key. Then a new key replaces it.",
+		help: "The writes after which a new key replaces a key: at most with generator version 1, on average with 2.",
 		type: { kind: "integer", from: 1, to: 100_000 },
 		default: 16,
+		onlyWith: { key: "workload", choices: keyPoolWorkloads },
+	},
+	{
+		key: "generatorVersion",
+		label: "Generator version",
+		help: "With 2, clients use the same key as often as in Maelstrom, and a final poll asks for all keys at once.",
+		type: { kind: "integer", from: 1, to: latestGeneratorVersion },
+		default: 1,
 		onlyWith: { key: "workload", choices: keyPoolWorkloads },
 	},
 	{
@@ -186,9 +196,14 @@ export interface ClientConfig extends Omit<ConfigOf<typeof clientSettings>, "top
 
 const isOneOf = (names: readonly WorkloadName[], workload: WorkloadName): boolean => names.includes(workload);
 
+const poolSettings = ["keys", "writesPerKey", "generatorVersion"] as const;
+
 /** Clients with different key pools would write the same value twice, and the checkers would blame the servers. */
-function refuseDisagreement(own: Pick<ClientConfig, "workload" | "keys" | "writesPerKey">, lab: LabContext): void {
-	const poolKeys = isOneOf(keyPoolWorkloads, own.workload) ? (["keys", "writesPerKey"] as const) : [];
+function refuseDisagreement(
+	own: Pick<ClientConfig, "workload" | (typeof poolSettings)[number]>,
+	lab: LabContext,
+): void {
+	const poolKeys = isOneOf(keyPoolWorkloads, own.workload) ? poolSettings : [];
 	const others = settingsOfOthers(lab, clientService, readClientConfig);
 	for (const key of ["workload" as const, ...poolKeys]) {
 		const other = others.find(({ config }) => config[key] !== own[key]);

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { Philox, wordToRatio } from "../../core/random.ts";
 import { KeyPool } from "./key-pool.ts";
 
@@ -6,7 +6,7 @@ const writesPerKey = 16;
 const expectedWriteCount = 20_000;
 
 /** Random clients make `writeCount` writes, evenly spread over the time limit. The first client pauses in the middle. */
-function simulate(clientCount: number, writeCount: number, keyCount = 10) {
+function simulate(clientCount: number, writeCount: number, { keyCount = 10, generatorVersion = 2 } = {}) {
 	const generator = new Philox(1);
 	let drawCount = 0;
 	function ratio(): number {
@@ -18,6 +18,7 @@ function simulate(clientCount: number, writeCount: number, keyCount = 10) {
 		{ length: clientCount },
 		(_, clientIndex) =>
 			new KeyPool({
+				generatorVersion,
 				keyCount,
 				writesPerKey,
 				writeCount: expectedWriteCount,
@@ -42,24 +43,45 @@ test.each([
 	[1, 1_000],
 	[3, 2 * expectedWriteCount],
 	[50, 5_000],
-])("%i clients with %i writes never repeat a value of a key, or exceed its limit", (clientCount, writeCount) => {
-	const writes = simulate(clientCount, writeCount, 3);
-	expect(new Set(writes.map(({ key, value }) => `${key} ${value}`)).size).toBe(writes.length);
-	expect(writes.every(({ value }) => value >= 1 && value <= writesPerKey)).toBe(true);
+])("%i clients with %i writes never repeat a value of a key", (clientCount, writeCount) => {
+	for (const generatorVersion of [1, 2]) {
+		const writes = simulate(clientCount, writeCount, { keyCount: 3, generatorVersion });
+		expect(new Set(writes.map(({ key, value }) => `${key} ${value}`)).size).toBe(writes.length);
+		const valueMax = generatorVersion === 1 ? writesPerKey : Number.MAX_SAFE_INTEGER;
+		expect(writes.every(({ value }) => value >= 1 && value <= valueMax)).toBe(true);
+	}
 });
 
-test.each([200, 2_000, expectedWriteCount])("clients share their keys if they manage %i writes", (writeCount) => {
-	const writes = simulate(4, writeCount);
-	const byKey = Map.groupBy(writes, ({ key }) => key);
-	expect(writes.length / byKey.size).toBeGreaterThan(writesPerKey / 3);
-	// A client that has paused joins the others again.
-	const late = writes.slice(Math.floor(writes.length * 0.6)).filter(({ client }) => client === 0);
-	const shared = late.filter(({ key }) => byKey.get(key)?.some(({ client }) => client !== 0));
-	expect(shared.length / late.length).toBeGreaterThan(0.9);
+// In Elle, two successive writes choose the same slot with probability 1/3, and one write in 16 retires its key: 31%.
+test.each([
+	{ clientCount: 4, writeCount: expectedWriteCount, shareMin: 0.29 },
+	{ clientCount: 20, writeCount: expectedWriteCount, shareMin: 0.26 },
+	{ clientCount: 4, writeCount: expectedWriteCount / 10, shareMin: 0.2 },
+])("$writeCount successive writes of $clientCount clients often have the same key", (load) => {
+	const writes = simulate(load.clientCount, load.writeCount);
+	const pairs = writes.slice(1).flatMap((write, index) => {
+		const previous = writes[index];
+		return previous?.client === write.client ? [] : [previous?.key === write.key];
+	});
+	const share = pairs.filter(Boolean).length / pairs.length;
+	expect(share).toBeGreaterThan(load.shareMin);
+	expect(share).toBeLessThan(0.35);
 });
 
-test("at the expected rate, there are about as many keys as if each got all its writes", () => {
-	const keys = new Set(simulate(4, expectedWriteCount).map(({ key }) => key));
-	expect(keys.size).toBeLessThan((1.15 * expectedWriteCount) / writesPerKey);
-	expect(Math.max(...keys)).toBeLessThan(10_000);
+describe.each([1, 2])("generator version %i", (generatorVersion) => {
+	test.each([200, 2_000, expectedWriteCount])("clients share their keys if they manage %i writes", (writeCount) => {
+		const writes = simulate(4, writeCount, { generatorVersion });
+		const byKey = Map.groupBy(writes, ({ key }) => key);
+		expect(writes.length / byKey.size).toBeGreaterThan(writesPerKey / 3);
+		// A client that has paused joins the others again.
+		const late = writes.slice(Math.floor(writes.length * 0.6)).filter(({ client }) => client === 0);
+		const shared = late.filter(({ key }) => byKey.get(key)?.some(({ client }) => client !== 0));
+		expect(shared.length / late.length).toBeGreaterThan(0.9);
+	});
+
+	test("at the expected rate, there are about as many keys as if each got all its writes", () => {
+		const keys = new Set(simulate(4, expectedWriteCount, { generatorVersion }).map(({ key }) => key));
+		expect(keys.size).toBeLessThan((1.15 * expectedWriteCount) / writesPerKey);
+		expect(Math.max(...keys)).toBeLessThan(10_000);
+	});
 });

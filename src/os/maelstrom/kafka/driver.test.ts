@@ -6,7 +6,7 @@ import type { Operation } from "../history.ts";
 import { listedOffsets, polledLogs } from "./replies.ts";
 
 const allPassed = { validReplies: "passed", progress: "passed", consistent: "passed" };
-const kafka = { workload: "kafka", rate: 300 };
+const kafka = { workload: "kafka", rate: 300, generatorVersion: 2 };
 const patient = { untilUs: 13_000_000 };
 const shared = (handler: Handler) => () => handler;
 const loadOf = (operations: readonly Operation[], name: string): readonly Operation[] =>
@@ -43,7 +43,7 @@ test("a poll is followed by the commit of its last offsets, and the next poll go
 
 test("only a client that crashes goes back to the committed offset of its key", () => {
 	function countRestarts(crashClients: string): number {
-		const config = { ...kafka, keys: 1, writesPerKey: 1_000, crashClients };
+		const config = { ...kafka, generatorVersion: 1, keys: 1, writesPerKey: 1_000, crashClients };
 		const load = loadOf(runWorkload(config, shared(logServer({ listedAhead: -1 }))).operations, "c1");
 		let listed: number | undefined;
 		let position = 0;
@@ -59,6 +59,28 @@ test("only a client that crashes goes back to the committed offset of its key", 
 	}
 	expect(countRestarts("0s")).toBe(0);
 	expect(countRestarts("50ms")).toBeGreaterThan(1);
+});
+
+const keysOf = ({ request }: Operation): readonly string[] => Object.keys(request.offsets ?? {});
+
+test("the first final poll of a client asks for every key that it has sent to, from offset 0", () => {
+	const { operations } = runWorkload({ ...kafka, rate: 1_000, writesPerKey: 4 }, shared(logServer()));
+	const sent = loadOf(operations, "c1").flatMap(({ request }) => (request.type === "send" ? [[request.key, 0]] : []));
+	const poll = operations.find(
+		({ client, phase, request }) => `${client} ${phase} ${request.type}` === "c1 final poll",
+	);
+	expect(poll?.request.offsets).toEqual(Object.fromEntries(sent));
+	expect(keysOf(poll as Operation).length).toBeGreaterThan(64);
+});
+
+test("a server that does not answer the poll of all keys in time gets smaller polls, and passes", () => {
+	const serve = logServer();
+	const slow: Handler = (body, from) =>
+		body.type === "poll" && Object.keys(body.offsets as object).length > 64 ? undefined : serve(body, from);
+	const { results, operations } = runWorkload({ ...kafka, rate: 1_000, writesPerKey: 4 }, shared(slow));
+	expect(results).toEqual(allPassed);
+	const large = operations.filter((operation) => keysOf(operation).length > 64);
+	expect(large.map(({ client }) => client).sort()).toEqual(["c1", "c2", "c3"]);
 });
 
 test("a message need only be returned by one server, and only in the end", () => {

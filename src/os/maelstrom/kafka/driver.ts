@@ -20,9 +20,12 @@ const catchUpRatio = 1 / 3;
 const keysPerPollMax = 4;
 /** The final polls grow to this size while the server replies quickly. */
 const keysPerFinalPollMax = 64;
+/** Keeps the reply to a poll of all keys below the size limit of a message. */
+const messagesPerPollMax = 32_768;
 
 /** For each key, the offset at which the next poll begins. */
 type Positions = Map<string, number>;
+type SendRequest = (request: RequestBody) => Task<Outcome>;
 
 export class KafkaDriver implements Driver {
 	readonly #client: DriverContext;
@@ -48,7 +51,7 @@ export class KafkaDriver implements Driver {
 		const server = this.#client.pickServer();
 		if (this.#mustSend || random.chance(0.5)) yield* this.#send(server);
 		else if (this.#mustAssign || random.chance(2 * assignRatio)) yield* this.#assign(server);
-		else yield* this.#poll(server, "load", this.#positions);
+		else yield* this.#poll(this.#positions, (request) => this.#request(server, "load", request));
 	}
 
 	finish(): readonly Task[] {
@@ -110,8 +113,8 @@ export class KafkaDriver implements Driver {
 	 * Advances `positions`, and commits the last offset that it got for each key.
 	 * @returns whether a position has advanced
 	 */
-	*#poll(server: string, phase: Phase, positions: Positions): Task<boolean> {
-		const outcome = yield* this.#request(server, phase, { type: "poll", offsets: Object.fromEntries(positions) });
+	*#poll(positions: Positions, send: SendRequest): Task<boolean> {
+		const outcome = yield* send({ type: "poll", offsets: Object.fromEntries(positions) });
 		const processed: [string, number][] = [];
 		for (const [key, entries] of polledLogs(outcome)) {
 			const position = positions.get(key);
@@ -122,7 +125,7 @@ export class KafkaDriver implements Driver {
 			if (last >= (this.#sent.get(key) ?? 0)) this.#unpolled.delete(key);
 		}
 		if (processed.length === 0) return false;
-		yield* this.#request(server, phase, { type: "commit_offsets", offsets: Object.fromEntries(processed) });
+		yield* send({ type: "commit_offsets", offsets: Object.fromEntries(processed) });
 		return true;
 	}
 
@@ -131,14 +134,16 @@ export class KafkaDriver implements Driver {
 	 * server does not return, it asks all servers in turn until its patience ends.
 	 */
 	*#readBack(): Task {
-		const { node, servers, keyPool } = this.#client;
+		const { node, servers, keyPool, config } = this.#client;
 		const deadlineUs = node.monoUs() + finalPatienceUs;
 		const ownServer = this.#client.pickServer();
 		const keys = keyPool.latestKeys().slice(0, keysPerPollMax).map(String);
-		yield* this.#request(ownServer, "final", { type: "list_committed_offsets", keys });
-		if (this.#sent.size === 0) yield* this.#poll(ownServer, "final", new Map(keys.map((key) => [key, 0])));
+		const send: SendRequest = (request) => this.#request(ownServer, "final", request);
+		yield* send({ type: "list_committed_offsets", keys });
+		if (this.#sent.size === 0) yield* this.#poll(new Map(keys.map((key) => [key, 0])), send);
 		// The unpolled keys come first, because the run may end before the others have their turn.
 		const remaining: Positions = new Map([...this.#unpolled, ...this.#sent.keys()].map((key) => [key, 0]));
+		if (config.generatorVersion > 1) yield* this.#pollAtOnce(ownServer, remaining);
 		yield* this.#drain(ownServer, remaining);
 		for (let isLastRound = false; remaining.size > 0 && !isLastRound; ) {
 			yield* this.#client.sleep(Math.max(1, Math.min(finalPauseUs, deadlineUs - node.monoUs())));
@@ -147,24 +152,42 @@ export class KafkaDriver implements Driver {
 		}
 	}
 
-	/** Polls each key until the server returns nothing new. Removes the keys that are complete from `remaining`. */
+	/**
+	 * Polls all keys in one request, as Maelstrom does. It is not retried: a server that needs longer than the timeout
+	 * gets smaller polls from `#drain`.
+	 */
+	*#pollAtOnce(server: string, remaining: Positions): Task {
+		const batch: Positions = new Map(
+			[...remaining].slice(0, Math.floor(messagesPerPollMax / this.#client.config.writesPerKey)),
+		);
+		const send: SendRequest = (request) => this.#client.send(server, "final", request);
+		while (batch.size > 0 && (yield* this.#poll(batch, send))) this.#recordProgress(batch, remaining);
+	}
+
+	/** Polls each key until the server returns nothing new. */
 	*#drain(server: string, remaining: Positions): Task {
 		const { node, config } = this.#client;
 		const waiting = [...remaining].reverse();
 		const batch: Positions = new Map();
+		const send: SendRequest = (request) => this.#request(server, "final", request);
 		let batchSize = keysPerPollMax;
 		while (waiting.length > 0 || batch.size > 0) {
 			const count = Math.min(waiting.length, Math.max(0, batchSize - batch.size));
 			for (const [key, position] of waiting.splice(waiting.length - count).reverse()) batch.set(key, position);
 			const startUs = node.monoUs();
-			if (!(yield* this.#poll(server, "final", batch))) batch.clear();
+			if (!(yield* this.#poll(batch, send))) batch.clear();
 			if (node.monoUs() - startUs < config.timeoutUs / 4) batchSize = Math.min(keysPerFinalPollMax, 2 * batchSize);
-			for (const [key, position] of batch) {
-				remaining.set(key, position);
-				if (position <= (this.#sent.get(key) ?? 0)) continue;
-				remaining.delete(key);
-				batch.delete(key);
-			}
+			this.#recordProgress(batch, remaining);
+		}
+	}
+
+	/** Copies the positions of `batch` to `remaining`, and removes the complete keys from both. */
+	#recordProgress(batch: Positions, remaining: Positions): void {
+		for (const [key, position] of batch) {
+			remaining.set(key, position);
+			if (position <= (this.#sent.get(key) ?? 0)) continue;
+			remaining.delete(key);
+			batch.delete(key);
 		}
 	}
 }
