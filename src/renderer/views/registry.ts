@@ -1,5 +1,6 @@
 /** Discovers service views and captions by file name, so adding one needs no registration. */
 import type { Plan } from "../../shared/plan/plan.ts";
+import { ProcessesDrawing } from "./processes/ProcessesDrawing.tsx";
 import type { CaptionSource, ServiceView } from "./view.ts";
 
 /** Sorted by path. */
@@ -13,6 +14,10 @@ export const viewsByName = byFolder(import.meta.glob<ServiceView>("./*/*.view.ts
 export const captionsByName = byFolder(
 	import.meta.glob<CaptionSource>("./*/*.captions.ts", { eager: true, import: "captions" }),
 );
+
+/** The drawing that `::show{view=NAME}` has instead of the cluster. `processes` belongs to no service. */
+export const lessonDrawingOf = (name: string): ServiceView["LessonDrawing"] =>
+	name === "processes" ? ProcessesDrawing : viewsByName.get(name)?.LessonDrawing;
 
 /** Services that others are built on or operated with. Each is a lab's subject only without the ones before it. */
 const supportingServices = ["files-blocks", "shell", "store", "store-load"];

@@ -1,4 +1,4 @@
-/** Lists the nodes that run a service, with the status to draw. Pure. */
+/** Lists nodes with the status to draw. Pure. */
 
 import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
@@ -9,12 +9,18 @@ export interface NodeModel {
 	readonly status: "down" | "booting" | "up" | "paused";
 }
 
-export function nodesRunning(service: string, plan: Plan, view: ProjectionSnapshot | undefined): readonly NodeModel[] {
+export function listNodes(plan: Plan, view: ProjectionSnapshot | undefined): readonly NodeModel[] {
 	// At time 0 no node has booted yet, which must not look like a crash.
 	const isAtStart = view === undefined || view.virtualUs === 0;
-	return plan.nodes.flatMap(({ name, services }, node) =>
-		services.some((used) => used.service === service)
-			? [{ node, name, status: isAtStart ? "up" : (view.nodes[node]?.status ?? "up") }]
-			: [],
+	return plan.nodes.map(({ name }, node) => ({
+		node,
+		name,
+		status: isAtStart ? "up" : (view.nodes[node]?.status ?? "up"),
+	}));
+}
+
+export function nodesRunning(service: string, plan: Plan, view: ProjectionSnapshot | undefined): readonly NodeModel[] {
+	return listNodes(plan, view).filter(({ node }) =>
+		plan.nodes[node]?.services.some((used) => used.service === service),
 	);
 }
