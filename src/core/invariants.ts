@@ -4,6 +4,7 @@
  */
 import { type AnomalyExcerpt, excerptOf } from "../shared/check/anomaly-excerpt.ts";
 import type { CallHistory } from "../shared/check/call-history.ts";
+import { type CitedRequest, toCitedRequests } from "../shared/check/violation.ts";
 import { decode } from "../shared/codec.ts";
 import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../shared/events/event-record.ts";
 import type { Finding } from "../shared/events/recorded-texts.ts";
@@ -21,6 +22,7 @@ export interface Violation {
 	readonly atUs: number;
 	/** Description of the violation. */
 	readonly description: string;
+	readonly requests?: readonly CitedRequest[];
 	readonly history?: CallHistory;
 	readonly anomaly?: AnomalyExcerpt;
 }
@@ -81,11 +83,17 @@ function recordUndecidedReason({ fold, reasons }: InvariantState, index: number)
 	if (reason !== lastReason) reasons.push({ fromEvent: index, reason });
 }
 
+function requestsOf(fold: InvariantFold): Pick<Violation, "requests"> {
+	const requests = toCitedRequests(fold.requests?.() ?? []);
+	return requests.length === 0 ? {} : { requests };
+}
+
 function recordResult(state: InvariantState, description: string | null, event: Omit<Violation, "description">): void {
 	state.isConcluded = false;
 	// A run may continue past the lab's end. Its result must not depend on when results were requested earlier.
 	if (state.violation?.eventIndex === -1) state.violation = null;
-	if (description !== null && state.violation === null) state.violation = { ...event, description };
+	if (description !== null && state.violation === null)
+		state.violation = { ...event, description, ...requestsOf(state.fold) };
 }
 
 const factKindId = kindId("factStated");
@@ -195,6 +203,7 @@ export class InvariantMonitor implements EventObserver {
 			eventIndex: -1,
 			atUs: -1,
 			description,
+			...requestsOf(state.fold),
 			...(history !== null && { history }),
 			...(anomaly !== null && { anomaly }),
 		};

@@ -12,6 +12,7 @@
 
 import type { Anomaly } from "../shared/check/anomaly.ts";
 import type { CallHistory } from "../shared/check/call-history.ts";
+import type { CitedRequest } from "../shared/check/violation.ts";
 import type { PlainValue } from "../shared/codec.ts";
 import type { Finding, StopReason } from "../shared/events/recorded-texts.ts";
 import type { FactValue } from "../shared/fact.ts";
@@ -348,6 +349,8 @@ export interface InvariantFold {
 	 * called. If omitted, the invariant is decided from the first fact on.
 	 */
 	undecided?(): string | null;
+	/** The requests that the violation just reported names, the most telling first. Reports follow their messages. */
+	requests?(): readonly CitedRequest[];
 	/** The calls behind the violation that `end` has just reported. The window and the report draw them. */
 	history?(): CallHistory | null;
 	/** The transactions behind the violation that `end` has just reported. They are drawn too. */

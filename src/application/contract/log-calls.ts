@@ -3,16 +3,18 @@
  * sees all events up to the time of the call. Pure.
  */
 
+import { citedRequestsMax } from "../../shared/check/violation.ts";
 import { bytes, count, index, list, nodeIndex, runId, text, timeUs, z } from "../../shared/encoding/schema.ts";
 import { controlMarks } from "../../shared/events/control-mark.ts";
 import { kind } from "../../shared/events/event-kind.ts";
 import { coneMessageSides, coneSides } from "../../shared/projection/causal-cone.ts";
 import { queryEntriesMax } from "../../shared/projection/latest-facts.ts";
 import { bandKinds } from "../drawing/bands.ts";
-import { eventPlace, stepJsonCharsMax, stepReply } from "./step-views.ts";
+import { eventPlace, followedRequestView, requestEvents, stepJsonCharsMax, stepReply } from "./step-views.ts";
 import { accountReply } from "./turning-point-views.ts";
 import {
 	arrowView,
+	citedRequestViews,
 	eventPage,
 	factEntryView,
 	messageType,
@@ -169,6 +171,8 @@ export const logCalls = {
 			index: index.nullable(),
 			node: nodeIndex.nullable(),
 			messageType: messageType.nullable().optional(),
+			/** Only the steps that contain one of these events. */
+			events: requestEvents.nullable().optional(),
 		}),
 		reply: stepReply,
 	},
@@ -183,9 +187,15 @@ export const logCalls = {
 			direction: z.enum(["previous", "next"]),
 			node: nodeIndex.nullable(),
 			messageType: messageType.nullable(),
+			events: requestEvents.nullable().optional(),
 			field: text(stepJsonCharsMax).nullable(),
 		}),
 		reply: z.strictObject({ step: eventPlace.nullable(), stateProblem: stepReply.shape.stateProblem }),
+	},
+	/** Follows the requests that a failed check names through the programs' messages. */
+	"log.requests": {
+		request: z.strictObject({ runId, requests: citedRequestViews, untilUs: timeUs.nullable() }),
+		reply: z.strictObject({ requests: list(followedRequestView, citedRequestsMax) }),
 	},
 	"log.traces": {
 		/**

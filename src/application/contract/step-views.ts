@@ -5,6 +5,7 @@
 
 import { count, type Infer, index, list, nodeIndex, text, timeUs, z } from "../../shared/encoding/schema.ts";
 import { dropReasons } from "../../shared/events/event-schema.ts";
+import { requestLimits } from "../../shared/overview/followed-request.ts";
 import { messageType, nodesMax } from "./views.ts";
 
 /** Length limit of a state or a message body, as JSON text. */
@@ -30,11 +31,13 @@ const stepCause = z.discriminatedUnion("kind", [
 	}),
 	z.strictObject({ kind: z.literal("boot"), isRestart: z.boolean() }),
 	z.strictObject({ kind: z.literal("disk"), text: text(1_024) }),
-	/**
-	 * `timeout`: of a call. `crash`: by a command. `other`: the cause is not in the file, or is a message that waited on
-	 * an overloaded node.
-	 */
-	z.strictObject({ kind: z.enum(["timer", "timeout", "crash", "other"]) }),
+	/** `call` is null if it was not found. */
+	z.strictObject({
+		kind: z.literal("timeout"),
+		call: z.strictObject({ to: z.int(), type: messageType, body: json, sent: eventPlace }).nullable(),
+	}),
+	/** `crash`: by a command. `other`: the cause is not in the file, or is a message that waited on an overloaded node. */
+	z.strictObject({ kind: z.enum(["timer", "crash", "other"]) }),
 ]);
 
 const sentMessage = z.strictObject({
@@ -85,6 +88,12 @@ export const stepReply = z.strictObject({
 	 * `mayHang`: a service of the lab needs a thread of its own. `notRepeatable`: repeating the run gave other events.
 	 */
 	stateProblem: z.enum(["process", "wasm", "mayHang", "notRepeatable"]).nullable(),
+});
+
+export const requestEvents = list(index, requestLimits.events);
+export const followedRequestView = z.strictObject({
+	lines: list(list(eventPlace.extend({ text: text(stepTextCharsMax) }), requestLimits.clauses), requestLimits.lines),
+	events: requestEvents,
 });
 
 export type EventPlace = Infer<typeof eventPlace>;

@@ -2,6 +2,7 @@
 
 import { historyCallsMax } from "../../shared/check/call-history.ts";
 import { checkResults, findingSchema } from "../../shared/check/result.ts";
+import { citedRequestsMax } from "../../shared/check/violation.ts";
 import {
 	branchNumber,
 	bytes,
@@ -231,6 +232,16 @@ export const callHistoryView = z.strictObject({
 	omittedCount: count,
 });
 
+export const citedRequestViews = list(
+	z.strictObject({
+		client: text(1_024),
+		calledUs: timeUs,
+		server: text(1_024).optional(),
+		token: text(1_024).optional(),
+	}),
+	citedRequestsMax,
+);
+
 export const checkResultView = z.strictObject({
 	id: text(1_024),
 	/** True only for `passed`. */
@@ -245,6 +256,7 @@ export const checkResultView = z.strictObject({
 	observed: text(65_536),
 	finding: findingSchema.optional(),
 	evidence: list(z.strictObject({ index, atUs: timeUs, text: text(65_536) }), 16),
+	requests: citedRequestViews.optional(),
 	history: callHistoryView.optional(),
 	anomaly: anomalyView.optional(),
 });

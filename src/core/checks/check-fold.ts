@@ -7,6 +7,7 @@ import type { AnomalyExcerpt } from "../../shared/check/anomaly-excerpt.ts";
 import type { CallHistory } from "../../shared/check/call-history.ts";
 import type { Operator } from "../../shared/check/check.ts";
 import type { CheckResult } from "../../shared/check/result.ts";
+import type { CitedRequest } from "../../shared/check/violation.ts";
 import { type Finding, formatMeasurement, type Measurement } from "../../shared/events/recorded-texts.ts";
 import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
 import { formatDurationText } from "../../shared/units.ts";
@@ -38,6 +39,8 @@ export interface CheckVerdict {
 	readonly finding?: Finding;
 	/** The first few supporting events; empty if the verdict rests on the absence of events. */
 	readonly evidence: readonly Evidence[];
+	/** The requests that the violation of an invariant names, if it provides them. */
+	readonly requests?: readonly CitedRequest[];
 	/** The calls that violate an invariant, if it provides them. */
 	readonly history?: CallHistory;
 	/** The transactions that violate an invariant, if it provides them. */

@@ -71,8 +71,14 @@ export class InvariantCheckFold implements CheckFold {
 			observed: violation?.description ?? (undecided === "" ? "no violation" : undecided),
 			evidence,
 		});
-		const { history, anomaly } = violation ?? {};
-		return { ...verdict, ...(finding && { finding }), ...(history && { history }), ...(anomaly && { anomaly }) };
+		const { requests, history, anomaly } = violation ?? {};
+		return {
+			...verdict,
+			...(finding && { finding }),
+			...(requests && { requests }),
+			...(history && { history }),
+			...(anomaly && { anomaly }),
+		};
 	}
 }
 

@@ -97,6 +97,7 @@ const scanRequests = {
 	"log.density": { ...range, buckets: 50, nodes: null },
 	"log.view": { atUs: 1_999_999 },
 	"log.facts": { atUs: null, names: [0, 1, 2] },
+	"log.requests": { requests: [{ client: "client-1", calledUs: 0 }], untilUs: null },
 	"log.traces": { ...range, order: "latest", limit: 500 },
 	"log.spans": { traceNode: 0, traceSequence: -1 },
 	"log.series": { ...range, points: 20, nodes: null },

@@ -49,6 +49,7 @@ import { queryEventPage, singleEventPage } from "./pages.ts";
 import type { QueryHooks, QueryName, QueryParams, QueryResult } from "./reader-protocol.ts";
 import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 import { lastEventUs, type StateIndex } from "./state-index.ts";
+import { readRequests } from "./steps/traffic.ts";
 import { describeSession, summariseSession } from "./summaries.ts";
 import { SpanFold, TraceFold } from "./traces.ts";
 import { verifySession } from "./verify-job.ts";
@@ -149,6 +150,9 @@ export class LogReader {
 			this.#logs
 				.indexesFor(location, this.#logs.open(location))
 				.programSteps.findChange(this.#scanContext(location, hooks), request),
+		"log.requests": async ({ location, request }, hooks) => ({
+			requests: await readRequests(this.#scanContext(location, hooks), request),
+		}),
 		"log.traces": async ({ location, request }, hooks) => {
 			requireValidRange(request);
 			const fold = new TraceFold(request);

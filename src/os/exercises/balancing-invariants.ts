@@ -6,6 +6,7 @@ import type { ClusterView, Fact, Invariant, InvariantFold, NodeEvent } from "../
 import { isFact } from "../../shared/fact.ts";
 import { timeText } from "../common/time-text.ts";
 import { BurstShares, backendsOf, noticeUs, startSettledShares } from "./balancing-shares.ts";
+import { type Cite, citing, requestOf } from "./citing.ts";
 import { visitEnded, workDone } from "./fact-names.ts";
 import { ms } from "./judging.ts";
 import { hasStrictRules } from "./strict-rules.ts";
@@ -29,7 +30,7 @@ function findKnownBackend(cluster: ClusterView, askedUs: number): string | undef
 	});
 }
 
-function startAnswered(cluster: ClusterView): InvariantFold {
+function startAnswered(cluster: ClusterView, cite: Cite): InvariantFold {
 	const idsByResult = new Map<string, readonly string[]>();
 	// Two results are equal by chance in about one of 20,000 runs. The basic rules then reject the earlier one.
 	const earlierIdsMax = isStrict(cluster) ? 3 : 0;
@@ -40,6 +41,7 @@ function startAnswered(cluster: ClusterView): InvariantFold {
 				idsByResult.set(fact.value.result, [fact.value.id, ...earlierIds]);
 			}
 			if (!isFact(fact, visitEnded)) return null;
+			cite(requestOf(fact));
 			const { id, ageUs, result, problem } = fact.value;
 			const askedUs = fact.atUs - ageUs;
 			const request = `request ${id}, sent at ${timeText(askedUs)},`;
@@ -58,10 +60,12 @@ function startAnswered(cluster: ClusterView): InvariantFold {
 class AvoidsCrashed implements InvariantFold {
 	readonly #cluster: ClusterView;
 	readonly #crashedUs = new Map<string, number>();
+	readonly #cite: Cite;
 	#isDecided = false;
 
-	constructor(cluster: ClusterView) {
+	constructor(cluster: ClusterView, cite: Cite) {
 		this.#cluster = cluster;
+		this.#cite = cite;
 	}
 
 	onNodeEvent({ node, kind, atUs }: NodeEvent): null {
@@ -78,6 +82,7 @@ class AvoidsCrashed implements InvariantFold {
 			return null;
 		this.#isDecided = true;
 		if (ageUs <= directUsMax) return null;
+		this.#cite(requestOf(fact));
 		const down = crashes.filter(([node]) => (this.#cluster.bootOf(node)?.atUs ?? fact.atUs) > askedUs);
 		// The judge cannot see which of them the request waited for.
 		const outages = down.map(([node, atUs]) => `${node} had been down since ${timeText(atUs)}`);
@@ -98,18 +103,20 @@ export const balancingInvariants: readonly Invariant[] = [
 		name: "balancing.answered",
 		shows: "While a backend is running, every request gets its result within 1 s.",
 		facts: [workDone, visitEnded],
-		start: startAnswered,
+		start: citing(startAnswered),
 	},
 	{
 		name: "balancing.avoidsCrashed",
 		shows: "From 500 ms after a crash, no request waits for the crashed backend.",
 		facts: [visitEnded],
-		start: (cluster) => new AvoidsCrashed(cluster),
+		start: citing((cluster, cite) => new AvoidsCrashed(cluster, cite)),
 	},
 	{
 		name: "balancing.shared",
 		shows: "Running backends share the requests, and do each one once.",
 		facts: [workDone, visitEnded],
-		start: (cluster) => (isStrict(cluster) ? new BurstShares(cluster) : startSettledShares(cluster)),
+		start: citing((cluster, cite) =>
+			isStrict(cluster) ? new BurstShares(cluster, cite) : startSettledShares(cluster, cite),
+		),
 	},
 ];

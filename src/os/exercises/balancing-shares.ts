@@ -1,7 +1,9 @@
 /** Judges whether the backends share the requests and do each one once, under the basic and the strict rules. Pure. */
 import type { ClusterView, Fact, InvariantFold, NodeEvent } from "../../core/node-api.ts";
+import type { CitedRequest } from "../../shared/check/violation.ts";
 import { isFact } from "../../shared/fact.ts";
 import { timeText } from "../common/time-text.ts";
+import { type Cite, requestOf } from "./citing.ts";
 import { type Burst, visitEnded, workDone } from "./fact-names.ts";
 import { ms } from "./judging.ts";
 
@@ -55,7 +57,7 @@ function describeUnfairShares(
 	return `${list}. Each must get ${shareMin} to ${countMax}`;
 }
 
-export function startSettledShares(cluster: ClusterView): InvariantFold {
+export function startSettledShares(cluster: ClusterView, cite: Cite): InvariantFold {
 	const workers = new Workers();
 	const settledWorkers: string[] = [];
 	let settledCount = 0;
@@ -64,7 +66,10 @@ export function startSettledShares(cluster: ClusterView): InvariantFold {
 			if (isFact(fact, workDone)) workers.add(fact.value.id, fact.node);
 			if (!isFact(fact, visitEnded) || !fact.value.isSettled || fact.value.result === null) return null;
 			const repeat = workers.describeRepeat(fact.value.id, fact.atUs - fact.value.ageUs);
-			if (repeat !== null) return `${repeat}, although all backends were running`;
+			if (repeat !== null) {
+				cite(requestOf(fact));
+				return `${repeat}, although all backends were running`;
+			}
 			settledWorkers.push(...workers.of(fact.value.id));
 			if (++settledCount !== settledRequests) return null;
 			const shares = describeUnfairShares(backendsOf(cluster), settledWorkers, shareMax);
@@ -81,15 +86,17 @@ export function startSettledShares(cluster: ClusterView): InvariantFold {
 export class BurstShares implements InvariantFold {
 	readonly #cluster: ClusterView;
 	readonly #workers = new Workers();
-	/** Of the requests that have ended, by id. */
-	readonly #askedUs = new Map<string, number>();
+	readonly #cite: Cite;
+	/** The requests that have ended, by id. */
+	readonly #requests = new Map<string, CitedRequest>();
 	/** The ids of the requests that have ended, by the start of their burst. */
 	readonly #idsByBurst = new Map<number, string[]>();
 	/** When a node last crashed or restarted. */
 	#changedUs: number | null = null;
 	#isDecided = false;
 
-	constructor(cluster: ClusterView) {
+	constructor(cluster: ClusterView, cite: Cite) {
+		this.#cite = cite;
 		this.#cluster = cluster;
 	}
 
@@ -105,8 +112,8 @@ export class BurstShares implements InvariantFold {
 			return this.#judgeRequest(fact.value.id);
 		}
 		if (!isFact(fact, visitEnded)) return null;
-		const { id, ageUs, burst } = fact.value;
-		this.#askedUs.set(id, fact.atUs - ageUs);
+		const { id, burst } = fact.value;
+		this.#requests.set(id, requestOf(fact));
 		return this.#judgeRequest(id) ?? (burst === undefined ? null : this.#addToBurst(id, burst));
 	}
 
@@ -119,11 +126,13 @@ export class BurstShares implements InvariantFold {
 	}
 
 	#judgeRequest(id: string): string | null {
-		const askedUs = this.#askedUs.get(id);
-		if (askedUs === undefined) return null;
-		const repeat = this.#workers.describeRepeat(id, askedUs);
-		const calm = repeat === null ? null : this.#describeCalm(askedUs);
-		return calm === null ? null : `${repeat}, although ${calm}`;
+		const request = this.#requests.get(id);
+		if (request === undefined) return null;
+		const repeat = this.#workers.describeRepeat(id, request.calledUs);
+		const calm = repeat === null ? null : this.#describeCalm(request.calledUs);
+		if (calm === null) return null;
+		this.#cite(request);
+		return `${repeat}, although ${calm}`;
 	}
 
 	#addToBurst(id: string, { startUs, size }: Burst): string | null {

@@ -58,6 +58,7 @@ function startDelivered(): InvariantFold {
 	const acknowledged: Operation[] = [];
 	const changes: FaultChange[] = [];
 	let hasRead = false;
+	let missed: readonly Operation[] = [];
 	return {
 		onFaults(faults, atUs) {
 			changes.push({ atUs, faults });
@@ -77,10 +78,13 @@ function startDelivered(): InvariantFold {
 				const violation = messages.has(broadcast.request.message)
 					? null
 					: explainMissing(operation, broadcast, changes);
-				if (violation !== null) return violation;
+				if (violation === null) continue;
+				missed = [broadcast];
+				return violation;
 			}
 			return null;
 		},
+		requests: () => [...origins.cited(), ...missed, ...history.latest],
 		undecided: () => (hasRead ? null : "no read has succeeded"),
 	};
 }
@@ -92,6 +96,7 @@ function startAnswered(): InvariantFold {
 			const operation = history.add(fact);
 			return operation === null || operation.outcome === null || isAnswer(operation) ? null : problemText(operation);
 		},
+		requests: () => history.latest,
 	};
 }
 

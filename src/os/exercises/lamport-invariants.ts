@@ -7,6 +7,7 @@
 import type { ClusterView, Fact, FaultState, Invariant, InvariantFold } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
 import { timeText } from "../common/time-text.ts";
+import { type Cite, citing, requestOf } from "./citing.ts";
 import { eventStamped, type StampedEvent, stampMissed } from "./fact-names.ts";
 import { ms } from "./judging.ts";
 import { calmSinceUs } from "./strict-rules.ts";
@@ -31,9 +32,11 @@ function happenedBefore(first: Witnessed, second: Witnessed): boolean {
 class ClockCondition implements InvariantFold {
 	readonly #cluster: ClusterView;
 	readonly #events: Witnessed[] = [];
+	readonly #cite: Cite;
 	#hasReceive = false;
 
-	constructor(cluster: ClusterView) {
+	constructor(cluster: ClusterView, cite: Cite) {
+		this.#cite = cite;
 		this.#cluster = cluster;
 	}
 
@@ -44,7 +47,18 @@ class ClockCondition implements InvariantFold {
 		this.#hasReceive ||= latest.kind === "receive";
 		let violation: string | null = null;
 		// The most recent conflict is the easiest to understand.
-		for (const earlier of this.#events) violation = this.#conflict(earlier, latest) ?? violation;
+		for (const earlier of this.#events) {
+			const conflict = this.#conflict(earlier, latest);
+			if (conflict === null) continue;
+			violation = conflict;
+			this.#cite(
+				...[latest, earlier].map(({ askedUs, event }) => ({
+					client: fact.node,
+					calledUs: askedUs,
+					token: `"${event}"`,
+				})),
+			);
+		}
 		this.#events.push(latest);
 		return violation;
 	}
@@ -76,13 +90,14 @@ class ClockCondition implements InvariantFold {
 	}
 }
 
-function startStamped(cluster: ClusterView): InvariantFold {
+function startStamped(cluster: ClusterView, cite: Cite): InvariantFold {
 	let hasStamp = false;
 	let faults: FaultState | null = null;
 	return {
 		onFact(fact) {
 			hasStamp ||= isFact(fact, eventStamped);
 			if (!isFact(fact, stampMissed)) return null;
+			cite(requestOf(fact));
 			const { node, ageUs, problem, isExcusable, sender } = fact.value;
 			const askedUs = fact.atUs - ageUs;
 			if (sender !== undefined)
@@ -106,12 +121,12 @@ export const lamportInvariants: readonly Invariant[] = [
 		name: "lamport.clockCondition",
 		shows: "If one event happened before another, it has the lower timestamp.",
 		facts: [eventStamped],
-		start: (cluster) => new ClockCondition(cluster),
+		start: citing((cluster, cite) => new ClockCondition(cluster, cite)),
 	},
 	{
 		name: "lamport.answered",
 		shows: "A running node gives each event a timestamp, also during a partition.",
 		facts: [eventStamped, stampMissed],
-		start: startStamped,
+		start: citing(startStamped),
 	},
 ];

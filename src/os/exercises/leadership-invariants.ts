@@ -2,10 +2,12 @@
  * Judges the exercise on leader election. One leader per term alone would allow every node to lead a term of its own,
  * so the terms must also follow real time. Leases and a confirmation by a majority both achieve that. Pure.
  */
-import type { Invariant, InvariantFold } from "../../core/node-api.ts";
+import type { ClusterView, Invariant, InvariantFold } from "../../core/node-api.ts";
+import type { CitedRequest } from "../../shared/check/violation.ts";
 import { isFact } from "../../shared/fact.ts";
 import { timeText } from "../common/time-text.ts";
 import { type CalmPeriod, findCalmPeriod, noFaults } from "./calm-periods.ts";
+import { type Cite, citing, requestOf } from "./citing.ts";
 import { type LeaderClaim, leadershipClaimed, leadersPolled, type PollAnswers, pollAnswered } from "./fact-names.ts";
 import { ms } from "./judging.ts";
 
@@ -15,20 +17,23 @@ export const pollsPerPhase = 2;
 
 const claimText = ({ node, term }: LeaderClaim): string => `${node} answered as leader of term ${term}`;
 
-function startNoSplitBrain(): InvariantFold {
+function startNoSplitBrain(_: ClusterView, cite: Cite): InvariantFold {
 	/** The first claim of each term. */
-	const claims = new Map<number, LeaderClaim & { readonly atUs: number }>();
+	const claims = new Map<number, LeaderClaim & { readonly atUs: number; readonly request: CitedRequest }>();
 	return {
 		onFact(fact) {
 			if (!isFact(fact, leadershipClaimed)) return null;
 			const { node, term, ageUs } = fact.value;
 			const askedUs = fact.atUs - ageUs;
-			const first = claims.get(term) ?? { node, term, atUs: fact.atUs };
+			const request = { ...requestOf(fact), server: node };
+			const first = claims.get(term) ?? { node, term, atUs: fact.atUs, request };
 			claims.set(term, first);
+			cite(request, first.request);
 			if (first.node !== node)
 				return `term ${term} has two leaders: ${first.node} at ${timeText(first.atUs)}, and ${node} at ${timeText(fact.atUs)}`;
 			const newer = [...claims.values()].find((claim) => claim.term > term && claim.atUs <= askedUs);
 			if (newer === undefined) return null;
+			cite(request, newer.request);
 			return `at ${timeText(newer.atUs)}, ${claimText(newer)}. Asked afterwards, ${node} answered as leader of the older term ${term} at ${timeText(fact.atUs)}`;
 		},
 	};
@@ -64,7 +69,7 @@ function findOnlyLeader(answers: PollAnswers, { working }: CalmPeriod): LeaderCl
 	return working.includes(leader.node) ? leader : `${claimText(leader)}, and no other node had taken over`;
 }
 
-function startStableLeader(): InvariantFold {
+function startStableLeader(_: ClusterView, cite: Cite): InvariantFold {
 	let faults = noFaults;
 	/** The first leader of the latest calm period. */
 	let first: (LeaderClaim & { readonly sinceUs: number; readonly askedUs: number }) | null = null;
@@ -82,6 +87,10 @@ function startStableLeader(): InvariantFold {
 			const calm = findCalmPeriod(faults, { client: fact.node, nodes, askedUs, recoveryUs: electionUs });
 			if (calm === null) return null;
 			const when = `at ${timeText(askedUs)}`;
+			const telling = answers.filter(
+				({ node, term, problem }) => term !== null || (problem !== "" && calm.working.includes(node)),
+			);
+			cite(...telling.map(({ node }) => ({ ...requestOf(fact), server: node })));
 			const leader = findOnlyLeader(answers, calm);
 			if (typeof leader === "string") {
 				const unusable = answers.find(({ node, problem }) => problem !== "" && calm.working.includes(node));
@@ -89,6 +98,10 @@ function startStableLeader(): InvariantFold {
 			}
 			if (first?.sinceUs !== calm.sinceUs) first = { ...leader, sinceUs: calm.sinceUs, askedUs };
 			if (first.node === leader.node && first.term === leader.term) return null;
+			cite(
+				{ ...requestOf(fact), server: leader.node },
+				{ client: fact.node, calledUs: first.askedUs, server: first.node },
+			);
 			return `at ${timeText(first.askedUs)}, ${claimText(first)}, but ${when}, ${claimText(leader)}. Without a fault, the leader and its term must stay`;
 		},
 		undecided: () => (hasLeader ? null : "no node has answered as leader"),
@@ -99,14 +112,14 @@ export const noSplitBrain: Invariant = {
 	name: "leadership.noSplitBrain",
 	shows: "Each term has at most one leader, and no leader acts after a later one.",
 	facts: [leadershipClaimed],
-	start: startNoSplitBrain,
+	start: citing(startNoSplitBrain),
 };
 
 export const stableLeader: Invariant = {
 	name: "leadership.stable",
 	shows: "Between faults, a majority of the nodes has one leader, which stays.",
 	facts: [pollAnswered],
-	start: startStableLeader,
+	start: citing(startStableLeader),
 };
 
 /** Those of the fixed-schedule judge. */

@@ -1,9 +1,11 @@
 /** Judges the exercise on at-most-once requests from the records of the customers and the bank. Pure. */
 import type { ClusterView, Fact, FaultState, Invariant, InvariantFold } from "../../core/node-api.ts";
+import type { CitedRequest } from "../../shared/check/violation.ts";
 import { isFact } from "../../shared/fact.ts";
 import { isConfigMap } from "../../shared/lab/settings.ts";
 import { timeText } from "../common/time-text.ts";
 import { jsonText } from "../maelstrom/json.ts";
+import { type Cite, citing } from "./citing.ts";
 import { type Payment, paymentAbandoned, paymentAnswered, paymentCharged, paymentOrdered } from "./fact-names.ts";
 import { ms } from "./judging.ts";
 import { calmSinceUs, hasStrictRules } from "./strict-rules.ts";
@@ -21,9 +23,20 @@ interface Order {
 const keyOf = ({ customer, number, amount }: Payment): string => jsonText({ customer, number, amount });
 const paymentText = ({ customer, number }: Payment): string => `payment ${number} of ${customer}`;
 
+/** Its repeats are followed with it. */
+const firstTry = ({ payment, atUs }: Pick<Order, "payment" | "atUs">): CitedRequest => ({
+	client: payment.customer,
+	calledUs: atUs,
+});
+
 class AtMostOnce implements InvariantFold {
 	readonly #orders = new Map<string, Order>();
+	readonly #cite: Cite;
 	#hasCharge = false;
+
+	constructor(cite: Cite) {
+		this.#cite = cite;
+	}
 
 	onFact(fact: Fact): string | null {
 		if (isFact(fact, paymentOrdered))
@@ -31,9 +44,11 @@ class AtMostOnce implements InvariantFold {
 		if (isFact(fact, paymentCharged))
 			return this.#onCharge(fact.value.payment, { receipt: jsonText(fact.value.receipt), atUs: fact.atUs });
 		if (!isFact(fact, paymentAnswered) || fact.value.receipt === "null") return null;
-		const charge = this.#orders.get(keyOf(fact.value))?.charge ?? null;
+		const answered = this.#orders.get(keyOf(fact.value));
+		const charge = answered?.charge ?? null;
 		if (charge?.receipt === fact.value.receipt) return null;
 		const owner = [...this.#orders.values()].find((order) => order.charge?.receipt === fact.value.receipt);
+		this.#cite(...[answered ?? [], owner ?? []].flat().map(firstTry));
 		const atBank =
 			charge === null ? "the bank has not charged this payment" : `the bank gave it the receipt ${charge.receipt}`;
 		const truth = owner === undefined ? atBank : `that is the receipt for ${paymentText(owner.payment)}`;
@@ -43,6 +58,7 @@ class AtMostOnce implements InvariantFold {
 	#onCharge(key: string, charge: NonNullable<Order["charge"]>): string | null {
 		this.#hasCharge = true;
 		const order = this.#orders.get(key);
+		this.#cite(...(order === undefined ? [] : [firstTry(order)]));
 		if (order === undefined)
 			return `at ${timeText(charge.atUs)}, the bank was asked to charge ${key}, which no customer had ordered`;
 		if (order.charge !== null)
@@ -62,10 +78,12 @@ class Answered implements InvariantFold {
 	/** The customers, their shops and the banks. */
 	readonly #nodes: readonly string[];
 	readonly #orderedUs = new Map<string, number>();
+	readonly #cite: Cite;
 	#faults: FaultState | null = null;
 	#isDecided = false;
 
-	constructor(cluster: ClusterView) {
+	constructor(cluster: ClusterView, cite: Cite) {
+		this.#cite = cite;
 		this.#cluster = cluster;
 		this.#isStrict = hasStrictRules(cluster, customerService);
 		this.#nodes = [
@@ -79,12 +97,14 @@ class Answered implements InvariantFold {
 	onFact(fact: Fact): string | null {
 		const { atUs } = fact;
 		if (isFact(fact, paymentOrdered)) this.#orderedUs.set(keyOf(fact.value), atUs);
+		if (!isFact(fact, paymentAbandoned) && !isFact(fact, paymentAnswered)) return null;
+		const orderedUs = this.#orderedUs.get(keyOf(fact.value)) ?? 0;
+		this.#cite(firstTry({ payment: fact.value, atUs: orderedUs }));
 		if (isFact(fact, paymentAbandoned)) {
 			const { ageUs, problem } = fact.value;
 			const repeats = `${paymentText(fact.value)} was repeated from ${timeText(atUs - ageUs)} to ${timeText(atUs)}, and the last try still ${problem}`;
 			return this.#isStrict ? this.#judgeWait(repeats, { atUs, ageUs }) : repeats;
 		}
-		if (!isFact(fact, paymentAnswered)) return null;
 		const { shop, receipt, isSettled, isRepeat, ageUs = 0 } = fact.value;
 		const wait = `${paymentText(fact.value)} had no answer from ${timeText(atUs - ageUs)} to ${timeText(atUs)}`;
 		const lateness = this.#judgeWait(wait, { atUs, ageUs });
@@ -94,7 +114,6 @@ class Answered implements InvariantFold {
 			return null;
 		}
 		const answer = `at ${timeText(atUs)}, ${shop} answered ${paymentText(fact.value)} without a receipt`;
-		const orderedUs = this.#orderedUs.get(keyOf(fact.value)) ?? 0;
 		const hasCrashed = (this.#cluster.bootOf(shop)?.atUs ?? atUs) > orderedUs;
 		if (isRepeat && !hasCrashed) return `${answer}, although it had already sent one and has not crashed since`;
 		const needsReceipt = this.#isStrict ? calmSinceUs(this.#faults, this.#nodes) <= orderedUs : isSettled;
@@ -128,12 +147,12 @@ export const paymentInvariants: readonly Invariant[] = [
 		name: "payments.atMostOnce",
 		shows: "The bank charges each payment at most once, and customers get only their own receipts.",
 		facts: [paymentOrdered, paymentCharged, paymentAnswered],
-		start: () => new AtMostOnce(),
+		start: citing((_, cite) => new AtMostOnce(cite)),
 	},
 	{
 		name: "payments.answered",
 		shows: "Every payment is answered. Without a fault, the answer is a receipt.",
 		facts: [paymentOrdered, paymentAnswered, paymentAbandoned],
-		start: (cluster) => new Answered(cluster),
+		start: citing((cluster, cite) => new Answered(cluster, cite)),
 	},
 ];

@@ -58,6 +58,7 @@ function startPlainValues(cluster: ClusterView): InvariantFold {
 			const { node, value } = leaked;
 			return `at ${timeText(fact.atUs)}, ${node} returned ${value}, although no message with this number could reach it. Send values as they are, without encoding them`;
 		},
+		requests: () => history.latest,
 		undecided: () => (isDecided ? null : "no request has got a reply"),
 	};
 }

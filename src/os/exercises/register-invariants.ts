@@ -78,6 +78,7 @@ function startAvailable(cluster: ClusterView): InvariantFold {
 			const calm = findCalmPeriod(faults, { client, nodes, askedUs: calledUs, recoveryUs });
 			return calm?.working.includes(server) ? `${problemText(operation)}, although ${calm.text}` : null;
 		},
+		requests: () => history.latest,
 		undecided: () => (isDecided ? null : "no request has got a reply"),
 	};
 }

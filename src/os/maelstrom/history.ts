@@ -29,10 +29,18 @@ export interface Operation {
 export class History {
 	/** In the order of their calls. */
 	readonly operations: Operation[] = [];
+	/** The operation of the latest fact, if it has one. A violation that this fact reveals is about it. */
+	latest: readonly Operation[] = [];
 	readonly #pending = new Map<string, Operation>();
 
 	/** @returns the operation that the fact begins or completes */
 	add(fact: Fact): Operation | null {
+		const operation = this.#record(fact);
+		this.latest = operation === null ? [] : [operation];
+		return operation;
+	}
+
+	#record(fact: Fact): Operation | null {
 		if (isFact(fact, requestInvoked)) {
 			const { id, server, phase, request } = fact.value;
 			const operation: Operation = {
@@ -88,6 +96,11 @@ export interface Checker {
 	end?(operations: readonly Operation[]): string | null;
 	/** Why there is not enough data for a result, or null. */
 	undecided(): string | null;
+	/**
+	 * The operations that the violation just reported names, the most telling first. `onOperation` need not list its
+	 * argument.
+	 */
+	cited?(): readonly Operation[];
 	history?(): CallHistory | null;
 	anomaly?(): Anomaly | null;
 	finding?(): Finding | null;

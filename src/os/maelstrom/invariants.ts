@@ -7,7 +7,7 @@ import { CounterChecker } from "./counter-checker.ts";
 import { historyFacts, recoveryEnded } from "./fact-names.ts";
 import { type Checker, History, problemText } from "./history.ts";
 import { KafkaChecker } from "./kafka/checker.ts";
-import { findLackOfProgress } from "./progress.ts";
+import { findLackOfProgress, type Lack } from "./progress.ts";
 import { registerChecker } from "./register-checker.ts";
 import { echoChecker, uniqueIdChecker } from "./reply-checkers.ts";
 import { SetChecker } from "./set-checker.ts";
@@ -37,7 +37,11 @@ export function foldOf(checker: Checker): InvariantFold {
 			const operation = history.add(fact);
 			return operation === null ? null : checker.onOperation(operation);
 		},
-		end: () => checker.end?.(history.operations) ?? null,
+		end() {
+			history.latest = [];
+			return checker.end?.(history.operations) ?? null;
+		},
+		requests: () => [...new Set([...(checker.cited?.() ?? []), ...history.latest])],
 		undecided: () => checker.undecided(),
 		history: () => checker.history?.() ?? null,
 		anomaly: () => checker.anomaly?.() ?? null,
@@ -59,6 +63,7 @@ function validReplies(): InvariantFold {
 
 function progress(cluster: ClusterView): InvariantFold {
 	const history = new History();
+	let lack: Lack | null = null;
 	const loading = new Set(cluster.nodesWith(clientService).map(({ name }) => name));
 	return {
 		onFact(fact) {
@@ -66,7 +71,11 @@ function progress(cluster: ClusterView): InvariantFold {
 			history.add(fact);
 			return null;
 		},
-		end: () => (loading.size > 0 ? null : findLackOfProgress(history.operations, configOf(cluster))),
+		end() {
+			lack = loading.size > 0 ? null : findLackOfProgress(history.operations, configOf(cluster));
+			return lack === null ? null : `${lack.summary}: ${problemText(lack.example)}`;
+		},
+		requests: () => (lack === null ? [] : [lack.example]),
 		undecided: () =>
 			loading.size > 0 || history.operations.length === 0 ? "not every client has begun its final requests" : null,
 	};

@@ -22,6 +22,7 @@ export function echoChecker(): Checker {
 
 export function uniqueIdChecker(): Checker {
 	const firstUses = new Map<unknown, Operation>();
+	let cited: readonly Operation[] = [];
 	return {
 		onOperation(operation) {
 			const { server, outcome, completedUs } = operation;
@@ -29,9 +30,11 @@ export function uniqueIdChecker(): Checker {
 			const first = firstUses.get(outcome.value);
 			if (first === undefined) firstUses.set(outcome.value, operation);
 			if (first === undefined) return null;
+			cited = [first];
 			const id = excerpt(String(outcome.value));
 			return `${server} returned the ID ${id} at ${timeText(completedUs)}, which ${first.server} had already returned at ${timeText(first.completedUs)}`;
 		},
+		cited: () => cited,
 		undecided: () => (firstUses.size > 0 ? null : noReplyReason),
 	};
 }

@@ -18,6 +18,7 @@ export class SetChecker implements Checker {
 	/** For each element, the operation that first showed it to exist: its add, or a read. */
 	readonly #proofs = new Map<number | string, Operation>();
 	#hasFinalRead = false;
+	#cited: readonly Operation[] = [];
 
 	onOperation(operation: Operation): string | null {
 		const element = elementOf(operation.request);
@@ -37,6 +38,7 @@ export class SetChecker implements Checker {
 		for (const element of elements) {
 			const add = this.#adds.get(element);
 			if (add === undefined || add.outcome?.kind === "failed") {
+				this.#cited = add === undefined ? [] : [add];
 				const returned = `${read.server} returned ${element} at ${timeText(read.completedUs)}`;
 				if (add !== undefined) return `${returned}, but ${problemText(add)}, which promises that it had no effect`;
 				return `${returned}, which no client had sent${typeof element === "string" ? "; the clients send only integers" : ""}`;
@@ -54,9 +56,14 @@ export class SetChecker implements Checker {
 		const [element, firstProof] = missing[0];
 		const add = this.#adds.get(element);
 		const proof = add?.outcome?.kind === "ok" ? add : firstProof;
+		this.#cited = [proof];
 		const origin = `${proof.server === read.server ? "it" : proof.server} ${proof === add ? "acknowledged" : "returned"} at ${timeText(proof.completedUs)}`;
 		const count = `its final read at ${timeText(read.calledUs)} lacks ${missing.length} of ${formatCount(expected.length, "value")}`;
 		return `${read.server} ${proof.server === read.server ? "does not have" : "never got"} ${element}, which ${origin}; ${count}`;
+	}
+
+	cited(): readonly Operation[] {
+		return this.#cited;
 	}
 
 	undecided(): string | null {

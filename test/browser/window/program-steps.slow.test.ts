@@ -69,7 +69,7 @@ test("steps follow a seek in a finished run, in its opened session and on a bran
 	const { run: opened } = await client.call("runs.open", { session: ended.session, branch: 0, salvage: false });
 	for (const view of [ended, opened]) {
 		const run = await show(view);
-		run.programSteps.showNode(2);
+		run.programSteps.filter({ node: 2 });
 		run.seek(390_000);
 		const reply = await settled(run);
 		expect(seenBy(reply)).toEqual([[1, 2, 3], [1, 2, 3], null]);
@@ -88,7 +88,7 @@ test("steps follow a seek in a finished run, in its opened session and on a bran
 	} as const;
 	await client.call("runs.fork", { runId: ended.id, ...fork, commands: [...fork.commands] });
 	const branch = await show((await branchEnded).run);
-	branch.programSteps.showNode(0);
+	branch.programSteps.filter({ node: 0 });
 	branch.seek(205_000);
 	const reply = await settled(branch);
 	expect(seenBy(reply)).toEqual([[1, 2], null, [1]]);
@@ -118,7 +118,7 @@ test("a type selects its steps, moves skip those without a change, and a field l
 test("with both filters, Next step advances a paused live run to the next such change", async () => {
 	const run = await show((await client.call("runs.start", startRequest("sharing", { startPaused: true }))).run);
 	run.programSteps.store.set({ skipsUnchanged: true });
-	run.programSteps.showNode(1);
+	run.programSteps.filter({ node: 1 });
 	await run.stepper.showType("share");
 	await Promise.all([run.stepper.move("next"), run.stepper.move("next")]);
 	expect((await settled(run)).step).toMatchObject({ node: 1, after: '{"seen":[1,2]}' });
@@ -128,7 +128,7 @@ test("watching and filtering the steps does not pause a replay, but a move does"
 	vi.stubGlobal("requestAnimationFrame", () => 0);
 	const run = await show(await runToEnd(client, "sharing"));
 	await run.play();
-	run.programSteps.showNode(1);
+	run.programSteps.filter({ node: 1 });
 	await run.stepper.showType("share");
 	await settled(run);
 	expect(run.state.isReplaying).toBe(true);

@@ -74,11 +74,12 @@ export class ChangeSearch {
 	}
 
 	/** The step in which the change happened, if it is one that the request asks for. */
-	#matchingStep(change: FieldsChanged, { node, messageType, field }: ChangeRequest): StepSpan | undefined {
+	#matchingStep(change: FieldsChanged, request: ChangeRequest): StepSpan | undefined {
+		const { node, field } = request;
 		if ((node !== null && change.node !== node) || (field !== null && !change.fields.includes(field))) return undefined;
 		const steps = this.#index.stepsOf(change.node);
 		const step = steps[countUpTo(steps, change) - 1];
 		if (step === undefined || step.lastIndex < change.index) return undefined;
-		return messageType === null || this.#index.hasMessage(step, messageType) ? step : undefined;
+		return this.#index.matches(step, request) ? step : undefined;
 	}
 }

@@ -86,7 +86,7 @@ export class ProgramSteps {
 	async query(context: ScanContext, request: StepRequest): Promise<StepReply> {
 		while (!this.#index.advance(context.log(), context.sliceEvents)) await context.yieldControl();
 		const point = this.#resolve(context.log(), request);
-		const steps = this.#index.select(request.node, request.messageType ?? null);
+		const steps = this.#index.select(request);
 		const position = countUpTo(steps, point);
 		const span = steps[position - 1];
 		const surroundings = {

@@ -11,6 +11,7 @@ import { bodyOf } from "../../../shared/events/event-record.ts";
 import { decodeOrNull } from "../../../shared/events/preview.ts";
 import { eventName, normaliseType, readMessageFields } from "../../../shared/events/program-messages.ts";
 import { eventText } from "../../../shared/projection/event-text.ts";
+import { timeoutTimer } from "../../../shared/projection/program-traffic.ts";
 import { decodeEvent } from "../../export/source.ts";
 import { atUsOf, idOf, kindOf, nodeOf, type OpenLog } from "../../session-store/log-location.ts";
 import type { StoredEvent } from "../../session-store/reader.ts";
@@ -20,11 +21,10 @@ import { type ScanContext, scanInSlices } from "../sliced-scan.ts";
 import { toBoundedJson } from "./bounded-json.ts";
 import { diskText } from "./disk-text.ts";
 import { isCommandedCrash, type StepSpan } from "./step-index.ts";
+import { findTimedOutCall } from "./traffic.ts";
 
 /** Events scanned after a step, to find the outcomes of its messages. */
 const lookAheadEvents = 200_000;
-/** The name of the timer behind the timeout of a program's call. */
-const timeoutTimer = "program.timeout";
 
 const bodyJson = ({ words, start }: StoredEvent): string => toBoundedJson(readMessageFields(bodyOf(words, start)));
 
@@ -51,7 +51,7 @@ function readCause(log: OpenLog, stored: StoredEvent): StepCause {
 		case "nodeBooted":
 			return { kind: "boot", isRestart: event.fields.incarnation !== 1 };
 		case "timerFired":
-			return { kind: eventName(event, plan) === timeoutTimer ? "timeout" : "timer" };
+			return eventName(event, plan) === timeoutTimer ? { kind: "timeout", call: null } : { kind: "timer" };
 		case "diskWritten":
 		case "diskSynced":
 		case "diskRead":
@@ -118,13 +118,21 @@ export async function readStep(
 	{ node, index, lastIndex, atUs }: StepSpan,
 ): Promise<Omit<StepView, "before" | "after">> {
 	const output = new StepOutput();
-	let cause: StepCause = { kind: "other" };
+	let cause = { kind: "other" } as StepCause;
 	await scanInSlices(context, { fromIndex: index, toIndex: lastIndex + lookAheadEvents }, (event, log) => {
 		if (event.index === index) cause = readCause(log, event);
 		if (event.index <= lastIndex && nodeOf(event) === node) output.addOwn(event, log);
 		output.follow(event);
 		return event.index >= lastIndex && !output.hasMessagesInFlight;
 	});
+	const call = cause.kind === "timeout" ? await findTimedOutCall(context, { index, atUs }) : undefined;
+	if (call !== undefined) {
+		const { to, type, fields } = call;
+		cause = {
+			kind: "timeout",
+			call: { to, type, body: toBoundedJson(fields), sent: { index: call.index, atUs: call.atUs } },
+		};
+	}
 	const { sent, sentOmitted, lines, linesOmitted, error, lostWrites } = output;
 	return { node, index, atUs, cause, sent: [...sent.values()], sentOmitted, lines, linesOmitted, error, lostWrites };
 }

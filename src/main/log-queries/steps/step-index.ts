@@ -26,6 +26,15 @@ export interface LogPoint {
 	readonly index: number;
 }
 
+/** Each field that is set narrows the steps. */
+export interface StepFilter {
+	readonly node: number | null;
+	/** The steps that receive or send a message of this type. */
+	readonly messageType?: string | null | undefined;
+	/** The steps that contain one of these events. */
+	readonly events?: readonly number[] | null | undefined;
+}
+
 const idsOf = (...kinds: readonly EventKind[]): ReadonlySet<number> => new Set(kinds.map(kindId));
 const causeIds = idsOf(
 	"nodeBooted",
@@ -91,16 +100,18 @@ export class StepIndex {
 		return [...this.#stepsByType.keys()].sort();
 	}
 
-	hasMessage(step: StepSpan, messageType: string): boolean {
-		return this.#stepsByType.get(messageType)?.has(step) === true;
+	/** Whether a step of the filter's node passes the rest of the filter. */
+	matches(step: StepSpan, { messageType, events }: StepFilter): boolean {
+		if (messageType != null && this.#stepsByType.get(messageType)?.has(step) !== true) return false;
+		return events?.some((index) => index >= step.index && index <= step.lastIndex) ?? true;
 	}
 
-	/** Like `stepsOf`, but only the steps that receive or send a message of a type, unless that is null. */
-	select(node: number | null, messageType: string | null): readonly StepSpan[] {
-		if (messageType === null) return this.stepsOf(node);
-		const key = `${this.#nextIndex} ${node} ${messageType}`;
+	select(filter: StepFilter): readonly StepSpan[] {
+		const { node, messageType, events } = filter;
+		if (messageType == null && events == null) return this.stepsOf(node);
+		const key = JSON.stringify([this.#nextIndex, node, messageType, events]);
 		if (this.#latestSelection?.key !== key)
-			this.#latestSelection = { key, steps: this.stepsOf(node).filter((step) => this.hasMessage(step, messageType)) };
+			this.#latestSelection = { key, steps: this.stepsOf(node).filter((step) => this.matches(step, filter)) };
 		return this.#latestSelection.steps;
 	}
 

@@ -30,6 +30,14 @@ function requestedOffset({ request: { offsets = {} } }: Operation, key: string):
 	return Object.hasOwn(offsets, key) ? offsets[key] : undefined;
 }
 
+/** A violation, with the operations that its text names. */
+interface Problem {
+	readonly text: string;
+	readonly cited: readonly Operation[];
+}
+
+const problemOf = (text: string, ...cited: readonly Operation[]): Problem => ({ text, cited });
+
 function jumpText({ log, operation, from, to, isInternal }: Jump, missed: Placement): string {
 	const request = requestText(operation);
 	if (operation.request.type !== "poll") {
@@ -51,13 +59,14 @@ export class KafkaChecker implements Checker {
 	/** By client, server and key. */
 	readonly #lastSends = new Map<string, Observation>();
 	#undecided: string | null = "it is checked at the end of the run";
+	#cited: readonly Operation[] = [];
 
 	onOperation(operation: Operation): string | null {
 		switch (operation.request.type) {
 			case "send":
-				return this.#onSend(operation);
+				return this.#report(this.#onSend(operation));
 			case "poll":
-				return this.#onPoll(operation);
+				return this.#report(this.#onPoll(operation));
 			case "commit_offsets":
 				// Even a commit that fails counts: the client has processed these messages.
 				for (const [key, offset] of Object.entries(operation.request.offsets ?? {})) {
@@ -77,9 +86,19 @@ export class KafkaChecker implements Checker {
 	end(operations: readonly Operation[]): string | null {
 		for (const jump of this.#jumps) {
 			const missed = jump.log.firstFrom(jump.from);
-			if (missed !== undefined && missed.offset < jump.to) return jumpText(jump, missed);
+			if (missed !== undefined && missed.offset < jump.to)
+				return this.#report(problemOf(jumpText(jump, missed), missed.proof, jump.operation));
 		}
-		return this.#findUnseen(operations);
+		return this.#report(this.#findUnseen(operations));
+	}
+
+	cited(): readonly Operation[] {
+		return this.#cited;
+	}
+
+	#report(problem: Problem | null): string | null {
+		this.#cited = problem?.cited ?? [];
+		return problem?.text ?? null;
 	}
 
 	undecided(): string | null {
@@ -96,13 +115,13 @@ export class KafkaChecker implements Checker {
 		if (jump.from < jump.to) this.#jumps.push(jump);
 	}
 
-	#onSend(send: Operation): string | null {
+	#onSend(send: Operation): Problem | null {
 		const { key, msg: message } = send.request;
 		if (message === undefined) return null;
 		const log = this.#log(String(key));
 		log.sends.set(message, send);
 		const placed = log.byMessage.get(message);
-		if (send.outcome?.kind === "failed" && placed !== undefined) return abortedText(log, placed, send);
+		if (send.outcome?.kind === "failed" && placed !== undefined) return aborted(log, placed, send);
 		const offset = sentOffset(send.outcome);
 		if (offset === null) return null;
 		const observation = { offset, message, proof: send };
@@ -110,11 +129,14 @@ export class KafkaChecker implements Checker {
 		const previous = this.#lastSends.get(producer);
 		this.#lastSends.set(producer, observation);
 		if (previous !== undefined && offset < previous.offset)
-			return `the offsets of ${log.name} went backwards: ${proofText(previous)}, and then ${proofText(observation)}`;
+			return problemOf(
+				`the offsets of ${log.name} went backwards: ${proofText(previous)}, and then ${proofText(observation)}`,
+				previous.proof,
+			);
 		return place(log, observation);
 	}
 
-	#onPoll(poll: Operation): string | null {
+	#onPoll(poll: Operation): Problem | null {
 		for (const [key, entries] of polledLogs(poll.outcome)) {
 			const problem = this.#checkEntries(poll, key, entries);
 			if (problem !== null) return problem;
@@ -122,7 +144,7 @@ export class KafkaChecker implements Checker {
 		return null;
 	}
 
-	#checkEntries(poll: Operation, key: string, entries: readonly LogEntry[]): string | null {
+	#checkEntries(poll: Operation, key: string, entries: readonly LogEntry[]): Problem | null {
 		const log = this.#log(key);
 		let from = requestedOffset(poll, key);
 		for (const [index, [offset, message]] of entries.entries()) {
@@ -131,7 +153,7 @@ export class KafkaChecker implements Checker {
 				const order = isInternal
 					? `returned offset ${offset} after offset ${from - 1}`
 					: `asked for offset ${from}, but got offset ${offset}`;
-				return `a poll of ${log.name} went backwards: ${requestText(poll)} ${order}`;
+				return problemOf(`a poll of ${log.name} went backwards: ${requestText(poll)} ${order}`);
 			}
 			const observation = { offset, message, proof: poll };
 			const problem = checkOrigin(log, observation) ?? place(log, observation);
@@ -143,7 +165,7 @@ export class KafkaChecker implements Checker {
 	}
 
 	/** An acknowledged message that no poll returned is a violation only if a client has waited for it in vain. */
-	#findUnseen(operations: readonly Operation[]): string | null {
+	#findUnseen(operations: readonly Operation[]): Problem | null {
 		const lastPolls = lastEmptyPolls(operations);
 		const acknowledged = [...this.#logs].flatMap(([key, log]) =>
 			[...log.byOffset.values()]
@@ -155,7 +177,8 @@ export class KafkaChecker implements Checker {
 			const last = lastPolls.get(key);
 			if (last === undefined || last.from > placement.offset) continue;
 			const count = `No poll returned ${formatThousands(unseen.length)} of ${formatCount(acknowledged.length, "acknowledged message")}`;
-			return `a message of ${log.name} never arrived: ${proofText(placement)}, but ${requestText(last.poll)} still got nothing from offset ${last.from} on. ${count}`;
+			const text = `a message of ${log.name} never arrived: ${proofText(placement)}, but ${requestText(last.poll)} still got nothing from offset ${last.from} on. ${count}`;
+			return problemOf(text, placement.proof, last.poll);
 		}
 		if (acknowledged.length === 0) this.#undecided = "no send has succeeded";
 		else if (unseen.length === 0) this.#undecided = null;
@@ -164,26 +187,35 @@ export class KafkaChecker implements Checker {
 	}
 }
 
-function abortedText(log: Log, polled: Observation, send: Operation): string {
-	return `${log.name} has a message that was refused: ${proofText(polled)}, but ${problemText(send)}, which promises that it had no effect`;
+function aborted(log: Log, polled: Observation, send: Operation): Problem {
+	const text = `${log.name} has a message that was refused: ${proofText(polled)}, but ${problemText(send)}, which promises that it had no effect`;
+	return problemOf(text, send, polled.proof);
 }
 
-function checkOrigin(log: Log, polled: Observation): string | null {
+function checkOrigin(log: Log, polled: Observation): Problem | null {
 	const send = log.sends.get(polled.message);
-	if (send !== undefined) return send.outcome?.kind === "failed" ? abortedText(log, polled, send) : null;
+	if (send !== undefined) return send.outcome?.kind === "failed" ? aborted(log, polled, send) : null;
 	const hint = typeof polled.message === "string" ? "; the clients send only integers" : "";
-	return `${log.name} has a message that no client had sent to it by ${timeText(polled.proof.completedUs)}: ${proofText(polled)}${hint}`;
+	return problemOf(
+		`${log.name} has a message that no client had sent to it by ${timeText(polled.proof.completedUs)}: ${proofText(polled)}${hint}`,
+	);
 }
 
 /** Records the offset of a message, unless an earlier reply contradicts it. */
-function place(log: Log, observation: Observation): string | null {
+function place(log: Log, observation: Observation): Problem | null {
 	const { offset, message, proof } = observation;
 	const atOffset = log.byOffset.get(offset);
 	if (atOffset !== undefined && atOffset.message !== message)
-		return `offset ${offset} of ${log.name} has two messages: ${proofText(atOffset)}, but ${proofText(observation)}`;
+		return problemOf(
+			`offset ${offset} of ${log.name} has two messages: ${proofText(atOffset)}, but ${proofText(observation)}`,
+			atOffset.proof,
+		);
 	const placement = log.byMessage.get(message) ?? { ...observation, isPolled: false };
 	if (placement.offset !== offset)
-		return `message ${message} of ${log.name} has two offsets: ${proofText(placement)}, but ${proofText(observation)}`;
+		return problemOf(
+			`message ${message} of ${log.name} has two offsets: ${proofText(placement)}, but ${proofText(observation)}`,
+			placement.proof,
+		);
 	if (proof.request.type === "send") placement.proof = proof;
 	else placement.isPolled = true;
 	log.byOffset.set(offset, placement);

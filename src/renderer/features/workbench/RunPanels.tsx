@@ -25,12 +25,14 @@ export function RunPanels(): ReactElement {
 	const panel = useWorkbenchState((state) => state.panel);
 	const hasCode = useHasCode();
 	const tabs = workbenchPanels.filter((tab) => hasCode || tab !== "states");
-	// Selecting a node and the menu's actions ask for Explore's side panels, which one tab stands in for.
+	// Selecting a node and other actions ask for Explore's side panels and its drawer, which tabs stand in for.
 	useEffect(() => {
-		if (run === null || panel === "inspect") return;
-		run.panels.setSide("nodes");
+		if (run === null) return;
+		if (panel !== "inspect") run.panels.setSide("nodes");
+		run.panels.showInDrawer(null);
 		return run.store.subscribe(() => {
-			if (run.state.side === "inspect" || run.state.side === "events") workbench.store.set({ panel: "inspect" });
+			if (run.state.stage === "steps") workbench.store.set({ panel: "steps" });
+			else if (run.state.side === "inspect" || run.state.side === "events") workbench.store.set({ panel: "inspect" });
 		});
 	}, [workbench, run, panel]);
 	return (
@@ -67,6 +69,7 @@ function RunPanel({ panel }: { readonly panel: Exclude<WorkbenchPanel, "test"> }
 	const workbench = useWorkbench();
 	const showsEvents = useRunState(({ side }) => side === "events");
 	const runError = useStore(workbench.runs.store, (state) => state.runError);
+	const failedCheck = useStore(workbench.runs.store, (state) => state.outcome?.violation?.check);
 	const { id } = useRun();
 	const openSource: OpenSource = ({ file, line }) => workbench.goTo(file, line);
 	switch (panel) {
@@ -74,7 +77,7 @@ function RunPanel({ panel }: { readonly panel: Exclude<WorkbenchPanel, "test"> }
 			return (
 				<>
 					<ScenarioRow />
-					{runError === "" ? <Checks /> : <p className="empty tone-bad">{runError}</p>}
+					{runError === "" ? <Checks focus={failedCheck} /> : <p className="empty tone-bad">{runError}</p>}
 				</>
 			);
 		case "states":

@@ -71,7 +71,7 @@ export const workbenchStrings = {
 		runFailed: "The run stopped",
 		earlierCode: "Earlier code",
 		earlierRunHint: "This run has earlier code. Save to run your changes.",
-		violationHint: "Go to the first failure",
+		violationHint: "Go to the failure",
 		seed: (seed: number) => `Seed ${seed}`,
 		nextSeed: "Next seed",
 		panelList: "Details of the run",

@@ -13,6 +13,7 @@ import type { RunView } from "../../../state/contract-types.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
+import { seekViolationAtEnd } from "../../explore/state/first-violation.ts";
 import type { RunController } from "../../explore/state/run-controller.ts";
 import { failureNotice } from "./failure-notice.ts";
 import type { SearchForm } from "./search-form.ts";
@@ -109,6 +110,8 @@ export class Batches {
 		opened.selection.inspect({ kind: "check", id: failure.check });
 		const { text, advice } = failureNotice(failure);
 		this.#app.notify("warning", text, { runId: opened.id, advice });
+		// A check that is judged at the end needs the whole run, but its evidence lies earlier.
+		if (failure.eventIndex === null) seekViolationAtEnd(opened, failure);
 	}
 
 	/** @returns null if the run was not opened; the user has been notified */

@@ -12,7 +12,7 @@ import { Dialog } from "../../../parts/Dialog.tsx";
 import type { CheckResultView } from "../../../state/contract-types.ts";
 import { strings } from "../../../strings.ts";
 import { listedUs } from "../state/run-state.ts";
-import { useEndEvidence } from "./use-end-evidence.ts";
+import { useLatestCheck } from "./use-latest-check.ts";
 import "./check-history.css";
 
 const labels = strings.anomaly;
@@ -78,7 +78,7 @@ function Sentences({ anomaly: { edges, conclusion } }: { readonly anomaly: Anoma
 
 export function CheckAnomaly({ check }: { readonly check: CheckResultView }): ReactElement | null {
 	const run = useRun();
-	const anomaly = useEndEvidence(check, "anomaly");
+	const { anomaly } = useLatestCheck(check);
 	const [isEnlarged, setEnlarged] = useState(false);
 	if (anomaly === undefined) return null;
 	const select = ({ calledUs }: TransactionExcerpt): void => {

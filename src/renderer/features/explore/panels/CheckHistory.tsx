@@ -16,7 +16,7 @@ import { Dialog } from "../../../parts/Dialog.tsx";
 import type { CheckResultView } from "../../../state/contract-types.ts";
 import { strings } from "../../../strings.ts";
 import { listedUs } from "../state/run-state.ts";
-import { useEndEvidence } from "./use-end-evidence.ts";
+import { useLatestCheck } from "./use-latest-check.ts";
 import "./check-history.css";
 
 const labels = strings.callHistory;
@@ -79,7 +79,7 @@ function CallButtons({
 
 export function CheckHistory({ check }: { readonly check: CheckResultView }): ReactElement | null {
 	const run = useRun();
-	const history = useEndEvidence(check, "history");
+	const { history } = useLatestCheck(check);
 	const [isEnlarged, setEnlarged] = useState(false);
 	if (history === undefined) return null;
 	const conflicting = history.calls.filter(({ isConflicting }) => isConflicting);

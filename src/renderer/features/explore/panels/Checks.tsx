@@ -9,6 +9,7 @@ import { isAtEnd } from "../state/run-state.ts";
 import { CheckAnomaly } from "./CheckAnomaly.tsx";
 import { CheckFinding } from "./CheckFinding.tsx";
 import { CheckHistory } from "./CheckHistory.tsx";
+import { CheckRequests } from "./CheckRequests.tsx";
 import { checkBadge } from "./check-badge.ts";
 
 const labels = strings.checks;
@@ -17,12 +18,13 @@ function scrollIntoView(item: HTMLLIElement | null): void {
 	item?.scrollIntoView({ block: "nearest" });
 }
 
-export function Checks(): ReactElement {
+/** @param focus the id of the check to scroll to; by default the first that has failed */
+export function Checks({ focus }: { readonly focus?: string | undefined }): ReactElement {
 	const run = useRun();
 	const checks = useRunState((state) => state.listed?.checks);
 	const hasEnded = useRunState(isAtEnd);
 	if (checks === undefined || checks.length === 0) return <p className="empty">{labels.none}</p>;
-	const firstFailed = checks.find((check) => checkBadge(check, hasEnded).status === "failed");
+	const focusId = focus ?? checks.find((check) => checkBadge(check, hasEnded).status === "failed")?.id;
 	return (
 		<Scroll label={labels.label}>
 			<ul className="panel-body">
@@ -31,7 +33,7 @@ export function Checks(): ReactElement {
 					const [first, ...others] = check.evidence;
 					const inspect = (): void => run.selection.inspect({ kind: "check", id: check.id });
 					return (
-						<li key={check.id} ref={check === firstFailed ? scrollIntoView : undefined} className={`check ${tone}`}>
+						<li key={check.id} ref={check.id === focusId ? scrollIntoView : undefined} className={`check ${tone}`}>
 							<span className={`state tone-${tone}`}>
 								<Icon size={17} aria-hidden="true" /> {text}
 							</span>
@@ -61,6 +63,7 @@ export function Checks(): ReactElement {
 									{labels.moreEvidence(others.length)}
 								</button>
 							)}
+							<CheckRequests check={check} />
 							<code>{labels.requirement(check)}</code>
 						</li>
 					);

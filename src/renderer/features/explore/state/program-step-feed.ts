@@ -28,6 +28,8 @@ export interface ProgramStepState {
 	readonly node: number | null;
 	/** Only the steps that receive or send a message of this type are shown; null for all. */
 	readonly messageType: string | null;
+	/** Only the steps with these events of one request are shown; null for all. */
+	readonly events: readonly number[] | null;
 	/** Moves skip the steps that do not change the state. */
 	readonly skipsUnchanged: boolean;
 	/** A search for a change of the state is pending. */
@@ -42,7 +44,7 @@ export interface ProgramStepState {
 	readonly failure: string;
 }
 
-type StepFilter = Pick<ProgramStepState, "node" | "messageType">;
+type StepFilter = Pick<ProgramStepState, "node" | "messageType" | "events">;
 
 interface StepQuery {
 	readonly position: { readonly atUs: number; readonly index: number | null } & StepFilter;
@@ -55,6 +57,7 @@ export class ProgramStepFeed {
 		reply: null,
 		node: null,
 		messageType: null,
+		events: null,
 		skipsUnchanged: false,
 		isSearching: false,
 		searchResult: "",
@@ -102,13 +105,8 @@ export class ProgramStepFeed {
 		return this.#requests.whenIdle();
 	}
 
-	showNode(node: number | null): void {
-		this.store.set({ node });
-		this.#refresh();
-	}
-
-	showType(messageType: string | null): void {
-		this.store.set({ messageType });
+	filter(changes: Partial<StepFilter>): void {
+		this.store.set(changes);
 		this.#refresh();
 	}
 
@@ -161,12 +159,12 @@ export class ProgramStepFeed {
 	}
 }
 
-function toStepQuery(state: RunState, { node, messageType }: StepFilter): StepQuery {
+function toStepQuery(state: RunState, { node, messageType, events }: StepFilter): StepQuery {
 	const { selection, run } = state;
 	const atUs = Math.floor(shownUs(state));
 	const index = selection?.kind === "event" ? selection.index : null;
 	return {
-		position: { atUs, index, node, messageType },
-		key: JSON.stringify([atUs, index, node, messageType, run.events, run.mode]),
+		position: { atUs, index, node, messageType, events },
+		key: JSON.stringify([atUs, index, node, messageType, events, run.events, run.mode]),
 	};
 }

@@ -2,6 +2,7 @@
 import type { CallRequest } from "../../../../application/contract/calls.ts";
 import type { EventPlace, StepReply } from "../../../../application/contract/step-views.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
+import type { FollowedRequest } from "../../../../shared/overview/followed-request.ts";
 import { strings } from "../../../strings.ts";
 import type { ProgramStepFeed, ProgramStepSource } from "./program-step-feed.ts";
 import type { RunSelection } from "./run-selection.ts";
@@ -45,12 +46,24 @@ export class ProgramStepper {
 	 * or else to the first.
 	 */
 	showType(messageType: string | null): Promise<void> {
-		this.#run.programSteps.showType(messageType);
+		this.#run.programSteps.filter({ messageType });
 		if (isPlaying(this.#run.state)) return Promise.resolve();
 		return this.#enqueue(async ({ step, next }) => {
 			const target = step ?? next;
 			if (messageType !== null && target !== null) this.goTo(target);
 		});
+	}
+
+	/** Shows only the steps of one request, and goes to the first. */
+	async showRequest({ events }: FollowedRequest): Promise<void> {
+		const { client, id: runId, programSteps: feed } = this.#run;
+		const filter = { node: null, messageType: null, events: [...events] };
+		feed.filter(filter);
+		const reply = await client
+			.call("log.step", { runId, atUs: 0, index: null, ...filter })
+			.catch((error: unknown) => this.#run.fail(error));
+		const first = reply?.step ?? reply?.next;
+		if (first != null) this.goTo(first);
 	}
 
 	/** Goes to the latest earlier step in which the displayed step's node changed this field of its state. */
@@ -65,14 +78,16 @@ export class ProgramStepper {
 
 	/**
 	 * Goes to an event, and so to the step that contains it.
-	 * @param owner what is known of that step. Its node replaces a chosen node, and another chosen type is cleared
+	 * @param owner what is known of that step. Its node replaces a chosen node, and other filters that may hide it are
+	 * cleared
 	 */
 	goTo({ index, atUs }: EventPlace, owner?: { readonly node: number; readonly messageType?: string }): void {
 		const feed = this.#run.programSteps;
-		const { node, messageType } = feed.store.get();
+		const { node, messageType, events } = feed.store.get();
 		feed.batch(() => {
-			if (owner !== undefined && node !== null) feed.showNode(owner.node);
-			if (owner !== undefined && owner.messageType !== messageType) feed.showType(null);
+			if (owner !== undefined && node !== null) feed.filter({ node: owner.node });
+			if (owner !== undefined && owner.messageType !== messageType) feed.filter({ messageType: null });
+			if (owner !== undefined && events?.includes(index) === false) feed.filter({ events: null });
 			this.#run.seek(atUs);
 			void this.#run.selection.select({ kind: "event", index });
 		});
@@ -96,10 +111,10 @@ export class ProgramStepper {
 	}
 
 	async #move(reply: StepReply, direction: Direction): Promise<void> {
-		const { node, messageType, skipsUnchanged } = this.#run.programSteps.store.get();
+		const { node, messageType, events, skipsUnchanged } = this.#run.programSteps.store.get();
 		const skips = skipsUnchanged && reply.stateProblem === null;
 		const from = reply.step === null ? null : placeOf(reply.step);
-		const search = { from, direction, node, messageType, field: null };
+		const search = { from, direction, node, messageType, events, field: null };
 		let target = skips ? await this.#findChange(search, labels.noChangeFound[direction]) : reply[direction];
 		if (target === null && direction === "next") target = await this.#runToNextStep(search, skips);
 		if (target !== null) this.goTo(target);
@@ -120,12 +135,12 @@ export class ProgramStepper {
 
 	async #runToNextStep(search: ChangeSearch, skipsUnchanged: boolean): Promise<EventPlace | null> {
 		const { client, id: runId, programSteps: feed } = this.#run;
-		const { from, node, messageType } = search;
+		const { from, node, messageType, events } = search;
 		const findNext = async (): Promise<EventPlace | null> => {
 			if (skipsUnchanged) return (await client.call("log.stepChange", { runId, ...search })).step;
 			// Before the first step, the query starts at the beginning of the run.
 			const start = from ?? { atUs: 0, index: null };
-			const { step, next } = await client.call("log.step", { runId, ...start, node, messageType });
+			const { step, next } = await client.call("log.step", { runId, ...start, node, messageType, events });
 			return from === null ? (step ?? next) : next;
 		};
 		for (let count = 0; count < liveEventsMax && this.#run.canAdvance; count++) {

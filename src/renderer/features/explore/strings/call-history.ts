@@ -8,6 +8,9 @@ export const callHistoryStrings = {
 		conflicting: "Conflicting requests",
 		others: (count: number) => plural(count, "other request"),
 		failsAtEnd: "This check fails at the end of the run, because of these requests.",
+		failsLater: (observed: string) => `This check fails later: ${observed}`,
+		request: "Messages of a request",
+		showSteps: "Show its steps",
 		showAll: "Show all requests",
 		legend:
 			"A bar lasts from a request to its answer. Numbered bars conflict. A dashed arrow has no answer. Select a bar to go to its time.",

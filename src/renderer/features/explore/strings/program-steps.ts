@@ -13,6 +13,8 @@ export const programStepStrings = {
 		typeChoice: "Message type",
 		typeHint: "Show only the steps that receive or send this type of message",
 		allTypes: "All messages",
+		oneRequest: "One request",
+		allRequests: "Show the steps of all requests",
 		skipUnchanged: "Skip unchanged",
 		skipHint: "Skip the steps that do not change the state from node.show()",
 		goToChange: (field: string) => `Go to the previous change of ${field || "the state"}`,
@@ -37,6 +39,8 @@ export const programStepStrings = {
 		duplicate: "duplicate",
 		goToSender: "Go to the step that sent this message",
 		goToReceiver: "Go to the step that handled this message",
+		goToCaller: "Go to the step that made this call",
+		timedOut: "timed out",
 		causes: {
 			timer: "A timer fired.",
 			timeout: "A call timed out.",

@@ -23,7 +23,7 @@ export interface RunSlotState {
 }
 
 /**
- * `violation`: at the first violation, or else as `same`. `same`: at the time of the previous run, or else at the end.
+ * `violation`: at the outcome's violation, or else as `same`. `same`: at the time of the previous run, or else at the end.
  */
 export type OpeningTime = "violation" | "same";
 

@@ -17,7 +17,7 @@ import { shownUs } from "../../explore/state/run-state.ts";
 import { CodeFiles } from "./code-files.ts";
 import { type CodeProblem, type CodeWarnings, codeWarnings, compileProblems, runProblems } from "./code-problems.ts";
 import type { CodeSource } from "./code-source.ts";
-import { CodeTest, type FinishedTest, failingScenario } from "./code-test.ts";
+import { CodeTest, type FinishedTest, failingScenario, shownOutcome } from "./code-test.ts";
 import { type OpeningTime, RunSlot } from "./run-slot.ts";
 import { forgetStored, readScenario, readTest, storeScenario, storeTest } from "./tab-storage.ts";
 import type { RunInputs, Scenario, WorkbenchRun } from "./workbench-run.ts";
@@ -154,7 +154,9 @@ export class WorkbenchController {
 	async openFailure(test: FinishedTest): Promise<void> {
 		const scenario = failingScenario(test);
 		if (scenario === null) return;
-		this.#scenario = scenario;
+		const failure = shownOutcome(test)?.result.failure;
+		this.#scenario =
+			failure == null ? scenario : { ...scenario, failure: { check: failure.check, eventIndex: failure.eventIndex } };
 		await this.#run("violation");
 	}
 

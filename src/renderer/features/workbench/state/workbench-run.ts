@@ -9,7 +9,7 @@ import type { SourceFiles } from "../../../../shared/program/attached-files.ts";
 import { type ProgramError, parseProgramError } from "../../../../shared/program/program-error.ts";
 import type { CheckResultView } from "../../../state/contract-types.ts";
 import { ignoreEndedRun } from "../../../state/ignore-rejection.ts";
-import { firstViolation, type Violation } from "../../explore/state/first-violation.ts";
+import { findViolation, type NamedFailure, type Violation } from "../../explore/state/first-violation.ts";
 import { RunController } from "../../explore/state/run-controller.ts";
 import type { RunHost } from "../../explore/state/run-host.ts";
 import type { CodeSource } from "./code-source.ts";
@@ -22,6 +22,8 @@ export interface Scenario {
 	readonly faults: readonly string[];
 	/** Invariants that a test found violated and that the lab does not check. */
 	readonly invariants: readonly string[];
+	/** The failure that a test has reported for this scenario. */
+	readonly failure?: NamedFailure | undefined;
 	/** Set for the failure of a level, whose `story` replaces the lab's scenario. */
 	readonly level?: { readonly title: string; readonly story: readonly string[] } | undefined;
 }
@@ -41,7 +43,7 @@ export interface NodeError extends ProgramError {
 
 export interface RunOutcome {
 	readonly checks: readonly CheckResultView[];
-	/** The earliest one. */
+	/** The scenario's failure, or else the earliest one. */
 	readonly violation: Violation | null;
 	/** The first error at each line. */
 	readonly errors: readonly NodeError[];
@@ -134,7 +136,12 @@ export class WorkbenchRun {
 		const { finished, virtualUs } = controller.state.run;
 		if (signal.aborted || !finished) return null;
 		const [end, errors] = await Promise.all([controller.queryLog("log.view", { atUs: virtualUs }), this.#readErrors()]);
-		return end === undefined ? null : { checks: end.checks, violation: firstViolation(end.checks, virtualUs), errors };
+		if (end === undefined) return null;
+		return {
+			checks: end.checks,
+			violation: findViolation(end.checks, virtualUs, this.inputs.scenario.failure),
+			errors,
+		};
 	}
 
 	async #readErrors(): Promise<readonly NodeError[]> {

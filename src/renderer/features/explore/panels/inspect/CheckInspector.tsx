@@ -10,6 +10,7 @@ import { isAtEnd } from "../../state/run-state.ts";
 import { CheckAnomaly } from "../CheckAnomaly.tsx";
 import { CheckFinding } from "../CheckFinding.tsx";
 import { CheckHistory } from "../CheckHistory.tsx";
+import { CheckRequests } from "../CheckRequests.tsx";
 import { checkBadge } from "../check-badge.ts";
 import { RelatedEvents } from "./RelatedEvents.tsx";
 
@@ -37,6 +38,7 @@ export function CheckInspector({ id }: { readonly id: string }): ReactElement | 
 				<CheckFinding check={check} status={status} />
 				<CheckHistory check={check} />
 				<CheckAnomaly check={check} />
+				<CheckRequests check={check} />
 				{hasFailed && first !== undefined && (
 					<div className="inspect-actions">
 						<button
@@ -54,7 +56,7 @@ export function CheckInspector({ id }: { readonly id: string }): ReactElement | 
 						</button>
 					</div>
 				)}
-				{first === undefined && hasFailed && (check.history ?? check.anomaly) === undefined && (
+				{first === undefined && hasFailed && (check.requests ?? check.history ?? check.anomaly) === undefined && (
 					<p className="soft">{labels.noEvent}</p>
 				)}
 				{first !== undefined && hasFailed && (

@@ -76,7 +76,7 @@ export function ProgramSteps({ onOpenSource }: ProgramStepsProps): ReactElement 
 						<CrashError error={reply.step.error ?? ""} onOpenSource={onOpenSource} />
 						<div className="step-parts">
 							<Part title={labels.in}>
-								<StepIn cause={reply.step.cause} />
+								<StepIn step={reply.step} />
 							</Part>
 							{!runsModule(run.plan.nodes[reply.step.node]) && (
 								<Part title={labels.state}>

@@ -1,4 +1,5 @@
 /** The controls that select which steps Previous step and Next step visit. */
+import { X } from "lucide-react";
 import type { ReactElement } from "react";
 import { runsOnlyModules } from "../../../../../shared/projection/program-nodes.ts";
 import { useRun } from "../../../../parts/context.ts";
@@ -9,14 +10,24 @@ const labels = strings.programSteps;
 
 export function StepFilters(): ReactElement {
 	const { plan, programNodes, programSteps, stepper } = useRun();
-	const { reply, node, messageType, skipsUnchanged } = useStore(programSteps.store, (state) => state);
+	const { reply, node, messageType, events, skipsUnchanged } = useStore(programSteps.store, (state) => state);
 	return (
 		<div className="step-filters">
+			{events !== null && (
+				<button
+					type="button"
+					className="button quiet"
+					title={labels.allRequests}
+					onClick={() => programSteps.filter({ events: null })}
+				>
+					{labels.oneRequest} <X size={16} aria-hidden="true" />
+				</button>
+			)}
 			<select
 				className="select"
 				aria-label={labels.nodeChoice}
 				value={node ?? ""}
-				onChange={({ target }) => programSteps.showNode(target.value === "" ? null : Number(target.value))}
+				onChange={({ target }) => programSteps.filter({ node: target.value === "" ? null : Number(target.value) })}
 			>
 				<option value="">{labels.allNodes}</option>
 				{programNodes.map((programNode) => (

@@ -1,7 +1,7 @@
 /** The three parts of a step: what came in, how the state changed, and what went out. */
 import { CornerDownRight, CornerLeftUp, X } from "lucide-react";
 import type { ReactElement } from "react";
-import type { StepCause, StepMessage, StepReply, StepView } from "../../../../../application/contract/step-views.ts";
+import type { StepMessage, StepReply, StepView } from "../../../../../application/contract/step-views.ts";
 import { dropText } from "../../../../../shared/projection/event-text.ts";
 import { useRun } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";
@@ -10,7 +10,7 @@ import { Fields, fieldsMax } from "./Fields.tsx";
 
 const labels = strings.programSteps;
 
-export function StepIn({ cause }: { readonly cause: StepCause }): ReactElement {
+export function StepIn({ step: { cause, node } }: { readonly step: StepView }): ReactElement {
 	const run = useRun();
 	if (cause.kind === "boot") return <p>{cause.isRestart ? labels.causes.restart : labels.causes.boot}</p>;
 	if (cause.kind === "disk")
@@ -19,6 +19,22 @@ export function StepIn({ cause }: { readonly cause: StepCause }): ReactElement {
 				{labels.causes.disk} <span className="program-fields soft">{cause.text}</span>
 			</p>
 		);
+	if (cause.kind === "timeout" && cause.call !== null) {
+		const { to, type, body, sent } = cause.call;
+		return (
+			<p className="step-message">
+				<button
+					type="button"
+					className="step-link"
+					title={labels.goToCaller}
+					onClick={() => run.stepper.goTo(sent, { node, messageType: type })}
+				>
+					<b>{type}</b> {labels.to(run.plan.nodes[to]?.name ?? "?")} <CornerLeftUp aria-hidden="true" />
+				</button>{" "}
+				<span className="chip warning">{labels.timedOut}</span> <Fields json={body} />
+			</p>
+		);
+	}
 	if (cause.kind !== "message") return <p>{labels.causes[cause.kind]}</p>;
 	const { from, type, body, sent, isDuplicate } = cause;
 	const title = (

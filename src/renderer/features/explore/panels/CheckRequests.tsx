@@ -1,0 +1,64 @@
+/** What became of the requests that a failed check names. Each message is a link to its event. */
+import { Footprints } from "lucide-react";
+import { type ReactElement, useEffect, useState } from "react";
+import { type Citations, citationsOf } from "../../../../shared/check/violation.ts";
+import type { FollowedRequest } from "../../../../shared/overview/followed-request.ts";
+import { useRun } from "../../../parts/context.ts";
+import type { CheckResultView } from "../../../state/contract-types.ts";
+import { strings } from "../../../strings.ts";
+import { useLatestCheck } from "./use-latest-check.ts";
+import "./check-history.css";
+
+const labels = strings.callHistory;
+
+function useFollowedRequests(check: CheckResultView): readonly FollowedRequest[] {
+	const run = useRun();
+	const [followed, setFollowed] = useState<readonly FollowedRequest[]>([]);
+	// Each snapshot has new objects for the same requests.
+	const citedJson = JSON.stringify(citationsOf(check));
+	useEffect(() => {
+		const citations: Citations = JSON.parse(citedJson);
+		const left = new AbortController();
+		setFollowed([]);
+		if (citations.requests.length > 0 && run.programNodes.length > 0)
+			void run
+				.queryLog("log.requests", { ...citations, requests: [...citations.requests] }, left.signal)
+				.then((reply) => reply && setFollowed(reply.requests));
+		return () => left.abort();
+	}, [run, citedJson]);
+	return followed;
+}
+
+export function CheckRequests({ check }: { readonly check: CheckResultView }): ReactElement | null {
+	const run = useRun();
+	const latest = useLatestCheck(check);
+	const requests = useFollowedRequests(latest);
+	if (requests.length === 0) return null;
+	const showSteps = (request: FollowedRequest): void => {
+		run.panels.showInDrawer("steps");
+		void run.stepper.showRequest(request);
+	};
+	return (
+		<div className="check-history">
+			{check.result !== "failed" && latest.requests !== undefined && <p>{labels.failsLater(latest.observed)}</p>}
+			{requests.map((request) => (
+				<div key={request.lines[0]?.[0]?.index} className="check-request">
+					<ul aria-label={labels.request}>
+						{request.lines.map((line) => (
+							<li key={line[0]?.index}>
+								{line.map((clause) => (
+									<button key={clause.index} type="button" onClick={() => run.stepper.goTo(clause)}>
+										{clause.text}
+									</button>
+								))}
+							</li>
+						))}
+					</ul>
+					<button type="button" className="button quiet" onClick={() => showSteps(request)}>
+						<Footprints size={16} aria-hidden="true" /> {labels.showSteps}
+					</button>
+				</div>
+			))}
+		</div>
+	);
+}

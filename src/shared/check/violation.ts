@@ -1,0 +1,67 @@
+/** Where a failed check went wrong, and which clients' requests show it. Pure. */
+
+/** Identifies a request by its first message. */
+export interface CitedRequest {
+	readonly client: string;
+	readonly calledUs: number;
+	/** The receiver, or the value of one field as JSON, tells apart requests that a client sends at one time. */
+	readonly server?: string | undefined;
+	readonly token?: string | undefined;
+}
+
+export const citedRequestsMax = 4;
+
+export interface ViolationPlace {
+	readonly atUs: number;
+	/** Null for a check that is judged at the end of the run. */
+	readonly eventIndex: number | null;
+}
+
+type Call = CitedRequest & { readonly answeredUs: number | null };
+
+/** The evidence of a check's result, in the kernel's form or the window's. */
+interface Grounds {
+	readonly evidence: readonly { readonly index: number; readonly atUs: number }[];
+	readonly requests?: readonly CitedRequest[] | undefined;
+	readonly history?: { readonly calls: readonly (Call & { readonly isConflicting: boolean })[] } | undefined;
+	readonly anomaly?: { readonly transactions: readonly Call[] } | undefined;
+}
+
+const conflictingCalls = ({ history, anomaly }: Grounds): readonly Call[] =>
+	anomaly?.transactions ?? history?.calls.filter(({ isConflicting }) => isConflicting) ?? [];
+
+/** Drops all other fields, such as those of a checker's own records. */
+export const toCitedRequests = (requests: readonly CitedRequest[]): readonly CitedRequest[] =>
+	requests
+		.slice(-citedRequestsMax)
+		.map(({ client, calledUs, server, token }) => ({
+			client,
+			calledUs,
+			...(server && { server }),
+			...(token && { token }),
+		}));
+
+export interface Citations {
+	readonly requests: readonly CitedRequest[];
+	/** The time of the violation, unless it was found at the end of the run. */
+	readonly untilUs: number | null;
+}
+
+export const citationsOf = (grounds: Grounds): Citations => ({
+	requests: grounds.requests ?? toCitedRequests(conflictingCalls(grounds)),
+	untilUs: grounds.evidence[0]?.atUs ?? null,
+});
+
+/**
+ * A history is judged at the end of the run, but it went wrong with the last conflicting answer, or with the first
+ * request that the violation names.
+ * @returns null if the result rests on the absence of events
+ */
+export function locateViolation(grounds: Grounds): ViolationPlace | null {
+	const conflictTimesUs = conflictingCalls(grounds).map(({ calledUs, answeredUs }) => answeredUs ?? calledUs);
+	if (conflictTimesUs.length > 0) return { atUs: Math.max(...conflictTimesUs), eventIndex: null };
+	const [event] = grounds.evidence;
+	if (event !== undefined) return { atUs: event.atUs, eventIndex: event.index };
+	const request = grounds.requests?.[0];
+	return request === undefined ? null : { atUs: request.calledUs, eventIndex: null };
+}

@@ -1,0 +1,158 @@
+/** Follows a client's request through the messages that programs sent for it, and words how each one ended. Pure. */
+import type { Citations, CitedRequest } from "../check/violation.ts";
+import { oneLine, preview } from "../events/preview.ts";
+import { dropText } from "../projection/event-text.ts";
+import { programNodesOf } from "../projection/program-nodes.ts";
+import { answerOf, type Crash, type Message, type Place, type ProgramTraffic } from "../projection/program-traffic.ts";
+import { formatCount, formatDurationText } from "../units.ts";
+
+/** A part of a line, with the event that it describes. */
+export interface Clause extends Place {
+	readonly text: string;
+}
+
+export interface FollowedRequest {
+	/** The first line is about the client's message. */
+	readonly lines: readonly (readonly Clause[])[];
+	/** The indexes of its sends, deliveries, timeouts and crashes. */
+	readonly events: readonly number[];
+}
+
+export const requestLimits = { events: 1_000, lines: 8, clauses: 6 } as const;
+const bodyCharsMax = 60;
+
+const byIndex = (a: Place, b: Place): number => a.index - b.index;
+
+/** Whether the message has some of the request's fields, and all of these with the same value. */
+function repeatsFields(message: Message, request: Message): boolean {
+	const shared = Object.keys(request.fields).filter((name) => Object.hasOwn(message.fields, name));
+	const valuesOf = ({ fields }: Message): string => JSON.stringify(shared.map((name) => fields[name]));
+	return shared.length > 0 && valuesOf(message) === valuesOf(request);
+}
+
+/** The request, the client's repeats of it, and the messages that they caused, in log order. */
+function chainOf(request: Message, messages: readonly Message[], programNodes: readonly number[]): readonly Message[] {
+	const chain = new Set([request]);
+	const belongs = (message: Message): boolean => {
+		if (message.call !== undefined) return chain.has(message.call);
+		const isSameTrace = message.trace === request.trace;
+		if (message.from === request.from)
+			return isSameTrace && message.type === request.type && repeatsFields(message, request);
+		const subject = message.trigger?.subject ?? "unknown";
+		if (subject === "unknown" || !programNodes.includes(message.from)) return false;
+		if (subject !== "timerOrDisk") return chain.has(subject);
+		// Timers pass a trace on without end, so it counts only until the reply.
+		const isAtWork = request.trace !== null && message.index < (request.replies[0]?.index ?? Number.POSITIVE_INFINITY);
+		return isSameTrace && (isAtWork || repeatsFields(message, request));
+	};
+	for (const message of messages)
+		if (message.index > request.index && chain.size < requestLimits.events && belongs(message)) chain.add(message);
+	return [...chain];
+}
+
+const timeText = (us: number): string => formatDurationText(us < 1_000 ? us : Math.round(us / 1_000) * 1_000);
+
+const contentText = ({ type, fields }: Message): string =>
+	Object.keys(fields).length === 0 ? type : `${type} ${preview(fields, bodyCharsMax)}`;
+
+function replyText(reply: Message): string {
+	const { code = "", text = "" } = reply.fields;
+	if (reply.type !== "error") return contentText(reply);
+	return `error ${preview(code, bodyCharsMax)}${typeof text === "string" && text !== "" ? ` (${oneLine(text, bodyCharsMax)})` : ""}`;
+}
+
+const lossText = (message: Message | undefined): string | null =>
+	message?.lossReason == null || message.deliveries.length > 0 ? null : `lost: ${dropText(message.lossReason)}`;
+
+function outcomeText(message: Message): string {
+	const answer = answerOf(message);
+	const waitText = ({ atUs }: Place): string => `after ${timeText(atUs - message.atUs)}`;
+	const loss = lossText(message);
+	if (!message.expectsReply) return loss ?? (message.deliveries.length > 0 ? "delivered" : "in transit");
+	if (answer !== undefined)
+		return message.timeout === null
+			? `${replyText(answer.reply)} ${waitText(answer)}`
+			: `timed out ${waitText(message.timeout)} (the reply came ${waitText(answer)})`;
+	const replyLoss = lossText(message.replies[0]);
+	const reason = loss ?? (replyLoss === null ? null : `reply ${replyLoss}`);
+	return `${message.timeout === null ? "no reply" : "timed out"}${reason === null ? "" : ` (${reason})`}`;
+}
+
+/** Ends a list that is too long with the number of the omitted items, which leads to the first of them. */
+function shorten<Item>(
+	items: readonly Item[],
+	lengthMax: number,
+	summarise: (omitted: readonly Item[]) => Item,
+): readonly Item[] {
+	return items.length <= lengthMax ? items : [...items.slice(0, lengthMax - 1), summarise(items.slice(lengthMax - 1))];
+}
+
+const moreClause = (omitted: readonly Clause[]): Clause => ({
+	...(omitted[0] as Clause),
+	text: `and ${omitted.length} more`,
+});
+
+/** A node's successive messages with equal content share a line. */
+function linesOf(events: readonly (Message | Crash)[], nameOf: (node: number) => string): FollowedRequest["lines"] {
+	const lines: Clause[][] = [];
+	let previous = "";
+	for (const event of events) {
+		const { index, atUs } = event;
+		const when = `at ${timeText(atUs)}`;
+		const action =
+			"node" in event ? `${nameOf(event.node)} crashed` : `${nameOf(event.from)} sent ${contentText(event)}`;
+		if ("node" in event) {
+			const loss = event.lostWrites === 0 ? "" : ` and lost ${formatCount(event.lostWrites, "unsynced write")}`;
+			lines.push([{ index, atUs, text: `${when}, ${action}${loss}` }]);
+		} else {
+			const text = `to ${nameOf(event.to)}: ${outcomeText(event)}`;
+			if (action === previous) lines.at(-1)?.push({ index, atUs, text });
+			else lines.push([{ index, atUs, text: `${when}, ${action} ${text}` }]);
+		}
+		previous = action;
+	}
+	return shorten(lines, requestLimits.lines, (omitted) => [moreClause(omitted.flat())]).map((line) =>
+		shorten(line, requestLimits.clauses, moreClause),
+	);
+}
+
+/** A node that has handled a message forgets it in its next crash. */
+function crashesAfter(chain: readonly Message[], { crashes }: ProgramTraffic): readonly Crash[] {
+	const next = chain.flatMap(({ to, deliveries }) =>
+		deliveries.flatMap((delivery) => crashes.find(({ node, index }) => node === to && index > delivery.index) ?? []),
+	);
+	return [...new Set(next)];
+}
+
+/** In order of time, and up to the violation. Leaves out the requests whose message is not in the traffic. */
+export function followRequests(traffic: ProgramTraffic, { requests, untilUs }: Citations): readonly FollowedRequest[] {
+	const messages = traffic
+		.finish()
+		.filter(({ atUs, call }) => (call?.atUs ?? atUs) <= (untilUs ?? Number.POSITIVE_INFINITY));
+	const nameOf = (node: number): string => traffic.plan.nodes[node]?.name ?? "?";
+	const findMessage = ({ client, calledUs, server, token }: CitedRequest): Message | undefined =>
+		messages.find(
+			({ atUs, from, to, fields }) =>
+				atUs === calledUs &&
+				nameOf(from) === client &&
+				(server === undefined || nameOf(to) === server) &&
+				(token === undefined || Object.values(fields).some((value) => preview(value) === token)),
+		);
+	const found = [...new Set(requests.flatMap((request) => findMessage(request) ?? []))].sort(byIndex);
+	const endUs = untilUs ?? Math.max(...found.map((request) => (answerOf(request) ?? request).atUs));
+	return found.map((request) => {
+		const chain = chainOf(request, messages, programNodesOf(traffic.plan));
+		const places = chain.flatMap((message) => [message, ...message.deliveries, message.timeout ?? []].flat());
+		const crashes = crashesAfter(chain, traffic).filter(({ atUs }) => atUs <= endUs);
+		return {
+			lines: linesOf([...chain.filter(({ call }) => call === undefined), ...crashes].sort(byIndex), nameOf),
+			events: [...crashes, ...places].slice(0, requestLimits.events).map(({ index }) => index),
+		};
+	});
+}
+
+/** As plain text, in which the lines after a request's first are indented. */
+export const requestLines = (requests: readonly FollowedRequest[]): readonly string[] =>
+	requests.flatMap(({ lines }) =>
+		lines.map((line, position) => `${position === 0 ? "" : "  "}${line.map(({ text }) => text).join("; ")}`),
+	);
