@@ -173,13 +173,17 @@ const remarkAttributes = fields({
 	condition: condition.optional(),
 });
 
+const drawingAttributes = {
+	view: text("topology, timeline or the name of a service with a view").optional(),
+	hide: separatedList(/[\s,]+/).optional(),
+};
+
 export const leafSchemas = {
 	run: fields(setupAttributes),
 	continue: fields({ commands, ...stopAttributes }),
 	show: fields({
-		view: text("topology, timeline or the name of a service with a view").optional(),
+		...drawingAttributes,
 		highlight: separatedList(/,/).optional(),
-		hide: separatedList(/[\s,]+/).optional(),
 	}),
 	claim: fields({ condition }),
 	stuck: fields({ condition }),
@@ -247,6 +251,12 @@ export const containerSchemas = {
 			.optional(),
 		faultsMax: integerString("a whole number").pipe(integer(1, searchLimits.faults)).optional(),
 		faultDuration: duration({ minUs: 1, maxUs: yearUs }).optional(),
+	}),
+	walkthrough: fields({
+		...drawingAttributes,
+		nodes: z.literal("involved", { error: "expected nodes=involved, or no nodes" }).optional(),
+		after: duration({ minUs: 0, maxUs: yearUs }).optional(),
+		run: z.literal("compared", { error: "expected run=compared, or no run" }).optional(),
 	}),
 	chart: fields({}),
 	note: fields({}),

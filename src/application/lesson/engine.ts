@@ -81,6 +81,8 @@ class ProgressDeriver {
 	readonly #blockCountByKind = new Map<string, number>();
 	#stepIndex = 0;
 	#runPoint: RunPoint | null = null;
+	/** The end of the second run, if the previous step ended with a comparison. */
+	#comparedPoint: RunPoint | null = null;
 	/**
 	 * Position in the action log of the student's last change to the current run. Earlier answers about the run may be
 	 * outdated.
@@ -103,9 +105,15 @@ class ProgressDeriver {
 		this.#stepIndex = step.index;
 		const pointBeforeStep = this.#runPoint;
 		const blocks: BlockProgress[] = [];
-		for (const block of step.blocks) {
-			const key = this.#assignKey(block);
-			const blockWork = this.#work.blocks.get(key) ?? emptyBlockWork;
+		const keys = step.blocks.map((block) => this.#assignKey(block));
+		for (const [index, block] of step.blocks.entries()) {
+			const key = keys[index] as string;
+			// A walkthrough that was added to a lesson must not hide the work that follows it.
+			const isPassed =
+				block.kind === "walkthrough" && keys.slice(index + 1).some((later) => this.#work.blocks.has(later));
+			const blockWork: BlockWork = isPassed
+				? { ...emptyBlockWork, closedBy: "skip" }
+				: (this.#work.blocks.get(key) ?? emptyBlockWork);
 			const before = this.#runPoint;
 			const isUnreached =
 				!this.#isPastStep && blockWork === emptyBlockWork && blocks.some(({ status }) => status === "open");
@@ -122,10 +130,12 @@ class ProgressDeriver {
 				clock: null,
 				deadEnd: null,
 				compared: null,
+				walked: null,
 				warning: null,
 				...outcome,
 			});
 		}
+		this.#comparedPoint = blocks.at(-1)?.compared ?? null;
 		return { ...step, before: pointBeforeStep, blocks };
 	}
 
@@ -148,6 +158,11 @@ class ProgressDeriver {
 			case "continue":
 			case "compare":
 				return this.#isPastStep || blockWork.closedBy !== null ? yield* this.#deriveRunBlock(block) : {};
+			case "walkthrough":
+				return {
+					status: this.#isPastStep || blockWork.closedBy !== null ? "done" : "open",
+					walked: block.isOfComparedRun ? this.#comparedPoint : this.#runPoint,
+				};
 			case "wait":
 			case "task":
 				return yield* this.#deriveTask(block, blockKey, blockWork);

@@ -36,6 +36,8 @@ export function blockTexts(block: LessonBlock): {
 			return { before: [block.text], after: [] };
 		case "show":
 			return { before: [block.heading], after: [] };
+		case "walkthrough":
+			return { before: block.sentences.map(({ text }) => text), after: [] };
 		case "result":
 			return { before: [block.happened], after: [] };
 		case "predict":

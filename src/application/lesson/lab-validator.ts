@@ -13,6 +13,7 @@ import { GrammarError } from "../../shared/text/scanner.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import { findFileProblem } from "./exercise-validation.ts";
 import { parseSelectionCondition } from "./selection.ts";
+import { parseSelector } from "./walkthrough/selector.ts";
 
 export interface RunSetup {
 	readonly lab: string;
@@ -40,6 +41,7 @@ function invalidFieldOf(error: QuorateError): "lab" | "variant" | "parameters" |
 export class LabValidator {
 	readonly #compilePlan: PlanCompiler | undefined;
 	#plan: Plan | undefined;
+	#comparedPlan: Plan | undefined;
 	/** The simulation time that the lesson has advanced the current run to. */
 	#atUs = 0;
 	/** A task has let the student advance the run, so its time is unknown. */
@@ -123,7 +125,16 @@ export class LabValidator {
 		setup: RunSetup,
 		report: (field: "lab" | "variant" | "parameters" | "commands", message: string) => void,
 	): void {
-		this.#compile(setup, report);
+		this.#comparedPlan = this.#compile(setup, report);
+	}
+
+	/** Validates against the latest other run while `read` executes. */
+	withComparedRun<Result>(read: () => Result): Result {
+		const plan = this.#plan;
+		this.#plan = this.#comparedPlan;
+		const result = read();
+		this.#plan = plan;
+		return result;
 	}
 
 	#compile(
@@ -182,6 +193,10 @@ export class LabValidator {
 
 	validateSelection(text: string, report: ErrorReporter): void {
 		this.#tryParse((plan) => parseSelectionCondition(text, plan), report);
+	}
+
+	validateSelector(text: string, report: ErrorReporter): void {
+		this.#tryParse((plan) => parseSelector(text, plan), report);
 	}
 
 	/** Validates a node pattern (`web-*`) or a link (`server-1 server-2`). */

@@ -42,6 +42,8 @@ export function escapeBracesInCode(markdown: string): string {
 	);
 }
 
+export const escapeMarkdown = (text: string): string => text.replace(specialCharsPattern, "\\$&");
+
 /**
  * Replaces the placeholders.
  * @param getValueText returns an expression's value as plain text
@@ -59,7 +61,7 @@ export function fillPlaceholders(
 			// Markdown removes the backslash everywhere but in code.
 			if (backslash !== "") return isInCode(offset) ? raw.slice(1) : raw;
 			const value = getValueText(expression.trim());
-			return value.replace(specialCharsPattern, "\\$&") + space + inflectNoun(value, word, lesson);
+			return escapeMarkdown(value) + space + inflectNoun(value, word, lesson);
 		},
 	);
 }

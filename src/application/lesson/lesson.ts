@@ -10,6 +10,7 @@
 import { type Infer, list, text, timeUs, z } from "../../shared/encoding/schema.ts";
 import { kind } from "../../shared/events/event-kind.ts";
 import { endsWithFullTest, level, levelLimits } from "./level.ts";
+import { walkthroughBlock } from "./walkthrough/walkthrough.ts";
 
 export const lessonLimits = {
 	fileChars: 65_536,
@@ -229,6 +230,7 @@ const block = z.discriminatedUnion("kind", [
 	}),
 	/** Shows a second run, with the same seed, next to the current one. */
 	z.strictObject({ kind: z.literal("compare"), button: label, ...runFields, heading: markdown }),
+	walkthroughBlock,
 	/** An aside, such as "Textbook and reality". */
 	z.strictObject({ kind: z.literal("note"), title: label, text: markdown }),
 ]);

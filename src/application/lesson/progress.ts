@@ -75,6 +75,8 @@ export interface BlockProgress {
 	readonly deadEnd: DeadEnd | null;
 	/** The end of the second run, which a `compare` block displays beside the main one. */
 	readonly compared: RunPoint | null;
+	/** The end of the run that a `walkthrough` block looks back at. */
+	readonly walked: RunPoint | null;
 	/**
 	 * Why an answer may not be gradable as given.
 	 * - `runChanged`: the student changed the run after answering this question about it.

@@ -23,6 +23,9 @@ function requiredTexts(block: LessonBlock): readonly string[] {
 				block.text,
 				...block.options.flatMap(({ text, feedback, isRight }) => (isRight ? [text, feedback] : [text])),
 			];
+		case "walkthrough":
+			// Its sentences have a page of their own, and their own limit.
+			return [block.title];
 		case "result":
 			return [block.happened];
 		case "order":

@@ -8,6 +8,7 @@ import { timedCommands } from "./action-log.ts";
 import { conditionParts, expressionsInTexts } from "./expressions.ts";
 import { eventBreakpoint, labSetup, lessonLimits } from "./lesson.ts";
 import { fillPlaceholders } from "./lesson-text.ts";
+import { foundWalkthrough, walkthroughBlock } from "./walkthrough/walkthrough.ts";
 
 export const defaultLessonSeed = 42;
 
@@ -49,6 +50,8 @@ const simulationQuery = z.discriminatedUnion("kind", [
 		condition: expression,
 		selected: text(lessonLimits.textChars).nullable(),
 	}),
+	/** Finds the block's events before the run point. If it cannot, `text` of the result says why. */
+	z.strictObject({ kind: z.literal("walkthrough"), point: runPoint, block: walkthroughBlock }),
 ]);
 export type SimulationQuery = Infer<typeof simulationQuery>;
 
@@ -81,6 +84,7 @@ export const simulationResult = z.strictObject({
 	range: text(4_096).optional(),
 	/** Null for an expression that is not valid in this lab. */
 	values: list(runValue.nullable(), 2_000),
+	walkthrough: foundWalkthrough.optional(),
 });
 export type SimulationResult = Infer<typeof simulationResult>;
 

@@ -22,11 +22,16 @@ import {
 	type SimulationRequest,
 	type SimulationResult,
 } from "../../application/lesson/simulation.ts";
+import { OccurrenceCollector } from "../../application/lesson/walkthrough/occurrences.ts";
+import { findWalkthrough, parsePatterns } from "../../application/lesson/walkthrough/search.ts";
 import { parseRule } from "../../shared/command/command-rule.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { decodeRecord, kindId } from "../../shared/events/event-record.ts";
+import { type DecodedEvent, decodeRecord, kindId } from "../../shared/events/event-record.ts";
 import { OverrideError } from "../../shared/lab/override-error.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import { planIndexOf } from "../../shared/plan/plan-index.ts";
 import { LessonRun } from "./lesson-run.ts";
+import { messageShapesOf } from "./message-shapes.ts";
 
 type QueryOf<Kind extends SimulationQuery["kind"]> = Extract<SimulationQuery, { readonly kind: Kind }>;
 
@@ -45,6 +50,24 @@ interface Snapshot {
 /** Commands that have not taken effect do not change the values at a point. */
 const snapshotKey = ({ setup, seed, commands, atUs }: RunPoint): string =>
 	cacheKey([setup, seed, atUs, commands.filter((command) => command.atUs < atUs)]);
+
+/** Repeats the run up to the point, and reports its events of these kinds. */
+function replayEvents(
+	plan: Plan,
+	point: RunPoint,
+	kindIds: ReadonlySet<number>,
+	onEvent: (event: DecodedEvent, index: number) => void,
+): void {
+	const run = new LessonRun(plan, point);
+	run.kernel.log.observe({
+		kindIds,
+		onEvent(words, start, index) {
+			const event = decodeRecord(words, start);
+			if (typeof event !== "string") onEvent(event, index);
+		},
+	});
+	run.advanceTo(point);
+}
 
 export class LessonSimulator {
 	readonly planOf: PlanCompiler;
@@ -139,6 +162,8 @@ export class LessonSimulator {
 				const match = candidates.find((text) => query.selected === null || text === selectedText);
 				return { ok: match !== undefined, text: match ?? "" };
 			}
+			case "walkthrough":
+				return this.#findWalkthrough(query);
 		}
 	}
 
@@ -193,6 +218,20 @@ export class LessonSimulator {
 		return result;
 	}
 
+	#findWalkthrough({ point, block }: QueryOf<"walkthrough">): Partial<SimulationResult> {
+		const plan = this.planOf(point.setup);
+		const patterns = parsePatterns(block, plan);
+		const collector = new OccurrenceCollector(plan, {
+			selectors: patterns.map(({ selector }) => selector),
+			hiddenNodes: new Set(block.hide.flatMap((pattern) => planIndexOf(plan).nodesMatching(pattern))),
+			afterUs: block.afterUs,
+			shapes: messageShapesOf(plan),
+		});
+		replayEvents(plan, point, collector.kindIds, (event, index) => collector.add(event, index));
+		const found = findWalkthrough({ plan, patterns, occurrences: collector.occurrences, afterUs: block.afterUs });
+		return typeof found === "string" ? { ok: false, text: found } : { walkthrough: found };
+	}
+
 	/** All nodes, links or events that match the condition of a `select` block, as selection texts. */
 	#matchingSelections({ point, condition }: QueryOf<"selection">, watch: readonly string[]): readonly string[] {
 		const plan = this.planOf(point.setup);
@@ -212,16 +251,10 @@ export class LessonSimulator {
 				.map((node) => formatSelected({ kind: "node", node }, plan));
 		}
 		const matches: string[] = [];
-		const run = new LessonRun(plan, point);
-		run.kernel.log.observe({
-			kindIds: new Set([kindId(criteria.subject.kind === "count" ? criteria.subject.event : "factStated")]),
-			onEvent(words, start, index) {
-				const event = decodeRecord(words, start);
-				if (typeof event !== "string" && matchesEvent(criteria, event))
-					matches.push(formatSelected({ kind: "event", index }, plan));
-			},
+		const kindIds = new Set([kindId(criteria.subject.kind === "count" ? criteria.subject.event : "factStated")]);
+		replayEvents(plan, point, kindIds, (event, index) => {
+			if (matchesEvent(criteria, event)) matches.push(formatSelected({ kind: "event", index }, plan));
 		});
-		run.advanceTo(point);
 		return matches;
 	}
 }

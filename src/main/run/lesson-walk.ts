@@ -11,6 +11,7 @@ import {
 	expressionsInTexts,
 } from "../../application/lesson/expressions.ts";
 import type { PlanCompiler } from "../../application/lesson/lab-validator.ts";
+import type { BlockOf } from "../../application/lesson/lesson.ts";
 import { type Remark, remarksOf } from "../../application/lesson/lesson.ts";
 import { foldLog } from "../../application/lesson/lesson-work.ts";
 import { expectedNumber, findCorrectSelection } from "../../application/lesson/marking.ts";
@@ -79,6 +80,10 @@ export function* checkStep({ claims, lines }: ParsedLesson, step: StepProgress):
 		const progress = step.blocks[index];
 		if (progress === undefined) break;
 		const { before, after } = blockTexts(progress.block);
+		if (progress.block.kind === "walkthrough") {
+			report(lines[step.index]?.[index] ?? 1, yield* checkWalkthrough(progress.block, progress.walked));
+			continue;
+		}
 		const messages = [
 			...(yield* missingValues(before, progress.before)),
 			...(yield* checkBlock(progress)),
@@ -136,6 +141,16 @@ function* checkRemark({ answer, condition }: Remark, { block, before }: BlockPro
 			? matchesNumber(answer, (yield* expectedNumber(block, before))?.value ?? Number.NaN, block.tolerance)
 			: block.kind === "try" && condition === undefined && matchesNumber(answer, Number(block.solution));
 	return matchesSolution ? [`${subject} applies to the right answer too`] : [];
+}
+
+function* checkWalkthrough(block: BlockOf<"walkthrough">, point: RunPoint | null): Simulated<readonly string[]> {
+	if (point === null) return ["expected run=compared only in the step after ::compare"];
+	const { walkthrough, text } = yield { kind: "walkthrough", point, block };
+	if (walkthrough === undefined) return [text];
+	const messages: string[] = [];
+	for (const [index, { atUs }] of walkthrough.moments.entries())
+		messages.push(...(yield* missingValues([block.sentences[index]?.text ?? ""], { ...point, atUs: atUs + 1 })));
+	return messages;
 }
 
 function* checkBlock({

@@ -95,7 +95,7 @@ export interface CaptionSource {
 	readonly factNames: readonly string[];
 	/** For the run screen. A caption has at most about 20 characters. */
 	read(props: CaptionProps): Captions;
-	/** Alternative to a view's `LessonDrawing`: the lesson draws the cluster with these captions, in its own words. */
+	/** Captions in a lesson's words: for walkthroughs, and for `::show` if the view has no `LessonDrawing`. */
 	readForLesson?(props: CaptionProps): Captions;
 }
 

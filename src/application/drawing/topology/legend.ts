@@ -131,6 +131,9 @@ const entries = {
 	marked: ringEntry(labels.marked, { isMarked: true }),
 };
 
+/** The meaning of a marked node in a walkthrough. */
+export const changedEntry: LegendEntry = { ...entries.marked, text: "changed" };
+
 /** Roles that look alike share an entry. */
 function roleEntries(roles: readonly string[]): readonly LegendEntry[] {
 	return groupBy([...new Set(roles)], roleSymbolKey).map((alike) => {

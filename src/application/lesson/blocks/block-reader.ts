@@ -23,6 +23,7 @@ import {
 import { addDeadEnd, addRemark } from "./response-lines.ts";
 import { readChart, readCompare, readContinue, readRun, readShow } from "./run-blocks.ts";
 import { readTask, readTry } from "./task-blocks.ts";
+import { readWalkthrough } from "./walkthrough-reader.ts";
 
 export interface BlockReaderDependencies extends LessonContext {
 	readonly addClaim: ClaimSink;
@@ -86,6 +87,8 @@ export class BlockReader {
 				return readShow(reader);
 			case "chart":
 				return readChart(reader);
+			case "walkthrough":
+				return readWalkthrough(reader);
 			case "note":
 				reader.readAttributes(name);
 				return { kind: "note", title: reader.readLabel("Textbook and reality"), text: reader.readBody() };

@@ -1,5 +1,6 @@
 /** Reads the directives that start, continue and draw a run. Each function returns undefined after an error. Pure. */
 import { suggestionHint } from "../../../shared/text/nearest.ts";
+import type { AttributesOf } from "../directives.ts";
 import type { BlockOf } from "../lesson.ts";
 import { lessonViews } from "../views.ts";
 import { type DirectiveReader, stopCondition } from "./directive-reader.ts";
@@ -41,12 +42,20 @@ export function readShow(reader: DirectiveReader): BlockOf<"show"> | undefined {
 	const heading = reader.readLabel("Each server is less than half busy");
 	const attributes = reader.readAttributes("show");
 	if (attributes === undefined) return undefined;
-	const { view = "topology", highlight = [], hide = [] } = attributes;
+	const { highlight = [] } = attributes;
+	const { view, hide } = readDrawing(reader, attributes);
+	for (const name of highlight) reader.validator.validateNodesOrLink(name, reader.attributeReporter("highlight", name));
+	return { kind: "show", view, heading, series: [], highlight, hide };
+}
+
+export function readDrawing(
+	reader: DirectiveReader,
+	{ view = "topology", hide = [] }: Pick<AttributesOf<"show">, "view" | "hide">,
+): Pick<BlockOf<"show">, "view" | "hide"> {
 	if (!lessonViews.includes(view))
 		reader.reportAttribute("view", `unknown view "${view}"${suggestionHint(view, lessonViews)}`);
-	for (const name of highlight) reader.validator.validateNodesOrLink(name, reader.attributeReporter("highlight", name));
 	for (const name of hide) reader.validator.validateNodesOrLink(name, reader.attributeReporter("hide", name));
-	return { kind: "show", view, heading, series: [], highlight, hide };
+	return { view, hide };
 }
 
 /** Reads a chart, whose list items are its series: ``- Answers a second: `throughput of visit` ``. */

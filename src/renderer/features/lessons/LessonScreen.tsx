@@ -21,6 +21,7 @@ import type { LessonController } from "./state/lesson-controller.ts";
 import { displayedRunPoint, visibleProgram } from "./state/step-view.ts";
 import { TimeBar } from "./TimeBar.tsx";
 import { type Term, Terms } from "./terms.ts";
+import { WalkBar } from "./walkthrough/WalkthroughText.tsx";
 import "./lesson.css";
 import "./program.css";
 import "./summary.css";
@@ -92,6 +93,7 @@ function Page(): ReactElement {
 function StepAndStage(): ReactElement {
 	const pageRef = useKeptFocus();
 	const classPage = useLessonState((state) => state.classPage);
+	const walk = useLessonState((state) => state.walk);
 	const isTextOnly = useLessonState((state) => displayedRunPoint(state, state.step) === null);
 	const layoutClass = classPage !== null ? `is-class shows-${classPage}` : isTextOnly ? "is-alone" : "";
 	const hasStage = classPage !== "text" && !isTextOnly;
@@ -99,7 +101,7 @@ function StepAndStage(): ReactElement {
 		<main ref={pageRef} className={`lesson ${layoutClass}`} tabIndex={-1}>
 			<Step />
 			{hasStage && <Stage />}
-			{hasStage && <TimeBar />}
+			{hasStage && (walk === null ? <TimeBar /> : <WalkBar walk={walk} />)}
 		</main>
 	);
 }

@@ -12,10 +12,3 @@ test("the parser accepts exactly the views that the page can draw", () => {
 	expect(new Set(lessonViews)).toEqual(new Set(["topology", "timeline", ...registered]));
 });
 
-test("no view has both a lesson drawing and captions", () => {
-	expect(
-		[...viewsByName]
-			.filter(([name, view]) => view.LessonDrawing && captionsByName.get(name)?.readForLesson)
-			.map(([name]) => name),
-	).toEqual([]);
-});

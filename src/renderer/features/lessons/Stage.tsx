@@ -27,6 +27,7 @@ import { drawnPoint, isDescribed, type ShownBlock, shownBlocks } from "./shown-b
 import { canIssueCommands } from "./state/lesson-state.ts";
 import { taskFeedback } from "./task-feedback.ts";
 import { useDrawnRun } from "./use-drawn-run.ts";
+import { WalkthroughStage } from "./walkthrough/WalkthroughStage.tsx";
 
 const labels = strings.lesson;
 /** Used if the lesson has no `::show` block. */
@@ -38,10 +39,10 @@ const defaultBlock: BlockOf<"show"> = {
 	highlight: [],
 	hide: [],
 };
+const hasOwnDrawing = (view: string): boolean => viewsByName.get(view)?.LessonDrawing !== undefined;
 /** Whether the view draws the nodes and links of the lab. */
 const drawsCluster = (view: string): boolean =>
-	view === "topology" || captionsByName.get(view)?.readForLesson !== undefined;
-const hasOwnDrawing = (view: string): boolean => viewsByName.get(view)?.LessonDrawing !== undefined;
+	view === "topology" || (!hasOwnDrawing(view) && captionsByName.get(view)?.readForLesson !== undefined);
 const defaultShown: ShownBlock = { block: defaultBlock, index: -1, describes: null };
 
 function roundedShownUs(state: RunState): number {
@@ -52,10 +53,16 @@ function roundedShownUs(state: RunState): number {
 export function Stage(): ReactElement {
 	const run = useDrawnRun();
 	const compared = useLessonState((state) => state.compared);
+	const walk = useLessonState((state) => state.walk);
 	return (
 		<section className="lesson-stage" aria-label={labels.stage}>
 			{run === null ? (
 				<p className="lesson-empty soft">{labels.preparing}</p>
+			) : walk !== null ? (
+				<WalkthroughStage
+					run={walk.block.isOfComparedRun && compared !== null ? compared.controller : run}
+					walk={walk}
+				/>
 			) : compared === null ? (
 				<Drawings run={run} />
 			) : (

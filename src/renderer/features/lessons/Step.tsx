@@ -22,15 +22,17 @@ import { MoreText } from "./MoreText.tsx";
 import { StepFooter } from "./StepFooter.tsx";
 import { openBlockIndex } from "./state/step-view.ts";
 import { useFollowedText } from "./text-scroll.ts";
+import { WalkAgainButton, WalkthroughText } from "./walkthrough/WalkthroughText.tsx";
 
 const labels = strings.lesson;
 
 export function Step(): ReactElement {
+	const walk = useLessonState((state) => state.walk);
 	return (
 		<section className="lesson-step" aria-label={labels.stepLabel}>
 			<StepIndicator />
 			<Scroll label={labels.text} className="lesson-words scroll">
-				<StepText />
+				{walk === null ? <StepText /> : <WalkthroughText walk={walk} />}
 			</Scroll>
 			<TermDefinition />
 			<StepFooter />
@@ -58,7 +60,7 @@ export function ProgramStep({ block }: { readonly block: ProgramBlock }): ReactE
 
 /** Whether the block is the open question or task. A program's long description is read from its top instead. */
 const isAsking = ({ status, block }: BlockProgress): boolean =>
-	status === "open" && block.kind !== "program" && !isRunBlock(block);
+	status === "open" && block.kind !== "program" && block.kind !== "walkthrough" && !isRunBlock(block);
 
 /** Step index -1 is the review question from an earlier lesson, which precedes the lesson's own steps. */
 function StepText(): ReactElement {
@@ -95,8 +97,8 @@ function StepText(): ReactElement {
 
 function BackButton(): ReactElement | null {
 	const lesson = useLesson();
-	const { step, progress, activity } = useLessonState((state) => state);
-	if (step === progress[0]) return null;
+	const { step, progress, activity, walk } = useLessonState((state) => state);
+	if (step === progress[0] || walk !== null) return null;
 	return (
 		<button
 			type="button"
@@ -168,6 +170,8 @@ function Block({ progress, index }: { readonly progress: BlockProgress; readonly
 			return <Goal block={block} progress={progress} index={index} />;
 		case "program":
 			return <ProgramTask block={block} progress={progress} index={index} />;
+		case "walkthrough":
+			return <WalkAgainButton title={block.title} progress={progress} />;
 		case "note":
 			return (
 				<aside className="lesson-note" aria-label={block.title}>

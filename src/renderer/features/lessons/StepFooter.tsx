@@ -1,5 +1,15 @@
 /** The footer of a step: its main button, and the buttons that skip or restart a task. */
-import { ArrowRight, Check, Hand, LoaderCircle, type LucideIcon, Play, RotateCcw, SkipForward } from "lucide-react";
+import {
+	ArrowRight,
+	Check,
+	Footprints,
+	Hand,
+	LoaderCircle,
+	type LucideIcon,
+	Play,
+	RotateCcw,
+	SkipForward,
+} from "lucide-react";
 import type { ReactElement } from "react";
 import type { LessonBlock } from "../../../application/lesson/lesson.ts";
 import { findOpenBlock, isTaskBlock } from "../../../application/lesson/progress.ts";
@@ -10,6 +20,9 @@ import { revealInput } from "./input-focus.ts";
 import { singleClick } from "./single-click.ts";
 import { chooseMainAction, isAtEnd, type LessonState } from "./state/lesson-state.ts";
 import { openBlockIndex } from "./state/step-view.ts";
+import { isAtLastMoment } from "./state/walk.ts";
+import { walkthroughStrings as walkLabels } from "./walkthrough/strings.ts";
+import { WalkExits } from "./walkthrough/WalkthroughText.tsx";
 
 const labels = strings.lesson;
 const { go } = labels;
@@ -30,9 +43,11 @@ function describeMainButton(state: LessonState): {
 	readonly icon: LucideIcon;
 	readonly isDisabled?: boolean;
 } {
-	const { activity, isAssigned, lesson, step } = state;
+	const { activity, isAssigned, lesson, step, walk } = state;
 	if (activity === "starting" || activity === "running")
 		return { text: go[activity], icon: LoaderCircle, isDisabled: true };
+	if (walk !== null)
+		return isAtLastMoment(walk) ? { text: walkLabels.done, icon: Check } : { text: walkLabels.next, icon: ArrowRight };
 	const action = chooseMainAction(state);
 	if (action.kind === "next") {
 		if (step.index < lesson.steps.length - 1) return { text: go.next, icon: ArrowRight };
@@ -43,6 +58,7 @@ function describeMainButton(state: LessonState): {
 	if (action.kind === "restart") return { text: labels.restartStep, icon: RotateCcw };
 	if (action.kind === "skip") return { text: labels.skip, icon: SkipForward };
 	const { block } = action.target;
+	if (block.kind === "walkthrough") return { text: block.title, icon: Footprints };
 	if (action.kind === "rejected")
 		return { text: block.kind === "try" ? go.otherValue : go.otherAnswer, icon: Hand, isDisabled: true };
 	if (block.kind === "program")
@@ -62,11 +78,12 @@ export function StepFooter(): ReactElement {
 	const app = useApp();
 	const lesson = useLesson();
 	const state = useLessonState((lessonState) => lessonState);
-	const { step, activity, isAssigned } = state;
+	const { step, activity, isAssigned, walk } = state;
 	const { text, icon: Icon, isDisabled = false } = describeMainButton(state);
 	const action = chooseMainAction(state);
-	const openBlock = findOpenBlock(step);
-	const hasTask = step.blocks.slice(0, openBlockIndex(step) + 1).some(({ block }) => isTaskBlock(block));
+	const openBlock = walk === null ? findOpenBlock(step) : undefined;
+	const hasTask =
+		walk === null && step.blocks.slice(0, openBlockIndex(step) + 1).some(({ block }) => isTaskBlock(block));
 	const canRestart = hasTask && action.kind !== "restart" && action.kind !== "skip";
 	const isQuestion = openBlock !== undefined && openBlock.block.kind in submitLabels;
 	const isSkippable =
@@ -74,7 +91,7 @@ export function StepFooter(): ReactElement {
 	const canSkip = isSkippable && action.kind !== "skip";
 	const isAnimating = activity === "running" && openBlock?.clock == null;
 	const press = (): void => {
-		if (isAssigned && isAtEnd(state)) app.lessons.leave();
+		if (isAssigned && isAtEnd(state) && walk === null) app.lessons.leave();
 		else if (!isDisabled) void lesson.performMainAction();
 		else if (activity === "idle" || activity === "saving") revealInput(lesson);
 	};
@@ -85,11 +102,12 @@ export function StepFooter(): ReactElement {
 				className={isDisabled ? "button go" : "button go is-ready"}
 				aria-disabled={activity !== "idle"}
 				aria-busy={activity !== "idle"}
-				onClick={singleClick(press)}
+				onClick={walk === null || isAtLastMoment(walk) ? singleClick(press) : press}
 			>
 				{Icon !== ArrowRight && <Icon className={Icon === LoaderCircle ? "turning" : ""} aria-hidden="true" />} {text}
 				{Icon === ArrowRight && <Icon aria-hidden="true" />}
 			</button>
+			{walk !== null && <WalkExits walk={walk} />}
 			{isAnimating && (
 				<button type="button" className="button quiet" onClick={() => lesson.player.skip()}>
 					{labels.skipToResult}
@@ -114,7 +132,7 @@ export function StepFooter(): ReactElement {
 					{labels.showAnswer}
 				</button>
 			)}
-			{!isDisabled && action.kind === "run" && action.prediction !== null && (
+			{!isDisabled && walk === null && action.kind === "run" && action.prediction !== null && (
 				<p className="soft">{labels.changeUntilRun}</p>
 			)}
 		</footer>

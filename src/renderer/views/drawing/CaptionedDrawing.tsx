@@ -2,12 +2,24 @@
 import { type ReactElement, useMemo } from "react";
 import { shownUs } from "../../features/explore/state/run-state.ts";
 import { useStore } from "../../state/store.ts";
-import type { CaptionSource, DrawingProps } from "../view.ts";
+import type { CaptionProps, CaptionSource, DrawingProps } from "../view.ts";
 import { ClusterDrawing } from "./ClusterDrawing.tsx";
 import { useRunFacts } from "./use-run-facts.ts";
 
 /** Update step for captions that show a duration. */
 const timeStepUs = 100_000;
+
+export function captionPropsOf(
+	{ plan }: DrawingProps["run"],
+	state: Pick<CaptionProps, "atUs" | "facts" | "cluster">,
+): CaptionProps {
+	return {
+		...state,
+		plan,
+		statusOf: (node) => state.cluster?.nodes[node]?.status ?? "down",
+		nameOf: ({ name }) => plan.names[name] ?? "",
+	};
+}
 
 export function CaptionedDrawing({
 	source,
@@ -18,15 +30,7 @@ export function CaptionedDrawing({
 	const cluster = useStore(run.store, ({ shown }) => shown?.view);
 	const atUs = useStore(run.store, (state) => Math.floor(shownUs(state) / timeStepUs) * timeStepUs);
 	const captions = useMemo(
-		() =>
-			source.readForLesson?.({
-				plan: run.plan,
-				atUs,
-				facts,
-				cluster,
-				statusOf: (node) => cluster?.nodes[node]?.status ?? "down",
-				nameOf: ({ name }) => run.plan.names[name] ?? "",
-			}),
+		() => source.readForLesson?.(captionPropsOf(run, { atUs, facts, cluster })),
 		[source, run, atUs, facts, cluster],
 	);
 	return <ClusterDrawing {...props} captions={captions} />;

@@ -10,12 +10,14 @@ import { pagePalette } from "../../../application/drawing/palette.ts";
 import { polylinePath } from "../../../application/drawing/svg.ts";
 import { summariseGroup } from "../../../application/drawing/topology/group-painter.ts";
 import { estimateWidth } from "../../../application/drawing/topology/item-sizes.ts";
-import { type LegendSource, legendOf } from "../../../application/drawing/topology/legend.ts";
+import { changedEntry, type LegendEntry, type LegendSource, legendOf } from "../../../application/drawing/topology/legend.ts";
 import { paintBoundaryLabel } from "../../../application/drawing/topology/partition-painter.ts";
 import type { TopologyLayout } from "../../../application/drawing/topology/topology-layout.ts";
 import { toggleExpanded } from "../../../application/drawing/topology/topology-model.ts";
 import { paintTopology } from "../../../application/drawing/topology/topology-painter.ts";
 import type { NodeLook, TopologyScene } from "../../../application/drawing/topology/topology-scene.ts";
+import type { WalkthroughScene } from "../../../application/drawing/topology/walkthrough-layout.ts";
+import { paintWalkthrough, walkthroughLegend } from "../../../application/drawing/topology/walkthrough-painter.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { LegendSymbol } from "../../drawing/LegendSymbol.tsx";
 import { Painted } from "../../drawing/Painted.tsx";
@@ -60,8 +62,15 @@ export function ClusterDrawing(props: ClusterDrawingProps): ReactElement {
 	);
 }
 
-function NodesAndLinks(props: ClusterDrawingProps): ReactElement {
-	const { run, highlight, hide, captions, legendList } = props;
+interface NodesAndLinksProps extends Omit<ClusterDrawingProps, "acceptsCommands" | "command"> {
+	/** Captions that will be shown at other times, and need room too. */
+	readonly otherCaptions?: readonly (Captions | undefined)[];
+	/** Replaces the traffic. `highlight` then names the nodes that have changed. */
+	readonly walkthrough?: WalkthroughScene;
+}
+
+export function NodesAndLinks(props: NodesAndLinksProps): ReactElement {
+	const { run, highlight, hide, captions, legendList, otherCaptions = [], walkthrough } = props;
 	const containerRef = useRef<HTMLDivElement>(null);
 	const size = useDrawingSize(containerRef);
 	const { plan } = run;
@@ -71,19 +80,34 @@ function NodesAndLinks(props: ClusterDrawingProps): ReactElement {
 	const [expanded, setExpanded] = useState<ReadonlySet<number>>(new Set());
 	// The room for load bars and captions only grows, so that nodes do not move back and forth.
 	const reserved = useRef({ hasLoad: false, noteWidthEm: captions === undefined ? 0 : captionWidthEm });
-	const hasLoad =
-		reserved.current.hasLoad ||
-		(shown?.view.nodes.some(({ utilisationRatio }) => utilisationRatio >= busyRatio) ?? false);
+	const isBusy = shown?.view.nodes.some(({ utilisationRatio }) => utilisationRatio >= busyRatio) ?? false;
+	const hasLoad = walkthrough === undefined && (reserved.current.hasLoad || isBusy);
 	const scene =
-		shown === null ? null : describeLessonScene({ plan, shown, nodeRoles, selection, highlight, captions, hasLoad });
-	const noteWidthEm = Math.max(reserved.current.noteWidthEm, ...(scene?.nodes ?? []).map(noteWidthEmOf));
+		shown === null
+			? null
+			: describeLessonScene({
+					plan,
+					shown,
+					nodeRoles,
+					selection,
+					highlight,
+					captions,
+					hasLoad,
+					isWalkthrough: walkthrough !== undefined,
+				});
+	const otherNotes = otherCaptions.flatMap((other) => [...(other?.byNode.values() ?? [])]);
+	const noteWidthEm = Math.max(
+		reserved.current.noteWidthEm,
+		...(scene?.nodes ?? []).map(noteWidthEmOf),
+		...otherNotes.map(({ text }) => Math.ceil(estimateWidth(text, 1))),
+	);
 	reserved.current = { hasLoad, noteWidthEm };
 	const wholeLayout = useMemo(
 		() => (size === null ? null : layOutLesson(plan, size, { hide, hasLoad, noteWidthEm, expanded })),
 		[plan, size, hide, hasLoad, noteWidthEm, expanded],
 	);
 	const layout = wholeLayout?.withPartition(scene?.partition ?? null) ?? null;
-	const traffic = usePlacedTraffic(run, layout);
+	const traffic = usePlacedTraffic(run, walkthrough === undefined ? layout : null);
 	const toggleGroup = (members: readonly number[]): void => setExpanded(toggleExpanded(expanded, members));
 	return (
 		<div ref={containerRef} className="lesson-figure">
@@ -97,20 +121,31 @@ function NodesAndLinks(props: ClusterDrawingProps): ReactElement {
 				>
 					<Painted paint={(surface) => paintTopology({ surface, palette: pagePalette, layout }, scene)} />
 					<Painted paint={(surface) => paintBoundaryLabel({ surface, palette: pagePalette, layout })} />
-					<ClusterTraffic run={run} layout={layout} traffic={traffic} />
+					{walkthrough === undefined ? (
+						<ClusterTraffic run={run} layout={layout} traffic={traffic} />
+					) : (
+						<Painted paint={(surface) => paintWalkthrough({ surface, palette: pagePalette, layout }, walkthrough)} />
+					)}
 					<Targets {...props} layout={layout} scene={scene} onToggleGroup={toggleGroup} />
 				</svg>
 			)}
 			{layout &&
 				scene &&
 				legendList &&
-				createPortal(<LegendItems layout={layout} scene={scene} forms={traffic.forms} />, legendList)}
+createPortal(<LegendItems entries={lessonLegend({ layout, scene, forms: traffic.forms }, walkthrough)} />, legendList)}
 		</div>
 	);
 }
 
-function LegendItems(source: Omit<LegendSource, "messages">): ReactElement {
-	const items = legendOf({ ...source, messages: [] }).notable.map((entry) => (
+function lessonLegend(source: Omit<LegendSource, "messages">, walkthrough?: WalkthroughScene): readonly LegendEntry[] {
+	const { notable } = legendOf({ ...source, messages: [] });
+	if (walkthrough === undefined) return notable;
+	const hasChange = source.scene.nodes.some(({ isMarked }, node) => isMarked && source.layout.vertices[node] !== undefined);
+	return [...walkthroughLegend(walkthrough), ...(hasChange ? [changedEntry] : []), ...notable];
+}
+
+function LegendItems({ entries }: { readonly entries: readonly LegendEntry[] }): ReactElement {
+	const items = entries.map((entry) => (
 		<li key={entry.text}>
 			<LegendSymbol entry={entry} />
 			{entry.text}
@@ -137,7 +172,7 @@ const rectProps = ({ left, top, right, bottom }: Box): object => ({
 	rx: 10,
 });
 
-interface TargetsProps extends DrawingProps {
+interface TargetsProps extends Pick<DrawingProps, "run" | "isInteractive"> {
 	readonly layout: TopologyLayout;
 	readonly scene: TopologyScene;
 	onToggleGroup(members: readonly number[]): void;

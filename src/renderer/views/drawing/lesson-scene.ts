@@ -38,6 +38,8 @@ export interface LessonSceneSource extends Pick<RunState, "nodeRoles" | "selecti
 	readonly highlight: readonly string[];
 	readonly captions: Captions | undefined;
 	readonly hasLoad: boolean;
+	/** Arrows are drawn over it, so working links are faint, and no rates are shown. */
+	readonly isWalkthrough?: boolean;
 }
 
 export function describeLessonScene({
@@ -48,6 +50,7 @@ export function describeLessonScene({
 	highlight,
 	captions,
 	hasLoad,
+	isWalkthrough = false,
 }: LessonSceneSource): TopologyScene {
 	const { view, clocks } = shown;
 	const { vertexNames, nodesMatching } = planIndexOf(plan);
@@ -60,7 +63,7 @@ export function describeLessonScene({
 	});
 	const highlighted = new Set(highlight.flatMap((pattern) => nodesMatching(pattern)));
 	// The bar of a website's visitors counts finished visits. A second number for the same second would contradict it.
-	const showsRates = !hasVisitors(plan);
+	const showsRates = !hasVisitors(plan) && !isWalkthrough;
 	const unserved = view.nodes.map(({ requests }) => describeUnserved(requests, view.virtualUs));
 	const captionOf = (node: number, role: string): NodeLook["caption"] => {
 		const caption = captions?.byNode.get(node) ?? (showsRates ? unserved[node] : null);
@@ -89,6 +92,7 @@ export function describeLessonScene({
 		const ends = [plan.links[link]?.a, plan.links[link]?.b].map((vertex) => vertexNames[vertex ?? -1]);
 		return {
 			...look,
+			...(isWalkthrough && { isBackground: true }),
 			text: hasOwnFault(look.state) && look.text !== "" ? lessonFaultText(look) : "",
 			isSelected: selection?.kind === "link" && selection.link === link,
 			isMarked: highlight.includes(ends.join(" ")) || highlight.includes(ends.toReversed().join(" ")),

@@ -32,11 +32,13 @@ import {
 	buildPassedExerciseActions,
 	buildRestartActions,
 } from "../../../../application/lesson/student-actions.ts";
+import { resolveWalkthrough } from "../../../../application/lesson/walkthrough/resolve.ts";
 import type { RunView } from "../../../state/contract-types.ts";
 import { ignoreEndedRun } from "../../../state/ignore-rejection.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import type { RunHost } from "../../explore/state/run-host.ts";
+import { walkthroughStrings } from "../walkthrough/strings.ts";
 import { ActionJournal, flushJournals } from "./action-journal.ts";
 import { ClassView } from "./class-view.ts";
 import { ExerciseSource } from "./exercise-source.ts";
@@ -46,6 +48,7 @@ import { buildMainActions } from "./main-action.ts";
 import { type Animation, RunPlayer } from "./run-player.ts";
 import { SimulationClient } from "./simulation-client.ts";
 import { displayedRunPoint, queryStepValues, visibleComparison } from "./step-view.ts";
+import { isAtLastMoment } from "./walk.ts";
 
 /** How long an operation may take before the busy indicator appears. */
 const busyIndicatorDelayMs = 200;
@@ -153,6 +156,7 @@ export class LessonController {
 			saveError: null,
 			run: null,
 			compared: null,
+			walk: null,
 			activity: "starting",
 			missedClick: null,
 			shownHintCount: 0,
@@ -206,14 +210,18 @@ export class LessonController {
 	/** Applies actions logged by other tabs, without changing the displayed step. */
 	async refresh(): Promise<void> {
 		await this.#journal.sync();
+		if (this.state.walk !== null) return;
 		if (this.#queuedInputCount === 0 && countProgressActions(this.#journal.log) !== this.#derivedActionCount)
 			await this.#enqueue(() => this.#apply([]));
 	}
 
 	/** Performs the step's primary action; see `MainAction`. */
 	performMainAction(): Promise<void> {
+		const { walk } = this.state;
+		if (walk !== null) return isAtLastMoment(walk) ? this.endWalk() : Promise.resolve(this.walkTo(walk.index + 1));
 		return this.#enqueueForPage("main", () => {
 			const action = chooseMainAction(this.state);
+			if (action.kind === "walk") return this.#openWalk(action.target);
 			const isAnimated = action.kind === "submit" || action.kind === "run";
 			const actions = buildMainActions(this.state, action);
 			return actions.length === 0 ? Promise.resolve() : this.#apply(actions, isAnimated ? action.target : undefined);
@@ -227,6 +235,43 @@ export class LessonController {
 			if (isOnSummary || step !== progress[0])
 				await this.#apply([{ kind: "back", to: isOnSummary ? step.index : step.index - 1 }]);
 		});
+	}
+
+	/** Opens a walkthrough of the displayed step at its first moment. */
+	startWalk(target: BlockProgress): Promise<void> {
+		return this.#enqueueForPage("main", () => this.#openWalk(target));
+	}
+
+	/** Does nothing if the open walkthrough has no such moment. */
+	walkTo(index: number): void {
+		const { walk } = this.state;
+		if (walk?.moments[index] === undefined) return;
+		this.store.set({ walk: { ...walk, index } });
+		this.player.showWalk();
+	}
+
+	endWalk(): Promise<void> {
+		const { walk } = this.state;
+		return walk === null ? this.#queue : this.#enqueueForPage("main", () => this.#closeWalk(walk.key));
+	}
+
+	async #openWalk(target: BlockProgress): Promise<void> {
+		const { key, block, walked } = target;
+		if (block.kind !== "walkthrough") return;
+		const resolved = await this.#simulation.run(resolveWalkthrough(target));
+		if (typeof resolved === "string") {
+			this.#host.showRejection(walkthroughStrings.notInThisRun);
+			return this.#closeWalk(key);
+		}
+		await this.player.show(block.isOfComparedRun ? "compared" : "run", walked, { maySeek: true });
+		this.store.set({ walk: { ...resolved, key, block, index: 0 } });
+		this.player.showWalk();
+		this.classView.showPage("drawing");
+	}
+
+	async #closeWalk(key: string): Promise<void> {
+		await this.#apply(findOpenBlock(this.state.step)?.key === key ? [{ kind: "run", block: key }] : []);
+		this.classView.showPage("text");
 	}
 
 	/** Leaves the summary for the optional step that follows. */
@@ -420,7 +465,7 @@ export class LessonController {
 						.play(animation, () => this.#queuedInputCount > 1)
 						.catch((error: unknown) => this.#reportError(error)),
 		]);
-		this.store.set({ progress, step, isOnSummary, values, missedClick: null });
+		this.store.set({ progress, step, isOnSummary, values, missedClick: null, walk: null });
 		const hasNewDeadEnd = isAtDeadEnd(step) && !isAtDeadEnd(previousState.step);
 		if (navigation !== undefined || animatedBlock?.block.kind === "try" || hasNewDeadEnd)
 			this.classView.showPage("text");

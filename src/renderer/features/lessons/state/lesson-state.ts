@@ -20,6 +20,7 @@ import { shuffledItems } from "../../../../application/lesson/shuffle.ts";
 import { readTypedNumber } from "../../../../application/lesson/typed-number.ts";
 import type { LessonRun } from "./lesson-run.ts";
 import { openBlockIndex, type StepValues } from "./step-view.ts";
+import type { Walk } from "./walk.ts";
 
 /** Playback speeds of animations. */
 export const paces = ["slow", "normal", "fast"] as const;
@@ -53,6 +54,8 @@ export interface LessonState extends LessonCase {
 	readonly run: LessonRun | null;
 	/** The second run, which a `compare` block displays beside `run`. */
 	readonly compared: LessonRun | null;
+	/** The walkthrough that is displayed instead of the step. */
+	readonly walk: Walk | null;
 	/** `saving` has no busy indicator; it becomes `starting`, which has one, if the operation takes longer. */
 	readonly activity: "idle" | "saving" | "starting" | "running";
 	/** Why the latest click on the drawing was no answer to the open `select` block. */
@@ -115,6 +118,8 @@ export type MainAction =
 	| { readonly kind: "submit" | "incomplete" | "rejected"; readonly target: BlockProgress }
 	/** The open task cannot succeed any more. It is skipped if a restart would change nothing. */
 	| { readonly kind: "restart" | "skip"; readonly target: BlockProgress }
+	/** Starts the open walkthrough. */
+	| { readonly kind: "walk"; readonly target: BlockProgress }
 	| { readonly kind: "next" };
 
 /** Whether the student has advanced the run in one of the step's tasks. */
@@ -126,6 +131,7 @@ export function chooseMainAction(state: LessonState): MainAction {
 	if (target === undefined) return { kind: "next" };
 	const { block } = target;
 	if (isRunBlock(block)) return { kind: "run", target, prediction: null };
+	if (block.kind === "walkthrough") return { kind: "walk", target };
 	if (target.deadEnd !== null) return { kind: hasMoves(state.step) ? "restart" : "skip", target };
 	if (!canSubmit(state, target) || (block.kind === "select" && !state.isAssigned))
 		return { kind: "incomplete", target };

@@ -28,6 +28,7 @@ export function buildMainActions(state: LessonState, action: MainAction): Action
 			return buildRestartActions(step);
 		case "skip":
 			return [{ kind: "skip", block: action.target.key }];
+		case "walk":
 		case "incomplete":
 		case "rejected":
 			return [];

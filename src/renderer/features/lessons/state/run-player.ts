@@ -11,6 +11,7 @@ import type { RunHost } from "../../explore/state/run-host.ts";
 import { isPlaying } from "../../explore/state/run-state.ts";
 import { LessonRun } from "./lesson-run.ts";
 import { isPlaybackLocked, type LessonState, type Pace } from "./lesson-state.ts";
+import { walkTimeUs } from "./walk.ts";
 
 /**
  * Target wall-clock duration of an animation; longer ones are sped up to fit. A `segment` is a stretch of the run that
@@ -76,6 +77,12 @@ export class RunPlayer {
 			await run?.schedule(point);
 			await run?.advance(point.atUs, "max");
 		}
+	}
+
+	/** Rewinds the view to the current moment of the open walkthrough. */
+	showWalk(): void {
+		const { walk, run, compared } = this.#store.get();
+		if (walk !== null) (walk.block.isOfComparedRun ? compared : run)?.controller.seek(walkTimeUs(walk));
 	}
 
 	/**

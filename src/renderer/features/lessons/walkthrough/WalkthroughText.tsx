@@ -1,0 +1,103 @@
+/** A walkthrough's sentences, which replace the step's text, and its controls. */
+import { ArrowLeft, Footprints, X } from "lucide-react";
+import { type ReactElement, useEffect, useRef } from "react";
+import type { BlockProgress } from "../../../../application/lesson/progress.ts";
+import { useLesson } from "../context.ts";
+import { LessonText } from "../LessonText.tsx";
+import { type Walk, walkTimeUs } from "../state/walk.ts";
+import { walkthroughStrings as labels } from "./strings.ts";
+import "./walkthrough.css";
+
+/** In the step's text. While the block is open, the main button starts it instead. */
+export function WalkAgainButton({
+	title,
+	progress,
+}: {
+	readonly title: string;
+	readonly progress: BlockProgress;
+}): ReactElement | null {
+	const lesson = useLesson();
+	if (progress.status === "open") return null;
+	return (
+		<button type="button" className="button walk-again" onClick={() => void lesson.startWalk(progress)}>
+			<Footprints aria-hidden="true" /> {labels.again(title)}
+		</button>
+	);
+}
+
+export function WalkthroughText({ walk: { block, sentences, index } }: { readonly walk: Walk }): ReactElement {
+	const currentRef = useRef<HTMLLIElement>(null);
+	// biome-ignore lint/correctness/useExhaustiveDependencies: the ref moves to another item with the index
+	useEffect(() => currentRef.current?.scrollIntoView({ block: "nearest" }), [index]);
+	return (
+		<div className="lesson-blocks">
+			<h2>{block.title}</h2>
+			<ol className="walk-sentences">
+				{[...sentences.slice(0, index + 1).entries()].map(([position, sentence]) => (
+					<li key={position} {...(position === index && { ref: currentRef, "aria-current": "step" })}>
+						<LessonText text={sentence} blockIndex={0} />
+					</li>
+				))}
+			</ol>
+		</div>
+	);
+}
+
+/** Below the main button, which goes forwards. */
+export function WalkExits({ walk }: { readonly walk: Walk }): ReactElement {
+	const lesson = useLesson();
+	return (
+		<div className="lesson-exits">
+			<button
+				type="button"
+				className="button quiet"
+				aria-disabled={walk.index === 0}
+				onClick={() => lesson.walkTo(walk.index - 1)}
+			>
+				<ArrowLeft aria-hidden="true" /> {labels.previous}
+			</button>
+			<button type="button" className="button quiet" onClick={() => void lesson.endWalk()}>
+				<X aria-hidden="true" /> {labels.leave}
+			</button>
+		</div>
+	);
+}
+
+const offsetsByKey: { readonly [key: string]: number } = { ArrowLeft: -1, ArrowRight: 1 };
+
+/** Takes the place of the time bar, so that the run is always at the time of the current sentence. */
+export function WalkBar({ walk }: { readonly walk: Walk }): ReactElement {
+	const lesson = useLesson();
+	useEffect(() => {
+		const onKeyDown = (event: KeyboardEvent): void => {
+			const offset = offsetsByKey[event.key];
+			const isInPopup =
+				event.target instanceof Element && event.target.closest("[role=menu], [role=dialog], dialog") !== null;
+			if (offset === undefined || isInPopup || event.altKey || event.ctrlKey || event.metaKey) return;
+			event.preventDefault();
+			lesson.walkTo((lesson.state.walk?.index ?? 0) + offset);
+		};
+		document.addEventListener("keydown", onKeyDown);
+		return () => document.removeEventListener("keydown", onKeyDown);
+	}, [lesson]);
+	return (
+		<section className="lesson-time walk-bar" aria-label={labels.label}>
+			<ol>
+				{[...walk.moments.keys()].map((index) => (
+					<li key={index}>
+						<button
+							type="button"
+							className="button number"
+							aria-label={labels.position(index + 1, walk.moments.length)}
+							aria-current={index === walk.index ? "step" : undefined}
+							onClick={() => lesson.walkTo(index)}
+						>
+							{index + 1}
+						</button>
+					</li>
+				))}
+			</ol>
+			<span className="lesson-clock number">{labels.time(walkTimeUs(walk))}</span>
+		</section>
+	);
+}

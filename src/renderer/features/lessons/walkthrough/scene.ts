@@ -1,0 +1,48 @@
+/** The arrows and tags that are drawn at one moment of a walkthrough. Pure. */
+import type { Arrow, Tag, WalkthroughScene } from "../../../../application/drawing/topology/walkthrough-layout.ts";
+import type { Mark, Moment } from "../../../../application/lesson/walkthrough/walkthrough.ts";
+import type { Plan } from "../../../../shared/plan/plan.ts";
+import { walkthroughStrings as labels } from "./strings.ts";
+
+/** A mark with its latest label. */
+interface ShownMark {
+	readonly mark: Mark;
+	/** The time of the first moment that has it. */
+	readonly firstUs: number;
+	readonly isEarlier: boolean;
+}
+
+function toArrow({ mark, isEarlier }: ShownMark, atUs: number): readonly Arrow[] {
+	if (mark.kind !== "message") return [];
+	const { node: from, to, label, isReply, endUs, isLost } = mark;
+	const state = endUs === null || endUs > atUs ? "inTransit" : isLost ? "lost" : "delivered";
+	// A message that is still on its way matters to every sentence until it arrives.
+	return [{ from, to, label, isReply, state, isEarlier: isEarlier && state !== "inTransit" }];
+}
+
+function toTag({ mark, firstUs, isEarlier }: ShownMark, atUs: number): readonly Tag[] {
+	const { node, label } = mark;
+	if (mark.kind === "timer" && mark.firesUs > atUs) {
+		const leftUs = mark.firesUs - atUs;
+		return [{ node, label: labels.timerLeft(label, leftUs), timerRatio: leftUs / (mark.firesUs - firstUs) }];
+	}
+	if (mark.kind === "message" || isEarlier) return [];
+	return [{ node, label, timerRatio: mark.kind === "timer" ? 0 : null }];
+}
+
+export function describeMoment(moments: readonly Moment[], index: number): WalkthroughScene {
+	const byId = new Map<number, ShownMark>();
+	for (const [position, { atUs, marks }] of moments.slice(0, index + 1).entries())
+		for (const mark of marks)
+			byId.set(mark.id, { mark, firstUs: byId.get(mark.id)?.firstUs ?? atUs, isEarlier: position < index });
+	const { atUs } = moments[index] as Moment;
+	const shown = [...byId.values()];
+	return { arrows: shown.flatMap((mark) => toArrow(mark, atUs)), tags: shown.flatMap((mark) => toTag(mark, atUs)) };
+}
+
+/** The nodes that take part in no event of the walkthrough. */
+export function uninvolvedNames({ nodes }: Pick<Plan, "nodes">, moments: readonly Moment[]): readonly string[] {
+	const marks = moments.flatMap((moment) => moment.marks);
+	const involved = new Set(marks.flatMap((mark) => (mark.kind === "message" ? [mark.node, mark.to] : [mark.node])));
+	return nodes.flatMap(({ name }, node) => (involved.has(node) ? [] : [name]));
+}

@@ -1,0 +1,21 @@
+/** UI strings of a walkthrough. */
+import { shortDuration } from "../../../../application/drawing/time-scale.ts";
+import { timeText } from "../../../parts/time-text.ts";
+
+const millisecondsShownBelowUs = 180_000_000;
+const arrowStates = { inTransit: " (on its way)", lost: " (lost)", delivered: "" } as const;
+
+export const walkthroughStrings = {
+	label: "Walkthrough",
+	next: "Next",
+	previous: "Previous",
+	done: "Back to the step",
+	leave: "Leave",
+	again: (title: string) => `${title} again`,
+	position: (number: number, count: number) => `${number} of ${count}`,
+	time: (atUs: number) => (atUs < millisecondsShownBelowUs ? `${(atUs / 1_000_000).toFixed(3)} s` : timeText(atUs, 2)),
+	timerLeft: (label: string, leftUs: number) => `${label} in ${shortDuration(leftUs)}`.trim(),
+	arrow: (from: string, to: string, label: string, state: keyof typeof arrowStates) =>
+		`${from} to ${to}${label === "" ? "" : `: ${label}`}${arrowStates[state]}`,
+	notInThisRun: "Your run went differently, so it does not have the events of this walkthrough.",
+} as const;
