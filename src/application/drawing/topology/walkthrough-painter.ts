@@ -50,7 +50,12 @@ function paintTimer(
 	const lengthPx = radius * fullTurn;
 	surface.circle(x, y, radius, { stroke, widthPx: 1.5 });
 	if (leftRatio === 0) surface.path(raysPath, placement, { stroke, widthPx: 2.5 });
-	else surface.path(ringPath, placement, { stroke, widthPx: Math.min(6, radius / 2), dash: [lengthPx * leftRatio, lengthPx] });
+	else
+		surface.path(ringPath, placement, {
+			stroke,
+			widthPx: Math.min(6, radius / 2),
+			dash: [lengthPx * leftRatio, lengthPx],
+		});
 }
 
 export function paintWalkthrough({ surface, palette, layout }: Painter, scene: WalkthroughScene): void {

@@ -87,8 +87,13 @@ export class OccurrenceCollector {
 		if (node < 0 || hiddenNodes.has(node) || hiddenNodes.has(occurrence.to)) return;
 		if (this.occurrences.length >= occurrencesMax || !selectors.some((each) => isCandidate(each, occurrence))) return;
 		const body = occurrence.kind === "event" ? fields : decodeOrNull(event.body);
-		const shape = kind === "messageSent" && Object.hasOwn(shapes, occurrence.name) ? shapes[occurrence.name] : undefined;
-		const kept = { ...occurrence, body, labelledBody: labelBody(body, occurrence.kind === "reply" ? shape?.answer : shape?.body) };
+		const shape =
+			kind === "messageSent" && Object.hasOwn(shapes, occurrence.name) ? shapes[occurrence.name] : undefined;
+		const kept = {
+			...occurrence,
+			body,
+			labelledBody: labelBody(body, occurrence.kind === "reply" ? shape?.answer : shape?.body),
+		};
 		this.occurrences.push(kept);
 		if (kind === "messageSent") this.#messagesById.set(kept.id, kept);
 	}
@@ -96,7 +101,15 @@ export class OccurrenceCollector {
 	/** Leaves out the body, because most events are not kept. */
 	#describe(event: DecodedEvent, index: number): Occurrence {
 		const { kind, atUs, node, fields } = event;
-		const common = { index, atUs, node, body: null, labelledBody: null, end: undefined, name: eventName(event, this.#plan) ?? "" };
+		const common = {
+			index,
+			atUs,
+			node,
+			body: null,
+			labelledBody: null,
+			end: undefined,
+			name: eventName(event, this.#plan) ?? "",
+		};
 		if (kind === "messageSent") {
 			const isReply = fields.inReplyTo !== 0;
 			return {

@@ -8,11 +8,11 @@ import { mapPlanModules, toReference } from "../../../shared/program/module-refe
 import { normaliseLine } from "../../../shared/text/typed-text.ts";
 import type { StoredLab } from "../../log-queries/labs.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
+import { messageShapesOf } from "../../run/message-shapes.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
 import type { Connections } from "../connection/connections.ts";
 import type { Library } from "../library/library.ts";
 import type { SessionFileAccess } from "../library/session-file-access.ts";
-import { messageShapesOf } from "./message-shapes.ts";
 import { type RunEntry, type RunView, toRunView } from "./run-entry.ts";
 import { statusPush } from "./run-pushes.ts";
 import type { Runs } from "./runs.ts";

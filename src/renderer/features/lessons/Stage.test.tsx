@@ -11,4 +11,3 @@ test("the parser accepts exactly the views that the page can draw", () => {
 	);
 	expect(new Set(lessonViews)).toEqual(new Set(["topology", "timeline", ...registered]));
 });
-

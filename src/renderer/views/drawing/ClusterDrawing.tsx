@@ -10,7 +10,12 @@ import { pagePalette } from "../../../application/drawing/palette.ts";
 import { polylinePath } from "../../../application/drawing/svg.ts";
 import { summariseGroup } from "../../../application/drawing/topology/group-painter.ts";
 import { estimateWidth } from "../../../application/drawing/topology/item-sizes.ts";
-import { changedEntry, type LegendEntry, type LegendSource, legendOf } from "../../../application/drawing/topology/legend.ts";
+import {
+	changedEntry,
+	type LegendEntry,
+	type LegendSource,
+	legendOf,
+} from "../../../application/drawing/topology/legend.ts";
 import { paintBoundaryLabel } from "../../../application/drawing/topology/partition-painter.ts";
 import type { TopologyLayout } from "../../../application/drawing/topology/topology-layout.ts";
 import { toggleExpanded } from "../../../application/drawing/topology/topology-model.ts";
@@ -132,7 +137,10 @@ export function NodesAndLinks(props: NodesAndLinksProps): ReactElement {
 			{layout &&
 				scene &&
 				legendList &&
-createPortal(<LegendItems entries={lessonLegend({ layout, scene, forms: traffic.forms }, walkthrough)} />, legendList)}
+				createPortal(
+					<LegendItems entries={lessonLegend({ layout, scene, forms: traffic.forms }, walkthrough)} />,
+					legendList,
+				)}
 		</div>
 	);
 }
@@ -140,7 +148,9 @@ createPortal(<LegendItems entries={lessonLegend({ layout, scene, forms: traffic.
 function lessonLegend(source: Omit<LegendSource, "messages">, walkthrough?: WalkthroughScene): readonly LegendEntry[] {
 	const { notable } = legendOf({ ...source, messages: [] });
 	if (walkthrough === undefined) return notable;
-	const hasChange = source.scene.nodes.some(({ isMarked }, node) => isMarked && source.layout.vertices[node] !== undefined);
+	const hasChange = source.scene.nodes.some(
+		({ isMarked }, node) => isMarked && source.layout.vertices[node] !== undefined,
+	);
 	return [...walkthroughLegend(walkthrough), ...(hasChange ? [changedEntry] : []), ...notable];
 }
 

@@ -36,11 +36,13 @@ export function LogDrawing({ run, isInteractive }: DrawingProps): ReactElement {
 				))}
 			</ol>
 			<ul className="lesson-legend">
-				{shownStates.map((state) => (
-					<li key={state}>
-						<span className={`log-entry is-${state}`} aria-hidden="true" /> {labels.states[state]}
-					</li>
-				))}
+				{shownStates
+					.filter((state) => model.rows.some(({ entries }) => entries.includes(state)))
+					.map((state) => (
+						<li key={state}>
+							<span className={`log-entry is-${state}`} aria-hidden="true" /> {labels.states[state]}
+						</li>
+					))}
 			</ul>
 		</section>
 	);

@@ -6,6 +6,7 @@ import { bad, captionEach, good, plain, warning } from "../parts/captions.ts";
 import { selectFacts } from "../parts/members.ts";
 import type { Caption, CaptionSource, ServiceConclusion } from "../view.ts";
 import { explainLeadership, type Leadership } from "./leadership.ts";
+import { lessonLogStrings } from "./lesson-strings.ts";
 import { findLeader, raftFacts, readServerRows, type ServerRow } from "./model.ts";
 
 const labels = captionStrings.raft;
@@ -27,6 +28,15 @@ export const captions: CaptionSource = {
 			byNode: captionEach(rows, (row) => describeServer(row, leadership)),
 			formerLeaders: rows.flatMap(({ node, wasLeader }) => (wasLeader ? [node] : [])),
 			conclusion: conclude(rows, leadership),
+		};
+	},
+	readForLesson(props) {
+		const rows = readServerRows(props);
+		return {
+			byNode: captionEach(rows, ({ role, lastIndex }) =>
+				role === "" ? null : plain(lessonLogStrings.caption(role === "leader" ? role : describeRole(role), lastIndex)),
+			),
+			leaders: new Set(rows.flatMap(({ node, role }) => (role === "leader" ? [node] : []))),
 		};
 	},
 };

@@ -50,7 +50,10 @@ export function WalkthroughStage({ run, walk }: { readonly run: RunController; r
 	const facts = useFactsOfMoments(run, walk, source);
 	const cluster = useStore(run.store, ({ shown }) => shown?.view);
 	const scene = useMemo(() => describeMoment(moments, index), [moments, index]);
-	const hide = useMemo(() => (block.drawsOnlyInvolved ? uninvolvedNames(run.plan, moments) : block.hide), [run, block, moments]);
+	const hide = useMemo(
+		() => (block.drawsOnlyInvolved ? uninvolvedNames(run.plan, moments) : block.hide),
+		[run, block, moments],
+	);
 	// The first entry is before the first moment.
 	const captionsByMoment = useMemo(
 		() =>
