@@ -92,6 +92,10 @@ for (const [solution, given] of tests.filter(([name]) => selected.length === 0 |
 	peaks.clear();
 	const { result, run } = await testInTurn(setup);
 	const { status, explanation } = testVerdict(result, setup.spec);
-	const counts = [...quantities.map((name) => peaks.get(name) ?? 0), run?.eventCount ?? 0, setup.limits.eventsMax];
+	const counts = [
+		...quantities.map((name) => peaks.get(name) ?? 0),
+		run?.checked?.eventCount ?? 0,
+		setup.limits.eventsMax,
+	];
 	printRow([solution, status === "passed" ? status : `${status}: ${explanation}`, ...counts.map(formatThousands)]);
 }

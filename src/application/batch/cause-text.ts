@@ -2,16 +2,8 @@
 import { timeText } from "../../shared/command/wording.ts";
 import { listText, longTimeUsMin, spanText, turningPointTime } from "../../shared/overview/turning-point-text.ts";
 import { faultKindWords } from "../../shared/search/fault-kinds.ts";
-import { type CauseFault, type SearchFailure, timingTestsMax } from "../../shared/search/search-spec.ts";
+import type { CauseFault, SearchFailure } from "../../shared/search/search-spec.ts";
 import { formatCount, tryParseDurationUs } from "../../shared/units.ts";
-
-/** A failure that was not shrunk lists all its added faults. */
-function listedFaults({ cause, commands }: SearchFailure): readonly CauseFault[] {
-	return (
-		cause?.faults ??
-		commands.map((line) => ({ line, origin: "added", repairs: [], startsCheck: false, failsWithoutSeed: null }))
-	);
-}
 
 const isFromUser = ({ line, userLines = [] }: CauseFault): boolean => userLines.includes(line);
 
@@ -21,14 +13,14 @@ export const failsUnchanged = ({ commands, hasUserCommands }: SearchFailure): bo
 
 /** `Seed 2 fails with 3 faults, 1 of them from the scenario` */
 export function failureHeadline(failure: SearchFailure): string {
-	const { seed, commands, cause, hasUserCommands } = failure;
-	const faults = listedFaults(failure);
+	const { seed, commands, cause } = failure;
+	const { faults, isUntested = false } = cause;
+	if (isUntested) return `Seed ${seed} fails`;
 	const headline = `Seed ${seed} fails with ${formatCount(faults.length, "fault")}`;
 	if (failsUnchanged(failure))
 		return faults.length === 0 ? `Seed ${seed} fails without any added fault` : `${headline} from the scenario`;
 	const userCount = faults.filter(isFromUser).length;
 	if (commands.length + userCount === 0) return `Seed ${seed} fails with nothing added but your commands`;
-	if (cause === undefined && hasUserCommands === true) return `${headline} and your commands`;
 	if (userCount === faults.length) return `${headline} from your commands`;
 	const shares = [
 		{ count: faults.length - commands.length - userCount, source: "the scenario" },
@@ -55,19 +47,11 @@ function interruptionRemark({ interruption }: CauseFault): string | false {
 	return by === "partition" ? `another partition replaces it at ${time}` : `a repair ends it early, at ${time}`;
 }
 
-function timingRemark({ failsWithoutSeed }: CauseFault, seed: number): string | false {
-	if (failsWithoutSeed === null) return false;
-	return failsWithoutSeed === seed
-		? "only shifts the timing: the other listed faults alone also cause the failure"
-		: `may only shift the timing: a control run with seed ${failsWithoutSeed} fails without it`;
-}
-
-function withRemarks(text: string, fault: CauseFault, timing: string | false): string {
+function withRemarks(text: string, fault: CauseFault): string {
 	const remarks = [
 		originRemark(fault),
 		interruptionRemark(fault),
 		fault.startsCheck && "the check counts from here",
-		timing,
 	].filter((remark) => remark !== false);
 	return remarks.length === 0 ? text : `${text} (${remarks.join("; ")})`;
 }
@@ -111,45 +95,22 @@ function commandsText({ line, repairs, origin }: CauseFault): string {
 }
 
 /** One line for each fault, such as `4s crash a, 8s restart a (scenario)`. */
-export function causeLines(failure: SearchFailure): readonly string[] {
-	return listedFaults(failure).map((fault) =>
-		withRemarks(commandsText(fault), fault, timingRemark(fault, failure.seed)),
-	);
+export function causeLines({ cause }: SearchFailure, describe = commandsText): readonly string[] {
+	return cause.faults.map((fault) => withRemarks(describe(fault), fault));
 }
 
-export interface CauseGroups {
-	/** No tried run has the failure without one of these. */
-	readonly needed: readonly string[];
-	/** Some run has the failure without each of these, so they may only shift the timing. */
-	readonly timing: readonly string[];
-	/** The added faults of a failure that was not shrunk. */
-	readonly untested: readonly string[];
-}
-
-/** Like `causeLines`, for a small panel: a heading for each group replaces the remarks on timing. */
-export function causeGroups(failure: SearchFailure, describe: (fault: CauseFault) => string): CauseGroups {
-	const linesOf = (isNeeded: boolean): readonly string[] =>
-		listedFaults(failure)
-			.filter(({ failsWithoutSeed }) => (failsWithoutSeed === null) === isNeeded)
-			.map((fault) => withRemarks(describe(fault), fault, false));
-	return failure.cause === undefined
-		? { needed: [], timing: [], untested: listedFaults(failure).map(describe) }
-		: { needed: linesOf(true), timing: linesOf(false), untested: [] };
-}
+const longListLength = 4;
 
 /** What a reader must know besides the faults. Each note is one or two sentences. */
 export function causeNotes({ cause, outsideModel, hasNoModel }: SearchFailure): readonly string[] {
-	const unaffectedSeed = cause?.unaffectedSeed ?? null;
-	const needed = cause?.faults.filter(({ failsWithoutSeed }) => failsWithoutSeed === null) ?? [];
+	const { faults, isUntested = false, hasHiddenFault } = cause;
 	return [
 		outsideModel.length > 0 &&
 			`With its settings in this run, the service does not promise this under these faults: ${faultKindWords(outsideModel)}.`,
 		hasNoModel === true &&
 			"This check is a goal of the lab, not an invariant. No service promises it under added faults.",
-		unaffectedSeed !== null &&
-			`In a control run with seed ${unaffectedSeed}, the same faults do not cause this failure. So timing matters, and a fault may only shift it.`,
-		needed.length > timingTestsMax &&
-			"In such a long list, early faults often only shift the timing. Look at the last ones first.",
-		cause?.hasHiddenFault === true && "The run also has a hidden fault, which is not listed.",
+		isUntested && faults.length > 0 && "These faults came before the failure. It may not need all of them.",
+		faults.length >= longListLength && "Look at the last faults first. The early ones often only prepare the failure.",
+		hasHiddenFault && "The run also has a hidden fault, which is not listed.",
 	].filter((note) => note !== false);
 }

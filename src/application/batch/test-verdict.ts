@@ -45,7 +45,7 @@ function failureVerdict(failure: SearchFailure): TestVerdict {
 		: [`Observed ${observed}, expected ${expression}`, evidence ?? []].flat();
 	return {
 		...failed,
-		summary: `${when}. Failed check: ${withFullStop(shows || check)}`,
+		summary: `${when}. Failed check: ${withFullStop(shows || expression)}`,
 		explanation: details.map(withFullStop).join(" "),
 	};
 }
@@ -74,7 +74,7 @@ function unfinishedVerdict({ tried }: SearchResult, { firstSeed, testEventsMax =
 
 /** A test passes only if every seed finished, and every check of the lab was decided and passed in every run. */
 export function testVerdict(result: SearchResult, spec: SearchSpec): TestVerdict {
-	const { status, failure, tried } = result;
+	const { status, failure, tried, neverDecidedRules = [] } = result;
 	const withoutSeed = { explanation: "", seed: null, commands: [] };
 	if (failure !== null) return failureVerdict(failure);
 	if (tried.overLimit + tried.errors > 0) return unfinishedVerdict(result, spec);
@@ -86,7 +86,7 @@ export function testVerdict(result: SearchResult, spec: SearchSpec): TestVerdict
 		};
 	if (tried.undecidedRuns > 0) {
 		const summary = `A check was not decided in ${formatThousands(tried.undecidedRuns)} of ${formatGroupedCount(tried.runs, "run")}.`;
-		const names = tried.neverDecided.length === 0 ? "" : `Never decided: ${tried.neverDecided.join(", ")}. `;
+		const names = neverDecidedRules.map((rule) => `Never decided: ${withFullStop(rule)} `).join("");
 		return {
 			...withoutSeed,
 			status: "undecided",

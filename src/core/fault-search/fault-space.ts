@@ -38,6 +38,7 @@ export interface FaultSpace {
 	/** The time by which all faults have ended. */
 	readonly healUs: number;
 	readonly faultDurationUsMax?: number;
+	readonly withoutAimedRestarts?: boolean;
 	/** Unset for tests, whose faults must stay those that handed-out assignments were marked with. */
 	readonly strict?: StrictLimits;
 	/** If set, faults begin and end in turns, as in Maelstrom. The kinds can be partition, crash and pause. */

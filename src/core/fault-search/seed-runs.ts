@@ -29,7 +29,7 @@ const aimedRunsMax = 4;
  * A seed starts with one run under random faults. If a node loses data that others may rely on, it is repeated with
  * different faults after that point, in up to `variationsMax` runs. A third of the seeds then repeat their first run
  * with aimed restarts. If the lab has a scenario, half of these aim at a run without random faults, which could mask
- * the effect.
+ * the effect. Without aimed restarts, the other runs stay the same.
  */
 export function* runsOfSeed(space: FaultSpace, seed: number, variationsMax = 8): Generator<PlannedRun, void> {
 	if (space.nemesis !== undefined) {
@@ -37,8 +37,9 @@ export function* runsOfSeed(space: FaultSpace, seed: number, variationsMax = 8):
 		return;
 	}
 	const choices = new Choices(seed, "runs");
-	const restarts = choices.oneIn(3) && space.kinds.includes("crash") ? new AimedRestarts(space, seed) : null;
-	const isAimedAtScenario = restarts !== null && choices.oneIn(2) && space.plan.story.length > 0;
+	const isAimed = choices.oneIn(3) && space.kinds.includes("crash");
+	const isAimedAtScenario = isAimed && choices.oneIn(2) && space.plan.story.length > 0;
+	const restarts = isAimed && space.withoutAimedRestarts !== true ? new AimedRestarts(space, seed) : null;
 	let firstFaults: readonly Fault[] = [];
 	for (let variation = 0; variation < variationsMax; variation++) {
 		const run: { injector?: FaultInjector } = {};

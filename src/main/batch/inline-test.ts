@@ -13,41 +13,33 @@ import type { SearchFailure, SearchResult, SearchSpec } from "../../shared/searc
 import { compile, type LabText } from "../run/lab-catalog.ts";
 import { executeInline } from "./headless-run.ts";
 import { explainFailure } from "./search-cause.ts";
-import type { Candidate } from "./search-failure.ts";
-import { type CheckedRun, failedVerdicts, runSeed, trialRun } from "./search-job.ts";
+import { type Candidate, resultOf, violationIn } from "./search-failure.ts";
+import { type CheckedRun, runSeed, trialRun } from "./search-job.ts";
 import { labOverridesOf, prepareSearch, type SearchSetup } from "./search-setup.ts";
 
 function explainInline(setup: SearchSetup, found: Candidate): SearchFailure {
-	const search = { ...setup, checks: [found.check] };
-	const explaining = explainFailure(search, found);
+	const explaining = explainFailure(setup, found);
 	let step = explaining.next();
 	while (step.done !== true) {
 		const runs: (CheckedRun | null)[] = [];
 		for (const trial of step.value.trials) {
-			const run = executeInline(trialRun(search, trial));
+			const run = executeInline(trialRun(step.value.setup, trial));
 			runs.push(run);
 			if (step.value.isWanted(run)) break;
 		}
 		step = explaining.next(runs);
 	}
-	return step.value;
+	return step.value.failure;
 }
 
 function findFailureInline(setup: SearchSetup): SearchResult {
-	const { spec, space, checks } = setup;
+	const { spec, checks } = setup;
 	let tried = nothingTried;
-	const resultOf = (failure: SearchFailure | null): SearchResult => {
-		const watched = {
-			checks: checks.map(({ id }) => id),
-			alreadyViolated: [],
-			kinds: [...space.kinds],
-			nodes: [...space.nodes],
-		};
-		return { status: failure === null ? "notFound" : "found", failure, ...watched, tried };
-	};
+	const failing = (found: Candidate): SearchResult => resultOf(setup, tried, explainInline(setup, found));
 	const baseline = executeInline(trialRun(setup, { seed: spec.firstSeed, faults: [] }));
-	const failed = checks.find(({ id }) => failedVerdicts(baseline).some((verdict) => verdict.id === id));
-	if (failed !== undefined) return resultOf(explainInline(setup, { seed: spec.firstSeed, check: failed, faults: [] }));
+	const failed = checks.find((check) => violationIn(baseline, check) !== undefined);
+	if (failed !== undefined)
+		return failing({ seed: spec.firstSeed, check: failed, faults: [], run: baseline ?? undefined });
 	for (let seed = spec.firstSeed; tried.seeds < spec.seeds; seed++) {
 		const result = executeInline(runSeed(setup, seed));
 		tried = addSeed(tried, result, seed, spec);
@@ -55,9 +47,9 @@ function findFailureInline(setup: SearchSetup): SearchResult {
 		if (result.failure === null) continue;
 		const check = checks.find(({ id }) => id === result.failure?.check);
 		assert(check !== undefined, "only a watched check fails");
-		return resultOf(explainInline(setup, { seed, check, faults: result.failure.faults }));
+		return failing({ seed, check, faults: result.failure.faults, run: result.reported?.run });
 	}
-	return resultOf(null);
+	return resultOf(setup, tried, null);
 }
 
 /**

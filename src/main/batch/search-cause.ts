@@ -1,47 +1,33 @@
 /**
- * Shrinks a failure and finds its cause: the faults that it needs, the scenario's included. Yields the runs that it
- * needs, so that a pool and a single thread get the same result. Pure.
+ * Shortens and shrinks a failure, and finds its cause: the faults that it needs with its own seed, the scenario's
+ * included. Yields the runs that it needs, so that a pool and a single thread get the same result. Pure.
  */
 import { timeLimitsOf } from "../../core/fault-search/limits.ts";
+import { splitSharedRestarts } from "../../core/fault-search/omitted-faults.ts";
 import { type ScenarioFault, scenarioFaults, storyWith } from "../../core/fault-search/scenario-faults.ts";
 import { minimise, shrinkFaults } from "../../core/fault-search/shrink.ts";
 import { isMessageFault, messageSubstitutes } from "../../core/fault-search/shrink-messages.ts";
 import { isInsideModel } from "../../os/fault-models.ts";
 import { registry } from "../../os/registry.ts";
-import { parseRule } from "../../shared/command/command-rule.ts";
-import type { Plan } from "../../shared/plan/plan.ts";
 import type { Fault } from "../../shared/search/fault-kinds.ts";
-import { isTest, type SearchFailure, type SearchProgress, timingTestsMax } from "../../shared/search/search-spec.ts";
-import { type Candidate, type Cause, describeFailure, type NeededFault } from "./search-failure.ts";
-import { type CheckedRun, failedVerdicts, type Trial } from "./search-job.ts";
-import type { SearchSetup } from "./search-setup.ts";
+import { isTest, type SearchProgress } from "../../shared/search/search-spec.ts";
+import { type Candidate, describeFailure, type Finding, failureTimeUs, violationIn } from "./search-failure.ts";
+import type { CheckedRun, Trial } from "./search-job.ts";
+import type { SearchSetup, WatchedCheck } from "./search-setup.ts";
 import { type Experiments, follow, TrialCache, type TrialRequest, timeToleranceRatio } from "./trials.ts";
 import { violationNodes, violationPattern, violationValues } from "./violation-parts.ts";
 
-/** Only the failed check is watched. */
 export interface TrialStep extends TrialRequest<Trial, CheckedRun> {
+	readonly setup: SearchSetup;
 	readonly progress: SearchProgress;
 }
 
-export type TrialResults = readonly (CheckedRun | null)[];
-
 type Trials<Result> = Experiments<TrialStep, CheckedRun, Result>;
 
-/** Seeds that test whether a failure depends on the exact timing. */
-const otherSeedCount = 3;
-/** In a test, up to this many of the last faults are tried alone, each time with this many other seeds. */
-const lastFaultsMax = 2;
-const lastFaultsSeedCount = 8;
-
-const startOf = (fault: NeededFault): number => ("added" in fault ? fault.added.atUs : fault.scenario.command.atUs);
-
-const hasFailed = (run: CheckedRun | null): boolean => failedVerdicts(run).length > 0;
-
-/** A filter names a value that other seeds do not have, so they say nothing about its timing. */
-function isFilter({ command }: ScenarioFault, plan: Plan): boolean {
-	const { template } = parseRule(command.line, plan);
-	return template.kind === "setLink" && template.property === "filter";
-}
+/** No further experiment of a test starts after this many events. A count, so that the result repeats. */
+const eventBudgets = { workload: 500_000, exercise: 5_000_000 } as const;
+/** Rounding only makes times easier to read, so it needs a budget for this many whole runs. */
+const roundingRunsMin = 20;
 
 /** Lists with one fault in place of all message faults. A test reports only faults that it drew. */
 export function simplerLists(
@@ -60,56 +46,103 @@ export function simplerLists(
 		.map(({ fault }) => [...others, fault].sort((a, b) => a.atUs - b.atUs));
 }
 
-/** The needed faults, and the means to run them. */
+/** Runs with some of the scenario's faults. */
 interface Experiment {
-	readonly faults: readonly Fault[];
-	readonly kept: readonly ScenarioFault[];
+	readonly candidates: readonly ScenarioFault[];
+	/** The violation in the reported run. */
+	readonly observed: string;
 	trialOf(kept: readonly ScenarioFault[]): Trial;
 	isSameFailure(run: CheckedRun | null): boolean;
 }
 
 class CauseFinder {
-	readonly #setup: SearchSetup;
 	readonly #found: Candidate;
-	readonly #runs = new TrialCache<Trial, CheckedRun, TrialStep>((request) => ({
-		...request,
-		progress: this.#progress,
-	}));
+	readonly #budget: number;
+	#setup: SearchSetup;
+	#runs = this.#newCache();
 	#progress: SearchProgress;
-	/** The time by which the latest accepted run had failed for good; the end of the run if only that decides. */
-	#failedByUs: number;
-	/** A test keeps a failure whose drawn faults hit a spared message, and must be able to shrink it. */
-	#allowsStrays = true;
+	/** The fewest faults that are known to fail, and their run, which may have been stopped at the failure. */
+	#best: { readonly faults: readonly Fault[]; readonly run: CheckedRun };
 
-	constructor(setup: SearchSetup, found: Candidate) {
+	constructor(setup: SearchSetup, found: Candidate, run: CheckedRun) {
 		this.#setup = setup;
 		this.#found = found;
 		this.#progress = shrinkingProgress(found);
-		this.#failedByUs = setup.plan.untilUs;
+		this.#best = { faults: found.faults, run };
+		const testBudget = setup.isWorkload === true ? eventBudgets.workload : eventBudgets.exercise;
+		this.#budget = isTest(setup.spec) ? testBudget : Number.POSITIVE_INFINITY;
 	}
 
-	*explain(): Trials<SearchFailure> {
+	/** @returns null if the shrunk run, which was stopped at its failure, goes over the event limit later */
+	*explain(): Trials<Finding | null> {
+		const kept = yield* this.#withinBudget(this.#experiments());
+		const run = yield* this.#wholeRun();
+		if (run === null) return null;
+		const { faults } = this.#best;
+		const cause = kept && [...faults.map((added) => ({ added })), ...kept.map((scenario) => ({ scenario }))];
 		const drawnFaults = this.#found.faults.length;
-		const faults = yield* this.#shrink();
-		const run = yield* this.#wholeRun(faults);
-		// A run that was stopped at its failure may go over the event limit later. That of the drawn faults does not.
-		if (run === null || !hasFailed(run))
-			return describeFailure(this.#setup, this.#found, { run: yield* this.#wholeRun(this.#found.faults), drawnFaults });
+		return describeFailure(this.#setup, { ...this.#found, faults, run }, { drawnFaults, cause });
+	}
+
+	/** @returns the scenario's faults that the failure needs */
+	*#experiments(): Trials<readonly ScenarioFault[] | undefined> {
+		// Short runs shrink faster, and a shrunk run can fail sooner.
+		yield* this.#shorten();
+		do yield* this.#shrink();
+		while (yield* this.#shorten());
+		const run = yield* this.#wholeRun();
 		this.#progress = { ...this.#progress, phase: "explaining" };
-		const cause = yield* this.#findCause(faults, run);
-		return describeFailure(this.#setup, { ...this.#found, faults }, { run, drawnFaults, cause });
+		return run === null ? undefined : yield* this.#findCause(run);
 	}
 
-	#wholeTrial(faults: readonly Fault[]): Trial {
-		return { seed: this.#found.seed, faults, recordsRules: true };
+	*#withinBudget<Result>(experiments: Trials<Result>): Trials<Result | undefined> {
+		let eventsLeft = this.#budget;
+		let step = experiments.next();
+		while (step.done !== true) {
+			if (eventsLeft <= 0) return undefined;
+			const trials = step.value.trials.slice(0, Math.ceil(eventsLeft / this.#best.run.eventCount));
+			const runs = yield { ...step.value, trials };
+			for (const run of runs) eventsLeft -= run?.eventCount ?? this.#setup.limits.eventsMax;
+			step = experiments.next(runs);
+		}
+		return step.value;
 	}
 
-	#wholeRun(faults: readonly Fault[]): Trials<CheckedRun | null> {
-		return this.#runs.one(this.#wholeTrial(faults));
+	#newCache(): TrialCache<Trial, CheckedRun, TrialStep> {
+		return new TrialCache((request) => ({ ...request, setup: this.#watching(this.#setup), progress: this.#progress }));
 	}
 
-	#isAccepted(run: CheckedRun | null): boolean {
-		return run !== null && hasFailed(run) && (this.#allowsStrays || !run.hasStrayFault);
+	/** The report of a test lists all checks. A search saves their time. */
+	#watching(setup: SearchSetup): SearchSetup {
+		return isTest(setup.spec) ? setup : { ...setup, checks: [this.#found.check] };
+	}
+
+	#trial(faults: readonly Fault[], stopUs: number): Trial {
+		return { seed: this.#found.seed, faults, stop: { atUs: stopUs, check: this.#found.check.id } };
+	}
+
+	*#wholeRun(): Trials<CheckedRun | null> {
+		const { faults, run } = this.#best;
+		if (run.untilUs === this.#setup.plan.untilUs) return run;
+		return yield* this.#runs.one({ seed: this.#found.seed, faults });
+	}
+
+	#violationText(run: CheckedRun | null): string | undefined {
+		return violationIn(run, this.#found.check)?.observed;
+	}
+
+	/** A test keeps a failure whose drawn faults hit a spared message, and must be able to shrink it. */
+	#isAccepted(run: CheckedRun | null): run is CheckedRun {
+		return this.#violationText(run) !== undefined && (this.#best.run.hasStrayFault || run?.hasStrayFault === false);
+	}
+
+	#accept(faults: readonly Fault[], run: CheckedRun): void {
+		this.#best = { faults, run };
+		this.#progress = { ...this.#progress, done: this.#found.faults.length - faults.length };
+	}
+
+	#failedByUs(run = this.#best.run): number {
+		return run.failedByUs.get(this.#found.check.id) ?? run.untilUs;
 	}
 
 	#toleranceUs(): number {
@@ -118,84 +151,86 @@ class CauseFinder {
 
 	/** A run that has not failed by this time does not have the known failure. */
 	#horizonUs(): number {
-		return Math.min(this.#setup.plan.untilUs, this.#failedByUs + this.#toleranceUs());
+		return Math.min(this.#setup.plan.untilUs, this.#failedByUs() + this.#toleranceUs());
+	}
+
+	/** Ends the requests and the faults soon after the failure, if it stays. @returns whether the run is now shorter */
+	*#shorten(): Trials<boolean> {
+		const setup = this.#setup.shorten?.(wentWrongUs(this.#best.run, this.#found.check)) ?? null;
+		if (setup === null) return false;
+		const { healUs } = setup.space;
+		const faults = this.#best.faults
+			.filter(({ atUs }) => atUs < healUs)
+			.map((fault) => ({ ...fault, durationUs: Math.min(fault.durationUs, healUs - fault.atUs) }));
+		const trials = [{ seed: this.#found.seed, faults }];
+		const [run = null] = yield { trials, isWanted: () => true, setup, progress: this.#progress };
+		if (!this.#isAccepted(run)) {
+			this.#setup = { ...this.#setup, shorten: () => null };
+			return false;
+		}
+		this.#setup = setup;
+		this.#runs = this.#newCache();
+		this.#accept(faults, run);
+		yield* this.#shorten();
+		return true;
 	}
 
 	/** @returns the index of the first list of faults that fails by this time, or -1 */
-	*#firstFailing(lists: readonly (readonly Fault[])[], stopUs: number): Trials<number> {
-		const { seed, faults: drawn } = this.#found;
-		const failing = yield* this.#runs.first(
-			lists.map((faults) => ({ seed, faults, stopUs })),
-			(run) => this.#isAccepted(run),
-		);
+	*#firstFailing(lists: readonly (readonly Fault[])[], stopUs = this.#horizonUs()): Trials<number> {
+		const trials = lists.map((faults) => this.#trial(faults, stopUs));
+		const failing = yield* this.#runs.first(trials, (run) => this.#isAccepted(run));
 		if (failing?.run == null) return -1;
-		this.#failedByUs = failing.run.untilUs;
-		this.#allowsStrays = failing.run.hasStrayFault;
-		this.#progress = { ...this.#progress, done: drawn.length - (lists[failing.index]?.length ?? 0) };
+		this.#accept(lists[failing.index] as readonly Fault[], failing.run);
 		return failing.index;
 	}
 
 	/** Candidates run only until shortly after the known failure. Whole runs then confirm that each fault is needed. */
-	*#shrink(): Trials<readonly Fault[]> {
+	*#shrink(): Trials<void> {
 		const { plan, space } = this.#setup;
-		const { seed } = this.#found;
-		let { faults } = this.#found;
-		if ((yield* this.#firstFailing([faults], plan.untilUs)) < 0) return faults;
-		faults = faults.filter(({ atUs }) => atUs < this.#failedByUs);
+		const failedByUs = this.#failedByUs();
+		const earlier = this.#best.faults.filter(({ atUs }) => atUs < failedByUs);
+		// Up to the failure, the run is the same without the later faults.
+		if (earlier.length < this.#best.faults.length) this.#accept(earlier, { ...this.#best.run, untilUs: failedByUs });
+		const canRound = roundingRunsMin * this.#best.run.eventCount <= this.#budget;
 		for (;;) {
-			const current = yield* follow(shrinkFaults(faults, timeLimitsOf(space)), (lists) =>
-				this.#firstFailing(lists, this.#horizonUs()),
-			);
-			const simpler = simplerLists(this.#setup, { ...this.#found, faults: current });
-			const replaced = simpler[yield* this.#firstFailing(simpler, this.#horizonUs())];
-			if (replaced !== undefined) {
-				faults = replaced;
-				continue;
-			}
-			const fewer = current.map((omitted) => current.filter((fault) => fault !== omitted));
-			// The whole run that the report needs comes last, so that it is executed beside the others.
-			const trials = [
-				...fewer.map((list) => ({ seed, faults: list, stopUs: plan.untilUs })),
-				this.#wholeTrial(current),
-			];
-			const failing = fewer[yield* this.#runs.firstIndex(trials, (run) => this.#isAccepted(run))];
-			if (failing === undefined) return current;
-			yield* this.#firstFailing([failing], plan.untilUs);
-			faults = failing;
+			const shrinking = canRound ? shrinkFaults(this.#best.faults, timeLimitsOf(space)) : minimise(this.#best.faults);
+			const faults = yield* follow(shrinking, (lists) => this.#firstFailing(lists));
+			// The shrinker sorts its result by time, as a run does.
+			this.#accept(faults, this.#best.run);
+			if ((yield* this.#firstFailing(simplerLists(this.#setup, { ...this.#found, faults }))) >= 0) continue;
+			const fewer = faults.map((omitted) => faults.filter((fault) => fault !== omitted));
+			if ((yield* this.#firstFailing(fewer, plan.untilUs)) < 0) return;
 		}
 	}
 
-	*#findCause(faults: readonly Fault[], whole: CheckedRun): Trials<Cause> {
+	*#findCause(whole: CheckedRun): Trials<readonly ScenarioFault[]> {
 		const { plan } = this.#setup;
-		const { seed, check } = this.#found;
-		const stopUs = this.#horizonUs();
-		const pattern = violationPattern(whole, plan);
-		const isSameFailure = (run: CheckedRun | null): boolean =>
-			run !== null &&
-			hasFailed(run) &&
-			run.untilUs >= this.#failedByUs - this.#toleranceUs() &&
-			(check.invariant === null || violationPattern(run, plan) === pattern);
-
-		const fired = whole.firedStory === undefined ? [] : [{ seed, faults, stopUs, story: whole.firedStory }];
-		const story = fired[yield* this.#runs.firstIndex(fired, isSameFailure)]?.story ?? plan.story;
+		const { check } = this.#found;
+		const observed = this.#violationText(whole) ?? "";
+		const failedByUs = this.#failedByUs(whole);
+		const isSameFailure = (run: CheckedRun | null): boolean => {
+			const text = this.#violationText(run);
+			if (run === null || text === undefined || run.untilUs < failedByUs - this.#toleranceUs()) return false;
+			return check.invariant === null || violationPattern(text, plan) === violationPattern(observed, plan);
+		};
+		const trial = this.#trial(this.#best.faults, this.#horizonUs());
+		if (!(whole.firedStory ?? plan.story).some(({ atUs }) => atUs < failedByUs)) return [];
+		const fired = whole.firedStory === undefined ? [] : [{ ...trial, story: whole.firedStory }];
+		const unsplit = fired[yield* this.#runs.firstIndex(fired, isSameFailure)]?.story ?? plan.story;
+		const story = splitSharedRestarts(unsplit, plan, registry);
 		const all = scenarioFaults(story, plan, registry);
-		const trialOf = (kept: readonly ScenarioFault[]): Trial => ({
-			seed,
-			faults,
-			stopUs,
-			story: storyWith(story, { all, kept }),
-		});
-		const earlier = all.filter(({ command }) => command.atUs < this.#failedByUs);
-		const fewest = yield* follow(minimise(earlier), (lists) =>
-			this.#runs.firstIndex(lists.map(trialOf), isSameFailure),
-		);
-		const similar = { faults, kept: fewest, trialOf, isSameFailure };
-		const kept =
-			(yield* this.#matchSingleFault(similar, earlier, whole)) ?? (yield* this.#matchNodes(similar, earlier, whole));
+		const experiment: Experiment = {
+			candidates: all.filter(({ command }) => command.atUs < failedByUs),
+			observed,
+			trialOf: (kept) => ({ ...trial, story: storyWith(story, { all, kept }) }),
+			isSameFailure,
+		};
+		const fewest = yield* this.#minimise(experiment);
+		return (yield* this.#matchSingleFault(experiment, fewest)) ?? (yield* this.#matchNodes(experiment, fewest));
+	}
 
-		const experiment = { faults, kept, trialOf, isSameFailure };
-		const cause = yield* this.#testTiming(experiment, kept.length < earlier.length);
-		return isTest(this.#setup.spec) ? yield* this.#testLastFaults(experiment, cause) : cause;
+	#minimise({ candidates, trialOf, isSameFailure }: Experiment): Trials<readonly ScenarioFault[]> {
+		return follow(minimise(candidates), (lists) => this.#runs.firstIndex(lists.map(trialOf), isSameFailure));
 	}
 
 	/**
@@ -203,16 +238,17 @@ class CauseFinder {
 	 * @returns the fault that alone causes it with the nodes and values of the report; null if there is none
 	 */
 	*#matchSingleFault(
-		{ kept, trialOf }: Experiment,
-		candidates: readonly ScenarioFault[],
-		reported: CheckedRun,
+		{ candidates, observed, trialOf }: Experiment,
+		kept: readonly ScenarioFault[],
 	): Trials<readonly ScenarioFault[] | null> {
-		const namesValues = this.#found.check.invariant !== null && violationValues(reported) !== "";
+		const namesValues = this.#found.check.invariant !== null && violationValues(observed) !== "";
 		if (!namesValues || kept.length !== 1 || candidates.length === 1) return null;
 		const { plan } = this.#setup;
 		// The values identify the failure, even if it shows sooner without the other faults.
 		const hasSameSubjects = (run: CheckedRun | null): boolean =>
-			[violationPattern, violationNodes, violationValues].every((part) => part(run, plan) === part(reported, plan));
+			[violationPattern, violationNodes, violationValues].every(
+				(part) => part(this.#violationText(run) ?? "", plan) === part(observed, plan),
+			);
 		const lists = [kept, ...candidates.filter((fault) => !kept.includes(fault)).map((fault) => [fault])];
 		return lists[yield* this.#runs.firstIndex(lists.map(trialOf), hasSameSubjects)] ?? null;
 	}
@@ -221,92 +257,26 @@ class CauseFinder {
 	 * One line can hit several links or nodes at once, and each of these faults can cause a similar failure. Of such
 	 * faults, this selects those that cause it on the nodes that the report names.
 	 */
-	*#matchNodes(
-		{ kept, trialOf, isSameFailure }: Experiment,
-		candidates: readonly ScenarioFault[],
-		reported: CheckedRun,
-	): Trials<readonly ScenarioFault[]> {
+	*#matchNodes(experiment: Experiment, kept: readonly ScenarioFault[]): Trials<readonly ScenarioFault[]> {
 		const { plan } = this.#setup;
 		const times = new Set(kept.map(({ command }) => command.atUs));
-		const simultaneous = candidates.filter(({ command }) => times.has(command.atUs));
-		if (simultaneous.length === kept.length) return kept;
-		const hasSameNodes = (run: CheckedRun | null): boolean =>
-			isSameFailure(run) && violationNodes(run, plan) === violationNodes(reported, plan);
-		const lists = [kept, simultaneous];
-		if (lists[yield* this.#runs.firstIndex(lists.map(trialOf), hasSameNodes)] !== simultaneous) return kept;
-		return yield* follow(minimise(simultaneous), (fewer) => this.#runs.firstIndex(fewer.map(trialOf), hasSameNodes));
-	}
-
-	/**
-	 * An exercise's judge draws many faults and reacts to each, so a long list is mostly needed by luck, and no single
-	 * fault can be left out. The cause is then often the last fault or two, or none, which other seeds can show.
-	 */
-	*#testLastFaults({ trialOf, isSameFailure }: Experiment, cause: Cause): Trials<Cause> {
-		const { seed } = this.#found;
-		const suspects = cause.faults
-			.filter(({ failsWithoutSeed }) => failsWithoutSeed === null)
-			.sort((a, b) => startOf(a) - startOf(b));
-		if (suspects.length < 2) return cause;
-		const seeds = Array.from({ length: lastFaultsSeedCount }, (_, index) => nthOtherSeed(seed, index + 1));
-		for (let count = 0; count <= lastFaultsMax && count < suspects.length; count++) {
-			const last = suspects.slice(suspects.length - count);
-			const trial = {
-				...trialOf(last.flatMap((fault) => ("scenario" in fault ? [fault.scenario] : []))),
-				faults: last.flatMap((fault) => ("added" in fault ? [fault.added] : [])),
-			};
-			const failsWithoutSeed = yield* this.#firstSeed(trial, seeds, isSameFailure);
-			if (failsWithoutSeed === null) continue;
-			const earlier = new Set(suspects.slice(0, suspects.length - count));
-			return {
-				...cause,
-				faults: cause.faults.map((fault) => (earlier.has(fault) ? { ...fault, failsWithoutSeed } : fault)),
-			};
-		}
-		return cause;
-	}
-
-	/**
-	 * Every needed fault also changes the timing of all that follows. Other seeds tell whether that is all it does.
-	 * @param isReduced some earlier faults of the scenario are left out, so this seed may no longer need an added one
-	 */
-	*#testTiming({ faults, kept, trialOf, isSameFailure }: Experiment, isReduced: boolean): Trials<Cause> {
-		const { seed } = this.#found;
-		const needed = trialOf(kept);
-		const otherSeeds = Array.from({ length: otherSeedCount }, (_, index) => nthOtherSeed(seed, index + 1));
-		const count = faults.length + kept.length;
-		const fitsOtherSeeds = count > 0 && !kept.some((fault) => isFilter(fault, this.#setup.plan));
-		const unaffected = yield* this.#firstSeed(needed, fitsOtherSeeds ? otherSeeds : [], (run) => !hasFailed(run));
-		const isTested = count <= timingTestsMax;
-		const listed: NeededFault[] = [];
-		for (const fault of faults) {
-			const seeds = [...(isReduced ? [seed] : []), ...(isTested ? otherSeeds : [])];
-			const without = { ...needed, faults: faults.filter((other) => other !== fault) };
-			listed.push({ added: fault, failsWithoutSeed: yield* this.#firstSeed(without, seeds, isSameFailure) });
-		}
-		// One fault that only shifts the timing makes others likely, and justifies more runs.
-		const isLucky = listed.some(({ failsWithoutSeed }) => failsWithoutSeed !== null);
-		const seeds = (isTested ? otherSeeds : [])
-			.filter((other) => other !== unaffected)
-			.slice(0, isLucky ? undefined : 1);
-		const withoutEach = kept.map((fault) => trialOf(kept.filter((other) => other !== fault)));
-		// These runs are all needed, so they are executed side by side.
-		yield* this.#runs.all(
-			seeds.slice(0, 1).flatMap((first) => withoutEach.map((trial) => ({ ...trial, seed: first }))),
-		);
-		for (const [index, fault] of kept.entries()) {
-			const failsWithoutSeed = yield* this.#firstSeed(withoutEach[index] as Trial, seeds, isSameFailure);
-			listed.push({ scenario: fault, failsWithoutSeed });
-		}
-		return { faults: listed, unaffectedSeed: unaffected };
-	}
-
-	*#firstSeed(trial: Trial, seeds: readonly number[], isWanted: TrialStep["isWanted"]): Trials<number | null> {
-		const trials = seeds.map((seed) => ({ ...trial, seed }));
-		return seeds[yield* this.#runs.firstIndex(trials, isWanted)] ?? null;
+		const candidates = experiment.candidates.filter(({ command }) => times.has(command.atUs));
+		if (candidates.length === kept.length) return kept;
+		const isSameFailure = (run: CheckedRun | null): boolean =>
+			experiment.isSameFailure(run) &&
+			violationNodes(this.#violationText(run) ?? "", plan) === violationNodes(experiment.observed, plan);
+		if ((yield* this.#runs.firstIndex([kept, candidates].map(experiment.trialOf), isSameFailure)) !== 1) return kept;
+		return yield* this.#minimise({ ...experiment, candidates, isSameFailure });
 	}
 }
 
-const nthOtherSeed = (seed: number, n: number): number => (seed > Number.MAX_SAFE_INTEGER - n ? seed - n : seed + n);
+/** A history is judged at the end of the run, but went wrong with the last answer that its report names. */
+function wentWrongUs(run: CheckedRun, check: WatchedCheck): number {
+	const { history, anomaly } = violationIn(run, check) ?? {};
+	const calls = anomaly?.transactions ?? history?.calls.filter(({ isConflicting }) => isConflicting) ?? [];
+	const timesUs = calls.map(({ calledUs, answeredUs }) => answeredUs ?? calledUs);
+	return timesUs.length > 0 ? Math.max(...timesUs) : failureTimeUs(run, check);
+}
 
 /** The first report of a failure. */
 export function shrinkingProgress({ seed, check, faults }: Candidate): SearchProgress {
@@ -315,5 +285,18 @@ export function shrinkingProgress({ seed, check, faults }: Candidate): SearchPro
 }
 
 /** @throws QuorateError `usage` if the failure does not repeat */
-export const explainFailure = (setup: SearchSetup, found: Candidate): Trials<SearchFailure> =>
-	new CauseFinder(setup, found).explain();
+export function* explainFailure(setup: SearchSetup, found: Candidate): Trials<Finding> {
+	const step = {
+		trials: [{ seed: found.seed, faults: found.faults }],
+		isWanted: () => true,
+		setup,
+		progress: shrinkingProgress(found),
+	};
+	const run = found.run ?? (yield step)[0] ?? undefined;
+	const unshrunk = describeFailure(setup, { ...found, run });
+	// The printed command of a workload's failure takes a single run.
+	const isRepetition = setup.isWorkload === true && setup.space.kinds.length === 0 && setup.spec.story.length > 0;
+	return isRepetition
+		? unshrunk
+		: ((yield* new CauseFinder(setup, found, unshrunk.reported.run).explain()) ?? unshrunk);
+}

@@ -2,14 +2,31 @@
  * Shrinks and explains a search's failure on a pool. It can begin with a seed that has failed while lower seeds are
  * still running, and begins again if one of those fails too. Thread: main.
  */
-import type { SearchFailure, SearchProgress } from "../../shared/search/search-spec.ts";
+import type { SearchProgress } from "../../shared/search/search-spec.ts";
 import { explainFailure } from "./search-cause.ts";
-import type { Candidate } from "./search-failure.ts";
+import type { Candidate, Finding } from "./search-failure.ts";
 import { type PoolOptions, runTrials, SpeculativeWork } from "./search-pool.ts";
 import type { SearchSetup } from "./search-setup.ts";
 
 interface ExplanationOptions extends Pick<PoolOptions, "pool"> {
 	onProgress?(progress: SearchProgress): void;
+}
+
+/** @returns null if cancelled */
+export async function explainOnPool(
+	setup: SearchSetup,
+	found: Candidate,
+	options: ExplanationOptions & PoolOptions,
+): Promise<Finding | null> {
+	const explaining = explainFailure(setup, found);
+	let step = explaining.next();
+	while (step.done !== true) {
+		options.onProgress?.(step.value.progress);
+		const runs = await runTrials(step.value.setup, step.value, options);
+		if (runs === null) return null;
+		step = explaining.next(runs);
+	}
+	return step.value;
 }
 
 export class Explanations {
@@ -34,7 +51,7 @@ export class Explanations {
 	}
 
 	/** Explains the search's result. @returns null if cancelled */
-	finish(found: Candidate, signal: AbortSignal | undefined): Promise<SearchFailure | null> {
+	finish(found: Candidate, signal: AbortSignal | undefined): Promise<Finding | null> {
 		this.#finalSeed = found.seed;
 		const started = this.#lowest?.seed === found.seed ? this.#speculative.take(this.#lowest, signal) : null;
 		void this.cancel();
@@ -46,16 +63,10 @@ export class Explanations {
 		return this.#speculative.cancel();
 	}
 
-	async #explain(found: Candidate, signal: AbortSignal | undefined): Promise<SearchFailure | null> {
-		const search = { ...this.#setup, checks: [found.check] };
-		const explaining = explainFailure(search, found);
-		let step = explaining.next();
-		while (step.done !== true) {
-			if (found.seed === this.#finalSeed) this.#options.onProgress?.(step.value.progress);
-			const runs = await runTrials(search, step.value, { pool: this.#options.pool, signal });
-			if (runs === null) return null;
-			step = explaining.next(runs);
-		}
-		return step.value;
+	#explain(found: Candidate, signal: AbortSignal | undefined): Promise<Finding | null> {
+		const onProgress = (progress: SearchProgress): void => {
+			if (found.seed === this.#finalSeed) this.#options.onProgress?.(progress);
+		};
+		return explainOnPool(this.#setup, found, { pool: this.#options.pool, signal, onProgress });
 	}
 }

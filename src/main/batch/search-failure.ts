@@ -1,4 +1,5 @@
 /** Describes the failure that a search or a test has found. Pure. */
+import type { CheckVerdict } from "../../core/checks/check-fold.ts";
 import { findInterruption, type ScenarioFault } from "../../core/fault-search/scenario-faults.ts";
 import { isInsideModel } from "../../os/fault-models.ts";
 import type { AnchorKeyword, CheckInterval } from "../../shared/check/check.ts";
@@ -19,7 +20,14 @@ import {
 	faultLine,
 	scheduledFaultLine,
 } from "../../shared/search/fault-kinds.ts";
-import { type CauseFault, isTest, type SearchFailure, type SearchSpec } from "../../shared/search/search-spec.ts";
+import {
+	type CauseFault,
+	isTest,
+	type SearchFailure,
+	type SearchResult,
+	type SearchSpec,
+	type SearchTried,
+} from "../../shared/search/search-spec.ts";
 import { contentLines } from "../../shared/text/typed-text.ts";
 import { type CheckedRun, failedVerdicts } from "./search-job.ts";
 import type { SearchSetup, WatchedCheck } from "./search-setup.ts";
@@ -28,14 +36,34 @@ export interface Candidate {
 	readonly seed: number;
 	readonly check: WatchedCheck;
 	readonly faults: readonly Fault[];
+	/** The whole run with these faults, unless the seed's result comes from a file. */
+	readonly run?: CheckedRun | undefined;
 }
 
-export type NeededFault = Pick<CauseFault, "failsWithoutSeed"> &
-	({ readonly added: Fault } | { readonly scenario: ScenarioFault });
+export type NeededFault = { readonly added: Fault } | { readonly scenario: ScenarioFault };
 
-export interface Cause {
-	readonly faults: readonly NeededFault[];
-	readonly unaffectedSeed: number | null;
+/** The run that a report describes. */
+export interface ReportedRun {
+	/** It can be shorter than that of the search. */
+	readonly setup: SearchSetup;
+	readonly seed: number;
+	readonly faults: readonly Fault[];
+	readonly run: CheckedRun;
+}
+
+export interface Finding {
+	readonly failure: SearchFailure;
+	readonly reported: ReportedRun;
+}
+
+export const violationIn = (run: CheckedRun | null, check: WatchedCheck): CheckVerdict | undefined =>
+	failedVerdicts(run).find(({ id }) => id === check.id);
+
+/** No later fault can have caused the failure. */
+export function failureTimeUs(run: CheckedRun, check: WatchedCheck): number {
+	const failedByUs = run.failedByUs.get(check.id);
+	if (failedByUs === undefined || check.isGoal) return failedByUs ?? run.untilUs;
+	return violationIn(run, check)?.evidence.findLast(({ atUs }) => atUs <= failedByUs)?.atUs ?? failedByUs;
 }
 
 /** The events that a command causes, now or at its end, by their words in a check. */
@@ -93,7 +121,7 @@ function listFault(
 		...(interruption !== undefined && { interruption }),
 		...(userLines.length > 0 && { userLines }),
 		startsCheck,
-		failsWithoutSeed: needed.failsWithoutSeed,
+		failsWithoutSeed: null,
 		atUs: command.atUs,
 		kind: isAdded ? needed.added.kind : faultKindOf(template),
 		nodes: vertices.flatMap((vertex) => plan.nodes[vertex]?.name ?? []),
@@ -115,26 +143,25 @@ function kindsOutsideModel(faults: readonly ListedFault[], { invariant }: Watche
 }
 
 /**
- * @param cause unset if the faults were not shrunk
- * @throws QuorateError `usage` if the check does not fail in this run
+ * @param cause the needed faults; unset if that was not tested
+ * @throws QuorateError `usage` if the check does not fail in the run
  */
 export function describeFailure(
 	setup: SearchSetup,
-	{ seed, check, faults }: Candidate,
+	{ seed, check, faults, run }: Candidate,
 	{
-		run,
-		drawnFaults,
+		drawnFaults = faults.length,
 		cause,
-	}: { readonly run: CheckedRun | null; readonly drawnFaults: number; readonly cause?: Cause },
-): SearchFailure {
+	}: { readonly drawnFaults?: number; readonly cause?: readonly NeededFault[] | undefined } = {},
+): Finding {
 	const { plan, spec } = setup;
-	const verdict = failedVerdicts(run).find(({ id }) => id === check.id);
-	if (run === null || verdict === undefined)
+	const verdict = violationIn(run ?? null, check);
+	if (run === undefined || verdict === undefined)
 		throw new QuorateError("usage", `Seed ${seed} failed, but not when it was repeated`, {
 			advice: "Raise the time limit, and search again.",
 		});
 	const { when } = parseCheck(check.expression, plan);
-	const needed = cause?.faults ?? faults.map((added) => ({ added, failsWithoutSeed: null }));
+	const needed = cause ?? faults.filter(({ atUs }) => atUs <= failureTimeUs(run, check)).map((added) => ({ added }));
 	const commands = [...(run.firedStory ?? plan.story), ...faults.map(commandOf)].sort((a, b) => a.atUs - b.atUs);
 	const listed = withOneStart(
 		needed.map((fault) => listFault(fault, when, setup, commands)).sort((a, b) => a.atUs - b.atUs),
@@ -143,7 +170,7 @@ export function describeFailure(
 	// A check that tolerates a few slow or failed requests can have evidence from before the faults.
 	const lastFaultUs = cause === undefined ? 0 : (listed.at(-1)?.atUs ?? 0);
 	const evidence = verdict.evidence.find(({ atUs }) => atUs >= lastFaultUs);
-	return {
+	const failure: SearchFailure = {
 		seed,
 		check: check.id,
 		isAddedInvariant: check.isAdded,
@@ -156,15 +183,34 @@ export function describeFailure(
 		commands: faults.map(scheduledFaultLine),
 		...(userCommands(spec).length > 0 && { hasUserCommands: true }),
 		drawnFaults,
-		...(cause !== undefined && {
-			cause: {
-				faults: listed.map(({ atUs: _atUs, kind: _kind, nodes: _nodes, ...fault }) => fault),
-				unaffectedSeed: cause.unaffectedSeed,
-				hasHiddenFault: plan.hiddenFaults !== undefined,
-			},
-		}),
+		cause: {
+			faults: listed.map(({ atUs: _atUs, kind: _kind, nodes: _nodes, ...fault }) => fault),
+			...(cause === undefined && { isUntested: true }),
+			unaffectedSeed: null,
+			hasHiddenFault: plan.hiddenFaults !== undefined,
+		},
 		outsideModel: kindsOutsideModel(listed, check, plan),
 		hasNoModel: check.isGoal && faults.length > 0 && !isTest(spec),
 		digest: run.digest,
+	};
+	return { failure, reported: { setup, seed, faults, run } };
+}
+
+/** The result of a search that has ended. */
+export function resultOf(
+	{ spec, space, checks }: SearchSetup,
+	tried: SearchTried,
+	failure: SearchFailure | null,
+): SearchResult {
+	const neverDecided = checks.filter(({ id }) => tried.neverDecided.includes(id));
+	return {
+		status: failure === null ? "notFound" : "found",
+		failure,
+		checks: checks.map(({ id }) => id),
+		alreadyViolated: [],
+		kinds: [...space.kinds],
+		nodes: [...space.nodes],
+		tried,
+		...(isTest(spec) && { neverDecidedRules: neverDecided.map(({ shows, expression }) => shows || expression) }),
 	};
 }

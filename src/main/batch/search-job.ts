@@ -19,6 +19,7 @@ import { toQuorateError } from "../files/unknown-error.ts";
 import { compile } from "../run/lab-catalog.ts";
 import { type CancelFlag, untilCancelled } from "./cancel-flag.ts";
 import { executeHeadless, type RunSequence } from "./headless-run.ts";
+import { RunSummariser, type RunSummary } from "./run-summary.ts";
 import { type JobSetup, labOverridesOf } from "./search-setup.ts";
 
 const plans = new LRUCache<string, Plan>({ max: 4 });
@@ -31,12 +32,17 @@ function cachedPlan({ id, lab, spec }: JobSetup): Plan {
 
 export interface CheckedRun {
 	readonly digest: string;
+	readonly eventCount: number;
 	/** Before the lab's end if the run was stopped. */
 	readonly untilUs: number;
 	/** Whether a known fault hit a message that the search must spare. */
 	readonly hasStrayFault: boolean;
-	/** See `RunOptions.recordsRules`. */
+	/** For known faults: by when each check had failed for good, unless only the end of the run decided that. */
+	readonly failedByUs: ReadonlyMap<string, number>;
+	/** For known faults: the scenario with the commands that its rules gave, if it has such rules. */
 	readonly firedStory?: readonly StoryCommand[];
+	/** Only for a run that the report of a test may describe. */
+	readonly summary?: RunSummary;
 	/** Those of the watched checks, in their order. The built-in check has none if it passes. */
 	readonly verdicts: readonly CheckVerdict[];
 }
@@ -44,26 +50,31 @@ export interface CheckedRun {
 interface RunOptions {
 	/** Replaces the scenario. */
 	readonly story?: readonly ScheduledCommand[];
-	/** Stops the run at this time, or as soon as a check has failed for good. Only for known faults. */
-	readonly stopUs?: number;
-	/** Reports the scenario with the commands that its rules gave, if it has such rules. */
-	readonly recordsRules?: boolean;
+	/** Stops the run at this time, or as soon as this check has failed for good. */
+	readonly stop?: { readonly atUs: number; readonly check: string } | undefined;
+	/** Follows the checks and the rules. Not for faults that are drawn during the run, which that would disturb. */
+	readonly hasKnownFaults?: boolean;
 }
 
-/** A run that stops at a failure evaluates its checks this often. */
+/** A run with known faults evaluates its checks this often. */
 const evaluationsPerRun = 100;
 
-function stopAtFailure(
+/** @param failedByUs gets the time by which each check had failed for good */
+function datingFailures(
 	kernel: Kernel,
-	{ checks, stopUs }: { readonly checks: CheckSet; readonly stopUs: number },
+	{ checks, stop }: Pick<RunOptions, "stop"> & { readonly checks: CheckSet },
+	failedByUs: Map<string, number>,
 ): Pick<Kernel, "advance"> {
 	const stepUs = Math.ceil(kernel.plan.untilUs / evaluationsPerRun);
+	const endUs = stop?.atUs ?? kernel.plan.untilUs;
 	return {
 		advance(limit) {
-			const untilUs = Math.min(stopUs, (Math.floor(kernel.nowUs / stepUs) + 1) * stepUs);
+			const untilUs = Math.min(endUs, (Math.floor(kernel.nowUs / stepUs) + 1) * stepUs);
 			const reason = kernel.advance({ ...limit, untilUs });
-			if (reason !== "until" || untilUs === stopUs) return reason;
-			return checks.verdicts(untilUs).some(({ result, final }) => final && result === "failed") ? "until" : "stopped";
+			if (reason !== "until" || untilUs === endUs) return reason;
+			for (const { id, result, final } of checks.verdicts(untilUs))
+				if (final && result === "failed" && !failedByUs.has(id)) failedByUs.set(id, untilUs);
+			return stop !== undefined && failedByUs.has(stop.check) ? "until" : "stopped";
 		},
 	};
 }
@@ -76,7 +87,7 @@ export function* checkedRun(
 	setup: JobSetup,
 	seed: number,
 	{ given, drive }: PlannedRun,
-	{ story: scenario, stopUs, recordsRules }: RunOptions = {},
+	{ story: scenario, stop, hasKnownFaults = false }: RunOptions = {},
 ): RunSequence<CheckedRun | null> {
 	const base = cachedPlan(setup);
 	const added = given.map((fault) => parseScheduled(scheduledFaultLine(fault), base));
@@ -84,13 +95,14 @@ export function* checkedRun(
 	const folds = setup.checks.map((check) => createCheckFold(check, plan, registry));
 	const checks = new CheckSet(plan, registry, folds);
 	const strays = new StrayMessages({ ...setup.space, plan }, given);
-	const fired = recordsRules === true ? new FiredCommands(base, registry) : null;
+	const fired = hasKnownFaults && scenario === undefined ? new FiredCommands(base, registry) : null;
+	const failedByUs = new Map<string, number>();
 	let reachedUs = (): number => plan.untilUs;
 	const driveRun = (kernel: Kernel): Pick<Kernel, "advance"> => {
 		if (fired !== null) kernel.watchRules((firing) => fired.add(firing));
-		if (stopUs === undefined) return drive(kernel);
-		reachedUs = () => kernel.nowUs;
-		return stopAtFailure(kernel, { checks, stopUs });
+		if (stop !== undefined) reachedUs = () => kernel.nowUs;
+		const driver = drive(kernel);
+		return hasKnownFaults ? datingFailures(kernel, { checks, stop }, failedByUs) : driver;
 	};
 	const end = yield { plan, seed, observers: [checks, strays], limits: setup.limits, drive: driveRun };
 	if (end === null) return null;
@@ -98,24 +110,43 @@ export function* checkedRun(
 	const firedStory = fired?.story() ?? null;
 	return {
 		digest: end.digest,
+		eventCount: end.events,
 		untilUs,
+		failedByUs,
 		verdicts: checks.verdicts(untilUs),
 		hasStrayFault: strays.hasHit,
 		...(firedStory !== null && { firedStory }),
 	};
 }
 
+/** Adds the summary in a test, so that its report need not repeat the run. */
+function* summarisedRun(
+	setup: JobSetup,
+	seed: number,
+	planned: PlannedRun,
+	options: RunOptions,
+): RunSequence<CheckedRun | null> {
+	if (!isTest(setup.spec)) return yield* checkedRun(setup, seed, planned, options);
+	const summariser = new RunSummariser(cachedPlan(setup));
+	const drive: PlannedRun["drive"] = (kernel) => {
+		kernel.log.observe(summariser);
+		return planned.drive(kernel);
+	};
+	const run = yield* checkedRun(setup, seed, { ...planned, drive }, options);
+	return run && { ...run, summary: summariser.summary() };
+}
+
 export const failedVerdicts = (run: CheckedRun | null): readonly CheckVerdict[] =>
 	run?.verdicts.filter(({ result }) => result === "failed") ?? [];
 
 /** One run with known faults. */
-export interface Trial extends RunOptions {
+export interface Trial extends Omit<RunOptions, "hasKnownFaults"> {
 	readonly seed: number;
 	readonly faults: readonly Fault[];
 }
 
 export const trialRun = (setup: JobSetup, trial: Trial): RunSequence<CheckedRun | null> =>
-	checkedRun(setup, trial.seed, replayOf(trial.faults), trial);
+	summarisedRun(setup, trial.seed, replayOf(trial.faults), { ...trial, hasKnownFaults: true });
 
 interface PoolJob {
 	readonly search: JobSetup;
@@ -140,33 +171,43 @@ export function overEventLimit({ limits, spec }: JobSetup, faults: readonly Faul
 	};
 }
 
-export function* runSeed(setup: JobSetup, seed: number): RunSequence<SeedResult> {
+/** `reported` is not saved. It is the failing run, or else the first run of the last seed of a test. */
+export type TriedSeed = SeedResult & { readonly reported?: Trial & { readonly run: CheckedRun } };
+
+export function* runSeed(setup: JobSetup, seed: number): RunSequence<TriedSeed> {
+	const { spec, isWorkload: hasKnownFaults = false } = setup;
+	const isLastOfTest = isTest(spec) && seed === spec.firstSeed + spec.seeds - 1;
 	// A test does not require the invariants of parts that the lab never uses.
-	const requiredIds = setup.checks.filter(({ isAdded }) => !isAdded || !isTest(setup.spec)).map(({ id }) => id);
+	const requiredIds = setup.checks.filter(({ isAdded }) => !isAdded || !isTest(spec)).map(({ id }) => id);
 	const isGoal = ({ id }: CheckVerdict): boolean => setup.checks.some((check) => check.id === id && check.isGoal);
 	const faults: Fault[] = [];
 	const undecidedByRun: (readonly string[])[] = [];
 	// A pass names the faults that took effect, whereas a search counts those that it has drawn.
-	const applied = isTest(setup.spec) ? new AppliedFaults() : null;
+	const applied = isTest(spec) ? new AppliedFaults() : null;
 	let failure: { check: string; faults: Fault[] } | null = null;
+	let reported: TriedSeed["reported"];
 	for (const planned of runsOfSeed({ ...setup.space, plan: cachedPlan(setup) }, seed)) {
-		let run = yield* checkedRun(setup, seed, applied?.watching(planned) ?? planned);
+		const execute = hasKnownFaults || isLastOfTest ? summarisedRun : checkedRun;
+		let run = yield* execute(setup, seed, applied?.watching(planned) ?? planned, { hasKnownFaults });
 		const failsOnlyGoals = failedVerdicts(run).every(isGoal);
 		const counted = failsOnlyGoals
 			? withoutSoleNodes(planned.faults(), { targets: setup.space.nodes, sole: setup.soleNodes })
 			: planned.faults();
 		// Only a failure that its recorded commands repeat is of use.
 		const isReplay = planned.faults().length === planned.given.length && counted.length === planned.given.length;
-		if (failedVerdicts(run).length > 0 && !isReplay) run = yield* checkedRun(setup, seed, replayOf(counted));
+		const needsReplay = failedVerdicts(run).length > 0 && !isReplay;
+		if (needsReplay) run = yield* trialRun(setup, { seed, faults: counted });
 		if (run === null) return overEventLimit(setup, planned.faults());
-		const failures = run.hasStrayFault && !isTest(setup.spec) ? [] : failedVerdicts(run);
+		const failures = run.hasStrayFault && !isTest(spec) ? [] : failedVerdicts(run);
 		// A search prefers a broken guarantee to a missed goal.
-		const failed = failures.find((verdict) => isTest(setup.spec) || !isGoal(verdict)) ?? failures[0];
+		const failed = failures.find((verdict) => isTest(spec) || !isGoal(verdict)) ?? failures[0];
 		faults.push(...planned.faults());
 		undecidedByRun.push(
 			run.verdicts.flatMap(({ id, result }) => (result === "undecided" && requiredIds.includes(id) ? [id] : [])),
 		);
+		if (isLastOfTest) reported ??= { seed, faults: counted, run };
 		if (failed === undefined) continue;
+		reported = hasKnownFaults || needsReplay ? { seed, faults: counted, run } : undefined;
 		failure = { check: failed.id, faults: [...counted] };
 		break;
 	}
@@ -177,12 +218,22 @@ export function* runSeed(setup: JobSetup, seed: number): RunSequence<SeedResult>
 		undecidedRuns: undecidedByRun.slice(0, failure === null ? undefined : -1).filter((ids) => ids.length > 0).length,
 		undecided: requiredIds.filter((id) => undecidedByRun.every((ids) => ids.includes(id))),
 		failure,
+		...(reported !== undefined && { reported }),
 	};
 }
 
-export async function searchSeed({ search, cancelFlag }: PoolJob, index: number): Promise<SeedResult> {
+/** Like `runSeed`, but a failure always comes with a run that can be reported. */
+function* runReportedSeed(setup: JobSetup, seed: number): RunSequence<TriedSeed> {
+	const result = yield* runSeed(setup, seed);
+	if (result.status !== "finished" || result.failure === null || result.reported !== undefined) return result;
+	const trial = { seed, faults: result.failure.faults };
+	const run = yield* trialRun(setup, trial);
+	return run === null ? result : { ...result, reported: { ...trial, run } };
+}
+
+export async function searchSeed({ search, cancelFlag }: PoolJob, index: number): Promise<TriedSeed> {
 	try {
-		return await executeHeadless(untilCancelled(runSeed(search, search.spec.firstSeed + index), cancelFlag));
+		return await executeHeadless(untilCancelled(runReportedSeed(search, search.spec.firstSeed + index), cancelFlag));
 	} catch (error) {
 		const { code, message } = toQuorateError(error);
 		if (code === "cancelled") throw error;

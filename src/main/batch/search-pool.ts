@@ -1,10 +1,8 @@
 /** Gives the seeds and trials of a search to a pool, and starts work early on threads that would wait. Thread: main. */
-import type { SeedResult } from "../../shared/search/search-spec.ts";
 import type { BatchPool } from "./batch-pool.ts";
 import { type CancelFlag, cancelFlagOf } from "./cancel-flag.ts";
 import { runBatch } from "./runner.ts";
-import type { TrialResults } from "./search-cause.ts";
-import type { CheckedRun, Trial } from "./search-job.ts";
+import type { CheckedRun, Trial, TriedSeed } from "./search-job.ts";
 import type { JobSetup, SearchSetup } from "./search-setup.ts";
 import type { TrialRequest } from "./trials.ts";
 
@@ -15,7 +13,8 @@ export interface PoolOptions {
 }
 
 /** Leaves out what threads do not need. They compile the plan once, instead of receiving it with each chunk. */
-function toJob({ plan: _plan, withoutFaultsOnly: _ids, warnings: _warnings, ...job }: SearchSetup): JobSetup {
+function toJob(setup: SearchSetup): JobSetup {
+	const { plan: _plan, withoutFaultsOnly: _ids, warnings: _warnings, shorten: _shorten, ...job } = setup;
 	return job;
 }
 
@@ -24,7 +23,7 @@ export function runSeeds(
 	setup: SearchSetup,
 	indices: readonly number[],
 	{ pool, signal }: PoolOptions & { readonly signal: AbortSignal },
-): Promise<readonly SeedResult[]> {
+): Promise<readonly TriedSeed[]> {
 	return pool.run("searchSeeds", { setup: { search: toJob(setup), cancelFlag: cancelFlagOf(signal) }, indices });
 }
 
@@ -57,7 +56,7 @@ export function runTrials(
 	setup: SearchSetup,
 	request: TrialRequest<Trial, CheckedRun>,
 	options: PoolOptions,
-): Promise<TrialResults | null> {
+): Promise<readonly (CheckedRun | null)[] | null> {
 	const search = toJob(setup);
 	return runUntilWanted(request, options, (trial, cancelFlag) =>
 		options.pool.run("searchTrials", { setup: { search, trial, cancelFlag }, indices: [0] }),

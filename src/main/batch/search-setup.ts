@@ -43,6 +43,8 @@ export interface JobSetup {
 	readonly limits: RunLimits;
 	/** Targets whose faults do not count against goals. */
 	readonly soleNodes: readonly string[];
+	/** Set for a Maelstrom workload. Its runs are long, and each seed has one, whose faults are known beforehand. */
+	readonly isWorkload?: true;
 }
 
 export interface SearchSetup extends JobSetup {
@@ -50,6 +52,8 @@ export interface SearchSetup extends JobSetup {
 	/** The ids of the checks that only the run without added faults watches. */
 	readonly withoutFaultsOnly: readonly string[];
 	readonly warnings: readonly string[];
+	/** The same test with requests only until shortly after this time; null if that saves little. */
+	readonly shorten?: (failedUs: number) => SearchSetup | null;
 }
 
 /** These nodes produce the load and report the results, so a crash there would only blind the checks. */
@@ -213,6 +217,7 @@ export function prepareSearch(lab: LabText, spec: SearchSpec, limits: RunLimits 
 		// By default the last third is left for recovery, which checks about the end need.
 		healUs: Math.max(1, Math.min(plan.untilUs, spec.faultsUntilUs ?? Math.ceil((plan.untilUs * 2) / 3))),
 		faultDurationUsMax: Math.max(1, spec.faultDurationUsMax ?? Math.ceil(plan.untilUs / 8)),
+		withoutAimedRestarts: spec.aimedRestarts === false,
 		...(!isTest(spec) && { strict: { spared, boundsAmnesia: spec.faultDurationUsMax !== null } }),
 	};
 	const eventsMax = Math.min(limits.eventsMax, spec.testEventsMax ?? limits.eventsMax);

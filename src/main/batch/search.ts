@@ -11,10 +11,10 @@ import {
 	type SeedResult,
 } from "../../shared/search/search-spec.ts";
 import { runBatch } from "./runner.ts";
-import { shrinkingProgress } from "./search-cause.ts";
+import { explainFailure, shrinkingProgress } from "./search-cause.ts";
 import { Explanations } from "./search-explanations.ts";
-import type { Candidate } from "./search-failure.ts";
-import { failedVerdicts } from "./search-job.ts";
+import { type Candidate, describeFailure, type Finding, type ReportedRun, resultOf } from "./search-failure.ts";
+import { failedVerdicts, type TriedSeed } from "./search-job.ts";
 import { type PoolOptions, runSeeds, runTrials, SpeculativeWork } from "./search-pool.ts";
 import type { SearchSetup } from "./search-setup.ts";
 
@@ -26,8 +26,16 @@ export interface SeedStore {
 	append?(result: SeedResult): void;
 }
 
+export interface SearchOutcome {
+	readonly result: SearchResult;
+	/** The failing run, or else the last run of a test, if it has finished. */
+	readonly reported: ReportedRun | null;
+}
+
 export interface SearchOptions extends PoolOptions {
 	onProgress?(progress: SearchProgress): void;
+	/** Gets the failure of a test before it is shrunk, if that takes further runs. Cancelling keeps this outcome. */
+	onFailure?(outcome: SearchOutcome): void;
 	/** Not called if a check fails without any fault. */
 	openStore?(): SeedStore;
 	/** Tries only these seeds, and does not shrink. */
@@ -37,7 +45,7 @@ export interface SearchOptions extends PoolOptions {
 /** Keeps threads busy that would otherwise wait for a result. */
 interface EarlyWork {
 	/** The first seeds by position, beside the run without faults. They presume that no check fails there. */
-	readonly seeds: SpeculativeWork<number, readonly SeedResult[]>;
+	readonly seeds: SpeculativeWork<number, readonly TriedSeed[]>;
 	readonly explanations: Explanations;
 }
 
@@ -53,6 +61,7 @@ interface SeedsOutcome {
 	readonly tried: SearchTried;
 	readonly found: Candidate | null;
 	readonly isCancelled: boolean;
+	readonly reported?: TriedSeed["reported"];
 }
 
 /** Ends at the lowest seed that fails. */
@@ -64,20 +73,21 @@ async function trySeeds(
 	const part = givenPart ?? wholeBatch;
 	let outcome: SeedsOutcome = { tried: nothingTried, found: null, isCancelled: false };
 	const seedAt = (position: number): number => setup.spec.firstSeed + indexInBatch(position, part);
-	const failureOf = (result: SeedResult, seed: number): Candidate | null => {
+	const failureOf = (result: TriedSeed, seed: number): Candidate | null => {
 		if (result.status !== "finished" || result.failure === null) return null;
 		const { check: id, faults } = result.failure;
 		// A journal of an earlier release can name a check that is now tested only without faults.
 		const check = candidates.find((candidate) => candidate.id === id);
 		if (check === undefined)
 			throw new QuorateError("usage", `The saved result of seed ${seed} is damaged: this search has no check "${id}"`);
-		return { seed, check, faults };
+		return { seed, check, faults, run: result.reported?.run };
 	};
-	const add = (result: SeedResult): void => {
+	const add = (result: TriedSeed): void => {
 		const seed = seedAt(outcome.tried.seeds);
-		outcome = { ...outcome, tried: addSeed(outcome.tried, result, seed, setup.spec), found: failureOf(result, seed) };
+		const tried = addSeed(outcome.tried, result, seed, setup.spec);
+		outcome = { ...outcome, tried, found: failureOf(result, seed), reported: result.reported };
 	};
-	const runChunk = async (positions: readonly number[], unneeded: AbortSignal): Promise<readonly SeedResult[]> => {
+	const runChunk = async (positions: readonly number[], unneeded: AbortSignal): Promise<readonly TriedSeed[]> => {
 		const [first = 0] = positions;
 		const indices = positions.map((position) => indexInBatch(position, part));
 		const results = await (early.seeds.take(first, unneeded) ?? runSeeds(setup, indices, { pool, signal: unneeded }));
@@ -96,7 +106,7 @@ async function trySeeds(
 	}
 	if (outcome.tried.seeds > 0) void early.seeds.cancel();
 	if (hasEnded) return outcome;
-	const { status } = await runBatch<SeedResult>({
+	const { status } = await runBatch<TriedSeed>({
 		count: partSize(setup.spec.seeds, part),
 		resumeAt: outcome.tried.seeds,
 		threads: pool.threads,
@@ -105,7 +115,8 @@ async function trySeeds(
 		overLimit: ({ message }) => ({ status: "overLimit", reason: message }),
 		isLast: (result) => endsSearch(setup.spec, result),
 		onResult(result) {
-			store?.append?.(result);
+			const { reported: _reported, ...saved } = result;
+			store?.append?.(saved);
 			add(result);
 		},
 		// A failure is reported at once, while other threads still end later seeds.
@@ -132,47 +143,68 @@ function selectWatched(prepared: SearchSetup, failedIds: readonly string[]): Wat
 	return { setup: { ...prepared, checks, withoutFaultsOnly }, candidates, alreadyViolated };
 }
 
-async function search(prepared: SearchSetup, early: EarlyWork, options: SearchOptions): Promise<SearchResult> {
-	const { spec, space } = prepared;
+/**
+ * Shrinks a failure. A test has failed whatever happens next, so it reports that first, and keeps it if it is cancelled.
+ * @param explain resolves with null if cancelled
+ */
+export async function concludeFailure(
+	{ setup, found, result }: { readonly setup: SearchSetup; readonly found: Candidate; readonly result: SearchResult },
+	explain: () => Promise<Finding | null>,
+	{ onFailure }: Pick<SearchOptions, "onFailure">,
+): Promise<SearchOutcome> {
+	const outcomeOf = (finding: Finding | null): SearchOutcome => ({
+		result: { ...result, status: finding === null ? "cancelled" : "found", failure: finding?.failure ?? null },
+		reported: finding?.reported ?? null,
+	});
+	const unshrunk = isTest(setup.spec) && found.run !== undefined ? describeFailure(setup, found) : null;
+	if (unshrunk !== null && explainFailure(setup, found).next().done !== true) onFailure?.(outcomeOf(unshrunk));
+	return outcomeOf((await explain()) ?? unshrunk);
+}
+
+async function search(prepared: SearchSetup, early: EarlyWork, options: SearchOptions): Promise<SearchOutcome> {
+	const { spec, isWorkload = false } = prepared;
 	const seed = spec.firstSeed;
 	const part = options.part ?? null;
-	const running = runTrials(prepared, { trials: [{ seed, faults: [] }], isWanted: () => true }, options);
+	// The run of a workload is long, and has periods without faults.
+	const trials = isWorkload ? [] : [{ seed, faults: [] }];
+	const running = runTrials(prepared, { trials, isWanted: () => true }, options);
 	const earlySeedCount = Math.min(options.pool.threads - 1, partSize(spec.seeds, part ?? wholeBatch));
 	for (let position = 0; position < earlySeedCount; position++) early.seeds.start(position);
 	const baseline = await running;
-	const failedIds = failedVerdicts(baseline?.[0] ?? null).map(({ id }) => id);
+	const run = baseline?.[0] ?? undefined;
+	const failedIds = failedVerdicts(run ?? null).map(({ id }) => id);
 	if (failedIds.length > 0) void early.seeds.cancel();
 	const watched = selectWatched(prepared, failedIds);
 	const { setup, candidates, alreadyViolated } = watched;
-	const checks = setup.checks.map(({ id }) => id);
-	const empty = {
-		failure: null,
-		checks,
+	const resultAfter = (tried: SearchTried, status: SearchResult["status"]): SearchResult => ({
+		...resultOf(setup, tried, null),
+		status,
 		alreadyViolated: [...alreadyViolated],
 		withoutFaultsOnly: [...setup.withoutFaultsOnly],
 		soleNodes: [...setup.soleNodes],
-		kinds: [...space.kinds],
-		nodes: [...space.nodes],
-		tried: nothingTried,
-	};
-	if (baseline === null) return { ...empty, status: "cancelled" };
-	assert(checks.length > 0, "the check for program errors is never left out");
+	});
+	if (baseline === null) return { result: resultAfter(nothingTried, "cancelled"), reported: null };
+	assert(setup.checks.length > 0, "the check for program errors is never left out");
 	const check = candidates.find(({ id }) => failedIds.includes(id));
-	const { tried, found, isCancelled } =
+	const { tried, found, isCancelled, reported }: SeedsOutcome =
 		check === undefined
 			? await trySeeds(watched, early, options)
-			: { tried: nothingTried, found: { seed, check, faults: [] }, isCancelled: false };
-	if (found === null) return { ...empty, tried, status: isCancelled ? "cancelled" : "notFound" };
-	if (check === undefined && part !== null) return { ...empty, tried, status: "partFailed" };
-	const failure = await early.explanations.finish(found, options.signal);
-	return { ...empty, tried, failure, status: failure === null ? "cancelled" : "found" };
+			: { tried: nothingTried, found: { seed, check, faults: [], run }, isCancelled: false };
+	if (found === null)
+		return {
+			result: resultAfter(tried, isCancelled ? "cancelled" : "notFound"),
+			reported: reported === undefined ? null : { ...reported, setup },
+		};
+	if (check === undefined && part !== null) return { result: resultAfter(tried, "partFailed"), reported: null };
+	const failed = { setup: prepared, found, result: resultAfter(tried, "found") };
+	return concludeFailure(failed, () => early.explanations.finish(found, options.signal), options);
 }
 
 /**
  * First runs the first seed without faults. If a check of the lab or a selected one fails there, that is the result.
- * The result does not depend on the number of threads.
+ * The outcome does not depend on the number of threads.
  */
-export async function findFailure(prepared: SearchSetup, options: SearchOptions): Promise<SearchResult> {
+export async function runSearch(prepared: SearchSetup, options: SearchOptions): Promise<SearchOutcome> {
 	const { pool, part } = options;
 	const { setup } = selectWatched(prepared, []);
 	const early: EarlyWork = {
@@ -186,4 +218,8 @@ export async function findFailure(prepared: SearchSetup, options: SearchOptions)
 	} finally {
 		await Promise.all([early.seeds.cancel(), early.explanations.cancel()]);
 	}
+}
+
+export async function findFailure(prepared: SearchSetup, options: SearchOptions): Promise<SearchResult> {
+	return (await runSearch(prepared, options)).result;
 }

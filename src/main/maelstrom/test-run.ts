@@ -1,36 +1,34 @@
-/** Runs a test, and observes the one run that its report describes: the failing run, or else the last. Thread: main. */
+/** Runs the seeds of a test on this thread, and repeats or saves the run that its report describes. Thread: main. */
 
 import { addSeed, nothingTried, sumByKind } from "../../application/batch/search-tally.ts";
 import { testVerdict } from "../../application/batch/test-verdict.ts";
 import { AppliedFaults } from "../../core/fault-search/applied-faults.ts";
 import { type PlannedRun, replayOf, runsOfSeed } from "../../core/fault-search/seed-runs.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
-import { registry } from "../../os/registry.ts";
-import { assert } from "../../shared/errors.ts";
+import { assert, required } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
-import { scheduledFaultLine } from "../../shared/search/fault-kinds.ts";
+import { type Fault, scheduledFaultLine } from "../../shared/search/fault-kinds.ts";
 import type { SearchResult, SeedResult } from "../../shared/search/search-spec.ts";
 import { type HeadlessRun, runHeadless } from "../batch/headless-run.ts";
-import { describeFailure } from "../batch/search-failure.ts";
+import { RunSummariser, type RunSummary } from "../batch/run-summary.ts";
+import type { SearchOutcome } from "../batch/search.ts";
+import { describeFailure, resultOf, violationIn } from "../batch/search-failure.ts";
 import { type CheckedRun, checkedRun, failedVerdicts, overEventLimit } from "../batch/search-job.ts";
 import { type SaveTarget, saveFailure } from "../batch/search-session.ts";
-import { labOverridesOf, prepareSearch, type SearchSetup } from "../batch/search-setup.ts";
+import type { SearchSetup } from "../batch/search-setup.ts";
 import type { Interference, ProcessRecording } from "../processes/record-processes.ts";
-import { compile } from "../run/lab-catalog.ts";
 import { verdictsDespite } from "./interference.ts";
-import { RunSummary } from "./run-summary.ts";
 
 export interface ObservedRun {
+	/** It can be shorter than that of the test. */
+	readonly setup: SearchSetup;
 	readonly seed: number;
-	/** The drawn faults, as scenario lines. */
-	readonly commands: readonly string[];
+	readonly faults: readonly Fault[];
 	/** Null if the run has too many events, or was aborted. */
 	readonly checked: CheckedRun | null;
 	readonly summary: RunSummary;
-	/** Set with `checked`. */
-	readonly eventCount?: number | undefined;
 	/** Only for real processes: the plan with their output. */
-	readonly recordedPlan: Plan | undefined;
+	readonly recordedPlan?: Plan | undefined;
 	/** Only for an aborted run of real processes: the end of their output. */
 	readonly abortedUs?: number;
 	/** Only for real processes. `checked` takes it into account. */
@@ -63,46 +61,40 @@ async function observe(
 	planned: PlannedRun,
 	{ record, watch }: RunHooks,
 ): Promise<ObservedRun> {
-	const sequence = checkedRun(setup, seed, planned);
+	const sequence = checkedRun(setup, seed, planned, { hasKnownFaults: setup.isWorkload === true });
 	const start = sequence.next();
 	assert(start.done !== true, "a checked run yields one run");
 	const { plan, observers } = start.value;
-	const summary = new RunSummary(plan);
+	const summariser = new RunSummariser(plan);
 	const watchers = watch === undefined ? [] : [watch({ plan, seed })];
 	const recording = await record?.({ plan, seed, observers: watchers });
 	const { plan: recordedPlan, abortedUs = null, interference = null } = recording ?? {};
-	if (abortedUs !== null)
+	const observedOf = (checked: CheckedRun | null): ObservedRun => {
+		const summary = summariser.summary();
 		return {
+			setup,
 			seed,
-			commands: planned.faults().map(scheduledFaultLine),
-			checked: null,
+			faults: planned.faults(),
+			checked: checked && { ...checked, summary },
 			summary,
 			recordedPlan,
-			abortedUs,
 		};
+	};
+	if (abortedUs !== null) return { ...observedOf(null), abortedUs };
 	const runEnd = await runHeadless({
 		...start.value,
 		plan: recordedPlan ?? plan,
-		observers: [...observers, summary, ...(recording === undefined ? watchers : [])],
+		observers: [...observers, summariser, ...(recording === undefined ? watchers : [])],
 	});
 	const end = sequence.next(runEnd);
 	assert(end.done === true, "a checked run yields one run");
-	const observed = {
-		seed,
-		commands: planned.faults().map(scheduledFaultLine),
-		checked: end.value,
-		summary,
-		recordedPlan,
-		eventCount: runEnd?.events,
-	};
-	if (interference === null) return observed;
+	if (interference === null) return observedOf(end.value);
 	const checked = end.value && { ...end.value, verdicts: verdictsDespite(interference, end.value.verdicts, plan) };
-	return { ...observed, checked, interference };
+	return { ...observedOf(checked), interference };
 }
 
 function firstRunOfSeed(setup: SearchSetup, seed: number): PlannedRun {
-	const { plan } = compile(setup.lab, registry, labOverridesOf(setup.spec));
-	const [planned] = runsOfSeed({ ...setup.space, plan }, seed);
+	const [planned] = runsOfSeed({ ...setup.space, plan: setup.plan }, seed);
 	return planned ?? replayOf([]);
 }
 
@@ -111,23 +103,22 @@ interface RepeatOptions extends Pick<RunHooks, "watch"> {
 	readonly includesOverLimit: boolean;
 }
 
-/** Repeats the run that the report of a finished search describes. */
+export function toTestOutcome({ result, reported }: SearchOutcome): TestOutcome {
+	if (reported === null) return { result, run: null };
+	const { run: checked, ...run } = reported;
+	return { result, run: { ...run, checked, summary: required(checked.summary, "the summary of a test's run") } };
+}
+
+/** Repeats the reported run only to watch it, or if it has too many events, of which the pool keeps nothing. */
 export async function observeResult(
 	setup: SearchSetup,
-	result: SearchResult,
+	{ result, run }: TestOutcome,
 	{ includesOverLimit, watch }: RepeatOptions,
 ): Promise<TestOutcome> {
-	const { lab, spec, limits } = setup;
-	const { failure } = result;
-	if (failure !== null) {
-		const withFaults = prepareSearch(lab, { ...spec, story: [...spec.story, ...failure.commands] }, limits);
-		const run = await observe(withFaults, failure.seed, replayOf([]), { watch });
-		return { result, run: { ...run, commands: failure.commands } };
-	}
-	const { status, seed } = testVerdict(result, spec);
-	if (status === "incomplete" || (status === "overLimit" && !includesOverLimit)) return { result, run: null };
-	const lastSeed = seed ?? spec.firstSeed + spec.seeds - 1;
-	return { result, run: await observe(setup, lastSeed, firstRunOfSeed(setup, lastSeed), { watch }) };
+	if (run !== null && watch !== undefined) await observe(run.setup, run.seed, replayOf(run.faults), { watch });
+	const { status, seed } = testVerdict(result, setup.spec);
+	if (status !== "overLimit" || seed === null || !includesOverLimit) return { result, run };
+	return { result, run: await observe(setup, seed, firstRunOfSeed(setup, seed), { watch }) };
 }
 
 /** Leaves out the undecided invariants that the lab does not check. */
@@ -156,13 +147,7 @@ function seedResultOf(setup: SearchSetup, checked: CheckedRun | null, applied: A
  * of a workload.
  */
 export async function testInTurn(setup: SearchSetup, hooks: RunHooks = {}): Promise<TestOutcome> {
-	const { spec, space, checks } = setup;
-	const watched = {
-		checks: checks.map(({ id }) => id),
-		alreadyViolated: [],
-		kinds: [...space.kinds],
-		nodes: [...space.nodes],
-	};
+	const { spec, checks } = setup;
 	let tried = nothingTried;
 	let previous: ObservedRun | null = null;
 	for (let seed = spec.firstSeed; ; seed++) {
@@ -171,19 +156,15 @@ export async function testInTurn(setup: SearchSetup, hooks: RunHooks = {}): Prom
 		const run = await observe(setup, seed, applied.watching(planned), hooks);
 		if (run.abortedUs !== undefined)
 			return {
-				result: { status: "cancelled", failure: null, ...watched, tried },
+				result: { ...resultOf(setup, tried, null), status: "cancelled" },
 				run: run.abortedUs > 0 ? run : previous,
 			};
 		previous = run;
-		const faults = planned.faults();
 		tried = addSeed(tried, seedResultOf(setup, run.checked, applied), seed, spec);
-		const check = checks.find(({ id }) => failedVerdicts(run.checked).some((verdict) => verdict.id === id));
-		const failure =
-			check === undefined
-				? null
-				: describeFailure(setup, { seed, check, faults }, { run: run.checked, drawnFaults: faults.length });
-		if (failure !== null || run.checked === null || run.interference !== undefined || tried.seeds === spec.seeds)
-			return { result: { status: failure === null ? "notFound" : "found", failure, ...watched, tried }, run };
+		const check = checks.find((watched) => violationIn(run.checked, watched) !== undefined);
+		const finding = check && describeFailure(setup, { seed, check, faults: run.faults, run: run.checked ?? undefined });
+		if (finding !== undefined || run.checked === null || run.interference !== undefined || tried.seeds === spec.seeds)
+			return { result: resultOf(setup, tried, finding?.failure ?? null), run };
 	}
 }
 
@@ -192,11 +173,16 @@ export async function testInTurn(setup: SearchSetup, hooks: RunHooks = {}): Prom
  * @throws QuorateError `session-exists`, `disk-full`
  */
 export function saveRun(
-	setup: SearchSetup,
 	{ result, run }: TestOutcome & { readonly run: ObservedRun },
 	target: SaveTarget,
 ): Promise<void> {
+	const { setup, seed, faults } = run;
 	const spec = run.checked === null ? { ...setup.spec, untilUs: Math.max(1, run.summary.lastUs) } : setup.spec;
-	const saved = result.failure ?? { seed: run.seed, commands: [...run.commands], check: "", isAddedInvariant: false };
+	const saved = result.failure ?? {
+		seed,
+		commands: faults.map(scheduledFaultLine),
+		check: "",
+		isAddedInvariant: false,
+	};
 	return saveFailure({ ...setup, spec }, saved, { ...target, stopUs: run.abortedUs }, run.recordedPlan);
 }

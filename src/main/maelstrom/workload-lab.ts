@@ -215,6 +215,16 @@ function eventsMaxDefault(options: WorkloadOptions): number {
 	return 100_000 * Math.ceil((testEventsMaxDefault + (100 * nodeCount + storeEvents) * operations + gossip) / 100_000);
 }
 
+/** With fewer requests, a corrected program may show no progress when the shortened test is repeated. */
+const shortenedRequestsMin = 50;
+
+/** In whole seconds. @returns null unless it at least halves the time limit */
+function shorterTimeLimitUs(options: WorkloadOptions, failedUs: number): number | null {
+	const failedSeconds = Math.floor((failedUs - startUs(options)) / usPerSecond) + 1;
+	const timeLimitUs = usPerSecond * Math.max(failedSeconds, Math.ceil(shortenedRequestsMin / options.ratePerSecond));
+	return 2 * timeLimitUs <= options.timeLimitUs ? timeLimitUs : null;
+}
+
 /** @throws QuorateError `usage`, `lab-invalid`, `command-invalid` */
 export function prepareWorkloadTest(
 	options: WorkloadOptions,
@@ -234,5 +244,11 @@ export function prepareWorkloadTest(
 		nemesis === null
 			? { kinds: [] }
 			: { kinds: nemesis.kinds, nemesis: { intervalUs: nemesis.intervalUs, requestGapUs, bootDelayUs } };
-	return { ...setup, space: { ...setup.space, ...faults, fromUs, healUs: fromUs + options.timeLimitUs } };
+	const space = { ...setup.space, ...faults, fromUs, healUs: fromUs + options.timeLimitUs };
+	const shorten = (failedUs: number): SearchSetup | null => {
+		// The user's own faults would outlast the requests.
+		const timeLimitUs = spec.story.length === 0 ? shorterTimeLimitUs(options, failedUs) : null;
+		return timeLimitUs === null ? null : prepareWorkloadTest({ ...options, timeLimitUs }, program, overrides);
+	};
+	return { ...setup, space, isWorkload: true, shorten };
 }

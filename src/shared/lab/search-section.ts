@@ -22,6 +22,7 @@ export type LabSearch = Partial<
 		| "faultsMax"
 		| "faultDurationUsMax"
 		| "faultsUntilUs"
+		| "aimedRestarts"
 		| "testEventsMax"
 	>
 >;
@@ -54,6 +55,10 @@ const valueShape = {
 	faultsUntil: duration({ minUs: 1 })
 		.optional()
 		.describe("All faults have ended by this time. Default: two thirds of the run."),
+	aimedRestarts: z
+		.boolean({ error: "expected true or false" })
+		.optional()
+		.describe("Whether some seeds get further runs, in which a node restarts just after a message. Default: true."),
 	eventsMax: wholeNumber(1, 1_000_000_000)
 		.optional()
 		.describe("Most events in one run of a test; a program that causes more fails."),
@@ -94,6 +99,7 @@ export function readSearch(source: LabSource, section: unknown): LabSearch | und
 		faultsMax,
 		faultDuration: faultDurationUsMax,
 		faultsUntil: faultsUntilUs,
+		aimedRestarts,
 		eventsMax: testEventsMax,
 	} = file;
 	const search = {
@@ -105,6 +111,7 @@ export function readSearch(source: LabSource, section: unknown): LabSearch | und
 		faultsMax,
 		faultDurationUsMax,
 		faultsUntilUs,
+		aimedRestarts,
 		testEventsMax,
 	};
 	return Object.fromEntries(Object.entries(search).filter(([, value]) => value !== undefined));

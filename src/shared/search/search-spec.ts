@@ -35,6 +35,8 @@ export const searchSpec = z.strictObject({
 	spared: list(text(1_000), 1_024).optional(),
 	/** The time by which all faults have ended. Default: two thirds of the run. */
 	faultsUntilUs: timeUs.optional(),
+	/** Whether some seeds get further runs with aimed restarts. Default: true. */
+	aimedRestarts: z.boolean().optional(),
 	/**
 	 * Makes the search a test (`test-spec.ts`), which ends at the first seed that does not finish within this many events
 	 * per run.
@@ -113,7 +115,7 @@ const searchTried = z.strictObject({
 });
 export type SearchTried = Infer<typeof searchTried>;
 
-/** A fault that happened before a failure and is needed for it. */
+/** A fault that happened before a failure. */
 const causeFault = z.strictObject({
 	/** As in a scenario. */
 	line: text(100_000),
@@ -127,7 +129,7 @@ const causeFault = z.strictObject({
 	interruption: z.strictObject({ atUs: timeUs, by: z.enum(["partition", "repair"]) }).optional(),
 	/** The check's interval begins at an event of this fault, as in `after restart server`. */
 	startsCheck: z.boolean(),
-	/** A seed with which the other faults cause the failure without this one, which may then only shift the timing. */
+	/** Null, except in saved results of 0.3.0. */
 	failsWithoutSeed: count.nullable(),
 });
 export type CauseFault = Infer<typeof causeFault>;
@@ -135,7 +137,9 @@ export type CauseFault = Infer<typeof causeFault>;
 const failureCause = z.strictObject({
 	/** In order of time. They repeat the failure without the scenario's other faults. */
 	faults: list(causeFault, 100_000),
-	/** A seed with which these faults do not cause the failure. */
+	/** Set if the failure was not shrunk to the end. `faults` are then the added ones before it, needed or not. */
+	isUntested: z.literal(true).optional(),
+	/** Null, except in saved results of 0.3.0. */
 	unaffectedSeed: count.nullable(),
 	/** Hidden faults stay in every run, and are never listed. */
 	hasHiddenFault: z.boolean(),
@@ -156,14 +160,13 @@ const searchFailure = z.strictObject({
 	/** The time of the first evidence, or else the end of the run. */
 	atUs: timeUs,
 	eventIndex: count.nullable(),
-	/** Scenario lines, none of which can be removed. Empty if the check fails without an added fault. */
+	/** The added faults of the run, as scenario lines. Empty if the check fails without an added fault. */
 	commands: list(text(100_000), searchLimits.faults),
 	/** Set if the run also has commands that the user gave, whether the failure needs them or not. */
 	hasUserCommands: z.boolean().optional(),
 	/** The number of faults before shrinking. */
 	drawnFaults: count,
-	/** Unset if the failure was not shrunk. */
-	cause: failureCause.optional(),
+	cause: failureCause,
 	/** The kinds among the needed faults under which the service does not promise this invariant. */
 	outsideModel: list(z.enum(faultKinds), faultKinds.length),
 	/** Added faults fail a check that is not an invariant, so that nothing promises it under them. */
@@ -188,6 +191,8 @@ export const searchResult = z.strictObject({
 	kinds: list(z.enum(faultKinds), faultKinds.length),
 	nodes: list(text(200), 1_024),
 	tried: searchTried,
+	/** In a test: the sentences of `tried.neverDecided`. */
+	neverDecidedRules: list(text(100_000), 10_000).optional(),
 });
 export type SearchResult = Infer<typeof searchResult>;
 
@@ -200,6 +205,3 @@ export const searchProgress = z.strictObject({
 	found: searchFailure.pick({ seed: true, check: true, shows: true }).optional(),
 });
 export type SearchProgress = Infer<typeof searchProgress>;
-
-/** In a longer cause, no control run tests whether a single fault only shifts the timing. */
-export const timingTestsMax = 6;

@@ -54,7 +54,7 @@ export function replayFailure(lab: LabText, { status, seed, commands }: KnownFai
 	const failedChecks = setup.checks.filter((check) => failedVerdicts(run).some(({ id }) => id === check.id));
 	const search = { checks: [], alreadyViolated: [], kinds: [], nodes: [], tried: nothingTried };
 	return failedChecks.map((check) => {
-		const failure = describeFailure(setup, { seed, check, faults: [] }, { run, drawnFaults: 0 });
+		const { failure } = describeFailure(setup, { seed, check, faults: [], run: run ?? undefined }, { cause: [] });
 		return testVerdict({ ...search, status: "found", failure }, spec);
 	});
 }

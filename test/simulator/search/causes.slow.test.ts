@@ -34,7 +34,7 @@ async function search(lab: LabText, options: Partial<SearchSpec>): Promise<Searc
 async function checkedFailure(lab: LabText, options: Partial<SearchSpec>): Promise<SearchFailure> {
 	const spec = { ...searchSpecDefault, ...options };
 	const failure = (await search(lab, spec)).failure ?? expect.unreachable("no failure found");
-	const listed = failure.cause?.faults ?? expect.unreachable("no cause");
+	const listed = failure.cause.faults;
 	const applied = new Set<string>();
 	const observer: EventObserver = {
 		kindIds: new Set([kindId("commandApplied")]),
@@ -43,10 +43,10 @@ async function checkedFailure(lab: LabText, options: Partial<SearchSpec>): Promi
 	};
 	const plan = labPlan("", failureOverrides(spec, failure), lab.text);
 	expect(runPlan(plan, failure.seed, { observers: [observer] }).fingerprint).toContain(failure.digest);
-	const failsWith = (faults: readonly CauseFault[], seed = failure.seed): boolean => {
+	const failsWith = (faults: readonly CauseFault[]): boolean => {
 		const story = [...new Set(faults.flatMap(({ line, repairs }) => [line, ...repairs]))];
 		const alone = labPlan("", { ...labOverridesOf(spec), withoutScenario: true, story }, lab.text);
-		return runPlan(alone, seed).failed.includes(failure.check);
+		return runPlan(alone, failure.seed).failed.includes(failure.check);
 	};
 	expect(failsWith(listed)).toBe(true);
 	for (const fault of listed) {
@@ -54,8 +54,12 @@ async function checkedFailure(lab: LabText, options: Partial<SearchSpec>): Promi
 		expect([...applied]).toContain(`${atUs} ${line}`);
 		expect(atUs).toBeLessThanOrEqual(failure.atUs);
 		const others = listed.filter((other) => other !== fault);
-		expect(failsWith(others), fault.line).toBe(fault.failsWithoutSeed === failure.seed);
-		if (fault.failsWithoutSeed !== null) expect(failsWith(others, fault.failsWithoutSeed), fault.line).toBe(true);
+		// An added fault is needed in the printed run, whose other faults of the scenario can mask the failure.
+		const commands = failure.commands.filter((command) => command !== fault.line);
+		const printed = labPlan("", failureOverrides(spec, { ...failure, commands }), lab.text);
+		const failsWithoutIt =
+			fault.origin === "added" ? runPlan(printed, failure.seed).failed.includes(failure.check) : failsWith(others);
+		expect(failsWithoutIt, fault.line).toBe(false);
 	}
 	return failure;
 }
@@ -99,46 +103,15 @@ test("a failure that needs an added fault and the scenario lists both", async ()
 	const origins = new Set<string>();
 	for (let firstSeed = 1; firstSeed <= 12; firstSeed++) {
 		const failure = await checkedFailure(meshLab, { firstSeed, story, kinds: ["crash", "cut", "drop", "pause"] });
-		origins.add(failure.cause?.faults.map(({ origin }) => origin).join() ?? "");
+		origins.add(failure.cause.faults.map(({ origin }) => origin).join());
 	}
 	expect([...origins]).toContain("added,scenario");
 });
 
-test("a fault that only shifts the timing is marked", async () => {
-	// These faults lose no ping. They can only change which pings the lossy link loses.
-	const failure = await checkedFailure(readLab("ping"), {
-		...lossyPing,
-		firstSeed: 60,
-		seeds: 1,
-		kinds: ["drift", "clock", "duplicate"],
-		nodes: ["client-1"],
-	});
-	expect(failure.commands.length).toBeGreaterThan(0);
-	expect(causeLines(failure).join()).toMatch(/may only shift the timing: a control run with seed \d+ fails without it/);
-});
-
-test("of a judge's faults, only the one that takes a replica away has no remark on timing", async () => {
-	const lab = exerciseLab("register", mistakeOf("register", "waits for all replicas"));
-	const { failure } = await search(lab, testSpec(describeLab(lab.text, lab.fileName).search));
-	const lines = causeLines(failure ?? expect.unreachable("no failure found"));
-	expect(lines.filter((line) => !line.includes("the timing"))).toEqual([
-		expect.stringMatching(
-			/^\d+\.\d{1,3}m?s (crash n\d|partition .*), \d+\.\d{1,3}s (restart n\d|heal all) \(scenario\)$/,
-		),
-	]);
-});
-
-test("of the many faults before a lost vote, only the restart has no remark on timing", async () => {
+test("the last listed fault of a lost vote is the restart", async () => {
 	const lab = exerciseLab("leader-election", mistakeOf("leader-election", "does not sync"));
 	const { failure } = await search(lab, testSpec(describeLab(lab.text, lab.fileName).search, { firstSeed: 7 }));
-	const lines = causeLines(failure ?? expect.unreachable("no failure found"));
-	expect(lines.length).toBeGreaterThan(2);
-	expect(lines.filter((line) => !line.includes("the timing"))).toEqual([expect.stringMatching(/s restart n1 n2 n3 /)]);
-});
-
-test("a failure that a fault always causes has no note on timing", async () => {
-	const failure = await checkedFailure(tickets, { ...inMemory, withoutScenario: true, kinds: ["crash"], firstSeed: 2 });
-	expect(failure.cause).toMatchObject({ faults: [{ origin: "added", failsWithoutSeed: null }], unaffectedSeed: null });
+	expect(causeLines(failure ?? expect.unreachable("no failure found")).at(-1)).toMatch(/s restart n1 n2 n3 /);
 });
 
 test("one pause replaces the many late and lost messages that let an old leader write", async () => {

@@ -2,14 +2,20 @@
 
 import { programErrorsCheck } from "../../../shared/check/check.ts";
 import { isWasmPath } from "../../../shared/program/source-path.ts";
-import type { SearchResult } from "../../../shared/search/search-spec.ts";
+import type { SearchProgress } from "../../../shared/search/search-spec.ts";
 import { BatchPool } from "../../batch/batch-pool.ts";
-import { findFailure } from "../../batch/search.ts";
-import type { SearchSetup } from "../../batch/search-setup.ts";
+import { concludeFailure, findFailure, runSearch, type SearchOptions } from "../../batch/search.ts";
+import { explainOnPool } from "../../batch/search-explanations.ts";
 import { isTraced, RunTrace } from "../../maelstrom/run-trace.ts";
-import { observeResult, saveRun, type TestOutcome, testInTurn, type WatchRun } from "../../maelstrom/test-run.ts";
+import {
+	observeResult,
+	saveRun,
+	type TestOutcome,
+	testInTurn,
+	toTestOutcome,
+	type WatchRun,
+} from "../../maelstrom/test-run.ts";
 import { requireNewSessionPath } from "../../run/session-file.ts";
-import { withBatchControls } from "../batch/batch-flags.ts";
 import type { CommandContext } from "../command-context.ts";
 import type { ExitCode } from "../exit-codes.ts";
 import { pluralise, printable, printableJson } from "../format.ts";
@@ -19,8 +25,8 @@ import { Progress } from "../progress.ts";
 import type { Terminal } from "../terminal.ts";
 import { requirePicturePath, writePicture } from "./test-anomaly.ts";
 import { addTestOptions, type TestFlags } from "./test-flags.ts";
-import { testLevels } from "./test-levels.ts";
-import { testReportLines } from "./test-report.ts";
+import { levelLines, testLevels } from "./test-levels.ts";
+import { firstReportLines, testReportLines } from "./test-report.ts";
 import { buildReport, exitCodeOfTest, verdictOf } from "./test-result.ts";
 import { prepareTest, resolveRequest, type Test, type TestRequest } from "./test-subject.ts";
 
@@ -37,19 +43,38 @@ export function addTestCommand({ program, terminal, finish }: CommandContext): v
 	);
 }
 
-function search(setup: SearchSetup, flags: TestFlags, terminal: Terminal): Promise<SearchResult> {
-	// The limit of events ends a run. The limit of time only guards against a bug in Quorate.
-	const pool = new BatchPool(parseWorkLimits({ ...flags, timeLimit: "1h", memoryMb: "2048" }));
-	const shrinking = new Progress(terminal, "faults removed");
-	return withBatchControls({ terminal, label: "seeds", pool }, ({ signal, progress }) => {
-		signal.addEventListener("abort", () => void pool.close());
-		const bars = { searching: progress, shrinking };
-		return findFailure(setup, {
-			pool,
-			signal,
-			onProgress: ({ phase, done, total }) =>
-				flags.json !== true && phase !== "explaining" && bars[phase].show(done, total),
-		}).finally(() => shrinking.end());
+const earlyThreadsMax = 4;
+
+/** What all searches of one command share: those of the test and of its levels. */
+interface Execution {
+	readonly flags: TestFlags;
+	readonly terminal: Terminal;
+	readonly pool: BatchPool;
+	/** Stays aborted after an interrupt. */
+	readonly interruption: AbortController;
+}
+
+/** Runs `work` with progress bars. The first interrupt cancels it. */
+function withControls<Result>(
+	{ flags, terminal, pool, interruption }: Execution,
+	work: (options: SearchOptions, endProgress: () => void) => Promise<Result>,
+): Promise<Result> {
+	const bars = { searching: new Progress(terminal, "seeds"), shrinking: new Progress(terminal, "faults removed") };
+	const onProgress = ({ phase, done, total }: SearchProgress): void => {
+		if (flags.json === true) return;
+		if (phase === "explaining") bars.shrinking.showText("Testing what the failure needs");
+		else bars[phase].show(done, total);
+	};
+	const endProgress = (): void => {
+		for (const bar of Object.values(bars)) bar.end();
+	};
+	return withInterruptSignal(terminal, (signal) => {
+		signal.addEventListener("abort", () => {
+			interruption.abort();
+			// A hung handler never looks at the cancel flag.
+			void pool.close();
+		});
+		return work({ pool, signal: interruption.signal, onProgress }, endProgress).finally(endProgress);
 	});
 }
 
@@ -61,24 +86,37 @@ function traceOf(flags: TestFlags, terminal: Terminal): WatchRun | undefined {
 	};
 }
 
-async function execute(
-	{ setup, record, threads }: Test,
-	flags: TestFlags,
-	terminal: Terminal,
-	signal?: AbortSignal,
-): Promise<TestOutcome> {
+/** Prints a failure as soon as it is known, and then shrinks it. @param single the outcome of the only seed */
+function search(test: Test, execution: Execution, single: TestOutcome | null): Promise<TestOutcome> {
+	const { setup } = test;
+	const { flags, terminal } = execution;
+	return withControls(execution, async (controls, endProgress) => {
+		const onFailure: SearchOptions["onFailure"] = (outcome) => {
+			endProgress();
+			const text = firstReportLines(buildReport(test, toTestOutcome(outcome), flags)).join("\n");
+			if (flags.json === true) terminal.note(text);
+			else terminal.line(text);
+		};
+		if (single === null) return toTestOutcome(await runSearch(setup, { ...controls, onFailure }));
+		const { result, run } = single;
+		const check = setup.checks.find(({ id }) => id === result.failure?.check);
+		if (check === undefined || run?.checked == null) return single;
+		const found = { seed: run.seed, check, faults: run.faults, run: run.checked };
+		const explain = (): ReturnType<typeof explainOnPool> => explainOnPool(setup, found, controls);
+		return toTestOutcome(await concludeFailure({ setup, found, result }, explain, { onFailure }));
+	});
+}
+
+async function execute(test: Test, execution: Execution): Promise<TestOutcome> {
+	const { setup } = test;
+	const { flags, terminal } = execution;
 	const watch = traceOf(flags, terminal);
-	if (record !== undefined) return testInTurn(setup, { record: (run) => record({ ...run, signal }), watch });
-	if (setup.spec.seeds === 1 && flags.exercise === undefined) {
-		if (setup.space.kinds.length === 0) return testInTurn(setup, { watch });
-		// A search would run the seed without faults, with them, and again for the report. Only a failure needs it, for
-		// shrinking. A log must be that of the reported run, which is not known yet.
-		const outcome = watch === undefined ? await testInTurn(setup) : null;
-		if (outcome?.result.failure === null) return outcome;
-	}
-	const includesOverLimit = flags.save !== undefined || watch !== undefined;
-	const poolFlags = threads === undefined ? flags : { threads: String(threads), ...flags };
-	return observeResult(setup, await search(setup, poolFlags, terminal), { includesOverLimit, watch });
+	// One run gains nothing from the pool. A log must be that of the reported run, which shrinking may change.
+	const isSingle = setup.spec.seeds === 1 && setup.isWorkload === true;
+	if (isSingle && watch !== undefined && setup.space.kinds.length === 0) return testInTurn(setup, { watch });
+	const outcome = await search(test, execution, isSingle ? await testInTurn(setup) : null);
+	if (execution.interruption.signal.aborted) return outcome;
+	return observeResult(setup, outcome, { includesOverLimit: flags.save !== undefined || watch !== undefined, watch });
 }
 
 async function noteProgramWarnings({ file, setup }: Test, { root }: TestFlags, terminal: Terminal): Promise<void> {
@@ -96,41 +134,58 @@ async function testCommand(request: TestRequest, terminal: Terminal): Promise<Ex
 	if (save !== undefined && !force) requireNewSessionPath(save);
 	requirePicturePath(flags);
 	for (const note of [...setup.warnings, ...(test.notes ?? [])]) terminal.note(printable(`Note: ${note}`));
-	await noteProgramWarnings(test, flags, terminal);
-	if (!json) terminal.line(printable(`${test.title}, ${pluralise(setup.spec.seeds, "seed")}.`));
-	if (test.record === undefined) return reportOutcome(test, await execute(test, flags, terminal), flags, terminal);
-	// A run of real processes cannot be repeated, so the first signal must let it be saved.
-	return withInterruptSignal(terminal, async (signal) =>
-		reportOutcome(test, await execute(test, flags, terminal, signal), flags, terminal),
-	);
+	// The limit of events ends a run. The limit of time only guards against a bug in Quorate.
+	const threads = test.threads === undefined ? {} : { threads: String(test.threads) };
+	const pool = new BatchPool(parseWorkLimits({ ...threads, ...flags, timeLimit: "1h", memoryMb: "2048" }));
+	const execution = { flags, terminal, pool, interruption: new AbortController() };
+	try {
+		// They start while this thread reviews the code.
+		if (flags.exercise !== undefined) pool.startThreads(earlyThreadsMax);
+		await noteProgramWarnings(test, flags, terminal);
+		if (!json) terminal.line(printable(`${test.title}, ${pluralise(setup.spec.seeds, "seed")}.`));
+		const { record } = test;
+		if (record === undefined) return await reportOutcome(test, await execute(test, execution), execution);
+		// A run of real processes cannot be repeated, so the first signal must let it be saved.
+		return await withInterruptSignal(terminal, async (signal) => {
+			const watch = traceOf(flags, terminal);
+			const outcome = await testInTurn(setup, { record: (run) => record({ ...run, signal }), watch });
+			return reportOutcome(test, outcome, execution);
+		});
+	} finally {
+		await pool.close();
+	}
 }
 
-async function reportOutcome(
-	test: Test,
-	{ result, run }: TestOutcome,
-	flags: TestFlags,
-	terminal: Terminal,
-): Promise<ExitCode> {
+/** Prints the verdict of the full test before it tests the levels. */
+async function reportOutcome(test: Test, { result, run }: TestOutcome, execution: Execution): Promise<ExitCode> {
+	const { flags, terminal } = execution;
 	const { save, force = false, json = false } = flags;
+	const { setup, levels } = test;
 	let report = buildReport(test, { result, run }, flags);
+	const context = {
+		isProgramError: result.failure?.check === programErrorsCheck.id,
+		hasInterference: run?.interference !== undefined,
+	};
+	const print = (lines: readonly string[]): void => void terminal.line(lines.join("\n"));
 	try {
-		if (test.levels !== undefined) {
-			const full = { setup: test.setup, verdict: verdictOf(test.setup, { result, run }) };
-			report = { ...report, levels: await testLevels(test.levels, full, (setup) => search(setup, flags, terminal)) };
-		}
 		if (save !== undefined && run !== null) {
-			await saveRun(test.setup, { result, run }, { path: save, replaces: force });
+			await saveRun({ result, run }, { path: save, replaces: force });
 			report = { ...report, saved: save };
 		} else if (save !== undefined && result.status === "cancelled")
 			terminal.note("Nothing was saved, because the test stopped before it had a run to report.");
 		report = { ...report, picture: await writePicture(report.anomaly, flags, terminal) };
 	} finally {
 		// A full disk must not cost the result of a long test.
-		const context = {
-			isProgramError: result.failure?.check === programErrorsCheck.id,
-			hasInterference: run?.interference !== undefined,
-		};
-		for (const line of json ? [printableJson(report)] : testReportLines(report, context)) terminal.line(line);
+		if (!json) print(testReportLines(report, context));
+		if (levels !== undefined) {
+			const full = { setup, verdict: verdictOf(setup, { result, run }) };
+			const tested = await withControls(execution, (options) =>
+				testLevels(levels, full, (level) => findFailure(level, options)),
+			);
+			report = { ...report, levels: tested };
+			if (!json) print(levelLines(tested));
+		}
+		if (json) print([printableJson(report)]);
 	}
 	return exitCodeOfTest(report, result);
 }

@@ -7,6 +7,7 @@ import { QuorateError } from "../../../shared/errors.ts";
 import type { SearchResult } from "../../../shared/search/search-spec.ts";
 import { prepareSearch, type SearchSetup } from "../../batch/search-setup.ts";
 import type { Exercise } from "../../run/lesson-exercise.ts";
+import { printable } from "../format.ts";
 
 /** Part of the `--json` output. */
 export interface LevelReport
@@ -88,5 +89,5 @@ export function levelLines(levels: readonly LevelReport[]): readonly string[] {
 	});
 	const hasOwnSeeds = levels.slice(0, -1).some(({ command }) => command !== null);
 	const notes = hasOwnSeeds ? ["Each level is a separate test, and names the first seed that fails in it."] : [];
-	return [describeLevels(levels), ...lines, ...notes];
+	return ["", describeLevels(levels), ...lines, ...notes].map(printable);
 }

@@ -11,12 +11,12 @@ import type { Latencies } from "../../../os/maelstrom/statistics.ts";
 import type { AnomalyExcerpt } from "../../../shared/check/anomaly-excerpt.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
 import { formatDurationText } from "../../../shared/units.ts";
-import type { NodeError, RunStatistics } from "../../maelstrom/run-summary.ts";
+import type { NodeError, RunStatistics } from "../../batch/run-summary.ts";
 import type { Lag } from "../../processes/pace.ts";
 import { formatCount, pluralise, printable } from "../format.ts";
 import { ownCommand } from "../own-command.ts";
 import { anomalySentences } from "./test-anomaly.ts";
-import { type LevelReport, levelLines } from "./test-levels.ts";
+import type { LevelReport } from "./test-levels.ts";
 
 /** Also the `--json` output. Its fields are documented: add, but never change or remove. */
 export interface TestReport extends Pick<TestVerdict, "status" | "summary" | "explanation"> {
@@ -32,6 +32,8 @@ export interface TestReport extends Pick<TestVerdict, "status" | "summary" | "ex
 	readonly lag: Lag | null;
 	/** For a failure: the faults that it needs, the scenario's included, and notes on them. */
 	readonly cause: NonNullable<TestVerdict["cause"]> | null;
+	/** Set if the failing run has a shorter time limit than the test. */
+	readonly shortenedTimeLimitUs: number | null;
 	readonly checks: readonly CheckVerdict[];
 	/** For failed transactions: the smallest evidence. */
 	readonly anomaly: AnomalyExcerpt | null;
@@ -169,6 +171,23 @@ function viewLines({ anomaly, picture, saved, command }: TestReport): readonly s
 	];
 }
 
+function shorteningNotes({ shortenedTimeLimitUs: limitUs }: TestReport): readonly string[] {
+	return limitUs === null ? [] : [`The failure comes early, so this run has a time limit of ${timeText(limitUs)}.`];
+}
+
+/** Printed as soon as a test has failed. */
+export function firstReportLines({ summary, explanation, anomaly, command }: TestReport): readonly string[] {
+	return [
+		summary,
+		// The explanation of an anomaly is a long paragraph.
+		...labelled("reason", anomaly === null ? explanation.split("\n") : []),
+		...labelled("again", optional(command)),
+		"Looking for a simpler run and for the cause. Ctrl-C keeps this failure.",
+		"",
+	].map(printable);
+}
+
+/** Without the levels. */
 export function testReportLines(report: TestReport, context: ReportContext): readonly string[] {
 	const { isProgramError } = context;
 	const { status, summary, seed, faults, checks, errors, statistics, digest, saved, command } = report;
@@ -182,13 +201,15 @@ export function testReportLines(report: TestReport, context: ReportContext): rea
 		...errorLines(errors),
 		...labelled("hint", optional(report.hint)),
 		...(isFailure
-			? [...labelled("faults", report.cause?.faults ?? faults), ...labelled("note", report.cause?.notes ?? [])]
+			? [
+					...labelled("faults", report.cause?.faults ?? faults),
+					...labelled("note", [...(report.cause?.notes ?? []), ...shorteningNotes(report)]),
+				]
 			: labelled("last run", digest === null ? [] : [`seed ${seed}`])),
 		...(statistics === null || isProgramError ? [] : statisticsLines(statistics)),
 		...labelled("digest", optional(digest)),
 		...labelled("saved", optional(saved)),
 		...labelled("again", isFailure ? optional(command) : []),
 		...(isFailure ? viewLines(report) : []),
-		...(report.levels === null ? [] : ["", ...levelLines(report.levels)]),
 	].map(printable);
 }

@@ -3,9 +3,10 @@
 import { type TestVerdict, testVerdict } from "../../../application/batch/test-verdict.ts";
 import { defaultConsistencyModel } from "../../../os/maelstrom/transactions/models.ts";
 import { passCaveat } from "../../../os/maelstrom/transactions/transaction-checker.ts";
-import { faultKindInfo } from "../../../shared/search/fault-kinds.ts";
+import { faultKindInfo, scheduledFaultLine } from "../../../shared/search/fault-kinds.ts";
 import type { SearchResult } from "../../../shared/search/search-spec.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
+import { usPerSecond } from "../../../shared/units.ts";
 import type { SearchSetup } from "../../batch/search-setup.ts";
 import { describeInterference } from "../../maelstrom/interference.ts";
 import { relevantVerdicts, type TestOutcome } from "../../maelstrom/test-run.ts";
@@ -35,11 +36,15 @@ export function buildReport(
 ): TestReport {
 	const verdict = verdictOf(setup, { result, run });
 	const seed = run?.seed ?? verdict.seed;
-	const faults = run?.commands ?? [];
+	// Real processes cannot repeat a run exactly, so their faults after the failure are of no use.
+	const earlierFaults = run?.recordedPlan && result.failure?.cause.faults.map(({ line }) => line);
+	const faults = earlierFaults ?? run?.faults.map(scheduledFaultLine) ?? [];
+	const { fromUs, healUs } = (run?.setup ?? setup).space;
+	const changedFlags = healUs < setup.space.healUs ? { timeLimit: String((healUs - fromUs) / usPerSecond) } : {};
 	const checked = run?.checked ?? null;
 	const errors = run?.summary.errors ?? [];
 	const interference = run?.interference;
-	const statistics = run === null || checked === null ? null : run.summary.statistics();
+	const statistics = run === null || checked === null ? null : run.summary.statistics;
 	// Without the run, its faults are not known and must be drawn again.
 	const redraw = run === null && flags.nemesis !== undefined ? [...nemesisArguments(flags), "--seeds", "1"] : [];
 	const limit = flags.maxEvents === undefined ? [] : ["--max-events", flags.maxEvents];
@@ -58,6 +63,7 @@ export function buildReport(
 		faults,
 		lag: interference?.kind === "lag" ? { sinceUs: interference.sinceUs, behindUs: interference.behindUs } : null,
 		cause: verdict.cause ?? null,
+		shortenedTimeLimitUs: "timeLimit" in changedFlags ? healUs - fromUs : null,
 		checks: checked === null ? [] : relevantVerdicts(setup, checked),
 		anomaly: checked?.verdicts.find(({ id }) => id === result.failure?.check)?.anomaly ?? null,
 		errors,
@@ -69,7 +75,13 @@ export function buildReport(
 		command:
 			seed === null
 				? null
-				: joinShellWords([...ownCommand(), "test", ...redraw, ...limit, ...repeatArguments({ seed, faults })]),
+				: joinShellWords([
+						...ownCommand(),
+						"test",
+						...redraw,
+						...limit,
+						...repeatArguments({ seed, faults, changedFlags }),
+					]),
 		levels: null,
 	};
 }

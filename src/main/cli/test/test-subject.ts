@@ -31,6 +31,8 @@ import { type ExerciseLevels, findLevel, prepareLevelTest } from "./test-levels.
 interface RunToRepeat {
 	readonly seed: number;
 	readonly faults: readonly string[];
+	/** Replaces those given, such as the time limit of a shortened run. */
+	readonly changedFlags: Pick<TestFlags, "timeLimit">;
 }
 
 export interface Test {
@@ -58,8 +60,13 @@ export interface Test {
 
 const atArguments = (lines: readonly string[]): readonly string[] => lines.flatMap((line) => ["--at", line]);
 
-function workloadArguments(flags: TestFlags, { seed, faults }: RunToRepeat): readonly string[] {
-	return [...labArguments(flags), "--seed", String(seed), ...atArguments([...flags.at, ...faults])];
+function workloadArguments(flags: TestFlags, { seed, faults, changedFlags }: RunToRepeat): readonly string[] {
+	return [
+		...labArguments({ ...flags, ...changedFlags }),
+		"--seed",
+		String(seed),
+		...atArguments([...flags.at, ...faults]),
+	];
 }
 
 function requireOneFile(args: readonly string[]): string {

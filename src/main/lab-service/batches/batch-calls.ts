@@ -86,6 +86,9 @@ const searchWork = (fileReader: ReaderClient): BatchWork<SearchSetup, SearchStat
 			pool,
 			signal,
 			openStore: () => ({ saved: [...state.seeds], append: (seed) => state.seeds.push(seed) }),
+			onFailure(outcome) {
+				state.result = outcome.result;
+			},
 			onProgress(progress) {
 				state.progress = progress;
 				onProgress(progress.done, progress.total);

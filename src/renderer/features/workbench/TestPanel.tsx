@@ -1,6 +1,7 @@
 /** The progress of the workbench's test, and its result. */
 import type { ReactElement } from "react";
-import { causeGroups } from "../../../application/batch/cause-text.ts";
+import { causeLines } from "../../../application/batch/cause-text.ts";
+import type { TestVerdict } from "../../../application/batch/test-verdict.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { SearchProgress } from "../../../shared/search/search-spec.ts";
 import { useApp } from "../../parts/context.ts";
@@ -11,9 +12,9 @@ import { strings } from "../../strings.ts";
 import { useIsOutdated, useWorkbench } from "./context.ts";
 import { LevelList, statusLooks } from "./LevelList.tsx";
 import {
+	type EarlyResult,
 	type FinishedTest,
 	failingScenario,
-	type RunningLevel,
 	shownLevelOf,
 	shownOutcome,
 	type TestOutcome,
@@ -27,8 +28,9 @@ export function TestPanel(): ReactElement {
 	return (
 		<Scroll className="scroll workbench-test" label={labels.outcome}>
 			{test.kind === "none" && <p className="soft">{labels.none}</p>}
-			{test.kind === "running" && <Progress progress={test.progress} level={test.level} />}
+			{test.kind === "running" && <Progress progress={test.progress} level={test.early?.level} />}
 			<div role="status">
+				{test.kind === "running" && test.early !== undefined && <FullTest {...test.early} />}
 				{test.kind === "cancelled" && <h2>{labels.cancelled}</h2>}
 				{test.kind === "refused" && <Refusal {...test} />}
 				{test.kind === "finished" && <Result test={test} />}
@@ -42,22 +44,34 @@ function Progress({
 	level,
 }: {
 	readonly progress: SearchProgress | null;
-	readonly level: RunningLevel | undefined;
+	readonly level: string | undefined;
 }): ReactElement {
 	const text = progress === null ? labels.starting : strings.search[progress.phase](progress.done, progress.total);
 	return (
 		<>
-			{level !== undefined && <p>{labels.testingLevel(level.title)}</p>}
+			{level !== undefined && <p>{labels.testingLevel(level)}</p>}
 			<p className="number">{text}</p>
 			<progress max={Math.max(1, progress?.total ?? 1)} value={progress?.done ?? 0} aria-label={text} />
-			{level !== undefined && (
-				<div className="workbench-full-test">
-					<h2>{labels.fullTest}</h2>
-					{level.full.verdict.seed !== null && <p className="soft">{labels.opensLater}</p>}
-					<Details outcome={level.full} plan={level.plan} />
-				</div>
-			)}
 		</>
+	);
+}
+
+function Heading({ status, isOutdated }: Pick<TestVerdict, "status"> & { readonly isOutdated: boolean }): ReactElement {
+	const [Icon, tone] = statusLooks[status];
+	return (
+		<h2 className={isOutdated ? "soft" : `tone-${tone}`}>
+			<Icon aria-hidden="true" /> {labels.headings[status]}
+		</h2>
+	);
+}
+
+function FullTest({ full, plan }: EarlyResult): ReactElement {
+	return (
+		<div className="workbench-full-test">
+			<Heading status={full.verdict.status} isOutdated={false} />
+			<Details outcome={full} plan={plan} />
+			{full.verdict.seed !== null && <p className="soft">{labels.opensLater}</p>}
+		</div>
 	);
 }
 
@@ -88,15 +102,11 @@ function Refusal({ reason, isBusy }: { readonly reason: string; readonly isBusy:
 function Result({ test }: { readonly test: FinishedTest }): ReactElement {
 	const workbench = useWorkbench();
 	const isOutdated = useIsOutdated(test.inputs);
-	const { status } = test.verdict;
-	const [Icon, tone] = statusLooks[status];
 	const outcome = shownOutcome(test);
 	return (
 		<>
 			<div className="workbench-verdict">
-				<h2 className={isOutdated ? "soft" : `tone-${tone}`}>
-					<Icon aria-hidden="true" /> {labels.headings[status]}
-				</h2>
+				<Heading status={test.verdict.status} isOutdated={isOutdated} />
 				{failingScenario(test) !== null && (
 					<button type="button" className="button" onClick={() => void workbench.openFailure(test)}>
 						{isOutdated ? labels.retry : labels.open}
@@ -119,16 +129,15 @@ function Details({
 }): ReactElement {
 	const { status, summary, explanation } = verdict;
 	const { failure } = result;
-	const faults = failure === null ? null : causeGroups(failure, (fault) => causeText(fault, plan));
-	const mayOmitFaults = failure?.cause?.hasHiddenFault === false && (level ?? plan).story.length > 0;
+	const faults = failure === null ? [] : causeLines(failure, (fault) => causeText(fault, plan));
+	const isUntested = failure?.cause.isUntested === true;
+	const mayOmitFaults = !isUntested && failure?.cause.hasHiddenFault === false && (level ?? plan).story.length > 0;
 	return (
 		<>
 			<p>{summary}</p>
 			{explanation !== "" && <p className="workbench-explanation">{asSentence(explanation, plan)}</p>}
-			<FaultList title={labels.needed} faults={faults?.needed ?? []} />
-			<FaultList title={labels.untested} faults={faults?.untested ?? []} />
-			<FaultList title={labels.timing} faults={faults?.timing ?? []} className="soft" />
-			{failure?.cause?.faults.some(isRestart) === true && <p>{labels.restart}</p>}
+			<FaultList title={isUntested ? labels.untested : labels.needed} faults={faults} />
+			{failure?.cause.faults.some(isRestart) === true && <p>{labels.restart}</p>}
 			{mayOmitFaults && <p className="soft">{labels.unlisted}</p>}
 			{verdict.cause?.notes.map((note) => (
 				<p key={note} className="soft">
@@ -152,15 +161,13 @@ function Details({
 function FaultList({
 	title,
 	faults,
-	className,
 }: {
 	readonly title: (count: number) => string;
 	readonly faults: readonly string[];
-	readonly className?: string;
 }): ReactElement | null {
 	if (faults.length === 0) return null;
 	return (
-		<div className={className}>
+		<div>
 			<p className="workbench-fault-title">{title(faults.length)}</p>
 			<ul>
 				{faults.map((text, index) => (

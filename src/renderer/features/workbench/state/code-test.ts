@@ -59,17 +59,18 @@ export function failingScenario(test: FinishedTest): Scenario | null {
 	return { seed, faults: commands, invariants: failure?.isAddedInvariant === true ? [failure.check] : [], ...level };
 }
 
-/** A level that is being tested, because the full test has not passed. */
-export interface RunningLevel {
-	readonly title: string;
+/** The result of the full test, while its failure is shrunk or the levels are tested. */
+export interface EarlyResult {
 	readonly full: TestOutcome;
 	readonly plan: Plan;
+	/** The title of the level that is being tested. */
+	readonly level?: string;
 }
 
 export type TestState =
 	| { readonly kind: "none" | "cancelled" }
 	/** The progress is null until the job has started. */
-	| { readonly kind: "running"; readonly progress: SearchProgress | null; readonly level?: RunningLevel | undefined }
+	| { readonly kind: "running"; readonly progress: SearchProgress | null; readonly early?: EarlyResult | undefined }
 	/** `isBusy`: another batch is running. */
 	| { readonly kind: "refused"; readonly reason: string; readonly isBusy: boolean }
 	| FinishedTest;
@@ -128,6 +129,7 @@ export class CodeTest {
 		const { batch, job, result } = await this.#follow(
 			(await this.#client.call("tests.start", { runId, spec })).test,
 			signal,
+			(known) => (known === null ? undefined : { full: { verdict: testVerdict(known, spec), result: known }, plan }),
 		);
 		if (job.state === "failed" && job.error !== null)
 			return { kind: "refused", reason: errorSentences(job.error).join(" "), isBusy: false };
@@ -152,7 +154,11 @@ export class CodeTest {
 				.call("tests.startAnother", { batch: full.batch, spec })
 				.catch(reportUnless("too-busy"));
 			if (started === undefined) break;
-			const { result } = await this.#follow(started.test, signal, { title: level.title, full, plan: full.plan });
+			const { result } = await this.#follow(started.test, signal, () => ({
+				full,
+				plan: full.plan,
+				level: level.title,
+			}));
 			if (result === null) break;
 			const scenario = { title: level.title, story: level.test?.scenario ?? [] };
 			outcomes.set(level.id, { verdict: testVerdict(result, spec), result, level: scenario });
@@ -164,8 +170,12 @@ export class CodeTest {
 		}));
 	}
 
-	/** Reads the test after each change of its job, until that has ended. */
-	async #follow({ batch, job: { jobId } }: SearchView, signal: AbortSignal, level?: RunningLevel): Promise<SearchView> {
+	/** Reads the test after each change of its job, until that has ended. A failure is known before that. */
+	async #follow(
+		{ batch, job: { jobId } }: SearchView,
+		signal: AbortSignal,
+		earlyOf: (known: SearchView["result"]) => EarlyResult | undefined,
+	): Promise<SearchView> {
 		let changed = Promise.withResolvers<void>();
 		const unsubscribe = this.#client.on("job", (push) => push.job.id === jobId && changed.resolve());
 		const cancelJob = (): void =>
@@ -176,7 +186,7 @@ export class CodeTest {
 			for (;;) {
 				const { test } = await this.#client.call("tests.read", { batch });
 				if (test.job.state !== "running") return test;
-				this.store.set({ test: { kind: "running", progress: test.progress, level } });
+				this.store.set({ test: { kind: "running", progress: test.progress, early: earlyOf(test.result) } });
 				await changed.promise;
 				changed = Promise.withResolvers();
 			}

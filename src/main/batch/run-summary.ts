@@ -27,6 +27,14 @@ export interface NodeError {
 	readonly log: readonly string[];
 }
 
+export interface RunSummary {
+	/** The first error of each node, in the order of time. */
+	readonly errors: readonly NodeError[];
+	/** The time of the latest observed event. */
+	readonly lastUs: number;
+	readonly statistics: RunStatistics;
+}
+
 const logLinesMax = 10;
 const sentKind = kindId("messageSent");
 const factKind = kindId("factStated");
@@ -36,12 +44,10 @@ const receiverOffset = offsetOf("messageSent", "to");
 const factNameOffset = offsetOf("factStated", "name");
 const crashReasonOffset = offsetOf("nodeCrashed", "reason");
 
-export class RunSummary implements EventObserver {
+export class RunSummariser implements EventObserver {
 	readonly kindIds: ReadonlySet<number> = new Set([sentKind, factKind, logKind, crashKind]);
-	/** The first error of each node, in the order of time. */
-	readonly errors: NodeError[] = [];
-	/** The time of the latest observed event. */
-	lastUs = 0;
+	readonly #errors: NodeError[] = [];
+	#lastUs = 0;
 	readonly #plan: Plan;
 	readonly #isClient: readonly boolean[];
 	readonly #history = new History();
@@ -59,7 +65,7 @@ export class RunSummary implements EventObserver {
 		const node = this.#plan.nodes[index]?.name ?? "";
 		const log = this.#logs[index] ?? [];
 		const atUs = readUs(words, start + recordAtWord);
-		this.lastUs = atUs;
+		this.#lastUs = atUs;
 		switch (words[start]) {
 			case sentKind:
 				this.#messages.all++;
@@ -77,21 +83,22 @@ export class RunSummary implements EventObserver {
 			case crashKind:
 				if (
 					crashReasons[words[start + crashReasonOffset] as number] === "command" ||
-					this.errors.some((error) => error.node === node)
+					this.#errors.some((error) => error.node === node)
 				)
 					break;
-				this.errors.push({ node, atUs, error: String(decode(bodyOf(words, start))), log: [...log] });
+				this.#errors.push({ node, atUs, error: String(decode(bodyOf(words, start))), log: [...log] });
 		}
 	}
 
-	statistics(): RunStatistics {
+	summary(): RunSummary {
 		const history = measureHistory(this.#history.operations);
 		const { all, servers } = this.#messages;
 		const { operations } = history;
-		return {
+		const statistics = {
 			...history,
 			messages: { all, servers },
 			messagesPerOperation: operations === 0 ? null : { all: all / operations, servers: servers / operations },
 		};
+		return { errors: this.#errors, lastUs: this.#lastUs, statistics };
 	}
 }
