@@ -27,9 +27,6 @@ export interface SlotLoad {
 	readonly weightSum: number;
 }
 
-const leafAt = ({ elapsedRatio }: SequenceOptions, leafCount: number): number =>
-	Math.min(leafCount - 1, Math.floor(elapsedRatio() * leafCount));
-
 /** The leaves below the root of the smallest complete tree with at least `leafCount` leaves. */
 function rootSpan(leafCount: number, fanOut: number): number {
 	let span = 1;
@@ -45,20 +42,21 @@ const timedFanOut = 8;
  */
 export class TimedKeys implements KeySequence {
 	readonly #options: SequenceOptions;
+	/** Not rounded, so that a shorter time limit gives the same keys up to its end. */
 	readonly #leafCount: number;
 	/** This client's writes, by the position of their key. */
 	readonly #writeCounts = new Map<number, number>();
 
 	constructor(options: SequenceOptions, { writeCount, weight, weightSum }: SlotLoad) {
 		this.#options = options;
-		this.#leafCount = Math.max(1, Math.ceil((writeCount * weight) / weightSum / options.writesPerKey));
+		this.#leafCount = (writeCount * weight) / weightSum / options.writesPerKey;
 	}
 
 	current(): number {
-		const leaf = leafAt(this.#options, this.#leafCount);
+		const leaf = Math.floor(Math.min(1, this.#options.elapsedRatio()) * this.#leafCount);
 		// Every client gets at least one value of an inner node.
 		const valueMax = Math.max(this.#options.writesPerKey, this.#options.clientCount);
-		for (let span = rootSpan(this.#leafCount, timedFanOut); span > 1; span /= timedFanOut) {
+		for (let span = rootSpan(leaf + 1, timedFanOut); span > 1; span /= timedFanOut) {
 			const firstLeaf = leaf - (leaf % span);
 			if (this.#nextValue(firstLeaf) <= valueMax) return firstLeaf;
 		}
@@ -120,7 +118,7 @@ export class TicketKeys implements KeySequence {
 
 	/** The nodes that have not expired are those on the path to the current leaf, and all after that leaf. */
 	#firstValidNode(nodeMin: number): number {
-		let leaf = leafAt(this.#options, this.#leafCount);
+		let leaf = Math.min(this.#leafCount - 1, Math.floor(this.#options.elapsedRatio() * this.#leafCount));
 		/** The leaves below `node`. */
 		let span = rootSpan(this.#leafCount, ticketFanOut);
 		let node = 0;

@@ -61,6 +61,14 @@ test("only a client that crashes goes back to the committed offset of its key", 
 	expect(countRestarts("50ms")).toBeGreaterThan(1);
 });
 
+test("a shorter time limit gives the same requests up to its end", () => {
+	const requestsOf = (timeLimit: string): readonly unknown[] =>
+		runWorkload({ ...kafka, writesPerKey: 4, timeLimit }, shared(logServer()))
+			.operations.filter(({ calledUs }) => calledUs < 430_000)
+			.map(({ request }) => request);
+	expect(requestsOf("430ms")).toEqual(requestsOf("1s"));
+});
+
 const keysOf = ({ request }: Operation): readonly string[] => Object.keys(request.offsets ?? {});
 
 test("the first final poll of a client asks for every key that it has sent to, from offset 0", () => {
