@@ -16,12 +16,23 @@ import { Badge } from "../parts/Badge.tsx";
 import type { DrawingProps } from "../view.ts";
 import { describeLocks } from "./captions.ts";
 import { lessonDeadlockStrings as labels } from "./lesson-strings.ts";
-import { type DeadlockMember, deadlockFacts, readDeadlockMembers, readDetectedCycles } from "./model.ts";
+import {
+	type DeadlockMember,
+	deadlockFacts,
+	hasLastingCycle,
+	readDeadlockMembers,
+	readDetectedCycles,
+} from "./model.ts";
 import "./deadlock-drawing.css";
+
+/** A cycle is marked only after this time, so that students can first look for it and predict what it does. */
+const markedAfterUs = 2_000_000;
 
 export function DeadlockDrawing({ run }: DrawingProps): ReactElement {
 	const viewProps = useViewProps(run, deadlockFacts);
-	const members = readDeadlockMembers(viewProps);
+	const graph = readDeadlockMembers(viewProps);
+	const marksCycles = hasLastingCycle(graph, viewProps.atUs - markedAfterUs);
+	const members = marksCycles ? graph : graph.map((member) => ({ ...member, isInCycle: false }));
 	// Transfers are the only spans of this service, and none ends with an error.
 	const finishedCount = useRunTotal(run, "count spanFinished");
 	const gaveUpCount = readDetectedCycles(viewProps).count;
@@ -32,16 +43,17 @@ export function DeadlockDrawing({ run }: DrawingProps): ReactElement {
 		</>
 	);
 	return (
-		<SummarisedDrawing summary={summary} legend={<ArrowLegend />}>
+		<SummarisedDrawing summary={summary} legend={<ArrowLegend members={members} />}>
 			<WaitForGraph plan={run.plan} members={members} isAtStart={viewProps.facts.length === 0} />
 		</SummarisedDrawing>
 	);
 }
 
-function ArrowLegend(): ReactElement {
+function ArrowLegend({ members }: Pick<GraphProps, "members">): ReactElement {
+	const drawnKinds = new Set(members.filter(({ waitsFor }) => waitsFor !== null).map(({ isInCycle }) => isInCycle));
 	return (
 		<ul className="lesson-legend">
-			{[false, true].map((isInCycle) => (
+			{[...drawnKinds].sort().map((isInCycle) => (
 				<li key={String(isInCycle)}>
 					<svg viewBox="0 0 28 20" className={isInCycle ? "wait is-ring" : "wait"} aria-hidden="true">
 						<path className="wait-line" d="M0 10H18" />

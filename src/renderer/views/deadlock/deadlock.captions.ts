@@ -2,7 +2,8 @@
 import { captionStrings } from "../../strings/captions.ts";
 import { captionEach, good, plain } from "../parts/captions.ts";
 import type { Caption, CaptionSource } from "../view.ts";
-import { type DeadlockMember, deadlockFacts, readDeadlockMembers } from "./model.ts";
+import { describeLocks } from "./captions.ts";
+import { type DeadlockMember, deadlockFacts, hasLastingCycle, readDeadlockMembers } from "./model.ts";
 
 const labels = captionStrings.deadlock;
 /** Cycles form all the time in a working lab, and the detector breaks them sooner. */
@@ -16,9 +17,12 @@ export const captions: CaptionSource = {
 		const byNode = captionEach(members, (member) => describeMember(member, members));
 		const cycle = members.filter(({ isInCycle }) => isInCycle);
 		if (cycle.length === 0) return { byNode, conclusion: { text: labels.none } };
-		const isProblem = cycle.every(({ sinceUs }) => props.atUs - sinceUs >= lastingUs);
+		const isProblem = hasLastingCycle(members, props.atUs - lastingUs);
 		return { byNode, conclusion: { text: isProblem ? labels.deadlocked(cycle.length) : labels.recent, isProblem } };
 	},
+	readForLesson: (props) => ({
+		byNode: captionEach(readDeadlockMembers(props), (member) => plain(describeLocks(member))),
+	}),
 };
 
 function describeMember(member: DeadlockMember, members: readonly DeadlockMember[]): Caption | null {

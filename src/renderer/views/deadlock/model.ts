@@ -73,6 +73,12 @@ export function findCycles(waitsFor: readonly (number | null)[]): readonly (read
 	return cycles;
 }
 
+/** Whether there is a cycle, and all members of cycles have been waiting since `sinceUs` or longer. */
+export function hasLastingCycle(members: readonly DeadlockMember[], sinceUs: number): boolean {
+	const inCycle = members.filter(({ isInCycle }) => isInCycle);
+	return inCycle.length > 0 && inCycle.every((member) => member.sinceUs <= sinceUs);
+}
+
 export interface DetectedCycle {
 	readonly detectedBy: string;
 	/** Cycle length; 0 if the deadlock was only suspected after a timeout. */

@@ -1,17 +1,17 @@
 /** Captions for the quorum store: the items that each replica lacks, and the hints that it holds. Pure. */
 
-import { hintStored, versionsStored } from "../../../os/quorum-store/fact-names.ts";
 import { captionStrings } from "../../strings/captions.ts";
 import { captionEach, plain, warning } from "../parts/captions.ts";
 import { listMembers } from "../parts/members.ts";
 import type { CaptionSource } from "../view.ts";
+import { captionCart, cartFacts } from "./captions.ts";
 import { readQuorum } from "./model.ts";
 
 const labels = captionStrings.quorum;
 
 export const captions: CaptionSource = {
 	services: ["quorum-store"],
-	factNames: [versionsStored, hintStored],
+	factNames: cartFacts,
 	read(props) {
 		const { keys, hints } = readQuorum(props);
 		const byNode = captionEach(listMembers(props, "quorum-store"), ({ node, name }) => {
@@ -23,4 +23,5 @@ export const captions: CaptionSource = {
 		});
 		return { byNode };
 	},
+	readForLesson: captionCart,
 };

@@ -2,22 +2,27 @@
 import type { ReactElement } from "react";
 import { formatThousands } from "../../../shared/units.ts";
 import { clockText } from "../../parts/time-text.ts";
+import { ClusterDrawing } from "../drawing/ClusterDrawing.tsx";
 import { ClusterWithTable } from "../drawing/ClusterWithTable.tsx";
 import { useViewProps } from "../drawing/use-view-props.ts";
-import type { Caption, DrawingProps } from "../view.ts";
+import { plain } from "../parts/captions.ts";
+import type { DrawingProps } from "../view.ts";
 import { type BankModel, buildBankModel } from "./drawing-model.ts";
 import { lessonBankStrings as labels } from "./lesson-strings.ts";
 import { snapshotFacts } from "./model.ts";
 import "./snapshot.css";
 
 export function BankDrawing(props: DrawingProps): ReactElement {
-	const bank = buildBankModel(useViewProps(props.run, snapshotFacts));
+	const viewProps = useViewProps(props.run, snapshotFacts);
+	const bank = buildBankModel(viewProps);
 	const byNode = new Map(
-		[...bank.balances].map(([node, coins]): [number, Caption] => [
-			node,
-			{ text: labels.balance(coins), tone: "plain" },
-		]),
+		[...bank.balances].map(([node, coins]) => {
+			const part = bank.count?.parts.get(node);
+			return [node, plain(part ? labels.balanceAndCount(coins, part.balance) : labels.balance(coins))];
+		}),
 	);
+	// Before the run, the column of the coins in transit would give away what a count misses.
+	if (viewProps.atUs === 0) return <ClusterDrawing {...props} captions={{ byNode }} />;
 	return (
 		<ClusterWithTable {...props} captions={{ byNode }} title={labels.title} columns={labels.columns}>
 			<CurrentRow {...bank} />

@@ -11,6 +11,8 @@ export interface LatestCount {
 	readonly usesMarkers: boolean;
 	/** Names of the branches that have not finished their part. */
 	readonly unfinished: readonly string[];
+	/** What the finished branches have recorded, by node index. */
+	readonly parts: ReadonlyMap<number, { readonly balance: number; readonly underway: number }>;
 	/** Null until every branch has finished. */
 	readonly result: SnapshotRow | null;
 }
@@ -58,6 +60,7 @@ function readLatestCount(props: ModelInput): LatestCount | null {
 		begunUs: begun.atUs,
 		usesMarkers: readString(configOf(props, begun.node), "mistake") !== "no-markers",
 		unfinished: unfinished.map(({ name }) => name),
+		parts: new Map(parts.map(({ node, value }) => [node, value])),
 		result,
 	};
 }

@@ -4,6 +4,9 @@ import { plural } from "../../strings/words.ts";
 
 export const lessonBankStrings = {
 	balance: (coins: number) => plural(coins, "coin"),
+	balanceAndCount: (now: number, counted: number) => `has ${formatThousands(now)}, counted ${formatThousands(counted)}`,
+	part: (counted: number, inTransit: number) =>
+		`${formatThousands(counted)} + ${formatThousands(inTransit)} in transit`,
 	title: "The coins now, and in the latest count",
 	columns: ["Coins", "In branches", "In transit", "Total"],
 	now: "Now",

@@ -1,19 +1,18 @@
 /** What the lesson drawing shows: each client's latest ticket, the server's count, and the tickets handed out. Pure. */
 import { ticketGiven } from "../../../os/tickets/fact-names.ts";
-import { captionEach } from "../parts/captions.ts";
-import { isInMemory, listMembers, selectFacts } from "../parts/members.ts";
+import { captionEach, plain } from "../parts/captions.ts";
+import { isInMemory, isWipedSince, listMembers, selectFacts } from "../parts/members.ts";
 import { readString } from "../parts/values.ts";
 import type { Captions, ViewProps } from "../view.ts";
 import { lessonTicketsStrings as labels } from "./lesson-strings.ts";
 import { readClients, type Ticket } from "./model.ts";
 
-/** `facts` is the whole history, not only the latest facts. */
-type History = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf" | "cluster">;
+type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf" | "cluster">;
 
 const serverService = "ticket-server";
 const rowTicketsMax = 15;
 
-export function captionClients(props: History): Captions["byNode"] {
+export function captionClients(props: ModelInput): Captions["byNode"] {
 	return captionEach(readClients(props), ({ tickets }) => {
 		const latest = tickets.at(-1);
 		return latest === undefined
@@ -22,16 +21,16 @@ export function captionClients(props: History): Captions["byNode"] {
 	});
 }
 
-export function captionTickets(props: History): Captions {
+export function captionTickets(props: ModelInput): Captions {
 	const byNode = new Map(captionClients(props));
 	for (const { node } of listMembers(props, serverService)) {
 		const config = props.plan.nodes[node]?.services.find(({ service }) => service === serverService)?.config;
-		const given = selectFacts(props, ticketGiven).filter((entry) => entry.node === node);
-		const text =
-			readString(config, "storage") === "memory"
-				? labels.countInMemory(given.filter((entry) => isInMemory(props, entry)).length)
-				: labels.countOnDisk(given.length);
-		byNode.set(node, { text, tone: "plain" });
+		const isVolatile = readString(config, "storage") === "memory";
+		const latest = selectFacts(props, ticketGiven).findLast((entry) => entry.node === node);
+		const isKept = latest !== undefined && (isVolatile ? isInMemory(props, latest) : !isWipedSince(props, latest));
+		// A ticket is the generation of the disk and the count.
+		const count = isKept ? Number(latest.value.ticket.split("-")[1]) : 0;
+		byNode.set(node, plain(isVolatile ? labels.countInMemory(count) : labels.countOnDisk(count)));
 	}
 	return { byNode };
 }
@@ -41,8 +40,8 @@ export interface TicketRow {
 	readonly tickets: readonly Ticket[];
 }
 
-/** The latest tickets that the server handed out, split at its latest restart. */
-export function readTicketRows(props: History): readonly TicketRow[] {
+/** The latest tickets that the server handed out, split at its latest restart. Needs all facts, not only the latest. */
+export function readTicketRows(props: ModelInput): readonly TicketRow[] {
 	const given = selectFacts(props, ticketGiven);
 	const byTicket = Map.groupBy(given, ({ value }) => value.ticket);
 	const toRow = (title: string, entries: typeof given): TicketRow => ({

@@ -1,10 +1,11 @@
 /** Captions for tickets: each client's latest ticket. Pure. */
-import { ticketReceived } from "../../../os/tickets/fact-names.ts";
+import { ticketGiven, ticketReceived } from "../../../os/tickets/fact-names.ts";
 import type { CaptionSource } from "../view.ts";
-import { captionClients } from "./captions.ts";
+import { captionClients, captionTickets } from "./captions.ts";
 
 export const captions: CaptionSource = {
 	services: ["ticket-client"],
-	factNames: [ticketReceived],
+	factNames: [ticketGiven, ticketReceived],
 	read: (props) => ({ byNode: captionClients(props) }),
+	readForLesson: captionTickets,
 };

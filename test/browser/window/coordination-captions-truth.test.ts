@@ -1,0 +1,69 @@
+/** The lesson captions of snapshots, tickets and deadlocks in real runs, compared with the services' own state. */
+import { expect, test } from "vitest";
+import { InlineExecutor } from "../../../src/core/inline-executor.ts";
+import { Kernel } from "../../../src/core/kernel.ts";
+import { registry } from "../../../src/os/registry.ts";
+import { hasLastingCycle, readDeadlockMembers } from "../../../src/renderer/views/deadlock/model.ts";
+import { captions as bankCaptions } from "../../../src/renderer/views/snapshot/snapshot.captions.ts";
+import { captions as ticketCaptions } from "../../../src/renderer/views/tickets/tickets.captions.ts";
+import type { CaptionProps, CaptionSource } from "../../../src/renderer/views/view.ts";
+import type { Plan } from "../../../src/shared/plan/plan.ts";
+import { LatestFacts } from "../../../src/shared/projection/latest-facts.ts";
+import { Projection } from "../../../src/shared/projection/projection.ts";
+import { labPlan } from "../../support/lab-run.ts";
+
+function start(plan: Plan) {
+	const kernel = new Kernel({ plan, seed: 42, executor: new InlineExecutor(registry) });
+	const facts = new LatestFacts();
+	const projection = new Projection(plan);
+	kernel.log.observe(facts);
+	kernel.log.observe({ onEvent: (words, offset) => projection.apply(words, offset) });
+	const run = (durationUs: number, ...lines: readonly string[]): CaptionProps => {
+		for (const line of lines) kernel.command(line);
+		kernel.advance({ untilUs: kernel.nowUs + durationUs });
+		const cluster = projection.snapshot();
+		return {
+			plan,
+			cluster,
+			atUs: kernel.nowUs,
+			facts: facts.entries(new Set(plan.names.keys()), 4_000),
+			statusOf: (node) => cluster.nodes[node]?.status ?? "down",
+			nameOf: ({ name }) => plan.names[name] ?? "",
+		};
+	};
+	return { run, inspect: (node: number, service: string) => kernel.inspect(node)?.[service] ?? {} };
+}
+
+/** The captions from only those facts that the source subscribes to. */
+function textsOf(source: CaptionSource, props: CaptionProps): readonly string[] {
+	const facts = props.facts.filter((entry) => source.factNames.includes(props.nameOf(entry)));
+	return [...(source.readForLesson?.({ ...props, facts }).byNode.values() ?? [])].map(({ text }) => text);
+}
+
+test("the branches' captions add up to the total that the snapshot found", () => {
+	const { run, inspect } = start(labPlan("bank-snapshot", { parameters: { branches: "3" } }));
+	const numbers = textsOf(bankCaptions, run(1_000_000)).flatMap((text) => text.replaceAll(",", "").match(/\d+/g) ?? []);
+	expect(numbers).toHaveLength(6);
+	expect([numbers.reduce((sum, number) => sum + Number(number), 0)]).toEqual(inspect(0, "snapshot").totals);
+});
+
+test.each([
+	["memory", "count in memory"],
+	["disk", "count on disk"],
+])("with storage in %s, the server's caption has its count, also after a restart and a wipe", (storage, label) => {
+	const { run, inspect } = start(labPlan("tickets", { variant: "no-faults", parameters: { storage } }));
+	const expectCount = (props: CaptionProps): void =>
+		expect(textsOf(ticketCaptions, props).at(-1)).toBe(`${label}: ${inspect(3, "ticket-server").count}`);
+	expectCount(run(1_100_000));
+	expectCount(run(200_000, "crash server", "restart server"));
+	expectCount(run(800_000));
+	expectCount(run(200_000, "crash server", "wipe server", "restart server"));
+	expectCount(run(800_000));
+});
+
+test("a cycle counts as lasting only from the time at which its last member began to wait", () => {
+	const { run } = start(labPlan("deadlock", { parameters: { detector: "off" } }));
+	expect(hasLastingCycle(readDeadlockMembers(run(5_000)), 5_000)).toBe(false);
+	const members = readDeadlockMembers(run(2_000_000));
+	expect([hasLastingCycle(members, 0), hasLastingCycle(members, 2_000_000)]).toEqual([false, true]);
+});
