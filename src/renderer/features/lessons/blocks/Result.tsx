@@ -27,6 +27,7 @@ export function Result({ block, index }: { readonly block: BlockOf<"result">; re
 						<dt>{labels.expected}</dt>
 						<dd>
 							<LessonText text={option.text} blockIndex={index} isInline />
+							{option.feedback !== "" && <LessonText text={option.feedback} blockIndex={index} />}
 						</dd>
 					</div>
 				)}
@@ -39,7 +40,6 @@ export function Result({ block, index }: { readonly block: BlockOf<"result">; re
 				</div>
 			</dl>
 			{hasClassVotes && question !== undefined && <Votes question={question} index={index} />}
-			{option !== undefined && option.feedback !== "" && <LessonText text={option.feedback} blockIndex={index} />}
 		</>
 	);
 }
