@@ -19,7 +19,7 @@ const fixedWidth =
 	(widthUs: number): LabelLayout =>
 	(_, { fromUs }) => ({ fromUs, toUs: fromUs + widthUs });
 const labelTexts = (marks: readonly ReturnType<typeof mark>[], widthUs: number): readonly string[] =>
-	labelMarks(marks, plan, fixedWidth(widthUs)).map(({ text }) => text);
+	labelAllMarks(toBarMarks(marks, plan), fixedWidth(widthUs)).map(({ text }) => text);
 
 test("faults get labels; initial boots and commands do not", () => {
 	const marks = [
@@ -30,9 +30,9 @@ test("faults get labels; initial boots and commands do not", () => {
 		mark(15, "linkCut"),
 	];
 	expect(labelMarks(marks, plan, fixedWidth(1))).toEqual([
-		{ fromUs: 6, toUs: 7, text: "web-2 crashes", markers: [{ atUs: 6, isHealed: false }] },
-		{ fromUs: 12, toUs: 13, text: "web-2 is up", markers: [{ atUs: 12, isHealed: true }] },
-		{ fromUs: 15, toUs: 16, text: "link cut", markers: [{ atUs: 15, isHealed: false }] },
+		{ row: 0, fromUs: 6, toUs: 7, text: "web-2 crashes", markers: [{ atUs: 6, isHealed: false }] },
+		{ row: 0, fromUs: 12, toUs: 13, text: "web-2 is up", markers: [{ atUs: 12, isHealed: true }] },
+		{ row: 0, fromUs: 15, toUs: 16, text: "link cut", markers: [{ atUs: 15, isHealed: false }] },
 	]);
 });
 
@@ -49,6 +49,18 @@ test("marks whose labels would overlap share one label", () => {
 	expect(labelTexts([...crashes, mark(8, "nodeCrashed")], 5)).toEqual(["3 crashes"]);
 	expect(labelTexts([mark(6, "nodeCrashed"), mark(7, "nodeBooted")], 5)).toEqual(["web-1 crashes, is up"]);
 	expect(labelMarks(crashes, plan, fixedWidth(5))[0]?.markers).toHaveLength(2);
+});
+
+test("a lesson merges only the faults of one node or one occasion, and moves the others to further rows", () => {
+	const rowsOf = (...marks: ReturnType<typeof mark>[]) =>
+		labelMarks(marks, plan, fixedWidth(5e6)).map(({ row, text }) => `${row}: ${text}`);
+	const crash = mark(4e6, "nodeCrashed");
+	expect(rowsOf(crash, mark(4.1e6, "nodeCrashed", 1))).toEqual(["0: 2 nodes crash"]);
+	expect(rowsOf(crash, mark(7e6, "nodeBooted"))).toEqual(["0: web-1 crashes, is up"]);
+	expect(rowsOf(crash, mark(7e6, "nodeCrashed", 1))).toEqual(["0: web-1 crashes", "1: web-2 crashes"]);
+	expect(rowsOf(crash, mark(4.1e6, "nodeBooted", 1), mark(4.2e6, "linkCut", -1), mark(4.3e6, "nodePaused", 1))).toEqual(
+		["0: web-1 crashes", "1: web-2 is up, pauses", "2: link cut"],
+	);
 });
 
 test("an event that sets the normal value again is a repair, with its own words", () => {
@@ -82,7 +94,7 @@ test("labels never overlap, even if a merged label is longer", () => {
 		const half = text.length / 4;
 		return { fromUs: (fromUs + toUs) / 2 - half, toUs: (fromUs + toUs) / 2 + half };
 	};
-	const labelled = labelMarks(marks, plan, centred);
+	const labelled = labelAllMarks(toBarMarks(marks, plan), centred);
 	for (const [index, { toUs }] of labelled.entries())
 		expect(labelled[index + 1]?.fromUs ?? Infinity).toBeGreaterThanOrEqual(toUs);
 	expect(labelled.flatMap(({ markers }) => markers)).toHaveLength(4);

@@ -1,7 +1,7 @@
 /** Lays out the fault labels on the time bars and on a lesson's charts. Pure. */
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { FaultMark } from "../features/explore/state/run-state.ts";
-import { type BarMark, describeGroup, endsFault } from "./fault-wording.ts";
+import { type BarMark, describeGroup, endsFault, phraseKeyOf } from "./fault-wording.ts";
 
 interface TimeRange {
 	readonly fromUs: number;
@@ -57,14 +57,34 @@ export function toBarMarks(marks: readonly FaultMark[], plan: Pick<Plan, "nodes"
 	);
 }
 
-/** Labels the marks that a lesson shows. Skips the initial boots at time 0. */
+/** The last row merges any labels that overlap, so that every mark has one. */
+const rowsMax = 3;
+/** Faults of one kind on different nodes count as one occasion within this time. */
+const occasionUs = 1_000_000;
+
+/** Whether the marks, in time order, concern one subject or one occasion. */
+function belongTogether(marks: readonly BarMark[]): boolean {
+	const durationUs = (marks.at(-1)?.atUs ?? 0) - (marks[0]?.atUs ?? 0);
+	if (durationUs === 0 || new Set(marks.map(({ subject }) => subject)).size === 1) return true;
+	return durationUs < occasionUs && new Set(marks.map(phraseKeyOf)).size === 1;
+}
+
+/**
+ * Labels the marks that a lesson shows. Skips the initial boots at time 0. A label that has no room, and does not belong
+ * with its neighbour, moves to a further row.
+ */
 export function labelMarks(
 	marks: readonly FaultMark[],
 	plan: Pick<Plan, "nodes">,
 	layOutLabel: LabelLayout,
-): readonly LabelledMarks[] {
+): readonly (LabelledMarks & { readonly row: number })[] {
 	const visible = marks.filter(({ kind, atUs }) => atUs > 0 && !unlabelledKinds.includes(kind));
-	return labelAllMarks(toBarMarks(visible, plan), layOutLabel);
+	let remaining = toBarMarks(visible, plan);
+	return Array.from({ length: rowsMax }, (_, row) => {
+		const { groups, displaced } = groupMarks(remaining, layOutLabel, row < rowsMax - 1 ? belongTogether : () => true);
+		remaining = displaced;
+		return placeLabels(groups).map((label) => ({ ...label, row }));
+	}).flat();
 }
 
 interface Group {
@@ -79,26 +99,40 @@ const widthUsOf = ({ fromUs, toUs }: TimeRange): number => toUs - fromUs;
 
 /** Labels every mark. Labels move aside for each other, and merge only if that is not enough. */
 export function labelAllMarks(marks: readonly BarMark[], layOutLabel: LabelLayout): readonly LabelledMarks[] {
+	return placeLabels(groupMarks(marks, layOutLabel, () => true).groups);
+}
+
+/** Fills one row. `displaced` are the marks that have no room in it. */
+function groupMarks(
+	marks: readonly BarMark[],
+	layOutLabel: LabelLayout,
+	canShareLabel: (marks: readonly BarMark[]) => boolean,
+): { readonly groups: readonly Group[]; readonly displaced: readonly BarMark[] } {
 	const groups: Group[] = [];
-	const makeGroup = (members: readonly BarMark[]): Group => {
+	const displaced: BarMark[] = [];
+	const makeGroup = (members: readonly BarMark[], last: Group | undefined): Group => {
 		// A label is either past or planned, so that of a mixed group leaves the planned marks to the tooltip.
 		const happened = members.filter(({ isPlanned }) => isPlanned !== true);
 		const worded = happened.length > 0 ? happened : members;
 		const text = describeGroup(worded);
 		const place = layOutLabel(text, { fromUs: worded[0]?.atUs ?? 0, toUs: worded.at(-1)?.atUs ?? 0 });
-		const last = groups.at(-1);
 		const freeUs = last === undefined ? Number.NEGATIVE_INFINITY : last.earliestUs + widthUsOf(last.place);
 		return { marks: members, text, place, earliestUs: Math.max(freeUs, place.fromUs - (place.slack?.earlierUs ?? 0)) };
 	};
 	const fits = ({ place, earliestUs }: Group): boolean => earliestUs <= place.fromUs + (place.slack?.laterUs ?? 0);
 	const sorted = marks.toSorted((a, b) => a.atUs - b.atUs);
 	for (const simultaneous of Map.groupBy(sorted, ({ atUs }) => atUs).values()) {
-		let group = makeGroup(simultaneous);
+		let index = groups.length;
+		let group = makeGroup(simultaneous, groups[index - 1]);
 		// A merged group has a new label, which may overlap the previous group in turn.
-		while (!fits(group)) group = makeGroup([...(groups.pop()?.marks ?? []), ...group.marks]);
-		groups.push(group);
+		while (!fits(group)) {
+			index--;
+			group = makeGroup([...(groups[index]?.marks ?? []), ...group.marks], groups[index - 1]);
+		}
+		if (canShareLabel(group.marks)) groups.splice(index, groups.length, group);
+		else displaced.push(...simultaneous);
 	}
-	return placeLabels(groups);
+	return { groups, displaced };
 }
 
 /** Moves each label from its earliest place towards the preferred one, as far as the next label allows. */

@@ -29,6 +29,9 @@ const sliderStepUs = 100_000;
 const percentStyle = (property: string, ratio: number): CSSProperties =>
 	({ [property]: `${Math.min(1, Math.max(0, ratio)) * 100}%` }) as CSSProperties;
 
+/** Further rows of fault labels are above the first. */
+const rowOffset = (rows: number): string => `${rows * 1.1}em`;
+
 export function TimeBar(): ReactElement | null {
 	const run = useDrawnRun();
 	return run === null ? null : <Bar run={run} />;
@@ -69,7 +72,11 @@ function Bar({ run }: { readonly run: RunController }): ReactElement {
 			<div
 				ref={sliderRef}
 				className={locked || isRunning ? "lesson-slider is-locked" : "lesson-slider"}
-				style={{ ...percentStyle("--now", atUs / lengthUs), ...percentStyle("--reached", reachedUs / lengthUs) }}
+				style={{
+					...percentStyle("--now", atUs / lengthUs),
+					...percentStyle("--reached", reachedUs / lengthUs),
+					marginBlockStart: rowOffset(labelled.at(-1)?.row ?? 0),
+				}}
 			>
 				<input
 					type="range"
@@ -83,13 +90,13 @@ function Bar({ run }: { readonly run: RunController }): ReactElement {
 					onChange={({ currentTarget }) => void lesson.player.seek(Number(currentTarget.value))}
 				/>
 				<span className="lesson-thumb" />
-				{labelled.map(({ text, fromUs, toUs, markers }) => (
-					<Fragment key={fromUs}>
+				{labelled.map(({ text, fromUs, toUs, markers, row }) => (
+					<Fragment key={`${row} ${fromUs}`}>
 						<span
 							className={
 								markers.every(({ isHealed }) => isHealed) ? "lesson-mark-words is-healed" : "lesson-mark-words"
 							}
-							style={percentStyle("--at", (fromUs + toUs) / 2 / lengthUs)}
+							style={{ ...percentStyle("--at", (fromUs + toUs) / 2 / lengthUs), marginBlockStart: rowOffset(-row) }}
 						>
 							{text}
 						</span>

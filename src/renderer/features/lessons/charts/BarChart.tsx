@@ -106,7 +106,7 @@ function Bars({ run, data: { span, reply }, width, height, unitName, isErrors }:
 	const isLeftFree = faultLabels.every(({ fromUs }) => timeToX(fromUs) > margin.left + unitWidth);
 	const isRightFree = faultLabels.every(({ toUs }) => timeToX(toUs) < width - margin.right - unitWidth);
 	const marksTop = unitName === "" || isLeftFree || isRightFree ? 0 : lineHeight;
-	const plotTop = marksTop + lineHeight + 10;
+	const plotTop = marksTop + ((faultLabels.at(-1)?.row ?? 0) + 1) * lineHeight + 10;
 	const valueToY = (value: number): number => plotTop + (height - plotTop - margin.bottom) * (1 - value / yMax);
 	const isUnitLeft = isLeftFree || !isRightFree;
 	const intervalWidth = plotWidth / span.points;
@@ -171,11 +171,12 @@ function Bars({ run, data: { span, reply }, width, height, unitName, isErrors }:
 						{timeText(point * span.stepUs, 2)}
 					</text>
 				))}
-			{faultLabels.map(({ text, markers }) => {
+			{faultLabels.map(({ text, markers, row }) => {
 				const [first] = markers;
 				if (first === undefined || first.atUs > span.toUs) return null;
 				const { atUs } = first;
 				const isHealed = markers.every((marker) => marker.isHealed);
+				const top = marksTop + row * lineHeight;
 				const gap = isNearEnd(atUs, span) ? -markGap : markGap;
 				return (
 					<g key={atUs}>
@@ -187,13 +188,13 @@ function Bars({ run, data: { span, reply }, width, height, unitName, isErrors }:
 									key={position}
 									className={marker.isHealed ? "chart-mark is-healed" : "chart-mark"}
 									// Later lines begin below the label, which they would cross.
-									d={`M${timeToX(marker.atUs)} ${marksTop + (position === 0 ? 6 : lineHeight)}V${valueToY(0)}`}
+									d={`M${timeToX(marker.atUs)} ${top + (position === 0 ? 6 : lineHeight)}V${valueToY(0)}`}
 								/>
 							))}
 						<text
 							className={isHealed ? "fact is-good" : "fact is-bad"}
 							x={timeToX(atUs) + gap}
-							y={marksTop + 18}
+							y={top + 18}
 							textAnchor={gap < 0 ? "end" : "start"}
 						>
 							{text}
