@@ -18,7 +18,7 @@ import { strings } from "../../strings.ts";
 import type { RunController } from "../explore/state/run-controller.ts";
 import { isPlaying, shownUs } from "../explore/state/run-state.ts";
 import { useLesson, useLessonState } from "./context.ts";
-import { isPlaybackLocked, paces } from "./state/lesson-state.ts";
+import { isPlaybackLocked, paces, playingComparison } from "./state/lesson-state.ts";
 import { useDrawnRun } from "./use-drawn-run.ts";
 
 const labels = strings.lesson.time;
@@ -34,12 +34,13 @@ const rowOffset = (rows: number): string => `${rows * 1.1}em`;
 
 export function TimeBar(): ReactElement | null {
 	const run = useDrawnRun();
-	return run === null ? null : <Bar run={run} />;
+	const second = useLessonState(playingComparison);
+	return run === null ? null : <Bar run={second?.controller ?? run} />;
 }
 
 function Bar({ run }: { readonly run: RunController }): ReactElement {
 	const lesson = useLesson();
-	const horizonUs = useLessonState((state) => state.run?.point.atUs ?? 0);
+	const horizonUs = useLessonState((state) => (playingComparison(state) ?? state.run)?.point.atUs ?? 0);
 	const isNotStarted = useStore(run.store, (state) => state.run.virtualUs === 0);
 	const locked = useLessonState((state) => isPlaybackLocked(state) && state.activity !== "running") || isNotStarted;
 	const isRunning = useLessonState((state) => state.activity === "running");

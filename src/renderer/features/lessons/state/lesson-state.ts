@@ -151,6 +151,10 @@ export const isPredictionOpen = ({ progress }: LessonState): boolean =>
 /** Playback controls are disabled while the displayed step asks for a prediction. */
 export const isPlaybackLocked = ({ step }: LessonState): boolean => findOpenBlock(step)?.block.kind === "predict";
 
+/** The second run of a comparison while it plays for the first time. The time bar then belongs to that run. */
+export const playingComparison = ({ activity, compared }: LessonState): LessonRun | null =>
+	activity === "running" ? compared : null;
+
 /** Whether the open block is a task that has not used up its limit of simulation time or commands. */
 export const canIssueCommands = ({ step }: LessonState): boolean => findOpenBlock(step)?.clock?.isExhausted === false;
 

@@ -10,7 +10,7 @@ import { strings } from "../../../strings.ts";
 import type { RunHost } from "../../explore/state/run-host.ts";
 import { isPlaying } from "../../explore/state/run-state.ts";
 import { LessonRun } from "./lesson-run.ts";
-import { isPlaybackLocked, type LessonState, type Pace } from "./lesson-state.ts";
+import { isPlaybackLocked, type LessonState, type Pace, playingComparison } from "./lesson-state.ts";
 import { walkTimeUs } from "./walk.ts";
 
 /**
@@ -112,30 +112,40 @@ export class RunPlayer {
 		this.#baseSpeed = Math.max(1, Math.round(durationUs / 1_000 / targetDurationMs[kind]));
 	}
 
-	/** During an animation, pauses or resumes it. Otherwise starts or pauses a replay of the last animated stretch. */
+	/**
+	 * During an animation, pauses or resumes it. Otherwise starts or pauses a replay of the last animated stretch, in
+	 * both runs of a comparison.
+	 */
 	async togglePlay(): Promise<void> {
 		if (this.#isPreparing && !(await this.#waitUntilPrepared())) return;
 		const state = this.#store.get();
-		const run = state.activity === "running" ? (state.compared ?? state.run) : state.run;
+		const run = playingComparison(state) ?? state.run;
 		if (run === null) return;
 		const { controller } = run;
 		if (state.activity === "running")
 			await this.#host.attempt(isPlaying(controller.state) ? controller.pause() : run.resume(this.#speed));
 		if (state.activity !== "idle" || isPlaybackLocked(state)) return;
-		if (controller.state.cursorUs === null) controller.seek(run.segmentFromUs);
-		// The stretch is empty. Playing at the present would advance the run past the lesson's step.
-		if (controller.state.cursorUs === null) return;
+		const wasPlaying = isPlaying(controller.state);
+		if (controller.state.cursorUs === null) this.#seekAll(run.segmentFromUs);
 		this.#fitSpeed(run.point.atUs - run.segmentFromUs, "segment");
-		await Promise.all([controller.setSpeed(this.#speed), controller.togglePlay()]);
+		// Playing at the present would advance a run past the lesson's step.
+		const rewound = this.#runs.map((shown) => shown.controller).filter(({ state }) => state.cursorUs !== null);
+		await Promise.all(
+			rewound.flatMap((shown) => [shown.setSpeed(this.#speed), wasPlaying ? shown.pause() : shown.play()]),
+		);
 	}
 
 	async seek(atUs: number): Promise<void> {
 		if (this.#isPreparing && !(await this.#waitUntilPrepared())) return;
 		const state = this.#store.get();
-		const { run, activity } = state;
-		if (run === null || isPlaybackLocked(state) || activity !== "idle") return;
-		if (atUs >= run.point.atUs) run.toPresent();
-		else run.controller.seek(atUs);
+		if (!isPlaybackLocked(state) && state.activity === "idle") this.#seekAll(atUs);
+	}
+
+	#seekAll(atUs: number): void {
+		const isAtEnd = atUs >= (this.#store.get().run?.point.atUs ?? 0);
+		for (const run of this.#runs)
+			if (isAtEnd || atUs >= run.point.atUs) run.toPresent();
+			else run.controller.seek(atUs);
 	}
 
 	setPace(pace: Pace): void {
