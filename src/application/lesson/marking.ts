@@ -28,8 +28,9 @@ export function* expectedNumber(
 	{ answer, unit }: BlockOf<"number">,
 	point: RunPoint | null,
 ): Simulated<ReturnType<typeof readPrintedNumber>> {
-	const expectedText = isExpression(answer) ? (yield* valuesAt(point, [answer])).get(answer)?.text : answer;
-	return readPrintedNumber(expectedText ?? "", unit);
+	if (!isExpression(answer)) return readPrintedNumber(answer, unit);
+	const value = (yield* valuesAt(point, [answer])).get(answer);
+	return readPrintedNumber(value?.currentText ?? value?.text ?? "", unit);
 }
 
 /**

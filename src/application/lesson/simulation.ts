@@ -65,11 +65,13 @@ export type SimulationRequest = Infer<typeof simulationRequest>;
 /**
  * The value of an expression. `text` is formatted with a unit ("81%", "250 ms"), and is empty if there is nothing to
  * measure. `number` is the raw value: microseconds for a duration, 0 to 1 for a ratio. `staysFalse` marks a condition
- * that no later event can make true.
+ * that no later event can make true. `currentText` is the value of `nodes` or `latest` regardless of its period, by
+ * which existing assignments mark a number.
  */
 const runValue = z.strictObject({
 	text: text(4_096),
 	number: z.number().nullable(),
+	currentText: text(4_096).optional(),
 	staysFalse: z.literal(true).optional(),
 });
 export type RunValue = Infer<typeof runValue>;

@@ -65,6 +65,8 @@ export class StateFold implements CheckFold {
 	#matchingNodes = new Set<number>();
 	/** The field's value in the last matching fact. */
 	#latestFieldValue: State = null;
+	/** The state at the last active time before `#sinceUs`. */
+	#lastActiveState: State = null;
 	#hasFacts = false;
 	/** Time of the latest observed event; the current state has held at least since then. */
 	#sinceUs = 0;
@@ -86,6 +88,7 @@ export class StateFold implements CheckFold {
 		const atUs = readUs(words, start + recordAtWord);
 		if (atUs > this.#sinceUs) {
 			this.#violation ??= this.#violationUntil(atUs - 1);
+			this.#lastActiveState = this.lastActiveState(atUs - 1);
 			this.#sinceUs = atUs;
 		}
 		const kind = words[start + recordKindWord] as number;
@@ -115,6 +118,11 @@ export class StateFold implements CheckFold {
 		return this.#check.subject.kind === "nodes" ? this.#matchingNodes.size : this.#latestFieldValue;
 	}
 
+	/** The state at the last active time up to `endUs`; null if there was none. */
+	lastActiveState(endUs: number): State {
+		return this.#intervals.overlaps(this.#sinceUs, endUs) ? this.value() : this.#lastActiveState;
+	}
+
 	/** Whether the current state satisfies the comparison. */
 	isCurrentStateSatisfied(): boolean {
 		const state = this.value();
@@ -133,6 +141,7 @@ export class StateFold implements CheckFold {
 		copy.#intervals = this.#intervals.clone();
 		copy.#matchingNodes = new Set(this.#matchingNodes);
 		copy.#latestFieldValue = this.#latestFieldValue;
+		copy.#lastActiveState = this.#lastActiveState;
 		copy.#hasFacts = this.#hasFacts;
 		copy.#sinceUs = this.#sinceUs;
 		copy.#cause = this.#cause;

@@ -13,6 +13,7 @@ import type { EventObserver } from "../log-sink.ts";
 import type { ServiceRegistry } from "../node-api.ts";
 import type { CheckFold } from "./check-fold.ts";
 import { createFoldForCheck } from "./check-set.ts";
+import { StateFold } from "./state-fold.ts";
 
 export interface ValueReading {
 	/** Empty if there is no data yet. */
@@ -62,7 +63,16 @@ export class ValueFold implements EventObserver {
 			const isTrue = this.#isTrue(endUs);
 			return { text: isTrue ? "yes" : "no", number: isTrue ? 1 : 0 };
 		}
-		const value = this.#fold.value(endUs);
+		return this.#toReading(this.#fold.value(endUs));
+	}
+
+	/** Like `read`, but a value of `nodes` or `latest` is that at the end of its period, instead of the current one. */
+	readInPeriod(endUs: number): ValueReading {
+		const isState = this.#expression.comparison === null && this.#fold instanceof StateFold;
+		return isState ? this.#toReading(this.#fold.lastActiveState(endUs)) : this.read(endUs);
+	}
+
+	#toReading(value: number | string | null): ValueReading {
 		if (typeof value === "number") return { text: valueText(value, this.#unit), number: value };
 		return { text: value ?? "", number: null };
 	}

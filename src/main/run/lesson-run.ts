@@ -54,8 +54,10 @@ export class LessonRun {
 			const fold = new ValueFold(parsed, plan, registry);
 			log.observe(fold);
 			const staysFalse = watchForFinalFailure(parsed, unboundedPlan, log);
+			const isStateValue = parsed.comparison === null && ["nodes", "latest"].includes(parsed.subject.kind);
 			const read = (source: ValueFold, atUs: number): RunValue => {
 				const value = source.read(atUs);
+				if (isStateValue) return { ...value, text: source.readInPeriod(atUs).text, currentText: value.text };
 				return value.number === 0 && staysFalse(atUs) ? { ...value, staysFalse: true } : value;
 			};
 			if (parsed.subject.kind !== "invariant") return (atUs) => read(fold, atUs);
