@@ -256,7 +256,7 @@ function Figure({
 				</h3>
 				{isFirst && !isAtStart && <StateChip run={run} />}
 				{block.view === "chart" && block.series.length > 1 && !needsRowChart(block) && (
-					<SeriesLegend series={block.series} />
+					<ul ref={setLegendList} className="lesson-legend" />
 				)}
 			</header>
 			{/* biome-ignore lint/a11y/useKeyWithClickEvents: the keyboard reaches only elements that can be selected */}
@@ -297,7 +297,7 @@ function View({
 	};
 	if (view === "topology") return <ClusterDrawing {...drawingProps} />;
 	if (needsRowChart({ view, series })) return <RowChart run={run} series={series} isSelectable={isSelectable} />;
-	if (view === "chart") return <BarChart run={run} series={series} heading={heading} />;
+	if (view === "chart") return <BarChart run={run} series={series} heading={heading} legendList={legendList} />;
 	const { LessonDrawing } = viewsByName.get(view) ?? {};
 	const captions = captionsByName.get(view);
 	if (LessonDrawing !== undefined) return <LessonDrawing {...drawingProps} />;
@@ -317,20 +317,5 @@ function StateChip({ run }: { readonly run: RunController }): ReactElement {
 		<span className="chip">
 			<Icon aria-hidden="true" /> {playing ? labels.running : labels.paused(timeText(atUs))}
 		</span>
-	);
-}
-
-function SeriesLegend({ series }: { readonly series: BlockOf<"show">["series"] }): ReactElement {
-	return (
-		<ul className="lesson-legend">
-			{series.map(({ label }, index) => (
-				<li key={label}>
-					<svg viewBox="0 0 28 20" className="lesson-drawing" aria-hidden="true">
-						<rect className={`lesson-bar series-${index % 3}`} x={4} y={2} width={20} height={16} />
-					</svg>
-					{label}
-				</li>
-			))}
-		</ul>
 	);
 }

@@ -1,6 +1,7 @@
 /** A bar chart of a run's values over time. Counts and rates are stacked; other series are drawn side by side. */
 
 import { type ReactElement, useMemo, useRef } from "react";
+import { createPortal } from "react-dom";
 import type { BlockOf } from "../../../../application/lesson/lesson.ts";
 import { stripMarkdown } from "../../../../application/lesson/lesson-text.ts";
 import { formatThousands } from "../../../../shared/units.ts";
@@ -12,7 +13,7 @@ import { strings } from "../../../strings.ts";
 import { useDrawingSize } from "../../../views/drawing/use-drawing-size.ts";
 import type { RunController } from "../../explore/state/run-controller.ts";
 import { useSharedAxisMax } from "./ChartScale.tsx";
-import { axisMax, type ChartSpan, countAxisMax, stack } from "./chart-bars.ts";
+import { axisMax, type ChartSpan, countAxisMax, drawnSeries, stack } from "./chart-bars.ts";
 import { EmptyChart } from "./EmptyChart.tsx";
 import { type ChartData, useChartData } from "./use-chart-data.ts";
 
@@ -40,10 +41,12 @@ export function BarChart({
 	run,
 	series,
 	heading,
+	legendList,
 }: {
 	readonly run: RunController;
 	readonly series: Series;
 	readonly heading: string;
+	readonly legendList: HTMLElement | null;
 }): ReactElement {
 	const containerRef = useRef<HTMLDivElement>(null);
 	const size = useDrawingSize(containerRef);
@@ -70,9 +73,20 @@ export function BarChart({
 				</svg>
 			)}
 			{data !== null && <ChartTable data={data} seriesNames={seriesNames} />}
+			{data !== null && legendList !== null && createPortal(legendItems(data, seriesNames), legendList)}
 		</div>
 	);
 }
+
+const legendItems = ({ reply }: ChartData, seriesNames: readonly string[]): readonly ReactElement[] =>
+	drawnSeries(reply.series).map((index) => (
+		<li key={index}>
+			<svg viewBox="0 0 28 20" className="lesson-drawing" aria-hidden="true">
+				<rect className={`lesson-bar series-${index % 3}`} x={4} y={2} width={20} height={16} />
+			</svg>
+			{seriesNames[index]}
+		</li>
+	));
 
 interface BarsProps {
 	readonly run: RunController;

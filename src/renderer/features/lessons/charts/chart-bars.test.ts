@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { axisMax, chooseChartSpan, countAxisMax, stack, withCommonUnit } from "./chart-bars.ts";
+import { axisMax, chooseChartSpan, countAxisMax, drawnSeries, stack, withCommonUnit } from "./chart-bars.ts";
 
 test("converts counts to rates when mixed with rates", () => {
 	const rate = { unit: "perSecond", numbers: [250, null] };
@@ -35,4 +35,9 @@ test("stacks series", () => {
 			{ from: 0, to: 3 },
 		],
 	]);
+});
+
+test("a series without a bar is not drawn", () => {
+	const series = [[0, null], [0, 2], []].map((numbers) => ({ unit: "count", numbers }));
+	expect(drawnSeries(series)).toEqual([1]);
 });

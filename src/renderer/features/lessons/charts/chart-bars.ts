@@ -39,6 +39,10 @@ export function withCommonUnit<Item extends Series>(series: readonly Item[], ste
 	);
 }
 
+/** The indices of the series that have at least one bar. */
+export const drawnSeries = (series: readonly Series[]): readonly number[] =>
+	series.flatMap(({ numbers }, index) => (numbers.some((number) => (number ?? 0) > 0) ? [index] : []));
+
 /** Rounds up to a round axis maximum. */
 export function axisMax(value: number): number {
 	const unit = 10 ** Math.floor(Math.log10(Math.max(value, 1e-6)));

@@ -1,12 +1,18 @@
 import { expect, test, vi } from "vitest";
 import type { RunController } from "../../explore/state/run-controller.ts";
 import type { RunState } from "../../explore/state/run-state.ts";
-import { chartQuery } from "./use-chart-data.ts";
+import { chartQuery, countElapsedIntervals } from "./use-chart-data.ts";
 
 const query = chartQuery([{ label: "Errors", expression: "errors of visit" }]);
 
 test("a chart covers the whole run while an earlier time is displayed", () => {
 	expect(query.timeOf?.({ cursorUs: 5, run: { virtualUs: 8_000_000 } } as RunState)).toBe(8_000_000);
+});
+
+test("a chart has bars only for the intervals that are over at the displayed time", () => {
+	const span = { toUs: 8_000_000, points: 16, stepUs: 500_000 };
+	const counts = [0, 3_700_000, 3_999_999, null].map((cursorUs) => countElapsedIntervals(span, cursorUs));
+	expect(counts).toEqual([0, 7, 8, undefined]);
 });
 
 test("a chart reads the log only after the run has started", async () => {

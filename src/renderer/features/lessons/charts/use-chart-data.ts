@@ -30,6 +30,10 @@ export function chartQuery(series: Series): LogQuery<ChartData> {
 	};
 }
 
+/** While the student looks back, later intervals have no bars. The cursor includes the events at its time. */
+export const countElapsedIntervals = (span: ChartSpan | undefined, cursorUs: number | null): number | undefined =>
+	span === undefined || cursorUs === null ? undefined : Math.floor((cursorUs + 1) / span.stepUs);
+
 export function useChartData(run: RunController, series: Series): ChartData | null {
 	const query = useMemo(() => chartQuery(series), [series]);
 	const data = useLogQuery(run, query) ?? null;
@@ -38,5 +42,8 @@ export function useChartData(run: RunController, series: Series): ChartData | nu
 		run.store,
 		(state) => data !== null && !isPlaying(state) && data.span.toUs < chooseChartSpan(state.run.virtualUs).toUs,
 	);
-	return isOutdated ? null : data;
+	const elapsedCount = useStore(run.store, ({ cursorUs }) => countElapsedIntervals(data?.span, cursorUs));
+	if (data === null || isOutdated) return null;
+	const elapsed = data.reply.series.map((item) => ({ ...item, numbers: item.numbers.slice(0, elapsedCount) }));
+	return { ...data, reply: { ...data.reply, series: elapsed } };
 }
