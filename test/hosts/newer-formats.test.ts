@@ -101,7 +101,7 @@ test.each<[file: string, name: string, versionMax: number, read: (folder: TempFo
 		2,
 		() => detachFiles('id: a\n# sandbox version 99\n--- # program files\n{"a.js":""}'),
 	],
-	["progress file", "progress format", 3, readNewerProgressFile],
+	["progress file", "progress format", 4, readNewerProgressFile],
 	["progress database", "schema version", 1, (folder) => readNewerDatabase(new ProgressDatabase(folder.path), 99)],
 	["assignment", "assignment format", 5, () => readAssignment('{"format":"quorate-assignment","version":99}', "a")],
 	["key", "key format", 5, () => readKey('{"format":"quorate-key","version":99}', "a")],

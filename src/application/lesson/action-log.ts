@@ -93,6 +93,8 @@ export const lessonAction = z.discriminatedUnion("kind", [
 	z.strictObject({ kind: z.literal("back"), to: stepIndex }),
 	/** Marks the lesson's required steps as complete. A practice lesson then displays its summary. */
 	z.strictObject({ kind: z.literal("finish") }),
+	/** Begins a finished practice lesson again. It stays finished, and the code of programs stays. */
+	z.strictObject({ kind: z.literal("repeat") }),
 	z.strictObject({ kind: z.literal("vote"), block: blockKey, votes }),
 	/** Links a recorded session to this lesson. Hand-ins include the session if it has notes. */
 	z.strictObject({ kind: z.literal("attach"), session: sessionId }),

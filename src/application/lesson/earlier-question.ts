@@ -9,15 +9,26 @@ export const earlierStepIndex = -1;
 /** The question's key in the action log. The prefix keeps it apart from the lesson's own questions. */
 export const earlierQuestionKey = ({ id }: EarlierQuestion): string => `earlier-${id}`;
 
+/** A lesson that the student worked on within this time was "a moment ago". */
+export const recentWorkMs = 30 * 60_000;
+
+interface History {
+	isFinished(lessonId: string): boolean;
+	/** The lesson that the student worked on last, if that was within `recentWorkMs`. */
+	readonly recent: { readonly lesson: string; readonly log: ActionLog } | null;
+}
+
+function isDue({ lesson, question }: NonNullable<Lesson["earlier"]>, { isFinished, recent }: History): boolean {
+	const key = recent?.lesson === lesson ? question.id : earlierQuestionKey(question);
+	return isFinished(lesson) && !foldLog(recent?.log ?? []).blocks.has(key);
+}
+
 /**
- * Removes the opening question unless the student has finished its lesson. Once this lesson is begun, its log decides,
- * so that the question neither appears nor disappears later.
+ * Removes the opening question unless the student has finished its lesson, and has not just answered it. Once this
+ * lesson is begun, its log decides, so that the question neither appears nor disappears later. A repeated lesson has
+ * none.
  */
-export function withApplicableOpening(
-	lesson: Lesson,
-	log: ActionLog,
-	isFinished: (lessonId: string) => boolean,
-): Lesson {
+export function withApplicableOpening(lesson: Lesson, log: ActionLog, history: History): Lesson {
 	const { earlier } = lesson;
 	if (earlier === null) return lesson;
 	const wasOpened =
@@ -27,6 +38,6 @@ export function withApplicableOpening(
 				("to" in action && action.to === earlierStepIndex) ||
 				(action.kind === "restore" && action.step === earlierStepIndex),
 		);
-	const applies = log.length === 0 ? isFinished(earlier.lesson) : wasOpened;
+	const applies = log.length === 0 ? isDue(earlier, history) : wasOpened && !log.some(({ kind }) => kind === "repeat");
 	return applies ? lesson : { ...lesson, earlier: null };
 }

@@ -175,6 +175,9 @@ class WorkReducer implements LessonWork {
 				this.isDone = true;
 				this.isOnSummary = true;
 				break;
+			case "repeat":
+				this.#repeat();
+				break;
 			case "vote":
 				this.votes.set(action.block, action.votes);
 				break;
@@ -196,6 +199,14 @@ class WorkReducer implements LessonWork {
 		this.step = stepIndex;
 		this.reached = Math.max(this.reached, stepIndex);
 		this.isOnSummary = false;
+	}
+
+	#repeat(): void {
+		this.reached = -1;
+		this.restoredSteps = 0;
+		this.#goToStep(-1);
+		this.votes.clear();
+		for (const [blockKey, { codeVersions }] of this.blocks) if (codeVersions.length === 0) this.blocks.delete(blockKey);
 	}
 
 	/** Merges a format 1 snapshot. It may be imported after newer input was logged, so it never overwrites that input. */

@@ -11,12 +11,12 @@ import { format1File } from "./format-1.ts";
 import { allLogs, type LearnerRecord, learnerRecord } from "./learner-record.ts";
 
 const format = "quorate-progress";
-/** Version 3 adds the actions of programs. A file without them has version 2, which earlier releases can read. */
-const version = 3;
+/** Version 3 adds the actions of programs, and version 4 `repeat`. A file has the lowest version that holds it. */
+const version = 4;
 
 const progressFile = z.discriminatedUnion("version", [
 	format1File,
-	learnerRecord.extend({ format: z.literal(format), version: z.literal([2, version]) }),
+	learnerRecord.extend({ format: z.literal(format), version: z.literal([2, 3, version]) }),
 ]);
 
 const defaultAdvice = "To get a progress file, select “Save progress as a file…” on the start page.";
@@ -78,8 +78,9 @@ export function readProgressFile({
 
 /** @throws QuorateError rather than produce a file that cannot be read back */
 export function encodeProgressFile(record: LearnerRecord): Uint8Array {
-	const hasPrograms = allLogs(record).some(({ entries }) => entries.some(({ action }) => isProgramAction(action)));
-	const file = { format, version: hasPrograms ? version : 2, ...record };
+	const actions = allLogs(record).flatMap(({ entries }) => entries.map(({ action }) => action));
+	const hasRepeat = actions.some(({ kind }) => kind === "repeat");
+	const file = { format, version: hasRepeat ? version : actions.some(isProgramAction) ? 3 : 2, ...record };
 	const bytes = new TextEncoder().encode(`${JSON.stringify(file, null, "\t")}\n`);
 	const limitProblem =
 		bytes.length > progressLimits.fileBytes

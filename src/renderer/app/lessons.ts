@@ -1,7 +1,8 @@
 /** Opens lessons and assignments, and switches between a lesson and its run in the full workspace. */
 import type { Assignment } from "../../application/assignment/assignment.ts";
 import type { AssignedCase } from "../../application/assignment/student.ts";
-import { withApplicableOpening } from "../../application/lesson/earlier-question.ts";
+import type { ActionLog } from "../../application/lesson/action-log.ts";
+import { recentWorkMs, withApplicableOpening } from "../../application/lesson/earlier-question.ts";
 import { defaultLessonSeed } from "../../application/lesson/simulation.ts";
 import { AssignmentCache } from "../features/assignments/state/assignment-cache.ts";
 import { flushJournals } from "../features/lessons/state/action-journal.ts";
@@ -24,14 +25,25 @@ export class Lessons {
 		else void this.open(id);
 	}
 
-	open(id: string): Promise<void> {
+	/** Opens a finished lesson at its first step, without the earlier answers. */
+	repeat(id: string): Promise<void> {
+		return this.open(id, [{ kind: "repeat" }]);
+	}
+
+	/** @param actions appended to the lesson's log first */
+	open(id: string, actions: ActionLog = []): Promise<void> {
 		return this.#open("start", async () => {
 			const { lesson } = await this.#app.client.call("lessons.read", { lesson: id, language: userLanguage() });
 			const { learners } = this.#app;
 			const logStore = learners.logStore({ lesson: id, assignment: null });
 			await flushJournals();
 			const isFinished = (lessonId: string): boolean => learners.progressOf(lessonId)?.isDone === true;
-			const opened = withApplicableOpening(lesson, await logStore.append([]), isFinished);
+			const { lesson: lastLesson = null, savedMs = 0 } = learners.current ?? {};
+			const recent =
+				lastLesson === null || Date.now() - savedMs > recentWorkMs
+					? null
+					: { lesson: lastLesson, log: await learners.logStore({ lesson: lastLesson, assignment: null }).append([]) };
+			const opened = withApplicableOpening(lesson, await logStore.append(actions), { isFinished, recent });
 			return LessonController.open(this.#app, { lesson: opened, seed: defaultLessonSeed, isAssigned: false }, logStore);
 		});
 	}

@@ -61,6 +61,13 @@ test("a student finishes the first lesson despite a typo, a restart and reloads"
 	expect(await page.getByRole("textbox").inputValue()).toBe("It fails.");
 	await nextButton.click();
 	await page.locator(".lesson-summary").getByText("location transparency").waitFor();
+	// The next lesson would open with the question that was just answered.
 	await driver.button(/^Next lesson/).click();
-	await page.getByText("Before you start").waitFor();
+	await page.getByText(/^Step 1 of/).waitFor();
+
+	await driver.button("All lessons").click();
+	await driver.button("Do “Who has my file?” again").click();
+	await page.getByText(/^Step 1 of/).waitFor();
+	await driver.button("All lessons").click();
+	await driver.button("Do “Who has my file?” again").waitFor();
 });

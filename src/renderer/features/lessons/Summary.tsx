@@ -2,7 +2,7 @@
  * The page after the required part of a lesson: what was learned, its textbook terms, a real system, and where to go
  * next.
  */
-import { ArrowLeft, ArrowRight, Check } from "lucide-react";
+import { ArrowLeft, ArrowRight, Check, RotateCcw } from "lucide-react";
 import { type ReactElement, useContext, useEffect, useRef } from "react";
 import { programBlocksOf } from "../../../application/lesson/exercise.ts";
 import { useApp } from "../../parts/context.ts";
@@ -83,6 +83,11 @@ export function Summary(): ReactElement {
 				<button type="button" className="button quiet" onClick={singleClick(() => controller.back())}>
 					<ArrowLeft aria-hidden="true" /> {labels.back}
 				</button>
+				{!isExercise && (
+					<button type="button" className="button" title={strings.lesson.repeatEffect} onClick={singleClick(() => app.lessons.repeat(id))}>
+						<RotateCcw aria-hidden="true" /> {labels.repeat}
+					</button>
+				)}
 				{hasOptionalAhead && (
 					<button type="button" className="button" onClick={singleClick(() => controller.openOptional())}>
 						{labels.optional}

@@ -52,11 +52,14 @@ export const lessonStrings = {
 			skipped: (count: number) =>
 				`You skipped ${formatCount(count, "task")}. To try one again, go back and restart its step.`,
 			back: "Go back",
+			repeat: "Do the lesson again",
 			optional: "Try the extra part",
 			next: (title: string) => `Next lesson: ${title}`,
 			allLessons: "Go to all lessons",
 		},
 		unsaved: "Your latest work is not saved yet. Keep this window open.",
+		repeatLesson: (title: string) => `Do “${title}” again`,
+		repeatEffect: "Do the lesson again. This clears your answers; the lesson stays done.",
 		changeUntilRun: "You can change your answer until you press the button.",
 		skipToResult: "Skip to the result",
 		skip: "Skip",
@@ -83,7 +86,7 @@ export const lessonStrings = {
 			model: "Model answer",
 			criteria: "Compare. What does your answer have?",
 		},
-		result: { expected: "You expected", happened: "What happened", none: "No prediction" },
+		result: { expected: "You expected", happened: "What happened" },
 		program: {
 			hint: (number: number) => `Hint ${number}`,
 			passed: "Your program passes the test.",

@@ -2,7 +2,7 @@
  * The lesson path on the start screen: completed lessons, the current one, and a button to continue. The exercises
  * follow it.
  */
-import { ArrowRight, Check, Code, TriangleAlert } from "lucide-react";
+import { ArrowRight, Check, Code, RotateCcw, TriangleAlert } from "lucide-react";
 import type { ReactElement } from "react";
 import { useApp } from "../../parts/context.ts";
 import { Logo } from "../../parts/Logo.tsx";
@@ -222,6 +222,17 @@ function PathItem({ lesson, position, isDone, isCurrent }: PathItemProps): React
 				</small>
 				<span className="stop-summary">{lesson.summary}</span>
 			</button>
+			{isDone && (
+				<button
+					type="button"
+					className="button quiet icon stop-repeat"
+					aria-label={strings.lesson.repeatLesson(lesson.title)}
+					title={strings.lesson.repeatEffect}
+					onClick={() => void app.lessons.repeat(lesson.id)}
+				>
+					<RotateCcw aria-hidden="true" />
+				</button>
+			)}
 		</li>
 	);
 }
