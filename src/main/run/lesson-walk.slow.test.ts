@@ -1,6 +1,9 @@
 import { expect, test } from "vitest";
+import { expectedNumber } from "../../application/lesson/marking.ts";
 import { parseLesson } from "../../application/lesson/parse-lesson.ts";
+import { fillPlaceholdersAt, type RunPoint } from "../../application/lesson/simulation.ts";
 import { createPlanCache } from "./lesson-catalog.ts";
+import { LessonSimulator } from "./lesson-simulator.ts";
 import { walkLesson } from "./lesson-walk.ts";
 
 const compilePlan = createPlanCache();
@@ -46,4 +49,18 @@ test("reports a solution that fails the condition or is not the boundary value",
 		expect.stringMatching(/^13: the solution does not make "errors of visit == 0" true; the value is [\d,]+ at 8s$/),
 	]);
 	expect(walk(20)[0]).toBe('13: "errors of visit == 0" is true also one step below and above the solution at 8s');
+});
+
+test("a text has the state at the end of its period, and a number question keeps the current one", () => {
+	const simulator = new LessonSimulator(compilePlan);
+	const setup = { lab: "server-on-fire", variant: "no-faults", parameters: {}, commands: [] };
+	const point = (atUs: number): RunPoint => ({ setup, seed: 42, commands: [], atUs });
+	const fill = (value: string, atUs: number): string =>
+		simulator.run(fillPlaceholdersAt(`{${value}}`, point(atUs)), []);
+	const answer = "latest jobs.job done before 4s";
+	const [early, current] = [4_000_001, 7_000_000].map((atUs) => fill("latest jobs.job done", atUs));
+	expect(early).not.toBe(current);
+	expect(fill(answer, 7_000_000)).toBe(early);
+	const question = { kind: "number", id: "done", text: "", answer, tolerance: 0, unit: "", feedback: "" } as const;
+	expect(simulator.run(expectedNumber(question, point(7_000_000)), [])?.value).toBe(Number(current));
 });

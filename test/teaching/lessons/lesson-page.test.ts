@@ -3,7 +3,11 @@ import type { ActionLog } from "../../../src/application/lesson/action-log.ts";
 import type { Selection } from "../../../src/renderer/features/explore/state/run-state.ts";
 import { flushJournals } from "../../../src/renderer/features/lessons/state/action-journal.ts";
 import { LessonController } from "../../../src/renderer/features/lessons/state/lesson-controller.ts";
-import { chooseMainAction, currentInput } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
+import {
+	chooseMainAction,
+	currentInput,
+	playingComparison,
+} from "../../../src/renderer/features/lessons/state/lesson-state.ts";
 import { taskFeedback } from "../../../src/renderer/features/lessons/task-feedback.ts";
 import { listUnsavedWrites } from "../../../src/renderer/state/unsaved-work.ts";
 import { pingLesson } from "../../support/assignment.ts";
@@ -81,6 +85,40 @@ describe("in practice mode", () => {
 		await tab.reload();
 		expect(currentInput(tab.lesson.state, tab.block("sent")).text).toBe("12");
 	});
+});
+
+describe("a comparison", () => {
+	const lesson = taskLesson.replace(
+		/## Task.*/s,
+		'## Compare\n\n::compare[Compare]{commands="1s crash server-1" until=2s}\n\n## Both\n\nTwo runs.\n',
+	);
+
+	test("gives the time bar to the second run while that plays, and then rewinds both runs together", async () => {
+		await tab.practise(parseTestLesson(lesson), 2);
+		const playing = new Set<unknown>();
+		tab.lesson.store.subscribe(() => playing.add(playingComparison(tab.lesson.state)));
+		await tab.lesson.performMainAction();
+		const { run, compared } = tab.lesson.state;
+		expect([...playing]).toEqual([null, compared]);
+		const cursors = () => [run, compared].map((shown) => shown?.controller.state.cursorUs);
+		await tab.lesson.player.seek(500_000);
+		expect(cursors()).toEqual([500_000, 500_000]);
+		await tab.lesson.player.seek(2_000_000);
+		await expect.poll(cursors).toEqual([null, null]);
+	});
+});
+
+test("a repeated lesson begins at its first step without answers, and stays finished", async () => {
+	await tab.practise(parseTestLesson(taskLesson), 2);
+	await tab.lesson.command("crash server-1");
+	await tab.learners
+		.logStore({ lesson: "one-link", assignment: null })
+		.append([{ kind: "finish" }, { kind: "repeat" }]);
+	await tab.reload();
+	expect(tab.lesson.state).toMatchObject({ step: { index: 0 }, isOnSummary: false, progress: { length: 1 } });
+	await tab.lesson.performMainAction();
+	expect(tab.block("stop")).toMatchObject({ status: "open", clock: { elapsedUs: 0 } });
+	expect(tab.learners.progressOf("one-link")).toMatchObject({ step: 1, isDone: true });
 });
 
 describe("while a reopened lesson is still rebuilding its run", () => {

@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { answer, Computer, computerWithAda } from "./fixtures.ts";
 
@@ -33,4 +34,17 @@ test.each<[string, (text: string) => string]>([
 	const computer = new Computer();
 	expect(() => computer.import(corrupt(sampleFileText()))).toThrow(expectedMessage);
 	expect(computer.store.list()).toEqual([]);
+});
+
+test("a file of format 4 opens with its repeated lesson and its other lesson, and is written as it was", () => {
+	const text = readFileSync(
+		new URL("../../fixtures/progress/format-4/repeated.progress.json", import.meta.url),
+		"utf8",
+	);
+	const computer = new Computer();
+	expect(computer.import(text).lessons).toEqual([
+		{ lesson: "commit", step: 1, isDone: true },
+		{ lesson: "raft", step: 2, isDone: false },
+	]);
+	expect(JSON.parse(new TextDecoder().decode(computer.transfer.exportFile("ada")))).toEqual(JSON.parse(text));
 });

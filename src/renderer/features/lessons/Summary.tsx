@@ -84,7 +84,12 @@ export function Summary(): ReactElement {
 					<ArrowLeft aria-hidden="true" /> {labels.back}
 				</button>
 				{!isExercise && (
-					<button type="button" className="button" title={strings.lesson.repeatEffect} onClick={singleClick(() => app.lessons.repeat(id))}>
+					<button
+						type="button"
+						className="button"
+						title={strings.lesson.repeatEffect}
+						onClick={singleClick(() => app.lessons.repeat(id))}
+					>
 						<RotateCcw aria-hidden="true" /> {labels.repeat}
 					</button>
 				)}
