@@ -9,5 +9,5 @@ test("the parser accepts exactly the views that the page can draw", () => {
 	const registered = [...viewsByName].flatMap(([name, { services, LessonDrawing }]) =>
 		(LessonDrawing ?? captionsByName.get(name)?.readForLesson) ? [name, ...services] : services,
 	);
-	expect(new Set(lessonViews)).toEqual(new Set(["topology", "timeline", ...registered]));
+	expect(new Set(lessonViews)).toEqual(new Set(["topology", "timeline", "processes", ...registered]));
 });

@@ -11,7 +11,7 @@ import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { CaptionedDrawing } from "../../views/drawing/CaptionedDrawing.tsx";
 import { ClusterDrawing } from "../../views/drawing/ClusterDrawing.tsx";
-import { captionsByName, viewsByName, viewsForPlan } from "../../views/registry.ts";
+import { captionsByName, lessonDrawingOf, viewsForPlan } from "../../views/registry.ts";
 import { ServiceViewHost } from "../explore/panels/ServiceViewHost.tsx";
 import type { RunController } from "../explore/state/run-controller.ts";
 import { isPlaying, type RunState, shownUs } from "../explore/state/run-state.ts";
@@ -39,7 +39,7 @@ const defaultBlock: BlockOf<"show"> = {
 	highlight: [],
 	hide: [],
 };
-const hasOwnDrawing = (view: string): boolean => viewsByName.get(view)?.LessonDrawing !== undefined;
+const hasOwnDrawing = (view: string): boolean => lessonDrawingOf(view) !== undefined;
 /** Whether the view draws the nodes and links of the lab. */
 const drawsCluster = (view: string): boolean =>
 	view === "topology" || (!hasOwnDrawing(view) && captionsByName.get(view)?.readForLesson !== undefined);
@@ -298,7 +298,7 @@ function View({
 	if (view === "topology") return <ClusterDrawing {...drawingProps} />;
 	if (needsRowChart({ view, series })) return <RowChart run={run} series={series} isSelectable={isSelectable} />;
 	if (view === "chart") return <BarChart run={run} series={series} heading={heading} legendList={legendList} />;
-	const { LessonDrawing } = viewsByName.get(view) ?? {};
+	const LessonDrawing = lessonDrawingOf(view);
 	const captions = captionsByName.get(view);
 	if (LessonDrawing !== undefined) return <LessonDrawing {...drawingProps} />;
 	if (captions?.readForLesson !== undefined) return <CaptionedDrawing {...drawingProps} source={captions} />;
