@@ -8,7 +8,7 @@ import { exceededJsonLimit } from "../../shared/encoding/json-limits.ts";
 import { type Infer, list, text, z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { describeNewerFormat, updateAdvice } from "../../shared/newer-format.ts";
-import { programBlocksOf, usesPrograms } from "../lesson/exercise.ts";
+import { usesPrograms } from "../lesson/exercise.ts";
 import { type Lesson, lesson } from "../lesson/lesson.ts";
 
 export const assignmentLimits = {
@@ -24,19 +24,16 @@ export const assignmentLimits = {
 /**
  * Version 2 adds optional fields to lessons: `turnUs`, `recap` and `labs`. Version 3 adds `program` blocks, program
  * files in `labs`, and the key's `firstTestSeed`. Version 4 adds the `deadEnds` of tasks. Version 5 adds the `levels`
- * of `program` blocks.
+ * of `program` blocks. Version 6 adds `walkthrough` blocks.
  */
-const assignmentVersion = 5;
-
-const hasDeadEnds = ({ steps }: Lesson): boolean =>
-	steps.some(({ blocks }) => blocks.some((block) => "deadEnds" in block));
-
-const hasLevels = ({ steps }: Lesson): boolean => programBlocksOf(steps).some(({ levels }) => levels !== undefined);
+const assignmentVersion = 6;
 
 /** The lowest version that can hold these lessons, so that earlier releases can open as many assignments as possible. */
-export function requiredVersion(lessons: readonly Lesson[]): 2 | 3 | 4 | 5 {
-	if (lessons.some(hasLevels)) return 5;
-	if (lessons.some(hasDeadEnds)) return 4;
+export function requiredVersion(lessons: readonly Lesson[]): 2 | 3 | 4 | 5 | 6 {
+	const blocks = lessons.flatMap(({ steps }) => steps).flatMap((step) => step.blocks);
+	if (blocks.some(({ kind }) => kind === "walkthrough")) return 6;
+	if (blocks.some((block) => block.kind === "program" && block.levels !== undefined)) return 5;
+	if (blocks.some((block) => "deadEnds" in block)) return 4;
 	return lessons.some(usesPrograms) ? 3 : 2;
 }
 
@@ -50,7 +47,7 @@ const assignedCase = z.strictObject({ lesson, seeds: list(seed, assignmentLimits
 
 const assignmentSchema = z.strictObject({
 	format: z.literal("quorate-assignment"),
-	version: z.literal([1, 2, 3, 4, assignmentVersion]),
+	version: z.literal([1, 2, 3, 4, 5, assignmentVersion]),
 	id: assignmentId,
 	title,
 	/** The version of Quorate that created the file. */
@@ -63,7 +60,7 @@ export type Assignment = Infer<typeof assignmentSchema>;
 
 const answerKeySchema = z.strictObject({
 	format: z.literal("quorate-key"),
-	version: z.literal([1, 2, 3, 4, assignmentVersion]),
+	version: z.literal([1, 2, 3, 4, 5, assignmentVersion]),
 	assignment: assignmentSchema,
 	parts: list(
 		z.strictObject({
