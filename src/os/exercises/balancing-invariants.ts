@@ -94,7 +94,8 @@ class AvoidsCrashed implements InvariantFold {
 	}
 
 	undecided(): string | null {
-		return this.#isDecided ? null : "no request has been answered away from a crash";
+		if (this.#isDecided) return null;
+		return `no request has got a result, except within ${timeText(noticeUs)} of a crash or restart`;
 	}
 }
 

@@ -19,11 +19,13 @@ export function isSubsetSum(deltas: readonly number[], target: number): boolean 
 
 export class CounterChecker implements Checker {
 	readonly #adds: Operation[] = [];
+	#hasAcknowledgedAdd = false;
 	#hasFinalRead = false;
 
 	onOperation(operation: Operation): string | null {
 		const { request, outcome, phase, server, calledUs } = operation;
 		if (request.type === "add" && outcome === null) this.#adds.push(operation);
+		this.#hasAcknowledgedAdd ||= request.type === "add" && outcome?.kind === "ok";
 		if (phase !== "final" || outcome?.kind !== "ok" || typeof outcome.value !== "number") return null;
 		const isCertain = (add: Operation): boolean => add.outcome?.kind === "ok" && add.completedUs < calledUs;
 		const deltasOf = (adds: readonly Operation[]): readonly number[] => adds.map((add) => add.request.delta ?? 0);
@@ -40,6 +42,7 @@ export class CounterChecker implements Checker {
 	}
 
 	undecided(): string | null {
-		return this.#hasFinalRead ? null : "no final read has followed an acknowledged add";
+		if (this.#hasFinalRead) return null;
+		return this.#hasAcknowledgedAdd ? "no final read has succeeded after an add" : "no add has succeeded";
 	}
 }

@@ -67,6 +67,9 @@ export class SetChecker implements Checker {
 	}
 
 	undecided(): string | null {
-		return this.#hasFinalRead ? null : "no final read has followed an acknowledged value";
+		if (this.#hasFinalRead) return null;
+		return this.#proofs.size > 0
+			? "no final read has succeeded after an acknowledged value"
+			: "no value has been acknowledged";
 	}
 }

@@ -203,8 +203,10 @@ test("the picture has no result and no answer for a transaction that timed out",
 
 test("a run is undecided if no read saw another transaction's write, or if writes are ambiguous", () => {
 	const undecided = (...lines: string[]): unknown => check(registers, ["read-committed"], history(...lines)).undecided;
-	expect(undecided()).toMatch(/^no transaction has read/);
-	expect(undecided("w1=1 r1=1", "r1=null")).toMatch(/^no transaction has read/);
+	expect(undecided()).toBe("no transaction has succeeded");
+	expect(undecided("w1=1", "r1=null aborted")).toBe("no transaction with a read has succeeded");
+	expect(undecided("w1=1", "r1=null r2=null")).toMatch(/^no transaction has read.*every read returned null \(2 in all/);
+	expect(undecided("w1=1 r1=1", "r1=null")).toMatch(/^no transaction has read.*the writes of their own transaction/);
 	expect(undecided("w1=1 aborted", "w1=1", "r1=1")).toMatch(/same value to a key twice/);
 	expect(undecided("w1=1", "r1=1")).toBeNull();
 });

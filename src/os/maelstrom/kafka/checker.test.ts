@@ -67,7 +67,7 @@ test.each<readonly [readonly Call[], string]>([
 	[[send(7, "failed")], "undecided: no send has succeeded"],
 	[
 		[send(7, 0), finalAt(20, poll(0)), finalAt(29, poll(0))],
-		"undecided: the final polls have not reached 1 acknowledged message",
+		"undecided: the final polls have not reached 1 acknowledged message before the end of the run",
 	],
 	[
 		[send(7, 0), finalAt(20, poll(0)), finalAt(30, poll(0))],

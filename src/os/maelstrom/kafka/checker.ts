@@ -182,9 +182,15 @@ export class KafkaChecker implements Checker {
 		}
 		if (acknowledged.length === 0) this.#undecided = "no send has succeeded";
 		else if (unseen.length === 0) this.#undecided = null;
-		else this.#undecided = `the final polls have not reached ${formatCount(unseen.length, "acknowledged message")}`;
+		else this.#undecided = describeUnreached(unseen.length, operations);
 		return null;
 	}
+}
+
+function describeUnreached(count: number, operations: readonly Operation[]): string {
+	const unreached = `the final polls have not reached ${formatCount(count, "acknowledged message")}`;
+	const failed = operations.findLast(({ phase, outcome }) => phase === "final" && (outcome?.kind ?? "ok") !== "ok");
+	return failed === undefined ? `${unreached} before the end of the run` : `${unreached}: ${problemText(failed)}`;
 }
 
 function aborted(log: Log, polled: Observation, send: Operation): Problem {

@@ -116,6 +116,17 @@ test("a server that returns no messages fails, unless the run ends before the cl
 	expect(runWorkload(kafka, silent(), { untilUs: 11_000_000 }).results.consistent).toBe("undecided");
 });
 
+test("a check that the final polls cannot decide names the poll that failed", () => {
+	const serve = logServer();
+	const { invariants } = runWorkload(
+		kafka,
+		shared((body, from) => (body.type === "poll" ? undefined : serve(body, from))),
+	);
+	expect(invariants.find(({ name }) => name === "maelstrom.consistent")?.undecided).toMatch(
+		/^the final polls have not reached \d+ acknowledged messages: the poll request from c\d to n\d at .* no reply/,
+	);
+});
+
 test("keys that a server makes up are only text", () => {
 	const reply = '{"type":"poll_ok","in_reply_to":ID,"msgs":{"__proto__":[[0,1]],"constructor":[]}}';
 	const serve = logServer();

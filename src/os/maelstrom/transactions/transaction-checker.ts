@@ -1,6 +1,6 @@
 /** Checks the workloads `txn-list-append` and `txn-rw-register` at the end of a run. Pure. */
 import type { Anomaly } from "../../../shared/check/anomaly.ts";
-import { formatCount } from "../../../shared/units.ts";
+import { formatCount, formatThousands } from "../../../shared/units.ts";
 import { timeText } from "../../common/time-text.ts";
 import { type Checker, completedTransaction, type Operation } from "../history.ts";
 import { findAnomaly } from "./find-anomaly.ts";
@@ -55,6 +55,18 @@ function hasReadOfOthers({ keys }: IndexedHistory): boolean {
 	);
 }
 
+/** Why a history without such a read has none. */
+function describeMissingReads({ datatype, transactions, keys }: IndexedHistory): string {
+	if (!transactions.some(({ outcome }) => outcome === "committed")) return "no transaction has succeeded";
+	const reads = [...keys.values()].flatMap((key) => key.reads);
+	if (reads.length === 0) return "no transaction with a read has succeeded";
+	const nothing = datatype === "list" ? "null or an empty list" : "null";
+	const found = reads.some(({ values }) => values.length > 0)
+		? `reads returned only ${nothing}, or the writes of their own transaction`
+		: `every read returned ${nothing} (${formatThousands(reads.length)} in all). A reply must have the value of each read`;
+	return `no transaction has read a value that another one wrote: ${found}`;
+}
+
 export function transactionChecker({ workload, models }: TransactionOptions): Checker {
 	let undecided: string | null = "it is checked at the end of the run";
 	let anomaly: Anomaly | null = null;
@@ -72,7 +84,7 @@ export function transactionChecker({ workload, models }: TransactionOptions): Ch
 				headline = headlineOf(anomaly, model);
 				return describe(anomaly, headline);
 			}
-			if (!hasReadOfOthers(history)) undecided = "no transaction has read a value that another one wrote";
+			if (!hasReadOfOthers(history)) undecided = describeMissingReads(history);
 			return null;
 		},
 		undecided: () => undecided,
