@@ -62,12 +62,15 @@ export function parseNodes(flags: NodeFlags): readonly string[] {
 	return names;
 }
 
+export const clientCountMaxFor = (nodeCount: number): number =>
+	Math.min(clientCountMax, Math.floor(clientLinksMax / nodeCount));
+
 /** @throws QuorateError `usage` */
 export function parseClientCount({ concurrency }: NodeFlags, workload: WorkloadName, nodeCount: number): number {
 	const text = concurrency ?? (workload === "lin-kv" && 2 * nodeCount * nodeCount <= clientLinksMax ? "2n" : "1n");
 	const [, digits, perNode] = /^(\d{1,9})(n?)$/.exec(text) ?? [];
 	const count = Number(digits) * (perNode === "n" ? nodeCount : 1);
-	const max = Math.min(clientCountMax, Math.floor(clientLinksMax / nodeCount));
+	const max = clientCountMaxFor(nodeCount);
 	if (count >= 1 && count <= max) return count;
 	throw new QuorateError(
 		"usage",

@@ -1,10 +1,11 @@
 /** Prepares what `quorate test` runs: an exercise, or a workload in the sandbox or with real processes. */
 import { availableParallelism, totalmem } from "node:os";
 import { processService } from "../../../os/process/recording.ts";
-import { QuorateError } from "../../../shared/errors.ts";
+import { QuorateError, required } from "../../../shared/errors.ts";
 import { isWasmPath } from "../../../shared/program/source-path.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
 import { usPerSecond } from "../../../shared/units.ts";
+import type { RunStatistics } from "../../batch/run-summary.ts";
 import type { SearchSetup } from "../../batch/search-setup.ts";
 import { processAdvice, seemsToFitSandbox } from "../../maelstrom/run-advice.ts";
 import type { RecordRun } from "../../maelstrom/test-run.ts";
@@ -26,6 +27,7 @@ import {
 	type TestFlags,
 	withImpliedFlags,
 } from "./test-flags.ts";
+import { findGaps, type TestGap } from "./test-gaps.ts";
 import { type ExerciseLevels, findLevel, prepareLevelTest } from "./test-levels.ts";
 
 interface RunToRepeat {
@@ -54,6 +56,8 @@ export interface Test {
 	) => ReturnType<RecordRun>;
 	/** Names another way to run the program, if that would avoid this error of a node. */
 	readonly adviceOn?: (error: string) => string | null;
+	/** What a pass with these statistics has not tested. Unset for an exercise. */
+	readonly gapsOf?: (statistics: RunStatistics) => readonly TestGap[];
 	/** The arguments that repeat one run. */
 	repeatArguments(run: RunToRepeat): readonly string[];
 }
@@ -132,18 +136,21 @@ function sandboxHints(command: string, args: readonly string[]): readonly string
 function processTest(args: readonly string[], command: string, flags: TestFlags): Test {
 	const options = parseWorkloadOptions(flags);
 	const limits = flags.save === undefined ? {} : { recordingBytes: savedRecordingBytesMax };
+	const commandArguments = args.length === 0 ? [] : ["--", ...args];
+	const withProgram = (words: readonly string[]): readonly string[] => [
+		"--bin",
+		command,
+		...words,
+		...commandArguments,
+	];
 	return {
 		setup: prepareWorkloadTest(options, { service: processService, files: new Map() }, parseSpecOverrides(flags)),
 		title: `Testing ${joinShellWords([command, ...args])} in real time with the workload ${options.workload} on ${pluralise(options.nodes.length, "node")}`,
 		options,
 		notes: [...optionNotes(flags, options), ...sandboxHints(command, args)],
 		record: (run) => recordProcesses({ ...run, command, args, limits }),
-		repeatArguments: (run) => [
-			"--bin",
-			command,
-			...workloadArguments(flags, run),
-			...(args.length === 0 ? [] : ["--", ...args]),
-		],
+		gapsOf: (statistics) => findGaps({ flags, options, withProgram }, statistics),
+		repeatArguments: (run) => withProgram(workloadArguments(flags, run)),
 	};
 }
 
@@ -174,6 +181,8 @@ function workloadTest(args: readonly string[], flags: TestFlags): Test {
 	const options = parseWorkloadOptions(flags);
 	const { entry, files } = readProgram(file, { root: flags.root });
 	const root = flags.root === undefined ? [] : ["--root", flags.root];
+	const withProgram = (words: readonly string[]): readonly string[] => [file, ...root, ...words];
+	const source = { path: entry, text: required(files.get(entry), "the program's main file") };
 	return {
 		setup: prepareWorkloadTest(options, { service: `./${entry}`, files }, parseSpecOverrides(flags)),
 		title: `Testing ${file} with the workload ${options.workload} on ${pluralise(options.nodes.length, "node")}`,
@@ -182,7 +191,8 @@ function workloadTest(args: readonly string[], flags: TestFlags): Test {
 		notes: [...optionNotes(flags, options), ...sizeHints(flags, options)],
 		...(isWasmPath(entry) && { threads: wasmThreadsDefault(options) }),
 		adviceOn: (error) => processAdvice({ file, files }, error),
-		repeatArguments: (run) => [file, ...root, ...workloadArguments(flags, run)],
+		gapsOf: (statistics) => findGaps({ flags, options, entry: source, withProgram }, statistics),
+		repeatArguments: (run) => withProgram(workloadArguments(flags, run)),
 	};
 }
 
