@@ -84,7 +84,8 @@ interface Start {
 
 /**
  * A timeout's event does not name its call. Timers are numbered in the order of the calls, so each timeout belongs to
- * the oldest call that had one. If a call's reply came later, a wait of whole milliseconds shows that it came too late.
+ * the oldest open call, unless that has a longer timeout. A wait of whole milliseconds tells them apart. After a pause
+ * or with a drifting clock, calls of one type are assumed to have one timeout.
  */
 function matchTimeouts({ calls, timeouts }: Start): void {
 	const answeredIndexes = new Map(calls.map((call) => [call, answerOf(call)?.index ?? Number.POSITIVE_INFINITY]));
@@ -95,9 +96,10 @@ function matchTimeouts({ calls, timeouts }: Start): void {
 			const call = calls[position] as Message;
 			if ((answeredIndexes.get(call) as number) > trigger.index) open.push(call);
 		}
+		const unanswered = open.find((candidate) => answeredIndexes.get(candidate) === Number.POSITIVE_INFINITY);
 		const call =
 			open.find(({ atUs }) => atUs < trigger.atUs && (trigger.atUs - atUs) % usPerMs === 0) ??
-			open.find((candidate) => answeredIndexes.get(candidate) === Number.POSITIVE_INFINITY) ??
+			open.find(({ type }) => type === unanswered?.type) ??
 			open[0];
 		if (call === undefined) continue;
 		call.timeout = trigger;

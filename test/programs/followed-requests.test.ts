@@ -1,0 +1,117 @@
+/** A failed check leads to its requests, and their messages are followed as the programs handled them. */
+import { describe, expect, test } from "vitest";
+import { compile } from "../../src/main/run/lab-catalog.ts";
+import { registry } from "../../src/os/registry.ts";
+import { locateViolation } from "../../src/shared/check/violation.ts";
+import { attachFiles } from "../../src/shared/program/attached-files.ts";
+import { followedRun } from "../support/followed-run.ts";
+import { kafkaPrograms } from "../support/kafka-programs.ts";
+import { labPlan } from "../support/lab-run.ts";
+import { type ExerciseName, exerciseLab, mistakeOf } from "./exercises/exercise-cases.ts";
+import { readKnownFailures } from "./exercises/known-failures.ts";
+
+function knownFailure(name: ExerciseName, title: string) {
+	const { seed, commands } = readKnownFailures(name)[title]!;
+	const { plan } = compile(exerciseLab(name, mistakeOf(name, title)), registry, { story: [...commands] });
+	return followedRun(plan, seed).failures[0]!;
+}
+
+describe("the report of an exercise shows the mistake of a solution that", () => {
+	test.each<[ExerciseName, string, RegExp]>([
+		["at-most-once", "does not sync", /sent pay .*\n.*sent charge .*\n.*shop crashed and lost \d unsynced writes\n.*sent pay .*\n.*sent charge /],
+		["at-most-once", "retries the bank", /sent charge .* to bank: timed out \(reply lost: [^]*sent charge /],
+		["lamport-clocks", "ignores the sender's time", /sent note \{ event: "e\d+", time: 2 \} to n2: delivered\n.*n2 sent received .*time: 1 /],
+		["broadcast", "tries three times", /sent share .* to n1: share_ok after \d+ ms(; to n3: timed out \(lost: partition\)){3}\n.*sent read to n3/],
+		["leader-election", "does not sync", /sent status to n3: .*term: 3[^]*n2 crashed and lost[^]*sent status to n1: .*term: 3/],
+		["register", "waits for all replicas", /error 13 \(no majority\).*\n.*to n2: get_ok .*; to n3: timed out \(lost: partition\)$/],
+	])("in %s %s", (name, title, expected) => {
+		expect(knownFailure(name, title).lines.join("\n")).toMatch(expected);
+	});
+
+	test.each(["never retries", "has no health checks"])("in load-balancer %s, with another request at the same time", (title) => {
+		const { observed, lines } = knownFailure("load-balancer", title);
+		const id = /^request (\d+)/.exec(observed)?.[1];
+		expect(lines).toEqual([
+			expect.stringContaining(`visitor sent request { id: ${id} } to balancer`),
+			expect.stringContaining(`balancer sent work { id: ${id} } to web-1: timed out (lost: receiver down)`),
+		]);
+	});
+});
+
+function workloadFailure(settings: string, server: string, check = "consistent") {
+	const lab = `
+format: 1
+id: workload
+title: Workload
+shows: Two clients test a program.
+duration: 8s
+nodes:
+  - { name: "n{n}", count: 2, role: server, services: [{ service: ./server.js }] }
+  - name: c{n}
+    count: 2
+    services:
+      - service: maelstrom-client
+        config: { ${settings}, rate: 60, timeLimit: 500ms, recovery: 1s, timeout: 100ms }
+links:
+  - { between: [c*, n*], latency: 1ms }
+checks:
+  - { id: failing, expression: holds maelstrom.${check}, shows: It holds. }
+`;
+	return followedRun(labPlan("workload", {}, attachFiles(lab, new Map([["server.js", server]]))), 1).failures[0]!;
+}
+
+describe("a workload's check", () => {
+	const program = (handlers: string): string => `export default (node) => { let count = 0; ${handlers} };`;
+
+	test("leads to the send of a lost Kafka message and the poll that missed it, although it is judged at the end", () => {
+		const failure = workloadFailure("workload: kafka", kafkaPrograms["single-node.js"].replace("10 * (log.length + 1)", "10 * (log.length + 1) + Number(node.id.slice(1))"));
+		const [, sendMs] = /send to n\d at (\d+) ms/.exec(failure.observed) ?? [];
+		expect(failure.evidence).toEqual([]);
+		expect(Math.round(locateViolation(failure)!.atUs / 1_000)).toBe(Number(sendMs));
+		expect(failure.lines).toEqual([expect.stringContaining(" sent send "), expect.stringContaining(" sent poll ")]);
+	});
+
+	test.each([
+		["unique-ids", 'node.on("generate", () => ({ id: ++count }));', "consistent", ["generate", "generate"]],
+		["echo", 'node.on("echo", () => ({ echo: "no" }));', "consistent", ["echo"]],
+		["echo", 'node.on("echo", () => new Promise(() => {}));', "progress", ["echo"]],
+		["g-set", 'node.on("add", () => ({})); node.on("read", () => ({ value: [] }));', "consistent", ["add", "read"]],
+		["g-counter", 'node.on("add", () => ({})); node.on("read", () => ({ value: 0 }));', "consistent", ["read"]],
+	])("of %s names its requests: %s", (workload, handlers, check, types) => {
+		const { lines } = workloadFailure(`workload: ${workload}`, program(handlers), check);
+		expect(lines.map((line) => / sent (\w+)/.exec(line)?.[1])).toEqual(types);
+	});
+});
+
+test.each([
+	["different timeouts", [20, 50, 80], []],
+	["a pause and a crash", [40], ["300ms pause caller for 70ms", "600ms crash caller for 20ms"]],
+])("with %s, each timeout belongs to the call for which the program saw it", (_, timeoutsMs, story) => {
+	const lab = `
+format: 1
+id: calls
+title: Calls
+shows: Calls overlap, and replies are lost or late.
+duration: 2s
+nodes:
+  - { name: caller, services: [{ service: ./caller.js }] }
+  - { name: server, services: [{ service: ./server.js }] }
+links:
+  - { between: [caller, server], latency: 2ms, loss: 0.2 }
+`;
+	const caller = `export default (node) => {
+		async function call(timeout) {
+			const name = node.random();
+			if (!(await node.call("server", "work", { name }, timeout)).ok) node.log(name);
+		}
+		const tick = () => { Array(3).fill([${timeoutsMs}][Math.floor(${timeoutsMs.length} * node.random())]).forEach(call); node.after(30 * node.random(), tick); };
+		tick();
+	};`;
+	const server = 'export default (node) => node.on("work", async () => { await node.sleep(60 * node.random()); });';
+	const files = new Map(Object.entries({ "caller.js": caller, "server.js": server }));
+	const { traffic, events } = followedRun(labPlan("calls", { story }, attachFiles(lab, files)), 1);
+	const timedOut = traffic.finish().filter(({ timeout }) => timeout !== null);
+	const derived = timedOut.sort((a, b) => a.timeout!.index - b.timeout!.index).map(({ fields }) => String(fields.name));
+	expect(derived.length).toBeGreaterThan(100);
+	expect(derived).toEqual(events.of("logLine", "caller").map(({ body }) => body));
+});
