@@ -18,24 +18,47 @@ function knownFailure(name: ExerciseName, title: string) {
 
 describe("the report of an exercise shows the mistake of a solution that", () => {
 	test.each<[ExerciseName, string, RegExp]>([
-		["at-most-once", "does not sync", /sent pay .*\n.*sent charge .*\n.*shop crashed and lost \d unsynced writes\n.*sent pay .*\n.*sent charge /],
+		[
+			"at-most-once",
+			"does not sync",
+			/sent pay .*\n.*sent charge .*\n.*shop crashed and lost \d unsynced writes\n.*sent pay .*\n.*sent charge /,
+		],
 		["at-most-once", "retries the bank", /sent charge .* to bank: timed out \(reply lost: [^]*sent charge /],
-		["lamport-clocks", "ignores the sender's time", /sent note \{ event: "e\d+", time: 2 \} to n2: delivered\n.*n2 sent received .*time: 1 /],
-		["broadcast", "tries three times", /sent share .* to n1: share_ok after \d+ ms(; to n3: timed out \(lost: partition\)){3}\n.*sent read to n3/],
-		["leader-election", "does not sync", /sent status to n3: .*term: 3[^]*n2 crashed and lost[^]*sent status to n1: .*term: 3/],
-		["register", "waits for all replicas", /error 13 \(no majority\).*\n.*to n2: get_ok .*; to n3: timed out \(lost: partition\)$/],
+		[
+			"lamport-clocks",
+			"ignores the sender's time",
+			/sent note \{ event: "e\d+", time: 2 \} to n2: delivered\n.*n2 sent received .*time: 1 /,
+		],
+		[
+			"broadcast",
+			"tries three times",
+			/sent share .* to n1: share_ok after \d+ ms(; to n3: timed out \(lost: partition\)){3}\n.*sent read to n3/,
+		],
+		[
+			"leader-election",
+			"does not sync",
+			/sent status to n3: .*term: 3[^]*n2 crashed and lost[^]*sent status to n1: .*term: 3/,
+		],
+		[
+			"register",
+			"waits for all replicas",
+			/error 13 \(no majority\).*\n.*to n2: get_ok .*; to n3: timed out \(lost: partition\)$/,
+		],
 	])("in %s %s", (name, title, expected) => {
 		expect(knownFailure(name, title).lines.join("\n")).toMatch(expected);
 	});
 
-	test.each(["never retries", "has no health checks"])("in load-balancer %s, with another request at the same time", (title) => {
-		const { observed, lines } = knownFailure("load-balancer", title);
-		const id = /^request (\d+)/.exec(observed)?.[1];
-		expect(lines).toEqual([
-			expect.stringContaining(`visitor sent request { id: ${id} } to balancer`),
-			expect.stringContaining(`balancer sent work { id: ${id} } to web-1: timed out (lost: receiver down)`),
-		]);
-	});
+	test.each(["never retries", "has no health checks"])(
+		"in load-balancer %s, with another request at the same time",
+		(title) => {
+			const { observed, lines } = knownFailure("load-balancer", title);
+			const id = /^request (\d+)/.exec(observed)?.[1];
+			expect(lines).toEqual([
+				expect.stringContaining(`visitor sent request { id: ${id} } to balancer`),
+				expect.stringContaining(`balancer sent work { id: ${id} } to web-1: timed out (lost: receiver down)`),
+			]);
+		},
+	);
 });
 
 function workloadFailure(settings: string, server: string, check = "consistent") {
@@ -64,7 +87,13 @@ describe("a workload's check", () => {
 	const program = (handlers: string): string => `export default (node) => { let count = 0; ${handlers} };`;
 
 	test("leads to the send of a lost Kafka message and the poll that missed it, although it is judged at the end", () => {
-		const failure = workloadFailure("workload: kafka", kafkaPrograms["single-node.js"].replace("10 * (log.length + 1)", "10 * (log.length + 1) + Number(node.id.slice(1))"));
+		const failure = workloadFailure(
+			"workload: kafka",
+			kafkaPrograms["single-node.js"].replace(
+				"10 * (log.length + 1)",
+				"10 * (log.length + 1) + Number(node.id.slice(1))",
+			),
+		);
 		const [, sendMs] = /send to n\d at (\d+) ms/.exec(failure.observed) ?? [];
 		expect(failure.evidence).toEqual([]);
 		expect(Math.round(locateViolation(failure)!.atUs / 1_000)).toBe(Number(sendMs));

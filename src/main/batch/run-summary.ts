@@ -2,14 +2,18 @@
  * Collects what `quorate test` reports about one run: message counts, the clients' statistics, and the errors of
  * programs.
  */
+import type { CheckVerdict } from "../../core/checks/check-fold.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
 import { historyFacts } from "../../os/maelstrom/fact-names.ts";
 import { History } from "../../os/maelstrom/history.ts";
 import { type HistoryStatistics, measureHistory } from "../../os/maelstrom/statistics.ts";
+import { citationsOf } from "../../shared/check/violation.ts";
 import { decode } from "../../shared/codec.ts";
 import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
 import { crashReasons } from "../../shared/events/event-schema.ts";
+import { followRequests, requestLines } from "../../shared/overview/followed-request.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
+import { ProgramTraffic } from "../../shared/projection/program-traffic.ts";
 
 export interface RunStatistics extends HistoryStatistics {
 	/** Sent messages, delivered or not. `servers` leaves out those from and to clients. */
@@ -33,6 +37,8 @@ export interface RunSummary {
 	/** The time of the latest observed event. */
 	readonly lastUs: number;
 	readonly statistics: RunStatistics;
+	/** By the id of a failed check: what became of the requests that it names. */
+	readonly followed: ReadonlyMap<string, readonly string[]>;
 }
 
 const logLinesMax = 10;
@@ -45,22 +51,26 @@ const factNameOffset = offsetOf("factStated", "name");
 const crashReasonOffset = offsetOf("nodeCrashed", "reason");
 
 export class RunSummariser implements EventObserver {
-	readonly kindIds: ReadonlySet<number> = new Set([sentKind, factKind, logKind, crashKind]);
+	readonly kindIds: ReadonlySet<number>;
 	readonly #errors: NodeError[] = [];
 	#lastUs = 0;
 	readonly #plan: Plan;
 	readonly #isClient: readonly boolean[];
+	readonly #traffic: ProgramTraffic;
 	readonly #history = new History();
 	readonly #logs: readonly string[][];
 	readonly #messages = { all: 0, servers: 0 };
 
 	constructor(plan: Plan) {
 		this.#plan = plan;
+		this.#traffic = new ProgramTraffic(plan);
+		this.kindIds = new Set([sentKind, factKind, logKind, crashKind, ...this.#traffic.kindIds]);
 		this.#isClient = plan.nodes.map(({ role }) => role === "client");
 		this.#logs = plan.nodes.map(() => []);
 	}
 
-	onEvent(words: Int32Array, start: number): void {
+	onEvent(words: Int32Array, start: number, eventIndex: number): void {
+		this.#traffic.onEvent(words, start, eventIndex);
 		const index = words[start + recordNodeWord] as number;
 		const node = this.#plan.nodes[index]?.name ?? "";
 		const log = this.#logs[index] ?? [];
@@ -90,7 +100,7 @@ export class RunSummariser implements EventObserver {
 		}
 	}
 
-	summary(): RunSummary {
+	summary(verdicts: readonly CheckVerdict[]): RunSummary {
 		const history = measureHistory(this.#history.operations);
 		const { all, servers } = this.#messages;
 		const { operations } = history;
@@ -99,6 +109,10 @@ export class RunSummariser implements EventObserver {
 			messages: { all, servers },
 			messagesPerOperation: operations === 0 ? null : { all: all / operations, servers: servers / operations },
 		};
-		return { errors: this.#errors, lastUs: this.#lastUs, statistics };
+		const failed = verdicts.filter(({ result }) => result === "failed");
+		const followed = new Map(
+			failed.map((verdict) => [verdict.id, requestLines(followRequests(this.#traffic, citationsOf(verdict)))]),
+		);
+		return { errors: this.#errors, lastUs: this.#lastUs, statistics, followed };
 	}
 }

@@ -2,6 +2,7 @@
  * Shortens and shrinks a failure, and finds its cause: the faults that it needs with its own seed, the scenario's
  * included. Yields the runs that it needs, so that a pool and a single thread get the same result. Pure.
  */
+
 import { timeLimitsOf } from "../../core/fault-search/limits.ts";
 import { splitSharedRestarts } from "../../core/fault-search/omitted-faults.ts";
 import { type ScenarioFault, scenarioFaults, storyWith } from "../../core/fault-search/scenario-faults.ts";
@@ -9,6 +10,7 @@ import { minimise, shrinkFaults } from "../../core/fault-search/shrink.ts";
 import { isMessageFault, messageSubstitutes } from "../../core/fault-search/shrink-messages.ts";
 import { isInsideModel } from "../../os/fault-models.ts";
 import { registry } from "../../os/registry.ts";
+import { locateViolation } from "../../shared/check/violation.ts";
 import type { Fault } from "../../shared/search/fault-kinds.ts";
 import { isTest, type SearchProgress } from "../../shared/search/search-spec.ts";
 import { type Candidate, describeFailure, type Finding, failureTimeUs, violationIn } from "./search-failure.ts";
@@ -270,12 +272,12 @@ class CauseFinder {
 	}
 }
 
-/** A history is judged at the end of the run, but went wrong with the last answer that its report names. */
+/** A history is judged at the end of the run, but went wrong with the last request that its report names. */
 function wentWrongUs(run: CheckedRun, check: WatchedCheck): number {
-	const { history, anomaly } = violationIn(run, check) ?? {};
-	const calls = anomaly?.transactions ?? history?.calls.filter(({ isConflicting }) => isConflicting) ?? [];
-	const timesUs = calls.map(({ calledUs, answeredUs }) => answeredUs ?? calledUs);
-	return timesUs.length > 0 ? Math.max(...timesUs) : failureTimeUs(run, check);
+	const verdict = violationIn(run, check);
+	const place = verdict && locateViolation(verdict);
+	if (place?.eventIndex !== null) return failureTimeUs(run, check);
+	return Math.max(place.atUs, ...(verdict?.requests ?? []).map(({ calledUs }) => calledUs));
 }
 
 /** The first report of a failure. */

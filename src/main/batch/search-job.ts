@@ -133,7 +133,7 @@ function* summarisedRun(
 		return planned.drive(kernel);
 	};
 	const run = yield* checkedRun(setup, seed, { ...planned, drive }, options);
-	return run && { ...run, summary: summariser.summary() };
+	return run && { ...run, summary: summariser.summary(run.verdicts) };
 }
 
 export const failedVerdicts = (run: CheckedRun | null): readonly CheckVerdict[] =>

@@ -70,7 +70,7 @@ async function observe(
 	const recording = await record?.({ plan, seed, observers: watchers });
 	const { plan: recordedPlan, abortedUs = null, interference = null } = recording ?? {};
 	const observedOf = (checked: CheckedRun | null): ObservedRun => {
-		const summary = summariser.summary();
+		const summary = summariser.summary(checked?.verdicts ?? []);
 		return {
 			setup,
 			seed,

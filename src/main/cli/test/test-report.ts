@@ -37,6 +37,8 @@ export interface TestReport extends Pick<TestVerdict, "status" | "summary" | "ex
 	readonly checks: readonly CheckVerdict[];
 	/** For failed transactions: the smallest evidence. */
 	readonly anomaly: AnomalyExcerpt | null;
+	/** What became of the requests that the failed check names. */
+	readonly followed: readonly string[];
 	readonly errors: readonly NodeError[];
 	/** Another way to run the program that avoids the first error. */
 	readonly hint: string | null;
@@ -166,7 +168,7 @@ function viewLines({ anomaly, picture, saved, command }: TestReport): readonly s
 		),
 		...labelled("window", [
 			saved === null ? `Add --save failure.quorate, and then run: ${serve("failure.quorate")}` : serve(saved),
-			...(anomaly === null ? [] : ["To see the picture there, go to the end of the run and open Checks."]),
+			...(anomaly === null ? [] : ["To see the picture there, open Checks."]),
 		]),
 	];
 }
@@ -198,6 +200,7 @@ export function testReportLines(report: TestReport, context: ReportContext): rea
 		...labelled("note", optional(report.caveat)),
 		...labelled("lag", status === "failed" && report.lag !== null ? [certainFailureText] : []),
 		...labelled("requests", historyLines(checks)),
+		...labelled("followed", report.followed),
 		...errorLines(errors),
 		...labelled("hint", optional(report.hint)),
 		...(isFailure

@@ -66,6 +66,7 @@ export function buildReport(
 		shortenedTimeLimitUs: "timeLimit" in changedFlags ? healUs - fromUs : null,
 		checks: checked === null ? [] : relevantVerdicts(setup, checked),
 		anomaly: checked?.verdicts.find(({ id }) => id === result.failure?.check)?.anomaly ?? null,
+		followed: run?.summary.followed.get(result.failure?.check ?? "") ?? [],
 		errors,
 		hint: errors[0] === undefined ? null : (adviceOn?.(errors[0].error) ?? null),
 		statistics: statistics?.operations === 0 ? null : statistics,

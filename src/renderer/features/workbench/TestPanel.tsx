@@ -10,6 +10,7 @@ import { Scroll } from "../../parts/Scroll.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { useIsOutdated, useWorkbench } from "./context.ts";
+import { FailedRequests } from "./FailedRequests.tsx";
 import { LevelList, statusLooks } from "./LevelList.tsx";
 import {
 	type EarlyResult,
@@ -136,6 +137,7 @@ function Details({
 		<>
 			<p>{summary}</p>
 			{explanation !== "" && <p className="workbench-explanation">{asSentence(explanation, plan)}</p>}
+			{failure !== null && <FailedRequests failure={failure} />}
 			<FaultList title={isUntested ? labels.untested : labels.needed} faults={faults} />
 			{failure?.cause.faults.some(isRestart) === true && <p>{labels.restart}</p>}
 			{mayOmitFaults && <p className="soft">{labels.unlisted}</p>}

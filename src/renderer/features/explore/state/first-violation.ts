@@ -20,7 +20,8 @@ export function findViolation(
 	const violations = checks
 		.filter(({ result }) => result === "failed")
 		.map((check): Violation => {
-			const event = check.id === named?.check ? check.evidence.find(({ index }) => index === named?.eventIndex) : undefined;
+			const event =
+				check.id === named?.check ? check.evidence.find(({ index }) => index === named?.eventIndex) : undefined;
 			const place = locateViolation(event === undefined ? check : { ...check, evidence: [event] });
 			return { check: check.id, ...(place ?? { atUs: endUs, eventIndex: null }) };
 		});
