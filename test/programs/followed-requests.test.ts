@@ -23,7 +23,7 @@ describe("the report of an exercise shows the mistake of a solution that", () =>
 			"does not sync",
 			/sent pay .*\n.*sent charge .*\n.*shop crashed and lost \d unsynced writes\n.*sent pay .*\n.*sent charge /,
 		],
-		["at-most-once", "retries the bank", /sent charge .* to bank: timed out \(reply lost: [^]*sent charge /],
+		["at-most-once", "retries the bank", /sent charge .* to bank: timed out \(reply lost: [\s\S]*sent charge /],
 		[
 			"lamport-clocks",
 			"ignores the sender's time",
@@ -37,7 +37,7 @@ describe("the report of an exercise shows the mistake of a solution that", () =>
 		[
 			"leader-election",
 			"does not sync",
-			/sent status to n3: .*term: 3[^]*n2 crashed and lost[^]*sent status to n1: .*term: 3/,
+			/sent status to n3: .*term: 3[\s\S]*n2 crashed and lost[\s\S]*sent status to n1: .*term: 3/,
 		],
 		[
 			"register",

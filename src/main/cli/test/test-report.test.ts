@@ -7,6 +7,7 @@ const undecided = {
 	explanation: "",
 	checks: [{ id: "echo", result: "undecided", reason: "the run was disturbed" }],
 	errors: [],
+		followed: [],
 	anomaly: null,
 	caveat: null,
 	hint: null,
