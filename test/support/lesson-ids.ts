@@ -24,6 +24,7 @@ export const lessonsWithEveryDrawing: readonly string[] = [
 	"gossip",
 	"job-goes-on",
 	"leaderless",
+	"misbehaving",
 	"mutual-exclusion",
 	"quorum",
 	"raft",
