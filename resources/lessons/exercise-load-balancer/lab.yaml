@@ -63,4 +63,6 @@ search:
   faultsMax: 8
   faultDuration: 1200ms
   faultsUntil: 3300ms
+  # Only built-in backends crash, so the exact end of a crash shows nothing new.
+  aimedRestarts: false
   eventsMax: 60000

@@ -14,7 +14,7 @@ const failureOf = (faults: readonly CauseFault[]) =>
 	({
 		seed: 1,
 		commands: faults.filter(({ origin }) => origin === "added").map(({ line }) => line),
-		cause: { faults },
+		cause: { faults, hasHiddenFault: false },
 		outsideModel: [],
 	}) as unknown as SearchFailure;
 
