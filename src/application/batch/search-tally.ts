@@ -37,7 +37,9 @@ export function addSeed(tried: SearchTried, result: SeedResult, seed: number, sp
 			firstProblem: tried.firstProblem || `seed ${seed}: ${result.reason}`,
 		};
 	}
+	const { undecidedReasons: reasons = [] } = result;
 	return {
+		...(reasons.length > 0 && { firstUndecided: { seed, reasons } }),
 		...tried,
 		seeds,
 		runs: tried.runs + result.runs,

@@ -87,12 +87,9 @@ export function testVerdict(result: SearchResult, spec: SearchSpec): TestVerdict
 	if (tried.undecidedRuns > 0) {
 		const summary = `A check was not decided in ${formatThousands(tried.undecidedRuns)} of ${formatGroupedCount(tried.runs, "run")}.`;
 		const names = neverDecidedRules.map((rule) => `Never decided: ${withFullStop(rule)} `).join("");
-		return {
-			...withoutSeed,
-			status: "undecided",
-			summary,
-			explanation: `${names}A check needs something to judge, such as an answered request.`,
-		};
+		const { seed, reasons } = required(tried.firstUndecided, "the reasons of an undecided test");
+		const explanation = `${names}Reason in seed ${seed}: ${withFullStop([...new Set(reasons)].join("; "))}`;
+		return { ...withoutSeed, status: "undecided", summary, explanation };
 	}
 	const faults = tried.faults.reduce((sum, { count }) => sum + count, 0);
 	const summary = `Passed ${formatGroupedCount(tried.seeds, "seed")}: ${formatGroupedCount(tried.runs, "run")} with ${formatGroupedCount(faults, "fault")}.`;

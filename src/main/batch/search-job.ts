@@ -181,7 +181,7 @@ export function* runSeed(setup: JobSetup, seed: number): RunSequence<TriedSeed> 
 	const requiredIds = setup.checks.filter(({ isAdded }) => !isAdded || !isTest(spec)).map(({ id }) => id);
 	const isGoal = ({ id }: CheckVerdict): boolean => setup.checks.some((check) => check.id === id && check.isGoal);
 	const faults: Fault[] = [];
-	const undecidedByRun: (readonly string[])[] = [];
+	const undecidedByRun: (readonly CheckVerdict[])[] = [];
 	// A pass names the faults that took effect, whereas a search counts those that it has drawn.
 	const applied = isTest(spec) ? new AppliedFaults() : null;
 	let failure: { check: string; faults: Fault[] } | null = null;
@@ -202,21 +202,21 @@ export function* runSeed(setup: JobSetup, seed: number): RunSequence<TriedSeed> 
 		// A search prefers a broken guarantee to a missed goal.
 		const failed = failures.find((verdict) => isTest(spec) || !isGoal(verdict)) ?? failures[0];
 		faults.push(...planned.faults());
-		undecidedByRun.push(
-			run.verdicts.flatMap(({ id, result }) => (result === "undecided" && requiredIds.includes(id) ? [id] : [])),
-		);
+		undecidedByRun.push(run.verdicts.filter(({ id, result }) => result === "undecided" && requiredIds.includes(id)));
 		if (isLastOfTest) reported ??= { seed, faults: counted, run };
 		if (failed === undefined) continue;
 		reported = hasKnownFaults || needsReplay ? { seed, faults: counted, run } : undefined;
 		failure = { check: failed.id, faults: [...counted] };
 		break;
 	}
+	const undecidedRuns = undecidedByRun.slice(0, failure === null ? undefined : -1).filter((run) => run.length > 0);
 	return {
 		status: "finished",
 		runs: undecidedByRun.length,
 		faults: sumByKind(applied?.counts ?? faults.map(({ kind }) => ({ kind, count: 1 }))),
-		undecidedRuns: undecidedByRun.slice(0, failure === null ? undefined : -1).filter((ids) => ids.length > 0).length,
-		undecided: requiredIds.filter((id) => undecidedByRun.every((ids) => ids.includes(id))),
+		undecidedRuns: undecidedRuns.length,
+		undecided: requiredIds.filter((id) => undecidedByRun.every((run) => run.some((verdict) => verdict.id === id))),
+		...(isTest(spec) && undecidedRuns[0] && { undecidedReasons: undecidedRuns[0].map(({ reason }) => reason) }),
 		failure,
 		...(reported !== undefined && { reported }),
 	};

@@ -130,14 +130,15 @@ export function relevantVerdicts({ checks }: SearchSetup, { verdicts }: CheckedR
 
 function seedResultOf(setup: SearchSetup, checked: CheckedRun | null, applied: AppliedFaults): SeedResult {
 	if (checked === null) return overEventLimit(setup);
-	const undecided = relevantVerdicts(setup, checked).flatMap(({ id, result }) => (result === "undecided" ? [id] : []));
+	const undecided = relevantVerdicts(setup, checked).filter(({ result }) => result === "undecided");
 	const undecidedRuns = undecided.length > 0 && failedVerdicts(checked).length === 0 ? 1 : 0;
 	return {
 		status: "finished",
 		runs: 1,
 		faults: sumByKind(applied.counts),
 		undecidedRuns,
-		undecided,
+		undecided: undecided.map(({ id }) => id),
+		undecidedReasons: undecided.map(({ reason }) => reason),
 		failure: null,
 	};
 }

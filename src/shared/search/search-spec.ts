@@ -63,6 +63,7 @@ export const searchSpecDefault: SearchSpec = {
 };
 
 const checkIds = list(text(200), 10_000);
+const reasons = list(text(100_000), 10_000);
 const faultCounts = list(z.strictObject({ kind: z.enum(faultKinds), count }), faultKinds.length);
 
 /** The outcome of one seed, which may take several runs. */
@@ -74,6 +75,8 @@ export const seedResult = z.discriminatedUnion("status", [
 		undecidedRuns: count,
 		/** The checks that none of the seed's runs decided. */
 		undecided: checkIds,
+		/** In a test: why checks were not decided in the first run that has such checks. */
+		undecidedReasons: reasons.optional(),
 		failure: z.strictObject({ check: text(200), faults: list(fault, searchLimits.faults) }).nullable(),
 	}),
 	/** `error` is a bug in Quorate. `faults`: in a test, those of the run that had too many events. */
@@ -102,6 +105,8 @@ const searchTried = z.strictObject({
 	undecidedRuns: count,
 	/** The checks that no run decided. */
 	neverDecided: checkIds,
+	/** In a test: the first seed with `undecidedReasons`. */
+	firstUndecided: z.strictObject({ seed: count, reasons }).optional(),
 	/** Seeds that were given up at a limit. */
 	overLimit: count,
 	/** Seeds that hit a bug in Quorate. */

@@ -118,7 +118,7 @@ test("a check that is not decided does not pass", async () => {
 	const checks = `[{ id: late, expression: "errors of ticket == 0 after pause server", shows: Tickets come. }]`;
 	expect(await verdictOf(ticketLab({ checks }))).toMatchObject({
 		status: "undecided",
-		explanation: expect.stringContaining("Never decided: Tickets come."),
+		explanation: "Never decided: Tickets come. Reason in seed 1: no pause of server happened.",
 	});
 });
 

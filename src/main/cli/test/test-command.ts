@@ -162,10 +162,7 @@ async function reportOutcome(test: Test, { result, run }: TestOutcome, execution
 	const { save, force = false, json = false } = flags;
 	const { setup, levels } = test;
 	let report = buildReport(test, { result, run }, flags);
-	const context = {
-		isProgramError: result.failure?.check === programErrorsCheck.id,
-		hasInterference: run?.interference !== undefined,
-	};
+	const context = { isProgramError: result.failure?.check === programErrorsCheck.id };
 	const print = (lines: readonly string[]): void => void terminal.line(lines.join("\n"));
 	try {
 		if (save !== undefined && run !== null) {

@@ -16,6 +16,7 @@ import type { Lag } from "../../processes/pace.ts";
 import { formatCount, pluralise, printable } from "../format.ts";
 import { ownCommand } from "../own-command.ts";
 import { anomalySentences } from "./test-anomaly.ts";
+import type { TestGap } from "./test-gaps.ts";
 import type { LevelReport } from "./test-levels.ts";
 
 /** Also the `--json` output. Its fields are documented: add, but never change or remove. */
@@ -23,6 +24,8 @@ export interface TestReport extends Pick<TestVerdict, "status" | "summary" | "ex
 	readonly seedsTried: number;
 	/** After a pass of transactions: what the checker cannot see in this workload, if anything. */
 	readonly caveat: string | null;
+	/** After a pass of a workload: what it could not show. */
+	readonly untested: readonly TestGap[];
 	/** After a pass, the faults that took effect in all runs. */
 	readonly survived: readonly { readonly kind: string; readonly count: number }[];
 	/** The remaining fields describe the run with this seed: the failing run, or else the last. */
@@ -57,8 +60,6 @@ export interface TestReport extends Pick<TestVerdict, "status" | "summary" | "ex
 interface ReportContext {
 	/** The verdict's explanation is an error, which `errors` has in full. */
 	readonly isProgramError: boolean;
-	/** Real processes were disturbed. That is why no check is decided, and the summary says so. */
-	readonly hasInterference: boolean;
 }
 
 const labelWidth = 14;
@@ -135,10 +136,7 @@ function historyLines(checks: readonly CheckVerdict[]): readonly string[] {
 	});
 }
 
-function reasonLines(
-	{ status, explanation, anomaly, checks }: TestReport,
-	{ hasInterference }: ReportContext,
-): readonly string[] {
+function reasonLines({ status, explanation, anomaly, checks }: TestReport): readonly string[] {
 	if (anomaly !== null) {
 		const finding = checks.find((check) => check.anomaly === anomaly)?.finding;
 		return [
@@ -148,13 +146,7 @@ function reasonLines(
 			...labelled("why", anomalySentences(anomaly)),
 		];
 	}
-	const undecided =
-		status === "undecided" && !hasInterference ? checks.filter(({ result }) => result === "undecided") : [];
-	const reasons = new Set(undecided.map(({ reason }) => reason));
-	return [
-		...labelled(status === "passed" ? "faults" : "reason", optional(explanation)),
-		...labelled("not decided", [...reasons]),
-	];
+	return labelled(status === "passed" ? "faults" : "reason", optional(explanation));
 }
 
 /** Where to see more of a failure. */
@@ -196,7 +188,7 @@ export function testReportLines(report: TestReport, context: ReportContext): rea
 	const isFailure = status === "failed" || status === "overLimit";
 	return [
 		summary,
-		...(isProgramError && errors.length > 0 ? [] : reasonLines(report, context)),
+		...(isProgramError && errors.length > 0 ? [] : reasonLines(report)),
 		...labelled("note", optional(report.caveat)),
 		...labelled("lag", status === "failed" && report.lag !== null ? [certainFailureText] : []),
 		...labelled("requests", historyLines(checks)),
@@ -212,6 +204,7 @@ export function testReportLines(report: TestReport, context: ReportContext): rea
 		...(statistics === null || isProgramError ? [] : statisticsLines(statistics)),
 		...labelled("digest", optional(digest)),
 		...labelled("saved", optional(saved)),
+		...report.untested.flatMap((gap) => labelled("not tested", [gap.text, gap.command])),
 		...labelled("again", isFailure ? optional(command) : []),
 		...(isFailure ? viewLines(report) : []),
 	].map(printable);

@@ -30,7 +30,7 @@ function caveatOf(options: Test["options"]): string | null {
 }
 
 export function buildReport(
-	{ setup, options, adviceOn, repeatArguments }: Test,
+	{ setup, options, adviceOn, gapsOf, repeatArguments }: Test,
 	{ result, run }: TestOutcome,
 	flags: TestFlags,
 ): TestReport {
@@ -55,6 +55,7 @@ export function buildReport(
 			verdict.status === "overLimit" ? `${verdict.explanation} To allow more, use --max-events.` : verdict.explanation,
 		seedsTried: Math.max(result.tried.seeds, result.failure === null ? 0 : 1),
 		caveat: verdict.status === "passed" ? caveatOf(options) : null,
+		untested: verdict.status === "passed" && statistics !== null ? (gapsOf?.(statistics) ?? []) : [],
 		survived:
 			verdict.status === "passed"
 				? result.tried.faults.map(({ kind, count }) => ({ kind: faultKindInfo[kind].word, count }))
