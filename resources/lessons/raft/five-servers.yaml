@@ -1,4 +1,4 @@
-# Raft as in the paper, without a pre-vote. The election timeouts differ so that every seed tells the same story:
+# Raft as in the paper, without a pre-vote or stickiness. The election timeouts differ, so that with every seed
 # server-1 is the first leader, and server-4 is the first to ask for votes after it.
 format: 1
 id: five-servers
@@ -10,23 +10,23 @@ nodes:
   - name: server-1
     role: server
     services:
-      - { service: store, config: { preVote: "off", electionTimeout: 150ms } }
+      - { service: store, config: { preVote: "off", stickiness: "off", electionTimeout: 150ms } }
   - name: server-2
     role: server
     services:
-      - { service: store, config: { preVote: "off", electionTimeout: 1s } }
+      - { service: store, config: { preVote: "off", stickiness: "off", electionTimeout: 1s } }
   - name: server-3
     role: server
     services:
-      - { service: store, config: { preVote: "off", electionTimeout: 1s } }
+      - { service: store, config: { preVote: "off", stickiness: "off", electionTimeout: 1s } }
   - name: server-4
     role: server
     services:
-      - { service: store, config: { preVote: "off", electionTimeout: 400ms } }
+      - { service: store, config: { preVote: "off", stickiness: "off", electionTimeout: 400ms } }
   - name: server-5
     role: server
     services:
-      - { service: store, config: { preVote: "off", electionTimeout: 2s } }
+      - { service: store, config: { preVote: "off", stickiness: "off", electionTimeout: 2s } }
   - name: customer
     role: client
     services:

@@ -120,6 +120,11 @@ async function attemptOpenBlock(
 	const openBlock = tab.openBlock;
 	if (isOnSummary) return step.isOptional ? tab.lesson.back() : tab.lesson.openOptional();
 	if (openBlock === undefined || isRunBlock(openBlock.block)) return tab.lesson.performMainAction();
+	if (openBlock.block.kind === "walkthrough") {
+		await tab.lesson.performMainAction();
+		tab.lesson.walkTo(options.choice % openBlock.block.sentences.length);
+		return tab.lesson.endWalk();
+	}
 	const solvedBlock = lesson.steps[step.index]?.blocks[step.blocks.indexOf(openBlock)] ?? openBlock.block;
 	if (solvedBlock.kind === "wait" || solvedBlock.kind === "task") {
 		const nodes = openBlock.before === null ? [] : getPlan(openBlock.before.setup).nodes;

@@ -6,7 +6,7 @@ export const lessonLogStrings = {
 	leader: "leader",
 	oldLeader: "old leader",
 	inTerm: (role: string, term: number) => `${role}, term\u00a0${term}`,
-	caption: (role: string, lastIndex: number) => `${role}, log to ${lastIndex}`,
+	caption: (role: string, lastIndex: number) => `${role}, ${plural(lastIndex, "entry", "entries")}`,
 	running: (count: number, total: number) => `${count} of ${plural(total, "server")} running`,
 	majority: (running: string) => `${running}: a majority`,
 	noMajority: (running: string) => `${running}: no majority`,

@@ -28,7 +28,9 @@ export function WalkAgainButton({
 export function WalkthroughText({ walk: { block, sentences, index } }: { readonly walk: Walk }): ReactElement {
 	const currentRef = useRef<HTMLLIElement>(null);
 	// biome-ignore lint/correctness/useExhaustiveDependencies: the ref moves to another item with the index
-	useEffect(() => currentRef.current?.scrollIntoView({ block: "nearest" }), [index]);
+	useEffect(() => {
+		currentRef.current?.scrollIntoView({ block: "nearest" });
+	}, [index]);
 	return (
 		<div className="lesson-blocks">
 			<h2>{block.title}</h2>
