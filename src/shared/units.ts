@@ -78,3 +78,13 @@ export function formatDurationText(us: number): string {
 		.replace(/us$/, "µs")
 		.replace(/[a-zµ]+$/, " $&");
 }
+
+const dayUs = 86_400_000_000;
+
+/** Formats a wall clock's reading as HH:MM:SS.mmm. Runs begin at noon. */
+export function timeOfDay(wallUs: number): string {
+	const us = (((wallUs + dayUs / 2) % dayUs) + dayUs) % dayUs;
+	const pad = (value: number, width = 2): string => String(Math.floor(value)).padStart(width, "0");
+	const seconds = us / usPerSecond;
+	return `${pad(seconds / 3_600)}:${pad((seconds / 60) % 60)}:${pad(seconds % 60)}.${pad((us / 1_000) % 1_000, 3)}`;
+}

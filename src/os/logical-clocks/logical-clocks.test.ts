@@ -2,11 +2,12 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/service-run.ts";
 import type { ClockModel } from "../../shared/plan/plan.ts";
+import { timeOfDay } from "../../shared/units.ts";
 import { readClocksConfig } from "./config.ts";
 import { compareHybrid, HybridClock, type HybridTime } from "./hybrid.ts";
 import { LamportClock } from "./lamport.ts";
 import { logicalClocksDefinition } from "./logical-clocks.ts";
-import { compareStamps, readWrite, timeOfDay } from "./stamp.ts";
+import { compareStamps, readWrite } from "./stamp.ts";
 import { causalOrder, VectorClock } from "./vector.ts";
 
 describe("Lamport's clock", () => {

@@ -8,13 +8,14 @@
 import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { FactValue } from "../../shared/fact.ts";
 import type { MessageShapes } from "../../shared/plan/body-shape.ts";
+import { timeOfDay } from "../../shared/units.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { type ClocksConfig, clocksSettings, readClocksConfig } from "./config.ts";
 import { noteKept, noteWritten, type WriteId } from "./fact-names.ts";
 import { HybridClock } from "./hybrid.ts";
 import { clockInvariants, incarnationOf, sequencesPerIncarnation } from "./invariants.ts";
 import { LamportClock } from "./lamport.ts";
-import { bodyOfWrite, compareStamps, readWrite, stampOf, timeOfDay, type Write, writeShape } from "./stamp.ts";
+import { bodyOfWrite, compareStamps, readWrite, stampOf, type Write, writeShape } from "./stamp.ts";
 import { causalOrder, VectorClock } from "./vector.ts";
 
 export const serviceName = "logical-clocks";

@@ -88,19 +88,3 @@ export function readWrite(body: PlainValue, members: number): Write | undefined 
 		text,
 	};
 }
-
-const dayUs = 86_400_000_000;
-const noonUs = dayUs / 2;
-
-function padded(value: number, width: number): string {
-	return String(value).padStart(width, "0");
-}
-
-/** A wall clock's time as text; runs start at noon. */
-export function timeOfDay(wallUs: number): string {
-	const us = (((wallUs + noonUs) % dayUs) + dayUs) % dayUs;
-	const seconds = Math.floor(us / 1_000_000);
-	const hours = Math.floor(seconds / 3_600);
-	const minutes = Math.floor(seconds / 60) % 60;
-	return `${padded(hours, 2)}:${padded(minutes, 2)}:${padded(seconds % 60, 2)}.${padded(Math.floor(us / 1_000) % 1_000, 3)}`;
-}

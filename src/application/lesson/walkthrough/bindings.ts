@@ -3,7 +3,7 @@ import { getFieldByPath, matchesFields } from "../../../shared/check/fact-fields
 import type { PlainValue } from "../../../shared/codec.ts";
 import { oneLine, preview } from "../../../shared/events/preview.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
-import { formatDurationText } from "../../../shared/units.ts";
+import { formatDurationText, timeOfDay } from "../../../shared/units.ts";
 import type { Occurrence } from "./occurrences.ts";
 import { isName, type Selector } from "./selector.ts";
 import { namePattern, walkthroughLimits } from "./walkthrough.ts";
@@ -11,7 +11,7 @@ import { namePattern, walkthroughLimits } from "./walkthrough.ts";
 /** What each name stands for. A node is bound by its name, so that it equals a field that names it. */
 export type Bindings = ReadonlyMap<string, string>;
 
-const labelPartPattern = new RegExp(`\\{([\\w.]+)\\}|${namePattern.source}`, "g");
+const labelPartPattern = new RegExp(`\\{(clock )?([\\w.]+)\\}|${namePattern.source}`, "g");
 
 function readField({ body, labelledBody }: Occurrence, path: string): PlainValue | undefined {
 	const fields = [getFieldByPath(labelledBody, path), getFieldByPath(body, path), path === "value" ? body : undefined];
@@ -53,10 +53,13 @@ export function fillLabel(
 	bindings: Bindings,
 ): string | { readonly missing: string } {
 	let missing: string | undefined;
-	const filled = label.replace(labelPartPattern, (part, path: string | undefined) => {
+	const filled = label.replace(labelPartPattern, (part, clock: string | undefined, path: string | undefined) => {
 		const value = path === undefined ? bindings.get(part) : readField(occurrence, path);
 		if (value === undefined) missing ??= part;
-		return typeof value === "number" && path?.endsWith("Us") ? formatDurationText(value) : valueText(value ?? "");
+		if (typeof value !== "number") return valueText(value ?? "");
+		if (clock !== undefined) return timeOfDay(value);
+		// Three significant digits, like the values in a lesson's text.
+		return path?.endsWith("Us") ? formatDurationText(Number(value.toPrecision(3))) : valueText(value);
 	});
 	return missing === undefined ? oneLine(filled, walkthroughLimits.labelChars) : { missing };
 }

@@ -2,14 +2,14 @@
 import { ArrowDown, Check, Clock, X } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
+import { timeOfDay } from "../../../shared/units.ts";
 import { shownUs } from "../../features/explore/state/run-state.ts";
-import { clockText, timeText } from "../../parts/time-text.ts";
+import { clockText } from "../../parts/time-text.ts";
 import { useStore } from "../../state/store.ts";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
 import { buildClocksModel, type ClockModel, clocksModelFacts, type WriteModel } from "./drawing-model.ts";
-import { lessonClocksStrings as labels } from "./lesson-strings.ts";
-import { timeOfDay } from "./model.ts";
+import { clockErrorText, lessonClocksStrings as labels } from "./lesson-strings.ts";
 import { SyncDrawing } from "./SyncDrawing.tsx";
 import "./clocks-drawing.css";
 
@@ -49,24 +49,18 @@ function ClocksWithWrites({ run, hide }: DrawingProps): ReactElement {
 	);
 }
 
-/** Keeps millisecond precision, which can decide the winner. */
-const errorText = (us: number): string => (us < 1_000_000 ? `${Math.round(us / 1_000)} ms` : timeText(us, 2));
-
 function NodeClock({
 	clock: { name, errorUs },
 	run,
 }: { readonly clock: ClockModel } & Pick<DrawingProps, "run">): ReactElement {
 	const atUs = useStore(run.store, (state) => Math.floor(shownUs(state) / tickUs) * tickUs);
-	const error = errorText(Math.abs(errorUs));
 	return (
 		<li className="clocks-node">
 			<span>
 				<Clock aria-hidden="true" /> {labels.clock(name)}
 			</span>
 			<strong className="clocks-time number">{timeOfDay(atUs + errorUs)}</strong>
-			<span className={errorUs === 0 ? "tone-good" : "tone-bad"}>
-				{errorUs === 0 ? labels.exact : errorUs > 0 ? labels.ahead(error) : labels.behind(error)}
-			</span>
+			<span className={errorUs === 0 ? "tone-good" : "tone-bad"}>{clockErrorText(errorUs)}</span>
 		</li>
 	);
 }

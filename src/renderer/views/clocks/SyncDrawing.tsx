@@ -4,50 +4,48 @@ import { clockText } from "../../parts/time-text.ts";
 import { useStore } from "../../state/store.ts";
 import { ClusterWithTable } from "../drawing/ClusterWithTable.tsx";
 import { useViewProps } from "../drawing/use-view-props.ts";
-import type { Caption, DrawingProps } from "../view.ts";
-import { clockSyncStrings as labels, shownUsMin } from "./lesson-strings.ts";
-import { type CorrectedClock, readCorrectedClocks, syncFacts } from "./sync-model.ts";
+import { captionEach } from "../parts/captions.ts";
+import type { DrawingProps } from "../view.ts";
+import { clockErrorText, clockSyncStrings as labels, shownUsMin } from "./lesson-strings.ts";
+import { readCorrectedClocks, syncFacts } from "./sync-model.ts";
+
+/** More than a clock drifts between two regular synchronisations. */
+const notableDriftUs = 200;
 
 export function SyncDrawing(props: DrawingProps): ReactElement {
 	const viewProps = useViewProps(props.run, syncFacts);
 	const wallClocks = useStore(props.run.store, ({ shown }) => shown?.clocks);
 	const clocks = readCorrectedClocks(viewProps, wallClocks?.map(({ skewUs }) => skewUs) ?? []);
-	const byNode = new Map(clocks.filter(({ isAlive }) => isAlive).map((clock) => [clock.node, captionOf(clock)]));
+	const byNode = captionEach(clocks, ({ isAlive, errorUs }) =>
+		isAlive ? { text: clockErrorText(errorUs), tone: Math.abs(errorUs) < shownUsMin ? "good" : "bad" } : null,
+	);
+	// A column appears once it has something to show, so that its term does not come before the lesson explains it.
+	const isAnySet = clocks.some(({ lastSet }) => lastSet !== null);
+	const hasDrift = clocks.some(({ lastSet }) => Math.abs(lastSet?.driftUs ?? 0) >= notableDriftUs);
+	const columns = [
+		...labels.columns,
+		...(isAnySet ? [labels.roundTrip] : []),
+		...(hasDrift ? labels.driftColumns : []),
+	];
 	return (
-		<ClusterWithTable {...props} captions={{ byNode, hidesSkew: true }} title={labels.title} columns={labels.columns}>
-			{clocks.slice(1).map((clock) => (
-				<ClockRow key={clock.node} clock={clock} nowUs={viewProps.atUs} />
+		<ClusterWithTable {...props} captions={{ byNode, hidesSkew: true }} title={labels.title} columns={columns}>
+			{clocks.slice(1).map(({ name, lastSet }) => (
+				<tr key={name}>
+					<th scope="row">{name}</th>
+					{lastSet === null ? (
+						<td colSpan={columns.length - 1} className="soft">
+							{labels.notSet}
+						</td>
+					) : (
+						<>
+							<td>{labels.ago(clockText(Math.max(0, viewProps.atUs - lastSet.atUs)))}</td>
+							<td>{labels.duration(lastSet.roundTripUs)}</td>
+							{hasDrift && <td>{clockErrorText(lastSet.errorUs)}</td>}
+							{hasDrift && <td>{labels.drift(lastSet.driftUs)}</td>}
+						</>
+					)}
+				</tr>
 			))}
 		</ClusterWithTable>
-	);
-}
-
-function captionOf({ errorUs }: CorrectedClock): Caption {
-	return { text: labels.error(errorUs), tone: Math.abs(errorUs) < shownUsMin ? "good" : "bad" };
-}
-
-function ClockRow({
-	clock: { name, lastSet },
-	nowUs,
-}: {
-	readonly clock: CorrectedClock;
-	readonly nowUs: number;
-}): ReactElement {
-	return (
-		<tr>
-			<th scope="row">{name}</th>
-			{lastSet === null ? (
-				<td colSpan={labels.columns.length - 1} className="soft">
-					{labels.notSet}
-				</td>
-			) : (
-				<>
-					<td>{labels.ago(clockText(Math.max(0, nowUs - lastSet.atUs)))}</td>
-					<td>{labels.duration(lastSet.roundTripUs)}</td>
-					<td>{labels.error(lastSet.errorUs)}</td>
-					<td>{labels.drift(lastSet.driftUs)}</td>
-				</>
-			)}
-		</tr>
 	);
 }

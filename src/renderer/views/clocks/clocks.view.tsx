@@ -8,6 +8,7 @@ import { shortDuration } from "../../../application/drawing/time-scale.ts";
 import { ClocksDrawing } from "./ClocksDrawing.tsx";
 import { clockStrings as labels } from "./strings.ts";
 import "./clocks.css";
+import { timeOfDay } from "../../../shared/units.ts";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
@@ -29,7 +30,6 @@ import {
 	readNoteWrites,
 	readSyncedClocks,
 	type SyncedClock,
-	timeOfDay,
 } from "./model.ts";
 
 const writesMax = 6;

@@ -5,9 +5,10 @@
 import { noteKept, noteWritten } from "../../../os/logical-clocks/fact-names.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
+import { timeOfDay } from "../../../shared/units.ts";
 import { selectFacts } from "../parts/members.ts";
 import { readString } from "../parts/values.ts";
-import { timeOfDay } from "./model.ts";
+import { lastKnownErrorUs } from "./model.ts";
 
 export const clocksModelFacts = [noteWritten, noteKept];
 
@@ -56,6 +57,7 @@ export function buildClocksModel({ plan, facts, isHidden }: ClocksInput): Clocks
 		services.some((used) => used.service === service) && !isHidden(name) ? [node] : [],
 	);
 	const props = {
+		plan,
 		facts: facts.filter(({ node }) => members.includes(node)),
 		nameOf: ({ name }: FactEntry) => plan.names[name] ?? "",
 	};
@@ -74,13 +76,11 @@ export function buildClocksModel({ plan, facts, isHidden }: ClocksInput): Clocks
 	const config = plan.nodes.flatMap(({ services }) => services).find((used) => used.service === service)?.config;
 	const isLamport = readString(config, "stamp") === "lamport";
 	return {
-		clocks: members.map((node) => {
-			// Prefer the last write, which reflects clock changes since the start.
-			const lastWrite = writes.findLast((write) => write.node === node);
-			const errorUs =
-				lastWrite === undefined ? (plan.nodes[node]?.clock.offsetUs ?? 0) : lastWrite.value.wallUs - lastWrite.atUs;
-			return { node, name: plan.nodes[node]?.name ?? "", errorUs };
-		}),
+		clocks: members.map((node) => ({
+			node,
+			name: plan.nodes[node]?.name ?? "",
+			errorUs: lastKnownErrorUs(props, node),
+		})),
 		writes: [...writes]
 			.sort((a, b) => a.index - b.index)
 			.slice(-writesMax)

@@ -1,10 +1,10 @@
 /** UI strings for the clocks lesson drawings. */
+import { timeText } from "../../parts/time-text.ts";
+
 export const lessonClocksStrings = {
 	clocks: "Clocks of the nodes",
 	clock: (name: string) => `Clock of ${name}`,
-	exact: "right",
-	ahead: (time: string) => `${time} fast`,
-	behind: (time: string) => `${time} slow`,
+	reading: (time: string, error: string) => `${time}, ${error}`,
 	writesTitle: "Texts, in the order in which they were written",
 	noWrites: "No text yet",
 	writtenBy: (name: string, time: string) => `written by ${name} at ${time}`,
@@ -25,12 +25,19 @@ const milliseconds = (us: number): string => `${Number((Math.abs(us) / 1_000).to
 /** Smaller amounts round to 0 ms. */
 export const shownUsMin = 50;
 
+export function clockErrorText(errorUs: number): string {
+	const sizeUs = Math.abs(errorUs);
+	if (sizeUs < shownUsMin) return "exact";
+	return `${sizeUs < 1_000_000 ? milliseconds(sizeUs) : timeText(sizeUs, 2)} ${errorUs > 0 ? "ahead" : "behind"}`;
+}
+
 export const clockSyncStrings = {
 	title: "When each clock was last set",
-	columns: ["Node", "Last set", "Round trip", "Error then", "Drift since"],
+	columns: ["Node", "Last set"],
+	roundTrip: "Round trip",
+	driftColumns: ["Error then", "Drift since"],
 	notSet: "not set yet",
 	ago: (time: string) => `${time} ago`,
 	duration: milliseconds,
-	error: (us: number) => (Math.abs(us) < shownUsMin ? "exact" : `${milliseconds(us)} ${us > 0 ? "ahead" : "behind"}`),
 	drift: (us: number) => (Math.abs(us) < shownUsMin ? milliseconds(0) : `${us > 0 ? "+" : "−"}${milliseconds(us)}`),
 } as const;

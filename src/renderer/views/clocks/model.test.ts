@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { factTableBuilder } from "../../../../test/support/fact-table.ts";
 import { noteKept, noteWritten } from "../../../os/logical-clocks/fact-names.ts";
+import { timeOfDay } from "../../../shared/units.ts";
 import {
 	chooseDialPeriodUs,
 	handDegrees,
@@ -9,7 +10,6 @@ import {
 	readLogicalClocks,
 	readNoteWrites,
 	readSyncedClocks,
-	timeOfDay,
 } from "./model.ts";
 
 const syncProps = factTableBuilder({ a: ["time-sync"], b: ["time-sync"], c: ["time-sync"] });

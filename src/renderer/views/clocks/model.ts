@@ -179,12 +179,10 @@ export function handDegrees(timeUs: number, periodUs: number): number {
 	return Math.round((degrees < 0 ? degrees + 360 : degrees) * 10) / 10;
 }
 
-const dayUs = 86_400_000_000;
-
-/** Formats as HH:MM:SS.mmm. Runs begin at noon. */
-export function timeOfDay(timeUs: number): string {
-	const us = (((timeUs + dayUs / 2) % dayUs) + dayUs) % dayUs;
-	const pad = (value: number, width = 2): string => String(Math.floor(value)).padStart(width, "0");
-	const seconds = us / 1_000_000;
-	return `${pad(seconds / 3_600)}:${pad((seconds / 60) % 60)}:${pad(seconds % 60)}.${pad((us / 1_000) % 1_000, 3)}`;
+/** The error of the clock that the node's programs read: as it last published it, or else as the lab sets it. */
+export function lastKnownErrorUs(props: Pick<ViewProps, "plan" | "facts" | "nameOf">, node: number): number {
+	const adjustment = latestByNode(selectFacts(props, clockSet)).get(node);
+	if (adjustment !== undefined) return clockErrorUs(adjustment);
+	const write = latestByNode(selectFacts(props, noteWritten)).get(node);
+	return write === undefined ? (props.plan.nodes[node]?.clock.offsetUs ?? 0) : write.value.wallUs - write.atUs;
 }
