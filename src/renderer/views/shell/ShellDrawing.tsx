@@ -10,15 +10,13 @@ import { useStore } from "../../state/store.ts";
 import { ClusterDrawing } from "../drawing/ClusterDrawing.tsx";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
-import { buildShellModel, shellModelFacts } from "./drawing-model.ts";
+import { buildShellModel, noLeaders, shellModelFacts } from "./drawing-model.ts";
 import { lessonShellStrings as labels } from "./lesson-strings.ts";
 import type { HistoryEntry } from "./model.ts";
 import { Prompt } from "./Prompt.tsx";
 import "./shell-drawing.css";
 
 const waitStepUs = 100_000;
-/** Leaders are hidden, because they are invisible to the system's user. */
-const leaders: ReadonlySet<number> = new Set();
 
 export function ShellDrawing(props: DrawingProps): ReactElement {
 	const { run, highlight, acceptsCommands, command } = props;
@@ -32,7 +30,7 @@ export function ShellDrawing(props: DrawingProps): ReactElement {
 	return (
 		<div className="shell-drawing">
 			<div className="shell-cluster">
-				<ClusterDrawing {...props} captions={{ byNode, leaders }} legendList={legendList} />
+				<ClusterDrawing {...props} captions={{ byNode, leaders: noLeaders }} legendList={legendList} />
 			</div>
 			<ul ref={setLegendList} className="lesson-legend" />
 			{laptop !== undefined && (

@@ -10,6 +10,8 @@ import { lessonShellStrings as labels } from "./lesson-strings.ts";
 import { type Laptop, readLaptops, shellFacts } from "./model.ts";
 
 export const shellModelFacts: readonly string[] = [...shellFacts, copyStored];
+/** Leaders are hidden, because they are invisible to the system's user. */
+export const noLeaders: ReadonlySet<number> = new Set();
 
 export interface ShellModel {
 	readonly laptop: Laptop | undefined;

@@ -3,13 +3,14 @@ import { captionStrings } from "../../strings/captions.ts";
 import { bad, captionEach, plain } from "../parts/captions.ts";
 import { isInMemory } from "../parts/members.ts";
 import type { CaptionSource } from "../view.ts";
-import { readLaptops, shellFacts } from "./model.ts";
+import { buildShellModel, noLeaders, shellModelFacts } from "./drawing-model.ts";
+import { readLaptops } from "./model.ts";
 
 const labels = captionStrings.shell;
 
 export const captions: CaptionSource = {
 	services: ["shell"],
-	factNames: shellFacts,
+	factNames: shellModelFacts,
 	read(props) {
 		const byNode = captionEach(readLaptops(props), ({ node, history }) => {
 			const entries = history.filter(({ atUs }) => isInMemory(props, { node, atUs }));
@@ -20,5 +21,10 @@ export const captions: CaptionSource = {
 			return entry.ok ? plain(labels.succeeded(command)) : bad(labels.failed(command));
 		});
 		return { byNode };
+	},
+	readForLesson({ plan, facts, statusOf }) {
+		const highlight = plan.nodes.map(({ name }) => name);
+		const model = buildShellModel({ plan, facts, isUp: (node) => statusOf(node) === "up", highlight });
+		return { byNode: model.captions, leaders: noLeaders };
 	},
 };
