@@ -126,7 +126,11 @@ test("a job's drawing shows the steps that a crash destroys, and the next node r
 	run.advance(6_500_000, "crash machine-1");
 	expect((await readLanes())[0]).toMatchObject({ isRunning: false, stretches: crashed });
 
+	// The next node has taken over, but has not had the time to compute 17 steps of 50 ms.
 	run.advance(7_500_000);
+	expect((await readLanes()).find(({ isRunning }) => isRunning)?.stretches).toEqual([
+		{ kind: "due", fromStep: 20, toStep: reached },
+	]);
 	run.advance(8_000_000, "restart machine-1");
 	const lanes = await readLanes();
 	expect(lanes[0]?.stretches).toEqual(crashed);

@@ -26,6 +26,9 @@ export function JobDrawing({ run, isInteractive }: DrawingProps): ReactElement |
 	const cluster = useStore(run.store, ({ shown }) => shown?.view);
 	if (history === undefined) return null;
 	const { job, lanes } = readJobLanes(history, nodesRunning("jobs", run.plan, cluster));
+	// A symbol that is listed before it is drawn would tell what a crash does.
+	const drawnIds = new Set<string>(lanes.flatMap(({ stretches }) => stretches.map(({ kind }) => kind)));
+	if (typeof job?.checkpointStep === "number") drawnIds.add("checkpoint");
 	return (
 		<div className="job-drawing number">
 			<p className="job-summary">{job === undefined ? labels.noJob : <JobSummary job={job} />}</p>
@@ -37,7 +40,7 @@ export function JobDrawing({ run, isInteractive }: DrawingProps): ReactElement |
 					</li>
 				))}
 			</ul>
-			{job !== undefined && <Legend items={legend} />}
+			{job !== undefined && <Legend items={legend.filter(({ id }) => drawnIds.has(id))} />}
 		</div>
 	);
 }
@@ -80,7 +83,7 @@ function LaneSteps({
 						style={{ "--from": fromStep, "--to": toStep } as CSSProperties}
 					/>
 				))}
-				{checkpointStep !== null && (
+				{checkpointStep !== null && (isRunning || stretches.length > 0) && (
 					<span className="job-checkpoint" style={{ "--from": checkpointStep } as CSSProperties} />
 				)}
 			</div>

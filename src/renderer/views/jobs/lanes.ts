@@ -5,7 +5,8 @@ import { selectFacts } from "../parts/members.ts";
 import type { ViewProps } from "../view.ts";
 import { type JobRow, readJobs } from "./model.ts";
 
-export const stretchKinds = ["done", "lost", "repeated"] as const;
+/** `due`: the node has not yet got past the steps that it has to repeat. */
+export const stretchKinds = ["done", "lost", "due", "repeated"] as const;
 
 /** The steps after `fromStep`, up to and including `toStep`. */
 export interface Stretch {
@@ -64,7 +65,7 @@ function listAttempts(history: History, job: JobRow, workers: readonly NodeModel
 function splitAttempt({ fromStep, inheritedStep, toStep }: Attempt, keptStep: number): readonly Stretch[] {
 	const lostFromStep = Math.min(toStep, Math.max(inheritedStep, keptStep));
 	const stretches: readonly Stretch[] = [
-		{ kind: "repeated", fromStep, toStep: inheritedStep },
+		{ kind: toStep > inheritedStep ? "repeated" : "due", fromStep, toStep: inheritedStep },
 		{ kind: "done", fromStep: inheritedStep, toStep: lostFromStep },
 		{ kind: "lost", fromStep: lostFromStep, toStep },
 	];

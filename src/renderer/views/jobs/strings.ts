@@ -1,5 +1,6 @@
 /** UI strings for the job view. */
 import { plural } from "../../strings/words.ts";
+import type { Stretch } from "./lanes.ts";
 
 export const jobsStrings = {
 	title: "Jobs",
@@ -49,7 +50,7 @@ export const jobDrawingStrings = {
 	checkpoint: (step: number) => `latest checkpoint: step ${step}`,
 	failovers: (count: number) => plural(count, "failover"),
 	running: "runs the job",
-	stretch: (kind: "done" | "lost" | "repeated", { first, last }: { readonly first: number; readonly last: number }) =>
-		`${{ done: "did", lost: "lost", repeated: "again:" }[kind]} ${first === last ? first : `${first}–${last}`}`,
-	legend: { done: "steps done", lost: "lost", repeated: "repeated steps", checkpoint: "latest checkpoint" },
+	stretch: (kind: Stretch["kind"], { first, last }: { readonly first: number; readonly last: number }) =>
+		`${{ done: "did", lost: "lost", due: "to repeat:", repeated: "repeated" }[kind]} ${first === last ? first : `${first}–${last}`}`,
+	legend: { done: "steps done", lost: "lost", due: "to repeat", repeated: "repeated", checkpoint: "latest checkpoint" },
 } as const;
