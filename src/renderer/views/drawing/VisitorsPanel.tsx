@@ -12,6 +12,7 @@ import "./visitors.css";
 
 const visitorsQuery: LogQuery<Visitors> = {
 	refreshIntervalMs: 500,
+	isExactWhilePaused: true,
 	read: (run, atUs, signal, previous) =>
 		readVisitors((request) => run.queryLog("log.chart", request, signal), atUs, previous),
 };

@@ -8,6 +8,8 @@ import { useStore } from "../../state/store.ts";
 export interface LogQuery<Result> {
 	/** Pause between two reads while the run plays. */
 	readonly refreshIntervalMs: number;
+	/** For a slow query: a paused run has no result until the one for its own time arrives. */
+	readonly isExactWhilePaused?: boolean;
 	/** The time to read at; by default the displayed time. */
 	readonly timeOf?: (state: RunState) => number;
 	/**
@@ -69,6 +71,9 @@ export function useLogQuery<Result>(run: RunController, query: LogQuery<Result>)
 		};
 	}, [run, query, timeOf]);
 	// After a rewind, the last result would show what has not happened yet.
-	const isFromLater = useStore(run.store, (state) => latest !== undefined && latest.atUs > timeOf(state));
-	return latest?.run === run && !isFromLater ? latest.result : undefined;
+	const isValid = useStore(run.store, (state) => {
+		const lagUs = Math.floor(timeOf(state)) - (latest?.atUs ?? 0);
+		return query.isExactWhilePaused && !isPlaying(state) ? lagUs === 0 : lagUs >= 0;
+	});
+	return latest?.run === run && isValid ? latest.result : undefined;
 }
