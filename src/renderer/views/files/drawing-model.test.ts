@@ -70,6 +70,14 @@ describe("file locations", () => {
 		]);
 	});
 
+	test("a wiped server shows a destroyed replica only if it had one", () => {
+		const hardware = { wiped: { firstUs: 1, lastUs: 1 } };
+		const view = { ...up, nodes: up.nodes.map((node) => ({ ...node, hardware })) } as unknown as ProjectionSnapshot;
+		const facts = [replicaFact(0), ...[0, 1].map((node) => fact(node, copiesFound, { wiped: [true], copies: [] }))];
+		const { regions } = buildFileLocations({ plan, facts, view });
+		expect(regions.map(({ servers }) => servers[0]?.replica)).toEqual(["destroyed", "none"]);
+	});
+
 	test.each([
 		["no command", [], "none"],
 		["a pending save", [line("1", "save a.jpg 1KB", null)], "saving"],

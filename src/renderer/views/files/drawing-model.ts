@@ -1,7 +1,7 @@
 /**
  * View model for the files lesson drawing: which servers in which regions hold a replica, and what the user sees. Pure.
  */
-import { copiesFound, openingEnded } from "../../../os/files/fact-names.ts";
+import { copiesFound, copyHeld, openingEnded } from "../../../os/files/fact-names.ts";
 import { lineTyped } from "../../../os/shell/fact-names.ts";
 import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
@@ -16,8 +16,8 @@ export const fileLocationFacts: readonly string[] = [...filesFacts, openingEnded
 /** Outcome of the user's last save or open command. */
 export type FileState = "none" | "saving" | "saved" | "notSaved" | "opening" | "opened" | "lost" | "unavailable";
 
-/** `offline`: on the disk of a server that is down or paused. */
-export type ReplicaState = "none" | "available" | "offline";
+/** `offline`: on the disk of a server that is down or paused. `destroyed`: the disk that had it was wiped. */
+export type ReplicaState = "none" | "available" | "offline" | "destroyed";
 
 export interface RegionModel {
 	readonly name: string;
@@ -55,27 +55,38 @@ export function buildFileLocations({ plan, facts, view }: FileLocationsInput): F
 			.filter(({ node, value }) => view?.nodes[node]?.restartedUs !== undefined && value.wiped.every(Boolean))
 			.map(({ node }) => node),
 	);
+	const wipedHolders = new Set(
+		selectFacts({ facts, nameOf }, copyHeld)
+			.filter(({ node, atUs }) => atUs <= (view?.nodes[node]?.hardware?.wiped?.lastUs ?? -1))
+			.map(({ node }) => node),
+	);
 	return {
-		regions: regions.map((region) => toRegionModel(region, rebuiltNodes)),
+		regions: regions.map((region) => toRegionModel(region, { rebuiltNodes, wipedHolders })),
 		user: readUser({ plan, facts, nameOf }),
 	};
 }
 
-function toRegionModel({ name, machines }: RegionBox, rebuiltNodes: ReadonlySet<number>): RegionModel {
-	const servers = machines.map((machine) => ({
+interface Wipes {
+	readonly rebuiltNodes: ReadonlySet<number>;
+	/** Nodes that stored a replica before their last wipe. */
+	readonly wipedHolders: ReadonlySet<number>;
+}
+
+function toRegionModel({ name, machines }: RegionBox, { rebuiltNodes, wipedHolders }: Wipes): RegionModel {
+	const servers: RegionModel["servers"] = machines.map((machine) => ({
 		node: machine.node,
 		name: machine.name,
 		status: machine.status,
-		replica: replicaStateOf(machine),
+		replica: replicaStateOf(machine) ?? (wipedHolders.has(machine.node) ? "destroyed" : "none"),
 	}));
 	const count = (state: ReplicaState): number => servers.filter(({ replica }) => replica === state).length;
 	const isRebuilt = servers.every(({ node }) => rebuiltNodes.has(node));
 	return { name, servers, availableCount: count("available"), offlineCount: count("offline"), isRebuilt };
 }
 
-function replicaStateOf({ status, drives }: MachineBox): ReplicaState {
+function replicaStateOf({ status, drives }: MachineBox): ReplicaState | null {
 	// A booting server has not yet published what survived on its drives, which may have been wiped.
-	if (status === "booting" || drives.every(({ replicas }) => replicas.length === 0)) return "none";
+	if (status === "booting" || drives.every(({ replicas }) => replicas.length === 0)) return null;
 	return status === "up" ? "available" : "offline";
 }
 

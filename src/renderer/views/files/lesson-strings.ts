@@ -4,16 +4,22 @@ import type { RegionModel } from "./drawing-model.ts";
 
 export const lessonFilesStrings = {
 	label: "Where the copies are",
-	replica: { available: "has a copy", offline: "has a copy that is offline" },
+	replica: { available: "has a copy", offline: "has a copy that is offline", destroyed: "its copy was destroyed" },
+	dataCentre: (servers: number) => `data centre with ${plural(servers, "server")}`,
 	region: (name: string) => name.slice(0, 1).toUpperCase() + name.slice(1),
-	replicaCount({ availableCount, offlineCount }: Pick<RegionModel, "availableCount" | "offlineCount">) {
+	replicaCount({
+		availableCount,
+		offlineCount,
+		servers,
+	}: Pick<RegionModel, "availableCount" | "offlineCount" | "servers">) {
 		const count = availableCount + offlineCount;
-		if (count === 0) return "no copy";
+		const destroyedCount = servers.filter(({ replica }) => replica === "destroyed").length;
+		if (count === 0) return destroyedCount === 0 ? "no copy" : `${plural(destroyedCount, "copy", "copies")} destroyed`;
 		const copies = plural(count, "copy", "copies");
 		if (offlineCount === 0) return copies;
 		return availableCount === 0 ? `${copies}, offline` : `${copies}, ${offlineCount} offline`;
 	},
-	rebuilt: "Destroyed. These are new servers.",
+	rebuilt: "These are new, empty servers.",
 	destroy: (region: string) => `Destroy ${region}`,
 	open: (file: string) => `Open ${file}`,
 	/** In the past tense, because a result stays on the screen after later faults. */
