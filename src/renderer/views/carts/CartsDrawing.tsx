@@ -3,6 +3,7 @@ import { type ReactElement, useMemo, useState } from "react";
 import type { RunController } from "../../features/explore/state/run-controller.ts";
 import { useStore } from "../../state/store.ts";
 import { NodeButton } from "../drawing/NodeButton.tsx";
+import { nodesRunning } from "../drawing/node-models.ts";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
 import { databaseFacts } from "./database.ts";
@@ -22,10 +23,18 @@ export function CartsDrawing({ run, isInteractive, acceptsCommands }: DrawingPro
 	const selection = useCartSelection(run);
 	// Commands apply to nodes, so carts are only selectable as the answer to a question.
 	const cartSelection = isInteractive && !acceptsCommands ? selection : null;
-	// Shown only after a fault, because it would give away the lesson's answer.
-	const hasSummary = losses.itemCount > 0 || servers.some(({ status }) => status !== "up");
+	const hasCarts = [...servers, database].some((store) => store !== null && store.carts.length > 0);
+	const hasFault = servers.some(({ status }) => status !== "up");
+	// With a database, it does not matter where the load balancer sends a customer.
+	const [balancer] = database === null ? nodesRunning("balancer", plan, view) : [];
 	return (
 		<section className="shop" aria-label={labels.label}>
+			{balancer !== undefined && (
+				<div className="shop-balancer">
+					<NodeButton model={balancer} run={run} nodeRole="balancer" isInteractive={false} />
+					<span className="soft">{labels.balancer}</span>
+				</div>
+			)}
 			<div className="shop-servers">
 				{servers.map(({ carts, ...server }) => (
 					<article key={server.name} className={server.status === "up" ? "shop-box" : "shop-box is-down"}>
@@ -49,7 +58,7 @@ export function CartsDrawing({ run, isInteractive, acceptsCommands }: DrawingPro
 					<Carts carts={database.carts} selection={cartSelection} />
 				</article>
 			)}
-			{hasSummary && <Summary losses={losses} />}
+			{hasCarts && <Summary losses={losses} hasFault={hasFault} />}
 		</section>
 	);
 }
@@ -66,12 +75,17 @@ function DatabaseHeading({ database }: { readonly database: DatabaseModel }): Re
 	);
 }
 
-function Summary({ losses: { itemCount, cartCount } }: Pick<ShopModel, "losses">): ReactElement {
+interface SummaryProps extends Pick<ShopModel, "losses"> {
+	/** Before a fault, a statement about losses would give away the lesson's answer. */
+	readonly hasFault: boolean;
+}
+
+function Summary({ losses: { itemCount, cartCount }, hasFault }: SummaryProps): ReactElement {
 	const hasLoss = itemCount > 0;
 	return (
 		<p className="shop-sum">
 			<strong className={hasLoss ? "tone-bad" : "tone-good"}>
-				{hasLoss ? labels.lost(itemCount, cartCount) : labels.nothingLost}
+				{hasLoss ? labels.lost(itemCount, cartCount) : hasFault && labels.nothingLost}
 			</strong>
 			<span className="shop-legend soft">
 				<i className="shop-item" /> {labels.item}

@@ -4,6 +4,7 @@ import { plural } from "../../strings/words.ts";
 export const lessonCartsStrings = {
 	label: "The servers of the shop and the carts of its customers",
 	carts: "Carts",
+	balancer: "load balancer",
 	cart: (number: string) => `Cart ${number}`,
 	itemSummary: (items: number, lost: number) => `${plural(items, "item")}${lost === 0 ? "" : `, ${lost} lost`}`,
 	lostInCrash: (items: number) => `${plural(items, "item")} lost in the crash`,
