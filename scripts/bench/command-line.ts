@@ -15,8 +15,18 @@ interface CommandTimes {
 	readonly output: string;
 }
 
+interface Expectations {
+	readonly exitCode?: number;
+	/** How the output mentions a failure. */
+	readonly failurePattern?: RegExp;
+}
+
 /** Runs `quorate` as users do, with an empty library. */
-export function timeCommand(checkout: string, args: readonly string[], exitCode = 0): Promise<CommandTimes> {
+export function timeCommand(
+	checkout: string,
+	args: readonly string[],
+	{ exitCode = 0, failurePattern = /\bfail/ }: Expectations = {},
+): Promise<CommandTimes> {
 	return withTempFolder(async (library) => {
 		const startedMs = performance.now();
 		const child = spawn(process.execPath, [join(checkout, "scripts", "quorate.mjs"), ...args], {
@@ -26,7 +36,7 @@ export function timeCommand(checkout: string, args: readonly string[], exitCode 
 		let failureMs = Number.NaN;
 		for (const stream of [child.stdout, child.stderr])
 			stream.setEncoding("utf8").on("data", (text: string) => {
-				if (Number.isNaN(failureMs) && /\bfail/.test(text)) failureMs = performance.now() - startedMs;
+				if (Number.isNaN(failureMs) && failurePattern.test(text)) failureMs = performance.now() - startedMs;
 			});
 		const chunks: string[] = [];
 		child.stdout.on("data", (text: string) => chunks.push(text));
@@ -54,7 +64,7 @@ export function benchCommandLine(options: BenchOptions): Promise<BenchResult> {
 
 export function benchSearch(options: BenchOptions): Promise<BenchResult> {
 	const measure = async (checkout: string): Promise<Measurements> => {
-		const { failureMs, totalMs } = await timeCommand(checkout, ["search", "leader-election"], 1);
+		const { failureMs, totalMs } = await timeCommand(checkout, ["search", "leader-election"], { exitCode: 1 });
 		return { firstReportMs: failureMs, shrunkResultMs: totalMs };
 	};
 	const ratiosMax = { firstReportMs: 0.4, shrunkResultMs: 0.7 };

@@ -47,7 +47,10 @@ async function measure(folder: string): Promise<BenchResult> {
 	};
 }
 
-export async function benchGo(): Promise<BenchResult> {
-	if (goSkipReason === null) return withTempFolder(measure);
-	return { name, metrics: {}, target: "none without Go", isTargetMet: true, note: `skipped: it ${goSkipReason}` };
+/** Runs a part in a temporary folder, or skips it without Go. */
+export async function withGo(part: string, work: (folder: string) => Promise<BenchResult>): Promise<BenchResult> {
+	if (goSkipReason === null) return withTempFolder(work);
+	return { name: part, metrics: {}, target: "none without Go", isTargetMet: true, note: `skipped: it ${goSkipReason}` };
 }
+
+export const benchGo = (): Promise<BenchResult> => withGo(name, measure);

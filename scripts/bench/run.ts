@@ -1,6 +1,6 @@
 /**
  * Runs each benchmark several times, prints the median and range of its metrics, and writes them as JSON. Needs an idle
- * machine. `npm run bench -- [--runs N] [--out FILE] [--baseline CHECKOUT] [--lab ID]... [NAME...]`.
+ * machine. `npm run bench -- [--runs N] [--out FILE] [--baseline CHECKOUT] [--lab ID]... [--small] [NAME...]`.
  */
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
@@ -31,6 +31,7 @@ import { benchService } from "./service.ts";
 import { benchSimilarAnswers } from "./similar-answers.ts";
 import { benchSimulators } from "./simulators.ts";
 import { benchSweep, benchSweepMemory } from "./sweep.ts";
+import { benchFailingExercise, benchFailingGo, benchPassingGo } from "./test-waits.ts";
 import { benchTracing } from "./tracing.ts";
 import { benchWholeSets } from "./whole-sets.ts";
 import { benchWhy } from "./why.ts";
@@ -60,6 +61,9 @@ const benchmarks: { readonly [name: string]: (options: BenchOptions) => Promise<
 	programs: benchPrograms,
 	go: benchGo,
 	exercise: benchExercise,
+	"failing-go": benchFailingGo,
+	"failing-exercise": benchFailingExercise,
+	"passing-go": benchPassingGo,
 	"whole-sets": benchWholeSets,
 	checkers: benchCheckers,
 	service: benchService,
@@ -75,7 +79,14 @@ const benchmarks: { readonly [name: string]: (options: BenchOptions) => Promise<
 	"window-memory": benchWindowMemory,
 };
 /** Benchmarks that take too long to run by default. */
-const onlyWhenNamed: ReadonlySet<string> = new Set(["real-time-all", "own-threads", "window-memory", "why"]);
+const onlyWhenNamed: ReadonlySet<string> = new Set([
+	"real-time-all",
+	"own-threads",
+	"window-memory",
+	"why",
+	"failing-go",
+	"passing-go",
+]);
 
 function printSummary({ name, runs, metrics, target, isTargetMet, note }: BenchSummary): void {
 	process.stdout.write(`${name}: ${isTargetMet ? "met" : "MISSED"}, ${runs} runs\n  target  ${target}\n`);
@@ -92,6 +103,7 @@ const { values, positionals } = parseArgs({
 		runs: { type: "string", default: "5" },
 		baseline: { type: "string" },
 		lab: { type: "string", multiple: true },
+		small: { type: "boolean", default: false },
 	},
 });
 const runCount = Number(values.runs);
@@ -113,7 +125,7 @@ const results: BenchSummary[] = [];
 for (const [name, measure] of Object.entries(benchmarks)) {
 	if (positionals.length > 0 ? !positionals.includes(name) : onlyWhenNamed.has(name)) continue;
 	const runs: BenchResult[] = [];
-	while (runs.length < runCount) runs.push(await measure({ baseline, labs: values.lab }));
+	while (runs.length < runCount) runs.push(await measure({ baseline, labs: values.lab, isSmall: values.small }));
 	const result = summarise(runs);
 	printSummary(result);
 	results.push(result);

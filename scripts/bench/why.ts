@@ -19,7 +19,7 @@ interface Measurement {
 function measure(lab: string, { id, breaks }: { readonly id: string; readonly breaks: string }): Promise<Measurement> {
 	return withTempFolder(async (folder) => {
 		const path = join(folder, "run.quorate");
-		await timeCommand(checkout, ["run", lab, "--variant", id, "--detail", "summary", "--save", path], 1);
+		await timeCommand(checkout, ["run", lab, "--variant", id, "--detail", "summary", "--save", path], { exitCode: 1 });
 		const { totalMs, output } = await timeCommand(checkout, ["why", path, "--json"]);
 		const { failures } = JSON.parse(output) as { failures: { check: string | null; answer: string }[] };
 		const answer = failures.find(({ check }) => check === breaks)?.answer ?? "missing";
