@@ -15,8 +15,8 @@ test("shows each participant's vote or outcome, and how long it has waited for t
 	const waiting = { ...propsFor([begun, yes("a"), yes("b")]), atUs: 2_500_000 };
 	expect(textsOf(readForLesson(waiting))).toEqual([
 		"“Can you book?” plain",
-		"flight: yes, waits 2.5 s bad",
-		"hotel: yes, waits 2.5 s bad",
+		"flight: waits 2.5 s bad",
+		"hotel: waits 2.5 s bad",
 		"car plain",
 	]);
 	const decided = (node: string, outcome: string) => [node, transactionDecided, { ...transaction, outcome }] as const;

@@ -9,6 +9,6 @@ export const lessonCommitStrings = {
 	decided: { commit: "decided: book", abort: "decided: cancel" },
 	votedYes: (item: string) => `${item}: yes`,
 	votedNo: (item: string) => `${item}: no`,
-	inDoubt: (item: string, time: string) => `${item}: yes, waits ${time}`,
+	inDoubt: (item: string, time: string) => `${item}: waits ${time}`,
 	outcome: { commit: (item: string) => `${item}: booked`, abort: (item: string) => `${item}: cancelled` },
 } as const;

@@ -10,5 +10,5 @@ export const lessonProcessStrings = {
 	newProcess: "New process",
 	ended: "Process has ended",
 	service: (name: string) => `Service: ${jobs.get(name) ?? name}`,
-	pings: (answered: number, failed: number) => `${answered} answered, ${failed} not`,
+	pings: (answered: number, failed: number) => `${answered} answered, ${failed} unanswered`,
 } as const;
