@@ -35,6 +35,10 @@ export default function (node: Node): void {
 	node.on("read", () => ({ messages: [...seen] }));
 	node.every("100ms", () => node.peers.forEach((peer) => node.send(peer, "gossip", { messages: [...seen] })));
 }`,
+	"counter.js": `export default function (node) {
+	let id = 0;
+	node.on("generate", () => ({ id: id++ }));
+}`,
 	"lin-kv-proxy.js": proxy("lin-kv"),
 	"seq-kv-proxy.js": proxy("seq-kv"),
 	"timestamps.js": proxy("lin-tso", '{ type: "ts" }', '{ type: "generate_ok", id: body.ts }'),

@@ -32,7 +32,7 @@ test("a failure that was not shrunk does not call its faults needed", () => {
 	const shrunk = failureOf([fault("2s crash a", "added")]);
 	const failure = { ...shrunk, cause: { ...shrunk.cause, isUntested: true as const } };
 	expect(failureHeadline(failure)).toBe("Seed 1 fails");
-	expect(causeNotes(failure)).toEqual([expect.stringContaining("may not need all of them")]);
+	expect(causeNotes(failure)).toEqual([expect.stringContaining("may not need all")]);
 });
 
 const fiftyNames = Array.from({ length: 50 }, (_, index) => `db-${index + 2}`).join(" ");

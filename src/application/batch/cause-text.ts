@@ -109,7 +109,7 @@ export function causeNotes({ cause, outsideModel, hasNoModel }: SearchFailure): 
 			`With its settings in this run, the service does not promise this under these faults: ${faultKindWords(outsideModel)}.`,
 		hasNoModel === true &&
 			"This check is a goal of the lab, not an invariant. No service promises it under added faults.",
-		isUntested && faults.length > 0 && "These faults came before the failure. It may not need all of them.",
+		isUntested && faults.length > 0 && "The failure may not need all of the listed faults.",
 		faults.length >= longListLength && "Look at the last faults first. The early ones often only prepare the failure.",
 		hasHiddenFault && "The run also has a hidden fault, which is not listed.",
 	].filter((note) => note !== false);

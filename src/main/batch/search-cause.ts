@@ -27,7 +27,7 @@ export interface TrialStep extends TrialRequest<Trial, CheckedRun> {
 type Trials<Result> = Experiments<TrialStep, CheckedRun, Result>;
 
 /** No further experiment of a test starts after this many events. A count, so that the result repeats. */
-const eventBudgets = { workload: 500_000, exercise: 5_000_000 } as const;
+const eventBudgets = { workload: 500_000, exercise: 2_000_000 } as const;
 /** Rounding only makes times easier to read, so it needs a budget for this many whole runs. */
 const roundingRunsMin = 20;
 
@@ -119,8 +119,10 @@ class CauseFinder {
 		return isTest(setup.spec) ? setup : { ...setup, checks: [this.#found.check] };
 	}
 
+	/** A workload has little left to do after its failure. Its whole run costs less than a second one for the report. */
 	#trial(faults: readonly Fault[], stopUs: number): Trial {
-		return { seed: this.#found.seed, faults, stop: { atUs: stopUs, check: this.#found.check.id } };
+		const { seed, check } = this.#found;
+		return { seed, faults, ...(this.#setup.isWorkload !== true && { stop: { atUs: stopUs, check: check.id } }) };
 	}
 
 	*#wholeRun(): Trials<CheckedRun | null> {
@@ -212,7 +214,8 @@ class CauseFinder {
 		const failedByUs = this.#failedByUs(whole);
 		const isSameFailure = (run: CheckedRun | null): boolean => {
 			const text = this.#violationText(run);
-			if (run === null || text === undefined || run.untilUs < failedByUs - this.#toleranceUs()) return false;
+			if (run === null || text === undefined) return false;
+			if (Math.abs(this.#failedByUs(run) - failedByUs) > this.#toleranceUs()) return false;
 			return check.invariant === null || violationPattern(text, plan) === violationPattern(observed, plan);
 		};
 		const trial = this.#trial(this.#best.faults, this.#horizonUs());

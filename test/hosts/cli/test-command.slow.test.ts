@@ -4,7 +4,8 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeEach, describe, expect, test, vi } from "vitest";
+import { afterAll, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
+import { Terminal } from "../../../src/main/cli/terminal.ts";
 import type { TestReport } from "../../../src/main/cli/test/test-report.ts";
 import { Pace } from "../../../src/main/processes/pace.ts";
 import { type CliOutput, enterFolder, parseLastJson, type RunJson, runCli } from "../../support/command-line.ts";
@@ -50,6 +51,30 @@ test("a failure under partitions is shrunk, explained, saved, and repeated by th
 	expect(repeated.out).toContain(found.explanation);
 	expect(repeated.out).toContain(found.digest);
 	expect(parseLastJson<RunJson>(saved).digest).toBe(found.digest);
+});
+
+test("Ctrl-C after the first report keeps the failure, its exit code and a command that repeats it", async () => {
+	const notes: string[] = [];
+	const note = vi.spyOn(Terminal.prototype, "note").mockImplementation((text) => {
+		if (notes.push(text) === 1) process.emit("SIGINT", "SIGINT");
+	});
+	onTestFinished(() => note.mockRestore());
+	const found = await report(`test no-retries.js ${partitions}`);
+	note.mockRestore();
+	expect(found).toMatchObject({ code: 1, status: "failed", summary: expect.stringMatching(/^Seed 1 fails\. /) });
+	expect(notes[0]).toContain(found.summary);
+	expect(notes[0]).toContain(found.command);
+	expect(await report(found.command!.replace("quorate ", ""))).toMatchObject({ code: 1, digest: found.digest });
+});
+
+test("an early violation is reported, saved and repeated with a short time limit", async () => {
+	const options = "-w unique-ids --node-count 2 --time-limit 8 --rate 100";
+	const found = await report(`test counter.js ${options} --save short.quorate`);
+	expect(found).toMatchObject({ code: 1, command: expect.stringContaining("--time-limit 1 ") });
+	expect(found.statistics!.operations).toBeLessThan(200);
+	const repeated = await report(found.command!.replace("quorate ", ""));
+	expect(repeated).toMatchObject({ digest: found.digest, explanation: found.explanation, command: found.command });
+	expect((await run("verify short.quorate")).out).toContain(`digest ${found.digest}`);
 });
 
 test("a passing test saves its last run, and partitions do not reach the clients", async () => {
@@ -144,6 +169,16 @@ describe("--bin", () => {
 		expect(new Set(checks.map(({ result }) => result))).toEqual(new Set(["undecided"]));
 	});
 
+	test("a process that exits at its start is not blamed on faults that were due later", async () => {
+		const nemesis = ["-w", "broadcast", "--node-count", "2", "--time-limit", "2", "--nemesis", "partition"];
+		const result = await cli("test", "--json", "--bin", process.execPath, ...nemesis, "--", "-e", "syntax error");
+		expect(parseLastJson<TestReport>(result)).toMatchObject({
+			summary: "Seed 1 fails: the program has an error.",
+			cause: { faults: [] },
+			command: expect.not.stringContaining("--at"),
+		});
+	});
+
 	test("a process that exits is reported with its stderr, and its arguments are in the printed command", async () => {
 		const { code, out } = await cli(
 			"test",
@@ -189,6 +224,7 @@ describe("exercises", () => {
 			/Passed 1 of 3 levels: 20% of the points\.\n +passed +No faults \(20%\)\n +failed +One restart \(20%\)\n.*\n.*got 1 after/,
 		);
 		expect(out).toContain("Each level is a separate test");
+		expect(out).toMatch(/^Seed \d+ fails\. .*\n +reason .*\n +again .*\nLooking for /m);
 		const again = /again: quorate (.*--level restart.*)/.exec(out)![1]!;
 		expect(await report(`${again} --threads 1`)).toMatchObject({
 			code: 1,

@@ -48,6 +48,8 @@ export interface BatchListDependencies {
 }
 
 const retainedBatchesMax = 8;
+/** The next level of a test starts within this time, and gets the warm threads of the last. */
+const idlePoolMs = 1_000;
 
 /**
  * The lab that a run's batches work on.
@@ -66,6 +68,7 @@ export class BatchList<Setup extends SetupBase, State> {
 	readonly #work: BatchWork<Setup, State>;
 	/** By id, in the order of their latest start. */
 	readonly #batches = new Map<string, Batch<Setup, State>>();
+	#idle: { readonly pool: BatchPool; readonly timer: NodeJS.Timeout } | null = null;
 
 	constructor(dependencies: BatchListDependencies, work: BatchWork<Setup, State>) {
 		this.#dependencies = dependencies;
@@ -143,13 +146,25 @@ export class BatchList<Setup extends SetupBase, State> {
 			this.#retain({ id: saved.id, labText: lab.text, setup, state: saved.state as State, job });
 	}
 
+	#takePool(): BatchPool {
+		const pool = this.#idle?.pool ?? new BatchPool();
+		clearTimeout(this.#idle?.timer);
+		this.#idle = null;
+		return pool;
+	}
+
+	async #releasePool(pool: BatchPool, signal: AbortSignal): Promise<void> {
+		if (this.#work.kind !== "test" || signal.aborted) return pool.close();
+		this.#idle = { pool, timer: setTimeout(() => void this.#takePool().close(), idlePoolMs) };
+	}
+
 	#startJob({ id, labText, setup, state }: Omit<Batch<Setup, State>, "job">): Batch<Setup, State> {
 		const { jobs, saved, onSaveError } = this.#dependencies;
 		const { kind } = this.#work;
 		const work = async (context: JobContext): Promise<void> => {
-			const pool = new BatchPool();
+			const pool = this.#takePool();
 			context.signal.addEventListener("abort", () => void pool.close());
-			await this.#work.run(setup, state, { ...context, pool }).finally(() => pool.close());
+			await this.#work.run(setup, state, { ...context, pool }).finally(() => this.#releasePool(pool, context.signal));
 			await saved
 				?.write(labText, { kind, id, isDone: !context.signal.aborted, spec: setup.spec, state })
 				.catch(onSaveError);

@@ -138,14 +138,14 @@ function Details({
 			<p>{summary}</p>
 			{explanation !== "" && <p className="workbench-explanation">{asSentence(explanation, plan)}</p>}
 			{failure !== null && <FailedRequests failure={failure} />}
-			<FaultList title={isUntested ? labels.untested : labels.needed} faults={faults} />
-			{failure?.cause.faults.some(isRestart) === true && <p>{labels.restart}</p>}
-			{mayOmitFaults && <p className="soft">{labels.unlisted}</p>}
 			{verdict.cause?.notes.map((note) => (
 				<p key={note} className="soft">
 					{note}
 				</p>
 			))}
+			<FaultList title={isUntested ? labels.untested : labels.needed} faults={faults} />
+			{failure?.cause.faults.some(isRestart) === true && <p>{labels.restart}</p>}
+			{mayOmitFaults && <p className="soft">{labels.unlisted}</p>}
 			{failure !== null && failure.drawnFaults > failure.commands.length && (
 				<p className="soft">{labels.shrunk(failure.drawnFaults, failure.drawnFaults - failure.commands.length)}</p>
 			)}
