@@ -74,13 +74,13 @@ test("shrinking stops at its budget, with a whole run that fails", () => {
 	const { failure, reported } = executeInline(runSeed(lossy, 1)) as Extract<TriedSeed, { status: "finished" }>;
 	const check = lossy.checks.find(({ id }) => id === failure?.check)!;
 	// The runs are real, but count as those of a large test.
-	const inflated = (run: CheckedRun): CheckedRun => ({ ...run, eventCount: 300_000 });
+	const inflated = (run: CheckedRun): CheckedRun => ({ ...run, eventCount: 500_000 });
 	const explaining = explainFailure(lossy, { ...reported!, check, run: inflated(reported!.run) });
 	let runCount = 0;
 	let step = explaining.next();
 	for (; step.done !== true; runCount++)
 		step = explaining.next([inflated(executeInline(trialRun(step.value.setup, step.value.trials[0]!))!)]);
-	expect(runCount).toBe(2);
+	expect(runCount).toBe(1);
 	expect(step.value.failure.cause.isUntested).toBe(true);
 	const repeated = executeInline(trialRun(lossy, { seed: 1, faults: step.value.reported.faults }));
 	expect(repeated?.digest).toBe(step.value.failure.digest);
