@@ -48,7 +48,8 @@ export class WorkbenchDriver {
 	async test(): Promise<string> {
 		await this.#page.getByRole("button", { name: "Test", exact: true }).click();
 		const result = this.#page.locator(".workbench-test [role=status]");
-		await result.getByRole("heading").waitFor({ timeout: testTimeoutMs });
+		// A failure has its heading before the test has ended.
+		await result.locator("> h2, .workbench-verdict h2").waitFor({ timeout: testTimeoutMs });
 		await this.runStatus.getByText("Running…").waitFor({ state: "hidden" });
 		return result.innerText();
 	}

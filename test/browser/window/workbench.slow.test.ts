@@ -147,8 +147,8 @@ describe("levels", () => {
 		const verdicts = new Map<string, unknown>();
 		workbench.test.store.subscribe(() => {
 			const { state } = workbench.test;
-			if (state.kind === "running" && state.level !== undefined)
-				verdicts.set(state.level.title, state.level.full.verdict);
+			if (state.kind === "running" && state.early?.level !== undefined)
+				verdicts.set(state.early.level, state.early.full.verdict);
 		});
 		await workbench.runTest();
 		const { verdict } = workbench.test.state as FinishedTest;
@@ -161,7 +161,7 @@ describe("levels", () => {
 		const { workbench, close } = await open(once, exercise);
 		workbench.test.store.subscribe(() => {
 			const { state } = workbench.test;
-			if (state.kind === "running" && state.level !== undefined) workbench.test.cancel();
+			if (state.kind === "running" && state.early?.level !== undefined) workbench.test.cancel();
 		});
 		await workbench.runTest();
 		expect(statuses(workbench).slice(1)).toEqual(["incomplete", "failed"]);
