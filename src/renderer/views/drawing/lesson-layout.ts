@@ -20,7 +20,7 @@ export interface LessonLayoutOptions {
 const unlinkedNodesMax = 40;
 
 export function layOutLesson(plan: Plan, size: Size, { hide = [], ...options }: LessonLayoutOptions): TopologyLayout {
-	const { nodesMatching, neighboursOf } = planIndexOf(plan);
+	const { nodesMatching, neighboursOf, linkBetween } = planIndexOf(plan);
 	const hidden = new Set(hide.flatMap((pattern) => nodesMatching(pattern)));
 	const firstSwitch = plan.nodes.length;
 	// A switch that has all the links tells nothing about the cluster.
@@ -28,9 +28,16 @@ export function layOutLesson(plan: Plan, size: Size, { hide = [], ...options }: 
 		plan.switches.length === 1 &&
 		firstSwitch - hidden.size > 2 &&
 		neighboursOf(firstSwitch).length === plan.links.length;
+	// A switch whose nodes are all hidden is needed only if other switches reach each other through it.
+	const isUnused = (vertex: number): boolean => {
+		const shown = neighboursOf(vertex).filter((other) => !hidden.has(other));
+		const isBypassed = shown.every(
+			(a) => a >= firstSwitch && shown.every((b) => a === b || linkBetween(a, b) !== undefined),
+		);
+		return isBypassed && (shown.length === 0 || shown.length < neighboursOf(vertex).length);
+	};
 	for (const index of plan.switches.keys())
-		if (hasOnlyHub || neighboursOf(firstSwitch + index).every((other) => hidden.has(other)))
-			hidden.add(firstSwitch + index);
+		if (hasOnlyHub || isUnused(firstSwitch + index)) hidden.add(firstSwitch + index);
 	return layOutTopology({
 		...options,
 		plan,
