@@ -2,6 +2,8 @@
 import { captionStrings } from "../../strings/captions.ts";
 import { bad, captionEach, plain } from "../parts/captions.ts";
 import type { CaptionSource } from "../view.ts";
+import { usesVectorClocks } from "./chat-model.ts";
+import { lessonChatStrings } from "./lesson-strings.ts";
 import { broadcastFacts, readBroadcast } from "./model.ts";
 
 const labels = captionStrings.broadcast;
@@ -19,5 +21,16 @@ export const captions: CaptionSource = {
 			conclusion:
 				total > 0 ? { text: labels.violations(total), isProblem: true } : { text: labels.inOrder(deliveryCount) },
 		};
+	},
+	readForLesson(props) {
+		const { receivers } = readBroadcast(props);
+		const byNode = captionEach(receivers, ({ deliveries }) => {
+			const counts = receivers.map(({ name }) => deliveries.filter(({ sender }) => sender === name).length);
+			if (usesVectorClocks(props.plan)) return plain(lessonChatStrings.seen(counts));
+			const latest = deliveries.at(-1);
+			if (latest === undefined) return plain(lessonChatStrings.seesNothing);
+			return (latest.missingCause === null ? plain : bad)(lessonChatStrings.sees(latest.text));
+		});
+		return { byNode };
 	},
 };

@@ -35,16 +35,19 @@ type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf" | "cl
 
 const service = "broadcast";
 
+export function usesVectorClocks({ nodes }: ViewProps["plan"]): boolean {
+	const config = nodes.flatMap(({ services }) => services).find((used) => used.service === service)?.config;
+	return readString(config, "order") === "causal";
+}
+
 export function buildChat(props: ModelInput, arrivals: readonly Arrival[]): Chat {
 	const posts = selectFacts(props, messagePosted);
-	const config = props.plan.nodes.flatMap(({ services }) => services).find((used) => used.service === service)?.config;
-	const isCausal = readString(config, "order") === "causal";
 	return {
 		members: readBroadcast(props).receivers.map((receiver) => ({
 			...receiver,
 			heldBack: readHeldBack(props, receiver, arrivals),
 		})),
-		vectors: new Map(isCausal ? posts.map(({ key, value }) => [key, value.vector]) : []),
+		vectors: new Map(usesVectorClocks(props.plan) ? posts.map(({ key, value }) => [key, value.vector]) : []),
 	};
 }
 

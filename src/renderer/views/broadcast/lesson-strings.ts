@@ -1,11 +1,17 @@
 /** UI strings for the chat drawing in lessons. */
+import { oneLine } from "../../../shared/events/preview.ts";
 import { plural } from "../../strings/words.ts";
+
+const captionCharsMax = 20;
 
 export const lessonChatStrings = {
 	label: "What each node has read, in its order",
 	noMessages: "Nothing shown yet",
 	ownMessage: "wrote",
 	vector: (counts: readonly number[]) => `clock [${counts.join(", ")}]`,
+	seen: (counts: readonly number[]) => `has seen [${counts.join(", ")}]`,
+	sees: (text: string) => `sees “${oneLine(text, captionCharsMax)}”`,
+	seesNothing: "sees nothing yet",
 	heldBack: (count: number) => `${plural(count, "message")} held back`,
 	waitsFor: (names: readonly string[]) => `waits for ${names.join(", ")}`,
 	early: "too early",

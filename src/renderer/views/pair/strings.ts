@@ -11,6 +11,7 @@ export const pairStrings = {
 		noHeartbeats: "no heartbeats",
 		recordOwner: (record: number) => `Record ${record} belongs to`,
 		votes: (votes: number, voters: number) => `${votes} of ${plural(voters, "vote")}`,
+		oldVotes: "active: has old votes",
 		majority: "majority",
 		noMajority: "no majority",
 		ownVote: "own vote",

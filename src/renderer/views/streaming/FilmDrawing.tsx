@@ -1,13 +1,14 @@
 /** Lesson drawing of streaming from the viewer's side: the serving city, the screen and the buffer. */
 import { Pause, Play, X } from "lucide-react";
 import { type CSSProperties, type ReactElement, useMemo } from "react";
+import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { shownUs } from "../../features/explore/state/run-state.ts";
 import { useStore } from "../../state/store.ts";
 import { NodeIcon } from "../drawing/NodeIcon.tsx";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
-import { buildFilmModel, type FilmCity, type FilmModel, type FilmPart } from "./drawing-model.ts";
-import { readPlayers, streamingFacts } from "./model.ts";
+import { type FilmCity, type FilmModel, type FilmPart, readFilm } from "./drawing-model.ts";
+import { streamingFacts } from "./model.ts";
 import { streamingStrings } from "./strings.ts";
 import "./film-drawing.css";
 
@@ -18,16 +19,19 @@ const afterUs = 8_000_000;
 /** Shortest part that fits a label. */
 const labelledPartUsMin = 2_600_000;
 
-export function FilmDrawing({ run }: DrawingProps): ReactElement {
+export function FilmDrawing({ run, hide }: DrawingProps): ReactElement {
 	const facts = useRunFacts(run, streamingFacts);
 	const view = useStore(run.store, ({ shown }) => shown?.view);
 	const nowUs = useStore(run.store, (state) => Math.floor(shownUs(state) / 100_000) * 100_000);
 	const { plan } = run;
-	const model = useMemo(() => {
-		const [player] = readPlayers({ plan, facts, statusOf: () => "up", nameOf: ({ name }) => plan.names[name] ?? "" });
-		const publishedAtUs = facts.find(({ index }) => index === player?.eventIndex)?.atUs ?? nowUs;
-		return buildFilmModel({ plan, view, player, sinceUs: Math.max(0, nowUs - publishedAtUs) });
-	}, [plan, facts, view, nowUs]);
+	const model = useMemo(
+		() => readFilm({ plan, facts, atUs: nowUs, nameOf: ({ name }) => plan.names[name] ?? "" }, view),
+		[plan, facts, view, nowUs],
+	);
+	// A lesson hides the player to leave out its buffer, which would answer a prediction.
+	const hidesPlayer = hide
+		.flatMap((pattern) => planIndexOf(plan).nodesMatching(pattern))
+		.some((node) => plan.nodes[node]?.services.some(({ service }) => service === "player"));
 	return (
 		<section className="film-drawing" aria-label={labels.label}>
 			<div className="film-scene">
@@ -38,7 +42,7 @@ export function FilmDrawing({ run }: DrawingProps): ReactElement {
 				</ul>
 				<Screen model={model} />
 			</div>
-			<Timeline model={model} />
+			{!hidesPlayer && <Timeline model={model} />}
 		</section>
 	);
 }

@@ -5,7 +5,8 @@
 
 import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
-import type { PlayerState } from "./model.ts";
+import type { CaptionProps } from "../view.ts";
+import { type PlayerState, readPlayers } from "./model.ts";
 
 /** A part of the timeline. Times count from the start of playback and include stalls. */
 export interface FilmPart {
@@ -52,6 +53,16 @@ const screens: { readonly [phase: string]: FilmModel["screen"] } = {
 	stalled: "stopped",
 	finished: "finished",
 };
+
+/** The film of the first player. Without a view, no city is down. */
+export function readFilm(
+	{ plan, facts, atUs, nameOf }: Omit<CaptionProps, "statusOf">,
+	view?: ProjectionSnapshot,
+): FilmModel {
+	const [player] = readPlayers({ plan, facts, nameOf, statusOf: () => "up" });
+	const publishedAtUs = facts.find(({ index }) => index === player?.eventIndex)?.atUs ?? atUs;
+	return buildFilmModel({ plan, view, player, sinceUs: Math.max(0, atUs - publishedAtUs) });
+}
 
 export function buildFilmModel({ plan, view, player, sinceUs }: FilmInput): FilmModel {
 	const source = player?.segments.at(-1)?.from ?? "";
