@@ -15,9 +15,10 @@ test("nodes that have not received the rumour are dimmed", () => {
 		]),
 	);
 	expect([...byNode.values()].map(({ text }) => text)).toEqual([
-		"had the news first",
+		"starts with the news",
 		"has not heard",
 		"has not heard",
 	]);
 	expect([...(dimmed ?? [])]).toEqual([1, 2]);
+	expect(readForLesson(propsFor([], { down: names })), "before the run").toEqual({ byNode, dimmed });
 });

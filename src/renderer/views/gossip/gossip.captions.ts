@@ -2,13 +2,17 @@
 
 import { captionStrings } from "../../strings/captions.ts";
 import { captionEach, good, plain } from "../parts/captions.ts";
+import { listMembers } from "../parts/members.ts";
 import type { Caption, CaptionProps, CaptionSource, Captions } from "../view.ts";
 
 import { lessonGossipStrings as labels } from "./lesson-strings.ts";
 import { gossipFacts, readRumour } from "./model.ts";
 
 export function readForLesson(props: CaptionProps): Captions {
-	const liveMembers = (readRumour(props)?.members ?? []).filter(({ isAlive }) => isAlive);
+	// Before the run, no node has published anything. The first member will start with the rumour.
+	const liveMembers =
+		readRumour(props)?.members.filter(({ isAlive }) => isAlive) ??
+		listMembers(props, "gossip").map(({ node }, index) => ({ node, round: index === 0 ? 0 : null }));
 	return {
 		byNode: new Map(liveMembers.map(({ node, round }) => [node, describeRound(round)])),
 		dimmed: new Set(liveMembers.flatMap(({ node, round }) => (round === null ? [node] : []))),

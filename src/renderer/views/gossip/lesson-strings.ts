@@ -1,6 +1,6 @@
 /** UI strings for the captions of gossip in lessons. */
 export const lessonGossipStrings = {
-	origin: "had the news first",
+	origin: "starts with the news",
 	informed: (round: number) => `heard in round ${round}`,
 	uninformed: "has not heard",
 } as const;
