@@ -77,6 +77,7 @@ nodes:
         config: { ${settings}, rate: 60, timeLimit: 500ms, recovery: 1s, timeout: 100ms }
 links:
   - { between: [c*, n*], latency: 1ms }
+  - { between: [n1, n2], latency: 1ms }
 checks:
   - { id: failing, expression: holds maelstrom.${check}, shows: It holds. }
 `;
@@ -98,6 +99,17 @@ describe("a workload's check", () => {
 		expect(failure.evidence).toEqual([]);
 		expect(Math.round(locateViolation(failure)!.atUs / 1_000)).toBe(Number(sendMs));
 		expect(failure.lines).toEqual([expect.stringContaining(" sent send "), expect.stringContaining(" sent poll ")]);
+	});
+
+	test("follows a lost value into the gossip that a timer sends", () => {
+		const handlers = `const seen = [];
+			node.on("topology", () => ({}));
+			node.on("broadcast", ({ message }) => void seen.push(message));
+			node.on("read", () => ({ messages: seen }));
+			node.on("gossip", () => {});
+			node.after("1s", () => node.send(node.peers[0], "gossip", { seen }));`;
+		const { lines } = workloadFailure("workload: broadcast", program(handlers), "consistent");
+		expect(lines.map((line) => / sent (\w+)/.exec(line)?.[1])).toEqual(["broadcast", "gossip", "read"]);
 	});
 
 	test.each([

@@ -87,10 +87,7 @@ function startStableLeader(_: ClusterView, cite: Cite): InvariantFold {
 			const calm = findCalmPeriod(faults, { client: fact.node, nodes, askedUs, recoveryUs: electionUs });
 			if (calm === null) return null;
 			const when = `at ${timeText(askedUs)}`;
-			const telling = answers.filter(
-				({ node, term, problem }) => term !== null || (problem !== "" && calm.working.includes(node)),
-			);
-			cite(...telling.map(({ node }) => ({ ...requestOf(fact), server: node })));
+			cite(...nodes.map((node) => ({ ...requestOf(fact), server: node })));
 			const leader = findOnlyLeader(answers, calm);
 			if (typeof leader === "string") {
 				const unusable = answers.find(({ node, problem }) => problem !== "" && calm.working.includes(node));

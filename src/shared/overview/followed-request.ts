@@ -30,6 +30,12 @@ function repeatsFields(message: Message, request: Message): boolean {
 	return shared.length > 0 && valuesOf(message) === valuesOf(request);
 }
 
+/** Gossip passes on the one value of a broadcast in a list, and at any later time. */
+function listsValue({ fields }: Message, request: Message): boolean {
+	const values = Object.values(request.fields);
+	return values.length === 1 && Object.values(fields).some((field) => Array.isArray(field) && field.includes(values[0]));
+}
+
 /** The request, the client's repeats of it, and the messages that they caused, in log order. */
 function chainOf(request: Message, messages: readonly Message[], programNodes: readonly number[]): readonly Message[] {
 	const chain = new Set([request]);
@@ -39,8 +45,9 @@ function chainOf(request: Message, messages: readonly Message[], programNodes: r
 		if (message.from === request.from)
 			return isSameTrace && message.type === request.type && repeatsFields(message, request);
 		const subject = message.trigger?.subject ?? "unknown";
-		if (subject === "unknown" || !programNodes.includes(message.from)) return false;
-		if (subject !== "timerOrDisk") return chain.has(subject);
+		if (!programNodes.includes(message.from)) return false;
+		if (listsValue(message, request)) return true;
+		if (subject !== "timerOrDisk") return subject !== "unknown" && chain.has(subject);
 		// Timers pass a trace on without end, so it counts only until the reply.
 		const isAtWork = request.trace !== null && message.index < (request.replies[0]?.index ?? Number.POSITIVE_INFINITY);
 		return isSameTrace && (isAtWork || repeatsFields(message, request));
@@ -92,26 +99,24 @@ const moreClause = (omitted: readonly Clause[]): Clause => ({
 	text: `and ${omitted.length} more`,
 });
 
-/** A node's successive messages with equal content share a line. */
-function linesOf(events: readonly (Message | Crash)[], nameOf: (node: number) => string): FollowedRequest["lines"] {
-	const lines: Clause[][] = [];
+/** A program's successive messages with equal content share a line. */
+function linesOf(chain: readonly Message[], crashes: readonly Crash[], nameOf: (node: number) => string): FollowedRequest["lines"] {
+	const lines: [Clause, ...Clause[]][] = [];
 	let previous = "";
-	for (const event of events) {
-		const { index, atUs } = event;
-		const when = `at ${timeText(atUs)}`;
-		const action =
-			"node" in event ? `${nameOf(event.node)} crashed` : `${nameOf(event.from)} sent ${contentText(event)}`;
-		if ("node" in event) {
-			const loss = event.lostWrites === 0 ? "" : ` and lost ${formatCount(event.lostWrites, "unsynced write")}`;
-			lines.push([{ index, atUs, text: `${when}, ${action}${loss}` }]);
-		} else {
-			const text = `to ${nameOf(event.to)}: ${outcomeText(event)}`;
-			if (action === previous) lines.at(-1)?.push({ index, atUs, text });
-			else lines.push([{ index, atUs, text: `${when}, ${action} ${text}` }]);
-		}
+	for (const message of chain.filter(({ call }) => call === undefined)) {
+		const { index, atUs, from, to } = message;
+		const action = `${nameOf(from)} sent ${contentText(message)}`;
+		const text = `to ${nameOf(to)}: ${outcomeText(message)}`;
+		if (action === previous && from !== chain[0]?.from) lines.at(-1)?.push({ index, atUs, text });
+		else lines.push([{ index, atUs, text: `at ${timeText(atUs)}, ${action} ${text}` }]);
 		previous = action;
 	}
-	return shorten(lines, requestLimits.lines, (omitted) => [moreClause(omitted.flat())]).map((line) =>
+	for (const { index, atUs, node, lostWrites } of crashes) {
+		const loss = lostWrites === 0 ? "" : ` and lost ${formatCount(lostWrites, "unsynced write")}`;
+		lines.push([{ index, atUs, text: `at ${timeText(atUs)}, ${nameOf(node)} crashed${loss}` }]);
+	}
+	lines.sort(([a], [b]) => byIndex(a, b));
+	return shorten<readonly Clause[]>(lines, requestLimits.lines, (omitted) => [moreClause(omitted.flat())]).map((line) =>
 		shorten(line, requestLimits.clauses, moreClause),
 	);
 }
@@ -145,7 +150,7 @@ export function followRequests(traffic: ProgramTraffic, { requests, untilUs }: C
 		const places = chain.flatMap((message) => [message, ...message.deliveries, message.timeout ?? []].flat());
 		const crashes = crashesAfter(chain, traffic).filter(({ atUs }) => atUs <= endUs);
 		return {
-			lines: linesOf([...chain.filter(({ call }) => call === undefined), ...crashes].sort(byIndex), nameOf),
+			lines: linesOf(chain, crashes, nameOf),
 			events: [...crashes, ...places].slice(0, requestLimits.events).map(({ index }) => index),
 		};
 	});

@@ -30,7 +30,7 @@ export interface Message extends Place {
 	readonly from: number;
 	readonly to: number;
 	readonly type: string;
-	/** The body without its type and ids. Lists and objects are kept only in short bodies. */
+	/** The body without its type and ids. */
 	readonly fields: JsonFields;
 	/** Null unless a client has started a trace, which timers and the disk pass on. */
 	readonly trace: string | null;
@@ -51,9 +51,9 @@ export interface Crash extends Place {
 
 /** The name of the timer behind the timeout of a program's call. */
 export const timeoutTimer = "program.timeout";
-/** Later events are ignored, which bounds the memory. */
+/** Events beyond these totals are ignored, which bounds the memory. */
 const messagesMax = 100_000;
-const wholeBodyBytesMax = 400;
+const bodyBytesMax = 16_000_000;
 const usPerMs = 1_000;
 
 const kinds: readonly EventKind[] = [
@@ -118,6 +118,7 @@ export class ProgramTraffic {
 	readonly #calls = new Map<string, Message>();
 	readonly #latestTriggers = new Map<number, Trigger>();
 	readonly #starts: Start[][];
+	#bodyBytes = 0;
 
 	constructor(plan: Plan) {
 		this.plan = plan;
@@ -132,7 +133,8 @@ export class ProgramTraffic {
 
 	/** Accepts any event. */
 	onEvent(words: Int32Array, start: number, index: number): void {
-		if (!this.kindIds.has(words[start] as number) || this.#messages.size >= messagesMax) return;
+		const isFull = this.#messages.size >= messagesMax || this.#bodyBytes >= bodyBytesMax;
+		if (isFull || !this.kindIds.has(words[start] as number)) return;
 		const event = decodeRecord(words, start);
 		if (typeof event === "string") return;
 		const { kind, node, atUs, fields } = event;
@@ -173,17 +175,14 @@ export class ProgramTraffic {
 			in_reply_to: inReplyTo,
 			...content
 		} = hasFields(value) ? value : ({} as JsonFields);
-		const kept = Object.entries(content).map(([name, field]) => [
-			name,
-			body.length > wholeBodyBytesMax && typeof field !== "number" ? "…" : field,
-		]);
+		this.#bodyBytes += body.length;
 		const message: Message = {
 			index,
 			atUs,
 			from: node,
 			to: Number(fields.to),
 			type: readMessageType(body),
-			fields: Object.fromEntries(kept),
+			fields: content,
 			trace: Number(fields.traceNode) < 0 ? null : `${fields.traceNode} ${fields.traceSequence}`,
 			trigger: this.#latestTriggers.get(node),
 			expectsReply: id != null && inReplyTo == null,

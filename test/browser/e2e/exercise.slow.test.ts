@@ -57,7 +57,12 @@ test("a student sees a broadcast without retries fail under a partition, fixes i
 	expect(failure).toMatch(/did not have \d+.*connected from/);
 	await driver.button(/Any partitions/).click();
 	await page.getByText(/^Seed 1 fails with 1 fault from the scenario/).waitFor();
+	await driver.button(/to n\d: lost: partition/).click();
 	expect(await driver.axe()).toEqual([]);
+	await driver.button("Show its steps").first().click();
+	await page.locator(".step-title", { hasText: "Step 1 of 2" }).waitFor();
+	await driver.button("One request").click();
+	await page.locator(".step-title", { hasText: /of \d\d/ }).waitFor();
 	await leave();
 	await page.getByText("This program does not pass the test.").waitFor();
 	const firstHandIn = await saveHandIn();
