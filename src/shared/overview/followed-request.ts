@@ -33,7 +33,9 @@ function repeatsFields(message: Message, request: Message): boolean {
 /** Gossip passes on the one value of a broadcast in a list, and at any later time. */
 function listsValue({ fields }: Message, request: Message): boolean {
 	const values = Object.values(request.fields);
-	return values.length === 1 && Object.values(fields).some((field) => Array.isArray(field) && field.includes(values[0]));
+	return (
+		values.length === 1 && Object.values(fields).some((field) => Array.isArray(field) && field.includes(values[0]))
+	);
 }
 
 /** The request, the client's repeats of it, and the messages that they caused, in log order. */
@@ -100,7 +102,11 @@ const moreClause = (omitted: readonly Clause[]): Clause => ({
 });
 
 /** A program's successive messages with equal content share a line. */
-function linesOf(chain: readonly Message[], crashes: readonly Crash[], nameOf: (node: number) => string): FollowedRequest["lines"] {
+function linesOf(
+	chain: readonly Message[],
+	crashes: readonly Crash[],
+	nameOf: (node: number) => string,
+): FollowedRequest["lines"] {
 	const lines: [Clause, ...Clause[]][] = [];
 	let previous = "";
 	for (const message of chain.filter(({ call }) => call === undefined)) {

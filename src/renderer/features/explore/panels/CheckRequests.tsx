@@ -8,6 +8,7 @@ import type { CheckResultView } from "../../../state/contract-types.ts";
 import { strings } from "../../../strings.ts";
 import { useLatestCheck } from "./use-latest-check.ts";
 import "./check-history.css";
+import "./program/program.css";
 
 const labels = strings.callHistory;
 
@@ -43,17 +44,15 @@ export function CheckRequests({ check }: { readonly check: CheckResultView }): R
 			{check.result !== "failed" && latest.requests !== undefined && <p>{labels.failsLater(latest.observed)}</p>}
 			{requests.map((request) => (
 				<div key={request.lines[0]?.[0]?.index} className="check-request">
-					<ul aria-label={labels.request}>
-						{request.lines.map((line) => (
-							<li key={line[0]?.index}>
-								{line.map((clause) => (
-									<button key={clause.index} type="button" onClick={() => run.stepper.goTo(clause)}>
-										{clause.text}
-									</button>
-								))}
-							</li>
-						))}
-					</ul>
+					{request.lines.map((line) => (
+						<p key={line[0]?.index}>
+							{line.map((clause) => (
+								<button key={clause.index} type="button" className="step-link" onClick={() => run.stepper.goTo(clause)}>
+									{clause.text}
+								</button>
+							))}
+						</p>
+					))}
 					<button type="button" className="button quiet" onClick={() => showSteps(request)}>
 						<Footprints size={16} aria-hidden="true" /> {labels.showSteps}
 					</button>

@@ -9,7 +9,6 @@ export const callHistoryStrings = {
 		others: (count: number) => plural(count, "other request"),
 		failsAtEnd: "This check fails at the end of the run, because of these requests.",
 		failsLater: (observed: string) => `This check fails later: ${observed}`,
-		request: "Messages of a request",
 		showSteps: "Show its steps",
 		showAll: "Show all requests",
 		legend:

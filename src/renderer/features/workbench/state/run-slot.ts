@@ -85,6 +85,7 @@ export class RunSlot {
 		// The selection leads Steps to the step that threw. For other failures, its causes would only clutter the drawing.
 		if (eventIndex !== null && outcome.errors.some((error) => error.atUs === atUs))
 			void run.controller.selection.select({ kind: "event", index: eventIndex });
+		else if (run.controller.state.selection?.kind === "event") void run.controller.selection.select(null);
 	}
 
 	close(): void {
