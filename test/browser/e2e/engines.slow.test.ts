@@ -56,6 +56,14 @@ async function answerBlock(driver: EngineDriver, block: LessonBlock): Promise<vo
 	} else if (block.kind === "wait" || block.kind === "task") {
 		await driver.waitFor(".lesson-words", plainText(block.text));
 		for (const command of block.solution) await performCommand(driver, command);
+	} else if (block.kind === "walkthrough") {
+		await driver.waitFor(primaryButtonSelector, block.title);
+		for (const { text } of block.sentences) {
+			await pressPrimaryButton(driver);
+			await driver.waitFor(".walk-sentences [aria-current]", plainText(text));
+		}
+		await pressPrimaryButton(driver);
+		await driver.waitFor(".walk-again");
 	}
 }
 
