@@ -14,7 +14,7 @@ export const lessonFilesStrings = {
 	}: Pick<RegionModel, "availableCount" | "offlineCount" | "servers">) {
 		const count = availableCount + offlineCount;
 		const destroyedCount = servers.filter(({ replica }) => replica === "destroyed").length;
-		if (count === 0) return destroyedCount === 0 ? "no copy" : `${plural(destroyedCount, "copy", "copies")} destroyed`;
+		if (count === 0) return destroyedCount === 0 ? "no copy" : `${destroyedCount} lost`;
 		const copies = plural(count, "copy", "copies");
 		if (offlineCount === 0) return copies;
 		return availableCount === 0 ? `${copies}, offline` : `${copies}, ${offlineCount} offline`;
