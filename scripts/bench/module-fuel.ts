@@ -27,10 +27,10 @@ const openMeasured: ModuleEngine["open"] = (module, options) => {
 	const sandbox = engine.open(module, options);
 	const call: typeof sandbox.call = (input) => {
 		const result = sandbox.call(input);
-		if ("outputBytes" in result) fuel += result.fuel;
+		fuel += (result as { readonly fuel?: number }).fuel ?? 0;
 		return result;
 	};
-	return { call, peek: () => sandbox.peek(), close: () => sandbox.close() };
+	return { call, peek: (input) => sandbox.peek(input), close: () => sandbox.close() };
 };
 
 installModuleEngine(() => ({ open: openMeasured }));

@@ -125,7 +125,7 @@ describe("transactions", () => {
 		expect(code).toBe(1);
 		expect(out).toMatch(/reason +.*serializable.*G2-item\)\.\n +transactions +T1, /);
 		const guide = readFileSync(new URL("../../../docs/reference/maelstrom.md", import.meta.url), "utf8");
-		expect(guide.replaceAll("\r\n", "\n")).toContain(out.slice(out.indexOf("  reason"), out.indexOf("  operations")));
+		expect(guide.replaceAll("\r\n", "\n")).toContain(out.slice(out.indexOf("  reason"), out.indexOf("  followed")));
 		for (const sentence of [...anomaly!.edges.map((edge) => edge.sentence), anomaly!.conclusion])
 			expect(out.split(sentence)).toHaveLength(2);
 		expect(out).toMatch(/again .*--consistency-models serializable --key-count 3.*\n +picture +Add --picture/);
