@@ -45,6 +45,8 @@ export interface WalkthroughLayout {
 	readonly fontPx: number;
 }
 
+/** Room for a timer's dial before its label. */
+export const dialWidthEm = 1.7;
 const curveSteps = 24;
 /** Each arrow bends to its right, so a reply does not cover its request. */
 const bendStepPx = 16;
@@ -137,6 +139,8 @@ function centresAround({ x, y, radius, label }: PlacedVertex, { width, height }:
 	];
 }
 
+const isTimer = (owner: PlacedArrow | Tag): boolean => "timerRatio" in owner && owner.timerRatio !== null;
+
 export function layOutWalkthrough(layout: TopologyLayout, scene: WalkthroughScene): WalkthroughLayout {
 	const fontPx = Math.max(14, notePx(layout.style));
 	const arrows = placeArrows(layout, scene.arrows);
@@ -146,7 +150,10 @@ export function layOutWalkthrough(layout: TopologyLayout, scene: WalkthroughScen
 	);
 	const labels: PlacedLabel[] = [];
 	const place = (owner: PlacedArrow | Tag, centresFor: (size: Size) => readonly Point[]): void => {
-		const size = { width: estimateWidth(owner.label, fontPx) + fontPx, height: fontPx * 1.6 };
+		const size = {
+			width: estimateWidth(owner.label, fontPx) + fontPx * (isTimer(owner) ? 1 + dialWidthEm : 1),
+			height: fontPx * (isTimer(owner) ? 2.2 : 1.6),
+		};
 		const options = centresFor(size).map((centre, rank) => ({
 			rank,
 			box: keepInside(boxAround(centre, size), layout.size),
@@ -162,7 +169,7 @@ export function layOutWalkthrough(layout: TopologyLayout, scene: WalkthroughScen
 	};
 	for (const tag of scene.tags) {
 		const vertex = layout.vertices[tag.node];
-		if (vertex !== undefined && tag.label !== "") place(tag, (size) => centresAround(vertex, size));
+		if (vertex !== undefined && (tag.label !== "" || isTimer(tag))) place(tag, (size) => centresAround(vertex, size));
 	}
 	for (const arrow of current) {
 		const alike = current.filter(({ label }) => label === arrow.label);

@@ -1,18 +1,18 @@
 /** Paints the arrows, timers and labels of a lesson's walkthrough over a topology, and lists their symbols. Pure. */
 import { areaOf, centreOf } from "../boxes.ts";
-import { distance, type Point } from "../message-path.ts";
+import { distance, interpolate, type Point } from "../message-path.ts";
 import type { DrawingPalette } from "../palette.ts";
 import { crossStrokes, type Surface } from "../surface.ts";
 import type { LegendEntry } from "./legend.ts";
 import type { Painter } from "./node-painter.ts";
-import { type Arrow, layOutWalkthrough, type PlacedArrow, type WalkthroughScene } from "./walkthrough-layout.ts";
+import { type Arrow, dialWidthEm, layOutWalkthrough, type PlacedArrow, type PlacedLabel, type WalkthroughScene } from "./walkthrough-layout.ts";
 
 const earlierOpacity = 0.3;
 const headPx = 13;
 const fullTurn = 6.2832;
 /** A unit circle, clockwise from its top. */
 const ringPath = "M0-1A1 1 0 0 1 0 1A1 1 0 0 1 0-1";
-const raysPath = "M-.84-.7l-.14-.11M-.46-1l-.08-.16M.46-1l.08-.16M.84-.7l.14-.11";
+const raysPath = "M-.8-.8l-.45-.45M.8-.8l.45-.45M0-1.1v-.4";
 
 const colourOf = ({ state, isReply }: Arrow, palette: DrawingPalette): string =>
 	state === "lost" ? palette.bad : isReply ? palette.reply : palette.message;
@@ -39,47 +39,51 @@ function paintArrow(surface: Surface, arrow: PlacedArrow, palette: DrawingPalett
 	});
 }
 
-/** A ring that empties. Once it is empty, it has rays like a ringing alarm clock. */
+/** A dial that empties. Once it is empty, it has rays like a ringing alarm clock. */
 function paintTimer(
 	surface: Surface,
 	{ x, y, radius }: Point & { readonly radius: number },
 	leftRatio: number,
 	stroke: string,
 ): void {
-	const placement = { x, y, scale: radius };
-	const lengthPx = radius * fullTurn;
-	surface.circle(x, y, radius, { stroke, widthPx: 1.5 });
-	if (leftRatio === 0) surface.path(raysPath, placement, { stroke, widthPx: 2.5 });
-	else
-		surface.path(ringPath, placement, {
-			stroke,
-			widthPx: Math.min(6, radius / 2),
-			dash: [lengthPx * leftRatio, lengthPx],
-		});
+	// A stroke as wide as the radius, on a circle of half the radius, is a sector.
+	const sectorPx = (radius / 2) * fullTurn;
+	const dash = [sectorPx * leftRatio, sectorPx];
+	surface.circle(x, y, radius, { stroke, widthPx: 2 });
+	if (leftRatio === 0) surface.path(raysPath, { x, y, scale: radius }, { stroke, widthPx: 2 });
+	else surface.path(ringPath, { x, y, scale: radius / 2 }, { stroke, widthPx: radius, dash });
 }
 
-export function paintWalkthrough({ surface, palette, layout }: Painter, scene: WalkthroughScene): void {
-	const { arrows, labels, fontPx } = layOutWalkthrough(layout, scene);
-	for (const { node, timerRatio } of scene.tags) {
-		const vertex = layout.vertices[node];
-		if (vertex !== undefined && timerRatio !== null)
-			paintTimer(surface, { ...vertex, radius: vertex.radius * 1.42 }, timerRatio, palette.warning);
+function paintLabel({ surface, palette, layout }: Painter, { text, box, owner }: PlacedLabel, fontPx: number): void {
+	const isArrow = "state" in owner;
+	const timerRatio = isArrow ? null : owner.timerRatio;
+	const stroke = isArrow ? colourOf(owner, palette) : timerRatio === null ? palette.select : palette.warning;
+	const centre = centreOf(box);
+	const vertex = isArrow ? undefined : layout.vertices[owner.node];
+	if (vertex !== undefined) {
+		const end = interpolate(vertex, centre, Math.min(1, (vertex.radius * 1.1) / distance(vertex, centre)));
+		surface.lines([[centre.x, centre.y, end.x, end.y]], { stroke, widthPx: 2 });
 	}
+	surface.rect(areaOf(box, fontPx * 0.4), { fill: palette.raised, stroke, widthPx: 1.5 });
+	const dialPx = timerRatio === null ? 0 : fontPx * dialWidthEm;
+	if (timerRatio !== null)
+		paintTimer(surface, { x: box.left + dialPx * 0.65, y: centre.y + 1, radius: fontPx * 0.6 }, timerRatio, stroke);
+	const position = { x: centre.x + dialPx / 2, y: centre.y + fontPx * 0.35 };
+	surface.text(text, { ...position, sizePx: fontPx, weight: 600, anchor: "middle", fill: palette.ink });
+}
+
+export function paintWalkthrough(painter: Painter, scene: WalkthroughScene): void {
+	const { surface, palette, layout } = painter;
+	const { arrows, labels, fontPx } = layOutWalkthrough(layout, scene);
 	for (const arrow of arrows) if (arrow.isEarlier) paintArrow(surface, arrow, palette);
 	for (const arrow of arrows) if (!arrow.isEarlier) paintArrow(surface, arrow, palette);
-	for (const { text, box, owner } of labels) {
-		const stroke =
-			"state" in owner ? colourOf(owner, palette) : owner.timerRatio === null ? palette.select : palette.warning;
-		const { x, y } = centreOf(box);
-		surface.rect(areaOf(box, fontPx * 0.4), { fill: palette.raised, stroke, widthPx: 1.5 });
-		surface.text(text, { x, y: y + fontPx * 0.35, sizePx: fontPx, weight: 600, anchor: "middle", fill: palette.ink });
-	}
+	for (const label of labels) paintLabel(painter, label, fontPx);
 }
 
-const legendTexts = { inTransit: "on its way", lost: "lost", earlier: "earlier message", timer: "timer" } as const;
+const legendTexts = { inTransit: "in transit", lost: "lost", earlier: "earlier message" } as const;
 
 /** The symbols that need an explanation. An arrow that has arrived explains itself by its label. */
-export function walkthroughLegend({ arrows, tags }: WalkthroughScene): readonly LegendEntry[] {
+export function walkthroughLegend({ arrows }: WalkthroughScene): readonly LegendEntry[] {
 	const points = [
 		{ x: -16, y: 0 },
 		{ x: 14, y: 0 },
@@ -88,11 +92,6 @@ export function walkthroughLegend({ arrows, tags }: WalkthroughScene): readonly 
 		sample === undefined
 			? []
 			: [{ text, widthPx: 40, paint: (surface, palette) => paintArrow(surface, { ...sample, points }, palette) }];
-	const timer: LegendEntry = {
-		text: legendTexts.timer,
-		widthPx: 22,
-		paint: (surface, palette) => paintTimer(surface, { x: 0, y: 0, radius: 7 }, 0.7, palette.warning),
-	};
 	return [
 		...arrowEntry(
 			legendTexts.earlier,
@@ -104,6 +103,5 @@ export function walkthroughLegend({ arrows, tags }: WalkthroughScene): readonly 
 				arrows.findLast((arrow) => arrow.state === state),
 			),
 		),
-		...(tags.some(({ timerRatio }) => timerRatio !== null) ? [timer] : []),
 	];
 }

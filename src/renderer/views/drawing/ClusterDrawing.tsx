@@ -111,7 +111,9 @@ export function NodesAndLinks(props: NodesAndLinksProps): ReactElement {
 		() => (size === null ? null : layOutLesson(plan, size, { hide, hasLoad, noteWidthEm, expanded })),
 		[plan, size, hide, hasLoad, noteWidthEm, expanded],
 	);
-	const layout = wholeLayout?.withPartition(scene?.partition ?? null) ?? null;
+	const walledLayout = wholeLayout?.withPartition(scene?.partition ?? null) ?? null;
+	// The disc under a mesh would look like one more arrow.
+	const layout = walledLayout !== null && walkthrough !== undefined ? { ...walledLayout, discs: [] } : walledLayout;
 	const traffic = usePlacedTraffic(run, walkthrough === undefined ? layout : null);
 	const toggleGroup = (members: readonly number[]): void => setExpanded(toggleExpanded(expanded, members));
 	return (

@@ -3,7 +3,7 @@ import { shortDuration } from "../../../../application/drawing/time-scale.ts";
 import { timeText } from "../../../parts/time-text.ts";
 
 const millisecondsShownBelowUs = 180_000_000;
-const arrowStates = { inTransit: " (on its way)", lost: " (lost)", delivered: "" } as const;
+const arrowStates = { inTransit: " (in transit)", lost: " (lost)", delivered: "" } as const;
 
 export const walkthroughStrings = {
 	label: "Walkthrough",

@@ -1,0 +1,204 @@
+/** The walkthrough block: its selectors, its errors, and stepping through it on the lesson page. */
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { deriveProgress } from "../../../src/application/lesson/engine.ts";
+import { foldLog } from "../../../src/application/lesson/lesson-work.ts";
+import type { BlockProgress } from "../../../src/application/lesson/progress.ts";
+import { type ResolvedWalkthrough, resolveWalkthrough } from "../../../src/application/lesson/walkthrough/resolve.ts";
+import { parseSelector } from "../../../src/application/lesson/walkthrough/selector.ts";
+import { createPlanCache, parseWithLabs, readLesson } from "../../../src/main/run/lesson-catalog.ts";
+import { LessonSimulator } from "../../../src/main/run/lesson-simulator.ts";
+import { walkLesson } from "../../../src/main/run/lesson-walk.ts";
+import { describeMoment } from "../../../src/renderer/features/lessons/walkthrough/scene.ts";
+import { assert } from "../../../src/shared/errors.ts";
+import { GrammarError } from "../../../src/shared/text/scanner.ts";
+import { parseTestLesson, runStateOf, setUpTab } from "./lesson-page.ts";
+import type { LessonTab } from "./lesson-tab.ts";
+import { expectTrueWalkthrough } from "./walkthrough-oracle.ts";
+
+const planOf = createPlanCache();
+const call = `1. \`$client\` calls for the {count messageSent of client-1}. time.
+   - \`sent message ping.echo from $client as $call\` ping {number}
+2. The server answers.
+   - \`reply answering $call\` pong {number}`;
+
+const lessonWith = (sentences: string, attributes = ""): string => `---
+title: Walk
+summary: One call.
+lab: ping
+variant: no-faults
+---
+
+## Start
+
+::run[Start]{commands="3s crash server-1" until=5s}
+
+## Look back
+
+:::walkthrough[See a call]{${attributes}}
+${sentences}
+:::
+
+:::write{#why}
+Why?
+
+> Because.
+:::
+`;
+const parse = (text: string) => parseWithLabs({ text, fileName: "lesson.md", id: "walk", language: "en" }, planOf);
+
+function resolve(sentences: string, attributes = ""): ResolvedWalkthrough {
+	const { lesson } = parse(lessonWith(sentences, attributes));
+	const simulator = new LessonSimulator(planOf);
+	const steps = simulator.run(deriveProgress({ lesson, seed: 7, isAssigned: false }, foldLog([{ kind: "next", to: 1 }])), []);
+	const progress = steps[1]?.blocks[0] as BlockProgress;
+	const found = simulator.run(resolveWalkthrough(progress), []);
+	const { block, walked: point } = progress;
+	assert(typeof found !== "string" && block.kind === "walkthrough" && point !== null, String(found));
+	expectTrueWalkthrough({ block, point, found, plan: planOf(point.setup) });
+	return found;
+}
+
+const labelsOf = ({ moments }: ResolvedWalkthrough): readonly string[] =>
+	moments.flatMap(({ marks }) => marks.map(({ label }) => label));
+
+describe("selectors", () => {
+	test("a name stands for the same node or message in every sentence, and values are those of the sentence's time", () => {
+		const found = resolve(call.replace("sent message", "3rd sent message"));
+		expect(found.sentences[0]).toBe("`client-1` calls for the 3. time.");
+		const [ping = "", pong] = labelsOf(found);
+		expect(pong).toBe(ping.replace("ping", "pong"));
+	});
+
+	test("a later sentence rules out an earlier choice", () => {
+		const found = resolve("1. Sent.\n   - `sent message ping.echo as $call`\n2. Lost.\n   - `lost message as $call`");
+		expect(found.moments[1]?.atUs).toBeGreaterThanOrEqual(3_000_000);
+		expect(found.moments[0]?.marks[0]?.id).toBe(found.moments[1]?.marks[0]?.id);
+	});
+
+	test("after, last and beyond choose by time", () => {
+		const one = (selector: string, attributes = ""): number =>
+			resolve(`1. One.\n   - \`${selector}\``, attributes).moments[0]?.atUs ?? -1;
+		expect(one("reply")).toBeLessThan(1_000_000);
+		expect(one("reply", "after=1s")).toBeGreaterThan(1_000_000);
+		expect(one("reply beyond 1s")).toBe(one("reply", "after=1s"));
+		expect(one("last reply")).toBeGreaterThan(one("reply", "after=2s"));
+		expect(one("last reply")).toBeLessThan(3_100_000);
+	});
+
+	test("any text is either parsed or refused with a position inside it", () => {
+		const plan = planOf({ lab: "ping", variant: null, parameters: {}, commands: [] });
+		const words = "every any 2nd sent running message reply timer event ping.echo from to at with within as $a a=1 = 5ms client-* x";
+		const selectors = fc.array(fc.constantFrom(...words.split(" ")), { maxLength: 8 }).map((parts) => parts.join(" "));
+		const property = fc.property(selectors, (text) => {
+			try {
+				expect(text).toContain(parseSelector(text, plan).kind);
+			} catch (error) {
+				if (!(error instanceof GrammarError)) throw error;
+				expect(error.position).toBeLessThanOrEqual(text.length);
+			}
+		});
+		fc.assert(property, { seed: 1, numRuns: 500 });
+	});
+});
+
+describe("the lesson checker", () => {
+	test.each([
+		["`message ping.eco`", /lesson\.md:16:\d+.*ping\.eco.*ping\.echo/s],
+		["`message from nobody`", /lesson\.md:16:\d+.*nobody/s],
+		["`timer from client-1`", /from is only for messages/],
+		["`message` for $who", /no selector of this walkthrough has \$who/],
+		["a message", /expected a selector between backticks/],
+	])("refuses %s", (event, message) => {
+		expect(() => parse(lessonWith(`1. One.\n   - ${event}`))).toThrow(message);
+	});
+
+	test.each([
+		["`reply within 1us`", 'sentence 2: "reply within 1us" finds nothing after'],
+		["`any lost reply`", 'sentence 2: "any lost reply" finds nothing after'],
+		["`reply` term {term}", 'sentence 2: {term} has no value in "term {term}"'],
+	])("reports %s with the block's line", (event, message) => {
+		const parsed = parse(lessonWith(`1. One.\n   - \`sent message\`\n2. Two.\n   - ${event}`));
+		expect(walkLesson(parsed, { seed: 1, planOf })).toEqual([{ line: 14, message: expect.stringContaining(message) }]);
+	});
+});
+
+describe("the drawing", () => {
+	test("a message is on its way until it arrives, and then stays as an earlier arrow", () => {
+		const { moments } = resolve(call);
+		const arrowsAt = (index: number) => describeMoment(moments, index).arrows.map(({ state, isEarlier }) => [state, isEarlier]);
+		expect(arrowsAt(0)).toEqual([["inTransit", false]]);
+		expect(arrowsAt(1)).toEqual([
+			["delivered", true],
+			["delivered", false],
+		]);
+	});
+
+	test("a running timer empties, fires and disappears", () => {
+		const timer = { kind: "timer", id: 9, node: 0, label: "timeout", firesUs: 400_000 } as const;
+		const moments = [0, 300_000, 400_000, 500_000].map((atUs, index) => ({ atUs, marks: index % 2 === 0 ? [timer] : [] }));
+		const tags = moments.map((_, index) => describeMoment(moments, index).tags.map(({ label, timerRatio }) => [label, timerRatio]));
+		expect(tags).toEqual([[["timeout in 400 ms", 1]], [["timeout in 100 ms", 0.25]], [["timeout", 0]], []]);
+	});
+});
+
+test("in the Raft lesson, the servers that refuse a vote have a longer log than the candidate", () => {
+	for (const seed of [1, 2, 3])
+		walkLesson(readLesson("raft"), {
+			seed,
+			planOf,
+			onStep({ blocks }, simulate) {
+				const election = blocks.find(({ key }) => key === "walkthrough:2");
+				const found = election && simulate(resolveWalkthrough(election));
+				if (found === undefined) return;
+				assert(typeof found !== "string", String(found));
+				expect(Number(found.names.$long)).toBeGreaterThan(Number(found.names.$short));
+				expect(labelsOf(found).filter((label) => label === "no: your log is older")).toHaveLength(2);
+			},
+		});
+});
+
+describe("on the page", () => {
+	let tab: LessonTab;
+	setUpTab((newTab) => {
+		tab = newTab;
+	});
+	const open = async (text: string): Promise<void> => {
+		await tab.practise(parseTestLesson(text));
+		await tab.lesson.performMainAction();
+	};
+
+	test("the run is at each sentence's event, forwards and back, and returns to the step's time", async () => {
+		await open(lessonWith(call));
+		await tab.lesson.performMainAction();
+		const timesUs = tab.lesson.state.walk?.moments.map(({ atUs }) => atUs) ?? [];
+		expect(runStateOf(tab)?.cursorUs).toBe(timesUs[0]);
+		await tab.lesson.performMainAction();
+		expect(runStateOf(tab)?.cursorUs).toBe(timesUs[1]);
+		tab.lesson.walkTo(0);
+		tab.lesson.walkTo(-1);
+		expect(runStateOf(tab)?.cursorUs).toBe(timesUs[0]);
+		await tab.lesson.endWalk();
+		expect(runStateOf(tab)).toMatchObject({ cursorUs: null, run: { virtualUs: 5_000_000 } });
+		await tab.reload();
+		expect(tab.openBlock?.key).toBe("why");
+		await tab.lesson.startWalk(tab.block("walkthrough:1"));
+		expect(runStateOf(tab)?.cursorUs).toBe(timesUs[0]);
+	});
+
+	test("a run without the events says so, and the lesson goes on", async () => {
+		await open(lessonWith("1. One.\n   - `lost reply`"));
+		await tab.lesson.performMainAction();
+		expect(tab.rejections).toEqual([expect.stringContaining("went differently")]);
+		expect(tab.openBlock?.key).toBe("why");
+	});
+
+	test("a walkthrough that is added to a lesson hides no saved answer", async () => {
+		await open(lessonWith(call).replace(/:::walkthrough.*?\n:::\n/s, ""));
+		await tab.answer({ chosen: [], text: "Mine" });
+		const { work, seed } = tab.lesson.state;
+		const lesson = parseTestLesson(lessonWith(call));
+		const steps = new LessonSimulator(planOf).run(deriveProgress({ lesson, seed, isAssigned: false }, work), []);
+		expect(steps[1]?.blocks.map(({ status }) => status)).toEqual(["done", "done"]);
+	});
+});

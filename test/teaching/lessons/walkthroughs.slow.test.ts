@@ -1,0 +1,74 @@
+/** Every walkthrough of the built-in lessons, over several seeds: against the event log, and as it is drawn. */
+import { expect, test } from "vitest";
+import { type Box, boxAround, overlapArea } from "../../../src/application/drawing/boxes.ts";
+import { layOutWalkthrough } from "../../../src/application/drawing/topology/walkthrough-layout.ts";
+import { defaultLessonSeed } from "../../../src/application/lesson/simulation.ts";
+import { resolveWalkthrough } from "../../../src/application/lesson/walkthrough/resolve.ts";
+import { createPlanCache, readLesson } from "../../../src/main/run/lesson-catalog.ts";
+import { walkLesson } from "../../../src/main/run/lesson-walk.ts";
+import { describeMoment, uninvolvedNames } from "../../../src/renderer/features/lessons/walkthrough/scene.ts";
+import { layOutLesson } from "../../../src/renderer/views/drawing/lesson-layout.ts";
+import { assert } from "../../../src/shared/errors.ts";
+import { firstSeeds } from "../../support/depth.ts";
+import { pathLessonIds } from "../../support/lesson-ids.ts";
+import { expectTrueWalkthrough, type WalkedRun } from "./walkthrough-oracle.ts";
+
+/** The drawing's size in windows of 1024x768 and 1280x720. */
+const stageSizes = [
+	{ width: 615, height: 590 },
+	{ width: 843, height: 540 },
+];
+/** The part of a label that may cover a node or another label. */
+const coveredRatioMax = 0.1;
+
+const lessons = pathLessonIds()
+	.map((id) => readLesson(id))
+	.filter(({ lesson }) => lesson.steps.some(({ blocks }) => blocks.some(({ kind }) => kind === "walkthrough")));
+
+function listCoveredLabels({ block, plan, found: { moments } }: WalkedRun): readonly string[] {
+	const hide = block.drawsOnlyInvolved ? uninvolvedNames(plan, moments) : block.hide;
+	return stageSizes.flatMap((size) => {
+		const layout = layOutLesson(plan, size, { hide, noteWidthEm: 10 });
+		const nodeBoxes = layout.vertices.flatMap((vertex): readonly Box[] =>
+			vertex === undefined ? [] : [vertex.label, boxAround(vertex, { width: vertex.radius * 2, height: vertex.radius * 2 })],
+		);
+		return moments.flatMap((_, index) => {
+			const scene = describeMoment(moments, index);
+			const { arrows, labels } = layOutWalkthrough(layout, scene);
+			expect(arrows, `${block.title}: every message has an arrow`).toHaveLength(scene.arrows.length);
+			return labels
+				.filter(({ box }) => {
+					const others = [...nodeBoxes, ...labels.map((label) => label.box).filter((other) => other !== box)];
+					return others.some((other) => overlapArea(box, other) > coveredRatioMax * overlapArea(box, box));
+				})
+				.map(({ text }) => `${block.title}, sentence ${index + 1}, width ${size.width}: ${text}`);
+		});
+	});
+}
+
+test("the lessons about an exchange of messages have a walkthrough", () => {
+	expect(lessons.map(({ lesson }) => lesson.number)).toEqual(expect.arrayContaining([3, 6, 12, 13, 17, 19, 20, 21, 24, 25, 26]));
+});
+
+test.each(lessons)("the walkthroughs of $lesson.id show real events of every seed's run", (parsed) => {
+	const planOf = createPlanCache();
+	for (const seed of [defaultLessonSeed, ...firstSeeds(2, 12)]) {
+		const findings = walkLesson(parsed, {
+			seed,
+			planOf,
+			onStep({ blocks }, simulate) {
+				for (const progress of blocks) {
+					const { block, walked: point } = progress;
+					if (block.kind !== "walkthrough" || point === null) continue;
+					const found = simulate(resolveWalkthrough(progress));
+					assert(typeof found !== "string", `seed ${seed}: ${found}`);
+					const walked = { block, point, found, plan: planOf(point.setup) };
+					expectTrueWalkthrough(walked);
+					expect(found.sentences.filter((sentence) => /\$[a-z]|(?<!\\)\{|…/.test(sentence))).toEqual([]);
+					if (seed === defaultLessonSeed) expect(listCoveredLabels(walked)).toEqual([]);
+				}
+			},
+		});
+		expect(findings, `seed ${seed}`).toEqual([]);
+	}
+});
