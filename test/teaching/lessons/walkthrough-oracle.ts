@@ -1,7 +1,11 @@
 /** Compares the moments of a walkthrough with the raw event log of its run, without the code that found them. */
 import { expect } from "vitest";
 import type { RunPoint } from "../../../src/application/lesson/simulation.ts";
-import type { FoundWalkthrough, Mark, WalkthroughBlock } from "../../../src/application/lesson/walkthrough/walkthrough.ts";
+import type {
+	FoundWalkthrough,
+	Mark,
+	WalkthroughBlock,
+} from "../../../src/application/lesson/walkthrough/walkthrough.ts";
 import { LessonRun } from "../../../src/main/run/lesson-run.ts";
 import { type DecodedEvent, decodeRecord, kindId } from "../../../src/shared/events/event-record.ts";
 import { eventKinds } from "../../../src/shared/events/event-schema.ts";
@@ -38,21 +42,37 @@ interface FoundEvent {
 }
 
 /** Whether the event has the kind, name, nodes and literal top-level fields that the selector's text states. */
-function fitsSelector(selector: string, { mark, event }: FoundEvent, plan: Plan, names: FoundWalkthrough["names"]): boolean {
+function fitsSelector(
+	selector: string,
+	{ mark, event }: FoundEvent,
+	plan: Plan,
+	names: FoundWalkthrough["names"],
+): boolean {
 	const text = selector.replace(/\$\w+/g, (name) => names[name] ?? name);
 	const [, kind = "", name = ""] = /\b(message|reply|timer|fact|event)\b ?(\w+\.\S+|node[A-Z]\w+)?/.exec(text) ?? [];
-	const kinds: { readonly [kind: string]: string } = { timer: "timerFired", fact: "factStated", event: name || event.kind };
+	const kinds: { readonly [kind: string]: string } = {
+		timer: "timerFired",
+		fact: "factStated",
+		event: name || event.kind,
+	};
 	if (event.kind !== (kinds[kind] ?? "messageSent")) return false;
 	if (event.kind === "messageSent" && (event.fields.inReplyTo !== 0) !== (kind === "reply")) return false;
 	if (name !== "" && kind !== "event" && plan.names[Number(event.fields.name)] !== name) return false;
 	const hasNode = (clause: string, node: number): boolean => {
-		const listed = new RegExp(` (?:${clause}) ((?:[\\w*-]+ ?)+?)(?= (?:to|from|with|within|beyond|for|as|answering|trace) |$)`).exec(text)?.[1];
-		const patterns = listed?.trim().split(" ").map((glob) => new RegExp(`^${glob.replaceAll("*", ".*")}$`));
+		const listed = new RegExp(
+			` (?:${clause}) ((?:[\\w*-]+ ?)+?)(?= (?:to|from|with|within|beyond|for|as|answering|trace) |$)`,
+		).exec(text)?.[1];
+		const patterns = listed
+			?.trim()
+			.split(" ")
+			.map((glob) => new RegExp(`^${glob.replaceAll("*", ".*")}$`));
 		return patterns?.some((pattern) => pattern.test(plan.nodes[node]?.name ?? "")) ?? true;
 	};
 	if (!hasNode("from|at", event.node) || (mark.kind === "message" && !hasNode("to", mark.to))) return false;
 	const body = new Map(Object.entries(decodeOrNull(event.body) ?? {}));
-	return [...text.matchAll(/ (\w+)=(\S+)/g)].every(([, field = "", value]) => !body.has(field) || String(body.get(field)) === value);
+	return [...text.matchAll(/ (\w+)=(\S+)/g)].every(
+		([, field = "", value]) => !body.has(field) || String(body.get(field)) === value,
+	);
 }
 
 export interface WalkedRun {
@@ -74,17 +94,30 @@ export function expectTrueWalkthrough({ block, plan, point, found }: WalkedRun):
 			const end = mark.kind === "message" ? findEnd(log, event) : undefined;
 			if (mark.kind === "timer") expect(mark.firesUs, where).toBe(event.atUs);
 			if (mark.kind === "message")
-				expect([mark.to, mark.endUs, mark.isLost], where).toEqual([event.fields.to, end?.atUs ?? null, end?.kind === "messageDropped"]);
+				expect([mark.to, mark.endUs, mark.isLost], where).toEqual([
+					event.fields.to,
+					end?.atUs ?? null,
+					end?.kind === "messageDropped",
+				]);
 			return { mark, event, end };
 		});
 		const selectors = block.sentences[index]?.events.map(({ selector }) => selector) ?? [];
 		const fits = (selector: string, event: FoundEvent): boolean => fitsSelector(selector, event, plan, found.names);
-		expect(events.filter((event) => !selectors.some((selector) => fits(selector, event))), where).toEqual([]);
-		expect(selectors.filter((selector) => !selector.startsWith("any ") && !events.some((event) => fits(selector, event))), where).toEqual([]);
+		expect(
+			events.filter((event) => !selectors.some((selector) => fits(selector, event))),
+			where,
+		).toEqual([]);
+		expect(
+			selectors.filter((selector) => !selector.startsWith("any ") && !events.some((event) => fits(selector, event))),
+			where,
+		).toEqual([]);
 		const timesUs = [previousUs, ...events.flatMap(({ event, end }) => [event.atUs, end?.atUs])];
 		expect(timesUs, `${where}: the run is at one of its events`).toContain(atUs);
 		expect(atUs, where).toBeGreaterThanOrEqual(previousUs);
-		expect(events.filter(({ mark, event }) => mark.kind !== "timer" && event.atUs > atUs), `${where}: nothing is from later`).toEqual([]);
+		expect(
+			events.filter(({ mark, event }) => mark.kind !== "timer" && event.atUs > atUs),
+			`${where}: nothing is from later`,
+		).toEqual([]);
 		previousUs = atUs;
 	}
 }

@@ -50,7 +50,10 @@ const parse = (text: string) => parseWithLabs({ text, fileName: "lesson.md", id:
 function resolve(sentences: string, attributes = ""): ResolvedWalkthrough {
 	const { lesson } = parse(lessonWith(sentences, attributes));
 	const simulator = new LessonSimulator(planOf);
-	const steps = simulator.run(deriveProgress({ lesson, seed: 7, isAssigned: false }, foldLog([{ kind: "next", to: 1 }])), []);
+	const steps = simulator.run(
+		deriveProgress({ lesson, seed: 7, isAssigned: false }, foldLog([{ kind: "next", to: 1 }])),
+		[],
+	);
 	const progress = steps[1]?.blocks[0] as BlockProgress;
 	const found = simulator.run(resolveWalkthrough(progress), []);
 	const { block, walked: point } = progress;
@@ -88,7 +91,8 @@ describe("selectors", () => {
 
 	test("any text is either parsed or refused with a position inside it", () => {
 		const plan = planOf({ lab: "ping", variant: null, parameters: {}, commands: [] });
-		const words = "every any 2nd sent running message reply timer event ping.echo from to at with within as $a a=1 = 5ms client-* x";
+		const words =
+			"every any 2nd sent running message reply timer event ping.echo from to at with within as $a a=1 = 5ms client-* x";
 		const selectors = fc.array(fc.constantFrom(...words.split(" ")), { maxLength: 8 }).map((parts) => parts.join(" "));
 		const property = fc.property(selectors, (text) => {
 			try {
@@ -126,7 +130,8 @@ describe("the lesson checker", () => {
 describe("the drawing", () => {
 	test("a message is on its way until it arrives, and then stays as an earlier arrow", () => {
 		const { moments } = resolve(call);
-		const arrowsAt = (index: number) => describeMoment(moments, index).arrows.map(({ state, isEarlier }) => [state, isEarlier]);
+		const arrowsAt = (index: number) =>
+			describeMoment(moments, index).arrows.map(({ state, isEarlier }) => [state, isEarlier]);
 		expect(arrowsAt(0)).toEqual([["inTransit", false]]);
 		expect(arrowsAt(1)).toEqual([
 			["delivered", true],
@@ -136,8 +141,13 @@ describe("the drawing", () => {
 
 	test("a running timer empties, fires and disappears", () => {
 		const timer = { kind: "timer", id: 9, node: 0, label: "timeout", firesUs: 400_000 } as const;
-		const moments = [0, 300_000, 400_000, 500_000].map((atUs, index) => ({ atUs, marks: index % 2 === 0 ? [timer] : [] }));
-		const tags = moments.map((_, index) => describeMoment(moments, index).tags.map(({ label, timerRatio }) => [label, timerRatio]));
+		const moments = [0, 300_000, 400_000, 500_000].map((atUs, index) => ({
+			atUs,
+			marks: index % 2 === 0 ? [timer] : [],
+		}));
+		const tags = moments.map((_, index) =>
+			describeMoment(moments, index).tags.map(({ label, timerRatio }) => [label, timerRatio]),
+		);
 		expect(tags).toEqual([[["timeout in 400 ms", 1]], [["timeout in 100 ms", 0.25]], [["timeout", 0]], []]);
 	});
 });

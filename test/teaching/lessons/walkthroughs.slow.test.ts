@@ -28,9 +28,11 @@ const lessons = pathLessonIds()
 function listCoveredLabels({ block, plan, found: { moments } }: WalkedRun): readonly string[] {
 	const hide = block.drawsOnlyInvolved ? uninvolvedNames(plan, moments) : block.hide;
 	return stageSizes.flatMap((size) => {
-		const layout = layOutLesson(plan, size, { hide, noteWidthEm: 10 });
+		const layout = layOutLesson(plan, size, { hide, noteWidthEm: 10, isWalkthrough: true });
 		const nodeBoxes = layout.vertices.flatMap((vertex): readonly Box[] =>
-			vertex === undefined ? [] : [vertex.label, boxAround(vertex, { width: vertex.radius * 2, height: vertex.radius * 2 })],
+			vertex === undefined
+				? []
+				: [vertex.label, boxAround(vertex, { width: vertex.radius * 2, height: vertex.radius * 2 })],
 		);
 		return moments.flatMap((_, index) => {
 			const scene = describeMoment(moments, index);
@@ -41,13 +43,15 @@ function listCoveredLabels({ block, plan, found: { moments } }: WalkedRun): read
 					const others = [...nodeBoxes, ...labels.map((label) => label.box).filter((other) => other !== box)];
 					return others.some((other) => overlapArea(box, other) > coveredRatioMax * overlapArea(box, box));
 				})
-				.map(({ text }) => `${block.title}, sentence ${index + 1}, width ${size.width}: ${text}`);
+				.map(({ owner }) => `${block.title}, sentence ${index + 1}, width ${size.width}: ${owner.label}`);
 		});
 	});
 }
 
 test("the lessons about an exchange of messages have a walkthrough", () => {
-	expect(lessons.map(({ lesson }) => lesson.number)).toEqual(expect.arrayContaining([3, 6, 12, 13, 17, 19, 20, 21, 24, 25, 26]));
+	expect(lessons.map(({ lesson }) => lesson.number)).toEqual(
+		expect.arrayContaining([3, 6, 12, 13, 17, 19, 20, 21, 24, 25, 26]),
+	);
 });
 
 test.each(lessons)("the walkthroughs of $lesson.id show real events of every seed's run", (parsed) => {

@@ -1,8 +1,8 @@
 /** Places the arrows and labels of a lesson's walkthrough on a topology's layout. Pure. */
-import { type Box, boxAround, inflate, overlapArea, polylineCrosses, type Size } from "../boxes.ts";
+import { type Box, boundingBox, boxAround, inflate, overlapArea, polylineCrosses, type Size } from "../boxes.ts";
 import { distance, interpolate, offsetFromLine, type Point, pointAlong } from "../message-path.ts";
 import { estimateWidth, notePx } from "./item-sizes.ts";
-import type { PlacedVertex, TopologyLayout } from "./topology-layout.ts";
+import { type PlacedVertex, type TopologyLayout, toUnit } from "./topology-layout.ts";
 
 export interface Arrow {
 	readonly from: number;
@@ -34,7 +34,7 @@ export interface PlacedArrow extends Arrow {
 }
 
 export interface PlacedLabel {
-	readonly text: string;
+	readonly lines: readonly string[];
 	readonly box: Box;
 	readonly owner: PlacedArrow | Tag;
 }
@@ -47,6 +47,9 @@ export interface WalkthroughLayout {
 
 /** Room for a timer's dial before its label. */
 export const dialWidthEm = 1.7;
+export const labelLineEm = 1.2;
+const lineCharsMax = 22;
+const spreadMarginPx = 24;
 const curveSteps = 24;
 /** Each arrow bends to its right, so a reply does not cover its request. */
 const bendStepPx = 16;
@@ -141,6 +144,43 @@ function centresAround({ x, y, radius, label }: PlacedVertex, { width, height }:
 
 const isTimer = (owner: PlacedArrow | Tag): boolean => "timerRatio" in owner && owner.timerRatio !== null;
 
+/** Breaks a long label at the space that is nearest to its middle, preferably after a comma or colon. */
+function wrapLabel(label: string): readonly string[] {
+	const spaces = [...label.matchAll(/ /g)].map(({ index }) => index);
+	if (label.length <= lineCharsMax || spaces.length === 0) return [label];
+	const at = cheapest(
+		spaces,
+		(index) => Math.abs(index - label.length / 2) - (/[,:;.]/.test(label[index - 1] ?? "") ? 5 : 0),
+	);
+	return [label.slice(0, at), label.slice(at + 1)];
+}
+
+function labelSize(lines: readonly string[], fontPx: number, hasDial: boolean): Size {
+	return {
+		width: Math.max(...lines.map((line) => estimateWidth(line, fontPx))) + fontPx * (hasDial ? 1 + dialWidthEm : 1),
+		height: fontPx * Math.max(hasDial ? 2.2 : 0, lines.length * labelLineEm + 0.4),
+	};
+}
+
+/** Spreads a ring of nodes over the whole canvas, which makes room for labels. */
+export function spreadRing(layout: TopologyLayout): TopologyLayout {
+	const { items, size, discs } = layout;
+	const whole = boundingBox(items.flatMap(({ body, label }) => [body, label]));
+	if (discs.length === 0 || whole === undefined) return layout;
+	const stretch = (axis: "x" | "y", [startPx, endPx]: readonly [number, number], lengthPx: number) => {
+		const first = Math.min(...items.map((item) => item[axis]));
+		const spanPx = Math.max(1, Math.max(...items.map((item) => item[axis])) - first);
+		const freePx = lengthPx - (endPx - startPx);
+		const addedPx = Math.max(0, Math.min(freePx - 2 * spreadMarginPx, spanPx));
+		return (px: number): number => px - startPx + (freePx - addedPx) / 2 + ((px - first) / spanPx) * addedPx;
+	};
+	const toX = stretch("x", [whole.left, whole.right], size.width);
+	const toY = stretch("y", [whole.top, whole.bottom], size.height);
+	return layout.withPinned(
+		new Map(items.map(({ vertices, x, y }) => [vertices[0], toUnit({ x: toX(x), y: toY(y) }, size)])),
+	);
+}
+
 export function layOutWalkthrough(layout: TopologyLayout, scene: WalkthroughScene): WalkthroughLayout {
 	const fontPx = Math.max(14, notePx(layout.style));
 	const arrows = placeArrows(layout, scene.arrows);
@@ -150,22 +190,20 @@ export function layOutWalkthrough(layout: TopologyLayout, scene: WalkthroughScen
 	);
 	const labels: PlacedLabel[] = [];
 	const place = (owner: PlacedArrow | Tag, centresFor: (size: Size) => readonly Point[]): void => {
-		const size = {
-			width: estimateWidth(owner.label, fontPx) + fontPx * (isTimer(owner) ? 1 + dialWidthEm : 1),
-			height: fontPx * (isTimer(owner) ? 2.2 : 1.6),
-		};
-		const options = centresFor(size).map((centre, rank) => ({
-			rank,
-			box: keepInside(boxAround(centre, size), layout.size),
-		}));
-		const { box } = cheapest(options, ({ box, rank }) => {
+		const lines = wrapLabel(owner.label);
+		const size = labelSize(lines, fontPx, isTimer(owner));
+		const options = centresFor(size).map((centre, rank) => {
+			const box = keepInside(boxAround(centre, size), layout.size);
 			const covered = obstacles.reduce((sum, obstacle) => sum + overlapArea(inflate(box, 2), obstacle), 0);
 			const crossings = current.filter((arrow) => arrow !== owner && polylineCrosses(arrow.points, box)).length;
 			const tips = current.filter(({ points }) => polylineCrosses(points.slice(-2), inflate(box, 6))).length;
-			return covered * 4 + (crossings + tips * 10) * crossingCost + rank * 12;
+			return { box, covered, cost: covered * 4 + (crossings + tips * 30) * crossingCost + rank * 12 };
 		});
+		const { box, covered } = cheapest(options, ({ cost }) => cost);
+		const isRepeated = "state" in owner && labels.some((label) => label.owner.label === owner.label);
+		if (isRepeated && covered > 0) return;
 		obstacles.push(box);
-		labels.push({ text: owner.label, box, owner });
+		labels.push({ lines, box, owner });
 	};
 	for (const tag of scene.tags) {
 		const vertex = layout.vertices[tag.node];

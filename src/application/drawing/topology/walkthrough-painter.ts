@@ -5,7 +5,15 @@ import type { DrawingPalette } from "../palette.ts";
 import { crossStrokes, type Surface } from "../surface.ts";
 import type { LegendEntry } from "./legend.ts";
 import type { Painter } from "./node-painter.ts";
-import { type Arrow, dialWidthEm, layOutWalkthrough, type PlacedArrow, type PlacedLabel, type WalkthroughScene } from "./walkthrough-layout.ts";
+import {
+	type Arrow,
+	dialWidthEm,
+	labelLineEm,
+	layOutWalkthrough,
+	type PlacedArrow,
+	type PlacedLabel,
+	type WalkthroughScene,
+} from "./walkthrough-layout.ts";
 
 const earlierOpacity = 0.3;
 const headPx = 13;
@@ -54,7 +62,7 @@ function paintTimer(
 	else surface.path(ringPath, { x, y, scale: radius / 2 }, { stroke, widthPx: radius, dash });
 }
 
-function paintLabel({ surface, palette, layout }: Painter, { text, box, owner }: PlacedLabel, fontPx: number): void {
+function paintLabel({ surface, palette, layout }: Painter, { lines, box, owner }: PlacedLabel, fontPx: number): void {
 	const isArrow = "state" in owner;
 	const timerRatio = isArrow ? null : owner.timerRatio;
 	const stroke = isArrow ? colourOf(owner, palette) : timerRatio === null ? palette.select : palette.warning;
@@ -68,8 +76,17 @@ function paintLabel({ surface, palette, layout }: Painter, { text, box, owner }:
 	const dialPx = timerRatio === null ? 0 : fontPx * dialWidthEm;
 	if (timerRatio !== null)
 		paintTimer(surface, { x: box.left + dialPx * 0.65, y: centre.y + 1, radius: fontPx * 0.6 }, timerRatio, stroke);
-	const position = { x: centre.x + dialPx / 2, y: centre.y + fontPx * 0.35 };
-	surface.text(text, { ...position, sizePx: fontPx, weight: 600, anchor: "middle", fill: palette.ink });
+	for (const [index, line] of lines.entries()) {
+		const y = centre.y + fontPx * (0.35 + (index - (lines.length - 1) / 2) * labelLineEm);
+		surface.text(line, {
+			x: centre.x + dialPx / 2,
+			y,
+			sizePx: fontPx,
+			weight: 600,
+			anchor: "middle",
+			fill: palette.ink,
+		});
+	}
 }
 
 export function paintWalkthrough(painter: Painter, scene: WalkthroughScene): void {

@@ -76,6 +76,7 @@ interface NodesAndLinksProps extends Omit<ClusterDrawingProps, "acceptsCommands"
 
 export function NodesAndLinks(props: NodesAndLinksProps): ReactElement {
 	const { run, highlight, hide, captions, legendList, otherCaptions = [], walkthrough } = props;
+	const isWalkthrough = walkthrough !== undefined;
 	const containerRef = useRef<HTMLDivElement>(null);
 	const size = useDrawingSize(containerRef);
 	const { plan } = run;
@@ -86,7 +87,7 @@ export function NodesAndLinks(props: NodesAndLinksProps): ReactElement {
 	// The room for load bars and captions only grows, so that nodes do not move back and forth.
 	const reserved = useRef({ hasLoad: false, noteWidthEm: captions === undefined ? 0 : captionWidthEm });
 	const isBusy = shown?.view.nodes.some(({ utilisationRatio }) => utilisationRatio >= busyRatio) ?? false;
-	const hasLoad = walkthrough === undefined && (reserved.current.hasLoad || isBusy);
+	const hasLoad = !isWalkthrough && (reserved.current.hasLoad || isBusy);
 	const scene =
 		shown === null
 			? null
@@ -98,7 +99,7 @@ export function NodesAndLinks(props: NodesAndLinksProps): ReactElement {
 					highlight,
 					captions,
 					hasLoad,
-					isWalkthrough: walkthrough !== undefined,
+					isWalkthrough,
 				});
 	const otherNotes = otherCaptions.flatMap((other) => [...(other?.byNode.values() ?? [])]);
 	const noteWidthEm = Math.max(
@@ -108,13 +109,13 @@ export function NodesAndLinks(props: NodesAndLinksProps): ReactElement {
 	);
 	reserved.current = { hasLoad, noteWidthEm };
 	const wholeLayout = useMemo(
-		() => (size === null ? null : layOutLesson(plan, size, { hide, hasLoad, noteWidthEm, expanded })),
-		[plan, size, hide, hasLoad, noteWidthEm, expanded],
+		() => (size === null ? null : layOutLesson(plan, size, { hide, hasLoad, noteWidthEm, expanded, isWalkthrough })),
+		[plan, size, hide, hasLoad, noteWidthEm, expanded, isWalkthrough],
 	);
 	const walledLayout = wholeLayout?.withPartition(scene?.partition ?? null) ?? null;
 	// The disc under a mesh would look like one more arrow.
-	const layout = walledLayout !== null && walkthrough !== undefined ? { ...walledLayout, discs: [] } : walledLayout;
-	const traffic = usePlacedTraffic(run, walkthrough === undefined ? layout : null);
+	const layout = walledLayout !== null && isWalkthrough ? { ...walledLayout, discs: [] } : walledLayout;
+	const traffic = usePlacedTraffic(run, isWalkthrough ? null : layout);
 	const toggleGroup = (members: readonly number[]): void => setExpanded(toggleExpanded(expanded, members));
 	return (
 		<div ref={containerRef} className="lesson-figure">

@@ -4,6 +4,7 @@
  */
 import type { Size } from "../../../application/drawing/boxes.ts";
 import { layOutTopology, type TopologyLayout } from "../../../application/drawing/topology/topology-layout.ts";
+import { spreadRing } from "../../../application/drawing/topology/walkthrough-layout.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 
@@ -13,13 +14,18 @@ export interface LessonLayoutOptions {
 	/** Room for captions, in multiples of their font size. */
 	readonly noteWidthEm?: number;
 	readonly hasLoad?: boolean;
+	readonly isWalkthrough?: boolean;
 	readonly expanded?: ReadonlySet<number>;
 }
 
 /** Without links, this many nodes fit with their names and captions. */
 const unlinkedNodesMax = 40;
 
-export function layOutLesson(plan: Plan, size: Size, { hide = [], ...options }: LessonLayoutOptions): TopologyLayout {
+export function layOutLesson(
+	plan: Plan,
+	size: Size,
+	{ hide = [], isWalkthrough, ...options }: LessonLayoutOptions,
+): TopologyLayout {
 	const { nodesMatching, neighboursOf, linkBetween } = planIndexOf(plan);
 	const hidden = new Set(hide.flatMap((pattern) => nodesMatching(pattern)));
 	const firstSwitch = plan.nodes.length;
@@ -38,7 +44,7 @@ export function layOutLesson(plan: Plan, size: Size, { hide = [], ...options }: 
 	};
 	for (const index of plan.switches.keys())
 		if (hasOnlyHub || isUnused(firstSwitch + index)) hidden.add(firstSwitch + index);
-	return layOutTopology({
+	const layout = layOutTopology({
 		...options,
 		plan,
 		size,
@@ -47,4 +53,5 @@ export function layOutLesson(plan: Plan, size: Size, { hide = [], ...options }: 
 		adaptsShape: true,
 		collapses: !hasOnlyHub || firstSwitch > unlinkedNodesMax,
 	});
+	return isWalkthrough ? spreadRing(layout) : layout;
 }
