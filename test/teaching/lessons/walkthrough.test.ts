@@ -26,7 +26,6 @@ const lessonWith = (sentences: string, attributes = ""): string => `---
 title: Walk
 summary: One call.
 lab: ping
-variant: no-faults
 ---
 
 ## Start
@@ -108,8 +107,8 @@ describe("selectors", () => {
 
 describe("the lesson checker", () => {
 	test.each([
-		["`message ping.eco`", /lesson\.md:16:\d+.*ping\.eco.*ping\.echo/s],
-		["`message from nobody`", /lesson\.md:16:\d+.*nobody/s],
+		["`message ping.eco`", /lesson\.md:15:\d+.*ping\.eco.*ping\.echo/s],
+		["`message from nobody`", /lesson\.md:15:\d+.*nobody/s],
 		["`timer from client-1`", /from is only for messages/],
 		["`message` for $who", /no selector of this walkthrough has \$who/],
 		["a message", /expected a selector between backticks/],
@@ -123,7 +122,7 @@ describe("the lesson checker", () => {
 		["`reply` term {term}", 'sentence 2: {term} has no value in "term {term}"'],
 	])("reports %s with the block's line", (event, message) => {
 		const parsed = parse(lessonWith(`1. One.\n   - \`sent message\`\n2. Two.\n   - ${event}`));
-		expect(walkLesson(parsed, { seed: 1, planOf })).toEqual([{ line: 14, message: expect.stringContaining(message) }]);
+		expect(walkLesson(parsed, { seed: 1, planOf })).toEqual([{ line: 13, message: expect.stringContaining(message) }]);
 	});
 });
 

@@ -60,6 +60,8 @@ const drawnRatios: { readonly [state in Arrow["state"]]: number } = { inTransit:
 /** If more arrows have the same label, one of them shows it. */
 const repeatedLabelsMax = 4;
 const labelRatios = [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2];
+/** In multiples of the label's size, the nearest first. */
+const labelOffsets = [[0, 0], [0, -0.7], [0, 0.7], [-0.55, 0], [0.55, 0], [0, -1.5], [0, 1.5], [0, -2.2], [0, 2.2]] as const;
 /** The cost of a label on a line, as an area. */
 const crossingCost = 60;
 
@@ -124,11 +126,14 @@ function keepInside(box: Box, { width, height }: Size): Box {
 	return { left: box.left + shiftX, right: box.right + shiftX, top: box.top + shiftY, bottom: box.bottom + shiftY };
 }
 
-/** On the arrow, or else just above or below it. */
-const centresAlong = (points: readonly Point[], { height }: Size): readonly Point[] =>
-	[0, -0.7, 0.7, -1.5, 1.5].flatMap((lines) =>
-		labelRatios.map((ratio) => pointAlong(points, ratio)).map(({ x, y }) => ({ x, y: y + lines * height })),
+/** On the arrow, or else just beside it. */
+function centresAlong(points: readonly Point[], { width, height }: Size): readonly Point[] {
+	return labelOffsets.flatMap(([widths, heights]) =>
+		labelRatios
+			.map((ratio) => pointAlong(points, ratio))
+			.map(({ x, y }) => ({ x: x + widths * width, y: y + heights * height })),
 	);
+}
 
 function centresAround({ x, y, radius, label }: PlacedVertex, { width, height }: Size): readonly Point[] {
 	const gapPx = radius * 1.15 + nodeGapPx + 4;
