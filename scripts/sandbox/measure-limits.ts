@@ -1,10 +1,11 @@
 /**
- * `node scripts/sandbox/measure-limits.ts [SOLUTION...]` runs the solutions in `solutions` under the largest tests that
- * Maelstrom and Gossip Glomers publish, and prints the most that a node used of each limit. Fuel is a count, so the
- * table is the same on every computer. docs/development/sandbox-limits.md derives the limits from it.
+ * `node scripts/sandbox/measure-limits.ts [TEST:SOLUTION...]` runs the programs in `solutions` under the tests in
+ * challenges.ts, over the default seeds of `quorate test`, and prints the most that a node used of each limit. Fuel is a
+ * count, so the table is the same on every computer. docs/development/sandbox-limits.md derives the limits from it.
  */
-import { join } from "node:path";
+import { resolve } from "node:path";
 import { testVerdict } from "../../src/application/batch/test-verdict.ts";
+import type { EventObserver } from "../../src/core/log-sink.ts";
 import type { SandboxScript } from "../../src/core/sandbox/sandbox-api.ts";
 import { installSandboxEngine, type OpenSandbox, type SandboxOptions } from "../../src/core/sandbox/sandbox-engine.ts";
 import { parseSpecOverrides, parseWorkloadOptions, type TestFlags } from "../../src/main/cli/test/test-flags.ts";
@@ -16,19 +17,12 @@ import { QuickJsEngine } from "../../src/main/sandbox/quickjs-engine.ts";
 import { workOf } from "../../src/main/sandbox/work-budget.ts";
 import { latestSandboxVersion } from "../../src/shared/program/sandbox-version.ts";
 import { formatThousands, usPerSecond } from "../../src/shared/units.ts";
+import { challenges } from "./challenges.ts";
 import { instrumentedQuickJs } from "./instrument.ts";
 
-const challenge3d = { workload: "broadcast", nodeCount: "25", timeLimit: "20", rate: "100", latency: "100" };
-const nemesis = { nemesis: "partition" };
-const tests: readonly (readonly [solution: string, flags: Omit<TestFlags, "at">])[] = [
-	["hub-sets", challenge3d],
-	["hub-lists", challenge3d],
-	["union", challenge3d],
-	["deltas", { ...challenge3d, ...nemesis }],
-	["flood", { ...challenge3d, ...nemesis }],
-	["unique-ids", { workload: "unique-ids", nodeCount: "3", timeLimit: "30", rate: "1000", ...nemesis }],
-	["raft", { workload: "lin-kv", nodeCount: "3", concurrency: "10n", rate: "100", nemesisInterval: "3", ...nemesis }],
-];
+const defaultRows = `1:echo 2:unique-ids 3a:flood 3b:flood 3c:flood 3d:flood 3d:union 3e:hub-sets 3e:hub-lists
+	3d-partition:deltas 3d-partition:flood 4:counter 5a:kafka-memory 5b:kafka-store 5c:kafka-owners 6a:txn-loop
+	6b:txn-loop 6c:txn-chain lin-kv:raft`.split(/\s+/);
 
 const quantities = [
 	"fuel in a step",
@@ -39,6 +33,7 @@ const quantities = [
 	"message characters",
 	"messages per second",
 	"characters per second",
+	"events",
 ] as const;
 type Quantity = (typeof quantities)[number];
 
@@ -61,11 +56,10 @@ function openMeasured(scripts: readonly SandboxScript[], options: SandboxOptions
 	};
 	const call: OpenSandbox["call"] = (input) => {
 		const result = sandbox.call(input);
-		const { output } = result;
-		const { fuel, heapBytes } = sandbox.usage;
+		const { output, fuel = 0, memoryBytes = 0 } = result;
 		const outputBytes = output.reduce((sum, { length }) => sum + length, 0);
 		recordPeak("fuel in a step", fuel);
-		recordPeak("heap bytes", heapBytes);
+		recordPeak("heap bytes", memoryBytes);
 		recordPeak("outputs in a step", output.length);
 		recordPeak("output bytes in a step", outputBytes);
 		addToSecond("work per second", workOf(limits, { fuel, output, outputBytes }));
@@ -79,23 +73,29 @@ function openMeasured(scripts: readonly SandboxScript[], options: SandboxOptions
 	return { call, peek: (input) => sandbox.peek(input), close: () => sandbox.close() };
 }
 
+function countEvents(): EventObserver {
+	let count = 0;
+	return { onEvent: () => recordPeak("events", ++count) };
+}
+
 const printRow = (cells: readonly string[]): void => void process.stdout.write(`| ${cells.join(" | ")} |\n`);
 
 installSandboxEngine(() => ({ open: openMeasured }));
-printRow(["solution", "result", ...quantities, "events", "limit of events"]);
-const selected = process.argv.slice(2);
-for (const [solution, given] of tests.filter(([name]) => selected.length === 0 || selected.includes(name))) {
-	const flags: TestFlags = { ...given, seeds: "1", at: [] };
-	const { entry, files } = readProgram(join(import.meta.dirname, "solutions", `${solution}.js`));
+printRow(["test", "solution", "result", ...quantities, "limit of events"]);
+for (const row of process.argv.length > 2 ? process.argv.slice(2) : defaultRows) {
+	const [name = "", solution = ""] = row.split(":");
+	const flags: TestFlags = { ...challenges[name], at: [] };
+	const { entry, files } = readProgram(resolve(import.meta.dirname, "solutions", `${solution}.js`));
 	const program = { service: `./${entry}`, files };
 	const setup = prepareWorkloadTest(parseWorkloadOptions(flags), program, parseSpecOverrides(flags));
 	peaks.clear();
-	const { result, run } = await testInTurn(setup);
-	const { status, explanation } = testVerdict(result, setup.spec);
-	const counts = [
-		...quantities.map((name) => peaks.get(name) ?? 0),
-		run?.checked?.eventCount ?? 0,
-		setup.limits.eventsMax,
-	];
-	printRow([solution, status === "passed" ? status : `${status}: ${explanation}`, ...counts.map(formatThousands)]);
+	const { result } = await testInTurn(setup, { watch: countEvents });
+	const { status, summary, explanation } = testVerdict(result, setup.spec);
+	const counts = [...quantities.map((quantity) => peaks.get(quantity) ?? 0), setup.limits.eventsMax];
+	printRow([
+		name,
+		solution,
+		status === "passed" ? summary : `${summary} ${explanation}`,
+		...counts.map(formatThousands),
+	]);
 }

@@ -1,6 +1,6 @@
 /**
- * `node scripts/sandbox/measure-module.ts TEST FILE.wasm...` runs WebAssembly programs under one of the large tests
- * below, with seed 1, and prints the most that a node used of each limit. The figures are counts, so they are the same on
+ * `node scripts/sandbox/measure-module.ts TEST FILE.wasm...` runs WebAssembly programs under one of the tests in
+ * challenges.ts, with seed 1, and prints the most that a node used of each limit. The figures are counts, so they are the same on
  * every computer. docs/development/webassembly-host.md derives the limits from them.
  */
 import { basename } from "node:path";
@@ -14,16 +14,7 @@ import { WasiEngine } from "../../src/main/sandbox/module-engine.ts";
 import { hostLimits } from "../../src/main/sandbox/wasi/host-limits.ts";
 import { workOf } from "../../src/main/sandbox/work-budget.ts";
 import { formatThousands, usPerSecond } from "../../src/shared/units.ts";
-
-const challenge3d = { workload: "broadcast", nodeCount: "25", timeLimit: "20", rate: "100", latency: "100" };
-const fast = { nodeCount: "2", concurrency: "2n", timeLimit: "20", rate: "1000" };
-const tests: { readonly [name: string]: Omit<TestFlags, "at"> } = {
-	"2": { workload: "unique-ids", nodeCount: "3", timeLimit: "30", rate: "1000", nemesis: "partition" },
-	"3d": challenge3d,
-	"3d-partition": { ...challenge3d, nemesis: "partition" },
-	"5b": { ...fast, workload: "kafka" },
-	"6c": { ...fast, workload: "txn-rw-register", nemesis: "partition" },
-};
+import { challenges } from "./challenges.ts";
 
 const quantities = [
 	"fuel to load",
@@ -48,7 +39,7 @@ const openMeasured: ModuleEngine["open"] = (module, options) => {
 	let isLoaded = false;
 	const call: typeof sandbox.call = (input) => {
 		const result = sandbox.call(input);
-		if (!("fuel" in result)) return result;
+		if (!("outputBytes" in result)) return result;
 		const second = Math.floor(options.nowUs() / usPerSecond);
 		workBySecond[second] = (workBySecond[second] ?? 0) + workOf(hostLimits, result);
 		recordPeak(isLoaded ? "fuel in a step" : "fuel to load", result.fuel);
@@ -65,9 +56,9 @@ const openMeasured: ModuleEngine["open"] = (module, options) => {
 const printRow = (cells: readonly string[]): void => void process.stdout.write(`| ${cells.join(" | ")} |\n`);
 
 const [testName = "", ...paths] = process.argv.slice(2);
-const given = tests[testName];
+const given = challenges[testName];
 if (given === undefined) {
-	process.stderr.write(`Name a test (${Object.keys(tests).join(", ")}), and then the modules.\n`);
+	process.stderr.write(`Name a test (${Object.keys(challenges).join(", ")}), and then the modules.\n`);
 	process.exit(2);
 }
 installModuleEngine(() => ({ open: openMeasured }));

@@ -24,8 +24,8 @@ export function quickJsAsset(): Plugin {
 		name: "quorate:quickjs",
 		apply: "build",
 		buildStart() {
-			for (const version of sandboxVersions)
-				this.emitFile({ type: "asset", fileName: quickJsFileName(version), source: instrumentedQuickJs(version) });
+			for (const [fileName, version] of new Map(sandboxVersions.map((version) => [quickJsFileName(version), version])))
+				this.emitFile({ type: "asset", fileName, source: instrumentedQuickJs(version) });
 			this.emitFile({ type: "asset", fileName: licenseListName("quickjs"), source: licenseList() });
 		},
 	};

@@ -188,7 +188,7 @@ describe("limits", () => {
 
 	test("a message that is too long is refused", () => {
 		expect(runApi(`node.send("n1", "x", { text: "x".repeat(1_000_000) });`).error?.message).toBe(
-			"a message has more than 1,000,000 characters",
+			'a message has more than 1,000,000 characters (the latest: "x" to n1)',
 		);
 	});
 });

@@ -19,6 +19,8 @@ export interface ProgramRunOptions {
 	readonly story?: readonly string[];
 	readonly duration?: string;
 	readonly seed?: number;
+	/** By default the latest. */
+	readonly sandboxVersion?: 2;
 	/** Inspects every node at this interval. */
 	readonly inspectEveryUs?: number;
 }
@@ -31,6 +33,7 @@ function programLab({
 	config = {},
 	story = [],
 	duration = "3s",
+	sandboxVersion,
 }: ProgramRunOptions): string {
 	const services = [{ service: `./${Object.keys(files)[0]}`, config }];
 	const servers = Array.from({ length: count }, (_, index) => ({ name: `n${index + 1}`, services, ...node }));
@@ -42,7 +45,8 @@ function programLab({
 		nodes.slice(index + 1).map((b) => ({ between: [a.name, b.name], latency: "10ms" })),
 	);
 	const lab = { format: 1, id: "test", title: "Test", shows: "Test.", duration, nodes, links, story };
-	return attachFiles(JSON.stringify(lab), new Map(Object.entries(files)));
+	const text = attachFiles(JSON.stringify(lab), new Map(Object.entries(files)));
+	return sandboxVersion === undefined ? text : text.replace(/(?<=\n# sandbox version )\d+/, String(sandboxVersion));
 }
 
 export function runProgram(options: ProgramRunOptions) {

@@ -28,6 +28,6 @@ test("a run that reaches no limit has the same events in both sandboxes, and the
 	const earlier = labPlan("test", {}, withBody(earlierLab, body));
 	const latest = labPlan("test", {}, withBody(lab, body));
 	expect(earlier.programs?.[0]).not.toHaveProperty("sandboxVersion");
-	expect(latest.programs?.[0]).toHaveProperty("sandboxVersion", 2);
+	expect(latest.programs?.[0]).toHaveProperty("sandboxVersion", 3);
 	expect(runPlan(latest, 1).fingerprint).toBe(runPlan(earlier, 1).fingerprint);
 });

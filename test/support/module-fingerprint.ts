@@ -45,7 +45,8 @@ export function describeModuleHost(): string {
 		hostLimits,
 		[messages, fuelMessages, messages.memoryMessage(hostLimits)],
 		Buffer.from(instrumentModule(bytes).bytes).toString("hex"),
-		steps,
+		// Only the service of later versions reads the obstacle.
+		steps.map(({ obstacle: _, ...step }) => step),
 		memory(0, 8_192).toString("hex"),
 	]);
 }

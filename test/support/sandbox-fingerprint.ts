@@ -9,7 +9,7 @@ import { instrumentedQuickJs } from "../../scripts/sandbox/instrument.ts";
 import { prelude } from "../../src/main/sandbox/guest-call.ts";
 import { sandboxLimits } from "../../src/main/sandbox/limits.ts";
 import { limitMessage } from "../../src/main/sandbox/stop-messages.ts";
-import { guestCode } from "../../src/os/program/guest-code.ts";
+import { guestCodeOf } from "../../src/os/program/scripts.ts";
 import {
 	moduleSandboxVersion,
 	type SandboxVersion,
@@ -29,7 +29,7 @@ function fingerprintOf(version: SandboxVersion): string {
 	);
 	const hash = createHash("sha256").update(instrumentedQuickJs(version));
 	if (version >= moduleSandboxVersion) hash.update(describeModuleHost());
-	return hash.update(JSON.stringify([limits, messages, prelude, guestCode])).digest("hex");
+	return hash.update(JSON.stringify([limits, messages, prelude, guestCodeOf(version)])).digest("hex");
 }
 
 export const sandboxAdvice =

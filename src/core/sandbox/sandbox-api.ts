@@ -11,6 +11,7 @@
  * - `onRejection(reason)` (optional) runs last, for a rejected promise that still has no handler. Without it, the
  *   reason counts as thrown.
  */
+import type { SandboxObstacle } from "../../shared/events/recorded-texts.ts";
 
 /** Global code, in sloppy mode unless it says otherwise. `name` is the file name in stack traces. */
 export interface SandboxScript {
@@ -38,6 +39,11 @@ export interface SandboxResult {
 	/** The texts passed to `emit`, in order, including those before a stop. */
 	readonly output: readonly string[];
 	readonly stop: SandboxStop | null;
+	/** The fuel of a call and the size of the memory after it. Absent for a peek, and if no code ran. */
+	readonly fuel?: number;
+	readonly memoryBytes?: number;
+	/** A feature of real processes that a module has missed in this call. It may have handled the refusal. */
+	readonly obstacle?: SandboxObstacle | undefined;
 }
 
 export interface Sandbox {

@@ -1,8 +1,7 @@
 /** Speaks Maelstrom's protocol with the process of one node, and queues what it writes. */
 import type { Message } from "../../core/node-api.ts";
 import type { ProcessMessage, ProcessOutput } from "../../os/process/recording.ts";
-import { shorten } from "../../os/program/program-log.ts";
-import { logLineLengthMax, logLinesMax } from "../../os/program/protocol.ts";
+import { ProgramLog, shorten } from "../../os/program/program-log.ts";
 import {
 	type Endpoint,
 	findInitReplyProblem,
@@ -67,7 +66,8 @@ export class NodeProcess {
 	/** Input that waits for `init_ok`; null after that. */
 	#heldLines: string[] | null = [];
 	readonly #stderrTail: string[] = [];
-	#stderrLineCount = 0;
+	readonly #log = new ProgramLog((text) => this.#queueLogLine(text), true);
+	#hasLogEnded = false;
 	#recentMessageCount = 0;
 	#hasSent = false;
 	#problem: string | null = null;
@@ -130,6 +130,7 @@ export class NodeProcess {
 	}
 
 	deliver({ from, sequence, body: [, json, src] }: Message<ProcessMessage>): void {
+		this.#log.earn();
 		const delivery = { from, src, sequence, json };
 		const line = stdinLine(this.#endpoint, delivery);
 		if (this.#heldLines !== null && !passesDuringInit(this.#endpoint, delivery)) this.#heldLines.push(line);
@@ -193,6 +194,7 @@ export class NodeProcess {
 	/** @returns false beyond the limit */
 	#countMessage(): boolean {
 		this.#hasSent = true;
+		this.#log.earn();
 		return ++this.#recentMessageCount <= this.#options.limits.messages;
 	}
 
@@ -210,9 +212,17 @@ export class NodeProcess {
 
 	#readLogLine(line: string): void {
 		if (this.#stderrTail.push(shorten(line, stderrLineLengthShown)) > stderrLinesShown) this.#stderrTail.shift();
-		if (++this.#stderrLineCount <= logLinesMax) this.#queue(["log", shorten(line, logLineLengthMax)]);
-		if (this.#stderrLineCount === logLinesMax)
-			this.#queue(["log", `The log keeps only the first ${formatThousands(logLinesMax)} lines after a node starts.`]);
+		// A process has no steps that Quorate can see.
+		this.#log.beginStep();
+		this.#log.write("info", line);
+	}
+
+	/** The messages must still fit, so the log ends when the recording is half full. */
+	#queueLogLine(text: string): void {
+		const { recorded, limits } = this.#options;
+		if (this.#hasLogEnded) return;
+		this.#hasLogEnded = recorded.bytes > limits.recordingBytes / 2;
+		this.#queue(["log", this.#hasLogEnded ? "The log ends here, because the processes have written so much." : text]);
 	}
 
 	#queue(output: ProcessOutput): void {

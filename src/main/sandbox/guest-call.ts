@@ -37,6 +37,8 @@ export const prelude = `(emit) => {
  * requests a collection.
  */
 const heapStepBytes = 1_048_576;
+/** From 24 MiB on, several steps are taken at once, or filling the heap would take quadratic time. */
+const heapBytesPerStep = 12 * 1_048_576;
 const largeAllocationBytes = 256;
 /** For describing a stop. */
 const reserveFuel = 1_000_000;
@@ -126,8 +128,14 @@ export class GuestCall implements InstanceHost {
 	growHeap(endAddress: number): void {
 		const limit = addresses.stackTop + this.#heapBytes;
 		if (endAddress > limit) throw new Stopped("memory");
+		const stepCount = Math.max(1, Math.floor((endAddress - addresses.stackTop) / heapBytesPerStep));
+		const grantedAddress = Math.min(limit, endAddress + stepCount * heapStepBytes);
+		this.#instance.growTo(grantedAddress);
 		const { counters, words } = this.#instance;
-		counters.heapPages.value = Math.floor(Math.min(limit, endAddress + heapStepBytes) / pageBytes);
+		const heapPages = Math.floor(grantedAddress / pageBytes);
+		// Every allocation in the last partial page gets here. A large heap has no fuel to collect for each.
+		if (stepCount > 1 && heapPages === counters.heapPages.value) return;
+		counters.heapPages.value = heapPages;
 		const { runtime, context } = this.#guest;
 		const hasLargeAllocations =
 			endAddress - addresses.stackTop >
@@ -284,16 +292,16 @@ export class GuestCall implements InstanceHost {
 	}
 
 	#writeText(text: string): number {
-		const { bytes } = this.#instance;
 		const address = this.#engine.malloc(Buffer.byteLength(text) + 1);
+		const { bytes } = this.#instance;
 		bytes[address + bytes.write(text, address)] = 0;
 		return address;
 	}
 
 	#readString(value: number): string {
-		const { bytes } = this.#instance;
 		const address = this.#engine.getString(this.#guest.context, value);
 		if (address === 0) return "";
+		const { bytes } = this.#instance;
 		const text = bytes.toString("utf8", address, bytes.indexOf(0, address));
 		this.#engine.freeString(this.#guest.context, address);
 		return text;

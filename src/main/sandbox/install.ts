@@ -5,8 +5,8 @@ import { sandboxLimits } from "./limits.ts";
 import { WasiEngine, type WasiEngineOptions } from "./module-engine.ts";
 import { QuickJsEngine } from "./quickjs-engine.ts";
 
-/** The instrumented module, beside the built entry files. */
-export const quickJsFileName = (version: SandboxVersion): string => `quickjs-${version}.wasm`;
+/** The instrumented module, beside the built entry files. It has not changed since version 2. */
+export const quickJsFileName = (version: SandboxVersion): string => `quickjs-${Math.min(version, 2)}.wasm`;
 
 /** @param locate finds a file of the build */
 export function installEngines(locate: (fileName: string) => URL, options: Pick<WasiEngineOptions, "load"> = {}): void {

@@ -22,6 +22,8 @@ export interface SandboxLimits {
 	/** The fuel that calls use beyond `fromFuel`. */
 	readonly longCalls: { readonly fromFuel: number; readonly reserveFuel: number; readonly fuelPerUs: number };
 	readonly heapBytes: number;
+	/** A call of a sandbox with a large heap has more fuel, because collecting garbage visits the whole heap. */
+	readonly heapBytesPerMillionFuel?: number;
 	/** Shared equally by a lab's sandboxes. */
 	readonly labHeapBytes: number;
 	/** Estimated native stack. Node's main thread has 984 KiB. */
@@ -47,7 +49,18 @@ const firstLimits: SandboxLimits = {
 	outputCount: 10_000,
 };
 
+const secondLimits: SandboxLimits = {
+	...firstLimits,
+	work: { ...firstLimits.work, reserveFuel: 250_000_000, fuelPerUs: 500 },
+};
+
 export const sandboxLimits: { readonly [version in SandboxVersion]: SandboxLimits } = {
 	1: firstLimits,
-	2: { ...firstLimits, work: { ...firstLimits.work, reserveFuel: 250_000_000, fuelPerUs: 500 } },
+	2: secondLimits,
+	3: {
+		...secondLimits,
+		work: { ...secondLimits.work, fuelPerUs: 1_500 },
+		heapBytes: 192 * 1_048_576,
+		heapBytesPerMillionFuel: 2 * 1_048_576,
+	},
 };

@@ -33,7 +33,7 @@ function callOnce(body: string, options?: Options): ReturnType<OpenSandbox["call
 describe("a call", () => {
 	test("passes text both ways, and runs promise jobs before the idle hook", () => {
 		const sandbox = open(`Promise.resolve().then(() => emit("job")); emit(input + "!");`);
-		expect(sandbox.call("é😀")).toEqual({ output: ["é😀!", "job"], stop: null });
+		expect(sandbox.call("é😀")).toMatchObject({ output: ["é😀!", "job"], stop: null });
 		const code = `const host = quorateHost; let count = 0;
 			host.onCall = async () => { await 0; host.emit("job"); };
 			host.onIdle = () => { host.emit("idle"); if (count++ === 0) host.onCall(); };`;
@@ -61,11 +61,11 @@ describe("a call", () => {
 
 	test("does not report a rejection that is handled later in the call", () => {
 		const body = `const rejected = Promise.reject(1); Promise.resolve().then(() => rejected.catch(() => emit("caught")));`;
-		expect(callOnce(body)).toEqual({ output: ["caught"], stop: null });
+		expect(callOnce(body)).toMatchObject({ output: ["caught"], stop: null });
 	});
 
 	test("runs no guest code while it reads an output", () => {
-		expect(callOnce("const value = { toString: () => emit(value) }; emit(value);")).toEqual({
+		expect(callOnce("const value = { toString: () => emit(value) }; emit(value);")).toMatchObject({
 			output: ["[object]"],
 			stop: null,
 		});
@@ -80,7 +80,7 @@ describe("a call", () => {
 });
 
 describe("the patched engine", () => {
-	const engine = sandboxEngine(latestSandboxVersion) as QuickJsEngine;
+	const engine = sandboxEngine(latestSandboxVersion);
 
 	test.each([
 		["small integers", "i"],
@@ -92,8 +92,7 @@ describe("the patched engine", () => {
 	])("inserts %s into a set at a cost that does not grow with its size", (_, key) => {
 		const code = `quorateHost.onCall = (size) => { const set = new Set(); for (let i = 0, end = +size; i < end; i++) set.add(${key}); };`;
 		const sandbox = engine.open([{ name: "p.js", code }], { sandboxCount: 1, nowUs: () => 0 });
-		sandbox.call("4000");
-		expect(sandbox.usage.fuel / 4_000).toBeLessThan(80);
+		expect((sandbox.call("4000").fuel as number) / 4_000).toBeLessThan(80);
 		sandbox.close();
 	});
 
@@ -123,13 +122,14 @@ describe("a limit", () => {
 	])("on %s stops %s, cannot be caught, and names the line", (reason, _, body) => {
 		const { output, stop } = callOnce(
 			`emit("before"); try { ${body} } catch { emit("caught"); } finally { emit("finally"); }`,
+			{ sandboxCount: 64 },
 		);
 		expect(stop).toMatchObject({ reason, stack: expect.stringContaining("p.js:3") });
 		expect(output.filter((text) => !text.startsWith("x"))).toEqual(["before"]);
 	});
 
 	test("allows 900 nested calls", () => {
-		expect(callOnce("const depth = (n) => (n === 0 ? 0 : 1 + depth(n - 1)); emit(depth(900));")).toEqual({
+		expect(callOnce("const depth = (n) => (n === 0 ? 0 : 1 + depth(n - 1)); emit(depth(900));")).toMatchObject({
 			output: ["900"],
 			stop: null,
 		});
@@ -173,7 +173,9 @@ describe("a sandbox's memory", () => {
 		});
 
 	test("is unaffected by earlier users of its instance, by peeks, and by taking turns with others", () => {
-		const engine = new QuickJsEngine(instrumentedQuickJs(latestSandboxVersion), sandboxLimits[latestSandboxVersion], 1);
+		// The memory has to grow to reach this limit.
+		const limits = { ...sandboxLimits[latestSandboxVersion], heapBytes: 24 * 1_048_576 };
+		const engine = new QuickJsEngine(instrumentedQuickJs(latestSandboxVersion), limits, 1);
 		const fresh = history(open(body, { engine }));
 		expect(fresh.at(-1)).toMatchObject({ stop: { reason: "memory" } });
 		expect(history(open(body, { engine }))).toEqual(fresh);

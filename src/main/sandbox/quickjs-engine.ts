@@ -9,9 +9,9 @@ import type { SandboxResult, SandboxScript, SandboxStop } from "../../core/sandb
 import type { OpenSandbox, SandboxEngine, SandboxOptions } from "../../core/sandbox/sandbox-engine.ts";
 import { type Guest, GuestCall } from "./guest-call.ts";
 import type { SandboxLimits } from "./limits.ts";
-import { compileQuickJs, QuickJsInstance, type Snapshot } from "./quickjs-instance.ts";
-import { addresses } from "./quickjs-layout.ts";
+import { QuickJsInstance, type Snapshot } from "./quickjs-instance.ts";
 import { limitMessage } from "./stop-messages.ts";
+import { webAssembly } from "./wasm/web-assembly.ts";
 import { WorkBudget } from "./work-budget.ts";
 
 const imagesMax = 8;
@@ -45,7 +45,7 @@ class InstancePool {
 
 	release(instance: QuickJsInstance): void {
 		this.#used.delete(instance);
-		if (instance.heapEnd - addresses.stackTop <= pooledHeapBytesMax) this.#idle.push(instance);
+		if (instance.heapBytes <= pooledHeapBytesMax) this.#idle.push(instance);
 	}
 
 	#create(): QuickJsInstance | null {
@@ -76,7 +76,6 @@ class QuickJsSandbox implements OpenSandbox {
 	#state: QuickJsInstance | Snapshot;
 	#stop: SandboxStop | null;
 	readonly #budget: WorkBudget;
-	#lastFuel = 0;
 
 	constructor(pool: InstancePool, { guest, snapshot, stop }: Image, limits: SandboxLimits, nowUs: () => number) {
 		this.#pool = pool;
@@ -88,21 +87,18 @@ class QuickJsSandbox implements OpenSandbox {
 		this.#budget = new WorkBudget(limits, nowUs());
 	}
 
-	/** The fuel of the latest call, and the size of the heap after it. Only valid directly after that call. */
-	get usage(): { readonly fuel: number; readonly heapBytes: number } {
-		return { fuel: this.#lastFuel, heapBytes: this.#instance().heapEnd - addresses.stackTop };
-	}
-
 	call(input: string): SandboxResult {
 		if (this.#stop !== null) return { output: [], stop: this.#stop };
-		const { callFuel: fuel, heapBytes } = this.#limits;
-		const result = new GuestCall(this.#instance(), this.#guest, this.#limits).run(input, fuel);
-		this.#lastFuel = result.fuel;
-		const isWithinBudget = this.#budget.charge(result, this.#nowUs());
+		const { callFuel, heapBytes, heapBytesPerMillionFuel = Number.POSITIVE_INFINITY } = this.#limits;
+		const instance = this.#instance();
+		const collectionFuel = 1_000_000 * Math.floor(instance.heapBytes / heapBytesPerMillionFuel);
+		const fuel = callFuel + collectionFuel;
+		const result = new GuestCall(instance, this.#guest, this.#limits).run(input, fuel);
+		const isWithinBudget = this.#budget.charge(result, this.#nowUs(), collectionFuel);
 		this.#stop =
 			result.stop ??
 			(isWithinBudget ? null : { reason: "work", message: limitMessage("work", { heapBytes, fuel }), stack: "" });
-		return { output: result.output, stop: this.#stop };
+		return { output: result.output, stop: this.#stop, fuel: result.fuel, memoryBytes: instance.heapBytes };
 	}
 
 	peek(input: string): SandboxResult {
@@ -151,7 +147,7 @@ export class QuickJsEngine implements SandboxEngine {
 
 	/** @param wasm the output of scripts/sandbox/instrument.ts */
 	constructor(wasm: Uint8Array, limits: SandboxLimits, instancesMax = 32) {
-		const module = compileQuickJs(wasm);
+		const module = new webAssembly.Module(wasm);
 		this.#pool = new InstancePool(() => new QuickJsInstance(module, limits.heapBytes), instancesMax);
 		this.#limits = limits;
 	}

@@ -11,26 +11,11 @@ import {
 	pageBytes,
 	type QuickJsFunctions,
 } from "./quickjs-layout.ts";
+import { type CompiledModule, type ModuleMemory, webAssembly } from "./wasm/web-assembly.ts";
 
-/** The part of the WebAssembly API in use. Node's type declarations lack it. */
-declare const WebAssembly: {
-	readonly Module: new (bytes: Uint8Array) => QuickJsModule;
-	readonly Memory: new (pages: {
-		readonly initial: number;
-		readonly maximum: number;
-	}) => { readonly buffer: ArrayBuffer };
-	readonly Instance: new (
-		module: QuickJsModule,
-		imports: object,
-	) => { readonly exports: { readonly [name: string]: unknown } };
-	readonly RuntimeError: ErrorConstructor;
-};
-
-export type QuickJsModule = object;
 type Counters = { readonly [Name in (typeof counterNames)[number]]: { value: number } };
 
-export const compileQuickJs = (bytes: Uint8Array): QuickJsModule => new WebAssembly.Module(bytes);
-export const isTrap = (error: unknown): error is Error => error instanceof WebAssembly.RuntimeError;
+export const isTrap = (error: unknown): error is Error => error instanceof webAssembly.RuntimeError;
 
 export interface Snapshot {
 	readonly data: Uint8Array;
@@ -54,25 +39,31 @@ export interface InstanceHost {
 const redZoneBytes = 1_024;
 /** Room for describing a stop after the heap has reached its limit. */
 export const reserveBytes = 262_144;
+/** The memory grows on demand from here, because Windows commits even the pages that are never touched. */
+const initialHeapBytes = 16 * 1_048_576;
+
+const pagesFor = (heapBytes: number): number => Math.ceil((addresses.stackTop + heapBytes + reserveBytes) / pageBytes);
 
 export class QuickJsInstance {
 	readonly functions: QuickJsFunctions;
 	readonly counters: Counters;
-	readonly bytes: Buffer;
-	readonly words: Int32Array;
+	/** Both views are replaced when the memory grows, which any allocation can cause. */
+	bytes: Buffer;
+	words: Int32Array;
 	/** The function pointer of the rejection tracker. */
 	readonly rejectionTracker: number;
 	/** The state before any code has run. */
 	readonly blank: Snapshot;
 	host: InstanceHost | null = null;
+	readonly #memory: ModuleMemory;
 
 	/** @throws RangeError if the process has no address space left */
-	constructor(module: QuickJsModule, heapBytesMax: number) {
-		const memoryPages = Math.ceil((addresses.stackTop + heapBytesMax + reserveBytes) / pageBytes);
-		const memory = new WebAssembly.Memory({ initial: memoryPages, maximum: memoryPages });
+	constructor(module: CompiledModule, heapBytesMax: number) {
+		const memory = new webAssembly.Memory({ initial: pagesFor(initialHeapBytes), maximum: pagesFor(heapBytesMax) });
+		this.#memory = memory;
 		this.bytes = Buffer.from(memory.buffer);
 		this.words = new Int32Array(memory.buffer);
-		const { exports } = new WebAssembly.Instance(module, {
+		const { exports } = new webAssembly.Instance(module, {
 			[importNames.module]: { ...this.#importedFunctions(), [importNames.memory]: memory },
 		});
 		this.functions = Object.fromEntries(
@@ -91,6 +82,18 @@ export class QuickJsInstance {
 		return this.words[addresses.heapEndVariable / 4] as number;
 	}
 
+	get heapBytes(): number {
+		return this.heapEnd - addresses.stackTop;
+	}
+
+	/** @throws RangeError if this computer has no memory left */
+	growTo(endAddress: number): void {
+		if (endAddress <= this.bytes.length) return;
+		this.#memory.grow(Math.ceil((endAddress - this.bytes.length) / pageBytes));
+		this.bytes = Buffer.from(this.#memory.buffer);
+		this.words = new Int32Array(this.#memory.buffer);
+	}
+
 	/** Only between calls, when the stack is empty. */
 	save(): Snapshot {
 		const stackLow = this.counters.stackLow.value;
@@ -105,9 +108,10 @@ export class QuickJsInstance {
 
 	/** Also recovers from a trap. */
 	restore({ data, stackAndHeap, stackLow, heapPages }: Snapshot): void {
-		const { bytes, counters } = this;
 		const start = stackLow - redZoneBytes;
 		const end = start + stackAndHeap.length;
+		this.growTo(Math.max(end, heapPages * pageBytes));
+		const { bytes, counters } = this;
 		bytes.fill(0, Math.min(start, counters.stackLow.value - redZoneBytes), start);
 		bytes.fill(0, end, Math.max(end, this.heapEnd));
 		bytes.set(data, 0);
@@ -121,7 +125,7 @@ export class QuickJsInstance {
 	/** The guest has no files, an empty environment, UTC, and a clock that stands at 0. */
 	#importedFunctions(): object {
 		const abort = (): never => {
-			throw new WebAssembly.RuntimeError("aborted");
+			throw new webAssembly.RuntimeError("aborted");
 		};
 		return {
 			...Object.fromEntries(importNames.stubs.map((name) => [name, (): number => 0])),

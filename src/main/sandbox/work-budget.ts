@@ -25,8 +25,11 @@ export class WorkBudget {
 		this.#refilledAtUs = nowUs;
 	}
 
-	/** @returns false if the call exceeded the budget */
-	charge(call: CallResult, nowUs: number): boolean {
+	/**
+	 * @param collectionFuel does not make a call long
+	 * @returns false if the call exceeded the budget
+	 */
+	charge(call: CallResult, nowUs: number, collectionFuel = 0): boolean {
 		const { work, longCalls } = this.#limits;
 		const elapsedUs = nowUs - this.#refilledAtUs;
 		const cost = workOf(this.#limits, call);
@@ -34,7 +37,7 @@ export class WorkBudget {
 		this.#workLeft = Math.min(work.reserveFuel, this.#workLeft + elapsedUs * work.fuelPerUs) - cost;
 		this.#longCallsLeft =
 			Math.min(longCalls.reserveFuel, this.#longCallsLeft + elapsedUs * longCalls.fuelPerUs) -
-			Math.max(0, call.fuel - longCalls.fromFuel);
+			Math.max(0, call.fuel - longCalls.fromFuel - collectionFuel);
 		return this.#workLeft >= 0 && this.#longCallsLeft >= 0;
 	}
 }

@@ -48,6 +48,11 @@ export class Backlog {
 		this.#guest.fail({ message: `the program ${problems[largest]}` });
 	}
 
+	/** The timers and calls. */
+	get waitingCount(): number {
+		return ((this.#bytesByKind.get("timers") ?? 0) + (this.#bytesByKind.get("calls") ?? 0)) / itemBytes;
+	}
+
 	remove(kind: BacklogKind, bytes: number): void {
 		this.#change(kind, -bytes);
 	}

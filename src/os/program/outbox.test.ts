@@ -19,6 +19,7 @@ test.each([
 	[1, "", 1_000, 250_000, "the node sent more than 250,000 messages."],
 	[2, "", 0, 250_000, "the node sent more than 250,000 messages in a short time."],
 	[2, longText, 0, 250, "the node sent more than 250,000,000 characters in a short time."],
+	[3, "", 0, 250_000, '250,000 messages in a short time (the latest: "x" to a).'],
 ] as const)("a node that keeps sending is refused at a fixed count (%#)", (version, text, pauseUs, count, reason) => {
 	expect(sendRepeatedly(version, text, pauseUs)).toEqual([count, expect.stringContaining(reason)]);
 });

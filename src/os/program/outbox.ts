@@ -9,16 +9,9 @@ import { shorten } from "./program-log.ts";
 const messagesMax = 250_000;
 const charactersMax = 250_000_000;
 
-interface Refill {
-	readonly messagesPerSecond: number;
-	readonly charactersPerSecond: number;
-}
-
-/** docs/development/sandbox-limits.md derives the rates from measurements. */
-const refills: { readonly [version in SandboxVersion]: Refill } = {
-	1: { messagesPerSecond: 0, charactersPerSecond: 0 },
-	2: { messagesPerSecond: 20_000, charactersPerSecond: 10_000_000 },
-};
+/** From sandbox version 2 on. docs/development/sandbox-limits.md derives the rates from measurements. */
+const messagesPerSecond = 20_000;
+const charactersPerSecond = 10_000_000;
 const messageCharactersMax = 1_000_000;
 const typeLengthMax = 100;
 
@@ -28,13 +21,13 @@ export type ForwardedMessage = readonly [...ProgramMessage, src?: string];
 export class Outbox {
 	readonly #ctx: NodeContext;
 	readonly #addresses: ReadonlySet<string>;
-	readonly #refill: Refill;
+	readonly #version: SandboxVersion;
 	#refilledLocalUs = 0;
 	#messageCount = 0;
 	#characterCount = 0;
 
 	constructor(ctx: NodeContext, version: SandboxVersion) {
-		this.#refill = refills[version];
+		this.#version = version;
 		this.#ctx = ctx;
 		this.#addresses = new Set(ctx.nodes.map(({ name }) => name));
 	}
@@ -44,16 +37,17 @@ export class Outbox {
 		if (!this.#addresses.has(to))
 			return `there is no node called ${JSON.stringify(to)}. The nodes are ${[...this.#addresses].join(", ")}`;
 		const json = JSON.stringify(body);
-		this.#refillBuckets();
+		const type = typeof body.type === "string" ? shorten(body.type, typeLengthMax) : "";
+		const latest = this.#version < 3 ? "" : ` (the latest: "${type}" to ${to})`;
+		if (this.#version > 1) this.#refillBuckets();
 		this.#characterCount += json.length;
 		if (json.length > messageCharactersMax)
-			return `a message has more than ${formatThousands(messageCharactersMax)} characters`;
-		const period = this.#refill.messagesPerSecond === 0 ? "" : " in a short time";
+			return `a message has more than ${formatThousands(messageCharactersMax)} characters${latest}`;
+		const period = this.#version === 1 ? "" : " in a short time";
 		if (++this.#messageCount > messagesMax)
-			return `the node sent more than ${formatThousands(messagesMax)} messages${period}. Do nodes answer each other without end?`;
+			return `the node sent more than ${formatThousands(messagesMax)} messages${period}${latest}. Do nodes answer each other without end?`;
 		if (this.#characterCount > charactersMax)
-			return `the node sent more than ${formatThousands(charactersMax)} characters${period}. Do its messages keep growing?`;
-		const type = typeof body.type === "string" ? shorten(body.type, typeLengthMax) : "";
+			return `the node sent more than ${formatThousands(charactersMax)} characters${period}${latest}. Do its messages keep growing?`;
 		const message: ProgramMessage = [type, json];
 		this.#ctx.send(
 			to,
@@ -67,7 +61,7 @@ export class Outbox {
 		const localUs = this.#ctx.monoUs();
 		const seconds = (localUs - this.#refilledLocalUs) / usPerSecond;
 		this.#refilledLocalUs = localUs;
-		this.#messageCount = Math.max(0, this.#messageCount - seconds * this.#refill.messagesPerSecond);
-		this.#characterCount = Math.max(0, this.#characterCount - seconds * this.#refill.charactersPerSecond);
+		this.#messageCount = Math.max(0, this.#messageCount - seconds * messagesPerSecond);
+		this.#characterCount = Math.max(0, this.#characterCount - seconds * charactersPerSecond);
 	}
 }

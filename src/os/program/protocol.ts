@@ -29,7 +29,8 @@ export type GuestEvent =
 	| readonly [kind: "result", id: number, value?: unknown]
 	| readonly [kind: "show"];
 
-export type GuestInput = readonly [monoUs: number, wallUs: number, event: GuestEvent];
+/** Before sandbox version 3 there is no `logLinesLeft`: the program's runtime counts down from `logLinesMax`. */
+export type GuestInput = readonly [monoUs: number, wallUs: number, event: GuestEvent, logLinesLeft?: number];
 
 /** `api`: the default export gets a `Node`. `stdio`: Maelstrom's protocol. */
 export type ProgramMode = "api" | "stdio";
@@ -60,8 +61,8 @@ export type Effect =
 	| readonly [kind: "judgeFail", explanation: string]
 	| readonly [kind: "judgePass"]
 	| readonly [kind: "shown", state: JsonObject]
-	/** `from` and `type` are those of the message whose handler failed, or empty. */
-	| readonly [kind: "failed", message: string, stack: string, from: string, type: string];
+	/** `from` and `type` are those of the message whose handler failed, or empty. `isRefusal`: Node would not fail. */
+	| readonly [kind: "failed", message: string, stack: string, from: string, type: string, isRefusal?: boolean];
 
 /** The names that Maelstrom's protocol reserves in a body. */
 export const reservedFields = ["type", "msg_id", "in_reply_to"] as const;
@@ -69,7 +70,7 @@ export const reservedFields = ["type", "msg_id", "in_reply_to"] as const;
 /** Keeps recursive code on both sides far from the end of its stack, which depends on the computer. */
 export const jsonDepthMax = 64;
 
-/** Counted from each start of a node. Later lines are dropped. */
+/** The reserve of log lines at each start of a node. Lines past it are dropped. */
 export const logLinesMax = 5_000;
 export const stepLogLinesMax = 200;
 export const logLineLengthMax = 2_000;

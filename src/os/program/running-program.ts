@@ -1,6 +1,7 @@
 /** One start of a program on one node: passes events into the sandbox and applies the effects that come out. */
 import type { Inspection, Message, NodeContext, Sandbox, SandboxStop, Timer } from "../../core/node-api.ts";
 import { fail } from "../../shared/errors.ts";
+import { formatLogEntry, type SandboxObstacle } from "../../shared/events/recorded-texts.ts";
 import { nodesMax } from "../../shared/plan/plan.ts";
 import type { MaelstromBody } from "../../shared/program/message.ts";
 import type { Program, ProgramConfig } from "../../shared/program/program.ts";
@@ -15,9 +16,11 @@ import { type ForwardedMessage, Outbox } from "./outbox.ts";
 import { ProgramDisk } from "./program-disk.ts";
 import { ProgramLog, shorten } from "./program-log.ts";
 import { ProgramTimers } from "./program-timers.ts";
+import { ProgramUsage, type SandboxResult } from "./program-usage.ts";
 import type { Effect, GuestEvent, GuestInput, ProgramMode, StartInfo } from "./protocol.ts";
 import { scriptsOf } from "./scripts.ts";
 import { StdioMessages } from "./stdio-messages.ts";
+import { latestProtocolVersion } from "./stdio-protocol.ts";
 
 /** As in Maelstrom. */
 const initTimeoutUs = 10_000_000;
@@ -55,7 +58,11 @@ export class RunningProgram implements GuestPort {
 	readonly #program: Program;
 	readonly #info: StartInfo;
 	readonly #sandbox: Sandbox;
+	/** True for modules, and in every test with a workload. */
+	readonly #hasLatestProtocol: boolean;
 	readonly #log: ProgramLog;
+	/** Undefined before sandbox version 3, whose events say nothing of usage and obstacles. */
+	readonly #usage: ProgramUsage | undefined;
 	readonly #outbox: Outbox;
 	readonly #backlog: Backlog;
 	readonly #disk: ProgramDisk;
@@ -71,6 +78,7 @@ export class RunningProgram implements GuestPort {
 	#queued: Received[] | null = [];
 	#startDeadline: Timer | null = null;
 	#isInitSent = false;
+	#loggedObstacle: SandboxObstacle | undefined;
 	#clocks: readonly [monoUs: number, wallUs: number] = [0, 0];
 
 	constructor(ctx: NodeContext, config: ProgramConfig) {
@@ -82,13 +90,16 @@ export class RunningProgram implements GuestPort {
 		const { wasm, sandboxVersion = wasm === undefined ? firstSandboxVersion : moduleSandboxVersion } = this.#program;
 		this.#sandbox =
 			wasm === undefined ? ctx.openSandbox(scriptsOf(this.#program), sandboxVersion) : ctx.openModule(wasm);
-		this.#log = new ProgramLog(ctx);
+		this.#hasLatestProtocol = wasm !== undefined || config.config.protocolVersion === latestProtocolVersion;
+		// The log of an exercise's script is not refilled, because its lines count towards a tight limit on events.
+		this.#log = new ProgramLog((text, level) => ctx.log(text, level), sandboxVersion >= 3 && this.#hasLatestProtocol);
+		this.#usage = sandboxVersion >= 3 ? new ProgramUsage() : undefined;
 		this.#outbox = new Outbox(ctx, sandboxVersion);
 		this.#backlog = new Backlog(ctx, this);
 		this.#disk = new ProgramDisk(ctx, this, this.#backlog);
 		this.#timers = new ProgramTimers(ctx, this, this.#backlog);
 		this.#api = new ApiMessages(ctx, this, this.#backlog);
-		this.#stdio = new StdioMessages(this, this.#info, this.#program.wasm !== undefined);
+		this.#stdio = new StdioMessages(this, this.#info, this.#hasLatestProtocol);
 	}
 
 	boot(): void {
@@ -124,10 +135,12 @@ export class RunningProgram implements GuestPort {
 	step(event: GuestEvent, cause: Cause): void {
 		this.cause = cause === startCause && event[0] === "result" ? resumedStartCause : cause;
 		this.#clocks = [this.#ctx.monoUs(), this.#ctx.wallUs()];
-		const input: GuestInput = [...this.#clocks, event];
-		const { output, stop } = this.#sandbox.call(JSON.stringify(input));
-		const effects = output.map(parseEffect);
-		const failure = findFailure(effects, stop);
+		this.#log.earn();
+		const input: GuestInput =
+			this.#usage === undefined ? [...this.#clocks, event] : [...this.#clocks, event, this.#log.linesLeft];
+		const result = this.#sandbox.call(JSON.stringify(input));
+		const effects = result.output.map(parseEffect);
+		const failure = findFailure(effects, this.#account(result, effects));
 		this.#log.beginStep();
 		if (failure !== null) this.#failStep(effects, failure);
 		for (const effect of effects) this.#apply(effect);
@@ -137,10 +150,24 @@ export class RunningProgram implements GuestPort {
 	send(to: string, body: MaelstromBody, src?: string): void {
 		const problem = this.#outbox.send(to, body, src);
 		if (problem !== null) this.fail({ message: problem });
+		this.#log.earn();
 	}
 
 	fail(failure: Failure, cause: Cause = this.cause): never {
 		return this.#ctx.crash(describeFailure(failure, this.#program, cause));
+	}
+
+	/** Records what a step has used and missed. Returns its stop, with what filled the limit. */
+	#account(result: SandboxResult, effects: readonly Effect[]): SandboxStop | null {
+		const { stop } = result;
+		if (this.#usage === undefined) return stop;
+		this.#usage.addStep(this.#clocks[0], this.cause, result);
+		const obstacle = findObstacle(result, effects);
+		if (obstacle !== undefined && obstacle !== this.#loggedObstacle && this.#hasLatestProtocol) {
+			this.#loggedObstacle = obstacle;
+			this.#ctx.log(formatLogEntry({ code: "sandboxObstacle", obstacle }), "warn");
+		}
+		return stop && { ...stop, message: stop.message + this.#usage.explain(stop, effects, this.#backlog.waitingCount) };
 	}
 
 	/** Of a step that failed, only the log lines before the error take effect. */
@@ -215,6 +242,13 @@ export class RunningProgram implements GuestPort {
 				return;
 		}
 	}
+}
+
+function findObstacle({ obstacle, stop }: SandboxResult, effects: readonly Effect[]): SandboxObstacle | undefined {
+	if (obstacle !== undefined) return obstacle;
+	if (effects.some((effect) => effect[0] === "failed" && effect[5] === true)) return "node";
+	if (stop?.reason === "fuel") return "step";
+	return stop?.reason === "work" || stop?.reason === "memory" ? stop.reason : undefined;
 }
 
 function findFailure(effects: readonly Effect[], stop: SandboxStop | null): Failure | null {

@@ -4,6 +4,8 @@
  */
 import type { SandboxScript } from "../../core/node-api.ts";
 import type { Program, ProgramModule } from "../../shared/program/program.ts";
+import { firstSandboxVersion, type SandboxVersion } from "../../shared/program/sandbox-version.ts";
+import { firstGuestCode } from "./first-guest-code.ts";
 import { guestCode } from "./guest-code.ts";
 
 /** A false match costs only memory. */
@@ -24,14 +26,17 @@ function wrapModule({ path, code, imports, isAsync }: ProgramModule): SandboxScr
 	};
 }
 
+export const guestCodeOf = (version: SandboxVersion): typeof guestCode => (version < 3 ? firstGuestCode : guestCode);
+
 const scriptsByProgram = new WeakMap<Program, readonly SandboxScript[]>();
 
 export function scriptsOf(program: Program): readonly SandboxScript[] {
 	const cached = scriptsByProgram.get(program);
 	if (cached !== undefined) return cached;
 	const needsNode = program.modules.some(({ code }) => nodeFeaturePattern.test(code));
+	const runtime = guestCodeOf(program.sandboxVersion ?? firstSandboxVersion);
 	const scripts = [
-		{ name: "<quorate>", code: needsNode ? guestCode.withNode : guestCode.basic },
+		{ name: "<quorate>", code: needsNode ? runtime.withNode : runtime.basic },
 		...program.modules.map(wrapModule),
 		{ name: "<quorate>", code: "delete globalThis.quorateHost;" },
 	];

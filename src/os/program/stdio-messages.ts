@@ -18,8 +18,8 @@ export class StdioMessages {
 	readonly #endpoint: Endpoint;
 	#isInitialised = false;
 
-	constructor(guest: GuestPort, { id, nodes, addresses, config }: StartInfo, isWasm: boolean) {
-		const version = isWasm || config.protocolVersion === latestProtocolVersion ? latestProtocolVersion : 1;
+	constructor(guest: GuestPort, { id, nodes, addresses }: StartInfo, isLatest: boolean) {
+		const version = isLatest ? latestProtocolVersion : 1;
 		this.#guest = guest;
 		this.#endpoint = { name: id, servers: nodes, addresses, version };
 	}

@@ -122,6 +122,7 @@ describe("log entries", () => {
 			fc.record({ code: oneOf("stewardActive"), term: count }),
 			fc.record({ code: oneOf("replicaLost"), part: name, drive: count, cause: oneOf("missing", "corrupt") }),
 			fc.record({ code: oneOf("steppedDown"), server: name, reason: fc.string() }),
+			fc.record({ code: oneOf("sandboxObstacle"), obstacle: oneOf("step", "work", "files", "signals", "node") }),
 		);
 		expectRoundTrip<LogEntry>(entries, (entry) => parseLogEntry(formatLogEntry(entry)));
 	});

@@ -102,6 +102,19 @@ export function parseSandboxLimit(crashText: string): SandboxLimit | null {
 	return parseWith(sandboxLimitReaders, crashText);
 }
 
+const obstacleTexts = {
+	step: "computing without waiting",
+	work: "computing over time",
+	memory: "memory",
+	files: "files and sockets",
+	signals: "signals",
+	threads: "threads and other processes",
+	environment: "environment variables",
+	node: "packages and parts of Node",
+} as const;
+/** A limit that a program has met in the sandbox, and that real processes do not have. */
+export type SandboxObstacle = keyof typeof obstacleTexts;
+
 /** Why a block server no longer has a replica. Its facts and reports use the same words. */
 export const replicaLossTexts = {
 	unwanted: "no longer needed",
@@ -122,7 +135,9 @@ export type LogEntry =
 	| { readonly code: "panicBegan" | "panicEnded"; readonly upCount: number; readonly serverCount: number }
 	| { readonly code: "stewardActive"; readonly term: number }
 	| { readonly code: "replicaLost"; readonly part: string; readonly drive: number; readonly cause: ReplicaLoss }
-	| { readonly code: "steppedDown"; readonly server: string; readonly reason: string };
+	| { readonly code: "steppedDown"; readonly server: string; readonly reason: string }
+	/** A fact would need a new name in the plan, which would change the events of released labs. */
+	| { readonly code: "sandboxObstacle"; readonly obstacle: SandboxObstacle };
 
 const slowStartText = (us: number): string => (us === 0 ? "" : `; slow start over ${formatDurationUs(us)}`);
 
@@ -148,6 +163,8 @@ export function formatLogEntry(entry: LogEntry): string {
 			return `${entry.part} on drive ${entry.drive}: ${replicaLossTexts[entry.cause]}`;
 		case "steppedDown":
 			return `${entry.server} is now on standby: ${entry.reason}`;
+		case "sandboxObstacle":
+			return `The program met a limit of the sandbox: ${obstacleTexts[entry.obstacle]}`;
 	}
 }
 
@@ -186,6 +203,13 @@ const logEntryReaders: readonly Reader<LogEntry>[] = [
 		},
 	],
 	[/^(\S+) is now on standby: (.*)$/, (server, reason) => ({ code: "steppedDown", server, reason })],
+	[
+		/^The program met a limit of the sandbox: (.*)$/,
+		(text) => {
+			const obstacle = keyOfText(obstacleTexts, text);
+			return obstacle === undefined ? null : { code: "sandboxObstacle", obstacle };
+		},
+	],
 ];
 
 /** Programs can log any text, so pass only the lines of a node that runs the entry's service. */

@@ -3,7 +3,7 @@ import type { DetachedLab, SourceFiles } from "../program/attached-files.ts";
 import { bundleProgram, findExceededLimit, formatProgramProblem } from "../program/bundle.ts";
 import type { Program } from "../program/program.ts";
 import { findIn } from "../program/resolve-import.ts";
-import { firstSandboxVersion, type SandboxVersion } from "../program/sandbox-version.ts";
+import { firstSandboxVersion, moduleSandboxVersion, type SandboxVersion } from "../program/sandbox-version.ts";
 import { programLimits } from "../program/source-path.ts";
 import type { ProblemCause } from "./problem-cause.ts";
 import type { Path } from "./problems.ts";
@@ -71,8 +71,7 @@ export class LabPrograms {
 		if (this.#codeChars > codeCharsMax)
 			this.#source.report(path, "the lab has too many programs that import the same large files");
 		const sandboxVersion = this.#sandboxVersion;
-		return program === undefined || program.wasm !== undefined || sandboxVersion === firstSandboxVersion
-			? program
-			: { ...program, sandboxVersion };
+		const impliedVersion = program?.wasm === undefined ? firstSandboxVersion : moduleSandboxVersion;
+		return program === undefined || sandboxVersion <= impliedVersion ? program : { ...program, sandboxVersion };
 	}
 }

@@ -7,7 +7,7 @@ const filesOf = (sources: { readonly [path: string]: string }): SourceFiles => n
 
 test("the trailer has a fixed format, because sessions and assignments store it", () => {
 	expect(attachFiles(lab, filesOf({ "b.js": "b\n", "a.js": "a" }))).toBe(
-		'id: mine\n\n# sandbox version 2\n--- # program files\n{"a.js":"a","b.js":"b\\n"}\n',
+		'id: mine\n\n# sandbox version 3\n--- # program files\n{"a.js":"a","b.js":"b\\n"}\n',
 	);
 	expect(attachFiles(lab, new Map())).toBe(lab);
 });
@@ -22,7 +22,7 @@ test("any lab text and sources come back unchanged, even sources that look like 
 	const property = fc.property(
 		textOf(),
 		sources,
-		(text, files) => void expect(detachFiles(attachFiles(text, files))).toEqual({ text, files, sandboxVersion: 2 }),
+		(text, files) => void expect(detachFiles(attachFiles(text, files))).toEqual({ text, files, sandboxVersion: 3 }),
 	);
 	fc.assert(property, { seed: 1, numRuns: 200 });
 });

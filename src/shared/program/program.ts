@@ -35,7 +35,7 @@ export interface Program {
 	readonly modules: readonly ProgramModule[];
 	/** Set if the entry is a WebAssembly module. */
 	readonly wasm?: PackedModule;
-	/** Absent for the first version. */
+	/** Absent for the first version that could run the program. */
 	readonly sandboxVersion?: SandboxVersion;
 }
 

@@ -16,7 +16,7 @@ const runaways: { readonly [name: string]: readonly [body: string, error: RegExp
 	regex: [`/(a+)+$/.test("a".repeat(50) + "b");`, /^exception: regex\.js:3: .*endless loop/],
 	allocate: [
 		"const kept = []; for (;;) try { kept.push(new ArrayBuffer(1e5)); } catch {}",
-		/^exception: allocate\.js:3: .*16 MiB/,
+		/^exception: allocate\.js:3: .*\d+ MiB of memory/,
 	],
 	recurse: ["const f = () => { try { f(); } catch {} }; f();", /^exception: recurse\.js:3: .*recursion/],
 	flood: [`for (;;) try { node.send("healthy", "hello"); } catch {}`, /^exception: flood\.js:3: .*too much/],

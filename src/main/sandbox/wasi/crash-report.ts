@@ -3,6 +3,7 @@
  * or Rust, or else its last line. Pure.
  */
 import type { SandboxStop } from "../../../core/sandbox/sandbox-api.ts";
+import type { SandboxObstacle } from "../../../shared/events/recorded-texts.ts";
 import { isGoLibraryFunction } from "./go-libraries.ts";
 import { restrictions } from "./limit-messages.ts";
 
@@ -14,12 +15,16 @@ const dependencyPath = /@v\d|\/vendor\/|^\/rustc\/|\blibrary\/(?:std|core|alloc)
 
 const goLogPrefix = /^\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d(?:\.\d+)? /;
 
-/** For errors that only the sandbox causes. */
-const advice: readonly (readonly [error: RegExp, sentences: string])[] = [
-	[/failed to spawn thread|can't spawn (?:a new )?worker thread|condvar wait not supported/, restrictions.threads],
-	[/Bad file (?:number|descriptor)|(?:Illegal|Invalid) seek|Not implemented on wasip1/, restrictions.files],
-	[/\$\w+ (?:is not|are) defined|\bNotPresent\b/, restrictions.environment],
-	[/not supported on this platform|kind: Unsupported/, restrictions.systemCalls],
+/** The errors of Go's and Rust's libraries that only the sandbox causes. Most involve no call of the host. */
+const advice: readonly (readonly [error: RegExp, sentences: string, obstacle: SandboxObstacle])[] = [
+	[
+		/failed to spawn thread|can't spawn (?:a new )?worker thread|condvar wait not supported/,
+		restrictions.threads,
+		"threads",
+	],
+	[/Bad file (?:number|descriptor)|(?:Illegal|Invalid) seek|Not implemented on wasip1/, restrictions.files, "files"],
+	[/\$\w+ (?:is not|are) defined|\bNotPresent\b/, restrictions.environment, "environment"],
+	[/not supported on this platform|kind: Unsupported/, restrictions.systemCalls, "threads"],
 ];
 
 /** The sandbox's format of a frame. The folders are those of the computer that built the module, and are left out. */
@@ -74,10 +79,11 @@ export class CrashReport {
 	}
 
 	/** @param ending how the module ended, for when it wrote no report: `the program exited with status 1` */
-	describe(ending: string): SandboxStop {
+	describe(ending: string): SandboxStop & { readonly obstacle?: SandboxObstacle } {
 		const { message, stack } = this.#findCause(ending);
-		const sentences = advice.find(([error]) => error.test(message))?.[1];
-		return { reason: "exception", message: sentences === undefined ? message : `${message}. ${sentences}`, stack };
+		const [, sentences, obstacle] = advice.find(([error]) => error.test(message)) ?? [];
+		if (obstacle === undefined) return { reason: "exception", message, stack };
+		return { reason: "exception", message: `${message}. ${sentences}`, stack, obstacle };
 	}
 
 	#findCause(ending: string): Omit<SandboxStop, "reason"> {

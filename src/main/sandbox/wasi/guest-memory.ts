@@ -18,28 +18,44 @@ export const badAddress = Symbol("bad address");
 export class GuestMemory {
 	readonly #memory: ModuleMemory;
 	#bytes: Buffer;
+	#view: DataView;
 
 	constructor(memory: ModuleMemory) {
 		this.#memory = memory;
 		this.#bytes = Buffer.from(memory.buffer);
+		this.#view = new DataView(memory.buffer);
+	}
+
+	get size(): number {
+		// Growth detaches the previous buffer.
+		if (this.#bytes.length === 0) {
+			this.#bytes = Buffer.from(this.#memory.buffer);
+			this.#view = new DataView(this.#memory.buffer);
+		}
+		return this.#bytes.length;
 	}
 
 	/**
-	 * A view that is valid until the module runs again.
+	 * Checks a range without allocating, for the imports that each message calls.
+	 * @returns a view of the whole memory, which is valid until the module runs again
 	 * @throws badAddress
 	 */
+	check(address: number, length: number): DataView {
+		if (address + length > this.size) throw badAddress;
+		return this.#view;
+	}
+
+	/** Like `check`, but returns only the range. */
 	at(address: number, length: number): Buffer {
-		// Growth detaches the previous buffer.
-		if (this.#bytes.length === 0) this.#bytes = Buffer.from(this.#memory.buffer);
-		if (address + length > this.#bytes.length) throw badAddress;
+		this.check(address, length);
 		return this.#bytes.subarray(address, address + length);
 	}
 
 	writeWord(address: number, value: number): void {
-		this.at(address, 4).writeUInt32LE(value);
+		this.check(address, 4).setUint32(address, value, true);
 	}
 
 	writeLong(address: number, value: bigint): void {
-		this.at(address, 8).writeBigUInt64LE(value);
+		this.check(address, 8).setBigUint64(address, value, true);
 	}
 }

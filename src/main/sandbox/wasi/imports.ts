@@ -14,22 +14,34 @@ const nonBlockingFlag = 4;
 const rights = { read: 0x2n, setFlags: 0x8n, write: 0x40n, getStatus: 0x20_0000n, poll: 0x800_0000n } as const;
 const descriptorStatusLayout = { bytes: 24, flags: 2, rights: 8 };
 const fileStatusBytes = 64;
-const vectorLayout = { bytes: 8, address: 0, length: 4 };
+/** An address and a length. */
+const vectorBytes = 8;
 /** As IOV_MAX on Linux. */
 const vectorsMax = 1_024;
 /** With one thread, a loop of yields never ends, so a high price stops it sooner. */
 const yieldItems = 50;
 
-function readVectors(system: System, { address, count }: { address: number; count: number }): readonly Buffer[] {
-	system.charge({ items: count });
-	const vectors = system.memory.at(address, count * vectorLayout.bytes);
-	return Array.from({ length: count }, (_, index) =>
-		system.memory.at(
-			vectors.readUInt32LE(index * vectorLayout.bytes + vectorLayout.address),
-			vectors.readUInt32LE(index * vectorLayout.bytes + vectorLayout.length),
-		),
-	);
+/** The address and length of each buffer of the current call. */
+const vectors = new Uint32Array(2 * vectorsMax);
+
+/** Fills `vectors`, and returns the sum of the lengths. */
+function readVectors(system: System, address: number, count: number): number {
+	system.charge(count);
+	const view = system.memory.check(address, count * vectorBytes);
+	let byteCount = 0;
+	for (let index = 0; index < count; index++) {
+		const start = view.getUint32(address + index * vectorBytes, true);
+		const length = view.getUint32(address + index * vectorBytes + 4, true);
+		system.memory.check(start, length);
+		vectors[2 * index] = start;
+		vectors[2 * index + 1] = length;
+		byteCount += length;
+	}
+	return byteCount;
 }
+
+const bufferAt = ({ memory }: System, index: number): Buffer =>
+	memory.at(vectors[2 * index] as number, vectors[2 * index + 1] as number);
 
 const sync: Import = (descriptor) => (descriptor === descriptors.logFile ? errno.success : errno.invalid);
 
@@ -37,38 +49,37 @@ function streamImports(system: System): Imports {
 	const flagsByDescriptor = new Map<number, number>(Object.values(descriptors).map((descriptor) => [descriptor, 0]));
 	const ifOpen =
 		(action: Import): Import =>
-		(descriptor, ...values) =>
-			flagsByDescriptor.has(descriptor) ? action(descriptor, ...values) : errno.badDescriptor;
+		(descriptor, second, third, fourth) =>
+			flagsByDescriptor.has(descriptor) ? action(descriptor, second, third, fourth) : errno.badDescriptor;
 	return {
 		fd_read: ifOpen((descriptor, address, count, resultAddress) => {
 			if (descriptor !== descriptors.stdin) return errno.badDescriptor;
 			if (count > vectorsMax) return errno.invalid;
-			const result = system.memory.at(resultAddress, 4);
-			const buffers = readVectors(system, { address, count });
-			const capacity = buffers.reduce((sum, { length }) => sum + length, 0);
+			system.memory.check(resultAddress, 4);
+			const capacity = readVectors(system, address, count);
 			while (capacity > 0 && system.stdin.byteCount === 0) {
 				system.counts.emptyReads++;
 				if (((flagsByDescriptor.get(descriptor) as number) & nonBlockingFlag) !== 0) return errno.again;
 				system.wait(Number.POSITIVE_INFINITY);
 			}
 			const bytes = system.stdin.take(capacity);
-			system.charge({ bytes: bytes.length });
+			system.charge(0, bytes.length);
 			let copied = 0;
-			for (const buffer of buffers) copied += bytes.copy(buffer, 0, copied);
-			result.writeUInt32LE(copied);
+			for (let index = 0; index < count; index++) copied += bytes.copy(bufferAt(system, index), 0, copied);
+			system.memory.writeWord(resultAddress, copied);
 			return errno.success;
 		}),
 		fd_write: ifOpen((descriptor, address, count, resultAddress) => {
 			if (descriptor === descriptors.stdin || descriptor === descriptors.root) return errno.badDescriptor;
 			if (count > vectorsMax) return errno.invalid;
-			const result = system.memory.at(resultAddress, 4);
-			let written = 0;
-			for (const buffer of readVectors(system, { address, count })) {
-				system.charge({ bytes: buffer.length });
+			system.memory.check(resultAddress, 4);
+			const byteCount = readVectors(system, address, count);
+			for (let index = 0; index < count; index++) {
+				const buffer = bufferAt(system, index);
+				system.charge(0, buffer.length);
 				system.write(descriptor, buffer);
-				written += buffer.length;
 			}
-			result.writeUInt32LE(written);
+			system.memory.writeWord(resultAddress, byteCount);
 			return errno.success;
 		}),
 		// The file type stays 0, unknown, as for a pipe. A character device would pass for a terminal.
@@ -133,7 +144,7 @@ function processImports(system: System): Imports {
 		},
 		random_get(address, length) {
 			const bytes = system.memory.at(address, length);
-			system.charge({ bytes: length });
+			system.charge(0, length);
 			system.fillRandom(bytes);
 			return errno.success;
 		},
@@ -141,7 +152,7 @@ function processImports(system: System): Imports {
 			pollOnce(system, { subscriptionsAddress, eventsAddress, count, resultAddress }),
 		sched_yield() {
 			system.counts.yields++;
-			system.charge({ items: yieldItems });
+			system.charge(yieldItems);
 			return errno.success;
 		},
 		proc_exit: (status) => system.exit(status),
@@ -149,20 +160,35 @@ function processImports(system: System): Imports {
 	};
 }
 
+const toUnsigned = (value: number | bigint | undefined): number => (typeof value === "number" ? value >>> 0 : 0);
+
+/** Adds what all imports share: their fuel, unsigned arguments, the error of a bad address, and refusals of files. */
+function wrapImport(system: System, name: WasiFunction, action: Import): Import {
+	const needsFile = /^(path|sock)_/.test(name);
+	const takesDescriptor = /^fd_(?!prestat)/.test(name);
+	const hasManyParameters = wasiSignatures[name].indexOf(":") > 4;
+	return (first, second, third, fourth, ...others) => {
+		system.charge(1);
+		try {
+			// The frequent imports have few parameters, and an array would be a large part of their time.
+			const result = hasManyParameters
+				? action(...[first, second, third, fourth, ...others].map(toUnsigned))
+				: action(toUnsigned(first), toUnsigned(second), toUnsigned(third), toUnsigned(fourth));
+			const isAboutFile = needsFile || (takesDescriptor && first === descriptors.logFile);
+			if (isAboutFile && result !== errno.success) system.obstacle = "files";
+			return result;
+		} catch (error) {
+			if (error === badAddress) return errno.fault;
+			throw error;
+		}
+	};
+}
+
+/** The functions that are not implemented need the descriptor of a file, a directory or a socket. */
+const refuse: Import = () => errno.badDescriptor;
+
 export function createImports(system: System): { readonly [name: string]: Import } {
 	const implemented: Imports = { ...streamImports(system), ...logFileImports(system), ...processImports(system) };
-	const wrap =
-		// All other functions need the descriptor of a file, a directory or a socket.
-			(action: Import = () => errno.badDescriptor): Import =>
-			(...values) => {
-				system.charge({ items: 1 });
-				try {
-					return action(...values.map((value) => (typeof value === "number" ? value >>> 0 : 0)));
-				} catch (error) {
-					if (error === badAddress) return errno.fault;
-					throw error;
-				}
-			};
 	const names = Object.keys(wasiSignatures) as WasiFunction[];
-	return Object.fromEntries(names.map((name) => [name, wrap(implemented[name])]));
+	return Object.fromEntries(names.map((name) => [name, wrapImport(system, name, implemented[name] ?? refuse)]));
 }

@@ -30,8 +30,12 @@ export function memoryMessage({ memoryBytes, labMemoryBytes }: HostLimits): stri
 	return `The program needs more than ${Math.floor(memoryBytes / mebibyte)} MiB of memory${share}. Look for data or goroutines that pile up, and for an endless recursion.`;
 }
 
-export function fuelMessage({ clockReads, yields, emptyReads }: System["counts"]): string {
-	if (yields >= loopCallsMin)
+/** Go's runtime yields only while it waits for a signal. */
+export const waitsForSignal = ({ yields }: System["counts"]): boolean => yields >= loopCallsMin;
+
+export function fuelMessage(counts: System["counts"]): string {
+	const { clockReads, emptyReads } = counts;
+	if (waitsForSignal(counts))
 		return `The program yields again and again without waiting, so no time passes and no message arrives. ${restrictions.signals}`;
 	if (emptyReads >= loopCallsMin)
 		return "The program tries to read stdin again and again without waiting. No message arrives until it waits for one.";

@@ -15,6 +15,7 @@ import {
 	stepLogLinesMax,
 } from "../../../os/program/protocol.ts";
 import { assert } from "../../../shared/errors.ts";
+import type { SandboxObstacle } from "../../../shared/events/recorded-texts.ts";
 import type { CallResult } from "../guest-call.ts";
 import { MeteredInstance } from "../wasm/metered-instance.ts";
 import { type CompiledModule, webAssembly } from "../wasm/web-assembly.ts";
@@ -22,7 +23,14 @@ import { CrashReport } from "./crash-report.ts";
 import { GuestMemory } from "./guest-memory.ts";
 import type { HostLimits } from "./host-limits.ts";
 import { createImports } from "./imports.ts";
-import { fuelMessage, memoryMessage, outputMessage, stackMessage, unreadMessage } from "./limit-messages.ts";
+import {
+	fuelMessage,
+	memoryMessage,
+	outputMessage,
+	stackMessage,
+	unreadMessage,
+	waitsForSignal,
+} from "./limit-messages.ts";
 import { explainStop } from "./stopped-function.ts";
 import { countLines, LineQueue, LineSplitter } from "./streams.ts";
 import { descriptors, type System } from "./system.ts";
@@ -72,6 +80,7 @@ export class ModuleProcess implements System {
 	readonly clocks: VirtualClocks;
 	readonly stdin = new LineQueue();
 	counts = { clockReads: 0, yields: 0, emptyReads: 0 };
+	obstacle: SandboxObstacle | undefined;
 	readonly #module: CompiledModule;
 	readonly #limits: HostLimits;
 	readonly #exchange: (result: StepResult) => string;
@@ -80,7 +89,7 @@ export class ModuleProcess implements System {
 	readonly #stdout: LineSplitter;
 	readonly #stderr = new LineSplitter(logLineBytesMax, (line) => this.#log(line));
 	readonly #crashReport = new CrashReport();
-	#logLineCount = 0;
+	#logLinesLeft = logLinesMax;
 	#stepLogLineCount = 0;
 	/** The deadline for which the node's timer is set. */
 	#timerDeadlineUs = Number.POSITIVE_INFINITY;
@@ -116,15 +125,17 @@ export class ModuleProcess implements System {
 			return this.exit(0);
 		} catch (error) {
 			const stop = error instanceof Stopped ? error.stop : this.#describeTrap(error);
-			const isCodeAtFault = stop.reason === "fuel" || stop.reason === "stack";
-			const message = isCodeAtFault ? explainStop(stop, this.#module, (error as Error).stack ?? "") : stop.message;
+			if (stop.reason !== "fuel" && stop.reason !== "stack") return this.#stepResult(stop);
+			const { message, isChannelWait } = explainStop(stop, this.#module, (error as Error).stack ?? "");
+			if (isChannelWait) this.obstacle = "threads";
+			else if (waitsForSignal(this.counts)) this.obstacle = "signals";
 			return this.#stepResult({ ...stop, message });
 		}
 	}
 
-	charge({ items = 0, bytes = 0 }: { readonly items?: number; readonly bytes?: number }): void {
+	charge(itemCount: number, byteCount = 0): void {
 		const { hostCallFuel, hostBytesPerFuel } = this.#limits;
-		const fuelLeft = this.#instance.fuel - items * hostCallFuel - Math.ceil(bytes / hostBytesPerFuel);
+		const fuelLeft = this.#instance.fuel - itemCount * hostCallFuel - Math.ceil(byteCount / hostBytesPerFuel);
 		if (fuelLeft < 0) throw new Stopped("fuel", fuelMessage(this.counts));
 		this.#instance.fuel = fuelLeft;
 	}
@@ -132,7 +143,7 @@ export class ModuleProcess implements System {
 	write(descriptor: number, bytes: Buffer): void {
 		if (descriptor !== descriptors.stdout) {
 			// An empty line is one byte for the module, and much more work for the host.
-			this.charge({ items: countLines(bytes) });
+			this.charge(countLines(bytes));
 			this.#stderr.write(bytes);
 			return;
 		}
@@ -147,8 +158,9 @@ export class ModuleProcess implements System {
 
 	wait(deadlineUs: number): void {
 		this.#setTimer(deadlineUs);
-		const [monoUs, wallUs, event] = JSON.parse(this.#exchange(this.#stepResult(null))) as GuestInput;
+		const [monoUs, wallUs, event, logLinesLeft] = JSON.parse(this.#exchange(this.#stepResult(null))) as GuestInput;
 		this.#beginStep();
+		this.#logLinesLeft = logLinesLeft ?? this.#logLinesLeft;
 		this.clocks.set({ monoUs, wallUs });
 		if (event[0] === "timer") this.#timerDeadlineUs = Number.POSITIVE_INFINITY;
 		if (event[0] === "stdin") this.stdin.push(event[1]);
@@ -169,6 +181,7 @@ export class ModuleProcess implements System {
 		// An unfinished line counts again, so that it cannot grow for ever.
 		this.#outputBytes = this.#stdout.partialLength;
 		this.counts = { clockReads: 0, yields: 0, emptyReads: 0 };
+		this.obstacle = undefined;
 		this.#crashReport.clear();
 	}
 
@@ -178,7 +191,8 @@ export class ModuleProcess implements System {
 			stop,
 			fuel: this.#stepFuel - this.#instance.fuel,
 			outputBytes: this.#outputBytes,
-			memoryBytes: this.#instance.memory.buffer.byteLength,
+			memoryBytes: this.memory.size,
+			obstacle: this.obstacle,
 		};
 	}
 
@@ -201,13 +215,15 @@ export class ModuleProcess implements System {
 	#log(line: string): void {
 		this.#crashReport.add(line);
 		// The service drops the lines past either limit, but counts those past the limit of a step.
-		if (++this.#logLineCount > logLinesMax) return;
+		if (this.#logLinesLeft-- <= 0) return;
 		this.#emit(["log", "info", ++this.#stepLogLineCount > stepLogLinesMax ? "" : line.slice(0, logLineLengthMax + 1)]);
 	}
 
 	#describeEnd(ending: string): SandboxStop {
 		if (this.#stderr.partialLength > 0) this.#stderr.endLine();
-		return this.#crashReport.describe(ending);
+		const { obstacle, ...stop } = this.#crashReport.describe(ending);
+		this.obstacle ??= obstacle;
+		return stop;
 	}
 
 	#describeTrap(error: unknown): SandboxStop {

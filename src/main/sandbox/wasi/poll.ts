@@ -29,28 +29,32 @@ interface Subscription {
 	readonly deadlineUs: number;
 }
 
-function readSubscription({ clocks }: System, bytes: Buffer): Subscription {
-	const type = bytes.readUInt8(subscriptionLayout.type);
-	const subject = bytes.readUInt32LE(subscriptionLayout.subject);
-	const ready = { userData: bytes.readBigUInt64LE(subscriptionLayout.userData), type, error: 0, deadlineUs: 0 };
-	switch (type) {
+/** Returns NaN if the subscription is invalid. */
+function readDeadlineUs({ clocks }: System, view: DataView, address: number): number {
+	const subject = view.getUint32(address + subscriptionLayout.subject, true);
+	switch (view.getUint8(address + subscriptionLayout.type)) {
 		case eventTypes.clock: {
-			if (subject !== clockIds.wall && subject !== clockIds.monotonic) return { ...ready, error: errno.invalid };
-			const isAbsolute = (bytes.readUInt16LE(subscriptionLayout.flags) & absoluteTimeFlag) !== 0;
+			if (subject !== clockIds.wall && subject !== clockIds.monotonic) return Number.NaN;
+			const isAbsolute = (view.getUint16(address + subscriptionLayout.flags, true) & absoluteTimeFlag) !== 0;
 			const originNs = (isAbsolute && clocks.read(subject)) || 0n;
-			return { ...ready, deadlineUs: clocks.monoUsAfter(bytes.readBigUInt64LE(subscriptionLayout.timeout) - originNs) };
+			return clocks.monoUsAfter(view.getBigUint64(address + subscriptionLayout.timeout, true) - originNs);
 		}
 		case eventTypes.read:
-			return subject === descriptors.stdin
-				? { ...ready, deadlineUs: Number.POSITIVE_INFINITY }
-				: { ...ready, error: errno.badDescriptor };
+			return subject === descriptors.stdin ? Number.POSITIVE_INFINITY : Number.NaN;
 		case eventTypes.write:
-			return subject === descriptors.stdout || subject === descriptors.stderr
-				? ready
-				: { ...ready, error: errno.badDescriptor };
+			return subject === descriptors.stdout || subject === descriptors.stderr ? 0 : Number.NaN;
 		default:
-			return { ...ready, error: errno.invalid };
+			return Number.NaN;
 	}
+}
+
+function readSubscription(system: System, view: DataView, address: number): Subscription {
+	const userData = view.getBigUint64(address + subscriptionLayout.userData, true);
+	const type = view.getUint8(address + subscriptionLayout.type);
+	const deadlineUs = readDeadlineUs(system, view, address);
+	if (!Number.isNaN(deadlineUs)) return { userData, type, error: errno.success, deadlineUs };
+	const hasDescriptor = type === eventTypes.read || type === eventTypes.write;
+	return { userData, type, error: hasDescriptor ? errno.badDescriptor : errno.invalid, deadlineUs: 0 };
 }
 
 /**
@@ -58,11 +62,11 @@ function readSubscription({ clocks }: System, bytes: Buffer): Subscription {
  * panic in the step that caused it. It is the runtime's only poll that has all its arguments in one stack frame
  * (`usleep` in runtime/os_wasip1.go); those for the program's timers are on the heap.
  */
-function isSleepOfGoRuntime(subscriptions: Buffer, poll: PollArguments): boolean {
+function isSleepOfGoRuntime(view: DataView, poll: PollArguments): boolean {
 	return (
 		poll.count === 1 &&
-		subscriptions.readUInt8(subscriptionLayout.type) === eventTypes.clock &&
-		subscriptions.readBigUInt64LE(subscriptionLayout.precision) === goPrecisionNs &&
+		view.getUint8(poll.subscriptionsAddress + subscriptionLayout.type) === eventTypes.clock &&
+		view.getBigUint64(poll.subscriptionsAddress + subscriptionLayout.precision, true) === goPrecisionNs &&
 		Math.abs(poll.subscriptionsAddress - poll.resultAddress) < stackFrameBytesMax &&
 		Math.abs(poll.eventsAddress - poll.resultAddress) < stackFrameBytesMax
 	);
@@ -71,29 +75,32 @@ function isSleepOfGoRuntime(subscriptions: Buffer, poll: PollArguments): boolean
 function awaitReady(system: System, subscriptions: readonly Subscription[]): readonly Subscription[] {
 	const isReady = ({ deadlineUs }: Subscription): boolean =>
 		deadlineUs === Number.POSITIVE_INFINITY ? system.stdin.byteCount > 0 : deadlineUs <= system.clocks.monoUs;
-	const firstDeadlineUs = Math.min(...subscriptions.map(({ deadlineUs }) => deadlineUs));
+	const firstDeadlineUs = subscriptions.reduce((first, { deadlineUs }) => Math.min(first, deadlineUs), Infinity);
 	while (!subscriptions.some(isReady)) system.wait(firstDeadlineUs);
 	return subscriptions.filter(isReady);
 }
 
 export function pollOnce(system: System, poll: PollArguments): number {
-	const { count } = poll;
+	const { count, subscriptionsAddress, eventsAddress, resultAddress } = poll;
 	if (count === 0 || count > subscriptionsMax) return errno.invalid;
-	system.charge({ items: count });
-	const input = system.memory.at(poll.subscriptionsAddress, count * subscriptionLayout.bytes);
-	const output = system.memory.at(poll.eventsAddress, count * eventLayout.bytes);
-	const result = system.memory.at(poll.resultAddress, 4);
-	const subscriptions = Array.from({ length: count }, (_, index) =>
-		readSubscription(system, input.subarray(index * subscriptionLayout.bytes)),
-	);
-	const ready = isSleepOfGoRuntime(input, poll) ? subscriptions : awaitReady(system, subscriptions);
-	for (const [index, { userData, type, error }] of ready.entries()) {
-		const event = output.subarray(index * eventLayout.bytes).fill(0, 0, eventLayout.bytes);
-		event.writeBigUInt64LE(userData, eventLayout.userData);
-		event.writeUInt16LE(error, eventLayout.error);
-		event.writeUInt8(type, eventLayout.type);
-		if (type === eventTypes.read && error === 0) event.writeUInt32LE(system.stdin.byteCount, eventLayout.byteCount);
+	system.charge(count);
+	const view = system.memory.check(subscriptionsAddress, count * subscriptionLayout.bytes);
+	system.memory.check(eventsAddress, count * eventLayout.bytes);
+	system.memory.check(resultAddress, 4);
+	const subscriptions: Subscription[] = [];
+	for (let index = 0; index < count; index++)
+		subscriptions.push(readSubscription(system, view, subscriptionsAddress + index * subscriptionLayout.bytes));
+	const ready = isSleepOfGoRuntime(view, poll) ? subscriptions : awaitReady(system, subscriptions);
+	let address = eventsAddress;
+	for (const { userData, type, error } of ready) {
+		for (let offset = 0; offset < eventLayout.bytes; offset += 4) view.setUint32(address + offset, 0);
+		view.setBigUint64(address + eventLayout.userData, userData, true);
+		view.setUint16(address + eventLayout.error, error, true);
+		view.setUint8(address + eventLayout.type, type);
+		if (type === eventTypes.read && error === errno.success)
+			view.setUint32(address + eventLayout.byteCount, system.stdin.byteCount, true);
+		address += eventLayout.bytes;
 	}
-	result.writeUInt32LE(ready.length);
+	view.setUint32(resultAddress, ready.length, true);
 	return errno.success;
 }

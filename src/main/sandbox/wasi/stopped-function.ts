@@ -64,7 +64,11 @@ function readCallStack(module: CompiledModule, stack: string): readonly string[]
 }
 
 /** The message of a stop for fuel or depth, with what the error's `stack` shows about its cause. */
-export function explainStop({ reason, message }: SandboxStop, module: CompiledModule, stack: string): string {
+export function explainStop(
+	{ reason, message }: SandboxStop,
+	module: CompiledModule,
+	stack: string,
+): { readonly message: string; readonly isChannelWait: boolean } {
 	const names = readCallStack(module, stack);
 	const isChannelWait = reason === "fuel" && names.some((name) => rustChannelWait.test(name));
 	const cause = isChannelWait ? channelMessage : message;
@@ -72,5 +76,6 @@ export function explainStop({ reason, message }: SandboxStop, module: CompiledMo
 		.filter(({ length }) => length <= nameLengthMax)
 		.map(demangle)
 		.find(isOwnFunction);
-	return ownName === undefined ? cause : `${cause} It was stopped in ${restoreGoReceiver(ownName)}.`;
+	const place = ownName === undefined ? "" : ` It was stopped in ${restoreGoReceiver(ownName)}.`;
+	return { message: cause + place, isChannelWait };
 }

@@ -4,7 +4,7 @@ const newline = 0x0a;
 
 export function countLines(bytes: Buffer): number {
 	let count = 0;
-	for (let index = 0; index < bytes.length; index++) if (bytes[index] === newline) count++;
+	for (let index = bytes.indexOf(newline); index >= 0; index = bytes.indexOf(newline, index + 1)) count++;
 	return count;
 }
 
@@ -27,7 +27,7 @@ export class LineQueue {
 	/** Removes up to `lengthMax` bytes of the first line. */
 	take(lengthMax: number): Buffer {
 		const line = this.#lines[this.#head] ?? Buffer.alloc(0);
-		const taken = line.subarray(0, lengthMax);
+		const taken = line.length <= lengthMax ? line : line.subarray(0, lengthMax);
 		this.#byteCount -= taken.length;
 		if (taken.length < line.length) this.#lines[this.#head] = line.subarray(taken.length);
 		else if (++this.#head * 2 >= this.#lines.length) {
@@ -59,11 +59,15 @@ export class LineSplitter {
 	write(bytes: Buffer): void {
 		let start = 0;
 		for (let end = bytes.indexOf(newline); end >= 0; end = bytes.indexOf(newline, start)) {
-			this.#append(bytes.subarray(start, end));
-			this.endLine();
+			if (this.#partialLength === 0)
+				this.#onLine(bytes.toString("utf8", start, Math.min(end, start + this.#lineBytesMax)));
+			else {
+				this.#append(bytes, start, end);
+				this.endLine();
+			}
 			start = end + 1;
 		}
-		this.#append(bytes.subarray(start));
+		this.#append(bytes, start, bytes.length);
 	}
 
 	endLine(): void {
@@ -72,11 +76,12 @@ export class LineSplitter {
 		this.#onLine(line);
 	}
 
-	#append(bytes: Buffer): void {
-		const length = Math.min(this.#lineBytesMax, this.#partialLength + bytes.length);
+	#append(bytes: Buffer, start: number, end: number): void {
+		if (start === end) return;
+		const length = Math.min(this.#lineBytesMax, this.#partialLength + end - start);
 		if (length > this.#partial.length)
 			this.#partial = Buffer.concat([this.#partial], Math.min(this.#lineBytesMax, 2 * length));
-		bytes.copy(this.#partial, this.#partialLength, 0, length - this.#partialLength);
+		bytes.copy(this.#partial, this.#partialLength, start, start + length - this.#partialLength);
 		this.#partialLength = length;
 	}
 }

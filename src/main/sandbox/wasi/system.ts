@@ -1,4 +1,5 @@
 /** What the imports of a module may use. Nothing here leads to a file, a socket, the environment or a real clock. */
+import type { SandboxObstacle } from "../../../shared/events/recorded-texts.ts";
 import type { WasiFunction } from "../wasm/wasi-signatures.ts";
 import type { GuestMemory } from "./guest-memory.ts";
 import type { LineQueue } from "./streams.ts";
@@ -17,8 +18,10 @@ export interface System {
 	readonly stdin: LineQueue;
 	/** Of this step. They explain a step that does not end. */
 	readonly counts: { clockReads: number; yields: number; emptyReads: number };
+	/** A feature of real processes that the module has missed in this step. */
+	obstacle: SandboxObstacle | undefined;
 	/** Uses fuel, and unwinds the module if none is left. An item is a call, a buffer, a subscription or a line. */
-	charge(cost: { readonly items?: number; readonly bytes?: number }): void;
+	charge(itemCount: number, byteCount?: number): void;
 	write(descriptor: number, bytes: Buffer): void;
 	fillRandom(bytes: Buffer): void;
 	/**

@@ -14,6 +14,8 @@ export class VirtualClocks {
 	readonly #wallOffsetNs: bigint;
 	#monoUs = 0;
 	#wallUs = 0;
+	#monoNs = 0n;
+	#wallNs = 0n;
 	#lastWallNs = 0n;
 
 	/** @param pid differs between nodes and between starts */
@@ -29,6 +31,8 @@ export class VirtualClocks {
 		if (wallUs < this.#wallUs) this.#lastWallNs = 0n;
 		this.#monoUs = monoUs;
 		this.#wallUs = wallUs;
+		this.#monoNs = monotonicOriginNs + BigInt(monoUs) * nsPerUs;
+		this.#wallNs = wallOriginNs + BigInt(wallUs) * nsPerUs + this.#wallOffsetNs;
 	}
 
 	/** Returns null for an unknown clock. Steps take no time, so the CPU clocks stay at 0. */
@@ -37,7 +41,7 @@ export class VirtualClocks {
 			case clockIds.wall:
 				return this.#readWall();
 			case clockIds.monotonic:
-				return monotonicOriginNs + BigInt(this.#monoUs) * nsPerUs;
+				return this.#monoNs;
 			case clockIds.processCpu:
 			case clockIds.threadCpu:
 				return 0n;
@@ -56,8 +60,7 @@ export class VirtualClocks {
 	 * start together, and between two readings.
 	 */
 	#readWall(): bigint {
-		const nowNs = wallOriginNs + BigInt(this.#wallUs) * nsPerUs + this.#wallOffsetNs;
-		this.#lastWallNs = BigInt.asUintN(64, nowNs > this.#lastWallNs ? nowNs : this.#lastWallNs + 1n);
+		this.#lastWallNs = BigInt.asUintN(64, this.#wallNs > this.#lastWallNs ? this.#wallNs : this.#lastWallNs + 1n);
 		return this.#lastWallNs;
 	}
 }

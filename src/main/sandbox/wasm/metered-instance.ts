@@ -1,6 +1,9 @@
 /** One instance of a module from instrument-module.ts: sets its limits, and tells which of them caused a trap. */
+import { counterAt, exportEntry } from "./counter-code.ts";
+import { opcodes as op } from "./instructions.ts";
 import { pageBytes } from "./module-limits.ts";
 import { type WasiFunction, wasiModuleName } from "./wasi-signatures.ts";
+import { appendItems, exportKinds, sectionIds, types, withLength, writeModule } from "./wasm-binary.ts";
 import { type CompiledModule, type ModuleMemory, webAssembly } from "./web-assembly.ts";
 
 /** The globals that the instrumenter adds and exports, in order. */
@@ -22,14 +25,41 @@ type Exports = { readonly [Name in (typeof counterNames)[number]]: { value: numb
 	readonly _start: () => void;
 };
 
+type FuelAccessors = { readonly get: () => number; readonly set: (fuel: number) => void };
+
+/** A module that imports the counter. Every import uses fuel, and calling these is much faster than `Global.value`. */
+function compileFuelAccessors(): CompiledModule {
+	const sections = new Map<number, Uint8Array>();
+	const fuel = counterAt(0);
+	const name = withLength(Buffer.from("fuel"));
+	const body = (code: readonly number[]): Buffer => withLength([0, ...code, op.end]);
+	appendItems(sections, sectionIds.type, [
+		[types.function, 0, 1, types.i32],
+		[types.function, 1, types.i32, 0],
+	]);
+	appendItems(sections, sectionIds.import, [[...name, ...name, exportKinds.global, types.i32, 1]]);
+	appendItems(sections, sectionIds.function, [[0], [1]]);
+	appendItems(sections, sectionIds.export, [
+		exportEntry("get", exportKinds.function, 0),
+		exportEntry("set", exportKinds.function, 1),
+	]);
+	appendItems(sections, sectionIds.code, [body(fuel.get), body([op.localGet, 0, ...fuel.set])]);
+	return new webAssembly.Module(writeModule(sections));
+}
+
+let fuelAccessors: CompiledModule | undefined;
+
 export class MeteredInstance {
 	readonly memory: ModuleMemory;
 	readonly #exports: Exports;
+	readonly #fuel: FuelAccessors;
 
 	/** @param wasi every function that the module imports */
 	constructor(module: CompiledModule, wasi: { readonly [Name in WasiFunction]?: unknown }, limits: InstanceLimits) {
 		this.#exports = new webAssembly.Instance(module, { [wasiModuleName]: wasi }).exports as Exports;
 		this.memory = this.#exports.memory;
+		fuelAccessors ??= compileFuelAccessors();
+		this.#fuel = new webAssembly.Instance(fuelAccessors, { fuel: this.#exports }).exports as FuelAccessors;
 		const memoryBytes = Math.max(limits.memoryBytes, this.memory.buffer.byteLength);
 		this.#exports.pagesMax.value = Math.floor(memoryBytes / pageBytes);
 		this.#exports.frameBytesLeft.value = limits.frameBytes;
@@ -37,11 +67,11 @@ export class MeteredInstance {
 
 	/** A 32-bit integer, at first 0. Once it is negative, the module traps at its next charge. */
 	get fuel(): number {
-		return this.#exports.fuel.value;
+		return this.#fuel.get();
 	}
 
 	set fuel(value: number) {
-		this.#exports.fuel.value = value;
+		this.#fuel.set(value);
 	}
 
 	/** Runs the program until it ends, traps or an import throws. Call it once. */

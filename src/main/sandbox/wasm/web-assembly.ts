@@ -1,4 +1,4 @@
-/** The part of the WebAssembly API that users' modules need. Node's type declarations lack it. */
+/** The part of the WebAssembly API that the sandbox needs. Node's type declarations lack it. */
 
 /** Can be sent to another thread. */
 export type CompiledModule = object;
@@ -6,11 +6,13 @@ export type CompiledModule = object;
 export interface ModuleMemory {
 	/** Replaced whenever the memory grows. */
 	readonly buffer: ArrayBuffer;
+	grow(pageCount: number): void;
 }
 
 interface WebAssemblyApi {
 	readonly validate: (bytes: Uint8Array) => boolean;
 	readonly Module: new (bytes: Uint8Array) => CompiledModule;
+	readonly Memory: new (pages: { readonly initial: number; readonly maximum: number }) => ModuleMemory;
 	readonly Instance: new (
 		module: CompiledModule,
 		imports: object,

@@ -4,10 +4,11 @@ import { emit } from "./host.ts";
 
 export type Callback = (...values: never[]) => unknown;
 
-/**
- * A mistake in the use of the API, or a request that the sandbox refuses. Its message is shown without an error name.
- */
+/** A mistake in the use of the API. Its message is shown without an error name. */
 export class UsageError extends Error {}
+
+/** A request that Node would grant. */
+export class SandboxRefusal extends UsageError {}
 
 /** Each returns true if the program has a listener that took the error. */
 export const errorHooks = {
@@ -42,6 +43,7 @@ export function reportError(
 		hasOwnFrame || callback === undefined ? stack : frameOf(callback),
 		message?.from ?? "",
 		message?.type ?? "",
+		error instanceof SandboxRefusal,
 	]);
 }
 

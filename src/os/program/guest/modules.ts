@@ -1,5 +1,5 @@
 /** CommonJS loading of the program's own files. The lab compiler has resolved their relative imports. */
-import { UsageError } from "./errors.ts";
+import { SandboxRefusal } from "./errors.ts";
 import type { ModuleFactory } from "./host.ts";
 
 interface Module {
@@ -31,7 +31,7 @@ export function refuseImport(specifier: string): never {
 	const reason = specifier.startsWith(".")
 		? "import the program's own files by a fixed name, such as ./clock.js"
 		: "packages are not available in the sandbox";
-	throw new UsageError(`cannot import "${specifier}": ${reason}`);
+	throw new SandboxRefusal(`cannot import "${specifier}": ${reason}`);
 }
 
 /** `completion` is a promise if the entry's wrapper is async, for top-level await. */

@@ -2,17 +2,15 @@
  * The log, stdout and stderr, and `console`. Only a Maelstrom program's stdout carries messages; everything else is
  * logged.
  */
-import { type LogLevel, logLineLengthMax, logLinesMax } from "../protocol.ts";
+import { type LogLevel, logLineLengthMax } from "../protocol.ts";
 import { currentStack } from "./errors.ts";
 import { format, inspect } from "./format.ts";
 import { emit } from "./host.ts";
 import { state } from "./state.ts";
 
-let logLineCount = 0;
-
 export function log(level: LogLevel, values: readonly unknown[]): void {
 	// The service would drop the line, and formatting is most of the work of many programs.
-	if (++logLineCount <= logLinesMax) emit(["log", level, format(...values).slice(0, logLineLengthMax + 1)]);
+	if (state.logLinesLeft-- > 0) emit(["log", level, format(...values).slice(0, logLineLengthMax + 1)]);
 }
 
 function writeStdoutLine(line: string): void {

@@ -4,7 +4,7 @@ import { receiveMessage } from "./api/handlers.ts";
 import { startWithNode } from "./api/node.ts";
 import { emitShownState } from "./api/shown-state.ts";
 import { guestPerformance, installDate } from "./clock.ts";
-import { type Callback, errorHooks, reportError, requireFunction, runCallback, UsageError } from "./errors.ts";
+import { type Callback, errorHooks, reportError, requireFunction, runCallback, SandboxRefusal } from "./errors.ts";
 import { defineHidden, emit, host, parse } from "./host.ts";
 import { type BuiltinLoader, defineModule, runEntry } from "./modules.ts";
 import { guestConsole } from "./output.ts";
@@ -80,7 +80,7 @@ function installGlobals(): void {
 			void resolved.then(() => runCallback(callback));
 		},
 		fetch(): never {
-			throw new UsageError("fetch is not available: a program in the sandbox cannot use the network");
+			throw new SandboxRefusal("fetch is not available: a program in the sandbox cannot use the network");
 		},
 	});
 }
@@ -92,6 +92,7 @@ export function installRuntime(platform: Platform): void {
 		const input = parse(text) as GuestInput;
 		state.monoUs = input[0];
 		state.wallUs = input[1];
+		state.logLinesLeft = input[3] ?? 0;
 		try {
 			dispatch(input[2], platform);
 		} catch (error) {

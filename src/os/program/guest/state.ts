@@ -6,6 +6,8 @@ interface State {
 	mode: ProgramMode | null;
 	monoUs: number;
 	wallUs: number;
+	/** The lines that the service still takes in this step. */
+	logLinesLeft: number;
 }
 
 export const state: State = {
@@ -13,4 +15,5 @@ export const state: State = {
 	mode: null,
 	monoUs: 0,
 	wallUs: 0,
+	logLinesLeft: 0,
 };

@@ -1,5 +1,5 @@
 /** `Buffer`, `TextEncoder` and `TextDecoder`, as far as programs use them for stdin, stdout and ids. */
-import { UsageError } from "../errors.ts";
+import { SandboxRefusal } from "../errors.ts";
 
 const base64Digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 /** Keeps the arguments of `String.fromCharCode` within the stack. */
@@ -83,7 +83,7 @@ const encodings: { readonly [name: string]: Encoding } = {
 
 function findEncoding(name = "utf8"): Encoding {
 	const encoding = encodings[name.toLowerCase()];
-	if (encoding === undefined) throw new UsageError(`the encoding ${name} is not available in the sandbox`);
+	if (encoding === undefined) throw new SandboxRefusal(`the encoding ${name} is not available in the sandbox`);
 	return encoding;
 }
 

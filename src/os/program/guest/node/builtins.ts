@@ -1,6 +1,6 @@
 /** Node's modules and globals that exist in the sandbox, and the refusal of the others. */
 import { guestPerformance } from "../clock.ts";
-import { UsageError } from "../errors.ts";
+import { SandboxRefusal } from "../errors.ts";
 import { format, inspect } from "../format.ts";
 import { defineHidden } from "../host.ts";
 import { refuseImport } from "../modules.ts";
@@ -35,7 +35,7 @@ function withRefusals(name: string, members: object, reason = "the sandbox has o
 			if (key === "__esModule") return true;
 			if (key === "default") return module;
 			return function refuse(): never {
-				throw new UsageError(`${name}.${key} is not available: ${reason}`);
+				throw new SandboxRefusal(`${name}.${key} is not available: ${reason}`);
 			};
 		},
 	});
@@ -45,7 +45,7 @@ function withRefusals(name: string, members: object, reason = "the sandbox has o
 function writeSync(fd: unknown, data: unknown): number {
 	const stream = fd === 1 || fd === "/dev/stdout" ? stdout : fd === 2 || fd === "/dev/stderr" ? stderr : null;
 	if (stream === null)
-		throw new UsageError(`cannot write to ${inspect(fd)}: ${noFiles}. It can write to stdout and stderr`);
+		throw new SandboxRefusal(`cannot write to ${inspect(fd)}: ${noFiles}. It can write to stdout and stderr`);
 	stream.write(data);
 	return bufferGlobals.Buffer.byteLength(chunkToText(data));
 }
@@ -138,7 +138,7 @@ export function loadBuiltin(specifier: string): unknown {
 	if (module !== undefined) return module;
 	const forbidden = forbiddenModules.find(([names]) => names.includes(name.split("/")[0] as string));
 	if (forbidden === undefined && name === specifier) refuseImport(specifier);
-	throw new UsageError(`cannot import "${specifier}": ${forbidden?.[1] ?? "the sandbox has only a part of Node"}`);
+	throw new SandboxRefusal(`cannot import "${specifier}": ${forbidden?.[1] ?? "the sandbox has only a part of Node"}`);
 }
 
 export function installNodeGlobals(): void {

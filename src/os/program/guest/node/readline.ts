@@ -1,5 +1,5 @@
 /** `node:readline` and `node:readline/promises`, for stdin. */
-import { UsageError } from "../errors.ts";
+import { SandboxRefusal } from "../errors.ts";
 import { EventEmitter, iterateEvents } from "./events.ts";
 import { stdin, textEvent } from "./streams.ts";
 
@@ -54,7 +54,7 @@ class Interface extends EventEmitter {
 
 function createInterface(options?: { readonly input?: unknown }): Interface {
 	if (options !== stdin && options?.input !== stdin)
-		throw new UsageError("readline can read only process.stdin in the sandbox");
+		throw new SandboxRefusal("readline can read only process.stdin in the sandbox");
 	return new Interface();
 }
 

@@ -1,0 +1,4 @@
+// Echo.
+import { on } from "./node.js";
+
+on("echo", ({ echo }) => ({ echo }));
