@@ -83,7 +83,8 @@ export function describeLessonScene({
 		skew: captions?.hidesSkew ? "" : look.skew,
 		caption:
 			view.virtualUs === 0 || look.state === "up" || look.state === "leader" ? captionOf(node, look.role) : undefined,
-		isUnserved: look.state === "up" && unserved[node] !== null,
+		// A service's own caption need not explain the warning.
+		isUnserved: look.state === "up" && unserved[node] !== null && !captions?.byNode.has(node),
 		isSelected: selection?.kind === "node" && selection.node === node,
 		isMarked: highlighted.has(node),
 		isDimmed: captions?.dimmed?.has(node) ?? false,
