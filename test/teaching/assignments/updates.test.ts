@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { type AssignmentKey, readAssignment, readKey } from "../../../src/application/assignment/assignment.ts";
+import { type AssignmentKey, readAssignment, readKey, requiredVersion } from "../../../src/application/assignment/assignment.ts";
 import type { MarkedHandIn } from "../../../src/application/assignment/marked-hand-in.ts";
 import { assignCases } from "../../../src/application/assignment/student.ts";
 import { AnswerSheet } from "../../../src/main/assignment/answer-sheet.ts";
@@ -154,5 +154,22 @@ describe("assignment files in format 4", () => {
 
 	test("the key gives a hand-in the same marks", () => {
 		expect(mark(pathOf("right.quorate"), key)).toMatchObject({ flags: [], questions: [{ points: 2 }] });
+	});
+});
+
+describe("assignment files in format 6", () => {
+	const pathOf = (name: string): string => join(import.meta.dirname, "../../fixtures/assignments/format-6", name);
+	const key = readKey(readFileSync(pathOf("a-walkthrough.key.json"), "utf8"), "key");
+
+	test("the assignment opens with its walkthrough, which alone needs that format", () => {
+		const assignment = readAssignment(readFileSync(pathOf("a-walkthrough.assignment.json"), "utf8"), "assignment");
+		expect(assignment).toEqual(key.assignment);
+		const lessons = assignment.parts.flatMap(({ cases }) => cases.map(({ lesson }) => lesson));
+		const firstSteps = lessons.map((lesson) => ({ ...lesson, steps: lesson.steps.slice(0, 1) }));
+		expect([assignment.version, requiredVersion(lessons), requiredVersion(firstSteps)]).toEqual([6, 6, 2]);
+	});
+
+	test("the key gives a hand-in the same marks", () => {
+		expect(mark(pathOf("right.quorate"), key)).toMatchObject({ flags: [], questions: [{ points: 1 }] });
 	});
 });
