@@ -166,7 +166,7 @@ function Comparison({
 			<Scroll label={labels.comparison} className="lesson-pair">
 				<ChartScale>
 					<div className="lesson-half">
-						<Figure run={run} shown={first} />
+						<Figure run={run} shown={first} isBelowAnother={both !== undefined} />
 					</div>
 					<div className="lesson-half">
 						<Figure run={compared} shown={second} isSecondRun />
@@ -197,13 +197,15 @@ function Heading({
 }: Pick<FigureProps, "run" | "shown" | "isBelowAnother">): ReactNode {
 	const { block, index } = shown;
 	const isTrue = useIsDescribed(run, shown);
-	const isRunning = useLessonState((state) => state.activity === "running" && state.compared === null);
+	const isCompared = useLessonState((state) => state.compared !== null);
+	const isRunning = useLessonState((state) => state.activity === "running") && !isCompared;
 	const isAtStart = useStore(run.store, (state) => state.run.virtualUs === 0);
 	const time = timeText(useStore(run.store, roundedShownUs));
 	if (!isAtStart && !isRunning) {
 		if (shown === defaultShown) return block.heading;
 		if (isTrue) return <LessonText text={block.heading} blockIndex={index} isInline />;
 	}
+	if (isBelowAnother && isCompared) return labels.firstRun;
 	const series = block.view === "chart" && !needsRowChart(block) ? block.series.map(({ label }) => label) : [];
 	return neutralHeading({ isAtStart, isRunning, isBelowAnother, series, time });
 }
@@ -213,7 +215,7 @@ interface FigureProps {
 	readonly shown: ShownBlock;
 	/** The first figure also shows the simulation time. */
 	readonly isFirst?: boolean;
-	/** The figure above shows the same run. */
+	/** The heading above is about the same run. */
 	readonly isBelowAnother?: boolean;
 	/** The heading of a comparison's second run names that run, so it applies at every time. */
 	readonly isSecondRun?: boolean;

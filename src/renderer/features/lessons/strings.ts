@@ -132,6 +132,7 @@ export const lessonStrings = {
 		beforeRun: "The cluster before the run",
 		at: (time: string) => `The run at ${time}`,
 		sameRun: "Another view of the same run",
+		firstRun: "The first run",
 		seriesUntil: (series: string, time: string) => `${series}, until ${time}`,
 		paused: (time: string) => `Paused at ${time}`,
 		running: "Running",
