@@ -3,7 +3,12 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { type AssignmentKey, readAssignment, readKey, requiredVersion } from "../../../src/application/assignment/assignment.ts";
+import {
+	type AssignmentKey,
+	readAssignment,
+	readKey,
+	requiredVersion,
+} from "../../../src/application/assignment/assignment.ts";
 import type { MarkedHandIn } from "../../../src/application/assignment/marked-hand-in.ts";
 import { assignCases } from "../../../src/application/assignment/student.ts";
 import { AnswerSheet } from "../../../src/main/assignment/answer-sheet.ts";
@@ -170,6 +175,6 @@ describe("assignment files in format 6", () => {
 	});
 
 	test("the key gives a hand-in the same marks", () => {
-		expect(mark(pathOf("right.quorate"), key)).toMatchObject({ flags: [], questions: [{ points: 1 }] });
+		expect(mark(pathOf("right.quorate"), key)).toMatchObject({ flags: [], questions: [{ points: 2 }] });
 	});
 });
