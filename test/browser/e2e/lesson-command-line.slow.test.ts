@@ -35,6 +35,9 @@ test("a student finishes the first lesson despite a typo, a restart and reloads"
 	await input.press("Enter");
 	await expect.poll(() => drawing.getByText("has budget.pdf").count(), eventually).toBe(2);
 	expect(await transcript.innerText()).toMatch(/whereis budget\.pdf\s+answer after 0\.\d+ s\s+budget\.pdf is stored:/);
+	await waitForNextLabel("See what was hidden");
+	await nextButton.click();
+	await driver.button("Leave").click();
 	await waitForNextLabel("Go to the next step");
 	await nextButton.click();
 
