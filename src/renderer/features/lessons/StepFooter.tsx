@@ -21,7 +21,7 @@ import { singleClick } from "./single-click.ts";
 import { chooseMainAction, isAtEnd, type LessonState } from "./state/lesson-state.ts";
 import { openBlockIndex } from "./state/step-view.ts";
 import { isAtLastMoment } from "./state/walk.ts";
-import { walkthroughStrings as walkLabels } from "./walkthrough/strings.ts";
+import { walkthroughStrings as walkLabels } from "./strings/walkthrough.ts";
 import { WalkExits } from "./walkthrough/WalkthroughText.tsx";
 
 const labels = strings.lesson;

@@ -38,7 +38,7 @@ import { ignoreEndedRun } from "../../../state/ignore-rejection.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import type { RunHost } from "../../explore/state/run-host.ts";
-import { walkthroughStrings } from "../walkthrough/strings.ts";
+import { walkthroughStrings } from "../strings/walkthrough.ts";
 import { ActionJournal, flushJournals } from "./action-journal.ts";
 import { ClassView } from "./class-view.ts";
 import { ExerciseSource } from "./exercise-source.ts";

@@ -10,8 +10,8 @@ import type { CaptionSource, Captions } from "../../../views/view.ts";
 import type { RunController } from "../../explore/state/run-controller.ts";
 import { LessonText } from "../LessonText.tsx";
 import { type Walk, walkTimeUs } from "../state/walk.ts";
+import { walkthroughStrings as labels } from "../strings/walkthrough.ts";
 import { describeMoment, uninvolvedNames } from "./scene.ts";
-import { walkthroughStrings as labels } from "./strings.ts";
 
 type Facts = readonly FactEntry[];
 

@@ -2,10 +2,11 @@
 import { ArrowLeft, Footprints, X } from "lucide-react";
 import { type ReactElement, useEffect, useRef } from "react";
 import type { BlockProgress } from "../../../../application/lesson/progress.ts";
+import { eventTimeText } from "../../../parts/time-text.ts";
 import { useLesson } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";
 import { type Walk, walkTimeUs } from "../state/walk.ts";
-import { walkthroughStrings as labels } from "./strings.ts";
+import { walkthroughStrings as labels } from "../strings/walkthrough.ts";
 import "./walkthrough.css";
 
 /** In the step's text. While the block is open, the main button starts it instead. */
@@ -99,7 +100,7 @@ export function WalkBar({ walk }: { readonly walk: Walk }): ReactElement {
 					</li>
 				))}
 			</ol>
-			<span className="lesson-clock number">{labels.time(walkTimeUs(walk))}</span>
+			<span className="lesson-clock number">{eventTimeText(walkTimeUs(walk))}</span>
 		</section>
 	);
 }

@@ -2,7 +2,7 @@
 import type { Arrow, Tag, WalkthroughScene } from "../../../../application/drawing/topology/walkthrough-layout.ts";
 import type { Mark, Moment } from "../../../../application/lesson/walkthrough/walkthrough.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
-import { walkthroughStrings as labels } from "./strings.ts";
+import { walkthroughStrings as labels } from "../strings/walkthrough.ts";
 
 /** A mark with its latest label. */
 interface ShownMark {
