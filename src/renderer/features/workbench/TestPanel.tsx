@@ -48,11 +48,13 @@ function Progress({
 	readonly level: string | undefined;
 }): ReactElement {
 	const text = progress === null ? labels.starting : strings.search[progress.phase](progress.done, progress.total);
+	// The number of runs for the cause is not known beforehand.
+	const done = progress?.phase === "explaining" ? undefined : (progress?.done ?? 0);
 	return (
 		<>
 			{level !== undefined && <p>{labels.testingLevel(level)}</p>}
 			<p className="number">{text}</p>
-			<progress max={Math.max(1, progress?.total ?? 1)} value={progress?.done ?? 0} aria-label={text} />
+			<progress max={Math.max(1, progress?.total ?? 1)} value={done} aria-label={text} />
 		</>
 	);
 }
