@@ -10,7 +10,8 @@ import { type HistoryStatistics, measureHistory } from "../../os/maelstrom/stati
 import { citationsOf } from "../../shared/check/violation.ts";
 import { decode } from "../../shared/codec.ts";
 import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
-import { crashReasons } from "../../shared/events/event-schema.ts";
+import { crashReasons, logLevels } from "../../shared/events/event-schema.ts";
+import { parseLogEntry, type SandboxObstacle } from "../../shared/events/recorded-texts.ts";
 import { followRequests, requestLines } from "../../shared/overview/followed-request.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { ProgramTraffic } from "../../shared/projection/program-traffic.ts";
@@ -34,6 +35,8 @@ export interface NodeError {
 export interface RunSummary {
 	/** The first error of each node, in the order of time. */
 	readonly errors: readonly NodeError[];
+	/** The last limit of the sandbox that a program met, up to the first error. */
+	readonly obstacle: SandboxObstacle | null;
 	/** The time of the latest observed event. */
 	readonly lastUs: number;
 	readonly statistics: RunStatistics;
@@ -48,11 +51,13 @@ const logKind = kindId("logLine");
 const crashKind = kindId("nodeCrashed");
 const receiverOffset = offsetOf("messageSent", "to");
 const factNameOffset = offsetOf("factStated", "name");
+const logLevelOffset = offsetOf("logLine", "level");
 const crashReasonOffset = offsetOf("nodeCrashed", "reason");
 
 export class RunSummariser implements EventObserver {
 	readonly kindIds: ReadonlySet<number>;
 	readonly #errors: NodeError[] = [];
+	#obstacle: SandboxObstacle | null = null;
 	#lastUs = 0;
 	readonly #plan: Plan;
 	readonly #isClient: readonly boolean[];
@@ -87,9 +92,13 @@ export class RunSummariser implements EventObserver {
 				if (historyFacts.includes(name)) this.#history.add({ node, name, atUs, value: decode(bodyOf(words, start)) });
 				break;
 			}
-			case logKind:
-				if (log.push(String(decode(bodyOf(words, start)))) > logLinesMax) log.shift();
+			case logKind: {
+				const line = String(decode(bodyOf(words, start)));
+				const entry = logLevels[words[start + logLevelOffset] as number] === "warn" ? parseLogEntry(line) : null;
+				if (entry?.code === "sandboxObstacle" && this.#errors.length === 0) this.#obstacle = entry.obstacle;
+				else if (log.push(line) > logLinesMax) log.shift();
 				break;
+			}
 			case crashKind:
 				if (
 					crashReasons[words[start + crashReasonOffset] as number] === "command" ||
@@ -113,6 +122,6 @@ export class RunSummariser implements EventObserver {
 		const followed = new Map(
 			failed.map((verdict) => [verdict.id, requestLines(followRequests(this.#traffic, citationsOf(verdict)))]),
 		);
-		return { errors: this.#errors, lastUs: this.#lastUs, statistics, followed };
+		return { errors: this.#errors, obstacle: this.#obstacle, lastUs: this.#lastUs, statistics, followed };
 	}
 }

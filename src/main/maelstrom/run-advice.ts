@@ -3,10 +3,10 @@
  * themselves cannot say so: they are events of saved runs, and appear in exercises and labs, which have no `--bin`.
  */
 import { QuorateError } from "../../shared/errors.ts";
-import { parseSandboxLimit, type SandboxLimit } from "../../shared/events/recorded-texts.ts";
+import type { SandboxObstacle } from "../../shared/events/recorded-texts.ts";
 import type { SourceFiles } from "../../shared/program/attached-files.ts";
 import { isScriptPath, isTypeScriptPath, isWasmPath } from "../../shared/program/source-path.ts";
-import { joinShellWords } from "../../shared/text/shell-words.ts";
+import type { NodeError, RunSummary } from "../batch/run-summary.ts";
 import { readProgram } from "../run/program-files.ts";
 
 const missingGlobalPattern = /ReferenceError: '?(\w+)'? is not defined/;
@@ -20,29 +20,50 @@ const otherRuntimes: ReadonlyMap<string, readonly string[]> = new Map([
 const matchesAny = (files: SourceFiles, pattern: RegExp): boolean =>
 	[...files.values()].some((source) => pattern.test(source));
 
-function nativeBuildAdvice(limit: SandboxLimit | null): string | null {
-	const advice = "Build the program for this computer, and give that file to --bin.";
-	if (limit === "moduleWork") return `If the program needs that much computing, use real processes. ${advice}`;
-	return limit === "moduleFeature" ? `Real processes do not have this limit. ${advice}` : null;
+const reasons: { readonly [obstacle in SandboxObstacle]: string } = {
+	step: "A loop that waits without blocking, such as a select with a default, works only in a real process.",
+	work: "If the program needs that much computing, use real processes.",
+	memory: "If the program needs that much memory, use real processes.",
+	files: "The program asked for a file or a socket, and only a real process has those.",
+	signals: "The program waits for a signal, and only a real process can do that.",
+	threads: "The program needs threads or other processes, and only a real process has those.",
+	environment: "The program needs environment variables, and only a real process has those.",
+	node: "The program needs a package or a part of its runtime that the sandbox lacks.",
+};
+
+export interface AdvisedProgram {
+	/** As the user named it. */
+	readonly file: string;
+	readonly files: SourceFiles;
+	readonly isGo: boolean;
+	/** The whole command of this test, with these arguments in place of the program. */
+	commandWith(program: readonly string[]): string;
 }
 
-/**
- * @param file the program as the user named it
- * @param error why a node stopped in a test with a workload
- * @returns a sentence, or null if a real process would not help
- */
-export function processAdvice({ file, files }: { file: string; files: SourceFiles }, error: string): string | null {
-	const limit = parseSandboxLimit(error);
-	if (isWasmPath(file)) return nativeBuildAdvice(limit);
+/** The sandbox cannot tell a global of another runtime from a misspelt name. */
+function lacksGlobal({ error }: NodeError): boolean {
+	const name = missingGlobalPattern.exec(error)?.[1] ?? "";
+	return otherRuntimes.has(name) || name in globalThis;
+}
+
+/** @returns why and how to use real processes after a run that did not pass, or null if they would not help */
+export function processAdvice(
+	{ file, files, isGo, commandWith }: AdvisedProgram,
+	run: Pick<RunSummary, "obstacle" | "errors">,
+): string | null {
+	const obstacle = run.obstacle ?? (run.errors.some(lacksGlobal) ? "node" : null);
+	if (obstacle === null) return null;
+	if (isWasmPath(file)) {
+		const build = isGo ? "Run: go build -o node-native . &&" : "Build it for this computer as node-native, and run:";
+		return `${reasons[obstacle]} ${build} ${commandWith(["--bin", "./node-native"])}`;
+	}
 	// A program for Quorate's own API does not speak the protocol of a process.
-	if (!isScriptPath(file) || !matchesAny(files, readsStdinPattern)) return null;
-	const missingGlobal = missingGlobalPattern.exec(error)?.[1] ?? "";
-	const isRefusal = limit === "scriptFeature" || otherRuntimes.has(missingGlobal) || missingGlobal in globalThis;
-	if (!isRefusal) return null;
+	if (!matchesAny(files, readsStdinPattern)) return null;
 	const runtime = [...otherRuntimes].find(([name]) => matchesAny(files, new RegExp(`\\b${name}\\.`)))?.[1];
-	const command = joinShellWords(["--bin", ...(runtime ?? ["node"]), file]);
-	const condition = runtime === undefined && isTypeScriptPath(file) ? " (TypeScript needs Node 22.18 or later)" : "";
-	return `Real processes do not have this limit. In place of the file, give ${command}${condition}`;
+	const condition = runtime === undefined && isTypeScriptPath(file) ? " with Node 22.18 or later" : "";
+	// Node has one thread too, so a loop that never waits would not end there either.
+	const reason = reasons[obstacle === "step" ? "work" : obstacle];
+	return `${reason} Run${condition}: ${commandWith(["--bin", ...(runtime ?? ["node"]), file])}`;
 }
 
 /** The sandbox has what programs commonly use of these modules. It lacks most of `fs`, `os`, `crypto` and `stream`. */

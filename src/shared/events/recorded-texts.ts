@@ -82,26 +82,6 @@ export function parseStopReason(errorText: string): StopReason | null {
 	return parseWith(stopReasonReaders, errorText);
 }
 
-/** A module computed too much, or a module or a script used a feature that only real processes have. */
-export type SandboxLimit = "moduleWork" | "moduleFeature" | "scriptFeature";
-
-/** The sandbox writes these texts: src/main/sandbox/wasi/limit-messages.ts and src/os/program/guest. */
-const sandboxLimitReaders: readonly Reader<SandboxLimit>[] = [
-	[/The program is busy all the time\./, () => "moduleWork"],
-	[
-		/program has only one thread\.|program has no (files or sockets|environment variables|threads, sockets or processes)\.|In Go, signal\.Notify does that/,
-		() => "moduleFeature",
-	],
-	[
-		/a program in the sandbox cannot|the sandbox has only a part of Node|(not available|only process\.stdin) in the sandbox|by a fixed name/,
-		() => "scriptFeature",
-	],
-];
-
-export function parseSandboxLimit(crashText: string): SandboxLimit | null {
-	return parseWith(sandboxLimitReaders, crashText);
-}
-
 const obstacleTexts = {
 	step: "computing without waiting",
 	work: "computing over time",

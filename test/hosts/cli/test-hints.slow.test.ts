@@ -59,7 +59,9 @@ test.each([
 
 test("a program for Deno is sent to Deno", () => {
 	const files = new Map([["main.ts", "for await (const chunk of Deno.stdin.readable);"]]);
-	const advice = processAdvice({ file: "main.ts", files }, "main.ts:1: ReferenceError: 'Deno' is not defined");
+	const errors = [{ node: "n0", atUs: 0, error: "main.ts:1: ReferenceError: 'Deno' is not defined", log: [] }];
+	const program = { file: "main.ts", files, isGo: false, commandWith: (words: readonly string[]) => words.join(" ") };
+	const advice = processAdvice(program, { obstacle: null, errors });
 	expect(advice).toContain("--bin deno run main.ts");
 });
 
@@ -74,20 +76,59 @@ test("--bin is not recommended to a module with an error of its own", async () =
 	expect(await testEcho(folder.file("aborts.wasm"))).toMatchObject({ status: "failed", hint: null });
 });
 
-test.skipIf(goSkipReason !== null)(
-	"a Go program that needs files is sent to --bin, except in an exercise",
-	async () => {
-		const main = `package main
-import "os"
+describe.skipIf(goSkipReason !== null)("a Go program", () => {
+	/** An echo server that runs `start` at its start, and `beforeReply` in each handler. */
+	const goEcho = ({
+		imports,
+		start = "",
+		beforeReply = "",
+	}: {
+		imports: string;
+		start?: string;
+		beforeReply?: string;
+	}) =>
+		`package main
+import (${imports})
 func main() {
-	if _, err := os.ReadDir("."); err != nil { panic(err) }
+	node := NewNode()
+	${start}
+	node.Handle("echo", func(request Message) Body {
+		${beforeReply}
+		var body Body
+		request.Decode(&body)
+		return Body{"echo": body["echo"]}
+	})
+	node.Run()
 }`;
-		const module = buildGoProgram(folder.file("go"), { main });
-		expect(await testEcho(module)).toMatchObject({ status: "failed", hint: expect.stringContaining("--bin") });
 
+	test.each([
+		[
+			"select with a default",
+			{
+				imports: '"time"',
+				beforeReply:
+					"for c, isDone := time.After(1e6), false; !isDone; { select { case <-c: isDone = true; default: } }",
+			},
+		],
+		["signal", { imports: '"os"; "os/signal"', start: "signal.Notify(make(chan os.Signal, 1), os.Interrupt)" }],
+		// It does not crash, and never shows the error.
+		["file", { imports: '"os"', beforeReply: 'if _, err := os.ReadDir("."); err != nil { return Body{"echo": "" } }' }],
+	])("with a %s fails, is told why, and passes with the whole recommended command", async (obstacle, parts) => {
+		const main = goEcho(parts);
+		const { status, hint } = await testEcho(buildGoProgram(folder.file("go"), { main }));
+		expect([status, hint]).toEqual(["failed", expect.stringContaining(obstacle)]);
+		const [, options = ""] = /go build -o node-native \. && .* test --bin \.\/node-native (.*)$/.exec(hint ?? "") ?? [];
+		expect(options).toBe("--workload echo --node-count 1 --time-limit 0.2");
+		const native = buildGoProgram(folder.file("go"), { main, isNative: true });
+		expect(await runCli(["test", "--bin", native, ...options.split(" ")])).toMatchObject({ code: 0 });
+	});
+
+	test("that needs files is not sent to --bin in an exercise", async () => {
+		const main = goEcho({ imports: '"os"', start: 'if _, err := os.ReadDir("."); err != nil { panic(err) }' });
+		const module = buildGoProgram(folder.file("go"), { main });
 		const exercise = ["--exercise", "exercise-broadcast", "--seeds", "1", "--library", folder.file("library")];
 		const { out } = await runCli(["test", module, ...exercise]);
 		expect(out).toContain("no files or sockets");
 		expect(out).not.toContain("--bin");
-	},
-);
+	});
+});

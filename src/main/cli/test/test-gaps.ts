@@ -29,16 +29,18 @@ const offeredClientsPerNode = 4;
 /** The table for stack traces has this name in every Go program, even in a stripped one. */
 const goMarker = "runtime.goexit";
 
-const testCommand = (args: readonly string[]): string => joinShellWords([...ownCommand(), "test", ...args]);
+export const isGoModule = (entry: NonNullable<PassedTest["entry"]>): boolean =>
+	isWasmPath(entry.path) && Buffer.from(programFileBytes(entry)).includes(goMarker);
 
-function testOptions(flags: TestFlags): readonly string[] {
+export const testCommand = (args: readonly string[]): string => joinShellWords([...ownCommand(), "test", ...args]);
+
+export function testOptions(flags: TestFlags): readonly string[] {
 	return [...labArguments(flags), ...nemesisArguments(flags), ...flags.at.flatMap((line) => ["--at", line])];
 }
 
 function preemptionGaps({ flags, options, entry }: PassedTest): readonly TestGap[] {
 	// An echo server has no state that goroutines could share.
-	if (entry === undefined || !isWasmPath(entry.path) || options.workload === "echo") return [];
-	if (!Buffer.from(programFileBytes(entry)).includes(goMarker)) return [];
+	if (entry === undefined || options.workload === "echo" || !isGoModule(entry)) return [];
 	// Without the variable, the race detector only writes to stderr, and the test passes.
 	const test = `GORACE=halt_on_error=1 ${testCommand(["--bin", "./node-race", ...testOptions(flags)])}`;
 	return [

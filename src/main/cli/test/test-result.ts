@@ -69,7 +69,7 @@ export function buildReport(
 		anomaly: checked?.verdicts.find(({ id }) => id === result.failure?.check)?.anomaly ?? null,
 		followed: run?.summary.followed.get(result.failure?.check ?? "") ?? [],
 		errors,
-		hint: errors[0] === undefined ? null : (adviceOn?.(errors[0].error) ?? null),
+		hint: run === null || verdict.status === "passed" ? null : (adviceOn?.(run.summary) ?? null),
 		statistics: statistics?.operations === 0 ? null : statistics,
 		digest: checked?.digest ?? null,
 		saved: null,

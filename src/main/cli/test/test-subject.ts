@@ -5,7 +5,7 @@ import { QuorateError, required } from "../../../shared/errors.ts";
 import { isWasmPath } from "../../../shared/program/source-path.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
 import { usPerSecond } from "../../../shared/units.ts";
-import type { RunStatistics } from "../../batch/run-summary.ts";
+import type { RunStatistics, RunSummary } from "../../batch/run-summary.ts";
 import type { SearchSetup } from "../../batch/search-setup.ts";
 import { processAdvice, seemsToFitSandbox } from "../../maelstrom/run-advice.ts";
 import type { RecordRun } from "../../maelstrom/test-run.ts";
@@ -27,7 +27,7 @@ import {
 	type TestFlags,
 	withImpliedFlags,
 } from "./test-flags.ts";
-import { findGaps, type TestGap } from "./test-gaps.ts";
+import { findGaps, isGoModule, type TestGap, testCommand, testOptions } from "./test-gaps.ts";
 import { type ExerciseLevels, findLevel, prepareLevelTest } from "./test-levels.ts";
 
 interface RunToRepeat {
@@ -54,8 +54,8 @@ export interface Test {
 	readonly record?: (
 		run: Parameters<RecordRun>[0] & { readonly signal: AbortSignal | undefined },
 	) => ReturnType<RecordRun>;
-	/** Names another way to run the program, if that would avoid this error of a node. */
-	readonly adviceOn?: (error: string) => string | null;
+	/** Names another way to run the program, if the sandbox was an obstacle in this run. */
+	readonly adviceOn?: (run: RunSummary) => string | null;
 	/** What a pass with these statistics has not tested. Unset for an exercise. */
 	readonly gapsOf?: (statistics: RunStatistics) => readonly TestGap[];
 	/** The arguments that repeat one run. */
@@ -183,6 +183,7 @@ function workloadTest(args: readonly string[], flags: TestFlags): Test {
 	const root = flags.root === undefined ? [] : ["--root", flags.root];
 	const withProgram = (words: readonly string[]): readonly string[] => [file, ...root, ...words];
 	const source = { path: entry, text: required(files.get(entry), "the program's main file") };
+	const commandWith = (program: readonly string[]): string => testCommand([...program, ...testOptions(flags)]);
 	return {
 		setup: prepareWorkloadTest(options, { service: `./${entry}`, files }, parseSpecOverrides(flags)),
 		title: `Testing ${file} with the workload ${options.workload} on ${pluralise(options.nodes.length, "node")}`,
@@ -190,7 +191,7 @@ function workloadTest(args: readonly string[], flags: TestFlags): Test {
 		options,
 		notes: [...optionNotes(flags, options), ...sizeHints(flags, options)],
 		...(isWasmPath(entry) && { threads: wasmThreadsDefault(options) }),
-		adviceOn: (error) => processAdvice({ file, files }, error),
+		adviceOn: (run) => processAdvice({ file, files, isGo: isGoModule(source), commandWith }, run),
 		gapsOf: (statistics) => findGaps({ flags, options, entry: source, withProgram }, statistics),
 		repeatArguments: (run) => withProgram(workloadArguments(flags, run)),
 	};
