@@ -52,10 +52,14 @@ export class ProgramUsage {
 		return ` The step had ${formatThousands(effects.length)} outputs, and ${describeLargest(lengths, "their text")}.`;
 	}
 
+	#timeSince(atUs: number): string {
+		return formatDurationText(1_000 * Math.ceil((this.#nowUs - atUs) / 1_000));
+	}
+
 	#explainWork(): string {
 		const steps = this.#steps.slice(-recentStepsMax);
 		const fuels = steps.map(({ cause, fuel }) => [nameCause(cause), fuel] as const);
-		const duration = formatDurationText(this.#nowUs - (steps[0]?.atUs ?? 0));
+		const duration = this.#timeSince(steps[0]?.atUs ?? 0);
 		return ` Its last ${formatThousands(steps.length)} steps came within ${duration}, and ${describeLargest(fuels, "their work")}.`;
 	}
 
@@ -63,7 +67,7 @@ export class ProgramUsage {
 		const latest = this.#growth.at(-1);
 		if (latest === undefined) return "";
 		const half = this.#growth.findLast(({ mebibytes }) => mebibytes <= latest.mebibytes / 2);
-		const past = half ? `, and ${half.mebibytes} MiB ${formatDurationText(this.#nowUs - half.atUs)} earlier` : "";
+		const past = half ? `, and ${half.mebibytes} MiB ${this.#timeSince(half.atUs)} earlier` : "";
 		const waiting = waitingCount > 1 ? ` ${formatThousands(waitingCount)} timers and calls were waiting.` : "";
 		return ` It had ${latest.mebibytes} MiB before this step${past}.${waiting}`;
 	}
