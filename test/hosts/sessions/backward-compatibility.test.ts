@@ -27,6 +27,8 @@ const sampleSets = [
 	{ savedBy: "release 005b8fab", folderName: "005b8fab" },
 	// Its second branch skips a crash.
 	{ savedBy: "commit 6563a883", folderName: "format-4" },
+	// Its script meets the limit on memory.
+	{ savedBy: "the first build with sandbox 3", folderName: "sandbox-3" },
 ];
 
 describe.each(sampleSets)("a session of $savedBy", ({ folderName, journalSuffix = "-journal" }) => {
