@@ -84,8 +84,8 @@ describe("selectors", () => {
 		expect(one("reply")).toBeLessThan(1_000_000);
 		expect(one("reply", "after=1s")).toBeGreaterThan(1_000_000);
 		expect(one("reply beyond 1s")).toBe(one("reply", "after=1s"));
-		expect(one("last reply")).toBeGreaterThan(one("reply", "after=2s"));
-		expect(one("last reply")).toBeLessThan(3_100_000);
+		// The client calls once a second, and the server crashes at 3 s.
+		expect(one("last reply")).toBe(one("reply", "after=2s"));
 	});
 
 	test("any text is either parsed or refused with a position inside it", () => {
