@@ -43,6 +43,9 @@ describe("a task", () => {
 
 	test("has its run rebuilt from the student's commands when the page is reloaded in the next step", async () => {
 		await tab.practise("commit", 4);
+		// The step begins with a walkthrough.
+		await tab.lesson.performMainAction();
+		await tab.lesson.endWalk();
 		for (const line of ["crash participant-2", "restart coordinator", "restart participant-2"])
 			await tab.lesson.command(line);
 		await tab.lesson.performMainAction();
