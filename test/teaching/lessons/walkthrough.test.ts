@@ -72,6 +72,19 @@ describe("selectors", () => {
 		expect(pong).toBe(ping.replace("ping", "pong"));
 	});
 
+	test("a label shows a field as a time of day", () => {
+		const { lesson } = readLesson("which-event-came-first");
+		const simulator = new LessonSimulator(planOf);
+		const steps = simulator.run(
+			deriveProgress({ lesson, seed: 7, isAssigned: false }, foldLog([{ kind: "next", to: 2 }])),
+			[],
+		);
+		const progress = steps.at(-1)?.blocks.find(({ block }) => block.kind === "walkthrough") as BlockProgress;
+		const found = simulator.run(resolveWalkthrough(progress), []) as ResolvedWalkthrough;
+		// B writes at 500 ms, and the lab sets its clock 2 s ahead.
+		expect(labelsOf(found).slice(0, 2)).toEqual(["writes at 12:00:02.500", "question, 12:00:02.500"]);
+	});
+
 	test("a later sentence rules out an earlier choice", () => {
 		const found = resolve("1. Sent.\n   - `sent message ping.echo as $call`\n2. Lost.\n   - `lost message as $call`");
 		expect(found.moments[1]?.atUs).toBeGreaterThanOrEqual(3_000_000);
