@@ -35,10 +35,24 @@ export interface SweepState {
 	earlier: readonly { readonly seeds: number; readonly rows: readonly SweepRow[] }[];
 }
 
+const failureWithoutCause = z.looseObject({
+	failure: z.looseObject({ commands: z.array(z.string()), cause: z.undefined().optional() }),
+});
+
+/** Version 0.3.0 saved no cause for a failure that was not shrunk. */
+function withCause(result: unknown): unknown {
+	const old = failureWithoutCause.safeParse(result).data;
+	if (old === undefined) return result;
+	const added = { origin: "added", repairs: [], startsCheck: false, failsWithoutSeed: null };
+	const faults = old.failure.commands.map((line) => ({ line, ...added }));
+	const cause = { faults, isUntested: true, unaffectedSeed: null, hasHiddenFault: false };
+	return { ...old, failure: { ...old.failure, cause } };
+}
+
 const searchState = z.strictObject({
 	seeds: list(seedResult, windowLimits.seeds),
 	progress: searchProgress,
-	result: searchResult.nullable(),
+	result: z.preprocess(withCause, searchResult.nullable()),
 });
 export interface SearchState {
 	readonly seeds: SeedResult[];

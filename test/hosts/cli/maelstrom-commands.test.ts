@@ -61,7 +61,7 @@ test("there are 14 challenges", () => {
 test("a module runs in the sandbox with or without --bin, and a script only without it", () => {
 	const line = "-w echo --nemesis partition";
 	const [named, asBin] = [[], ["--bin"]].map((option) => prepare(line, [...option, folder.file("node.wasm")]));
-	expect(asBin!.setup).toEqual(named!.setup);
+	expect(asBin!.setup).toEqual({ ...named!.setup, shorten: expect.any(Function) });
 	expect(asBin!.setup.spec.seeds).toBe(10);
 	expect(asBin!.record).toBeUndefined();
 	expect(prepare(line, [folder.file("node.js")]).record).toBeUndefined();

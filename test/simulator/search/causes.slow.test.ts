@@ -66,7 +66,6 @@ async function checkedFailure(lab: LabText, options: Partial<SearchSpec>): Promi
 
 const tickets = readLab("tickets");
 const inMemory = { variant: "in-memory", checks: ["no-ticket-twice"] };
-const lossyPing = { settings: [{ name: "loss", value: "0.03" }], checks: ["every-ping-answered"] };
 
 test("a default search does not blame a harmless crash for the errors of the scenario's crash", async () => {
 	expect(await search(tickets, { seeds: 2 })).toMatchObject({ status: "notFound", withoutFaultsOnly: ["goes-on"] });

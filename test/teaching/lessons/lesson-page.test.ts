@@ -104,7 +104,7 @@ describe("a comparison", () => {
 		await tab.lesson.player.seek(500_000);
 		expect(cursors()).toEqual([500_000, 500_000]);
 		await tab.lesson.player.seek(2_000_000);
-		await expect.poll(cursors).toEqual([null, null]);
+		expect(cursors()).toEqual([null, null]);
 	});
 });
 

@@ -9,7 +9,13 @@ const failure: Partial<SearchFailure> = {
 	commands: ["1s crash web-1", "2s crash web-2"],
 	outsideModel: [],
 };
-const noticeOf = (changes: Partial<SearchFailure>) => failureNotice({ ...failure, ...changes } as SearchFailure);
+
+function noticeOf(changes: Partial<SearchFailure>) {
+	const { commands = [] } = { ...failure, ...changes };
+	const added = { origin: "added", repairs: [], startsCheck: false, failsWithoutSeed: null } as const;
+	const cause = { faults: commands.map((line) => ({ line, ...added })), unaffectedSeed: null, hasHiddenFault: false };
+	return failureNotice({ ...failure, cause, ...changes } as SearchFailure);
+}
 
 test("the notice of an opened failure names the check and the faults", () => {
 	expect(noticeOf({})).toEqual({
