@@ -32,14 +32,12 @@ const conflictingCalls = ({ history, anomaly }: Grounds): readonly Call[] =>
 
 /** Drops all other fields, such as those of a checker's own records. */
 export const toCitedRequests = (requests: readonly CitedRequest[]): readonly CitedRequest[] =>
-	requests
-		.slice(-citedRequestsMax)
-		.map(({ client, calledUs, server, token }) => ({
-			client,
-			calledUs,
-			...(server && { server }),
-			...(token && { token }),
-		}));
+	requests.slice(-citedRequestsMax).map(({ client, calledUs, server, token }) => ({
+		client,
+		calledUs,
+		...(server && { server }),
+		...(token && { token }),
+	}));
 
 export interface Citations {
 	readonly requests: readonly CitedRequest[];

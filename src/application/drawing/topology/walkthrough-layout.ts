@@ -61,7 +61,17 @@ const drawnRatios: { readonly [state in Arrow["state"]]: number } = { inTransit:
 const repeatedLabelsMax = 4;
 const labelRatios = [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2];
 /** In multiples of the label's size, the nearest first. */
-const labelOffsets = [[0, 0], [0, -0.7], [0, 0.7], [-0.55, 0], [0.55, 0], [0, -1.5], [0, 1.5], [0, -2.2], [0, 2.2]] as const;
+const labelOffsets = [
+	[0, 0],
+	[0, -0.7],
+	[0, 0.7],
+	[-0.55, 0],
+	[0.55, 0],
+	[0, -1.5],
+	[0, 1.5],
+	[0, -2.2],
+	[0, 2.2],
+] as const;
 /** The cost of a label on a line, as an area. */
 const crossingCost = 60;
 
