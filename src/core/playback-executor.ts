@@ -10,6 +10,7 @@ import {
 	bodyOf,
 	kindId,
 	offsetOf,
+	offsetsOf,
 	RecordBuffer,
 	readUs,
 	recordAtWord,
@@ -43,14 +44,7 @@ const deliveredId = kindId("messageDelivered");
 const crashedId = kindId("nodeCrashed");
 const crashReasonOffset = offsetOf("nodeCrashed", "reason");
 const commandCrashReason = crashReasons.indexOf("command");
-const deliveredOffsets = {
-	from: offsetOf("messageDelivered", "from"),
-	sequence: offsetOf("messageDelivered", "sequence"),
-	copy: offsetOf("messageDelivered", "copy"),
-	name: offsetOf("messageDelivered", "name"),
-	inReplyTo: offsetOf("messageDelivered", "inReplyTo"),
-	sentUs: offsetOf("messageDelivered", "sentUs"),
-};
+const deliveredOffsets = offsetsOf("messageDelivered");
 
 /** By kind id: whether nodes, not the kernel, write this kind. */
 const isWrittenByNode = eventKindById.map(

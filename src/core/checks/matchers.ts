@@ -5,7 +5,7 @@
 
 import type { MessageFilter, Subject } from "../../shared/check/check.ts";
 import { unreachable } from "../../shared/errors.ts";
-import { bodyOf, kindId, offsetOf, recordNodeWord } from "../../shared/events/event-record.ts";
+import { bodyOf, kindId, offsetOf, offsetsOf, recordNodeWord } from "../../shared/events/event-record.ts";
 import { dropReasons, messageExpectations, spanStatuses } from "../../shared/events/event-schema.ts";
 import { programMessageIndex, readCallIds } from "../../shared/events/program-messages.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
@@ -16,17 +16,9 @@ import type { Matcher } from "./matcher.ts";
 import { NodeMask } from "./node-mask.ts";
 import { programErrorMatcher } from "./program-errors.ts";
 
-const sentOffsets = {
-	to: offsetOf("messageSent", "to"),
-	name: offsetOf("messageSent", "name"),
-	expects: offsetOf("messageSent", "expects"),
-};
-const deliveredOffsets = { from: offsetOf("messageDelivered", "from"), name: offsetOf("messageDelivered", "name") };
-const droppedOffsets = {
-	to: offsetOf("messageDropped", "to"),
-	name: offsetOf("messageDropped", "name"),
-	reason: offsetOf("messageDropped", "reason"),
-};
+const sentOffsets = offsetsOf("messageSent");
+const deliveredOffsets = offsetsOf("messageDelivered");
+const droppedOffsets = offsetsOf("messageDropped");
 const statusOffset = offsetOf("spanFinished", "status");
 const expectsReply = messageExpectations.indexOf("reply");
 

@@ -1,6 +1,8 @@
 /** Converts a `messageSent` record to an `InFlightMessage`. */
 import type { ByteArena } from "../../shared/encoding/byte-range.ts";
 import {
+	layoutOf,
+	offsetsOf,
 	type RecordBuffer,
 	readUs,
 	recordAtWord,
@@ -8,7 +10,9 @@ import {
 	recordNodeWord,
 } from "../../shared/events/event-record.ts";
 import { InFlightMessage } from "../network/in-flight-message.ts";
-import { sentLayout, sentOffsets } from "../sent-layout.ts";
+
+const sentLayout = layoutOf("messageSent");
+const sentOffsets = offsetsOf("messageSent");
 
 export function readReceiver({ words }: RecordBuffer, start: number): number {
 	return words[start + sentOffsets.to] as number;
@@ -25,10 +29,10 @@ export function messageFromRecord({ words, bytes }: RecordBuffer, start: number,
 	message.inReplyTo = words[start + sentOffsets.inReplyTo] as number;
 	message.sentUs = readUs(words, start + recordAtWord);
 	message.lamport = words[start + recordLamportWord] as number;
-	message.traceNode = words[start + sentOffsets.trace] as number;
-	message.traceSequence = words[start + sentOffsets.trace + 1] as number;
-	message.spanNode = words[start + sentOffsets.trace + 2] as number;
-	message.spanSequence = words[start + sentOffsets.trace + 3] as number;
+	message.traceNode = words[start + sentOffsets.traceNode] as number;
+	message.traceSequence = words[start + sentOffsets.traceSequence] as number;
+	message.spanNode = words[start + sentOffsets.spanNode] as number;
+	message.spanSequence = words[start + sentOffsets.spanSequence] as number;
 	const bodyOffset = (start + sentLayout.fixedWords) * 4;
 	message.body = bodies.store(bytes, bodyOffset, bodyOffset + (words[start + sentLayout.bodyLengthWord] as number));
 	return message;

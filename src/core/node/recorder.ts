@@ -5,70 +5,37 @@
 
 import { encodeTransient, type PlainValue } from "../../shared/codec.ts";
 import type { ByteRange } from "../../shared/encoding/byte-range.ts";
-import { layoutOf, offsetOf, RecordBuffer, writeUs } from "../../shared/events/event-record.ts";
+import { layoutOf, offsetOf, offsetsOf, RecordBuffer, writeUs } from "../../shared/events/event-record.ts";
 import { diskFailures, diskOperations, logLevels } from "../../shared/events/event-schema.ts";
 import type { Delivery } from "../executor.ts";
-import { sentLayout, sentOffsets } from "../sent-layout.ts";
 import type { CpuWork } from "./cpu.ts";
 import type { DriveRecord } from "./drive.ts";
 import type { TraceContext } from "./trace.ts";
 
+const sentLayout = layoutOf("messageSent");
+const sentOffsets = offsetsOf("messageSent");
 const deliveredLayout = layoutOf("messageDelivered");
-const deliveredOffsets = {
-	from: offsetOf("messageDelivered", "from"),
-	sequence: offsetOf("messageDelivered", "sequence"),
-	copy: offsetOf("messageDelivered", "copy"),
-	name: offsetOf("messageDelivered", "name"),
-	inReplyTo: offsetOf("messageDelivered", "inReplyTo"),
-	sentUs: offsetOf("messageDelivered", "sentUs"),
-};
+const deliveredOffsets = offsetsOf("messageDelivered");
 const timerFiredLayout = layoutOf("timerFired");
-const timerOffsets = { name: offsetOf("timerFired", "name"), sequence: offsetOf("timerFired", "timerSequence") };
+const timerOffsets = offsetsOf("timerFired");
 const computedLayout = layoutOf("computeFinished");
-const computedOffsets = {
-	submitted: offsetOf("computeFinished", "askedUs"),
-	started: offsetOf("computeFinished", "startedUs"),
-};
+const computedOffsets = offsetsOf("computeFinished");
 const writtenLayout = layoutOf("diskWritten");
-const writtenOffsets = {
-	drive: offsetOf("diskWritten", "drive"),
-	sequence: offsetOf("diskWritten", "diskSequence"),
-	operation: offsetOf("diskWritten", "operation"),
-};
+const writtenOffsets = offsetsOf("diskWritten");
 const syncedLayout = layoutOf("diskSynced");
-const syncedOffsets = { drive: offsetOf("diskSynced", "drive"), sequence: offsetOf("diskSynced", "diskSequence") };
+const syncedOffsets = offsetsOf("diskSynced");
 const readLayout = layoutOf("diskRead");
-const readOffsets = {
-	drive: offsetOf("diskRead", "drive"),
-	sequence: offsetOf("diskRead", "diskSequence"),
-	bytes: offsetOf("diskRead", "bytes"),
-};
+const readOffsets = offsetsOf("diskRead");
 const failedLayout = layoutOf("diskFailed");
-const failedOffsets = {
-	drive: offsetOf("diskFailed", "drive"),
-	sequence: offsetOf("diskFailed", "diskSequence"),
-	reason: offsetOf("diskFailed", "reason"),
-};
+const failedOffsets = offsetsOf("diskFailed");
 const spanStartedLayout = layoutOf("spanStarted");
-const spanStartedOffsets = {
-	sequence: offsetOf("spanStarted", "spanSequence"),
-	name: offsetOf("spanStarted", "name"),
-	traceNode: offsetOf("spanStarted", "traceNode"),
-	traceSequence: offsetOf("spanStarted", "traceSequence"),
-	parentNode: offsetOf("spanStarted", "parentNode"),
-	parentSequence: offsetOf("spanStarted", "parentSequence"),
-};
+const spanStartedOffsets = offsetsOf("spanStarted");
 const spanFinishedLayout = layoutOf("spanFinished");
-const spanFinishedOffsets = {
-	sequence: offsetOf("spanFinished", "spanSequence"),
-	name: offsetOf("spanFinished", "name"),
-	status: offsetOf("spanFinished", "status"),
-	startedUs: offsetOf("spanFinished", "startedUs"),
-};
+const spanFinishedOffsets = offsetsOf("spanFinished");
 const logLineLayout = layoutOf("logLine");
 const logLevelOffset = offsetOf("logLine", "level");
 const measuredLayout = layoutOf("measured");
-const measuredOffsets = { name: offsetOf("measured", "name"), value: offsetOf("measured", "value") };
+const measuredOffsets = offsetsOf("measured");
 const factStatedLayout = layoutOf("factStated");
 const factNameOffset = offsetOf("factStated", "name");
 const answeredLayout = layoutOf("answered");
@@ -105,11 +72,10 @@ export class NodeRecorder {
 		words[start + sentOffsets.name] = message.nameIndex;
 		words[start + sentOffsets.expects] = message.expectsReply ? 1 : 0;
 		words[start + sentOffsets.inReplyTo] = message.inReplyTo;
-		const trace = start + sentOffsets.trace;
-		words[trace] = message.trace.traceNode;
-		words[trace + 1] = message.trace.traceSequence;
-		words[trace + 2] = message.trace.spanNode;
-		words[trace + 3] = message.trace.spanSequence;
+		words[start + sentOffsets.traceNode] = message.trace.traceNode;
+		words[start + sentOffsets.traceSequence] = message.trace.traceSequence;
+		words[start + sentOffsets.spanNode] = message.trace.spanNode;
+		words[start + sentOffsets.spanSequence] = message.trace.spanSequence;
 	}
 
 	delivered(delivery: Delivery): void {
@@ -127,13 +93,13 @@ export class NodeRecorder {
 	timerFired(nameIndex: number, timerSequence: number): void {
 		const start = this.#begin(timerFiredLayout);
 		this.out.words[start + timerOffsets.name] = nameIndex;
-		this.out.words[start + timerOffsets.sequence] = timerSequence;
+		this.out.words[start + timerOffsets.timerSequence] = timerSequence;
 	}
 
 	computeFinished(work: CpuWork): void {
 		const start = this.#begin(computedLayout);
-		writeUs(this.out.words, start + computedOffsets.submitted, work.submittedUs);
-		writeUs(this.out.words, start + computedOffsets.started, work.startedUs);
+		writeUs(this.out.words, start + computedOffsets.askedUs, work.submittedUs);
+		writeUs(this.out.words, start + computedOffsets.startedUs, work.startedUs);
 	}
 
 	disk(drive: number, record: DriveRecord): void {
@@ -141,27 +107,27 @@ export class NodeRecorder {
 			case "written": {
 				const start = this.#begin(writtenLayout, [record.path, record.record]);
 				this.out.words[start + writtenOffsets.drive] = drive;
-				this.out.words[start + writtenOffsets.sequence] = record.diskSequence;
+				this.out.words[start + writtenOffsets.diskSequence] = record.diskSequence;
 				this.out.words[start + writtenOffsets.operation] = diskOperations.indexOf(record.operation);
 				return;
 			}
 			case "synced": {
 				const start = this.#begin(syncedLayout);
 				this.out.words[start + syncedOffsets.drive] = drive;
-				this.out.words[start + syncedOffsets.sequence] = record.diskSequence;
+				this.out.words[start + syncedOffsets.diskSequence] = record.diskSequence;
 				return;
 			}
 			case "read": {
 				const start = this.#begin(readLayout, record.path);
 				this.out.words[start + readOffsets.drive] = drive;
-				this.out.words[start + readOffsets.sequence] = record.diskSequence;
+				this.out.words[start + readOffsets.diskSequence] = record.diskSequence;
 				this.out.words[start + readOffsets.bytes] = record.bytes;
 				return;
 			}
 			case "failed": {
 				const start = this.#begin(failedLayout, record.path);
 				this.out.words[start + failedOffsets.drive] = drive;
-				this.out.words[start + failedOffsets.sequence] = record.diskSequence;
+				this.out.words[start + failedOffsets.diskSequence] = record.diskSequence;
 				this.out.words[start + failedOffsets.reason] = diskFailures.indexOf(record.reason);
 				return;
 			}
@@ -176,7 +142,7 @@ export class NodeRecorder {
 	}): void {
 		const start = this.#begin(spanStartedLayout);
 		const words = this.out.words;
-		words[start + spanStartedOffsets.sequence] = span.sequence;
+		words[start + spanStartedOffsets.spanSequence] = span.sequence;
 		words[start + spanStartedOffsets.name] = span.nameIndex;
 		words[start + spanStartedOffsets.traceNode] = span.trace.traceNode;
 		words[start + spanStartedOffsets.traceSequence] = span.trace.traceSequence;
@@ -193,7 +159,7 @@ export class NodeRecorder {
 	}): void {
 		const start = this.#begin(spanFinishedLayout, span.attributes);
 		const words = this.out.words;
-		words[start + spanFinishedOffsets.sequence] = span.sequence;
+		words[start + spanFinishedOffsets.spanSequence] = span.sequence;
 		words[start + spanFinishedOffsets.name] = span.nameIndex;
 		words[start + spanFinishedOffsets.status] = span.ok ? 0 : 1;
 		writeUs(words, start + spanFinishedOffsets.startedUs, span.startedUs);

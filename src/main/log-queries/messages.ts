@@ -2,7 +2,7 @@
 
 import type { arrowView } from "../../application/contract/views.ts";
 import type { Infer } from "../../shared/encoding/schema.ts";
-import { offsetOf } from "../../shared/events/event-record.ts";
+import { offsetsOf } from "../../shared/events/event-record.ts";
 import { dropReasons } from "../../shared/events/event-schema.ts";
 import { isReplyType } from "../../shared/events/program-messages.ts";
 import { type FlightList, type LoggedFlight, parentCopyOf } from "../../shared/projection/flight-tracker.ts";
@@ -13,27 +13,10 @@ import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 /** One copy of a message from its send to its outcome, as the timeline draws it. */
 export type Arrow = Infer<typeof arrowView>;
 
-const sentOffsets = {
-	sequence: offsetOf("messageSent", "sequence"),
-	to: offsetOf("messageSent", "to"),
-	name: offsetOf("messageSent", "name"),
-	inReplyTo: offsetOf("messageSent", "inReplyTo"),
-};
-const deliveredOffsets = {
-	from: offsetOf("messageDelivered", "from"),
-	sequence: offsetOf("messageDelivered", "sequence"),
-	copy: offsetOf("messageDelivered", "copy"),
-};
-const droppedOffsets = {
-	sequence: offsetOf("messageDropped", "sequence"),
-	copy: offsetOf("messageDropped", "copy"),
-	link: offsetOf("messageDropped", "link"),
-	reason: offsetOf("messageDropped", "reason"),
-};
-const duplicatedOffsets = {
-	sequence: offsetOf("messageDuplicated", "sequence"),
-	copy: offsetOf("messageDuplicated", "copy"),
-};
+const sentOffsets = offsetsOf("messageSent");
+const deliveredOffsets = offsetsOf("messageDelivered");
+const droppedOffsets = offsetsOf("messageDropped");
+const duplicatedOffsets = offsetsOf("messageDuplicated");
 
 const readWord = ({ words, start }: StoredEvent, offset: number): number => words[start + offset] as number;
 const copyKey = (from: number, sequence: number, copy: number): string => `${from}:${sequence}:${copy}`;

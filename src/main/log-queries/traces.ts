@@ -3,7 +3,7 @@
 import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
 import type { arrowView, spanView, traceSummary } from "../../application/contract/views.ts";
 import type { Infer } from "../../shared/encoding/schema.ts";
-import { bodyOf, offsetOf, readUs } from "../../shared/events/event-record.ts";
+import { bodyOf, offsetsOf, readUs } from "../../shared/events/event-record.ts";
 import { dropReasons, spanStatuses } from "../../shared/events/event-schema.ts";
 import { decodeOrNull } from "../../shared/events/preview.ts";
 import { atUsOf, idOf, kindOf, nodeOf } from "../session-store/log-location.ts";
@@ -14,33 +14,11 @@ type Span = Infer<typeof spanView>;
 type Trace = Infer<typeof traceSummary>;
 type Arrow = Infer<typeof arrowView>;
 
-const startedOffsets = {
-	sequence: offsetOf("spanStarted", "spanSequence"),
-	name: offsetOf("spanStarted", "name"),
-	traceNode: offsetOf("spanStarted", "traceNode"),
-	traceSequence: offsetOf("spanStarted", "traceSequence"),
-	parentNode: offsetOf("spanStarted", "parentNode"),
-	parentSequence: offsetOf("spanStarted", "parentSequence"),
-};
-const finishedOffsets = {
-	sequence: offsetOf("spanFinished", "spanSequence"),
-	status: offsetOf("spanFinished", "status"),
-	startedUs: offsetOf("spanFinished", "startedUs"),
-};
-const sentOffsets = {
-	sequence: offsetOf("messageSent", "sequence"),
-	to: offsetOf("messageSent", "to"),
-	traceNode: offsetOf("messageSent", "traceNode"),
-	traceSequence: offsetOf("messageSent", "traceSequence"),
-};
-const deliveredOffsets = {
-	from: offsetOf("messageDelivered", "from"),
-	sequence: offsetOf("messageDelivered", "sequence"),
-};
-const droppedOffsets = {
-	sequence: offsetOf("messageDropped", "sequence"),
-	reason: offsetOf("messageDropped", "reason"),
-};
+const startedOffsets = offsetsOf("spanStarted");
+const finishedOffsets = offsetsOf("spanFinished");
+const sentOffsets = offsetsOf("messageSent");
+const deliveredOffsets = offsetsOf("messageDelivered");
+const droppedOffsets = offsetsOf("messageDropped");
 const scanEventsMax = 1_000_000;
 const spansMax = 2_000;
 const messagesMax = 2_000;
@@ -115,7 +93,7 @@ export class TraceFold {
 			this.#truncated = true;
 			return;
 		}
-		this.#roots.set(keyOf(nodeOf(event), readWord(event, startedOffsets.sequence)), key);
+		this.#roots.set(keyOf(nodeOf(event), readWord(event, startedOffsets.spanSequence)), key);
 		const name = readWord(event, startedOffsets.name);
 		this.#traces.set(key, {
 			traceNode,
@@ -129,7 +107,7 @@ export class TraceFold {
 	}
 
 	#onSpanFinished(event: StoredEvent): void {
-		const root = keyOf(nodeOf(event), readWord(event, finishedOffsets.sequence));
+		const root = keyOf(nodeOf(event), readWord(event, finishedOffsets.spanSequence));
 		const key = this.#roots.get(root);
 		const trace = key === undefined ? undefined : this.#traces.get(key);
 		if (key !== undefined && trace !== undefined)
@@ -172,7 +150,7 @@ export class SpanFold {
 				this.#truncated = true;
 				return true;
 			}
-			this.#spans.set(keyOf(nodeOf(event), readWord(event, startedOffsets.sequence)), toOpenSpan(event));
+			this.#spans.set(keyOf(nodeOf(event), readWord(event, startedOffsets.spanSequence)), toOpenSpan(event));
 			this.#openSpanCount++;
 			this.#scannedSinceMatch = 0;
 		} else if (kind === idOf.spanFinished && this.#openSpanCount > 0) this.#onSpanFinished(event);
@@ -228,7 +206,7 @@ export class SpanFold {
 	}
 
 	#onSpanFinished(event: StoredEvent): void {
-		const key = keyOf(nodeOf(event), readWord(event, finishedOffsets.sequence));
+		const key = keyOf(nodeOf(event), readWord(event, finishedOffsets.spanSequence));
 		const span = this.#spans.get(key);
 		if (span === undefined) return;
 		this.#spans.set(key, {
@@ -247,7 +225,7 @@ export class SpanFold {
 function toOpenSpan(event: StoredEvent): Span {
 	return {
 		node: nodeOf(event),
-		sequence: readWord(event, startedOffsets.sequence),
+		sequence: readWord(event, startedOffsets.spanSequence),
 		parentNode: readWord(event, startedOffsets.parentNode),
 		parentSequence: readWord(event, startedOffsets.parentSequence),
 		name: readWord(event, startedOffsets.name),

@@ -4,7 +4,7 @@
  * request too. The scan is bounded.
  */
 import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
-import { offsetOf, readUs } from "../../shared/events/event-record.ts";
+import { offsetOf, offsetsOf, readUs } from "../../shared/events/event-record.ts";
 import { atUsOf, idOf, kindOf, nodeOf } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
 import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
@@ -13,21 +13,9 @@ type Xray = CallReply<"log.xray">;
 type NodeWork = Xray["machines"][number];
 type Counts = Omit<{ -readonly [Field in keyof NodeWork]: NodeWork[Field] }, "node" | "firstUs" | "lastUs">;
 
-const sentOffsets = {
-	sequence: offsetOf("messageSent", "sequence"),
-	to: offsetOf("messageSent", "to"),
-	traceNode: offsetOf("messageSent", "traceNode"),
-	traceSequence: offsetOf("messageSent", "traceSequence"),
-};
-const deliveredOffsets = {
-	from: offsetOf("messageDelivered", "from"),
-	sequence: offsetOf("messageDelivered", "sequence"),
-};
-const spanStartedOffsets = {
-	sequence: offsetOf("spanStarted", "spanSequence"),
-	traceNode: offsetOf("spanStarted", "traceNode"),
-	traceSequence: offsetOf("spanStarted", "traceSequence"),
-};
+const sentOffsets = offsetsOf("messageSent");
+const deliveredOffsets = offsetsOf("messageDelivered");
+const spanStartedOffsets = offsetsOf("spanStarted");
 const finishedSequenceOffset = offsetOf("spanFinished", "spanSequence");
 const computeStartedOffset = offsetOf("computeFinished", "startedUs");
 const scanEventsMax = 400_000;
@@ -114,7 +102,7 @@ class XrayScan {
 			case idOf.spanStarted:
 				if (!this.#belongsToTrace(event, spanStartedOffsets.traceNode, spanStartedOffsets.traceSequence)) return;
 				step.belongsToTrace = true;
-				this.#spans.add(`${node} ${readWord(event, spanStartedOffsets.sequence)}`);
+				this.#spans.add(`${node} ${readWord(event, spanStartedOffsets.spanSequence)}`);
 				return;
 			case idOf.spanFinished: {
 				const sequence = readWord(event, finishedSequenceOffset);

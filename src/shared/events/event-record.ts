@@ -89,6 +89,11 @@ export function layoutOf(kind: EventKind): KindLayout {
 	return layouts[kind];
 }
 
+/** Word offsets of all fields within a record of this kind. */
+export function offsetsOf<K extends EventKind>(kind: K): { readonly [Field in EventFields<K>]: number } {
+	return layouts[kind].offsetOf as { readonly [Field in EventFields<K>]: number };
+}
+
 /** Word offset of a field within a record of this kind; the compiler checks both names. */
 export function offsetOf<K extends EventKind>(kind: K, field: EventFields<K>): number {
 	return layouts[kind].offsetOf[field] as number;

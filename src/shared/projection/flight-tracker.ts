@@ -2,7 +2,7 @@
  * Reconstructs from the log which link each message in transit is crossing, as a live run reports it. The log names
  * every link except the first, which follows from the routes at the time of sending. Pure.
  */
-import { kindId, offsetOf, readUs, recordAtWord, recordKindWord, recordNodeWord } from "../events/event-record.ts";
+import { kindId, offsetsOf, readUs, recordAtWord, recordKindWord, recordNodeWord } from "../events/event-record.ts";
 import { type DropReason, dropReasons } from "../events/event-schema.ts";
 import { isReplyType } from "../events/program-messages.ts";
 import type { FlightWait, ProjectionSnapshot } from "../events/snapshot.ts";
@@ -58,21 +58,11 @@ const ids = {
 	networkHealed: kindId("networkHealed"),
 };
 
-const offsets = {
-	sentSequence: offsetOf("messageSent", "sequence"),
-	sentTo: offsetOf("messageSent", "to"),
-	sentName: offsetOf("messageSent", "name"),
-	sentInReplyTo: offsetOf("messageSent", "inReplyTo"),
-	deliveredFrom: offsetOf("messageDelivered", "from"),
-	deliveredSequence: offsetOf("messageDelivered", "sequence"),
-	deliveredCopy: offsetOf("messageDelivered", "copy"),
-	/** The same in the events of a loss, a duplicate, a hold and a forward. */
-	sequence: offsetOf("messageDropped", "sequence"),
-	copy: offsetOf("messageDropped", "copy"),
-	reason: offsetOf("messageDropped", "reason"),
-	vertex: offsetOf("messageForwarded", "vertex"),
-	link: offsetOf("messageForwarded", "link"),
-};
+const sentOffsets = offsetsOf("messageSent");
+const deliveredOffsets = offsetsOf("messageDelivered");
+/** `sequence` and `copy` are the same in the events of a loss, a duplicate, a hold and a forward. */
+const droppedOffsets = offsetsOf("messageDropped");
+const forwardedOffsets = offsetsOf("messageForwarded");
 
 type CopyKey = number | string;
 
@@ -88,9 +78,9 @@ function keyOf({ from, sequence, copy }: Pick<Crossing, "from" | "sequence" | "c
 function identify(record: LogRecord): Pick<Crossing, "from" | "sequence" | "copy"> {
 	const isDelivery = read(record, recordKindWord) === ids.delivered;
 	return {
-		from: read(record, isDelivery ? offsets.deliveredFrom : recordNodeWord),
-		sequence: read(record, isDelivery ? offsets.deliveredSequence : offsets.sequence),
-		copy: read(record, isDelivery ? offsets.deliveredCopy : offsets.copy),
+		from: read(record, isDelivery ? deliveredOffsets.from : recordNodeWord),
+		sequence: read(record, isDelivery ? deliveredOffsets.sequence : droppedOffsets.sequence),
+		copy: read(record, isDelivery ? deliveredOffsets.copy : droppedOffsets.copy),
 	};
 }
 
@@ -170,16 +160,16 @@ export class FlightTracker {
 
 	#onSent(record: LogRecord, { routes }: NetworkState): void {
 		const from = read(record, recordNodeWord);
-		const to = read(record, offsets.sentTo);
+		const to = read(record, sentOffsets.to);
 		const directionIndex = routes.firstDirection(from, to);
 		const type = record.messageType;
 		const crossing: Crossing = {
 			from,
 			to,
-			sequence: read(record, offsets.sentSequence),
+			sequence: read(record, sentOffsets.sequence),
 			copy: 0,
-			name: read(record, offsets.sentName),
-			isReply: type === undefined ? read(record, offsets.sentInReplyTo) !== 0 : isReplyType(type),
+			name: read(record, sentOffsets.name),
+			isReply: type === undefined ? read(record, sentOffsets.inReplyTo) !== 0 : isReplyType(type),
 			directionIndex,
 			enteredUs: timeOf(record),
 			floorUs: routes.floorUsOf(directionIndex),
@@ -195,10 +185,10 @@ export class FlightTracker {
 	}
 
 	#onForwarded(record: LogRecord, { routes }: NetworkState): void {
-		const link = read(record, offsets.link);
+		const link = read(record, forwardedOffsets.link);
 		const ends = this.#plan.links[link];
 		if (ends === undefined) return;
-		const directionIndex = 2 * link + (ends.a === read(record, offsets.vertex) ? 0 : 1);
+		const directionIndex = 2 * link + (ends.a === read(record, forwardedOffsets.vertex) ? 0 : 1);
 		this.#update(record, { directionIndex, enteredUs: timeOf(record), floorUs: routes.floorUsOf(directionIndex) });
 	}
 }
@@ -232,7 +222,7 @@ export class FlightList {
 			this.#flights.set(key, { ...flight, fate: kind === ids.delivered ? "delivered" : "unknown" });
 			return;
 		}
-		const reason = dropReasons[read(record, offsets.reason)];
+		const reason = dropReasons[read(record, droppedOffsets.reason)];
 		this.#flights.set(key, { ...flight, fate: "lost", ...(reason !== undefined && { reason }) });
 	}
 }
