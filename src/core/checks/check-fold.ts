@@ -48,7 +48,6 @@ export interface CheckVerdict {
 }
 
 export interface CheckFold extends EventObserver {
-	readonly id: string;
 	readonly kindIds: ReadonlySet<number>;
 	/** The verdict for a run that has reached `endUs`. Does not change the fold. */
 	verdict(endUs: number): CheckVerdict;

@@ -24,9 +24,8 @@ import { describeRecord } from "./evidence-text.ts";
 import { type CountedSubject, createMatcher } from "./matchers.ts";
 
 export class CountFold implements CheckFold {
-	readonly id: string;
 	readonly kindIds: ReadonlySet<number>;
-	readonly #expression: string;
+	readonly #checkPlan: CheckPlan;
 	readonly #plan: Plan;
 	readonly #services: ServiceRegistry;
 	readonly #check: Check & { readonly subject: CountedSubject };
@@ -43,14 +42,13 @@ export class CountFold implements CheckFold {
 	#isPreconditionMet = false;
 
 	constructor(
-		{ id, expression }: CheckPlan,
+		checkPlan: CheckPlan,
 		check: Check & { readonly subject: CountedSubject },
 		plan: Plan,
 		services: ServiceRegistry,
 		messageTypes: MessageTypes | null = MessageTypes.forPlan(plan),
 	) {
-		this.id = id;
-		this.#expression = expression;
+		this.#checkPlan = checkPlan;
 		this.#plan = plan;
 		this.#services = services;
 		this.#check = check;
@@ -93,13 +91,7 @@ export class CountFold implements CheckFold {
 	}
 
 	clone(): CountFold {
-		const copy = new CountFold(
-			{ id: this.id, expression: this.#expression, shows: "" },
-			this.#check,
-			this.#plan,
-			this.#services,
-			this.#messageTypes,
-		);
+		const copy = new CountFold(this.#checkPlan, this.#check, this.#plan, this.#services, this.#messageTypes);
 		copy.#filter = this.#filter.clone();
 		copy.#evidence = new EvidenceList(this.#evidence.items);
 		copy.#count = this.#count;
@@ -131,7 +123,7 @@ export class CountFold implements CheckFold {
 			isMonotonic &&
 			((isUpperBound(operator) && !isSatisfied && this.#count > value - (operator === "<" ? 1 : 0)) ||
 				(isLowerBound(operator) && isSatisfied));
-		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
+		return buildVerdict(this.#checkPlan, this.#plan, {
 			endUs,
 			isSatisfied,
 			noDataReason: this.#noDataReason(endUs),

@@ -68,7 +68,6 @@ class Tally {
 }
 
 export class DeadlineFold implements CheckFold {
-	readonly id: string;
 	readonly kindIds: ReadonlySet<number>;
 	readonly #checkPlan: CheckPlan;
 	readonly #check: DeadlineCheck;
@@ -83,7 +82,6 @@ export class DeadlineFold implements CheckFold {
 
 	constructor(checkPlan: CheckPlan, check: DeadlineCheck, plan: Plan) {
 		const { subject, when } = check;
-		this.id = checkPlan.id;
 		this.#checkPlan = checkPlan;
 		this.#check = check;
 		this.#plan = plan;

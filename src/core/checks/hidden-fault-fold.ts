@@ -36,17 +36,15 @@ function createHiddenFaultMatcher({ nodes }: HiddenFaultSubject, plan: Plan): Ma
 }
 
 export class HiddenFaultFold implements CheckFold {
-	readonly id: string;
 	readonly kindIds: ReadonlySet<number>;
-	readonly #expression: string;
+	readonly #checkPlan: CheckPlan;
 	readonly #plan: Plan;
 	readonly #check: Check & { readonly subject: HiddenFaultSubject };
 	#filter: CheckEventFilter;
 	#firstFault: Evidence | null = null;
 
-	constructor({ id, expression }: CheckPlan, check: Check & { readonly subject: HiddenFaultSubject }, plan: Plan) {
-		this.id = id;
-		this.#expression = expression;
+	constructor(checkPlan: CheckPlan, check: Check & { readonly subject: HiddenFaultSubject }, plan: Plan) {
+		this.#checkPlan = checkPlan;
 		this.#plan = plan;
 		this.#check = check;
 		this.#filter = new CheckEventFilter(
@@ -62,7 +60,7 @@ export class HiddenFaultFold implements CheckFold {
 	}
 
 	clone(): HiddenFaultFold {
-		const copy = new HiddenFaultFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan);
+		const copy = new HiddenFaultFold(this.#checkPlan, this.#check, this.#plan);
 		copy.#filter = this.#filter.clone();
 		copy.#firstFault = this.#firstFault;
 		return copy;
@@ -75,7 +73,7 @@ export class HiddenFaultFold implements CheckFold {
 	verdict(endUs: number): CheckVerdict {
 		const { operator, value } = this.#check;
 		const noDataReason = this.#firstFault === null ? "no hidden fault hit these nodes" : "";
-		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
+		return buildVerdict(this.#checkPlan, this.#plan, {
 			endUs,
 			isSatisfied: this.#firstFault !== null && compare(this.#firstFault.atUs, operator, value),
 			noDataReason: this.#filter.intervals.inactiveReason(endUs) || noDataReason,

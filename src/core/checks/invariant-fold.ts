@@ -11,17 +11,15 @@ import { buildVerdict, type CheckFold, type CheckVerdict } from "./check-fold.ts
 const unknownInvariantResult = { violation: null, undecided: "no service of this lab checks it" };
 
 export class InvariantCheckFold implements CheckFold {
-	readonly id: string;
 	readonly kindIds: ReadonlySet<number>;
-	readonly #expression: string;
+	readonly #checkPlan: CheckPlan;
 	readonly #plan: Plan;
 	/** Null if no service of this lab defines the invariant. */
 	readonly #monitor: InvariantMonitor | null;
 	#lastIndex = -1;
 
-	constructor({ id, expression }: CheckPlan, invariant: Invariant | undefined, plan: Plan) {
-		this.id = id;
-		this.#expression = expression;
+	constructor(checkPlan: CheckPlan, invariant: Invariant | undefined, plan: Plan) {
+		this.#checkPlan = checkPlan;
 		this.#plan = plan;
 		this.#monitor = invariant === undefined ? null : new InvariantMonitor(plan, [invariant]);
 		this.kindIds = this.#monitor?.kindIds ?? new Set();
@@ -63,7 +61,7 @@ export class InvariantCheckFold implements CheckFold {
 			violation === null || violation.eventIndex < 0
 				? []
 				: [{ index: violation.eventIndex, atUs: violation.atUs, text: violation.description }];
-		const verdict = buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
+		const verdict = buildVerdict(this.#checkPlan, this.#plan, {
 			endUs: this.#plan.untilUs,
 			isSatisfied: violation === null,
 			noDataReason: undecided,
@@ -87,13 +85,11 @@ export class InvariantCheckFold implements CheckFold {
  * original for its verdict at that position.
  */
 class InvariantFoldView implements CheckFold {
-	readonly id: string;
 	readonly kindIds: ReadonlySet<number>;
 	readonly #original: InvariantCheckFold;
 	#lastIndex: number;
 
 	constructor(original: InvariantCheckFold, lastIndex: number) {
-		this.id = original.id;
 		this.kindIds = original.kindIds;
 		this.#original = original;
 		this.#lastIndex = lastIndex;

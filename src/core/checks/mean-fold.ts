@@ -20,9 +20,8 @@ const valueOffset = offsetOf("measured", "value");
 const measurementScale = 100;
 
 export class MeanFold implements CheckFold {
-	readonly id: string;
 	readonly kindIds: ReadonlySet<number>;
-	readonly #expression: string;
+	readonly #checkPlan: CheckPlan;
 	readonly #plan: Plan;
 	readonly #check: MeanCheck;
 	readonly #isOfSpans: boolean;
@@ -32,9 +31,8 @@ export class MeanFold implements CheckFold {
 	#sum = 0n;
 	#count = 0;
 
-	constructor({ id, expression }: CheckPlan, check: MeanCheck, plan: Plan) {
-		this.id = id;
-		this.#expression = expression;
+	constructor(checkPlan: CheckPlan, check: MeanCheck, plan: Plan) {
+		this.#checkPlan = checkPlan;
 		this.#plan = plan;
 		this.#check = check;
 		this.#isOfSpans = check.subject.event === "spanFinished";
@@ -58,7 +56,7 @@ export class MeanFold implements CheckFold {
 	}
 
 	clone(): MeanFold {
-		const copy = new MeanFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan);
+		const copy = new MeanFold(this.#checkPlan, this.#check, this.#plan);
 		const { below, equal, above } = this.#samples;
 		copy.#filter = this.#filter.clone();
 		copy.#samples = {
@@ -80,7 +78,7 @@ export class MeanFold implements CheckFold {
 		const mean = this.value();
 		const side = Math.sign(Number(this.#sum - BigInt(limit) * BigInt(this.#count)));
 		const missing = `no ${this.#plan.names[subject.name]} was ${this.#isOfSpans ? "finished" : "reported"}`;
-		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
+		return buildVerdict(this.#checkPlan, this.#plan, {
 			endUs,
 			isSatisfied: mean !== null && compare(side, operator, 0),
 			noDataReason: this.#filter.intervals.inactiveReason(endUs) || (mean === null ? missing : ""),

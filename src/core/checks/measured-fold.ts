@@ -13,23 +13,19 @@ type MeasuredSubject = Extract<Subject, { kind: "measured" }>;
 const valueOffset = offsetOf("measured", "value");
 
 export class MeasuredFold implements CheckFold {
-	readonly id: string;
 	readonly kindIds: ReadonlySet<number>;
-	readonly #expression: string;
+	readonly #checkPlan: CheckPlan;
 	readonly #plan: Plan;
 	readonly #check: Check & { readonly subject: MeasuredSubject };
-	readonly #subject: MeasuredSubject;
 	#filter: CheckEventFilter;
 	#evidence = new EvidenceList();
 	#extreme: number | null = null;
 	#extremeEvidence: Evidence | null = null;
 
-	constructor({ id, expression }: CheckPlan, check: Check & { readonly subject: MeasuredSubject }, plan: Plan) {
-		this.id = id;
-		this.#expression = expression;
+	constructor(checkPlan: CheckPlan, check: Check & { readonly subject: MeasuredSubject }, plan: Plan) {
+		this.#checkPlan = checkPlan;
 		this.#plan = plan;
 		this.#check = check;
-		this.#subject = check.subject;
 		this.#filter = new CheckEventFilter(
 			namedMatcher("measured", check.subject, plan),
 			new ActiveIntervals(check.when, plan),
@@ -42,7 +38,8 @@ export class MeasuredFold implements CheckFold {
 		if (atUs < 0) return;
 		const value = readUs(words, start + valueOffset);
 		const isExtreme =
-			this.#extreme === null || (this.#subject.extreme === "highest" ? value > this.#extreme : value < this.#extreme);
+			this.#extreme === null ||
+			(this.#check.subject.extreme === "highest" ? value > this.#extreme : value < this.#extreme);
 		const isEvidence = !this.#evidence.isFull && !compare(value, this.#check.operator, this.#check.value);
 		if (!isExtreme && !isEvidence) return;
 		const evidence = { index, atUs, text: describeRecord(words, start, this.#plan) };
@@ -53,7 +50,7 @@ export class MeasuredFold implements CheckFold {
 	}
 
 	clone(): MeasuredFold {
-		const copy = new MeasuredFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan);
+		const copy = new MeasuredFold(this.#checkPlan, this.#check, this.#plan);
 		copy.#filter = this.#filter.clone();
 		copy.#evidence = new EvidenceList(this.#evidence.items);
 		copy.#extreme = this.#extreme;
@@ -64,7 +61,7 @@ export class MeasuredFold implements CheckFold {
 	/** Whether any single value can violate the check: an upper bound on `highest` or a lower bound on `lowest`. */
 	get #appliesToEveryValue(): boolean {
 		const { operator } = this.#check;
-		return this.#subject.extreme === "highest"
+		return this.#check.subject.extreme === "highest"
 			? operator === "<=" || operator === "<"
 			: operator === ">=" || operator === ">";
 	}
@@ -77,9 +74,9 @@ export class MeasuredFold implements CheckFold {
 		const { operator, value } = this.#check;
 		const isSatisfied = this.#extreme !== null && compare(this.#extreme, operator, value);
 		const noDataReason =
-			this.#extreme === null ? `no ${this.#plan.names[this.#subject.name] ?? "number"} was reported` : "";
+			this.#extreme === null ? `no ${this.#plan.names[this.#check.subject.name] ?? "number"} was reported` : "";
 		const evidence = this.#extremeEvidence === null ? [] : [this.#extremeEvidence];
-		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
+		return buildVerdict(this.#checkPlan, this.#plan, {
 			endUs,
 			isSatisfied,
 			noDataReason: this.#filter.intervals.inactiveReason(endUs) || noDataReason,

@@ -18,12 +18,10 @@ type PercentileSubject = Extract<Subject, { kind: "percentile" }>;
 const startedOffset = offsetOf("spanFinished", "startedUs");
 
 export class PercentileFold implements CheckFold {
-	readonly id: string;
 	readonly kindIds: ReadonlySet<number>;
-	readonly #expression: string;
+	readonly #checkPlan: CheckPlan;
 	readonly #plan: Plan;
 	readonly #check: Check & { readonly subject: PercentileSubject };
-	readonly #subject: PercentileSubject;
 	#filter: CheckEventFilter;
 	#histogram = new Histogram();
 	#evidence = new EvidenceList();
@@ -31,12 +29,10 @@ export class PercentileFold implements CheckFold {
 	#belowCount = 0;
 	#equalCount = 0;
 
-	constructor({ id, expression }: CheckPlan, check: Check & { readonly subject: PercentileSubject }, plan: Plan) {
-		this.id = id;
-		this.#expression = expression;
+	constructor(checkPlan: CheckPlan, check: Check & { readonly subject: PercentileSubject }, plan: Plan) {
+		this.#checkPlan = checkPlan;
 		this.#plan = plan;
 		this.#check = check;
-		this.#subject = check.subject;
 		this.#filter = new CheckEventFilter(
 			namedMatcher("spanFinished", check.subject, plan),
 			new ActiveIntervals(check.when, plan),
@@ -61,7 +57,7 @@ export class PercentileFold implements CheckFold {
 	}
 
 	clone(): PercentileFold {
-		const copy = new PercentileFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan);
+		const copy = new PercentileFold(this.#checkPlan, this.#check, this.#plan);
 		copy.#filter = this.#filter.clone();
 		copy.#histogram = this.#histogram.clone();
 		copy.#evidence = new EvidenceList(this.#evidence.items);
@@ -75,7 +71,7 @@ export class PercentileFold implements CheckFold {
 	 * for p99.
 	 */
 	#rank(): number {
-		return Math.max(1, Math.ceil((this.#histogram.count * this.#subject.rankMilli) / allMilli));
+		return Math.max(1, Math.ceil((this.#histogram.count * this.#check.subject.rankMilli) / allMilli));
 	}
 
 	#isSatisfied(): boolean {
@@ -104,7 +100,7 @@ export class PercentileFold implements CheckFold {
 		return (
 			!isSatisfied &&
 			this.#histogram.count > 0 &&
-			this.#subject.rankMilli === allMilli &&
+			this.#check.subject.rankMilli === allMilli &&
 			(operator === "<=" || operator === "<")
 		);
 	}
@@ -115,10 +111,10 @@ export class PercentileFold implements CheckFold {
 
 	verdict(endUs: number): CheckVerdict {
 		const { count } = this.#histogram;
-		const name = this.#plan.names[this.#subject.name] ?? "span";
+		const name = this.#plan.names[this.#check.subject.name] ?? "span";
 		const isSatisfied = count > 0 && this.#isSatisfied();
 		const noDataReason = count === 0 ? `no ${name} was finished` : "";
-		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
+		return buildVerdict(this.#checkPlan, this.#plan, {
 			endUs,
 			isSatisfied,
 			noDataReason: this.#filter.intervals.inactiveReason(endUs) || noDataReason,

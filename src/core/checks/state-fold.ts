@@ -54,9 +54,8 @@ function observedViolation({ state, atUs }: StateViolation): Measurement | strin
 }
 
 export class StateFold implements CheckFold {
-	readonly id: string;
 	readonly kindIds: ReadonlySet<number>;
-	readonly #expression: string;
+	readonly #checkPlan: CheckPlan;
 	readonly #plan: Plan;
 	readonly #check: Check & { readonly subject: StateSubject };
 	readonly #mask: NodeMask;
@@ -74,9 +73,8 @@ export class StateFold implements CheckFold {
 	#cause: Evidence | null = null;
 	#violation: StateViolation | null = null;
 
-	constructor({ id, expression }: CheckPlan, check: Check & { readonly subject: StateSubject }, plan: Plan) {
-		this.id = id;
-		this.#expression = expression;
+	constructor(checkPlan: CheckPlan, check: Check & { readonly subject: StateSubject }, plan: Plan) {
+		this.#checkPlan = checkPlan;
 		this.#plan = plan;
 		this.#check = check;
 		this.#mask = new NodeMask(check.subject.nodes, plan.nodes.length);
@@ -137,7 +135,7 @@ export class StateFold implements CheckFold {
 	}
 
 	clone(): StateFold {
-		const copy = new StateFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan);
+		const copy = new StateFold(this.#checkPlan, this.#check, this.#plan);
 		copy.#intervals = this.#intervals.clone();
 		copy.#matchingNodes = new Set(this.#matchingNodes);
 		copy.#latestFieldValue = this.#latestFieldValue;
@@ -154,7 +152,7 @@ export class StateFold implements CheckFold {
 		const noDataReason = this.#hasFacts
 			? ""
 			: `no ${this.#plan.names[this.#check.subject.name] ?? "fact"} was published`;
-		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
+		return buildVerdict(this.#checkPlan, this.#plan, {
 			endUs,
 			isSatisfied: violation === null,
 			noDataReason: this.#intervals.inactiveReason(endUs) || noDataReason,

@@ -104,11 +104,10 @@ class NodeTracker implements WindowSink {
 }
 
 export class UtilisationFold implements CheckFold {
-	readonly id: string;
 	readonly kindIds: ReadonlySet<number>;
 	/** Length of the sliding window, from the check's `over` clause. */
 	readonly windowUs: number;
-	readonly #expression: string;
+	readonly #checkPlan: CheckPlan;
 	readonly #plan: Plan;
 	readonly #check: Check & { readonly subject: UtilisationSubject };
 	readonly #nodes: NodeMask;
@@ -116,9 +115,8 @@ export class UtilisationFold implements CheckFold {
 	#peak = new Peak();
 	#trackers: (NodeTracker | undefined)[];
 
-	constructor({ id, expression }: CheckPlan, check: Check & { readonly subject: UtilisationSubject }, plan: Plan) {
-		this.id = id;
-		this.#expression = expression;
+	constructor(checkPlan: CheckPlan, check: Check & { readonly subject: UtilisationSubject }, plan: Plan) {
+		this.#checkPlan = checkPlan;
 		this.#plan = plan;
 		this.#check = check;
 		this.windowUs = check.subject.overUs;
@@ -145,7 +143,7 @@ export class UtilisationFold implements CheckFold {
 	}
 
 	clone(): UtilisationFold {
-		const copy = new UtilisationFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan);
+		const copy = new UtilisationFold(this.#checkPlan, this.#check, this.#plan);
 		const peak = this.#peak.clone();
 		copy.#intervals = this.#intervals.clone();
 		copy.#peak = peak;
@@ -187,7 +185,7 @@ export class UtilisationFold implements CheckFold {
 		const peak = this.#peakAt(endUs);
 		const isSatisfied = compare(peak.ratio, this.#check.operator, this.#check.value);
 		const isTooShort = this.#intervals.longestUs(endUs) < this.windowUs;
-		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
+		return buildVerdict(this.#checkPlan, this.#plan, {
 			endUs,
 			isSatisfied,
 			noDataReason:
