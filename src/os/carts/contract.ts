@@ -3,7 +3,9 @@
  * cart is a set, so adding an item twice has the same effect as once, and a request without an answer can be repeated
  * (PUT, RFC 9110 9.2.2). Plain data.
  */
+
 import type { PlainValue } from "../../shared/codec.ts";
+import { isPlainMap } from "../../shared/encoding/plain-value.ts";
 
 export const cartPath = "/cart";
 
@@ -20,17 +22,13 @@ function isShortText(value: PlainValue | undefined): value is string {
 	return typeof value === "string" && value.length > 0 && value.length <= textLengthMax;
 }
 
-function isRecord(value: unknown): value is { readonly [field: string]: PlainValue | undefined } {
-	return typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);
-}
-
 /** Checks whether the content is a valid request. */
 export function isCartRequest(content: unknown, method: string): content is CartRequest {
-	return isRecord(content) && isShortText(content.cart) && (method === "GET" || isShortText(content.item));
+	return isPlainMap(content) && isShortText(content.cart) && (method === "GET" || isShortText(content.item));
 }
 
 export function isCartContent(content: unknown): content is CartContent {
-	return isRecord(content) && typeof content.by === "string" && isTexts(content.items);
+	return isPlainMap(content) && typeof content.by === "string" && isTexts(content.items);
 }
 
 export function isTexts(value: unknown): value is readonly string[] {

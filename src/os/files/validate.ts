@@ -1,17 +1,12 @@
 /** Checks the bodies of messages, which can contain anything. Only valid requests are processed. Pure. */
+import { isPlainMap } from "../../shared/encoding/plain-value.ts";
 import type { DoubtRequest, HaveRequest, LastPacket, ReadRequest, WriteRequest } from "./protocol.ts";
 import { parsePart } from "./records.ts";
-
-type Fields = { readonly [field: string]: unknown };
 
 const partBytesMax = 524_288;
 const packetsMax = 65_536;
 const machinesMax = 9;
 const hopUsMax = 60_000_000;
-
-function isFields(value: unknown): value is Fields {
-	return typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);
-}
 
 function isCount(value: unknown, max: number): value is number {
 	return Number.isSafeInteger(value) && (value as number) >= 0 && (value as number) <= max;
@@ -23,7 +18,7 @@ function isPart(value: unknown): value is string {
 
 function isLast(value: unknown): value is LastPacket {
 	return (
-		isFields(value) &&
+		isPlainMap(value) &&
 		isCount(value.packets, packetsMax) &&
 		isCount(value.bytes, partBytesMax) &&
 		isCount(value.sum, 0xffffffff)
@@ -32,7 +27,12 @@ function isLast(value: unknown): value is LastPacket {
 
 /** @param known the names of all nodes */
 export function asWrite(body: unknown, known: ReadonlySet<string>): WriteRequest | null {
-	if (!isFields(body) || !isPart(body.part) || !isCount(body.packet, packetsMax) || !(body.bytes instanceof Uint8Array))
+	if (
+		!isPlainMap(body) ||
+		!isPart(body.part) ||
+		!isCount(body.packet, packetsMax) ||
+		!(body.bytes instanceof Uint8Array)
+	)
 		return null;
 	const { bytes, sums, last, rest } = body;
 	if (!isCount(body.chunkBytes, partBytesMax) || body.chunkBytes === 0 || !isCount(body.hopUs, hopUsMax)) return null;
@@ -49,11 +49,11 @@ export function asWrite(body: unknown, known: ReadonlySet<string>): WriteRequest
 }
 
 export function asPart(body: unknown): HaveRequest | ReadRequest | null {
-	return isFields(body) && isPart(body.part) ? { part: body.part } : null;
+	return isPlainMap(body) && isPart(body.part) ? { part: body.part } : null;
 }
 
 export function asDoubt(body: unknown): DoubtRequest | null {
-	return isFields(body) && isPart(body.part) && isCount(body.copy, Number.MAX_SAFE_INTEGER)
+	return isPlainMap(body) && isPart(body.part) && isCount(body.copy, Number.MAX_SAFE_INTEGER)
 		? { part: body.part, copy: body.copy }
 		: null;
 }

@@ -1,5 +1,7 @@
 /** The messages between servers, database, witness, power switch and customers of the pair. Pure. */
+
 import type { PlainValue } from "../../core/node-api.ts";
+import { asMap } from "../../shared/encoding/plain-value.ts";
 import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import type { Role } from "./fact-names.ts";
 
@@ -79,18 +81,12 @@ export function isCountBody(body: PlainValue): body is number {
 	return isCount(body);
 }
 
-function fieldsOf(body: PlainValue): { readonly [key: string]: PlainValue } {
-	return typeof body === "object" && body !== null && !Array.isArray(body) && !(body instanceof Uint8Array)
-		? (body as { readonly [key: string]: PlainValue })
-		: {};
-}
-
 export function readWrite(body: PlainValue): WriteRequest | null {
-	const { token, number, order } = fieldsOf(body);
+	const { token, number, order } = asMap(body);
 	return isCount(token) && isCount(number) && isOrder(order ?? null) ? { token, number, order: order as string } : null;
 }
 
 export function readHeartbeat(body: PlainValue): Heartbeat | null {
-	const { role, token } = fieldsOf(body);
+	const { role, token } = asMap(body);
 	return (role === "standby" || role === "taking-over" || role === "active") && isCount(token) ? { role, token } : null;
 }

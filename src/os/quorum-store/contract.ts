@@ -1,5 +1,4 @@
 /** The messages of the quorum store, between a client and a node, and between nodes. Pure. */
-import type { PlainValue } from "../../core/node-api.ts";
 import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import type { Vector, Version } from "./fact-names.ts";
 import type { Reconciliation } from "./versions.ts";
@@ -52,10 +51,4 @@ const keyCharsMax = 200;
 
 export function isKey(value: unknown): value is string {
 	return typeof value === "string" && value !== "" && value.length <= keyCharsMax;
-}
-
-export function fieldsOf(body: PlainValue): { readonly [key: string]: PlainValue } {
-	return typeof body === "object" && body !== null && !Array.isArray(body) && !(body instanceof Uint8Array)
-		? (body as { readonly [key: string]: PlainValue })
-		: {};
 }

@@ -2,6 +2,7 @@
  * A database without a leader. Each node accepts requests and asks the N nodes that store the key. It also works where
  * consensus would have no majority. The price: there can be several versions without an order.
  */
+
 import type {
 	Inspection,
 	Message,
@@ -11,6 +12,7 @@ import type {
 	ServiceDefinition,
 	Task,
 } from "../../core/node-api.ts";
+import { asMap } from "../../shared/encoding/plain-value.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { Forgotten } from "../common/journal/forgotten.ts";
 import { type QuorumConfig, quorumSettings, readQuorumConfig } from "./config.ts";
@@ -18,7 +20,6 @@ import {
 	compareMessage,
 	copiesMessage,
 	fetchMessage,
-	fieldsOf,
 	getMessage,
 	isKey,
 	type PutRequest,
@@ -142,7 +143,7 @@ class QuorumNode {
 	}
 
 	*#put(message: Message): Task {
-		const { key, items, vector, by } = fieldsOf(message.body);
+		const { key, items, vector, by } = asMap(message.body);
 		if (!isKey(key) || !isItems(items) || !isVector(vector) || typeof by !== "string") return;
 		const request: PutRequest = { key, items, vector, by };
 		const span = this.#ctx.startSpan(serveSpan);

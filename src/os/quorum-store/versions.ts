@@ -7,7 +7,9 @@
  *
  * @source Parker and others, Detection of Mutual Inconsistency (1983); Dynamo (SOSP 2007), section 4.4
  */
+
 import type { PlainValue } from "../../core/node-api.ts";
+import { isPlainMap } from "../../shared/encoding/plain-value.ts";
 import type { Vector, Version } from "./fact-names.ts";
 
 export const reconciliations = ["vector", "clock"] as const;
@@ -76,13 +78,9 @@ export function itemsOf(versions: readonly Version[]): readonly string[] {
 
 const versionsMax = 1_000;
 
-function isRecord(value: unknown): value is { readonly [key: string]: unknown } {
-	return typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);
-}
-
 export function isVector(value: unknown): value is Vector {
 	return (
-		isRecord(value) && Object.values(value).every((count) => Number.isSafeInteger(count) && (count as number) >= 0)
+		isPlainMap(value) && Object.values(value).every((count) => Number.isSafeInteger(count) && (count as number) >= 0)
 	);
 }
 
@@ -94,7 +92,7 @@ export function isItems(value: unknown): value is readonly string[] {
 export function readVersions(value: PlainValue | undefined): readonly Version[] | null {
 	if (!Array.isArray(value) || value.length > versionsMax) return null;
 	const isVersion = (item: unknown): boolean =>
-		isRecord(item) &&
+		isPlainMap(item) &&
 		isVector(item.vector) &&
 		isItems(item.items) &&
 		Number.isSafeInteger(item.stampUs) &&

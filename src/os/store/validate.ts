@@ -1,5 +1,7 @@
 /** Checks requests from clients, which can contain anything. Only valid transactions reach the log. Pure. */
+
 import { encode, type PlainValue } from "../../shared/codec.ts";
+import { isPlainMap } from "../../shared/encoding/plain-value.ts";
 import {
 	type Condition,
 	keyLengthMax,
@@ -10,12 +12,6 @@ import {
 	rangeLimitMax,
 	valueBytesMax,
 } from "./contract.ts";
-
-type Fields = { readonly [field: string]: PlainValue | undefined };
-
-function isFields(value: unknown): value is Fields {
-	return typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);
-}
 
 function isKey(value: unknown): value is string {
 	return typeof value === "string" && value.length > 0 && value.length <= keyLengthMax;
@@ -42,7 +38,7 @@ function valueError(value: PlainValue | undefined): string | null {
 }
 
 function conditionError(item: unknown): string | null {
-	if (!isFields(item) || !isKey(item.key)) return `a key must be a text of 1 to ${keyLengthMax} characters`;
+	if (!isPlainMap(item) || !isKey(item.key)) return `a key must be a text of 1 to ${keyLengthMax} characters`;
 	const { is } = item as Partial<Condition>;
 	if (is === "absent") return null;
 	if (is === "version") return isCount(item.version) ? null : "a version must be a whole number";
@@ -50,7 +46,7 @@ function conditionError(item: unknown): string | null {
 }
 
 function operationError(item: unknown, mayWrite: boolean): string | null {
-	if (!isFields(item)) return "an operation is missing";
+	if (!isPlainMap(item)) return "an operation is missing";
 	const { do: what } = item as Partial<Operation>;
 	if (what === "range") {
 		const isBounded = isCount(item.limit) && (item.limit as number) <= rangeLimitMax;
@@ -67,11 +63,11 @@ function operationError(item: unknown, mayWrite: boolean): string | null {
 
 /** @returns the reason why this is not a valid run request, or null */
 export function runRequestError(body: unknown): string | null {
-	if (!isFields(body)) return "the request is empty";
+	if (!isPlainMap(body)) return "the request is empty";
 	const { session, sequence, answered, transaction } = body as Partial<RunRequest>;
 	if (!isCount(session) || !isCount(sequence) || !isCount(answered))
 		return "session, sequence and answered must be whole numbers";
-	if (!isFields(transaction)) return "the transaction is missing";
+	if (!isPlainMap(transaction)) return "the transaction is missing";
 	return (
 		firstError(transaction.when, conditionError) ??
 		firstError(transaction.run, (item) => operationError(item, true)) ??
@@ -81,6 +77,6 @@ export function runRequestError(body: unknown): string | null {
 
 /** @returns the reason why this is not a valid read request, or null */
 export function readRequestError(body: unknown): string | null {
-	if (!isFields(body)) return "the request is empty";
+	if (!isPlainMap(body)) return "the request is empty";
 	return firstError((body as Partial<ReadRequest>).operations, (item) => operationError(item, false));
 }

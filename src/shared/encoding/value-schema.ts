@@ -2,6 +2,7 @@
  * Schemas for plain values, from which both a type and a validator derive. Services declare their facts with them
  * instead of zod, which would slow the start of every node thread. Pure.
  */
+import { isPlainMap } from "./plain-value.ts";
 
 type Guard<Value> = (value: unknown) => value is Value;
 
@@ -28,14 +29,10 @@ type OptionalFields<Fields> = {
 
 type Flatten<Fields> = { readonly [Name in keyof Fields]: Fields[Name] };
 
-function isObject(value: unknown): value is { readonly [field: string]: unknown } {
-	return typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);
-}
-
 function matches(schema: Schema, value: unknown): boolean {
 	if (typeof schema === "function") return schema(value);
 	return (
-		isObject(value) &&
+		isPlainMap(value) &&
 		Object.entries(schema).every(([name, field]) =>
 			matches(field, Object.hasOwn(value, name) ? value[name] : undefined),
 		)
@@ -89,7 +86,7 @@ export const is = {
 	/** An object with arbitrary keys. */
 	record<Item extends Schema>(item: Item): Guard<{ readonly [key: string]: SchemaType<Item> }> {
 		return (value): value is { readonly [key: string]: SchemaType<Item> } =>
-			isObject(value) && Object.values(value).every((element) => matches(item, element));
+			isPlainMap(value) && Object.values(value).every((element) => matches(item, element));
 	},
 } as const;
 

@@ -11,6 +11,7 @@ import { parseScheduled } from "../command/command-grammar.ts";
 import { describeLateness } from "../command/command-rule.ts";
 import { rejectSkip } from "../command/descriptors/skip.ts";
 import { formatHiddenFault, isHiddenFault, parseHiddenFault } from "../command/hidden-fault.ts";
+import { isPlainMap } from "../encoding/plain-value.ts";
 import type { CheckPlan, HiddenFault, NodePlan, Plan, ScheduledCommand } from "../plan/plan.ts";
 import type { Program } from "../program/program.ts";
 import { suggestionHint } from "../text/nearest.ts";
@@ -33,15 +34,7 @@ import type { ProblemCause } from "./problem-cause.ts";
 import type { LabProblem } from "./problems.ts";
 import { LabPrograms } from "./programs.ts";
 import { type LabSearch, validateSearch } from "./search-section.ts";
-import {
-	isMapValue,
-	type LabHead,
-	type LabSections,
-	readHead,
-	readSections,
-	resolveScenario,
-	toEntries,
-} from "./sections.ts";
+import { type LabHead, type LabSections, readHead, readSections, resolveScenario, toEntries } from "./sections.ts";
 import { ServiceBinder, type ServiceInfo, type ValueOrigin } from "./services.ts";
 import { type Entry, valueAt } from "./shape.ts";
 import type { FileSource, LabSource } from "./source.ts";
@@ -263,7 +256,7 @@ function unknownVariant(requested: string, known: readonly string[]): OverrideEr
 /** The file's data with every `${name}` substituted, except in the `parameters` section. */
 function substituteAll(source: LabSource, values: ReadonlyMap<string, ParameterValue>): PlainValue {
 	const { data } = source;
-	if (!isMapValue(data)) return data;
+	if (!isPlainMap(data)) return data;
 	const entries = Object.entries(data as { readonly [key: string]: PlainValue });
 	return Object.fromEntries(
 		entries.map(([key, value]) => {
@@ -276,7 +269,7 @@ function substituteAll(source: LabSource, values: ReadonlyMap<string, ParameterV
 
 /** Unknown parameters stay in the sentence, so that the substitution reports them. */
 function wordCheck(check: PlainValue, values: ReadonlyMap<string, ParameterValue>): PlainValue {
-	if (!isMapValue(check)) return check;
+	if (!isPlainMap(check)) return check;
 	const fields = check as { readonly [key: string]: PlainValue };
 	const { expression, shows } = fields;
 	if (typeof expression !== "string" || typeof shows !== "string") return check;

@@ -2,8 +2,10 @@
  * Reads the sections of a lab file entry by entry, so that one error does not hide others, and checks the ids that
  * sections share. Pure.
  */
+
 import type { z } from "zod";
 import type { PlainValue } from "../codec.ts";
+import { asMap, isPlainMap, type PlainMap } from "../encoding/plain-value.ts";
 import { suggestionHint, unknownKeyHint } from "../text/nearest.ts";
 import { checkParameters } from "./parameters.ts";
 import type { Path } from "./problems.ts";
@@ -29,7 +31,6 @@ import { type LabSearch, readSearch } from "./search-section.ts";
 import { type Entries, type Entry, readEntries, readShape } from "./shape.ts";
 import type { LabSource } from "./source.ts";
 
-type RawMap = { readonly [key: string]: PlainValue | undefined };
 type EntriesOf<Schema extends z.ZodType> = Entries<z.output<Schema>>;
 
 /** The parts of the file that are needed before parameter substitution. */
@@ -40,7 +41,7 @@ export interface LabHead {
 	/** Unvalidated variants; their schema is checked after substitution. */
 	readonly variants: readonly {
 		readonly id: PlainValue | undefined;
-		readonly parameters: RawMap;
+		readonly parameters: PlainMap;
 		readonly path: Path;
 		readonly raw: PlainValue;
 	}[];
@@ -60,21 +61,17 @@ export interface LabSections {
 	readonly search: LabSearch | undefined;
 }
 
-export function isMapValue(value: PlainValue | undefined): value is RawMap & PlainValue {
-	return typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);
-}
-
 /** Reads the parameters and raw variants, and reports invalid parameters. */
 export function readHead(source: LabSource): LabHead {
-	const data: RawMap = isMapValue(source.data) ? source.data : {};
+	const data = asMap(source.data);
 	const parameters = readEntries(source, parameterSchema, data.parameters, ["parameters"], entriesMax.parameters);
 	checkParameters(source, parameters.entries);
 	const list = Array.isArray(data.variants) ? (data.variants as readonly PlainValue[]) : [];
 	const variants = list.slice(0, entriesMax.variants).map((item, index): LabHead["variants"][number] => {
-		const fields: RawMap = isMapValue(item) ? item : {};
+		const fields = asMap(item);
 		return {
 			id: fields.id,
-			parameters: isMapValue(fields.parameters) ? fields.parameters : {},
+			parameters: isPlainMap(fields.parameters) ? fields.parameters : {},
 			path: ["variants", index],
 			raw: item,
 		};
@@ -82,7 +79,7 @@ export function readHead(source: LabSource): LabHead {
 	const validIndices = new Set(parameters.entries.map(({ path }) => path.at(-1)));
 	const raw = Array.isArray(data.parameters) ? (data.parameters as readonly PlainValue[]) : [];
 	const invalidParameters = raw.flatMap((item, index) =>
-		!validIndices.has(index) && isMapValue(item) && typeof item.name === "string" ? [item.name] : [],
+		!validIndices.has(index) && isPlainMap(item) && typeof item.name === "string" ? [item.name] : [],
 	);
 	return { parameters, invalidParameters, variants };
 }
@@ -111,7 +108,7 @@ function rejectDuplicateAliases(
 /** Placeholder for an invalid head, so that validation can continue. */
 const placeholderHead: HeadFile = { id: "lab", title: "", shows: "", duration: 1 };
 
-function readTopLevelKeys(source: LabSource, data: RawMap): HeadFile {
+function readTopLevelKeys(source: LabSource, data: PlainMap): HeadFile {
 	for (const key of Object.keys(data)) {
 		if (headKeys.includes(key) || sectionKeys.includes(key)) continue;
 		source.reportKey([], key, `unknown key "${key}"${unknownKeyHint(key, [...headKeys, ...sectionKeys])}`);
@@ -122,11 +119,11 @@ function readTopLevelKeys(source: LabSource, data: RawMap): HeadFile {
 
 /** Reads all sections except the parameters; reports schema errors and invalid check and variant ids. */
 export function readSections(source: LabSource, data: PlainValue): LabSections {
-	if (!isMapValue(data)) {
+	if (!isPlainMap(data)) {
 		source.report([], "expected a map that begins with id, title and shows");
 		data = {};
 	}
-	const fields: RawMap = isMapValue(data) ? data : {};
+	const fields = asMap(data);
 	const read = <Schema extends z.ZodType>(schema: Schema, name: keyof typeof entriesMax): EntriesOf<Schema> =>
 		readEntries(source, schema, fields[name], [name], entriesMax[name]);
 	const scenarioKey = usedKey(fields, "scenario");

@@ -2,7 +2,9 @@
  * Finds the parameters that have no effect in a variant, because the variant replaces every value that refers to them.
  * Used when setting up a run. Pure.
  */
+
 import type { PlainValue } from "../codec.ts";
+import { asMap, type PlainMap } from "../encoding/plain-value.ts";
 import { globMatches } from "../plan/plan-index.ts";
 import type { ParameterValues } from "./parameters.ts";
 
@@ -13,12 +15,6 @@ export interface VariantValues {
 	readonly unused: readonly string[];
 }
 
-type RawMap = { readonly [key: string]: PlainValue | undefined };
-
-const asMap = (value: PlainValue | undefined): RawMap =>
-	typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array)
-		? (value as RawMap)
-		: {};
 const asList = (value: PlainValue | undefined): readonly PlainValue[] =>
 	Array.isArray(value) ? (value as readonly PlainValue[]) : [];
 
@@ -29,14 +25,14 @@ function collectReferences(value: PlainValue | undefined, names: Set<string>): v
 }
 
 /** True if the target matches every node of the entry, judged by three sample numbers of a group. */
-function matchesWholeGroup(target: string, node: RawMap): boolean {
+function matchesWholeGroup(target: string, node: PlainMap): boolean {
 	if (target.startsWith("@")) return node.region === target.slice(1);
 	const name = String(node.name ?? "");
 	return [1, 2, 10].every((number) => globMatches(target, name.replace("{n}", String(number))));
 }
 
 /** A node's entry without the config keys that the variant overrides on all of the entry's nodes. */
-function withoutOverriddenKeys(node: PlainValue, overrides: readonly RawMap[]): PlainValue {
+function withoutOverriddenKeys(node: PlainValue, overrides: readonly PlainMap[]): PlainValue {
 	const fields = asMap(node);
 	const services = asList(fields.services).map((serviceEntry): PlainValue => {
 		const { service, config } = asMap(serviceEntry);

@@ -4,7 +4,9 @@
  * tombstone, because it can cancel an item of another fact's list. Bounded: the least recently published entries are
  * evicted. Pure.
  */
+
 import type { PlainValue } from "../codec.ts";
+import { asMap } from "../encoding/plain-value.ts";
 import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../events/event-record.ts";
 import { decodeOrNull } from "../events/preview.ts";
 
@@ -119,9 +121,7 @@ function readKeyAndTombstone(value: PlainValue): {
 	readonly isGone: boolean;
 	readonly hasReason: boolean;
 } {
-	if (typeof value !== "object" || value === null || Array.isArray(value) || value instanceof Uint8Array)
-		return { key: "", isGone: false, hasReason: false };
-	const { key, gone, why } = value as { readonly [field: string]: PlainValue | undefined };
+	const { key, gone, why } = asMap(value);
 	return {
 		key: typeof key === "string" ? key.slice(0, keyCharsMax) : "",
 		isGone: gone === true,
