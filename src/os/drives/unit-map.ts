@@ -33,10 +33,6 @@ export class UnitMap {
 		return this.#lostStripes;
 	}
 
-	get units(): number {
-		return this.#holder.length;
-	}
-
 	stripeOf(unit: number): number {
 		return Math.floor(unit / this.code.units);
 	}

@@ -40,10 +40,6 @@ export class Raft {
 		this.#state = new RaftState(dependencies);
 	}
 
-	get self(): string {
-		return this.#state.self;
-	}
-
 	get role(): Role {
 		return this.#state.role;
 	}

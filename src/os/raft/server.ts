@@ -185,10 +185,6 @@ export class RaftServer {
 		return this.#raft?.leader ?? null;
 	}
 
-	get isReady(): boolean {
-		return this.#raft !== null;
-	}
-
 	/** Applies a command once on every server. */
 	*execute(command: SessionCommand): Task<Execution<SessionAnswer>> {
 		const position = this.#raft?.propose(command, encode(command).length) ?? null;

@@ -8,7 +8,6 @@ import type { Plan } from "./plan.ts";
 export const namePattern = /^[A-Za-z][A-Za-z0-9_-]{0,62}$/;
 
 export interface PlanIndex {
-	readonly plan: Plan;
 	/** Indexed by vertex: nodes first, then switches. */
 	readonly vertexNames: readonly string[];
 	readonly nodeNames: readonly string[];
@@ -68,7 +67,6 @@ function buildIndex(plan: Plan): PlanIndex {
 		connect(b, a, link);
 	}
 	return {
-		plan,
 		vertexNames,
 		nodeNames,
 		vertexOf: (name) => vertices.get(name),

@@ -144,10 +144,6 @@ export class Projection {
 		return copy;
 	}
 
-	get virtualUs(): number {
-		return this.#virtualUs;
-	}
-
 	get events(): number {
 		return this.#eventCount;
 	}

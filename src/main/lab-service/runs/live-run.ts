@@ -240,11 +240,6 @@ export class LiveRun {
 		await this.ended;
 	}
 
-	/** Terminates the run; only committed events remain in the file. */
-	async kill(): Promise<void> {
-		await this.#run.kill();
-	}
-
 	#handleMessage(message: FromCluster): void {
 		switch (message.kind) {
 			case "commandAccepted":

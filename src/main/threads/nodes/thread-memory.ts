@@ -63,14 +63,12 @@ export interface RingSizes {
 
 export class ThreadMemory {
 	readonly memory: SharedArrayBuffer;
-	readonly sizes: RingSizes;
 	readonly inbox: RingRegion;
 	readonly outbox: RingRegion;
 	readonly #words: Int32Array;
 
 	constructor(memory: SharedArrayBuffer, sizes: RingSizes) {
 		this.memory = memory;
-		this.sizes = sizes;
 		this.inbox = { memory, offsetBytes: headerBytes, dataBytes: sizes.inboxBytes };
 		this.outbox = {
 			memory,

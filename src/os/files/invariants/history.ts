@@ -30,10 +30,6 @@ export class History {
 	readonly #openings = new Map<string, Opening>();
 	#count = 0;
 
-	get count(): number {
-		return this.#count;
-	}
-
 	changeOf(id: string): Change | undefined {
 		return this.#byId.get(id);
 	}
