@@ -20,7 +20,6 @@ export const windowStrings = {
 			`Quorate ${version}, engine ${engine}. MIT licence. The licences of its libraries and fonts are in THIRD-PARTY-NOTICES.txt.`,
 		aboutButton: "About Quorate",
 		home: "All labs and sessions",
-		advice: "What to do",
 	},
 	textSize: {
 		button: "Text size",

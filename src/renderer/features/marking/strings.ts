@@ -5,7 +5,6 @@ import { formatCount } from "../../../shared/units.ts";
 export const markingStrings = {
 	marking: {
 		title: "Mark hand-ins",
-		about: "Run the hand-ins of a class again, and mark them",
 		openKey: "Open the key…",
 		openFolder: "Open a folder…",
 		openFiles: "Open files…",

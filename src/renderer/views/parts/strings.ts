@@ -10,7 +10,6 @@ export const viewStrings = {
 	malformed: (count: number) => `This view may be wrong: ${plural(count, "value")} in the session cannot be read`,
 	truncated: (count: number) => `The counts above cover only the latest ${plural(count, "fact")}.`,
 	status: drawingLabels.nodeStates,
-	node: "Node",
 	/** Summarises which facts in the view are in the selected event's causal past or future (its cone). */
 	cone: {
 		self: "selected event",

@@ -44,7 +44,6 @@ export const clusterStrings = {
 		node: "Node",
 		state: "State",
 		load: "Load",
-		clock: "Clock",
 		perSecond: "in/s",
 		period: (fromSeconds: number, toSeconds: number) => `${fromSeconds} s to ${toSeconds} s`,
 		ratesNote: (period: string) => `Load and incoming messages in the last whole second, ${period}.`,

@@ -39,7 +39,6 @@ export const labStrings = {
 		changeSeed: "Run with another seed…",
 		branch: branchLabel,
 		past: "Viewing the past",
-		present: "Live",
 		recorded: "Replay",
 		paused: "Paused",
 		playing: "Running",
@@ -136,8 +135,6 @@ export const labStrings = {
 		hintPast: "This command will create a new branch.",
 		timePassed: (time: string) => `${time} has passed. Go back to an earlier time first, or leave out the time.`,
 		late: (lateness: string, end: string) => `This command ${lateness}: the run ends at ${end}.`,
-		none: "No matching command",
-		window: "Window",
 	},
 	keys: {
 		title: "Keyboard shortcuts",

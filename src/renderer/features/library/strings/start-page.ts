@@ -15,7 +15,6 @@ export const startPageStrings = {
 		currentLesson: "You are here",
 		start: "Start",
 		continue: "Continue",
-		again: "Open again",
 		allDone: "You have done all lessons",
 		allDoneNext: "Now explore the labs: run them, break them, and look into every node.",
 		invalidLessons: (files: readonly string[]) =>
