@@ -72,8 +72,8 @@ export function clipText(text: string, size: number, widthPx: number): string {
 }
 
 /** Path data of a polyline. */
-export function polylinePath(points: readonly { readonly x: number; readonly y: number }[], isClosed = false): string {
-	return `M${points.map(({ x, y }) => `${svgNumber(x)} ${svgNumber(y)}`).join("L")}${isClosed ? "Z" : ""}`;
+export function polylinePath(points: readonly { readonly x: number; readonly y: number }[]): string {
+	return `M${points.map(({ x, y }) => `${svgNumber(x)} ${svgNumber(y)}`).join("L")}`;
 }
 
 export interface SvgDocumentOptions {

@@ -6,7 +6,7 @@ import { strings } from "../strings.ts";
 import { useApp } from "./context.ts";
 import { TextSizeButton } from "./TextSizeButton.tsx";
 
-export function HeaderButtons({ hasHelpLabel = false }: { readonly hasHelpLabel?: boolean }): ReactElement {
+export function HeaderButtons(): ReactElement {
 	const app = useApp();
 	const theme = useStore(app.store, (state) => state.theme);
 	const themeLabel = strings.app.themeButton(strings.app.theme[theme]);
@@ -25,12 +25,12 @@ export function HeaderButtons({ hasHelpLabel = false }: { readonly hasHelpLabel?
 			</button>
 			<button
 				type="button"
-				className={hasHelpLabel ? "button quiet" : "button quiet icon"}
+				className="button quiet icon"
 				title={strings.app.help}
-				{...(hasHelpLabel ? {} : { "aria-label": strings.app.help })}
+				aria-label={strings.app.help}
 				onClick={() => app.openDialog({ kind: "keys" })}
 			>
-				{hasHelpLabel && strings.app.help} <kbd>?</kbd>
+				<kbd>?</kbd>
 			</button>
 		</>
 	);
