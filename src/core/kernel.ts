@@ -10,6 +10,7 @@
  */
 
 import { canonicalLine } from "../shared/command/command-grammar.ts";
+import type { WatchdogHalt } from "../shared/command/descriptors/halt.ts";
 import { isSkipLine } from "../shared/command/descriptors/skip.ts";
 import { ByteArena, lengthOf } from "../shared/encoding/byte-range.ts";
 import { assert } from "../shared/errors.ts";
@@ -37,7 +38,7 @@ import { KernelEvents } from "./kernel/kernel-events.ts";
 import type { NodeState } from "./kernel/node-state.ts";
 import { type Firing, RuleRunner } from "./kernel/rule-runner.ts";
 import { messageFromRecord, readReceiver } from "./kernel/sent-message.ts";
-import { formatHalt, parseHalt, type WatchdogHalt } from "./kernel/watchdog-halt.ts";
+import { formatHalt, parseHalt } from "./kernel/watchdog-halt.ts";
 import { WindowMerge } from "./kernel/window-merge.ts";
 import { type InFlightSummary, Network } from "./network/network.ts";
 import type { Inspection, PlainValue } from "./node-api.ts";

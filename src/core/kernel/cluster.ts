@@ -5,6 +5,7 @@
  */
 
 import type { Command } from "../../shared/command/command.ts";
+import type { WatchdogHalt } from "../../shared/command/descriptors/halt.ts";
 import { assert, fail, required } from "../../shared/errors.ts";
 import type { CrashReason, DriveFailureCause, EventKind } from "../../shared/events/event-schema.ts";
 import { faultChangeOf } from "../../shared/events/node-faults.ts";
@@ -22,7 +23,6 @@ import { type Philox, purposes, wordToRatio } from "../random.ts";
 import type { ControlQueue } from "./control-queue.ts";
 import type { FieldValues, KernelEvents } from "./kernel-events.ts";
 import { type NodeState, type NodeStatus, newNodeState } from "./node-state.ts";
-import type { WatchdogHalt } from "./watchdog-halt.ts";
 
 export interface ClusterDependencies {
 	readonly plan: Plan;

@@ -2,18 +2,11 @@
  * The watchdog's decision to halt a node whose handler hung or ran out of memory. It depends on real time, so it is
  * recorded as a `halt` command, which stops the node at the same handler in a replay.
  */
+
 import { formatCommand, parseCommand } from "../../shared/command/command-grammar.ts";
+import type { WatchdogHalt } from "../../shared/command/descriptors/halt.ts";
 import { assert } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
-
-/** Crashes `node` instead of running handler number `step`. */
-export interface WatchdogHalt {
-	readonly node: number;
-	readonly incarnation: number;
-	/** Counted from 1 across all incarnations of the node. */
-	readonly step: number;
-	readonly reason: "hung" | "outOfMemory";
-}
 
 export function formatHalt(halt: WatchdogHalt, plan: Plan): string {
 	return formatCommand({ kind: "halt", ...halt }, plan);

@@ -2,6 +2,7 @@
  * Turns user options into a run task and a session header, applying defaults and limits. Shared by all hosts; starts
  * nothing.
  */
+
 import { randomInt } from "node:crypto";
 import { availableParallelism } from "node:os";
 import {
@@ -19,6 +20,7 @@ import { registry } from "../../os/registry.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { eventSchemaVersion } from "../../shared/events/event-schema.ts";
+import type { LabOverrides } from "../../shared/lab/compile.ts";
 import type { LabDescription } from "../../shared/lab/describe.ts";
 import { type Plan, toStoredPlan } from "../../shared/plan/plan.ts";
 import { programService } from "../../shared/program/program.ts";
@@ -89,7 +91,7 @@ function chooseExecutor(plan: Plan, speed: Speed, given: ExecutorOverrides): Exe
 	return isTooLarge ? fallback : executorOptionsFor("threads", { ...overrides, fallback });
 }
 
-export interface LabOptions {
+export interface LabOptions extends LabOverrides {
 	/** Id or path. */
 	readonly lab: string;
 	/**
@@ -97,14 +99,6 @@ export interface LabOptions {
 	 * messages.
 	 */
 	readonly stored?: { readonly text: string; readonly guide: string } | undefined;
-	readonly variant?: string | undefined;
-	readonly parameters?: { readonly [name: string]: string } | undefined;
-	readonly untilUs?: number | undefined;
-	/** Extra scenario commands, such as `6s crash web-3`. */
-	readonly story?: readonly string[] | undefined;
-	readonly exploreRaces?: boolean | undefined;
-	readonly withoutScenario?: boolean | undefined;
-	readonly invariants?: readonly string[] | undefined;
 }
 
 export interface PreparedLab {

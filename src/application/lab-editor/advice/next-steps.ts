@@ -1,6 +1,7 @@
 /**
  * Tells a lab that is unfinished from one that is wrong, and proposes the edit that brings it closer to running. Pure.
  */
+import type { NamedNode } from "../../../shared/lab/lab-context.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
 import { isProgramReference } from "../../../shared/lab/program-references.ts";
 import { appliesTo, type Requirement, requirementsOf } from "../../../shared/lab/service-needs.ts";
@@ -8,7 +9,7 @@ import { type LabGraph, readGraph, type Vertex } from "../lab-graph.ts";
 import type { Catalogue, LabEdit, LabProblem, Outline, PartKind } from "../model.ts";
 import { asMap, asText, mapsAt, rawAt } from "../raw-data.ts";
 import { componentsOf } from "../reachability.ts";
-import { findMissingPaths, findPathNeeds, namesNodes, type PathNeed, type ServiceNode } from "./path-needs.ts";
+import { findMissingPaths, findPathNeeds, namesNodes, type PathNeed } from "./path-needs.ts";
 
 type Names = readonly string[];
 
@@ -44,12 +45,12 @@ interface Lab {
 	readonly graph: LabGraph;
 	readonly catalogue: Catalogue;
 	readonly nodes: readonly Vertex[];
-	readonly serviceNodes: readonly ServiceNode[];
+	readonly serviceNodes: readonly NamedNode[];
 	readonly needs: readonly PathNeed[];
 	running(service: string): readonly Vertex[];
 }
 
-function serviceNodeOf({ data }: Outline, graph: LabGraph, { name, role, path, number }: Vertex): ServiceNode {
+function serviceNodeOf({ data }: Outline, graph: LabGraph, { name, role, path, number }: Vertex): NamedNode {
 	const services = mapsAt(data, [...path, "services"]).map(({ value }) => {
 		const resolve = (text: string): string => graph.resolve(text).replaceAll("{n}", String(number));
 		const config = Object.entries(asMap(value.config)).map(([key, item]) => [
@@ -95,7 +96,7 @@ function helperSteps({ graph, catalogue, serviceNodes, running }: Lab): readonly
 		(needs?.requires ?? []).filter(({ onlyWith }) => onlyWith !== undefined).map((helper) => ({ name, helper })),
 	);
 	return helpers.flatMap(({ name, helper }): NextStep | readonly NextStep[] => {
-		const needsHelper = ({ service, config }: ServiceNode["services"][number]): boolean =>
+		const needsHelper = ({ service, config }: NamedNode["services"][number]): boolean =>
 			service === name && appliesTo(helper, asMap(config));
 		const node = serviceNodes.find(({ services }) => services.some(needsHelper));
 		if (node === undefined || running(helper.service).length > 0) return [];

@@ -2,7 +2,9 @@
  * Finds the nodes to which each built-in service sends messages, from its settings and declared needs, and those to
  * which its node has no path. What a program sends is unknown. Pure.
  */
+
 import type { PlainValue } from "../../../shared/codec.ts";
+import type { NamedNode } from "../../../shared/lab/lab-context.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
 import { appliesTo, everyNode, type Receivers } from "../../../shared/lab/service-needs.ts";
 import type { Setting } from "../../../shared/lab/settings.ts";
@@ -12,13 +14,6 @@ import type { ServiceDescription } from "../model.ts";
 import { asMap, asText, type RawMap, stringsWithin } from "../raw-data.ts";
 import { reachabilityOf } from "../reachability.ts";
 import type { Trap, TrapContext } from "./traps.ts";
-
-/** The part of a `NodePlan` that decides whom the node talks to. */
-export interface ServiceNode {
-	readonly name: string;
-	readonly role: string;
-	readonly services: readonly { readonly service: string; readonly config: PlainValue }[];
-}
 
 type Declarations = readonly Pick<ServiceDescription, "name" | "settings" | "needs">[];
 type Names = readonly string[];
@@ -63,9 +58,9 @@ const isJudge = (service: string): boolean => service.endsWith("-judge");
 export const namesNodes = ({ type }: Setting): boolean => ["node", "nodes", "servers"].includes(type.kind);
 
 /** The nodes that a setting's names, patterns and roles select. */
-function selectedBy(nodes: readonly ServiceNode[], value: PlainValue | undefined): Names {
+function selectedBy(nodes: readonly NamedNode[], value: PlainValue | undefined): Names {
 	const targets = stringsWithin(value).map((target) => target.value);
-	const isSelected = ({ name, role }: ServiceNode): boolean =>
+	const isSelected = ({ name, role }: NamedNode): boolean =>
 		targets.some((target) => target === `role:${role}` || globMatches(target, name));
 	return targets.length === 0 ? [] : nodes.filter(isSelected).map(({ name }) => name);
 }
@@ -79,7 +74,7 @@ export interface PathNeed {
 	readonly receivers: Names;
 }
 
-export function findPathNeeds(nodes: readonly ServiceNode[], declarations: Declarations): readonly PathNeed[] {
+export function findPathNeeds(nodes: readonly NamedNode[], declarations: Declarations): readonly PathNeed[] {
 	const declarationsByName = new Map(declarations.map((declaration) => [declaration.name, declaration]));
 	const instances = nodes.flatMap(({ name: node, services }) =>
 		services.map(({ service, config }, serviceIndex) => {

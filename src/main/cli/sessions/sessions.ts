@@ -6,6 +6,7 @@ import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { suggestionHint } from "../../../shared/text/nearest.ts";
 import { parseDurationUs } from "../../../shared/units.ts";
+import type { ExportFilter } from "../../export/source.ts";
 import { withAddedCommands } from "../../run/recover-overrides.ts";
 import { openSession, type Session } from "../../session-store/reader.ts";
 import type { Terminal } from "../terminal.ts";
@@ -54,12 +55,7 @@ export interface FilterFlags {
 }
 
 /** An absent field matches every event. */
-export interface EventSelection {
-	readonly fromUs?: number;
-	readonly toUs?: number;
-	readonly nodes?: ReadonlySet<number>;
-	readonly kinds?: ReadonlySet<EventKind>;
-}
+export type EventSelection = Pick<ExportFilter, "fromUs" | "toUs" | "nodes" | "kinds">;
 
 const eventClasses = ["control", "network", "node"] as const;
 

@@ -3,9 +3,11 @@ import type { Cursor } from "../../text/scanner.ts";
 import { int32Max, nodeName, takeNode, takeQuantity } from "../command-targets.ts";
 import type { CommandDescriptor } from "../descriptor.ts";
 
-interface Halt {
+/** Crashes `node` instead of running handler number `step`. */
+export interface WatchdogHalt {
 	readonly node: number;
 	readonly incarnation: number;
+	/** Counted from 1 across all incarnations of the node. */
 	readonly step: number;
 	readonly reason: "hung" | "outOfMemory";
 }
@@ -19,7 +21,7 @@ function takeNumberAfter(cursor: Cursor, word: string): number {
 	);
 }
 
-export const halt: CommandDescriptor<"none", Halt> = {
+export const halt: CommandDescriptor<"none", WatchdogHalt> = {
 	target: "none",
 	grammar: {
 		verb: "halt",
