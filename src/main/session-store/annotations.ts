@@ -14,15 +14,11 @@ import { sameBytes } from "../../shared/encoding/bytes.ts";
 import { canonicalJson, type JsonValue } from "../../shared/encoding/canonical-json.ts";
 import type { Database, Row } from "../database/database.ts";
 import { sha256 } from "../files/hash.ts";
-import { anyNaN, isHash, isIntegerInRange, isText, readIntegerColumn, storedBranch } from "./rows.ts";
+import { anyNaN, isHash, isIntegerInRange, isText, lastInsertId, readIntegerColumn, storedBranch } from "./rows.ts";
 import { SealHash } from "./seal.ts";
 
 /** Path prefix of lab files in the `files` table. Other paths belong to later versions and are preserved. */
 const labFolder = "lab/";
-
-function lastInsertId(database: Database): number {
-	return database.prepare("SELECT last_insert_rowid() AS id").get()?.id as number;
-}
 
 // --- notes and answers
 

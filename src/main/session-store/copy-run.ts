@@ -4,7 +4,7 @@
  */
 import { sessionLimits } from "../../application/session/session.ts";
 import type { Database, SqlValue } from "../database/database.ts";
-import { allBranches, insertBranch, storedBranch } from "./rows.ts";
+import { allBranches, insertBranch, lastInsertId, storedBranch } from "./rows.ts";
 
 interface RunLocation {
 	readonly database: Database;
@@ -126,8 +126,4 @@ function copyFields(
 			.prepare("INSERT INTO fields (subject, of, name, value) VALUES (?, ?, ?, ?)")
 			.run(...as, name as string, value as string);
 	}
-}
-
-function lastInsertId(database: Database): number {
-	return database.prepare("SELECT last_insert_rowid() AS id").get()?.id as number;
 }

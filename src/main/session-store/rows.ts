@@ -109,6 +109,10 @@ export function allBranches(database: Database, run: number): readonly BranchRow
 	return rows;
 }
 
+export function lastInsertId(database: Database): number {
+	return database.prepare("SELECT last_insert_rowid() AS id").get()?.id as number;
+}
+
 export function insertBranch(database: Database, run: number, row: BranchRow): void {
 	database
 		.prepare(`INSERT INTO branches (${branchColumns}) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`)

@@ -183,7 +183,7 @@ function endOf(text: string, offset: number, node: Node | null): number {
 	return offset + (isScalar(node) ? source : (source.split("\n", 1)[0] as string)).trimEnd().length;
 }
 
-const parserOptions = {
+export const parserOptions = {
 	// The reader detects duplicate keys itself, because the parser's check is quadratic.
 	prettyErrors: false,
 	uniqueKeys: false,

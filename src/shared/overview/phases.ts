@@ -3,7 +3,7 @@
  * within a phase. In a run with too many faults to list, the middle of a series of like faults begins no phases, so
  * these faults are counted together with their consequences. Pure.
  */
-import { groupBy } from "./group-by.ts";
+import { groupBy } from "../group-by.ts";
 import type { Occurrence } from "./turning-point.ts";
 
 /** With up to this many times of faults and repairs, each of them begins a phase. */

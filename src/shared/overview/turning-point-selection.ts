@@ -5,8 +5,8 @@
  */
 
 import { oneLine } from "../events/preview.ts";
+import { groupBy } from "../group-by.ts";
 import { formatThousands } from "../units.ts";
-import { groupBy } from "./group-by.ts";
 import { splitIntoPhases } from "./phases.ts";
 import {
 	importances,

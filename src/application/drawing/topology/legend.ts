@@ -2,6 +2,7 @@
  * The legend of a topology, for the window and for exports. It is derived from the scene, and paints each symbol with
  * the function that the drawing uses. Pure.
  */
+import { groupBy } from "../../../shared/group-by.ts";
 import type { MessageForm, MessageStyle } from "../flights.ts";
 import { drawingLabels } from "../labels.ts";
 import { type NodeState, nodeStates } from "../node-state.ts";
@@ -19,7 +20,6 @@ import { noGroup } from "./partition-groups.ts";
 import { paintFloor, paintGroupLetter, paintWall } from "./partition-painter.ts";
 import { paintClock, paintLoadBar, paintMessage, paintQueueBadge } from "./small-symbols.ts";
 import type { TopologyLayout } from "./topology-layout.ts";
-import { groupBy } from "./topology-model.ts";
 import { type DirectionState, directionStates, type Emphasis, type TopologyScene } from "./topology-scene.ts";
 
 export interface LegendEntry {

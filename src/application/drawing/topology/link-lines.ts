@@ -2,12 +2,12 @@
  * The lines that stand for links, as plain data. A line has one strand for each state among its links and their
  * directions, so a solid strand is drawn exactly where a message can cross. Pure.
  */
+import { groupBy } from "../../../shared/group-by.ts";
 import { drawingLabels } from "../labels.ts";
 import { offsetFromLine, type Point } from "../message-path.ts";
 import type { Fan } from "./fans.ts";
 import type { PlacedItem } from "./placement.ts";
 import { busGapPx, type PlacedEdge, type PlacedVertex, type TopologyLayout } from "./topology-layout.ts";
-import { groupBy } from "./topology-model.ts";
 import {
 	type DirectionState,
 	directionStates,

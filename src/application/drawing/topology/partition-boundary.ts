@@ -1,4 +1,5 @@
 /** The boundary of a partition: its walls, and free spots on them for letters, lost messages and its label. Pure. */
+import { groupBy } from "../../../shared/group-by.ts";
 import { type Box, boxAround, centreOf, overlapArea, polylineCrosses, type Size } from "../boxes.ts";
 import { distance, offsetFromLine, type Point, pointAlong } from "../message-path.ts";
 import { shapeForRole } from "../node-state.ts";
@@ -7,7 +8,6 @@ import { findWalls, type Occupant, type Wall } from "./enclosures.ts";
 import { noGroup } from "./partition-groups.ts";
 import type { PlacedItem } from "./placement.ts";
 import { circlePoints } from "./rings.ts";
-import { groupBy } from "./topology-model.ts";
 
 export interface Enclosure extends Wall {
 	/** Undefined if it is clear without a letter which group is inside. */

@@ -2,6 +2,7 @@
  * Reduces a plan to the items and edges that a topology draws: omits hidden nodes, and merges the nodes of large
  * groups. Pure.
  */
+import { groupBy } from "../../../shared/group-by.ts";
 import type { Point } from "../message-path.ts";
 
 /** The part of a `Plan` that a layout needs. Vertices are numbered nodes first, then switches. */
@@ -78,16 +79,6 @@ const groupKeys: readonly ((node: PlanNode) => string)[] = [
 	({ role, region }) => `${region} ${role}`,
 	({ region }) => `${region}`,
 ];
-
-export function groupBy<Value, Key>(values: readonly Value[], keyOf: (value: Value) => Key): Value[][] {
-	const groups = new Map<Key, Value[]>();
-	for (const value of values) {
-		const key = keyOf(value);
-		if (!groups.has(key)) groups.set(key, []);
-		groups.get(key)?.push(value);
-	}
-	return [...groups.values()];
-}
 
 export const mean = (values: readonly number[]): number =>
 	values.reduce((sum, value) => sum + value, 0) / Math.max(1, values.length);

@@ -2,11 +2,12 @@
  * Writes values as YAML in the style of the shipped labs. Strings are quoted whenever they could be read as anything
  * else. Pure.
  */
+
 import { parseDocument, type Scalar } from "yaml";
 import type { PlainValue } from "../../../shared/codec.ts";
+import { parserOptions } from "../../../shared/lab/source.ts";
 import { normaliseText } from "../../../shared/text/typed-text.ts";
 import { asMap, isRawList, isRawMap } from "../raw-data.ts";
-import { parserOptions } from "./yaml-tree.ts";
 
 export interface InlineStyle {
 	/** Within `{ }` or `[ ]`. */

@@ -2,10 +2,12 @@
  * Parses YAML for editing, and finds the source ranges of its values. Offsets refer to the normalised text, as in the
  * compiler. Pure.
  */
+
 import { isMap, isScalar, isSeq, type Node, parseDocument, type YAMLMap, type YAMLSeq } from "yaml";
 import type { PlainValue } from "../../../shared/codec.ts";
 import { readLabSource } from "../../../shared/lab/lab-source.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
+import { parserOptions } from "../../../shared/lab/source.ts";
 import { repairLabText } from "../../../shared/lab/text-repair.ts";
 import { findIgnoringCase } from "../../../shared/text/nearest.ts";
 import { type NormalisedText, normaliseText } from "../../../shared/text/typed-text.ts";
@@ -43,15 +45,6 @@ export function lineEnd(text: string, offset: number): number {
 	if (end < 0) return text.length;
 	return end > offset && text[end - 1] === "\r" ? end - 1 : end;
 }
-
-export const parserOptions = {
-	prettyErrors: false,
-	uniqueKeys: false,
-	version: "1.2",
-	schema: "core",
-	merge: false,
-	resolveKnownTags: false,
-} as const;
 
 function toData(node: unknown): PlainValue {
 	if (isSeq(node)) return node.items.map(toData);

@@ -1,15 +1,11 @@
 /** UI strings for the learner menu and its dialogs. */
+import { joinWithAnd } from "../../../shared/command/wording.ts";
 import { plural } from "../../strings/words.ts";
-
-/** "Ada", "Ada and Bo", "Ada, Bo and Cy". */
-function joinNames(people: readonly string[]): string {
-	return people.length < 2 ? people.join("") : `${people.slice(0, -1).join(", ")} and ${people.at(-1)}`;
-}
 
 export const learnerStrings = {
 	learner: {
 		dialogTitle: "Who is working?",
-		names: joinNames,
+		names: joinWithAnd,
 		nameless: "Without a name",
 		name: (number: number) => `Name ${number}`,
 		hint: "One to three names. Your answers and your progress are saved on this computer, for these names.",

@@ -1,6 +1,6 @@
 /** The items with equal keys, in order of their first appearance. Pure. */
-export function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): readonly (readonly Item[])[] {
-	const groups = new Map<string, Item[]>();
+export function groupBy<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key): Item[][] {
+	const groups = new Map<Key, Item[]>();
 	for (const item of items) {
 		const key = keyOf(item);
 		const group = groups.get(key);
