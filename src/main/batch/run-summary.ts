@@ -9,7 +9,16 @@ import { History } from "../../os/maelstrom/history.ts";
 import { type HistoryStatistics, measureHistory } from "../../os/maelstrom/statistics.ts";
 import { citationsOf } from "../../shared/check/violation.ts";
 import { decode } from "../../shared/codec.ts";
-import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
+import {
+	bodyOf,
+	kindId,
+	offsetOf,
+	RecordBuffer,
+	readUs,
+	recordAtWord,
+	recordLengthWord,
+	recordNodeWord,
+} from "../../shared/events/event-record.ts";
 import { crashReasons, logLevels } from "../../shared/events/event-schema.ts";
 import { parseLogEntry, type SandboxObstacle } from "../../shared/events/recorded-texts.ts";
 import { followRequests, requestLines } from "../../shared/overview/followed-request.ts";
@@ -45,6 +54,8 @@ export interface RunSummary {
 }
 
 const logLinesMax = 10;
+/** 32 MB. Requests after these events are not followed. */
+const recordWordsMax = 8_000_000;
 const sentKind = kindId("messageSent");
 const factKind = kindId("factStated");
 const logKind = kindId("logLine");
@@ -62,6 +73,9 @@ export class RunSummariser implements EventObserver {
 	readonly #plan: Plan;
 	readonly #isClient: readonly boolean[];
 	readonly #traffic: ProgramTraffic;
+	/** The events for `#traffic`. Only a failed run needs them parsed. */
+	readonly #records = new RecordBuffer();
+	readonly #recordIndexes: number[] = [];
 	readonly #history = new History();
 	readonly #logs: readonly string[][];
 	readonly #messages = { all: 0, servers: 0 };
@@ -75,7 +89,10 @@ export class RunSummariser implements EventObserver {
 	}
 
 	onEvent(words: Int32Array, start: number, eventIndex: number): void {
-		this.#traffic.onEvent(words, start, eventIndex);
+		if (this.#traffic.kindIds.has(words[start] as number) && this.#records.length < recordWordsMax) {
+			this.#records.append(words, start, words[start + recordLengthWord] as number);
+			this.#recordIndexes.push(eventIndex);
+		}
 		const index = words[start + recordNodeWord] as number;
 		const node = this.#plan.nodes[index]?.name ?? "";
 		const log = this.#logs[index] ?? [];
@@ -119,9 +136,20 @@ export class RunSummariser implements EventObserver {
 			messagesPerOperation: operations === 0 ? null : { all: all / operations, servers: servers / operations },
 		};
 		const failed = verdicts.filter(({ result }) => result === "failed");
+		if (failed.length > 0) this.#parseRecords();
 		const followed = new Map(
 			failed.map((verdict) => [verdict.id, requestLines(followRequests(this.#traffic, citationsOf(verdict)))]),
 		);
 		return { errors: this.#errors, obstacle: this.#obstacle, lastUs: this.#lastUs, statistics, followed };
+	}
+
+	#parseRecords(): void {
+		const { words } = this.#records;
+		let start = 0;
+		for (const index of this.#recordIndexes.splice(0)) {
+			this.#traffic.onEvent(words, start, index);
+			start += words[start + recordLengthWord] as number;
+		}
+		this.#records.clear();
 	}
 }
