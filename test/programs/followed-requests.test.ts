@@ -23,7 +23,11 @@ describe("the report of an exercise shows the mistake of a solution that", () =>
 			"does not sync",
 			/sent pay .*\n.*sent charge .*\n.*shop crashed and lost \d unsynced writes\n.*sent pay .*\n.*sent charge /,
 		],
-		["at-most-once", "retries the bank", /sent charge .* to bank: timed out \(reply lost: [\s\S]*sent charge /],
+		[
+			"at-most-once",
+			"retries the bank",
+			/sent charge .* to bank: timed out after \d+ ms \(reply lost: [\s\S]*sent charge /,
+		],
 		[
 			"lamport-clocks",
 			"ignores the sender's time",
@@ -32,7 +36,7 @@ describe("the report of an exercise shows the mistake of a solution that", () =>
 		[
 			"broadcast",
 			"tries three times",
-			/sent share .* to n1: share_ok after \d+ ms(; to n3: timed out \(lost: partition\)){3}\n.*sent read to n3/,
+			/sent share .* to n1: share_ok after \d+ ms(; (at [\d.]+ m?s )?to n3: timed out after \S+ m?s \(lost: partition\)){3}\n.*sent read to n3/,
 		],
 		[
 			"leader-election",
@@ -40,9 +44,16 @@ describe("the report of an exercise shows the mistake of a solution that", () =>
 			/sent status to n3: .*term: 3[\s\S]*n2 crashed and lost[\s\S]*sent status to n1: .*term: 3/,
 		],
 		[
+			"leader-election",
+			"remembers its vote only after the sync",
+			/n2 sent vote \{ term: 1 \} .*to n3: vote_ok .*agrees: true.*\n.*n1 sent vote \{ term: 1 \} .*to n3: vote_ok .*agrees: true/,
+		],
+		["leader-election", "needs every vote", /n1 sent vote .* to n2: vote_ok .*agrees: true.*to n3: timed out/],
+		["load-balancer", "has no health checks", /^at 4\.4 s, balancer sent health to web-1: timed out after 50 ms/],
+		[
 			"register",
 			"waits for all replicas",
-			/error 13 \(no majority\).*\n.*to n2: get_ok .*; to n3: timed out \(lost: partition\)$/,
+			/error 13 \(no majority\).*\n.*to n2: get_ok .*; to n3: timed out after \S+ m?s \(lost: partition\)$/,
 		],
 	])("in %s %s", (name, title, expected) => {
 		expect(knownFailure(name, title).lines.join("\n")).toMatch(expected);
@@ -53,9 +64,11 @@ describe("the report of an exercise shows the mistake of a solution that", () =>
 		(title) => {
 			const { observed, lines } = knownFailure("load-balancer", title);
 			const id = /^request (\d+)/.exec(observed)?.[1];
-			expect(lines).toEqual([
+			expect(lines.filter((line) => !line.includes("sent health"))).toEqual([
 				expect.stringContaining(`visitor sent request { id: ${id} } to balancer`),
-				expect.stringContaining(`balancer sent work { id: ${id} } to web-1: timed out (lost: receiver down)`),
+				expect.stringMatching(
+					`balancer sent work { id: ${id} } to web-1: timed out after \\d+ ms \\(lost: receiver down`,
+				),
 			]);
 		},
 	);

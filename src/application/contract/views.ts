@@ -238,6 +238,8 @@ export const citedRequestViews = list(
 		calledUs: timeUs,
 		server: text(1_024).optional(),
 		token: text(1_024).optional(),
+		isFirstCall: z.boolean().optional(),
+		type: text(1_024).optional(),
 	}),
 	citedRequestsMax,
 );

@@ -82,8 +82,15 @@ class AvoidsCrashed implements InvariantFold {
 			return null;
 		this.#isDecided = true;
 		if (ageUs <= directUsMax) return null;
-		this.#cite(requestOf(fact));
 		const down = crashes.filter(([node]) => (this.#cluster.bootOf(node)?.atUs ?? fact.atUs) > askedUs);
+		const healthChecks = down.map(([server, calledUs]) => ({
+			client: "",
+			calledUs,
+			server,
+			type: "health",
+			isFirstCall: true,
+		}));
+		this.#cite(requestOf(fact), ...healthChecks);
 		// The judge cannot see which of them the request waited for.
 		const outages = down.map(([node, atUs]) => `${node} had been down since ${timeText(atUs)}`);
 		const state =

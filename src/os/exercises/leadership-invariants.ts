@@ -17,6 +17,14 @@ export const pollsPerPhase = 2;
 
 const claimText = ({ node, term }: LeaderClaim): string => `${node} answered as leader of term ${term}`;
 
+/** A node's first message with a term in it is its request for votes. */
+const campaignOf = ({ node, term }: Pick<LeaderClaim, "node" | "term">): CitedRequest => ({
+	client: node,
+	calledUs: 0,
+	token: String(term),
+	isFirstCall: true,
+});
+
 function startNoSplitBrain(_: ClusterView, cite: Cite): InvariantFold {
 	/** The first claim of each term. */
 	const claims = new Map<number, LeaderClaim & { readonly atUs: number; readonly request: CitedRequest }>();
@@ -28,7 +36,7 @@ function startNoSplitBrain(_: ClusterView, cite: Cite): InvariantFold {
 			const request = { ...requestOf(fact), server: node };
 			const first = claims.get(term) ?? { node, term, atUs: fact.atUs, request };
 			claims.set(term, first);
-			cite(request, first.request);
+			cite(request, first.request, campaignOf(first), campaignOf({ node, term }));
 			if (first.node !== node)
 				return `term ${term} has two leaders: ${first.node} at ${timeText(first.atUs)}, and ${node} at ${timeText(fact.atUs)}`;
 			const newer = [...claims.values()].find((claim) => claim.term > term && claim.atUs <= askedUs);
@@ -87,7 +95,13 @@ function startStableLeader(_: ClusterView, cite: Cite): InvariantFold {
 			const calm = findCalmPeriod(faults, { client: fact.node, nodes, askedUs, recoveryUs: electionUs });
 			if (calm === null) return null;
 			const when = `at ${timeText(askedUs)}`;
-			cite(...nodes.map((node) => ({ ...requestOf(fact), server: node })));
+			// A second before the poll, a node without a leader is asking for votes.
+			const campaign = {
+				client: calm.working[0] ?? "",
+				calledUs: Math.max(0, askedUs - 1_000 * ms),
+				isFirstCall: true,
+			};
+			cite(...nodes.map((node) => ({ ...requestOf(fact), server: node })), campaign);
 			const leader = findOnlyLeader(answers, calm);
 			if (typeof leader === "string") {
 				const unusable = answers.find(({ node, problem }) => problem !== "" && calm.working.includes(node));

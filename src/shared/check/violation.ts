@@ -7,6 +7,12 @@ export interface CitedRequest {
 	/** The receiver, or the value of one field as JSON, tells apart requests that a client sends at one time. */
 	readonly server?: string | undefined;
 	readonly token?: string | undefined;
+	/**
+	 * Names a call of a program, whose time a judge cannot see: the first from `calledUs` on. An empty `client` is any
+	 * program.
+	 */
+	readonly isFirstCall?: boolean | undefined;
+	readonly type?: string | undefined;
 }
 
 export const citedRequestsMax = 4;
@@ -32,11 +38,13 @@ const conflictingCalls = ({ history, anomaly }: Grounds): readonly Call[] =>
 
 /** Drops all other fields, such as those of a checker's own records. */
 export const toCitedRequests = (requests: readonly CitedRequest[]): readonly CitedRequest[] =>
-	requests.slice(-citedRequestsMax).map(({ client, calledUs, server, token }) => ({
+	requests.slice(-citedRequestsMax).map(({ client, calledUs, server, token, isFirstCall, type }) => ({
 		client,
 		calledUs,
 		...(server && { server }),
 		...(token && { token }),
+		...(isFirstCall && { isFirstCall }),
+		...(type && { type }),
 	}));
 
 export interface Citations {

@@ -59,6 +59,14 @@ function chainOf(request: Message, messages: readonly Message[], programNodes: r
 	return [...chain];
 }
 
+/** A program's call, those that it sent together with it, and their replies. */
+function roundOf(first: Message, messages: readonly Message[]): readonly Message[] {
+	const calls = messages.filter(
+		({ from, atUs, type }) => from === first.from && atUs === first.atUs && type === first.type,
+	);
+	return [...calls, ...calls.flatMap(({ replies }) => replies)].sort(byIndex);
+}
+
 const timeText = (us: number): string => formatDurationText(us < 1_000 ? us : Math.round(us / 1_000) * 1_000);
 
 const contentText = ({ type, fields }: Message): string =>
@@ -84,7 +92,7 @@ function outcomeText(message: Message): string {
 			: `timed out ${waitText(message.timeout)} (the reply came ${waitText(answer)})`;
 	const replyLoss = lossText(message.replies[0]);
 	const reason = loss ?? (replyLoss === null ? null : `reply ${replyLoss}`);
-	return `${message.timeout === null ? "no reply" : "timed out"}${reason === null ? "" : ` (${reason})`}`;
+	return `${message.timeout === null ? "no reply" : `timed out ${waitText(message.timeout)}`}${reason === null ? "" : ` (${reason})`}`;
 }
 
 /** Ends a list that is too long with the number of the omitted items, which leads to the first of them. */
@@ -109,13 +117,17 @@ function linesOf(
 ): FollowedRequest["lines"] {
 	const lines: [Clause, ...Clause[]][] = [];
 	let previous = "";
+	let previousUs = 0;
 	for (const message of chain.filter(({ call }) => call === undefined)) {
 		const { index, atUs, from, to } = message;
 		const action = `${nameOf(from)} sent ${contentText(message)}`;
 		const text = `to ${nameOf(to)}: ${outcomeText(message)}`;
-		if (action === previous && from !== chain[0]?.from) lines.at(-1)?.push({ index, atUs, text });
+		const isRepeat = action === previous && (from !== chain[0]?.from || atUs === previousUs);
+		if (isRepeat)
+			lines.at(-1)?.push({ index, atUs, text: atUs === previousUs ? text : `at ${timeText(atUs)} ${text}` });
 		else lines.push([{ index, atUs, text: `at ${timeText(atUs)}, ${action} ${text}` }]);
 		previous = action;
+		previousUs = atUs;
 	}
 	for (const { index, atUs, node, lostWrites } of crashes) {
 		const loss = lostWrites === 0 ? "" : ` and lost ${formatCount(lostWrites, "unsynced write")}`;
@@ -141,18 +153,28 @@ export function followRequests(traffic: ProgramTraffic, { requests, untilUs }: C
 		.finish()
 		.filter(({ atUs, call }) => (call?.atUs ?? atUs) <= (untilUs ?? Number.POSITIVE_INFINITY));
 	const nameOf = (node: number): string => traffic.plan.nodes[node]?.name ?? "?";
-	const findMessage = ({ client, calledUs, server, token }: CitedRequest): Message | undefined =>
-		messages.find(
-			({ atUs, from, to, fields }) =>
-				atUs === calledUs &&
-				nameOf(from) === client &&
-				(server === undefined || nameOf(to) === server) &&
-				(token === undefined || Object.values(fields).some((value) => preview(value) === token)),
+	const programNodes = programNodesOf(traffic.plan);
+	const isCitedSend = ({ client, calledUs, isFirstCall }: CitedRequest, { atUs, from, call }: Message): boolean => {
+		if (isFirstCall !== true) return atUs === calledUs && nameOf(from) === client;
+		return (
+			atUs >= calledUs && call === undefined && (client === "" ? programNodes.includes(from) : nameOf(from) === client)
 		);
+	};
+	const findMessage = (request: CitedRequest): Message | undefined => {
+		const { server, token, type } = request;
+		return messages.find(
+			(message) =>
+				isCitedSend(request, message) &&
+				(type === undefined || message.type === type) &&
+				(server === undefined || nameOf(message.to) === server) &&
+				(token === undefined || Object.values(message.fields).some((value) => preview(value) === token)),
+		);
+	};
 	const found = [...new Set(requests.flatMap((request) => findMessage(request) ?? []))].sort(byIndex);
+	const firstCalls = new Set(requests.filter(({ isFirstCall }) => isFirstCall).map(findMessage));
 	const endUs = untilUs ?? Math.max(...found.map((request) => (answerOf(request) ?? request).atUs));
 	return found.map((request) => {
-		const chain = chainOf(request, messages, programNodesOf(traffic.plan));
+		const chain = firstCalls.has(request) ? roundOf(request, messages) : chainOf(request, messages, programNodes);
 		const places = chain.flatMap((message) => [message, ...message.deliveries, message.timeout ?? []].flat());
 		const crashes = crashesAfter(chain, traffic).filter(({ atUs }) => atUs <= endUs);
 		return {
