@@ -228,7 +228,8 @@ export class LessonSimulator {
 			shapes: messageShapesOf(plan),
 		});
 		replayEvents(plan, point, collector.kindIds, (event, index) => collector.add(event, index));
-		const found = findWalkthrough({ plan, patterns, occurrences: collector.occurrences, afterUs: block.afterUs });
+		const { occurrences, namesByKind } = collector;
+		const found = findWalkthrough({ plan, patterns, occurrences, namesByKind, afterUs: block.afterUs });
 		return typeof found === "string" ? { ok: false, text: found } : { walkthrough: found };
 	}
 

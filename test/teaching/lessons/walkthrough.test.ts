@@ -131,6 +131,8 @@ describe("the lesson checker", () => {
 
 	test.each([
 		["`reply within 1us`", 'sentence 2: "reply within 1us" finds nothing after'],
+		["`message ping.period`", "This run has no such message, only ping.echo"],
+		["`reply with number=99`", "its content is { number: "],
 		["`any lost reply`", 'sentence 2: "any lost reply" finds nothing after'],
 		["`reply` term {term}", 'sentence 2: {term} has no value in "term {term}"'],
 	])("reports %s with the block's line", (event, message) => {

@@ -62,6 +62,8 @@ export interface CollectorOptions {
 export class OccurrenceCollector {
 	/** In the order of the log. */
 	readonly occurrences: Occurrence[] = [];
+	/** The names that the run has, also those that no selector means. */
+	readonly namesByKind = new Map<OccurrenceKind, Set<string>>();
 	readonly kindIds: ReadonlySet<number>;
 	readonly #plan: Plan;
 	readonly #options: CollectorOptions;
@@ -85,6 +87,8 @@ export class OccurrenceCollector {
 		const { selectors, hiddenNodes, shapes } = this.#options;
 		const occurrence = this.#describe(event, index);
 		if (node < 0 || hiddenNodes.has(node) || hiddenNodes.has(occurrence.to)) return;
+		const names = this.namesByKind.get(occurrence.kind) ?? new Set();
+		this.namesByKind.set(occurrence.kind, names.add(occurrence.name));
 		if (this.occurrences.length >= occurrencesMax || !selectors.some((each) => isCandidate(each, occurrence))) return;
 		const body = occurrence.kind === "event" ? fields : decodeOrNull(event.body);
 		const shape =

@@ -2,12 +2,14 @@
  * Finds the events of a walkthrough in a run: the earliest ones for which every sentence matches. The search backtracks,
  * because a later sentence can rule out an earlier choice, such as a candidate that never wins. Pure.
  */
-import { oneLine } from "../../../shared/events/preview.ts";
+
+import { oneLine, preview } from "../../../shared/events/preview.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
+import { abbreviateList } from "../../../shared/text/nearest.ts";
 import { formatDurationUs } from "../../../shared/units.ts";
 import { type Bindings, bind, fillLabel } from "./bindings.ts";
 import { isCandidate, type LogPosition, type Occurrence } from "./occurrences.ts";
-import { parseSelector, type Selector } from "./selector.ts";
+import { type OccurrenceKind, parseSelector, type Selector } from "./selector.ts";
 import { type FoundWalkthrough, type Mark, type WalkthroughBlock, walkthroughLimits } from "./walkthrough.ts";
 
 /** Bounds the time of a search that finds nothing. */
@@ -65,6 +67,7 @@ export interface SearchInput {
 	readonly plan: Plan;
 	readonly patterns: readonly Pattern[];
 	readonly occurrences: readonly Occurrence[];
+	readonly namesByKind: ReadonlyMap<OccurrenceKind, ReadonlySet<string>>;
 	readonly afterUs: number;
 }
 
@@ -171,20 +174,36 @@ function toMark({ kind, index: id, atUs, node, to, end }: Occurrence, label: str
 	return { kind: "message", id, node, label, to, isReply: kind === "reply", ...fate };
 }
 
+const describeFields = ({ labelledBody }: Occurrence): string => `its content is ${preview(labelledBody)}`;
+
+/** What the run has instead, so that the author sees which part of the selector does not fit. */
+function describeNearest(pattern: Pattern, { occurrences, namesByKind }: SearchInput, afterUs: number): string {
+	const { kind, name } = pattern.selector;
+	const names = [...(namesByKind.get(kind) ?? [])];
+	if (name !== null && !names.includes(name) && kind !== "event" && names.length > 0)
+		return `This run has no such ${kind}, only ${abbreviateList(names)}`;
+	const next = listCandidates(pattern, occurrences).find(({ atUs }) => atUs >= afterUs);
+	if (next === undefined) return "No later event has this kind, name and nodes";
+	return `The next one with this name and these nodes is at ${formatDurationUs(next.atUs)}, and ${describeFields(next.occurrence)}`;
+}
+
 /** @returns the moments, or a sentence that says which selector or label does not fit the run */
 export function findWalkthrough(input: SearchInput): FoundWalkthrough | string {
 	const search = new Search(input);
 	const result = search.solve(0, { matches: [], bindings: new Map() });
 	if (result === null) {
-		const { sentence, text } = input.patterns[search.failure.position] as Pattern;
-		return `sentence ${sentence + 1}: "${text}" finds nothing after ${formatDurationUs(search.failure.afterUs)}`;
+		const { position, afterUs } = search.failure;
+		const pattern = input.patterns[position] as Pattern;
+		const nearest = describeNearest(pattern, input, afterUs);
+		return `sentence ${pattern.sentence + 1}: "${pattern.text}" finds nothing after ${formatDurationUs(afterUs)}. ${nearest}`;
 	}
 	const { matches, bindings } = result;
 	const moments: { atUs: number; marks: Mark[] }[] = [];
 	for (const match of matches) {
 		const { sentence, label } = match.pattern;
 		const filled = fillLabel(label, match.occurrence, bindings);
-		if (typeof filled !== "string") return `sentence ${sentence + 1}: ${filled.missing} has no value in "${label}"`;
+		if (typeof filled !== "string")
+			return `sentence ${sentence + 1}: ${filled.missing} has no value in "${label}"; ${describeFields(match.occurrence)}`;
 		const moment = moments[sentence] ?? { atUs: moments.at(-1)?.atUs ?? input.afterUs, marks: [] };
 		moment.atUs = latestUs([match], moment.atUs);
 		if (moment.marks.length < walkthroughLimits.marks) moment.marks.push(toMark(match.occurrence, filled));

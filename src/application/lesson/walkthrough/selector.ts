@@ -81,8 +81,10 @@ function readEventName([word, extra]: readonly Word[], kind: OccurrenceKind, pla
 	const known: readonly string[] = kind === "event" ? eventKinds : plan.names;
 	// Programs compute their message types.
 	const isOpen = (kind === "message" || kind === "reply") && programMessageIndex(plan) >= 0;
+	// The names without a dot are those of services and spans.
+	const likely = kind === "event" ? known : known.filter((name) => name.includes("."));
 	if (!isOpen && !known.includes(word.text))
-		fail(word.at, `this lab has no ${kind} called ${word.text}${suggestionHint(word.text, known)}`);
+		fail(word.at, `this lab has no ${kind} called ${word.text}${suggestionHint(word.text, likely)}`);
 	return word.text;
 }
 
