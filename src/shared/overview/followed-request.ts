@@ -70,7 +70,7 @@ function roundOf(first: Message, messages: readonly Message[]): readonly Message
 const timeText = (us: number): string => formatDurationText(us < 1_000 ? us : Math.round(us / 1_000) * 1_000);
 
 const contentText = ({ type, fields }: Message): string =>
-	Object.keys(fields).length === 0 ? type : `${type} ${preview(fields, bodyCharsMax)}`;
+	Object.keys(fields).length === 0 ? type : `${type} ${preview(fields, bodyCharsMax).replace(/,[^,]*…$/, ", …")}`;
 
 function replyText(reply: Message): string {
 	const { code = "", text = "" } = reply.fields;
