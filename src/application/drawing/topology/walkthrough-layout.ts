@@ -159,9 +159,9 @@ function centresAround({ x, y, radius, label }: PlacedVertex, { width, height }:
 
 const isTimer = (owner: PlacedArrow | Tag): boolean => "timerRatio" in owner && owner.timerRatio !== null;
 
-/** Breaks a long label at the space that is nearest to its middle, preferably after a comma or colon. */
+/** Breaks a long label at the space that is nearest to its middle, preferably after a comma, and not inside a list. */
 function wrapLabel(label: string): readonly string[] {
-	const spaces = [...label.matchAll(/ /g)].map(({ index }) => index);
+	const spaces = [...label.matchAll(/ (?![^[]*\])/g)].map(({ index }) => index);
 	if (label.length <= lineCharsMax || spaces.length === 0) return [label];
 	const at = cheapest(
 		spaces,

@@ -8,6 +8,7 @@ import { NodesAndLinks } from "../../../views/drawing/ClusterDrawing.tsx";
 import { captionsByName } from "../../../views/registry.ts";
 import type { CaptionSource, Captions } from "../../../views/view.ts";
 import type { RunController } from "../../explore/state/run-controller.ts";
+import { useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";
 import { type Walk, walkTimeUs } from "../state/walk.ts";
 import { walkthroughStrings as labels } from "../strings/walkthrough.ts";
@@ -46,6 +47,7 @@ export function WalkthroughStage({ run, walk }: { readonly run: RunController; r
 	const { block, moments, index } = walk;
 	const atUs = walkTimeUs(walk);
 	const [legendList, setLegendList] = useState<HTMLElement | null>(null);
+	const isClassView = useLessonState((state) => state.classPage !== null);
 	const source = captionsByName.get(block.view);
 	const facts = useFactsOfMoments(run, walk, source);
 	const cluster = useStore(run.store, ({ shown }) => shown?.view);
@@ -70,7 +72,7 @@ export function WalkthroughStage({ run, walk }: { readonly run: RunController; r
 	);
 	return (
 		<>
-			<header className="stage-head walk-head" aria-live="polite">
+			<header className={isClassView ? "stage-head walk-head" : "hidden-visually"} aria-live="polite">
 				<h3>
 					<LessonText text={walk.sentences[index] ?? ""} blockIndex={0} isInline />
 				</h3>
