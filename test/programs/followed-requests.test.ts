@@ -59,6 +59,12 @@ describe("the report of an exercise shows the mistake of a solution that", () =>
 		expect(knownFailure(name, title).lines.join("\n")).toMatch(expected);
 	});
 
+	test("in leader-election does not sync, with each crash listed once", () => {
+		const crashes = knownFailure("leader-election", "does not sync").lines.filter((line) => line.includes("crashed"));
+		expect(crashes.length).toBeGreaterThan(0);
+		expect(new Set(crashes).size).toBe(crashes.length);
+	});
+
 	test.each(["never retries", "has no health checks"])(
 		"in load-balancer %s, with another request at the same time",
 		(title) => {

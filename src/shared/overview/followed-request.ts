@@ -59,10 +59,13 @@ function chainOf(request: Message, messages: readonly Message[], programNodes: r
 	return [...chain];
 }
 
-/** A program's call, those that it sent together with it, and their replies. */
-function roundOf(first: Message, messages: readonly Message[]): readonly Message[] {
+/** A program's call, those that it sent together with it or repeated with the same token, and their replies. */
+function roundOf(first: Message, { token }: CitedRequest, messages: readonly Message[]): readonly Message[] {
 	const calls = messages.filter(
-		({ from, atUs, type }) => from === first.from && atUs === first.atUs && type === first.type,
+		(message) =>
+			message.from === first.from &&
+			message.type === first.type &&
+			(message.atUs === first.atUs || (token !== undefined && repeatsFields(message, first))),
 	);
 	return [...calls, ...calls.flatMap(({ replies }) => replies)].sort(byIndex);
 }
@@ -95,13 +98,14 @@ function outcomeText(message: Message): string {
 	return `${message.timeout === null ? "no reply" : `timed out ${waitText(message.timeout)}`}${reason === null ? "" : ` (${reason})`}`;
 }
 
-/** Ends a list that is too long with the number of the omitted items, which leads to the first of them. */
+/** Replaces the middle of a list that is too long with the number of the omitted items, which leads to the first. */
 function shorten<Item>(
 	items: readonly Item[],
 	lengthMax: number,
 	summarise: (omitted: readonly Item[]) => Item,
 ): readonly Item[] {
-	return items.length <= lengthMax ? items : [...items.slice(0, lengthMax - 1), summarise(items.slice(lengthMax - 1))];
+	if (items.length <= lengthMax) return items;
+	return [...items.slice(0, lengthMax - 2), summarise(items.slice(lengthMax - 2, -1)), ...items.slice(-1)];
 }
 
 const moreClause = (omitted: readonly Clause[]): Clause => ({
@@ -171,14 +175,25 @@ export function followRequests(traffic: ProgramTraffic, { requests, untilUs }: C
 		);
 	};
 	const found = [...new Set(requests.flatMap((request) => findMessage(request) ?? []))].sort(byIndex);
-	const firstCalls = new Set(requests.filter(({ isFirstCall }) => isFirstCall).map(findMessage));
+	const firstCalls = new Map(
+		requests.filter(({ isFirstCall }) => isFirstCall).map((cited) => [findMessage(cited), cited]),
+	);
 	const endUs = untilUs ?? Math.max(...found.map((request) => (answerOf(request) ?? request).atUs));
-	return found.map((request) => {
-		const chain = firstCalls.has(request) ? roundOf(request, messages) : chainOf(request, messages, programNodes);
+	const chains = found.map((request) => {
+		const cited = firstCalls.get(request);
+		const chain = cited === undefined ? chainOf(request, messages, programNodes) : roundOf(request, cited, messages);
+		return { chain, crashes: crashesAfter(chain, traffic).filter(({ atUs }) => atUs <= endUs) };
+	});
+	return chains.map(({ chain, crashes }, position) => {
 		const places = chain.flatMap((message) => [message, ...message.deliveries, message.timeout ?? []].flat());
-		const crashes = crashesAfter(chain, traffic).filter(({ atUs }) => atUs <= endUs);
+		// A crash is listed once, under the last request before it.
+		const laterCrashes = chains.slice(position + 1).flatMap((later) => later.crashes);
 		return {
-			lines: linesOf(chain, crashes, nameOf),
+			lines: linesOf(
+				chain,
+				crashes.filter((crash) => !laterCrashes.includes(crash)),
+				nameOf,
+			),
 			events: [...crashes, ...places].slice(0, requestLimits.events).map(({ index }) => index),
 		};
 	});
