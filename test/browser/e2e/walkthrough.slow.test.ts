@@ -16,7 +16,7 @@ test("the arrow keys step through a walkthrough without motion, and no node move
 		);
 	await page.emulateMedia({ reducedMotion: "reduce" });
 	await driver.openLesson("Raft");
-	await driver.button("Start").click();
+	await page.locator(".lesson-foot").getByRole("button", { name: "Start" }).click();
 	await driver.button("Follow one order").press("Enter");
 	await drawing.getByText("an order").waitFor();
 	const boxesAtStart = await nodeBoxes();

@@ -28,7 +28,11 @@ const lessons = pathLessonIds()
 function listCoveredLabels({ block, plan, found: { moments } }: WalkedRun): readonly string[] {
 	const hide = block.drawsOnlyInvolved ? uninvolvedNames(plan, moments) : block.hide;
 	return stageSizes.flatMap((size) => {
-		const layout = layOutLesson(plan, size, { hide, noteWidthEm: 10, isWalkthrough: true });
+		const layout = layOutLesson(plan, size, {
+			hide,
+			noteWidthEm: block.view === "topology" ? 0 : 10,
+			isWalkthrough: true,
+		});
 		const nodeBoxes = layout.vertices.flatMap((vertex): readonly Box[] =>
 			vertex === undefined
 				? []

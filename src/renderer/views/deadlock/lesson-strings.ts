@@ -13,5 +13,5 @@ export const lessonDeadlockStrings = {
 	finished: (count: number) => `${plural(count, "transfer")} finished`,
 	gaveUp: (count: number) => `gave up ${plural(count, "time")}`,
 	arrow: "waits for",
-	cycleArrow: "waits for, in a cycle",
+	cycleArrow: "waits for, in a cycle for 2 s or more",
 } as const;

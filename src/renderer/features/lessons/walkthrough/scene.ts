@@ -16,8 +16,8 @@ function toArrow({ mark, isEarlier }: ShownMark, atUs: number): readonly Arrow[]
 	if (mark.kind !== "message") return [];
 	const { node: from, to, label, isReply, endUs, isLost } = mark;
 	const state = endUs === null || endUs > atUs ? "inTransit" : isLost ? "lost" : "delivered";
-	// A message that is still on its way matters to every sentence until it arrives.
-	return [{ from, to, label, isReply, state, isEarlier: isEarlier && state !== "inTransit" }];
+	// A message that is still on its way matters to every sentence until it arrives, unless it never does.
+	return [{ from, to, label, isReply, state, isEarlier: isEarlier && (state !== "inTransit" || endUs === null) }];
 }
 
 function toTag({ mark, firstUs, isEarlier }: ShownMark, atUs: number): readonly Tag[] {
