@@ -221,6 +221,7 @@ export class LessonSimulator {
 	#findWalkthrough({ point, block }: QueryOf<"walkthrough">): Partial<SimulationResult> {
 		const plan = this.planOf(point.setup);
 		const patterns = parsePatterns(block, plan);
+		if (typeof patterns === "string") return { ok: false, text: patterns };
 		const collector = new OccurrenceCollector(plan, {
 			selectors: patterns.map(({ selector }) => selector),
 			hiddenNodes: new Set(block.hide.flatMap((pattern) => planIndexOf(plan).nodesMatching(pattern))),

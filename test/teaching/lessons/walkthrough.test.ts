@@ -210,12 +210,18 @@ describe("on the page", () => {
 		expect(runStateOf(tab)?.cursorUs).toBe(timesUs[0]);
 	});
 
-	test("a run without the events says so, and the lesson goes on", async () => {
-		await open(lessonWith("1. One.\n   - `lost reply`"));
-		await tab.lesson.performMainAction();
-		expect(tab.rejections).toEqual([expect.stringContaining("went differently")]);
-		expect(tab.openBlock?.key).toBe("why");
-	});
+	test.each(["lost reply", "reply from client-9"])(
+		"a run without a %s says so, and the lesson goes on",
+		async (selector) => {
+			// As in a file whose selectors were never checked against its lab.
+			const stored = JSON.stringify(parseTestLesson(lessonWith("1. One.\n   - `2nd timer`")));
+			await tab.practise(JSON.parse(stored.replace("2nd timer", selector)));
+			await tab.lesson.performMainAction();
+			await tab.lesson.performMainAction();
+			expect(tab.rejections).toEqual([expect.stringContaining("went differently")]);
+			expect(tab.openBlock?.key).toBe("why");
+		},
+	);
 
 	test("a walkthrough that is added to a lesson hides no saved answer", async () => {
 		await open(lessonWith(call).replace(/:::walkthrough.*?\n:::\n/s, ""));

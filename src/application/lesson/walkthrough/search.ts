@@ -6,6 +6,7 @@
 import { oneLine, preview } from "../../../shared/events/preview.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { abbreviateList } from "../../../shared/text/nearest.ts";
+import { GrammarError } from "../../../shared/text/scanner.ts";
 import { formatDurationUs } from "../../../shared/units.ts";
 import { type Bindings, bind, fillLabel } from "./bindings.ts";
 import { isCandidate, type LogPosition, type Occurrence } from "./occurrences.ts";
@@ -37,11 +38,17 @@ interface PartialResult {
 	readonly bindings: Bindings;
 }
 
-/** @throws GrammarError `check-invalid` */
-export const parsePatterns = ({ sentences }: WalkthroughBlock, plan: Plan): readonly Pattern[] =>
-	sentences.flatMap(({ events }, sentence) =>
-		events.map(({ selector: text, label }) => ({ sentence, text, label, selector: parseSelector(text, plan) })),
-	);
+/** @returns the reason if a selector is not valid in this lab, whose nodes can depend on a student's parameter */
+export function parsePatterns({ sentences }: WalkthroughBlock, plan: Plan): readonly Pattern[] | string {
+	try {
+		return sentences.flatMap(({ events }, sentence) =>
+			events.map(({ selector: text, label }) => ({ sentence, text, label, selector: parseSelector(text, plan) })),
+		);
+	} catch (error) {
+		if (!(error instanceof GrammarError)) throw error;
+		return error.complaint;
+	}
+}
 
 function listCandidates({ selector }: Pattern, occurrences: readonly Occurrence[]): readonly Candidate[] {
 	const { kind, phase } = selector;
