@@ -1,6 +1,6 @@
 /** A walkthrough's sentences, which replace the step's text, and its controls. */
 import { ArrowLeft, Footprints, X } from "lucide-react";
-import { type ReactElement, useEffect, useRef } from "react";
+import { type ReactElement, useEffect } from "react";
 import type { BlockProgress } from "../../../../application/lesson/progress.ts";
 import { eventTimeText } from "../../../parts/time-text.ts";
 import { useLesson } from "../context.ts";
@@ -26,18 +26,17 @@ export function WalkAgainButton({
 	);
 }
 
+function scrollToItem(item: HTMLLIElement | null): void {
+	item?.scrollIntoView({ block: "nearest" });
+}
+
 export function WalkthroughText({ walk: { block, sentences, index } }: { readonly walk: Walk }): ReactElement {
-	const currentRef = useRef<HTMLLIElement>(null);
-	// biome-ignore lint/correctness/useExhaustiveDependencies: the ref moves to another item with the index
-	useEffect(() => {
-		currentRef.current?.scrollIntoView({ block: "nearest" });
-	}, [index]);
 	return (
 		<div className="lesson-blocks">
 			<h2>{block.title}</h2>
 			<ol className="walk-sentences">
 				{[...sentences.slice(0, index + 1).entries()].map(([position, sentence]) => (
-					<li key={position} {...(position === index && { ref: currentRef, "aria-current": "step" })}>
+					<li key={position} {...(position === index && { ref: scrollToItem, "aria-current": "step" })}>
 						<LessonText text={sentence} blockIndex={0} />
 					</li>
 				))}
