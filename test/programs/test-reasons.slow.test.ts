@@ -14,14 +14,17 @@ function runTest(source: string, options: string): ReturnType<typeof runCli> {
 	return runCli(["test", folder.file("node.js"), ...`${options} --time-limit 1 --rate 100 --threads 1`.split(" ")]);
 }
 
-test.each([1, 2])("a program that returns each transaction unchanged is told of its null reads: %i", async (seeds) => {
-	const { code, out } = await runTest(
-		'export default (node) => node.on("txn", ({ txn }) => ({ txn }));',
-		`-w txn-rw-register --node-count 1 --consistency-models read-uncommitted --seed 4 --seeds ${seeds}`,
-	);
-	expect(code).toBe(4);
-	expect(out).toMatch(/Reason in seed 4: no transaction has read .*: every read returned null \(\d+ in all\)/);
-});
+test.each([1, 2])(
+	"the report names the null reads of a program that returns each transaction unchanged: %i",
+	async (seeds) => {
+		const { code, out } = await runTest(
+			'export default (node) => node.on("txn", ({ txn }) => ({ txn }));',
+			`-w txn-rw-register --node-count 1 --consistency-models read-uncommitted --seed 4 --seeds ${seeds}`,
+		);
+		expect(code).toBe(4);
+		expect(out).toMatch(/Reason in seed 4: no transaction has read .*: every read returned null \(\d+ in all\)/);
+	},
+);
 
 test("a pass at latency 0 offers a command with a varying latency, which a correct program passes", async () => {
 	const { code, out } = await runTest(kafkaPrograms["shared-store.js"], "-w kafka --node-count 2");

@@ -1,6 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
 import { TempFolder } from "../../../test/support/temp-folder.ts";
+import { nothingTried } from "../../application/batch/search-tally.ts";
 import { searchSpecDefault } from "../../shared/search/search-spec.ts";
 import { readSavedBatch } from "./saved-batch.ts";
 
@@ -21,16 +22,7 @@ test("a saved search whose failure has no cause opens, and lists its faults as u
 		outsideModel: [],
 		digest: "00",
 	};
-	const tried = {
-		seeds: 2,
-		runs: 2,
-		faults: [],
-		undecidedRuns: 0,
-		neverDecided: [],
-		overLimit: 0,
-		errors: 0,
-		firstProblem: "",
-	};
+	const tried = nothingTried;
 	const result = { status: "found", failure, checks: ["no-errors"], alreadyViolated: [], kinds: [], nodes: [], tried };
 	const state = { seeds: [], progress: { phase: "searching", done: 2, total: 10 }, result };
 	const path = folder.file("batch.json");

@@ -113,7 +113,7 @@ func main() {
 		["signal", { imports: '"os"; "os/signal"', start: "signal.Notify(make(chan os.Signal, 1), os.Interrupt)" }],
 		// It does not crash, and never shows the error.
 		["file", { imports: '"os"', beforeReply: 'if _, err := os.ReadDir("."); err != nil { return Body{"echo": "" } }' }],
-	])("with a %s fails, is told why, and passes with the whole recommended command", async (obstacle, parts) => {
+	])("with a %s fails with a hint, and passes with the recommended command", async (obstacle, parts) => {
 		const main = goEcho(parts);
 		const { status, hint } = await testEcho(buildGoProgram(folder.file("go"), { main }));
 		expect([status, hint]).toEqual(["failed", expect.stringContaining(obstacle)]);
