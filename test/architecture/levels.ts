@@ -19,7 +19,7 @@ const sharedLevels: Levels = [
 	["check"],
 	["command"],
 	["lab", "projection"],
-	["overview"],
+	["design", "overview"],
 	["service"],
 ];
 

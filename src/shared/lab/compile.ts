@@ -11,7 +11,7 @@ import { parseScheduled } from "../command/command-grammar.ts";
 import { describeLateness, parseRule } from "../command/command-rule.ts";
 import { rejectSkip } from "../command/descriptors/skip.ts";
 import { formatHiddenFault, isHiddenFault, parseHiddenFault } from "../command/hidden-fault.ts";
-import { isPlainMap, type PlainMap } from "../encoding/plain-value.ts";
+import { asMap, isPlainMap, type PlainMap } from "../encoding/plain-value.ts";
 import { endlessUs } from "../plan/free-play.ts";
 import type { CheckPlan, HiddenFault, NodePlan, Plan, ScheduledCommand } from "../plan/plan.ts";
 import { measuresOf } from "../program/measures.ts";
@@ -225,6 +225,21 @@ export function describeLab(
 	const sections = readSections(source, substituteAll(source, resolveParameters(source, head, {}), services));
 	source.problems.throwIfAny();
 	return buildDescription(source, sections, head);
+}
+
+export interface DefaultLab {
+	/** Has the problems of the file. */
+	readonly source: FileSource;
+	/** With the parameters substituted. */
+	readonly data: PlainMap;
+	readonly sections: LabSections;
+}
+
+/** Reads as much as it can of a lab, with every parameter at its default. */
+export function readWithDefaults(text: string, fileName: string): DefaultLab {
+	const source = readLabSource(text, fileName);
+	const data = asMap(substituteAll(source, resolveParameters(source, readHead(source), {}), []));
+	return { source, data, sections: readSections(source, data) };
 }
 
 function buildDescription(source: LabSource, sections: LabSections, { parameters, variants }: LabHead): LabDescription {

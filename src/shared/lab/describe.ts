@@ -28,6 +28,8 @@ export interface LabDescription {
 	readonly freePlayValues: ParameterValues;
 	/** Absent if the lab has no `search` section. */
 	readonly search?: LabSearch;
+	/** Set if the lab has a `design` section. */
+	readonly isDesignTask?: true;
 }
 
 export interface VariantDescription extends VariantValues {
@@ -62,5 +64,6 @@ export function describeSections(
 		freePlaySpeed: freePlaySpeed(sections),
 		freePlayValues: (sections.freePlay.parameters ?? {}) as ParameterValues,
 		...(search === undefined ? {} : { search }),
+		...(sections.design !== undefined && { isDesignTask: true }),
 	};
 }

@@ -11,6 +11,8 @@ import { checkParameters } from "./parameters.ts";
 import type { Path } from "./problems.ts";
 import {
 	checkSchema,
+	type DesignFile,
+	designSchema,
 	entriesMax,
 	type FreePlayFile,
 	freePlaySchema,
@@ -65,6 +67,7 @@ export interface LabSections {
 	readonly search: LabSearch | undefined;
 	/** Empty if the section is absent or invalid. */
 	readonly freePlay: FreePlayFile;
+	readonly design: DesignFile | undefined;
 }
 
 /** Reads the parameters and raw variants, and reports invalid parameters. */
@@ -144,6 +147,7 @@ export function readSections(source: LabSource, data: PlainValue): LabSections {
 		story: readEntries(source, scenarioLine, fields[scenarioKey], [scenarioKey], scenarioLinesMax).entries,
 		search: readSearch(source, fields.search),
 		freePlay: readShape(source, freePlaySchema, fields.freePlay ?? {}, ["freePlay"]) ?? {},
+		design: fields.design === undefined ? undefined : readShape(source, designSchema, fields.design, ["design"]),
 	};
 	if (fields.nodes === undefined || (Array.isArray(fields.nodes) && fields.nodes.length === 0))
 		source.report(["nodes"], '"nodes" is missing; expected at least one node', { code: "no-nodes" });

@@ -57,6 +57,8 @@ export interface Topology {
 	readonly nodes: readonly DraftNode[];
 	readonly switches: readonly SwitchPlan[];
 	readonly links: readonly LinkPlan[];
+	/** For each link, the entry of `links` or `regions` that made it. */
+	readonly linkPaths: readonly Path[];
 	/** False if invalid entries were skipped, so that an unknown name may be a follow-on error. */
 	readonly isComplete: boolean;
 }
@@ -94,6 +96,7 @@ class TopologyBuilder {
 	readonly #vertexNames: string[] = [];
 	readonly #vertexByName = new Map<string, number>();
 	readonly #links: LinkPlan[] = [];
+	readonly #linkPaths: Path[] = [];
 	readonly #linkByPairKey = new Map<number, number>();
 
 	constructor(source: LabSource, input: TopologyInput) {
@@ -115,6 +118,7 @@ class TopologyBuilder {
 			nodes: this.#nodes,
 			switches: this.#switches,
 			links: this.#links,
+			linkPaths: this.#linkPaths,
 			isComplete: this.#isComplete,
 		};
 	}
@@ -262,6 +266,7 @@ class TopologyBuilder {
 		else if (this.#linkByPairKey.has(key)) this.#source.report(path, `duplicate link between ${names}`);
 		if (isFull || this.#linkByPairKey.has(key)) return;
 		this.#linkByPairKey.set(key, this.#links.length);
+		this.#linkPaths.push(path);
 		this.#links.push({ name: `${this.#vertexNames[a]}--${this.#vertexNames[b]}`, a, b, forward, backward });
 	}
 

@@ -86,6 +86,9 @@ export function detachFiles(text: string): DetachedLab {
 	};
 }
 
+/** The lab alone. Unlike `detachFiles`, it does not read the files. */
+export const withoutFiles = (text: string): string => text.split(separator, 1).join("");
+
 /** Adds files to a lab's text, replacing attached files with the same paths. The sandbox's version stays. */
 export function attachFiles(labText: string, added: SourceFiles): string {
 	const { text, files, sandboxVersion } = detachFiles(labText);

@@ -182,9 +182,20 @@ const searchFailure = z.strictObject({
 	outsideModel: list(z.enum(faultKinds), faultKinds.length),
 	/** Added faults fail a check that is not an invariant, so that nothing promises it under them. */
 	hasNoModel: z.boolean().optional(),
+	/** In the test of a design: a sentence for each fault, and what they show about the design, which may be empty. */
+	design: z.strictObject({ faults: reasons, diagnosis: text(100_000) }).optional(),
 	digest: text(200),
 });
 export type SearchFailure = Infer<typeof searchFailure>;
+
+const designSummary = z.strictObject({
+	cost: count,
+	budget: count,
+	/** For each fault of the task, the number of places in which it is tried. */
+	runsByFault: list(count, 100),
+	randomRuns: count,
+});
+export type DesignSummary = Infer<typeof designSummary>;
 
 export const searchResult = z.strictObject({
 	/** `partFailed`: a seed of this part fails, and the merge will shrink the lowest of all parts. */
@@ -202,6 +213,8 @@ export const searchResult = z.strictObject({
 	kinds: list(z.enum(faultKinds), faultKinds.length),
 	nodes: list(text(200), 1_024),
 	tried: searchTried,
+	/** Set for the test of a design. */
+	design: designSummary.optional(),
 	/** In a test: the sentences of `tried.neverDecided`. */
 	neverDecidedRules: list(text(100_000), 10_000).optional(),
 });
