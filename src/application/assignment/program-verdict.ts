@@ -24,13 +24,23 @@ const withoutRun = { explanation: "", seed: null, commands: [] };
 const included: TestVerdict = { ...withoutRun, status: "passed", summary: "The full test counts for this level too." };
 const untested: TestVerdict = { ...withoutRun, status: "incomplete", summary: "This level was not tested." };
 
+/** One test decides all levels of a design, and ends at the first that fails. */
+function designLevelVerdict(full: TestVerdict, index: number): TestVerdict {
+	const { levelsPassed } = full.design ?? { levelsPassed: 0 };
+	if (index < levelsPassed) return { ...withoutRun, status: "passed", summary: "The design passes this level." };
+	if (index === levelsPassed || full.status === "incomplete") return full;
+	return { ...withoutRun, status: "failed", summary: "The design must first pass the levels before this one." };
+}
+
 /** @param verdicts of `levelsToTest`, by id. A level without one is incomplete. */
 export function levelVerdicts(
 	levels: readonly Level[],
 	full: TestVerdict,
 	verdicts: ReadonlyMap<string, TestVerdict>,
 ): readonly LevelVerdict[] {
-	return levels.map(({ id, title, weight, test }) => {
+	const hasOneTest = levels.every(({ test }) => test === null);
+	return levels.map(({ id, title, weight, test }, index) => {
+		if (hasOneTest) return { ...designLevelVerdict(full, index), id, title, weight };
 		const verdict = test === null ? full : full.status === "passed" ? included : (verdicts.get(id) ?? untested);
 		return { ...verdict, id, title, weight };
 	});

@@ -8,22 +8,11 @@ import { pluralise } from "../../shared/plural.ts";
 import type { SearchFailure, SearchResult, SearchSpec } from "../../shared/search/search-spec.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { causeLines, causeNotes, failureHeadline } from "./cause-text.ts";
+import { designVerdict } from "./design-verdict.ts";
 import { describeSurvivedFaults } from "./survived-faults.ts";
+import type { TestVerdict } from "./verdict.ts";
 
-export interface TestVerdict {
-	/** Only `passed` counts. `incomplete` (cancelled, or a bug in Quorate) says nothing about the program. */
-	readonly status: "passed" | "failed" | "overLimit" | "undecided" | "incomplete";
-	/** One sentence. */
-	readonly summary: string;
-	/** What happened, with nodes, values and times; for a pass, the faults that occurred. May be empty. */
-	readonly explanation: string;
-	/** The seed that failed or did not finish. */
-	readonly seed: number | null;
-	/** Scenario lines that repeat the failure with this seed. */
-	readonly commands: readonly string[];
-	/** For a failure in a run: a line for each fault that it needs, the scenario's included, and notes on them. */
-	readonly cause?: { readonly faults: readonly string[]; readonly notes: readonly string[] };
-}
+export type { TestVerdict };
 
 const withFullStop = (text: string): string => (/[.!?]$/.test(text) ? text : `${text}.`);
 
@@ -73,6 +62,7 @@ function unfinishedVerdict({ tried }: SearchResult, { firstSeed, testEventsMax =
 
 /** A test passes only if every seed finished, and every check of the lab was decided and passed in every run. */
 export function testVerdict(result: SearchResult, spec: SearchSpec): TestVerdict {
+	if (result.design !== undefined) return designVerdict(result, result.design, spec.firstSeed);
 	const { status, failure, tried, neverDecidedRules = [] } = result;
 	const withoutSeed = { explanation: "", seed: null, commands: [] };
 	if (failure !== null) return failureVerdict(failure);

@@ -17,6 +17,8 @@ const listedLesson = z.strictObject({
 	follows: lessonId.optional(),
 	isOwn: z.literal(true).optional(),
 	isExercise: z.literal(true).optional(),
+	/** All of its exercises are design tasks. */
+	isDesign: z.literal(true).optional(),
 });
 
 export const lessonCalls = {

@@ -45,6 +45,7 @@ const labName = z
 	.regex(/^(?:[a-z][a-z0-9-]{0,62}|(?:\.\/)?[a-z][a-z0-9-]{0,57}\.ya?ml)$/, { error: labError });
 
 /** The name of an exercise's solution file, as the source of a regular expression. */
+export const modelNamePattern = String.raw`\w[\w.-]{0,99}\.ya?ml`;
 export const solutionNamePattern = String.raw`\w[\w.-]{0,99}\.(?:[cm]?[jt]s|py)`;
 
 const parameterValue = z
@@ -261,6 +262,26 @@ export const containerSchemas = {
 		variant: setupAttributes.variant,
 		parameters: setupAttributes.parameters,
 		seed: setupAttributes.seed,
+	}),
+	design: fields({
+		id: questionId,
+		solution: z
+			.string()
+			.regex(new RegExp(`^(?:\\./)?${modelNamePattern}$`), {
+				error: "expected a file beside the lesson, such as model.yaml",
+			})
+			.transform((path) => path.replace(/^\.\//, ""))
+			.optional(),
+		lab: setupAttributes.lab,
+		seed: setupAttributes.seed,
+		weights: z
+			.string()
+			.regex(/^\s*(?:(?:\d\d?|100)[\s,]+){3}(?:[1-9]\d?|100)\s*$/, {
+				error: 'expected four weights up to 100, of which the last is above 0, such as "0 1 2 1"',
+			})
+			.pipe(separatedList(/[\s,]/))
+			.transform((weights) => weights.map(Number))
+			.optional(),
 	}),
 	level: fields({
 		id: id("a name for the level, such as {#crashes}"),

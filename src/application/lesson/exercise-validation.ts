@@ -1,8 +1,9 @@
 /** Validates what is specific to a `:::program` directive: its files, and its place in a step. Pure. */
 
+import { startingDesign } from "../../shared/design/task.ts";
 import { detachFiles } from "../../shared/program/attached-files.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
-import type { ProgramBlock } from "./exercise.ts";
+import { isDesign, type ProgramBlock } from "./exercise.ts";
 import { type LessonBlock, lessonLimits } from "./lesson.ts";
 
 export interface ExerciseFiles {
@@ -27,7 +28,7 @@ export function findFileProblem(
 			message: "an exercise needs a lab of your own that runs the program, such as lab: lab.yaml",
 		};
 	const { files } = detachFiles(labText);
-	const starter = files.get(file);
+	const starter = isDesign({ file }) ? startingDesign(labText) : files.get(file);
 	const tooLong = `expected at most ${lessonLimits.codeChars} characters in this file`;
 	if (starter === undefined) {
 		const hint = suggestionHint(file, [...files.keys()]) || `; it needs a line such as service: ./${file}`;

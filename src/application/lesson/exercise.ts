@@ -1,6 +1,8 @@
-/** The rules of a `program` block, in which the student writes one program file of a lab. Pure. */
+/** The rules of a `program` block, in which the student writes a program of a lab, or designs its cluster. Pure. */
+
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
+import { composeDesign, designFileName, startingDesign } from "../../shared/design/task.ts";
 import { attachFiles, detachFiles } from "../../shared/program/attached-files.ts";
 import { languageOf, type ProgramLanguage } from "../../shared/program/language.ts";
 import { normaliseSource } from "../../shared/program/source-path.ts";
@@ -18,6 +20,11 @@ export type CodeStatus = "unchanged" | "untested" | "failing" | "passing";
 
 export const programBlocksOf = (steps: readonly Pick<LessonStep, "blocks">[]): readonly ProgramBlock[] =>
 	steps.flatMap(({ blocks }) => blocks.filter((block) => block.kind === "program"));
+
+export { designFileName };
+
+/** A design is stored, handed in and marked like the code of a file with this name, which no program can have. */
+export const isDesign = ({ file }: Pick<ProgramBlock, "file">): boolean => file === designFileName;
 
 export const languageNames = { javascript: "JavaScript", python: "Python" } as const;
 
@@ -43,15 +50,17 @@ export function chosenLanguage(block: ProgramBlock, work: BlockWork | undefined)
 
 export const codeDigest = (code: string): string => bytesToHex(sha256(utf8ToBytes(code))).slice(0, 32);
 
-const labTextOf = ({ labs = {} }: Pick<Lesson, "labs">, { lab }: ProgramBlock): string =>
+export const labTextOf = ({ labs = {} }: Pick<Lesson, "labs">, { lab }: ProgramBlock): string =>
 	Object.hasOwn(labs, lab) ? (labs[lab] as string) : "";
 
 export function starterCode(lesson: Pick<Lesson, "labs">, block: ProgramBlock): string {
+	if (isDesign(block)) return startingDesign(labTextOf(lesson, block));
 	return normaliseSource(detachFiles(labTextOf(lesson, block)).files.get(block.file) ?? "");
 }
 
 /** The text of the exercise's lab, with `code` in place of the starter code. */
 export function labTextWithCode(lesson: Pick<Lesson, "labs">, block: ProgramBlock, code: string): string {
+	if (isDesign(block)) return composeDesign({ task: labTextOf(lesson, block), design: code });
 	return attachFiles(labTextOf(lesson, block), new Map([[block.file, code]]));
 }
 

@@ -26,6 +26,8 @@ export interface RunSetup {
 	/** The text of a lab file in the lesson's folder or in the library. It replaces the built-in lab. */
 	readonly labText?: string | undefined;
 	readonly freePlay?: boolean | undefined;
+	/** The lab must also be a valid design task. */
+	readonly isDesignTask?: true;
 }
 
 /** @throws QuorateError as the lab compiler does */

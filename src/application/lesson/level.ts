@@ -32,7 +32,7 @@ export const level = z.strictObject({
 	...levelFields,
 	/** Markdown. */
 	text: text(8_192),
-	/** Null for the full test. */
+	/** Null for the full test, and for all levels of a design, which that test decides together. */
 	test: levelTest.nullable(),
 });
 export type Level = Infer<typeof level>;

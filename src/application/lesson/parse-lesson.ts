@@ -11,7 +11,7 @@ import { normaliseSource } from "../../shared/program/source-path.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { BlockReader } from "./blocks/block-reader.ts";
 import { containerNames, headSchema, type LessonHead, leafNames } from "./directives.ts";
-import { programBlocksOf } from "./exercise.ts";
+import { isDesign, programBlocksOf } from "./exercise.ts";
 import { conflictsWithProgram } from "./exercise-validation.ts";
 import { type LabFiles, LabValidator, type PlanCompiler } from "./lab-validator.ts";
 import { type Lesson, type LessonBlock, type LessonStep, lessonLimits, lesson as lessonShape } from "./lesson.ts";
@@ -304,7 +304,7 @@ class LessonReader {
 		if (conflictsWithProgram(step.blocks, block))
 			this.#source.report(
 				at,
-				"a step with :::program has no other program, run, drawing or task; begin a new step with a heading before this",
+				"a step with :::program or :::design has no other program, run, drawing or task; begin a new step with a heading before this",
 			);
 		if (step.blocks.length === lessonLimits.blocks)
 			this.#source.report(at, `expected at most ${lessonLimits.blocks} texts and directives in a step`);
@@ -323,6 +323,10 @@ class LessonReader {
 		const program = blocks.at(-1);
 		if (program?.kind !== "program") {
 			this.#source.report(at, "expected :::level directly after the end of :::program or of another level");
+			return;
+		}
+		if (isDesign(program)) {
+			this.#source.report(at, 'a design always has the same four levels; give it weights="1 1 1 1" instead');
 			return;
 		}
 		const { levels = [] } = program;

@@ -24,7 +24,9 @@ export class TextReader {
 		this.#source = source;
 		this.#head = head;
 		this.#validator = validator;
-		this.#isExercise = source.body.some((node) => node.type === "containerDirective" && node.name === "program");
+		this.#isExercise = source.body.some(
+			(node) => node.type === "containerDirective" && ["program", "design"].includes(node.name),
+		);
 	}
 
 	/** Returns a range of the file as Markdown, with named values expanded and without list or block quote markers. */

@@ -5,7 +5,7 @@
 
 import { levelsToTest, levelVerdicts, type ProgramVerdict } from "../../application/assignment/program-verdict.ts";
 import type { TestVerdict } from "../../application/batch/test-verdict.ts";
-import { languageBlocks, type ProgramBlock, starterCode } from "../../application/lesson/exercise.ts";
+import { isDesign, languageBlocks, type ProgramBlock, starterCode } from "../../application/lesson/exercise.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
 import type { Level } from "../../application/lesson/level.ts";
 import type { ParsedLesson } from "../../application/lesson/parse-lesson.ts";
@@ -43,7 +43,7 @@ function testLevel(toTest: CodeToTest, level?: Level): TestVerdict {
 		if (!(error instanceof QuorateError) || error.code !== "lab-invalid") throw error;
 		return {
 			status: "failed",
-			summary: "The program does not compile.",
+			summary: isDesign(toTest.block) ? "The design was refused." : "The program does not compile.",
 			explanation: error.message,
 			seed: null,
 			commands: [],
@@ -75,9 +75,12 @@ const idleCode = { javascript: "export default function () {}\n", python: "def m
 function findUnearnedCredit(toTest: CodeToTest, subject: string): readonly string[] {
 	const { status, levels = [] } = testCode(toTest);
 	if (status === "passed") return [`${subject} passes the test already`];
+	const advice = isDesign(toTest.block)
+		? 'start with less, or give that level no weight, as in weights="0 1 1 1"'
+		: "make that level harder, or give it weight=0";
 	return levels
 		.filter((level) => level.status === "passed" && level.weight > 0)
-		.map(({ id }) => `${subject} earns the level ${id}; make that level harder, or give it weight=0`);
+		.map(({ id }) => `${subject} earns the level ${id}; ${advice}`);
 }
 
 /** Marking skips the other levels of a program that passes the full test, so it would not notice an impossible one. */
@@ -101,8 +104,9 @@ function checkExercise(
 	return blocks.flatMap((block, index) => {
 		const language = languageOf(block.file);
 		const withCode = (code: string): CodeToTest => ({ lesson, block, code, firstSeed });
-		const messages = [...findUnearnedCredit(withCode(starterCode(lesson, block)), `the starter code ${block.file}`)];
-		if (block.levels !== undefined && index === 0)
+		const starter = isDesign(block) ? "the starting design" : `the starter code ${block.file}`;
+		const messages = [...findUnearnedCredit(withCode(starterCode(lesson, block)), starter)];
+		if (block.levels !== undefined && index === 0 && !isDesign(block))
 			messages.push(...findUnearnedCredit(withCode(idleCode[language]), "a program that does nothing"));
 		const solution = solutions.get(block.id)?.find(({ fileName }) => languageOf(fileName) === language);
 		if (solution !== undefined)
@@ -122,7 +126,9 @@ export function checkExercises(
 		for (const [blockIndex, block] of blocks.entries()) {
 			if (block.kind !== "program") continue;
 			const line = parsed.lines[stepIndex]?.[blockIndex] ?? 1;
-			const allowed = languageBlocks(block).filter(({ file }) => languages.includes(languageOf(file)));
+			const allowed = languageBlocks(block).filter(
+				({ file }) => isDesign({ file }) || languages.includes(languageOf(file)),
+			);
 			findings.push(...checkExercise(parsed, allowed, firstSeed).map((message) => ({ line, message })));
 		}
 	return findings;

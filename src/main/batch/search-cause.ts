@@ -195,7 +195,8 @@ class CauseFinder {
 		const earlier = this.#best.faults.filter(({ atUs }) => atUs < failedByUs);
 		// Up to the failure, the run is the same without the later faults.
 		if (earlier.length < this.#best.faults.length) this.#accept(earlier, { ...this.#best.run, untilUs: failedByUs });
-		const canRound = roundingRunsMin * this.#best.run.eventCount <= this.#budget;
+		// A design must survive its task's faults at their times, and no others.
+		const canRound = this.#setup.design === undefined && roundingRunsMin * this.#best.run.eventCount <= this.#budget;
 		for (;;) {
 			const shrinking = canRound ? shrinkFaults(this.#best.faults, timeLimitsOf(space)) : minimise(this.#best.faults);
 			const faults = yield* follow(shrinking, (lists) => this.#firstFailing(lists));

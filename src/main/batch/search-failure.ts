@@ -32,6 +32,7 @@ import {
 	type SearchTried,
 } from "../../shared/search/search-spec.ts";
 import { contentLines } from "../../shared/text/typed-text.ts";
+import { describeDesignFailure } from "./design-test.ts";
 import { type CheckedRun, failedVerdicts } from "./search-job.ts";
 import type { SearchSetup, WatchedCheck } from "./search-setup.ts";
 
@@ -157,7 +158,7 @@ export function describeFailure(
 		cause,
 	}: { readonly drawnFaults?: number; readonly cause?: readonly NeededFault[] | undefined } = {},
 ): Finding {
-	const { plan, spec } = setup;
+	const { plan, spec, design } = setup;
 	const verdict = violationIn(run ?? null, check);
 	if (run === undefined || verdict === undefined)
 		throw new QuorateError("usage", `Seed ${seed} failed, but not when it was repeated`, {
@@ -195,6 +196,7 @@ export function describeFailure(
 		},
 		outsideModel: kindsOutsideModel(listed, check, plan),
 		hasNoModel: check.isGoal && faults.length > 0 && !isTest(spec),
+		...(design && { design: describeDesignFailure(design, { faults, plan, isShrunk: cause !== undefined }) }),
 		digest: run.digest,
 	};
 	return { failure, reported: { setup, seed, faults, run } };
@@ -202,7 +204,7 @@ export function describeFailure(
 
 /** The result of a search that has ended. */
 export function resultOf(
-	{ spec, space, checks }: SearchSetup,
+	{ spec, space, checks, design }: SearchSetup,
 	tried: SearchTried,
 	failure: SearchFailure | null,
 ): SearchResult {
@@ -215,6 +217,7 @@ export function resultOf(
 		kinds: [...space.kinds],
 		nodes: [...space.nodes],
 		tried,
+		...(design && { design: design.summary }),
 		...(isTest(spec) && { neverDecidedRules: neverDecided.map(({ shows, expression }) => shows || expression) }),
 	};
 }

@@ -14,6 +14,7 @@ import type { Kernel } from "../../core/kernel.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
 import { registry } from "../../os/registry.ts";
 import { parseScheduled } from "../../shared/command/command-grammar.ts";
+import { required } from "../../shared/errors.ts";
 import type { Plan, ScheduledCommand } from "../../shared/plan/plan.ts";
 import { scheduledFaultLine, type WrittenFault } from "../../shared/search/fault-kinds.ts";
 import { isTest, type SeedResult } from "../../shared/search/search-spec.ts";
@@ -187,6 +188,13 @@ export function overEventLimit(
 /** `reported` is not saved. It is the failing run, or else the first run of the last seed of a test. */
 export type TriedSeed = SeedResult & { readonly reported?: Trial & { readonly run: CheckedRun } };
 
+function plannedRuns(setup: JobSetup, seed: number): Iterable<PlannedRun> {
+	const plan = cachedPlan(setup);
+	if (setup.design === undefined) return runsOfSeed({ ...setup.space, plan }, seed);
+	const faults = required(setup.design.runs[seed - setup.spec.firstSeed], "a run of the design's test");
+	return [replayOf(faults.map((fault) => parseFault(fault, plan)))];
+}
+
 export function* runSeed(setup: JobSetup, seed: number): RunSequence<TriedSeed> {
 	const { spec, isWorkload: hasKnownFaults = false } = setup;
 	const isLastOfTest = isTest(spec) && seed === spec.firstSeed + spec.seeds - 1;
@@ -199,7 +207,7 @@ export function* runSeed(setup: JobSetup, seed: number): RunSequence<TriedSeed> 
 	const applied = isTest(spec) ? new AppliedFaults(cachedPlan(setup)) : null;
 	let failure: { check: string; faults: WrittenFault[] } | null = null;
 	let reported: TriedSeed["reported"];
-	for (const planned of runsOfSeed({ ...setup.space, plan: cachedPlan(setup) }, seed)) {
+	for (const planned of plannedRuns(setup, seed)) {
 		const execute = hasKnownFaults || isLastOfTest ? summarisedRun : checkedRun;
 		const sources = new EventSources(cachedPlan(setup), setup.limits.eventsMax);
 		const watched = applied === null ? planned : observedBy(sources, applied.watching(planned));

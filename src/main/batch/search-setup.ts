@@ -1,6 +1,7 @@
 /**
  * Validates a search, and resolves its defaults: the checks to watch, the kinds of faults, and their targets and times.
  */
+
 import { builtInCheck } from "../../core/checks/program-errors.ts";
 import { ClusterTracker } from "../../core/cluster-tracker.ts";
 import type { FaultSpace } from "../../core/fault-search/fault-space.ts";
@@ -19,6 +20,7 @@ import { isTest, type SearchSpec } from "../../shared/search/search-spec.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { Cursor } from "../../shared/text/scanner.ts";
 import { compile, type LabText } from "../run/lab-catalog.ts";
+import { type DesignTest, planDesignTest } from "./design-test.ts";
 import { type RunLimits, runLimitsDefault } from "./headless-run.ts";
 import { hashJson } from "./identity.ts";
 import { testKinds, toleratedKinds } from "./search-kinds.ts";
@@ -45,6 +47,8 @@ export interface JobSetup {
 	readonly soleNodes: readonly string[];
 	/** Set for a Maelstrom workload. Its runs are long, and each seed has one, whose faults are known beforehand. */
 	readonly isWorkload?: true;
+	/** Set for the test of a design. Each seed has one run, whose faults come from the task. */
+	readonly design?: DesignTest;
 }
 
 export interface SearchSetup extends JobSetup {
@@ -191,15 +195,24 @@ function selectNodes(plan: Plan, targets: readonly string[], spared: readonly st
 	return (selected.length > 0 ? selected : plan.nodes).map(({ name }) => name);
 }
 
+/** A task promises its students that only its own checks and faults count. */
+function designSpec(spec: SearchSpec, plan: Plan, { runs, machines }: DesignTest): SearchSpec {
+	const checks = plan.checks.map(({ id }) => id);
+	return { ...spec, seeds: runs.length, checks, nodes: machines.map(({ name }) => name), withoutAddedFaults: true };
+}
+
 /**
  * Starts no run.
  * @throws QuorateError `usage`, `lab-invalid`, `command-invalid`, `check-invalid`
  */
-export function prepareSearch(lab: LabText, spec: SearchSpec, limits: RunLimits = runLimitsDefault): SearchSetup {
+export function prepareSearch(lab: LabText, requested: SearchSpec, limits: RunLimits = runLimitsDefault): SearchSetup {
+	const overrides = labOverridesOf(requested);
+	const { plan, warnings, description } = compile(lab, registry, overrides);
+	const isDesignTest = isTest(requested) && description.isDesignTask === true;
+	const design = isDesignTest ? planDesignTest(lab.text, plan, requested.firstSeed) : undefined;
+	const spec = design === undefined ? requested : designSpec(requested, plan, design);
 	if (spec.firstSeed > Number.MAX_SAFE_INTEGER - (spec.seeds - 1))
 		throw new QuorateError("usage", `The last seed is above ${Number.MAX_SAFE_INTEGER}`);
-	const overrides = labOverridesOf(spec);
-	const { plan, warnings } = compile(lab, registry, overrides);
 	const checks = isTest(spec) ? selectTestChecks(plan, spec.checks) : selectChecks(plan, spec.checks);
 	const vertices = [...plan.nodes, ...plan.switches].map(({ name }) => name);
 	const sparedVertices = new Set(spec.spared?.flatMap((text) => parseNodes(text, plan)));
@@ -233,5 +246,6 @@ export function prepareSearch(lab: LabText, spec: SearchSpec, limits: RunLimits 
 		plan,
 		withoutFaultsOnly: leftOut.map(({ id }) => id),
 		warnings,
+		...(design !== undefined && { design }),
 	};
 }

@@ -2,11 +2,12 @@
  * Loads shipped and library lessons by id, and others by path. `lesson.md` is English; translations such as
  * `lesson.de.md` are next to it. Reads files and compiles labs, but starts no run.
  */
+
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { LRUCache } from "lru-cache";
 import type { CallReply } from "../../application/contract/calls.ts";
-import { programBlocksOf } from "../../application/lesson/exercise.ts";
+import { isDesign, programBlocksOf } from "../../application/lesson/exercise.ts";
 import type { PlanCompiler, RunSetup } from "../../application/lesson/lab-validator.ts";
 import type { EarlierQuestion, Lesson } from "../../application/lesson/lesson.ts";
 import {
@@ -32,6 +33,7 @@ import {
 	listEntries,
 	takenNameProblem,
 } from "./catalog-folders.ts";
+import { requireValidTask } from "./design-lab.ts";
 import { FileSummaries } from "./file-summaries.ts";
 import {
 	compile,
@@ -126,6 +128,7 @@ export function createPlanCache(): PlanCompiler {
 		const key = JSON.stringify([lab, labText, variant, parameters, commands, freePlay]);
 		const plan = plans.get(key) ?? prepareLessonLab(setup).plan;
 		plans.set(key, plan);
+		if (setup.isDesignTask) requireValidTask(labText === undefined ? readLab(lab) : embeddedLab(lab, labText), plan);
 		return plan;
 	};
 }
@@ -201,6 +204,7 @@ function parseSummary(text: LessonText): LessonSummary {
 		lab,
 		...(follows !== undefined && { follows }),
 		...(isExercise && { isExercise }),
+		...(isExercise && programBlocksOf(steps).every(isDesign) && { isDesign: true }),
 	};
 }
 

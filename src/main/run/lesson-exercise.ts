@@ -1,7 +1,10 @@
 /** Finds a programming exercise, which is a `program` block of a lesson, by the name that a command line gives. */
+
 import { levelShareText } from "../../application/assignment/level-credit.ts";
 import {
 	inLanguage,
+	isDesign,
+	labTextOf,
 	labTextWithCode,
 	languageNames,
 	languagesOf,
@@ -11,11 +14,11 @@ import {
 } from "../../application/lesson/exercise.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
 import { fillPlaceholders } from "../../application/lesson/lesson-text.ts";
-import type { Level } from "../../application/lesson/level.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { ProgramLanguage } from "../../shared/program/language.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { lstatIfExists } from "../files/stat.ts";
+import { buildDesignLab } from "./design-lab.ts";
 import type { LabText } from "./lab-catalog.ts";
 import { allLessonIds, embeddedLab, listLessons, parseWithLabs, readNamedLessonText } from "./lesson-catalog.ts";
 
@@ -25,14 +28,19 @@ export interface Exercise extends Pick<ProgramBlock, "file" | "variant" | "param
 	readonly title: string;
 	/** The texts of the exercise's step, as Markdown. */
 	readonly description: string;
-	/** With the starter code attached as `file`. */
+	/** With the starter code attached as `file`. For a design, the task. */
 	readonly lab: LabText;
 	readonly starter: string;
 }
 
-/** The lab of a `program` block, with `code` in place of the starter code. */
-export const labWithCode = (lesson: Pick<Lesson, "labs">, block: ProgramBlock, code: string): LabText =>
-	embeddedLab(block.lab, labTextWithCode(lesson, block, code));
+/**
+ * The lab of a `program` block, with `code` in place of the starter code.
+ * @throws QuorateError `lab-invalid` for a refused design
+ */
+export function labWithCode(lesson: Pick<Lesson, "labs">, block: ProgramBlock, code: string): LabText {
+	if (isDesign(block)) return buildDesignLab({ task: embeddedLab(block.lab, labTextOf(lesson, block)), design: code });
+	return embeddedLab(block.lab, labTextWithCode(lesson, block, code));
+}
 
 /** `inLanguage`, for a language that the user has asked for. @throws QuorateError `usage` */
 export function requireLanguage({ title }: Lesson, block: ProgramBlock, language: ProgramLanguage): ProgramBlock {
@@ -46,7 +54,7 @@ export function requireLanguage({ title }: Lesson, block: ProgramBlock, language
 export function listExercises(library: string): readonly { readonly name: string; readonly title: string }[] {
 	const exercises = listLessons("en", { library }).lessons.filter(({ isExercise }) => isExercise);
 	return exercises.map(({ id, title, isOwn }) => ({
-		name: isOwn === true ? id : id.slice(shippedPrefix.length),
+		name: isOwn === true || !id.startsWith(shippedPrefix) ? id : id.slice(shippedPrefix.length),
 		title,
 	}));
 }
@@ -66,11 +74,11 @@ function resolveLessonName(name: string, library: string): string {
 }
 
 /** Markdown paragraphs. */
-function describeLevels(levels: readonly Level[] | undefined): readonly string[] {
+function describeLevels({ levels, file }: ProgramBlock): readonly string[] {
 	if (levels === undefined) return [];
 	const items = levels.map((level) => `- **${level.title}** (${levelShareText(level, levels)}): ${level.text}`);
 	return [
-		"Each level that your program passes earns its share of the points. The last one is the full test.",
+		`Each level that your ${isDesign({ file }) ? "design" : "program"} passes earns its share of the points. The last one is the full test.`,
 		items.join("\n"),
 	];
 }
@@ -99,14 +107,19 @@ export function readExercise(name: string, library: string, language?: ProgramLa
 	const texts = stepBlocks
 		.slice(0, stepBlocks.indexOf(block) + 1)
 		.flatMap((candidate) => ("text" in candidate ? [candidate.text] : []));
+	if (isDesign(block) && language !== undefined)
+		throw new QuorateError(
+			"usage",
+			`"${lesson.title}" is a design task, so its answer is a lab file and not a program`,
+		);
 	const program = language === undefined ? block : requireLanguage(lesson, block, language);
 	const { file, variant, parameters, levels } = program;
 	const starter = starterCode(lesson, program);
-	const description = fillPlaceholders([...texts, ...describeLevels(levels)].join("\n\n"), () => "…");
+	const description = fillPlaceholders([...texts, ...describeLevels(program)].join("\n\n"), () => "…");
 	return {
 		title: lesson.title,
 		description,
-		lab: labWithCode(lesson, program, starter),
+		lab: isDesign(block) ? embeddedLab(block.lab, labTextOf(lesson, block)) : labWithCode(lesson, program, starter),
 		file,
 		variant,
 		parameters,

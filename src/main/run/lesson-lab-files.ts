@@ -4,7 +4,7 @@
  */
 import { dirname, join } from "node:path";
 import { alternativeLabName, pathInLanguage, renameProgram } from "../../application/lesson/alternative-lab.ts";
-import { solutionNamePattern } from "../../application/lesson/directives.ts";
+import { modelNamePattern, solutionNamePattern } from "../../application/lesson/directives.ts";
 import type { LabFiles } from "../../application/lesson/lab-validator.ts";
 import { lessonLimits } from "../../application/lesson/lesson.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -21,6 +21,7 @@ export const lessonFileBytesMax = 4 * lessonLimits.fileChars;
 
 const labNamePattern = /\blab\W{1,12}([a-z][a-z0-9-]{0,57}\.ya?ml)\b/g;
 const solutionAttributePattern = new RegExp(String.raw`\bsolution\W{1,12}(${solutionNamePattern})(?![\w.-])`, "g");
+const modelAttributePattern = new RegExp(String.raw`\bsolution\W{1,12}(${modelNamePattern})(?![\w.-])`, "g");
 const isLabName = (name: string): boolean => /\.ya?ml$/i.test(name);
 
 function checkLab(text: string, fileName: string): string {
@@ -83,7 +84,8 @@ export function readSiblingFiles(lessonPath: string, lessonText: string): LabFil
 	const { text } = normaliseText(lessonText);
 	const namesOf = (pattern: RegExp): readonly string[] => [...text.matchAll(pattern)].map(([, name = ""]) => name);
 	const solutions = namesOf(solutionAttributePattern).flatMap((name) => [name, ...alternativePaths(name, text)]);
-	const files = [...new Set([...namesOf(labNamePattern), ...solutions])].flatMap((name): readonly FileEntry[] => {
+	const names = new Set([...namesOf(labNamePattern), ...namesOf(modelAttributePattern), ...solutions]);
+	const files = [...names].flatMap((name): readonly FileEntry[] => {
 		const path = join(dirname(lessonPath), name);
 		if (lstatIfExists(path)?.isFile() !== true) return [];
 		if (isLabName(name)) return readLessonLab(path, { name, fileName: name, lessonText });

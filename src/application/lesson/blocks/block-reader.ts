@@ -120,6 +120,8 @@ export class BlockReader {
 				return undefined;
 			case "program":
 				return this.#exercises.readProgram(reader);
+			case "design":
+				return this.#exercises.readDesign(reader);
 			case "level": {
 				const level = this.#exercises.readLevel(reader);
 				if (level !== undefined) addLevel(level, reader.directive.at);

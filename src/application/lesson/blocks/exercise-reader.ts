@@ -1,4 +1,6 @@
-/** Reads `program` directives and the `level` directives that follow them. Pure. */
+/** Reads `design` and `program` directives, and the `level` directives of a program. Pure. */
+import { designLevels } from "../../../shared/design/levels.ts";
+import { designFileName } from "../../../shared/design/task.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { languageOf, type ProgramLanguage } from "../../../shared/program/language.ts";
 import { pathInLanguage } from "../alternative-lab.ts";
@@ -32,6 +34,7 @@ export class ExerciseReader {
 		const attributes = reader.readAttributes("program");
 		if (attributes === undefined) return undefined;
 		const { id, file, solution, languages } = attributes;
+		if (file === designFileName) reader.reportAttribute("file", "expected a program; for a design, use :::design");
 		const setup = reader.resolveSetup(attributes);
 		const allowed = languages ?? [languageOf(file)];
 		if (solution !== undefined)
@@ -50,6 +53,26 @@ export class ExerciseReader {
 		const { commands: _, ...lab } = setup;
 		const block = { kind: "program", id, text: parts.text, ...lab, file, hints, ...first } as const;
 		return { ...block, ...(alternative && { alternative }), feedback: parts.quote };
+	}
+
+	readDesign(reader: DirectiveReader): BlockOf<"program"> | undefined {
+		const parts = reader.readQuestion();
+		const attributes = reader.readAttributes("design");
+		if (attributes === undefined) return undefined;
+		const { id, solution, weights = [] } = attributes;
+		const { lab, seed } = reader.resolveSetup(attributes);
+		// The variant and the parameters in the head are for the lesson's runs.
+		const setup = { lab, variant: null, parameters: {} };
+		const file = designFileName;
+		if (solution !== undefined) this.solutionFiles.set(id, [solution]);
+		reader.validator.validateExercise(
+			{ ...setup, commands: [], isDesignTask: true },
+			{ file, solution },
+			reader.reportSetup,
+		);
+		const levels = designLevels.map((level, index) => ({ ...level, weight: weights[index] ?? 1, test: null }));
+		const texts = { text: parts.text, hints: itemTexts(parts), feedback: parts.quote };
+		return { kind: "program", id, ...setup, seed, file, ...texts, levels };
 	}
 
 	/** @returns the id of the lab for the language that `file` is not in, if that one is allowed */

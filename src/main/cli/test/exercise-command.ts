@@ -1,6 +1,7 @@
-/** `quorate exercise`: lists the programming exercises, or writes the starter files of one into a folder. */
+/** `quorate exercise`: lists the exercises and design tasks, or writes the starter files of one into a folder. */
 
 import { join } from "node:path";
+import { isDesign } from "../../../application/lesson/exercise.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
 import { requireFolderName } from "../../files/file-type.ts";
 import { listExercises, readExercise } from "../../run/lesson-exercise.ts";
@@ -10,6 +11,7 @@ import { printable } from "../format.ts";
 import { type LanguageFlag, parseLanguage } from "../language-flag.ts";
 import { type LibraryFlag, libraryOf, libraryOption } from "../library-flag.ts";
 import { ownCommand } from "../own-command.ts";
+import { designFiles } from "./design-files.ts";
 import { starterFiles, writeNewFiles } from "./exercise-files.ts";
 
 export function addExerciseCommand({ program, terminal, finish }: CommandContext): void {
@@ -17,7 +19,7 @@ export function addExerciseCommand({ program, terminal, finish }: CommandContext
 		.command("exercise")
 		.argument("[name]", "name of an exercise, or a lesson file")
 		.argument("[folder]", "folder for the files (default: the current folder)")
-		.description("list the programming exercises, or get the starter code of one; never replaces a file")
+		.description("list the exercises and design tasks, or get the starting files of one; never replaces a file")
 		.option("--language <name>", "javascript or python (default: the exercise's first language)")
 		.option(...libraryOption)
 		.action((name: string | undefined, folder: string | undefined, flags: LibraryFlag & LanguageFlag) => {
@@ -45,7 +47,7 @@ function startExercise(
 ): readonly string[] {
 	requireFolderName(folder);
 	const exercise = readExercise(name, libraryOf(flags), parseLanguage(flags));
-	const files = starterFiles(exercise);
+	const files = isDesign(exercise) ? designFiles(exercise) : starterFiles(exercise);
 	const existingPaths = writeNewFiles(folder, files);
 	const library = flags.library === undefined ? [] : ["--library", flags.library];
 	return [
@@ -55,6 +57,6 @@ function startExercise(
 				? `  kept   ${join(folder, path)} (it already exists)`
 				: `  wrote  ${join(folder, path)}`,
 		),
-		`To test your program: ${joinShellWords([...ownCommand(), "test", join(folder, exercise.file), "--exercise", name, ...library])}`,
+		`To test your ${isDesign(exercise) ? "design" : "program"}: ${joinShellWords([...ownCommand(), "test", join(folder, exercise.file), "--exercise", name, ...library])}`,
 	];
 }

@@ -27,7 +27,7 @@ import { Progress } from "../progress.ts";
 import type { Terminal } from "../terminal.ts";
 import { requirePicturePath, writePicture } from "./test-anomaly.ts";
 import { addTestOptions, type TestFlags } from "./test-flags.ts";
-import { levelLines, testLevels } from "./test-levels.ts";
+import { designLevelLines, levelLines, testLevels } from "./test-levels.ts";
 import { firstReportLines, testReportLines } from "./test-report.ts";
 import { buildReport, exitCodeOfTest, verdictOf } from "./test-result.ts";
 import { prepareTest, resolveRequest, type Test, type TestRequest } from "./test-subject.ts";
@@ -37,9 +37,9 @@ export function addTestCommand({ program, terminal, finish }: CommandContext): v
 		.command("test")
 		.argument(
 			"[file...]",
-			"your program in JavaScript or TypeScript, or a .wasm file; with --bin, the arguments of the command",
+			"your program in Python, JavaScript or TypeScript, a .wasm file, or your design; with --bin, the arguments of the command",
 		)
-		.description("test a program with a Maelstrom workload, or against an exercise");
+		.description("test a program with a Maelstrom workload or against an exercise, or a design against its task");
 	addTestOptions(command).action(async (args: readonly string[], flags: TestFlags) =>
 		finish(await testCommand(resolveRequest({ args, flags }), terminal)),
 	);
@@ -94,6 +94,8 @@ function search(test: Test, execution: Execution, single: TestOutcome | null): P
 	const { flags, terminal } = execution;
 	return withControls(execution, async (controls, endProgress) => {
 		const onFailure: SearchOptions["onFailure"] = (outcome) => {
+			// A design fails with so few faults that the full report follows at once.
+			if (setup.design !== undefined) return;
 			endProgress();
 			const text = firstReportLines(buildReport(test, toTestOutcome(outcome), flags)).join("\n");
 			if (flags.json === true) terminal.note(text);
@@ -145,7 +147,8 @@ async function testCommand(request: TestRequest, terminal: Terminal): Promise<Ex
 		// They start while this thread reviews the code.
 		if (flags.exercise !== undefined) pool.startThreads(earlyThreadsMax);
 		await noteProgramWarnings(test, flags, terminal);
-		if (!json) terminal.line(printable(`${test.title}, ${pluralise(setup.spec.seeds, "seed")}.`));
+		if (!json)
+			terminal.line(printable(`${test.title}, ${pluralise(setup.spec.seeds, setup.design ? "run" : "seed")}.`));
 		const { record } = test;
 		if (record === undefined) return await reportOutcome(test, await execute(test, execution), execution);
 		// A run of real processes cannot be repeated, so the first signal must let it be saved.
@@ -183,7 +186,7 @@ async function reportOutcome(test: Test, { result, run }: TestOutcome, execution
 				testLevels(levels, full, (level) => findFailure(level, options)),
 			);
 			report = { ...report, levels: tested };
-			if (!json) print(levelLines(tested));
+			if (!json) print(setup.design ? designLevelLines(tested) : levelLines(tested));
 		}
 		if (json) print([printableJson(report)]);
 	}

@@ -76,16 +76,21 @@ function detailLines({ summary, explanation, faults, command }: LevelReport): re
 	];
 }
 
+const levelHeading = (level: LevelReport, levels: readonly LevelReport[]): string =>
+	`  ${statusWords[level.status].padEnd(statusWidth)}${level.title} (${levelShareText(level, levels)})`;
+
+/** One test has decided all levels, and its report has the details. */
+export function designLevelLines(levels: readonly LevelReport[]): readonly string[] {
+	return ["", describeLevels(levels), ...levels.map((level) => levelHeading(level, levels))].map(printable);
+}
+
 /** Follows the report of the full test, so the last level needs no details. */
 export function levelLines(levels: readonly LevelReport[]): readonly string[] {
 	const lines = levels.flatMap((level) => {
 		const isFullTest = level === levels.at(-1);
-		const heading = `${level.title} (${levelShareText(level, levels)})${isFullTest ? ", the full test above" : ""}`;
+		const heading = `${levelHeading(level, levels)}${isFullTest ? ", the full test above" : ""}`;
 		const details = level.status === "passed" || isFullTest ? [] : detailLines(level);
-		return [
-			`  ${statusWords[level.status].padEnd(statusWidth)}${heading}`,
-			...details.map((line) => `  ${"".padEnd(statusWidth)}  ${line}`),
-		];
+		return [heading, ...details.map((line) => `  ${"".padEnd(statusWidth)}  ${line}`)];
 	});
 	const hasOwnSeeds = levels.slice(0, -1).some(({ command }) => command !== null);
 	const notes = hasOwnSeeds ? ["Each level is a separate test, and names the first seed that fails in it."] : [];

@@ -8,6 +8,7 @@ import { transactionText } from "../../../application/drawing/anomaly-text.ts";
 import type { CheckVerdict } from "../../../core/checks/check-fold.ts";
 import type { Latencies } from "../../../os/maelstrom/statistics.ts";
 import type { AnomalyExcerpt } from "../../../shared/check/anomaly-excerpt.ts";
+import { levelsBefore } from "../../../shared/design/levels.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
 import { formatDurationText, formatMilliseconds, formatNearestMs } from "../../../shared/time-text.ts";
@@ -20,7 +21,7 @@ import type { TestGap } from "./test-gaps.ts";
 import type { LevelReport } from "./test-levels.ts";
 
 /** Also the `--json` output. Its fields are documented: add, but never change or remove. */
-export interface TestReport extends Pick<TestVerdict, "status" | "summary" | "explanation"> {
+export interface TestReport extends Pick<TestVerdict, "status" | "summary" | "explanation" | "design"> {
 	readonly seedsTried: number;
 	/** After a pass of transactions: what the checker cannot see in this workload, if anything. */
 	readonly caveat: string | null;
@@ -133,7 +134,10 @@ function historyLines(checks: readonly CheckVerdict[]): readonly string[] {
 	});
 }
 
-function reasonLines({ status, explanation, anomaly, checks }: TestReport): readonly string[] {
+const isOnlyOverBudget = ({ design }: TestReport): boolean => design?.levelsPassed === levelsBefore("budget");
+
+function reasonLines(report: TestReport): readonly string[] {
+	const { status, explanation, anomaly, checks } = report;
 	if (anomaly !== null) {
 		const finding = checks.find((check) => check.anomaly === anomaly)?.finding;
 		return [
@@ -143,7 +147,7 @@ function reasonLines({ status, explanation, anomaly, checks }: TestReport): read
 			...labelled("why", anomalySentences(anomaly)),
 		];
 	}
-	return labelled(status === "passed" ? "faults" : "reason", optional(explanation));
+	return labelled(status === "passed" || isOnlyOverBudget(report) ? "faults" : "reason", optional(explanation));
 }
 
 /** Where to see more of a failure. */
@@ -184,7 +188,7 @@ export function firstReportLines({ summary, explanation, anomaly, command }: Tes
 export function testReportLines(report: TestReport, context: ReportContext): readonly string[] {
 	const { isProgramError } = context;
 	const { status, summary, seed, faults, checks, errors, statistics, digest, saved, command } = report;
-	const isFailure = status === "failed" || status === "overLimit";
+	const isFailure = (status === "failed" && !isOnlyOverBudget(report)) || status === "overLimit";
 	return [
 		summary,
 		...(isProgramError && errors.length > 0 ? [] : reasonLines(report)),

@@ -85,6 +85,7 @@ export function buildReport(
 						...repeatArguments({ seed, faults, changedFlags }),
 					]),
 		levels: null,
+		...(verdict.design && { design: verdict.design }),
 	};
 }
 
@@ -93,7 +94,8 @@ export function exitCodeOfTest({ status, checks }: TestReport, result: SearchRes
 		case "passed":
 			return exitCodes.ok;
 		case "failed":
-			return exitCodeOfChecks(checks);
+			// A design over its budget fails although all checks pass.
+			return result.failure === null ? exitCodes.checkFailed : exitCodeOfChecks(checks);
 		case "overLimit":
 		case "undecided":
 			return exitCodes.checkUndecided;

@@ -1,5 +1,7 @@
 /** Prepares what `quorate test` runs: an exercise, or a workload in the sandbox or with real processes. */
+
 import { availableParallelism, totalmem } from "node:os";
+import { isDesign } from "../../../application/lesson/exercise.ts";
 import { processService } from "../../../os/process/recording.ts";
 import { QuorateError, required } from "../../../shared/errors.ts";
 import { pluralise } from "../../../shared/plural.ts";
@@ -15,10 +17,11 @@ import type { RecordRun } from "../../maelstrom/test-run.ts";
 import { prepareWorkloadTest, type WorkloadOptions, workloadCheckIds } from "../../maelstrom/workload-lab.ts";
 import { savedRecordingBytesMax } from "../../processes/node-process.ts";
 import { recordProcesses } from "../../processes/record-processes.ts";
-import { readExercise } from "../../run/lesson-exercise.ts";
+import { type Exercise, readExercise } from "../../run/lesson-exercise.ts";
 import { readProgram } from "../../run/program-files.ts";
 import { libraryOf } from "../library-flag.ts";
 import { ownCommand } from "../own-command.ts";
+import { prepareDesignTest } from "./design-files.ts";
 import { isCompleteTest, prepareExerciseTest } from "./exercise-files.ts";
 import {
 	labArguments,
@@ -86,6 +89,25 @@ function requireOneFile(args: readonly string[]): string {
 	return file;
 }
 
+/** @param naming the arguments that name the design and its task */
+function designTest(exercise: Exercise, naming: readonly [file: string, ...string[]], flags: TestFlags): Test {
+	const [file] = naming;
+	const overrides = parseSpecOverrides(flags);
+	if (overrides.seeds !== undefined || flags.level !== undefined || flags.at.length > 0)
+		throw new QuorateError("usage", "A design task chooses its own runs, so it takes no --seeds, --level or --at", {
+			advice: "Use --seed for other random runs, or quorate run with --at to try a fault of your own.",
+		});
+	const setup = prepareDesignTest(exercise, file, overrides);
+	// The faults of a seed depend on its position, so a repetition begins with the same seed.
+	const repeated = [...naming, "--seed", String(setup.spec.firstSeed)];
+	return {
+		setup,
+		title: `Testing ${file} against the design task "${exercise.title}"`,
+		levels: { all: required(exercise.levels, "the levels of a design"), repeatCommand: () => testCommand(repeated) },
+		repeatArguments: () => repeated,
+	};
+}
+
 function exerciseTest(args: readonly string[], name: string, flags: TestFlags): Test {
 	const [option] = [...labArguments(flags), ...nemesisArguments(flags), ...(flags.bin === undefined ? [] : ["--bin"])];
 	if (option !== undefined)
@@ -100,6 +122,7 @@ function exerciseTest(args: readonly string[], name: string, flags: TestFlags): 
 		isScriptPath(file) || isPythonPath(file) ? languageOf(file) : undefined,
 	);
 	const library = flags.library === undefined ? [] : ["--library", flags.library];
+	if (isDesign(exercise)) return designTest(exercise, [file, "--exercise", name, ...library], flags);
 	const overrides = parseSpecOverrides(flags);
 	const fullSetup = prepareExerciseTest(exercise, file, overrides);
 	const title = `Testing ${file} against the exercise "${exercise.title}"`;
