@@ -24,7 +24,7 @@ function describeValues(type: SettingType): string {
 		case "texts":
 			return "one text or a list";
 		case "node":
-			return "a node";
+			return type.allowsMany ? "a node, or a list, pattern or role" : "a node";
 		case "nodes":
 			return "one node or a list";
 		case "servers":

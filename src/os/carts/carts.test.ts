@@ -6,6 +6,7 @@ import { Kernel } from "../../core/kernel.ts";
 import type { Fact, NodeContext, PlainValue, Task } from "../../core/node-api.ts";
 import type { FactValue } from "../../shared/fact.ts";
 import { type HttpResponse, requestMessage } from "../common/http/contract.ts";
+import { Targets } from "../common/http/targets.ts";
 import { registry } from "../registry.ts";
 import { CartClient, cartClientNames } from "./client.ts";
 import { cartAnswered } from "./fact-names.ts";
@@ -56,7 +57,13 @@ function shop(
 	const said: unknown[] = [];
 	const run = runScript(function* (ctx) {
 		yield* ctx.sleep(second, "scripted.pause");
-		const clientAt = (target: string) => new CartClient(ctx, { target, cart: "mine", tries: 3, timeoutUs: second });
+		const clientAt = (target: string) =>
+			new CartClient(ctx, {
+				targets: new Targets("test", ctx.peers, [target]),
+				cart: "mine",
+				tries: 3,
+				timeoutUs: second,
+			});
 		yield* act(ctx, clientAt, (line) => said.push(line));
 	}, options);
 	return { said, ...run };
@@ -167,7 +174,11 @@ describe("a cart", () => {
 		const { said } = shop(
 			function* (ctx, at, say) {
 				yield* at("web-1").add("kettle");
-				const other = new CartClient(ctx, { target: "web-1", cart: "another", tries: 1 });
+				const other = new CartClient(ctx, {
+					targets: new Targets("test", ctx.peers, ["web-1"]),
+					cart: "another",
+					tries: 1,
+				});
 				say(yield* other.add("lamp"));
 				say(yield* at("web-1").add("lamp"));
 			},

@@ -4,6 +4,7 @@
  */
 import type { NodeContext, Task } from "../../core/node-api.ts";
 import { type HttpRequest, type HttpResponse, isHttpResponse, requestMessage } from "../common/http/contract.ts";
+import type { Targets } from "../common/http/targets.ts";
 import { type CartContent, cartPath, isCartContent } from "./contract.ts";
 
 const retryTimer = "carts.retry";
@@ -17,8 +18,8 @@ export type CartAnswer =
 	| { readonly ok: false; readonly error: "unavailable" | "refused"; readonly status: number };
 
 export interface CartClientOptions {
-	/** The entrance of the shop: a balancer, or a single web server. */
-	readonly target: string;
+	/** The entrances of the shop: balancers, or web servers. */
+	readonly targets: Targets;
 	readonly cart: string;
 	/** Number of the customer, from 1; used by consistent hashing. */
 	readonly visitor?: number;
@@ -31,9 +32,10 @@ export interface CartClientOptions {
 const pauseUs = 200_000;
 const pauseUsMax = 1_000_000;
 
-/** The entrance of the shop: the first balancer of the lab. */
-export function shopDoor(ctx: NodeContext): string | undefined {
-	return ctx.nodes.find(({ services }) => services.includes("balancer"))?.name;
+/** The default entrance of the shop: the first balancer of the lab, if it has one. */
+export function defaultShopTargets(ctx: NodeContext): readonly string[] {
+	const balancer = ctx.nodes.find(({ services }) => services.includes("balancer"));
+	return balancer === undefined ? [] : [balancer.name];
 }
 
 export class CartClient {
@@ -65,7 +67,8 @@ export class CartClient {
 	}
 
 	*#ask(method: string, item: string | undefined): Task<CartAnswer> {
-		const { target, timeoutUs, tries } = this.#options;
+		const { targets, timeoutUs, tries } = this.#options;
+		let target = targets.preferred;
 		for (let tried = 1; ; tried++) {
 			const result = yield* this.#ctx.call<HttpResponse>(target, requestMessage, this.#request(method, item), {
 				timeoutUs,
@@ -73,9 +76,11 @@ export class CartClient {
 			const response = result.ok && isHttpResponse(result.body) ? result.body : undefined;
 			if (response?.cookie !== undefined) this.#cookie = response.cookie;
 			const status = response?.status ?? 0;
+			targets.recordOutcome(target, status);
 			if (status === 200 && isCartContent(response?.content)) return { ok: true, value: response.content };
 			if (status >= 400 && status < 500) return { ok: false, error: "refused", status };
 			if (tried >= tries) return { ok: false, error: "unavailable", status };
+			target = targets.after(target);
 			yield* this.#ctx.sleep(Math.min(pauseUsMax, Math.max(1, response?.retryAfterUs ?? pauseUs)), retryTimer);
 		}
 	}

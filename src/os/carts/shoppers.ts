@@ -20,6 +20,7 @@ import { offerActions } from "../common/actions.ts";
 import { endlessConfig, endlessSetting } from "../common/config/endless.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { requestMessage } from "../common/http/contract.ts";
+import { Targets } from "../common/http/targets.ts";
 import { type CartAnswer, CartClient, cartClientNames } from "./client.ts";
 import { cartAnswered } from "./fact-names.ts";
 import { cartInvariants } from "./invariants.ts";
@@ -70,8 +71,8 @@ const settings = [
 	{
 		key: "target",
 		label: "Target",
-		help: "The node that receives the requests of the shop.",
-		type: { kind: "node" },
+		help: "The node that receives the requests of the shop. If there are several, the next one is tried when one fails.",
+		type: { kind: "node", allowsMany: true },
 		isRequired: true,
 		isBasic: true,
 	},
@@ -161,10 +162,10 @@ class Shopper {
 	readonly #confirmed: string[] = [];
 	lost: readonly string[] = [];
 
-	constructor(ctx: NodeContext, number: number, { target, timeoutUs, tries }: ShoppersConfig) {
+	constructor(ctx: NodeContext, number: number, targets: Targets, { timeoutUs, tries }: ShoppersConfig) {
 		this.#ctx = ctx;
 		this.cart = `${ctx.self.name}-${number}`;
-		this.#client = new CartClient(ctx, { target, cart: this.cart, visitor: number, timeoutUs, tries });
+		this.#client = new CartClient(ctx, { targets, cart: this.cart, visitor: number, timeoutUs, tries });
 	}
 
 	*add(item: string): Task {
@@ -199,14 +200,14 @@ class Shopper {
 class Shoppers {
 	readonly #ctx: NodeContext;
 	readonly #config: ShoppersConfig;
+	readonly #targets: Targets;
 	readonly #shoppers = new Set<Shopper>();
 	#arrived = 0;
 	#lostByLeavers = 0;
 	#paid = 0;
 
 	constructor(ctx: NodeContext, config: ShoppersConfig) {
-		if (!ctx.peers.some(({ name }) => name === config.target))
-			throw new Error(`shoppers: target ${JSON.stringify(config.target)} is no other node of this lab`);
+		this.#targets = new Targets("shoppers", ctx.peers, config.target);
 		this.#ctx = ctx;
 		this.#config = config;
 	}
@@ -229,15 +230,15 @@ class Shoppers {
 
 	/** The database first has to elect a leader, which is no outage of the shop. */
 	*#waitUntilOpen(): Task {
-		const { target, timeoutUs } = this.#config;
-		const client = new CartClient(this.#ctx, { target, cart: this.#ctx.self.name, timeoutUs });
+		const { timeoutUs } = this.#config;
+		const client = new CartClient(this.#ctx, { targets: this.#targets, cart: this.#ctx.self.name, timeoutUs });
 		while (!(yield* client.show()).ok) yield* this.#ctx.sleep(timeoutUs, startTimer);
 	}
 
 	#planVisit(): Visit {
 		const { random } = this.#ctx;
 		const { thinkUs, things, tabs } = this.#config;
-		const shopper = new Shopper(this.#ctx, ++this.#arrived, this.#config);
+		const shopper = new Shopper(this.#ctx, ++this.#arrived, this.#targets, this.#config);
 		this.#shoppers.add(shopper);
 		const list = random.shuffle(catalogue).slice(0, things);
 		const planned = list.map((item): PlannedItem => ({ item, pauseUs: 1 + random.exponential(thinkUs) }));

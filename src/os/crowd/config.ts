@@ -15,8 +15,8 @@ export const crowdSettings = [
 	{
 		key: "target",
 		label: "Target",
-		help: "The node that receives the requests.",
-		type: { kind: "node" },
+		help: "The node that receives the requests. If there are several, the next one is tried when one fails.",
+		type: { kind: "node", allowsMany: true },
 		isRequired: true,
 		isBasic: true,
 	},

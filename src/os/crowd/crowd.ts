@@ -19,6 +19,7 @@ import {
 	isIdempotent,
 	requestMessage,
 } from "../common/http/contract.ts";
+import { Targets } from "../common/http/targets.ts";
 import { drawWorkUs } from "../common/http/work.ts";
 import { Arrivals } from "./arrivals.ts";
 import { type CrowdConfig, crowdSettings, readCrowdConfig } from "./config.ts";
@@ -45,6 +46,7 @@ const rushVisitorsMax = 10_000;
 class Crowd {
 	readonly #ctx: NodeContext;
 	readonly #config: CrowdConfig;
+	readonly #targets: Targets;
 	readonly #arrivals: Arrivals;
 	readonly #pathWeightSum: number;
 	readonly #callOptions: { readonly timeoutUs: number };
@@ -56,8 +58,7 @@ class Crowd {
 	#tally = { ok: 0, rejected: 0, failed: 0, timedOut: 0, retried: 0 };
 
 	constructor(ctx: NodeContext, config: CrowdConfig) {
-		if (!ctx.peers.some(({ name }) => name === config.target))
-			throw new Error(`crowd: target ${JSON.stringify(config.target)} is no other node of this lab`);
+		this.#targets = new Targets("crowd", ctx.peers, config.target);
 		this.#ctx = ctx;
 		this.#config = config;
 		this.#arrivals = new Arrivals(config, ctx.random);
@@ -113,14 +114,16 @@ class Crowd {
 
 	*#visit(): Task {
 		const ctx = this.#ctx;
-		const { target, retries, visitors } = this.#config;
+		const { retries, visitors } = this.#config;
 		const visitor = (this.#visits++ % visitors) + 1;
 		const span = ctx.startSpan(visitSpan);
 		const request = this.#request(visitor);
+		let target = this.#targets.preferred;
 		for (let tries = 1; ; tries++) {
 			const result = yield* ctx.call<HttpResponse>(target, requestMessage, request, this.#callOptions);
 			const answer = result.ok && isHttpResponse(result.body) ? result.body : undefined;
 			const status = answer === undefined ? 0 : answer.status;
+			this.#targets.recordOutcome(target, status);
 			if (status >= 200 && status < 400) {
 				this.#tally.ok++;
 				span.finish("ok", { status });
@@ -132,6 +135,7 @@ class Crowd {
 				return;
 			}
 			this.#tally.retried++;
+			target = this.#targets.after(target);
 			const waitUs = status === 0 ? retryAfterNoAnswerUs : (answer?.retryAfterUs ?? retryAfterDefaultUs);
 			yield* ctx.sleep(waitUs + this.#drawBackoffUs(tries), retryTimer);
 		}

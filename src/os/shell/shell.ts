@@ -6,8 +6,9 @@
  * Must not know: which nodes there are, and where files are stored.
  */
 import type { NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { cartClientNames, shopDoor } from "../carts/client.ts";
+import { cartClientNames, defaultShopTargets } from "../carts/client.ts";
 import { endlessConfig, endlessSetting } from "../common/config/endless.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { playerClientNames } from "../edge/player-client.ts";
@@ -94,13 +95,20 @@ const settings = [
 		default: "1s",
 		isBasic: true,
 	},
+	{
+		key: "target",
+		label: "Shop",
+		help: "The node that receives the requests of the command cart. If there are several, the next one is tried when one fails.",
+		type: { kind: "node", allowsMany: true },
+		defaultText: "the first balancer",
+	},
 	endlessSetting("The shell waits until the store has a leader, and repeats its routine for ever."),
 ] as const satisfies readonly Setting[];
 
 type ShellConfig = ConfigOf<typeof settings>;
 
-function configure(given: PlainValue): ShellConfig {
-	return readSettings("shell", settings, given).config;
+function configure(given: PlainValue, lab?: LabContext): ShellConfig {
+	return readSettings("shell", settings, given, lab).config;
 }
 
 class Shell {
@@ -132,7 +140,7 @@ class Shell {
 	#availableCommands(): readonly Command[] {
 		const ctx = this.#ctx;
 		const has = (service: string): boolean => ctx.nodes.some(({ services }) => services.includes(service));
-		const { patienceUs, jobPatienceUs } = this.#config;
+		const { patienceUs, jobPatienceUs, target } = this.#config;
 		const store = this.#store;
 		const files =
 			store === null
@@ -141,12 +149,12 @@ class Shell {
 					? new BlockFiles(ctx, store, patienceUs)
 					: new StoreFiles(ctx, store);
 		const jobs = store === null ? null : new JobsClient(ctx, store);
-		const entryPoint = has("cart-server") ? shopDoor(ctx) : undefined;
+		const entryPoints = has("cart-server") ? (target ?? defaultShopTargets(ctx)) : [];
 		return [
 			...(files === null ? [] : new FileCommands(files, jobs?.available ? [checkpointFolder] : []).commands()),
 			...(store === null ? [] : databaseCommands(store)),
 			...(jobs?.available ? new JobCommands(jobs, jobPatienceUs).commands() : []),
-			...(entryPoint === undefined ? [] : [cartCommand(ctx, entryPoint)]),
+			...(entryPoints.length === 0 ? [] : [cartCommand(ctx, entryPoints)]),
 			...(ctx.self.services.includes("player") ? filmCommands(ctx, patienceUs) : []),
 			{
 				word: "date",

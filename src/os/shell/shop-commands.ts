@@ -2,14 +2,17 @@
 import type { NodeContext, Task } from "../../core/node-api.ts";
 import { CartClient } from "../carts/client.ts";
 import { itemsMax, textLengthMax } from "../carts/contract.ts";
+import { Targets } from "../common/http/targets.ts";
 import { playFilm, stopFilm } from "../edge/player-client.ts";
 import { type Answer, bad, type Command, good, unavailable } from "./command.ts";
 
 const cartUsage = "usage: cart, cart add ITEM, cart remove ITEM";
 
-/** @param entryPoint the node that receives the requests of customers */
-export function cartCommand(ctx: NodeContext, entryPoint: string): Command {
-	const cart = new CartClient(ctx, { target: entryPoint, cart: ctx.self.name });
+/** @param entryPoints select the nodes that receive the requests of customers */
+export function cartCommand(ctx: NodeContext, entryPoints: readonly string[]): Command {
+	// The default balancer can be on the shell's own node.
+	const targets = new Targets("shell", [...ctx.peers, ctx.self], entryPoints);
+	const cart = new CartClient(ctx, { targets, cart: ctx.self.name });
 	return {
 		word: "cart",
 		usage: "[add|remove ITEM]",

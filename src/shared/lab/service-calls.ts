@@ -9,7 +9,7 @@ import { programMessageName } from "../program/message.ts";
 import type { NamedNode } from "./lab-context.ts";
 import type { ProblemContent } from "./problem-cause.ts";
 import { appliesTo, type CallNeed, everyNode, type ServiceNeeds } from "./service-needs.ts";
-import { type ConfigMap, isConfigMap, type Setting } from "./settings.ts";
+import { type ConfigMap, effectiveType, isConfigMap, type Setting } from "./settings.ts";
 
 type Names = readonly string[];
 
@@ -37,7 +37,7 @@ export function namedNodes(
 	const values = withDefaults(settings, config);
 	const selected = settings.filter(namesNodes).flatMap(({ key, type }) => {
 		const targets = [values[key]].flat().filter((target) => typeof target === "string");
-		const candidates = nodes.filter(({ name }) => name !== self || type.kind !== "servers");
+		const candidates = nodes.filter(({ name }) => name !== self || effectiveType(type, values[key]).kind !== "servers");
 		return candidates.filter((node) => targets.some((target) => selectsNode(target, node)));
 	});
 	return [...new Set(selected)];

@@ -39,8 +39,9 @@ function alternativesOf(type: SettingType): readonly JsonSchema[] {
 		case "choice":
 			return [{ enum: [...type.choices, ...type.choices.filter((choice) => /^\d+$/.test(choice)).map(Number)] }];
 		case "text":
-		case "node":
 			return [{ type: "string" }];
+		case "node":
+			return [type.allowsMany ? refer("texts") : { type: "string" }];
 		case "texts":
 		case "nodes":
 		case "servers":

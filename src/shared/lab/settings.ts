@@ -24,11 +24,10 @@ export type SettingType =
 	  }
 	/** `texts` is one text or a list of them. */
 	| { readonly kind: "text" | "texts" }
-	/**
-	 * `node` is another node's name, `nodes` a list of names, and `servers` a list of names, patterns (`web-*`) or roles
-	 * (`role:web`).
-	 */
-	| { readonly kind: "node" | "nodes" | "servers" }
+	/** Another node's name. With `allowsMany`, a value of the kind `servers` is valid too, and the result is a list. */
+	| { readonly kind: "node"; readonly allowsMany?: true }
+	/** `nodes` is a list of names, and `servers` a list of names, patterns (`web-*`) or roles (`role:web`). */
+	| { readonly kind: "nodes" | "servers" }
 	/** A mapping of names to positive numbers. The names of `serverWeights` are nodes. */
 	| { readonly kind: "weights" | "serverWeights" };
 
@@ -68,6 +67,16 @@ export function settingHelp({ help, onlyWith }: Setting): string {
 	return onlyWith === undefined ? help : `${help} Only with ${formatCondition(onlyWith)}.`;
 }
 
+/** Whether the value is a list, a pattern or a role, as opposed to one name. */
+export function selectsMany(value: PlainValue | undefined): boolean {
+	return Array.isArray(value) || (typeof value === "string" && /^role:|\*/.test(value));
+}
+
+/** The type by which a value is checked and edited. */
+export function effectiveType(type: SettingType, value: PlainValue | undefined): SettingType {
+	return type.kind === "node" && type.allowsMany && selectsMany(value) ? { kind: "servers" } : type;
+}
+
 /** The `config` of a service. */
 export type ConfigMap = { readonly [key: string]: PlainValue };
 
@@ -84,7 +93,7 @@ type ValueOfType<Type extends SettingType> = Type extends { readonly choices: re
 		? number | undefined
 		: Type["kind"] extends "duration" | "integer" | "number"
 			? number
-			: Type["kind"] extends "text" | "node"
+			: Type extends { readonly kind: "text" | "node"; readonly allowsMany?: undefined }
 				? string
 				: Type["kind"] extends "weights" | "serverWeights"
 					? Weights

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
+import { fieldGroups } from "../../../src/application/lab-editor/forms/fields.ts";
 import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
 import { labPlan } from "../../support/lab-run.ts";
-import { edit, linksOf, templateText } from "./editing.ts";
+import { catalogue, edit, linksOf, outlineOf, templateText } from "./editing.ts";
 
 const lab = `id: lab
 title: Lab
@@ -147,4 +148,20 @@ test("commands injected in a variant change only that variant", () => {
 		...labPlan("lab", { variant: "other" }, lab).story,
 		{ atUs: 9_000_000, line: "crash spare" },
 	]);
+});
+
+test.each([
+	["door", "node", "gate"],
+	["[door, spare]", "servers", "[gate, spare]"],
+	["web-*", "servers", "web-*"],
+])("the client's target %s is edited as %s, and survives other edits", (target, kind, expected) => {
+	const text = edit(lab.replace("target: door", `target: ${target}`), rename("nodes", 1, "gate"), {
+		kind: "connect",
+		between: ["visit", "spare"],
+	});
+	expect(text).toContain(`{ target: ${expected} }`);
+	const outline = outlineOf(text);
+	const client = outline.entries.find(({ label }) => label === "visit");
+	const fields = fieldGroups(outline, client, catalogue).flatMap((group) => group.fields);
+	expect(fields.find(({ key }) => key === "target")?.type.kind).toBe(kind);
 });

@@ -5,6 +5,7 @@ import { descriptors } from "../../../shared/command/command.ts";
 import { isTriggerWord } from "../../../shared/command/command-trigger.ts";
 import { commandVerbs, verbs } from "../../../shared/command/command-verbs.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
+import { effectiveType } from "../../../shared/lab/settings.ts";
 import type { Catalogue, TextRange } from "../model.ts";
 import { asMap, changeSets, type Located, mapsAt, type RawMap, rawAt, stringsAt } from "../raw-data.ts";
 
@@ -105,7 +106,10 @@ function settingsOfKind(data: PlainValue, catalogue: Catalogue, kinds: readonly 
 		const present = settings.filter(
 			({ key, type }) => kinds.includes(type.kind) && asMap(value.config)[key] !== undefined,
 		);
-		return present.map(({ key, type }) => ({ value: type.kind, path: [...path, "config", key] }));
+		return present.map(({ key, type }) => ({
+			value: effectiveType(type, asMap(value.config)[key]).kind,
+			path: [...path, "config", key],
+		}));
 	});
 }
 

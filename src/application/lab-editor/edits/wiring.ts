@@ -5,6 +5,7 @@
 import { required } from "../../../shared/errors.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
 import { type Requirement, requirementsOf } from "../../../shared/lab/service-needs.ts";
+import { selectsMany } from "../../../shared/lab/settings.ts";
 import { selectsNode } from "../../../shared/plan/plan-index.ts";
 import { type LabGraph, membersAt, reachableNodes, targetsFor, type Vertex } from "../lab-graph.ts";
 import type { Catalogue } from "../model.ts";
@@ -38,6 +39,7 @@ function chooseServer(draft: Draft, { node, service, configPath }: Instance, cat
 	const setting = catalogue.find(({ name }) => name === service)?.serverSetting;
 	if (setting === undefined) return;
 	const path = [...configPath, setting.key];
+	if (selectsMany(draft.get(path))) return;
 	const current = asText(draft.get(path));
 	const reachable = reachableNodes(draft.graph, node.name);
 	if (current.includes("{") || reachable.some(({ name }) => name === current)) return;

@@ -6,7 +6,7 @@ import type { PlainValue } from "../../../shared/codec.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
 import { isProgramReference } from "../../../shared/lab/program-references.ts";
 import { headKeys, scenarioLine } from "../../../shared/lab/schema.ts";
-import { type Setting, settingHelp } from "../../../shared/lab/settings.ts";
+import { effectiveType, type Setting, settingHelp } from "../../../shared/lab/settings.ts";
 import type { Catalogue, EntryKind, Field, FieldGroup, FieldType, Outline, OutlineEntry } from "../model.ts";
 import { asList, asMap, asText, rawAt } from "../raw-data.ts";
 import { formatInput } from "./field-input.ts";
@@ -160,7 +160,11 @@ function serviceGroup(
 ): FieldGroup {
 	const description = catalogue.find(({ name }) => name === service);
 	const declared: readonly Setting[] = description?.settings ?? [];
-	const settings = declared.map((setting) => ({ ...setting, help: settingHelp(setting) }));
+	const settings = declared.map((setting) => ({
+		...setting,
+		help: settingHelp(setting),
+		type: effectiveType(setting.type, rawAt(outline.data, [...path, "config", setting.key])),
+	}));
 	const unknownKeys = Object.keys(asMap(rawAt(outline.data, [...path, "config"]))).filter(
 		(key) => !settings.some((setting) => setting.key === key),
 	);

@@ -5,7 +5,7 @@
 import type { PlainValue } from "../../../shared/codec.ts";
 import { type LabContext, SettingError } from "../../../shared/lab/lab-context.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
-import { isConfigMap } from "../../../shared/lab/settings.ts";
+import { effectiveType, isConfigMap } from "../../../shared/lab/settings.ts";
 import { selectsNode } from "../../../shared/plan/plan-index.ts";
 import { suggestionHint } from "../../../shared/text/nearest.ts";
 import { mustBe, type SettingRule, shown } from "./setting-value.ts";
@@ -59,10 +59,11 @@ function findUnmatchedPatterns(
 /** @param value has the setting's type */
 export function findUnknownNodes(
 	service: string,
-	{ key, type }: SettingRule,
+	{ key, type: declared }: SettingRule,
 	value: PlainValue,
 	lab: LabContext,
 ): SettingError[] {
+	const type = effectiveType(declared, value);
 	const others = () => lab.nodes.filter(({ name }) => name !== lab.self);
 	const among = (nodes: LabContext["nodes"], expected: string) =>
 		findUnknownNames(service, { key, expected, known: nodes.map(({ name }) => name) }, value);

@@ -115,8 +115,12 @@ export function parseSettingValue(service: string, rule: SettingRule, given: Pla
 			return refuse(`${shown(value)}${near === undefined ? "" : `; did you mean ${near}?`}`);
 		}
 		case "text":
-		case "node":
 			return isText(value) ? value : refuse(shown(value));
+		case "node": {
+			if (!type.allowsMany) return isText(value) ? value : refuse(shown(value));
+			const list: readonly PlainValue[] = Array.isArray(value) ? value : [value];
+			return list.length > 0 && list.every(isText) ? list : refuse(shown(value));
+		}
 		case "texts":
 		case "nodes":
 		case "servers": {
