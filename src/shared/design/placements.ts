@@ -68,7 +68,7 @@ function placesOf(kind: string, design: PlacedDesign): readonly Place[] {
 }
 
 /** @throws GrammarError `command-invalid` */
-export function toFault(scheduledLine: string, plan: Plan): WrittenFault {
+function toFault(scheduledLine: string, plan: Plan): WrittenFault {
 	const { atUs, line } = parseScheduled(scheduledLine, plan);
 	const rule = parseRule(line, plan);
 	return {

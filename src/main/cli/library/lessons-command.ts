@@ -1,6 +1,6 @@
 /** `quorate lessons`: lists the lessons, or checks a lesson's claims against its runs. */
 
-import { languageBlocks, programBlocksOf } from "../../../application/lesson/exercise.ts";
+import { isDesign, languageBlocks, programBlocksOf } from "../../../application/lesson/exercise.ts";
 import { lessonFormatInfo, lessonFormats } from "../../../application/lesson/lesson-formats.ts";
 import { defaultLessonSeed } from "../../../application/lesson/simulation.ts";
 import { requiredStepCount } from "../../../application/lesson/step-count.ts";
@@ -100,9 +100,10 @@ function checkLesson(name: string, { seeds: seedCount, json, ...flags }: Lessons
 			const solution = parsed.solutions
 				.get(id)
 				?.find(({ fileName }) => languageOf(fileName) === languageOf(file))?.fileName;
+			const subject = isDesign({ file }) ? "the starting design" : "the starter code";
 			const starter = levels === undefined ? "does not pass" : `earns no points at its ${levels.length} levels`;
 			terminal.line(
-				`  ${file}: the starter code ${starter}; ${solution === undefined ? "there is no solution to test" : `${solution} passes`}`,
+				`  ${file}: ${subject} ${starter}; ${solution === undefined ? "there is no solution to test" : `${solution} passes`}`,
 			);
 		}
 	}
