@@ -1,7 +1,7 @@
-/** Separates the shipped lessons that form the path from the exercises, which have other rules of content. */
+/** Separates the shipped lessons that form the path from the exercises and design tasks, which have other rules. */
 import { lessonIds } from "../../src/main/run/lesson-catalog.ts";
 
-const isExerciseId = (id: string): boolean => id.startsWith("exercise-");
+const isExerciseId = (id: string): boolean => /^(exercise|design)-/.test(id);
 
 export const pathLessonIds = (): readonly string[] => lessonIds().filter((id) => !isExerciseId(id));
 export const exerciseIds = (): readonly string[] => lessonIds().filter(isExerciseId);

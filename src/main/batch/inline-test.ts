@@ -33,7 +33,7 @@ function explainInline(setup: SearchSetup, found: Candidate): SearchFailure {
 	return step.value.failure;
 }
 
-function findFailureInline(setup: SearchSetup): SearchResult {
+export function findFailureInline(setup: SearchSetup): SearchResult {
 	const { spec, checks } = setup;
 	let tried = nothingTried;
 	const failing = (found: Candidate): SearchResult => resultOf(setup, tried, explainInline(setup, found));

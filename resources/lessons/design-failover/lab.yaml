@@ -1,0 +1,103 @@
+# yaml-language-server: $schema=../../lab.schema.json
+format: 1
+id: design-failover
+title: Failover without a split brain
+shows: Orders continue, and there are never two writers.
+duration: 9s
+
+nodes:
+  - name: ann
+    role: client
+    position: [0.08, 0.3]
+    services:
+      - { service: pair-customer, config: { prefers: 1, think: 50ms } }
+  - name: bob
+    role: client
+    position: [0.08, 0.7]
+    services:
+      - { service: pair-customer, config: { prefers: 2, think: 50ms } }
+  - name: server-{n}
+    count: 2
+    role: server
+    positions: { from: [0.4, 0.22], to: [0.4, 0.78] }
+    services:
+      - { service: pair, config: { guard: none, work: 40ms } }
+      - service: power-supply
+  - name: database
+    role: database
+    position: [0.92, 0.5]
+    services:
+      - { service: pair-database, config: { tokens: ignored } }
+
+links:
+  - { between: [[ann, bob], server-*], latency: 8ms }
+  - { between: [server-*, database], latency: 2ms }
+
+checks:
+  - id: one-writer
+    expression: holds pair.oneWriter
+    shows: Once a new active server has written, the old one writes no more.
+  - id: no-order-lost
+    expression: holds pair.noLostOrder
+    shows: Every confirmed order stays in the database.
+  # Fencing tokens alone keep the orders safe, but two servers without contact then depose each other for ever.
+  - id: settled
+    expression: facts pair.role with role=active <= 3
+    shows: "The servers do not fight over the active role: it is taken at most three times."
+  - id: served
+    expression: answered 100% of pair-customer.order within 3s
+    shows: Every order is confirmed within 3 seconds.
+  - id: served-afterwards
+    expression: answered 100% of pair-customer.order within 3s after 5s
+    shows: Orders are still confirmed after the last fault has begun.
+  - id: both-running
+    expression: crashes == 0 before 1900ms
+    shows: Neither server is switched off while nothing is wrong.
+
+freePlay:
+  experiment: Pause the active server until the other one has taken over, and then resume it.
+  speed: 0.2
+
+design:
+  budget: 5
+  given: [ann, bob, database]
+  parts:
+    - id: server
+      title: Server
+      help: Takes the orders while it is active. Its guard decides when it may take over.
+      max: 2
+      node:
+        role: server
+        services:
+          - { service: pair, config: { guard: none, work: 40ms } }
+          - service: power-supply
+    - id: witness
+      title: Witness
+      help: Casts the third vote for the guard quorum, or grants the lease. Link it to both servers.
+      max: 1
+      sole: Unless the servers can vote for each other, neither stays active without the witness.
+      node: { role: witness, services: [{ service: pair-witness, config: { leader: 600ms } }] }
+    - id: power
+      title: Power switch
+      help: Switches a server off for the guard stonith. Link it to both servers and to their power controllers.
+      max: 1
+      node: { role: power, services: [{ service: power-switch }] }
+    - id: bmc
+      title: Power controller (BMC)
+      help: Cuts the power of one server. Link the first controller to the first server, and the second to the second.
+      max: 2
+      node: { role: power, services: [{ service: bmc }] }
+  settings: [pair.guard, pair-database.tokens]
+  links:
+    - { between: [server, [ann, bob]], latency: 8ms }
+    - { between: [server, [server, database, witness, power, bmc]], latency: 2ms }
+    - { between: [power, bmc], latency: 2ms }
+  faults:
+    - shows: The servers lose contact for 5 seconds.
+      commands: ["2s partition {<server>} {<other server>} for 5s"]
+    - { shows: A machine crashes and stays down., commands: ["2s crash <machine>"] }
+    - { shows: A server pauses for 3 seconds., commands: ["2s pause <server> for 3s"] }
+    # The first server always begins as the active one, so only this fault makes it take over.
+    - shows: A server crashes and restarts, and then the other one crashes.
+      commands: ["2s crash <server> for 1500ms", "4500ms crash <other server>"]
+  randomDelay: 500ms
