@@ -42,5 +42,6 @@ test("every format key is documented", () => {
 		for (const child of Object.values(value)) collect(child);
 	};
 	collect(labJsonSchema());
-	expect([...keys].filter((key) => !new RegExp(`\\b${key}\\b`).test(page))).toEqual([]);
+	const pages = page + readFileSync(new URL("docs/reference/design-tasks.md", root), "utf8");
+	expect([...keys].filter((key) => !new RegExp(`\\b${key}\\b`).test(pages))).toEqual([]);
 });
