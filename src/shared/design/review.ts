@@ -122,8 +122,7 @@ function* reviewFixedItems(design: Cluster, context: ReviewContext): Iterable<Vi
 		else if (!isSameData(content, expected.content))
 			yield { path, message: `The task fixes ${label}, so you cannot change it.` };
 	}
-	// An entry with a mistake is left out of the topology, although the student has not removed it.
-	const [missing] = design.topology.isComplete && design.sections.links.isComplete ? unseen.values() : [];
+	const [missing] = unseen.values();
 	if (missing !== undefined)
 		yield { path: missing.path.slice(0, 1), message: `The task fixes ${missing.label}, so it must stay.` };
 	for (const node of design.topology.nodes) {
@@ -217,7 +216,8 @@ export function reviewDesign(
 	const design = readCluster(withoutFiles(designText), designFileName);
 	const machines = listMachines(design.topology, context);
 	const problems = design.source.problems.createEmpty();
-	const violations = design.data.nodes === undefined ? [] : findViolations(machines, design, context);
+	// An entry with a typing mistake would seem to be removed.
+	const violations = design.isWellFormed ? findViolations(machines, design, context) : [];
 	for (const { path, message } of violations) {
 		const range = design.source.locate(path);
 		problems.add(range.offset, message, range);

@@ -19,6 +19,8 @@ export type DesignPart = DesignFile["parts"][number];
 
 export interface Cluster extends DefaultLab {
 	readonly topology: Topology;
+	/** Its syntax and its values are valid, so no entry is left out. */
+	readonly isWellFormed: boolean;
 }
 
 export interface DesignTask extends Cluster {
@@ -28,7 +30,8 @@ export interface DesignTask extends Cluster {
 /** Leaves out the invalid entries, and collects their problems in `source`. */
 export function readCluster(text: string, fileName: string): Cluster {
 	const lab = readWithDefaults(text, fileName);
-	return { ...lab, topology: buildTopology(lab.source, { ...lab.sections, linkOverrides: [] }) };
+	const isWellFormed = lab.source.problems.count === 0;
+	return { ...lab, isWellFormed, topology: buildTopology(lab.source, { ...lab.sections, linkOverrides: [] }) };
 }
 
 /** A lesson derives its progress, and with it the starting design, after every edit. */

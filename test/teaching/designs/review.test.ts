@@ -45,6 +45,8 @@ describe("a design", () => {
 		["a link left out", "[east, west]]", "[east]]", "link between door and west, so it must stay"],
 		["a link between regions", "links:", "links:\n  - { between: [east, west], latency: 3ms }", "add the link"],
 		["a shortcut", "links:", "links:\n  - { between: [web-1, web-2], latency: 3ms }", "does not allow a link"],
+		["a mistyped id", "id: canteen", "id: Canteen", "expected an id"],
+		["a mistyped region", "east, latency: 1ms", "east, latency: 1", "expected a duration"],
 		["a shorter run", "duration: 3s", "duration: 1s", "It must stay 3s"],
 		["its own checks", "links:", "checks: []\nlinks:", "fixes the checks"],
 		["a repair", "links:", "scenario: [1.1s restart web-1]\nlinks:", "fixes the scenario"],
