@@ -10,6 +10,7 @@ import { QuorateError } from "../../shared/errors.ts";
 import { describeNewerFormat, updateAdvice } from "../../shared/newer-format.ts";
 import { detachFiles } from "../../shared/program/attached-files.ts";
 import { isPythonPath } from "../../shared/program/source-path.ts";
+import { isDesign, programBlocksOf } from "../lesson/exercise.ts";
 import { lesson } from "../lesson/lesson.ts";
 import { deadlineSchema } from "./deadline.ts";
 
@@ -28,9 +29,10 @@ export const assignmentLimits = {
  * Version 2 adds optional fields to lessons: `turnUs`, `recap` and `labs`. Version 3 adds `program` blocks, program
  * files in `labs`, and the key's `firstTestSeed`. Version 4 adds the `deadEnds` of tasks. Version 5 adds the `levels`
  * of `program` blocks. Version 6 adds `walkthrough` blocks, `groupSize` and `deadline`. Version 7 adds Python files in
- * `labs`, and the `alternative` of `program` blocks.
+ * `labs`, and the `alternative` of `program` blocks. Version 8 adds design tasks, which earlier releases would take
+ * for programs.
  */
-const assignmentVersion = 7;
+const assignmentVersion = 8;
 
 export const assignmentId = z.string().regex(/^[0-9a-f]{16}$/);
 export const groupSize = z.int().min(1).max(assignmentLimits.groupSize);
@@ -43,7 +45,7 @@ const assignedCase = z.strictObject({ lesson, seeds: list(seed, assignmentLimits
 
 const assignmentSchema = z.strictObject({
 	format: z.literal("quorate-assignment"),
-	version: z.literal([1, 2, 3, 4, 5, 6, assignmentVersion]),
+	version: z.literal([1, 2, 3, 4, 5, 6, 7, assignmentVersion]),
 	id: assignmentId,
 	title,
 	/** The version of Quorate that created the file. */
@@ -59,7 +61,7 @@ export type Assignment = Infer<typeof assignmentSchema>;
 
 const answerKeySchema = z.strictObject({
 	format: z.literal("quorate-key"),
-	version: z.literal([1, 2, 3, 4, 5, 6, assignmentVersion]),
+	version: z.literal([1, 2, 3, 4, 5, 6, 7, assignmentVersion]),
 	assignment: assignmentSchema,
 	parts: list(
 		z.strictObject({
@@ -79,8 +81,10 @@ export type AssignmentKey = Infer<typeof answerKeySchema>;
 
 /** The lowest version that holds the parts. At least 6, because earlier releases would not enforce the group size. */
 export function assignmentVersionFor(parts: Assignment["parts"]): Assignment["version"] {
-	const labs = parts.flatMap(({ cases }) => cases.flatMap((assigned) => Object.values(assigned.lesson.labs ?? {})));
-	return labs.some((lab) => [...detachFiles(lab).files.keys()].some(isPythonPath)) ? assignmentVersion : 6;
+	const lessons = parts.flatMap(({ cases }) => cases.map((assigned) => assigned.lesson));
+	if (lessons.some(({ steps }) => programBlocksOf(steps).some(isDesign))) return 8;
+	const labs = lessons.flatMap((assigned) => Object.values(assigned.labs ?? {}));
+	return labs.some((lab) => [...detachFiles(lab).files.keys()].some(isPythonPath)) ? 7 : 6;
 }
 
 const formatDescriptions = {

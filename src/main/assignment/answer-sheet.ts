@@ -9,7 +9,7 @@
  *       broadcast: ./broadcast.js
  *
  * Options and items to order are given by their numbers. The commands for a step or a task are separated by semicolons.
- * A program is given by its file.
+ * A program or a design is given by its file.
  */
 
 import { dirname, resolve } from "node:path";
@@ -55,14 +55,14 @@ export class AnswerSheet {
 	 * @returns undefined if the question is unanswered
 	 * @throws QuorateError `lab-not-found`, `lab-invalid`, `usage`
 	 */
-	getCode(lesson: string, question: string): string | undefined {
+	getCode(lesson: string, question: string, subject: "program" | "design"): string | undefined {
 		const name = this.get(lesson, question);
 		if (name === undefined) return undefined;
 		const path = resolve(dirname(this.#fileName), name);
 		if (!mayBeFile(path))
 			throw new QuorateError(
 				"usage",
-				`${lesson}/${question}: expected the file with your program; there is no file ${path}`,
+				`${lesson}/${question}: expected the file with your ${subject}; there is no file ${path}`,
 			);
 		const code = normaliseSource(readTextFile(path, { fileName: name, bytesMax: 4 * lessonLimits.codeChars }));
 		if (code.length > lessonLimits.codeChars)

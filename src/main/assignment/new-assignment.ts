@@ -18,7 +18,7 @@ import {
 	withoutAnswers,
 	withQuestions,
 } from "../../application/assignment/questions.ts";
-import { languageBlocks, languagesOf, programBlocksOf } from "../../application/lesson/exercise.ts";
+import { isDesign, languageBlocks, languagesOf, programBlocksOf } from "../../application/lesson/exercise.ts";
 import type { Lesson, LessonBlock } from "../../application/lesson/lesson.ts";
 import { readNumberRows, substituteNumbers } from "../../application/lesson/numbers.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -113,7 +113,7 @@ function restrictLanguages(lesson: Lesson, languages: readonly ProgramLanguage[]
 	const [only, ...others] = new Set(languages);
 	if (only === undefined || others.length > 0 || lesson.labs === undefined) return lesson;
 	const restrict = (block: LessonBlock): LessonBlock =>
-		block.kind === "program" ? requireLanguage(lesson, block, only) : block;
+		block.kind === "program" && !isDesign(block) ? requireLanguage(lesson, block, only) : block;
 	const steps = lesson.steps.map((step) => ({ ...step, blocks: step.blocks.map(restrict) }));
 	const labs = Object.entries(lesson.labs).filter(([id]) => usedLabs({ steps }).has(id));
 	return { ...lesson, steps, labs: Object.fromEntries(labs) };
@@ -160,7 +160,7 @@ export function questionsToAssign(lessons: readonly AssignedLesson[]): readonly 
 			questions: questionsOf(lesson).map((block) => ({
 				question: block.id,
 				text: block.text,
-				...(block.kind === "program" && { languages: languagesOf(block) }),
+				...(block.kind === "program" && !isDesign(block) && { languages: languagesOf(block) }),
 			})),
 		};
 	});

@@ -11,7 +11,7 @@ import type { AssignedCase } from "../../application/assignment/student.ts";
 import { type ActionLog, type LessonAction, languageField, logLimits } from "../../application/lesson/action-log.ts";
 import { parseDelayedCommand } from "../../application/lesson/delay.ts";
 import { deriveProgress } from "../../application/lesson/engine.ts";
-import { languageBlocks, type ProgramBlock, starterCode } from "../../application/lesson/exercise.ts";
+import { isDesign, languageBlocks, type ProgramBlock, starterCode } from "../../application/lesson/exercise.ts";
 import { expressionsInLesson } from "../../application/lesson/expressions.ts";
 import type { PlanCompiler } from "../../application/lesson/lab-validator.ts";
 import { type Lesson, type LessonBlock, lessonLimits } from "../../application/lesson/lesson.ts";
@@ -117,13 +117,14 @@ function applyProgramAnswer(
 	const { id } = exercise;
 	const name = qualifiedQuestionId(lesson.id, id);
 	const file = sheet.get(lesson.id, id);
-	const code = sheet.getCode(lesson.id, id);
-	const block = file === undefined ? exercise : requireLanguage(lesson, exercise, languageOf(file));
+	const code = sheet.getCode(lesson.id, id, isDesign(exercise) ? "design" : "program");
+	const block =
+		file === undefined || isDesign(exercise) ? exercise : requireLanguage(lesson, exercise, languageOf(file));
 	if (code === undefined || code.trim() === starterCode(lesson, block).trim()) {
-		for (const each of languageBlocks(block))
-			print(
-				`[no answer: ${lesson.id}, ${id}] Starter code of ${each.file}:\n\n${starterCode(lesson, each).trimEnd()}\n`,
-			);
+		for (const each of languageBlocks(block)) {
+			const heading = isDesign(each) ? "Starting design" : `Starter code of ${each.file}`;
+			print(`[no answer: ${lesson.id}, ${id}] ${heading}:\n\n${starterCode(lesson, each).trimEnd()}\n`);
+		}
 		missing.push(name);
 		return [{ kind: "skip", block: id }];
 	}

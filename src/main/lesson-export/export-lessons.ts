@@ -1,6 +1,6 @@
 /** Exports lessons in the formats for teachers. Simulates each lesson, which takes a second or more. */
 
-import { programBlocksOf } from "../../application/lesson/exercise.ts";
+import { isDesign, programBlocksOf } from "../../application/lesson/exercise.ts";
 import type { LessonFormat } from "../../application/lesson/lesson-formats.ts";
 import type { ParsedLesson } from "../../application/lesson/parse-lesson.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -16,7 +16,8 @@ function forQuestionBank(lessons: readonly FilledLesson[]): readonly FilledLesso
 		(filled) => programBlocksOf(filled.lesson.steps).length === 0 || exportableQuestions(filled).length > 0,
 	);
 	if (included.length > 0) return included;
-	throw new QuorateError("usage", "This exercise has no question to export: only Quorate can test a program", {
+	const subject = lessons.every(({ lesson }) => programBlocksOf(lesson.steps).every(isDesign)) ? "design" : "program";
+	throw new QuorateError("usage", `This exercise has no question to export: only Quorate can test a ${subject}`, {
 		advice: "Make an assignment from it instead.",
 	});
 }

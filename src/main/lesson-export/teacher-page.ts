@@ -5,9 +5,11 @@
 
 import type { Element } from "@xmldom/xmldom";
 import { levelShareText } from "../../application/assignment/level-credit.ts";
+import { isDesign, labTextOf } from "../../application/lesson/exercise.ts";
 import type { BlockOf, Lesson, LessonBlock } from "../../application/lesson/lesson.ts";
 import { inflectNoun } from "../../application/lesson/noun-after-number.ts";
 import type { TeacherNotes } from "../../application/lesson/teacher-notes.ts";
+import { readTask } from "../../shared/design/task.ts";
 import { text } from "../export/report/report-html.ts";
 import type { FilledLesson } from "./filled-lesson.ts";
 import { renderBlocks, renderInline } from "./rich-text.ts";
@@ -157,12 +159,7 @@ class PageWriter {
 				return [this.#solution(block.solution), feedback];
 			case "program":
 				return [
-					this.#element("p", "", [
-						"Students write ",
-						this.#element("code", "", [block.file]),
-						...(block.alternative ? [" or ", this.#element("code", "", [block.alternative.file])] : []),
-						". “Test” checks it.",
-					]),
+					isDesign(block) ? this.#designTask(block) : this.#exercise(block),
 					...(block.levels ?? []).map((level, _, levels) =>
 						this.#element("p", "", [
 							`Level “${level.title}” (${levelShareText(level, levels)}): `,
@@ -181,6 +178,23 @@ class PageWriter {
 					feedback,
 				];
 		}
+	}
+
+	#exercise({ file, alternative }: BlockOf<"program">): Element {
+		return this.#element("p", "", [
+			"Students write ",
+			this.#element("code", "", [file]),
+			...(alternative ? [" or ", this.#element("code", "", [alternative.file])] : []),
+			". “Test” checks it.",
+		]);
+	}
+
+	#designTask(block: BlockOf<"program">): Element {
+		const { budget, faults } = readTask(labTextOf(this.#filled.lesson, block)).rules;
+		return this.#element("p", "", [
+			`Students build a design with a budget of ${budget}. “Test my design” tries each fault in every place: `,
+			faults.map(({ shows }) => shows).join(" "),
+		]);
 	}
 
 	#quantity(count: string, unit: string): string {

@@ -3,6 +3,7 @@ import { CircleCheck, CircleDashed, Download, LoaderCircle } from "lucide-react"
 import { type ReactElement, useEffect, useState } from "react";
 import type { Assignment } from "../../../application/assignment/assignment.ts";
 import { assignCases } from "../../../application/assignment/student.ts";
+import { isDesign } from "../../../application/lesson/exercise.ts";
 import { CodeListing } from "../../parts/CodeText.tsx";
 import { useApp } from "../../parts/context.ts";
 import { describeDeadline } from "../../parts/DeadlineField.tsx";
@@ -17,6 +18,7 @@ import { StudentForm } from "./StudentForm.tsx";
 import { type HandInContent, loadHandIn } from "./state/hand-in-content.ts";
 
 const labels = strings.assignment;
+const designWarnings = { ...labels.warnings, ...labels.designWarnings };
 
 export function AssignmentScreen(): ReactElement | null {
 	const app = useApp();
@@ -154,14 +156,15 @@ function HandInPreview({
 						)}
 						{warning !== null && (
 							<dd>
-								<strong className="tone-bad">{labels.warnings[warning]}</strong>
+								<strong className="tone-bad">{(isDesign({ file }) ? designWarnings : labels.warnings)[warning]}</strong>
 							</dd>
 						)}
 						{form === "code" && answer !== "" && (
 							<dd>
 								<details>
 									<summary>
-										{labels.program(answer.trimEnd().split("\n").length)} <span className="soft mono">{file}</span>
+										{isDesign({ file }) ? labels.design : labels.program(answer.trimEnd().split("\n").length)}{" "}
+										<span className="soft mono">{file}</span>
 									</summary>
 									<CodeListing code={answer} />
 								</details>

@@ -110,7 +110,7 @@ function Form(): ReactElement {
 	const fileInputRef = useRef<HTMLInputElement>(null);
 	const assignedLessons = assignedLessonsOf(form);
 	const hasExercise =
-		lessons.some(({ id, isExercise }) => isExercise && selectedIds.includes(id)) ||
+		lessons.some(({ id, isExercise, isDesign }) => isExercise && !isDesign && selectedIds.includes(id)) ||
 		picked.lessons.some(({ text }) => text.includes(":::program"));
 	const addFiles = async (files: readonly File[]): Promise<void> => {
 		// Read all files first: a lesson is not valid without its lab and program files.
@@ -165,7 +165,7 @@ function Form(): ReactElement {
 						{name || id} <small className="soft">{[fileName, ...Object.keys(labFiles)].join(", ")}</small>
 					</label>
 				))}
-				{lessons.map(({ id, title: name, isOwn, isExercise }) => (
+				{lessons.map(({ id, title: name, isOwn, isExercise, isDesign }) => (
 					<label key={id}>
 						<input
 							type="checkbox"
@@ -178,7 +178,7 @@ function Form(): ReactElement {
 								})
 							}
 						/>{" "}
-						{name} {isExercise && <span className="chip">{labels.exercise}</span>}{" "}
+						{name} {isExercise && <span className="chip">{isDesign ? labels.designTask : labels.exercise}</span>}{" "}
 						{isOwn && <span className="chip">{strings.building.inLibrary}</span>}
 					</label>
 				))}

@@ -21,6 +21,13 @@ export const assignmentStrings = {
 			copyUnreadable:
 				"The file in your other editor cannot be read, so its changes are missing. Open the lesson to see why.",
 		},
+		designWarnings: {
+			unchanged: "This is still the starting design. It gets no points.",
+			untested: "You have not tested this version of your design. Open the lesson and select “Test my design”.",
+			failing: "This design does not pass all levels of the test.",
+			copyConflict:
+				"You changed this design here and in your other editor. This is the text of the other editor; the lesson has both.",
+		},
 		loading: "Your answers are being collected…",
 		unsaved: "Your latest work could not be saved, so it is missing here.",
 		notesMissing:
@@ -50,6 +57,7 @@ export const assignmentStrings = {
 		correctName: "Correct the name…",
 		none: "No answer yet",
 		program: (lines: number) => `Your program, ${pluralise(lines, "line")}`,
+		design: "Your design",
 		handIn: "Save the file to hand in…",
 		handInHint:
 			"The file also has your predictions, commands and notes. Send it to your teacher, or put it on a USB stick.",
@@ -66,10 +74,11 @@ export const assignmentStrings = {
 		title: "Make an assignment",
 		select: "Select lessons and exercises. Students get them without answers.",
 		exercise: "Programming exercise",
+		designTask: "Design task",
 		addCustomLesson: "Add your own lesson…",
 		tooLong: (file: string, charsMax: number) =>
 			`“${file}” is too long: the limit is ${pluralise(charsMax, "character")}.`,
-		ownFilesHint: "Add the lesson with its lab and program files, also those in subfolders.",
+		ownFilesHint: "Add the lesson with all the files that it needs, also those in subfolders.",
 		practiceOnly: "Its answers are in Quorate: for practice only",
 		name: "Title",
 		seeds: "Different runs",

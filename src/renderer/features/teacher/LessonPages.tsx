@@ -1,5 +1,5 @@
 /** Lists the lessons, and shows the teacher's page of the selected one for printing or saving. */
-import { Code, Download, LoaderCircle, Printer } from "lucide-react";
+import { Code, Download, LoaderCircle, Network, Printer } from "lucide-react";
 import { type ReactElement, useRef, useState } from "react";
 import type { LessonSummary } from "../../../application/lesson/lesson.ts";
 import type { LessonFormat } from "../../../application/lesson/lesson-formats.ts";
@@ -48,7 +48,15 @@ export function LessonPages(): ReactElement {
 								aria-current={preview?.lesson.id === lesson.id ? "true" : undefined}
 								onClick={() => void showPreview(lesson)}
 							>
-								<b className="number">{lesson.isExercise ? <Code aria-hidden="true" /> : index + 1}</b>
+								<b className="number">
+									{lesson.isDesign ? (
+										<Network aria-hidden="true" />
+									) : lesson.isExercise ? (
+										<Code aria-hidden="true" />
+									) : (
+										index + 1
+									)}
+								</b>
 								<span>{lesson.title}</span>
 							</button>
 						</li>
