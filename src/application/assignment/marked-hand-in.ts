@@ -53,7 +53,10 @@ const testOutcome = z.strictObject({
 	cause: z.strictObject({ faults: list(testText, programTestLimits.commands), notes: list(testText, 10) }).optional(),
 });
 const markedLevel = testOutcome.extend({ ...levelFields, isPassed: z.boolean() });
-const programTest = testOutcome.extend({ levels: list(markedLevel, levelLimits.levels).optional() });
+const programTest = testOutcome.extend({
+	levels: list(markedLevel, levelLimits.levels).optional(),
+	design: z.strictObject({ cost: z.number().min(0), budget: z.number().min(0) }).optional(),
+});
 
 /** See `QuestionMark` for the fields. */
 const questionMark = z.strictObject({
@@ -64,6 +67,7 @@ const questionMark = z.strictObject({
 	answer: text(lessonLimits.codeChars),
 	untimedAnswer: text(lessonLimits.textChars).optional(),
 	language: codeLanguage,
+	isDesign: z.literal(true).optional(),
 	expected: markdown,
 	criteria: list(markdown, 10),
 	state: z.enum(markStates),

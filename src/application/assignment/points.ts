@@ -5,6 +5,7 @@
  */
 import { required } from "../../shared/errors.ts";
 import type { AnswerInput } from "../lesson/action-log.ts";
+import { isDesign } from "../lesson/exercise.ts";
 import type { BlockOf } from "../lesson/lesson.ts";
 import type { Level } from "../lesson/level.ts";
 import { checkAnswer, expectedNumber, findCorrectSelection, type Verdict } from "../lesson/marking.ts";
@@ -30,6 +31,8 @@ export interface QuestionMark {
 	readonly untimedAnswer?: string | undefined;
 	/** The language of the program in `answer`; absent for JavaScript. */
 	readonly language?: "python" | undefined;
+	/** Set for a `program` question that is a design task. `answer` is then a lab file. */
+	readonly isDesign?: true | undefined;
 	readonly expected: string;
 	/** Marking criteria for a free-text answer. */
 	readonly criteria: readonly string[];
@@ -63,6 +66,8 @@ export interface MarkedLevel extends TestOutcome, Pick<Level, "id" | "title" | "
 export interface ProgramTest extends TestOutcome {
 	/** Absent if the exercise has none, or the test did not finish. The last level is the full test. */
 	readonly levels?: readonly MarkedLevel[] | undefined;
+	/** Only for a design, and not if it was refused. */
+	readonly design?: { readonly cost: number; readonly budget: number } | undefined;
 }
 
 export const defaultPoints = 2;
@@ -194,6 +199,7 @@ export function* markAnswer(
 		answer: rendered.answer,
 		...(question.kind === "task" && input !== null && { untimedAnswer: input.text.trim() }),
 		...(language !== undefined && { language }),
+		...(question.kind === "program" && isDesign(question) && { isDesign: true }),
 		expected: yield* fillPlaceholdersAt(yield* formatExpectedAnswer(question, point), before),
 		criteria,
 		state,

@@ -5,6 +5,7 @@ import { programLanguages } from "../../shared/program/language.ts";
 import { assignmentId, assignmentLimits, groupSize } from "../assignment/assignment.ts";
 import { deadlineSchema } from "../assignment/deadline.ts";
 import { handInHeader } from "../assignment/hand-in.ts";
+import { drawingThemes } from "../drawing/palette.ts";
 import { actionLog } from "../lesson/action-log.ts";
 import { lesson, lessonLimits } from "../lesson/lesson.ts";
 import { gradebookNames } from "../marking/gradebooks.ts";
@@ -177,6 +178,16 @@ export const assignmentCalls = {
 			level: text(63).optional(),
 		}),
 		reply: z.strictObject({ session: sessionId }),
+	},
+	/** Draws a marked design as an SVG document; null if it cannot be drawn. */
+	"marking.drawDesign": {
+		request: z.strictObject({
+			assignment: assignmentId,
+			question: text(200),
+			design: text(2 * lessonLimits.codeChars),
+			theme: z.enum(drawingThemes),
+		}),
+		reply: z.strictObject({ svg: fileText.nullable() }),
 	},
 	/** Compares the programs and written answers of the class, on a worker thread. Changes nothing. */
 	"marking.similarAnswers": { request: z.strictObject({ assignment: assignmentId }), reply: similarityReport },

@@ -39,7 +39,7 @@ export interface FileResult {
 	readonly attempt: Attempt;
 }
 
-export interface QuestionSummary extends Pick<Mark, "name" | "kind" | "pointsMax"> {
+export interface QuestionSummary extends Pick<Mark, "name" | "kind" | "isDesign" | "pointsMax"> {
 	/** Fraction of marked answers that are right; null if there are none. */
 	readonly rightRatio: number | null;
 }
@@ -126,11 +126,12 @@ function summariseQuestions(students: readonly StudentResult[]): readonly Questi
 		({ name }) => name,
 	);
 	return [...marksByQuestion.values()].map((marks) => {
-		const { name, kind, pointsMax } = marks[0] as Mark;
+		const { name, kind, isDesign, pointsMax } = marks[0] as Mark;
 		const markedAnswers = marks.filter(({ state }) => state !== "toMark" && state !== "none");
 		return {
 			name,
 			kind,
+			isDesign,
 			pointsMax,
 			rightRatio:
 				markedAnswers.length === 0

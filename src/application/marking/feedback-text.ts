@@ -1,4 +1,6 @@
 /** Texts for students that all platforms share. They have no ids, and no remarks meant for the teacher. Pure. */
+
+import type { ProgramTest } from "../assignment/points.ts";
 import { stripMarkdown } from "../lesson/lesson-text.ts";
 import type { Attempt, Mark } from "./attempts.ts";
 
@@ -8,6 +10,15 @@ export const notMarkedText = "Your upload could not be marked. Please tell your 
 
 const uploadAdvice =
 	"Open the assignment in Quorate, press “Save the file to hand in…”, and upload that .quorate file.";
+
+export const designLevelRule = "A level counts only if the design also passes those before it.";
+
+export function describeCost({ cost, budget }: NonNullable<ProgramTest["design"]>): string {
+	return `Cost: ${cost}, ${cost > budget ? "over" : "within"} the budget of ${budget}.`;
+}
+
+/** Unlike that of a program, the summary of a design's test does not name the seed. */
+export const describeFailingSeed = (seed: number): string => `The failing run has seed ${seed}.`;
 
 /** The start of the question's first paragraph, as plain text on one line. */
 export function questionTitle({ asked }: Mark, charsMax: number): string {

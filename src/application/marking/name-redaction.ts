@@ -18,7 +18,7 @@ export const digestOfAnswer = ({ answer, originalDigest, untimedAnswer }: Redact
 	untimedAnswer === undefined ? (originalDigest ?? answerDigest(answer)) : answerDigest(untimedAnswer);
 
 /** A valid identifier, so that a program still parses. */
-const placeholder = "NAME";
+export const placeholder = "NAME";
 /** A shorter number can be part of an answer. */
 const numberCharsMin = 5;
 const wordPattern = /[\p{L}\p{M}\p{N}]+(?:['’]\p{L}{2,})?/gu;

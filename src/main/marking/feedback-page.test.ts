@@ -64,7 +64,11 @@ function renderPage({
 		],
 		decisions: [],
 	};
-	const [file] = generateFeedbackFiles(deriveClassResults(records), { title: "Shop", withoutAnswers });
+	const [file] = generateFeedbackFiles(deriveClassResults(records), {
+		title: "Shop",
+		withoutAnswers,
+		key: { parts: [] },
+	});
 	return file?.page.split("<body>")[1] ?? "";
 }
 

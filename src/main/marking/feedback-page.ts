@@ -5,9 +5,15 @@
 import { Marked } from "marked";
 import { levelShareText, levelsSummary } from "../../application/assignment/level-credit.ts";
 import type { MarkedLevel, MarkState, ProgramTest } from "../../application/assignment/points.ts";
+import { pagePalette } from "../../application/drawing/palette.ts";
 import type { Mark } from "../../application/marking/attempts.ts";
 import type { ClassResults, StudentResult } from "../../application/marking/class-results.ts";
-import { explainUnmarked } from "../../application/marking/feedback-text.ts";
+import {
+	describeCost,
+	describeFailingSeed,
+	designLevelRule,
+	explainUnmarked,
+} from "../../application/marking/feedback-text.ts";
 import {
 	explainTotal,
 	type FeedbackOptions,
@@ -17,9 +23,15 @@ import {
 import { sanitiseMoodleName } from "../../application/marking/platform-names.ts";
 import { contentHashOf } from "../../application/marking/uploads.ts";
 import { joinWithAnd } from "../../shared/command/wording.ts";
+import { designFileName } from "../../shared/design/task.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { htmlElement, section, text } from "../export/report/report-html.ts";
 import { reportStyle } from "../export/report/report-style.ts";
+import { drawDesign, type TaskSource } from "./design-drawing.ts";
+
+interface PageOptions extends TableOptions {
+	readonly key: TaskSource;
+}
 
 const stateLabels: { readonly [state in MarkState]: readonly [label: string, className: string] } = {
 	right: ["Right", "good"],
@@ -91,8 +103,46 @@ function renderProgram({ state, answer, language, test, basis }: Mark): readonly
 	];
 }
 
+/** One test decides all levels of a design, so its outcome is given once. */
+function renderDesignTest(test: ProgramTest): readonly string[] {
+	const { levels, failure } = test;
+	if (levels === undefined) return [];
+	const lines = [levelsSummary(levels), ...levels.map((level) => levelText(level, levels)), designLevelRule];
+	return [
+		`<strong>Test</strong>${renderPlainText(lines.join("\n"))}`,
+		...renderOutcome(test),
+		failure === null ? "" : renderPlainText(describeFailingSeed(failure.seed)),
+	];
+}
+
+/** The faults of a run depend on its position in the test, so the command needs the test's first seed. */
+function renderRepeatCommand({ lesson, question }: Mark, { firstTestSeed }: TaskSource): string {
+	const command = `quorate test ${designFileName} --exercise ${lesson}#${question} --seed ${firstTestSeed}`;
+	const advice = `If Quorate lists this task, you can repeat the test. Save your design as ${designFileName}, and run:`;
+	return renderPlainText(advice) + renderCode(command);
+}
+
+function renderDesign(mark: Mark, number: number, key: TaskSource): readonly string[] {
+	const { name, answer, test } = mark;
+	const options = { palette: pagePalette, isInline: true, id: `design-${number}` };
+	const drawing = test?.design === undefined ? null : drawDesign({ key, question: name, design: answer }, options);
+	return [
+		...(test === undefined ? [] : renderDesignTest(test)),
+		test?.failure == null ? "" : renderRepeatCommand(mark, key),
+		"<strong>Your design</strong>",
+		test?.design === undefined ? "" : renderPlainText(describeCost(test.design)),
+		drawing === null ? "" : `<figure style="max-width:40rem">${drawing}</figure>`,
+		answer === "" ? renderPlainText("–") : renderCode(answer),
+	];
+}
+
+function renderWork(mark: Mark, number: number, key: TaskSource): readonly string[] {
+	if (mark.isDesign) return renderDesign(mark, number, key);
+	return mark.kind === "program" ? renderProgram(mark) : renderAnswer(mark);
+}
+
 /** `mark.asked` is the question text, and `mark.given` is the teacher's own mark, if any. */
-function renderQuestion(mark: Mark, number: number): string {
+function renderQuestion(mark: Mark, number: number, key: TaskSource): string {
 	const [stateLabel, className] = stateLabels[mark.state];
 	// The teacher's points for a right answer can have another reason, so they do not make it "partly right".
 	const isOverridden = mark.points !== null && mark.basis.points !== null && mark.points !== mark.basis.points;
@@ -102,7 +152,7 @@ function renderQuestion(mark: Mark, number: number): string {
 	const comment = mark.given?.value.comment ?? "";
 	const parts = [
 		htmlElement("div", renderMarkdown(mark.asked), "asked"),
-		...(mark.kind === "program" ? renderProgram(mark) : renderAnswer(mark)),
+		...renderWork(mark, number, key),
 		comment === "" ? "" : `<strong>Comment</strong>${renderPlainText(comment)}`,
 	];
 	return htmlElement(
@@ -135,7 +185,7 @@ function renderQuestionWithoutAnswer(mark: Mark, number: number, options: Feedba
 function renderFeedbackPage(
 	result: StudentResult,
 	{ students, pointsMax, rules }: ClassResults,
-	options: TableOptions,
+	options: PageOptions,
 ): string {
 	const { student, points, isOverridden, attempts } = result;
 	const [bestAttempt] = attempts;
@@ -152,7 +202,9 @@ function renderFeedbackPage(
 	const reason = isOverridden ? "Your teacher set this total." : explainUnmarked(attempts);
 	const reasonNote = isOverridden || points === null ? htmlElement("p", text(reason), "lead") : "";
 	const questionsHtml = (bestAttempt?.marks ?? []).map((mark, index) =>
-		withoutAnswers ? renderQuestionWithoutAnswer(mark, index + 1, options) : renderQuestion(mark, index + 1),
+		withoutAnswers
+			? renderQuestionWithoutAnswer(mark, index + 1, options)
+			: renderQuestion(mark, index + 1, options.key),
 	);
 	const withheldNote = withoutAnswers ? htmlElement("p", "Answers and comments follow later.", "facts") : "";
 	// A partner's own, separate work counts instead of the group's.
@@ -221,7 +273,7 @@ function buildPagePathStem(result: StudentResult, hasGroupFolders: boolean): str
 /** Yields one page at a time. Paths use `/` separators, and are unique even on case-insensitive file systems. */
 export function* generateFeedbackFiles(
 	results: ClassResults,
-	options: TableOptions,
+	options: PageOptions,
 ): Generator<{ readonly path: string; readonly page: string }> {
 	const { students, files } = results;
 	const usedStems = new Set<string>();

@@ -84,7 +84,7 @@ export function writeOutputs(
 	// The next marking generates these again, and two syncs for each student would slow down a large class.
 	write(join(folder, "reconciliation.csv"), spreadsheetText(reconciliationTable(results)), { isDurable: false });
 	const feedbackFolder = join(folder, "feedback");
-	for (const { path, page } of generateFeedbackFiles(results, { title: key.assignment.title, withoutAnswers }))
+	for (const { path, page } of generateFeedbackFiles(results, { title: key.assignment.title, withoutAnswers, key }))
 		write(join(feedbackFolder, path), page, { isDurable: false });
 	// Delete stale feedback pages, which would give a student a second result.
 	const currentHashes = new Set(hashes.values());

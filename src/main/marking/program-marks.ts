@@ -1,6 +1,6 @@
 /**
  * Marks the programs of hand-ins: tests the code against the key's lab with the key's secret seeds. Identical code is
- * tested once.
+ * tested once. A design is marked in the same way, with its lab file as the code.
  */
 
 import type { AssignmentKey } from "../../application/assignment/assignment.ts";
@@ -61,7 +61,8 @@ function toMarkedLevel(verdict: LevelVerdict): MarkedLevel {
 /** @param verdict must be conclusive */
 function markProgram(mark: QuestionMark, verdict: ProgramVerdict): QuestionMark {
 	const levels = verdict.levels?.map(toMarkedLevel);
-	const test = { ...toOutcome(verdict), ...(levels !== undefined && { levels }) };
+	const design = verdict.design && { cost: verdict.design.cost, budget: verdict.design.budget };
+	const test = { ...toOutcome(verdict), ...(levels && { levels }), ...(design && { design }) };
 	const isPartly = levels?.some(({ isPassed, weight }) => isPassed && weight > 0) === true;
 	const state = verdict.status === "passed" ? "right" : isPartly ? "partly" : "wrong";
 	return withProgramPointsMax({ ...mark, test, state }, mark.pointsMax);
@@ -94,7 +95,8 @@ export class ProgramMarker {
 				questions.push(markProgram(mark, verdict));
 				continue;
 			}
-			const reason = `A program was not tested: ${mark.lesson}/${mark.question}. It is tried again the next time.`;
+			const subject = mark.isDesign ? "design" : "program";
+			const reason = `A ${subject} was not tested: ${mark.lesson}/${mark.question}. It is tried again the next time.`;
 			flags.push({ kind: "failed", reason, anonymousReason: reason });
 			const unfinished = [verdict, ...(verdict.levels ?? [])].find(({ status }) => status === "incomplete");
 			questions.push({ ...mark, test: toOutcome(unfinished ?? verdict) });
@@ -142,7 +144,7 @@ export async function saveFailingRun(
 	const outcome = level === undefined ? mark?.test : mark?.test?.levels?.find(({ id }) => id === level);
 	const failure = outcome?.failure ?? null;
 	if (result === undefined || mark === undefined || failure === null)
-		throw new QuorateError("session-not-found", "This program has no failing run");
+		throw new QuorateError("session-not-found", "This answer has no failing run");
 	const toTest = codeToTest(key, result, mark);
 	const lab = labWithCode(toTest.lesson, toTest.block, toTest.code);
 	const overrides = testOverrides(toTest);

@@ -205,9 +205,9 @@ export function describeScene({ plan, view, nodeRoles, skewsUs, isLoadKnown = tr
 	return { nodes, links, detours: detourHops(plan, view.links), partition: view.partition };
 }
 
-/** The cluster before its first event: every node is about to boot. */
-export function describeStartingScene(plan: Plan): TopologyScene {
+/** The cluster before its first event: by default, every node is about to boot. */
+export function describeStartingScene(plan: Plan, status: "booting" | "up" = "booting"): TopologyScene {
 	const view = new Projection(plan).snapshot();
-	const nodes = view.nodes.map((node) => ({ ...node, status: "booting" as const }));
+	const nodes = view.nodes.map((node) => ({ ...node, status }));
 	return describeScene({ plan, view: { ...view, nodes }, nodeRoles: noNodeRoles, skewsUs: [] });
 }

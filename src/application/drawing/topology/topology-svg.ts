@@ -18,7 +18,7 @@ import { paintBoundaryLabel } from "./partition-painter.ts";
 import { messageSizePx, paintMessage } from "./small-symbols.ts";
 import { fromSavedPositions, layOutTopology, type TopologyLayout } from "./topology-layout.ts";
 import { paintTopology } from "./topology-painter.ts";
-import { describeScene, type SceneSource, type TopologyScene } from "./topology-scene.ts";
+import { describeScene, describeStartingScene, type SceneSource, type TopologyScene } from "./topology-scene.ts";
 
 export type TopologyMessage = FlightInfo;
 
@@ -43,6 +43,7 @@ export interface TopologySvgInput extends SceneSource {
 /** Fonts that are no wider than the layout assumes, unlike some systems' default. */
 const drawingFonts = "'IBM Plex Sans', Arial, 'Liberation Sans', Helvetica, sans-serif";
 const exportSize = { width: 860, height: 480 };
+const planSize = { width: 520, height: 280 };
 const widthPxMin = 860;
 const marginPx = 14;
 const legend = { marginPx: 20, paddingPx: 9, rowPx: 22, fontPx: 12, symbolGapPx: 6, entryGapPx: 14 };
@@ -133,6 +134,27 @@ function paintSentence(surface: SvgSurface, { sentence, palette }: TopologySvgIn
 		surface.text(row, { ...sentenceFont, x: legend.marginPx, y, fill: palette[sentence.tone] });
 	}
 	return headingPx + rows.length * sentenceRowPx;
+}
+
+/** A small drawing of the nodes and links alone, without a run, a heading or a legend. */
+export function planSvg(
+	plan: Plan,
+	{
+		title,
+		palette,
+		isInline,
+		id = "plan",
+	}: Pick<TopologySvgInput, "palette" | "isInline" | "id"> & Pick<Heading, "title">,
+): string {
+	const layout = layOutTopology({ plan, size: planSize, expanded: new Set(plan.nodes.keys()) });
+	const surface = new SvgSurface(id);
+	paintTopology({ surface, palette, layout }, describeStartingScene(plan, "up"));
+	const description = plan.nodes.map(({ name }) => name).join(", ");
+	return svgDocument(
+		{ widthPx: layout.size.width, heightPx: layout.size.height, title, description, background: palette.paper, id },
+		element("g", { "font-family": drawingFonts }, surface.take()),
+		isInline,
+	);
 }
 
 /** @returns a document, or with `isInline` an element for a page */

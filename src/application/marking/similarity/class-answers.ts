@@ -6,7 +6,7 @@ import { languageOf } from "../../../shared/program/language.ts";
 import type { AssignmentKey } from "../../assignment/assignment.ts";
 import { qualifiedQuestionId, questionsOf } from "../../assignment/questions.ts";
 import { storedLanguage } from "../../lesson/action-log.ts";
-import { languageBlocks, starterCode } from "../../lesson/exercise.ts";
+import { isDesign, languageBlocks, starterCode } from "../../lesson/exercise.ts";
 import type { BlockOf, Lesson } from "../../lesson/lesson.ts";
 import type { Attempt, Mark } from "../attempts.ts";
 import { type ClassResults, studentLabel } from "../class-results.ts";
@@ -86,7 +86,7 @@ const languageOfVersion = ({ block }: Version): string => languageOf(block.kind 
 
 /**
  * The questions that at least two authors have answered with a program or a text. An exercise is there once for each
- * language, because only programs in one language can be compared.
+ * language, because only programs in one language can be compared. Designs are left out: a task has few right ones.
  */
 export function collectAnswers(results: ClassResults, key: AssignmentKey): readonly ComparedQuestion[] {
 	const work = collectWork(results);
@@ -94,7 +94,8 @@ export function collectAnswers(results: ClassResults, key: AssignmentKey): reado
 		.flatMap(({ cases }) => cases)
 		.flatMap((lesson) =>
 			questionsOf(lesson).flatMap((block): readonly Version[] => {
-				if (block.kind === "program") return languageBlocks(block).map((program) => ({ lesson, block: program }));
+				if (block.kind === "program" && !isDesign(block))
+					return languageBlocks(block).map((program) => ({ lesson, block: program }));
 				return block.kind === "write" ? [{ lesson, block }] : [];
 			}),
 		);

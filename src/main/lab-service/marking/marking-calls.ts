@@ -2,16 +2,19 @@
 
 import { randomUUID } from "node:crypto";
 import { join } from "node:path";
+import { setImmediate } from "node:timers/promises";
 import { zipSync } from "fflate/browser";
 import { readKey } from "../../../application/assignment/assignment.ts";
 import { handInFileName } from "../../../application/assignment/hand-in.ts";
 import type { CallName, CallReply, CallRequest } from "../../../application/contract/calls.ts";
+import { palettes } from "../../../application/drawing/palette.ts";
 import { matchingColumns } from "../../../application/marking/gradebook-fill.ts";
 import { reconciliationTable } from "../../../application/marking/gradebooks.ts";
 import { readPlatformTable } from "../../../application/marking/platform-tables.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
 import { parseClassList } from "../../marking/class-list-file.ts";
 import type { ClassMarking } from "../../marking/class-marking.ts";
+import { drawDesign } from "../../marking/design-drawing.ts";
 import { generateFeedbackFiles } from "../../marking/feedback-page.ts";
 import { exportGradebook, exportNames, marksWorkbook, spreadsheetText } from "../../marking/gradebook-export.ts";
 import { saveFailingRun } from "../../marking/program-marks.ts";
@@ -53,11 +56,11 @@ function offerDownload(
 	return { ticket, name, bytes };
 }
 
-function createDownload(
+async function createDownload(
 	files: FileTransfers,
 	marking: ClassMarking,
 	kind: CallRequest<"marking.download">["kind"],
-): Download {
+): Promise<Download> {
 	const { title } = marking.key.assignment;
 	switch (kind) {
 		case "key":
@@ -79,10 +82,16 @@ function createDownload(
 		case "feedback":
 		case "feedbackWithoutAnswers": {
 			const withoutAnswers = kind === "feedbackWithoutAnswers";
-			const pages = Array.from(
-				generateFeedbackFiles(marking.results(), { title, withoutAnswers }),
-				({ path, page }) => [path, Buffer.from(page)],
-			);
+			const pages = new Map<string, Buffer>();
+			for (const { path, page } of generateFeedbackFiles(marking.results(), {
+				title,
+				withoutAnswers,
+				key: marking.key,
+			})) {
+				pages.set(path, Buffer.from(page));
+				// Drawing the designs of a class takes seconds, which other calls must not wait for.
+				await setImmediate();
+			}
 			return offerDownload(
 				files,
 				zipSync(Object.fromEntries(pages)),
@@ -168,8 +177,8 @@ export function markingCalls({
 		},
 		"marking.correct": ({ assignment, correction }) => emptyReply(assignments.folderOf(assignment).correct(correction)),
 		"marking.table": (request) => exportMarksTable(files, assignments.folderOf(request.assignment).load(), request),
-		"marking.download": ({ assignment, kind }) => ({
-			file: createDownload(files, assignments.folderOf(assignment).load(), kind),
+		"marking.download": async ({ assignment, kind }) => ({
+			file: await createDownload(files, assignments.folderOf(assignment).load(), kind),
 		}),
 		"marking.importRun": ({ assignment, hash, run }) =>
 			importOnce(`${hash} ${run}`, () =>
@@ -194,6 +203,10 @@ export function markingCalls({
 					handInFileName({ title: "Failing run", student: shown?.student ?? { name: "", number: "" } }),
 				);
 			}),
+		"marking.drawDesign": ({ assignment, question, design, theme }) => {
+			const { key } = assignments.folderOf(assignment).load();
+			return { svg: drawDesign({ key, question, design }, { palette: palettes[theme] }) };
+		},
 		"marking.similarAnswers": ({ assignment }, _, signal) =>
 			findSimilarAnswers(assignments.folderOf(assignment).load(), signal),
 		"marking.remove": ({ assignment }) => emptyReply(assignments.folderOf(assignment).remove()),

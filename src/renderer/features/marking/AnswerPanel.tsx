@@ -5,6 +5,7 @@ import { storedLanguage } from "../../../application/lesson/action-log.ts";
 import { languageNames } from "../../../application/lesson/exercise.ts";
 import type { MarkFields as ChangedFields, Mark } from "../../../application/marking/attempts.ts";
 import { studentLabel } from "../../../application/marking/class-results.ts";
+import { describeCost } from "../../../application/marking/feedback-text.ts";
 import { describeLateness } from "../../../application/marking/lateness.ts";
 import { markingLimits } from "../../../application/marking/records.ts";
 import { CodeListing } from "../../parts/CodeText.tsx";
@@ -14,8 +15,9 @@ import { PlainText } from "../../parts/PlainText.tsx";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { strings } from "../../strings.ts";
 import { seekFirstViolation } from "../explore/state/first-violation.ts";
+import { DesignDrawing } from "./DesignDrawing.tsx";
 import { PointsField, PointsInput } from "./PointsField.tsx";
-import { ProgramResult } from "./ProgramResult.tsx";
+import { DesignResult, ProgramResult } from "./ProgramResult.tsx";
 import { StudentNotes } from "./Reviews.tsx";
 import type { Marking, MarkingState } from "./state/marking.ts";
 import { nextUnmarked } from "./state/marking-order.ts";
@@ -57,12 +59,13 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 	// Not by the open question, so that the table does not move under the pointer.
 	const hasPrograms = results.questions.some(({ kind }) => kind === "program");
 	const hasCode = mark?.test !== undefined;
-	// Each failed level has a button of its own.
-	const hasFailingRun = mark?.test?.failure != null && mark.test.levels === undefined;
+	// Each failed level of a program has a button of its own.
+	const hasFailingRun = mark?.test?.failure != null && (mark.isDesign || mark.test.levels === undefined);
 	const classNames = [
 		"marking-one",
 		hasPrograms && "has-programs",
 		hasCode && "has-code",
+		mark?.isDesign && "has-design",
 		hasCode && isTableHidden && "is-wide",
 	];
 	const openFailingRun = async (level?: string): Promise<void> => {
@@ -133,8 +136,18 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 				<p className="soft">{attempt?.files[0] ?? labels.noSubmission}</p>
 			</Scroll>
 			{mark?.test !== undefined && (
-				<Scroll key={`${selectionKey} code`} label={labels.program} className="marking-code scroll">
-					<p className="soft">{languageNames[storedLanguage(mark)]}</p>
+				<Scroll
+					key={`${selectionKey} code`}
+					label={mark.isDesign ? labels.design : labels.program}
+					className="marking-code scroll"
+				>
+					{!mark.isDesign && <p className="soft">{languageNames[storedLanguage(mark)]}</p>}
+					{mark.test.design !== undefined && (
+						<>
+							<p>{describeCost(mark.test.design)}</p>
+							<DesignDrawing assignment={state.assignment} question={mark.name} design={mark.answer} />
+						</>
+					)}
 					<CodeListing code={mark.answer} />
 				</Scroll>
 			)}
@@ -178,7 +191,11 @@ function Answer({ mark, position, answerId, openFailingRun }: AnswerProps): Reac
 	if (mark.test !== undefined)
 		return (
 			<>
-				<ProgramResult test={mark.test} id={answerId} openFailingRun={openFailingRun} />
+				{mark.isDesign ? (
+					<DesignResult test={mark.test} id={answerId} />
+				) : (
+					<ProgramResult test={mark.test} id={answerId} openFailingRun={openFailingRun} />
+				)}
 				<p className="soft">{position}</p>
 				<PlainText text={mark.asked} />
 			</>

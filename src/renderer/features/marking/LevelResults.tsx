@@ -40,7 +40,7 @@ export function LevelResults({ levels, openFailingRun }: LevelResultsProps): Rea
 	);
 }
 
-function LevelHeading({ level, share }: { readonly level: MarkedLevel; readonly share: string }): ReactElement {
+export function LevelHeading({ level, share }: { readonly level: MarkedLevel; readonly share: string }): ReactElement {
 	const Icon = level.isPassed ? CircleCheck : CircleX;
 	return (
 		<span className="level-heading">

@@ -91,10 +91,10 @@ export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 						<tr>
 							<th scope="col">{labels.student}</th>
 							<th scope="col">{labels.file}</th>
-							{questions.map(({ name, kind }, index) => (
+							{questions.map(({ name, kind, isDesign }, index) => (
 								<th key={name} scope="col" title={name}>
 									{index + 1}
-									<small>{labels.kinds[kind]}</small>
+									<small>{labels.kinds[isDesign ? "design" : kind]}</small>
 								</th>
 							))}
 							<th scope="col">{labels.points}</th>

@@ -1,9 +1,11 @@
-/** The test result of a student's program: its levels, or the one verdict of an exercise without levels. */
+/** The test result of a student's program or design: its levels, or the one verdict of an exercise without levels. */
 import type { ReactElement } from "react";
+import { levelShareText, levelsSummary } from "../../../application/assignment/level-credit.ts";
 import type { ProgramTest } from "../../../application/assignment/points.ts";
+import { describeFailingSeed, designLevelRule } from "../../../application/marking/feedback-text.ts";
 import { CodeText } from "../../parts/CodeText.tsx";
 import { strings } from "../../strings.ts";
-import { LevelResults } from "./LevelResults.tsx";
+import { LevelHeading, LevelResults } from "./LevelResults.tsx";
 
 const labels = strings.marking;
 
@@ -20,10 +22,36 @@ export function ProgramResult({ test, id, openFailingRun }: ProgramResultProps):
 				<LevelResults levels={test.levels} openFailingRun={openFailingRun} />
 			</div>
 		);
-	const faults = test.cause?.faults ?? test.failure?.commands ?? [];
 	return (
 		<div id={id} className="marking-expected marking-test">
 			<strong>{labels.test}</strong>
+			<Outcome test={test} />
+		</div>
+	);
+}
+
+/** One test decides all levels of a design, so its outcome is shown once. */
+export function DesignResult({ test, id }: Pick<ProgramResultProps, "test" | "id">): ReactElement {
+	const { levels = [] } = test;
+	return (
+		<div id={id} className="marking-expected marking-test">
+			<strong>{levels.length === 0 ? labels.test : levelsSummary(levels)}</strong>
+			<Outcome test={test} />
+			{test.failure !== null && <p>{describeFailingSeed(test.failure.seed)}</p>}
+			{levels.map((level) => (
+				<p key={level.id}>
+					<LevelHeading level={level} share={levelShareText(level, levels)} />
+				</p>
+			))}
+			{test.failure !== null && <p className="soft">{designLevelRule}</p>}
+		</div>
+	);
+}
+
+function Outcome({ test }: Pick<ProgramResultProps, "test">): ReactElement {
+	const faults = test.cause?.faults ?? test.failure?.commands ?? [];
+	return (
+		<>
 			<p>{test.summary}</p>
 			{test.explanation !== "" && <p>{test.explanation}</p>}
 			{faults.length > 0 && <strong>{labels.faults}</strong>}
@@ -31,6 +59,6 @@ export function ProgramResult({ test, id, openFailingRun }: ProgramResultProps):
 			{test.cause?.notes.map((note) => (
 				<p key={note}>{note}</p>
 			))}
-		</div>
+		</>
 	);
 }

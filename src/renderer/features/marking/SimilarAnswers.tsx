@@ -44,7 +44,9 @@ function useComparison({ assignment, results }: MarkingState, isEnabled: boolean
 
 export function SimilarAnswers({ state }: { readonly state: MarkingState }): ReactElement | null {
 	const [isOpen, setOpen] = useState(false);
-	const isComparable = state.results.questions.some(({ kind }) => kind === "write" || kind === "program");
+	const isComparable = state.results.questions.some(
+		({ kind, isDesign }) => kind === "write" || (kind === "program" && !isDesign),
+	);
 	const comparison = useComparison(state, isComparable && state.progress === null);
 	if (!isComparable) return null;
 	const pairCount = comparison !== null && "report" in comparison ? comparison.report.pairs.length : null;

@@ -1,0 +1,47 @@
+/** Draws a marked design. The drawing derives from the displayed text, so it shows no name in anonymous marking. */
+
+import type { AssignmentKey } from "../../application/assignment/assignment.ts";
+import { qualifiedQuestionId } from "../../application/assignment/questions.ts";
+import { planSvg, type TopologySvgInput } from "../../application/drawing/topology/topology-svg.ts";
+import { labTextOf, programBlocksOf } from "../../application/lesson/exercise.ts";
+import { placeholder } from "../../application/marking/name-redaction.ts";
+import { registry } from "../../os/registry.ts";
+import { designFileName, withTaskPrograms } from "../../shared/design/task.ts";
+import { QuorateError } from "../../shared/errors.ts";
+import { compile } from "../run/lab-catalog.ts";
+import { embeddedLab } from "../run/lesson-catalog.ts";
+
+export type TaskSource = Pick<AssignmentKey, "parts" | "firstTestSeed">;
+
+interface MarkedDesign {
+	readonly key: TaskSource;
+	/** `lesson/question` */
+	readonly question: string;
+	readonly design: string;
+}
+
+function findTask({ parts }: TaskSource, question: string): string | undefined {
+	for (const lesson of parts.flatMap(({ cases }) => cases)) {
+		const block = programBlocksOf(lesson.steps).find(({ id }) => qualifiedQuestionId(lesson.id, id) === question);
+		if (block !== undefined) return labTextOf(lesson, block);
+	}
+	return undefined;
+}
+
+/** @returns null if the text does not compile, as when hiding names has given two nodes the same one */
+export function drawDesign(
+	{ key, question, design }: MarkedDesign,
+	options: Pick<TopologySvgInput, "palette" | "isInline" | "id">,
+): string | null {
+	const task = findTask(key, question);
+	if (task === undefined) return null;
+	// Names of nodes are in lower case.
+	const lab = design.replaceAll(placeholder, placeholder.toLowerCase());
+	try {
+		const { plan } = compile(embeddedLab(designFileName, withTaskPrograms({ task, lab })), registry, {});
+		return planSvg(plan, { ...options, title: "Drawing of the design" });
+	} catch (error) {
+		if (error instanceof QuorateError && error.code === "lab-invalid") return null;
+		throw error;
+	}
+}
