@@ -6,6 +6,7 @@
 import { assignmentStrings } from "./features/assignments/strings.ts";
 import { batchStrings } from "./features/batches/strings.ts";
 import { unsavedWorkStrings } from "./features/connection-lost/strings.ts";
+import { designStrings } from "./features/editor/strings/design.ts";
 import { paletteStrings } from "./features/editor/strings/palette.ts";
 import { scenarioStrings } from "./features/editor/strings/scenario.ts";
 import { settingStrings } from "./features/editor/strings/settings.ts";
@@ -35,6 +36,7 @@ import { workbenchStrings } from "./features/workbench/strings.ts";
 import { windowStrings } from "./strings/window.ts";
 
 export const strings = {
+	...designStrings,
 	...startStrings,
 	...labStrings,
 	...clusterStrings,

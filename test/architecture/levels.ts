@@ -73,11 +73,11 @@ const rendererLevels: Levels = [
 	["features/explore/timeline", "features/explore/topology", "keys.ts"],
 	["features/explore/export", "features/explore/panels"],
 	["features/library", "features/workbench"],
+	["features/editor"],
 	[
 		"features/assignments",
 		"features/batches",
 		"features/connection-lost",
-		"features/editor",
 		"features/explore",
 		"features/help",
 		"features/lessons",

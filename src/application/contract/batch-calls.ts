@@ -3,7 +3,8 @@
  * job, which `jobs.cancel` stops. Pure.
  */
 
-import { count, type Infer, index, jobId, list, runId, text, ticket, z } from "../../shared/encoding/schema.ts";
+import { count, type Infer, index, jobId, list, runId, text, ticket, timeUs, z } from "../../shared/encoding/schema.ts";
+import { attachedSourceCharsMax } from "../../shared/program/attached-files.ts";
 import { faultKinds } from "../../shared/search/fault-kinds.ts";
 import { searchProgress, searchResult, searchSpec } from "../../shared/search/search-spec.ts";
 import { sweepLayout, sweepRow } from "../batch/sweep-row.ts";
@@ -33,6 +34,7 @@ const searchView = z.strictObject({
 });
 export type SearchView = Infer<typeof searchView>;
 
+const labText = text(attachedSourceCharsMax);
 const startReply = z.strictObject({ batch: batchId });
 
 export const batchCalls = {
@@ -81,6 +83,16 @@ export const batchCalls = {
 	"tests.startAnother": {
 		request: z.strictObject({ batch: batchId, spec: searchSpec }),
 		reply: z.strictObject({ test: searchView }),
+	},
+	/** Tests a design against its task. Both are texts. @throws QuorateError `lab-invalid` if the design is refused */
+	"tests.startDesign": {
+		request: z.strictObject({ task: labText, design: labText }),
+		reply: z.strictObject({ test: searchView }),
+	},
+	/** Like `searches.open`, but for a report that has outlived its test. */
+	"tests.open": {
+		request: z.strictObject({ labText, seed: count, commands: searchSpec.shape.story, atUs: timeUs, speed }),
+		reply: z.strictObject({ run: runView }),
 	},
 	/** Works after the run has been replaced. */
 	"tests.read": { request: z.strictObject({ batch: batchId }), reply: z.strictObject({ test: searchView }) },

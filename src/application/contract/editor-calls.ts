@@ -135,6 +135,7 @@ const problemCause = z.discriminatedUnion("code", [
 	}),
 	z.strictObject({ code: z.literal("unit-missing"), unitExample: problemText.optional() }),
 	z.strictObject({ code: z.enum(["program-not-found", "program-refused"]), entry: problemText }),
+	z.strictObject({ code: z.literal("need-unmet"), missing: problemText }),
 	z.strictObject({ code: z.enum(["receiver-unreachable", "receiver-unserved"]), node: problemText }),
 ]);
 

@@ -107,6 +107,7 @@ export type RefusalCode =
 	| "name-taken"
 	| "in-use"
 	| "exists"
+	| "fixed"
 	| "parameterised"
 	| "unsupported";
 

@@ -21,6 +21,7 @@ import { explainShownRun, shownRunOf } from "../batch/why/shown-failures.ts";
 import { SeriesFold } from "../export/series.ts";
 import { FileError } from "../files/file-error.ts";
 import { exportLessons } from "../lesson-export/export-lessons.ts";
+import { buildDesignLab } from "../run/design-lab.ts";
 import { checkEditedLab } from "../run/editor-check.ts";
 import { externalCommands } from "../run/external-commands.ts";
 import { FileSummaries } from "../run/file-summaries.ts";
@@ -244,6 +245,7 @@ export class LogReader {
 		},
 		prepareSweep: ({ lab, spec }) => prepareSweep(withSweptSettings(lab, spec), spec),
 		prepareSearch: ({ lab, spec }) => prepareSearch(lab, spec),
+		designLab: (texts) => buildDesignLab(texts),
 		savedBatch: ({ path }) => readSavedBatch(path),
 		setup: ({ plan, labText }) => {
 			const {

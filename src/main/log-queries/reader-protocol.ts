@@ -106,6 +106,10 @@ interface OtherQueries {
 		readonly params: { readonly lab: LabText; readonly spec: SearchSpec };
 		readonly result: SearchSetup;
 	};
+	readonly designLab: {
+		readonly params: { readonly task: LabText; readonly design: string };
+		readonly result: LabText;
+	};
 	readonly savedBatch: { readonly params: { readonly path: string }; readonly result: SavedBatch | null };
 	readonly "log.compare": {
 		readonly params: { readonly location: LogLocation; readonly other: LogLocation };

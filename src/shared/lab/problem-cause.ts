@@ -51,6 +51,8 @@ export type ProblemCause =
 	| { readonly code: "unit-missing"; readonly unitExample?: string | undefined }
 	/** `entry` is the program's file. A refused file exists, but may not be used. */
 	| { readonly code: "program-not-found" | "program-refused"; readonly entry: string }
+	/** A service cannot start. `missing` completes "It needs". */
+	| { readonly code: "need-unmet"; readonly missing: string }
 	| { readonly code: "receiver-unreachable" | "receiver-unserved"; readonly node: string };
 
 /** What a problem says, apart from its position. */

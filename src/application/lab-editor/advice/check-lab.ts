@@ -30,7 +30,7 @@ export interface LabCheck {
 
 type Finding = Omit<LabProblem, "variant">;
 
-function toFinding(
+export function toFinding(
 	severity: Finding["severity"],
 	{ message, cause, typo, offset, endOffset, line, column }: CompilerProblem,
 ): Finding {

@@ -69,15 +69,17 @@ export function findUnmetNeeds({ outline: { data }, plan, services }: TrapContex
 				describeFirstUnmet(requirements, { node, service, running }) ??
 				(needsDrive && node.disk.drives === 0 ? "a drive" : undefined) ??
 				declaration.findUnmetNeed?.(config, node.name, plan);
-			return missing === undefined
-				? []
-				: [{ node, index, message: `${service} needs ${missing}; otherwise it stops its node with a program error` }];
+			return missing === undefined ? [] : [{ node, index, service, missing }];
 		}),
 	);
 	if (unmet.length === 0) return [];
 	const graph = readGraph(data, plan.parameters);
 	const traps = unmet.map(
-		({ node, index, message }): Trap => ({ path: servicePath(graph, node.name, index), message }),
+		({ node, index, service, missing }): Trap => ({
+			path: servicePath(graph, node.name, index),
+			message: `${service} needs ${missing}; otherwise it stops its node with a program error`,
+			cause: { code: "need-unmet", missing },
+		}),
 	);
 	return [...new Map(traps.map((trap) => [trap.path.join(), trap])).values()];
 }

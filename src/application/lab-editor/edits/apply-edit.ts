@@ -61,7 +61,7 @@ function setField(
 }
 
 /** @returns the path of a new entry */
-function perform(draft: Draft, edit: LabEdit, catalogue: Catalogue): Path | undefined {
+export function performEdit(draft: Draft, edit: LabEdit, catalogue: Catalogue): Path | undefined {
 	const wired = (change: () => Path): Path => {
 		const before = draft.graph;
 		const path = change();
@@ -131,8 +131,14 @@ function perform(draft: Draft, edit: LabEdit, catalogue: Catalogue): Path | unde
  * Edits are applied completely or not at all. Each one of a list sees the result of those before it.
  * @param catalogue says which settings name nodes and which links a service needs; without it, a rename leaves these
  * settings for the compiler to report, and new nodes get no such links
+ * @param perform gives the edits another meaning, as a design task does
  */
-export function applyEdit(text: string, edits: LabEdit | readonly LabEdit[], catalogue: Catalogue = []): EditResult {
+export function applyEdit(
+	text: string,
+	edits: LabEdit | readonly LabEdit[],
+	catalogue: Catalogue = [],
+	perform = performEdit,
+): EditResult {
 	try {
 		const draft = new Draft(text);
 		let added: Path | undefined;

@@ -2,8 +2,10 @@
  * Handles the window's calls for sweeps, searches and tests. Labs are compiled on a reader thread, and run on a batch
  * pool.
  */
+
 import { wholeBatch } from "../../../application/batch/part.ts";
 import { combinationAt, differsOnlyInSeeds, runAt, runCount } from "../../../application/batch/sweep-spec.ts";
+import { testSpec } from "../../../application/batch/test-spec.ts";
 import { requireSearchFitsWindow, requireSweepFitsWindow } from "../../../application/batch/window-limits.ts";
 import { type batchCalls, type SearchView, sweepPageRowsMax } from "../../../application/contract/batch-calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
@@ -16,6 +18,7 @@ import { runSweep, validateSweep } from "../../batch/sweep.ts";
 import type { SweepSetup } from "../../batch/sweep-job.ts";
 import { writeSweepCsv } from "../../batch/sweep-table.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
+import type { LabText } from "../../run/lab-catalog.ts";
 import type { CallHandlers } from "../connection/call-handlers.ts";
 import { toRunView } from "../runs/run-entry.ts";
 import type { Runs } from "../runs/runs.ts";
@@ -191,6 +194,8 @@ function searchHandlers({
 	};
 }
 
+const unnamedLab = (text: string): LabText => ({ text, fileName: "lab", guide: "" });
+
 /** Every edit makes a new lab text, so saved tests would displace the user's saved sweeps and searches. */
 function testHandlers({
 	runs,
@@ -201,6 +206,14 @@ function testHandlers({
 	return {
 		"tests.start": async ({ runId, spec }) => ({ test: toSearchView(await tests.start(runs.get(runId), spec)) }),
 		"tests.startAnother": async ({ batch, spec }) => ({ test: toSearchView(await tests.startAnother(batch, spec)) }),
+		"tests.startDesign": async ({ task, design }) => {
+			const lab = await fileReader.query("designLab", { task: unnamedLab(task), design });
+			return { test: toSearchView(await tests.startLab(lab, testSpec())) };
+		},
+		"tests.open": async ({ labText, seed, commands, atUs, speed }) => {
+			const failure = { lab: unnamedLab(labText), overrides: { story: commands }, seed, speed, pauseAtUs: atUs + 1 };
+			return { run: toRunView(await runs.reproduce(failure)) };
+		},
 		"tests.read": ({ batch }) => ({ test: toSearchView(tests.get(batch)) }),
 	};
 }

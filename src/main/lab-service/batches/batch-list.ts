@@ -99,15 +99,16 @@ export class BatchList<Setup extends SetupBase, State> {
 
 	/** Joins, continues or starts the batch, and makes it the latest. @throws QuorateError `too-busy`, or as `prepare` */
 	async start(run: RunEntry, spec: Setup["spec"]): Promise<Batch<Setup, State>> {
-		return this.#start(labOf(run), spec);
+		return this.startLab(labOf(run), spec);
 	}
 
 	/** Like `start`, with the lab of an earlier batch, whose run may be gone. @throws QuorateError also `job-not-found` */
 	async startAnother(id: string, spec: Setup["spec"]): Promise<Batch<Setup, State>> {
-		return this.#start(this.get(id).setup.lab, spec);
+		return this.startLab(this.get(id).setup.lab, spec);
 	}
 
-	async #start(lab: LabText, spec: Setup["spec"]): Promise<Batch<Setup, State>> {
+	/** Like `start`, for a lab that has no run. */
+	async startLab(lab: LabText, spec: Setup["spec"]): Promise<Batch<Setup, State>> {
 		const setup = await this.#work.prepare(lab, spec);
 		await this.#restore(lab);
 		const id = this.#idOf(lab, spec);

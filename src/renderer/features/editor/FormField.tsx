@@ -45,11 +45,18 @@ interface FormFieldProps {
 	readonly outline: Outline;
 	readonly field: Field;
 	readonly isLabelHidden?: boolean;
+	readonly canBeParameter?: boolean;
 	/** Shown beside the control. */
 	readonly children?: ReactNode;
 }
 
-export function FormField({ outline, field: ownField, isLabelHidden = false, children }: FormFieldProps): ReactElement {
+export function FormField({
+	outline,
+	field: ownField,
+	isLabelHidden = false,
+	canBeParameter = true,
+	children,
+}: FormFieldProps): ReactElement {
 	const editing = useEditing();
 	const id = useId();
 	const outsideEdits = useEditingState((state) => state.outsideEdits);
@@ -99,7 +106,7 @@ export function FormField({ outline, field: ownField, isLabelHidden = false, chi
 			isLabelHidden={isLabelHidden}
 			help={field.help}
 			problem={problem && { ...problem, message: labels.fieldProblem(problem, field.key) }}
-			adjustable={adjustableField(outline, ownField)}
+			adjustable={canBeParameter ? adjustableField(outline, ownField) : undefined}
 		>
 			{/* biome-ignore lint/a11y/noStaticElementInteractions: receives the events of the controls within */}
 			<div className="editor-row" ref={container} onBlur={commit} onKeyDown={onKeyDown}>

@@ -10,7 +10,7 @@ import { displayName, labelSides, lineHeight, notePx } from "../../../applicatio
 import { nodeOutlines, nodeSymbolUrl, symbolImageRatio } from "../../../application/drawing/topology/node-symbol.ts";
 import { useActiveTheme } from "../../drawing/use-theme.ts";
 import { strings } from "../../strings.ts";
-import { useEditingState } from "./context.ts";
+import { useEditing, useEditingState } from "./context.ts";
 import type { Gesture, Viewport } from "./plan-graph.ts";
 import type { PlanScene, SceneLink, SceneNode } from "./plan-scene.ts";
 import { errorCountOf, isSelected, selectedEntry } from "./state/editing-state.ts";
@@ -132,7 +132,9 @@ function Node({ node, style }: { readonly node: SceneNode; readonly style: PlanS
 	const isNode = vertex.kind === "node";
 	const role = isNode ? vertex.role : "switch";
 	const imagePx = radius * symbolImageRatio;
-	const note = !isNode ? "" : errorCount > 0 ? labels.errors(errorCount) : count > 1 ? strings.start.nodes(count) : "";
+	const editing = useEditing();
+	const usualNote = count > 1 ? strings.start.nodes(count) : editing.noteOn(node.name);
+	const note = !isNode ? "" : errorCount > 0 ? labels.errors(errorCount) : usualNote;
 	const side = labelSides[node.side];
 	const textX = side.x > 0 ? label.left : side.x < 0 ? label.right : (label.left + label.right) / 2;
 	// Without a note, the name moves next to the symbol.

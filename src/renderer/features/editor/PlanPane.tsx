@@ -1,6 +1,15 @@
 /** The plan: its tools, the drawing, and a line that says what to do next or why an edit was refused. */
 import { Cable, type LucideIcon, MousePointer2, Trash2 } from "lucide-react";
-import { type DragEvent, type ReactElement, type RefObject, useEffect, useMemo, useRef, useState } from "react";
+import {
+	type DragEvent,
+	type ReactElement,
+	type ReactNode,
+	type RefObject,
+	useEffect,
+	useMemo,
+	useRef,
+	useState,
+} from "react";
 import type { Size } from "../../../application/drawing/boxes.ts";
 import { textScale } from "../../state/text-size.ts";
 import { strings } from "../../strings.ts";
@@ -27,7 +36,13 @@ function hintFor({ refusal, isReadable, note, linkStart, tool, picker }: Editing
 	return linkStart === null ? labels.toolHints[tool] : labels.linkFrom(linkStart);
 }
 
-export function PlanPane(): ReactElement {
+interface PlanPaneProps {
+	/** Shown after the tools. */
+	readonly buttons?: ReactNode;
+	readonly advice?: ReactNode;
+}
+
+export function PlanPane({ buttons, advice = <ProblemBar /> }: PlanPaneProps): ReactElement {
 	const editing = useEditing();
 	const current = useEditingState((state) => state.tool);
 	const hint = useEditingState(hintFor);
@@ -65,6 +80,7 @@ export function PlanPane(): ReactElement {
 				>
 					<Trash2 aria-hidden="true" /> {labels.deleteSelection}
 				</button>
+				{buttons}
 			</div>
 			<PlanCanvas scene={scene} container={container} />
 			<p className={isRefusal ? "editor-hint is-refusal" : isPicking ? "editor-hint is-picking" : "editor-hint"}>
@@ -74,7 +90,7 @@ export function PlanPane(): ReactElement {
 				</span>
 				{scene !== null && canEdit && !isRefusal && <PlanSelection scene={scene} />}
 			</p>
-			<ProblemBar />
+			{advice}
 		</section>
 	);
 }

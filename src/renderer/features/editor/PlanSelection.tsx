@@ -34,7 +34,7 @@ export function PlanSelection({ scene }: { readonly scene: PlanScene }): ReactEl
 					{labels.selectGroup}
 				</button>
 			)}
-			{scene.regions.length > 0 && (
+			{scene.regions.some(({ name }) => editing.offersRegion(names, name)) && (
 				<select
 					className="select"
 					aria-label={labels.regionOfSelection}
@@ -46,9 +46,11 @@ export function PlanSelection({ scene }: { readonly scene: PlanScene }): ReactEl
 							{labels.severalRegions}
 						</option>
 					)}
-					<option value="">{labels.noRegion}</option>
+					<option value="" disabled={!editing.offersRegion(names, undefined)}>
+						{labels.noRegion}
+					</option>
 					{scene.regions.map(({ name }) => (
-						<option key={name} value={name}>
+						<option key={name} value={name} disabled={!editing.offersRegion(names, name)}>
 							{labels.inRegion(name)}
 						</option>
 					))}

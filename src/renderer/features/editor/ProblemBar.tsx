@@ -14,7 +14,7 @@ import { focusTextView } from "./text-view.ts";
 
 const labels = strings.editor;
 
-interface Advice {
+export interface Advice {
 	readonly tone: keyof typeof tones;
 	readonly text: string;
 	readonly action?: { readonly label: string; run(): void };
@@ -101,7 +101,11 @@ function useAdvice(): readonly Advice[] {
 }
 
 export function ProblemBar(): ReactElement {
-	const advice = useAdvice();
+	return <AdviceBar advice={useAdvice()} />;
+}
+
+/** @param advice not empty */
+export function AdviceBar({ advice }: { readonly advice: readonly Advice[] }): ReactElement {
 	const [page, setPage] = useState({ index: 0, count: 0 });
 	// Start again with the first problem when one was corrected or added.
 	const index = page.count === advice.length ? page.index : 0;

@@ -33,7 +33,7 @@ export function TextPane({ children }: { readonly children: ReactNode }): ReactE
 	);
 }
 
-function Text(): ReactElement {
+export function Text(): ReactElement {
 	const editing = useEditing();
 	const host = useRef<HTMLDivElement>(null);
 	useEffect(() => (host.current === null ? undefined : mountTextView(host.current, editing)), [editing]);

@@ -19,6 +19,7 @@ import { type AppState, type HelpRequest, helpStorageKeys } from "../../shell/ap
 import { readStored, writeStored } from "../../state/session-storage.ts";
 import { Store, useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
+import { showsDesign } from "../lessons/state/step-view.ts";
 import { ManualPage } from "./ManualPage.tsx";
 import { contentsPage, type Manual, pageOf, sectionsOf } from "./manual.ts";
 import { createSearch } from "./search.ts";
@@ -37,7 +38,7 @@ const go = (visit: Visit): void => reader.set({ visits: [...reader.get().visits,
 
 function findScreenPage({ workbenchRun, lesson, isExploring, current, page }: AppState): string {
 	if (workbenchRun !== null) return screenPages.workbench;
-	if (lesson !== null && !isExploring) return screenPages.lesson;
+	if (lesson !== null && !isExploring) return showsDesign(lesson.state.step) ? screenPages.design : screenPages.lesson;
 	return current === null ? screenPages[page] : screenPages.run;
 }
 

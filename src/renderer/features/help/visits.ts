@@ -18,6 +18,7 @@ export const screenPages = {
 	lesson: "docs/reference/window.md#lessons",
 	run: "docs/reference/window.md#the-run-screen",
 	workbench: "docs/reference/window.md#the-workbench",
+	design: "docs/students/first-design.md",
 	assignment: "docs/students/handing-in.md",
 	teacher: "docs/teachers/first-class.md",
 	marking: "docs/teachers/marking.md",

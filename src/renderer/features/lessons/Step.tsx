@@ -1,7 +1,7 @@
 /** The current step's text, questions and main button: in the left pane of a lesson, or inside the workbench. */
 import { ArrowLeft, X } from "lucide-react";
-import { type ReactElement, useContext, useEffect, useRef } from "react";
-import { type ProgramBlock, programBlocksOf } from "../../../application/lesson/exercise.ts";
+import { lazy, type ReactElement, Suspense, useContext, useEffect, useRef } from "react";
+import { isDesign, labTextOf, type ProgramBlock, programBlocksOf } from "../../../application/lesson/exercise.ts";
 import { type BlockProgress, isRunBlock } from "../../../application/lesson/progress.ts";
 import { requiredStepCount } from "../../../application/lesson/step-count.ts";
 import { isFocusLost } from "../../parts/focus.ts";
@@ -26,6 +26,7 @@ import { useFollowedText } from "./text-scroll.ts";
 import { WalkAgainButton, WalkthroughText } from "./walkthrough/WalkthroughText.tsx";
 
 const labels = strings.lesson;
+const DesignEditor = lazy(async () => ({ default: (await import("../editor/design/DesignEditor.tsx")).DesignEditor }));
 
 export function Step(): ReactElement {
 	const walk = useLessonState((state) => state.walk);
@@ -45,7 +46,8 @@ export function Step(): ReactElement {
 export function ProgramStep({ block }: { readonly block: ProgramBlock }): ReactElement {
 	// Each language has its own source.
 	useChosenLanguage(block);
-	const source = useLesson().codeSourceOf(block);
+	const lesson = useLesson();
+	const source = lesson.codeSourceOf(block);
 	const description = (
 		<div className="lesson-words lesson-program-task">
 			<StepText />
@@ -58,6 +60,17 @@ export function ProgramStep({ block }: { readonly block: ProgramBlock }): ReactE
 			<StepFooter />
 		</div>
 	);
+	if (isDesign(block))
+		return (
+			<Suspense fallback={<div />}>
+				<DesignEditor
+					source={source}
+					taskText={labTextOf(lesson.state.lesson, block)}
+					description={description}
+					actions={actions}
+				/>
+			</Suspense>
+		);
 	return (
 		<Workbench source={source} description={description} actions={actions} header={<LanguageChoice block={block} />} />
 	);

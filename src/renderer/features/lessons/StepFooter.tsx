@@ -1,4 +1,5 @@
 /** The footer of a step: its main button, and the buttons that skip or restart a task. */
+
 import {
 	ArrowRight,
 	Check,
@@ -11,6 +12,7 @@ import {
 	SkipForward,
 } from "lucide-react";
 import type { ReactElement } from "react";
+import { isDesign } from "../../../application/lesson/exercise.ts";
 import type { LessonBlock } from "../../../application/lesson/lesson.ts";
 import { findOpenBlock, isTaskBlock } from "../../../application/lesson/progress.ts";
 import { buildNextStepActions } from "../../../application/lesson/student-actions.ts";
@@ -63,8 +65,10 @@ function describeMainButton(state: LessonState): {
 	if (block.kind === "walkthrough") return { text: block.title, icon: Footprints };
 	if (action.kind === "rejected")
 		return { text: block.kind === "try" ? go.otherValue : go.otherAnswer, icon: Hand, isDisabled: true };
-	if (block.kind === "program")
-		return { text: isAssigned ? go.writeProgram : go.passTest, icon: Hand, isDisabled: true };
+	if (block.kind === "program") {
+		const firstStep = isDesign(block) ? strings.design.changeFirst : go.writeProgram;
+		return { text: isAssigned ? firstStep : go.passTest, icon: Hand, isDisabled: true };
+	}
 	if (action.kind === "incomplete")
 		return {
 			text:

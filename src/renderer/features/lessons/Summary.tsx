@@ -4,7 +4,7 @@
  */
 import { ArrowLeft, ArrowRight, Check, RotateCcw } from "lucide-react";
 import { type ReactElement, useContext, useEffect, useRef } from "react";
-import { programBlocksOf } from "../../../application/lesson/exercise.ts";
+import { isDesign, programBlocksOf } from "../../../application/lesson/exercise.ts";
 import { useApp } from "../../parts/context.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { useStore } from "../../state/store.ts";
@@ -29,8 +29,9 @@ export function Summary(): ReactElement {
 	);
 	const glossary = useContext(TermExplainerContext)?.terms;
 	const isExercise = programBlocksOf(steps).length > 0;
+	const hasDesign = programBlocksOf(steps).some(isDesign);
 	const path = readingOrder(lessonPath(useStore(app.store, (state) => state.lessons))).filter(
-		(listed) => (listed.isExercise ?? false) === isExercise,
+		(listed) => (listed.isExercise ?? false) === isExercise && (listed.isDesign ?? false) === hasDesign,
 	);
 	const nextLesson = path[path.findIndex((listed) => listed.id === id) + 1];
 	const learned = recap?.learned ?? goals;

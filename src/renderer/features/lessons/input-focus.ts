@@ -22,7 +22,7 @@ function focusFirst(selectors: readonly string[]): void {
 export function revealInput(lesson: LessonController): void {
 	const kind = findOpenBlock(lesson.state.step)?.block.kind;
 	if (kind === "program") {
-		focusFirst([".cm-content"]);
+		focusFirst([".cm-content", ".design-parts button"]);
 		return;
 	}
 	const isInDrawing = kind === "select" || kind === "task" || kind === "wait";

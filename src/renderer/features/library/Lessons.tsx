@@ -2,7 +2,7 @@
  * The lesson path on the start screen: completed lessons, the current one, and a button to continue. The exercises
  * follow it.
  */
-import { ArrowRight, Check, Code, RotateCcw, TriangleAlert } from "lucide-react";
+import { ArrowRight, Check, Code, DraftingCompass, RotateCcw, TriangleAlert } from "lucide-react";
 import type { ReactElement } from "react";
 import { useApp } from "../../parts/context.ts";
 import { Logo } from "../../parts/Logo.tsx";
@@ -18,6 +18,24 @@ type ListedLesson = AppState["lessons"][number];
 /** Up to this many lessons are laid out in one row, with their summaries. */
 const singleRowLessonsMax = 4;
 
+/** The lists below the lesson path. */
+export const exerciseLists = [
+	{
+		id: "designs",
+		title: labels.designs,
+		about: labels.designsAbout,
+		Icon: DraftingCompass,
+		includes: ({ isDesign }: ListedLesson) => isDesign === true,
+	},
+	{
+		id: "exercises",
+		title: labels.exercises,
+		about: labels.exercisesAbout,
+		Icon: Code,
+		includes: ({ isExercise, isDesign }: ListedLesson) => isExercise === true && !isDesign,
+	},
+] as const;
+
 export function Lessons(): ReactElement {
 	const app = useApp();
 	const unordered = useStore(app.store, (state) => state.lessons);
@@ -28,7 +46,6 @@ export function Lessons(): ReactElement {
 	const unreadable = useStore(app.learners.store, (state) => state.unreadable);
 	const numbered = lessonPath(unordered).filter(({ isExercise }) => !isExercise);
 	const lessons = readingOrder(numbered);
-	const exercises = lessonPath(unordered).filter(({ isExercise }) => isExercise);
 	const isDone = ({ id }: ListedLesson): boolean => app.learners.progressOf(id)?.isDone === true;
 	const doneCount = lessons.filter(isDone).length;
 	const lastOpenedLesson = lessons.find(({ id }) => id === learner?.lesson);
@@ -85,7 +102,9 @@ export function Lessons(): ReactElement {
 					</div>
 				)}
 			</nav>
-			{exercises.length > 0 && <Exercises exercises={exercises} isDone={isDone} />}
+			{exerciseLists.map((list) => (
+				<Exercises key={list.id} list={list} exercises={lessonPath(unordered).filter(list.includes)} isDone={isDone} />
+			))}
 			<FileProblems summary={labels.invalidLessons(invalid.map(({ file }) => file))} files={invalid} />
 		</section>
 	);
@@ -93,18 +112,21 @@ export function Lessons(): ReactElement {
 
 /** Exercises have no order, so they are a list rather than a path. */
 function Exercises({
+	list: { id, title, about, Icon },
 	exercises,
 	isDone,
 }: {
+	readonly list: (typeof exerciseLists)[number];
 	readonly exercises: readonly ListedLesson[];
 	isDone(lesson: ListedLesson): boolean;
-}): ReactElement {
+}): ReactElement | null {
 	const app = useApp();
+	if (exercises.length === 0) return null;
 	return (
-		<nav className="exercises" aria-labelledby="exercises-title">
+		<nav id={id} className="exercises" aria-labelledby={`${id}-title`}>
 			<header>
-				<h2 id="exercises-title">{labels.exercises}</h2>
-				<p className="soft">{labels.exercisesAbout}</p>
+				<h2 id={`${id}-title`}>{title}</h2>
+				<p className="soft">{about}</p>
 			</header>
 			<ul>
 				{exercises.map((exercise) => (
@@ -115,7 +137,7 @@ function Exercises({
 							title={exercise.summary}
 							onClick={() => app.lessons.choose(exercise.id)}
 						>
-							{isDone(exercise) ? <Check className="tone-good" aria-hidden="true" /> : <Code aria-hidden="true" />}
+							{isDone(exercise) ? <Check className="tone-good" aria-hidden="true" /> : <Icon aria-hidden="true" />}
 							<span>
 								<strong>{exercise.title}</strong>
 								<small>
@@ -245,8 +267,8 @@ function PathItem({ lesson, position, followedPosition, isDone, isCurrent }: Pat
 }
 
 /** The exercises are below the lessons, out of sight on a laptop. */
-export function showExercises(): void {
-	const list = document.querySelector("nav.exercises");
+export function showExercises(listId: string): void {
+	const list = document.getElementById(listId);
 	list?.scrollIntoView({ block: "center" });
 	list?.querySelector("button")?.focus();
 }

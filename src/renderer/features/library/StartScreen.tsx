@@ -1,5 +1,5 @@
 /** The start screen: lessons, free play, current learner and recent sessions. */
-import { ArrowRight, ChevronRight, Code, FlaskConical, GraduationCap, PencilRuler } from "lucide-react";
+import { ArrowRight, ChevronRight, FlaskConical, GraduationCap, PencilRuler } from "lucide-react";
 import type { ReactElement } from "react";
 import { useApp } from "../../parts/context.ts";
 import { NoticeRows } from "../../parts/Notices.tsx";
@@ -7,7 +7,7 @@ import { TopBar } from "../../parts/TopBar.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { LearnerButton } from "../learners/LearnerButton.tsx";
-import { Lessons, showExercises } from "./Lessons.tsx";
+import { exerciseLists, Lessons, showExercises } from "./Lessons.tsx";
 import { OpenFileButton } from "./OpenFileButton.tsx";
 import { Drafts } from "./OwnLabs.tsx";
 import { SessionRow } from "./SessionRow.tsx";
@@ -107,22 +107,23 @@ function RecentSessions(): ReactElement {
 function MoreLinks(): ReactElement {
 	const app = useApp();
 	const areAnswersOff = useStore(app.store, (state) => state.areAnswersOff);
-	const hasExercises = useStore(app.store, (state) => state.lessons.some(({ isExercise }) => isExercise));
+	const lessons = useStore(app.store, (state) => state.lessons);
+	const lists = exerciseLists.filter(({ includes }) => lessons.some(includes));
 	return (
 		<section className="shelf-links" aria-labelledby="more-title">
 			<h2 id="more-title">{labels.more}</h2>
 			<ul className="rows">
-				{hasExercises && (
-					<li>
-						<button type="button" className="shelf-row" onClick={showExercises}>
-							<Code aria-hidden="true" />
+				{lists.map(({ id, title, about, Icon }) => (
+					<li key={id}>
+						<button type="button" className="shelf-row" onClick={() => showExercises(id)}>
+							<Icon aria-hidden="true" />
 							<span>
-								<strong>{labels.exercises}</strong>
-								<small>{labels.exercisesAbout}</small>
+								<strong>{title}</strong>
+								<small>{about}</small>
 							</span>
 						</button>
 					</li>
-				)}
+				))}
 				<li>
 					<button type="button" className="shelf-row" onClick={() => app.goHome("build")}>
 						<PencilRuler aria-hidden="true" />

@@ -5,7 +5,6 @@ import { levelShareText } from "../../../application/assignment/level-credit.ts"
 import { describeLevels } from "../../../application/assignment/program-verdict.ts";
 import type { TestVerdict } from "../../../application/batch/test-verdict.ts";
 import { strings } from "../../strings.ts";
-import { useWorkbench } from "./context.ts";
 import type { RunningTest, TestReport } from "./state/code-test.ts";
 
 const labels = strings.workbench.test;
@@ -21,11 +20,12 @@ export const statusLooks: { readonly [status in TestVerdict["status"]]: readonly
 export function LevelList({
 	test: { levels, shownLevel },
 	running,
+	onSelect,
 }: {
 	readonly test: TestReport;
 	readonly running: RunningTest | undefined;
+	onSelect(level: string): void;
 }): ReactElement | null {
-	const workbench = useWorkbench();
 	if (levels.length === 0) return null;
 	return (
 		<div className="workbench-levels">
@@ -42,7 +42,7 @@ export function LevelList({
 								className="button quiet"
 								aria-pressed={level.id === shownLevel}
 								disabled={isPending}
-								onClick={() => void workbench.showLevel(level.id)}
+								onClick={() => onSelect(level.id)}
 							>
 								{isPending ? (
 									<LoaderCircle className="turning" role="img" aria-label={labels.levelPending} />

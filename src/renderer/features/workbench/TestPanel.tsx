@@ -1,7 +1,9 @@
 /** The progress of the workbench's test, and its result. */
+
 import type { ReactElement } from "react";
 import { causeLines } from "../../../application/batch/cause-text.ts";
 import type { TestVerdict } from "../../../application/batch/test-verdict.ts";
+import { required } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { SearchProgress } from "../../../shared/search/search-spec.ts";
 import { useApp } from "../../parts/context.ts";
@@ -27,7 +29,8 @@ const labels = strings.workbench.test;
 
 /** The progress is below the report, which therefore stays in place when the test ends. */
 export function TestPanel(): ReactElement {
-	const test = useStore(useWorkbench().test.store, (state) => state.test);
+	const workbench = useWorkbench();
+	const test = useStore(workbench.test.store, (state) => state.test);
 	const report = reportOf(test);
 	const running = test.kind === "running" ? test : undefined;
 	return (
@@ -35,7 +38,7 @@ export function TestPanel(): ReactElement {
 			{test.kind === "none" && <p className="soft">{labels.none}</p>}
 			<div role="status">
 				{test.kind === "cancelled" && <h2>{labels.cancelled}</h2>}
-				{test.kind === "refused" && <Refusal {...test} />}
+				{test.kind === "refused" && <Refusal {...test} onRetry={() => workbench.runTest()} />}
 				{report !== undefined && <Result test={report} running={running} />}
 			</div>
 			{running !== undefined && <Progress progress={running.progress} />}
@@ -55,7 +58,10 @@ function Progress({ progress }: { readonly progress: SearchProgress | null }): R
 	);
 }
 
-function Heading({ status, isOutdated }: Pick<TestVerdict, "status"> & { readonly isOutdated: boolean }): ReactElement {
+export function Heading({
+	status,
+	isOutdated,
+}: Pick<TestVerdict, "status"> & { readonly isOutdated: boolean }): ReactElement {
 	const [Icon, tone] = statusLooks[status];
 	return (
 		<h2 className={isOutdated ? "soft" : `tone-${tone}`}>
@@ -64,16 +70,21 @@ function Heading({ status, isOutdated }: Pick<TestVerdict, "status"> & { readonl
 	);
 }
 
-function Refusal({ reason, isBusy }: { readonly reason: string; readonly isBusy: boolean }): ReactElement {
+interface RefusalProps {
+	readonly reason: string;
+	readonly isBusy: boolean;
+	onRetry(): Promise<void>;
+}
+
+export function Refusal({ reason, isBusy, onRetry }: RefusalProps): ReactElement {
 	const app = useApp();
-	const workbench = useWorkbench();
 	const otherJob = useStore(
 		app.store,
 		({ jobs }) => jobs.find(({ kind, state }) => state === "running" && ["sweep", "search", "test"].includes(kind))?.id,
 	);
 	const replace = async (jobId: string): Promise<void> => {
 		await app.client.call("jobs.cancel", { jobId });
-		await workbench.runTest();
+		await onRetry();
 	};
 	return (
 		<>
@@ -112,8 +123,12 @@ function Result({
 			{running !== undefined && running.level === undefined && test.verdict.status === "failed" && (
 				<p>{labels.shrinking}</p>
 			)}
-			<LevelList test={test} running={running} />
-			{outcome === null ? <p>{shownLevelOf(test)?.summary}</p> : <Details outcome={outcome} plan={test.plan} />}
+			<LevelList test={test} running={running} onSelect={(level) => void workbench.showLevel(level)} />
+			{outcome === null ? (
+				<p>{shownLevelOf(test)?.summary}</p>
+			) : (
+				<Details outcome={outcome} plan={required(test.plan, "the plan of a tested program")} />
+			)}
 		</>
 	);
 }

@@ -2,7 +2,7 @@
 import { createContext, useContext } from "react";
 import { useStore } from "../../state/store.ts";
 import type { WorkbenchController, WorkbenchState } from "./state/workbench-controller.ts";
-import type { RunInputs } from "./state/workbench-run.ts";
+import type { CodeInputs } from "./state/workbench-run.ts";
 
 export const WorkbenchContext = createContext<WorkbenchController | null>(null);
 
@@ -17,7 +17,7 @@ export function useWorkbenchState<Part>(select: (state: WorkbenchState) => Part)
 }
 
 /** Whether the code or the lab has changed since a run or test had these inputs. */
-export function useIsOutdated(inputs: RunInputs | undefined): boolean {
+export function useIsOutdated(inputs: CodeInputs | undefined): boolean {
 	const workbench = useWorkbench();
 	useStore(workbench.source.store, ({ labText }) => labText);
 	return useStore(workbench.files.store, () => inputs !== undefined && !workbench.isCurrent(inputs));

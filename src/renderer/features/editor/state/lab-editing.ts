@@ -8,6 +8,7 @@ import { applyEdit } from "../../../../application/lab-editor/edits/apply-edit.t
 import { inlineParameterEdits, removeCheckEdits } from "../../../../application/lab-editor/edits/parameter-edits.ts";
 import type {
 	Catalogue,
+	EditResult,
 	Field,
 	LabEdit,
 	LabProblem,
@@ -278,7 +279,7 @@ export class LabEditing {
 	 * the plan shows why.
 	 */
 	apply(edit: LabEdit | readonly LabEdit[]): boolean {
-		const result = applyEdit(this.document.text, edit, this.catalogue);
+		const result = this.tryEdits(this.document.text, [edit].flat());
 		if (!result.isApplied) {
 			this.store.set({ refusal: result.message });
 			return false;
@@ -286,6 +287,20 @@ export class LabEditing {
 		this.document.change(result.changes);
 		if (result.added !== undefined)
 			this.select(selectedEntry({ outline: this.state.outline, selection: result.added }));
+		return true;
+	}
+
+	protected tryEdits(text: string, edits: readonly LabEdit[]): EditResult {
+		return applyEdit(text, edits, this.catalogue);
+	}
+
+	/** What the plan writes below a node's name. */
+	noteOn(_node: string): string {
+		return "";
+	}
+
+	/** Whether the plan offers to move these nodes into a region, or out of all regions. */
+	offersRegion(_nodes: readonly string[], _region: string | undefined): boolean {
 		return true;
 	}
 
@@ -301,7 +316,7 @@ export class LabEditing {
 	setField({ path, type, input: replaces }: Field, input: string): boolean {
 		// Each keystroke starts from the same text. Otherwise the quotes that "2" needs would stay around "2s".
 		const baseText = this.#typing?.key === pathKey(path) ? this.#typing.baseText : this.document.text;
-		const result = applyEdit(baseText, { kind: "setField", path, type, input }, this.catalogue);
+		const result = this.tryEdits(baseText, [{ kind: "setField", path, type, input }]);
 		if (!result.isApplied) {
 			this.#refusedInputs.set(pathKey(path), { input, message: result.message, replaces });
 			return false;

@@ -1,4 +1,5 @@
 /** The top bar of the run screen: the way back, the lab, its branch, Undo, Export and the main menu. */
+
 import { ArrowLeft, Download, Menu as MenuIcon, Redo2, Undo2 } from "lucide-react";
 import type { ReactElement } from "react";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
@@ -6,6 +7,7 @@ import { Menu, MenuColumn, MenuHeading, MenuItem, MenuLine } from "../../../part
 import { TextSizeItems } from "../../../parts/TextSizeButton.tsx";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
+import { showsDesign } from "../../lessons/state/step-view.ts";
 import { variantName } from "../../library/state/contrasts.ts";
 import { canAdvance } from "../state/run-commands.ts";
 import { BranchMenu } from "./BranchMenu.tsx";
@@ -75,14 +77,17 @@ function RedoButton(): ReactElement {
 
 function BackButton(): ReactElement {
 	const app = useApp();
-	const hasLesson = useStore(app.store, (state) => state.lesson !== null);
+	const lesson = useStore(app.store, (state) => state.lesson);
 	const page = useStore(app.store, (state) => state.page);
 	const renderButton = (text: string, onClick: () => void, className = "home", label?: string): ReactElement => (
 		<button type="button" className={`button quiet ${className}`} aria-label={label} title={label} onClick={onClick}>
 			<ArrowLeft aria-hidden="true" /> {text}
 		</button>
 	);
-	if (hasLesson) return renderButton(labels.toLesson, () => app.lessons.returnToLesson(), "to-lesson");
+	if (lesson !== null) {
+		const text = showsDesign(lesson.state.step) ? strings.design.back : labels.toLesson;
+		return renderButton(text, () => app.lessons.returnToLesson(), "to-lesson");
+	}
 	if (page === "editor") return renderButton(strings.editor.toEditor, () => app.editors.show());
 	if (page === "marking") return renderButton(strings.marking.title, () => app.goHome("marking"));
 	return renderButton(labels.toLabs, () => app.goHome("labs"), "home", strings.app.home);

@@ -1,10 +1,11 @@
 /**
  * The text of a `program` block beside the editor: the task, its hints, and the earlier versions of the student's code.
  */
+
 import { CircleCheck } from "lucide-react";
 import type { ReactElement } from "react";
 import { levelShareText } from "../../../../application/assignment/level-credit.ts";
-import { inLanguage, isTestCurrent } from "../../../../application/lesson/exercise.ts";
+import { inLanguage, isDesign, isTestCurrent } from "../../../../application/lesson/exercise.ts";
 import type { Level } from "../../../../application/lesson/level.ts";
 import { CodeText } from "../../../parts/CodeText.tsx";
 import { useStore } from "../../../state/store.ts";
@@ -14,6 +15,7 @@ import { useChosenLanguage } from "../LanguageChoice.tsx";
 import { LessonText } from "../LessonText.tsx";
 import type { ExerciseSource } from "../state/exercise-source.ts";
 import type { BlockProps } from "./block-props.ts";
+import { DesignRules } from "./DesignRules.tsx";
 
 const labels = strings.lesson.program;
 
@@ -25,15 +27,17 @@ export function ProgramTask({ block, progress: { status }, index }: BlockProps<"
 	const isCurrent = useLessonState(
 		({ lesson, work }) => status !== "done" || isTestCurrent(lesson, block, work.blocks.get(block.id)),
 	);
+	const wording = isDesign(block) ? strings.design : labels;
 	return (
 		<>
 			<LessonText text={block.text} blockIndex={index} />
-			{status === "done" && isAssigned && !isSaveFailed && <p className="soft">{labels.marked}</p>}
+			{isDesign(block) && <DesignRules block={block} />}
+			{status === "done" && isAssigned && !isSaveFailed && <p className="soft">{wording.marked}</p>}
 			{status === "done" && !isAssigned && (
 				<div className="goal is-done" role="status">
 					<CircleCheck className="goal-sign" aria-hidden="true" />
 					<div className="goal-body">
-						<strong className="tone-good">{isCurrent ? labels.passed : labels.passedEarlier}</strong>
+						<strong className="tone-good">{isCurrent ? wording.passed : wording.passedEarlier}</strong>
 						<LessonText text={block.feedback} blockIndex={index + 1} />
 					</div>
 				</div>
@@ -44,23 +48,25 @@ export function ProgramTask({ block, progress: { status }, index }: BlockProps<"
 					<LessonText text={hint} blockIndex={index} />
 				</details>
 			))}
-			{block.levels !== undefined && <Levels levels={block.levels} blockIndex={index} />}
-			<EarlierVersions source={source} />
+			{block.levels !== undefined && <Levels about={wording.aboutLevels} levels={block.levels} blockIndex={index} />}
+			{!isDesign(block) && <EarlierVersions source={source} />}
 		</>
 	);
 }
 
 function Levels({
+	about,
 	levels,
 	blockIndex,
 }: {
+	readonly about: string;
 	readonly levels: readonly Level[];
 	readonly blockIndex: number;
 }): ReactElement {
 	return (
 		<>
 			<h3>{labels.levels}</h3>
-			<p>{labels.aboutLevels}</p>
+			<p>{about}</p>
 			<dl className="lesson-levels">
 				{levels.map((level) => (
 					<div key={level.id}>

@@ -6,6 +6,7 @@ import { type ActionLog, type LessonLogStore, languageField } from "../../../../
 import {
 	codeDigest,
 	currentCode,
+	isDesign,
 	labTextWithCode,
 	type ProgramBlock,
 	starterCode,
@@ -116,7 +117,17 @@ export class ExerciseSource implements CodeSource {
 		return this.#replaceCode(version, { keepsCurrent: true });
 	}
 
-	onTested({ files, isPassed }: CodeTestResult): void {
+	/** Keeps the current text as a version, which later edits do not replace. */
+	keepVersion(): Promise<void> {
+		const { id, file } = this.#block;
+		const { journal } = this.#dependencies;
+		const text = this.#code;
+		const isKept = journal.log.some((action) => "isKept" in action && action.block === id && action.text === text);
+		if (isKept || text === this.#starterCode) return journal.sync();
+		return journal.append([{ kind: "code", block: id, text, isKept: true, ...languageField(file) }]);
+	}
+
+	onTested({ files, isPassed }: Pick<CodeTestResult, "files" | "isPassed">): void {
 		const { id, file } = this.#block;
 		const digest = testDigest(this.#lesson, this.#block, files.get(file) ?? "");
 		void this.#dependencies.journal.append([{ kind: "tested", block: id, digest, isPassed, ...languageField(file) }]);
@@ -130,6 +141,7 @@ export class ExerciseSource implements CodeSource {
 
 	/** Synchronises the copy for other editors, and keeps doing so if there is one. Never rejects. */
 	async pollCopy(): Promise<void> {
+		if (isDesign(this.#block)) return;
 		try {
 			if ((await this.#syncCopy({ create: false })) === null) return;
 			this.#reportedProblem = "";

@@ -3,7 +3,7 @@
  * texts. A step is a list of blocks (texts, questions, tasks, run buttons). A run point (`RunPoint`) identifies a
  * simulation state by lab setup, seed, commands and time. Pure.
  */
-import type { ProgramBlock } from "../../../../application/lesson/exercise.ts";
+import { isDesign, type ProgramBlock } from "../../../../application/lesson/exercise.ts";
 import { expressionsInLesson } from "../../../../application/lesson/expressions.ts";
 import type { Lesson, Remark } from "../../../../application/lesson/lesson.ts";
 import { fillPlaceholders } from "../../../../application/lesson/lesson-text.ts";
@@ -56,6 +56,11 @@ export function visibleProgram(step: StepProgress): ProgramBlock | undefined {
 		.slice(0, openBlockIndex(step) + 1)
 		.map(({ block }) => block)
 		.find((block) => block.kind === "program");
+}
+
+export function showsDesign(step: StepProgress): boolean {
+	const block = visibleProgram(step);
+	return block !== undefined && isDesign(block);
 }
 
 /**

@@ -12,6 +12,8 @@ export const startPageStrings = {
 		minutes: (minutes: number) => pluralise(minutes, "minute"),
 		exercises: "Exercises",
 		exercisesAbout: "Write the nodes' programs yourself.",
+		designs: "Design tasks",
+		designsAbout: "Build a cluster that survives its faults.",
 		isDone: "Done",
 		currentLesson: "You are here",
 		start: "Start",

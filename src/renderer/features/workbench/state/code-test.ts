@@ -12,7 +12,7 @@ import type { SearchProgress, SearchSpec } from "../../../../shared/search/searc
 import { reportUnless } from "../../../state/ignore-rejection.ts";
 import { Store } from "../../../state/store.ts";
 import type { CodeSource } from "./code-source.ts";
-import type { RunInputs, Scenario, WorkbenchRun } from "./workbench-run.ts";
+import type { CodeInputs, Scenario, WorkbenchRun } from "./workbench-run.ts";
 
 /** The outcome of the full test or of one level. */
 export interface TestOutcome {
@@ -29,8 +29,9 @@ export interface TestedLevel extends LevelVerdict {
 
 /** The inherited fields are about the full test. */
 export interface TestReport extends TestOutcome {
-	readonly inputs: RunInputs;
-	readonly plan: Plan;
+	readonly inputs: CodeInputs;
+	/** Null for a design, which is tested without a run. */
+	readonly plan: Plan | null;
 	/** Empty if the code has no levels. */
 	readonly levels: readonly TestedLevel[];
 	/** The id of the level whose details are shown; the full test's, until the user selects another. */
@@ -80,11 +81,16 @@ export type TestState =
 export const reportOf = (test: TestState): TestReport | undefined =>
 	test.kind === "finished" ? test : test.kind === "running" ? test.report : undefined;
 
+/** A test that its owner starts. */
+export interface PreparedTest extends Pick<TestReport, "inputs" | "plan"> {
+	start(): Promise<{ readonly test: SearchView }>;
+}
+
 export interface TestSteps {
 	/** Saves and starts the code. Resolves with its run, or with the reason why there is none. */
-	prepare(): Promise<WorkbenchRun | string>;
+	prepare(): Promise<WorkbenchRun | PreparedTest | string>;
 	/** Called when the full test has found a failure, which it then shrinks. */
-	onFailure(report: TestReport): void;
+	onFailure?(report: TestReport): void;
 	/** Called when the full test has its verdict, before the levels are tested. */
 	onVerdict(report: TestReport): void;
 }
@@ -153,17 +159,26 @@ export class CodeTest {
 		return report;
 	}
 
-	async #test({ controller: { id: runId, plan }, inputs }: WorkbenchRun, steps: TestSteps): Promise<TestState> {
+	async #prepareRun({ controller: { id: runId, plan }, inputs }: WorkbenchRun): Promise<PreparedTest> {
 		const { variant, parameters, story } = this.#setup;
 		const { lab } = await this.#client.call("labs.describe", { lab: plan.labId, sourceId: runId });
-		if (this.#cancellation.signal.aborted) return { kind: "cancelled" };
 		const settings = Object.entries(parameters).map(([name, value]) => ({ name, value }));
 		const spec = testSpec(lab.search, { variant: variant ?? "", settings, story });
+		return { inputs, plan, start: () => this.#client.call("tests.start", { runId, spec }) };
+	}
+
+	async #test(subject: WorkbenchRun | PreparedTest, steps: TestSteps): Promise<TestState> {
+		const { inputs, plan, start } = "start" in subject ? subject : await this.#prepareRun(subject);
+		if (this.#cancellation.signal.aborted) return { kind: "cancelled" };
+		const { test } = await start();
+		const { spec } = test;
 		const publish = (result: TestOutcome["result"]): TestReport =>
 			this.#publish({ inputs, plan, verdict: testVerdict(result, spec), result });
-		const { test } = await this.#client.call("tests.start", { runId, spec });
 		const { batch, job, result } = await this.#follow(test, (known) => {
-			if (reportOf(this.state) === undefined) steps.onFailure(publish(known));
+			if (reportOf(this.state) === undefined) {
+				const report = publish(known);
+				steps.onFailure?.(report);
+			}
 		});
 		if (job.state === "failed" && job.error !== null)
 			return { kind: "refused", reason: errorSentences(job.error).join(" "), isBusy: false };

@@ -21,7 +21,7 @@ import type { CodeSource } from "./code-source.ts";
 import { CodeTest, failingScenario, reportOf, shownOutcome, type TestReport } from "./code-test.ts";
 import { type OpeningTime, RunSlot } from "./run-slot.ts";
 import { forgetStored, readScenario, readTest, storeScenario, storeTest } from "./tab-storage.ts";
-import type { RunInputs, Scenario, WorkbenchRun } from "./workbench-run.ts";
+import type { CodeInputs, Scenario, WorkbenchRun } from "./workbench-run.ts";
 
 export const workbenchPanels = ["checks", "test", "states", "steps", "log", "inspect"] as const;
 export type WorkbenchPanel = (typeof workbenchPanels)[number];
@@ -106,7 +106,7 @@ export class WorkbenchController {
 	}
 
 	/** Whether these inputs have the lab and the code that the editor shows. */
-	isCurrent({ labText, files }: RunInputs): boolean {
+	isCurrent({ labText, files }: CodeInputs): boolean {
 		return isSameFiles(files, this.files.state.texts) && labText === attachFiles(this.#labText, files);
 	}
 
@@ -265,7 +265,7 @@ export class WorkbenchController {
 	}
 
 	/** @param code by default that in the editor */
-	async #run(opening: OpeningTime, code?: Omit<RunInputs, "scenario">): Promise<WorkbenchRun | null> {
+	async #run(opening: OpeningTime, code?: CodeInputs): Promise<WorkbenchRun | null> {
 		if (this.source.closed.aborted) return null;
 		const { texts } = this.files.state;
 		const { labText, files } = code ?? { labText: attachFiles(this.#labText, texts), files: texts };

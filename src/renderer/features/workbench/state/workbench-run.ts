@@ -29,11 +29,14 @@ export interface Scenario {
 	readonly level?: { readonly title: string; readonly story: readonly string[] } | undefined;
 }
 
-export interface RunInputs {
+export interface CodeInputs {
 	/** With the files attached. */
 	readonly labText: string;
 	/** The editable files in `labText`. */
 	readonly files: SourceFiles;
+}
+
+export interface RunInputs extends CodeInputs {
 	readonly scenario: Scenario;
 }
 

@@ -1,0 +1,189 @@
+/** The lab editor for a design task: the task or its test on the left, and the parts and the plan beside it. */
+import * as Tabs from "@radix-ui/react-tabs";
+import { FlaskConical, Play, Redo2, Square, Undo2 } from "lucide-react";
+import { type ReactElement, type ReactNode, useEffect, useState } from "react";
+import { flushSync } from "react-dom";
+import { linkableTo } from "../../../../application/lab-editor/edits/design-edits.ts";
+import { reviewDesign } from "../../../../shared/design/review.ts";
+import { listNames } from "../../../../shared/lab/service-calls.ts";
+import { useApp } from "../../../parts/context.ts";
+import { Menu, MenuHeading, MenuItem, MenuLine } from "../../../parts/Menu.tsx";
+import { useStore } from "../../../state/store.ts";
+import { strings } from "../../../strings.ts";
+import { EditingContext, useEditingState } from "../context.ts";
+import { PlanPane } from "../PlanPane.tsx";
+import { type Advice, AdviceBar } from "../ProblemBar.tsx";
+import { useEditorShortcuts } from "../shortcuts.ts";
+import {
+	type DesignController,
+	type DesignSource,
+	type DesignTab,
+	designIn,
+	designTabs,
+	openDesign,
+} from "../state/design-controller.ts";
+import { type PlacedProblem, selectedEntry } from "../state/editing-state.ts";
+import { Text } from "../TextPane.tsx";
+import { DesignParts } from "./DesignParts.tsx";
+import { DesignSettings } from "./DesignSettings.tsx";
+import { DesignTest } from "./DesignTest.tsx";
+import "../editor.css";
+import "../palette.css";
+import "../settings/settings.css";
+import "../../workbench/workbench.css";
+import "./design.css";
+
+const labels = strings.design;
+
+interface DesignProps {
+	readonly design: DesignController;
+}
+
+interface LessonParts {
+	readonly description: ReactNode;
+	readonly actions: ReactNode;
+}
+
+/** Fills its parent, like the workbench. */
+export function DesignEditor({ source, taskText, ...parts }: DesignSource & LessonParts): ReactElement | null {
+	const app = useApp();
+	const [design, setDesign] = useState<DesignController>();
+	useEffect(() => void app.attempt(openDesign(app, { source, taskText })).then(setDesign), [app, source, taskText]);
+	return design === undefined ? null : <Panes design={design} {...parts} />;
+}
+
+function Panes({ design, description, actions }: DesignProps & LessonParts): ReactElement {
+	const app = useApp();
+	const { editing, source } = design;
+	const tab = useStore(design.store, (state) => state.tab);
+	const saveState = useStore(source.store, (state) => state.saveState);
+	useEditorShortcuts({ editing, save: () => source.keepVersion(), run: () => app.attempt(design.runTest()) });
+	return (
+		<EditingContext value={editing}>
+			<div className="design">
+				<Tabs.Root
+					className="design-side"
+					value={tab}
+					onValueChange={(next) => design.store.set({ tab: next as DesignTab })}
+				>
+					<div className="pane-head">
+						<Tabs.List className="tabs" aria-label={labels.side}>
+							{designTabs.map((each) => (
+								<Tabs.Trigger key={each} value={each} className="tab">
+									{labels.tabs[each]}
+								</Tabs.Trigger>
+							))}
+						</Tabs.List>
+						<span className="soft">{strings.workbench.saveStates[saveState]}</span>
+						<Menu button={labels.versions} align="start">
+							<Versions design={design} />
+						</Menu>
+					</div>
+					<Tabs.Content value="task" className="scroll design-task">
+						{description}
+					</Tabs.Content>
+					<Tabs.Content value="test" className="scroll workbench-test">
+						<DesignTest design={design} />
+					</Tabs.Content>
+					<Tabs.Content value="text" tabIndex={-1}>
+						<Text />
+					</Tabs.Content>
+					{tab !== "text" && <DesignSettings editing={editing} />}
+					{actions}
+				</Tabs.Root>
+				<DesignParts editing={editing} />
+				<PlanPane buttons={<Buttons design={design} />} advice={<DesignAdvice design={design} />} />
+			</div>
+		</EditingContext>
+	);
+}
+
+function Buttons({ design }: DesignProps): ReactElement {
+	const app = useApp();
+	const { document } = design.editing;
+	const { canUndo, canRedo } = useEditingState((state) => state);
+	const isTesting = useStore(design.test.store, ({ test }) => test.kind === "running");
+	const steps = [
+		{ label: strings.editor.undo, Icon: Undo2, isPossible: canUndo, take: () => document.undo() },
+		{ label: strings.editor.redo, Icon: Redo2, isPossible: canRedo, take: () => document.redo() },
+	];
+	return (
+		<>
+			{steps.map(({ label, Icon, isPossible, take }) => (
+				<button
+					key={label}
+					type="button"
+					className="button quiet icon"
+					aria-label={label}
+					title={label}
+					aria-disabled={!isPossible}
+					onClick={take}
+				>
+					<Icon aria-hidden="true" />
+				</button>
+			))}
+			<button type="button" className="button design-play" onClick={() => void app.attempt(design.playFreely())}>
+				<Play aria-hidden="true" /> {labels.play}
+			</button>
+			<button
+				type="button"
+				className={isTesting ? "button" : "button primary"}
+				// The second click of a double click would cancel the test.
+				onClick={({ detail }) => (isTesting ? detail < 2 && design.test.cancel() : void app.attempt(design.runTest()))}
+			>
+				{isTesting ? <Square aria-hidden="true" /> : <FlaskConical aria-hidden="true" />}{" "}
+				{isTesting ? strings.workbench.test.cancel : labels.test}
+			</button>
+		</>
+	);
+}
+
+function Versions({ design }: DesignProps): ReactElement {
+	const { task, catalogue } = design.editing;
+	const versions = useStore(design.source.store, (state) => state.earlierVersions);
+	const partsOf = (text: string): readonly string[] => {
+		const byPart = Map.groupBy(reviewDesign(task, text, catalogue).machines, ({ name, part }) => part?.title ?? name);
+		return [...byPart].map(([title, machines]) => `${machines.length} × ${title}`);
+	};
+	return (
+		<>
+			{versions.length === 0 && <MenuHeading>{labels.noVersions}</MenuHeading>}
+			{versions.map((text, index) => (
+				<MenuItem
+					key={text}
+					label={labels.version(versions.length - index, partsOf(text))}
+					onSelect={() => void design.restore(text)}
+				/>
+			))}
+			<MenuLine />
+			<MenuItem label={labels.startAgain} onSelect={() => void design.restore(designIn(design.source.starter))} />
+		</>
+	);
+}
+
+/** Says what keeps the design from running. Unlike the lab editor, it proposes no parts: choosing them is the task. */
+function DesignAdvice({ design }: DesignProps): ReactElement {
+	const { editing } = design;
+	const { outline, problems, unfinished } = useEditingState((state) => state);
+	const fixedChanges = useStore(editing.design, (state) => state.problems);
+	const isTextShown = useStore(design.store, ({ tab }) => tab === "text");
+	const describe = (problem: PlacedProblem): Advice => {
+		const entry = selectedEntry({ outline, selection: problem.path });
+		const { reviewed } = editing;
+		if (problem.cause?.code === "node-unconnected" && entry !== undefined && reviewed !== null) {
+			const ends = linkableTo(reviewed, entry.label);
+			const run = (): void => void editing.apply(ends.map((end) => ({ kind: "connect", between: [entry.label, end] })));
+			const action = { label: strings.editor.steps.link.button, run };
+			if (ends.length > 0) return { tone: "step", text: labels.unlinked(entry.label, listNames(ends)), action };
+		}
+		const goTo = (): void => {
+			// No form has a field for something fixed.
+			if (entry === undefined || fixedChanges.length > 0) flushSync(() => design.store.set({ tab: "text" }));
+			editing.goTo(problem);
+		};
+		const text = strings.editor.problem(problem, isTextShown ? undefined : entry?.label);
+		return { tone: problem.severity, text, action: { label: strings.editor.goToProblem, run: goTo } };
+	};
+	const advice = [...problems, ...unfinished].map(describe);
+	return <AdviceBar advice={advice.length > 0 ? advice : [{ tone: "step", text: labels.ready }]} />;
+}

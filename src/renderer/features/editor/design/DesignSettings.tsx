@@ -1,0 +1,81 @@
+/** The form for the selected part of a design. It has only the settings that the task leaves open. */
+import { X } from "lucide-react";
+import type { ReactElement } from "react";
+import { nodesOfKind, type ReviewedDesign } from "../../../../application/lab-editor/edits/design-edits.ts";
+import type { OutlineVertex } from "../../../../application/lab-editor/model.ts";
+import { isGiven, isOpenSetting } from "../../../../shared/design/task.ts";
+import { useStore } from "../../../state/store.ts";
+import { strings } from "../../../strings.ts";
+import { useEditingState } from "../context.ts";
+import { FormField } from "../FormField.tsx";
+import { useFieldGroups } from "../settings/FormParts.tsx";
+import type { DesignEditing } from "../state/design-editing.ts";
+import { isWithin, pathKey, selectedEntry } from "../state/editing-state.ts";
+
+const labels = strings.design;
+
+export function DesignSettings({ editing }: { readonly editing: DesignEditing }): ReactElement | null {
+	const entry = useEditingState((state) => (state.isReadable ? selectedEntry(state) : undefined));
+	const { reviewed } = editing;
+	if (entry === undefined || reviewed === null) return null;
+	const node = reviewed.outline.vertices.find((vertex) => vertex.entry === entry && vertex.kind === "node");
+	return (
+		<section key={pathKey(entry.path)} className="editor-settings" aria-label={strings.editor.settings}>
+			<div className="design-settings-head">
+				<h2>{strings.editor.settingsOf(entry.label)}</h2>
+				<button
+					type="button"
+					className="button quiet icon"
+					aria-label={labels.closeSettings}
+					onClick={() => editing.select(undefined)}
+				>
+					<X aria-hidden="true" />
+				</button>
+			</div>
+			<div className="editor-form editor-group">
+				{node === undefined ? (
+					<small>{labels.aboutFixed}</small>
+				) : (
+					<NodeFields editing={editing} design={reviewed} node={node} />
+				)}
+			</div>
+		</section>
+	);
+}
+
+interface NodeFieldsProps {
+	readonly editing: DesignEditing;
+	readonly design: ReviewedDesign;
+	readonly node: OutlineVertex;
+}
+
+function NodeFields({ editing, design, node }: NodeFieldsProps): ReactElement {
+	const { task, outline, machines } = design;
+	const changesAll = useStore(editing.design, (state) => state.changesAll);
+	const fields = useFieldGroups(outline, node.entry).flatMap((group) => group.fields);
+	const open = node.entry.services.flatMap(({ service, path }) =>
+		fields.filter((field) => isWithin(field.path, path) && isOpenSetting(task, { service, key: field.key })),
+	);
+	const isMachine = !isGiven(task, node.name);
+	const names = fields.filter(({ path }) => isMachine && isWithin(path, [...node.entry.path, "name"]));
+	const part = machines.find(({ name }) => name === node.name)?.part;
+	const sameKind = nodesOfKind(design, node);
+	return (
+		<>
+			<small>{isMachine ? (part?.help ?? part?.title) : labels.aboutGiven}</small>
+			{open.length > 0 && sameKind.some(({ entry }) => entry !== node.entry) && (
+				<label>
+					<input
+						type="checkbox"
+						checked={changesAll}
+						onChange={() => editing.design.set({ changesAll: !changesAll })}
+					/>{" "}
+					<small>{labels.changeAll(sameKind.length)}</small>
+				</label>
+			)}
+			{[...open, ...names].map((field) => (
+				<FormField key={pathKey(field.path)} outline={outline} field={field} canBeParameter={false} />
+			))}
+		</>
+	);
+}

@@ -1,0 +1,45 @@
+/** Texts of a design task. */
+import { pluralise } from "../../../../shared/plural.ts";
+
+export const designStrings = {
+	design: {
+		side: "Beside the plan",
+		tabs: { task: "Task", test: "Test", text: "File" },
+		checks: "What must hold",
+		faults: "Faults to survive",
+		aboutLevels: "Each level earns its share of the points, and needs the levels before it.",
+		passed: "Your design passes the test.",
+		passedEarlier: "Your design passed an earlier test. The task may have changed, so test it again.",
+		marked: "Your design is saved. Your teacher tests it with other seeds.",
+		changeFirst: "Design it first",
+
+		parts: "Parts",
+		add: "Add",
+		cost: (cost: number, max: number | undefined) => `costs ${cost}${max === undefined ? "" : `, at most ${max}`}`,
+		budget: "Budget",
+		spent: (cost: number, budget: number) =>
+			cost > budget ? `${cost} of ${budget}: ${cost - budget} over` : `${cost} of ${budget} spent`,
+		given: "given",
+		aboutGiven: "This node is given. It costs nothing and never fails, and you cannot remove it.",
+		aboutFixed: "The task fixes these settings.",
+		changeAll: (count: number) => `Change all ${count} nodes of this kind`,
+		closeSettings: "Close the settings",
+		cannotStart: (missing: string) => `This machine cannot start without ${missing}.`,
+		unlinked: (node: string, others: string) => `${node} has no link yet. You may connect it to ${others}.`,
+		ready: "Click or drag a part to add it. Select a node to change its settings.",
+		correctFirst: "First correct the problem that is shown below the plan.",
+		tooLong: (charsMax: number) => `This text is not saved. A design has at most ${pluralise(charsMax, "character")}.`,
+
+		versions: "Versions",
+		startAgain: "Start again",
+		noVersions: "Each design that you test is kept here.",
+		version: (number: number, parts: readonly string[]) => [`Version ${number}`, ...parts].join(", "),
+
+		play: "Play freely",
+		test: "Test my design",
+		back: "Back to my design",
+		untested: "No result yet. “Test my design” tries each fault in every possible place, and then random ones.",
+		progress: (done: number, total: number) => `${done} of ${pluralise(total, "run")} done`,
+		outdated: "You have changed the design since this test. Test it again.",
+	},
+} as const;

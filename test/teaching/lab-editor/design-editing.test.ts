@@ -1,0 +1,113 @@
+/** The lab editor within the rules of a design task. */
+import { expect, test } from "vitest";
+import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
+import { linkableTo } from "../../../src/application/lab-editor/edits/design-edits.ts";
+import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
+import { mapsAt, rawAt } from "../../../src/application/lab-editor/raw-data.ts";
+import { registry } from "../../../src/os/registry.ts";
+import { DesignEditing } from "../../../src/renderer/features/editor/state/design-editing.ts";
+import { readTask, startingDesign } from "../../../src/shared/design/task.ts";
+import { required } from "../../../src/shared/errors.ts";
+import { designs, taskLab } from "../../support/design-task.ts";
+import { catalogue, outlineOf } from "./editing.ts";
+
+const task = taskLab
+	.replace("[balancer.retries]", "[balancer.retries, web-server.work]")
+	.replace(
+		"  parts:\n",
+		"  parts:\n    - { id: pair, title: Pair, max: 1, node: { services: [{ service: pair }] } }\n",
+	);
+const addWeb: LabEdit = { kind: "addReadyPart", part: "web" };
+
+const open = (text = startingDesign(task)): DesignEditing => new DesignEditing(text, readTask(task), catalogue);
+const entries = ({ state }: DesignEditing, section: string) =>
+	mapsAt(outlineOf(state.text).data, [section]).map(({ value }) => value);
+const setting = (node: number, key: string, input: string): LabEdit => ({
+	kind: "setField",
+	path: ["nodes", node, "services", 0, "config", key],
+	type: { kind: "yaml" },
+	input,
+});
+
+function check(editing: DesignEditing): void {
+	editing.setProblems(checkLab({ text: editing.state.text, services: registry.values() }).problems);
+}
+
+test("a part lands in the emptiest allowed region, and nothing else changes", () => {
+	const editing = open();
+	editing.add(addWeb);
+	const added = { name: "web-2", role: "web", region: "west", services: [{ service: "web-server" }] };
+	expect(entries(editing, "nodes")).toEqual([...entries(open(), "nodes"), added]);
+	expect(entries(editing, "links")).toEqual(entries(open(), "links"));
+});
+
+test("a part lands in the selected region, and may exceed the budget", () => {
+	const editing = open(designs.oneRegion);
+	editing.selectNodes(["east"]);
+	editing.add(addWeb);
+	expect(entries(editing, "nodes").at(-1)).toMatchObject({ name: "web-3", region: "east" });
+	expect(editing.design.get().cost).toBe(3);
+	editing.document.undo();
+	expect(editing.design.get().cost).toBe(2);
+});
+
+test("a move to another region adds no link between the regions", () => {
+	const editing = open(designs.oneRegion);
+	editing.move([{ kind: "setRegion", names: ["web-2"], region: "west" }], ["web-2"]);
+	expect(editing.state.text).toBe(designs.right);
+});
+
+test("a new link has the task's values, and follows a rename and a removal", () => {
+	const editing = open(designs.oneRegion);
+	expect(linkableTo(required(editing.reviewed, "the design"), "web-1")).toEqual(["web-2"]);
+	editing.connect(["web-1", "web-2"]);
+	editing.apply({ kind: "rename", path: ["nodes", 3], name: "spare" });
+	expect(entries(editing, "links").at(-1)).toEqual({ between: ["web-1", "spare"], latency: "3ms" });
+	editing.selectNodes(["spare"]);
+	editing.removeSelection();
+	expect(entries(editing, "links")).toEqual(entries(open(), "links"));
+});
+
+test("a setting changes on all machines of a kind unless that is switched off, and a new machine inherits it", () => {
+	const editing = open(designs.right);
+	editing.apply(setting(2, "work", "7ms"));
+	editing.design.set({ changesAll: false });
+	editing.apply(setting(2, "work", "9ms"));
+	editing.add(addWeb);
+	const work = entries(editing, "nodes").map((node) => rawAt(node, ["services", 0, "config", "work"]));
+	expect(work).toEqual([undefined, undefined, "9ms", "7ms", "7ms"]);
+});
+
+test.each<[string, LabEdit | LabEdit[], RegExp]>([
+	["removing a given node", { kind: "removeVertex", name: "crowd" }, /crowd/],
+	["removing a region", { kind: "removeVertex", name: "west" }, /region west/],
+	["removing a given link", { kind: "disconnect", between: ["crowd", "door"] }, /crowd and door/],
+	["a link between regions", { kind: "connect", between: ["web-1", "web-2"] }, /no link between web-1 and web-2/],
+	["leaving the regions", { kind: "setRegion", names: ["web-1"], region: undefined }, /east or west/],
+	["a fixed setting", setting(0, "ratePerSecond", "1"), /crowd/],
+	["a machine too many", Array(2).fill({ kind: "addReadyPart", part: "pair" }), /at most 1/],
+	["a part of the lab editor", { kind: "addReadyPart", part: "raft-cluster" }, /does not offer/],
+])("%s is refused with the reason", (_, edit, reason) => {
+	const editing = open(designs.right);
+	editing.apply(edit);
+	expect(editing.state.refusal).toMatch(reason);
+	expect(editing.state.text).toBe(designs.right);
+});
+
+test("a typed change of something fixed is an error at its line, and blocks no other edit", () => {
+	const editing = open(designs.right);
+	editing.document.type(designs.tampered);
+	expect(editing.apply(addWeb)).toBe(true);
+	check(editing);
+	const lines = editing.state.problems.map(({ line }) => editing.state.text.split("\n")[line - 1]);
+	expect(lines).toEqual([expect.stringContaining("ratePerSecond: 1 ")]);
+});
+
+test("a machine that lacks its partner is told so in the words of a design", () => {
+	const editing = open();
+	editing.add({ kind: "addReadyPart", part: "pair" });
+	check(editing);
+	expect(editing.state.problems.map(({ message }) => message)).toEqual([
+		expect.stringMatching(/^This machine cannot start without/),
+	]);
+});
