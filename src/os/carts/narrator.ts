@@ -59,13 +59,14 @@ function narrateLostItems(run: Narration): void {
 		lossCount += missing.length;
 		for (const _item of missing) run.countLoss(itemLoss);
 		const isInMemory = serversWithMemory.has(before.server);
+		const move = server === before.server ? "" : `, and this request went to ${by}`;
 		run.tell({
 			topic: "carts with missing items",
 			tone: "problem",
 			importance: "major",
 			text: `${pluralise(missing.length, "item was", "items were")} missing from ${key}`,
 			commonText: "items went missing from a cart",
-			detail: isInMemory ? `; ${run.nameOf(before.server)} had kept the cart only in its memory` : "",
+			detail: isInMemory ? `; ${run.nameOf(before.server)} had kept the cart only in its memory${move}` : "",
 			label: "items lost",
 			nodes: [node, server],
 		});

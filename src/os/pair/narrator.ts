@@ -10,6 +10,7 @@ import { pairService } from "./contract.ts";
 import { orderSpan } from "./customer.ts";
 import { recordWritten, roleChanged, writeRefused } from "./fact-names.ts";
 import { takeOverSpan } from "./server.ts";
+import { isUnlinked, narrateMissingParts } from "./wiring-narration.ts";
 
 const repairKinds = ["linkHealed", "partitionHealed", "networkHealed", "nodeBooted", "nodeResumed"] as const;
 
@@ -67,7 +68,8 @@ class PairNarration {
 		if (this.#refused.has(node)) return;
 		this.#refused.add(node);
 		const text = `${who} tried to become active and failed`;
-		this.#run.tell({ topic: "failed takeovers", tone: "progress", text, label: `${who}: no takeover` });
+		const detail = this.#missingLinkDetail(node);
+		this.#run.tell({ topic: "failed takeovers", tone: "progress", text, detail, label: `${who}: no takeover` });
 	}
 
 	onOverwritten({ key, by, was }: FactValue<typeof recordWritten>, { node }: Source): void {
@@ -79,7 +81,7 @@ class PairNarration {
 			text: `${by} overwrote an order that ${was.by} had stored`,
 			commonText: "one server overwrote an order of the other",
 			countedText: "orders were overwritten by the other server",
-			detail: ` in ${key}`,
+			detail: ` in ${key}${this.#missingLinkDetail(this.#run.nodeOf(by))}`,
 			label: "order overwritten",
 			nodes: [node, this.#run.nodeOf(by)],
 		});
@@ -96,6 +98,11 @@ class PairNarration {
 		});
 	}
 
+	#missingLinkDetail(server: number): string {
+		const isMissing = server >= 0 && isUnlinked(this.#run, { from: server, to: this.#peerOf(server) });
+		return isMissing ? "; there was no link between the two servers" : "";
+	}
+
 	#peerOf(node: number): number {
 		return this.#run.nodesOf(pairService).find((server) => server !== node) ?? node;
 	}
@@ -104,6 +111,7 @@ class PairNarration {
 export const pairNarrator: Narrator = {
 	start(run) {
 		const narration = new PairNarration(run);
+		narrateMissingParts(run);
 		run.onFact(roleChanged, ({ role, token }, source) =>
 			role === "active" ? narration.onActive(token, source) : narration.onInactive(source),
 		);

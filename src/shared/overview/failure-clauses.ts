@@ -74,6 +74,9 @@ function countClause(count: number, subject: EventSubject, context: Context): st
 			const fact = `the fact ${factText(subject, plan)}`;
 			const publishers = nodesPhrase("by", subject.nodes, plan);
 			if (count === 0) return `${fact} was never published${publishers}`;
+			const state = stateOf(subject, context);
+			if (state !== undefined && publishers === "")
+				return `a node became ${state} ${quantity(count, regularNoun("time"), check)}`;
 			return `${fact} was published ${quantity(count, regularNoun("time"), check)}${publishers}`;
 		}
 		case "count": {
@@ -140,9 +143,14 @@ function writtenFact({ name, fields }: FactFilter, plan: Plan): string {
 	return `${plan.names[name]}${conditions.join("")}`;
 }
 
-function nodesClause(count: number, subject: SubjectOf<"nodes">, { check, plan, services }: Context): string {
-	const name = writtenFact(subject, plan);
-	const state = mergeMeasures(services).milestones.find((milestone) => milestone.name === name)?.state;
+function stateOf(fact: FactFilter, { plan, services }: Context): string | undefined {
+	const name = writtenFact(fact, plan);
+	return mergeMeasures(services).milestones.find((milestone) => milestone.name === name)?.state;
+}
+
+function nodesClause(count: number, subject: SubjectOf<"nodes">, context: Context): string {
+	const { check, plan } = context;
+	const state = stateOf(subject, context);
 	const together = count > 1 && !isTooLow(count, check) ? " at the same time" : "";
 	const nodes = quantity(count, regularNoun("node"), check);
 	if (state === undefined) return `${nodes} had the fact ${factText(subject, plan)}${together}`;
