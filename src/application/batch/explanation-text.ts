@@ -163,8 +163,8 @@ function noCauseText(failure: ExplainedFailure): string {
 		return "The experiments stopped early, so Quorate cannot tell which faults were needed.";
 	const finding = failure.failsWithoutFaults ? "This happens without any fault." : "";
 	if (answerOf(failure) !== "cannotTell") return finding;
-	const advice = failure.failsWithoutFaults ? "Look at the lab's settings, links and programs." : "";
-	return `${finding} Quorate cannot tell why. ${advice}`.trim();
+	if (!failure.failsWithoutFaults) return "Quorate cannot tell why.";
+	return `${finding} Look for the cause in the lab's nodes, links, settings and programs.`;
 }
 
 function undecidedParagraph({ undecidedWithout: faults }: ExplainedFailure): Paragraph {

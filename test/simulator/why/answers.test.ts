@@ -144,7 +144,7 @@ test("a fault without which the check is undecided is neither blamed nor excused
 test("a lab that fails by itself gets no invented cause", () => {
 	const explanation = explain(pingLab(undefined, 1), { story: ["0s crash spare"] });
 	expect(explanation.failures).toMatchObject([{ causes: [], remedies: [], failsWithoutFaults: true }]);
-	expect(wordsOf(explanation)).toContain("Quorate cannot tell why");
+	expect(wordsOf(explanation)).toContain("This happens without any fault. Look for the cause in the lab's nodes");
 });
 
 test.each([

@@ -142,6 +142,7 @@ export class CheckWatch {
 		const describe = (one: CheckVerdict): string =>
 			result === "failed" ? failureText(one, this.#plan, serviceProfiles) : "";
 		const { from } = this.#check.when;
+		const firstVerdict = this.#failure === null ? verdict : (this.#verdict ?? verdict);
 		return {
 			check: id,
 			title: shows || expression,
@@ -156,7 +157,8 @@ export class CheckWatch {
 			severity: typeof value === "number" ? Math.abs(value - this.#check.value) : 0,
 			statistic: typeof value === "number" && statisticKinds.includes(this.#check.subject.kind) ? value : null,
 			knownUs: this.#failure?.knownUs ?? endUs,
-			onset: describe(this.#failure === null ? verdict : (this.#verdict ?? verdict)),
+			// Only the measurement names the busy node.
+			onset: this.#check.subject.kind === "utilisation" ? firstVerdict.observed : describe(firstVerdict),
 			excesses: this.#excesses,
 		};
 	}

@@ -24,7 +24,7 @@ import {
 	suspectsOf,
 	type Trial,
 } from "./saved-run.ts";
-import { stepsToFailure } from "./steps.ts";
+import { stepsToFailure, stepsWithoutContrast } from "./steps.ts";
 import { type Job, type Trials, WhyRuns } from "./why-runs.ts";
 
 /** If rules gave more faults before a failure, each rule counts as one fault. */
@@ -213,7 +213,7 @@ export class Explainer implements Laboratory {
 						faults: chain.faults,
 						contrastName,
 					})
-				: [];
+				: stepsWithoutContrast(common);
 			this.#answers.set(tracked, { ...findings, remedies: remediesOf(cures), steps, obstacle: null });
 		};
 		let cures = yield* this.#curesAmong(this.#changesOf("single"), tracked);

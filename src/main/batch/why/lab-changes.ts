@@ -1,11 +1,14 @@
 /** The changes to a lab that might prevent a failure: safer settings, and undoing the variant and parameters. Pure. */
 import type { Remedy } from "../../../application/batch/explanation.ts";
+import { registry } from "../../../os/registry.ts";
 import { configWithDefaults, findUnsafeSettings, findUnusedProtections } from "../../../os/unsafe-settings.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
 import { joinWithAnd } from "../../../shared/command/wording.ts";
+import { isOpenSetting, readTask } from "../../../shared/design/task.ts";
 import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import { isUnloggedBug, QuorateError } from "../../../shared/errors.ts";
 import type { LabOverrides } from "../../../shared/lab/compile.ts";
+import { appliesTo } from "../../../shared/lab/service-needs.ts";
 import { isConfigMap } from "../../../shared/lab/settings.ts";
 import type { Plan, ServicePlan } from "../../../shared/plan/plan.ts";
 import { runIdentity } from "../../../shared/plan/run-identity.ts";
@@ -123,20 +126,39 @@ function* revertingChanges(plan: Plan, labText: string): Generator<LabChange> {
 	yield { setting: `without ${undone}`, condition: `Without ${undone}`, plan: unchanged, kind: "combined" };
 }
 
-function protectiveChanges(plan: Plan): readonly LabChange[] {
-	const edits = findUnusedProtections(plan).map((use) => ({ ...use, value: use.safeValue }));
+/** A server that stops for want of a database is not overloaded any more, but that is no cure. */
+function needsMissingService({ target, key, value = null }: SettingEdit, { nodes }: Plan): boolean {
+	const config = configWithDefaults(target);
+	return (registry.get(target.service)?.needs?.requires ?? [])
+		.filter((need) => !appliesTo(need, config) && appliesTo(need, { ...config, [key]: value }))
+		.some((need) => !nodes.some(({ services }) => services.some(({ service }) => service === need.service)));
+}
+
+function protectiveChanges(plan: Plan, edits: readonly SettingEdit[]): readonly LabChange[] {
 	const groups = [...Map.groupBy(edits, settingText).values()];
 	return groups.map((group) => ({ ...settingChange(plan, group), kind: "protective" }));
 }
 
 /** Safe settings come first. Each change gives another run than the plan and the earlier changes. */
 export function labChanges(plan: Plan, labText: string): readonly LabChange[] {
-	const safeEdits = findUnsafeSettings(plan).map((use) => ({ ...use, value: use.safeValue }));
+	// Null for an ordinary lab, in which every setting is open.
+	const task = unlessInvalid(() => readTask(labText));
+	const isPossible = (edit: SettingEdit): boolean =>
+		!needsMissingService(edit, plan) &&
+		(task === null || isOpenSetting(task, { service: edit.target.service, key: edit.key }));
+	const safeEdits = findUnsafeSettings(plan)
+		.map((use) => ({ ...use, value: use.safeValue }))
+		.filter(isPossible);
+	const protections = findUnusedProtections(plan)
+		.map((use) => ({ ...use, value: use.safeValue }))
+		.filter(isPossible);
 	const reverting = unlessInvalid(() => [...revertingChanges(plan, labText)]) ?? [];
-	const changes = [...settingChanges(plan, safeEdits), ...reverting, ...protectiveChanges(plan)].map((change) => ({
-		...change,
-		isReverting: reverting.some(({ setting }) => setting === change.setting),
-	}));
+	const changes = [...settingChanges(plan, safeEdits), ...reverting, ...protectiveChanges(plan, protections)].map(
+		(change) => ({
+			...change,
+			isReverting: reverting.some(({ setting }) => setting === change.setting),
+		}),
+	);
 	const identityOf = (changed: Plan): string => runIdentity(changed) + JSON.stringify(changed.checks);
 	const seen = new Set([identityOf(plan)]);
 	return changes.filter((change) => {

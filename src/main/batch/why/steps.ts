@@ -19,7 +19,7 @@ import {
 } from "./differences.ts";
 import { type TrackedFailure, trackOutages } from "./failures.ts";
 import type { ObservedRun } from "./observed-run.ts";
-import { invariantSteps, turningPointSteps } from "./turning-point-steps.ts";
+import { invariantSteps, problemSteps, turningPointSteps } from "./turning-point-steps.ts";
 
 export interface Comparison {
 	readonly plan: Plan;
@@ -184,10 +184,21 @@ function outageStep({ failure, troubles }: TrackedFailure, { shownUs }: Comparis
 	return { ...step, atUs: firstUs, text: describeLosses(losses, shownUs) + ending };
 }
 
+function checkSteps({ failure: { check, atUs }, onset }: TrackedFailure): readonly Step[] {
+	return check === null ? [] : [{ kind: "check", atUs, text: onset, nodes: [], index: null }];
+}
+
+/** For a failure that no experiment prevented. After a fault, a problem may be unrelated to it, so none is listed. */
+export function stepsWithoutContrast({ tracked, failing }: Pick<Comparison, "tracked" | "failing">): readonly Step[] {
+	const { atUs } = tracked.failure;
+	if (failing.faults.some((fault) => fault.line !== "" && fault.atUs <= atUs)) return [];
+	return [...problemSteps(failing, atUs), ...checkSteps(tracked)];
+}
+
 /** In order of time. The failure itself is always among them. */
 export function stepsToFailure(comparison: Comparison): readonly Step[] {
 	const { tracked, faults } = comparison;
-	const { check, atUs, isTimeExact } = tracked.failure;
+	const { check, isTimeExact } = tracked.failure;
 	const fromUs = faults[0]?.command?.atUs ?? 0;
 	const outage = relatedOutage(comparison, fromUs);
 	const course = courseOf(comparison, fromUs, outage);
@@ -202,7 +213,7 @@ export function stepsToFailure(comparison: Comparison): readonly Step[] {
 		...points,
 		...invariantSteps(period),
 		...(outage === undefined ? [] : [{ ...outageStep(outage, comparison, fromUs), nodes: symptomNodes }]),
-		...(check === null ? [] : [{ kind: "check", atUs, text: tracked.onset, nodes: [], index: null } as const]),
+		...checkSteps(tracked),
 	];
 	return steps.toSorted((a, b) => a.atUs - b.atUs);
 }

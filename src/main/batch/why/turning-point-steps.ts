@@ -91,6 +91,13 @@ export function turningPointSteps(runs: ComparedRuns, choice: PointChoice): read
 	];
 }
 
+/** The first problem of each kind in a run that has no other to be compared with. */
+export function problemSteps({ occurrences }: ObservedRun, untilUs: number): readonly Step[] {
+	const problems = occurrences.filter(({ tone }) => tone === "problem");
+	const firsts = [...Map.groupBy(problems, keyOf).values()].flatMap((group) => group.slice(0, 1));
+	return mostImportant(turningPointsAt(firsts, untilUs), turningPointsMax).map((point) => toStep("reaction", point));
+}
+
 /** An invariant that is judged only at the end has no time, so it may have been violated before the failure. */
 export function invariantSteps({ failing, contrast, failedUs, toleranceUs }: ComparedRuns): readonly Step[] {
 	return failing.checks
