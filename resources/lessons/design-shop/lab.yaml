@@ -46,7 +46,7 @@ checks:
     shows: Every confirmed item stays in its cart.
   - id: not-overloaded
     expression: maxUtilisation of role:web <= 0.92 over 4s
-    shows: No web server is busy for more than 92% of any 4 seconds.
+    shows: There are enough web servers, so that none is busy for more than 92% of any 4 seconds.
   - id: served
     expression: answered 100% of carts.add within 5s
     shows: Every item is added within 5 seconds.

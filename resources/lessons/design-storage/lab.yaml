@@ -50,7 +50,7 @@ scenario:
 checks:
   - id: saved
     expression: errors of shell.save == 0
-    shows: Every file is saved.
+    shows: Every file is saved, on at least two block servers.
   - id: opens
     expression: answered 100% of shell.open within 4500ms after 6s
     shows: Every file opens within 4.5 seconds.
@@ -72,6 +72,7 @@ design:
     - id: names
       title: Name server
       help: Knows where the blocks of each file are. A majority of all name servers must be running.
+      sole: Only one name server knows where the blocks are.
       node:
         role: names
         services:

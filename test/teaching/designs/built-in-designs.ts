@@ -82,6 +82,7 @@ const shops: readonly Row[] = [
 	["the starting design", null, ["works", "not-overloaded"]],
 	["carts in the memory of any server", shop({ balancer: 2, web: 3 }, {}), ["works", "no-item-lost"]],
 	["a database that nobody uses", shop({ balancer: 2, web: 3, db: 3 }, {}), ["works", "no-item-lost"]],
+	["carts in a missing database", shop({ balancer: 2, web: 3 }), ["works", "program errors"]],
 	["sticky sessions", shop({ balancer: 2, web: 3 }, sticky), ["one-fault", "no-item-lost"]],
 	["no spare web server", shop({ balancer: 2, web: 2, db: 3 }), ["one-fault", "not-overloaded"]],
 	["two combined servers", shop({ balancer: 2, combined: 2 }), ["one-fault", "not-overloaded", "served"]],
@@ -142,6 +143,11 @@ const failovers: readonly Row[] = [
 	["a quorum without fencing tokens", pair("quorum", heartbeats, witness), ["all-faults", ...twoWriters]],
 	["a quorum without heartbeats", pair("quorum", witness, tokens), ["all-faults", "served"]],
 	["a lease from one witness", pair("lease", heartbeats, witness, tokens), ["all-faults", "served"]],
+	[
+		"a witness for one server",
+		pair("quorum", heartbeats, tokens, { ...witness, links: [["witness-1", "server-2"]] }),
+		["all-faults", "served"],
+	],
 	["no power controller", stonith(), ["all-faults", "served"]],
 	["one power controller", stonith(controllers("server-1")), ["all-faults", "served"]],
 	[

@@ -1,0 +1,99 @@
+import { describe, expect, test } from "vitest";
+import { testSpec } from "../../../src/application/batch/test-spec.ts";
+import { testVerdict } from "../../../src/application/batch/test-verdict.ts";
+import { findFailureInline } from "../../../src/main/batch/inline-test.ts";
+import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
+import { lessonIds } from "../../../src/main/run/lesson-catalog.ts";
+import { designLevels, levelsBefore } from "../../../src/shared/design/levels.ts";
+import { explain, wordsOf } from "../../simulator/why/explain-inline.ts";
+import { firstSeeds } from "../../support/depth.ts";
+import { labPlan, runPlan } from "../../support/lab-run.ts";
+import { type DesignCase, designCases, designLab, designTasks, type TaskId } from "./built-in-designs.ts";
+
+/** Far apart, so that no two tests share a run. */
+const seeds = firstSeeds(1, 10).map((number) => 1 + (number - 1) * 7_919);
+
+function testDesign(design: DesignCase, firstSeed = 1) {
+	const spec = testSpec({}, { firstSeed });
+	const result = findFailureInline(prepareSearch(designLab(design), spec));
+	return { ...testVerdict(result, spec), check: result.failure?.check };
+}
+
+const caseOf = (task: TaskId, title: string): DesignCase =>
+	designCases.find((design) => design.task === task && design.title === title)!;
+
+test("every built-in task has designs that end at each of its levels", () => {
+	expect(lessonIds().filter((id) => id.startsWith("design-"))).toEqual(designTasks.toSorted());
+	for (const designs of Map.groupBy(designCases, ({ task }) => task).values())
+		expect(new Set(designs.map(({ fails }) => fails?.[0]))).toEqual(
+			new Set([undefined, ...designLevels.map(({ id }) => id)]),
+		);
+});
+
+describe.each(designCases.map((design) => [design.task, design.title, design] as const))(
+	"%s with %s",
+	(_task, _title, design) => {
+		const [level, ...checks] = design.fails ?? [];
+
+		test.each(seeds)(`${level === undefined ? "passes" : `fails at the level ${level}`} from seed %i`, (seed) => {
+			const verdict = testDesign(design, seed);
+			expect(verdict.status, verdict.summary).toBe(level === undefined ? "passed" : "failed");
+			expect(verdict.design?.levelsPassed, verdict.summary).toBe(
+				level === undefined ? designLevels.length : levelsBefore(level),
+			);
+			expect(checks.length === 0 ? [undefined] : checks).toContain(verdict.check);
+		});
+
+		if (level === undefined)
+			test("serves its users in free play", () => {
+				const plan = labPlan(design.task, { freePlay: true }, designLab(design).text);
+				expect(plan.checks.length).toBeGreaterThan(0);
+				expect(runPlan({ ...plan, untilUs: 20_000_000 }, 1).failures).toEqual([]);
+			});
+	},
+);
+
+describe("the explanation of a failed run", () => {
+	function explainDesign(design: DesignCase, edit = (text: string): string => text): string {
+		const { seed, commands } = testDesign(design);
+		return wordsOf(explain(edit(designLab(design).text), { seed: seed!, typed: commands }));
+	}
+
+	test.each([
+		["design-shop", "the starting design", "web-1 was busy"],
+		["design-shop", "carts in the memory of any server", "only in its memory, and this request went to web-"],
+		["design-shop", "a database that nobody uses", "With “carts: database”"],
+		["design-shop", "two database servers", "1 vote was in reach, and 2 are needed"],
+		["design-storage", "the starting design", "at least 2 must do so"],
+		["design-storage", "three name servers", "1 vote was in reach, and 2 are needed"],
+		["design-storage", "two block servers", "too few replicas"],
+		["design-failover", "the starting design", "there was no link between the two servers"],
+		["design-failover", "fencing tokens without heartbeats", "server-1 had no link to server-2"],
+		["design-failover", "only fencing tokens", "a node became active 4 times"],
+		["design-failover", "a quorum without fencing tokens", "With “tokens: checked”"],
+		["design-failover", "crossed power controllers", "bmc-1 had no link to server-1"],
+		["design-failover", "one power controller", "server-2 could not be switched off"],
+	] as const)("of %s with %s says: %s", (task, title, clue) => {
+		expect(explainDesign(caseOf(task, title))).toContain(clue);
+	});
+
+	test("does not take a partition or a cut for a missing link", () => {
+		const { text } = designLab(caseOf("design-failover", "only heartbeats"));
+		for (const fault of ["2s cut server-1 server-2", "2s partition {server-1} {server-2}"]) {
+			const words = wordsOf(explain(text, { typed: [fault] }));
+			expect(words).toContain("split brain");
+			expect(words).not.toContain("no link");
+		}
+	});
+
+	test("recommends no setting that needs a missing service", () => {
+		expect(explainDesign(caseOf("design-shop", "the starting design"))).not.toContain("carts: database");
+	});
+
+	test("recommends no setting that the task fixes", () => {
+		const fixTokens = (text: string): string => text.replace("pair-database.tokens", "pair.timeout");
+		const words = explainDesign(caseOf("design-failover", "a quorum without fencing tokens"), fixTokens);
+		expect(words).toContain("Cause: 2s pause server-1");
+		expect(words).not.toContain("tokens: checked");
+	});
+});
