@@ -9,6 +9,7 @@ import { type BenchOptions, cliOf } from "./baseline.ts";
 import { benchBoot } from "./boot.ts";
 import { benchCheckers } from "./checkers.ts";
 import { benchCommandLine, benchSearch } from "./command-line.ts";
+import { benchDesigns } from "./designs.ts";
 import { benchDrives } from "./drives.ts";
 import { benchEditorRun } from "./editor-run.ts";
 import { benchEvents, benchVirtualSpeed } from "./events.ts";
@@ -66,6 +67,7 @@ const benchmarks: { readonly [name: string]: (options: BenchOptions) => Promise<
 	exercise: benchExercise,
 	"failing-go": benchFailingGo,
 	"failing-exercise": benchFailingExercise,
+	designs: benchDesigns,
 	"passing-go": benchPassingGo,
 	"whole-sets": benchWholeSets,
 	checkers: benchCheckers,
