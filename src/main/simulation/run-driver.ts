@@ -355,9 +355,11 @@ export class RunDriver {
 		this.#recording.flush(this.#kernel, this.#dependencies.nowMs());
 	}
 
-	/** Polls while the file is behind, because the recorder thread does not interrupt the sleep. */
+	/** Polls until the last commit is reported, because the recorder thread does not interrupt the sleep. */
 	#pausedSleepMs(): number {
-		return this.#recording.isBehind(this.#kernel) ? commitPollMs : pausedSleepMs;
+		if (this.#recording.isBehind(this.#kernel)) return commitPollMs;
+		const isStatusDue = this.#statusDueMs === 0 || this.#hasFileCaughtUp();
+		return isStatusDue && this.#task.statusEveryMs > 0 ? 0 : pausedSleepMs;
 	}
 
 	#resume(goalUs: number, { sequence = 0 }: { readonly sequence?: number }): void {

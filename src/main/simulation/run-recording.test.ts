@@ -47,6 +47,17 @@ describe("recording", () => {
 		expect(harness.recorder?.commits).toBeGreaterThanOrEqual(6);
 	});
 
+	test("of a paused run is reported at once if the commit finishes before the driver sleeps", async () => {
+		const { harness } = await runDriver({
+			task: { recording, catchUpUs: 500_000, startPaused: true, statusEveryMs: 100 },
+			onSleep: script({ when: ({ wallMs }) => wallMs > 1_000, act: send({ kind: "stop" }) }),
+		});
+		const status = harness.of("status")[0]?.status;
+		expect(status?.committedEvents).toBe(harness.driver.events);
+		expect(status?.wallMs).toBeLessThan(10);
+		expect(harness.sleepCount).toBeLessThan(20);
+	});
+
 	test("that fails ends the run and reports the error", async () => {
 		const { outcome, harness } = await runDriver({ task: { recording, speed: 10 }, recorderFailsAt: 0 });
 		expect(outcome.finished).toBe(false);
