@@ -6,7 +6,7 @@ import { DirectRecorder } from "../../../test/support/direct-recorder.ts";
 import { playSyntheticRun, syntheticLog, syntheticSession } from "../../../test/support/synthetic-run.ts";
 import { recordLengthWord } from "../../shared/events/event-record.ts";
 import { openSession } from "./reader.ts";
-import { RecorderClient } from "./recorder-client.ts";
+import { RecorderClient, warmUpRecorder } from "./recorder-client.ts";
 import type { SessionRecorder } from "./recording.ts";
 
 let folder = "";
@@ -64,6 +64,20 @@ describe("the recorder thread", () => {
 		const before = readFileSync(target.path);
 		expect(() => new RecorderClient(target)).toThrowError(expect.objectContaining({ code: "session-exists" }));
 		expect(readFileSync(target.path).equals(before)).toBe(true);
+	});
+
+	it("opens a file or reports its problem as usual after a warm-up", () => {
+		const session = syntheticSession();
+		const path = join(folder, "run.quorate");
+		const reopen = (): void => {
+			warmUpRecorder(path);
+			new RecorderClient({ kind: "continue", path, branch: 0 }).close();
+		};
+		expect(reopen).toThrowError(expect.objectContaining({ code: "session-not-found" }));
+		recordRun(new RecorderClient({ kind: "create", path, session }), session, 3_000);
+		const before = readContent(path);
+		reopen();
+		expect(readContent(path)).toEqual(before);
 	});
 
 	it("rejects a second writer with session-locked", () => {

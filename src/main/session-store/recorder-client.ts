@@ -17,6 +17,7 @@ import {
 	type FromRecorder,
 	type RecorderBatch,
 	type RecorderItem,
+	type RecorderWarmUp,
 	recorderStates,
 } from "./recorder-protocol.ts";
 import { BlockSelector, type RecordingEnd, type RecordingTarget, type SessionRecorder } from "./recording.ts";
@@ -37,6 +38,15 @@ const waitSliceMs = 1_000;
 export const standbyRecorderThread = new StandbyWorker(
 	() => new Worker(threadEntry("recorder-thread"), { name: "recorder" }),
 );
+
+/**
+ * Lets the next recorder read the session that it will open, because a thread's first check of a file takes six times as
+ * long as its second. The recorder still checks the whole file once it has the lock.
+ */
+export function warmUpRecorder(path: string): void {
+	standbyRecorderThread.prepare();
+	standbyRecorderThread.send({ warmUpPath: path } satisfies RecorderWarmUp);
+}
 
 export class RecorderClient implements SessionRecorder {
 	/** The shared control block, as 32-bit words and as 64-bit counters; see `control`. */

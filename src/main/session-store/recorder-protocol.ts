@@ -27,6 +27,11 @@ export const control = {
 
 export const recorderStates = { starting: 0, recording: 1, failed: 2, closed: 3 } as const;
 
+/** May precede `RecorderInit`. */
+export interface RecorderWarmUp {
+	readonly warmUpPath: string;
+}
+
 export interface RecorderInit {
 	readonly target: RecordingTarget;
 	readonly control: SharedArrayBuffer;

@@ -3,23 +3,46 @@
  * commits periodically. It is the file's only writer. After an error the thread stops writing but keeps returning
  * buffers, so that the kernel never blocks on it.
  */
-import { once } from "node:events";
 import { type MessagePort, parentPort } from "node:worker_threads";
 import { sessionDetails } from "../../application/session/session.ts";
 import { assert, serialiseError } from "../../shared/errors.ts";
+import { openSession } from "./reader.ts";
 import {
 	control,
 	type FromRecorder,
 	type RecorderBatch,
 	type RecorderInit,
+	type RecorderWarmUp,
 	recorderStates,
 } from "./recorder-protocol.ts";
 import { asQuorateError, commitEveryMs, RecordingJob } from "./recording-job.ts";
 
+type InitMessage = RecorderInit & { readonly port: MessagePort };
+
+function warmUp(path: string): void {
+	try {
+		openSession(path, { depth: "structure" }).close();
+	} catch {
+		// the writer's own check reports the problem
+	}
+}
+
+function receiveInit(parent: MessagePort): Promise<InitMessage> {
+	return new Promise((resolve) => {
+		const onMessage = (message: RecorderWarmUp | InitMessage): void => {
+			if ("warmUpPath" in message) {
+				warmUp(message.warmUpPath);
+				return;
+			}
+			parent.off("message", onMessage);
+			resolve(message);
+		};
+		parent.on("message", onMessage);
+	});
+}
+
 assert(parentPort !== null, "the recorder runs on a thread of its own");
-const [{ target, control: shared, port }] = (await once(parentPort, "message")) as [
-	RecorderInit & { readonly port: MessagePort },
-];
+const { target, control: shared, port } = await receiveInit(parentPort);
 /** The shared control block, as 32-bit words and as 64-bit counters; see `control`. */
 const controlWords = new Int32Array(shared);
 const controlCounters = new BigInt64Array(shared);

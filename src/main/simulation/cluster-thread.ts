@@ -9,7 +9,7 @@ import { registry } from "../../os/registry.ts";
 import { assert, serialiseError } from "../../shared/errors.ts";
 import { sha256 } from "../files/hash.ts";
 import { toQuorateError } from "../files/unknown-error.ts";
-import { RecorderClient, standbyRecorderThread } from "../session-store/recorder-client.ts";
+import { RecorderClient, standbyRecorderThread, warmUpRecorder } from "../session-store/recorder-client.ts";
 import { HandlerProgress } from "../threads/handler-progress.ts";
 import { installSandbox } from "../threads/install-sandbox.ts";
 import type { SupervisorCommand } from "../threads/nodes/supervisor.ts";
@@ -95,6 +95,7 @@ async function run(task: RunTask, { port, progressMemory, post }: ThreadContext)
 	const sleeper = new InterruptibleSleep();
 	// Without a standby, the supervisor loads while the recorder opens the file.
 	if (task.executor.name === "threads") standbySupervisor.prepare();
+	if (task.recording?.kind === "from-fork") warmUpRecorder(task.recording.path);
 	const executor = makeExecutor(task.executor, progressMemory);
 	let driver: RunDriver | undefined;
 	try {
