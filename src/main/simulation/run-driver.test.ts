@@ -74,7 +74,8 @@ describe("RunDriver", () => {
 			task: { speed: 1, statusEveryMs: 100 },
 			onSleep: script(
 				{ when: isPast(500_000), act: send({ kind: "pause" }) },
-				{ when: ({ sleepCount }) => sleepCount > 2_000, act: send({ kind: "resume" }) },
+				// The pause must end within the sample in which it began.
+				{ when: ({ wallMs }) => wallMs > 900, act: send({ kind: "resume" }) },
 			),
 		});
 		const running = harness.of("status").filter(({ status }) => status.mode === "running" && status.paceRatio > 0);
