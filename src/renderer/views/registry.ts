@@ -3,7 +3,8 @@ import { serviceProfiles } from "../../os/profiles.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { HistoryDrawing } from "./history/HistoryDrawing.tsx";
 import { ProcessesDrawing } from "./processes/ProcessesDrawing.tsx";
-import type { CaptionSource, ServiceView } from "./view.ts";
+import type { ServiceView } from "./service-view.ts";
+import type { CaptionSource } from "./view.ts";
 import { RingDrawing } from "./web/RingDrawing.tsx";
 import { CacheDrawing, QueueDrawing, ShardsDrawing } from "./web/WebDrawings.tsx";
 

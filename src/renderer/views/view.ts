@@ -1,27 +1,9 @@
-/**
- * The interface between the window and a service's view. Each `NAME.view.tsx` exports `view`; `registry.ts` discovers
- * it, and the window shows it if a node of the lab runs a service whose profile names the view's folder. A view renders the facts published (`ctx.fact`)
- * up to the displayed time, so it looks the same live, in a replay and in a reopened session.
- *
- * Use `raft.view.tsx` as a template:
- * - A pure, tested `model.ts` derives the view model from the facts, which `selectFacts` (parts/members.ts) validates
- *   against their schemas. State that a crash destroys is read with `selectMemoryFacts` instead.
- * - Styles and strings are in the same folder, shared pieces in parts/ and views.css.
- * - Repeated rows use `memoRow` (parts/memo-row.ts) and receive only the props they display.
- * - `FactLink` and `useHighlight` (parts/FactLink.tsx) link a fact to its event and highlight causes and effects of the
- *   selection.
- * - The optional lesson drawing is in the same folder, built from the pieces in drawing/. Nothing here imports lesson/.
- * - `NAME.captions.ts` exports `captions`, which label the nodes of the topology. It reads the same model as the view.
- */
-import type { ComponentType } from "react";
-import type { LaneNote } from "../../application/drawing/timeline/lesson-timeline.ts";
-import type { DiagramArrow } from "../../application/drawing/timeline/timeline-types.ts";
+/** The types of the models and captions of services. Must not depend on React or the DOM; see `service-view.ts`. */
 import type { TopologyScene } from "../../application/drawing/topology/topology-scene.ts";
 import type { Mark } from "../../application/lesson/walkthrough/walkthrough.ts";
 import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { FactEntry } from "../../shared/projection/latest-facts.ts";
-import type { RunController } from "../features/explore/state/run-controller.ts";
 
 export interface ViewProps {
 	readonly plan: Plan;
@@ -40,28 +22,6 @@ export interface ViewProps {
 	 * Sends a command in palette syntax, e.g. `ask laptop "ls"`. Creates a branch if the displayed time is in the past.
 	 */
 	command(line: string): void;
-}
-
-/**
- * Props of a lesson drawing: a large, simplified picture of a run. A walkthrough draws its arrows over it, between the
- * elements whose `data-nodes` attribute lists node indexes. Its labels avoid all text, and elements with `data-solid`.
- */
-export interface DrawingProps {
-	readonly run: RunController;
-	/** Node names, patterns or links to highlight. */
-	readonly highlight: readonly string[];
-	/** Name patterns of the nodes to omit. */
-	readonly hide: readonly string[];
-	/** Whether the student can select and act on elements. */
-	readonly isInteractive: boolean;
-	/** Whether the lesson step is waiting for the student's commands. */
-	readonly acceptsCommands: boolean;
-	/** Arrows are drawn over it, so it leaves out its own symbols for messages. */
-	readonly isWalkthrough?: boolean;
-	/** The list under a drawing of the cluster, which the drawing fills with its legend. */
-	readonly legendList?: HTMLElement | null;
-	/** Submits commands in palette syntax as one turn of the student. */
-	command(...lines: readonly string[]): void;
 }
 
 /** The line of text under a node's name in the cluster drawing. */
@@ -114,18 +74,3 @@ export interface CaptionSource {
 }
 
 export type FactHistory = Pick<ViewProps, "plan" | "facts" | "nameOf">;
-
-export interface ServiceView {
-	readonly title: string;
-	/** One line shown below the view, even while it is empty. */
-	readonly description: string;
-	/** Another title and description, for a lab that the usual ones do not fit. */
-	labelsFor?(plan: Plan): Pick<ServiceView, "title" | "description"> | undefined;
-	/** Full names of the facts to subscribe to. */
-	readonly factNames: readonly string[];
-	readonly Component: ComponentType<ViewProps>;
-	/** Drawn for `::show{view=NAME}` in a lesson, where NAME is the view's folder. */
-	readonly LessonDrawing?: ComponentType<DrawingProps>;
-	/** The service's own numbers for a lesson's timeline, from every fact and message so far. */
-	listTimelineNotes?(history: FactHistory, messages: readonly DiagramArrow[]): readonly LaneNote[];
-}

@@ -7,7 +7,7 @@ import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { type LogQuery, useLogQuery } from "../drawing/use-log-query.ts";
-import type { DrawingProps } from "../view.ts";
+import type { DrawingProps } from "../service-view.ts";
 import { type Arrival, buildChat, type Chat, type ChatMember } from "./chat-model.ts";
 import { lessonChatStrings as labels } from "./lesson-strings.ts";
 import { broadcastFacts, type Delivery } from "./model.ts";

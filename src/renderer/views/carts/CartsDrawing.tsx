@@ -5,7 +5,7 @@ import { useStore } from "../../state/store.ts";
 import { NodeButton } from "../drawing/NodeButton.tsx";
 import { nodesRunning } from "../drawing/node-models.ts";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
-import type { DrawingProps } from "../view.ts";
+import type { DrawingProps } from "../service-view.ts";
 import { databaseFacts } from "./database.ts";
 import { buildShopModel, type CartModel, type DatabaseModel, type ShopModel } from "./drawing-model.ts";
 import { lessonCartsStrings as labels } from "./lesson-strings.ts";

@@ -6,7 +6,7 @@ import { formatRunningTime, formatTimeOfDay } from "../../../shared/time-text.ts
 import { isPlaying, shownUs } from "../../features/explore/state/run-state.ts";
 import { useStore } from "../../state/store.ts";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
-import type { DrawingProps } from "../view.ts";
+import type { DrawingProps } from "../service-view.ts";
 import { buildClocksModel, type ClockModel, clocksModelFacts, type WriteModel } from "./drawing-model.ts";
 import { clockErrorText, lessonClocksStrings as labels } from "./lesson-strings.ts";
 import { SyncDrawing } from "./SyncDrawing.tsx";

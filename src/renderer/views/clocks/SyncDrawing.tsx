@@ -5,7 +5,7 @@ import { useStore } from "../../state/store.ts";
 import { ClusterWithTable } from "../drawing/ClusterWithTable.tsx";
 import { useViewProps } from "../drawing/use-view-props.ts";
 import { captionEach } from "../parts/captions.ts";
-import type { DrawingProps } from "../view.ts";
+import type { DrawingProps } from "../service-view.ts";
 import { clockErrorText, clockSyncStrings as labels, shownUsMin } from "./lesson-strings.ts";
 import { readCorrectedClocks, syncFacts } from "./sync-model.ts";
 

@@ -17,7 +17,8 @@ import type { SourceEvents } from "../parts/highlight.ts";
 import { Legend, type LegendItem } from "../parts/Legend.tsx";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
-import type { ServiceView, ViewProps } from "../view.ts";
+import type { ServiceView } from "../service-view.ts";
+import type { ViewProps } from "../view.ts";
 import {
 	chooseDialPeriodUs,
 	clockFacts,

@@ -6,7 +6,7 @@ import { MessageIcon } from "../drawing/NodeIcon.tsx";
 import { nodesRunning } from "../drawing/node-models.ts";
 import { type LogQuery, useLogQuery } from "../drawing/use-log-query.ts";
 import { useViewProps } from "../drawing/use-view-props.ts";
-import type { DrawingProps } from "../view.ts";
+import type { DrawingProps } from "../service-view.ts";
 import { buildCouplingModel, readCounter, type WorkloadTimes } from "./drawing-model.ts";
 import { lessonCouplingStrings as labels } from "./lesson-strings.ts";
 import { couplingFacts } from "./model.ts";

@@ -13,7 +13,8 @@ import { FactLink } from "../parts/FactLink.tsx";
 import { LogBars, type LogGroup, type LogRow } from "../parts/LogBars.tsx";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
-import type { ServiceView, ViewProps } from "../view.ts";
+import type { ServiceView } from "../service-view.ts";
+import type { ViewProps } from "../view.ts";
 import { CouplingBenchmark } from "./CouplingBenchmark.tsx";
 import { couplingFacts, readWorkloadRuns, type WorkloadRun, workloads, worlds } from "./model.ts";
 

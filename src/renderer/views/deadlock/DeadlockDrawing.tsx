@@ -14,7 +14,7 @@ import { useDrawingSize } from "../drawing/use-drawing-size.ts";
 import { useRunTotal } from "../drawing/use-run-total.ts";
 import { useViewProps } from "../drawing/use-view-props.ts";
 import { Badge } from "../parts/Badge.tsx";
-import type { DrawingProps } from "../view.ts";
+import type { DrawingProps } from "../service-view.ts";
 import { describeLocks } from "./captions.ts";
 import { lessonDeadlockStrings as labels } from "./lesson-strings.ts";
 import {

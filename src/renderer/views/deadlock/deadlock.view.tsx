@@ -11,7 +11,8 @@ import { SvgFactLink } from "../parts/FactLink.tsx";
 import { Grid } from "../parts/Grid.tsx";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
-import type { ServiceView, ViewProps } from "../view.ts";
+import type { ServiceView } from "../service-view.ts";
+import type { ViewProps } from "../view.ts";
 import {
 	countStranded,
 	type DeadlockMember,

@@ -2,7 +2,8 @@
 import { type ReactElement, useMemo } from "react";
 import { shownUs } from "../../features/explore/state/run-state.ts";
 import { useStore } from "../../state/store.ts";
-import type { CaptionProps, CaptionSource, DrawingProps } from "../view.ts";
+import type { DrawingProps } from "../service-view.ts";
+import type { CaptionProps, CaptionSource } from "../view.ts";
 import { ClusterDrawing } from "./ClusterDrawing.tsx";
 import { useRunFacts } from "./use-run-facts.ts";
 

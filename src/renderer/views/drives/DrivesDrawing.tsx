@@ -8,7 +8,7 @@ import { stateSampled } from "../../../os/drives/fact-names.ts";
 import { useStore } from "../../state/store.ts";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import { viewStrings } from "../parts/strings.ts";
-import type { DrawingProps } from "../view.ts";
+import type { DrawingProps } from "../service-view.ts";
 import type { BlockCopy } from "./block-copies.ts";
 import { buildDriveRacks, type RackModel } from "./drawing-model.ts";
 import { lessonDrivesStrings as labels } from "./lesson-strings.ts";

@@ -19,7 +19,8 @@ import { DrivesDrawing } from "./DrivesDrawing.tsx";
 import { countDriveFaults, type DriveDay, type DriveYear, drivesFacts, readDriveYear } from "./model.ts";
 import { drivesStrings as labels } from "./strings.ts";
 import "./drives.css";
-import type { ServiceView, ViewProps } from "../view.ts";
+import type { ServiceView } from "../service-view.ts";
+import type { ViewProps } from "../view.ts";
 
 const minuteUs = 60_000_000;
 const dayUs = 86_400_000_000;

@@ -7,7 +7,8 @@ import { FormulaComparison } from "../parts/FormulaComparison.tsx";
 import { Grid } from "../parts/Grid.tsx";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
-import type { ServiceView, ViewProps } from "../view.ts";
+import type { ServiceView } from "../service-view.ts";
+import type { ViewProps } from "../view.ts";
 import {
 	countCutOffFollowers,
 	countFollowers,

@@ -8,7 +8,7 @@ import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { useStore } from "../../state/store.ts";
 import { NodeButton } from "../drawing/NodeButton.tsx";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
-import type { DrawingProps } from "../view.ts";
+import type { DrawingProps } from "../service-view.ts";
 import { buildFileLocations, type FileLocations, fileLocationFacts, type RegionModel } from "./drawing-model.ts";
 import { lessonFilesStrings as labels } from "./lesson-strings.ts";
 import "../drawing/boxes.css";

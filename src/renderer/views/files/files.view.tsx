@@ -15,7 +15,8 @@ import { Legend, type LegendItem } from "../parts/Legend.tsx";
 import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
-import type { ServiceView, ViewProps } from "../view.ts";
+import type { ServiceView } from "../service-view.ts";
+import type { ViewProps } from "../view.ts";
 import {
 	type BlockRow,
 	type DriveBox,

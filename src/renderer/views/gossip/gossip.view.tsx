@@ -14,7 +14,8 @@ import { MiniChart } from "../parts/MiniChart.tsx";
 import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
-import type { ServiceView, ViewProps } from "../view.ts";
+import type { ServiceView } from "../service-view.ts";
+import type { ViewProps } from "../view.ts";
 import { type GossipMember, gossipFacts, type NamedRumour, type Rumour, readRumour, readRumours } from "./model.ts";
 
 const membersMax = 128;

@@ -10,7 +10,7 @@ import { useFactHistory } from "../drawing/use-fact-history.ts";
 import { useViewProps } from "../drawing/use-view-props.ts";
 import { captionEach, plain } from "../parts/captions.ts";
 import { selectFacts } from "../parts/members.ts";
-import type { DrawingProps } from "../view.ts";
+import type { DrawingProps } from "../service-view.ts";
 import { readHistory } from "./drawing-model.ts";
 import { historyStrings as labels } from "./lesson-strings.ts";
 import "./history-drawing.css";

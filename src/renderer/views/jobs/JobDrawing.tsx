@@ -8,7 +8,7 @@ import { useFactHistory } from "../drawing/use-fact-history.ts";
 import { Badge } from "../parts/Badge.tsx";
 import { Legend } from "../parts/Legend.tsx";
 import { viewStrings } from "../parts/strings.ts";
-import type { DrawingProps } from "../view.ts";
+import type { DrawingProps } from "../service-view.ts";
 import { findCheckpointHolders, type Lane, readJobLanes, stretchKinds } from "./lanes.ts";
 import type { JobRow } from "./model.ts";
 import { jobDrawingStrings as labels } from "./strings.ts";

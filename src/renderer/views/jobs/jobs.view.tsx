@@ -17,7 +17,8 @@ import { currentStateOf, type JobRow, jobFacts, readJobs, readTakeovers, type Ta
 import { jobsStrings as labels } from "./strings.ts";
 import "./jobs.css";
 import { memoRow } from "../parts/memo-row.ts";
-import type { ServiceView, ViewProps } from "../view.ts";
+import type { ServiceView } from "../service-view.ts";
+import type { ViewProps } from "../view.ts";
 
 const jobsMax = 12;
 const takeoversMax = 8;

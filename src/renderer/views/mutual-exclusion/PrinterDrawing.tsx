@@ -3,7 +3,7 @@ import type { ReactElement } from "react";
 import { SummarisedCluster } from "../drawing/SummarisedDrawing.tsx";
 import { useViewProps } from "../drawing/use-view-props.ts";
 import { Badge } from "../parts/Badge.tsx";
-import type { DrawingProps } from "../view.ts";
+import type { DrawingProps } from "../service-view.ts";
 import { captionContenders, captionPrinter } from "./captions.ts";
 import { mutexFacts, readContenders } from "./model.ts";
 

@@ -14,7 +14,8 @@ import { FormulaComparison } from "../parts/FormulaComparison.tsx";
 import { Grid, type GridRow } from "../parts/Grid.tsx";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
-import type { ServiceView, ViewProps } from "../view.ts";
+import type { ServiceView } from "../service-view.ts";
+import type { ViewProps } from "../view.ts";
 import {
 	type Contender,
 	computeMessageCost,

@@ -8,7 +8,7 @@ import { formatCoarseTime } from "../../../shared/time-text.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
-import type { DrawingProps } from "../view.ts";
+import type { DrawingProps } from "../service-view.ts";
 import { buildPairModel, type PairServerModel, type WriteArrow } from "./drawing-model.ts";
 import { pairFacts } from "./model.ts";
 import { PairDatabase } from "./PairDatabase.tsx";

@@ -4,7 +4,7 @@ import type { NodeState } from "../../../application/drawing/node-state.ts";
 import type { Selected } from "../../../application/lesson/selection.ts";
 import { useStore } from "../../state/store.ts";
 import { NodeIcon } from "../drawing/NodeIcon.tsx";
-import type { DrawingProps } from "../view.ts";
+import type { DrawingProps } from "../service-view.ts";
 import type { PairDrawingModel } from "./drawing-model.ts";
 
 export interface PartProps extends Pick<DrawingProps, "run" | "isInteractive"> {

@@ -23,7 +23,8 @@ import { Grid, type GridRow } from "../parts/Grid.tsx";
 import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
-import type { ServiceView, ViewProps } from "../view.ts";
+import type { ServiceView } from "../service-view.ts";
+import type { ViewProps } from "../view.ts";
 
 /** Display limits for conflicting and for recent records. */
 const conflictsMax = 12;

@@ -6,7 +6,7 @@ import { NodeButton } from "../drawing/NodeButton.tsx";
 import { listNodes } from "../drawing/node-models.ts";
 import { useRunTotal } from "../drawing/use-run-total.ts";
 import { StatusBadge } from "../parts/Badge.tsx";
-import type { DrawingProps } from "../view.ts";
+import type { DrawingProps } from "../service-view.ts";
 import { lessonProcessStrings as labels } from "./lesson-strings.ts";
 import "./processes.css";
 

@@ -2,7 +2,7 @@
 import type { ReactElement } from "react";
 import { SummarisedCluster } from "../drawing/SummarisedDrawing.tsx";
 import { useViewProps } from "../drawing/use-view-props.ts";
-import type { DrawingProps } from "../view.ts";
+import type { DrawingProps } from "../service-view.ts";
 import { captionCart, cartFacts, readQuorums } from "./captions.ts";
 import { lessonLeaderlessStrings as labels } from "./lesson-strings.ts";
 

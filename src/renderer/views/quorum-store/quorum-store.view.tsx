@@ -13,7 +13,8 @@ import { CartDrawing } from "./CartDrawing.tsx";
 import { quorumStrings as labels } from "./strings.ts";
 import "./quorum-store.css";
 import { StatusLine } from "../parts/StatusLine.tsx";
-import type { ServiceView, ViewProps } from "../view.ts";
+import type { ServiceView } from "../service-view.ts";
+import type { ViewProps } from "../view.ts";
 import {
 	type Hint,
 	type KeyReplicas,

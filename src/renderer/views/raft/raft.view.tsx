@@ -15,7 +15,8 @@ import "./raft.css";
 import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { memoRow } from "../parts/memo-row.ts";
 import { StatusLine } from "../parts/StatusLine.tsx";
-import type { ServiceView, ViewProps } from "../view.ts";
+import type { ServiceView } from "../service-view.ts";
+import type { ViewProps } from "../view.ts";
 import { explainLeadership, type Leadership } from "./leadership.ts";
 import { raftFacts, readServerRows, type ServerRow } from "./model.ts";
 

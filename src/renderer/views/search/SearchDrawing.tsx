@@ -7,7 +7,7 @@ import { exactHistoryQuery, useFactHistory } from "../drawing/use-fact-history.t
 import { Badge } from "../parts/Badge.tsx";
 import { ServerGrid } from "../parts/ServerGrid.tsx";
 import { viewStrings } from "../parts/strings.ts";
-import type { DrawingProps } from "../view.ts";
+import type { DrawingProps } from "../service-view.ts";
 import { idleCell, listSearches, readSearch, type SearchDuration } from "./model.ts";
 import { searchStrings as labels } from "./strings.ts";
 import "./search-drawing.css";

@@ -9,7 +9,7 @@ import { Scroll } from "../../parts/Scroll.tsx";
 import { useStore } from "../../state/store.ts";
 import { ClusterDrawing } from "../drawing/ClusterDrawing.tsx";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
-import type { DrawingProps } from "../view.ts";
+import type { DrawingProps } from "../service-view.ts";
 import { buildShellModel, noLeaders, shellModelFacts } from "./drawing-model.ts";
 import { lessonShellStrings as labels } from "./lesson-strings.ts";
 import type { HistoryEntry } from "./model.ts";

@@ -15,7 +15,8 @@ import { ShellDrawing } from "./ShellDrawing.tsx";
 import { shellStrings as labels } from "./strings.ts";
 import "./shell.css";
 import { memoRow } from "../parts/memo-row.ts";
-import type { ServiceView, ViewProps } from "../view.ts";
+import type { ServiceView } from "../service-view.ts";
+import type { ViewProps } from "../view.ts";
 import { Prompt } from "./Prompt.tsx";
 import { Xray } from "./Xray.tsx";
 

@@ -6,7 +6,7 @@ import { ClusterDrawing } from "../drawing/ClusterDrawing.tsx";
 import { ClusterWithTable } from "../drawing/ClusterWithTable.tsx";
 import { useViewProps } from "../drawing/use-view-props.ts";
 import { plain } from "../parts/captions.ts";
-import type { DrawingProps } from "../view.ts";
+import type { DrawingProps } from "../service-view.ts";
 import { type BankModel, buildBankModel } from "./drawing-model.ts";
 import { lessonBankStrings as labels } from "./lesson-strings.ts";
 import { snapshotFacts } from "./model.ts";

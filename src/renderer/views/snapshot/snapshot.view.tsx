@@ -13,7 +13,8 @@ import { snapshotStrings as labels } from "./strings.ts";
 import { listTimelineNotes } from "./timeline-notes.ts";
 import "./snapshot.css";
 import { StatusLine } from "../parts/StatusLine.tsx";
-import type { ServiceView, ViewProps } from "../view.ts";
+import type { ServiceView } from "../service-view.ts";
+import type { ViewProps } from "../view.ts";
 import { type Bank, checkSnapshot, readBank, readSnapshots, type SnapshotRow, snapshotFacts } from "./model.ts";
 
 const snapshotsMax = 5;

@@ -7,7 +7,7 @@ import { useStore } from "../../state/store.ts";
 import { NodeIcon } from "../drawing/NodeIcon.tsx";
 import { nodesRunning } from "../drawing/node-models.ts";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
-import type { DrawingProps } from "../view.ts";
+import type { DrawingProps } from "../service-view.ts";
 import { type FilmCity, type FilmModel, type FilmPart, readFilm } from "./drawing-model.ts";
 import { streamingFacts } from "./model.ts";
 import { streamingStrings } from "./strings.ts";

@@ -13,7 +13,8 @@ import { Player } from "./StreamingPlayer.tsx";
 import { Audiences, Caches, ServerHealthList } from "./StreamingServers.tsx";
 import { streamingStrings as labels } from "./strings.ts";
 import "./streaming.css";
-import type { ServiceView, ViewProps } from "../view.ts";
+import type { ServiceView } from "../service-view.ts";
+import type { ViewProps } from "../view.ts";
 import { readAudiences, readCaches, readPlayers, readServerHealth, streamingFacts } from "./model.ts";
 
 const hasViewers = (plan: Plan): boolean =>

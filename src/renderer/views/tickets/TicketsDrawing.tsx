@@ -5,7 +5,7 @@ import { useFactHistory } from "../drawing/use-fact-history.ts";
 import { useRunTotal } from "../drawing/use-run-total.ts";
 import { useViewProps } from "../drawing/use-view-props.ts";
 import { Badge } from "../parts/Badge.tsx";
-import type { DrawingProps } from "../view.ts";
+import type { DrawingProps } from "../service-view.ts";
 import { captionTickets, readTicketRows, type TicketRow } from "./captions.ts";
 import { lessonTicketsStrings as labels } from "./lesson-strings.ts";
 

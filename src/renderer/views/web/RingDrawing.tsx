@@ -3,7 +3,7 @@ import type { ReactElement } from "react";
 import { keyPlaced, ringBuilt } from "../../../os/balancer/fact-names.ts";
 import { useViewProps } from "../drawing/use-view-props.ts";
 import { selectFacts } from "../parts/members.ts";
-import type { DrawingProps } from "../view.ts";
+import type { DrawingProps } from "../service-view.ts";
 import { readShards } from "./drawing-model.ts";
 import { webStrings as labels } from "./lesson-strings.ts";
 import "./web-drawings.css";

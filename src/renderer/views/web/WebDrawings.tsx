@@ -8,7 +8,7 @@ import { SummarisedCluster } from "../drawing/SummarisedDrawing.tsx";
 import { useViewProps } from "../drawing/use-view-props.ts";
 import { captionEach, plain } from "../parts/captions.ts";
 import { listMembers, selectMemoryFacts } from "../parts/members.ts";
-import type { DrawingProps } from "../view.ts";
+import type { DrawingProps } from "../service-view.ts";
 import { readCachedVersions, readShards } from "./drawing-model.ts";
 import { webStrings as labels } from "./lesson-strings.ts";
 import "./web-drawings.css";

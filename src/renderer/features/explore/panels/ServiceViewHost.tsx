@@ -9,7 +9,8 @@ import { type EventSelection, SelectionContext } from "../../../views/parts/Fact
 import { MalformedFacts } from "../../../views/parts/MalformedFacts.tsx";
 import { OutageContext } from "../../../views/parts/outage-context.ts";
 import { viewStrings } from "../../../views/parts/strings.ts";
-import type { ServiceView, ViewProps } from "../../../views/view.ts";
+import type { ServiceView } from "../../../views/service-view.ts";
+import type { ViewProps } from "../../../views/view.ts";
 import { isSameRequest, LatestFactsFeed, type LatestFactsRequest } from "../state/latest-facts-feed.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isPlaying, type RunState, shownUs } from "../state/run-state.ts";
