@@ -3,12 +3,11 @@ import { findUnusedExports } from "./exports.ts";
 import { readTree, rootDirectory } from "./files.ts";
 
 /**
- * Exports used without an import: views and captions (globbed), Vitest setup files, the Electron stand-in (loaded by a
+ * Exports used without an import: views (globbed), Vitest setup files, the Electron stand-in (loaded by a
  * module hook), and the sandbox's part of the node program (loaded by the supervisor from the build).
  */
 const isUsedImplicitly = (path: string, name: string): boolean =>
 	(path.endsWith(".view.tsx") && name === "view") ||
-	(path.endsWith(".captions.ts") && name === "captions") ||
 	path.startsWith("test/support/setup/") ||
 	path === "src/main/threads/nodes/sandbox-part.ts" ||
 	path === "test/support/electron-double/electron.ts";

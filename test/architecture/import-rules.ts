@@ -90,8 +90,8 @@ const layers: readonly Layer[] = [
 	},
 	{
 		name: "src/main",
-		mayImport: ["src/os", "src/core", "src/application", "src/shared"],
-		reason: "the renderer and the preload script run in other processes",
+		mayImport: ["src/os", "src/core", "src/application", "src/shared", "src/renderer/views/run-captions.ts"],
+		reason: "the renderer and the preload script run in other processes; exports share only the pure captions",
 		forbidsNodeBuiltins: false,
 	},
 	{
@@ -159,6 +159,7 @@ const forbiddenPackages: readonly { readonly entry: string; readonly name: strin
 		name: "msgpackr",
 		reason: "the pool's threads must start before the simulator is loaded",
 	},
+	{ entry: "src/renderer/views/run-captions.ts", name: "react", reason: "exports load it without a window" },
 	{ entry: "src/main/web.ts", name: "electron", reason: "the web host must run without Electron installed" },
 	{
 		entry: "src/main/simulation/cluster-thread.ts",

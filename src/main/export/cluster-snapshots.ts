@@ -1,12 +1,14 @@
 /**
  * Computes cluster snapshots at several times in one pass over the log: node states, in-flight messages with their
- * outcomes, node roles and clock skew. Memory is bounded by the messages in flight.
+ * outcomes, node roles, captions and clock skew. Memory is bounded by the messages in flight.
  */
 
+import { describeScene, type TopologyScene } from "../../application/drawing/topology/topology-scene.ts";
 import type { PictureSentence, TopologyMessage } from "../../application/drawing/topology/topology-svg.ts";
 import { ClockHistory } from "../../core/clock-history.ts";
 import { roleResolver, serviceProfiles } from "../../os/profiles.ts";
 import { narrators } from "../../os/registry.ts";
+import { captionFactNames, captionScene, type RunCaptions, readCaptions } from "../../renderer/views/run-captions.ts";
 import { readUs, recordAtWord, recordKindWord } from "../../shared/events/event-record.ts";
 import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
 import { isActiveAt } from "../../shared/overview/health.ts";
@@ -26,6 +28,7 @@ export interface ClusterSnapshot {
 	readonly nodeRoles: NodeRoles;
 	readonly skewsUs: readonly number[];
 	readonly isLoadKnown: boolean;
+	readonly scene: TopologyScene;
 	/** The outage at that time, if there is one. */
 	readonly sentence: PictureSentence | undefined;
 }
@@ -33,6 +36,7 @@ export interface ClusterSnapshot {
 /** A snapshot whose messages are still being followed to the ends of their links. */
 interface PendingSnapshot extends Pick<ClusterSnapshot, "view" | "nodeRoles" | "sentence"> {
 	readonly list: FlightList;
+	readonly captions: RunCaptions | undefined;
 }
 
 function describeOutage({ health }: TurningPointFold, atUs: number): PictureSentence | undefined {
@@ -54,6 +58,8 @@ export function* snapshotsAt(
 	const facts = new LatestFacts();
 	const account = new TurningPointFold(plan, narrators);
 	const roleFactNames = new Set(roleResolver.factNameIndexes(plan));
+	const captionNames = new Set(captionFactNames(plan));
+	const hasFacts = header.detail !== "summary";
 	const pending: PendingSnapshot[] = [];
 	const takeSnapshot = (): void => {
 		const atUs = timesUs[pending.length] as number;
@@ -62,7 +68,8 @@ export function* snapshotsAt(
 		pending.push({
 			view: snapshot,
 			nodeRoles: roleResolver.resolve(plan, facts.entries(roleFactNames, queryEntriesMax), snapshot.nodes),
-			sentence: header.detail === "summary" ? undefined : describeOutage(account, atUs),
+			sentence: hasFacts ? describeOutage(account, atUs) : undefined,
+			captions: hasFacts ? readCaptions(plan, facts.entries(captionNames, queryEntriesMax), snapshot) : undefined,
 			list: tracker.list(snapshot, messagesInFlightMax),
 		});
 	};
@@ -82,11 +89,13 @@ export function* snapshotsAt(
 		if (facts.kindIds.has(words[start + recordKindWord] as number)) facts.onEvent(words, start, index);
 	}
 	while (pending.length < timesUs.length) takeSnapshot();
-	return pending.map(({ list, ...snapshot }, i) => {
+	return pending.map(({ list, captions, ...snapshot }, i) => {
 		const skewsUs = new ClockHistory(plan, header.seed, source.commands(branch))
 			.at(timesUs[i] as number)
 			.map(({ skewUs }) => skewUs);
-		return { ...snapshot, flights: list.flights, skewsUs, isLoadKnown: header.detail === "full" };
+		const cluster = { ...snapshot, flights: list.flights, skewsUs, isLoadKnown: header.detail === "full" };
+		const scene = describeScene({ ...cluster, plan });
+		return { ...cluster, scene: captions === undefined ? scene : captionScene(scene, captions) };
 	});
 }
 

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import { labIds, labPlan } from "../../../test/support/lab-run.ts";
 import { viewCases } from "../../../test/support/view-cases.ts";
@@ -6,7 +6,8 @@ import { lessonViewsOf } from "../../application/lesson/views.ts";
 import { serviceProfiles } from "../../os/profiles.ts";
 import { registry } from "../../os/registry.ts";
 import { compileLab } from "../../shared/lab/compile.ts";
-import { captionsForPlan, lessonDrawingOf, viewsByName, viewsForPlan } from "./registry.ts";
+import { captionsByName, lessonDrawingOf, viewsByName, viewsForPlan } from "./registry.ts";
+import { captionsForPlan } from "./run-captions.ts";
 
 vi.mock("uplot", () => ({ default: {} }));
 vi.hoisted(() => vi.stubGlobal("matchMedia", () => new EventTarget()));
@@ -14,6 +15,12 @@ vi.hoisted(() => vi.stubGlobal("matchMedia", () => new EventTarget()));
 test("the profiles of services name exactly the folders of the views", () => {
 	const named = serviceProfiles.flatMap(({ view }) => view ?? []);
 	expect(new Set(named)).toEqual(new Set(viewsByName.keys()));
+});
+
+test("all-captions.ts lists every file of captions", () => {
+	const paths = readdirSync("src/renderer/views", { recursive: true, encoding: "utf8" });
+	const names = paths.flatMap((path) => /([a-z-]+)\.captions\.ts$/.exec(path)?.[1] ?? []);
+	expect([...captionsByName.keys()]).toEqual(names.sort());
 });
 
 test("a lesson may name exactly the views that the page can draw", () => {

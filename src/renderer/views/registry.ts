@@ -1,8 +1,10 @@
-/** Discovers service views and captions by file name, so adding one needs no registration. */
+/** Discovers service views by file name, so adding one needs no registration. */
 import { serviceProfiles } from "../../os/profiles.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
+import { allCaptions } from "./all-captions.ts";
 import { HistoryDrawing } from "./history/HistoryDrawing.tsx";
 import { ProcessesDrawing } from "./processes/ProcessesDrawing.tsx";
+import { selectForPlan } from "./select-for-plan.ts";
 import type { ServiceView } from "./service-view.ts";
 import type { CaptionSource } from "./view.ts";
 import { RingDrawing } from "./web/RingDrawing.tsx";
@@ -30,9 +32,7 @@ export const viewsByName: ReadonlyMap<string, RegisteredView> = new Map(
 	}),
 );
 
-export const captionsByName = byFolder(
-	import.meta.glob<CaptionSource>("./*/*.captions.ts", { eager: true, import: "captions" }),
-);
+export const captionsByName: ReadonlyMap<string, CaptionSource> = new Map(Object.entries(allCaptions));
 
 /** Lesson drawings that belong to no service's view. */
 const generalDrawings: ReadonlyMap<string, ServiceView["LessonDrawing"]> = new Map([
@@ -48,28 +48,9 @@ const generalDrawings: ReadonlyMap<string, ServiceView["LessonDrawing"]> = new M
 export const lessonDrawingOf = (name: string): ServiceView["LessonDrawing"] =>
 	generalDrawings.get(name) ?? viewsByName.get(name)?.LessonDrawing;
 
-/** Services that others are built on or operated with. Each is a lab's subject only without the ones before it. */
-const supportingServices = ["files-blocks", "shell", "store", "store-load"];
-
-/** Those for services that run on at least one node of the plan, the lab's own subject first. */
-function selectForPlan<Item extends Pick<RegisteredView, "services">>(
-	plan: Plan,
-	items: Iterable<Item>,
-): readonly Item[] {
-	const usedServices = new Set(plan.nodes.flatMap(({ services }) => services.map(({ service }) => service)));
-	const rankOf = ({ services }: Item): number => supportingServices.findIndex((service) => services.includes(service));
-	return [...items]
-		.filter(({ services }) => services.some((service) => usedServices.has(service)))
-		.sort((a, b) => rankOf(a) - rankOf(b));
-}
-
 export function viewsForPlan(plan: Plan): readonly RegisteredView[] {
 	return selectForPlan(plan, viewsByName.values()).map((view) => {
 		const labels = view.labelsFor?.(plan);
 		return labels === undefined ? view : { ...view, ...labels };
 	});
-}
-
-export function captionsForPlan(plan: Plan): readonly CaptionSource[] {
-	return selectForPlan(plan, captionsByName.values());
 }

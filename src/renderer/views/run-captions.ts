@@ -1,16 +1,21 @@
-/** Merges the captions of all services of a lab into the labels of the run screen. Pure. */
+/** Merges the captions of all services of a lab into the labels of the run screen and of exports. Pure. */
 
 import { drawingLabels } from "../../application/drawing/labels.ts";
 import type { NodeLook, TopologyScene } from "../../application/drawing/topology/topology-scene.ts";
 import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { FactEntry } from "../../shared/projection/latest-facts.ts";
+import { allCaptions } from "./all-captions.ts";
 import { captionEach } from "./parts/captions.ts";
 import { leadershipCaptionStrings } from "./parts/strings.ts";
-import { captionsForPlan } from "./registry.ts";
-import type { Caption, CaptionProps, Captions } from "./view.ts";
+import { selectForPlan } from "./select-for-plan.ts";
+import type { Caption, CaptionProps, CaptionSource, Captions } from "./view.ts";
 
 export type RunCaptions = Pick<Captions, "byNode" | "formerLeaders" | "fill" | "conclusion">;
+
+export function captionsForPlan(plan: Plan): readonly CaptionSource[] {
+	return selectForPlan(plan, Object.values(allCaptions));
+}
 
 /** Indexes into the plan's names. */
 export function captionFactNames(plan: Plan): readonly number[] {

@@ -11,7 +11,8 @@
  * - `FactLink` and `useHighlight` (parts/FactLink.tsx) link a fact to its event and highlight causes and effects of the
  *   selection.
  * - The optional lesson drawing is in the same folder, built from the pieces in drawing/. Nothing here imports lesson/.
- * - `NAME.captions.ts` exports `captions`, which label the nodes of the topology. It reads the same model as the view.
+ * - `NAME.captions.ts` exports `captions`, which label the nodes of the topology. It reads the same model as the view,
+ *   and is listed in `all-captions.ts`.
  */
 import type { ComponentType } from "react";
 import type { LaneNote } from "../../application/drawing/timeline/lesson-timeline.ts";

@@ -1,0 +1,15 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { record, runCli } from "../../support/command-line.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "quorate-captions-"));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+test.each(["svg-topology", "html"])("%s labels the four followers of a healthy Raft cluster", async (format) => {
+	const path = join(folder, `${format}.quorate`);
+	await record(path, ["leader-election", "--free-play", "--until", "3s"]);
+	const { out } = await runCli(["export", path, "--format", format]);
+	expect(out.match(/>follower<\/text>/g)).toHaveLength(4);
+});
