@@ -43,7 +43,7 @@ export interface TopologySvgInput extends SceneSource {
 /** Fonts that are no wider than the layout assumes, unlike some systems' default. */
 const drawingFonts = "'IBM Plex Sans', Arial, 'Liberation Sans', Helvetica, sans-serif";
 const exportSize = { width: 860, height: 480 };
-const planSize = { width: 520, height: 280 };
+const planSize = { width: 520, heightMin: 260, heightPerRegion: 96 };
 const widthPxMin = 860;
 const marginPx = 14;
 const legend = { marginPx: 20, paddingPx: 9, rowPx: 22, fontPx: 12, symbolGapPx: 6, entryGapPx: 14 };
@@ -146,7 +146,10 @@ export function planSvg(
 		id = "plan",
 	}: Pick<TopologySvgInput, "palette" | "isInline" | "id"> & Pick<Heading, "title">,
 ): string {
-	const layout = layOutTopology({ plan, size: planSize, expanded: new Set(plan.nodes.keys()) });
+	// Regions are stacked. A layout that lacks height grows in both directions, and its text then becomes too small.
+	const height = Math.max(planSize.heightMin, plan.regions.length * planSize.heightPerRegion);
+	const size = { width: planSize.width, height };
+	const layout = layOutTopology({ plan, size, expanded: new Set(plan.nodes.keys()) });
 	const surface = new SvgSurface(id);
 	paintTopology({ surface, palette, layout }, describeStartingScene(plan, "up"));
 	const description = plan.nodes.map(({ name }) => name).join(", ");
