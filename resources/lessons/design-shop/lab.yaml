@@ -88,7 +88,7 @@ design:
           - { service: cart-server, config: { carts: memory, work: 45ms } }
     - id: db
       title: Database server
-      help: Holds a copy of the database, which works while a majority of its servers is running.
+      help: Runs the store, a replicated database that works while a majority of its servers is running.
       sole: The database has only one server.
       node:
         role: database

@@ -6,7 +6,7 @@ import { who } from "../../shared/overview/turning-point.ts";
 import { listText } from "../../shared/overview/turning-point-text.ts";
 import { tellProblemAtEnd } from "../common/period-narration.ts";
 import { narrateRequests } from "../common/request-narration.ts";
-import { pairService } from "./contract.ts";
+import { pairService, witnessService } from "./contract.ts";
 import { orderSpan } from "./customer.ts";
 import { recordWritten, roleChanged, writeRefused } from "./fact-names.ts";
 import { takeOverSpan } from "./server.ts";
@@ -99,8 +99,10 @@ class PairNarration {
 	}
 
 	#missingLinkDetail(server: number): string {
-		const isMissing = server >= 0 && isUnlinked(this.#run, { from: server, to: this.#peerOf(server) });
-		return isMissing ? "; there was no link between the two servers" : "";
+		const run = this.#run;
+		const voters = server < 0 ? [] : [this.#peerOf(server), ...run.nodesOf(witnessService)];
+		const unlinked = voters.find((to) => isUnlinked(run, { from: server, to }));
+		return unlinked === undefined ? "" : `; ${run.nameOf(server)} had no link to ${run.nameOf(unlinked)}`;
 	}
 
 	#peerOf(node: number): number {
