@@ -8,30 +8,35 @@ duration: 9s
 nodes:
   - name: ann
     role: client
-    position: [0.08, 0.3]
+    position: [0.08, 0.35]
     services:
       - { service: pair-customer, config: { prefers: 1, think: 50ms } }
   - name: bob
     role: client
-    position: [0.08, 0.7]
+    position: [0.08, 0.75]
     services:
       - { service: pair-customer, config: { prefers: 2, think: 50ms } }
-  - name: server-{n}
-    count: 2
+  - name: server-1
     role: server
-    positions: { from: [0.4, 0.22], to: [0.4, 0.78] }
+    position: [0.4, 0.25]
+    services:
+      - { service: pair, config: { guard: none, work: 40ms } }
+      - service: power-supply
+  - name: server-2
+    role: server
+    position: [0.4, 0.85]
     services:
       - { service: pair, config: { guard: none, work: 40ms } }
       - service: power-supply
   - name: database
     role: database
-    position: [0.92, 0.5]
+    position: [0.92, 0.55]
     services:
       - { service: pair-database, config: { tokens: ignored } }
 
 links:
-  - { between: [[ann, bob], server-*], latency: 8ms }
-  - { between: [server-*, database], latency: 2ms }
+  - { between: [[ann, bob], [server-1, server-2]], latency: 8ms }
+  - { between: [[server-1, server-2], database], latency: 2ms }
 
 checks:
   - id: one-writer
@@ -73,18 +78,18 @@ design:
           - service: power-supply
     - id: witness
       title: Witness
-      help: Casts the third vote for the guard quorum, or grants the lease. Link it to both servers.
+      help: Helps to decide which server is active. Link it to both, and set their guard to “quorum” or “lease”.
       max: 1
       sole: Unless the servers can vote for each other, neither stays active without the witness.
       node: { role: witness, services: [{ service: pair-witness, config: { leader: 600ms } }] }
     - id: power
       title: Power switch
-      help: Switches a server off for the guard stonith. Link it to both servers and to their power controllers.
+      help: Switches a server off if the guard is “stonith”. Link it to both servers and to their power controllers.
       max: 1
       node: { role: power, services: [{ service: power-switch }] }
     - id: bmc
       title: Power controller (BMC)
-      help: Cuts the power of one server. Link the first controller to the first server, and the second to the second.
+      help: Cuts the power of one server. Link bmc-1 to server-1, and bmc-2 to server-2.
       max: 2
       node: { role: power, services: [{ service: bmc }] }
   settings: [pair.guard, pair-database.tokens]

@@ -6,20 +6,20 @@ shows: In a rush of shoppers, answers come in time and no cart is lost.
 duration: 11s
 
 regions:
-  - { name: site, latency: 500us, position: [0.55, 0.5] }
+  - { name: site, latency: 500us, position: [0.62, 0.55] }
 
 nodes:
   # About 30 requests a second. One web server can answer 22, so the load needs two.
   - name: shoppers
     role: client
-    position: [0.08, 0.5]
+    position: [0.05, 0.4]
     services:
       - service: shoppers
         config: { target: "role:balancer", shoppers: 15, things: 16, arrive: 1s, think: 400ms, timeout: 1500ms }
   - name: balancer-1
     role: balancer
     region: site
-    position: [0.33, 0.25]
+    position: [0.42, 0.2]
     services:
       - service: balancer
         config:
@@ -33,7 +33,7 @@ nodes:
   - name: web-1
     role: web
     region: site
-    position: [0.8, 0.25]
+    position: [0.82, 0.2]
     services:
       - { service: cart-server, config: { carts: memory, work: 45ms } }
 
@@ -45,8 +45,8 @@ checks:
     expression: holds carts.nothingLost
     shows: Every confirmed item stays in its cart.
   - id: not-overloaded
-    expression: maxUtilisation of role:web <= 0.92 over 4s
-    shows: There are enough web servers, so that none is busy for more than 92% of any 4 seconds.
+    expression: maxUtilisation of role:web <= 0.95 over 5s
+    shows: There are enough web servers, so that none is busy for more than 95% of any 5 seconds.
   - id: served
     expression: answered 100% of carts.add within 5s
     shows: Every item is added within 5 seconds.
@@ -96,7 +96,7 @@ design:
           - { service: store, config: { electionTimeout: 300ms, heartbeat: 100ms } }
     - id: combined
       title: Web and database server
-      help: Does the work of both in one machine.
+      help: A web server that is also one of the database servers.
       cost: 2
       node:
         role: web

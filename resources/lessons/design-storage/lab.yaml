@@ -3,7 +3,7 @@ format: 1
 id: design-storage
 title: Storage that survives a region
 shows: Files still open after the loss of any one region and one more server.
-duration: 12s
+duration: 14s
 
 regions:
   - { name: oregon, latency: 500us, position: [0.15, 0.3] }
@@ -20,7 +20,7 @@ nodes:
     role: laptop
     position: [0.5, 0.9]
     services:
-      - { service: shell, config: { patience: 4s } }
+      - { service: shell, config: { patience: 5s } }
   - name: names-1
     role: names
     region: texas
@@ -43,17 +43,17 @@ links:
 
 scenario:
   - 2500ms ask laptop "save photo.jpg 40KB"
-  - 2500ms ask laptop "save thesis.pdf 40KB"
-  - 7s ask laptop "open photo.jpg"
-  - 7s ask laptop "open thesis.pdf"
+  - 2700ms ask laptop "save thesis.pdf 40KB"
+  - 8s ask laptop "open photo.jpg"
+  - 8s ask laptop "open thesis.pdf"
 
 checks:
   - id: saved
     expression: errors of shell.save == 0
     shows: Every file is saved, on at least two block servers.
   - id: opens
-    expression: answered 100% of shell.open within 4500ms after 6s
-    shows: Every file opens within 4.5 seconds.
+    expression: answered 100% of shell.open within 5500ms after 6s
+    shows: Every file opens within 5.5 seconds.
 
 freePlay:
   experiment: When the photo has been saved, crash all machines of one region, and then one more.
@@ -88,7 +88,7 @@ design:
           - service: files-blocks
     - id: combined
       title: Name and block server
-      help: Does the work of both in one machine.
+      help: A name server that also stores blocks.
       node:
         role: server
         services:

@@ -27,7 +27,7 @@ export interface DesignCase {
 	readonly fails?: readonly [level: (typeof designLevels)[number]["id"], ...checks: string[]];
 }
 
-export function taskLab(task: TaskId): LabText {
+function taskLab(task: TaskId): LabText {
 	const fileName = `resources/lessons/${task}/lab.yaml`;
 	return { fileName, guide: "", text: readFileSync(new URL(`../../../${fileName}`, import.meta.url), "utf8") };
 }

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { testSpec } from "../../../src/application/batch/test-spec.ts";
 import { testVerdict } from "../../../src/application/batch/test-verdict.ts";
+import { Choices } from "../../../src/core/fault-search/choices.ts";
 import { findFailureInline } from "../../../src/main/batch/inline-test.ts";
 import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
 import { lessonIds } from "../../../src/main/run/lesson-catalog.ts";
@@ -52,6 +53,19 @@ describe.each(designCases.map((design) => [design.task, design.title, design] as
 			});
 	},
 );
+
+test.each(firstSeeds(2, 40))("random storage design %i earns the levels that counting predicts", (seed) => {
+	const choices = new Choices(seed);
+	const draw = (counts: readonly number[]): number[] => [1, 2, 3, 4, 5].map(() => choices.pick(counts));
+	const [names, blocks] = [draw([0, 1, 1, 1, 1, 1, 2]), draw([0, 0, 1, 1, 2])];
+	const sum = (counts: readonly number[]): number => counts.reduce((a, b) => a + b);
+	const survives = (furtherLosses: number): boolean =>
+		sum(names) - Math.max(...names) - furtherLosses > sum(names) / 2 &&
+		blocks.filter((count) => count > 0).length > 1 + furtherLosses;
+	const levels = [sum(blocks) >= 2, survives(0), survives(1), sum(names) + sum(blocks) <= 9, false];
+	const verdict = testDesign({ task: "design-storage", title: "", design: { machines: { names, blocks } } }, seed);
+	expect(verdict.design?.levelsPassed, `names ${names}, blocks ${blocks}`).toBe(levels.indexOf(false));
+});
 
 describe("the explanation of a failed run", () => {
 	function explainDesign(design: DesignCase, edit = (text: string): string => text): string {
