@@ -31,6 +31,7 @@ test("a student sees why the first design fails, improves it across a reload, an
 	await page.getByRole("tabpanel", { name: "Test" }).getByText(diagnosis).waitFor();
 
 	await driver.button(/^Add Web server/).click();
+	await editor.drag("web-2", await editor.centreOf("Region west"));
 	await page.getByText("2 of 2 spent").waitFor();
 	expect(await driver.axe()).toEqual([]);
 	await page.getByText("Saved", { exact: true }).waitFor();

@@ -33,19 +33,19 @@ function check(editing: DesignEditing): void {
 	editing.setProblems(checkLab({ text: editing.state.text, services: registry.values() }).problems);
 }
 
-test("a part lands in the emptiest allowed region, and nothing else changes", () => {
+test("a part lands in the region of the last machine, and nothing else changes", () => {
 	const editing = open();
 	editing.add(addWeb);
-	const added = { name: "web-2", role: "web", region: "west", services: [{ service: "web-server" }] };
+	const added = { name: "web-2", role: "web", region: "east", services: [{ service: "web-server" }] };
 	expect(entries(editing, "nodes")).toEqual([...entries(open(), "nodes"), added]);
 	expect(entries(editing, "links")).toEqual(entries(open(), "links"));
 });
 
 test("a part lands in the selected region, and may exceed the budget", () => {
 	const editing = open(designs.oneRegion);
-	editing.selectNodes(["east"]);
+	editing.selectNodes(["west"]);
 	editing.add(addWeb);
-	expect(entries(editing, "nodes").at(-1)).toMatchObject({ name: "web-3", region: "east" });
+	expect(entries(editing, "nodes").at(-1)).toMatchObject({ name: "web-3", region: "west" });
 	expect(editing.design.get().cost).toBe(3);
 	editing.document.undo();
 	expect(editing.design.get().cost).toBe(2);

@@ -24,11 +24,6 @@ type Machines = readonly Machine[];
 const machinesOf = ({ text }: Draft, { task, catalogue }: DesignContext): Machines =>
 	reviewDesign(task, text, catalogue).machines;
 
-function emptiestRegion({ graph }: Draft, { rules }: DesignTask): string | undefined {
-	const sizeOf = (name: string): number => graph.vertices.filter(({ region }) => region === name).length;
-	return rules.regions?.toSorted((a, b) => sizeOf(a) - sizeOf(b))[0];
-}
-
 function copyOpenSettings(draft: Draft, task: DesignTask, { from, to }: Record<"from" | "to", Path>): void {
 	for (const { value: target, path } of mapsAt(draft.data, [...to, "services"])) {
 		const service = asText(target.service);
@@ -48,11 +43,14 @@ function addMachine(draft: Draft, edit: Extract<LabEdit, { kind: "addReadyPart" 
 	const { task } = context;
 	const { graph } = draft;
 	if (!task.rules.parts.some(({ id }) => id === edit.part)) refuse("fixed", "This task does not offer that part.");
-	const sibling = machinesOf(draft, context).findLast(({ part }) => part?.id === edit.part);
+	const machines = machinesOf(draft, context);
+	const sibling = machines.findLast(({ part }) => part?.id === edit.part);
 	const siblingPath = sibling && graph.vertex(sibling.name)?.path;
 	let number = 1;
 	while (graph.vertex(`${edit.part}-${number}`) !== undefined) number++;
-	const region = task.rules.regions?.find((name) => name === edit.region) ?? emptiestRegion(draft, task);
+	const { regions = [] } = task.rules;
+	// Spreading the machines over the regions would solve the task for the student.
+	const region = [edit.region, machines.at(-1)?.region, ...regions].find((name) => name && regions.includes(name));
 	// Without a position, the plan finds a free place within the region.
 	const position = region === edit.region ? edit.position : undefined;
 	const path = draft.insert(["nodes"], {
