@@ -68,6 +68,11 @@ export function ProgramStep({ block }: { readonly block: ProgramBlock }): ReactE
 					taskText={labTextOf(lesson.state.lesson, block)}
 					description={description}
 					actions={actions}
+					feedback={
+						!lesson.state.isAssigned && (
+							<LessonText text={block.feedback} blockIndex={lesson.state.step.blocks.length} />
+						)
+					}
 				/>
 			</Suspense>
 		);

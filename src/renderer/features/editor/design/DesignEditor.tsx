@@ -42,6 +42,8 @@ interface DesignProps {
 interface LessonParts {
 	readonly description: ReactNode;
 	readonly actions: ReactNode;
+	/** Shown with a test that has passed. */
+	readonly feedback: ReactNode;
 }
 
 /** Fills its parent, like the workbench. */
@@ -52,10 +54,14 @@ export function DesignEditor({ source, taskText, ...parts }: DesignSource & Less
 	return design === undefined ? null : <Panes design={design} {...parts} />;
 }
 
-function Panes({ design, description, actions }: DesignProps & LessonParts): ReactElement {
+function Panes({ design, description, actions, feedback }: DesignProps & LessonParts): ReactElement {
 	const app = useApp();
 	const { editing, source } = design;
 	const tab = useStore(design.store, (state) => state.tab);
+	const hasPassed = useStore(
+		design.test.store,
+		({ test }) => test.kind === "finished" && test.verdict.status === "passed",
+	);
 	const saveState = useStore(source.store, (state) => state.saveState);
 	useEditorShortcuts({ editing, save: () => source.keepVersion(), run: () => app.attempt(design.runTest()) });
 	return (
@@ -84,6 +90,7 @@ function Panes({ design, description, actions }: DesignProps & LessonParts): Rea
 					</Tabs.Content>
 					<Tabs.Content value="test" className="scroll workbench-test">
 						<DesignTest design={design} />
+						{hasPassed && feedback}
 					</Tabs.Content>
 					<Tabs.Content value="text" tabIndex={-1}>
 						<Text />

@@ -53,7 +53,7 @@ function Report({ design, report }: { readonly design: DesignController; readonl
 			)}
 			{verdict.explanation !== verdict.design?.diagnosis && <p className="soft">{verdict.explanation}</p>}
 			<LevelList test={report} running={undefined} onSelect={(id) => design.test.showLevel(id)} />
-			{level !== undefined && level.summary !== verdict.summary && (
+			{verdict.status !== "passed" && level !== undefined && level.summary !== verdict.summary && (
 				<p className="soft">
 					{level.title}: {level.summary}
 				</p>
