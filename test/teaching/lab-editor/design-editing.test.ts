@@ -84,6 +84,7 @@ test.each<[string, LabEdit | LabEdit[], RegExp]>([
 	["removing a given link", { kind: "disconnect", between: ["crowd", "door"] }, /crowd and door/],
 	["a link between regions", { kind: "connect", between: ["web-1", "web-2"] }, /no link between web-1 and web-2/],
 	["leaving the regions", { kind: "setRegion", names: ["web-1"], region: undefined }, /east or west/],
+	["moving a given node", { kind: "setRegion", names: ["door"], region: "east" }, /door is given/],
 	["a fixed setting", setting(0, "ratePerSecond", "1"), /crowd/],
 	["a machine too many", Array(2).fill({ kind: "addReadyPart", part: "pair" }), /at most 1/],
 	["a part of the lab editor", { kind: "addReadyPart", part: "raft-cluster" }, /does not offer/],

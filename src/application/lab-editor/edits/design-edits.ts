@@ -64,6 +64,7 @@ function addMachine(draft: Draft, edit: Extract<LabEdit, { kind: "addReadyPart" 
 }
 
 function addLink(draft: Draft, between: readonly [string, string], context: DesignContext): Path {
+	if (!context.task.rules.links?.length) refuse("fixed", "In this task, the machines need no links of their own.");
 	const ends = between.join(" and ");
 	if (draft.graph.edge(...between) !== undefined) refuse("exists", `${ends} already have a link.`);
 	const settings =
@@ -80,6 +81,8 @@ function performDesignEdit(draft: Draft, edit: LabEdit, context: DesignContext):
 		case "connect":
 			return addLink(draft, edit.between, context);
 		case "setRegion": {
+			const given = edit.names.find((name) => isGiven(task, name));
+			if (given !== undefined) refuse("fixed", `${given} is given, so you cannot change its region.`);
 			// A machine that is dragged out of the only region enlarges its frame.
 			if (edit.region === undefined && task.rules.regions?.length === 1) return undefined;
 			const moved = edit.names.map((name) => draft.graph.vertex(name) ?? refuseMissing());

@@ -1,8 +1,10 @@
 /** The lab editor for a design task: the task or its test on the left, and the parts and the plan beside it. */
+
 import * as Tabs from "@radix-ui/react-tabs";
 import { FlaskConical, Play, Redo2, Square, Undo2 } from "lucide-react";
 import { type ReactElement, type ReactNode, useEffect, useState } from "react";
 import { flushSync } from "react-dom";
+import { findNextSteps } from "../../../../application/lab-editor/advice/next-steps.ts";
 import { linkableTo } from "../../../../application/lab-editor/edits/design-edits.ts";
 import { reviewDesign } from "../../../../shared/design/review.ts";
 import { listNames } from "../../../../shared/lab/service-calls.ts";
@@ -22,7 +24,7 @@ import {
 	designTabs,
 	openDesign,
 } from "../state/design-controller.ts";
-import { type PlacedProblem, selectedEntry } from "../state/editing-state.ts";
+import { type PlacedProblem, pathKey, selectedEntry } from "../state/editing-state.ts";
 import { Text } from "../TextPane.tsx";
 import { DesignParts } from "./DesignParts.tsx";
 import { DesignSettings } from "./DesignSettings.tsx";
@@ -183,12 +185,23 @@ function DesignAdvice({ design }: DesignProps): ReactElement {
 			const action = { label: strings.editor.steps.link.button, run };
 			if (ends.length > 0) return { tone: "step", text: labels.unlinked(entry.label, listNames(ends)), action };
 		}
+		if (problem.cause?.code === "receiver-unreachable" && outline !== null) {
+			const step = findNextSteps(outline, editing.catalogue).find(
+				(each) => "path" in each && pathKey(each.path ?? []) === pathKey(problem.path),
+			);
+			const action = { label: labels.drawLink, run: () => editing.setTool("connect") };
+			if (step?.kind === "link")
+				return { tone: "warning", text: strings.editor.noPath(step.node, listNames(step.to)), action };
+		}
 		const goTo = (): void => {
 			// No form has a field for something fixed.
 			if (entry === undefined || fixedChanges.length > 0) flushSync(() => design.store.set({ tab: "text" }));
 			editing.goTo(problem);
 		};
-		const text = strings.editor.problem(problem, isTextShown ? undefined : entry?.label);
+		const text = strings.editor.problem(
+			problem,
+			isTextShown || entry === undefined ? undefined : editing.nameOf(entry),
+		);
 		return { tone: problem.severity, text, action: { label: strings.editor.goToProblem, run: goTo } };
 	};
 	const advice = [...problems, ...unfinished].map(describe);

@@ -22,7 +22,7 @@ export function DesignSettings({ editing }: { readonly editing: DesignEditing })
 	return (
 		<section key={pathKey(entry.path)} className="editor-settings" aria-label={strings.editor.settings}>
 			<div className="design-settings-head">
-				<h2>{strings.editor.settingsOf(entry.label)}</h2>
+				<h2>{strings.editor.settingsOf(editing.nameOf(entry))}</h2>
 				<button
 					type="button"
 					className="button quiet icon"

@@ -6,9 +6,16 @@ import {
 	forAllOfKind,
 	type ReviewedDesign,
 } from "../../../../application/lab-editor/edits/design-edits.ts";
-import type { Catalogue, EditResult, LabEdit, LabProblem } from "../../../../application/lab-editor/model.ts";
+import type {
+	Catalogue,
+	EditResult,
+	LabEdit,
+	LabProblem,
+	OutlineEntry,
+} from "../../../../application/lab-editor/model.ts";
 import { type DesignReview, reviewDesign } from "../../../../shared/design/review.ts";
 import { type DesignTask, isGiven } from "../../../../shared/design/task.ts";
+import { listNames } from "../../../../shared/lab/service-calls.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { type Drop, isError, selectedEntry } from "./editing-state.ts";
@@ -46,6 +53,12 @@ export class DesignEditing extends LabEditing {
 	get reviewed(): ReviewedDesign | null {
 		const { outline } = this.state;
 		return outline && { task: this.task, outline, machines: this.design.get().machines };
+	}
+
+	/** Names a group by its members, because a student need not know patterns such as `server-{n}`. */
+	nameOf(entry: OutlineEntry): string {
+		const members = this.state.outline?.vertices.filter((vertex) => vertex.entry === entry) ?? [];
+		return members.length === 0 ? entry.label : listNames(members.map(({ name }) => name));
 	}
 
 	override add(edit: LabEdit, drop?: Drop): void {

@@ -25,14 +25,15 @@ export const designStrings = {
 		changeAll: (count: number) => `Change all ${count} nodes of this kind`,
 		closeSettings: "Close the settings",
 		cannotStart: (missing: string) => `This machine cannot start without ${missing}.`,
-		unlinked: (node: string, others: string) => `${node} has no link yet. You may connect it to ${others}.`,
+		unlinked: (node: string, others: string) => `${node} is not connected yet. You may link it to ${others}.`,
+		drawLink: "Draw a link",
 		ready: "Click or drag a part to add it. Select a node to change its settings.",
 		correctFirst: "First correct the problem that is shown below the plan.",
 		tooLong: (charsMax: number) => `This text is not saved. A design has at most ${pluralise(charsMax, "character")}.`,
 
 		versions: "Versions",
 		startAgain: "Start again",
-		noVersions: "Each design that you test is kept here.",
+		noVersions: "The last designs that you tested appear here.",
 		version: (number: number, parts: readonly string[]) => [`Version ${number}`, ...parts].join(", "),
 
 		play: "Play freely",
