@@ -112,3 +112,7 @@ test("a machine that lacks its partner is told so in the words of a design", () 
 		expect.stringMatching(/^This machine cannot start without/),
 	]);
 });
+
+test("the plan marks the given nodes, and those of them that have an open setting", () => {
+	expect(["crowd", "door", "web-1"].map((name) => open().noteOn(name))).toEqual(["given", "given, adjustable", ""]);
+});

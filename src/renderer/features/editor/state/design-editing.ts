@@ -76,7 +76,11 @@ export class DesignEditing extends LabEditing {
 	}
 
 	override noteOn(node: string): string {
-		return isGiven(this.task, node) ? labels.given : "";
+		if (!isGiven(this.task, node)) return "";
+		const { services = [] } = this.state.outline?.vertices.find(({ name }) => name === node)?.entry ?? {};
+		const { settings = [] } = this.task.rules;
+		const isAdjustable = services.some(({ service }) => settings.some((open) => open.startsWith(`${service}.`)));
+		return isAdjustable ? labels.givenAdjustable : labels.given;
 	}
 
 	override offersRegion(nodes: readonly string[], region: string | undefined): boolean {

@@ -20,6 +20,7 @@ export const designStrings = {
 		spent: (cost: number, budget: number) =>
 			cost > budget ? `${cost} of ${budget}: ${cost - budget} over` : `${cost} of ${budget} spent`,
 		given: "given",
+		givenAdjustable: "given, adjustable",
 		aboutGiven: "This node is given. It costs nothing and never fails, and you cannot remove it.",
 		aboutFixed: "The task fixes these settings.",
 		changeAll: (count: number) => `Change all ${count} nodes of this kind`,
