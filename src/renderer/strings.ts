@@ -7,6 +7,7 @@ import { assignmentStrings } from "./features/assignments/strings.ts";
 import { batchStrings } from "./features/batches/strings.ts";
 import { unsavedWorkStrings } from "./features/connection-lost/strings.ts";
 import { designStrings } from "./features/editor/strings/design.ts";
+import { makeTaskStrings } from "./features/editor/strings/make-task.ts";
 import { paletteStrings } from "./features/editor/strings/palette.ts";
 import { scenarioStrings } from "./features/editor/strings/scenario.ts";
 import { settingStrings } from "./features/editor/strings/settings.ts";
@@ -62,6 +63,7 @@ export const strings = {
 	...lessonTextStrings,
 	...scenarioStrings,
 	...editorStrings,
+	makeTask: makeTaskStrings,
 	...settingStrings,
 	...paletteStrings,
 	...batchStrings,

@@ -26,7 +26,7 @@ const sharedLevels: Levels = [
 const applicationLevels: Levels = [
 	["program-check"],
 	["batch", "drawing", "lab-editor", "lesson", "session"],
-	["assignment"],
+	["assignment", "design-task"],
 	["marking"],
 	["contract"],
 ];

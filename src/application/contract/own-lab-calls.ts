@@ -1,5 +1,6 @@
 /** Calls for user-supplied lab files, which are opened like sessions and may change while open. Pure. */
 import { bytes, count, durationUs, type Infer, labId, text, z } from "../../shared/encoding/schema.ts";
+import { taskEdits, taskLimits } from "../design-task/task-edits.ts";
 
 /** Assigned by the lab service and valid until it exits. */
 export const ownLabId = z.string().regex(/^o[1-9]\d{0,9}$/);
@@ -25,5 +26,24 @@ export const ownLabCalls = {
 	"ownLabs.open": {
 		request: z.strictObject({ own: ownLabId.nullable(), name: text(255), bytes: bytes(ownLabBytesMax) }),
 		reply: z.strictObject({ lab: ownLabView }),
+	},
+	/**
+	 * Makes a design task from a lab, and adds it to the library if the lab passes it and the starting design fails.
+	 * Otherwise the error `usage` says what to change.
+	 */
+	"editor.makeTask": {
+		request: z.strictObject({
+			/** Gives the lesson's id. */
+			name: text(taskLimits.titleChars),
+			labText: text(ownLabBytesMax),
+			edits: taskEdits,
+			/** What to do if the library has a lesson with that id. `ask` replies `taken`, before any test. */
+			ifTaken: z.enum(["ask", "replace", "keepBoth"]),
+		}),
+		reply: z.discriminatedUnion("kind", [
+			z.strictObject({ kind: z.literal("taken"), lesson: labId }),
+			/** The levels that the starting design passes have the weight 0. */
+			z.strictObject({ kind: z.literal("saved"), lesson: labId, startLevelCount: count }),
+		]),
 	},
 } as const;

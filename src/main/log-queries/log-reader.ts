@@ -49,6 +49,7 @@ import { findMessagesInRange } from "./messages.ts";
 import { findNeighbours } from "./neighbours.ts";
 import { OpenLogs } from "./open-logs.ts";
 import { queryEventPage, singleEventPage } from "./pages.ts";
+import { prepareTask } from "./prepare-task.ts";
 import type { QueryHooks, QueryName, QueryParams, QueryResult } from "./reader-protocol.ts";
 import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 import { lastEventUs, type StateIndex } from "./state-index.ts";
@@ -246,6 +247,7 @@ export class LogReader {
 		prepareSweep: ({ lab, spec }) => prepareSweep(withSweptSettings(lab, spec), spec),
 		prepareSearch: ({ lab, spec }) => prepareSearch(lab, spec),
 		designLab: (texts) => buildDesignLab(texts),
+		prepareTask,
 		savedBatch: ({ path }) => readSavedBatch(path),
 		setup: ({ plan, labText }) => {
 			const {

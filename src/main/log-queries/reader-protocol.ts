@@ -7,6 +7,7 @@ import type { SweepSpec } from "../../application/batch/sweep-spec.ts";
 import type { CallName, CallReply, CallRequest } from "../../application/contract/calls.ts";
 import type { CausesView } from "../../application/contract/cause-calls.ts";
 import type { CouplingReport } from "../../application/contract/coupling.ts";
+import type { TaskSource } from "../../application/design-task/derive-task.ts";
 import type { NoteChange, RecordedCommand, SessionBranch, SessionHeader } from "../../application/session/session.ts";
 import type { Omission } from "../../core/fault-search/omitted-faults.ts";
 import type { SerialisedError } from "../../shared/errors.ts";
@@ -27,6 +28,7 @@ import type { LogLocation } from "../session-store/log-location.ts";
 import type { RunTask } from "../simulation/cluster-protocol.ts";
 import type { ProgressListener } from "../threads/worker-protocol.ts";
 import type { StoredLab, UserLabResult } from "./labs.ts";
+import type { PreparedTask } from "./prepare-task.ts";
 
 export type LogCall = Exclude<CallName & `log.${string}`, "log.compare">;
 /** The contract's log calls, with the run id replaced by the `location` of its log. */
@@ -102,6 +104,7 @@ interface OtherQueries {
 		readonly params: { readonly lab: LabText; readonly spec: SweepSpec };
 		readonly result: SweepSetup;
 	};
+	readonly prepareTask: { readonly params: TaskSource; readonly result: PreparedTask };
 	readonly prepareSearch: {
 		readonly params: { readonly lab: LabText; readonly spec: SearchSpec };
 		readonly result: SearchSetup;

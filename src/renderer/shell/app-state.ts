@@ -20,7 +20,7 @@ export type Dialog =
 	| { readonly kind: "keys" }
 	| { readonly kind: "export" | "sweep" | "search" }
 	| { readonly kind: "emptyTrash"; readonly sessions: number; readonly bytes: number }
-	| { readonly kind: "makeAssignment" }
+	| { readonly kind: "makeAssignment" | "makeTask" }
 	| { readonly kind: "correctKey" }
 	| { readonly kind: "markingRules" }
 	| { readonly kind: "reconciliation" }

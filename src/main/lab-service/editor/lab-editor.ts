@@ -25,6 +25,7 @@ import { WriteLock } from "../library/write-lock.ts";
 import type { ReadyThreads } from "../runs/ready-threads.ts";
 import type { Runs } from "../runs/runs.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
+import { makeDesignTask } from "./design-tasks.ts";
 import { Drafts } from "./drafts.ts";
 import { FolderWatch } from "./folder-watch.ts";
 import { encodeLab, requireEditable } from "./lab-bytes.ts";
@@ -101,7 +102,7 @@ export class LabEditor {
 	}
 
 	handlers(): CallHandlers<EditorCall> {
-		const { files, runs, reader, onChange } = this.#dependencies;
+		const { library, files, runs, reader, onChange } = this.#dependencies;
 		return {
 			"editor.services": () => ({ services: describeServices() }),
 			"editor.check": async ({ place, ...request }, _, signal) => {
@@ -130,6 +131,14 @@ export class LabEditor {
 			"editor.locateProgram": async ({ place, path }) => ({ path: await this.#labs.locateProgram(place, path) }),
 			"editor.trash": async ({ lab }) => ({ trashed: await this.#labs.trash(lab).finally(onChange) }),
 			"editor.restore": async ({ trashed }) => ({ lab: await this.#labs.restore(trashed).finally(onChange) }),
+			"editor.makeTask": (request, connection, signal) =>
+				makeDesignTask(request, {
+					library,
+					reader,
+					signal,
+					lock: this.#lock,
+					onProgress: (progress) => connection.push("taskProgress", progress),
+				}).finally(onChange),
 			"editor.scenario": async ({ runId }, _, signal) => {
 				const { plan, labText } = runs.get(runId);
 				return reader.query("scenario", { location: await runs.locateLog(runId), plan, labText }, { signal });

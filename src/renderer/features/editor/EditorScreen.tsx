@@ -10,6 +10,7 @@ import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { Workbench } from "../workbench/Workbench.tsx";
 import { EditingContext, useEditingState } from "./context.ts";
+import { MakeTaskDialog } from "./design-task/MakeTaskDialog.tsx";
 import { Palette } from "./Palette.tsx";
 import { PlanPane } from "./PlanPane.tsx";
 import { SettingsPane } from "./SettingsPane.tsx";
@@ -114,8 +115,16 @@ function LabScreen({ editor }: EditorProps): ReactElement {
 					</div>
 				</main>
 			</div>
+			<MakeTaskDialog />
 		</EditingContext>
 	);
+}
+
+/** The dialog needs a valid lab, and the last edit may not have been checked yet. */
+async function makeTask(app: AppController, editor: EditorController): Promise<void> {
+	const { text } = editor.editing.state;
+	if ((await editor.runRequest()) === undefined) app.notify("note", strings.makeTask.finishFirst);
+	else if (text === editor.editing.state.text) app.openDialog({ kind: "makeTask" });
 }
 
 function Header({ editor }: EditorProps): ReactElement {
@@ -157,6 +166,11 @@ function Header({ editor }: EditorProps): ReactElement {
 			{hasPrograms && (
 				<button type="button" className="button" onClick={() => void editor.openProgram()}>
 					<Code aria-hidden="true" /> {labels.editProgram}
+				</button>
+			)}
+			{canRun && !hasPrograms && (
+				<button type="button" className="button quiet make-task-button" onClick={() => void makeTask(app, editor)}>
+					{strings.makeTask.open}
 				</button>
 			)}
 			{canRun && (
@@ -210,6 +224,9 @@ function SaveButtons({ editor }: EditorProps): ReactElement {
 						</Menu.Item>
 						<Menu.Item className="menu-item" onSelect={() => void exportFile()}>
 							{labels.exportFile}
+						</Menu.Item>
+						<Menu.Item className="menu-item" onSelect={() => void makeTask(app, editor)}>
+							{strings.makeTask.open}
 						</Menu.Item>
 					</Menu.Content>
 				</Menu.Portal>

@@ -1,0 +1,228 @@
+/** Derives a design task and its model design from a lab and the teacher's form. Compiles, but runs nothing. Pure. */
+import { checkSentence } from "../../shared/check/check-sentence.ts";
+import { parseRule } from "../../shared/command/command-rule.ts";
+import { reviewDesign } from "../../shared/design/review.ts";
+import { composeDesign, readTask } from "../../shared/design/task.ts";
+import { findTaskProblems } from "../../shared/design/task-check.ts";
+import { QuorateError } from "../../shared/errors.ts";
+import { compileLab } from "../../shared/lab/compile.ts";
+import { type LabProblem, LabProblemsError } from "../../shared/lab/problems.ts";
+import { isProgramReference } from "../../shared/lab/program-references.ts";
+import { designLimits, designSchema } from "../../shared/lab/schema.ts";
+import { namesNodes } from "../../shared/lab/service-calls.ts";
+import type { ServiceInfo } from "../../shared/lab/services.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import type { ServiceProfile } from "../../shared/service/profile.ts";
+import { formatDurationText } from "../../shared/time-text.ts";
+import { formatDurationUs, tryParseDurationUs } from "../../shared/units.ts";
+import { freeName } from "../lab-editor/edits/free-name.ts";
+import { findReferences } from "../lab-editor/edits/references.ts";
+import type { Vertex } from "../lab-editor/lab-graph.ts";
+import { asMap, isSameValue, mapsAt, type RawMap, rawAt, stringsWithin } from "../lab-editor/raw-data.ts";
+import {
+	type DividedLab,
+	formatYaml,
+	namesMachine,
+	nodeTemplate,
+	pickKeys,
+	readModelLab,
+	settingsOf,
+	withoutSettings,
+} from "./model-lab.ts";
+import type { TaskEdits } from "./task-edits.ts";
+import { taskTimes } from "./task-faults.ts";
+import { fillTaskForm, type TaskForm, ticked } from "./task-form.ts";
+
+export interface TaskSource {
+	readonly id: string;
+	readonly labText: string;
+	readonly edits: TaskEdits;
+}
+
+export interface DerivedTask {
+	readonly title: string;
+	readonly goal: string;
+	/** Lab texts. */
+	readonly task: string;
+	readonly model: string;
+}
+
+function refuse(message: string): never {
+	throw new QuorateError("usage", message);
+}
+
+/** Labs cannot escape `${name}`, so a space keeps it from being a parameter. */
+const asLabText = (text: string): string => text.replaceAll("${", "$ {");
+
+function findNamedMachine(lab: DividedLab, node: Vertex): string | undefined {
+	for (const { value: service } of mapsAt(nodeTemplate(lab, node), ["services"]))
+		for (const setting of settingsOf(lab, service)) {
+			const value = asMap(service.config)[setting.key];
+			const names = setting.type.kind === "serverWeights" ? Object.keys(asMap(value)) : [];
+			if (namesNodes(setting)) names.push(...stringsWithin(value).map((name) => name.value));
+			const name = names.find((target) => namesMachine(lab, target));
+			if (name !== undefined)
+				return `The setting “${setting.label}” of ${node.name} names ${name}, which a student could remove. Make ${name} given, or change that setting.`;
+		}
+	return undefined;
+}
+
+/** Why this lab, with these given nodes, cannot become a task. */
+export function findObstacle({ lab, spans }: TaskForm): string | undefined {
+	if (lab.nodes.some(({ services }) => services.some(isProgramReference)))
+		return "This lab runs a program of your own. A design task can use only the built-in services.";
+	if (spans.length === 0)
+		return "No given node sends requests, so the task cannot check that users are served. Add a client, and make it given.";
+	if (lab.machines.length === 0) return "All nodes are given, so there is nothing left to design.";
+	if (lab.machines.length > designLimits.machines)
+		return `Your lab has ${lab.machines.length} machines, but a design can have at most ${designLimits.machines}.`;
+	const distant = lab.machines.find((machine) => nodeTemplate(lab, machine).latency !== undefined);
+	if (distant !== undefined) return `${distant.name} has its own latency to its region. Clear that, or make it given.`;
+	return lab.nodes.map((node) => findNamedMachine(lab, node)).find((reason) => reason !== undefined);
+}
+
+function requireComplete(form: TaskForm): void {
+	const obstacle = findObstacle(form);
+	if (obstacle !== undefined) refuse(obstacle);
+	if ([form.title, form.goal, ...form.kinds.map(({ title }) => title)].some(({ value }) => value.trim() === ""))
+		refuse("Fill in the goal and all titles.");
+	if (ticked(form.faults).length === 0) refuse("Select at least one fault to survive.");
+	if (form.modelCost > Number(form.budget.value))
+		refuse(`Your lab costs ${form.modelCost}, which is more than the budget. Raise the budget.`);
+}
+
+/** The lab's network with only these nodes, each in an entry of its own. */
+function networkOf(lab: DividedLab, nodes: readonly Vertex[], resetSettings: readonly string[]): RawMap {
+	const entries = nodes.map((node) => ({
+		name: node.name,
+		...(node.region !== undefined && { region: node.region }),
+		...(node.position !== undefined && { position: node.position.map((at) => Number(at.toFixed(3))) }),
+		...withoutSettings(nodeTemplate(lab, node), resetSettings),
+	}));
+	const absent = lab.nodes.filter((node) => !nodes.includes(node)).map(({ name }) => name);
+	const links = lab.graph.edges
+		.filter(({ path, between }) => path[0] === "links" && !between.some((end) => absent.includes(end)))
+		.map(({ path, between }) => ({ ...asMap(rawAt(lab.data, path)), between }));
+	return { ...pickKeys(lab.data, ["regions", "switches"]), nodes: entries, links };
+}
+
+/** Students may link whatever kinds the lab links, with the lab's values. */
+function allowedLinks({ lab, kinds }: TaskForm): readonly RawMap[] {
+	const kindOf = (end: string) => kinds.find(({ members }) => members.some(({ name }) => name === end));
+	const allowed = new Map<string, { readonly name: string; readonly ends: string[]; readonly values: RawMap }>();
+	for (const { path, between } of lab.graph.edges) {
+		if (path[0] !== "links" || !between.some(kindOf)) continue;
+		const { between: _, ...values } = asMap(rawAt(lab.data, path));
+		const link = { name: between.join(" – "), ends: between.map((end) => kindOf(end)?.id ?? end), values };
+		const key = link.ends.toSorted().join();
+		const first = allowed.get(key) ?? link;
+		if (!isSameValue(first.values, values))
+			refuse(`The links ${first.name} and ${link.name} join the same kinds of node. Give them the same settings.`);
+		allowed.set(key, first);
+	}
+	return [...allowed.values()].map(({ ends, values }) => ({ between: ends, ...values }));
+}
+
+/** The regions of the lab's machines, and those that it leaves empty. */
+function allowedRegions({ plan, nodes, machines }: DividedLab): readonly string[] {
+	const homeless = machines.filter(({ region }) => region === undefined);
+	if (homeless.length === machines.length) return [];
+	if (homeless[0] !== undefined)
+		refuse(`${homeless[0].name} is in no region, unlike other machines. Move it into one, or make it given.`);
+	const hasAny = (name: string, list: readonly Vertex[]): boolean => list.some(({ region }) => region === name);
+	return plan.regions.filter((name) => hasAny(name, machines) || !hasAny(name, nodes));
+}
+
+function designSection(form: TaskForm): RawMap {
+	const regions = allowedRegions(form.lab);
+	const section = {
+		budget: Number(form.budget.value),
+		given: ticked(form.given).flatMap(({ nodes }) => nodes.map(({ name }) => name)),
+		...(regions.length > 0 && { regions }),
+		parts: form.kinds.map(({ id, title, cost, template }) => ({
+			id,
+			title: asLabText(title.value),
+			cost: Number(cost.value),
+			node: template,
+		})),
+		settings: form.openSettings,
+		links: allowedLinks(form),
+		faults: ticked(form.faults).map(({ label, commands }) => ({ shows: asLabText(label), commands })),
+		randomDelay: formatDurationUs(taskTimes(form.lab.description.durationUs).randomDelayUs),
+	};
+	const [issue] = designSchema.safeParse(section).error?.issues ?? [];
+	return issue === undefined ? section : refuse(`Check the ${String(issue.path[0])} of the task: ${issue.message}.`);
+}
+
+/** The scenario's requests to given nodes. Its other commands are faults and their repairs. */
+function workloadOf(lab: DividedLab, plan: Plan): readonly string[] {
+	return plan.story
+		.filter(({ line }) => parseRule(line, plan).template.kind === "ask")
+		.map(({ atUs, line }) => `${formatDurationUs(atUs)} ${line}`)
+		.filter((line) => !findReferences({ scenario: [line] }, []).some(({ target }) => namesMachine(lab, target)));
+}
+
+function checksOf(
+	{ lab, checks, span, servedPercent, limit }: TaskForm,
+	services: readonly ServiceInfo[],
+): readonly RawMap[] {
+	const { faultAtUs, randomDelayUs } = taskTimes(lab.description.durationUs);
+	const fromUs = faultAtUs + randomDelayUs;
+	const remainingUs = lab.description.durationUs - fromUs;
+	const limitUs = tryParseDurationUs(limit.value);
+	if (limitUs === undefined || limitUs <= 0 || limitUs >= remainingUs)
+		refuse(
+			`The time limit must be more than 0 and less than ${formatDurationText(remainingUs)}, because the run ends then.`,
+		);
+	const served = `answered ${Number(servedPercent.value)}% of ${span?.name} within ${formatDurationUs(limitUs)} after ${formatDurationUs(fromUs)}`;
+	const servedId = freeName("users-served", (name) => checks.some(({ id }) => id === name));
+	return [
+		{ id: servedId, expression: served, shows: checkSentence(served, services) },
+		...ticked(checks).map(({ id, expression, label }) => ({ id, expression, shows: label })),
+	];
+}
+
+/** Leaves out the positions, because the teacher never sees the generated files. */
+function refuseProblems(heading: string, problems: readonly LabProblem[]): void {
+	if (problems.length > 0) refuse([heading, ...new Set(problems.map(({ message }) => message))].join("\n"));
+}
+
+/** @throws QuorateError `usage` with what the teacher should change; `lab-invalid` if the lab has errors */
+export function deriveTask(
+	{ id, labText, edits }: TaskSource,
+	services: readonly (ServiceInfo & ServiceProfile)[],
+): DerivedTask {
+	const compile = (text: string, heading: string): Plan => {
+		try {
+			return compileLab({ text, fileName: "lab.yaml", services }).plan;
+		} catch (error) {
+			if (error instanceof LabProblemsError) refuseProblems(heading, error.problems);
+			throw error;
+		}
+	};
+	const catalogue = services.map(({ invariants: _, ...service }) => service);
+	const form = fillTaskForm(readModelLab(labText, catalogue), edits);
+	requireComplete(form);
+	const { lab } = form;
+	const title = form.title.value.trim();
+	const goal = form.goal.value.trim();
+	const timing = pickKeys(lab.data, ["duration", "exploreRaces"]);
+	const head = { format: 1, id, title: asLabText(title), shows: asLabText(goal), ...timing };
+	const leftOut = form.kinds.flatMap(({ members, startCount }) => members.slice(Number(startCount.value)));
+	const startNodes = lab.nodes.filter((node) => !leftOut.includes(node));
+	const model = formatYaml({ ...head, ...networkOf(lab, lab.nodes, []) });
+	const task = formatYaml({
+		...head,
+		// The model's values of the open settings would give the solution away.
+		...networkOf(lab, startNodes, form.openSettings),
+		scenario: workloadOf(lab, compile(labText, "The lab has errors.")),
+		checks: checksOf(form, services),
+		design: designSection(form),
+	});
+	const plan = compile(task, "The starting design cannot run. Start with more machines, or open fewer settings.");
+	const unfit = "This lab does not fit the rules of a design task.";
+	refuseProblems(unfit, findTaskProblems(task, plan, services));
+	refuseProblems(unfit, reviewDesign(readTask(task), model, services).problems);
+	compile(composeDesign({ task, design: model }), unfit);
+	return { title, goal, task, model };
+}

@@ -1,0 +1,129 @@
+/** A lab as the model design of a task: without parameters, and with roles in place of the names of machines. Pure. */
+import { selectNodes } from "../../shared/check/check-nodes.ts";
+import { mergeMeasures, type ServiceSpan } from "../../shared/check/service-measures.ts";
+import { required } from "../../shared/errors.ts";
+import { describeLab, readWithDefaults } from "../../shared/lab/compile.ts";
+import type { LabDescription } from "../../shared/lab/describe.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { substituteNumber } from "../../shared/lab/topology.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import { findReferences } from "../lab-editor/edits/references.ts";
+import { type LabGraph, readGraph, type Vertex } from "../lab-editor/lab-graph.ts";
+import type { Catalogue } from "../lab-editor/model.ts";
+import { readOutline } from "../lab-editor/outline.ts";
+import { outlinePlan } from "../lab-editor/outline-plan.ts";
+import { asList, asMap, asText, type RawMap, rawAt, stringsWithin } from "../lab-editor/raw-data.ts";
+import { pairLines } from "../lab-editor/text/yaml-format.ts";
+
+export interface ModelLab {
+	readonly description: LabDescription;
+	/** Parameters have their defaults, and every node with a service has a role. */
+	readonly data: RawMap;
+	readonly graph: LabGraph;
+	/** In the order of the plan. */
+	readonly nodes: readonly Vertex[];
+	/** Only resolves names; it cannot be run. */
+	readonly plan: Plan;
+	/** Those that the nodes run. */
+	readonly services: Catalogue;
+	/** Of all services, because a shell also records those of others. */
+	readonly spans: readonly ServiceSpan[];
+}
+
+/** A lab whose nodes are divided into given ones and machines. */
+export interface DividedLab extends ModelLab {
+	readonly machines: readonly Vertex[];
+}
+
+export function formatYaml(data: RawMap): string {
+	const lines = Object.entries(data).flatMap(([key, value]) => pairLines(key, value, { map: 2, list: 2 }));
+	return `${lines.join("\n")}\n`;
+}
+
+export const pickKeys = (map: RawMap, keys: readonly string[]): RawMap =>
+	Object.fromEntries(Object.entries(map).filter(([key]) => keys.includes(key)));
+
+function withRole(node: RawMap): RawMap {
+	const role = node.role ?? rawAt(node, ["services", 0, "service"]);
+	return role === undefined ? node : { ...node, role };
+}
+
+/** @throws QuorateError `lab-invalid` */
+export function readModelLab(text: string, catalogue: Catalogue): ModelLab {
+	const description = describeLab(text, "lab.yaml", catalogue);
+	const resolved = readWithDefaults(text, "lab.yaml").data;
+	const data = { ...resolved, nodes: asList(resolved.nodes).map(asMap).map(withRole) };
+	const graph = readGraph(data);
+	const nodes = graph.vertices.filter(({ kind }) => kind === "node");
+	const plan = outlinePlan(required(readOutline(formatYaml(data)), "the outline of a valid lab"), catalogue);
+	const services = catalogue.filter(({ name }) => nodes.some((node) => node.services.includes(name)));
+	return { description, data, graph, nodes, plan, services, spans: mergeMeasures(catalogue).spans };
+}
+
+function selectedBy({ plan, nodes }: ModelLab, targets: readonly string[]): readonly Vertex[] {
+	const indices = targets.flatMap((target) => selectNodes(plan, target));
+	return nodes.filter((_, index) => indices.includes(index));
+}
+
+export const namesMachine = (lab: DividedLab, target: string): boolean =>
+	!/^(role:|@|\*$)/.test(target) && selectedBy(lab, [target]).some((node) => lab.machines.includes(node));
+
+/** The result selects more nodes than `target` if others have the same role. */
+function toRoles(lab: DividedLab, target: string): readonly string[] {
+	if (!namesMachine(lab, target)) return [target];
+	const selectors = selectedBy(lab, [target]).map((node) =>
+		lab.machines.includes(node) ? `role:${node.role}` : node.name,
+	);
+	return [...new Set(selectors)];
+}
+
+/** @returns undefined if the check singles out some of the machines with a role */
+export function checkWithRoles(lab: DividedLab, expression: string): string | undefined {
+	const references = findReferences({ checks: [{ expression }] }, []);
+	let result = expression;
+	let list: string[] = [];
+	for (const [index, { target, from, to }] of [...references.entries()].reverse()) {
+		result = result.slice(0, from) + toRoles(lab, target).join(" ") + result.slice(to);
+		list.push(target);
+		const startsList = /\w/.test(expression.slice(references[index - 1]?.to, from));
+		if (!startsList) continue;
+		const roles = list.flatMap((item) => toRoles(lab, item));
+		if (selectedBy(lab, roles).length > selectedBy(lab, list).length) return undefined;
+		list = [];
+	}
+	return result;
+}
+
+export const settingsOf = ({ services }: ModelLab, service: RawMap): readonly Setting[] =>
+	services.find(({ name }) => name === service.service)?.settings ?? [];
+
+function mapConfigs(node: RawMap, change: (config: RawMap, service: RawMap) => RawMap): RawMap {
+	const services = asList(node.services).map((entry) => {
+		const { config: former, ...service } = asMap(entry);
+		const config = change(asMap(former), service);
+		return Object.keys(config).length === 0 ? service : { ...service, config };
+	});
+	return { ...node, services };
+}
+
+/** The node's role, hardware and services. Its settings select machines by role wherever they can. */
+export function nodeTemplate(lab: DividedLab, { path, number }: Vertex): RawMap {
+	const entry = asMap(substituteNumber(asMap(rawAt(lab.data, path)), number));
+	const template = pickKeys(entry, ["role", "latency", "cores", "bootDelay", "clock", "disk", "services"]);
+	return mapConfigs(template, (config, service) => {
+		const changed = settingsOf(lab, service).flatMap(({ key, type }) => {
+			const acceptsRoles = type.kind === "servers" || (type.kind === "node" && type.allowsMany);
+			const targets = stringsWithin(config[key]).map(({ value }) => value);
+			if (!acceptsRoles || !targets.some((target) => namesMachine(lab, target))) return [];
+			return [[key, [...new Set(targets.flatMap((target) => toRoles(lab, target)))]]];
+		});
+		return { ...config, ...Object.fromEntries(changed) };
+	});
+}
+
+/** @param settings as `SERVICE.KEY` */
+export function withoutSettings(node: RawMap, settings: readonly string[]): RawMap {
+	return mapConfigs(node, (config, { service }) =>
+		Object.fromEntries(Object.entries(config).filter(([key]) => !settings.includes(`${asText(service)}.${key}`))),
+	);
+}

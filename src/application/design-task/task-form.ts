@@ -1,0 +1,161 @@
+/**
+ * The form with which a teacher makes a design task. Only the teacher's edits are stored, so the other fields follow the
+ * lab when it changes. Pure.
+ */
+import { parseCheck } from "../../shared/check/check-grammar.ts";
+import { mergeMeasures } from "../../shared/check/service-measures.ts";
+import { joinWithAnd } from "../../shared/command/wording.ts";
+import { isTimeless } from "../../shared/lab/free-play-section.ts";
+import { namesNodes } from "../../shared/lab/service-calls.ts";
+import { GrammarError } from "../../shared/text/scanner.ts";
+import { formatDurationUs } from "../../shared/units.ts";
+import { freeName } from "../lab-editor/edits/free-name.ts";
+import type { Vertex } from "../lab-editor/lab-graph.ts";
+import { isSameValue, type RawMap } from "../lab-editor/raw-data.ts";
+import { checkWithRoles, type DividedLab, type ModelLab, nodeTemplate, withoutSettings } from "./model-lab.ts";
+import { type TaskEdits, taskLimits } from "./task-edits.ts";
+import { offeredFaults, taskTimes } from "./task-faults.ts";
+
+export interface TaskField {
+	readonly key: string;
+	readonly value: string;
+}
+
+export interface Tick {
+	readonly key: string;
+	readonly id: string;
+	readonly label: string;
+	readonly isTicked: boolean;
+}
+
+/** Machines that differ only in name, place and open settings. */
+interface MachineKind {
+	readonly id: string;
+	readonly template: RawMap;
+	readonly members: Vertex[];
+}
+
+export type TaskForm = ReturnType<typeof fillTaskForm>;
+
+export const ticked = <Item extends Tick>(ticks: readonly Item[]): readonly Item[] =>
+	ticks.filter(({ isTicked }) => isTicked);
+
+const clientRoles = ["client", "laptop"];
+const placeholders = ["machine", "region", "link"];
+const defaultGoal = "Change the design so that its users are still served after each fault. Stay within the budget.";
+
+function findKinds(lab: DividedLab, openSettings: readonly string[]): readonly MachineKind[] {
+	const kinds: MachineKind[] = [];
+	const fixedNames = lab.graph.vertices.filter((vertex) => !lab.machines.includes(vertex)).map(({ name }) => name);
+	const isTaken = (name: string): boolean =>
+		[...placeholders, ...fixedNames, ...kinds.map(({ id }) => id)].includes(name);
+	for (const machine of lab.machines) {
+		const template = withoutSettings(nodeTemplate(lab, machine), openSettings);
+		const kind = kinds.find((other) => isSameValue(other.template, template));
+		const stem = machine.role.toLowerCase().replaceAll("_", "-");
+		if (kind === undefined) kinds.push({ id: freeName(stem, isTaken), template, members: [machine] });
+		else kind.members.push(machine);
+	}
+	return kinds;
+}
+
+const servicesOn = (lab: ModelLab, nodes: readonly Vertex[]): ModelLab["services"] =>
+	lab.services.filter(({ name }) => nodes.some(({ services }) => services.includes(name)));
+
+function kindTitle(lab: ModelLab, { id, members }: MachineKind): string {
+	return joinWithAnd(servicesOn(lab, members).map(({ name, title = name }) => title)) || id;
+}
+
+function defaultTitle(lab: ModelLab, kind: MachineKind, kinds: readonly MachineKind[]): string {
+	const title = kindTitle(lab, kind);
+	return kinds.some((other) => other !== kind && kindTitle(lab, other) === title) ? `${title} (${kind.id})` : title;
+}
+
+/** A cluster keeps half of its members, because its settings may ask for more than one. */
+function defaultStartCount(lab: ModelLab, { members }: MachineKind): number {
+	const isCluster = servicesOn(lab, members).some(({ needs }) => needs?.isCluster);
+	return isCluster ? Math.max(1, Math.floor(members.length / 2)) : 1;
+}
+
+/** Leaves out the checks that single out a machine or wait for a scripted fault. */
+function usableChecks(lab: DividedLab) {
+	return lab.description.checks.flatMap(({ id, shows, expression: written }) => {
+		const expression = checkWithRoles(lab, written);
+		if (expression === undefined) return [];
+		try {
+			const check = parseCheck(expression, lab.plan);
+			const needsFault = [check.when.from, check.when.to].some((at) => at.kind === "event" && at.word !== "fact");
+			return needsFault ? [] : [{ id, label: shows, expression, isRule: isTimeless(check, lab.plan, []) }];
+		} catch (error) {
+			if (!(error instanceof GrammarError)) throw error;
+			// The outline lacks the names that depend on a setting. The compiler decides.
+			return [{ id, label: shows, expression, isRule: false }];
+		}
+	});
+}
+
+/** Students start with the default of an open setting, so a required one cannot be open. */
+function offeredSettings({ services }: ModelLab) {
+	return services.flatMap(({ name, title = name, settings = [] }) =>
+		settings
+			.filter((setting) => !setting.isRequired && !namesNodes(setting) && setting.type.kind !== "serverWeights")
+			.map(({ key, label }) => ({ id: `${name}.${key}`, label, service: title })),
+	);
+}
+
+/** Those that the lab checks come first, because its workload is sure to have them. */
+function offeredSpans(lab: ModelLab, given: readonly Vertex[]): ModelLab["spans"] {
+	const services = servicesOn(lab, given);
+	const words = lab.description.checks.flatMap(({ expression }) => expression.split(/\s+/));
+	const checked = lab.spans.filter(
+		({ name }) => words.includes(name) && services.some(({ names }) => names?.includes(name)),
+	);
+	return [...new Set([...checked, ...mergeMeasures(services).spans])];
+}
+
+export function fillTaskForm(model: ModelLab, edits: TaskEdits) {
+	const field = (key: string, usual: string | number): TaskField => ({ key, value: String(edits[key] ?? usual) });
+	const tick = <Item extends Pick<Tick, "id" | "label">>(list: string, item: Item, isUsual: boolean): Item & Tick => {
+		const key = `${list} ${item.id}`;
+		return { ...item, key, isTicked: (edits[key] ?? isUsual) === true };
+	};
+	const given = [...Map.groupBy(model.nodes, ({ template }) => template)].map(([id, nodes]) => {
+		const isClient =
+			nodes.some(({ role }) => clientRoles.includes(role)) ||
+			mergeMeasures(servicesOn(model, nodes)).spans.some((span) => span.isRequest);
+		return tick("given", { id, label: id.replace("{n}", "*"), nodes }, isClient);
+	});
+	const lab = { ...model, machines: given.flatMap(({ nodes, isTicked }) => (isTicked ? [] : nodes)) };
+	const settings = offeredSettings(lab).map((setting) => tick("setting", setting, false));
+	const openSettings = ticked(settings).map(({ id }) => id);
+	const kinds = findKinds(lab, openSettings).map((kind, _, all) => ({
+		...kind,
+		title: field(`title ${kind.id}`, defaultTitle(lab, kind, all)),
+		cost: field(`cost ${kind.id}`, 1),
+		startCount: field(`start ${kind.id}`, defaultStartCount(lab, kind)),
+	}));
+	const modelCost = kinds.reduce((sum, { cost, members }) => sum + Number(cost.value) * members.length, 0);
+	const titles = kinds.map(({ id, title }) => ({ id, title: title.value }));
+	const spans = offeredSpans(
+		lab,
+		ticked(given).flatMap(({ nodes }) => nodes),
+	);
+	return {
+		lab,
+		title: field("title", `Design: ${lab.description.title}`.slice(0, taskLimits.titleChars)),
+		goal: field("goal", defaultGoal),
+		given,
+		kinds,
+		modelCost,
+		budget: field("budget", modelCost),
+		settings,
+		openSettings,
+		faults: offeredFaults(lab, titles).map((fault) => tick("fault", fault, ["crash", "restart"].includes(fault.id))),
+		checks: usableChecks(lab).map((check) => tick("check", check, check.isRule)),
+		/** The kinds of request that the given nodes make. */
+		spans,
+		span: spans.find(({ name }) => name === edits.span) ?? spans[0],
+		servedPercent: field("served", 100),
+		limit: field("limit", formatDurationUs(taskTimes(lab.description.durationUs).limitUsDefault)),
+	};
+}

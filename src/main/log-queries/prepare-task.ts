@@ -1,0 +1,20 @@
+/** Derives a design task from a lab, and prepares the tests of its two designs. Runs on a reader thread. */
+import { testSpec } from "../../application/batch/test-spec.ts";
+import { type DerivedTask, deriveTask, type TaskSource } from "../../application/design-task/derive-task.ts";
+import { registry } from "../../os/registry.ts";
+import { startingDesign } from "../../shared/design/task.ts";
+import { prepareSearch, type SearchSetup } from "../batch/search-setup.ts";
+import { buildDesignLab } from "../run/design-lab.ts";
+
+export interface PreparedTask {
+	readonly derived: DerivedTask;
+	readonly setups: { readonly model: SearchSetup; readonly start: SearchSetup };
+}
+
+/** @throws QuorateError as `deriveTask` does */
+export function prepareTask(source: TaskSource): PreparedTask {
+	const derived = deriveTask(source, [...registry.values()]);
+	const task = { text: derived.task, fileName: "task.yaml", guide: "" };
+	const prepare = (design: string): SearchSetup => prepareSearch(buildDesignLab({ task, design }), testSpec());
+	return { derived, setups: { model: prepare(derived.model), start: prepare(startingDesign(derived.task)) } };
+}

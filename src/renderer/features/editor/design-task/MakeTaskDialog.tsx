@@ -1,0 +1,147 @@
+/** Makes a design task from the lab in the editor. */
+import { LoaderCircle } from "lucide-react";
+import { type ReactElement, type ReactNode, useEffect, useMemo, useRef, useState } from "react";
+import type { CallReply, CallRequest } from "../../../../application/contract/calls.ts";
+import { findObstacle } from "../../../../application/design-task/derive-task.ts";
+import { readModelLab } from "../../../../application/design-task/model-lab.ts";
+import { type TaskEdits, taskEdits } from "../../../../application/design-task/task-edits.ts";
+import { fillTaskForm } from "../../../../application/design-task/task-form.ts";
+import { designLevels } from "../../../../shared/design/levels.ts";
+import { QuorateError } from "../../../../shared/errors.ts";
+import { useApp } from "../../../parts/context.ts";
+import { Dialog } from "../../../parts/Dialog.tsx";
+import { readStored, writeStored } from "../../../state/session-storage.ts";
+import { useStore } from "../../../state/store.ts";
+import { strings } from "../../../strings.ts";
+import { useEditing, useEditingState } from "../context.ts";
+import { labIdOf } from "../state/editing-state.ts";
+import { TaskFields } from "./TaskFields.tsx";
+import "./make-task.css";
+
+const labels = strings.makeTask;
+
+type TaskRequest = CallRequest<"editor.makeTask">;
+type Phase =
+	| CallReply<"editor.makeTask">
+	| { readonly kind: "editing" }
+	| { readonly kind: "testing" | "refused"; readonly text: string };
+
+function readEdits(key: string): TaskEdits {
+	try {
+		return taskEdits.parse(JSON.parse(readStored(key) ?? "{}"));
+	} catch {
+		return {}; // stored by another version
+	}
+}
+
+/** Stays mounted while the dialog is closed, so that the stored edits follow a change of the lab's id. */
+export function MakeTaskDialog(): ReactNode {
+	const app = useApp();
+	const isOpen = useStore(app.store, ({ dialog }) => dialog?.kind === "makeTask");
+	const key = useEditingState(({ outline }) => `quorate.taskEdits.${labIdOf(outline)}`);
+	const [edits, setEdits] = useState(() => readEdits(key));
+	useEffect(() => {
+		if (Object.keys(edits).length > 0) writeStored(key, JSON.stringify(edits));
+	}, [key, edits]);
+	if (!isOpen) return null;
+	return (
+		<Dialog title={labels.heading} className="make-task" onClose={() => app.openDialog(null)}>
+			<TaskMaker edits={edits} setEdits={setEdits} />
+		</Dialog>
+	);
+}
+
+/** Closing the dialog cancels the test. */
+function useSaving() {
+	const app = useApp();
+	const [phase, setPhase] = useState<Phase>({ kind: "editing" });
+	const running = useRef<AbortController>(null);
+	useEffect(() => () => running.current?.abort(), []);
+	const save = async (request: TaskRequest): Promise<void> => {
+		running.current = new AbortController();
+		const { signal } = running.current;
+		setPhase({ kind: "testing", text: labels.preparing });
+		const unsubscribe = app.client.on("taskProgress", (progress) =>
+			setPhase({ kind: "testing", text: labels.progress(progress) }),
+		);
+		try {
+			setPhase(await app.client.call("editor.makeTask", request, { signal }));
+		} catch (error) {
+			const isRefusal = error instanceof QuorateError && error.code === "usage";
+			setPhase(isRefusal ? { kind: "refused", text: `${error.message}\n${error.advice}` } : { kind: "editing" });
+			if (!isRefusal && !signal.aborted) app.fail(error, { isOfDialog: true });
+		} finally {
+			unsubscribe();
+		}
+	};
+	return { phase, setPhase, save, cancel: () => running.current?.abort() };
+}
+
+const button = (label: string, onClick: () => void, className = "button"): ReactElement => (
+	<button type="button" className={className} onClick={onClick}>
+		{label}
+	</button>
+);
+
+function TaskMaker({ edits, setEdits }: { readonly edits: TaskEdits; setEdits(edits: TaskEdits): void }): ReactElement {
+	const app = useApp();
+	const { catalogue } = useEditing();
+	const labText = useEditingState(({ text }) => text);
+	const lab = useMemo(() => readModelLab(labText, catalogue), [labText, catalogue]);
+	const form = useMemo(() => fillTaskForm(lab, edits), [lab, edits]);
+	const { phase, setPhase, save, cancel } = useSaving();
+	if (phase.kind === "saved") return <SavedTask {...phase} />;
+	const submit = (ifTaken: TaskRequest["ifTaken"]): void =>
+		void save({ name: form.title.value, labText, edits, ifTaken });
+	const edit = (changes: TaskEdits): void => {
+		setEdits({ ...edits, ...changes });
+		setPhase({ kind: "editing" });
+	};
+	const isTesting = phase.kind === "testing";
+	const refusal = phase.kind === "refused" ? phase.text : findObstacle(form);
+	return (
+		<form
+			onSubmit={(event) => {
+				event.preventDefault();
+				if (!isTesting) submit("ask");
+			}}
+		>
+			<p className="soft">{labels.intro}</p>
+			<fieldset className="make-task-columns" disabled={isTesting}>
+				<TaskFields form={form} edit={edit} />
+			</fieldset>
+			<div className="dialog-foot">
+				<p role="alert">{phase.kind === "taken" ? labels.taken(phase.lesson) : refusal}</p>
+				{isTesting && (
+					<p role="status">
+						<LoaderCircle className="turning" aria-hidden="true" /> {phase.text}
+					</p>
+				)}
+				{isTesting ? button(labels.cancel, cancel) : button(labels.toLab, () => app.openDialog(null))}
+				{phase.kind === "taken" && button(labels.replace, () => submit("replace"))}
+				{phase.kind === "taken" ? (
+					button(labels.keepBoth, () => submit("keepBoth"), "button primary")
+				) : (
+					<button key="submit" type="submit" className="button primary" aria-disabled={isTesting}>
+						{labels.save}
+					</button>
+				)}
+			</div>
+		</form>
+	);
+}
+
+function SavedTask({ lesson, startLevelCount }: Phase & { readonly kind: "saved" }): ReactElement {
+	const app = useApp();
+	const earned = designLevels.slice(0, startLevelCount).map(({ title }) => title);
+	return (
+		<div className="learner-form">
+			<p role="status">{labels.saved(lesson)}</p>
+			{earned.length > 0 && <p>{labels.noPoints(earned)}</p>}
+			<div className="dialog-foot">
+				{button(labels.toLab, () => app.openDialog(null))}
+				{button(labels.tryTask, () => app.lessons.choose(lesson), "button primary")}
+			</div>
+		</div>
+	);
+}

@@ -1,0 +1,150 @@
+/** The fields of the form that makes a design task. */
+import type { ChangeEvent, ReactElement, ReactNode } from "react";
+import { type TaskEdits, taskLimits } from "../../../../application/design-task/task-edits.ts";
+import { type TaskField, type TaskForm, type Tick, ticked } from "../../../../application/design-task/task-form.ts";
+import { QuantityInput } from "../../../parts/QuantityInput.tsx";
+import { strings } from "../../../strings.ts";
+
+const labels = strings.makeTask;
+
+interface FieldsProps {
+	readonly form: TaskForm;
+	edit(changes: TaskEdits): void;
+}
+
+const inputProps = ({ key, value }: TaskField, edit: FieldsProps["edit"]) => ({
+	className: "input",
+	required: true,
+	value,
+	onChange: ({ target }: ChangeEvent<{ value: string }>) => edit({ [key]: target.value }),
+});
+
+function Group(props: { readonly title: string; readonly hint?: string; readonly children: ReactNode }): ReactElement {
+	return (
+		<fieldset>
+			<legend>{props.title}</legend>
+			{props.hint && <small className="soft">{props.hint}</small>}
+			{props.children}
+		</fieldset>
+	);
+}
+
+export function TaskFields({ form, edit }: FieldsProps): ReactElement {
+	const checkCount = form.lab.description.checks.length;
+	const boxes = (ticks: readonly Tick[]): ReactNode =>
+		ticks.map(({ key, label, isTicked }) => (
+			<label key={key} className="make-task-tick">
+				<input type="checkbox" checked={isTicked} onChange={() => edit({ [key]: !isTicked })} /> {label}
+			</label>
+		));
+	return (
+		<>
+			<div>
+				<label className="field">
+					<span>{labels.title}</span>
+					<input {...inputProps(form.title, edit)} maxLength={taskLimits.titleChars} />
+				</label>
+				<label className="field">
+					<span>{labels.goal}</span>
+					<textarea {...inputProps(form.goal, edit)} maxLength={taskLimits.goalChars} rows={2} />
+				</label>
+				<Group title={labels.given} hint={labels.givenHint}>
+					<div className="make-task-row">{boxes(form.given)}</div>
+				</Group>
+				<Kinds form={form} edit={edit} />
+			</div>
+			<div>
+				<Group title={labels.faults} hint={labels.faultsHint}>
+					{boxes(form.faults)}
+				</Group>
+				<Served form={form} edit={edit} />
+				{checkCount > 0 && (
+					<Group title={labels.checks} hint={labels.checksLeftOut(checkCount - form.checks.length)}>
+						{boxes(form.checks)}
+					</Group>
+				)}
+				<Group title={labels.settings} hint={labels.settingsHint}>
+					{[...Map.groupBy(form.settings, ({ service }) => service)].map(([service, settings]) => (
+						<details key={service}>
+							<summary>{service + labels.openCount(ticked(settings).length)}</summary>
+							{boxes(settings)}
+						</details>
+					))}
+				</Group>
+			</div>
+		</>
+	);
+}
+
+function Kinds({ form, edit }: FieldsProps): ReactElement {
+	return (
+		<Group title={labels.kinds}>
+			<table>
+				<thead>
+					<tr>
+						<th>{labels.members}</th>
+						<th>{labels.title}</th>
+						<th>{labels.cost}</th>
+						<th>{labels.startCount}</th>
+					</tr>
+				</thead>
+				<tbody>
+					{form.kinds.map(({ id, members, ...fields }) => {
+						const cell = (name: "title" | "cost" | "startCount", limits: object): ReactElement => (
+							<td>
+								<input {...inputProps(fields[name], edit)} {...limits} aria-label={`${labels[name]}: ${id}`} />
+							</td>
+						);
+						return (
+							<tr key={id}>
+								<td title={members.map(({ name }) => name).join(", ")}>{`${members.length} × ${id}`}</td>
+								{cell("title", { maxLength: taskLimits.titleChars })}
+								{cell("cost", { type: "number", min: 0, max: 1_000 })}
+								{cell("startCount", { type: "number", min: 0, max: members.length })}
+							</tr>
+						);
+					})}
+				</tbody>
+			</table>
+			<label className="make-task-row">
+				{labels.budget}
+				<input {...inputProps(form.budget, edit)} type="number" min={1} />
+				<small className="soft">{labels.modelCost(form.modelCost)}</small>
+			</label>
+		</Group>
+	);
+}
+
+function Served({ form: { span, spans, servedPercent, limit }, edit }: FieldsProps): ReactNode {
+	if (span === undefined) return null;
+	return (
+		<Group title={labels.served}>
+			<div className="make-task-served">
+				<input
+					{...inputProps(servedPercent, edit)}
+					type="number"
+					min={1}
+					max={100}
+					step={0.1}
+					aria-label={labels.servedPercent}
+				/>
+				{labels.percentOf}
+				<select {...inputProps({ key: "span", value: span.name }, edit)} className="select" aria-label={labels.span}>
+					{spans.map(({ name, many }) => (
+						<option key={name} value={name}>
+							{many}
+						</option>
+					))}
+				</select>
+				{labels.within}
+				<QuantityInput
+					kind="duration"
+					aria-label={labels.limit}
+					maxLength={20}
+					value={limit.value}
+					onChange={(value) => edit({ [limit.key]: value })}
+				/>
+			</div>
+		</Group>
+	);
+}

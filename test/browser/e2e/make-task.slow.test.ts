@@ -1,0 +1,28 @@
+/** The dialog that makes a design task from the lab in the editor. */
+import { expect, test } from "vitest";
+import { EditorDriver } from "./editor-driver.ts";
+import { setUpWindow } from "./window-fixture.ts";
+
+const { driver } = setUpWindow();
+
+test("a teacher's form survives a failed test and a reload, and the task appears on the start page", async () => {
+	const { page } = driver;
+	await new EditorDriver(driver).openTemplate("Web service");
+	await driver.chooseMenuItem("More ways to save", "Make a design task…");
+	await page.getByRole("dialog").getByLabel("Title", { exact: true }).fill("A shop that stays open");
+	await driver.button("Test and save").click();
+	await page.getByText("balancer is a single point of failure").waitFor();
+	expect(await driver.axe()).toEqual([]);
+
+	await driver.button("Back to the lab").click();
+	await page.reload();
+	await driver.button("Make a design task…").click();
+	await page.getByRole("checkbox", { name: "balancer", exact: true }).check();
+	await driver.button("Test and save").click();
+	await page.getByText("Students get no points for").waitFor();
+
+	await driver.button("Back to the lab").click();
+	await driver.button("Labs").click();
+	await driver.button("Start page").click();
+	await page.getByText("A shop that stays open").waitFor();
+});

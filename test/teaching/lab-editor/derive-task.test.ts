@@ -1,0 +1,158 @@
+/** Derives design tasks from labs. Only compiles; test/hosts/make-task.slow.test.ts runs one. */
+import { lexer, walkTokens } from "marked";
+import { expect, test } from "vitest";
+import { deriveTask } from "../../../src/application/design-task/derive-task.ts";
+import type { TaskEdits } from "../../../src/application/design-task/task-edits.ts";
+import { taskLessonFiles } from "../../../src/application/design-task/task-lesson.ts";
+import { applyEdit } from "../../../src/application/lab-editor/edits/apply-edit.ts";
+import { labTemplates } from "../../../src/application/lab-editor/palette/templates.ts";
+import { readyPartsOf } from "../../../src/application/lab-editor/recipes/ready-parts.ts";
+import { programBlocksOf } from "../../../src/application/lesson/exercise.ts";
+import { prepareTask } from "../../../src/main/log-queries/prepare-task.ts";
+import { labIds, readLab } from "../../../src/main/run/lab-catalog.ts";
+import { parseWithLabs } from "../../../src/main/run/lesson-catalog.ts";
+import { registry } from "../../../src/os/registry.ts";
+import { readTask } from "../../../src/shared/design/task.ts";
+import { assert, required } from "../../../src/shared/errors.ts";
+
+const services = [...registry.values()];
+const catalogue = services.map(({ invariants: _, ...service }) => service);
+const template = (name: string): string =>
+	required(
+		labTemplates.find(({ id }) => id === name),
+		name,
+	).text;
+const derive = (labText: string, edits: TaskEdits = {}) => deriveTask({ id: "task", labText, edits }, services);
+const webService = template("web-service");
+
+function labWithPart(part: string): string {
+	const result = applyEdit(template("empty"), { kind: "addReadyPart", part }, catalogue);
+	assert(result.isApplied, `${part} can be added`);
+	return result.text;
+}
+
+const labs = [
+	...labTemplates.map(({ id, text }) => [id, text] as const),
+	...readyPartsOf(catalogue).map(({ id }) => [id, labWithPart(id)] as const),
+	...labIds().map((id) => [id, readLab(id).text] as const),
+];
+
+const labsByReason = {
+	"expected at least one node": ["empty"],
+	"runs a program of your own": ["program", "python-program"],
+	"No given node sends requests": [
+		"election",
+		"gossip-group",
+		"bank-snapshot",
+		"causal-broadcast",
+		"clock-sync",
+		"deadlock",
+		"elections",
+		"failure-detectors",
+		"gossip",
+		"mutual-exclusion",
+		"one-box-or-many",
+		"ten-thousand-drives",
+		"two-phase-commit",
+		"which-came-first",
+	],
+	"a design can have at most 24": ["fifty-servers", "slowest-answer"],
+	"Give them the same settings": ["budget-pdf"],
+	"which a student could remove": ["misbehaving", "ping", "tickets"],
+};
+
+const everyFault = Object.fromEntries(
+	["pause", "cut", "contact", "region", "region-and-machine"].map((id) => [`fault ${id}`, true]),
+);
+
+test.each(labs)("%s gives a task whose faults can be placed, or the reason why not", (id, labText) => {
+	const prepare = () => prepareTask({ id: "task", labText, edits: everyFault });
+	const [reason] = Object.entries(labsByReason).find(([, ids]) => ids.includes(id)) ?? [];
+	if (reason !== undefined) return expect(prepare).toThrow(reason);
+	const { model, start } = prepare().setups;
+	expect(model.plan.nodes.length).toBeGreaterThan(start.plan.nodes.length);
+	expect(model.spec.seeds).toBeGreaterThan(start.spec.seeds);
+});
+
+test("a task has the lab's kinds, links and cost, and one machine of each kind", () => {
+	const { rules, topology, data } = readTask(derive(webService, { "cost balancer": "2" }).task);
+	expect(rules).toMatchObject({
+		budget: 5,
+		given: ["crowd"],
+		parts: [
+			{ id: "balancer", cost: 2 },
+			{ id: "web", cost: 1 },
+		],
+		links: [
+			{ between: ["crowd", "balancer"], latency: 20_000 },
+			{ between: ["balancer", "web"], latency: 1_000 },
+		],
+	});
+	expect(topology.nodes.map(({ plan }) => plan.name)).toEqual(["crowd", "balancer", "web-1"]);
+	expect(data).toHaveProperty("nodes.0.services.0.config.target", ["role:balancer"]);
+});
+
+test("the scenario keeps its requests and loses its faults", () => {
+	const { text } = readLab("three-copies");
+	const lines = readTask(derive(text).task).sections.story.map(({ value }) => value);
+	expect(new Set(lines.map((line) => line.split(" ")[1]))).toEqual(new Set(["ask"]));
+});
+
+test.each([
+	["maxUtilisation of web-* <= 80%", "maxUtilisation of role:web <= 80%"],
+	["delivered to web-* from crowd == 0", "delivered to role:web from crowd == 0"],
+	["maxUtilisation of web-1 web-2 web-3 <= 80%", "maxUtilisation of role:web role:web role:web <= 80%"],
+	["delivered to web-1 from web-* == 0", undefined],
+	["errors of visit == 0 after crash web-*", undefined],
+])("the check %s becomes %s", (written, expected) => {
+	const { task } = derive(webService.replace("errors of visit == 0", written), { "check served": true });
+	expect(readTask(task).sections.checks.entries[1]?.value.expression).toBe(expected);
+});
+
+test("only the model has the teacher's value of an open setting", () => {
+	const { task, model } = derive(webService, { "setting balancer.retries": true });
+	expect(model).toContain("retries: 2");
+	expect(task).not.toContain("retries: 2");
+	expect(readTask(task).rules.settings).toEqual(["balancer.retries"]);
+});
+
+test.each([
+	[{ budget: "3" }, "Your lab costs 4"],
+	[{ goal: " " }, "Fill in the goal"],
+	[{ limit: "7s" }, "less than 7"],
+	[{ "fault crash": false, "fault restart": false }, "at least one fault"],
+	[{ "start balancer": "0" }, "Start with more machines"],
+	[{ "given balancer": true, "given web-{n}": true }, "nothing left to design"],
+])("%j is refused", (edits, reason) => {
+	expect(() => derive(webService, edits)).toThrow(reason);
+});
+
+test("the teacher's texts stay text in the lesson and in the labs", () => {
+	const title = `"Shop": #1 \${servers} {n}`;
+	const lines = [
+		"*Cheap* <b> `x` {errors} \\{a} [a](b)",
+		":::",
+		"::run[Go]",
+		"## Step",
+		"> quote",
+		"- item",
+		"1. item",
+		"---",
+		title,
+	];
+	const derived = derive(webService, {
+		title,
+		goal: lines.join("\n    "),
+		"title web": title,
+		"fault crash web": true,
+	});
+	const { "lesson.md": text, ...labFiles } = taskLessonFiles(derived, 1);
+	const { lesson } = parseWithLabs({ text, labFiles, id: "task", fileName: "lesson.md", language: "en" });
+	expect(lesson.title).toBe(title);
+	expect(readTask(derived.task).rules.parts[1]?.title.replace("$ {", "${")).toBe(title);
+	let shown = "";
+	void walkTokens(lexer(required(programBlocksOf(lesson.steps)[0], "the design").text), (token) => {
+		if (token.type === "text" || token.type === "escape") shown += token.text;
+	});
+	expect(shown).toBe(lines.join(""));
+});
