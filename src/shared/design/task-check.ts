@@ -1,4 +1,5 @@
 /** Finds the mistakes in a design task that the lab compiler does not see. Starts no run. Pure. */
+
 import { parseCheck } from "../check/check-grammar.ts";
 import { parseScheduled } from "../command/command-grammar.ts";
 import { parseRule } from "../command/command-rule.ts";
@@ -7,6 +8,7 @@ import type { LabProblem, Path } from "../lab/problems.ts";
 import { isProgramReference } from "../lab/program-references.ts";
 import { toEntries } from "../lab/sections.ts";
 import type { ServiceInfo } from "../lab/services.ts";
+import { effectiveType } from "../lab/settings.ts";
 import type { Entry } from "../lab/shape.ts";
 import { substituteNumber } from "../lab/topology.ts";
 import { repairConfig } from "../lab/value-repair.ts";
@@ -100,7 +102,8 @@ class TaskChecker {
 				this.#report([...path, "config"], (error as Error).message);
 			}
 			for (const { key, type } of settings) {
-				if (type.kind !== "servers" || isOpenSetting(this.#task, { service: name, key })) continue;
+				const isList = effectiveType(type, config[key]).kind === "servers";
+				if (!isList || isOpenSetting(this.#task, { service: name, key })) continue;
 				if ([config[key] ?? []].flat().some((target) => this.#namesMachine(String(target))))
 					this.#report([...path, "config", key], byNameText);
 			}

@@ -141,6 +141,7 @@ describe("a task", () => {
 			"checks:\n  - { id: up, expression: crashes of web-* <= 9, shows: Up. }",
 			"by role",
 		],
+		["a client's targets by name", "target: door", "target: [door, web-1]", "by role"],
 		["servers by name", '"role:web"', "web-*", "by role"],
 		["a fault of a named machine", "crash <machine>", "crash web-1", "write <machine>"],
 		["a misspelt placeholder", "<machine>", "<machin>", "unknown placeholder: machin"],
