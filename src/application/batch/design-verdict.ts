@@ -34,7 +34,12 @@ function outcomeOf({ status, failure, tried }: SearchResult, design: DesignSumma
 	const { firstUndecided, unfinished, overLimitCommands: commands = [] } = tried;
 	const seed = failure?.seed ?? firstSeed + tried.seeds - 1;
 	const levelsPassed = levelsBeforeRun((firstUndecided?.seed ?? seed) - firstSeed, design);
-	if (failure !== null) return failureOutcome(failure, levelsPassed);
+	const undecidedText = `had nothing to judge: ${[...new Set(firstUndecided?.reasons)].join("; ")}.`;
+	if (failure !== null) {
+		const outcome = failureOutcome(failure, levelsPassed);
+		if (firstUndecided === undefined) return outcome;
+		return { ...outcome, summary: `${outcome.summary} In an earlier run, a check ${undecidedText}` };
+	}
 	const explanation = unfinished === undefined ? "" : `${unfinished.reason}.`;
 	if (tried.errors > 0 || status !== "notFound")
 		return { status: "incomplete", summary: "The test stopped before its last run.", explanation, levelsPassed: 0 };
@@ -42,10 +47,7 @@ function outcomeOf({ status, failure, tried }: SearchResult, design: DesignSumma
 		const summary = "A run of the design did not finish. Try fewer machines, or longer periods in their settings.";
 		return { status: "overLimit", summary, explanation, seed, commands, levelsPassed };
 	}
-	if (firstUndecided !== undefined) {
-		const summary = `A check had nothing to judge: ${[...new Set(firstUndecided.reasons)].join("; ")}.`;
-		return { status: "undecided", summary, levelsPassed };
-	}
+	if (firstUndecided !== undefined) return { status: "undecided", summary: `A check ${undecidedText}`, levelsPassed };
 	const listedRuns = runsByFault.reduce((sum, count) => sum + count, 0);
 	const random = randomRuns === 0 ? "" : `, and ${pluralise(randomRuns, "run")} with these faults at random times`;
 	const survived = `It passed ${pluralise(listedRuns, "run")} with the task's faults in every place${random}.`;

@@ -21,8 +21,6 @@ export type CodeStatus = "unchanged" | "untested" | "failing" | "passing";
 export const programBlocksOf = (steps: readonly Pick<LessonStep, "blocks">[]): readonly ProgramBlock[] =>
 	steps.flatMap(({ blocks }) => blocks.filter((block) => block.kind === "program"));
 
-export { designFileName };
-
 /** A design is stored, handed in and marked like the code of a file with this name, which no program can have. */
 export const isDesign = ({ file }: Pick<ProgramBlock, "file">): boolean => file === designFileName;
 

@@ -11,7 +11,7 @@ export const designLevels = [
 	{ id: "all-faults", title: "Survives all faults", text: "They pass under each of its faults, also at random times." },
 	{
 		id: "budget",
-		title: "Within the budget",
+		title: "Survives within the budget",
 		text: "The design survives all faults, and costs no more than the budget.",
 	},
 ] as const;
