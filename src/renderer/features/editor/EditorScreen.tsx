@@ -1,7 +1,7 @@
 /** The lab editor: palette, plan, forms and the lab file, which all show and change one text. */
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { ChevronDown, Code, Play, Redo2, Save, Undo2 } from "lucide-react";
-import { type ReactElement, useEffect } from "react";
+import type { ReactElement } from "react";
 import type { AppController } from "../../app/app-controller.ts";
 import { useApp } from "../../parts/context.ts";
 import { NoticeRows } from "../../parts/Notices.tsx";
@@ -16,9 +16,9 @@ import { PlanPane } from "./PlanPane.tsx";
 import { SettingsPane } from "./SettingsPane.tsx";
 import { FaultForm } from "./scenario/FaultForm.tsx";
 import { ScenarioTrack } from "./scenario/ScenarioTrack.tsx";
+import { useEditorShortcuts } from "./shortcuts.ts";
 import { isError, labTitle } from "./state/editing-state.ts";
 import type { EditorController } from "./state/editor-controller.ts";
-import { scenarioEditingOf } from "./state/scenario-editing.ts";
 import { TextPane } from "./TextPane.tsx";
 import "./editor.css";
 
@@ -26,35 +26,6 @@ const labels = strings.editor;
 
 interface EditorProps {
 	readonly editor: EditorController;
-}
-
-/** The editor's shortcuts work in fields too, because the fields share the text's undo stack. */
-function shortcutAction(
-	app: AppController,
-	editor: EditorController,
-	event: KeyboardEvent,
-): (() => unknown) | undefined {
-	if (event.defaultPrevented || event.altKey || app.state.dialog !== null) return undefined;
-	const { document } = editor.editing;
-	// CodeMirror and its search field are in a shadow root, which hides the real target.
-	const [target] = event.composedPath();
-	const isInField = target instanceof Element && target.closest("input, textarea, select, .cm-editor, .menu") !== null;
-	if ((event.key === "Delete" || event.key === "Backspace") && !isInField && !event.repeat)
-		return () => scenarioEditingOf(editor.editing).removeSelection();
-	if (!event.ctrlKey && !event.metaKey)
-		return event.key === "Escape" ? () => editor.editing.setTool("select") : undefined;
-	switch (event.key.toLowerCase()) {
-		case "z":
-			return () => (event.shiftKey ? document.redo() : document.undo());
-		case "y":
-			return () => document.redo();
-		case "s":
-			return () => editor.save();
-		case "enter":
-			return () => app.editors.run();
-		default:
-			return undefined;
-	}
 }
 
 export function EditorScreen({ editor }: EditorProps): ReactElement {
@@ -79,16 +50,7 @@ function LabScreen({ editor }: EditorProps): ReactElement {
 	const status = useStore(editor.store, ({ hasFile, hasUnsavedChanges }) =>
 		hasUnsavedChanges ? "unsaved" : hasFile ? "saved" : "fresh",
 	);
-	useEffect(() => {
-		const onKey = (event: KeyboardEvent): void => {
-			const action = shortcutAction(app, editor, event);
-			if (action === undefined) return;
-			event.preventDefault();
-			action();
-		};
-		window.addEventListener("keydown", onKey);
-		return () => window.removeEventListener("keydown", onKey);
-	}, [app, editor]);
+	useEditorShortcuts({ editing: editor.editing, save: () => editor.save(), run: () => app.editors.run() });
 	return (
 		<EditingContext value={editor.editing}>
 			<div className="screen editor">
