@@ -32,7 +32,7 @@ import {
 	type SearchTried,
 } from "../../shared/search/search-spec.ts";
 import { contentLines } from "../../shared/text/typed-text.ts";
-import { describeDesignFailure } from "./design-test.ts";
+import { describeDesignFailure } from "./design-failure.ts";
 import { type CheckedRun, failedVerdicts } from "./search-job.ts";
 import type { SearchSetup, WatchedCheck } from "./search-setup.ts";
 

@@ -2,6 +2,7 @@
  * Finds what a design has changed although its task fixes it. It compares meanings, so groups, order and spelling are
  * the student's choice. The compiler reports all other mistakes. Pure.
  */
+import { joinWithAnd } from "../command/wording.ts";
 import { asMap, type PlainMap, type PlainValue } from "../encoding/plain-value.ts";
 import { required } from "../errors.ts";
 import { toLinkModel } from "../lab/hardware-settings.ts";
@@ -134,7 +135,8 @@ function* reviewFixedItems(design: Cluster, context: ReviewContext): Iterable<Vi
 
 function* reviewMachines(machines: readonly Machine[], { data }: Cluster, task: DesignTask): Iterable<Violation> {
 	const { regions = [], parts } = task.rules;
-	const place = regions.length === 0 ? "outside the regions" : `in the region ${regions.join(" or ")}`;
+	const choice = `in ${regions.length === 1 ? "the region" : "one of the regions"} ${joinWithAnd(regions)}`;
+	const place = regions.length === 0 ? "outside the regions" : choice;
 	for (const { name, region, path, violations } of machines) {
 		yield* violations;
 		const isPlaced = region === undefined ? regions.length === 0 : regions.includes(region);

@@ -37,7 +37,7 @@ describe("a design", () => {
 			"services of door",
 		],
 		["a moved given node", "role: client,", "role: client, region: east,", "fixes the node crowd"],
-		["a machine in no region", "region: east, ", "", "web-1 must be in the region east or west"],
+		["a machine in no region", "region: east, ", "", "web-1 must be in one of the regions east and west"],
 		["a faster region", "east, latency: 1ms", "east, latency: 1us", "fixes the region east"],
 		["a new region", "regions:", "regions:\n  - { name: moon }", "add the region moon"],
 		["a new switch", "links:", "switches: [{ name: hub }]\nlinks:", "add the switch hub"],

@@ -64,7 +64,7 @@ describe("the runs of a design's test", () => {
 describe("the verdict on a design", () => {
 	test.each([
 		[designWith("east"), 1, 1, "Every visit needs the same web server. So web-1 is a single point of failure."],
-		[designs.oneRegion, 2, 2, "The crashes leave no machine that runs “Web server”."],
+		[designs.oneRegion, 2, 2, "The crashes leave no machine that works as “Web server”."],
 		[designs.overBudget, 3, 3, ""],
 		[designs.right, 2, 4, ""],
 	])("has its cost, its levels and a diagnosis (%#)", (design, cost, levelsPassed, diagnosis) => {
@@ -72,6 +72,10 @@ describe("the verdict on a design", () => {
 			status: levelsPassed === 4 ? "passed" : "failed",
 			design: { cost, budget: 2, levelsPassed, diagnosis },
 		});
+	});
+
+	test("names a lost region", () => {
+		expect(testInline(labOf(designs.oneRegion)).summary).toContain("stay down. That is the whole region east.");
 	});
 
 	test("names only the commands that the failure needs", () => {

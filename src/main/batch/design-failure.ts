@@ -1,0 +1,81 @@
+/** Says what a failure shows about a design, in the words of its task. Pure. */
+import type { Fault } from "../../core/fault-search/fault.ts";
+import { serviceProfiles } from "../../os/profiles.ts";
+import { repairKindOf } from "../../shared/command/command.ts";
+import { commandSentence } from "../../shared/command/command-sentence.ts";
+import { verticesOf } from "../../shared/command/command-targets.ts";
+import { joinWithAnd } from "../../shared/command/wording.ts";
+import { serviceNameOf } from "../../shared/design/machines.ts";
+import type { NodePlan, Plan } from "../../shared/plan/plan.ts";
+import { faultLine, scheduledFaultLine } from "../../shared/search/fault-kinds.ts";
+import type { SearchFailure } from "../../shared/search/search-spec.ts";
+import type { DesignTest } from "./design-test.ts";
+
+const runs = ({ services }: NodePlan, service: string): boolean => services.some((each) => each.service === service);
+
+const hostsOf = (service: string, { nodes }: Plan): readonly NodePlan[] => nodes.filter((node) => runs(node, service));
+
+/** Students know a service by the simplest part that has it, provided that all its hosts do that part's work. */
+function titleOf(service: string, plan: Plan, { parts }: DesignTest): string {
+	const [simplest] = parts
+		.map(({ title, node }) => ({ title, services: (node.services ?? []).map(serviceNameOf) }))
+		.filter(({ services }) => services.includes(service))
+		.filter(({ services }) => hostsOf(service, plan).every((host) => services.every((each) => runs(host, each))))
+		.sort((a, b) => a.services.length - b.services.length);
+	return (simplest ?? serviceProfiles.find(({ name }) => name === service))?.title ?? service;
+}
+
+/** The nodes that the faults crash. Empty if the failure also needs another kind of fault, or a run decides them. */
+function crashedNodes(faults: readonly Fault[], plan: Plan): readonly NodePlan[] {
+	const vertices: number[] = [];
+	for (const { command } of faults) {
+		if (command.kind !== "crash" || command.nodes.some(({ standing }) => standing !== null)) return [];
+		vertices.push(...verticesOf(command.nodes));
+	}
+	return plan.nodes.filter((_, vertex) => vertices.includes(vertex));
+}
+
+/** Only counts what is left. Why that is too little is for `quorate why` to find out. */
+function diagnose(faults: readonly Fault[], plan: Plan, test: DesignTest): string {
+	const crashed = crashedNodes(faults, plan);
+	const [first] = crashed;
+	if (first === undefined) return "";
+	const titlesOf = (group: readonly string[]): string =>
+		joinWithAnd([...new Set(group.map((service) => `“${titleOf(service, plan, test)}”`))]);
+	const services = [...new Set(crashed.flatMap((node) => node.services.map(({ service }) => service)))];
+	const sole = crashed.length === 1 ? services.filter((service) => hostsOf(service, plan).length === 1) : [];
+	if (sole.length > 0) {
+		const remark = sole.length === services.length && test.machines.find(({ name }) => name === first.name)?.part?.sole;
+		const reason = remark || `No other machine works as ${titlesOf(sole)}.`;
+		return `${reason} So ${first.name} is a single point of failure.`;
+	}
+	const shares = Map.groupBy(services, (service) => {
+		const hosts = hostsOf(service, plan);
+		const left = hosts.filter((node) => !crashed.includes(node)).length;
+		return left === 0 ? "no machine that works" : `${left} of the ${hosts.length} machines that work`;
+	});
+	const clauses = [...shares].map(([share, group]) => `${share} as ${titlesOf(group)}`);
+	return `${crashed.length === 1 ? "The crash leaves" : "The crashes leave"} ${clauses.join(", and ")}.`;
+}
+
+function describeFault(fault: Fault, later: readonly Fault[], plan: Plan): string {
+	const isRepaired = later.some(({ command }) => command.kind === repairKindOf(fault.command.kind));
+	const sentence = commandSentence({ atUs: fault.atUs, line: faultLine(fault) }, plan, isRepaired);
+	const crashed = crashedNodes([fault], plan);
+	const lostRegion = plan.regions.find((_, region) =>
+		plan.nodes.every((node) => crashed.includes(node) === (node.region === region)),
+	);
+	const remark = crashed.length > 1 && lostRegion !== undefined ? ` That is the whole region ${lostRegion}.` : "";
+	return (sentence ?? scheduledFaultLine(fault)) + remark;
+}
+
+/** @param isShrunk the failure is known to need each of the faults */
+export function describeDesignFailure(
+	test: DesignTest,
+	{ faults, plan, isShrunk }: { readonly faults: readonly Fault[]; readonly plan: Plan; readonly isShrunk: boolean },
+): NonNullable<SearchFailure["design"]> {
+	return {
+		faults: faults.map((fault, index) => describeFault(fault, faults.slice(index + 1), plan)),
+		diagnosis: isShrunk ? diagnose(faults, plan, test) : "",
+	};
+}
