@@ -5,7 +5,7 @@
 import { required } from "../../../shared/errors.ts";
 import { type MemoryBudget, type MemorySlot, sandboxFullError } from "../memory-budget.ts";
 import { GuestMemory } from "../wasi/guest-memory.ts";
-import { type FuelAccessors, fuelAccessorsOf } from "../wasm/metered-instance.ts";
+import { accessorsOf, type CounterAccessors } from "../wasm/metered-instance.ts";
 import { pageBytes } from "../wasm/module-limits.ts";
 import { type CompiledModule, type ModuleMemory, webAssembly } from "../wasm/web-assembly.ts";
 import { bindImports, type PythonSystem } from "./python-imports.ts";
@@ -41,7 +41,9 @@ const memoryBytesFor = (heapEnd: number): number => Math.ceil((heapEnd + headroo
 export class PythonInstance {
 	readonly exports: Exports;
 	readonly memory: GuestMemory;
-	readonly fuel: FuelAccessors;
+	readonly fuel: CounterAccessors;
+	readonly frameBytesLeft: CounterAccessors;
+	readonly stackPointer: CounterAccessors;
 	readonly stackTop: number;
 	/** Receives the calls of the imports. */
 	system: PythonSystem | undefined;
@@ -51,8 +53,10 @@ export class PythonInstance {
 		const host = bindImports(() => required(this.system, "the user of an interpreter"));
 		this.exports = new webAssembly.Instance(module, { host }).exports as Exports;
 		this.memory = new GuestMemory(this.exports.memory);
-		this.fuel = fuelAccessorsOf(this.exports);
-		this.stackTop = this.exports.__stack_pointer.value;
+		this.fuel = accessorsOf(this.exports.fuel);
+		this.frameBytesLeft = accessorsOf(this.exports.frameBytesLeft);
+		this.stackPointer = accessorsOf(this.exports.__stack_pointer);
+		this.stackTop = this.stackPointer.get();
 	}
 
 	/** @throws RangeError if this computer has no memory left */

@@ -66,6 +66,8 @@ export class PythonProcess implements PythonSystem {
 	readonly #instance: PythonInstance;
 	readonly #image: PythonImage;
 	readonly #limits: PythonLimits;
+	/** Borrowed references, by name. The modules that define the hooks keep them alive. */
+	readonly #hooks = new Map<string, number>();
 	#heapEnd: number;
 	#heapEndMax: number;
 	#frameBytes: number;
@@ -133,7 +135,7 @@ export class PythonProcess implements PythonSystem {
 	/** @throws whatever the exchange throws, and failures of this computer */
 	run(fuel: number, action: () => void): StepResult {
 		this.#beginStep(fuel);
-		this.#instance.exports.__stack_pointer.value = this.#instance.stackTop;
+		this.#instance.stackPointer.set(this.#instance.stackTop);
 		try {
 			// The image was made under the largest limit.
 			this.growHeap(this.#heapEnd);
@@ -147,7 +149,7 @@ export class PythonProcess implements PythonSystem {
 
 	/** Calls a function of the interpreter. Only within `run`. */
 	call(callee: InterpreterFunction, ...values: number[]): number {
-		this.#instance.exports.frameBytesLeft.value = this.#frameBytes;
+		this.#instance.frameBytesLeft.set(this.#frameBytes);
 		return callee(...values) >>> 0;
 	}
 
@@ -156,7 +158,7 @@ export class PythonProcess implements PythonSystem {
 		const byteCount = Buffer.byteLength(text) + 1;
 		this.charge(0, byteCount);
 		const address = this.call(this.#instance.exports.malloc, byteCount);
-		this.memory.at(address, byteCount).write(`${text}\0`);
+		this.memory.writeCString(address, text, byteCount - 1);
 		return address;
 	}
 
@@ -229,12 +231,19 @@ export class PythonProcess implements PythonSystem {
 		this.#passToHook(hook, argument);
 	}
 
-	/** Releases the argument. */
-	#passToHook(hook: string, argument: number): void {
-		const { free, PySys_GetObject, PyObject_CallOneArg, Py_DecRef } = this.#instance.exports;
+	#findHook(hook: string): number {
+		const { free, PySys_GetObject } = this.#instance.exports;
 		const address = this.writeText(hook);
 		const callee = this.call(PySys_GetObject, address);
 		this.call(free, address);
+		this.#hooks.set(hook, callee);
+		return callee;
+	}
+
+	/** Releases the argument. */
+	#passToHook(hook: string, argument: number): void {
+		const { PyObject_CallOneArg, Py_DecRef } = this.#instance.exports;
+		const callee = this.#hooks.get(hook) ?? this.#findHook(hook);
 		const result = callee === 0 || argument === 0 ? 0 : this.call(PyObject_CallOneArg, callee, argument);
 		if (result === 0) throw raised;
 		this.call(Py_DecRef, argument);
@@ -243,7 +252,7 @@ export class PythonProcess implements PythonSystem {
 
 	#findLimit(error: unknown): Limit | undefined {
 		if (error instanceof LimitReached) return error.limit;
-		if (this.#instance.exports.frameBytesLeft.value < 0) return "stack";
+		if (this.#instance.frameBytesLeft.get() < 0) return "stack";
 		return this.#instance.fuel.get() < 0 ? "fuel" : undefined;
 	}
 
@@ -275,12 +284,12 @@ export class PythonProcess implements PythonSystem {
 
 	/** Runs on top of the frames that a stop has abandoned. Returns the output, which is empty if that fails too. */
 	#describe(action: () => void): readonly string[] {
-		const { exports } = this.#instance;
+		const { stackPointer } = this.#instance;
 		this.#beginStep(reserves.fuel);
 		this.#exchange = null;
 		this.#frameBytes = reserves.frameBytes;
 		this.#heapEndMax += reserves.heapBytes;
-		exports.__stack_pointer.value -= redZoneBytes;
+		stackPointer.set(stackPointer.get() - redZoneBytes);
 		try {
 			action();
 			return this.#output;

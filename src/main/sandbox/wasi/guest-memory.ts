@@ -51,6 +51,12 @@ export class GuestMemory {
 		return this.#bytes.subarray(address, address + length);
 	}
 
+	/** @param byteCount the text's length in UTF-8 */
+	writeCString(address: number, text: string, byteCount: number): void {
+		this.check(address, byteCount + 1).setUint8(address + byteCount, 0);
+		this.#bytes.write(text, address, byteCount);
+	}
+
 	writeWord(address: number, value: number): void {
 		this.check(address, 4).setUint32(address, value, true);
 	}

@@ -25,13 +25,13 @@ type Exports = { readonly [Name in (typeof counterNames)[number]]: { value: numb
 	readonly _start: () => void;
 };
 
-export type FuelAccessors = { readonly get: () => number; readonly set: (fuel: number) => void };
+export type CounterAccessors = { readonly get: () => number; readonly set: (value: number) => void };
 
-/** A module that imports the counter. Every import uses fuel, and calling these is much faster than `Global.value`. */
-function compileFuelAccessors(): CompiledModule {
+/** A module that imports a mutable 32-bit global. Calling its functions is much faster than `Global.value`. */
+function compileCounterAccessors(): CompiledModule {
 	const sections = new Map<number, Uint8Array>();
-	const fuel = counterAt(0);
-	const name = withLength(Buffer.from("fuel"));
+	const counter = counterAt(0);
+	const name = withLength(Buffer.from("counter"));
 	const body = (code: readonly number[]): Buffer => withLength([0, ...code, op.end]);
 	appendItems(sections, sectionIds.type, [
 		[types.function, 0, 1, types.i32],
@@ -43,27 +43,27 @@ function compileFuelAccessors(): CompiledModule {
 		exportEntry("get", exportKinds.function, 0),
 		exportEntry("set", exportKinds.function, 1),
 	]);
-	appendItems(sections, sectionIds.code, [body(fuel.get), body([op.localGet, 0, ...fuel.set])]);
+	appendItems(sections, sectionIds.code, [body(counter.get), body([op.localGet, 0, ...counter.set])]);
 	return new webAssembly.Module(writeModule(sections));
 }
 
-let fuelAccessors: CompiledModule | undefined;
+let counterAccessors: CompiledModule | undefined;
 
-export function fuelAccessorsOf(exports: { readonly fuel: unknown }): FuelAccessors {
-	fuelAccessors ??= compileFuelAccessors();
-	return new webAssembly.Instance(fuelAccessors, { fuel: exports }).exports as FuelAccessors;
+export function accessorsOf(counter: { value: number }): CounterAccessors {
+	counterAccessors ??= compileCounterAccessors();
+	return new webAssembly.Instance(counterAccessors, { counter: { counter } }).exports as CounterAccessors;
 }
 
 export class MeteredInstance {
 	readonly memory: ModuleMemory;
 	readonly #exports: Exports;
-	readonly #fuel: FuelAccessors;
+	readonly #fuel: CounterAccessors;
 
 	/** @param wasi every function that the module imports */
 	constructor(module: CompiledModule, wasi: { readonly [Name in WasiFunction]?: unknown }, limits: InstanceLimits) {
 		this.#exports = new webAssembly.Instance(module, { [wasiModuleName]: wasi }).exports as Exports;
 		this.memory = this.#exports.memory;
-		this.#fuel = fuelAccessorsOf(this.#exports);
+		this.#fuel = accessorsOf(this.#exports.fuel);
 		const memoryBytes = Math.max(limits.memoryBytes, this.memory.buffer.byteLength);
 		this.#exports.pagesMax.value = Math.floor(memoryBytes / pageBytes);
 		this.#exports.frameBytesLeft.value = limits.frameBytes;
