@@ -15,20 +15,21 @@ from _quorate_loop import DELAY_US_MAX, to_delay_us
 from _quorate_port import Body, state
 
 INTEGER_MAX = 2**53 - 1
+INTEGER_MIN = -INTEGER_MAX
 JSON_DEPTH_MAX = 64
 RESERVED_FIELDS = ("type", "msg_id", "in_reply_to")
+RESERVED_FIELD_SET = frozenset(RESERVED_FIELDS)
 SECONDS_BY_UNIT = {"us": 1e-6, "ms": 1e-3, "s": 1, "min": 60, "h": 3_600}
 DURATION_PATTERN = re.compile(r"(\d+(?:\.\d+)?) ?(us|ms|s|min|h)")
 TOO_DEEP = f" contains itself, or is nested more than {JSON_DEPTH_MAX} levels deep"
 
 
-@functools.lru_cache(100)
 def parse_seconds(text: str) -> float:
     match = DURATION_PATTERN.fullmatch(text)
     return float(match[1]) * SECONDS_BY_UNIT[match[2]] if match else math.nan
 
 
-def to_duration_us(duration: object) -> int:
+def convert_duration_us(duration: object) -> int:
     if isinstance(duration, str):
         seconds = parse_seconds(duration)
     elif isinstance(duration, timedelta):
@@ -38,6 +39,14 @@ def to_duration_us(duration: object) -> int:
     if not 0 <= seconds * 1e6 <= DELAY_US_MAX:
         raise UsageError(f'{quote(duration)} is not a duration from 0 up to a year, such as "500ms" or "2s"')
     return to_delay_us(seconds)
+
+
+convert_cached_duration_us = functools.lru_cache(100)(convert_duration_us)
+
+
+def to_duration_us(duration: object) -> int:
+    # Strings are mostly constants, while a timedelta is often random.
+    return convert_cached_duration_us(duration) if type(duration) is str else convert_duration_us(duration)
 
 
 def to_address(name: object) -> str:
@@ -84,7 +93,7 @@ def find_problem(value: object, depth: int) -> str | None:
         for key, item in value.items() if is_dict else enumerate(value):
             if is_dict and not isinstance(key, str):
                 return f" has the key {quote(key)}, but the keys of JSON are strings. Use str(key), or a list of pairs"
-            if type(item) is str or (type(item) is int and -INTEGER_MAX <= item <= INTEGER_MAX):
+            if type(item) is str or (type(item) is int and INTEGER_MIN <= item <= INTEGER_MAX):
                 continue
             if problem := find_problem(item, depth + 1):
                 return problem if problem is TOO_DEEP else f"[{quote(key)}]{problem}"
@@ -101,9 +110,23 @@ def require_json(value: object, role: str) -> None:
         raise UsageError(role + problem)
 
 
+def is_flat_body(body: dict) -> bool:
+    """Accepts the most common bodies in one pass. All others get the full check, which words the errors."""
+    for key in body:
+        if type(key) is not str or key in RESERVED_FIELD_SET:
+            return False
+        item = body[key]
+        kind = type(item)
+        if not (kind is str or kind is bool or item is None or (kind is int and INTEGER_MIN <= item <= INTEGER_MAX)):
+            return False
+    return True
+
+
 def to_body(body: object, role: str) -> Body:
     if body is None:
         return {}
+    if type(body) is dict and is_flat_body(body):
+        return body
     if not isinstance(body, dict) and not inspect.isawaitable(body):
         raise UsageError(f'a {role} must be a dict, such as {{"value": 1}}, but it is {quote(body)}')
     require_json(body, role)

@@ -120,7 +120,7 @@ def receive(sender: str, message_type: str, message_id: int | None, body: Body) 
     handler, count = handlers[message_type]
     message = Message(sender, message_type, message_id)
     try:
-        result = handler(*(body, message)[:count])
+        result = handler(body) if count == 1 else handler(body, message) if count == 2 else handler()
         if isinstance(result, AWAITABLE):
             asyncio.Task(reply_later(result, handler, message), loop=loop, eager_start=True)
         else:

@@ -53,7 +53,7 @@ def fire(timer_id: int) -> None:
 
 def run_next() -> None:
     # No variable holds the handle: a failed task's traceback keeps this frame, and the task must be freed to be logged.
-    if ready[0].cancelled():
+    if ready[0]._cancelled:
         ready.popleft()
     else:
         ready.popleft()._run()
@@ -109,6 +109,24 @@ class NodeLoop(Loop):
         self._thread_id = 1
         asyncio._set_running_loop(self)
         warnings._warn_unawaited_coroutine = note_unawaited
+
+    def call_soon(self, callback: Callable, *args: Any, context: Context | None = None) -> asyncio.Handle | None:
+        # Most tasks end without a result or an error, and need no further turn of the loop.
+        if callback is note_failure and args[0]._exception is None and args[0]._result is None:
+            return None
+        if self._debug or self._closed:
+            return super().call_soon(callback, *args, context=context)
+        handle = asyncio.Handle(callback, args, self, context)
+        ready.append(handle)
+        return handle
+
+    def start_task(self, awaitable: Any) -> asyncio.Task:
+        """Runs the task up to its first pause. A coroutine avoids the cost of create_task's options and isfuture."""
+        if type(awaitable) is not CoroutineType:
+            return self.create_task(awaitable, eager_start=True)
+        task = asyncio.Task(awaitable, loop=self, eager_start=True)
+        task.add_done_callback(note_failure)
+        return task
 
     def create_task(self, coro: Any, **options: Any) -> asyncio.Task:
         # node.call returns a future, which users take for a coroutine.

@@ -62,9 +62,10 @@ ACTIONS: dict[str, Callable[..., None]] = {
 
 def step(input_json: str) -> None:
     """A Maelstrom program never returns from its first step. It takes the others in wait_for_step."""
-    kind, *values = begin_step(input_json)
+    event = begin_step(input_json)
+    kind = event.pop(0)
     try:
-        ACTIONS[kind](*values)
+        ACTIONS[kind](*event)
         finish_step()
     except BaseException as error:
         report(error)

@@ -4,6 +4,7 @@ import asyncio
 import sys
 import weakref
 from collections.abc import Generator
+from contextvars import Context, copy_context
 from typing import Any, NoReturn
 
 from _quorate_errors import UsageError, format_stack
@@ -20,6 +21,8 @@ class PendingOperation(asyncio.Future):
     __slots__ = ("_kind", "_place", "_step", "_is_awaited")
 
     def _mark_awaited(self) -> None:
+        if self._is_awaited:
+            return
         self._is_awaited = True
         if not self.done():
             awaited.add(self)
@@ -28,9 +31,9 @@ class PendingOperation(asyncio.Future):
         self._mark_awaited()
         return super().__await__()
 
-    def add_done_callback(self, callback: Any, **options: Any) -> None:
+    def add_done_callback(self, callback: Any, *, context: Context | None = None) -> None:
         self._mark_awaited()
-        super().add_done_callback(callback, **options)
+        super().add_done_callback(callback, context=copy_context() if context is None else context)
 
     def _get_blocking(self) -> bool:
         self._mark_awaited()

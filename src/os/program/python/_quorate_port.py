@@ -17,11 +17,13 @@ class State:
     """The node as of the current step."""
 
     info: dict[str, Any]
-    mode: Literal["api", "stdio"] | None = None
-    mono_us: float = 0
-    wall_us: float = 0
-    log_lines_left: int = 0
-    step_count: int = 0
+
+    def __init__(self) -> None:
+        self.mode: Literal["api", "stdio"] | None = None
+        self.mono_us: float = 0
+        self.wall_us: float = 0
+        self.log_lines_left = 0
+        self.step_count = 0
 
 
 state = State()
@@ -57,8 +59,8 @@ def set_mode(mode: Literal["api", "stdio"]) -> None:
 
 def begin_step(text: str) -> list[Any]:
     """Takes the clocks from a step's input, and returns its event."""
-    state.mono_us, state.wall_us, event, *rest = from_json(text)
-    state.log_lines_left = rest[0] if rest else 0
+    fields = from_json(text)
+    state.mono_us, state.wall_us, event, state.log_lines_left = fields if len(fields) == 4 else (*fields, 0)
     state.step_count += 1
     return event
 

@@ -47,7 +47,7 @@ def _deliver_result(operation_id: int, value: Any = None) -> None:
     if operation is None or operation.done():
         return
     if operation._kind == "call":
-        value = Result(**value)
+        value = Result(True, value["body"]) if value["ok"] else Result(**value)
     elif operation._kind == "get" and value is not None:
         value = from_json(value)
     operation.set_result(value)
@@ -56,7 +56,7 @@ def _deliver_result(operation_id: int, value: Any = None) -> None:
 def _run_action(action: Callable[[], object]) -> None:
     result = action()
     if isinstance(result, (CoroutineType, PendingOperation)):
-        loop.create_task(result, eager_start=True)
+        loop.start_task(result)
 
 
 def _start_timer(kind: str, duration: Duration, action: Callable[[], object]) -> Timer:
@@ -123,7 +123,7 @@ class Node:
     def spawn[Value](self, coroutine: Awaitable[Value]) -> asyncio.Task[Value]:
         if not isinstance(coroutine, AWAITABLE):
             raise UsageError(f"node.spawn takes a call of an async function, such as work(), not {quote(coroutine)}")
-        return loop.create_task(coroutine, eager_start=True)
+        return loop.start_task(coroutine)
 
     def sleep(self, duration: Duration) -> Awaitable[None]:
         return begin("sleep", after_id=(to_duration_us(duration),))
