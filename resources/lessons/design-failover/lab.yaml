@@ -102,7 +102,9 @@ design:
       commands: ["2s partition {<server>} {<other server>} for 5s"]
     - { shows: A machine crashes and stays down., commands: ["2s crash <machine>"] }
     - { shows: A server pauses for 3 seconds., commands: ["2s pause <server> for 3s"] }
-    # The first server always begins as the active one, so only this fault makes it take over.
+    # The first server always begins as the active one, so only these faults make it take over.
     - shows: A server crashes and restarts, and then the other one crashes.
       commands: ["2s crash <server> for 1500ms", "4500ms crash <other server>"]
+    - shows: A server crashes and restarts, and then the other one pauses.
+      commands: ["2s crash <server> for 1500ms", "4500ms pause <other server> for 3s"]
   randomDelay: 500ms

@@ -63,6 +63,8 @@ freePlay:
   actions:
     - { title: Locate the copies, nodes: laptop, ask: whereis photo.jpg }
     - { title: Save a new version, nodes: laptop, ask: save photo.jpg 40KB }
+  checks:
+    - { id: always-opens, expression: errors of shell.open == 0, shows: The photo opens every time. }
 
 design:
   budget: 9

@@ -149,6 +149,7 @@ const failovers: readonly Row[] = [
 		["all-faults", "served"],
 	],
 	["no power controller", stonith(), ["all-faults", "served"]],
+	["both controllers on one server", stonith(controllers("server-1", "server-1")), ["all-faults", ...twoWriters]],
 	["one power controller", stonith(controllers("server-1")), ["all-faults", "served"]],
 	[
 		"STONITH without heartbeats",

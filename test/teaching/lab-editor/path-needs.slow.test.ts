@@ -21,7 +21,10 @@ test.each(labIds.filter((lab) => lab !== "misbehaving"))(
 	},
 );
 
-test.each(globSync("resources/**/lab.yaml"))("%s has no missing path and no next step", (file) => {
+/** The students of design-failover have to add a link. */
+const completeLabs = globSync("resources/**/lab.yaml").filter((file) => !file.includes("design-failover"));
+
+test.each(completeLabs)("%s has no missing path and no next step", (file) => {
 	const text = readFileSync(file, "utf8");
 	const { problems } = checkEditedLab({ text, folder: dirname(file) }, registry.values());
 	expect(problems.filter(({ message }) => message.includes("cannot reach"))).toEqual([]);
