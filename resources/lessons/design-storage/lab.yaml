@@ -26,14 +26,14 @@ nodes:
     region: texas
     position: [0.15, 0.7]
     services:
-      - { service: files-steward, config: { round: 500ms } }
-      - { service: store, config: { electionTimeout: 400ms, heartbeat: 150ms, capacityBytes: 30000 } }
+      - { service: files-steward, config: { round: 1s, silent: 4s } }
+      - { service: store, config: { electionTimeout: 600ms, heartbeat: 280ms, capacityBytes: 30000 } }
   - name: blocks-1
     role: drives
     region: texas
     position: [0.15, 0.9]
     services:
-      - service: files-blocks
+      - { service: files-blocks, config: { beat: 1500ms, scrub: 10s } }
 
 links:
   - { between: [laptop, internet], latency: 2ms }
@@ -78,25 +78,25 @@ design:
       node:
         role: names
         services:
-          - { service: files-steward, config: { round: 500ms } }
+          - { service: files-steward, config: { round: 1s, silent: 4s } }
           # Too small for a file, because without block servers the shell would keep its files in the store.
-          - { service: store, config: { electionTimeout: 400ms, heartbeat: 150ms, capacityBytes: 30000 } }
+          - { service: store, config: { electionTimeout: 600ms, heartbeat: 280ms, capacityBytes: 30000 } }
     - id: blocks
       title: Block server
       help: Stores the contents of files. Each block gets up to three copies, and a save needs at least two.
       node:
         role: drives
         services:
-          - service: files-blocks
+          - { service: files-blocks, config: { beat: 1500ms, scrub: 10s } }
     - id: combined
       title: Name and block server
       help: A name server that also stores blocks.
       node:
         role: server
         services:
-          - service: files-blocks
-          - { service: files-steward, config: { round: 500ms } }
-          - { service: store, config: { electionTimeout: 400ms, heartbeat: 150ms, capacityBytes: 30000 } }
+          - { service: files-blocks, config: { beat: 1500ms, scrub: 10s } }
+          - { service: files-steward, config: { round: 1s, silent: 4s } }
+          - { service: store, config: { electionTimeout: 600ms, heartbeat: 280ms, capacityBytes: 30000 } }
   faults:
     - { shows: A whole region is lost., commands: ["5s crash <region>"] }
     - { shows: A region and one more server are lost., commands: ["5s crash <region>", "5200ms crash <other machine>"] }
