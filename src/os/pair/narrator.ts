@@ -21,6 +21,7 @@ class PairNarration {
 	/** Servers whose failed takeover was told since the last repair, and that have not been active since. */
 	readonly #refused = new Set<number>();
 	#lastActive = -1;
+	#newestToken = 0;
 
 	constructor(run: Narration) {
 		this.#run = run;
@@ -72,8 +73,12 @@ class PairNarration {
 		this.#run.tell({ topic: "failed takeovers", tone: "progress", text, detail, label: `${who}: no takeover` });
 	}
 
-	onOverwritten({ key, by, was }: FactValue<typeof recordWritten>, { node }: Source): void {
-		if (was === null) return;
+	onWritten({ key, by, token, was }: FactValue<typeof recordWritten>, { node }: Source): void {
+		this.#newestToken = Math.max(this.#newestToken, token);
+		if (was === null) {
+			if (token < this.#newestToken) this.#tellLateWrite(by, node);
+			return;
+		}
 		this.#run.tell({
 			topic: "overwritten orders",
 			tone: "problem",
@@ -84,6 +89,21 @@ class PairNarration {
 			detail: ` in ${key}${this.#missingLinkDetail(this.#run.nodeOf(by))}`,
 			label: "order overwritten",
 			nodes: [node, this.#run.nodeOf(by)],
+		});
+	}
+
+	/** The writes of a server that still considers itself active belong to a split brain, which is told already. */
+	#tellLateWrite(by: string, database: number): void {
+		const writer = this.#run.nodeOf(by);
+		if (this.#active.has(writer)) return;
+		this.#run.tell({
+			topic: "late writes",
+			tone: "problem",
+			importance: "major",
+			text: `the database accepted a late write that ${by} had begun as the active server`,
+			commonText: "the database accepted a late write of a replaced server",
+			label: "late write",
+			nodes: [database, writer],
 		});
 	}
 
@@ -123,7 +143,7 @@ export const pairNarrator: Narrator = {
 		run.onSpan(takeOverSpan, ({ isOk }, source) => {
 			if (!isOk) narration.onTakeoverFailed(source);
 		});
-		run.onFact(recordWritten, (record, source) => narration.onOverwritten(record, source));
+		run.onFact(recordWritten, (record, source) => narration.onWritten(record, source));
 		run.onLogEntry(pairService, (entry) => {
 			if (entry.code !== "steppedDown") return;
 			run.tell({
