@@ -67,6 +67,8 @@ export function remarksWithoutCause(
 	{ failsWithoutFaults, settings: [setting] }: FailureCauses,
 	unhandled: Health["unhandled"],
 ): readonly string[] {
+	// The Overview then lists the run's problems, which often say why.
+	if (failsWithoutFaults && setting === undefined && unhandled === undefined) return [labels.withoutFaults];
 	const answer = setting === undefined ? lastResort(unhandled) : labels.setting(setting);
 	return failsWithoutFaults ? [labels.withoutFaults, answer] : [answer];
 }
