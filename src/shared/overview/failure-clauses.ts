@@ -76,7 +76,7 @@ function countClause(count: number, subject: EventSubject, context: Context): st
 			if (count === 0) return `${fact} was never published${publishers}`;
 			const state = stateOf(subject, context);
 			if (state !== undefined && publishers === "")
-				return `a node became ${state} ${quantity(count, regularNoun("time"), check)}`;
+				return `${count === 1 ? "a node" : "nodes"} became ${state} ${quantity(count, regularNoun("time"), check)}`;
 			return `${fact} was published ${quantity(count, regularNoun("time"), check)}${publishers}`;
 		}
 		case "count": {
@@ -250,7 +250,10 @@ export function failureClause(context: Context): string | null {
 		}
 		default: {
 			const clause = amountClause(subject, context);
-			return clause === null ? null : `${clause}${periodPhrase(when, plan)}`;
+			const period = periodPhrase(when, plan);
+			// "took longer than 2 s after 3 s" would be hard to read.
+			const isCounted = subject.kind === "deadline" && when.from.kind === "at" && period !== "";
+			return clause === null ? null : `${clause}${isCounted ? ", counting those that began" : ""}${period}`;
 		}
 	}
 }
