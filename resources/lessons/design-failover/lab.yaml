@@ -6,16 +6,17 @@ shows: Orders continue, and there are never two writers.
 duration: 9s
 
 nodes:
+  # Endless customers wait until a server can be active, so that the start does not count as an outage.
   - name: ann
     role: client
     position: [0.08, 0.35]
     services:
-      - { service: pair-customer, config: { prefers: 1, think: 50ms } }
+      - { service: pair-customer, config: { prefers: 1, think: 50ms, endless: "on" } }
   - name: bob
     role: client
     position: [0.08, 0.75]
     services:
-      - { service: pair-customer, config: { prefers: 2, think: 50ms } }
+      - { service: pair-customer, config: { prefers: 2, think: 50ms, endless: "on" } }
   - name: server-1
     role: server
     position: [0.4, 0.25]
@@ -107,4 +108,11 @@ design:
       commands: ["2s crash <server> for 1500ms", "4500ms crash <other server>"]
     - shows: A server crashes and restarts, and then the other one pauses.
       commands: ["2s crash <server> for 1500ms", "4500ms pause <other server> for 3s"]
+  advice:
+    - check: one-writer
+      text: The servers must agree on which of them is active, and a replaced server must be kept from writing. Look at their links, their guard and the database.
+    - check: no-order-lost
+      text: The servers must agree on which of them is active, and a replaced server must be kept from writing. Look at their links, their guard and the database.
+    - check: settled
+      text: Without contact, each server thinks that the other has crashed. They need a link, and a guard that asks a witness or a power switch.
   randomDelay: 500ms

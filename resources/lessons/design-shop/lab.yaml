@@ -108,5 +108,9 @@ design:
     - { shows: A web server crashes and stays down., commands: ["2s crash <cart-server>"] }
     - { shows: A load balancer crashes and stays down., commands: ["2s crash <balancer>"] }
     - { shows: A database server crashes and stays down., commands: ["2s crash <db>"] }
+  advice:
+    - { check: not-overloaded, text: The running web servers cannot carry the load. }
+    - check: no-item-lost
+      text: A cart in a server's memory is unknown to the other servers, and is lost when that server crashes.
   randomRuns: 5
   randomDelay: 1s

@@ -1,4 +1,5 @@
 /** Tells a student the outcome of a design's test, and how many of its levels that earns. Pure. */
+import { programErrorsCheck } from "../../shared/check/check.ts";
 import { designLevels, levelsBefore } from "../../shared/design/levels.ts";
 import { failureSentence } from "../../shared/overview/failure-text.ts";
 import { pluralise } from "../../shared/plural.ts";
@@ -14,12 +15,15 @@ function levelsBeforeRun(index: number, { runsByFault: [firstFaultRuns = 0] }: D
 type Outcome = Pick<TestVerdict, "status" | "summary"> & Partial<TestVerdict> & { readonly levelsPassed: number };
 
 function failureOutcome(failure: SearchFailure, levelsPassed: number): Outcome {
-	const { seed, commands, happened, design } = failure;
+	const { seed, commands, check, happened, observed, evidence, design } = failure;
 	const { faults = [], diagnosis = "" } = design ?? {};
 	const when = faults.length === 0 ? "The design fails even without a fault." : faults.join(" ");
+	// A service stops its node if something that it needs is missing, and its error says what.
+	const [error] = (evidence ?? observed).split("\n");
+	const result = check === programErrorsCheck.id ? `A machine stopped: ${error}.` : failureSentence(happened, failure);
 	return {
 		status: "failed",
-		summary: `${when} ${failureSentence(happened, failure)}`,
+		summary: `${when} ${result}`,
 		explanation: diagnosis,
 		seed,
 		commands,

@@ -1,6 +1,8 @@
 /** Says what a failure shows about a design, in the words of its task. Pure. */
+
 import type { Fault } from "../../core/fault-search/fault.ts";
 import { serviceProfiles } from "../../os/profiles.ts";
+import { registry } from "../../os/registry.ts";
 import { repairKindOf } from "../../shared/command/command.ts";
 import { commandSentence } from "../../shared/command/command-sentence.ts";
 import { verticesOf } from "../../shared/command/command-targets.ts";
@@ -16,8 +18,8 @@ const runs = ({ services }: NodePlan, service: string): boolean => services.some
 const hostsOf = (service: string, { nodes }: Plan): readonly NodePlan[] => nodes.filter((node) => runs(node, service));
 
 /** Students know a service by the simplest part that has it, provided that all its hosts do that part's work. */
-function titleOf(service: string, plan: Plan, { parts }: DesignTest): string {
-	const [simplest] = parts
+function titleOf(service: string, plan: Plan, { rules }: DesignTest): string {
+	const [simplest] = rules.parts
 		.map(({ title, node }) => ({ title, services: (node.services ?? []).map(serviceNameOf) }))
 		.filter(({ services }) => services.includes(service))
 		.filter(({ services }) => hostsOf(service, plan).every((host) => services.every((each) => runs(host, each))))
@@ -35,7 +37,7 @@ function crashedNodes(faults: readonly Fault[], plan: Plan): readonly NodePlan[]
 	return plan.nodes.filter((_, vertex) => vertices.includes(vertex));
 }
 
-/** Only counts what is left. Why that is too little is for `quorate why` to find out. */
+/** Names only a loss that stops a service for certain. Other counts would point at machines that may be enough. */
 function diagnose(faults: readonly Fault[], plan: Plan, test: DesignTest): string {
 	const crashed = crashedNodes(faults, plan);
 	const [first] = crashed;
@@ -49,13 +51,19 @@ function diagnose(faults: readonly Fault[], plan: Plan, test: DesignTest): strin
 		const reason = remark || `No other machine works as ${titlesOf(sole)}.`;
 		return `${reason} So ${first.name} is a single point of failure.`;
 	}
-	const shares = Map.groupBy(services, (service) => {
-		const hosts = hostsOf(service, plan);
-		const left = hosts.filter((node) => !crashed.includes(node)).length;
-		return left === 0 ? "no machine that works" : `${left} of the ${hosts.length} machines that work`;
-	});
-	const clauses = [...shares].map(([share, group]) => `${share} as ${titlesOf(group)}`);
-	return `${crashed.length === 1 ? "The crash leaves" : "The crashes leave"} ${clauses.join(", and ")}.`;
+	const leftCount = (service: string): number =>
+		hostsOf(service, plan).filter((node) => !crashed.includes(node)).length;
+	const lost = services.filter((service) => leftCount(service) === 0);
+	const sentences = lost.length === 0 ? [] : [`No machine is left that works as ${titlesOf(lost)}.`];
+	for (const service of services.filter((name) => registry.get(name)?.needs?.needsMajority)) {
+		const left = leftCount(service);
+		const count = hostsOf(service, plan).length;
+		const majority = Math.floor(count / 2) + 1;
+		const share = `${left} of the ${count} machines that work as ${titlesOf([service])}`;
+		if (left > 0 && left < majority)
+			sentences.push(`Only ${share} ${left === 1 ? "is" : "are"} left, but a majority of ${count} is ${majority}.`);
+	}
+	return sentences.join(" ");
 }
 
 function describeFault(fault: Fault, later: readonly Fault[], plan: Plan): string {
@@ -69,13 +77,21 @@ function describeFault(fault: Fault, later: readonly Fault[], plan: Plan): strin
 	return (sentence ?? scheduledFaultLine(fault)) + remark;
 }
 
-/** @param isShrunk the failure is known to need each of the faults */
+interface DesignFailure {
+	readonly check: string;
+	readonly faults: readonly Fault[];
+	readonly plan: Plan;
+	/** The failure is known to need each of the faults. */
+	readonly isShrunk: boolean;
+}
+
 export function describeDesignFailure(
 	test: DesignTest,
-	{ faults, plan, isShrunk }: { readonly faults: readonly Fault[]; readonly plan: Plan; readonly isShrunk: boolean },
+	{ check, faults, plan, isShrunk }: DesignFailure,
 ): NonNullable<SearchFailure["design"]> {
+	const advice = test.rules.advice?.find((entry) => entry.check === check)?.text ?? "";
 	return {
 		faults: faults.map((fault, index) => describeFault(fault, faults.slice(index + 1), plan)),
-		diagnosis: isShrunk ? diagnose(faults, plan, test) : "",
+		diagnosis: (isShrunk && diagnose(faults, plan, test)) || advice,
 	};
 }

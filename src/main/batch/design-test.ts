@@ -4,8 +4,8 @@ import { Choices } from "../../core/fault-search/choices.ts";
 import { registry } from "../../os/registry.ts";
 import { listMachines, type Machine, totalCost } from "../../shared/design/machines.ts";
 import { placeFault, randomDelayUsOf } from "../../shared/design/placements.ts";
-import { type DesignPart, readTask } from "../../shared/design/task.ts";
-import { designLimits } from "../../shared/lab/schema.ts";
+import { readTask } from "../../shared/design/task.ts";
+import { type DesignFile, designLimits } from "../../shared/lab/schema.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { WrittenFault } from "../../shared/search/fault-kinds.ts";
 import type { DesignSummary } from "../../shared/search/search-spec.ts";
@@ -14,7 +14,7 @@ type Run = readonly WrittenFault[];
 
 export interface DesignTest {
 	readonly summary: DesignSummary;
-	readonly parts: readonly DesignPart[];
+	readonly rules: DesignFile;
 	readonly machines: readonly Machine[];
 	/** The faults for each seed, from the first: none, then each fault of the task in each place, then random ones. */
 	readonly runs: readonly Run[];
@@ -31,7 +31,7 @@ function drawRun(faults: readonly (readonly Run[])[], choices: Choices, delayUsM
 /** @param labText from `composeDesign` @throws QuorateError as `placeFault` does */
 export function planDesignTest(labText: string, plan: Plan, firstSeed: number): DesignTest {
 	const task = readTask(labText);
-	const { budget, parts, faults, randomRuns = designLimits.randomRunsDefault } = task.rules;
+	const { budget, faults, randomRuns = designLimits.randomRunsDefault } = task.rules;
 	const machines = listMachines(task.topology, { task, services: [...registry.values()] });
 	const placed = faults.map(({ commands }) => placeFault(commands, { plan, machines }));
 	const listed = [[], ...placed.flat()];
@@ -39,5 +39,5 @@ export function planDesignTest(labText: string, plan: Plan, firstSeed: number): 
 		drawRun(placed, new Choices(firstSeed + listed.length + index), randomDelayUsOf(task)),
 	);
 	const summary = { cost: totalCost(machines), budget, runsByFault: placed.map(({ length }) => length), randomRuns };
-	return { summary, parts, machines, runs: [...listed, ...random] };
+	return { summary, rules: task.rules, machines, runs: [...listed, ...random] };
 }

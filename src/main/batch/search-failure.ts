@@ -196,7 +196,9 @@ export function describeFailure(
 		},
 		outsideModel: kindsOutsideModel(listed, check, plan),
 		hasNoModel: check.isGoal && faults.length > 0 && !isTest(spec),
-		...(design && { design: describeDesignFailure(design, { faults, plan, isShrunk: cause !== undefined }) }),
+		...(design && {
+			design: describeDesignFailure(design, { check: check.id, faults, plan, isShrunk: cause !== undefined }),
+		}),
 		digest: run.digest,
 	};
 	return { failure, reported: { setup, seed, faults, run } };

@@ -173,6 +173,7 @@ export const storeDefinition: ServiceDefinition = {
 	needs: {
 		needsDrive: true,
 		isCluster: true,
+		needsMajority: true,
 		sendsTo: [{ service: storeServiceName }],
 		calls: [{ message: "raft.vote" }],
 		answers: [{ message: "raft.vote" }],

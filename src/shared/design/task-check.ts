@@ -63,7 +63,7 @@ class TaskChecker {
 	}
 
 	checkReferences(): void {
-		const { given, regions, settings, parts, links } = this.#task.rules;
+		const { given, regions, settings, parts, links, advice } = this.#task.rules;
 		const nodeNames = this.#plan.nodes.map(({ name }) => name);
 		const settingNames = this.#services.flatMap((each) => each.settings?.map(({ key }) => `${each.name}.${key}`) ?? []);
 		const partIds = parts.map(({ id }) => id);
@@ -75,6 +75,9 @@ class TaskChecker {
 		for (const entry of toEntries(regions, ["design", "regions"]))
 			this.#requireKnown(entry, "region", this.#plan.regions);
 		for (const entry of toEntries(settings, ["design", "settings"])) this.#requireKnown(entry, "setting", settingNames);
+		const checkIds = this.#plan.checks.map(({ id }) => id);
+		for (const { value, path } of toEntries(advice, ["design", "advice"]))
+			this.#requireKnown({ value: value.check, path }, "check", checkIds);
 		for (const [index, id] of partIds.entries())
 			if (reservedKinds.includes(id) || partIds.indexOf(id) < index)
 				this.#report(["design", "parts", index, "id"], `the id ${id} is taken`);

@@ -416,6 +416,9 @@ export const designSchema = fields({
 		.optional()
 		.describe("The links that students may add to their machines, with the values that these must have."),
 	faults: listOf(taskFaultSchema, 10).min(1, emptyListError).describe("The faults to survive, the easiest first."),
+	advice: listOf(fields({ check: id, text: sentence }), entriesMax.checks)
+		.optional()
+		.describe("A list of check and text: what the report says if that check fails, unless a whole service was lost."),
 	randomRuns: withDefault(wholeNumber(0, 1_000).optional(), {
 		help: "Further runs, each with one of the faults at a random place and time.",
 		text: String(designLimits.randomRunsDefault),

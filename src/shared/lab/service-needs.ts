@@ -60,6 +60,8 @@ export interface ServiceNeeds {
 	readonly isPassive?: boolean;
 	/** All instances form one cluster: the editor links them, and gives a new member the settings of the others. */
 	readonly isCluster?: boolean;
+	/** The cluster works only while most of its members run. The report on a design counts them. */
+	readonly needsMajority?: boolean;
 	/** Only the first unmet requirement is reported. */
 	readonly requires?: readonly Requirement[];
 	/**

@@ -67,6 +67,23 @@ test.each(firstSeeds(2, 40))("random storage design %i earns the levels that cou
 	expect(verdict.design?.levelsPassed, `names ${names}, blocks ${blocks}`).toBe(levels.indexOf(false));
 });
 
+test.each([
+	["design-shop", "sticky sessions", /^A cart in a server's memory/],
+	[
+		"design-storage",
+		"three name servers",
+		/^Only 1 of the 3 machines that work as “Name server” is left, but a majority of 3 is 2\.$/,
+	],
+	["design-failover", "only fencing tokens", /a witness/],
+	["design-failover", "no power controller", /^$/],
+] as const)("the report on %s with %s names only what is missing", (task, title, diagnosis) => {
+	expect(testDesign(caseOf(task, title)).design?.diagnosis).toMatch(diagnosis);
+});
+
+test("the report says why a machine stopped", () => {
+	expect(testDesign(caseOf("design-shop", "carts in a missing database")).summary).toContain("runs the store");
+});
+
 describe("the explanation of a failed run", () => {
 	function explainDesign(design: DesignCase, edit = (text: string): string => text): string {
 		const { seed, commands } = testDesign(design);
@@ -85,12 +102,21 @@ describe("the explanation of a failed run", () => {
 		["design-failover", "the starting design", "; server-2 had no link to server-1"],
 		["design-failover", "a witness for one server", "failed; server-1 had no link to witness-1"],
 		["design-failover", "fencing tokens without heartbeats", "server-1 had no link to server-2"],
-		["design-failover", "only fencing tokens", "a node became active 4 times"],
+		["design-failover", "only fencing tokens", "nodes became active 4 times"],
 		["design-failover", "a quorum without fencing tokens", "With “tokens: checked”"],
 		["design-failover", "crossed power controllers", "bmc-1 had no link to server-1"],
 		["design-failover", "one power controller", "server-2 could not be switched off"],
 	] as const)("of %s with %s says: %s", (task, title, clue) => {
 		expect(explainDesign(caseOf(task, title))).toContain(clue);
+	});
+
+	test("names the write of a paused server, whether it overwrites an order or not", () => {
+		const { text } = designLab(caseOf("design-failover", "a quorum without fencing tokens"));
+		const writes = [1, 2, 3, 4, 5, 6]
+			.map((seed) => wordsOf(explain(text, { seed, typed: ["2s pause server-1 for 3s"] })))
+			.filter((words) => words.includes("two servers wrote"))
+			.map((words) => /overwrote an order|accepted a late write/.exec(words)?.[0]);
+		expect(new Set(writes)).toEqual(new Set(["overwrote an order", "accepted a late write"]));
 	});
 
 	test("does not take a partition or a cut for a missing link", () => {

@@ -147,6 +147,12 @@ describe("a task", () => {
 		["a misspelt placeholder", "<machine>", "<machin>", "unknown placeholder: machin"],
 		["a misspelt command", "crash <region>", "crsh <region>", "crsh"],
 		["a repeated fault", "1s crash <machine>", "every 1s 2 times crash <machine>", "one fixed time"],
+		[
+			"advice for an unknown check",
+			"  randomRuns",
+			"  advice: [{ check: x, text: Y }]\n  randomRuns",
+			"unknown check: x",
+		],
 		["a misspelt setting", "balancer.retries", "balancer.retrys", "unknown setting"],
 		["an unknown region", "regions: [east, west]", "regions: [east, north]", "unknown region: north"],
 		["an unknown end of a link", "[web, web]", "[web, web-1]", "found web-1"],

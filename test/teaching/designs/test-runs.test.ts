@@ -64,7 +64,7 @@ describe("the runs of a design's test", () => {
 describe("the verdict on a design", () => {
 	test.each([
 		[designWith("east"), 1, 1, "Every visit needs the same web server. So web-1 is a single point of failure."],
-		[designs.oneRegion, 2, 2, "The crashes leave no machine that works as “Web server”."],
+		[designs.oneRegion, 2, 2, "No machine is left that works as “Web server”."],
 		[designs.overBudget, 3, 3, ""],
 		[designs.right, 2, 4, ""],
 	])("has its cost, its levels and a diagnosis (%#)", (design, cost, levelsPassed, diagnosis) => {
