@@ -20,7 +20,7 @@ function failureOutcome(failure: SearchFailure, levelsPassed: number): Outcome {
 	const when = faults.length === 0 ? "The design fails even without a fault." : faults.join(" ");
 	// A service stops its node if something that it needs is missing, and its error says what.
 	const [error] = (evidence ?? observed).split("\n");
-	const result = check === programErrorsCheck.id ? `A machine stopped: ${error}.` : failureSentence(happened, failure);
+	const result = check === programErrorsCheck.id ? `${error}.` : failureSentence(happened, failure);
 	return {
 		status: "failed",
 		summary: `${when} ${result}`,

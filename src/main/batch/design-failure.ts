@@ -6,7 +6,6 @@ import { registry } from "../../os/registry.ts";
 import { repairKindOf } from "../../shared/command/command.ts";
 import { commandSentence } from "../../shared/command/command-sentence.ts";
 import { verticesOf } from "../../shared/command/command-targets.ts";
-import { joinWithAnd } from "../../shared/command/wording.ts";
 import { serviceNameOf } from "../../shared/design/machines.ts";
 import type { NodePlan, Plan } from "../../shared/plan/plan.ts";
 import { faultLine, scheduledFaultLine } from "../../shared/search/fault-kinds.ts";
@@ -39,11 +38,14 @@ function crashedNodes(faults: readonly Fault[], plan: Plan): readonly NodePlan[]
 
 /** Names only a loss that stops a service for certain. Other counts would point at machines that may be enough. */
 function diagnose(faults: readonly Fault[], plan: Plan, test: DesignTest): string {
+	const lastUs = Math.max(...faults.map(({ atUs }) => atUs));
+	// Machines that are down one after the other are never missing together.
+	if (faults.some(({ atUs, durationUs }) => durationUs > 0 && atUs + durationUs <= lastUs)) return "";
 	const crashed = crashedNodes(faults, plan);
 	const [first] = crashed;
 	if (first === undefined) return "";
 	const titlesOf = (group: readonly string[]): string =>
-		joinWithAnd([...new Set(group.map((service) => `“${titleOf(service, plan, test)}”`))]);
+		[...new Set(group.map((service) => `“${titleOf(service, plan, test)}”`))].join(" or ");
 	const services = [...new Set(crashed.flatMap((node) => node.services.map(({ service }) => service)))];
 	const sole = crashed.length === 1 ? services.filter((service) => hostsOf(service, plan).length === 1) : [];
 	if (sole.length > 0) {

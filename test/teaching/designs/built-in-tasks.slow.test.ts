@@ -76,6 +76,7 @@ test.each([
 	],
 	["design-failover", "only fencing tokens", /a witness/],
 	["design-failover", "no power controller", /^$/],
+	["design-failover", "one power controller", /^$/],
 ] as const)("the report on %s with %s names only what is missing", (task, title, diagnosis) => {
 	expect(testDesign(caseOf(task, title)).design?.diagnosis).toMatch(diagnosis);
 });
