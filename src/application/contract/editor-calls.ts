@@ -94,6 +94,7 @@ const serviceNeeds = z.strictObject({
 	needsDrive: z.boolean().optional(),
 	isPassive: z.boolean().optional(),
 	isCluster: z.boolean().optional(),
+	needsMajority: z.boolean().optional(),
 	requires: list(namedService, 100).optional(),
 	sendsTo: list(namedService, 100).optional(),
 	linksTo: list(z.looseObject({ to: z.string() }), 100).optional(),
