@@ -2,7 +2,7 @@
 import { checkSentence } from "../../shared/check/check-sentence.ts";
 import { parseRule } from "../../shared/command/command-rule.ts";
 import { reviewDesign } from "../../shared/design/review.ts";
-import { composeDesign, readTask } from "../../shared/design/task.ts";
+import { composeDesign, formatLab, pick, readTask } from "../../shared/design/task.ts";
 import { findTaskProblems } from "../../shared/design/task-check.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { compileLab } from "../../shared/lab/compile.ts";
@@ -19,16 +19,7 @@ import { freeName } from "../lab-editor/edits/free-name.ts";
 import { findReferences } from "../lab-editor/edits/references.ts";
 import type { Vertex } from "../lab-editor/lab-graph.ts";
 import { asMap, isSameValue, mapsAt, type RawMap, rawAt, stringsWithin } from "../lab-editor/raw-data.ts";
-import {
-	type DividedLab,
-	formatYaml,
-	namesMachine,
-	nodeTemplate,
-	pickKeys,
-	readModelLab,
-	settingsOf,
-	withoutSettings,
-} from "./model-lab.ts";
+import { type DividedLab, namesMachine, nodeTemplate, readModelLab, settingsOf, withoutSettings } from "./model-lab.ts";
 import type { TaskEdits } from "./task-edits.ts";
 import { taskTimes } from "./task-faults.ts";
 import { fillTaskForm, type TaskForm, ticked } from "./task-form.ts";
@@ -103,7 +94,7 @@ function networkOf(lab: DividedLab, nodes: readonly Vertex[], resetSettings: rea
 	const links = lab.graph.edges
 		.filter(({ path, between }) => path[0] === "links" && !between.some((end) => absent.includes(end)))
 		.map(({ path, between }) => ({ ...asMap(rawAt(lab.data, path)), between }));
-	return { ...pickKeys(lab.data, ["regions", "switches"]), nodes: entries, links };
+	return { ...pick(lab.data, ["regions", "switches"]), nodes: entries, links };
 }
 
 /** Students may link whatever kinds the lab links, with the lab's values. */
@@ -206,12 +197,12 @@ export function deriveTask(
 	const { lab } = form;
 	const title = form.title.value.trim();
 	const goal = form.goal.value.trim();
-	const timing = pickKeys(lab.data, ["duration", "exploreRaces"]);
+	const timing = pick(lab.data, ["duration", "exploreRaces"]);
 	const head = { format: 1, id, title: asLabText(title), shows: asLabText(goal), ...timing };
 	const leftOut = form.kinds.flatMap(({ members, startCount }) => members.slice(Number(startCount.value)));
 	const startNodes = lab.nodes.filter((node) => !leftOut.includes(node));
-	const model = formatYaml({ ...head, ...networkOf(lab, lab.nodes, []) });
-	const task = formatYaml({
+	const model = formatLab({ ...head, ...networkOf(lab, lab.nodes, []) });
+	const task = formatLab({
 		...head,
 		// The model's values of the open settings would give the solution away.
 		...networkOf(lab, startNodes, form.openSettings),

@@ -1,6 +1,7 @@
 /** A lab as the model design of a task: without parameters, and with roles in place of the names of machines. Pure. */
 import { selectNodes } from "../../shared/check/check-nodes.ts";
 import { mergeMeasures, type ServiceSpan } from "../../shared/check/service-measures.ts";
+import { formatLab, pick } from "../../shared/design/task.ts";
 import { required } from "../../shared/errors.ts";
 import { describeLab, readWithDefaults } from "../../shared/lab/compile.ts";
 import type { LabDescription } from "../../shared/lab/describe.ts";
@@ -13,7 +14,6 @@ import type { Catalogue } from "../lab-editor/model.ts";
 import { readOutline } from "../lab-editor/outline.ts";
 import { outlinePlan } from "../lab-editor/outline-plan.ts";
 import { asList, asMap, asText, type RawMap, rawAt, stringsWithin } from "../lab-editor/raw-data.ts";
-import { pairLines } from "../lab-editor/text/yaml-format.ts";
 
 export interface ModelLab {
 	readonly description: LabDescription;
@@ -35,14 +35,6 @@ export interface DividedLab extends ModelLab {
 	readonly machines: readonly Vertex[];
 }
 
-export function formatYaml(data: RawMap): string {
-	const lines = Object.entries(data).flatMap(([key, value]) => pairLines(key, value, { map: 2, list: 2 }));
-	return `${lines.join("\n")}\n`;
-}
-
-export const pickKeys = (map: RawMap, keys: readonly string[]): RawMap =>
-	Object.fromEntries(Object.entries(map).filter(([key]) => keys.includes(key)));
-
 function withRole(node: RawMap): RawMap {
 	const role = node.role ?? rawAt(node, ["services", 0, "service"]);
 	return role === undefined ? node : { ...node, role };
@@ -55,7 +47,7 @@ export function readModelLab(text: string, catalogue: Catalogue): ModelLab {
 	const data = { ...resolved, nodes: asList(resolved.nodes).map(asMap).map(withRole) };
 	const graph = readGraph(data);
 	const nodes = graph.vertices.filter(({ kind }) => kind === "node");
-	const plan = outlinePlan(required(readOutline(formatYaml(data)), "the outline of a valid lab"), catalogue);
+	const plan = outlinePlan(required(readOutline(formatLab(data)), "the outline of a valid lab"), catalogue);
 	const services = catalogue.filter(({ name }) => nodes.some((node) => node.services.includes(name)));
 	return { description, data, graph, nodes, plan, services, spans: mergeMeasures(catalogue).spans };
 }
@@ -109,7 +101,7 @@ function mapConfigs(node: RawMap, change: (config: RawMap, service: RawMap) => R
 /** The node's role, hardware and services. Its settings select machines by role wherever they can. */
 export function nodeTemplate(lab: DividedLab, { path, number }: Vertex): RawMap {
 	const entry = asMap(substituteNumber(asMap(rawAt(lab.data, path)), number));
-	const template = pickKeys(entry, ["role", "latency", "cores", "bootDelay", "clock", "disk", "services"]);
+	const template = pick(entry, ["role", "latency", "cores", "bootDelay", "clock", "disk", "services"]);
 	return mapConfigs(template, (config, service) => {
 		const changed = settingsOf(lab, service).flatMap(({ key, type }) => {
 			const acceptsRoles = type.kind === "servers" || (type.kind === "node" && type.allowsMany);

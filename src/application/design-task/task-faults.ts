@@ -10,7 +10,9 @@ export interface OfferedFault {
 }
 
 /** A passing fault outlasts the default time limit, so that waiting for its end is no solution. */
-export function taskTimes(durationUs: number) {
+export function taskTimes(
+	durationUs: number,
+): Record<"faultAtUs" | "randomDelayUs" | "faultDurationUs" | "limitUsDefault", number> {
 	const tenthUs = Math.ceil(durationUs / 10);
 	return {
 		faultAtUs: 2 * tenthUs,

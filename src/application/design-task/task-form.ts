@@ -3,7 +3,7 @@
  * lab when it changes. Pure.
  */
 import { parseCheck } from "../../shared/check/check-grammar.ts";
-import { mergeMeasures } from "../../shared/check/service-measures.ts";
+import { mergeMeasures, type ServiceSpan } from "../../shared/check/service-measures.ts";
 import { joinWithAnd } from "../../shared/command/wording.ts";
 import { isTimeless } from "../../shared/lab/free-play-section.ts";
 import { namesNodes } from "../../shared/lab/service-calls.ts";
@@ -14,7 +14,7 @@ import type { Vertex } from "../lab-editor/lab-graph.ts";
 import { isSameValue, type RawMap } from "../lab-editor/raw-data.ts";
 import { checkWithRoles, type DividedLab, type ModelLab, nodeTemplate, withoutSettings } from "./model-lab.ts";
 import { type TaskEdits, taskLimits } from "./task-edits.ts";
-import { offeredFaults, taskTimes } from "./task-faults.ts";
+import { type OfferedFault, offeredFaults, taskTimes } from "./task-faults.ts";
 
 export interface TaskField {
 	readonly key: string;
@@ -35,7 +35,19 @@ interface MachineKind {
 	readonly members: Vertex[];
 }
 
-export type TaskForm = ReturnType<typeof fillTaskForm>;
+export interface TaskForm extends Record<"title" | "goal" | "budget" | "servedPercent" | "limit", TaskField> {
+	readonly lab: DividedLab;
+	readonly given: readonly (Tick & { readonly nodes: readonly Vertex[] })[];
+	readonly kinds: readonly (MachineKind & Record<"title" | "cost" | "startCount", TaskField>)[];
+	readonly modelCost: number;
+	readonly settings: readonly (Tick & { readonly service: string })[];
+	readonly openSettings: readonly string[];
+	readonly faults: readonly (Tick & OfferedFault)[];
+	readonly checks: readonly (Tick & { readonly expression: string })[];
+	/** The kinds of request that the given nodes make. */
+	readonly spans: readonly ServiceSpan[];
+	readonly span: ServiceSpan | undefined;
+}
 
 export const ticked = <Item extends Tick>(ticks: readonly Item[]): readonly Item[] =>
 	ticks.filter(({ isTicked }) => isTicked);
@@ -113,7 +125,7 @@ function offeredSpans(lab: ModelLab, given: readonly Vertex[]): ModelLab["spans"
 	return [...new Set([...checked, ...mergeMeasures(services).spans])];
 }
 
-export function fillTaskForm(model: ModelLab, edits: TaskEdits) {
+export function fillTaskForm(model: ModelLab, edits: TaskEdits): TaskForm {
 	const field = (key: string, usual: string | number): TaskField => ({ key, value: String(edits[key] ?? usual) });
 	const tick = <Item extends Pick<Tick, "id" | "label">>(list: string, item: Item, isUsual: boolean): Item & Tick => {
 		const key = `${list} ${item.id}`;
@@ -152,7 +164,6 @@ export function fillTaskForm(model: ModelLab, edits: TaskEdits) {
 		openSettings,
 		faults: offeredFaults(lab, titles).map((fault) => tick("fault", fault, ["crash", "restart"].includes(fault.id))),
 		checks: usableChecks(lab).map((check) => tick("check", check, check.isRule)),
-		/** The kinds of request that the given nodes make. */
 		spans,
 		span: spans.find(({ name }) => name === edits.span) ?? spans[0],
 		servedPercent: field("served", 100),

@@ -1,9 +1,9 @@
 /** The files of the lesson that poses a derived design task. Pure. */
 import { designLevels } from "../../shared/design/levels.ts";
+import { formatLab } from "../../shared/design/task.ts";
 import { normaliseText } from "../../shared/text/typed-text.ts";
 import { escapeMarkdown } from "../lesson/lesson-text.ts";
 import type { DerivedTask } from "./derive-task.ts";
-import { formatYaml } from "./model-lab.ts";
 
 /** Each line becomes a paragraph that begins no directive, list or code block. */
 function asMarkdown(text: string): string {
@@ -15,10 +15,13 @@ function asMarkdown(text: string): string {
 }
 
 /** @param startLevelCount how many levels the starting design passes; these give no points */
-export function taskLessonFiles({ title, goal, task, model }: DerivedTask, startLevelCount: number) {
+export function taskLessonFiles(
+	{ title, goal, task, model }: DerivedTask,
+	startLevelCount: number,
+): Record<"task.yaml" | "model.yaml" | "lesson.md", string> {
 	const weights = designLevels.map((_, index) => (index < startLevelCount ? 0 : 1));
 	const lesson = `---
-${formatYaml({ title, summary: goal, minutes: 20, lab: "task.yaml" })}---
+${formatLab({ title, summary: goal, minutes: 20, lab: "task.yaml" })}---
 
 ## Your design
 

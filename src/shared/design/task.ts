@@ -75,7 +75,7 @@ const headKeys = ["format", "id", "version", "title", "shows", "duration", "expl
 const clusterKeys = ["regions", "switches", "nodes", "links"];
 const workloadKeys = ["scenario", "story", "checks"];
 
-const pick = (data: PlainMap, keys: readonly string[]): PlainMap =>
+export const pick = (data: PlainMap, keys: readonly string[]): PlainMap =>
 	Object.fromEntries(Object.entries(data).filter(([key]) => keys.includes(key)));
 
 /** Of a section's value in the YAML tree: below the document, its map and the section's pair. */
