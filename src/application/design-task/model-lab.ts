@@ -1,6 +1,7 @@
 /** A lab as the model design of a task: without parameters, and with roles in place of the names of machines. Pure. */
 import { selectNodes } from "../../shared/check/check-nodes.ts";
 import { mergeMeasures, type ServiceSpan } from "../../shared/check/service-measures.ts";
+import { joinWithAnd } from "../../shared/command/wording.ts";
 import { formatLab, pick } from "../../shared/design/task.ts";
 import { required } from "../../shared/errors.ts";
 import { describeLab, readWithDefaults } from "../../shared/lab/compile.ts";
@@ -98,17 +99,39 @@ function mapConfigs(node: RawMap, change: (config: RawMap, service: RawMap) => R
 	return { ...node, services };
 }
 
+const entryOf = (lab: ModelLab, { path, number }: Vertex): RawMap =>
+	asMap(substituteNumber(asMap(rawAt(lab.data, path)), number));
+
+/** The settings of a service that name a machine, and can take its role instead. */
+function widenedSettings(lab: DividedLab, service: RawMap) {
+	return settingsOf(lab, service).flatMap(({ key, label, type }) => {
+		const acceptsRoles = type.kind === "servers" || (type.kind === "node" && type.allowsMany);
+		const targets = stringsWithin(asMap(service.config)[key]).map(({ value }) => value);
+		if (!acceptsRoles || !targets.some((target) => namesMachine(lab, target))) return [];
+		return [{ key, label, targets, roles: [...new Set(targets.flatMap((target) => toRoles(lab, target)))] }];
+	});
+}
+
+/** A sentence for each setting that the task changes in the teacher's lab. */
+export function describeWidenings(lab: DividedLab): readonly string[] {
+	const sentences = lab.nodes.flatMap((node) =>
+		asList(entryOf(lab, node).services)
+			.flatMap((service) => widenedSettings(lab, asMap(service)))
+			.map(({ label, targets, roles }) => {
+				const before = selectedBy(lab, targets);
+				const added = selectedBy(lab, roles).filter((other) => !before.includes(other));
+				const effect = added.length === 0 ? "" : `, which adds ${joinWithAnd(added.map(({ name }) => name))}`;
+				return `“${label}” of ${node.template.replace("{n}", "*")} changes from ${joinWithAnd(targets)} to ${joinWithAnd(roles)}${effect}.`;
+			}),
+	);
+	return [...new Set(sentences)];
+}
+
 /** The node's role, hardware and services. Its settings select machines by role wherever they can. */
-export function nodeTemplate(lab: DividedLab, { path, number }: Vertex): RawMap {
-	const entry = asMap(substituteNumber(asMap(rawAt(lab.data, path)), number));
-	const template = pick(entry, ["role", "latency", "cores", "bootDelay", "clock", "disk", "services"]);
+export function nodeTemplate(lab: DividedLab, node: Vertex): RawMap {
+	const template = pick(entryOf(lab, node), ["role", "latency", "cores", "bootDelay", "clock", "disk", "services"]);
 	return mapConfigs(template, (config, service) => {
-		const changed = settingsOf(lab, service).flatMap(({ key, type }) => {
-			const acceptsRoles = type.kind === "servers" || (type.kind === "node" && type.allowsMany);
-			const targets = stringsWithin(config[key]).map(({ value }) => value);
-			if (!acceptsRoles || !targets.some((target) => namesMachine(lab, target))) return [];
-			return [[key, [...new Set(targets.flatMap((target) => toRoles(lab, target)))]]];
-		});
+		const changed = widenedSettings(lab, { ...service, config }).map(({ key, roles }) => [key, roles]);
 		return { ...config, ...Object.fromEntries(changed) };
 	});
 }

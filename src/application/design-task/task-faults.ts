@@ -44,7 +44,8 @@ export function offeredFaults(
 	offer("crash", "Any one machine crashes and stays down.", "crash <machine>");
 	offer("restart", `Any one machine crashes and restarts after ${duration}.`, `crash <machine> ${lasting}`);
 	offer("pause", `Any one machine pauses for ${duration}.`, `pause <machine> ${lasting}`);
-	if (canCut) offer("cut", `Any one link is cut for ${duration}.`, `cut <link> ${lasting}`);
+	if (canCut)
+		offer("cut", `One link is cut for ${duration}, but never a link of a given node.`, `cut <link> ${lasting}`);
 	if (machines.length > 1)
 		offer(
 			"contact",

@@ -2,7 +2,9 @@
 import { lexer, walkTokens } from "marked";
 import { expect, test } from "vitest";
 import { deriveTask } from "../../../src/application/design-task/derive-task.ts";
+import { describeWidenings, readModelLab } from "../../../src/application/design-task/model-lab.ts";
 import type { TaskEdits } from "../../../src/application/design-task/task-edits.ts";
+import { fillTaskForm } from "../../../src/application/design-task/task-form.ts";
 import { taskLessonFiles } from "../../../src/application/design-task/task-lesson.ts";
 import { applyEdit } from "../../../src/application/lab-editor/edits/apply-edit.ts";
 import { labTemplates } from "../../../src/application/lab-editor/palette/templates.ts";
@@ -90,6 +92,16 @@ test("a task has the lab's kinds, links and cost, and one machine of each kind",
 	});
 	expect(topology.nodes.map(({ plan }) => plan.name)).toEqual(["crowd", "balancer", "web-1"]);
 	expect(data).toHaveProperty("nodes.0.services.0.config.target", ["role:balancer"]);
+});
+
+test("the teacher is told each setting that the task widens, and which machines that adds", () => {
+	const widenings = (text: string, edits: TaskEdits = {}) =>
+		describeWidenings(fillTaskForm(readModelLab(text, catalogue), edits).lab).join();
+	expect(widenings(webService)).toMatch(/^“[^”]+” of crowd changes from balancer to role:balancer\.$/);
+	expect(widenings(webService.replace("target: balancer", "target: web-1"))).toContain(
+		"from web-1 to role:web, which adds web-2 and web-3.",
+	);
+	expect(widenings(webService, { "given balancer": true })).toBe("");
 });
 
 test("the scenario keeps its requests and loses its faults", () => {

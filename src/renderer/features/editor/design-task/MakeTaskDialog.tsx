@@ -5,7 +5,7 @@ import type { CallReply, CallRequest } from "../../../../application/contract/ca
 import { findObstacle } from "../../../../application/design-task/derive-task.ts";
 import { readModelLab } from "../../../../application/design-task/model-lab.ts";
 import { type TaskEdits, taskEdits } from "../../../../application/design-task/task-edits.ts";
-import { fillTaskForm } from "../../../../application/design-task/task-form.ts";
+import { fillTaskForm, type TaskForm } from "../../../../application/design-task/task-form.ts";
 import { designLevels } from "../../../../shared/design/levels.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import { useApp } from "../../../parts/context.ts";
@@ -15,7 +15,7 @@ import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { useEditing, useEditingState } from "../context.ts";
 import { labIdOf } from "../state/editing-state.ts";
-import { TaskFields } from "./TaskFields.tsx";
+import { TaskFields, Widenings } from "./TaskFields.tsx";
 import "./make-task.css";
 
 const labels = strings.makeTask;
@@ -90,7 +90,7 @@ function TaskMaker({ edits, setEdits }: { readonly edits: TaskEdits; setEdits(ed
 	const lab = useMemo(() => readModelLab(labText, catalogue), [labText, catalogue]);
 	const form = useMemo(() => fillTaskForm(lab, edits), [lab, edits]);
 	const { phase, setPhase, save, cancel } = useSaving();
-	if (phase.kind === "saved") return <SavedTask {...phase} />;
+	if (phase.kind === "saved") return <SavedTask {...phase} form={form} />;
 	const submit = (ifTaken: TaskRequest["ifTaken"]): void =>
 		void save({ name: form.title.value, labText, edits, ifTaken });
 	const edit = (changes: TaskEdits): void => {
@@ -131,12 +131,17 @@ function TaskMaker({ edits, setEdits }: { readonly edits: TaskEdits; setEdits(ed
 	);
 }
 
-function SavedTask({ lesson, startLevelCount }: Phase & { readonly kind: "saved" }): ReactElement {
+function SavedTask({
+	lesson,
+	startLevelCount,
+	form,
+}: Phase & { readonly kind: "saved"; readonly form: TaskForm }): ReactElement {
 	const app = useApp();
 	const earned = designLevels.slice(0, startLevelCount).map(({ title }) => title);
 	return (
 		<div className="learner-form">
 			<p role="status">{labels.saved(lesson)}</p>
+			<Widenings form={form} />
 			{earned.length > 0 && <p>{labels.noPoints(earned)}</p>}
 			<div className="dialog-foot">
 				{button(labels.toLab, () => app.openDialog(null))}

@@ -1,5 +1,6 @@
 /** The fields of the form that makes a design task. */
 import type { ChangeEvent, ReactElement, ReactNode } from "react";
+import { describeWidenings } from "../../../../application/design-task/model-lab.ts";
 import { type TaskEdits, taskLimits } from "../../../../application/design-task/task-edits.ts";
 import { type TaskField, type TaskForm, type Tick, ticked } from "../../../../application/design-task/task-form.ts";
 import { QuantityInput } from "../../../parts/QuantityInput.tsx";
@@ -52,10 +53,14 @@ export function TaskFields({ form, edit }: FieldsProps): ReactElement {
 					<div className="make-task-row">{boxes(form.given)}</div>
 				</Group>
 				<Kinds form={form} edit={edit} />
+				<Widenings form={form} />
 			</div>
 			<div>
 				<Group title={labels.faults} hint={labels.faultsHint}>
 					{boxes(form.faults)}
+				</Group>
+				<Group title={labels.levels}>
+					<small>{labels.levelList(ticked(form.faults)[0]?.label)}</small>
 				</Group>
 				<Served form={form} edit={edit} />
 				{checkCount > 0 && (
@@ -73,6 +78,18 @@ export function TaskFields({ form, edit }: FieldsProps): ReactElement {
 				</Group>
 			</div>
 		</>
+	);
+}
+
+export function Widenings({ form }: Pick<FieldsProps, "form">): ReactNode {
+	const sentences = describeWidenings(form.lab);
+	if (sentences.length === 0) return null;
+	return (
+		<Group title={labels.widened} hint={labels.widenedHint}>
+			{sentences.map((sentence) => (
+				<p key={sentence}>{sentence}</p>
+			))}
+		</Group>
 	);
 }
 

@@ -1,5 +1,6 @@
 /** UI strings of the dialog that makes a design task from a lab. */
 import { joinWithAnd } from "../../../../shared/command/wording.ts";
+import { designLevels } from "../../../../shared/design/levels.ts";
 import { pluralise } from "../../../../shared/plural.ts";
 
 export const makeTaskStrings = {
@@ -22,6 +23,12 @@ export const makeTaskStrings = {
 	openCount: (count: number) => (count === 0 ? "" : ` (${count} open)`),
 	faults: "Faults to survive",
 	faultsHint: "Each is tried in every possible place. They replace the faults of your scenario.",
+	levels: "The four levels",
+	levelList: (firstFault: string | undefined) =>
+		designLevels.map(({ title }, index) => `${index + 1}.\u00a0${title}.`).join(" ") +
+		(firstFault === undefined ? "" : ` The first fault is the top one that you select: “${firstFault}”`),
+	widened: "Your lab is tested with these changes",
+	widenedHint: "Students name their own machines, so the task selects all machines with the same role.",
 	checks: "Checks that count",
 	checksLeftOut: (count: number) =>
 		count === 0
