@@ -11,7 +11,13 @@ import type { AssignedCase } from "../../application/assignment/student.ts";
 import { type ActionLog, type LessonAction, languageField, logLimits } from "../../application/lesson/action-log.ts";
 import { parseDelayedCommand } from "../../application/lesson/delay.ts";
 import { deriveProgress } from "../../application/lesson/engine.ts";
-import { isDesign, languageBlocks, type ProgramBlock, starterCode } from "../../application/lesson/exercise.ts";
+import {
+	isDesign,
+	labTextOf,
+	languageBlocks,
+	type ProgramBlock,
+	starterCode,
+} from "../../application/lesson/exercise.ts";
 import { expressionsInLesson } from "../../application/lesson/expressions.ts";
 import type { PlanCompiler } from "../../application/lesson/lab-validator.ts";
 import { type Lesson, type LessonBlock, lessonLimits } from "../../application/lesson/lesson.ts";
@@ -23,6 +29,8 @@ import { fillPlaceholdersAt, type Simulated } from "../../application/lesson/sim
 import { scriptToMoves } from "../../application/lesson/tasks.ts";
 import { formatNumberWithUnit, readTypedNumber } from "../../application/lesson/typed-number.ts";
 import { parseRule } from "../../shared/command/command-rule.ts";
+import { describeDesignRules } from "../../shared/design/rules-text.ts";
+import { readTask } from "../../shared/design/task.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { languageOf } from "../../shared/program/language.ts";
 import { normaliseLine } from "../../shared/text/typed-text.ts";
@@ -121,6 +129,10 @@ function applyProgramAnswer(
 	const block =
 		file === undefined || isDesign(exercise) ? exercise : requireLanguage(lesson, exercise, languageOf(file));
 	if (code === undefined || code.trim() === starterCode(lesson, block).trim()) {
+		if (isDesign(block)) {
+			for (const paragraph of describeDesignRules(readTask(labTextOf(lesson, block)))) print(`${paragraph}\n`);
+			print(`Save your design in a file. Your answer is the name of that file, such as "${id}: ./${block.file}".\n`);
+		}
 		for (const each of languageBlocks(block)) {
 			const heading = isDesign(each) ? "Starting design" : `Starter code of ${each.file}`;
 			print(`[no answer: ${lesson.id}, ${id}] ${heading}:\n\n${starterCode(lesson, each).trimEnd()}\n`);

@@ -142,7 +142,7 @@ test("anonymous marking hides a student's name in the drawing", async () => {
 
 test("the unanswered assignment and the teacher's page speak of a design", async () => {
 	const { out } = await runCli([...work, "--name", "Ana Ruiz"]);
-	expect(out).toContain("Starting design:");
+	expect(out).toMatch(/A region is lost.*may cost 2.*"site: \.\/design.yaml".*Starting design:/s);
 	const lessons = [parseWithLabs(pickedTask(designs.right).text)];
 	const page = textOf(new TextDecoder().decode(exportLessons(lessons, "page")));
 	expect(page).toMatch(/budget of 2.*A region is lost/);
