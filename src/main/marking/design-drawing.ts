@@ -20,7 +20,7 @@ interface MarkedDesign {
 	readonly design: string;
 }
 
-function findTask({ parts }: TaskSource, question: string): string | undefined {
+export function findTask({ parts }: TaskSource, question: string): string | undefined {
 	for (const lesson of parts.flatMap(({ cases }) => cases)) {
 		const block = programBlocksOf(lesson.steps).find(({ id }) => qualifiedQuestionId(lesson.id, id) === question);
 		if (block !== undefined) return labTextOf(lesson, block);

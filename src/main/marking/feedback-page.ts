@@ -27,7 +27,8 @@ import { designFileName } from "../../shared/design/task.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { htmlElement, section, text } from "../export/report/report-html.ts";
 import { reportStyle } from "../export/report/report-style.ts";
-import { drawDesign, type TaskSource } from "./design-drawing.ts";
+import { lessonIds, readListedLessonText } from "../run/lesson-catalog.ts";
+import { drawDesign, findTask, type TaskSource } from "./design-drawing.ts";
 
 interface PageOptions extends TableOptions {
 	readonly key: TaskSource;
@@ -105,20 +106,26 @@ function renderProgram({ state, answer, language, test, basis }: Mark): readonly
 
 /** One test decides all levels of a design, so its outcome is given once. */
 function renderDesignTest(test: ProgramTest): readonly string[] {
-	const { levels, failure } = test;
+	const { levels } = test;
 	if (levels === undefined) return [];
 	const lines = [levelsSummary(levels), ...levels.map((level) => levelText(level, levels)), designLevelRule];
-	return [
-		`<strong>Test</strong>${renderPlainText(lines.join("\n"))}`,
-		...renderOutcome(test),
-		failure === null ? "" : renderPlainText(describeFailingSeed(failure.seed)),
-	];
+	return [`<strong>Test</strong>${renderPlainText(lines.join("\n"))}`, ...renderOutcome(test)];
+}
+
+/** Students have only the built-in tasks. A teacher's changed copy can have the id of one. */
+function isBuiltInTask({ lesson, name }: Mark, key: TaskSource): boolean {
+	if (!lessonIds().includes(lesson)) return false;
+	const task = findTask(key, name);
+	return Object.values(readListedLessonText(lesson).labFiles ?? {}).some((lab) => lab === task);
 }
 
 /** The faults of a run depend on its position in the test, so the command needs the test's first seed. */
-function renderRepeatCommand({ lesson, question }: Mark, { firstTestSeed }: TaskSource): string {
-	const command = `quorate test ${designFileName} --exercise ${lesson}#${question} --seed ${firstTestSeed}`;
-	const advice = `If Quorate lists this task, you can repeat the test. Save your design as ${designFileName}, and run:`;
+function renderCommandOrSeed(mark: Mark, key: TaskSource): string {
+	const { lesson, question, test } = mark;
+	if (test?.failure == null) return "";
+	if (!isBuiltInTask(mark, key)) return renderPlainText(describeFailingSeed(test.failure.seed));
+	const command = `quorate test ${designFileName} --exercise ${lesson}#${question} --seed ${key.firstTestSeed}`;
+	const advice = `To repeat the test, save your design as ${designFileName}, and run:`;
 	return renderPlainText(advice) + renderCode(command);
 }
 
@@ -128,11 +135,13 @@ function renderDesign(mark: Mark, number: number, key: TaskSource): readonly str
 	const drawing = test?.design === undefined ? null : drawDesign({ key, question: name, design: answer }, options);
 	return [
 		...(test === undefined ? [] : renderDesignTest(test)),
-		test?.failure == null ? "" : renderRepeatCommand(mark, key),
+		renderCommandOrSeed(mark, key),
 		"<strong>Your design</strong>",
 		test?.design === undefined ? "" : renderPlainText(describeCost(test.design)),
 		drawing === null ? "" : `<figure style="max-width:40rem">${drawing}</figure>`,
-		answer === "" ? renderPlainText("–") : renderCode(answer),
+		answer === ""
+			? renderPlainText("–")
+			: `<details><summary>${designFileName}</summary>${renderCode(answer)}</details>`,
 	];
 }
 
@@ -150,10 +159,11 @@ function renderQuestion(mark: Mark, number: number, key: TaskSource): string {
 	const points =
 		mark.points === null ? label : `${label}: ${mark.points} of ${pluraliseUngrouped(mark.pointsMax, "point")}`;
 	const comment = mark.given?.value.comment ?? "";
+	const commentHtml = comment === "" ? "" : `<strong>Comment</strong>${renderPlainText(comment)}`;
+	const work = renderWork(mark, number, key);
 	const parts = [
 		htmlElement("div", renderMarkdown(mark.asked), "asked"),
-		...renderWork(mark, number, key),
-		comment === "" ? "" : `<strong>Comment</strong>${renderPlainText(comment)}`,
+		...(mark.isDesign ? [commentHtml, ...work] : [...work, commentHtml]),
 	];
 	return htmlElement(
 		"div",

@@ -126,7 +126,7 @@ test("feedback names the key's seed, but shows neither it nor the design while a
 	await course.mark();
 	// The region is lost after one run without faults, and one for each machine.
 	expect(course.pages()[0]).toContain(`seed ${key.firstTestSeed! + 3}.`);
-	expect(course.pages()[0]).toContain(`--exercise canteen#site --seed ${key.firstTestSeed}`);
+	expect(course.pages()[0]).not.toContain("quorate test");
 	await course.mark({ withoutAnswers: true });
 	expect(course.pages()[0]).toContain("0.5 of 2 points");
 	expect(textOf(course.pages()[0]!)).not.toMatch(/seed|web-2/);
