@@ -70,6 +70,10 @@ export interface ProgramTest extends TestOutcome {
 	readonly design?: { readonly cost: number; readonly budget: number } | undefined;
 }
 
+/** The design is not a valid lab, or breaks a rule of its task, so it was never run. */
+export const isRefusedDesign = ({ isDesign, test }: QuestionMark): boolean =>
+	isDesign === true && test?.levels !== undefined && test.design === undefined;
+
 export const defaultPoints = 2;
 
 function programPoints({ state, test }: QuestionMark, pointsMax: number): number | null {

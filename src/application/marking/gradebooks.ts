@@ -5,6 +5,7 @@
  * @source Moodle, mod/assign/feedback/offline/importgradeslib.php; Canvas, lib/gradebook_importer.rb
  */
 import { pluraliseUngrouped } from "../../shared/plural.ts";
+import { isRefusedDesign } from "../assignment/points.ts";
 import type { Mark } from "./attempts.ts";
 import { type ClassResults, type StudentResult, studentLabel } from "./class-results.ts";
 import { questionTitle, withheldLine } from "./feedback-text.ts";
@@ -84,6 +85,9 @@ export function marksTable({ students, questions, pointsMax }: ClassResults): Ty
 		const remarks = [
 			...(lateness === null ? [] : [describeLateness(lateness)]),
 			...notes,
+			...(best?.marks ?? [])
+				.filter(isRefusedDesign)
+				.map(({ name }) => `The design for ${name} was refused: it is invalid, or breaks a rule of the task.`),
 			...describeClaims(claims.filter(({ state }) => state === "rejected")).keys(),
 			...(isOverridden ? ["You set this total."] : []),
 		].join(" ");

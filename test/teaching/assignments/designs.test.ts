@@ -104,7 +104,9 @@ test.each([
 	await course.handIn("Ana Ruiz", design);
 	const printed = await course.mark();
 	const [page = ""] = course.pages();
-	expect(course.columns(["points", "remarks"])).toEqual([`${points}|`]);
+	const remark =
+		points > 0 ? "" : "The design for canteen/site was refused: it is invalid, or breaks a rule of the task.";
+	expect(course.columns(["points", "status", "remarks"])).toEqual([`${points}|marked|${remark}`]);
 	expect(page).toContain(shown);
 	expect(page.includes(">web-2</text>")).toBe(points > 0);
 	expect(page).not.toContain("<script");

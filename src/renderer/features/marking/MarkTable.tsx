@@ -2,7 +2,7 @@
 
 import { Check, CircleDot, TriangleAlert, X } from "lucide-react";
 import { memo, type ReactElement, useEffect, useRef } from "react";
-import type { QuestionMark } from "../../../application/assignment/points.ts";
+import { isRefusedDesign, type QuestionMark } from "../../../application/assignment/points.ts";
 import {
 	type ClassResults,
 	fileStatuses,
@@ -226,6 +226,7 @@ function StudentRow({ result, questionCount, pointsMax, openQuestion, marking }:
 					>
 						<Points mark={mark} />
 					</button>
+					{isRefusedDesign(mark) && <small>{labels.refused}</small>}
 				</td>
 			))}
 			{emptyColumns > 0 && (

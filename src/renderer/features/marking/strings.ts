@@ -180,7 +180,7 @@ export const markingStrings = {
 		toMark: "to mark",
 		none: "none",
 		average: "Average",
-		note: "Quorate runs each file again. “Verified” means that it found no edits. A flag is only a hint.",
+		note: "Quorate runs each file again. “Verified” means that it found no edits made after saving. A flag is only a hint.",
 		questionPosition: (number: number, all: number) => `Question ${number} of ${all}`,
 		openRun: "Open the run",
 		level: (title: string, share: string, isPassed: boolean) =>
@@ -191,6 +191,7 @@ export const markingStrings = {
 		faults: "Faults",
 		program: "The student's program",
 		design: "The student's design",
+		refused: "design refused",
 		designDrawing: "Drawing of the design. Its text follows.",
 		criteria: "A good answer",
 		noAnswer: "No answer",
