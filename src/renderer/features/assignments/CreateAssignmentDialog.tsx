@@ -55,7 +55,13 @@ function MadeFiles({ unsaved }: { readonly unsaved: readonly string[] }): ReactE
 	);
 }
 
-function CountField({ name, max }: { readonly name: "seeds" | "groupSize"; readonly max: number }): ReactElement {
+interface CountFieldProps {
+	readonly name: "seeds" | "groupSize";
+	readonly max: number;
+	readonly hint?: string | undefined;
+}
+
+function CountField({ name, max, hint }: CountFieldProps): ReactElement {
 	const maker = useApp().assignmentMaker;
 	const { form, phase } = useStore(maker.store, (state) => state);
 	return (
@@ -71,7 +77,7 @@ function CountField({ name, max }: { readonly name: "seeds" | "groupSize"; reado
 				defaultValue={form[name]}
 				onChange={(event) => maker.edit({ [name]: Math.max(1, event.target.valueAsNumber || 1) })}
 			/>
-			<small className="soft">{labels.countHints[name]}</small>
+			<small className="soft">{hint ?? labels.countHints[name]}</small>
 		</label>
 	);
 }
@@ -112,6 +118,10 @@ function Form(): ReactElement {
 	const hasExercise =
 		lessons.some(({ id, isExercise, isDesign }) => isExercise && !isDesign && selectedIds.includes(id)) ||
 		picked.lessons.some(({ text }) => text.includes(":::program"));
+	const hasOnlyDesigns =
+		assignedLessons.length > 0 &&
+		lessons.every(({ id, isDesign }) => isDesign || !selectedIds.includes(id)) &&
+		picked.lessons.every(({ text }) => text.includes(":::design"));
 	const addFiles = async (files: readonly File[]): Promise<void> => {
 		// Read all files first: a lesson is not valid without its lab and program files.
 		const contents = await Promise.all(
@@ -154,7 +164,11 @@ function Form(): ReactElement {
 				<DeadlineField deadline={form.deadline} isReadOnly={isMaking} change={(deadline) => maker.edit({ deadline })} />
 			</div>
 			<div className="making-counts">
-				<CountField name="seeds" max={assignmentLimits.seeds} />
+				<CountField
+					name="seeds"
+					max={assignmentLimits.seeds}
+					hint={hasOnlyDesigns ? labels.sameDesignTest : undefined}
+				/>
 				<CountField name="groupSize" max={assignmentLimits.groupSize} />
 			</div>
 			<fieldset className="making-lessons" disabled={isMaking}>

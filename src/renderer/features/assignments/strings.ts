@@ -84,6 +84,7 @@ export const assignmentStrings = {
 		seeds: "Different runs",
 		groupSize: "Largest group",
 		countHints: { seeds: "Each student gets one of them.", groupSize: "With 1, each student hands in alone." },
+		sameDesignTest: "Not used for designs: all get the same test.",
 		languages: "Language of the programs",
 		anyLanguage: "Each student chooses",
 		onlyLanguage: (language: string) => `Only ${language}`,
