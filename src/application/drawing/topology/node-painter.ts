@@ -233,7 +233,14 @@ export const suspicionStateOf = ({ isConsideredDead }: NodeLook): NodeLook["stat
 export function paintNode(painter: Painter, vertex: PlacedVertex, look: NodeLook, paintText = paintLabel): void {
 	const { surface, palette } = painter;
 	const { x, y, radius } = vertex;
-	const symbol = { x, y, radius, role: look.role, state: look.state, isUnserved: look.isUnserved };
+	const symbol = {
+		x,
+		y,
+		radius,
+		role: look.role,
+		state: look.hidesState ? undefined : look.state,
+		isUnserved: look.isUnserved,
+	};
 	paintRings(painter, symbol, look);
 	const isDimmed = look.isDimmed === true && !look.isSelected;
 	if (isDimmed) paintOutline(surface, symbol, { fill: palette.paper });

@@ -59,6 +59,8 @@ export interface NodeLook extends Emphasis {
 	readonly isFilled?: boolean | undefined;
 	/** A running client that gets no answers. Its caption says so, and it has no badge. */
 	readonly isUnserved?: boolean;
+	/** For a drawing without a run. */
+	readonly hidesState?: boolean;
 	/** Replaces the word for the state. */
 	readonly caption?: { readonly text: string; readonly tone: Tone | "soft" } | undefined;
 	/** The state of a user's program: fields separated by " · ", of which as many are shown as fit. */

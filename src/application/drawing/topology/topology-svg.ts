@@ -151,7 +151,9 @@ export function planSvg(
 	const size = { width: planSize.width, height };
 	const layout = layOutTopology({ plan, size, expanded: new Set(plan.nodes.keys()) });
 	const surface = new SvgSurface(id);
-	paintTopology({ surface, palette, layout }, describeStartingScene(plan, "up"));
+	const scene = describeStartingScene(plan, "up");
+	const nodes = scene.nodes.map((look) => ({ ...look, hidesState: true }));
+	paintTopology({ surface, palette, layout }, { ...scene, nodes });
 	const description = plan.nodes.map(({ name }) => name).join(", ");
 	return svgDocument(
 		{ widthPx: layout.size.width, heightPx: layout.size.height, title, description, background: palette.paper, id },

@@ -36,13 +36,17 @@ export function DesignResult({ test, id }: Pick<ProgramResultProps, "test" | "id
 	return (
 		<div id={id} className="marking-expected marking-test">
 			<strong>{levels.length === 0 ? labels.test : levelsSummary(levels)}</strong>
+			{test.design !== undefined && (
+				<ol className="design-marked-levels">
+					{levels.map((level) => (
+						<li key={level.id}>
+							<LevelHeading level={level} share={levelShareText(level, levels)} />
+						</li>
+					))}
+				</ol>
+			)}
 			<Outcome test={test} />
 			{test.failure !== null && <p>{describeFailingSeed(test.failure.seed)}</p>}
-			{levels.map((level) => (
-				<p key={level.id}>
-					<LevelHeading level={level} share={levelShareText(level, levels)} />
-				</p>
-			))}
 			{test.failure !== null && <p className="soft">{designLevelRule}</p>}
 		</div>
 	);
