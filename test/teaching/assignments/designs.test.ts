@@ -3,12 +3,12 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { readAssignment, readKey } from "../../../src/application/assignment/assignment.ts";
-import { programBlocksOf } from "../../../src/application/lesson/exercise.ts";
+import { programBlocksOf, starterCode } from "../../../src/application/lesson/exercise.ts";
 import { openHandIn } from "../../../src/main/assignment/hand-in-file.ts";
 import { makeAssignment, questionsToAssign } from "../../../src/main/assignment/new-assignment.ts";
 import { workerTasks } from "../../../src/main/assignment/worker-tasks.ts";
 import { exportLessons } from "../../../src/main/lesson-export/export-lessons.ts";
-import { parseWithLabs, readLessonText } from "../../../src/main/run/lesson-catalog.ts";
+import { parseWithLabs, readLessonText, readListedLessonText } from "../../../src/main/run/lesson-catalog.ts";
 import { attachPickedPrograms } from "../../../src/main/run/lesson-lab-files.ts";
 import { inlineTester, trustingTester } from "../../support/assignment.ts";
 import { runCli } from "../../support/command-line.ts";
@@ -132,6 +132,21 @@ test("feedback names the key's seed, but shows neither it nor the design while a
 	await course.mark({ withoutAnswers: true });
 	expect(course.pages()[0]).toContain("0.5 of 2 points");
 	expect(textOf(course.pages()[0]!)).not.toMatch(/seed|web-2/);
+});
+
+test("feedback on a built-in task has one seed, in the command that repeats the test", async () => {
+	const lessons = [{ text: readListedLessonText("design-failover"), isOpen: true, questions: [] }];
+	const made = await makeAssignment({ ...settings, lessons }, trustingTester);
+	const lesson = made.parts[0]!.cases[0]!;
+	const course = new DesignCourse();
+	course.write("key.json", JSON.stringify(made));
+	course.write("mine.yaml", `${starterCode(lesson, programBlocksOf(lesson.steps)[0]!)}# mine\n`);
+	const assignment = course.write("a.assignment.json", JSON.stringify(made.assignment));
+	const answers = course.write("answers.yaml", "design-failover:\n  failover: ./mine.yaml\n");
+	await runCli(["assignment", "work", assignment, "--name", "Ana", "--answers", answers, "--out", course.file("in")]);
+	await course.mark();
+	expect(course.pages()[0]).toContain(`--exercise design-failover#failover --seed ${made.firstTestSeed}`);
+	expect(course.pages()[0]?.match(/seed \d/g)).toHaveLength(1);
 });
 
 test("anonymous marking hides a student's name in the drawing", async () => {
