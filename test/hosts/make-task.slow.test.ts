@@ -8,6 +8,7 @@ import { programBlocksOf } from "../../src/application/lesson/exercise.ts";
 import { checkExercises } from "../../src/main/assignment/program-tests.ts";
 import { readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { required } from "../../src/shared/errors.ts";
+import { designs, designWith } from "../support/design-task.ts";
 import { testLab } from "../support/lab-window.ts";
 
 const webService = required(
@@ -68,4 +69,15 @@ test("nothing is saved if the lab fails, the start passes, or the teacher cancel
 	});
 	await expect.poll(() => service.resourceUsage.transient.calls).toBe(0);
 	expect(existsSync(join(lessons, "my-shop"))).toBe(false);
+});
+
+test.each([
+	["pause", designs.right],
+	["cut", designs.right],
+	["region", designs.right],
+	["region-and-machine", designWith("east", "east", "west", "west")],
+])("the fault %s alone breaks the starting design, but not the lab", async (fault, labText) => {
+	const edits = { "given door": true, "fault crash": false, "fault restart": false, [`fault ${fault}`]: true };
+	const reply = await openLibrary().client.call("editor.makeTask", { ...request, labText, edits });
+	expect(reply).toMatchObject({ kind: "saved", startLevelCount: 1 });
 });

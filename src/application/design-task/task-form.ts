@@ -85,6 +85,10 @@ function defaultTitle(lab: ModelLab, kind: MachineKind, kinds: readonly MachineK
 
 /** A cluster keeps half of its members, because its settings may ask for more than one. */
 function defaultStartCount(lab: ModelLab, { members }: MachineKind): number {
+	const isPair = servicesOn(lab, members).some(({ name, needs }) =>
+		needs?.requires?.some(({ service, atBoot }) => service === name && atBoot === "twoNodes"),
+	);
+	if (isPair) return members.length;
 	const isCluster = servicesOn(lab, members).some(({ needs }) => needs?.isCluster);
 	return isCluster ? Math.max(1, Math.floor(members.length / 2)) : 1;
 }

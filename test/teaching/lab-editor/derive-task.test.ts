@@ -1,4 +1,4 @@
-/** Derives design tasks from labs. Only compiles; test/hosts/make-task.slow.test.ts runs one. */
+/** Derives design tasks from labs. test/hosts/make-task.slow.test.ts saves some. */
 import { lexer, walkTokens } from "marked";
 import { expect, test } from "vitest";
 import { deriveTask } from "../../../src/application/design-task/derive-task.ts";
@@ -10,11 +10,13 @@ import { applyEdit } from "../../../src/application/lab-editor/edits/apply-edit.
 import { labTemplates } from "../../../src/application/lab-editor/palette/templates.ts";
 import { readyPartsOf } from "../../../src/application/lab-editor/recipes/ready-parts.ts";
 import { programBlocksOf } from "../../../src/application/lesson/exercise.ts";
+import { testInline } from "../../../src/main/batch/inline-test.ts";
 import { prepareTask } from "../../../src/main/log-queries/prepare-task.ts";
+import { buildDesignLab } from "../../../src/main/run/design-lab.ts";
 import { labIds, readLab } from "../../../src/main/run/lab-catalog.ts";
 import { parseWithLabs } from "../../../src/main/run/lesson-catalog.ts";
 import { registry } from "../../../src/os/registry.ts";
-import { readTask } from "../../../src/shared/design/task.ts";
+import { readTask, startingDesign } from "../../../src/shared/design/task.ts";
 import { assert, required } from "../../../src/shared/errors.ts";
 
 const services = [...registry.values()];
@@ -72,6 +74,11 @@ test.each(labs)("%s gives a task whose faults can be placed, or the reason why n
 	const [reason] = Object.entries(labsByReason).find(([, ids]) => ids.includes(id)) ?? [];
 	if (reason !== undefined) return expect(prepare).toThrow(reason);
 	const { model, start } = prepare().setups;
+	// A pair needs all its machines.
+	if (labText.includes("pair-database"))
+		return expect(
+			start.plan.nodes.filter(({ services }) => services.some(({ service }) => service === "pair")),
+		).toHaveLength(2);
 	expect(model.plan.nodes.length).toBeGreaterThan(start.plan.nodes.length);
 	expect(model.spec.seeds).toBeGreaterThan(start.spec.seeds);
 });
@@ -167,4 +174,14 @@ test("the teacher's texts stay text in the lesson and in the labs", () => {
 		if (token.type === "text" || token.type === "escape") shown += token.text;
 	});
 	expect(shown).toBe(lines.join(""));
+});
+
+test("the starting design of a failover pair works until its servers lose contact", () => {
+	const edits = { "given database": true, "setting pair.guard": true, "start witness": "0", "fault contact": true };
+	const { task } = derive(labWithPart("failover-pair"), edits);
+	const lab = buildDesignLab({ task: { text: task, fileName: "task.yaml", guide: "" }, design: startingDesign(task) });
+	expect(testInline(lab)).toMatchObject({
+		commands: [expect.stringContaining("partition")],
+		design: { levelsPassed: 2 },
+	});
 });

@@ -97,7 +97,7 @@ export async function makeDesignTask(
 		const start = await test("start");
 		if (start.status === "passed")
 			throw new QuorateError("usage", "The starting design already passes, so students would have nothing to do.", {
-				advice: "Start with fewer machines, or select more faults.",
+				advice: "Start with fewer machines, select more faults, or let students change a setting that your lab needs.",
 			});
 		const startLevelCount = required(start.design, "the levels of a tested design").levelsPassed;
 		const files = taskLessonFiles(derived, startLevelCount);
