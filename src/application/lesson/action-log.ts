@@ -13,7 +13,7 @@ import { lessonLimits } from "./lesson.ts";
 
 /**
  * `hands` is the largest vote count for one option. `codeVersions` is the number of `code` actions that are stored per
- * block and language.
+ * block and language, besides the last kept one that passed its test.
  */
 export const logLimits = {
 	actions: 20_000,

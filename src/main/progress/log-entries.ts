@@ -10,6 +10,7 @@ import {
 	logLimits,
 	programActionGroup,
 } from "../../application/lesson/action-log.ts";
+import { codeDigest } from "../../application/lesson/exercise.ts";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
 
 /** The range of `Date`. */
@@ -43,23 +44,42 @@ export function mergeEntries(local: readonly LogEntry[], incoming: readonly LogE
 
 const compact = (entries: readonly LogEntry[]): readonly LogEntry[] => withoutOldCode(withoutReplacedDrafts(entries));
 
+/** For each block, its last test that passed, and the kept code of that test. */
+function findLastPassed(entries: readonly LogEntry[]): ActionLog {
+	const actions = entries.map(({ action }) => action);
+	const passed = actions.filter((action) => action.kind === "tested").filter(({ isPassed }) => isPassed);
+	const lastTests = new Map(passed.map((test) => [programActionGroup(test), test]));
+	const kept = actions.filter((action) => action.kind === "code").filter(({ isKept }) => isKept);
+	return [...lastTests.values()].flatMap((test) => {
+		const code = kept.findLast(({ block, text }) => block === test.block && test.digest.startsWith(codeDigest(text)));
+		return code === undefined ? [test] : [test, code];
+	});
+}
+
+/** Within a `programActionGroup`, an entry replaces the earlier ones with the same key. */
+function replacementKey({ writer, action }: LogEntry): string {
+	if (action.kind === "tested") return action.digest;
+	return action.kind === "code" && action.isKept ? `kept ${action.text}` : writer;
+}
+
 /**
- * Keeps each writer's latest action of a `programActionGroup`, and code that `isKept`; of those, the latest
- * `codeVersions`. So typing does not grow a log, and the last text of another tab or computer survives.
+ * Keeps the latest `codeVersions` entries of a `programActionGroup` that are not replaced, and the last version that
+ * passed. So typing does not grow a log, and the last text of another tab or computer survives.
  */
 function withoutOldCode(entries: readonly LogEntry[]): readonly LogEntry[] {
-	const seenWriters = new Set<string>();
+	const lastPassed = new Set(findLastPassed(entries));
+	const seenKeys = new Set<string>();
 	const counts = new Map<string, number>();
-	const isRetained = ({ writer, action }: LogEntry): boolean => {
+	const isRetained = (entry: LogEntry): boolean => {
+		const { action } = entry;
 		if (!isProgramAction(action)) return true;
 		const group = programActionGroup(action);
-		if (!("isKept" in action)) {
-			if (seenWriters.has(`${writer} ${group}`)) return false;
-			seenWriters.add(`${writer} ${group}`);
-		}
+		const key = `${group} ${replacementKey(entry)}`;
+		if (seenKeys.has(key)) return lastPassed.has(action);
+		seenKeys.add(key);
 		const count = (counts.get(group) ?? 0) + 1;
 		counts.set(group, count);
-		return count <= logLimits.codeVersions;
+		return count <= logLimits.codeVersions || lastPassed.has(action);
 	};
 	return entries.toReversed().filter(isRetained).reverse();
 }

@@ -2,7 +2,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { type LessonAction, logLimits } from "../../../src/application/lesson/action-log.ts";
+import { codeDigest } from "../../../src/application/lesson/exercise.ts";
 import { appendActions, type LogEntry, mergeEntries } from "../../../src/main/progress/log-entries.ts";
+import { listVersions } from "../../../src/renderer/features/lessons/state/exercise-source.ts";
 import { Computer, computerWithAda } from "./fixtures.ts";
 
 const code = (text: string): LessonAction => ({ kind: "code", block: "counter", text });
@@ -24,7 +26,7 @@ test("the log keeps the last text of the latest writers, however much they type 
 	for (let edit = 0; edit < 300; edit++) {
 		const actions: LessonAction[] = [
 			code(String(edit)),
-			{ kind: "tested", block: "counter", digest: "", isPassed: false },
+			{ kind: "tested", block: "counter", digest: String(edit), isPassed: false },
 		];
 		entries = appendActions(entries, actions, { writer: writerId(Math.floor(edit / 10)), nowMs: 0 });
 	}
@@ -36,9 +38,26 @@ test("the log keeps the last text of the latest writers, however much they type 
 	]);
 });
 
+test("the latest versions keep their results, and the last one that passed outlasts them", () => {
+	let entries: readonly LogEntry[] = [];
+	for (let version = 0; version < 30; version++) {
+		const text = String(version);
+		const tested: LessonAction[] = [
+			{ kind: "code", block: "counter", text, isKept: true },
+			{ kind: "tested", block: "counter", digest: codeDigest(text), isPassed: version < 3 },
+		];
+		entries = appendActions(entries, [code(text), ...tested, ...tested], { writer: writerId(0), nowMs: 0 });
+	}
+	const log = entries.map(({ action }) => action);
+	const latest = Array.from({ length: 9 }, (_, age) => ({ text: String(29 - age), result: "failed" }));
+	expect(listVersions(log, "counter")).toEqual([...latest, { text: "2", result: "passed" }]);
+});
+
 test("logs with code merge to the same result in any order", () => {
 	const action = fc.constantFrom<LessonAction>(
 		code("a"),
+		{ kind: "tested", block: "counter", digest: codeDigest("a"), isPassed: true },
+		{ kind: "tested", block: "counter", digest: codeDigest("a"), isPassed: false },
 		{ kind: "code", block: "counter", text: "b", isKept: true },
 		{ kind: "code", block: "other", text: "c" },
 	);

@@ -39,6 +39,23 @@ export interface ExerciseSourceDependencies {
 	readonly closed: AbortSignal;
 }
 
+export interface CodeVersion {
+	readonly text: string;
+	readonly result: "passed" | "failed" | "unknown";
+}
+
+/** The distinct texts of a block with one language, newest first. */
+export function listVersions(log: ActionLog, block: string): readonly CodeVersion[] {
+	const actions = log.filter((action) => "block" in action && action.block === block).reverse();
+	const tests = actions.filter((action) => action.kind === "tested");
+	const texts = new Set(actions.flatMap((action) => (action.kind === "code" ? [action.text] : [])));
+	return [...texts].map((text) => {
+		const digest = codeDigest(text);
+		const test = tests.find((each) => each.digest.startsWith(digest));
+		return { text, result: test === undefined ? "unknown" : test.isPassed ? "passed" : "failed" };
+	});
+}
+
 export class ExerciseSource implements CodeSource {
 	readonly store: Store<ExerciseState>;
 	readonly title: string;
@@ -79,6 +96,13 @@ export class ExerciseSource implements CodeSource {
 
 	get #code(): string {
 		return this.store.get().files.get(this.#block.file) ?? "";
+	}
+
+	/** The stored versions, including the current one. */
+	get versions(): readonly CodeVersion[] {
+		return listVersions(this.#dependencies.journal.stored, this.#block.id).filter(
+			({ text }) => text !== this.#starterCode,
+		);
 	}
 
 	/** Call when the journal has changed. */
@@ -122,8 +146,7 @@ export class ExerciseSource implements CodeSource {
 		const { id, file } = this.#block;
 		const { journal } = this.#dependencies;
 		const text = this.#code;
-		const isKept = journal.log.some((action) => "isKept" in action && action.block === id && action.text === text);
-		if (isKept || text === this.#starterCode) return journal.sync();
+		if (text === this.#starterCode) return journal.sync();
 		return journal.append([{ kind: "code", block: id, text, isKept: true, ...languageField(file) }]);
 	}
 
