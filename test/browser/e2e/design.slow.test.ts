@@ -26,7 +26,7 @@ test("a student sees why the first design fails, improves it across a reload, an
 
 	await driver.button("Test my design").click();
 	await driver.button("Show the failure").click();
-	await page.locator(".lab").getByText(diagnosis).waitFor();
+	await page.locator(".lab").getByText("Paused at the first failure.").waitFor();
 	await driver.button("Back to my design").click();
 	await page.getByRole("tabpanel", { name: "Test" }).getByText(diagnosis).waitFor();
 
@@ -44,7 +44,8 @@ test("a student sees why the first design fails, improves it across a reload, an
 	await page.locator(".go.is-ready").waitFor();
 	await driver.chooseMenuItem("Versions", "Start again");
 	await page.getByText("1 of 2 spent").waitFor();
-	await driver.chooseMenuItem("Versions", "Version 1, 2 × Web server");
+	await driver.button("Versions").click();
+	await page.getByRole("menuitemradio", { name: "Passed: 2 × Web server in 2 regions" }).click();
 	await driver.button("Play freely").click();
 	await page.getByRole("region", { name: "Free play" }).waitFor();
 	expect(await driver.nodeNames()).toContain("web-2");

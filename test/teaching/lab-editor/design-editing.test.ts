@@ -1,11 +1,15 @@
 /** The lab editor within the rules of a design task. */
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
-import { linkableTo } from "../../../src/application/lab-editor/edits/design-edits.ts";
+import { linkableTo, proposeLinks } from "../../../src/application/lab-editor/edits/design-edits.ts";
 import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
 import { mapsAt, rawAt } from "../../../src/application/lab-editor/raw-data.ts";
 import { registry } from "../../../src/os/registry.ts";
+import { placeFinderOf } from "../../../src/renderer/features/editor/plan-moves.ts";
+import { buildScene } from "../../../src/renderer/features/editor/plan-scene.ts";
 import { DesignEditing } from "../../../src/renderer/features/editor/state/design-editing.ts";
+import { strings } from "../../../src/renderer/strings.ts";
 import { readTask, startingDesign } from "../../../src/shared/design/task.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { designs, taskLab } from "../../support/design-task.ts";
@@ -83,7 +87,7 @@ test.each<[string, LabEdit | LabEdit[], RegExp]>([
 	["removing a region", { kind: "removeVertex", name: "west" }, /region west/],
 	["removing a given link", { kind: "disconnect", between: ["crowd", "door"] }, /crowd and door/],
 	["a link between regions", { kind: "connect", between: ["web-1", "web-2"] }, /no link between web-1 and web-2/],
-	["leaving the regions", { kind: "setRegion", names: ["web-1"], region: undefined }, /east or west/],
+	["leaving the regions", { kind: "setRegion", names: ["web-1"], region: undefined }, /east and west/],
 	["moving a given node", { kind: "setRegion", names: ["door"], region: "east" }, /door is given/],
 	["a fixed setting", setting(0, "ratePerSecond", "1"), /crowd/],
 	["a machine too many", Array(2).fill({ kind: "addReadyPart", part: "pair" }), /at most 1/],
@@ -115,4 +119,60 @@ test("a machine that lacks its partner is told so in the words of a design", () 
 
 test("the plan marks the given nodes, and those of them that have an open setting", () => {
 	expect(["crowd", "door", "web-1"].map((name) => open().noteOn(name))).toEqual(["given", "given, adjustable", ""]);
+});
+
+function openBuiltIn(name: string, parts: readonly string[] = []): DesignEditing {
+	const text = readFileSync(new URL(`../../../resources/lessons/design-${name}/lab.yaml`, import.meta.url), "utf8");
+	const editing = new DesignEditing(startingDesign(text), readTask(text), catalogue);
+	const draw = (): void => {
+		editing.places = placeFinderOf(buildScene(outlineOf(editing.state.text), { width: 760, height: 560 }));
+	};
+	draw();
+	editing.document.subscribe(draw);
+	for (const part of parts) editing.add({ kind: "addReadyPart", part });
+	return editing;
+}
+
+test("a replaced server keeps its BMC and the settings, and a BMC is offered only the links that it needs", () => {
+	const editing = openBuiltIn("failover", ["power", "bmc", "bmc"]);
+	editing.apply(setting(2, "guard", "stonith"));
+	editing.apply({ kind: "removeVertex", name: "server-1" });
+	editing.add({ kind: "addReadyPart", part: "server" });
+	expect(entries(editing, "nodes")[2]).toMatchObject({
+		name: "server-1",
+		services: [{ config: { guard: "stonith" } }, {}],
+	});
+	expect(proposeLinks(required(editing.reviewed, "the design"), "bmc-1", catalogue)).toEqual(["server-1", "power-1"]);
+});
+
+test("a part that is dropped outside the frames joins the nearest region", () => {
+	const editing = openBuiltIn("storage");
+	editing.add({ kind: "addReadyPart", part: "names", position: [1, 1] }, { region: undefined, covered: [], edits: [] });
+	expect(entries(editing, "nodes").at(-1)).toMatchObject({ region: "virginia" });
+});
+
+test("a clicked part gets a position in the column of its kind", () => {
+	const nodes = entries(openBuiltIn("shop", ["web", "balancer"]), "nodes");
+	const xOf = (node: string): number =>
+		Number(
+			rawAt(
+				nodes.find(({ name }) => name === node),
+				["position", 0],
+			),
+		);
+	expect(xOf("web-2")).toBeCloseTo(xOf("web-1"), 1);
+	expect(xOf("balancer-2")).toBeCloseTo(xOf("balancer-1"), 1);
+});
+
+test("a guard without its helper names the task's part", () => {
+	const editing = openBuiltIn("failover");
+	editing.apply(setting(2, "guard", "lease"));
+	check(editing);
+	const shown = editing.state.unfinished.map((problem) => strings.editor.fieldProblem(problem, "guard"));
+	expect(new Set(shown)).toEqual(new Set(["This choice of “guard” needs the part “Witness”."]));
+});
+
+test("the summary of a version has its parts, links and open settings", () => {
+	const editing = openBuiltIn("failover");
+	expect(editing.summarise(editing.state.text)).toMatch(/^2 × Server, \d links, guard “none”, tokens “ignored”$/);
 });

@@ -51,7 +51,7 @@ interface Lab {
 	running(service: string): readonly Vertex[];
 }
 
-function serviceNodeOf({ data }: Outline, graph: LabGraph, { name, role, path, number }: Vertex): NamedNode {
+export function serviceNodeOf({ data }: Outline, graph: LabGraph, { name, role, path, number }: Vertex): NamedNode {
 	const services = mapsAt(data, [...path, "services"]).map(({ value }) => {
 		const resolve = (text: string): string => graph.resolve(text).replaceAll("{n}", String(number));
 		const config = Object.entries(asMap(value.config)).map(([key, item]) => [

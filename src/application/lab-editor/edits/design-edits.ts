@@ -6,6 +6,9 @@ import type { Machine } from "../../../shared/design/machines.ts";
 import { allowedLink, reviewDesign } from "../../../shared/design/review.ts";
 import { type DesignTask, isGiven, isOpenSetting, partTemplate } from "../../../shared/design/task.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
+import { serviceNodeOf } from "../advice/next-steps.ts";
+import { findPathNeeds } from "../advice/path-needs.ts";
+import { readGraph } from "../lab-graph.ts";
 import type { Catalogue, EditResult, LabEdit, Outline, OutlineVertex } from "../model.ts";
 import { asMap, asText, mapsAt } from "../raw-data.ts";
 import { applyEdit, performEdit } from "./apply-edit.ts";
@@ -38,27 +41,39 @@ function copyOpenSettings(draft: Draft, task: DesignTask, { from, to }: Record<"
 	}
 }
 
+/** By default that of the last machine: spreading them over the regions would solve the task for the student. */
+export function regionOfNewMachine(
+	{ rules }: DesignTask,
+	machines: Machines,
+	wanted: string | undefined,
+): string | undefined {
+	const { regions = [] } = rules;
+	return [wanted, machines.at(-1)?.region, ...regions].find((name) => name && regions.includes(name));
+}
+
 /** A new machine has the settings of the last one of its kind. */
 function addMachine(draft: Draft, edit: Extract<LabEdit, { kind: "addReadyPart" }>, context: DesignContext): Path {
 	const { task } = context;
 	const { graph } = draft;
 	if (!task.rules.parts.some(({ id }) => id === edit.part)) refuse("fixed", "This task does not offer that part.");
 	const machines = machinesOf(draft, context);
-	const sibling = machines.findLast(({ part }) => part?.id === edit.part);
-	const siblingPath = sibling && graph.vertex(sibling.name)?.path;
+	const siblings = machines.filter(({ part }) => part?.id === edit.part);
 	let number = 1;
 	while (graph.vertex(`${edit.part}-${number}`) !== undefined) number++;
-	const { regions = [] } = task.rules;
-	// Spreading the machines over the regions would solve the task for the student.
-	const region = [edit.region, machines.at(-1)?.region, ...regions].find((name) => name && regions.includes(name));
+	const region = regionOfNewMachine(task, machines, edit.region);
 	// Without a position, the plan finds a free place within the region.
 	const position = region === edit.region ? edit.position : undefined;
-	const path = draft.insert(["nodes"], {
+	const node = {
 		name: `${edit.part}-${number}`,
 		...(region !== undefined && { region }),
 		...(position !== undefined && { position: roundPoint(position) }),
 		...partTemplate(task, edit.part),
-	});
+	};
+	// Services pair nodes by their order in the file, such as the nth BMC with the nth server.
+	const next = siblings.find(({ name }) => Number(name.split("-").at(-1)) > number);
+	const path = draft.insert(["nodes"], node, next && Number(graph.vertex(next.name)?.path[1]));
+	const sibling = siblings.at(-1);
+	const siblingPath = sibling && draft.graph.vertex(sibling.name)?.path;
 	if (siblingPath !== undefined) copyOpenSettings(draft, task, { from: siblingPath, to: path });
 	return path;
 }
@@ -152,4 +167,19 @@ export function linkableTo({ task, outline, machines }: ReviewedDesign, node: st
 		.map(({ name }) => name)
 		.filter((name) => name !== node && !linked.includes(name))
 		.filter((name) => allowedLink(task, machines, [node, name]) !== undefined);
+}
+
+/** For an unconnected node: the allowed links that services need, or all allowed ones if they need none yet. */
+export function proposeLinks(design: ReviewedDesign, node: string, catalogue: Catalogue): readonly string[] {
+	const graph = readGraph(design.outline.data);
+	const nodes = graph.vertices
+		.filter(({ kind }) => kind === "node")
+		.map((vertex) => serviceNodeOf(design.outline, graph, vertex));
+	const partners = findPathNeeds(nodes, catalogue).flatMap(({ node: sender, receivers }) => {
+		if (sender === node) return receivers;
+		return receivers.includes(node) ? [sender] : [];
+	});
+	const allowed = linkableTo(design, node);
+	const needed = allowed.filter((name) => partners.includes(name));
+	return needed.length > 0 ? needed : allowed;
 }

@@ -20,7 +20,7 @@ import { PlanSelection } from "./PlanSelection.tsx";
 import { ProblemBar } from "./ProblemBar.tsx";
 import { addPaletteItem, hasDraggedItem, readDraggedItem } from "./palette-drag.ts";
 import { type Gesture, PlanGraph, type Viewport } from "./plan-graph.ts";
-import { dropAt } from "./plan-moves.ts";
+import { dropAt, placeFinderOf } from "./plan-moves.ts";
 import { buildScene, nodeAt, type PlanScene } from "./plan-scene.ts";
 import { type EditingState, selectedEntry, type Tool, tools } from "./state/editing-state.ts";
 import { scenarioEditingOf } from "./state/scenario-editing.ts";
@@ -54,6 +54,9 @@ export function PlanPane({ buttons, advice = <ProblemBar /> }: PlanPaneProps): R
 	const container = useRef<HTMLDivElement>(null);
 	const size = useScaledSize(container);
 	const scene = useMemo(() => (outline === null || size === null ? null : buildScene(outline, size)), [outline, size]);
+	useEffect(() => {
+		editing.places = scene && placeFinderOf(scene);
+	}, [editing, scene]);
 	return (
 		<section className="editor-plan" aria-labelledby="plan-title">
 			<div className="pane-head">

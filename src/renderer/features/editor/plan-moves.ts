@@ -13,11 +13,12 @@ import {
 	toPosition,
 } from "./plan-places.ts";
 import type { PlanScene, SceneNode, SceneRegion } from "./plan-scene.ts";
-import type { Drop } from "./state/editing-state.ts";
+import type { Drop, PlaceFinder } from "./state/editing-state.ts";
 import { isMarked, namesOf, type PlanMarks } from "./state/plan-picking.ts";
 
 /** A node that is dragged this far out of its region's frame stays in the region, and the frame grows. */
 const regionSlackPx = 36;
+const columnStepPx = 110;
 
 export interface Move {
 	/** The symbol under the pointer. */
@@ -172,6 +173,35 @@ export function dropAt(scene: PlanScene, point: Point, isRegion: boolean): Drop 
 		edits: fixPlaces(scene, { affectsNodes: !isRegion || covered.length > 0 }),
 	};
 }
+
+function nearestRegion({ regions, size }: PlanScene, position: Position, names: readonly string[]): string | undefined {
+	const { x, y } = toPoint(position, size);
+	const gapTo = ({ box }: SceneRegion): number =>
+		Math.hypot(Math.max(box.left - x, 0, x - box.right), Math.max(box.top - y, 0, y - box.bottom));
+	return regions.filter(({ name }) => names.includes(name)).sort((a, b) => gapTo(a) - gapTo(b))[0]?.name;
+}
+
+function dropBeside(
+	scene: PlanScene,
+	siblings: readonly string[],
+	region: string | undefined,
+): ReturnType<typeof dropAt> {
+	const { nodes, regions, size } = scene;
+	const sibling = nodes.findLast(({ name, vertex }) => siblings.includes(name) && vertex.region === region);
+	const frame = regions.find(({ name }) => name === region)?.box;
+	const middle = frame === undefined ? toPoint([0.5, 0.5], size) : centreOf(frame);
+	const avoided = regions.filter(({ name }) => name !== region).map(({ box }) => box);
+	// Several regions leave no room for columns.
+	const isCramped = avoided.length > 0;
+	const wanted = sibling === undefined || isCramped ? middle : plus(sibling, { x: 0, y: columnStepPx });
+	const point = freePoint(wanted, { size, symbols: nodes, avoided, ...(!isCramped && { distancePx: columnStepPx }) });
+	return { ...dropAt(scene, point, false), region };
+}
+
+export const placeFinderOf = (scene: PlanScene): PlaceFinder => ({
+	nearestRegion: (position, names) => nearestRegion(scene, position, names),
+	dropBeside: (siblings, region) => dropBeside(scene, siblings, region),
+});
 
 /** A moved region is selected alone, so that Delete does not remove its nodes. */
 export function selectionAfter({ grabbed, nodes }: Move): readonly string[] {

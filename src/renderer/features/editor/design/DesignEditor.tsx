@@ -5,8 +5,7 @@ import { FlaskConical, Play, Redo2, Square, Undo2 } from "lucide-react";
 import { type ReactElement, type ReactNode, useEffect, useState } from "react";
 import { flushSync } from "react-dom";
 import { findNextSteps } from "../../../../application/lab-editor/advice/next-steps.ts";
-import { linkableTo } from "../../../../application/lab-editor/edits/design-edits.ts";
-import { reviewDesign } from "../../../../shared/design/review.ts";
+import { linkableTo, proposeLinks } from "../../../../application/lab-editor/edits/design-edits.ts";
 import { listNames } from "../../../../shared/lab/service-calls.ts";
 import { useApp } from "../../../parts/context.ts";
 import { Menu, MenuHeading, MenuItem, MenuLine } from "../../../parts/Menu.tsx";
@@ -148,25 +147,22 @@ function Buttons({ design }: DesignProps): ReactElement {
 }
 
 function Versions({ design }: DesignProps): ReactElement {
-	const { task, catalogue } = design.editing;
-	const versions = useStore(design.source.store, (state) => state.earlierVersions);
-	const partsOf = (text: string): readonly string[] => {
-		const byPart = Map.groupBy(reviewDesign(task, text, catalogue).machines, ({ name, part }) => part?.title ?? name);
-		return [...byPart].map(([title, machines]) => `${machines.length} × ${title}`);
-	};
+	const { source, editing } = design;
+	const { files } = useStore(source.store, (state) => state);
 	return (
-		<>
-			{versions.length === 0 && <MenuHeading>{labels.noVersions}</MenuHeading>}
-			{versions.map((text, index) => (
+		<div className="design-versions">
+			<MenuHeading>{labels.aboutVersions}</MenuHeading>
+			{source.versions.map(({ text, result }) => (
 				<MenuItem
 					key={text}
-					label={labels.version(versions.length - index, partsOf(text))}
+					label={`${labels.results[result]}: ${editing.summarise(text)}`}
+					isChosen={text === designIn(files)}
 					onSelect={() => void design.restore(text)}
 				/>
 			))}
 			<MenuLine />
-			<MenuItem label={labels.startAgain} onSelect={() => void design.restore(designIn(design.source.starter))} />
-		</>
+			<MenuItem label={labels.startAgain} onSelect={() => void design.restore(designIn(source.starter))} />
+		</div>
 	);
 }
 
@@ -176,22 +172,27 @@ function DesignAdvice({ design }: DesignProps): ReactElement {
 	const { outline, problems, unfinished } = useEditingState((state) => state);
 	const fixedChanges = useStore(editing.design, (state) => state.problems);
 	const isTextShown = useStore(design.store, ({ tab }) => tab === "text");
+	const addLinks = (node: string, ends: readonly string[]): NonNullable<Advice["action"]> => ({
+		label: strings.editor.steps.link.button,
+		run: () => void editing.apply(ends.map((end) => ({ kind: "connect", between: [node, end] }))),
+	});
 	const describe = (problem: PlacedProblem): Advice => {
 		const entry = selectedEntry({ outline, selection: problem.path });
 		const { reviewed } = editing;
 		if (problem.cause?.code === "node-unconnected" && entry !== undefined && reviewed !== null) {
-			const ends = linkableTo(reviewed, entry.label);
-			const run = (): void => void editing.apply(ends.map((end) => ({ kind: "connect", between: [entry.label, end] })));
-			const action = { label: strings.editor.steps.link.button, run };
+			const ends = proposeLinks(reviewed, entry.label, editing.catalogue);
+			const action = addLinks(entry.label, ends);
 			if (ends.length > 0) return { tone: "step", text: labels.unlinked(entry.label, listNames(ends)), action };
 		}
-		if (problem.cause?.code === "receiver-unreachable" && outline !== null) {
-			const step = findNextSteps(outline, editing.catalogue).find(
+		if (problem.cause?.code === "receiver-unreachable" && reviewed !== null) {
+			const step = findNextSteps(reviewed.outline, editing.catalogue).find(
 				(each) => "path" in each && pathKey(each.path ?? []) === pathKey(problem.path),
 			);
-			const action = { label: labels.drawLink, run: () => editing.setTool("connect") };
-			if (step?.kind === "link")
-				return { tone: "warning", text: strings.editor.noPath(step.node, listNames(step.to)), action };
+			if (step?.kind === "link") {
+				const ends = linkableTo(reviewed, step.node).filter((end) => step.to.includes(end));
+				const text = strings.editor.noPath(step.node, listNames(step.to));
+				return { tone: "warning", text, ...(ends.length > 0 && { action: addLinks(step.node, ends) }) };
+			}
 		}
 		const goTo = (): void => {
 			// No form has a field for something fixed.

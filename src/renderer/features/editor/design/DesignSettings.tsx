@@ -2,7 +2,7 @@
 import { X } from "lucide-react";
 import type { ReactElement } from "react";
 import { nodesOfKind, type ReviewedDesign } from "../../../../application/lab-editor/edits/design-edits.ts";
-import type { OutlineVertex } from "../../../../application/lab-editor/model.ts";
+import type { Field, OutlineVertex } from "../../../../application/lab-editor/model.ts";
 import { isGiven, isOpenSetting } from "../../../../shared/design/task.ts";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
@@ -43,6 +43,13 @@ export function DesignSettings({ editing }: { readonly editing: DesignEditing })
 	);
 }
 
+/** A service's default is not the task's starting value, and is often the answer. */
+function withoutDefaultChoice(field: Field): Field {
+	const isChoice = field.type.kind === "choice" || field.type.kind === "boolean";
+	if (!isChoice || field.default === undefined) return field;
+	return { ...field, isRequired: true, input: field.input || String(field.default) };
+}
+
 interface NodeFieldsProps {
 	readonly editing: DesignEditing;
 	readonly design: ReviewedDesign;
@@ -73,7 +80,7 @@ function NodeFields({ editing, design, node }: NodeFieldsProps): ReactElement {
 					<small>{labels.changeAll(sameKind.length)}</small>
 				</label>
 			)}
-			{[...open, ...names].map((field) => (
+			{[...open.map(withoutDefaultChoice), ...names.map((field) => ({ ...field, help: "" }))].map((field) => (
 				<FormField key={pathKey(field.path)} outline={outline} field={field} canBeParameter={false} />
 			))}
 		</>

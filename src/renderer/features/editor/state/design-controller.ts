@@ -84,7 +84,7 @@ export class DesignController {
 	}
 
 	/** Shows the run that broke the tested design, which may be an earlier one. */
-	async openFailure({ inputs, verdict, result: { failure } }: TestReport): Promise<void> {
+	async openFailure({ inputs, result: { failure } }: TestReport): Promise<void> {
 		const host = this.#host;
 		const { outline } = this.editing.state;
 		if (failure === null || host.state.isOpening) return;
@@ -100,7 +100,7 @@ export class DesignController {
 		this.#replaceLastRun(run.id);
 		run.panels.setSide("overview");
 		if (failure.eventIndex === null) seekViolationAtEnd(run, failure);
-		if (verdict.design?.diagnosis) host.notify("warning", verdict.design.diagnosis, { runId: run.id });
+		host.notify("warning", commands.length > 0 ? labels.pausedAfterFaults : labels.paused, { runId: run.id });
 	}
 
 	async playFreely(): Promise<void> {
@@ -153,14 +153,22 @@ export class DesignController {
 		const { problems } = this.#isTooLong
 			? { problems: [{ ...start, message: labels.tooLong(this.source.fileCharsMax) }] }
 			: await this.#host.client.call("editor.check", { text, files }, signal && { signal });
-		if (text === this.editing.state.text) this.editing.setProblems(problems);
+		if (text !== this.editing.state.text) return;
+		const hadErrors = this.#hasErrors;
+		this.editing.setProblems(problems);
+		if (hadErrors && !this.#hasErrors && this.test.state.kind === "refused")
+			this.test.store.set({ test: { kind: "none" } });
+	}
+
+	get #hasErrors(): boolean {
+		const { problems, unfinished } = this.editing.state;
+		return unfinished.length > 0 || problems.some(isError);
 	}
 
 	async #isReady(): Promise<boolean> {
 		this.editing.setTool("select");
 		await this.#check();
-		const { problems, unfinished } = this.editing.state;
-		return unfinished.length === 0 && !problems.some(isError);
+		return !this.#hasErrors;
 	}
 
 	async #prepareTest(): Promise<PreparedTest | string> {

@@ -1,6 +1,6 @@
 /** What the editor shows of a lab, and the values derived from it. Pure. */
 
-import type { LabEdit, LabProblem, Outline, OutlineEntry } from "../../../../application/lab-editor/model.ts";
+import type { LabEdit, LabProblem, Outline, OutlineEntry, Point } from "../../../../application/lab-editor/model.ts";
 import { asMap, asText } from "../../../../application/lab-editor/raw-data.ts";
 import type { Path } from "../../../../shared/lab/problems.ts";
 import { isWasmPath } from "../../../../shared/program/source-path.ts";
@@ -39,6 +39,14 @@ export interface Drop {
 	readonly covered: readonly string[];
 	/** Applied first. They keep the other parts in their places. */
 	readonly edits: readonly LabEdit[];
+}
+
+/** Finds places on the plan as it is drawn. */
+export interface PlaceFinder {
+	/** Of the named regions, the one whose frame is nearest. */
+	nearestRegion(position: Point, names: readonly string[]): string | undefined;
+	/** A free place for a new node: below the last of its `siblings` in the region, or else near the middle. */
+	dropBeside(siblings: readonly string[], region: string | undefined): Drop & { readonly position: Point };
 }
 
 export interface EditingState {

@@ -27,6 +27,7 @@ import {
 	isError,
 	type LabSection,
 	type PlacedProblem,
+	type PlaceFinder,
 	type PlanTarget,
 	pathKey,
 	sectionOf,
@@ -50,6 +51,8 @@ export interface RefusedInput {
 export class LabEditing {
 	readonly document: EditorDocument;
 	readonly store: Store<EditingState>;
+	/** Null until the plan is shown. */
+	places: PlaceFinder | null = null;
 	/** By path. Kept here, so that the input is still there when its form is shown again. */
 	readonly #refusedInputs = new Map<string, RefusedInput>();
 	readonly #services: Catalogue;
