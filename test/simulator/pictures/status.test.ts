@@ -247,6 +247,15 @@ test("of two faults at one time, an effect goes under the one that precedes it i
 	expect(needed?.cards.map(({ effects }) => effects.some(({ text }) => text === step.text))).toEqual([true, false]);
 });
 
+test("a symptom of both an outage and an invariant is in the chain once", () => {
+	const { plan } = leaderless;
+	const invariant = plan.checks.find(({ expression }) => expression.startsWith("holds"))!;
+	const common = { failsWithoutFaults: true, steps: [stepAt(2, "a symptom", "symptom")] };
+	const failures = [answer(common), answer({ ...common, check: invariant.id })];
+	const sections = listFaultSections({ plan, atUs: 2_500_000, faults: [], periods: [], points: [], failures });
+	expect(sections).toMatchObject([{ note: "It happens without any fault.", chain: [{ text: "a symptom" }] }]);
+});
+
 test("causes that each suffice share one chain, and no card is empty", () => {
 	const { plan, snapshot, health } = leaderless;
 	const [needed] = listFaultSections({

@@ -198,7 +198,9 @@ function chainOf(
 				return { atUs: shownUs, text: worded, nodes, index, isFailure: kind === "check" || kind === "symptom" };
 			}),
 	);
-	return inOrder(effects).filter(({ atUs }) => (atUs ?? 0) <= (input.explainedUs ?? input.atUs));
+	// An outage and an invariant can have the same symptoms.
+	const distinct = new Map(effects.map((effect) => [`${effect.atUs} ${effect.text}`, effect]));
+	return inOrder([...distinct.values()]).filter(({ atUs }) => (atUs ?? 0) <= (input.explainedUs ?? input.atUs));
 }
 
 /** Those about the displayed time come last. */
