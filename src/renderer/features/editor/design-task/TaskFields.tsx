@@ -1,7 +1,9 @@
 /** The fields of the form that makes a design task. */
+
 import type { ChangeEvent, ReactElement, ReactNode } from "react";
 import { describeWidenings } from "../../../../application/design-task/model-lab.ts";
 import { type TaskEdits, taskLimits } from "../../../../application/design-task/task-edits.ts";
+import { taskTimes } from "../../../../application/design-task/task-faults.ts";
 import { type TaskField, type TaskForm, type Tick, ticked } from "../../../../application/design-task/task-form.ts";
 import { QuantityInput } from "../../../parts/QuantityInput.tsx";
 import { strings } from "../../../strings.ts";
@@ -132,10 +134,10 @@ function Kinds({ form, edit }: FieldsProps): ReactElement {
 	);
 }
 
-function Served({ form: { span, spans, servedPercent, limit }, edit }: FieldsProps): ReactNode {
+function Served({ form: { lab, span, spans, servedPercent, limit }, edit }: FieldsProps): ReactNode {
 	if (span === undefined) return null;
 	return (
-		<Group title={labels.served}>
+		<Group title={labels.served} hint={labels.servedHint(taskTimes(lab.description.durationUs))}>
 			<div className="make-task-served">
 				<input
 					{...inputProps(servedPercent, edit)}

@@ -1,7 +1,9 @@
 /** UI strings of the dialog that makes a design task from a lab. */
+
 import { joinWithAnd } from "../../../../shared/command/wording.ts";
 import { designLevels } from "../../../../shared/design/levels.ts";
 import { pluralise } from "../../../../shared/plural.ts";
+import { formatDurationText } from "../../../../shared/time-text.ts";
 
 export const makeTaskStrings = {
 	open: "Make a design task…",
@@ -35,6 +37,8 @@ export const makeTaskStrings = {
 			? ""
 			: `This leaves out ${pluralise(count, "check")} about a particular machine or a fault of your scenario.`,
 	served: "Users must be served after a fault",
+	servedHint: ({ faultAtUs, randomDelayUs }: { faultAtUs: number; randomDelayUs: number }) =>
+		`A fault begins between ${formatDurationText(faultAtUs)} and ${formatDurationText(faultAtUs + randomDelayUs)}. Only requests that begin after that time count.`,
 	span: "Requests",
 	percentOf: "% of",
 	within: "within",
