@@ -64,7 +64,10 @@ function findKinds(lab: DividedLab, openSettings: readonly string[]): readonly M
 	for (const machine of lab.machines) {
 		const template = withoutSettings(nodeTemplate(lab, machine), openSettings);
 		const kind = kinds.find((other) => isSameValue(other.template, template));
-		const stem = machine.role.toLowerCase().replaceAll("_", "-");
+		// New machines are named after the id, and so continue the lab's own series.
+		const series = machine.name.replace(/[-_]?\d+$/, "");
+		const isNamedAfterRegion = machine.region !== undefined && series.includes(machine.region);
+		const stem = (isNamedAfterRegion ? machine.role : series).toLowerCase().replaceAll("_", "-");
 		if (kind === undefined) kinds.push({ id: freeName(stem, isTaken), template, members: [machine] });
 		else kind.members.push(machine);
 	}
