@@ -33,6 +33,7 @@ export function ProgramResult({ test, id, openFailingRun }: ProgramResultProps):
 /** One test decides all levels of a design, so its outcome is shown once. */
 export function DesignResult({ test, id }: Pick<ProgramResultProps, "test" | "id">): ReactElement {
 	const { levels = [] } = test;
+	const diagnosis = test.failure === null ? "" : test.explanation;
 	return (
 		<div id={id} className="marking-expected marking-test">
 			<strong>{levels.length === 0 ? labels.test : levelsSummary(levels)}</strong>
@@ -45,7 +46,8 @@ export function DesignResult({ test, id }: Pick<ProgramResultProps, "test" | "id
 					))}
 				</ol>
 			)}
-			<Outcome test={test} />
+			{diagnosis !== "" && <strong>{diagnosis}</strong>}
+			<Outcome test={diagnosis === "" ? test : { ...test, explanation: "" }} />
 			{test.failure !== null && <p>{describeFailingSeed(test.failure.seed)}</p>}
 			{test.failure !== null && <p className="soft">{designLevelRule}</p>}
 		</div>
