@@ -23,7 +23,8 @@ export const assignmentStrings = {
 		},
 		designWarnings: {
 			unchanged: "This is still the starting design. It gets no points.",
-			untested: "You have not tested this version of your design. Open the lesson and select “Test my design”.",
+			untested:
+				"You have not tested this version of your design. If it is incomplete or changes something fixed, it gets no points. Open the lesson and select “Test my design”.",
 			failing: "This design does not pass all levels of the test.",
 			copyConflict:
 				"You changed this design here and in your other editor. This is the text of the other editor; the lesson has both.",
