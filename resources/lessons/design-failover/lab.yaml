@@ -113,6 +113,8 @@ design:
       text: The servers must agree on which of them is active, and a replaced server must be kept from writing. Look at their links, their guard and the database.
     - check: no-order-lost
       text: The servers must agree on which of them is active, and a replaced server must be kept from writing. Look at their links, their guard and the database.
+    - check: served
+      text: A server takes over only if its guard succeeds. It must get the witness's vote, or switch the other server off through the power switch and that server's power controller.
     - check: settled
-      text: Without contact, each server thinks that the other has crashed. They need a link, and a guard that asks a witness or a power switch.
+      text: Without contact, each server thinks that the other has crashed. Even with a link between them, they need a guard that asks a witness or a power switch.
   randomDelay: 500ms

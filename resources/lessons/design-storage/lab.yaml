@@ -6,11 +6,11 @@ shows: Files still open after the loss of any one region and one more server.
 duration: 14s
 
 regions:
-  - { name: oregon, latency: 500us, position: [0.15, 0.3] }
+  - { name: oregon, latency: 500us, position: [0.15, 0.17] }
   - { name: texas, latency: 500us, position: [0.27, 0.78] }
   - { name: ohio, latency: 500us, position: [0.5, 0.17] }
-  - { name: virginia, latency: 500us, position: [0.73, 0.78] }
-  - { name: quebec, latency: 500us, position: [0.85, 0.3] }
+  - { name: virginia, latency: 500us, position: [0.85, 0.78] }
+  - { name: quebec, latency: 500us, position: [0.85, 0.17] }
 
 switches:
   - { name: internet, position: [0.5, 0.5] }
@@ -100,5 +100,8 @@ design:
   faults:
     - { shows: A whole region is lost., commands: ["5s crash <region>"] }
     - { shows: A region and one more server are lost., commands: ["5s crash <region>", "5200ms crash <other machine>"] }
+  advice:
+    - { check: saved, text: A save needs two block servers and a majority of the name servers. }
+    - { check: opens, text: Each block has at most three copies. One of them must be left after the fault. }
   randomRuns: 5
   randomDelay: 800ms
