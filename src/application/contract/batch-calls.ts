@@ -89,9 +89,9 @@ export const batchCalls = {
 		request: z.strictObject({ task: labText, design: labText }),
 		reply: z.strictObject({ test: searchView }),
 	},
-	/** Like `searches.open`, but for a report that has outlived its test. */
+	/** Like `searches.open`, but for a report that has outlived its test. The lab's scenario has the faults. */
 	"tests.open": {
-		request: z.strictObject({ labText, seed: count, commands: searchSpec.shape.story, atUs: timeUs, speed }),
+		request: z.strictObject({ labText, seed: count, atUs: timeUs, speed }),
 		reply: z.strictObject({ run: runView }),
 	},
 	/** Works after the run has been replaced. */

@@ -5,7 +5,7 @@ import type { Fault } from "../../core/fault-search/fault.ts";
 import { findInterruption, type ScenarioFault } from "../../core/fault-search/scenario-faults.ts";
 import { isInsideModel } from "../../os/fault-models.ts";
 import { serviceProfiles } from "../../os/profiles.ts";
-import type { AnchorKeyword, CheckInterval } from "../../shared/check/check.ts";
+import { type AnchorKeyword, type CheckInterval, programErrorsCheck } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
 import type { CommandKind } from "../../shared/command/command.ts";
 import { parseScheduled, scenarioLine } from "../../shared/command/command-grammar.ts";
@@ -146,19 +146,28 @@ function kindsOutsideModel(faults: readonly ListedFault[], { invariant }: Watche
 	);
 }
 
+/** The run screen opens at the earliest failure, so the report on a design must be about the same check. */
+function earliestFailed({ design, checks }: SearchSetup, { check, run }: Candidate): WatchedCheck {
+	if (design === undefined || run === undefined || check.id === programErrorsCheck.id) return check;
+	const failed = checks.filter((candidate) => violationIn(run, candidate) !== undefined);
+	return failed.toSorted((a, b) => failureTimeUs(run, a) - failureTimeUs(run, b))[0] ?? check;
+}
+
 /**
  * @param cause the needed faults; unset if that was not tested
  * @throws QuorateError `usage` if the check does not fail in the run
  */
 export function describeFailure(
 	setup: SearchSetup,
-	{ seed, check, faults, run }: Candidate,
+	found: Candidate,
 	{
-		drawnFaults = faults.length,
+		drawnFaults = found.faults.length,
 		cause,
 	}: { readonly drawnFaults?: number; readonly cause?: readonly NeededFault[] | undefined } = {},
 ): Finding {
 	const { plan, spec, design } = setup;
+	const { seed, faults, run } = found;
+	const check = earliestFailed(setup, found);
 	const verdict = violationIn(run ?? null, check);
 	if (run === undefined || verdict === undefined)
 		throw new QuorateError("usage", `Seed ${seed} failed, but not when it was repeated`, {

@@ -100,18 +100,26 @@ export function startingDesign(taskText: string, { includesChecks = false } = {}
 	return formatLab(pick(readTask(taskText).data, keys));
 }
 
+interface Composition {
+	readonly task: string;
+	readonly design: string;
+	/** Lines to add to the scenario. The run screen would show other added commands as the student's own. */
+	readonly faults?: readonly string[];
+}
+
 /**
  * The design's cluster, with everything else from the task. Does not review the design.
  * @throws QuorateError `lab-invalid`
  */
-export function composeDesign({ task, design }: { readonly task: string; readonly design: string }): string {
-	const { data } = readTask(task);
+export function composeDesign({ task, design, faults = [] }: Composition): string {
+	const { data, sections } = readTask(task);
 	// The parameters are resolved, so free play cannot set them.
 	const { parameters: _, ...freePlay } = asMap(data.freePlay);
 	const lab = {
 		...pick(data, headKeys),
 		...pick(readWithDefaults(withoutFiles(design), designFileName).data, clusterKeys),
-		...pick(data, workloadKeys),
+		scenario: [...sections.story.map(({ value }) => value), ...faults],
+		...pick(data, ["checks"]),
 		freePlay,
 		design: { ...asMap(data.design), given: givenNames(readTask(task)) },
 	};

@@ -2,14 +2,16 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
 import { testSpec } from "../../../src/application/batch/test-spec.ts";
 import { checkExercises } from "../../../src/main/assignment/program-tests.ts";
-import { testInline } from "../../../src/main/batch/inline-test.ts";
+import { findFailureInline, testInline } from "../../../src/main/batch/inline-test.ts";
 import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
 import { buildDesignLab } from "../../../src/main/run/design-lab.ts";
 import type { LabText } from "../../../src/main/run/lab-catalog.ts";
 import { parseWithLabs } from "../../../src/main/run/lesson-catalog.ts";
+import { composeDesign } from "../../../src/shared/design/task.ts";
 import { scheduledFaultLine } from "../../../src/shared/search/fault-kinds.ts";
 import { parseLastJson, runCli } from "../../support/command-line.ts";
 import { designs, designWith, taskFiles, taskLab, taskLesson } from "../../support/design-task.ts";
+import { labPlan, runPlan } from "../../support/lab-run.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const labOf = (design: string, text = taskLab): LabText =>
@@ -72,6 +74,16 @@ describe("the verdict on a design", () => {
 			status: levelsPassed === 4 ? "passed" : "failed",
 			design: { cost, budget: 2, levelsPassed, diagnosis },
 		});
+	});
+
+	test("is about the check that fails first, in a run that the window repeats", () => {
+		const task = taskLab.replace("design:", "  - { id: up, expression: crashes == 0, shows: No crash. }\ndesign:");
+		const design = designWith("east");
+		const { check, commands, seed, digest } = findFailureInline(prepareSearch(labOf(design, task), testSpec()))
+			.failure!;
+		expect(check).toBe("up");
+		const opened = labPlan("canteen", {}, composeDesign({ task, design, faults: commands }));
+		expect(runPlan(opened, seed).fingerprint).toContain(digest);
 	});
 
 	test("names a lost region", () => {

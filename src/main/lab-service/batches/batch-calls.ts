@@ -210,8 +210,8 @@ function testHandlers({
 			const lab = await fileReader.query("designLab", { task: unnamedLab(task), design });
 			return { test: toSearchView(await tests.startLab(lab, testSpec())) };
 		},
-		"tests.open": async ({ labText, seed, commands, atUs, speed }) => {
-			const failure = { lab: unnamedLab(labText), overrides: { story: commands }, seed, speed, pauseAtUs: atUs + 1 };
+		"tests.open": async ({ labText, seed, atUs, speed }) => {
+			const failure = { lab: unnamedLab(labText), overrides: {}, seed, speed, pauseAtUs: atUs + 1 };
 			return { run: toRunView(await runs.reproduce(failure)) };
 		},
 		"tests.read": ({ batch }) => ({ test: toSearchView(tests.get(batch)) }),

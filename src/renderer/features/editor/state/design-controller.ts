@@ -89,10 +89,10 @@ export class DesignController {
 		const { outline } = this.editing.state;
 		if (failure === null || host.state.isOpening) return;
 		const { seed, commands, atUs } = failure;
-		const labText = composeDesign({ task: this.#taskText, design: designIn(inputs.files) });
+		const labText = composeDesign({ task: this.#taskText, design: designIn(inputs.files), faults: commands });
 		const speed = outline === null ? 1 : initialSpeed(outlinePlan(outline).untilUs);
 		host.store.set({ isOpening: true });
-		const reply = await host.attempt(host.client.call("tests.open", { labText, seed, commands, atUs, speed }));
+		const reply = await host.attempt(host.client.call("tests.open", { labText, seed, atUs, speed }));
 		if (reply !== undefined && !this.source.closed.aborted) await host.openRun(reply.run);
 		host.store.set({ isOpening: false });
 		const run = host.state.current;
@@ -100,7 +100,7 @@ export class DesignController {
 		this.#replaceLastRun(run.id);
 		run.panels.setSide("overview");
 		if (failure.eventIndex === null) seekViolationAtEnd(run, failure);
-		host.notify("warning", commands.length > 0 ? labels.pausedAfterFaults : labels.paused, { runId: run.id });
+		host.notify("warning", labels.paused, { runId: run.id });
 	}
 
 	async playFreely(): Promise<void> {

@@ -40,10 +40,9 @@ export const designStrings = {
 		play: "Play freely",
 		test: "Test my design",
 		back: "Back to my design",
-		untested: "No result yet. “Test my design” tries each fault in every possible place, and then random ones.",
+		untested: "“Test my design” tries each fault in every possible place, then at random times, and reports here.",
 		progress: (done: number, total: number) => `${done} of ${pluralise(total, "run")} done`,
-		paused: "Paused at the first failure.",
-		pausedAfterFaults: "Paused at the first failure. The test made these faults.",
+		paused: "Paused at the first failure. The report counts the whole run.",
 		outdated: "You have changed the design since this test. Test it again.",
 	},
 } as const;
