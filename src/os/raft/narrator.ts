@@ -61,7 +61,9 @@ class RaftNarration {
 			!this.#isSilent(server, { observer: server }) && this.#reachOf(server) >= quorum;
 		if (quorum > voters.length || this.#servers.some(canWin)) return null;
 		const subject = isDatabase ? "the database" : "a leader";
-		const needed = `${quorum} of ${isDatabase ? "its" : "the"} ${pluralise(voters.length, "server")}`;
+		const article = isDatabase ? "its" : "the";
+		const share = `${quorum} of ${article} ${pluralise(voters.length, "server")}`;
+		const needed = voters.length === 1 && quorum === 1 ? `${article} only server` : share;
 		return { text: `${subject} needs ${needed}`, pastText: `${subject} needed ${needed}`, isShortage: true };
 	}
 
