@@ -127,6 +127,13 @@ export const headSchema = fields({
 });
 export type LessonHead = z.output<typeof headSchema>;
 
+/** The name of a file beside the lesson, without a leading `./`. */
+const siblingFile = ({ pattern, example }: { readonly pattern: string; readonly example: string }) =>
+	z
+		.string()
+		.regex(new RegExp(`^(?:\\./)?${pattern}$`), { error: `expected a file beside the lesson, such as ${example}` })
+		.transform((path) => path.replace(/^\.\//, ""));
+
 /** Splits a value such as `web-3, web-4` into trimmed, non-empty items. */
 const separatedList = (separator: RegExp) =>
 	z.string().transform((raw) =>
@@ -251,13 +258,7 @@ export const containerSchemas = {
 		),
 		/** The first is the default. Without them, only the language of `file`. */
 		languages: languageList.optional(),
-		solution: z
-			.string()
-			.regex(new RegExp(`^(?:\\./)?${solutionNamePattern}$`), {
-				error: "expected a file beside the lesson, such as solution.js",
-			})
-			.transform((path) => path.replace(/^\.\//, ""))
-			.optional(),
+		solution: siblingFile({ pattern: solutionNamePattern, example: "solution.js" }).optional(),
 		lab: setupAttributes.lab,
 		variant: setupAttributes.variant,
 		parameters: setupAttributes.parameters,
@@ -265,13 +266,7 @@ export const containerSchemas = {
 	}),
 	design: fields({
 		id: questionId,
-		solution: z
-			.string()
-			.regex(new RegExp(`^(?:\\./)?${modelNamePattern}$`), {
-				error: "expected a file beside the lesson, such as model.yaml",
-			})
-			.transform((path) => path.replace(/^\.\//, ""))
-			.optional(),
+		solution: siblingFile({ pattern: modelNamePattern, example: "model.yaml" }).optional(),
 		lab: setupAttributes.lab,
 		seed: setupAttributes.seed,
 		weights: z
