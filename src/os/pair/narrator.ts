@@ -92,7 +92,7 @@ class PairNarration {
 		});
 	}
 
-	/** The writes of a server that still considers itself active belong to a split brain, which is told already. */
+	/** The writes of a server that still considers itself active belong to a split brain, which is reported. */
 	#tellLateWrite(by: string, database: number): void {
 		const writer = this.#run.nodeOf(by);
 		if (this.#active.has(writer)) return;

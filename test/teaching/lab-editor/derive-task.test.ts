@@ -101,7 +101,7 @@ test("a task has the lab's kinds, links and cost, and one machine of each kind",
 	expect(data).toHaveProperty("nodes.0.services.0.config.target", ["role:balancer"]);
 });
 
-test("the teacher is told each setting that the task widens, and which machines that adds", () => {
+test("the form lists each setting that becomes a role, and the machines that this adds", () => {
 	const widenings = (text: string, edits: TaskEdits = {}) =>
 		describeWidenings(fillTaskForm(readModelLab(text, catalogue), edits).lab).join();
 	expect(widenings(webService)).toMatch(/^“[^”]+” of crowd changes from balancer to role:balancer\.$/);

@@ -108,7 +108,7 @@ test("a typed change of something fixed is an error at its line, and blocks no o
 	expect(lines).toEqual([expect.stringContaining("ratePerSecond: 1 ")]);
 });
 
-test("a machine that lacks its partner is told so in the words of a design", () => {
+test("a missing required service is reported in the task's terms", () => {
 	const editing = open();
 	editing.add({ kind: "addReadyPart", part: "pair" });
 	check(editing);

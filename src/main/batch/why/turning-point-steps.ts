@@ -93,7 +93,7 @@ export function turningPointSteps(runs: ComparedRuns, choice: PointChoice): read
 
 /** The first problem of each kind in a run that has no other to be compared with. */
 export function problemSteps({ occurrences }: ObservedRun, untilUs: number): readonly Step[] {
-	// A program error is told as a fault.
+	// A program error is reported as a fault.
 	const problems = occurrences.filter(({ tone }) => tone === "problem" || tone === "fault");
 	const firsts = [...Map.groupBy(problems, keyOf).values()].flatMap((group) => group.slice(0, 1));
 	return mostImportant(turningPointsAt(firsts, untilUs), turningPointsMax).map((point) => toStep("reaction", point));
