@@ -7,10 +7,12 @@
  * - `{errors of visit}` is a value of the run, evaluated at the time that the run has reached before the text;
  * - a link to `#6s` seeks to that time: `[6 s](#6s) web-3 crashes.`
  */
+
 import { type Infer, list, text, timeUs, z } from "../../shared/encoding/schema.ts";
 import { kind } from "../../shared/events/event-kind.ts";
 import { endsWithFullTest, level, levelLimits } from "./level.ts";
 import { option, optionLimits } from "./option.ts";
+import { picturesSchema } from "./pictures.ts";
 import { walkthroughBlock } from "./walkthrough/walkthrough.ts";
 
 export const lessonLimits = {
@@ -262,7 +264,9 @@ export const lesson = z.strictObject({
 	/** Learning objectives, displayed under "You will be able to". */
 	goals: list(markdown, 10),
 	/** A review question from an earlier lesson, asked before the first step. */
-	earlier: z.strictObject({ lesson: id, title: label, question: earlierQuestion }).nullable(),
+	earlier: z
+		.strictObject({ lesson: id, title: label, question: earlierQuestion, pictures: picturesSchema.optional() })
+		.nullable(),
 	/** Definitions of the clickable terms. */
 	terms: z.record(label, markdown),
 	steps: list(step, lessonLimits.steps).min(1),
@@ -279,6 +283,8 @@ export const lesson = z.strictObject({
 		.optional(),
 	/** Texts of the lab files in the lesson's folder, with their program files attached, by the id that its runs use. */
 	labs: z.record(id, text(lessonLimits.labChars)).optional(),
+	/** The pictures that its texts use. An assignment stores them once for all cases instead. */
+	pictures: picturesSchema.optional(),
 });
 
 export type Lesson = Infer<typeof lesson>;

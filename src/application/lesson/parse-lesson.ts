@@ -6,6 +6,7 @@
  */
 
 import { required } from "../../shared/errors.ts";
+import type { LabProblem } from "../../shared/lab/problems.ts";
 import { readShape } from "../../shared/lab/shape.ts";
 import { normaliseSource } from "../../shared/program/source-path.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
@@ -26,6 +27,7 @@ import {
 import type { Level } from "./level.ts";
 import { findEndProblem, findOrderProblem } from "./level-reader.ts";
 import { readNumberRows, substituteNumbers } from "./numbers.ts";
+import { loadPictures, type PictureFiles, picturesUsedBy } from "./pictures.ts";
 import { countRequiredWords } from "./required-words.ts";
 import type { TeacherNotes } from "./teacher-notes.ts";
 import { TextReader } from "./text-reader.ts";
@@ -51,6 +53,7 @@ export interface LessonFile {
 	readonly id: string;
 	readonly language: string;
 	readonly labFiles?: LabFiles | undefined;
+	readonly pictureFiles?: PictureFiles | undefined;
 	/** Compiles a run's lab definition. Without it, names are not validated. */
 	readonly compilePlan?: PlanCompiler | undefined;
 	/** Without them, the names of views are not validated. */
@@ -66,6 +69,8 @@ export interface ParsedLesson {
 	/** The lesson after which this one is offered. Separate from `lesson`, because assignments have their own order. */
 	readonly follows: string | undefined;
 	readonly claims: readonly Claim[];
+	/** Text that will not be displayed as its author meant it. The lesson works nevertheless. */
+	readonly warnings: readonly LabProblem[];
 	/** The line number at which each block starts, indexed by step and block. */
 	readonly lines: readonly (readonly number[])[];
 	/** Number of words that a student reads in the required (non-optional) steps. */
@@ -83,6 +88,7 @@ export function parseLesson({
 	id,
 	language,
 	labFiles,
+	pictureFiles,
 	compilePlan,
 	services,
 	findEarlierQuestion,
@@ -92,6 +98,9 @@ export function parseLesson({
 	const head = source.head.data === null ? undefined : readShape(source.head, headSchema, source.head.data, []);
 	// Without valid front matter the lab is unknown, so names are not validated.
 	const validator = new LabValidator(head === undefined ? undefined : compilePlan, labFiles, services);
+	const warnings = source.head.problems.createEmpty();
+	const loaded = loadPictures(source.text, pictureFiles);
+	for (const [name, problem] of loaded.problems) warnings.add(Math.max(0, source.text.indexOf(name)), problem);
 	const reader = new LessonReader(source, head ?? { title: "", summary: "", lab: "unknown" }, validator);
 	const { steps, lines, solutionFiles } = reader.read();
 	const [earlierLessonId = "", earlierQuestionId = ""] = head?.repeats?.split(" ") ?? [];
@@ -128,6 +137,7 @@ export function parseLesson({
 		...(lecture && { lecture }),
 		...(experiment && { experiment }),
 		...(validator.labs.size > 0 && { labs: Object.fromEntries(validator.labs) }),
+		...picturesUsedBy([steps, head], loaded.pictures),
 	};
 	checkLimits(source, lesson, lines);
 	const solutions = new Map(
@@ -142,6 +152,7 @@ export function parseLesson({
 		lab: validator.labId(lab),
 		follows: head?.follows,
 		claims: reader.claims,
+		warnings: warnings.list(),
 		lines,
 		requiredWords: countRequiredWords(lesson),
 		teacher,

@@ -1,12 +1,14 @@
 /**
- * Collects the files that belong to a lesson: its labs, with their programs attached, and the solutions of its
+ * Collects the files that belong to a lesson: its labs, with their programs attached, its pictures, and the solutions of its
  * exercises.
  */
+
 import { dirname, join } from "node:path";
 import { alternativeLabName, pathInLanguage, renameProgram } from "../../application/lesson/alternative-lab.ts";
 import { modelNamePattern, solutionNamePattern } from "../../application/lesson/directives.ts";
 import type { LabFiles } from "../../application/lesson/lab-validator.ts";
 import { lessonLimits } from "../../application/lesson/lesson.ts";
+import { findPictureNames, type PictureFiles, pictureLimits } from "../../application/lesson/pictures.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { findProgramEntries } from "../../shared/lab/program-references.ts";
 import { attachFiles, detachFiles } from "../../shared/program/attached-files.ts";
@@ -14,7 +16,7 @@ import { programLanguages } from "../../shared/program/language.ts";
 import { isWasmPath } from "../../shared/program/source-path.ts";
 import { normaliseText } from "../../shared/text/typed-text.ts";
 import { lstatIfExists } from "../files/stat.ts";
-import { readTextFile } from "../files/text-file.ts";
+import { readBytes, readTextFile } from "../files/text-file.ts";
 import { attachProgramFiles, collectProgramFiles } from "./program-files.ts";
 
 export const lessonFileBytesMax = 4 * lessonLimits.fileChars;
@@ -90,6 +92,22 @@ export function readSiblingFiles(lessonPath: string, lessonText: string): LabFil
 		if (lstatIfExists(path)?.isFile() !== true) return [];
 		if (isLabName(name)) return readLessonLab(path, { name, fileName: name, lessonText });
 		return [[name, readTextFile(path, { fileName: name, bytesMax: lessonFileBytesMax })]];
+	});
+	return Object.fromEntries(files);
+}
+
+/** Stands for a file that is too large to read, so that the lesson's check reports it at its line. */
+const oversizedPicture = (): Uint8Array => new Uint8Array(pictureLimits.fileBytes + 1);
+
+/** Reads the pictures that a lesson names from its own folder, without following links. See `pictureProblem`. */
+export function readSiblingPictures(lessonPath: string, lessonText: string): PictureFiles {
+	const bytesMax = pictureLimits.fileBytes;
+	const names = findPictureNames(normaliseText(lessonText).text).slice(0, pictureLimits.count);
+	const files = names.flatMap((name) => {
+		const path = join(dirname(lessonPath), name);
+		const stats = lstatIfExists(path);
+		if (stats?.isFile() !== true) return [];
+		return [[name, stats.size > bytesMax ? oversizedPicture() : readBytes(path, { fileName: name, bytesMax })]];
 	});
 	return Object.fromEntries(files);
 }
