@@ -20,12 +20,15 @@ interface Layer {
 const purePackages = [
 	"@lezer/javascript",
 	"@lezer/python",
+	"image-meta",
+	"marked",
 	"mdast-util-directive",
 	"mdast-util-from-markdown",
 	"micromark-extension-directive",
 	"msgpackr",
 	"@noble/hashes",
 	"sucrase",
+	"temml",
 	"yaml",
 	"zod",
 ];

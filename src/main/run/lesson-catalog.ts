@@ -16,6 +16,7 @@ import {
 	type ParsedLesson,
 	parseLesson,
 } from "../../application/lesson/parse-lesson.ts";
+import { picturesUsedBy } from "../../application/lesson/pictures.ts";
 import { requiredStepCount } from "../../application/lesson/step-count.ts";
 import { serviceProfiles } from "../../os/profiles.ts";
 import { registry } from "../../os/registry.ts";
@@ -44,7 +45,7 @@ import {
 	libraryLabsFolder,
 	readLab,
 } from "./lab-catalog.ts";
-import { lessonFileBytesMax, readLessonLab, readSiblingFiles } from "./lesson-lab-files.ts";
+import { lessonFileBytesMax, readLessonLab, readSiblingFiles, readSiblingPictures } from "./lesson-lab-files.ts";
 import type { PreparedLab } from "./options.ts";
 
 const filePattern = /^lesson(?:\.([a-z]{2,3}(?:-[A-Za-z0-9]{2,8})*))?\.md$/;
@@ -153,14 +154,15 @@ export function withLibraryLabs(lesson: LessonText, library: string | undefined)
 
 function loadText({ id, path, fileName, language, library }: LessonLocation): LessonText {
 	const text = readTextFile(path, { fileName, bytesMax: lessonFileBytesMax });
-	return withLibraryLabs({ text, fileName, id, language, labFiles: readSiblingFiles(path, text) }, library);
+	const files = { labFiles: readSiblingFiles(path, text), pictureFiles: readSiblingPictures(path, text) };
+	return withLibraryLabs({ text, fileName, id, language, ...files }, library);
 }
 
 function createEarlierQuestionLookup(language: string, folders: CatalogFolders): EarlierQuestionLookup {
 	return (lesson, question) => {
 		const ids = allLessonIds(folders);
 		if (!ids.includes(lesson)) return `no lesson is called ${lesson}${suggestionHint(lesson, ids)}`;
-		const { title, steps } = parseWithServices(loadText(locateLesson(lesson, language, folders))).lesson;
+		const { title, steps, pictures } = parseWithServices(loadText(locateLesson(lesson, language, folders))).lesson;
 		const questions = steps.flatMap(({ blocks }) =>
 			blocks.flatMap((block) => (isAnswerableWithoutRun(block) ? [block] : [])),
 		);
@@ -168,7 +170,7 @@ function createEarlierQuestionLookup(language: string, folders: CatalogFolders):
 		const questionIds = questions.map(({ id }) => id);
 		return match === undefined
 			? `${lesson} has no question ${question} that can be asked without a run${suggestionHint(question, questionIds)}`
-			: { lesson, title, question: match };
+			: { lesson, title, question: match, ...picturesUsedBy(match, pictures) };
 	};
 }
 
@@ -265,7 +267,8 @@ export function listLessons(
 }
 
 /** Unparsed lesson source, which can be sent to another thread. */
-export interface LessonText extends Pick<LessonFile, "text" | "fileName" | "id" | "language" | "labFiles"> {
+export interface LessonText
+	extends Pick<LessonFile, "text" | "fileName" | "id" | "language" | "labFiles" | "pictureFiles"> {
 	/** The library whose lessons it may take an earlier question from. Never set for a shipped lesson. */
 	readonly library?: string | undefined;
 }
