@@ -4,7 +4,7 @@ import { TempFolder } from "../../../test/support/temp-folder.ts";
 import { indexInBatch, type Part, partSize, wholeBatch } from "../../application/batch/part.ts";
 import { z } from "../../shared/encoding/schema.ts";
 import { identifyBatch } from "./identity.ts";
-import { type JournalHeader, JournalWriter, readJournal } from "./journal.ts";
+import { type JournalHeader, JournalWriter, readJournal, readJournalHeader } from "./journal.ts";
 import { findParts, journalPath, mergeParts } from "./merge.ts";
 
 const schema = z.string();
@@ -103,4 +103,11 @@ test("parts that end early merge up to the lowest last result", () => {
 	expect(merged(isLast)).toEqual(results(4));
 	rmSync(second);
 	expect(() => merged(isLast)).toThrow("Missing part: 2 of 2");
+});
+
+test("an overlong first line is no header, and the results after it are still read", () => {
+	const path = runPart(wholeBatch);
+	writeFileSync(path, " ".repeat(4_300_000) + readFileSync(path, "utf8"));
+	expect(readJournalHeader(path)).toBeUndefined();
+	expect([...readJournal(path, schema)]).toEqual(results(10));
 });

@@ -64,8 +64,12 @@ function* readJsonLines(path: string): Generator<unknown, void> {
 		const block = readBlock(path, offset);
 		if (block.length === 0) break;
 		offset += block.length;
-		// An overlong line loses its start, and is then skipped like any other damaged line.
-		rest = Buffer.concat(rest.length > lineBytesMax ? [block] : [rest, block]);
+		// An overlong line counts as damaged at once, so that reading a header never scans a whole file.
+		if (rest.length > lineBytesMax) {
+			yield undefined;
+			rest = Buffer.alloc(0);
+		}
+		rest = Buffer.concat([rest, block]);
 		for (let end = rest.indexOf(lineFeed); end >= 0; end = rest.indexOf(lineFeed)) {
 			yield parseLine(rest.subarray(0, end));
 			rest = rest.subarray(end + 1);
