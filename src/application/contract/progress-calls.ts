@@ -1,7 +1,8 @@
 /** Learners and their lesson logs, as the library stores them. See docs/reference/progress-format.md. Pure. */
 
 import { count, emptyObject, type Infer, list, text, ticket, uploadId, z } from "../../shared/encoding/schema.ts";
-import { assignmentId } from "../assignment/assignment.ts";
+import { assignmentId, assignmentLimits } from "../assignment/assignment.ts";
+import { deadlineSchema } from "../assignment/deadline.ts";
 import { studentSchema } from "../assignment/hand-in.ts";
 import { actionLog, codeSyncRequest, codeSyncResult } from "../lesson/action-log.ts";
 import { lessonLimits } from "../lesson/lesson.ts";
@@ -57,6 +58,19 @@ export type LogKey = Infer<typeof logKey>;
 const unreadableFile = z.strictObject({ file: text(1_024), problem: text(4_096) });
 export type UnreadableFile = Infer<typeof unreadableFile>;
 
+const assignmentSummary = z.strictObject({
+	id: assignmentId,
+	title: text(assignmentLimits.titleChars),
+	deadline: deadlineSchema.optional(),
+	lessonCount: count,
+});
+export type AssignmentSummary = Infer<typeof assignmentSummary>;
+
+/** The last hand-in that was saved of a work. `digest` identifies the work that it contains. */
+export const savedHandIn = z.strictObject({ work: hexId, savedMs: count, digest: text(64) });
+export type SavedHandIn = Infer<typeof savedHandIn>;
+
+const assignmentRequest = z.strictObject({ assignment: assignmentId });
 const learnerRequest = z.strictObject({ learner: learnerId });
 const learnerReply = z.strictObject({ learner: learnerView });
 
@@ -88,6 +102,22 @@ export const progressCalls = {
 	},
 	/** Synchronises the code of a `program` block with its copy for other editors. */
 	"progress.syncCode": { request: logKey.extend(codeSyncRequest.shape), reply: codeSyncResult },
+	"progress.recordHandIn": { request: learnerRequest.extend({ work: hexId, digest: text(64) }), reply: learnerReply },
+	/** Also takes the changes of other editors into the logs, so that these can be compared with the hand-ins. */
+	"progress.listHandIns": { request: learnerRequest, reply: z.strictObject({ handIns: z.array(savedHandIn) }) },
+	/** Keeps a copy of an uploaded assignment file in the library. */
+	"progress.storeAssignment": { request: z.strictObject({ upload: uploadId }), reply: emptyObject },
+	"progress.listAssignments": {
+		request: emptyObject,
+		reply: z.strictObject({ assignments: z.array(assignmentSummary) }),
+	},
+	/** `json` is null if the library has no readable copy. */
+	"progress.readAssignment": {
+		request: assignmentRequest,
+		reply: z.strictObject({ json: text(assignmentLimits.fileBytes).nullable() }),
+	},
+	/** Removes the copy, but no work. */
+	"progress.removeAssignment": { request: assignmentRequest, reply: emptyObject },
 	"progress.export": { request: learnerRequest.extend({ name: text(255) }), reply: z.strictObject({ ticket }) },
 	/** Merges an uploaded progress file into the library. `current`: the learner who is working in this window. */
 	"progress.import": {

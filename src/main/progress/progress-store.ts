@@ -4,6 +4,7 @@ import type { CallReply, CallRequest } from "../../application/contract/calls.ts
 import type { LearnerView, LogKey } from "../../application/contract/progress-calls.ts";
 import type { Database } from "../database/database.ts";
 import { deleteFormat1File } from "./format-1-folder.ts";
+import { listHandIns, putHandIn } from "./hand-in-table.ts";
 import {
 	activateWork,
 	deleteLearner,
@@ -95,6 +96,19 @@ export class ProgressStore {
 			const learner = this.#save(database, { ...before, lesson: key.work === null ? key.lesson : before.lesson });
 			return { learner, log: entries.map(({ action }) => action) };
 		});
+	}
+
+	recordHandIn({ learner, work, digest }: CallRequest<"progress.recordHandIn">): CallReply<"progress.recordHandIn"> {
+		return this.#database.write((database) => {
+			const before = getLearner(database, learner);
+			if (!before.works.some((known) => known.work === work)) throw learnerRemovedError();
+			putHandIn(database, learner, { work, digest, savedMs: this.#nowMs() });
+			return { learner: this.#save(database, before) };
+		});
+	}
+
+	listHandIns({ learner }: CallRequest<"progress.listHandIns">): CallReply<"progress.listHandIns"> {
+		return { handIns: this.#database.read((database) => listHandIns(database, learner)) ?? [] };
 	}
 
 	/** `savedMs` never decreases, because it decides which copy's names win a merge. */

@@ -1,19 +1,19 @@
 /** Opens lessons and assignments, and switches between a lesson and its run in the full workspace. */
-import type { Assignment } from "../../application/assignment/assignment.ts";
+import { type Assignment, readAssignment } from "../../application/assignment/assignment.ts";
 import type { AssignedCase } from "../../application/assignment/student.ts";
 import type { ActionLog } from "../../application/lesson/action-log.ts";
 import { recentWorkMs, withApplicableOpening } from "../../application/lesson/earlier-question.ts";
 import { defaultLessonSeed } from "../../application/lesson/simulation.ts";
-import { AssignmentCache } from "../features/assignments/state/assignment-cache.ts";
 import { flushJournals } from "../features/lessons/state/action-journal.ts";
 import { LessonController } from "../features/lessons/state/lesson-controller.ts";
 import { displayedRunPoint } from "../features/lessons/state/step-view.ts";
 import type { AppHost } from "../shell/app-host.ts";
+import { uploadParts } from "../state/upload.ts";
 import { userLanguage } from "../state/user-language.ts";
+import { strings } from "../strings.ts";
 
 export class Lessons {
 	readonly #app: AppHost;
-	readonly #assignments = new AssignmentCache();
 
 	constructor(app: AppHost) {
 		this.#app = app;
@@ -56,17 +56,30 @@ export class Lessons {
 		this.#app.store.set({ isOpening: false, lesson: lesson ?? null });
 	}
 
-	openAssignment(assignment: Assignment): void {
-		this.#app.goHome("assignment");
-		this.#app.store.set({ assignment });
-		this.#assignments.add(assignment);
+	/** Also stores it for the start page. If that fails, the student is told and can still work. */
+	async openAssignment(assignment: Assignment): Promise<void> {
+		const { client } = this.#app;
+		const file = new File([JSON.stringify(assignment)], "assignment.json");
+		await this.#app.attempt(uploadParts(client, file, (upload) => client.call("progress.storeAssignment", { upload })));
+		this.#showAssignment(assignment);
 	}
 
-	/** @returns false when this tab no longer has the assignment */
-	reopenAssignment(id: string): boolean {
-		const assignment = this.#assignments.get(id);
-		if (assignment !== null) this.openAssignment(assignment);
-		return assignment !== null;
+	/** @returns false if the library lacks the assignment; the start page then asks for its file */
+	async reopenAssignment(id: string): Promise<boolean> {
+		const reply = await this.#app.attempt(this.#app.client.call("progress.readAssignment", { assignment: id }));
+		if (reply?.json == null) {
+			this.#app.goHome();
+			this.#app.notify("note", strings.app.reopenAssignment);
+			return false;
+		}
+		this.#showAssignment(readAssignment(reply.json, id));
+		return true;
+	}
+
+	#showAssignment(assignment: Assignment): void {
+		// In this order, the history gets no entry for the assignment that was open before.
+		this.#app.store.set({ assignment });
+		this.#app.goHome("assignment");
 	}
 
 	/** Opens the student's variant of an assigned lesson. Progress is logged under the assignment. */

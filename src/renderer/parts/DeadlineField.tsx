@@ -1,6 +1,7 @@
 /** Shows and edits the deadline of an assignment, always with its time zone. */
 import type { ReactElement } from "react";
 import { deadlineSchema, formatDeadline, toDeadline } from "../../application/assignment/deadline.ts";
+import { hasPassed } from "../state/deadline-passed.ts";
 import { strings } from "../strings.ts";
 
 const labels = strings.deadline;
@@ -13,7 +14,8 @@ function toLocalDeadline(date: Date): string {
 /** Adds the local time if this computer is in another time zone. */
 export function describeDeadline(deadline: string): string {
 	const local = toLocalDeadline(new Date(deadline));
-	return labels.stated(formatDeadline(deadline), local === deadline ? null : formatDeadline(local));
+	const stated = (hasPassed(deadline) ? labels.passed : labels.stated)(formatDeadline(deadline));
+	return local === deadline ? stated : `${stated} ${labels.local(formatDeadline(local))}`;
 }
 
 interface DeadlineFieldProps {
@@ -39,6 +41,11 @@ export function DeadlineField({ deadline, isReadOnly, change }: DeadlineFieldPro
 				onChange={({ target }) => change(target.validity.valid ? read(target.value) : null)}
 			/>
 			<small className="soft">{deadline === null ? labels.none : labels.shown(formatDeadline(deadline))}</small>
+			{deadline !== null && hasPassed(deadline) && (
+				<small className="tone-warning" role="status">
+					{labels.inThePast}
+				</small>
+			)}
 		</label>
 	);
 }

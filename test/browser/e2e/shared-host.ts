@@ -9,7 +9,16 @@ import { connectWithCookie } from "../../support/web-host-process.ts";
 import { eventually } from "./window-driver.ts";
 
 /** Entries of a library that the host reads again for each call, so that deleting them makes it forget them. */
-const forgettableEntries = [".drafts", ".layouts", ".marking", ".positions", ".progress.db", ".trash", "lessons"];
+const forgettableEntries = [
+	".assignments",
+	".drafts",
+	".layouts",
+	".marking",
+	".positions",
+	".progress.db",
+	".trash",
+	"lessons",
+];
 /** A lock file, and folders that the host empties by itself when a window disconnects. */
 const harmlessEntries = [".editor-lock", ".incoming", ".scratch"];
 /** The host keeps the results of these jobs in memory. */

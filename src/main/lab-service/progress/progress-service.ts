@@ -4,11 +4,19 @@
 import { access } from "node:fs/promises";
 import { join } from "node:path";
 import type { progressCalls, UnreadableFile } from "../../../application/contract/progress-calls.ts";
+import { QuorateError } from "../../../shared/errors.ts";
 import { format1Folder } from "../../progress/format-1-folder.ts";
 import { ProgressClient } from "../../progress/progress-client.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
 import { CodeCopies } from "./code-copies.ts";
+import {
+	AssignmentSummaries,
+	readAssignmentFile,
+	readStoredAssignment,
+	removeStoredAssignment,
+	storeAssignment,
+} from "./stored-assignments.ts";
 
 export class ProgressService {
 	readonly #folder: string;
@@ -16,11 +24,13 @@ export class ProgressService {
 	readonly #store: ProgressClient<"store">;
 	readonly #transfer: ProgressClient<"transfer">;
 	readonly #codeCopies: CodeCopies;
+	readonly #assignments: AssignmentSummaries;
 	#migration: Promise<readonly UnreadableFile[]> | null = null;
 
 	constructor(libraryFolder: string, files: FileTransfers) {
 		this.#folder = libraryFolder;
 		this.#files = files;
+		this.#assignments = new AssignmentSummaries(libraryFolder);
 		this.#store = new ProgressClient(libraryFolder, "store");
 		this.#transfer = new ProgressClient(libraryFolder, "transfer");
 		this.#codeCopies = new CodeCopies(libraryFolder, {
@@ -46,6 +56,28 @@ export class ProgressService {
 			"progress.read": (request) => this.#store.call("read", request),
 			"progress.append": (request) => this.#store.call("append", request),
 			"progress.syncCode": (request) => this.#codeCopies.sync(request),
+			"progress.recordHandIn": (request) => this.#store.call("recordHandIn", request),
+			"progress.listHandIns": async (request) => {
+				await this.#codeCopies.syncAll(request.learner).catch((error: unknown) => {
+					// The assignment's page warns of a copy that cannot be read.
+					if (!(error instanceof QuorateError) || error.code === "internal") throw error;
+				});
+				return this.#store.call("listHandIns", request);
+			},
+			"progress.storeAssignment": async ({ upload }, connection) => {
+				const file = await this.#files.end(connection, upload);
+				try {
+					return emptyReply(storeAssignment(this.#folder, readAssignmentFile(file)));
+				} finally {
+					this.#files.discard(file.path);
+				}
+			},
+			"progress.listAssignments": async () => ({ assignments: await this.#assignments.list() }),
+			"progress.readAssignment": ({ assignment }) => {
+				const stored = readStoredAssignment(this.#folder, assignment);
+				return { json: stored && JSON.stringify(stored) };
+			},
+			"progress.removeAssignment": ({ assignment }) => emptyReply(removeStoredAssignment(this.#folder, assignment)),
 			"progress.export": async ({ learner, name }) => {
 				await this.#codeCopies.syncAll(learner);
 				const bytes = await this.#transfer.call("exportFile", learner);

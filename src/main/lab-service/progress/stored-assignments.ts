@@ -1,8 +1,20 @@
 /** The library's copies of the assignments that were opened, so that students need each file only once. */
-import { join } from "node:path";
-import { type Assignment, assignmentId } from "../../../application/assignment/assignment.ts";
+
+import { readdir } from "node:fs/promises";
+import { basename, join } from "node:path";
+import {
+	type Assignment,
+	assignmentId,
+	assignmentLimits,
+	readAssignment,
+} from "../../../application/assignment/assignment.ts";
+import type { AssignmentSummary } from "../../../application/contract/progress-calls.ts";
+import { QuorateError } from "../../../shared/errors.ts";
 import { replaceFileSync } from "../../files/atomic-file.ts";
+import { nullIfMissing } from "../../files/file-errors.ts";
+import { fileStamp } from "../../files/file-stamp.ts";
 import { removeSync } from "../../files/held-file.ts";
+import { readTextFile } from "../../files/text-file.ts";
 
 const folderName = ".assignments";
 
@@ -16,4 +28,46 @@ export function storeAssignment(library: string, assignment: Assignment): void {
 /** Work on the assignment stays on the start page, but asks for the file. */
 export function removeStoredAssignment(library: string, id: string): void {
 	removeSync(pathOf(library, id));
+}
+
+/** @throws QuorateError */
+export function readAssignmentFile({ path, name }: { readonly path: string; readonly name: string }): Assignment {
+	return readAssignment(readTextFile(path, { fileName: name, bytesMax: assignmentLimits.fileBytes }), name);
+}
+
+/** Null if the copy is missing, damaged or of a newer format. The student is then asked for the file. */
+export function readStoredAssignment(library: string, id: string): Assignment | null {
+	try {
+		const assignment = readAssignmentFile({ path: pathOf(library, id), name: id });
+		return assignment.id === id ? assignment : null;
+	} catch (error) {
+		if (error instanceof QuorateError) return null;
+		throw error;
+	}
+}
+
+function summarise({ id, title, deadline, parts }: Assignment): AssignmentSummary {
+	return { id, title, ...(deadline !== undefined && { deadline }), lessonCount: parts.length };
+}
+
+/** Parses each copy once, and again when its file changes. */
+export class AssignmentSummaries {
+	readonly #library: string;
+	readonly #cache = new Map<string, { readonly stamp: string; readonly summary: AssignmentSummary | null }>();
+
+	constructor(library: string) {
+		this.#library = library;
+	}
+
+	async list(): Promise<readonly AssignmentSummary[]> {
+		const names = (await readdir(join(this.#library, folderName)).catch(nullIfMissing)) ?? [];
+		const ids = names.map((name) => basename(name, ".json")).filter((id) => assignmentId.safeParse(id).success);
+		for (const id of ids) {
+			const stamp = await fileStamp(pathOf(this.#library, id));
+			if (this.#cache.get(id)?.stamp === stamp) continue;
+			const assignment = readStoredAssignment(this.#library, id);
+			this.#cache.set(id, { stamp, summary: assignment && summarise(assignment) });
+		}
+		return ids.flatMap((id) => this.#cache.get(id)?.summary ?? []);
+	}
 }

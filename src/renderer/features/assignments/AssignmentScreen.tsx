@@ -1,7 +1,6 @@
 /** The student's view of an assignment: name form, lessons, and a preview of the hand-in. */
-import { CircleCheck, CircleDashed, Download, LoaderCircle } from "lucide-react";
+import { CircleCheck, CircleDashed } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
-import type { Assignment } from "../../../application/assignment/assignment.ts";
 import { assignCases } from "../../../application/assignment/student.ts";
 import { isDesign } from "../../../application/lesson/exercise.ts";
 import { CodeListing } from "../../parts/CodeText.tsx";
@@ -13,7 +12,7 @@ import { TopBar } from "../../parts/TopBar.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { LearnerButton } from "../learners/LearnerButton.tsx";
-import type { AssignedWork } from "../learners/state/learner.ts";
+import { type AssignmentWorkProps, SaveHandIn } from "./SaveHandIn.tsx";
 import { StudentForm } from "./StudentForm.tsx";
 import { type HandInContent, loadHandIn } from "./state/hand-in-content.ts";
 
@@ -23,12 +22,26 @@ const designWarnings = { ...labels.warnings, ...labels.designWarnings };
 export function AssignmentScreen(): ReactElement | null {
 	const app = useApp();
 	const assignment = useStore(app.store, (state) => state.assignment);
-	useStore(app.learners.store, (state) => state.current);
+	const { current: learner, all } = useStore(app.learners.store, (state) => state);
 	if (assignment === null) return null;
 	const work = app.learners.assignedWork(assignment.id);
+	const isInUse = all.some(({ works }) =>
+		works.some((any) => any.assignment === assignment.id && any.lessons.length > 0),
+	);
+	const remove = async (): Promise<void> => {
+		const reply = await app.attempt(app.client.call("progress.removeAssignment", { assignment: assignment.id }));
+		if (reply === undefined) return;
+		app.goHome();
+		app.notify("note", labels.removed(assignment.title));
+	};
 	return (
 		<div className="screen">
 			<TopBar back={{ label: labels.toStart, onClick: () => app.goHome() }} title={assignment.title}>
+				{!isInUse && (
+					<button type="button" className="button quiet" onClick={() => void remove()}>
+						{labels.remove}
+					</button>
+				)}
 				<LearnerButton />
 			</TopBar>
 			<main className="assignment" tabIndex={-1}>
@@ -36,22 +49,17 @@ export function AssignmentScreen(): ReactElement | null {
 				{assignment.deadline !== undefined && (
 					<p className="assignment-deadline">{describeDeadline(assignment.deadline)}</p>
 				)}
-				{work === null ? (
-					<StudentForm key={app.learners.current?.id} assignment={assignment} />
+				{work === null || learner === null ? (
+					<StudentForm key={learner?.id} assignment={assignment} />
 				) : (
-					<AssignmentWork key={work.work} assignment={assignment} work={work} />
+					<AssignmentWork key={work.work} assignment={assignment} work={work} learner={learner} />
 				)}
 			</main>
 		</div>
 	);
 }
 
-interface AssignmentWorkProps {
-	readonly assignment: Assignment;
-	readonly work: AssignedWork;
-}
-
-function AssignmentWork({ assignment, work }: AssignmentWorkProps): ReactElement {
+function AssignmentWork({ assignment, work, learner }: AssignmentWorkProps): ReactElement {
 	const app = useApp();
 	const [content, setContent] = useState<HandInContent | null>(null);
 	// Reading a log refreshes the learner, and with it the identity of `work`.
@@ -98,7 +106,7 @@ function AssignmentWork({ assignment, work }: AssignmentWorkProps): ReactElement
 					{labels.loading}
 				</p>
 			) : (
-				<HandInPreview assignment={assignment} work={work} content={content} />
+				<HandInPreview assignment={assignment} work={work} learner={learner} content={content} />
 			)}
 		</div>
 	);
@@ -108,24 +116,13 @@ function AssignmentWork({ assignment, work }: AssignmentWorkProps): ReactElement
 function HandInPreview({
 	assignment,
 	work,
+	learner,
 	content,
 }: AssignmentWorkProps & { readonly content: HandInContent }): ReactElement {
 	const app = useApp();
-	const [isSaving, setSaving] = useState(false);
 	const { lines, isComplete } = content;
 	const answeredCount = lines.filter(({ answer }) => answer !== "").length;
 	const { name, number } = work.student;
-	const save = async (): Promise<void> => {
-		if (isSaving) return;
-		setSaving(true);
-		// Read again: another tab may have added answers.
-		const handIn = await app.attempt(
-			loadHandIn(app, assignment, work).then(({ request }) => app.client.call("assignments.handIn", request)),
-		);
-		if (handIn !== undefined && handIn.missingSessions > 0) app.notify("warning", labels.notesMissing);
-		if (handIn !== undefined) await app.save(handIn.file.ticket);
-		setSaving(false);
-	};
 	return (
 		<section className="hand-in" aria-labelledby="hand-in-title">
 			<h2 id="hand-in-title">{labels.content}</h2>
@@ -137,6 +134,7 @@ function HandInPreview({
 			</button>
 			<p>{labels.counts(answeredCount, lines.length)}</p>
 			{!isComplete && <strong role="alert">{labels.unsaved}</strong>}
+			<SaveHandIn assignment={assignment} work={work} learner={learner} />
 			<dl className="hand-in-answers">
 				{lines.map(({ name: key, question, answer, form, warning, file }) => (
 					<div key={key}>
@@ -173,11 +171,6 @@ function HandInPreview({
 					</div>
 				))}
 			</dl>
-			<button type="button" className="button primary" aria-busy={isSaving} onClick={() => void save()}>
-				{isSaving ? <LoaderCircle className="turning" aria-hidden="true" /> : <Download aria-hidden="true" />}{" "}
-				{isSaving ? labels.creatingFile : labels.handIn}
-			</button>
-			<p className="soft">{labels.handInHint}</p>
 		</section>
 	);
 }

@@ -1,6 +1,9 @@
 /** UI strings for working on, handing in and creating assignments. */
 import { pluralise } from "../../../shared/plural.ts";
 
+const formatSaveTime = (wallMs: number): string =>
+	new Date(wallMs).toLocaleString("en-GB", { dateStyle: "long", timeStyle: "short" });
+
 export const assignmentStrings = {
 	assignment: {
 		answerSaved: "Your answer is kept. Your teacher marks it.",
@@ -63,13 +66,39 @@ export const assignmentStrings = {
 		handInHint:
 			"The file also has your predictions, commands and notes. Send it to your teacher, or put it on a USB stick.",
 		creatingFile: "The file is being made…",
+		saveStatus: ({ savedMs, hasChanged }: { readonly savedMs: number; readonly hasChanged: boolean }) =>
+			hasChanged
+				? `Changed since you saved it on ${formatSaveTime(savedMs)}. Save the file to hand in again.`
+				: `Saved for handing in on ${formatSaveTime(savedMs)}.`,
+		sendDownload: (name: string) =>
+			`Now send “${name}” from your downloads to your teacher. Quorate does not send it for you.`,
+		sendFile: "Now send this .quorate file to your teacher. Quorate does not send it for you.",
+		remove: "Remove this assignment",
+		removed: (title: string) => `“${title}” is no longer on the start page. Open its file to get it back.`,
+	},
+	assignmentCards: {
+		title: "Assignments",
+		untitled: (lessons: readonly string[]) => `An assignment with “${lessons.join("”, “")}”`,
+		due: "Due. You have not begun yet.",
+		begun: (done: number, all: number) =>
+			`Begun, with ${done} of ${pluralise(all, "lesson")} done. Not saved for handing in on this computer.`,
+		begunWithoutFile: "Begun.",
+		actions: {
+			due: "Begin the assignment",
+			begun: "Continue the assignment",
+			saved: "Open the assignment",
+			changed: "Continue the assignment",
+		},
+		openAs: (names: string) => `Open as ${names}`,
 	},
 	deadline: {
 		field: "Deadline, in your time zone",
 		none: "Optional. Students see it.",
 		shown: (deadline: string) => `Students see: ${deadline}`,
-		stated: (deadline: string, local: string | null) =>
-			`Deadline: ${deadline}.${local === null ? "" : ` In this computer's time zone: ${local}.`}`,
+		stated: (deadline: string) => `Deadline: ${deadline}.`,
+		passed: (deadline: string) => `The deadline passed on ${deadline}.`,
+		local: (deadline: string) => `In this computer's time zone: ${deadline}.`,
+		inThePast: "This deadline is in the past. Check the date.",
 	},
 	making: {
 		title: "Make an assignment",

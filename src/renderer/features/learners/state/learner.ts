@@ -4,6 +4,7 @@
  */
 
 import type { Student } from "../../../../application/assignment/student.ts";
+import type { CallRequest } from "../../../../application/contract/calls.ts";
 import type { LabClient } from "../../../../application/contract/client.ts";
 import type {
 	LearnerView,
@@ -154,6 +155,11 @@ export class Learners {
 			await this.#write(id, () =>
 				this.#client.call("progress.selectWork", { learner: id, assignment, student: null }),
 			).catch(this.#fail);
+	}
+
+	/** Remembers that a hand-in was saved, and which work it contains. */
+	async recordHandIn(request: CallRequest<"progress.recordHandIn">): Promise<void> {
+		await this.#write(request.learner, () => this.#client.call("progress.recordHandIn", request)).catch(this.#fail);
 	}
 
 	/** Deletes the current learner's practice logs. Names and assignments stay. */

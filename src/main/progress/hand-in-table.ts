@@ -1,0 +1,22 @@
+/**
+ * The last hand-in that was saved of each work, within the caller's transaction. The table is created on first use
+ * instead of by a migration, so that earlier releases can still share the library. Their deletes cascade to it.
+ */
+import { type SavedHandIn, savedHandIn } from "../../application/contract/progress-calls.ts";
+import type { Database } from "../database/database.ts";
+
+export function putHandIn(database: Database, learner: string, { work, savedMs, digest }: SavedHandIn): void {
+	database.execute(`CREATE TABLE IF NOT EXISTS hand_ins (
+		learner TEXT NOT NULL, work TEXT NOT NULL, saved_ms INTEGER NOT NULL, digest TEXT NOT NULL,
+		PRIMARY KEY (learner, work), FOREIGN KEY (learner, work) REFERENCES works ON DELETE CASCADE
+	) STRICT`);
+	database.prepare("INSERT OR REPLACE INTO hand_ins VALUES (?, ?, ?, ?)").run(learner, work, savedMs, digest);
+}
+
+export function listHandIns(database: Database, learner: string): readonly SavedHandIn[] {
+	if (database.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'hand_ins'").get() === undefined) return [];
+	return database
+		.prepare("SELECT work, saved_ms AS savedMs, digest FROM hand_ins WHERE learner = ?")
+		.all(learner)
+		.map((row) => savedHandIn.parse(row));
+}

@@ -1,0 +1,83 @@
+/** The assignments on the start page, each with its state for the learner and a way to continue it. */
+import { ArrowRight, CircleCheck, CircleDashed, ClipboardList, TriangleAlert } from "lucide-react";
+import type { ReactElement } from "react";
+import { useApp } from "../../parts/context.ts";
+import { describeDeadline } from "../../parts/DeadlineField.tsx";
+import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
+import { displayName } from "../learners/LearnerList.tsx";
+import type { Learner } from "../learners/state/learner.ts";
+import { OpenFileButton } from "../library/OpenFileButton.tsx";
+import { type ListedAssignment, listAssignments } from "./state/assignment-list.ts";
+import { useHandInStatuses } from "./use-hand-in-statuses.ts";
+
+const labels = strings.assignmentCards;
+const icons = { due: ClipboardList, begun: CircleDashed, saved: CircleCheck, changed: TriangleAlert };
+
+/** @param order ids of the assignments that come first, such as those of a course */
+export function AssignmentCards({ order = [] }: { readonly order?: readonly string[] }): ReactElement | null {
+	const app = useApp();
+	const stored = useStore(app.store, (state) => state.storedAssignments);
+	const hasListings = useStore(app.store, (state) => state.hasListings);
+	// After a restart nobody is working yet. The cards then show, and name, the learner who worked last.
+	const learner = useStore(app.learners.store, ({ current, all }) => current ?? all[0]);
+	const handIns = useHandInStatuses(learner);
+	const listed = listAssignments({ stored, works: learner?.works ?? [], handIns: handIns ?? new Map(), order });
+	if (!hasListings || listed.length === 0) return null;
+	return (
+		<section className="assignment-cards" aria-labelledby="assignments-title" aria-busy={handIns === null}>
+			<h2 id="assignments-title">{labels.title}</h2>
+			<ul className="rows">
+				{listed.map((assignment) => (
+					<AssignmentCard key={assignment.id} assignment={assignment} learner={learner} />
+				))}
+			</ul>
+		</section>
+	);
+}
+
+function describeState({ summary, work, handIn }: ListedAssignment): string {
+	if (handIn !== undefined) return strings.assignment.saveStatus(handIn);
+	if (work === undefined) return labels.due;
+	if (summary === undefined) return labels.begunWithoutFile;
+	return labels.begun(work.lessons.filter(({ isDone }) => isDone).length, summary.lessonCount);
+}
+
+interface AssignmentCardProps {
+	readonly assignment: ListedAssignment;
+	readonly learner: Learner | undefined;
+}
+
+function AssignmentCard({ assignment, learner }: AssignmentCardProps): ReactElement {
+	const app = useApp();
+	const isLearnerKnown = useStore(app.learners.store, ({ current }) => current !== null);
+	const { id, summary, work, state } = assignment;
+	const offered = isLearnerKnown || work === undefined ? undefined : learner;
+	const lessonTitles = (work?.lessons ?? []).map(
+		({ lesson }) => app.state.lessons.find((listed) => listed.id === lesson)?.title ?? lesson,
+	);
+	const open = (): void => {
+		if (offered !== undefined) app.learners.choose(offered.id);
+		void app.lessons.reopenAssignment(id);
+	};
+	const Icon = icons[state];
+	return (
+		<li data-state={state}>
+			<Icon aria-hidden="true" />
+			<div id={`assignment-${id}`}>
+				<h3>{summary?.title ?? labels.untitled(lessonTitles)}</h3>
+				<p>{describeState(assignment)}</p>
+				{summary === undefined && <p className="soft">{strings.app.reopenAssignment}</p>}
+				{summary?.deadline !== undefined && <p className="soft">{describeDeadline(summary.deadline)}</p>}
+			</div>
+			{summary === undefined ? (
+				<OpenFileButton />
+			) : (
+				<button type="button" className="button" aria-describedby={`assignment-${id}`} onClick={open}>
+					{offered === undefined ? labels.actions[state] : labels.openAs(displayName({ learner: offered }))}
+					<ArrowRight aria-hidden="true" />
+				</button>
+			)}
+		</li>
+	);
+}

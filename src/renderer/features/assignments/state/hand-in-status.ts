@@ -1,0 +1,57 @@
+/** Finds out whether the hand-in that a student saved last still has all their work. No rendering. */
+import type { Student } from "../../../../application/assignment/student.ts";
+import type { LabClient } from "../../../../application/contract/client.ts";
+import type { ActionLog } from "../../../../application/lesson/action-log.ts";
+import { codeDigest } from "../../../../application/lesson/exercise.ts";
+import { compactLog, foldLog } from "../../../../application/lesson/lesson-work.ts";
+import { QuorateError } from "../../../../shared/errors.ts";
+import type { Learner } from "../../learners/state/learner.ts";
+import { flushJournals } from "../../lessons/state/action-journal.ts";
+
+export interface HandInStatus {
+	readonly savedMs: number;
+	readonly hasChanged: boolean;
+}
+
+/** A session that cannot be read is left out of a hand-in, so it has no notes here either. */
+async function readNotes(client: LabClient, session: string): Promise<readonly string[]> {
+	try {
+		return (await client.call("notes.list", { session })).notes.map(({ text }) => text);
+	} catch (error) {
+		if (!(error instanceof QuorateError) || error.code === "internal") throw error;
+		return [];
+	}
+}
+
+/** Covers the name, answers, commands, code and notes. Turning pages and testing a program do not change it. */
+export async function digestWork(client: LabClient, student: Student, logs: readonly ActionLog[]): Promise<string> {
+	const parts: string[] = [];
+	for (const log of logs) {
+		const input = compactLog(log)
+			.filter(({ kind }) => kind !== "next" && kind !== "finish")
+			.map((action) => (action.kind === "code" ? [action.block, action.text] : action));
+		if (input.length > 0) parts.push(JSON.stringify(input));
+		for (const session of foldLog(log).sessions) parts.push(...(await readNotes(client, session)));
+	}
+	return codeDigest(JSON.stringify([student.name, student.number, parts.sort()]));
+}
+
+/** @returns by work id, for the works that were saved on this computer @throws QuorateError */
+export async function loadHandInStatuses(
+	client: LabClient,
+	{ id: learner, works }: Learner,
+): Promise<ReadonlyMap<string, HandInStatus>> {
+	const statuses = new Map<string, HandInStatus>();
+	if (works.length === 0) return statuses;
+	const isComplete = await flushJournals();
+	const { handIns } = await client.call("progress.listHandIns", { learner });
+	for (const { work, student, lessons } of works) {
+		const saved = handIns.find((handIn) => handIn.work === work);
+		if (saved === undefined) continue;
+		const logs: ActionLog[] = [];
+		for (const { lesson } of lessons) logs.push((await client.call("progress.read", { learner, work, lesson })).log);
+		const hasChanged = !isComplete || saved.digest !== (await digestWork(client, student, logs));
+		statuses.set(work, { savedMs: saved.savedMs, hasChanged });
+	}
+	return statuses;
+}
