@@ -5,7 +5,6 @@ import type { Marking } from "../features/marking/state/marking.ts";
 import type { AppHost } from "../shell/app-host.ts";
 import type { Screens } from "../shell/navigation.ts";
 import type { Route } from "../shell/route.ts";
-import { strings } from "../strings.ts";
 import type { Lessons } from "./lessons.ts";
 
 interface ScreensHost extends AppHost {
@@ -74,9 +73,8 @@ export class AppScreens implements Screens {
 		}
 		if (page === "assignment") {
 			await this.#loaded; // otherwise the page would ask a known student for their name
-			if (assignment !== null && app.lessons.reopenAssignment(assignment)) return true;
+			if (assignment !== null) return app.lessons.reopenAssignment(assignment);
 			app.goHome();
-			app.notify("note", strings.app.reopenAssignment);
 			return false;
 		}
 		const isAllowed = !app.state.areAnswersOff || (page !== "teacher" && page !== "marking");

@@ -49,7 +49,7 @@ async function importJson(app: AppController, file: File): Promise<void> {
 	try {
 		const text = await readFileText(file, assignmentLimits.fileBytes);
 		if (/"format"\s*:\s*"quorate-(assignment|key)"/.test(text))
-			app.lessons.openAssignment(readAssignment(text, file.name));
+			await app.lessons.openAssignment(readAssignment(text, file.name));
 		else await continueWithFile(app, file);
 	} catch (error) {
 		app.fail(error);

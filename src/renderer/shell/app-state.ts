@@ -68,6 +68,7 @@ export interface AppState {
 	readonly runs: readonly RunView[];
 	/** The page shown when no lesson or run is open. */
 	readonly page: Route["page"];
+	readonly storedAssignments: CallReply<"progress.listAssignments">["assignments"];
 	/** The assignment that the student has opened. */
 	readonly assignment: Assignment | null;
 	readonly lesson: LessonController | null;
@@ -116,6 +117,7 @@ export function initialAppState(theme: Theme): AppState {
 		sessions: [],
 		runs: [],
 		page: "start",
+		storedAssignments: [],
 		assignment: null,
 		lesson: null,
 		isExploring: false,

@@ -53,15 +53,17 @@ export class Listings {
 
 	async #refreshCatalogue(): Promise<void> {
 		const requestId = ++this.#lastCatalogueRequestId;
-		const [labs, lessons] = await Promise.all([
+		const [labs, lessons, stored] = await Promise.all([
 			this.#messages.attempt(this.#client.call("labs.list", {})),
 			this.#messages.attempt(this.#client.call("lessons.list", { language: userLanguage() })),
+			this.#messages.attempt(this.#client.call("progress.listAssignments", {})),
 			this.#prerequisites,
 		]);
 		if (requestId < this.#shownCatalogueRequestId) return;
 		this.#shownCatalogueRequestId = requestId;
 		this.#store.set({
 			hasListings: true,
+			storedAssignments: stored?.assignments ?? [],
 			labs: labs?.labs ?? [],
 			invalidLabs: labs?.invalid ?? [],
 			lessons: lessons?.lessons ?? [],
