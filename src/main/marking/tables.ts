@@ -5,10 +5,14 @@
 import { parse } from "csv-parse/sync";
 import type { Table } from "../../application/marking/platform-tables.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { pluralise } from "../../shared/plural.ts";
 import { escapeFormulas, formulaStart, quoteIfNeeded } from "../export/csv-cells.ts";
 import { readTextFile } from "../files/text-file.ts";
 
 export const tableBytesMax = 67_108_864;
+/** For a class list or gradebook. Leaves room for titles, totals and repeated students. */
+export const listRowsMax = 100_000;
+const cellsMax = 8_000_000;
 /** Spreadsheets need it to recognise UTF-8. */
 export const byteOrderMark = "\ufeff";
 
@@ -32,12 +36,53 @@ function detectSeparator(text: string): string {
 	);
 }
 
+interface TableLimits {
+	readonly fileName: string;
+	readonly rowsMax: number;
+}
+
+/**
+ * Counts rows and cells without allocating them, because the parser needs some hundred bytes for each.
+ * @returns the text without its trailing rows of empty cells, of which a spreadsheet can save a million
+ * @throws QuorateError `usage`
+ */
+function checkTableSize(text: string, separator: string, { fileName, rowsMax }: TableLimits): string {
+	const tooLarge = (limit: string): QuorateError =>
+		new QuorateError("usage", `${fileName} is too large: the limit is ${limit}`, {
+			advice: "Save only the rows and columns of this class.",
+		});
+	let rowCount = 0;
+	let separatorCount = 0;
+	let rowStart = 0;
+	let end = 0;
+	let isQuoted = false;
+	let hasContent = false;
+	for (let index = 0; index <= text.length; index++) {
+		const character = text[index];
+		if (character === '"') isQuoted = !isQuoted;
+		if (index < text.length && (isQuoted || (character !== "\n" && character !== "\r"))) {
+			if (character === separator && !isQuoted) separatorCount++;
+			else hasContent = true;
+			continue;
+		}
+		if (index > rowStart) rowCount++;
+		rowStart = index + 1;
+		if (!hasContent) continue;
+		if (rowCount > rowsMax) throw tooLarge(pluralise(rowsMax, "row"));
+		if (separatorCount + rowCount > cellsMax) throw tooLarge(pluralise(cellsMax, "cell"));
+		end = index;
+		hasContent = false;
+	}
+	return text.slice(0, end);
+}
+
 /** @throws QuorateError `usage` */
-export function parseTable(text: string, fileName: string): CsvTable {
+export function parseTable(text: string, fileName: string, rowsMax = listRowsMax): CsvTable {
 	const [separatorLine = "", declaredSeparator] = /^\ufeff?sep=([,;\t])\r?\n/.exec(text) ?? [];
 	const separator = declaredSeparator ?? detectSeparator(text);
+	const body = checkTableSize(text.slice(separatorLine.length), separator, { fileName, rowsMax });
 	// Leading spaces belong to a cell, unless the heading row has one after every separator.
-	const [, ...headings] = (text.slice(separatorLine.length).split(/[\r\n]/, 1)[0] ?? "").split(separator);
+	const [, ...headings] = (body.split(/[\r\n]/, 1)[0] ?? "").split(separator);
 	const ltrim = separator !== "\t" && headings.length > 1 && headings.every((heading) => heading.startsWith(" "));
 	try {
 		const options = {
@@ -48,7 +93,7 @@ export function parseTable(text: string, fileName: string): CsvTable {
 			relax_column_count: true,
 			skip_empty_lines: true,
 		};
-		return { table: parse(text.slice(separatorLine.length), options) as Table, separator };
+		return { table: parse(body, options) as Table, separator };
 	} catch (error) {
 		throw new QuorateError("usage", `${fileName} is no table: ${(error as Error).message}`, {
 			advice: "Save it as CSV with a spreadsheet.",
@@ -57,8 +102,8 @@ export function parseTable(text: string, fileName: string): CsvTable {
 }
 
 /** @throws QuorateError `usage`, `lab-invalid`, `lab-not-found` */
-export const readTable = (path: string): CsvTable =>
-	parseTable(readTextFile(path, { fileName: path, bytesMax: tableBytesMax }), path);
+export const readTable = (path: string, rowsMax = listRowsMax): CsvTable =>
+	parseTable(readTextFile(path, { fileName: path, bytesMax: tableBytesMax }), path, rowsMax);
 
 const isNumberOrDash = (cell: string): boolean => /^(-|-?\d+([.,]\d+)?)$/.test(cell);
 

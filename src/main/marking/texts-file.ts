@@ -49,6 +49,9 @@ const columns = [
 ] as const;
 type Column = (typeof columns)[number];
 
+/** A row has one answer, so a class needs more rows than it has students. */
+const rowsMax = 500_000;
+
 export interface TextRow {
 	/** Row number in the file, 1-based. */
 	readonly number: number;
@@ -115,7 +118,7 @@ function findExtraColumns(
 /** @throws QuorateError if a column is missing or a points cell is not a number */
 export function readTextsSheet(path: string): TextsSheet {
 	if (!existsSync(path)) return emptySheet;
-	const { table, separator } = readTable(path);
+	const { table, separator } = readTable(path, rowsMax);
 	if (table.length === 0) return emptySheet;
 	const usageError = (problem: string, advice: string): QuorateError =>
 		new QuorateError("usage", `${path}${problem}`, { kept: "The file was not changed.", advice });

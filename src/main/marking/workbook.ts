@@ -9,6 +9,7 @@ import { markingLimits } from "../../application/marking/records.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { checkFileSize } from "../../shared/text/text-decoding.ts";
 import { formatThousands } from "../../shared/units.ts";
+import { listRowsMax } from "./tables.ts";
 
 const workbookLimits = {
 	bytes: markingLimits.windowFileBytes,
@@ -69,6 +70,9 @@ function countCells(xml: string): number {
 	return Math.max(lastRow, rows * columns);
 }
 
+const countFilledRows = (xml: string): number =>
+	xml.split(/<\/(?:\w+:)?row>/).filter((row) => /<\/(?:\w+:)?(?:v|is)>/.test(row)).length;
+
 const cellText = (value: unknown): string => (value instanceof Date ? value.toISOString() : String(value ?? ""));
 
 /** @throws QuorateError `usage`, `lab-invalid` */
@@ -80,6 +84,8 @@ export async function readWorkbook(bytes: Uint8Array, fileName: string): Promise
 		const cellCount = Object.values(parts).reduce((sum, part) => sum + countCells(part.toString()), 0);
 		if (cellCount > workbookLimits.cells)
 			throw tooLarge(fileName, `its sheets span more than ${formatThousands(workbookLimits.cells)} cells`);
+		if (Object.values(parts).reduce((sum, part) => sum + countFilledRows(part.toString()), 0) > listRowsMax)
+			throw tooLarge(fileName, `its sheets have more than ${formatThousands(listRowsMax)} rows`);
 		const sheets = await readXlsxFile(new Blob([zipSync(parts, { level: 0 })]));
 		return sheets.map(({ sheet, data }) => ({ name: sheet, table: data.map((row) => row.map(cellText)) }));
 	} catch (error) {
