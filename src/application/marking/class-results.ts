@@ -40,8 +40,11 @@ export interface FileResult {
 }
 
 export interface QuestionSummary extends Pick<Mark, "name" | "kind" | "isDesign" | "pointsMax"> {
-	/** Fraction of marked answers that are right; null if there are none. */
-	readonly rightRatio: number | null;
+	/** The students who have a marked hand-in, whether or not they answered this question. */
+	readonly studentCount: number;
+	readonly rightCount: number;
+	readonly skippedCount: number;
+	readonly toMarkCount: number;
 }
 
 export interface ClassResults {
@@ -127,19 +130,25 @@ function summariseQuestions(students: readonly StudentResult[]): readonly Questi
 	);
 	return [...marksByQuestion.values()].map((marks) => {
 		const { name, kind, isDesign, pointsMax } = marks[0] as Mark;
-		const markedAnswers = marks.filter(({ state }) => state !== "toMark" && state !== "none");
+		const count = (wanted: Mark["state"]): number => marks.filter(({ state }) => state === wanted).length;
 		return {
 			name,
 			kind,
 			isDesign,
 			pointsMax,
-			rightRatio:
-				markedAnswers.length === 0
-					? null
-					: markedAnswers.filter(({ state }) => state === "right").length / markedAnswers.length,
+			studentCount: marks.length,
+			rightCount: count("right"),
+			skippedCount: count("none"),
+			toMarkCount: count("toMark"),
 		};
 	});
 }
+
+/** The answers that are neither right nor wrong: `2 skipped`, `5 to mark`. */
+export const describeOpenAnswers = ({ skippedCount, toMarkCount }: QuestionSummary): readonly string[] => [
+	...(skippedCount === 0 ? [] : [`${skippedCount} skipped`]),
+	...(toMarkCount === 0 ? [] : [`${toMarkCount} to mark`]),
+];
 
 /** Replaced files are only listed. They have no authors and no marks. */
 function buildReplacedFileResults(

@@ -105,3 +105,8 @@ test("a student's archive that declares too large an unpacked size is rejected b
 	expect(await course.mark()).toMatch(/Student 2.*unpacks to 2147483648 bytes, and the limit is 1073741824/);
 	expect(course.columns(["points"])).toEqual(["4", ""]);
 });
+
+test("the share of right answers counts the students who skipped a question, and says so", async () => {
+	const course = new Course({ "a.quorate": sampleHandIn, "b.quorate": buildHandIn("Student 2", { who: "" }) });
+	expect(await course.mark()).toMatch(/who handed in:.*who: 1 of 2, 1 skipped\n.*why: 0 of 2, 2 to mark\n/s);
+});

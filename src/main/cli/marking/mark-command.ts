@@ -7,6 +7,7 @@ import { type Part, parsePart } from "../../../application/batch/part.ts";
 import { readClassList } from "../../../application/marking/class-list.ts";
 import {
 	type ClassResults,
+	describeOpenAnswers,
 	fileStatuses,
 	formatStatusCounts,
 	studentLabel,
@@ -209,10 +210,11 @@ function printSummary(marking: ClassMarking, results: ClassResults, out: string,
 		if (result.lateness !== null) printNotice("LATE", `${studentLabel(result)}: ${describeLateness(result.lateness)}`);
 	for (const { student, before, after } of marking.trackTotals(results))
 		printNotice("CHANGED", `${student}: ${before} -> ${after} points since the key was corrected`);
-	const correctRates = results.questions.flatMap(({ name, rightRatio }) =>
-		rightRatio === null ? [] : `${name} ${Math.round(rightRatio * 100)}%`,
-	);
-	if (correctRates.length > 0) terminal.line(`Right answers: ${correctRates.join(", ")}`);
+	if (results.questions.length > 0) terminal.line("Right answers, of the students who handed in:");
+	for (const question of results.questions) {
+		const share = `${question.rightCount} of ${question.studentCount}`;
+		terminal.line(`  ${question.name}: ${[share, ...describeOpenAnswers(question)].join(", ")}`);
+	}
 	terminal.line(
 		`${out}: ${pluraliseUngrouped(students.length, "student")} (${formatStatusCounts(students, studentStatuses)})`,
 	);

@@ -5,6 +5,7 @@ import { memo, type ReactElement, useEffect, useRef } from "react";
 import { isRefusedDesign, type QuestionMark } from "../../../application/assignment/points.ts";
 import {
 	type ClassResults,
+	describeOpenAnswers,
 	fileStatuses,
 	formatStatusCounts,
 	type QuestionSummary,
@@ -30,15 +31,14 @@ interface MarkTableProps {
 	readonly state: MarkingState;
 }
 
-const average = (numbers: readonly number[]): string =>
-	numbers.length === 0 ? "" : (numbers.reduce((sum, number) => sum + number, 0) / numbers.length).toFixed(1);
-
 /** Fewer right answers than this suggest a mistake in the key. */
 const suspiciousRatio = 0.25;
 
-/** Free-text answers are exempt: the teacher marks them, not the key. */
-const isSuspicious = ({ kind, rightRatio }: Pick<QuestionSummary, "kind" | "rightRatio">): boolean =>
-	kind !== "write" && kind !== "program" && rightRatio !== null && rightRatio < suspiciousRatio;
+/** Free-text answers are exempt: the teacher marks them, not the key. A skipped question says nothing about the key. */
+function isSuspicious({ kind, rightCount, studentCount, skippedCount, toMarkCount }: QuestionSummary): boolean {
+	const answerCount = studentCount - skippedCount - toMarkCount;
+	return kind !== "write" && kind !== "program" && rightCount < suspiciousRatio * answerCount;
+}
 
 export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 	const app = useApp();
@@ -124,14 +124,20 @@ function Summary({ results: { students, questions } }: { readonly results: Class
 	return (
 		<tfoot>
 			<tr>
-				<th scope="row">{labels.correctAnswerRatio}</th>
+				<th scope="row">
+					{labels.correctAnswerRatio}
+					<small>{labels.ofHandIns}</small>
+				</th>
 				<td />
-				{questions.map(({ name, kind, rightRatio }) => (
-					<td key={name}>
-						{isSuspicious({ kind, rightRatio }) && (
+				{questions.map((question) => (
+					<td key={question.name}>
+						{isSuspicious(question) && (
 							<TriangleAlert className="tone-warning" role="img" aria-label={labels.checkKey} />
 						)}{" "}
-						{rightRatio === null ? "–" : `${Math.round(rightRatio * 100)}%`}
+						{labels.pointsOutOf(String(question.rightCount), String(question.studentCount))}
+						{describeOpenAnswers(question).map((text) => (
+							<small key={text}>{text}</small>
+						))}
 					</td>
 				))}
 				<td />
@@ -140,11 +146,21 @@ function Summary({ results: { students, questions } }: { readonly results: Class
 				<th scope="row">{labels.average}</th>
 				<td />
 				{questions.map(({ name }, index) => (
-					<td key={name}>{average(students.flatMap(({ attempts: [best] }) => best?.marks[index]?.points ?? []))}</td>
+					<Average key={name} points={students.flatMap(({ attempts: [best] }) => best?.marks[index]?.points ?? [])} />
 				))}
-				<td>{average(students.flatMap(({ points }) => points ?? []))}</td>
+				<Average points={students.flatMap(({ points }) => points ?? [])} />
 			</tr>
 		</tfoot>
+	);
+}
+
+function Average({ points }: { readonly points: readonly number[] }): ReactElement {
+	if (points.length === 0) return <td />;
+	return (
+		<td>
+			{(points.reduce((sum, number) => sum + number, 0) / points.length).toFixed(1)}
+			<small>{labels.averageOver(points.length)}</small>
+		</td>
 	);
 }
 

@@ -147,6 +147,7 @@ export const markingStrings = {
 		student: "Student",
 		noSubmission: "no submission",
 		correctAnswerRatio: "Right answers",
+		ofHandIns: "of those who handed in",
 		checkKey: "Few right answers. Check the key.",
 		checkQuestions: (numbers: readonly number[]) =>
 			`Few right answers for question${numbers.length === 1 ? "" : "s"} ${numbers.join(", ")}. Check the key.`,
@@ -179,7 +180,8 @@ export const markingStrings = {
 		needsReview: "look",
 		toMark: "to mark",
 		none: "none",
-		average: "Average",
+		average: "Average points",
+		averageOver: (students: number) => pluralise(students, "student"),
 		note: "Quorate runs each file again. “Verified” means that it found no edits made after saving. A flag is only a hint.",
 		questionPosition: (number: number, all: number) => `Question ${number} of ${all}`,
 		openRun: "Open the run",
