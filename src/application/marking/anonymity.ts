@@ -112,7 +112,8 @@ export class Pseudonyms {
 		const files = [rename(first, ""), ...others.map((file, index) => rename(file, `-${index + 2}`))] as const;
 		const name = group.map(({ student }) => student.name).join(", ");
 		const result = upload.result && { ...this.#redactAnswers(upload.result, upload), student: { name, number: "" } };
-		return { ...upload, group, uploader, files, result, problem: withAnonymousReason(upload.problem) };
+		const otherWork = upload.otherWork && { ...upload.otherWork, authors: [] };
+		return { ...upload, group, uploader, files, result, otherWork, problem: withAnonymousReason(upload.problem) };
 	}
 
 	#redactAnswers(result: MarkedHandIn, upload: AttributedUpload): MarkedHandIn {

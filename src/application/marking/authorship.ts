@@ -42,7 +42,7 @@ const unlistedId = ({ name, number }: Author): string =>
  * Creates a student who is not on the roster.
  * @param discriminator distinguishes students with the same name and no number
  */
-function createUnlistedStudent({ name, number }: Author, discriminator: string): Student {
+export function createUnlistedStudent({ name, number }: Author, discriminator: string): Student {
 	return { id: unlistedId({ name, number: number || discriminator }), name, number, account: null };
 }
 
@@ -223,7 +223,12 @@ export function attributeUploads(
 	return attributed.map((upload): AttributedUpload => {
 		const assigned = findAssignedAuthors(upload.id, decisions, uploadIds);
 		if (assigned?.length === 0)
-			return { ...upload, group: [], problem: { kind: "skipped", reason: "You excluded this file." } };
+			return {
+				...upload,
+				group: [],
+				otherWork: undefined,
+				problem: { kind: "skipped", reason: "You excluded this file." },
+			};
 		if (assigned !== null)
 			return {
 				...upload,

@@ -12,6 +12,7 @@ import { type Identities, identifyStudents } from "./identities.ts";
 import { followSuccessors } from "./list-change.ts";
 import { withZeroForMissing } from "./missing-work.ts";
 import { compareText, isAnonymousUploader, nameKey, nameSortKey } from "./names.ts";
+import { otherWorkWarnings } from "./other-work.ts";
 import { type PartnerClaim, partnerWarnings } from "./partners.ts";
 import { accountKey, type MarkingRecords, type ReceivedFile, type Student } from "./records.ts";
 import { decisionsOf, type MarkingRules, readRules } from "./rules.ts";
@@ -240,7 +241,7 @@ function createDoubtFinder(
 
 function deriveStudentResults(
 	attempts: readonly Attempt[],
-	{ records, claims, guessAuthors }: Identities,
+	{ records, claims, guessAuthors, uploads }: Identities,
 	{ rules, pointsMax }: Pick<ClassResults, "rules" | "pointsMax">,
 ): Pick<ClassResults, "students" | "warnings"> {
 	const participations = attempts.flatMap((attempt) => attempt.group.map((member) => ({ ...member, attempt })));
@@ -288,7 +289,7 @@ function deriveStudentResults(
 	);
 	if (!rules.givesZeroForMissing) return { students, warnings };
 	if (records.roster !== null)
-		return { students: withZeroForMissing(students, records.roster, guessAuthors), warnings };
+		return { students: withZeroForMissing(students, records.roster, { guessAuthors, uploads }), warnings };
 	return { students, warnings: [...warnings, "Without a class list, Quorate cannot tell who has no submission."] };
 }
 
@@ -314,7 +315,12 @@ export function deriveClassResults(records: MarkingRecords): ClassResults {
 		isAnonymousOnPlatform: identities.isAnonymousOnPlatform,
 		claims: identities.claims,
 		partnerWarnings: partnerWarnings(identities.claims, records.groupSize),
-		warnings: [...warnings, ...withdrawalWarnings(replaced, attempts), ...missingLatenessWarnings(students, rules)],
+		warnings: [
+			...warnings,
+			...otherWorkWarnings(attempts),
+			...withdrawalWarnings(replaced, attempts),
+			...missingLatenessWarnings(students, rules),
+		],
 	};
 }
 

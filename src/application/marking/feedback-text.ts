@@ -29,7 +29,11 @@ export function questionTitle({ asked }: Mark, charsMax: number): string {
 
 /** Says why none of a student's files is marked, and what to do. An attempt's own `problem` is for the teacher. */
 export function explainUnmarked(attempts: readonly Attempt[]): string {
-	const unreadable = attempts.find(({ problem }) => problem?.kind === "unreadable");
+	const unreadable = attempts.find(
+		({ problem, otherWork }) => problem?.kind === "unreadable" && otherWork === undefined,
+	);
+	if (unreadable === undefined && attempts.some(({ otherWork }) => otherWork?.form === "progress"))
+		return `You sent your progress file, which is not a hand-in. ${uploadAdvice}`;
 	if (unreadable === undefined) return `Your upload has no hand-in. ${uploadAdvice}`;
 	const { result } = unreadable;
 	if (result === null)

@@ -6,6 +6,7 @@ import { isPlatformAnonymous, Pseudonyms } from "./anonymity.ts";
 import { type AttributedUpload, attributeUploads, resolveStudent } from "./authorship.ts";
 import { createAuthorGuesser, type GuessAuthors } from "./missing-work.ts";
 import { findNumberHints, formatNumberHint } from "./number-hints.ts";
+import { attributeOtherWork } from "./other-work.ts";
 import { confirmPartners, type PartnerClaim } from "./partners.ts";
 import { type MarkingRecords, mapStudents, type Student } from "./records.ts";
 import { readRules } from "./rules.ts";
@@ -30,7 +31,9 @@ export function identifyStudents(records: MarkingRecords): Identities {
 	const isAnonymous = isAnonymousOnPlatform || readRules(records.decisions).hidesNames;
 	const exact = attributeUploads(groupIntoUploads(records), records, isAnonymous);
 	const named = matchBySurname(exact, records, isAnonymous);
-	const { uploads: attributed, claims } = confirmPartners(named, records);
+	const { uploads: confirmed, claims } = confirmPartners(named, records);
+	const attributed = attributeOtherWork(confirmed, records.roster ?? []);
+	const otherWork = attributed.filter((upload) => upload.otherWork !== undefined);
 	const pseudonyms = isAnonymous ? new Pseudonyms(records.roster ?? [], named) : null;
 	const hints = findNumberHints(attributed, records.roster, isAnonymousOnPlatform);
 	const nameOf = (student: Student): string => (pseudonyms?.student(student) ?? student).name;
@@ -38,7 +41,11 @@ export function identifyStudents(records: MarkingRecords): Identities {
 		const hint = hints.get(upload.id);
 		return hint === undefined ? upload : { ...upload, notes: [...upload.notes, formatNumberHint(hint, nameOf)] };
 	});
-	const common = { isAnonymous, isAnonymousOnPlatform, guessAuthors: createAuthorGuesser(named, records.roster ?? []) };
+	const common = {
+		isAnonymous,
+		isAnonymousOnPlatform,
+		guessAuthors: createAuthorGuesser([...named, ...otherWork], records.roster ?? []),
+	};
 	if (pseudonyms === null)
 		return { uploads, claims, records, ...common, hideName: (student) => student, hideNames: (upload) => upload };
 	const members = [...(records.roster ?? []), ...named.flatMap(({ group }) => group)];

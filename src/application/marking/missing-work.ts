@@ -7,6 +7,7 @@ import { isSubmittedInMoodle } from "./moodle-status.ts";
 import { likeness, rateLikeness } from "./name-likeness.ts";
 import { isUploaderName } from "./names.ts";
 import { createOwnerFinder } from "./number-hints.ts";
+import { ownerlessWorkNotes } from "./other-work.ts";
 import { isUnconfirmed } from "./partners.ts";
 import type { Roster, Student } from "./records.ts";
 import type { StudentOutcome } from "./student-outcome.ts";
@@ -44,13 +45,14 @@ function findDoubt(
 export function withZeroForMissing<Result extends StudentOutcome>(
 	students: readonly Result[],
 	roster: Roster,
-	guessAuthors: GuessAuthors,
+	{ guessAuthors, uploads }: { readonly guessAuthors: GuessAuthors; readonly uploads: readonly AttributedUpload[] },
 ): readonly Result[] {
 	const statusById = new Map(roster.map(({ student, status = "" }) => [student.id, status]));
 	const strays = students.filter(
 		({ student, status, attempts }) => !statusById.has(student.id) && status !== "marked" && attempts.length > 0,
 	);
 	const authorsByStray = new Map(strays.map((stray) => [stray, guessAuthors(stray.student.id)]));
+	const ownerlessNotes = ownerlessWorkNotes(uploads);
 	return students.map((result) => {
 		const { student, status, extension, notes } = result;
 		if (status !== "no submission") return result;
@@ -58,6 +60,6 @@ export function withZeroForMissing<Result extends StudentOutcome>(
 		const doubt = findDoubt(result, statusById.get(student.id) ?? "", ownStrays);
 		if (doubt !== null) return { ...result, notes: [...notes, `No 0 is given yet: ${doubt}.`] };
 		const extensionNotes = extension ? ["Has an extension, and may still hand in."] : [];
-		return { ...result, points: 0, notes: [...notes, ...extensionNotes] };
+		return { ...result, points: 0, notes: [...notes, ...extensionNotes, ...ownerlessNotes] };
 	});
 }

@@ -40,6 +40,13 @@ export const accountKey = ({ platform, id }: Account): string => `${platform}-${
 const uploader = account.extend({ name });
 export type Uploader = Infer<typeof uploader>;
 
+/** A file that is not a hand-in, but may have a student's work. `authors` are the names in its content. */
+const otherWork = z.strictObject({
+	form: z.enum(["progress", "source", "unknown"]),
+	authors: list(z.strictObject({ name, number: name }), markingLimits.students),
+});
+export type OtherWork = Infer<typeof otherWork>;
+
 export const receivedFile = z.strictObject({
 	/** Unique display path, including the names of enclosing archives. It identifies neither a student nor a mark. */
 	file: text(markingLimits.pathChars),
@@ -54,7 +61,7 @@ export const receivedFile = z.strictObject({
 	isReplaced: z.boolean().optional(),
 	content: z.discriminatedUnion("kind", [
 		z.strictObject({ kind: z.literal("handIn"), hash: text(64) }),
-		z.strictObject({ kind: z.enum(["skipped", "unreadable"]), reason: text(2_000) }),
+		z.strictObject({ kind: z.enum(["skipped", "unreadable"]), reason: text(2_000), otherWork: otherWork.optional() }),
 	]),
 });
 export type ReceivedFile = Infer<typeof receivedFile>;

@@ -8,7 +8,7 @@ import { type Flag, type MarkedHandIn, toAnonymousFlag } from "../assignment/mar
 import { compareDownloads, type DownloadOrder, downloadOrderOf } from "./downloads.ts";
 import { compareText, nameKey } from "./names.ts";
 import { parseCanvasSubmission } from "./platform-names.ts";
-import { accountKey, type MarkingRecords, type ReceivedFile, type Uploader } from "./records.ts";
+import { accountKey, type MarkingRecords, type OtherWork, type ReceivedFile, type Uploader } from "./records.ts";
 
 export const shortDigest = (text: string): string => bytesToHex(sha256(utf8ToBytes(text))).slice(0, 16);
 
@@ -51,6 +51,7 @@ export interface Upload {
 	readonly isLateInCanvas: boolean;
 	/** Null if the file is not a hand-in, or is not marked yet. */
 	readonly result: MarkedHandIn | null;
+	readonly otherWork?: OtherWork | undefined;
 	/** Why the upload has no marks; null if it is marked. The reason for skipping a file never names it. */
 	readonly problem:
 		| { readonly kind: "skipped"; readonly reason: string }
@@ -114,6 +115,7 @@ export function groupIntoUploads({ files, results }: Pick<MarkingRecords, "files
 			order: laterOrder(existing?.order ?? order, order),
 			isLateInCanvas: canvas?.isLate === true && existing?.isLateInCanvas !== false,
 			result,
+			otherWork: content.kind === "handIn" ? undefined : content.otherWork,
 			problem,
 		});
 	}

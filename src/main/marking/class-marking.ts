@@ -152,6 +152,7 @@ export class ClassMarking {
 				outputNamePattern.test(name) ? join(this.folder, name) : [],
 			);
 			const { files, paths } = await scanHandIns(inputPath, {
+				assignment: this.key.assignment.id,
 				scratch,
 				signal,
 				ownPaths: [...outputPaths, this.store.path, ...ownPaths],

@@ -14,9 +14,13 @@ import { removeSync } from "../files/held-file.ts";
 import { statIfExists } from "../files/stat.ts";
 import { applicationId } from "../session-store/schema.ts";
 import { type ArchiveEntry, withArchive } from "./archives.ts";
+import { describeOtherFile, hasApplicationId, notAHandIn, startsLikeProgress } from "./other-files.ts";
 
 const gibibyte = 2 ** 30;
 const depthMax = 4;
+const headBytes = 256;
+/** Progress format 1 kept its files in this hidden folder of the library. */
+const learnersFolder = ".learners";
 
 /**
  * Entries and bytes that may still be extracted. Each student's archive has its own small budget, so that it cannot
@@ -36,6 +40,8 @@ export interface Scan {
 }
 
 interface ScanOptions {
+	/** The id of the assignment that is being marked. */
+	readonly assignment: string;
 	/** An empty folder for unpacked hand-ins. */
 	readonly scratch: string;
 	/** Paths to exclude from the scan, such as Quorate's output files. */
@@ -54,21 +60,24 @@ function downloadTimeSeconds(entries: readonly ArchiveEntry[]): number | undefin
 	return timesMs.length === 0 ? undefined : Math.floor(Math.max(0, ...timesMs) / 1_000);
 }
 
-const notAHandIn = { kind: "skipped", reason: "This file is not a hand-in." } as const;
-
-/**
- * Classifies a file by its magic bytes. The extension is only a fallback, so that a damaged hand-in or archive is
- * reported instead of skipped.
- */
-function detectFileKind(path: string, name: string): "handIn" | "archive" | "other" {
-	const head = Buffer.alloc(72);
+function readHead(path: string): Buffer {
+	const head = Buffer.alloc(headBytes);
 	const descriptor = openSync(path, "r");
 	try {
 		readSync(descriptor, head, 0, head.length, 0);
 	} finally {
 		closeSync(descriptor);
 	}
-	if (head.toString("latin1", 0, 6) === "SQLite" && head.readInt32BE(68) === applicationId) return "handIn";
+	return head;
+}
+
+/**
+ * Classifies a file by its magic bytes. The extension is only a fallback, so that a damaged hand-in or archive is
+ * reported instead of skipped.
+ */
+function detectFileKind(head: Buffer, name: string): "handIn" | "archive" | "other" {
+	if (hasApplicationId(head, applicationId)) return "handIn";
+	if (startsLikeProgress(head)) return "other";
 	if (head.toString("latin1", 0, 4) === "PK\u0003\u0004" || /\.zip$/i.test(name)) return "archive";
 	if (/\.(7z|rar|tar|t?gz)$/i.test(name)) throw new Error("Quorate unpacks only ZIP archives");
 	return /\.quorate$/i.test(name) ? "handIn" : "other";
@@ -101,8 +110,8 @@ class Scanner implements Scan {
 				uploader: parseUploader(`${basename(root)}/${stored}`),
 			};
 			await this.#tryRead(location, async () => {
-				if (entry.isDirectory() && (!entry.name.startsWith(".") || location.uploader !== null))
-					await this.scanFolder(root, `${stored}/`);
+				const isHidden = entry.name.startsWith(".") && entry.name !== learnersFolder;
+				if (entry.isDirectory() && (!isHidden || location.uploader !== null)) await this.scanFolder(root, `${stored}/`);
 				else if (statSync(path).isFile()) await this.scanFile(path, location, null);
 				else
 					this.#add(location, {
@@ -115,8 +124,10 @@ class Scanner implements Scan {
 
 	/** @returns whether `path` is the first copy of a hand-in, and must therefore stay on disk for marking */
 	async scanFile(path: string, location: FileLocation, budget: ExtractionBudget | null): Promise<boolean> {
-		const kind = detectFileKind(path, location.file);
-		if (kind === "other") this.#add(location, notAHandIn);
+		const head = readHead(path);
+		const kind = detectFileKind(head, location.file);
+		if (kind === "other")
+			this.#add(location, describeOtherFile({ path, name: location.file, head }, this.#options.assignment));
 		if (kind === "archive") await this.scanArchive(path, location, budget);
 		if (kind !== "handIn") return false;
 		const hash = await hashFile(path);
@@ -214,7 +225,7 @@ export async function scanHandIns(input: string, options: ScanOptions): Promise<
 	const source = { stored: file, entries: [] };
 	try {
 		if (stat.isDirectory()) await scanner.scanFolder(path, "");
-		else if (detectFileKind(path, file) === "archive")
+		else if (detectFileKind(readHead(path), file) === "archive")
 			await scanner.scanArchive(path, { file: "", source, uploader: parseUploader(file) }, null);
 		else
 			await scanner.scanFile(

@@ -185,7 +185,10 @@ function markInput(
 		}
 		const hasUploads = marking
 			.scannedFiles()
-			?.some(({ content, uploader }) => content.kind !== "skipped" || uploader !== null);
+			?.some(
+				({ content, uploader }) =>
+					content.kind !== "skipped" || content.otherWork?.form === "progress" || uploader !== null,
+			);
 		if (hasUploads === true || flags.for === "gradescope") return total;
 		throw new QuorateError("session-not-found", `No hand-ins in ${path}`, {
 			advice: "Their names usually end in .quorate.",
