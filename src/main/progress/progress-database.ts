@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { TransactionalDatabase } from "../database/transactional-database.ts";
 
 /** "QPRG". */
-const applicationId = 0x51505247;
+export const progressApplicationId = 0x51505247;
 
 /** Entry n upgrades `user_version` n to n + 1. Append only: released entries never change. */
 const migrations: readonly string[] = [
@@ -29,7 +29,7 @@ const migrations: readonly string[] = [
 export class ProgressDatabase extends TransactionalDatabase {
 	constructor(libraryFolder: string) {
 		super(join(libraryFolder, ".progress.db"), {
-			applicationId,
+			applicationId: progressApplicationId,
 			migrations,
 			versionName: "schema version",
 			firstVersion: 1,
