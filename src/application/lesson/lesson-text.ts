@@ -1,9 +1,12 @@
 /**
  * Helpers for lesson Markdown: value placeholders, plain-text conversion and time links. The placeholder
  * `{errors of visit}` is replaced by that expression's value in the simulation run, and `\{` is a literal brace.
- * Inserted values are escaped. Pure.
+ * So are braces in a formula, and around anything that does not begin like a value. Inserted values are escaped.
+ * Pure.
  */
+import { isCheckSubject } from "../../shared/check/check-grammar.ts";
 import { tryParseDurationUs } from "../../shared/units.ts";
+import { createFormulaTest, inlineFormula } from "./formula-syntax.ts";
 import type { Lesson } from "./lesson.ts";
 import { inflectNoun } from "./noun-after-number.ts";
 
@@ -20,11 +23,24 @@ export interface Placeholder {
 	readonly at: number;
 }
 
+/** Decides by the first word, so it needs no lab, and a mistake in the rest of an expression remains an error. */
+export function isValueExpression(expression: string): boolean {
+	return isCheckSubject(/^\s*(?:not\s+)?([\w.]+)/.exec(expression)?.[1] ?? "");
+}
+
 /** The placeholders, in order of appearance. */
 export function findPlaceholders(markdown: string): readonly Placeholder[] {
+	return findBraces(markdown).filter(({ expression }) => isValueExpression(expression));
+}
+
+/** Everything in unescaped braces outside formulas, whether or not it is a value. */
+export function findBraces(markdown: string): readonly Placeholder[] {
+	const isInFormula = createFormulaTest(markdown);
 	return [...markdown.matchAll(placeholderPattern)].flatMap(({ 1: backslash, 2: expression = "", index }) => {
 		const leadingSpaces = expression.length - expression.trimStart().length;
-		return backslash === "" ? [{ expression: expression.trim(), at: index + 1 + leadingSpaces }] : [];
+		return backslash === "" && !isInFormula(index)
+			? [{ expression: expression.trim(), at: index + 1 + leadingSpaces }]
+			: [];
 	});
 }
 
@@ -37,8 +53,9 @@ export function createCodeTest(markdown: string): (offset: number) => boolean {
 /** Escapes the braces in code, so that they are not placeholders. `fillPlaceholders` restores them. */
 export function escapeBracesInCode(markdown: string): string {
 	const isInCode = createCodeTest(markdown);
+	const isInFormula = createFormulaTest(markdown);
 	return markdown.replace(placeholderPattern, (raw, backslash: string, _, offset: number) =>
-		backslash === "" && isInCode(offset) ? `\\${raw}` : raw,
+		backslash === "" && isInCode(offset) && !isInFormula(offset) ? `\\${raw}` : raw,
 	);
 }
 
@@ -55,11 +72,14 @@ export function fillPlaceholders(
 	lesson: Pick<Lesson, "language"> = { language: "" },
 ): string {
 	const isInCode = createCodeTest(markdown);
+	const isInFormula = createFormulaTest(markdown);
 	return markdown.replace(
 		placeholderAndWordPattern,
 		(raw, backslash: string, expression: string, space = "", word = "", offset = 0) => {
+			if (isInFormula(offset)) return raw;
 			// Markdown removes the backslash everywhere but in code.
 			if (backslash !== "") return isInCode(offset) ? raw.slice(1) : raw;
+			if (!isValueExpression(expression)) return raw;
 			const value = getValueText(expression.trim());
 			return escapeMarkdown(value) + space + inflectNoun(value, word, lesson);
 		},
@@ -69,15 +89,17 @@ export function fillPlaceholders(
 /** Strips the markup from a line of Markdown, for accessible labels. */
 export function stripMarkdown(markdown: string): string {
 	return markdown
-		.replace(/\[([^\]]*)\]\([^)]*\)/g, "$1")
+		.replace(new RegExp(inlineFormula, "g"), (_, tex: string) => escapeMarkdown(tex))
+		.replace(/!?\[([^\]]*)\]\([^)]*\)/g, "$1")
 		.replace(/\\([\\`*_{}[\]()<>#+!|~&-])|[*`]/g, "$1")
 		.trim();
 }
 
-/** Rewrites the expression of each placeholder. */
-export function mapPlaceholders(markdown: string, rewrite: (raw: string) => string): string {
-	return markdown.replace(placeholderPattern, (raw, backslash: string, expression: string) =>
-		backslash === "" ? `{${rewrite(expression.trim())}}` : raw,
+/** Rewrites the content of the braces that `findBraces` finds. Undefined leaves it as typed. */
+export function mapBraces(markdown: string, rewrite: (raw: string) => string | undefined): string {
+	const isInFormula = createFormulaTest(markdown);
+	return markdown.replace(placeholderPattern, (raw, backslash: string, expression: string, offset: number) =>
+		backslash === "" && !isInFormula(offset) ? `{${rewrite(expression.trim()) ?? expression}}` : raw,
 	);
 }
 

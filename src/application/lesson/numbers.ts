@@ -8,7 +8,9 @@
  * `{visitors}` is substituted throughout the file before it is parsed. Outside of assignments, the first row is used.
  * Pure.
  */
+
 import { parse } from "yaml";
+import { createFormulaTest } from "./formula-syntax.ts";
 
 export type LessonNumbers = { readonly [name: string]: unknown };
 
@@ -29,9 +31,11 @@ export function readNumberRows(text: string): readonly LessonNumbers[] {
 
 /** Replaces each `{name}` that the row defines, and leaves other placeholders unchanged. */
 export function substituteNumbers(text: string, numbers: LessonNumbers | undefined): string {
-	return numbers === undefined
-		? text
-		: text.replaceAll(/\{([a-z][A-Za-z0-9 ]*)\}/g, (placeholder, name: string) =>
-				Object.hasOwn(numbers, name) ? String(numbers[name]) : placeholder,
-			);
+	if (numbers === undefined) return text;
+	const isInFormula = createFormulaTest(text);
+	return text.replaceAll(/\{([a-z][A-Za-z0-9 ]*)\}/g, (placeholder, name: string, offset: number) => {
+		if (!Object.hasOwn(numbers, name)) return placeholder;
+		// TeX needs the braces: 2^12 would raise only the 1.
+		return isInFormula(offset) ? `{${numbers[name]}}` : String(numbers[name]);
+	});
 }

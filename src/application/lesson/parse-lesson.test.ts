@@ -341,11 +341,7 @@ describe("errors are reported with line and column", () => {
 			tryLesson().replace("=50", "=51"),
 			"12:35: expected a whole number from 3 to 50 for servers",
 		],
-		[
-			"a value in shows",
-			tryLesson().replace('{errors} errors"', '{erors} errors"'),
-			"12:96: expected the value to check",
-		],
+		["a value in shows", tryLesson().replace('{errors} errors"', '{errors of} errors"'), "12:105: expected"],
 		[
 			"a text after a run",
 			`${frontMatter}\n## A\n\n::run[Start]{until=5s}\n\nText\n`,

@@ -27,7 +27,7 @@ import {
 import type { Level } from "./level.ts";
 import { findEndProblem, findOrderProblem } from "./level-reader.ts";
 import { readNumberRows, substituteNumbers } from "./numbers.ts";
-import { loadPictures, type PictureFiles, picturesUsedBy } from "./pictures.ts";
+import { type LoadedPictures, loadPictures, type PictureFiles, picturesUsedBy } from "./pictures.ts";
 import { countRequiredWords } from "./required-words.ts";
 import type { TeacherNotes } from "./teacher-notes.ts";
 import { TextReader } from "./text-reader.ts";
@@ -98,11 +98,9 @@ export function parseLesson({
 	const head = source.head.data === null ? undefined : readShape(source.head, headSchema, source.head.data, []);
 	// Without valid front matter the lab is unknown, so names are not validated.
 	const validator = new LabValidator(head === undefined ? undefined : compilePlan, labFiles, services);
-	const warnings = source.head.problems.createEmpty();
 	const loaded = loadPictures(source.text, pictureFiles);
-	for (const [name, problem] of loaded.problems) warnings.add(Math.max(0, source.text.indexOf(name)), problem);
-	const reader = new LessonReader(source, head ?? { title: "", summary: "", lab: "unknown" }, validator);
-	const { steps, lines, solutionFiles } = reader.read();
+	const reader = new LessonReader(source, head ?? { title: "", summary: "", lab: "unknown" }, validator, loaded);
+	const { steps, lines, solutionFiles, warnings } = reader.read();
 	const [earlierLessonId = "", earlierQuestionId = ""] = head?.repeats?.split(" ") ?? [];
 	const earlier = earlierLessonId === "" ? undefined : findEarlierQuestion?.(earlierLessonId, earlierQuestionId);
 	if (typeof earlier === "string") source.head.report(["repeats"], earlier);
@@ -152,13 +150,16 @@ export function parseLesson({
 		lab: validator.labId(lab),
 		follows: head?.follows,
 		claims: reader.claims,
-		warnings: warnings.list(),
+		warnings,
 		lines,
 		requiredWords: countRequiredWords(lesson),
 		teacher,
 		solutions,
 	};
 }
+
+export const formatWarnings = ({ warnings }: ParsedLesson, fileName: string): readonly string[] =>
+	warnings.map(({ line, column, message }) => `${fileName}:${line}:${column}: warning: ${message}`);
 
 const defaultChapter = (steps: readonly LessonStep[]): string =>
 	programBlocksOf(steps).length > 0 ? "Exercises" : "More lessons";
@@ -221,9 +222,9 @@ class LessonReader {
 	readonly #lastLevelOffsets = new Map<string, number>();
 	readonly claims: Claim[] = [];
 
-	constructor(source: LessonSource, head: LessonHead, validator: LabValidator) {
+	constructor(source: LessonSource, head: LessonHead, validator: LabValidator, pictures: LoadedPictures) {
 		this.#source = source;
-		this.#textReader = new TextReader(source, head, validator);
+		this.#textReader = new TextReader(source, head, validator, pictures);
 		this.#blockReader = new BlockReader({
 			source,
 			head,
@@ -238,6 +239,7 @@ class LessonReader {
 	read(): {
 		readonly steps: readonly LessonStep[];
 		readonly lines: ParsedLesson["lines"];
+		readonly warnings: ParsedLesson["warnings"];
 		readonly solutionFiles: ReadonlyMap<string, readonly string[]>;
 	} {
 		const { body, report } = this.#source;
@@ -268,7 +270,9 @@ class LessonReader {
 		if (this.#steps.length > lessonLimits.steps) report(0, `expected at most ${lessonLimits.steps} steps`);
 		const solutionFiles = this.#blockReader.finish();
 		this.#checkLevels();
+		this.#textReader.checkHead();
 		return {
+			warnings: this.#textReader.warnings.list(),
 			steps: this.#steps.map(({ heading, isOptional, blocks }) => ({ heading, isOptional, blocks })),
 			lines: this.#steps.map(({ lines }) => lines),
 			solutionFiles,
@@ -297,6 +301,11 @@ class LessonReader {
 		const rawText = this.#source.text.slice(first.at, last.end);
 		const malformed = findMalformedDirective(rawText, [...leafNames, ...containerNames]);
 		if (malformed !== undefined) this.#source.report(first.at + malformed.at, malformed.message);
+		if (nodes[0]?.type === "list")
+			this.#textReader.warnings.add(
+				first.at,
+				"the first item is shown as a paragraph; write a sentence before the list",
+			);
 		this.#addBlock({ kind: "text", text: this.#textReader.readMarkdown(first.at, last.end) }, first.at);
 	}
 

@@ -105,7 +105,7 @@ function isValidPicture([name, url]: readonly [string, string]): boolean {
 
 /** Data URLs by file name. */
 export const picturesSchema = z
-	.record(text(200), text(urlCharsMax))
+	.record(z.string().regex(namePattern), text(urlCharsMax))
 	.refine((pictures) => Object.entries(pictures).every(isValidPicture), "a picture is damaged or too large");
 export type Pictures = Infer<typeof picturesSchema>;
 

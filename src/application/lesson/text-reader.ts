@@ -4,14 +4,20 @@
  * defines under `values`. Errors are reported at the file offset (`at`) where the expression is written. Pure.
  */
 
-import { suggestionHint } from "../../shared/text/nearest.ts";
+import { checkSubjects } from "../../shared/check/check-grammar.ts";
+import type { Problems } from "../../shared/lab/problems.ts";
+import { closestMatch, suggestionHint } from "../../shared/text/nearest.ts";
 import type { LessonHead } from "./directives.ts";
 import type { LabValidator } from "./lab-validator.ts";
 import { lessonLimits } from "./lesson.ts";
 import type { LessonSource } from "./lesson-source.ts";
-import { createCodeTest, escapeBracesInCode, findPlaceholders, mapPlaceholders } from "./lesson-text.ts";
+import { createCodeTest, escapeBracesInCode, findBraces, isValueExpression, mapBraces } from "./lesson-text.ts";
+import { checkMarkdown, checkPlainText, type MarkdownProblem } from "./markdown-check.ts";
+import { type LoadedPictures, textsIn } from "./pictures.ts";
 
 export class TextReader {
+	readonly warnings: Problems;
+	readonly #pictures: LoadedPictures;
 	readonly #source: LessonSource;
 	readonly #head: LessonHead;
 	readonly #validator: LabValidator;
@@ -20,7 +26,9 @@ export class TextReader {
 	 */
 	readonly #isExercise: boolean;
 
-	constructor(source: LessonSource, head: LessonHead, validator: LabValidator) {
+	constructor(source: LessonSource, head: LessonHead, validator: LabValidator, pictures: LoadedPictures) {
+		this.warnings = source.head.problems.createEmpty();
+		this.#pictures = pictures;
 		this.#source = source;
 		this.#head = head;
 		this.#validator = validator;
@@ -33,14 +41,60 @@ export class TextReader {
 	readMarkdown(at: number, end: number): string {
 		const rawText = this.#source.text.slice(at, end);
 		const isLiteral = this.#isExercise ? createCodeTest(rawText) : () => false;
-		for (const placeholder of findPlaceholders(rawText))
-			if (!isLiteral(placeholder.at)) this.validateValue(placeholder.expression, at + placeholder.at);
+		this.validateBraces(rawText, at, isLiteral);
+		const markdown = stripBlockMarkers(rawText);
 		if (rawText.length > lessonLimits.textChars)
 			this.#source.report(at, `expected at most ${lessonLimits.textChars} characters`);
-		const markdown = stripBlockMarkers(rawText);
-		return mapPlaceholders(this.#isExercise ? escapeBracesInCode(markdown) : markdown, (name) =>
-			this.expandNamedValue(name),
+		else this.#warn(checkMarkdown(markdown, this.#pictures), at);
+		return mapBraces(this.#isExercise ? escapeBracesInCode(markdown) : markdown, (name) =>
+			this.#isValue(name) ? this.expandNamedValue(name) : undefined,
 		);
+	}
+
+	/** Validates the values in a text, and warns about other braces. */
+	validateBraces(rawText: string, at: number, isLiteral: (offset: number) => boolean = () => false): void {
+		for (const { expression, at: offset } of findBraces(rawText)) {
+			if (isLiteral(offset)) continue;
+			if (this.#isValue(expression)) this.validateValue(expression, at + offset);
+			else this.warnings.add(at + offset, this.#describeLiteralBraces(expression));
+		}
+	}
+
+	#isValue(rawText: string): boolean {
+		return isValueExpression(rawText) || Object.hasOwn(this.#head.values ?? {}, stripComparison(rawText));
+	}
+
+	#describeLiteralBraces(content: string): string {
+		const [firstWord = ""] = content.split(" ");
+		const meant = closestMatch(content, Object.keys(this.#head.values ?? {})) ?? closestMatch(firstWord, checkSubjects);
+		const advice = meant === undefined ? "write \\{ if that is what you want" : `did you mean "${meant}"?`;
+		return `{${content}} is not a value of the run, so it is shown as typed; ${advice}`;
+	}
+
+	/** Warns about a label or a text of the head, which is written at or after the offset. */
+	checkText(text: string, at: number, form: "markdown" | "plain"): void {
+		if (text.length > lessonLimits.textChars) return;
+		this.#warn(form === "plain" ? checkPlainText(text) : checkMarkdown(text, this.#pictures), at);
+	}
+
+	checkHead(): void {
+		const { title, summary, goals, terms, recap, lecture, experiment, teacher } = this.#head;
+		const texts = textsIn([goals, terms, recap, { ...lecture, rule: "" }, experiment?.text, teacher]);
+		for (const text of texts) this.checkText(text, 0, "markdown");
+		for (const text of [title, summary]) this.checkText(text, 0, "plain");
+	}
+
+	/** Tokens have no positions. One that has lost its indentation is found by its first line. */
+	#warn(problems: readonly MarkdownProblem[], at: number): void {
+		const searchFrom = new Map<string, number>();
+		for (const { raw, message } of problems) {
+			const [line = ""] = raw.trim().split("\n");
+			const from = searchFrom.get(line) ?? at;
+			const exact = this.#source.text.indexOf(raw, from);
+			const offset = Math.max(at, exact < 0 ? this.#source.text.indexOf(line, from) : exact);
+			searchFrom.set(line, offset + 1);
+			this.warnings.add(offset, message, { endOffset: offset + line.length });
+		}
 	}
 
 	/** Replaces a named value with its expression, keeping any comparison that follows it, as in `lost orders >= 1`. */
@@ -72,7 +126,7 @@ export class TextReader {
 
 	/** Expands the named values in plain text, such as a button label. */
 	readPlainText(rawText: string): string {
-		return mapPlaceholders(rawText.trim(), (name) => this.expandNamedValue(name));
+		return mapBraces(rawText.trim(), (name) => this.expandNamedValue(name));
 	}
 
 	/** Validates a condition. @param report takes positions relative to the condition */

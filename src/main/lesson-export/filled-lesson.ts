@@ -4,6 +4,7 @@
  */
 
 import { isExpression } from "../../application/lesson/expressions.ts";
+import { createFormulaTest } from "../../application/lesson/formula-syntax.ts";
 import type { PlanCompiler } from "../../application/lesson/lab-validator.ts";
 import type { BlockOf, Lesson, LessonBlock, LessonStep } from "../../application/lesson/lesson.ts";
 import { fillPlaceholders, findPlaceholders } from "../../application/lesson/lesson-text.ts";
@@ -127,7 +128,9 @@ function sentencesWithValues(block: LessonBlock): readonly string[] {
 				: block.kind === "show"
 					? block.heading
 					: "";
-	return text.split(/(?<=[.!?])\s+|\n{2,}/).filter((sentence) => findPlaceholders(sentence).length > 0);
+	const isInFormula = createFormulaTest(text);
+	const separated = text.replace(/(?<=[.!?])\s+|\n{2,}/g, (_, offset: number) => (isInFormula(offset) ? "\n" : "\n\n"));
+	return separated.split("\n\n").filter((sentence) => findPlaceholders(sentence).length > 0);
 }
 
 /**

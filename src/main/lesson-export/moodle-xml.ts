@@ -4,12 +4,15 @@
  *
  * @source Moodle, question/format/xml/format.php (import) and question/engine/bank.php (accepted fractions)
  */
+
 import type { Element } from "@xmldom/xmldom";
 import type { BlockOf } from "../../application/lesson/lesson.ts";
+import type { Pictures } from "../../application/lesson/pictures.ts";
 import { refersToOtherOptions } from "../../application/lesson/shuffle.ts";
 import { exportableQuestions, type FilledLesson, plainNumber, type Question } from "./filled-lesson.ts";
+import { toPictureFile } from "./picture-file.ts";
 import { questionName } from "./question-name.ts";
-import { renderBlocks, renderInline } from "./rich-text.ts";
+import { RichText } from "./rich-text.ts";
 import { type Child, serialiseDocument, serialiseFragment, XmlTree } from "./xml.ts";
 
 /** Moodle accepts grade fractions of 1/n only up to this n. */
@@ -17,18 +20,22 @@ const fractionDenominatorMax = 10;
 
 export function moodleXml(lessons: readonly FilledLesson[]): string {
 	const tree = new XmlTree();
-	const writer = new MoodleWriter(tree);
-	const children = lessons.flatMap((filled) => [
-		writer.category(filled.lesson.title),
-		...exportableQuestions(filled).map((question) => writer.question(filled.lesson.title, question)),
-	]);
+	const children = lessons.flatMap((filled) => {
+		const writer = new MoodleWriter(tree, filled.lesson.pictures);
+		return [
+			writer.category(filled.lesson.title),
+			...exportableQuestions(filled).map((question) => writer.question(filled.lesson.title, question)),
+		];
+	});
 	return serialiseDocument(tree.element("quiz", {}, ["\n", ...children.flatMap((child) => [child, "\n"])]));
 }
 
 class MoodleWriter {
 	readonly #tree: XmlTree;
+	readonly #pictures: Pictures;
 
-	constructor(tree: XmlTree) {
+	constructor(tree: XmlTree, pictures: Pictures = {}) {
+		this.#pictures = pictures;
 		this.#tree = tree;
 	}
 
@@ -68,7 +75,7 @@ class MoodleWriter {
 			case "order": {
 				const items = question.items.map((item, index) =>
 					this.#element("subquestion", { format: "html" }, [
-						this.#text(this.#inlineHtml(item)),
+						...this.#textAndFiles(item, "inline"),
 						this.#element("answer", {}, [this.#text(String(index + 1))]),
 					]),
 				);
@@ -100,7 +107,7 @@ class MoodleWriter {
 				this.#element(
 					"answer",
 					{ fraction: Number((isRight ? fractions.right : fractions.wrong).toFixed(5)), format: "html" },
-					[this.#text(this.#inlineHtml(text)), this.#html("feedback", feedback)],
+					[...this.#textAndFiles(text, "inline"), this.#html("feedback", feedback)],
 				),
 			),
 		];
@@ -127,12 +134,19 @@ class MoodleWriter {
 	}
 
 	#html(name: string, markdown: string): Element {
-		return this.#element(name, { format: "html" }, [
-			this.#text(serialiseFragment(renderBlocks(this.#tree, markdown)).replaceAll("\n", "&#10;")),
-		]);
+		return this.#element(name, { format: "html" }, this.#textAndFiles(markdown, "blocks"));
 	}
 
-	#inlineHtml(markdown: string): string {
-		return serialiseFragment(renderInline(this.#tree, markdown));
+	/** Moodle stores the pictures of each text separately, and expects them after it. */
+	#textAndFiles(markdown: string, layout: "blocks" | "inline"): readonly Element[] {
+		const files = new Map<string, Element>();
+		const attach = (url: string): string => {
+			const { name, bytes } = toPictureFile(url);
+			files.set(name, this.#element("file", { name, path: "/", encoding: "base64" }, [bytes.toString("base64")]));
+			return `@@PLUGINFILE@@/${name}`;
+		};
+		const richText = new RichText(this.#tree, { medium: "screen", pictures: this.#pictures, attach });
+		const html = serialiseFragment(richText[layout](markdown));
+		return [this.#text(layout === "blocks" ? html.replaceAll("\n", "&#10;") : html), ...files.values()];
 	}
 }

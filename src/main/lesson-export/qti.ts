@@ -4,13 +4,15 @@
  *
  * @source 1EdTech, QTI 2.1 (Assessment Test, Section and Item; Integration Guide); Canvas, gems/plugins/qti_exporter
  */
+
 import type { Element } from "@xmldom/xmldom";
 import { strToU8, zipSync } from "fflate";
 import type { BlockOf } from "../../application/lesson/lesson.ts";
 import { refersToOtherOptions } from "../../application/lesson/shuffle.ts";
 import { exportableQuestions, type FilledLesson, plainNumber, type Question } from "./filled-lesson.ts";
+import { toPictureFile } from "./picture-file.ts";
 import { questionName } from "./question-name.ts";
-import { renderBlocks, renderInline } from "./rich-text.ts";
+import { RichText } from "./rich-text.ts";
 import { type Child, serialiseDocument, XmlTree } from "./xml.ts";
 
 const qtiNamespace = "http://www.imsglobal.org/xsd/imsqti_v2p1";
@@ -23,6 +25,8 @@ interface Item {
 	readonly href: string;
 	readonly question: Question;
 	readonly root: Element;
+	/** By path in the package. */
+	readonly pictures: ReadonlyMap<string, Uint8Array>;
 }
 
 export function qtiPackage(lessons: readonly FilledLesson[]): Uint8Array {
@@ -33,7 +37,15 @@ export function qtiPackage(lessons: readonly FilledLesson[]): Uint8Array {
 		items: exportableQuestions(filled).map((question): Item => {
 			const id = `${filled.lesson.id}-${question.id}`;
 			const name = questionName(tree, filled.lesson.title, question.text);
-			return { id, href: `items/${id}.xml`, question, root: new ItemWriter(tree, question).item(id, name) };
+			const pictures = new Map<string, Uint8Array>();
+			const attach = (url: string): string => {
+				const file = toPictureFile(url);
+				pictures.set(`items/${file.name}`, file.bytes);
+				return file.name;
+			};
+			const richText = new RichText(tree, { medium: "qti", pictures: filled.lesson.pictures, attach });
+			const root = new ItemWriter(tree, question, richText).item(id, name);
+			return { id, href: `items/${id}.xml`, question, root, pictures };
 		}),
 	}));
 	const items = sections.flatMap((section) => section.items);
@@ -59,10 +71,9 @@ export function qtiPackage(lessons: readonly FilledLesson[]): Uint8Array {
 		"test.xml": test,
 		...Object.fromEntries(items.map(({ href, root }) => [href, root])),
 	};
-	return zipSync(
-		Object.fromEntries(Object.entries(files).map(([name, root]) => [name, strToU8(serialiseDocument(root))])),
-		{ mtime: zipTimestamp },
-	);
+	const documents = Object.entries(files).map(([name, root]) => [name, strToU8(serialiseDocument(root))]);
+	const pictures = items.flatMap((item) => [...item.pictures]);
+	return zipSync(Object.fromEntries([...documents, ...pictures]), { mtime: zipTimestamp });
 }
 
 function buildManifest(items: readonly Item[]): Element {
@@ -79,10 +90,10 @@ function buildManifest(items: readonly Item[]): Element {
 				file("test.xml"),
 				...items.map(({ id }) => tree.element("dependency", { identifierref: id })),
 			]),
-			...items.map(({ id, href, question }) =>
+			...items.map(({ id, href, question, pictures }) =>
 				tree.element("resource", { identifier: id, type: "imsqti_item_xmlv2p1", href }, [
 					question.kind === "order" ? orderingMetadata(tree) : undefined,
-					file(href),
+					...[href, ...pictures.keys()].map(file),
 				]),
 			),
 		]),
@@ -102,8 +113,10 @@ const answerId = (index: number): string => `answer_${index + 1}`;
 class ItemWriter {
 	readonly #tree: XmlTree;
 	readonly #question: Question;
+	readonly #richText: RichText;
 
-	constructor(tree: XmlTree, question: Question) {
+	constructor(tree: XmlTree, question: Question, richText: RichText) {
+		this.#richText = richText;
 		this.#tree = tree;
 		this.#question = question;
 	}
@@ -127,7 +140,7 @@ class ItemWriter {
 			),
 			this.#element("outcomeDeclaration", { identifier: "FEEDBACK", cardinality: "multiple", baseType: "identifier" }),
 			this.#element("itemBody", {}, [
-				this.#element("div", {}, renderBlocks(this.#tree, `${this.#question.context}\n\n${this.#question.text}`)),
+				this.#element("div", {}, this.#richText.blocks(`${this.#question.context}\n\n${this.#question.text}`)),
 				...this.#interaction(),
 			]),
 			this.#element("responseProcessing", {}, this.#processing()),
@@ -200,16 +213,13 @@ class ItemWriter {
 	}
 
 	#simpleChoice(text: string, index: number): Element {
-		return this.#element("simpleChoice", { identifier: answerId(index) }, renderInline(this.#tree, text));
+		return this.#element("simpleChoice", { identifier: answerId(index) }, this.#richText.inline(text));
 	}
 
 	/** The model answer and criteria, for the marker. */
 	#rubric({ model, criteria }: BlockOf<"write">): readonly Child[] {
-		const listItems = criteria.map((criterion) => this.#element("li", {}, renderInline(this.#tree, criterion)));
-		return [
-			...renderBlocks(this.#tree, model),
-			listItems.length === 0 ? undefined : this.#element("ul", {}, listItems),
-		];
+		const listItems = criteria.map((criterion) => this.#element("li", {}, this.#richText.inline(criterion)));
+		return [...this.#richText.blocks(model), listItems.length === 0 ? undefined : this.#element("ul", {}, listItems)];
 	}
 
 	#processing(): readonly Element[] {
@@ -271,7 +281,7 @@ class ItemWriter {
 				? []
 				: [
 						this.#element("modalFeedback", { outcomeIdentifier: "FEEDBACK", identifier, showHide: "show" }, [
-							this.#element("div", {}, renderBlocks(this.#tree, markdown)),
+							this.#element("div", {}, this.#richText.blocks(markdown)),
 						]),
 					];
 		if (question.kind === "choice")

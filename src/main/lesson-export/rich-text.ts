@@ -1,99 +1,150 @@
-/**
- * Converts lesson Markdown to the elements common to HTML and QTI. Raw HTML is escaped. Links point into a run, so only
- * their text is exported.
- */
+/** Converts lesson Markdown to the elements common to HTML and QTI. Raw HTML is escaped. */
 import type { Element, Node } from "@xmldom/xmldom";
-import { lexer, type MarkedToken, type Token } from "marked";
-import type { XmlTree } from "./xml.ts";
+import type { Token, Tokens } from "marked";
+import { type MathElement, toMathMl } from "../../application/lesson/formula.ts";
+import { isExternalAddress, lexMarkdown, type TextToken } from "../../application/lesson/markdown-tokens.ts";
+import { type PicturesField, pictureNameOf } from "../../application/lesson/pictures.ts";
+import type { Child, XmlTree } from "./xml.ts";
 
-/** Block-level nodes: paragraphs, lists and so on. */
-export function renderBlocks(tree: XmlTree, markdown: string): readonly Node[] {
-	return lexer(markdown).flatMap((token) => renderBlockToken(tree, token as MarkedToken));
+const mathNamespace = "http://www.w3.org/1998/Math/MathML";
+
+/** For pages with lesson text. A transparent picture is usually drawn for white paper. */
+export const richTextStyle = `img{max-width:100%;background:#fff;vertical-align:middle}
+math{font-family:"STIX Two Math","Cambria Math","Noto Sans Math","DejaVu Math TeX Gyre",math;text-indent:0}`;
+
+interface RichTextOptions extends PicturesField {
+	/** `paper` spells out the addresses of links. `qti` has fewer elements than HTML. `name` keeps formulas as TeX. */
+	readonly medium: "screen" | "paper" | "qti" | "name";
+	/** Stores a picture beside the text, and returns its address. By default, the text has the data URL. */
+	attach?(url: string): string;
 }
 
-/** Inline nodes without enclosing paragraphs, e.g. for an answer option. */
-export function renderInline(tree: XmlTree, markdown: string): readonly Node[] {
-	return lexer(markdown).flatMap((token, index) => {
-		const { tokens, raw } = token as Token & { readonly tokens?: readonly Token[] };
-		const line = tokens === undefined ? [tree.text(raw.trim())] : renderInlineTokens(tree, tokens);
-		return index === 0 || token.type === "space" ? line : [tree.text(" "), ...line];
-	});
-}
+export class RichText {
+	readonly #tree: XmlTree;
+	readonly #options: RichTextOptions;
 
-export function renderPlainText(tree: XmlTree, markdown: string): string {
-	return (tree.element("span", {}, renderInline(tree, markdown)).textContent ?? "").replace(/\s+/g, " ").trim();
-}
-
-function renderBlockToken(tree: XmlTree, token: MarkedToken): readonly Node[] {
-	const element = (name: string, children: readonly Node[]): Element => tree.element(name, {}, children);
-	switch (token.type) {
-		case "space":
-		case "def":
-			return [];
-		case "heading":
-			return [element("p", [element("strong", renderInlineTokens(tree, token.tokens))])];
-		case "paragraph":
-			return [element("p", renderInlineTokens(tree, token.tokens))];
-		case "blockquote":
-			return [
-				element(
-					"blockquote",
-					token.tokens.flatMap((inner) => renderBlockToken(tree, inner as MarkedToken)),
-				),
-			];
-		case "list":
-			return [
-				element(
-					token.ordered ? "ol" : "ul",
-					token.items.map(({ tokens }) =>
-						element(
-							"li",
-							tokens.flatMap((inner) =>
-								inner.type === "text"
-									? renderInlineTokens(tree, [inner])
-									: renderBlockToken(tree, inner as MarkedToken),
-							),
-						),
-					),
-				),
-			];
-		case "code":
-			return [element("pre", [tree.text(token.text)])];
-		case "table": {
-			const row = (name: string, cells: readonly { readonly tokens: readonly Token[] }[]): Element =>
-				element(
-					"tr",
-					cells.map(({ tokens }) => element(name, renderInlineTokens(tree, tokens))),
-				);
-			return [
-				element("table", [element("tbody", [row("th", token.header), ...token.rows.map((cells) => row("td", cells))])]),
-			];
-		}
-		default:
-			return [element("p", renderInlineTokens(tree, [token]))];
+	constructor(tree: XmlTree, options: RichTextOptions) {
+		this.#tree = tree;
+		this.#options = options;
 	}
-}
 
-function renderInlineTokens(tree: XmlTree, tokens: readonly Token[]): readonly Node[] {
-	return tokens.flatMap((generic) => {
-		const token = generic as MarkedToken;
+	/** Block-level nodes: paragraphs, lists and so on. */
+	blocks(markdown: string): readonly Node[] {
+		return lexMarkdown(markdown).flatMap((token) => this.#block(token));
+	}
+
+	/** Nodes without enclosing paragraphs, e.g. for an answer option. */
+	inline(markdown: string): readonly Node[] {
+		const tokens = lexMarkdown(markdown).filter(({ type }) => type !== "space");
+		return tokens.flatMap((token, index) => [...(index === 0 ? [] : [this.#tree.text(" ")]), ...this.#spans([token])]);
+	}
+
+	#element(name: string, children: readonly Child[]): Element {
+		return this.#tree.element(name, {}, children);
+	}
+
+	#block(generic: Token): readonly Node[] {
+		const token = generic as TextToken;
 		switch (token.type) {
+			case "space":
+			case "def":
+				return [];
+			case "text":
+				return this.#spans([token]);
+			case "hr":
+				return [this.#element("hr", [])];
+			case "heading":
+				return [this.#element("p", [this.#element("strong", this.#spans(token.tokens))])];
+			case "blockquote":
+				return [this.#container("blockquote", token.tokens)];
+			case "list": {
+				const start = Number(token.start) > 1 && this.#options.medium !== "qti" ? token.start : undefined;
+				const items = token.items.map(({ tokens }) => this.#container("li", tokens));
+				return [this.#tree.element(token.ordered ? "ol" : "ul", { start }, items)];
+			}
+			case "code":
+				return [this.#element("pre", [token.text])];
+			case "table": {
+				const rows = [token.header, ...token.rows].map((cells) => this.#row(cells));
+				return [this.#element("table", [this.#element("tbody", rows)])];
+			}
+			default:
+				return [this.#element("p", this.#spans([token]))];
+		}
+	}
+
+	#container(name: string, tokens: readonly Token[]): Element {
+		const children = tokens.flatMap((token) => this.#block(token));
+		return this.#element(name, children);
+	}
+
+	#row(cells: readonly Tokens.TableCell[]): Element {
+		const children = cells.map(({ header, tokens }) => this.#element(header ? "th" : "td", this.#spans(tokens)));
+		return this.#element("tr", children);
+	}
+
+	#spans(tokens: readonly Token[]): readonly Node[] {
+		const children = tokens.flatMap((token) => this.#span(token as TextToken));
+		return children.map((child) => (typeof child === "string" ? this.#tree.text(child) : child));
+	}
+
+	#span(token: TextToken): readonly (Node | string)[] {
+		const { medium } = this.#options;
+		switch (token.type) {
+			case "del":
+				if (medium === "qti") return ["~~", ...this.#spans(token.tokens), "~~"];
+				return [this.#element("del", this.#spans(token.tokens))];
 			case "strong":
 			case "em":
-				return [tree.element(token.type, {}, renderInlineTokens(tree, token.tokens))];
+				return [this.#element(token.type, this.#spans(token.tokens))];
+			case "code":
 			case "codespan":
-				return [tree.element("code", {}, [token.text])];
+				return [this.#element("code", [token.text])];
 			case "br":
-				return [tree.element("br", {})];
+				return [this.#element("br", [])];
+			case "paragraph":
+			case "heading":
+			case "blockquote":
 			case "text":
-			case "link":
-			case "del":
-				return token.tokens === undefined ? [tree.text(token.text)] : renderInlineTokens(tree, token.tokens);
+				return token.tokens === undefined ? [token.text] : this.#spans(token.tokens);
+			case "list":
+				return token.items.flatMap(({ tokens }) => [" – ", ...this.#spans(tokens)]);
+			case "table":
+				return [token.header, ...token.rows].flatMap((cells) => [
+					this.#element("br", []),
+					...cells.flatMap(({ tokens }) => [...this.#spans(tokens), " | "]),
+				]);
 			case "escape":
+				return [token.text];
+			case "link":
+				return this.#link(token);
 			case "image":
-				return [tree.text(token.text)];
+				return [this.#picture(token)];
+			case "formula": {
+				const math = toMathMl(token);
+				return ["problem" in math || medium === "name" ? this.#element("code", [token.tex]) : this.#math(math)];
+			}
 			default:
-				return [tree.text(token.raw)];
+				return [token.raw];
 		}
-	});
+	}
+
+	/** A link to a time keeps only its text, because an export has no run. */
+	#link({ href, text, tokens }: Tokens.Link): readonly (Node | string)[] {
+		const label = text === "" ? [href] : this.#spans(tokens);
+		if (!isExternalAddress(href)) return label;
+		if (this.#options.medium !== "paper") return [this.#tree.element("a", { href }, label)];
+		return text === href ? label : [...label, ` (${href})`];
+	}
+
+	#picture({ href, text }: Tokens.Image): Node | string {
+		const { pictures, attach } = this.#options;
+		const url = pictures?.[pictureNameOf(href) ?? ""];
+		return url === undefined ? text : this.#tree.element("img", { src: attach?.(url) ?? url, alt: text });
+	}
+
+	#math({ name, attributes, children }: MathElement): Element {
+		const nodes = children.map((child) => (typeof child === "string" ? child : this.#math(child)));
+		return this.#tree.element(name, attributes, nodes, mathNamespace);
+	}
 }

@@ -32,6 +32,8 @@ body{margin:0;background:#fff}
 .right{font-weight:650}
 .right>b{color:${good}}
 p.right{padding-left:1.4em;text-indent:-1.4em}
+.sheet img{max-height:45mm;object-fit:contain}
+.step{overflow-wrap:anywhere}
 .model{font-weight:400}
 .feedback{color:${soft};font-weight:400}
 span.feedback{display:block;text-indent:0}

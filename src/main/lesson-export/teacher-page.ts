@@ -7,22 +7,24 @@ import type { Element } from "@xmldom/xmldom";
 import { levelShareText } from "../../application/assignment/level-credit.ts";
 import { isDesign, labTextOf } from "../../application/lesson/exercise.ts";
 import type { BlockOf, Lesson, LessonBlock } from "../../application/lesson/lesson.ts";
+import { allTokensOf, isExternalAddress } from "../../application/lesson/markdown-tokens.ts";
 import { inflectNoun } from "../../application/lesson/noun-after-number.ts";
+import type { PicturesField } from "../../application/lesson/pictures.ts";
 import type { TeacherNotes } from "../../application/lesson/teacher-notes.ts";
 import { readTask } from "../../shared/design/task.ts";
 import { text } from "../export/report/report-html.ts";
 import type { FilledLesson } from "./filled-lesson.ts";
-import { renderBlocks, renderInline } from "./rich-text.ts";
+import { RichText, richTextStyle } from "./rich-text.ts";
 import { teacherPageStyle } from "./teacher-page-style.ts";
 import { type Child, serialiseFragment, XmlTree } from "./xml.ts";
 
 /** An HTML document with one page per lesson. */
 export function teacherDocument(lessons: readonly FilledLesson[]): string {
 	const title = lessons.length === 1 ? (lessons[0]?.lesson.title ?? "") : "Quorate";
-	const policy = "default-src 'none'; style-src 'unsafe-inline'";
+	const policy = "default-src 'none'; style-src 'unsafe-inline'; img-src data:";
 	const head = `<meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="${policy}"><title>${text(`${title}: for teachers`)}</title>`;
 	const language = text(lessons[0]?.lesson.language ?? "en");
-	return `<!doctype html>\n<html lang="${language}"><head>${head}<style>${teacherPageStyle}</style></head>\n<body>\n${lessons.map(teacherPage).join("\n")}\n</body></html>\n`;
+	return `<!doctype html>\n<html lang="${language}"><head>${head}<style>${richTextStyle}${teacherPageStyle}</style></head>\n<body>\n${lessons.map(teacherPage).join("\n")}\n</body></html>\n`;
 }
 
 function teacherPage(lesson: FilledLesson): string {
@@ -35,8 +37,10 @@ const fontSizeThresholds = [1_700, 2_200, 2_700] as const;
 class PageWriter {
 	readonly #tree = new XmlTree();
 	readonly #filled: FilledLesson;
+	readonly #richText: RichText;
 
-	constructor(filled: FilledLesson) {
+	constructor(filled: FilledLesson, { pictures }: PicturesField = filled.lesson) {
+		this.#richText = new RichText(this.#tree, { medium: "paper", pictures });
 		this.#filled = filled;
 	}
 
@@ -46,7 +50,11 @@ class PageWriter {
 		const content = [
 			earlier === null
 				? undefined
-				: this.#section("↩", `For those who finished “${earlier.title}”`, this.#block(earlier.question)),
+				: this.#section(
+						"↩",
+						`For those who finished “${earlier.title}”`,
+						new PageWriter(this.#filled, earlier).#block(earlier.question),
+					),
 			...steps.map(({ heading, blocks }, index) => {
 				const valueLines = (this.#filled.valueSentences[index] ?? []).map((sentence) =>
 					this.#line("p", "result", sentence),
@@ -71,7 +79,7 @@ class PageWriter {
 	#closingNotes({ lecture, experiment }: Lesson): Element | undefined {
 		if (lecture === undefined && experiment === undefined) return undefined;
 		const entry = (title: string, markdown: string): Element =>
-			this.#element("p", "", [this.#element("b", "", [title]), " ", ...renderInline(this.#tree, markdown)]);
+			this.#element("p", "", [this.#element("b", "", [title]), " ", ...this.#richText.inline(markdown)]);
 		return this.#element("div", "closing", [
 			lecture &&
 				this.#element("section", "", [
@@ -92,7 +100,7 @@ class PageWriter {
 
 	#ideas({ idea, wrongIdea }: TeacherNotes): Element {
 		const part = (className: string, title: string, markdown: string): Element =>
-			this.#element("section", className, [this.#element("h2", "", [title]), ...renderBlocks(this.#tree, markdown)]);
+			this.#element("section", className, [this.#element("h2", "", [title]), ...this.#richText.blocks(markdown)]);
 		return this.#element("div", "ideas", [
 			part("idea", "The idea", idea),
 			part("wrong-idea", "The usual wrong idea", wrongIdea),
@@ -100,12 +108,24 @@ class PageWriter {
 	}
 
 	#section(badge: string, heading: string, items: readonly Child[]): Element {
-		const title = this.#element("h2", "", [this.#element("b", "", [badge]), " ", ...renderInline(this.#tree, heading)]);
+		const title = this.#element("h2", "", [this.#element("b", "", [badge]), " ", ...this.#richText.inline(heading)]);
 		return this.#element("section", "step", [title, ...items]);
 	}
 
-	/** Empty for blocks that require no answer or action. */
+	/** The page leaves out a step's prose, but keeps what its questions may refer to. */
+	#illustrations(markdown: string): readonly Element[] {
+		return allTokensOf(markdown)
+			.filter(
+				(token) =>
+					token.type === "image" ||
+					(token.type === "formula" && token.isBlock) ||
+					(token.type === "link" && isExternalAddress(token.href)),
+			)
+			.map(({ raw }) => this.#line("p", "", raw));
+	}
+
 	#block(block: LessonBlock): readonly Child[] {
+		if (block.kind === "text" || block.kind === "note") return this.#illustrations(block.text);
 		const questionNodes =
 			"id" in block
 				? [this.#line("p", "question", block.text), ...this.#answer(block), this.#discussionPrompt(block.id)]
@@ -152,7 +172,7 @@ class PageWriter {
 				];
 			case "select":
 				return [
-					...block.hints.slice(0, 1).map((hint) => this.#correctAnswer("p", renderInline(this.#tree, hint))),
+					...block.hints.slice(0, 1).map((hint) => this.#correctAnswer("p", this.#richText.inline(hint))),
 					feedback,
 				];
 			case "task":
@@ -163,7 +183,7 @@ class PageWriter {
 					...(block.levels ?? []).map((level, _, levels) =>
 						this.#element("p", "", [
 							`Level “${level.title}” (${levelShareText(level, levels)}): `,
-							...renderInline(this.#tree, level.text),
+							...this.#richText.inline(level.text),
 						]),
 					),
 					feedback,
@@ -173,7 +193,7 @@ class PageWriter {
 					this.#correctAnswer("p", [
 						this.#quantity(block.solution, block.unit),
 						": ",
-						...renderInline(this.#tree, block.shows),
+						...this.#richText.inline(block.shows),
 					]),
 					feedback,
 				];
@@ -207,7 +227,7 @@ class PageWriter {
 			"options",
 			options.map(({ text: option, feedback, isRight }) => {
 				const line = [
-					...renderInline(this.#tree, option),
+					...this.#richText.inline(option),
 					feedback === "" ? undefined : this.#line("span", "feedback", feedback),
 				];
 				return isRight
@@ -233,11 +253,11 @@ class PageWriter {
 		const prompt = this.#filled.teacher?.discuss?.[question];
 		return prompt === undefined
 			? undefined
-			: this.#element("p", "discuss", [this.#element("b", "", ["Discuss"]), " ", ...renderInline(this.#tree, prompt)]);
+			: this.#element("p", "discuss", [this.#element("b", "", ["Discuss"]), " ", ...this.#richText.inline(prompt)]);
 	}
 
 	#line(name: string, className: string, markdown: string): Element {
-		return this.#element(name, className, renderInline(this.#tree, markdown));
+		return this.#element(name, className, this.#richText.inline(markdown));
 	}
 
 	#element(name: string, className: string, children: readonly Child[]): Element {

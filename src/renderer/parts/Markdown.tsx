@@ -1,9 +1,14 @@
 /**
- * Renders Markdown tokens from `marked` as React elements. Safe for untrusted input: HTML, URLs and images become plain
- * text, unless the caller renders them.
+ * Renders Markdown tokens from `marked` as React elements. Safe for untrusted input: HTML becomes plain text, links lead
+ * only to web and mail addresses, and images come only from `PicturesContext`.
  */
-import { lexer, type MarkedToken, type Token, type Tokens } from "marked";
+import type { MarkedToken, Token, Tokens } from "marked";
 import { Fragment, type ReactElement, type ReactNode, useMemo } from "react";
+import { isExternalAddress, lexMarkdown, type TextToken } from "../../application/lesson/markdown-tokens.ts";
+import { ExternalLink } from "./ExternalLink.tsx";
+import { LessonPicture } from "./LessonPicture.tsx";
+import { MathFormula } from "./MathFormula.tsx";
+import "./markdown.css";
 
 interface MarkdownProps {
 	readonly text: string;
@@ -11,7 +16,7 @@ interface MarkdownProps {
 	readonly code: (text: string, isBlock: boolean) => ReactNode;
 	/** HTML heading level for a top-level Markdown heading. */
 	readonly headingLevel: 2 | 3;
-	/** Optional renderers for plain text, links and images. By default, only the text is shown. */
+	/** Optional renderers for plain text, links and images. Undefined selects the default. */
 	readonly plain?: (text: string) => ReactNode;
 	readonly link?: (text: string, href: string, children: ReactNode) => ReactNode;
 	readonly image?: (text: string, href: string) => ReactNode;
@@ -20,7 +25,7 @@ interface MarkdownProps {
 }
 
 export function Markdown({ text, ...options }: MarkdownProps): ReactElement {
-	const tokens = useMemo(() => lexer(text), [text]);
+	const tokens = useMemo(() => lexMarkdown(text), [text]);
 	return <>{renderTokens(tokens, options)}</>;
 }
 
@@ -31,10 +36,10 @@ const inOrder = (nodes: readonly ReactNode[]): ReactNode =>
 	nodes.map((node, index) => <Fragment key={index}>{node}</Fragment>);
 
 function renderTokens(tokens: readonly Token[] | undefined, options: RenderOptions): ReactNode {
-	return tokens && inOrder(tokens.map((token) => renderToken(token as MarkedToken, options)));
+	return tokens && inOrder(tokens.map((token) => renderToken(token as TextToken, options)));
 }
 
-function renderToken(token: MarkedToken, options: RenderOptions): ReactNode {
+function renderToken(token: TextToken, options: RenderOptions): ReactNode {
 	switch (token.type) {
 		case "heading": {
 			const level = Math.min(6, options.headingLevel + token.depth - 1) as 2 | 3 | 4 | 5 | 6;
@@ -51,6 +56,8 @@ function renderToken(token: MarkedToken, options: RenderOptions): ReactNode {
 			return <blockquote>{renderTokens(token.tokens, options)}</blockquote>;
 		case "code":
 			return options.code(token.text, true);
+		case "formula":
+			return <MathFormula tex={token.tex} isBlock={token.isBlock} />;
 		case "codespan":
 			return options.code(token.text, false);
 		case "strong":
@@ -60,8 +67,14 @@ function renderToken(token: MarkedToken, options: RenderOptions): ReactNode {
 		case "del":
 			return <s>{renderTokens(token.tokens, options)}</s>;
 		case "link": {
-			const children = renderTokens(token.tokens, options);
-			return options.link?.(token.text, token.href, children) ?? children;
+			// A term's button cannot be inside a link.
+			const children = renderTokens(token.tokens, { ...options, plain: (text) => text });
+			const standard = isExternalAddress(token.href) ? (
+				<ExternalLink href={token.href}>{children}</ExternalLink>
+			) : (
+				children
+			);
+			return options.link?.(token.text, token.href, children) ?? standard;
 		}
 		case "br":
 			return <br />;
@@ -74,7 +87,7 @@ function renderToken(token: MarkedToken, options: RenderOptions): ReactNode {
 		case "escape":
 			return token.text;
 		case "image":
-			return options.image?.(token.text, token.href) ?? token.text;
+			return options.image?.(token.text, token.href) ?? <LessonPicture description={token.text} address={token.href} />;
 		case "html":
 			return token.raw;
 		default:

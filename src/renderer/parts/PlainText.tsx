@@ -1,7 +1,8 @@
 /**
  * Renders a lesson's Markdown outside the lesson page. "Plain" means non-interactive: formatting is kept, but links
- * become text and values are not interpolated.
+ * to times become text and values are not interpolated.
  */
+
 import type { ReactElement } from "react";
 import { CodeText } from "./CodeText.tsx";
 import { Markdown } from "./Markdown.tsx";
@@ -12,7 +13,6 @@ export function PlainText({ text }: { readonly text: string }): ReactElement {
 			text={text}
 			headingLevel={3}
 			code={(code, isBlock) => (isBlock ? <CodeText code={code} /> : <code>{code}</code>)}
-			link={(linkText) => linkText}
 		/>
 	);
 }

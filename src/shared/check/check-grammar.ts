@@ -325,6 +325,8 @@ function findSubjectRule(word: string): SubjectRule | undefined {
 	};
 }
 
+export const isCheckSubject = (word: string): boolean => findSubjectRule(word) !== undefined;
+
 interface QuantityParser {
 	readonly expected: string;
 	readonly read: (text: string) => number | undefined;

@@ -104,6 +104,8 @@ export class DirectiveReader {
 	readLabel(example: string): string {
 		const { label, name } = this.directive;
 		if (label.trim() === "") this.report(`expected a text in brackets, such as ::${name}[${example}]`);
+		const isMarkdown = ["show", "chart", "stuck", "remark", "hint"].includes(name);
+		this.textReader.checkText(label, this.directive.at, isMarkdown ? "markdown" : "plain");
 		return this.textReader.readPlainText(label);
 	}
 

@@ -3,15 +3,13 @@
  * block with the line added, or undefined after an error. Pure.
  */
 import { type LessonBlock, remarksOf } from "../lesson.ts";
-import { findPlaceholders } from "../lesson-text.ts";
 import { isTaskBlock } from "../progress.ts";
 import { isNumberPattern } from "../remarks.ts";
 import type { DirectiveReader } from "./directive-reader.ts";
 
 function readText(reader: DirectiveReader, example: string): string {
 	const { directive, source } = reader;
-	for (const { expression, at } of findPlaceholders(directive.label))
-		reader.textReader.validateValue(expression, source.text.indexOf("[", directive.at) + 1 + at);
+	reader.textReader.validateBraces(directive.label, source.text.indexOf("[", directive.at) + 1);
 	return reader.readLabel(example);
 }
 

@@ -1,7 +1,6 @@
 /** Reads the directives that give the student a goal to reach. Each function returns undefined after an error. Pure. */
 import { parseDelayedCommand } from "../delay.ts";
 import type { BlockOf } from "../lesson.ts";
-import { findPlaceholders } from "../lesson-text.ts";
 import { parametersWithValue } from "../parameter-value.ts";
 import { itemTexts } from "./container-parts.ts";
 import { type DirectiveReader, stopCondition } from "./directive-reader.ts";
@@ -48,8 +47,8 @@ export function readTry(reader: DirectiveReader): BlockOf<"try"> | undefined {
 		part === "parameters" ? reader.reportAttribute("parameter", message) : reader.reportSetup(part, message),
 	);
 	if (step === 0) reader.reportAttribute("step", "expected a number above 0");
-	for (const { expression, at } of findPlaceholders(shows))
-		reader.textReader.validateValue(expression, reader.offsetOf("shows") + at);
+	reader.textReader.validateBraces(shows, reader.offsetOf("shows"));
+	reader.textReader.checkText(shows, reader.offsetOf("shows"), "markdown");
 	const parts = reader.readParts();
 	if (parts.text === "") reader.report("expected a question");
 	const condition = reader.readGoalCondition(attributes.condition);

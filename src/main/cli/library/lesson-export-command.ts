@@ -1,11 +1,12 @@
 /** `quorate lessons --format`: exports teacher pages or LMS question banks to a file or standard output. */
 
 import { lessonFormatInfo, lessonFormats } from "../../../application/lesson/lesson-formats.ts";
+import { formatWarnings, type ParsedLesson } from "../../../application/lesson/parse-lesson.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { requireFileType } from "../../files/file-type.ts";
 import { writeOutputFile } from "../../files/output-file.ts";
 import { exportLessons } from "../../lesson-export/export-lessons.ts";
-import { listLessons, parseWithLabs, readLesson } from "../../run/lesson-catalog.ts";
+import { type LessonText, listLessons, parseWithLabs, readLesson } from "../../run/lesson-catalog.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
 import type { LibraryFlag } from "../library-flag.ts";
 import { rejectBinaryOnTerminal, requireNoOverwrite } from "../output-file.ts";
@@ -32,7 +33,7 @@ export async function exportLessonsCommand(
 	const parsed =
 		name === undefined
 			? listLessons("en").lessons.map(({ id }) => readLesson(id))
-			: [parseWithLabs(readLessonArgument(name, flags, terminal))];
+			: [parseAndWarn(readLessonArgument(name, flags, terminal), terminal)];
 	if (parsed.length === 0) throw new QuorateError("usage", "There are no lessons");
 	const bytes = exportLessons(parsed, format);
 	if (out === undefined) terminal.write(bytes);
@@ -41,4 +42,10 @@ export async function exportLessonsCommand(
 		terminal.note(`Saved as ${out}`);
 	}
 	return exitCodes.ok;
+}
+
+function parseAndWarn(text: LessonText, terminal: Terminal): ParsedLesson {
+	const parsed = parseWithLabs(text);
+	for (const warning of formatWarnings(parsed, text.fileName)) terminal.note(warning);
+	return parsed;
 }

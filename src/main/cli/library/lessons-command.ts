@@ -2,6 +2,7 @@
 
 import { isDesign, languageBlocks, programBlocksOf } from "../../../application/lesson/exercise.ts";
 import { lessonFormatInfo, lessonFormats } from "../../../application/lesson/lesson-formats.ts";
+import { formatWarnings } from "../../../application/lesson/parse-lesson.ts";
 import { defaultLessonSeed } from "../../../application/lesson/simulation.ts";
 import { requiredStepCount } from "../../../application/lesson/step-count.ts";
 import { QuorateError } from "../../../shared/errors.ts";
@@ -88,14 +89,17 @@ function checkLesson(name: string, { seeds: seedCount, json, ...flags }: Lessons
 	const findings: (Finding & { readonly seed?: number })[] = [...checkExercises(parsed)];
 	for (const seed of seeds)
 		findings.push(...walkLesson(parsed, { seed, planOf }).map((finding) => ({ ...finding, seed })));
+	const warnings = parsed.warnings.map(({ line, column, message }) => ({ line, column, message }));
 	if (json === true)
-		terminal.line(JSON.stringify({ steps: steps.length, words: parsed.requiredWords, seeds, findings }));
+		terminal.line(JSON.stringify({ steps: steps.length, words: parsed.requiredWords, seeds, findings, warnings }));
 	else {
+		for (const warning of formatWarnings(parsed, text.fileName)) terminal.line(warning);
+		const verdict = warnings.length === 0 ? "PASS" : `PASS with ${pluraliseUngrouped(warnings.length, "warning")}`;
 		for (const { line, message, seed } of findings)
 			terminal.line(`${text.fileName}:${line}: ${message}${seed === undefined ? "" : ` (seed ${seed})`}`);
 		const size = `${pluraliseUngrouped(requiredStepCount(steps), "step")}, ${pluraliseUngrouped(parsed.requiredWords, "word")} before the optional part`;
 		if (findings.length === 0)
-			terminal.line(`PASS: ${size}; every claim is true with ${pluraliseUngrouped(seeds.length, "seed")}`);
+			terminal.line(`${verdict}: ${size}; every claim is true with ${pluraliseUngrouped(seeds.length, "seed")}`);
 		for (const { id, file, levels } of findings.length === 0 ? programBlocksOf(steps).flatMap(languageBlocks) : []) {
 			const solution = parsed.solutions
 				.get(id)

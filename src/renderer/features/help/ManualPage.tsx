@@ -1,7 +1,9 @@
 /** Renders a page of the manual, with its links, pictures and code blocks. */
+
 import { Copy } from "lucide-react";
 import { type MouseEvent, type ReactElement, type ReactNode, useState } from "react";
 import { CodeText } from "../../parts/CodeText.tsx";
+import { ExternalLink } from "../../parts/ExternalLink.tsx";
 import { Markdown } from "../../parts/Markdown.tsx";
 import { strings } from "../../strings.ts";
 import { type Manual, resolveTarget } from "./manual.ts";
@@ -55,29 +57,6 @@ export function ManualPage({ manual, page, onFollow }: ManualPageProps): ReactEl
 				</div>
 			)}
 		/>
-	);
-}
-
-/** The desktop application opens no other window or program, so there a click copies the address. */
-function ExternalLink({ href, children }: { readonly href: string; readonly children: ReactNode }): ReactElement {
-	const [status, setStatus] = useState("");
-	const copyOnDesktop = (event: MouseEvent): void => {
-		if (window.quorate === undefined) return;
-		event.preventDefault();
-		navigator.clipboard.writeText(href).then(
-			() => setStatus(labels.addressCopied),
-			() => setStatus(href),
-		);
-	};
-	return (
-		<>
-			<a href={href} title={href} target="_blank" rel="noreferrer" onClick={copyOnDesktop}>
-				{children}
-			</a>
-			<span className="help-status" role="status">
-				{status}
-			</span>
-		</>
 	);
 }
 

@@ -1,9 +1,12 @@
 /** Renders lesson Markdown with run values, clickable glossary terms, and links to times in the run. */
+
 import { createContext, type KeyboardEvent, type ReactElement, type ReactNode, useContext } from "react";
+import { earlierStepIndex } from "../../../application/lesson/earlier-question.ts";
 import { programBlocksOf } from "../../../application/lesson/exercise.ts";
 import { parseTimeLink } from "../../../application/lesson/lesson-text.ts";
 import type { StepProgress } from "../../../application/lesson/progress.ts";
 import { CodeText } from "../../parts/CodeText.tsx";
+import { PicturesContext } from "../../parts/LessonPicture.tsx";
 import { Markdown } from "../../parts/Markdown.tsx";
 import { strings } from "../../strings.ts";
 import { useLesson, useLessonState } from "./context.ts";
@@ -35,9 +38,12 @@ export function LessonText({ text, blockIndex, isInline = false }: LessonTextPro
 	const explainer = useContext(TermExplainerContext);
 	const lesson = useLesson();
 	const precedingText = useLessonState((state) => textBefore(state.step, blockIndex));
+	const pictures = useLessonState(
+		(state) => (state.step.index === earlierStepIndex ? state.lesson.earlier : state.lesson)?.pictures,
+	);
 	const renderLink = (label: string, href: string): ReactNode => {
 		const atUs = parseTimeLink(href);
-		return atUs === undefined ? label : <TimeLink label={label} atUs={atUs} />;
+		return atUs === undefined ? undefined : <TimeLink label={label} atUs={atUs} />;
 	};
 	// Inline text has no term buttons: in an answer option, a click must select the option.
 	const renderPlain = (part: string): ReactNode =>
@@ -56,7 +62,9 @@ export function LessonText({ text, blockIndex, isInline = false }: LessonTextPro
 			<strong className="lesson-name">{code}</strong>
 		);
 	const markdown = (
-		<Markdown text={interpolated} headingLevel={3} code={renderCode} plain={renderPlain} link={renderLink} />
+		<PicturesContext value={pictures}>
+			<Markdown text={interpolated} headingLevel={3} code={renderCode} plain={renderPlain} link={renderLink} />
+		</PicturesContext>
 	);
 	return isInline ? <span className="lesson-line">{markdown}</span> : <div className="lesson-text">{markdown}</div>;
 }

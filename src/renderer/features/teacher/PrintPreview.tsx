@@ -15,7 +15,10 @@ export function PrintPreview({ html }: { readonly html: string }): ReactElement 
 		const style = new CSSStyleSheet();
 		style.replaceSync(rules);
 		root.adoptedStyleSheets = [style];
-		root.replaceChildren(...new DOMParser().parseFromString(html.replace(styleElement, ""), "text/html").body.children);
+		const markup = html.replace(styleElement, "").replace(/(<m[^<>]*) style="/g, '$1 data-style="');
+		root.replaceChildren(...new DOMParser().parseFromString(markup, "text/html").body.children);
+		for (const element of root.querySelectorAll<MathMLElement>("[data-style]"))
+			element.style.cssText = element.dataset.style ?? "";
 	}, [html]);
 	return <div ref={hostRef} className="paper" />;
 }

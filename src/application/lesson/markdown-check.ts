@@ -1,0 +1,88 @@
+/** Finds the Markdown in a lesson's text that will not be displayed as its author meant it. Pure. */
+import { type Formula, toMathMl } from "./formula.ts";
+import { findPlaceholders, parseTimeLink } from "./lesson-text.ts";
+import { allTokensOf, isExternalAddress, type TextToken } from "./markdown-tokens.ts";
+import { type LoadedPictures, pictureNameOf } from "./pictures.ts";
+
+export interface MarkdownProblem {
+	/** The Markdown that has the problem. */
+	readonly raw: string;
+	readonly message: string;
+}
+
+const formulaAdvice = "write a formula as $`a^2`$, or between a line with ```math and a line with ```";
+const pictureAdvice = "put a PNG, JPEG, GIF, WebP or SVG file beside the lesson, and write ![description](ring.png)";
+const referenceMessage = "footnotes and references are not supported; write a link as [text](https://example.org)";
+
+/** The syntax of other Markdown dialects, and slips that the lexer takes for text. */
+const textRules: readonly (readonly [pattern: RegExp, message: string])[] = [
+	[/\$\$|\$[^\s$](?:[^$\n]*[^\s$])?\$(?!\w)/, `the dollar signs are shown as typed; ${formulaAdvice}`],
+	[/!\[[^\]]*\]/, "this picture is shown as text; write ![description](ring.png), or (<my ring.png>) with spaces"],
+	[
+		/(?<!\S)\[[^[\]]+\]\(/,
+		"this link is shown as text; write [text](https://example.org), without spaces in the address",
+	],
+	[/\[\^\w+\]/, referenceMessage],
+	[/\[![A-Z]+\]/, "this is shown as typed; use :::note for an aside"],
+	[/&#?\w+;/, "this is shown as typed; type the character itself"],
+];
+
+function findPictureProblem(address: string, { pictures, problems }: LoadedPictures): string | undefined {
+	const name = pictureNameOf(address);
+	if (name !== undefined && name in pictures) return undefined;
+	return `this picture cannot be shown: ${problems.get(name ?? "") ?? pictureAdvice}`;
+}
+
+function findFormulaProblem(formula: Formula): string | undefined {
+	const math = toMathMl(formula);
+	if ("problem" in math) return `this formula cannot be shown: ${math.problem}`;
+	const symbols = formula.tex.replace(/\\text\w*\{[^{}]*\}/g, "");
+	const value = findPlaceholders(symbols).find(({ expression }) => /^\w+ [a-z]{2}/.test(expression));
+	return value && `{${value.expression}} is not filled in inside a formula; write it after the formula`;
+}
+
+function findTokenProblem(token: TextToken, pictures: LoadedPictures): string | undefined {
+	switch (token.type) {
+		case "image":
+			return (
+				findPictureProblem(token.href, pictures) ??
+				(token.text.trim() === "" ? "describe the picture in the brackets, for those who cannot see it" : undefined)
+			);
+		case "formula":
+			return findFormulaProblem(token);
+		case "link":
+			if (isExternalAddress(token.href) || parseTimeLink(token.href) !== undefined) return undefined;
+			return "only the text of this link is shown; use an address that begins with https://, or a time such as #6s";
+		case "html":
+			return token.raw.startsWith("</") ? undefined : "HTML is shown to students as typed, even a comment";
+		case "def":
+			return referenceMessage;
+		case "list_item":
+			return token.task ? "a box to tick is shown only in :::choice and :::predict" : undefined;
+		case "escape":
+			return token.text === "(" ? `this is shown as a bracket; ${formulaAdvice}` : undefined;
+		case "code":
+			if (token.lang === "mermaid") return `this diagram is shown as code; ${pictureAdvice}`;
+			return /^math\b/i.test(token.lang ?? "") ? `this is shown as code; ${formulaAdvice}` : undefined;
+		default:
+			return undefined;
+	}
+}
+
+export function checkMarkdown(markdown: string, pictures: LoadedPictures): readonly MarkdownProblem[] {
+	return allTokensOf(markdown).flatMap((token) => {
+		if (token.type === "text" && token.tokens === undefined)
+			return textRules.flatMap(
+				([pattern, message]) => pattern.exec(token.text)?.map((raw) => ({ raw, message })) ?? [],
+			);
+		const message = findTokenProblem(token, pictures);
+		return message === undefined ? [] : [{ raw: token.raw, message }];
+	});
+}
+
+/** For a text that is displayed as typed, such as a title. */
+export function checkPlainText(text: string): readonly MarkdownProblem[] {
+	return allTokensOf(text)
+		.filter(({ type, raw }) => type === "image" || type === "formula" || (type === "link" && raw.startsWith("[")))
+		.map(({ raw }) => ({ raw, message: "a title, summary or button cannot show a picture, formula or link" }));
+}

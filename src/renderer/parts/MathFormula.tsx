@@ -1,0 +1,21 @@
+/** Displays a formula as MathML, or as typed if its TeX is invalid. */
+import { createElement, type ReactElement, type ReactNode, useMemo } from "react";
+import { type Formula, type MathElement, toMathMl } from "../../application/lesson/formula.ts";
+
+function renderNode(node: MathElement | string): ReactNode {
+	if (typeof node === "string") return node;
+	const { style = "", ...attributes } = node.attributes;
+	// The content security policy forbids the style attribute, but not the style object.
+	const ref = (element: MathMLElement | null): void => {
+		if (element?.style !== undefined) element.style.cssText = style;
+	};
+	return createElement(node.name, { ...attributes, ref }, ...node.children.map(renderNode));
+}
+
+export function MathFormula({ tex, isBlock }: Formula): ReactElement {
+	return useMemo(() => {
+		const math = toMathMl({ tex, isBlock });
+		if ("problem" in math) return <code title={math.problem}>{tex}</code>;
+		return <span className={isBlock ? "formula formula-block" : "formula"}>{renderNode(math)}</span>;
+	}, [tex, isBlock]);
+}
