@@ -2,9 +2,11 @@
 import { type ReactElement, useEffect, useRef } from "react";
 import { type LineChart, LineChartPainter } from "./line-chart.ts";
 import { frameScheduler } from "./page-frames.ts";
+import { useTextScale } from "./use-text-scale.ts";
 
 export function LinePlot(chart: LineChart): ReactElement {
 	const containerRef = useRef<HTMLDivElement>(null);
+	const scale = useTextScale();
 	const painterRef = useRef<LineChartPainter | null>(null);
 	useEffect(() => {
 		if (containerRef.current === null) return;
@@ -17,9 +19,9 @@ export function LinePlot(chart: LineChart): ReactElement {
 		};
 	}, []);
 	useEffect(() => {
-		painterRef.current?.setChart(chart);
+		painterRef.current?.setChart({ ...chart, scale });
 		frameScheduler.wake();
-	}, [chart]);
+	}, [chart, scale]);
 	// The height is reserved before the first paint, so that the content below does not move.
-	return <div ref={containerRef} style={{ height: chart.heightPx }} aria-hidden="true" />;
+	return <div ref={containerRef} style={{ height: Math.round(chart.heightPx * scale) }} aria-hidden="true" />;
 }

@@ -5,6 +5,8 @@ import "uplot/dist/uPlot.min.css";
 import { isolatedIndexes } from "../../application/drawing/chart-svg.ts";
 import { decimalSteps } from "../maths/tick-steps.ts";
 import { type ColourName, type Palette, readPalette, withOpacity } from "../state/theme.ts";
+import { measureTextWidth } from "./canvas.ts";
+import { chartFontPx, sansFont } from "./fonts.ts";
 import type { Drawing } from "./frame-scheduler.ts";
 
 export interface Curve {
@@ -39,21 +41,31 @@ export interface LineChart {
 	/** A vertical marker with a dot, e.g. for the selected time. */
 	readonly markX?: number;
 	readonly xRange?: readonly [from: number, to: number];
-	readonly axisPx?: number;
 }
 
+/** All of its sizes are multiplied by `scale`. */
+type ScaledChart = LineChart & { readonly scale: number };
+
+/** The room between a label and the plot, for the tick. */
+const tickPx = 12;
+
 /** Everything that uPlot cannot change without a new plot. */
-const styleKeyOf = ({ curves, axisPx, decimals, xSteps }: LineChart): string =>
-	JSON.stringify([curves.map(({ values: _, ...style }) => style), axisPx, decimals, xSteps]);
+const styleKeyOf = ({ curves, scale, decimals, xSteps }: ScaledChart): string =>
+	JSON.stringify([curves.map(({ values: _, ...style }) => style), scale, decimals, xSteps]);
 
 /** @param current read at each draw, so that one plot can show changing data */
-function plotOptions(current: () => LineChart, palette: Palette): Omit<uPlot.Options, "width" | "height"> {
-	const { curves, axisPx, decimals = 0, xSteps = decimalSteps(0) } = current();
+function plotOptions(current: () => ScaledChart, palette: Palette): Omit<uPlot.Options, "width" | "height"> {
+	const { curves, scale, decimals = 0, xSteps = decimalSteps(0) } = current();
+	const fontPx = Math.round(chartFontPx * scale);
+	const font = `${fontPx}px ${sansFont}`;
+	// The minimum keeps most charts of a column aligned.
+	const widestPx = (labels: readonly string[]): number =>
+		Math.max(3.5 * fontPx, ...labels.map((label) => measureTextWidth(label, font)));
 	const axis = {
-		stroke: palette.soft,
+		stroke: palette.ink,
 		grid: { stroke: withOpacity(palette.line, 0.7), width: 1 },
-		ticks: { stroke: palette.line, width: 1 },
-		font: "12px system-ui, sans-serif",
+		ticks: { stroke: palette.line, width: 1, size: 5 },
+		font,
 	};
 	const drawLimit = (chart: uPlot): void => {
 		const { limit } = current();
@@ -61,7 +73,7 @@ function plotOptions(current: () => LineChart, palette: Palette): Omit<uPlot.Opt
 		const y = chart.valToPos(limit, "y", true);
 		const { ctx, bbox } = chart;
 		ctx.strokeStyle = palette.ink;
-		ctx.lineWidth = 2 * window.devicePixelRatio;
+		ctx.lineWidth = 2 * scale * window.devicePixelRatio;
 		ctx.setLineDash([10, 6]);
 		ctx.beginPath();
 		ctx.moveTo(bbox.left, y);
@@ -74,7 +86,7 @@ function plotOptions(current: () => LineChart, palette: Palette): Omit<uPlot.Opt
 		const { markX } = current();
 		const x = markX === undefined ? Number.NaN : chart.valToPos(markX, "x", true);
 		if (!(x >= bbox.left - 1 && x <= bbox.left + bbox.width + 1)) return;
-		const ratio = window.devicePixelRatio;
+		const ratio = scale * window.devicePixelRatio;
 		ctx.save();
 		ctx.setLineDash([]);
 		ctx.strokeStyle = palette.ink;
@@ -98,23 +110,26 @@ function plotOptions(current: () => LineChart, palette: Palette): Omit<uPlot.Opt
 	return {
 		legend: { show: false },
 		cursor: { show: false },
+		padding: [0.75 * fontPx, 1.75 * fontPx, 0, 0],
 		hooks: { draw: [drawLimit, drawMark] },
 		scales: { x: { time: false, range: xRange }, y: { range: yRange } },
 		axes: [
 			{
 				...axis,
-				size: 32,
+				size: tickPx + 1.25 * fontPx,
+				space: 4 * fontPx,
 				incrs: [...xSteps],
 				values: (_chart, splits, _axis, _space, step) => splits.map((x) => current().xText(x, step)),
 			},
 			{
 				...axis,
-				size: axisPx ?? 68,
+				size: (_chart, labels) => tickPx + Math.ceil(widestPx(labels ?? [])),
+				space: 1.4 * fontPx,
 				incrs: decimalSteps(-decimals),
 				values: (_chart, splits) => splits.map(current().text),
 			},
 		],
-		series: [{}, ...curves.map((curve) => toPlotSeries(curve, palette[curve.colour]))],
+		series: [{}, ...curves.map((curve) => toPlotSeries(curve, palette[curve.colour], scale))],
 	};
 }
 
@@ -123,19 +138,19 @@ function dottedIndexes(plot: uPlot, series: number): number[] | null {
 	return indexes.length === 0 ? null : indexes;
 }
 
-function toPlotSeries({ name, dash, isFilled, isStepped }: Curve, stroke: string): uPlot.Series {
+function toPlotSeries({ name, dash, isFilled, isStepped }: Curve, stroke: string, scale: number): uPlot.Series {
 	// A dashed curve has rings, so that a solid curve's dot at the same place stays visible.
-	const dot = dash === undefined ? { size: 5, fill: stroke } : { size: 9, fill: "transparent" };
+	const dot = dash === undefined ? { size: 6 * scale, fill: stroke } : { size: 11 * scale, fill: "transparent" };
 	const points = { ...dot, width: 1.5, show: false, filter: dottedIndexes };
-	const line: uPlot.Series = { label: name, stroke, width: 2.2, points };
-	if (dash !== undefined) line.dash = [...dash];
+	const line: uPlot.Series = { label: name, stroke, width: 3 * scale, points };
+	if (dash !== undefined) line.dash = dash.map((lengthPx) => lengthPx * scale * window.devicePixelRatio);
 	if (isFilled) line.fill = withOpacity(stroke, 0.16);
 	const stepped = uPlot.paths.stepped;
 	if (isStepped && stepped !== undefined) line.paths = stepped({ align: 1 });
 	return line;
 }
 
-const emptyChart: LineChart = { xs: [], curves: [], text: String, xText: String, heightPx: 0 };
+const emptyChart: ScaledChart = { xs: [], curves: [], text: String, xText: String, heightPx: 0, scale: 1 };
 
 /**
  * Draws a chart at its container's width. Reuses the plot for new data, and defers repaints while it is scrolled out of
@@ -172,7 +187,7 @@ export class LineChartPainter implements Drawing {
 		for (const observer of this.#observers) observer.observe(container);
 	}
 
-	setChart(chart: LineChart): void {
+	setChart(chart: ScaledChart): void {
 		this.#chart = chart;
 		this.#contentKey = null;
 	}
@@ -190,9 +205,9 @@ export class LineChartPainter implements Drawing {
 	}
 
 	paint(): void {
-		const { xs, curves, heightPx } = this.#chart;
+		const { xs, curves, heightPx, scale } = this.#chart;
 		const data = [[...xs], ...curves.map(({ values }) => [...values])] as unknown as uPlot.AlignedData;
-		const size = { width: this.#widthPx, height: heightPx };
+		const size = { width: this.#widthPx, height: Math.round(heightPx * scale) };
 		const palette = readPalette();
 		const styleKey = styleKeyOf(this.#chart);
 		let plot = this.#painted?.plot;

@@ -3,6 +3,7 @@ import { Download } from "lucide-react";
 import { type KeyboardEvent, type MouseEvent, type ReactElement, useEffect, useReducer, useRef } from "react";
 import { rowResult, rowResultLabels, type SweepRow } from "../../../application/batch/sweep-row.ts";
 import { runAt } from "../../../application/batch/sweep-spec.ts";
+import { useTextScale } from "../../drawing/use-text-scale.ts";
 import { useActiveTheme } from "../../drawing/use-theme.ts";
 import { useApp, useRun } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
@@ -37,6 +38,7 @@ export function SweepPlot({ distribution }: { readonly distribution: Distributio
 	const { batches } = app;
 	const { labId, title } = useRun().plan;
 	const theme = useActiveTheme();
+	const scale = useTextScale();
 	const selected = useStore(batches.store, (state) => state.selected);
 	const containerRef = useRef<HTMLDivElement>(null);
 	const plotRef = useRef<StripPlot | null>(null);
@@ -46,11 +48,11 @@ export function SweepPlot({ distribution }: { readonly distribution: Distributio
 	const { layout, rows } = distribution;
 	const axis = isLogarithmic(distribution) ? "logarithmic" : "linear";
 	useEffect(() => {
-		if (containerRef.current === null || !theme || !layout || !axis) return;
+		if (containerRef.current === null || !theme || !scale || !layout || !axis) return;
 		const plot = new StripPlot(containerRef.current, latest.current, onDraw);
 		plotRef.current = plot;
 		return () => plot.destroy();
-	}, [theme, layout, axis]);
+	}, [theme, scale, layout, axis]);
 	useEffect(() => plotRef.current?.update(distribution), [distribution]);
 
 	const select = (index: number): void => batches.store.set({ selected: index });

@@ -9,6 +9,8 @@ import type { RowResult } from "../../../application/batch/sweep-row.ts";
 import { runCount } from "../../../application/batch/sweep-spec.ts";
 import { formatShare } from "../../../application/batch/sweep-summary.ts";
 import { required } from "../../../shared/errors.ts";
+import { chartFontPx, sansFont } from "../../drawing/fonts.ts";
+import { textScale } from "../../state/text-size.ts";
 import { readPalette, withOpacity } from "../../state/theme.ts";
 import { strings } from "../../strings.ts";
 import type { Point } from "../explore/state/run-state.ts";
@@ -32,9 +34,8 @@ const noValueBandPx = 22;
 const paddingRatio = 0.06;
 const noValuePaddingRatio = 0.3;
 const hitRadiusPx = 12;
-const fontPx = 13;
-const charPx = 7.5;
-const lineHeightPx = 20;
+const charPx = 9;
+const lineHeightPx = 24;
 const axisLinesMax = 4;
 /** Up to this many columns have room for a word beside their share of failed runs. */
 const wordedColumnsMax = 5;
@@ -72,9 +73,9 @@ function valueRange(distribution: Distribution): [min: number, max: number] {
 }
 
 /** Round durations, or some of them if all would crowd the axis. */
-function logarithmicTicks(plot: uPlot, _axis: number, min: number, max: number): number[] {
+function logarithmicTicks(plot: uPlot, { min, max }: { min: number; max: number }, scale: number): number[] {
 	const ticks = measureTickSteps("us").filter((us) => us >= min && us <= max);
-	const stride = Math.ceil((ticks.length * lineHeightPx * uPlot.pxRatio) / Math.max(1, plot.bbox.height));
+	const stride = Math.ceil((ticks.length * lineHeightPx * scale * uPlot.pxRatio) / Math.max(1, plot.bbox.height));
 	return ticks.filter((_, position) => position % stride === 0);
 }
 
@@ -92,11 +93,12 @@ export class StripPlot {
 			width: container.clientWidth,
 			height: container.clientHeight,
 		});
+		const scale = textScale();
 		const draw = (plot: uPlot): void => {
-			this.#positions = this.#draw(plot);
+			this.#positions = this.#draw(plot, scale);
 			onDraw();
 		};
-		this.#plot = new uPlot({ ...size(), ...this.#options(), hooks: { draw: [draw] } }, this.#data(), container);
+		this.#plot = new uPlot({ ...size(), ...this.#options(scale), hooks: { draw: [draw] } }, this.#data(), container);
 		this.#resizeObserver = new ResizeObserver(() => this.#plot.setSize(size()));
 		this.#resizeObserver.observe(container);
 	}
@@ -139,8 +141,8 @@ export class StripPlot {
 	async toPng(labTitle: string): Promise<Uint8Array> {
 		const padding: uPlot.Padding = [3.5 * lineHeightPx, lineHeightPx, 2 * lineHeightPx, 0];
 		const picture = await new Promise<uPlot>((resolve) => {
-			const hooks = { drawClear: [enlargeCanvas], draw: [(plot: uPlot) => void this.#draw(plot)], ready: [resolve] };
-			new uPlot({ ...pictureSize, ...this.#options(), padding, hooks }, this.#data());
+			const hooks = { drawClear: [enlargeCanvas], draw: [(plot: uPlot) => void this.#draw(plot, 1)], ready: [resolve] };
+			new uPlot({ ...pictureSize, ...this.#options(1), padding, hooks }, this.#data());
 		});
 		drawCaptions(picture.ctx, this.#distribution, labTitle);
 		const blob = await new Promise<Blob | null>((resolve) => picture.ctx.canvas.toBlob(resolve));
@@ -153,16 +155,16 @@ export class StripPlot {
 		return [[-0.5, this.#distribution.columns.length - 0.5], valueRange(this.#distribution)];
 	}
 
-	#options(): Omit<uPlot.Options, "width" | "height"> {
+	#options(scale: number): Omit<uPlot.Options, "width" | "height"> {
 		const palette = readPalette();
 		const { columns } = this.#distribution;
 		const lines = columns.map((_, combination) => columnLines(this.#distribution, combination));
 		const shareCharsMax = shareLabel(this.#distribution, ">99.9%").length;
-		const labelPx = charPx * Math.max(shareCharsMax, ...lines.flat().map(({ length }) => length));
+		const labelPx = charPx * scale * Math.max(shareCharsMax, ...lines.flat().map(({ length }) => length));
 		const axis = {
-			stroke: palette.soft,
+			stroke: palette.ink,
 			ticks: { stroke: palette.line, width: 1 },
-			font: `${fontPx}px system-ui, sans-serif`,
+			font: `${Math.round(chartFontPx * scale)}px ${sansFont}`,
 		};
 		const isLog = isLogarithmic(this.#distribution);
 		// The padding below the points must not suggest negative counts.
@@ -179,8 +181,8 @@ export class StripPlot {
 					grid: { show: false },
 					label: strings.sweep.axis(this.#distribution.axes.map(({ title }) => title)),
 					labelFont: axis.font,
-					labelSize: lineHeightPx,
-					size: 14 + lineHeightPx * (lines[0]?.length ?? 1),
+					labelSize: lineHeightPx * scale,
+					size: 14 + lineHeightPx * scale * (lines[0]?.length ?? 1),
 					splits: ({ bbox }) => {
 						const labelColumns = labelPx / Math.max(1e-3, bbox.width / uPlot.pxRatio / columns.length);
 						// The first label may reach under the vertical axis, but the last one must end inside the canvas.
@@ -194,14 +196,15 @@ export class StripPlot {
 				{
 					...axis,
 					grid: { stroke: withOpacity(palette.line, 0.7), width: 1 },
-					size: 76,
+					size: 92 * scale,
+					space: 1.25 * lineHeightPx * scale,
 					incrs: () => measureTickSteps(this.#distribution.unit),
 					values: (_, splits, _axis, _space, step) =>
 						splits.map((value) =>
 							isTick(value) ? measureTickText(value, { step, unit: this.#distribution.unit }) : "",
 						),
 					...(isLog && {
-						splits: logarithmicTicks,
+						splits: (plot, _axis, min, max) => logarithmicTicks(plot, { min, max }, scale),
 						filter: (_, splits) => splits,
 						values: (_, splits) => splits.map((us) => measureText(us, "us")),
 					}),
@@ -211,11 +214,12 @@ export class StripPlot {
 	}
 
 	/** @returns x and y of each run, in canvas pixels */
-	#draw(plot: uPlot): Float32Array<ArrayBuffer> {
+	#draw(plot: uPlot, scale: number): Float32Array<ArrayBuffer> {
 		const { layout, values } = this.#distribution;
 		const { seeds } = layout.grid;
 		const { ctx, bbox } = plot;
-		const noValueY = bbox.top + bbox.height - (noValueBandPx / 2) * uPlot.pxRatio;
+		const pxRatio = uPlot.pxRatio * scale;
+		const noValueY = bbox.top + bbox.height - (noValueBandPx / 2) * pxRatio;
 		const positions = new Float32Array(2 * values.length);
 		for (const [index, value] of values.entries()) {
 			positions[2 * index] = plot.valToPos(
@@ -227,18 +231,17 @@ export class StripPlot {
 		}
 		ctx.save();
 		ctx.setLineDash([]);
-		if (values.includes(null)) this.#drawNoValueBand(plot, noValueY);
+		if (values.includes(null)) this.#drawNoValueBand(plot, { y: noValueY, height: noValueBandPx * pxRatio });
 		// Failures go on top, because they are rare and must not be covered.
-		for (const mark of ["passed", "other", "failed"] as const) this.#drawMarks(ctx, mark, positions);
-		this.#drawBoxes(plot);
+		for (const mark of ["passed", "other", "failed"] as const) this.#drawMarks(ctx, mark, positions, pxRatio);
+		this.#drawBoxes(plot, pxRatio);
 		ctx.restore();
 		return positions;
 	}
 
 	/** Each column's count stands above its points. */
-	#drawNoValueBand(plot: uPlot, y: number): void {
+	#drawNoValueBand(plot: uPlot, { y, height }: { y: number; height: number }): void {
 		const { ctx, bbox } = plot;
-		const height = noValueBandPx * uPlot.pxRatio;
 		ctx.fillStyle = readPalette().paper;
 		ctx.fillRect(0, y - height / 2, bbox.left + bbox.width, height);
 		ctx.fillStyle = readPalette().soft;
@@ -258,9 +261,9 @@ export class StripPlot {
 	 * A dot, a cross or a hollow square. Each is drawn once and then copied, which is much faster than thousands of
 	 * paths.
 	 */
-	#drawMarks(ctx: CanvasRenderingContext2D, mark: Mark, positions: Float32Array): void {
+	#drawMarks(ctx: CanvasRenderingContext2D, mark: Mark, positions: Float32Array, pxRatio: number): void {
 		const { results } = this.#distribution;
-		const radius = (results.length > 2_000 ? 2 : 3.5) * uPlot.pxRatio;
+		const radius = (results.length > 2_000 ? 2 : 4.5) * pxRatio;
 		const zoom = ctx.getTransform().a;
 		const sprite = drawSprite(mark, radius * zoom);
 		const size = sprite.width / zoom;
@@ -269,7 +272,7 @@ export class StripPlot {
 			if (markOf(result) === mark) ctx.drawImage(sprite, edgeAt(2 * index), edgeAt(2 * index + 1), size, size);
 	}
 
-	#drawBoxes(plot: uPlot): void {
+	#drawBoxes(plot: uPlot, pxRatio: number): void {
 		const { ctx } = plot;
 		ctx.strokeStyle = readPalette().ink;
 		for (const [combination, { spread }] of this.#distribution.columns.entries()) {
@@ -277,14 +280,14 @@ export class StripPlot {
 			const left = plot.valToPos(combination - 0.42, "x", true);
 			const right = plot.valToPos(combination + 0.42, "x", true);
 			const yOf = (value: number): number => plot.valToPos(value, "y", true);
-			ctx.lineWidth = uPlot.pxRatio;
+			ctx.lineWidth = 1.5 * pxRatio;
 			ctx.strokeRect(
 				left,
 				yOf(spread.upperQuartile),
 				right - left,
 				yOf(spread.lowerQuartile) - yOf(spread.upperQuartile),
 			);
-			ctx.lineWidth = 2 * uPlot.pxRatio;
+			ctx.lineWidth = 3 * pxRatio;
 			ctx.beginPath();
 			ctx.moveTo(left, yOf(spread.median));
 			ctx.lineTo(right, yOf(spread.median));
@@ -312,9 +315,9 @@ function drawCaptions(ctx: CanvasRenderingContext2D, { title, layout, results }:
 	ctx.textAlign = "center";
 	ctx.textBaseline = "middle";
 	ctx.fillStyle = ink;
-	ctx.font = `bold ${1.25 * fontPx}px system-ui, sans-serif`;
+	ctx.font = `bold ${1.25 * chartFontPx}px ${sansFont}`;
 	ctx.fillText(title, width / 2, lineHeightPx, width);
-	ctx.font = `${fontPx}px system-ui, sans-serif`;
+	ctx.font = `${chartFontPx}px ${sansFont}`;
 	ctx.fillText(plotSource(labTitle, layout.grid.seeds) + scope, width / 2, 2.25 * lineHeightPx, width);
 	const entries = [
 		[`● ${legend.passed}`, good],

@@ -41,7 +41,7 @@ export function CurveLegend({ curves }: { readonly curves: readonly Curve[] }): 
 		<>
 			{curves.map(({ name, colour, dash }) => (
 				<span key={name} className="key">
-					<svg width="26" height="8" aria-hidden="true">
+					<svg width="1.75em" height="0.5em" viewBox="0 0 26 8" aria-hidden="true">
 						<path d="M0 4h26" stroke={`var(--${colour})`} strokeWidth="3" strokeDasharray={dash?.join(" ")} />
 					</svg>
 					{name}

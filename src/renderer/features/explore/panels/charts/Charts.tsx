@@ -15,7 +15,8 @@ import { chartRows, type RunChart } from "./run-charts.ts";
 import { useSeries } from "./use-series.ts";
 
 const labels = strings.charts;
-const chartHeightPx = 150;
+/** The lower one fits the drawer together with its title and its time axis. */
+const chartHeightsPx = { drawer: 120, full: 220 };
 
 const hasValues = ({ curves }: Pick<RunChart, "curves">): boolean =>
 	curves.some(({ values }) => values.some((value) => value !== null));
@@ -78,6 +79,7 @@ interface ChartProps {
 
 function Chart({ chart: { title, note: _, ...chart }, name, markUs }: ChartProps): ReactElement {
 	const { xs, curves, text } = chart;
+	const isFull = useRunState((state) => state.isDrawerFull) || name !== undefined;
 	return (
 		<div>
 			{name !== undefined && <h4>{name}</h4>}
@@ -87,7 +89,7 @@ function Chart({ chart: { title, note: _, ...chart }, name, markUs }: ChartProps
 					{...(markUs === undefined ? {} : { markX: markUs })}
 					xText={tickLabel}
 					xSteps={tickStepsUs}
-					heightPx={chartHeightPx}
+					heightPx={isFull ? chartHeightsPx.full : chartHeightsPx.drawer}
 				/>
 			) : (
 				<p className="soft">{labels.noValues}</p>
