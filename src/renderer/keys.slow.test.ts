@@ -76,7 +76,12 @@ function press(
 ): KeyResult {
 	const calls: string[] = [];
 	const state = { selection, speed: 1, picked: new Set([0]), shown, cursorUs: null, run: { virtualUs: 5 } };
-	const parts = { commands: spyOn(calls, {}), selection: spyOn(calls, {}), panels: spyOn(calls, {}) };
+	const parts = {
+		commands: spyOn(calls, {}),
+		selection: spyOn(calls, {}),
+		panels: spyOn(calls, {}),
+		turningPoints: spyOn(calls, {}),
+	};
 	const run = spyOn(calls, { state, plan, ...parts });
 	const app = spyOn(calls, {
 		beside: spyOn(calls, {}),
@@ -104,7 +109,12 @@ function press(
 const node = { kind: "node", node: 0 } as const;
 const link = { kind: "link", link: 0 } as const;
 
-const browserKeyNames: { readonly [shown: string]: string } = { Space: " ", Esc: "Escape" };
+const browserKeyNames: { readonly [shown: string]: string } = {
+	Space: " ",
+	Esc: "Escape",
+	PgDn: "PageDown",
+	PgUp: "PageUp",
+};
 
 const listedShortcuts: readonly string[] = windowActions.flatMap((action) => ("keys" in action ? action.keys : []));
 

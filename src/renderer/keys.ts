@@ -5,9 +5,15 @@
 import { type WindowActionId, windowActions } from "../application/contract/window-actions.ts";
 import type { AppController } from "./app/app-controller.ts";
 import { runWindowAction } from "./features/explore/actions/window-actions.ts";
+import { pageDirections, pageStepOf } from "./parts/page-keys.ts";
 
 /** Shortcut labels that differ from `KeyboardEvent.key`. */
-const eventKeyByLabel: { readonly [shown: string]: string } = { Space: " ", Esc: "Escape" };
+const eventKeyByLabel: { readonly [shown: string]: string } = {
+	Space: " ",
+	Esc: "Escape",
+	PgDn: "PageDown",
+	PgUp: "PageUp",
+};
 
 const ctrlPrefix = "Ctrl ";
 
@@ -43,8 +49,19 @@ function movesSlider(target: EventTarget | null, key: string): boolean {
 	return target instanceof HTMLInputElement && target.type === "range" && sliderKeys.includes(key);
 }
 
+/** A clicker cannot move the focus, so its keys also work in fields, and in the Overview, which follows the time. */
+function onPageKey(app: AppController, event: KeyboardEvent): void {
+	const action = actionByKey.get(event.key);
+	if (action === undefined || event.repeat || pageStepOf(event, ".overview, .overview *") === null) return;
+	if (runWindowAction(app, action)) event.preventDefault();
+}
+
 export function onWindowKey(app: AppController, event: KeyboardEvent): void {
 	const { key } = event;
+	if (key in pageDirections) {
+		onPageKey(app, event);
+		return;
+	}
 	// CodeMirror is in a shadow root, which hides the real target.
 	const target = event.composedPath()[0] ?? null;
 	// Help also opens from a dialog and from a text field.

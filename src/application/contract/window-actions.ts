@@ -36,6 +36,8 @@ export const windowActions = [
 	{ id: "stepEvent", text: "Next event", group: "time", keys: ["."], needsRun: true },
 	{ id: "stepBack", text: "Step back", group: "time", keys: [","], needsRun: true },
 	{ id: "stepMessage", text: "Next delivery", group: "time", keys: ["m"], needsRun: true },
+	{ id: "nextTurningPoint", text: "Next turning point", group: "time", keys: ["PgDn"], needsRun: true },
+	{ id: "previousTurningPoint", text: "Previous turning point", group: "time", keys: ["PgUp"], needsRun: true },
 	{ id: "toStart", text: "Go to start", group: "time", keys: ["Home"], needsRun: true },
 	{ id: "toEnd", text: "Go to live, or to the end", group: "time", keys: ["End"], needsRun: true },
 	{ id: "faster", text: "Faster", group: "time", keys: [">"], needsRun: true },
@@ -155,7 +157,6 @@ export type MenuActionId = Extract<(typeof windowActions)[number], { readonly me
 export const listKeys: readonly Omit<WindowActionEntry, "id">[] = [
 	{ text: "Show all actions", group: "selection", keys: ["⇧F10"] },
 	{ text: "Move in lists and drawings", group: "lists", keys: ["↑", "↓", "←", "→"] },
-	{ text: "Page up or down in events and lanes", group: "lists", keys: ["PgUp", "PgDn"] },
 	{ text: "With an arrow key: move a lane", group: "lists", keys: ["Alt"] },
 	{ text: "Inspect, or apply the tool", group: "lists", keys: ["Enter"] },
 	{ text: "Zoom the topology or the timeline", group: "lists", keys: ["+", "−"] },

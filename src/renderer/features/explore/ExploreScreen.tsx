@@ -11,6 +11,7 @@ import { RunStage } from "./frame/RunStage.tsx";
 import { SidePanel } from "./frame/SidePanel.tsx";
 import { PlaybackControls } from "./PlaybackControls.tsx";
 import type { RunController } from "./state/run-controller.ts";
+import { shownUs } from "./state/run-state.ts";
 
 export function ExploreScreen({ run }: { readonly run: RunController }): ReactElement {
 	const comparison = useStore(useApp().store, (state) => state.beside);
@@ -32,11 +33,23 @@ export function ExploreScreen({ run }: { readonly run: RunController }): ReactEl
 				</main>
 				{comparison === null && <SidePanel />}
 				<div className="lab-notices">
+					<TurningPointCaption run={run} />
 					<NoticeRows />
 					{comparison === null && <NoteLine />}
 				</div>
 				<PlaybackControls />
 			</div>
 		</RunContext>
+	);
+}
+
+/** Says what the user has stepped to, because the Overview may be closed or folded. */
+function TurningPointCaption({ run }: { readonly run: RunController }): ReactElement {
+	const { atUs, text } = useStore(run.turningPoints.caption, (caption) => caption);
+	const isCurrent = useStore(run.store, (state) => shownUs(state) === atUs);
+	return (
+		<p className="turning-point-caption" aria-live="polite">
+			{isCurrent && text}
+		</p>
 	);
 }

@@ -116,6 +116,8 @@ function GoToItems(): ReactElement {
 				<MenuItem label={labels.toEnd} onSelect={() => void run.goTo(run.state.run.untilUs)} />
 			)}
 			<WindowActionItem id="stepMessage" />
+			<WindowActionItem id="nextTurningPoint" />
+			<WindowActionItem id="previousTurningPoint" />
 			{hasEndedEarly && <MenuItem label={strings.run.continue} onSelect={() => void run.commands.resume()} />}
 			{isLive && <RunUntilItems />}
 		</>

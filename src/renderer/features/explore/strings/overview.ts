@@ -60,6 +60,8 @@ export const overviewStrings = {
 			earlier: "Earlier events",
 			tones,
 			loading: "Reading the run…",
+			at: (time: string, texts: readonly string[]) => `At ${time}, ${texts.join("; ")}.`,
+			noMoreUntil: (time: string) => `There are no more turning points up to ${time}.`,
 			noneUntil: (time: string) => `Reading the run… Nothing up to ${time}.`,
 			noFaults: "No faults yet. Select Crash, Cut or Partition to cause one.",
 			none: "Nothing yet. Faults and their effects appear here as the run plays.",

@@ -248,6 +248,8 @@ function onDiagramKey(
 		}
 		case "PageUp":
 		case "PageDown":
+			// With no lanes left in that direction, the key steps through the run.
+			if (diagram.lanes.offscreen[event.key === "PageUp" ? "above" : "below"] === 0) return;
 			diagram.lanes.page(event.key === "PageUp" ? -1 : 1);
 			break;
 		case "ArrowUp":

@@ -95,7 +95,8 @@ export function handleKey(view: TopologyView, { key, shiftKey, ctrlKey, metaKey,
 	const zoomRatio = ctrlKey || metaKey ? undefined : zoomRatios[key];
 	const target = selectedTarget(view);
 	if (direction !== undefined) move(view, direction);
-	else if (key === "PageDown" || key === "PageUp") stepAim(view, key === "PageDown" ? 1 : -1);
+	else if ((key === "PageDown" || key === "PageUp") && view.run.selection.tool.kind !== "select")
+		stepAim(view, key === "PageDown" ? 1 : -1);
 	else if (zoomRatio !== undefined) view.graph.zoomBy(zoomRatio);
 	// The Enter that armed a tool may still be held down.
 	else if (key === "Enter" && !repeat) activate(view, shiftKey);
