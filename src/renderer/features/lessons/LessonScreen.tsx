@@ -21,7 +21,7 @@ import type { LessonController } from "./state/lesson-controller.ts";
 import { displayedRunPoint, visibleProgram } from "./state/step-view.ts";
 import { TimeBar } from "./TimeBar.tsx";
 import { type Term, Terms } from "./terms.ts";
-import { ClassQuestion } from "./walkthrough/WalkQuestion.tsx";
+import { useClicker } from "./use-clicker.ts";
 import { WalkBar } from "./walkthrough/WalkthroughText.tsx";
 import "./lesson.css";
 import "./program.css";
@@ -39,6 +39,7 @@ export function LessonScreen({ lesson }: { readonly lesson: LessonController }):
 		window.addEventListener("focus", refresh);
 		return () => window.removeEventListener("focus", refresh);
 	}, [lesson]);
+	useClicker(lesson);
 	return (
 		<LessonContext value={lesson}>
 			<TermExplainerContext value={termExplainer}>
@@ -53,7 +54,6 @@ function Page(): ReactElement {
 	const lesson = useLessonState((state) => state.lesson);
 	const isOnSummary = useLessonState((state) => state.isOnSummary);
 	const isAssigned = useLessonState((state) => state.isAssigned);
-	const classPage = useLessonState((state) => state.classPage);
 	const canExplore = useLessonState(
 		(state) => state.work.isDone && state.run !== null && state.activity !== "running" && !wouldRevealAnswer(state),
 	);
@@ -66,7 +66,6 @@ function Page(): ReactElement {
 				back={{ label: isAssigned ? strings.assignment.back : labels.all, onClick: () => app.lessons.leave() }}
 				title={title}
 			>
-				{classPage !== null && !isOnSummary && program === undefined && <ClassPageButton />}
 				{canExplore && (
 					<button type="button" className="button" onClick={() => void app.lessons.explore()}>
 						<Wrench aria-hidden="true" /> {labels.explore}
@@ -93,17 +92,15 @@ function Page(): ReactElement {
 
 function StepAndStage(): ReactElement {
 	const pageRef = useKeptFocus();
-	const classPage = useLessonState((state) => state.classPage);
+	const isClassView = useLessonState((state) => state.isClassView);
 	const walk = useLessonState((state) => state.walk);
 	const isTextOnly = useLessonState((state) => displayedRunPoint(state, state.step) === null);
-	const layoutClass = classPage !== null ? `is-class shows-${classPage}` : isTextOnly ? "is-alone" : "";
-	const hasStage = classPage !== "text" && !isTextOnly;
+	const layoutClass = `${isClassView ? "is-class" : ""} ${isTextOnly ? "is-alone" : ""}`;
 	return (
 		<main ref={pageRef} className={`lesson ${layoutClass}`} tabIndex={-1}>
 			<Step />
-			{hasStage && <Stage />}
-			{classPage === "drawing" && walk !== null && <ClassQuestion walk={walk} />}
-			{hasStage && (walk === null ? <TimeBar /> : <WalkBar walk={walk} />)}
+			{!isTextOnly && <Stage />}
+			{!isTextOnly && (walk === null ? <TimeBar /> : <WalkBar walk={walk} />)}
 		</main>
 	);
 }
@@ -119,23 +116,12 @@ function SaveWarning(): ReactElement | null {
 	);
 }
 
-/** Switches the class view between text and drawing. */
-function ClassPageButton(): ReactElement {
-	const lesson = useLesson();
-	const isText = useLessonState((state) => state.classPage === "text");
-	return (
-		<button type="button" className="button" onClick={() => lesson.classView.showPage(isText ? "drawing" : "text")}>
-			{isText ? labels.class.drawing : labels.class.text}
-		</button>
-	);
-}
-
 function MoreMenu(): ReactElement {
 	const app = useApp();
 	const lesson = useLesson();
 	const isLocked = useLessonState(wouldRevealAnswer);
 	const hasRun = useLessonState(({ run, activity }) => run !== null && activity === "idle");
-	const isClassView = useLessonState((state) => state.classPage !== null);
+	const isClassView = useLessonState((state) => state.isClassView);
 	const canExplore = !isLocked && hasRun;
 	return (
 		<Menu.Root modal={false}>

@@ -2,10 +2,7 @@
 import { ChevronDown, ChevronUp } from "lucide-react";
 import { type ReactElement, useEffect, useRef, useState } from "react";
 import { strings } from "../../strings.ts";
-import { scrollerOf } from "./text-scroll.ts";
-
-/** A click scrolls by less than a full page, so that the lines under the buttons are not skipped. */
-const pageRatio = 0.75;
+import { scrollByPage, scrollerOf } from "./text-scroll.ts";
 
 /** Must be the first (`above`) or last (`below`) element of the scrolled content. */
 export function MoreText({ side }: { readonly side: "above" | "below" }): ReactElement {
@@ -22,10 +19,7 @@ export function MoreText({ side }: { readonly side: "above" | "below" }): ReactE
 		observer.observe(edge);
 		return () => observer.disconnect();
 	}, []);
-	const scroll = (button: Element): void => {
-		const scroller = scrollerOf(button);
-		scroller.scrollBy({ top: scroller.clientHeight * (side === "above" ? -pageRatio : pageRatio) });
-	};
+	const scroll = (button: Element): void => scrollByPage(scrollerOf(button), side === "above" ? -1 : 1);
 	const Icon = side === "above" ? ChevronUp : ChevronDown;
 	return (
 		<>

@@ -20,7 +20,6 @@ import { neutralHeading } from "./neutral-heading.ts";
 import { chartOfStartingRun, drawnPoint, isDescribed, type ShownBlock, shownBlocks } from "./shown-blocks.ts";
 import { canIssueCommands } from "./state/lesson-state.ts";
 import { TimelineFigure } from "./TimelineFigure.tsx";
-import { taskFeedback } from "./task-feedback.ts";
 import { useDrawnRun } from "./use-drawn-run.ts";
 import { WalkthroughStage } from "./walkthrough/WalkthroughStage.tsx";
 
@@ -98,18 +97,8 @@ function Drawings({ run }: { readonly run: RunController }): ReactElement {
 				/>
 			))}
 			{acceptsCommands && <ActionBar run={run} />}
-			<ClassSelectionFeedback />
 		</>
 	);
-}
-
-/** The class view hides the task while it shows the drawing, so it repeats the response to a click here. */
-function ClassSelectionFeedback(): ReactElement | null {
-	const feedback = useLessonState((state) => {
-		const openBlock = findOpenBlock(state.step);
-		return state.classPage === "drawing" && openBlock?.block.kind === "select" ? taskFeedback(state, openBlock) : "";
-	});
-	return feedback === "" ? null : <p role="status">{feedback}</p>;
 }
 
 /**

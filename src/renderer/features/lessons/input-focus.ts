@@ -1,6 +1,5 @@
 /** Moves the keyboard focus within the lesson page: to the input that the step waits for, and back to a node. */
 import { type RefObject, useEffect, useRef } from "react";
-import { flushSync } from "react-dom";
 import { findOpenBlock } from "../../../application/lesson/progress.ts";
 import { isFocusLost } from "../../parts/focus.ts";
 import type { LessonController } from "./state/lesson-controller.ts";
@@ -26,7 +25,6 @@ export function revealInput(lesson: LessonController): void {
 		return;
 	}
 	const isInDrawing = kind === "select" || kind === "task" || kind === "wait";
-	flushSync(() => lesson.classView.showPage(isInDrawing ? "drawing" : "text"));
 	const question = document.querySelector(".is-asking");
 	if (question === null) return;
 	showFrom(question);

@@ -216,8 +216,6 @@ export const lessonStrings = {
 			discuss: "Discuss",
 			discussHint: "Talk to your neighbour for two minutes. Then vote again.",
 			voteAgain: "Vote again",
-			drawing: "Show the drawing",
-			text: "Show the text",
 		},
 	},
 } as const;

@@ -18,6 +18,13 @@ export function showFrom(block: Element): void {
 	scroller.scrollTop += block.getBoundingClientRect().top - scroller.getBoundingClientRect().top - marginPx;
 }
 
+/** Less than a full page, so that the lines under "More above" and "More below" are not skipped. */
+const pageRatio = 0.75;
+
+export function scrollByPage(scroller: Element, direction: 1 | -1): void {
+	scroller.scrollBy({ top: scroller.clientHeight * pageRatio * direction });
+}
+
 /** The position last shown in each scroll container. It outlasts the text, which a walkthrough replaces for a while. */
 const shownPositions = new WeakMap<Element, { readonly stepIndex: number; readonly openIndex: number }>();
 
@@ -53,9 +60,12 @@ export function useFollowedText(step: StepProgress): RefObject<HTMLDivElement | 
 /** The open question is the last displayed block, and grows at its end. @returns a function that stops following */
 function followQuestion(question: Element, scroller: Element): () => void {
 	let heightPx = question.clientHeight;
+	let widthPx = scroller.getBoundingClientRect().width;
 	const observer = new ResizeObserver(() => {
-		// The class view hides the text while it shows the drawing.
-		if (heightPx > 0 && question.clientHeight > heightPx) scroller.scrollTop = scroller.scrollHeight;
+		// A new layout, such as the class view, also changes the height, but adds nothing to read.
+		const { width } = scroller.getBoundingClientRect();
+		if (width === widthPx && question.clientHeight > heightPx) scroller.scrollTop = scroller.scrollHeight;
+		widthPx = width;
 		heightPx = question.clientHeight;
 	});
 	observer.observe(question);

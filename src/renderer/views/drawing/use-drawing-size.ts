@@ -6,7 +6,7 @@ import type { Size } from "../../../application/drawing/boxes.ts";
 const baseSize: Size = { width: 760, height: 400 };
 const zoomMax = 1.5;
 
-export function useDrawingSize(containerRef: RefObject<Element | null>): Size | null {
+export function useDrawingSize(containerRef: RefObject<Element | null>, zoomMin = 1): Size | null {
 	const [size, setSize] = useState<Size | null>(null);
 	useEffect(() => {
 		const element = containerRef.current;
@@ -16,7 +16,7 @@ export function useDrawingSize(containerRef: RefObject<Element | null>): Size | 
 			const pxPerUnit = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
 			const zoom = Math.min(
 				zoomMax,
-				Math.max(1, Math.min(width / pxPerUnit / baseSize.width, height / pxPerUnit / baseSize.height)),
+				Math.max(zoomMin, Math.min(width / pxPerUnit / baseSize.width, height / pxPerUnit / baseSize.height)),
 			);
 			if (width > 0 && height > 0)
 				setSize({ width: Math.round(width / pxPerUnit / zoom), height: Math.round(height / pxPerUnit / zoom) });
@@ -24,6 +24,6 @@ export function useDrawingSize(containerRef: RefObject<Element | null>): Size | 
 		const observer = new ResizeObserver(measure);
 		observer.observe(element);
 		return () => observer.disconnect();
-	}, [containerRef]);
+	}, [containerRef, zoomMin]);
 	return size;
 }

@@ -20,7 +20,7 @@ export function Options({ block: question, progress, index }: BlockProps<"predic
 	const state = useLessonState((lessonState) => lessonState);
 	const { isAssigned } = state;
 	const answer = currentInput(state, progress);
-	const isClassView = state.classPage !== null;
+	const { isClassView } = state;
 	// A prediction is final as soon as its run plays.
 	const isClosed =
 		progress.status !== "open" ||

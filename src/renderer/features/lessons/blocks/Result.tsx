@@ -13,7 +13,7 @@ export function Result({ block, index }: { readonly block: BlockOf<"result">; re
 	const prediction = useLessonState(({ progress }) =>
 		progress.flatMap(({ blocks }) => blocks).find(({ key }) => key === block.of),
 	);
-	const hasClassVotes = useLessonState(({ classPage, work }) => classPage !== null && work.votes.has(block.of));
+	const hasClassVotes = useLessonState(({ isClassView, work }) => isClassView && work.votes.has(block.of));
 	const question = prediction?.block.kind === "predict" ? prediction.block : undefined;
 	const option = question?.options[prediction?.answer?.chosen[0] ?? -1];
 	const isAssigned = useLessonState((state) => state.isAssigned);

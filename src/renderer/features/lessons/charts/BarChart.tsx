@@ -12,6 +12,7 @@ import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { useDrawingSize } from "../../../views/drawing/use-drawing-size.ts";
 import type { RunController } from "../../explore/state/run-controller.ts";
+import { useLessonState } from "../context.ts";
 import { useSharedAxisMax } from "./ChartScale.tsx";
 import { axisMax, type ChartSpan, countAxisMax, drawnSeries, stack } from "./chart-bars.ts";
 import { EmptyChart } from "./EmptyChart.tsx";
@@ -30,6 +31,7 @@ const isNearEnd = (atUs: number, { toUs }: ChartSpan): boolean => atUs > toUs * 
 const margin = { left: 70, right: 14, bottom: 30 };
 /** Height of a label row above the bars. */
 const lineHeight = 24;
+const classZoom = 1.3;
 
 function formatValue(value: number, unit: Unit): string {
 	if (unit === "ratio") return `${Math.round(value * 100)}%`;
@@ -49,7 +51,9 @@ export function BarChart({
 	readonly legendList: HTMLElement | null;
 }): ReactElement {
 	const containerRef = useRef<HTMLDivElement>(null);
-	const size = useDrawingSize(containerRef);
+	// Two compared charts have no room for larger labels.
+	const zoomMin = useLessonState(({ isClassView, compared }) => (isClassView && compared === null ? classZoom : 1));
+	const size = useDrawingSize(containerRef, zoomMin);
 	const data = useChartData(run, series);
 	const seriesNames = series.map(({ label }) => label);
 	return (

@@ -64,13 +64,3 @@ export function WalkResponse({
 		</div>
 	);
 }
-
-/** Below the drawing of the class view, which has no text column. It keeps its place, so that no node moves. */
-export function ClassQuestion({ walk }: { readonly walk: Walk }): ReactElement | null {
-	if (walk.questions.every((question) => question === null)) return null;
-	return (
-		<div className="walk-class-question">
-			{walk.isAsking ? <WalkQuestion walk={walk} /> : <WalkResponse walk={walk} position={walk.index} />}
-		</div>
-	);
-}

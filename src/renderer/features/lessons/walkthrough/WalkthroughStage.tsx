@@ -11,7 +11,6 @@ import { listNodes } from "../../../views/drawing/node-models.ts";
 import { useViewProps } from "../../../views/drawing/use-view-props.ts";
 import { captionsByName } from "../../../views/registry.ts";
 import type { RunController } from "../../explore/state/run-controller.ts";
-import { useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";
 import { hasOwnDrawing, LessonView } from "../LessonView.tsx";
 import type { Walk } from "../state/walk.ts";
@@ -31,7 +30,6 @@ interface WalkProps {
 export function WalkthroughStage({ run, walk }: WalkProps): ReactElement {
 	const { block, moments, index } = walk;
 	const [legendList, setLegendList] = useState<HTMLElement | null>(null);
-	const isClassView = useLessonState((state) => state.classPage !== null);
 	const hide = useMemo(
 		() => (block.drawsOnlyInvolved ? uninvolvedNames(run.plan, moments) : block.hide),
 		[run, block, moments],
@@ -47,7 +45,7 @@ export function WalkthroughStage({ run, walk }: WalkProps): ReactElement {
 	const scene = { arrows: block.hasTimeline ? arrows.filter(({ isEarlier }) => !isEarlier) : arrows, tags };
 	return (
 		<>
-			<header className={isClassView ? "stage-head walk-head" : "hidden-visually"} aria-live="polite">
+			<header className="hidden-visually" aria-live="polite">
 				<h3>
 					<LessonText text={walk.sentences[index] ?? ""} blockIndex={0} isInline />
 				</h3>
