@@ -34,6 +34,7 @@ import { RunSelection } from "./run-selection.ts";
 import { initialRunState, type Point, type RunState, shownUs } from "./run-state.ts";
 import { SnapshotFeed } from "./snapshot-feed.ts";
 import type { Throttle } from "./throttle.ts";
+import { TurningPointStepper } from "./turning-point-stepper.ts";
 
 const linesMax = 500;
 /** The read progress is hidden after this long without an update. */
@@ -68,6 +69,7 @@ export class RunController {
 	readonly programNodes: readonly number[];
 	readonly programSteps: ProgramStepFeed = new ProgramStepFeed(this);
 	readonly stepper: ProgramStepper = new ProgramStepper(this);
+	readonly turningPoints: TurningPointStepper = new TurningPointStepper(this);
 	/** Set while the run is compared with another. */
 	sharedRange: SharedRange | null = null;
 	readonly #host: RunHost;

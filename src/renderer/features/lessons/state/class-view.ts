@@ -1,7 +1,6 @@
 /**
- * Controls the class view, a mode in which a teacher presents a lesson on a projector. It displays either the step's
- * text or its drawing, and lets the teacher record show-of-hands votes on a question, before and after a class
- * discussion.
+ * Controls the class view, a mode in which a teacher presents a lesson on a projector. It has larger type, and lets
+ * the teacher record show-of-hands votes on a question, before and after a class discussion.
  */
 import type { ActionLog } from "../../../../application/lesson/action-log.ts";
 import type { Store } from "../../../state/store.ts";
@@ -17,14 +16,8 @@ export class ClassView {
 		this.#appendToLog = appendToLog;
 	}
 
-	/** Turns the class view on (starting with the text) or off. */
 	toggle(): void {
-		this.#store.set({ classPage: this.#store.get().classPage === null ? "text" : null });
-	}
-
-	/** Displays the step's text or its drawing. Has no effect while the class view is off. */
-	showPage(classPage: "text" | "drawing"): void {
-		if (this.#store.get().classPage !== null) this.#store.set({ classPage });
+		this.#store.set({ isClassView: !this.#store.get().isClassView });
 	}
 
 	/** Marks a question as discussed, which opens its second round of voting. */

@@ -91,8 +91,6 @@ const codeStatuses = ({ lesson, work }: LessonState): string =>
 		.map((block) => codeStatus(lesson, block, work.blocks.get(block.id)))
 		.join();
 
-const isAtDeadEnd = (step: StepProgress): boolean => findOpenBlock(step)?.deadEnd != null;
-
 const pageIdentity = ({ step, isOnSummary }: LessonState): string =>
 	`${step.index} ${isOnSummary} ${findOpenBlock(step)?.key}`;
 
@@ -169,7 +167,7 @@ export class LessonController {
 			shownHintCount: 0,
 			canShowSolution: false,
 			pace: "normal",
-			classPage: null,
+			isClassView: false,
 			discussed: new Set(),
 		};
 		return new LessonController(host, state, { journal, logStore, simulation });
@@ -290,12 +288,10 @@ export class LessonController {
 		await this.player.show(block.isOfComparedRun ? "compared" : "run", walked, { maySeek: true });
 		this.store.set({ walk: beginWalk({ ...resolved, key, block }) });
 		this.player.showWalk();
-		this.classView.showPage("drawing");
 	}
 
 	async #closeWalk(key: string): Promise<void> {
 		await this.#apply(findOpenBlock(this.state.step)?.key === key ? [{ kind: "run", block: key }] : []);
-		this.classView.showPage("text");
 	}
 
 	/** Leaves the summary for the optional step that follows. */
@@ -479,7 +475,6 @@ export class LessonController {
 			!previousState.isAssigned &&
 			(previousState.isOnSummary || actions.at(-1)?.kind === "finish");
 		const animation = animatedBlock === undefined ? null : chooseAnimation(animatedBlock, progress);
-		if (animation !== null) this.classView.showPage("drawing");
 		const [values] = await Promise.all([
 			this.#simulation.run(queryStepValues(previousState.lesson, step)),
 			// A failed animation must not block the student's progress.
@@ -490,9 +485,6 @@ export class LessonController {
 						.catch((error: unknown) => this.#reportError(error)),
 		]);
 		this.store.set({ progress, step, isOnSummary, values, missedClick: null, walk: null });
-		const hasNewDeadEnd = isAtDeadEnd(step) && !isAtDeadEnd(previousState.step);
-		if (navigation !== undefined || animatedBlock?.block.kind === "try" || hasNewDeadEnd)
-			this.classView.showPage("text");
 		await this.#updateView();
 	}
 

@@ -64,11 +64,8 @@ export interface LessonState extends LessonCase {
 	/** The student may reveal the open task's solution, because all hints have been shown. */
 	readonly canShowSolution: boolean;
 	readonly pace: Pace;
-	/**
-	 * In the class view (projector mode), whether the step's text or its drawing is displayed. Null while that mode is
-	 * off.
-	 */
-	readonly classPage: "text" | "drawing" | null;
+	/** The lesson is presented on a projector; see `ClassView`. */
+	readonly isClassView: boolean;
 	/** Ids of the questions that the class has discussed, and that are therefore in their second round of voting. */
 	readonly discussed: ReadonlySet<string>;
 }

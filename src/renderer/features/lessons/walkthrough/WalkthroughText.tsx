@@ -3,7 +3,7 @@ import { ArrowLeft, Footprints, X } from "lucide-react";
 import { type ReactElement, useEffect } from "react";
 import type { BlockProgress } from "../../../../application/lesson/progress.ts";
 import { formatEventTime } from "../../../../shared/time-text.ts";
-import { useLesson, useLessonState } from "../context.ts";
+import { useLesson } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";
 import { type Walk, walkPosition, walkTimeUs } from "../state/walk.ts";
 import { walkthroughStrings as labels } from "../strings/walkthrough.ts";
@@ -33,8 +33,6 @@ function scrollToItem(item: HTMLLIElement | null): void {
 
 export function WalkthroughText({ walk }: { readonly walk: Walk }): ReactElement {
 	const { block, sentences, index, isAsking } = walk;
-	// The class view's drawing has the question below it.
-	const isVisible = useLessonState((state) => state.classPage !== "drawing");
 	const current = { ref: scrollToItem, "aria-current": "step" } as const;
 	return (
 		<div className="lesson-blocks">
@@ -42,11 +40,11 @@ export function WalkthroughText({ walk }: { readonly walk: Walk }): ReactElement
 			<ol className="walk-sentences">
 				{[...sentences.slice(0, index + 1).entries()].map(([position, sentence]) => (
 					<li key={position} {...(position === walkPosition(walk) && current)}>
-						{isVisible && <WalkResponse walk={walk} position={position} />}
+						<WalkResponse walk={walk} position={position} />
 						<LessonText text={sentence} blockIndex={0} />
 					</li>
 				))}
-				{isAsking && isVisible && (
+				{isAsking && (
 					<li key={`question ${index}`} {...current}>
 						<WalkQuestion walk={walk} />
 					</li>
