@@ -8,6 +8,7 @@ import { loadCommands } from "./commands.ts";
 import { printRunError } from "./crash-report.ts";
 import { type ExitCode, exitCodeMeanings, exitCodes } from "./exit-codes.ts";
 import { repairDashes } from "./option-dashes.ts";
+import { refuseRepeatedPaths } from "./repeated-paths.ts";
 import type { StandbyPool } from "./standby-pool.ts";
 import { Terminal } from "./terminal.ts";
 
@@ -80,6 +81,7 @@ export async function executeCommandLine(
 	const program = buildProgram(terminal);
 	try {
 		for (const addCommand of await loadCommands(args)) addCommand({ program, terminal, standbyPool, finish });
+		refuseRepeatedPaths(program);
 		if (args.length === 0) program.outputHelp();
 		else await program.parseAsync(withRepairedDashes(program, args, terminal), { from: "user" });
 		return exitCode;
