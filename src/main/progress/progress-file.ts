@@ -25,7 +25,7 @@ const progressFile = z.discriminatedUnion("version", [
 	learnerRecord.extend({ format: z.literal(format), version: z.literal([2, 3, 4, version]) }),
 ]);
 
-const defaultAdvice = "To get a progress file, select “Save progress as a file…” on the start page.";
+const defaultAdvice = "To get a progress file, select “Save progress for another computer…” on the start page.";
 
 /**
  * Describes the size limit that the JSON value exceeds, if any. Runs before validation, which would otherwise collect

@@ -16,6 +16,8 @@ export async function saveLearnerFile(
 	const ticket = await app.attempt(app.learners.exportFile(learner, labels.fileName(learner.people.join(", "))));
 	if (ticket === undefined) return undefined;
 	const outcome = await app.save(ticket);
+	if (learner.works.length > 0 && (outcome === "saved" || outcome === "download"))
+		app.notify("note", labels.notAHandIn, { advice: labels.handInAdvice });
 	if (isComplete) return outcome;
 	app.notify("warning", labels.incompleteFile);
 	return undefined;

@@ -13,6 +13,7 @@ const labels = strings.learner;
 export function LearnerButton(): ReactElement {
 	const app = useApp();
 	const current = useStore(app.learners.store, (state) => state.current);
+	const isInAssignment = useStore(app.store, ({ page }) => page === "assignment");
 	if (current === null)
 		return (
 			<button type="button" className="button quiet" onClick={() => app.openDialog({ kind: "learner" })}>
@@ -23,7 +24,8 @@ export function LearnerButton(): ReactElement {
 	const actions = [
 		{ label: labels.change, perform: () => app.openDialog({ kind: "learner", isChange: true }) },
 		{ label: labels.switchLearner, perform: () => app.openDialog({ kind: "learner" }) },
-		{ label: labels.saveFile, perform: () => void saveLearnerFile(app, current) },
+		// Beside the hand-in's button, students would mistake one save for the other.
+		...(isInAssignment ? [] : [{ label: labels.saveFile, perform: () => void saveLearnerFile(app, current) }]),
 		{ label: labels.reset, perform: () => app.openDialog({ kind: "resetProgress" }) },
 		{ label: labels.finish, perform: () => app.openDialog({ kind: "finish" }) },
 	];

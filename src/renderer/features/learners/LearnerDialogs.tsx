@@ -8,6 +8,7 @@ import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
+import { useHandInStatuses } from "../assignments/use-hand-in-statuses.ts";
 import { ContinueOffer, LearnerList } from "./LearnerList.tsx";
 import { ProgressFileButton } from "./ProgressFileButton.tsx";
 import { isSameName, type LearnerChoice, normaliseNames, searchLearners } from "./state/learner-names.ts";
@@ -182,7 +183,13 @@ export function SaveAndRemoveLearnerDialog(): ReactElement | null {
 	const app = useApp();
 	const learner = useStore(app.learners.store, (state) => state.current);
 	const [isDownloaded, setDownloaded] = useState(false);
+	const handIns = useHandInStatuses(learner ?? undefined);
 	if (learner === null) return null;
+	const lacksHandIn =
+		handIns !== null &&
+		learner.works.some(
+			({ work, isActive, lessons }) => isActive && lessons.length > 0 && handIns.get(work)?.hasChanged !== false,
+		);
 	const remove = async (): Promise<void> => {
 		await app.attempt(app.learners.remove(learner.id));
 		app.openDialog(null);
@@ -196,6 +203,11 @@ export function SaveAndRemoveLearnerDialog(): ReactElement | null {
 	return (
 		<Dialog title={labels.finishTitle} onClose={() => app.openDialog(null)}>
 			<p role="status">{isDownloaded ? labels.finishDownload : labels.finishText}</p>
+			{lacksHandIn && (
+				<p>
+					<strong>{labels.notHandedIn}</strong> {labels.handInAdvice}
+				</p>
+			)}
 			<div className="dialog-foot">
 				{!isDownloaded && (
 					<button type="button" className="button" onClick={() => void remove()}>

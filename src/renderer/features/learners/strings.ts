@@ -27,21 +27,24 @@ export const learnerStrings = {
 		fromFile: "Continue with a file…",
 		menu: (people: string) => `Working: ${people}`,
 		change: "Change names…",
-		saveFile: "Save progress as a file…",
+		saveFile: "Save progress for another computer…",
 		switchLearner: "Somebody else is working…",
 		reset: "Begin all lessons again…",
 		finish: "Finish on this computer…",
-		fileName: (people: string) => `Quorate progress${people === "" ? "" : ` ${people}`}.json`,
+		fileName: (people: string) => `Quorate progress${people === "" ? "" : ` ${people}`} (not for handing in).json`,
 		continued: (people: string) =>
 			people === ""
 				? "You continue with the progress of the file."
 				: `Welcome, ${people}. You continue with the progress of the file.`,
+		notAHandIn: "The progress file is for continuing on another computer. Do not send it to your teacher.",
+		handInAdvice: "To hand in, open the assignment and press “Save the file to hand in…”.",
+		notHandedIn: "Your latest work on an assignment is not saved for handing in. Finishing does not hand it in.",
 		incompleteFile: "Your latest answers could not be saved, so they are missing from the file.",
 		emptyFile: (name: string) => `“${name}” is empty.`,
 		largeFile: (name: string, megabytes: number) =>
 			`“${name}” is too large. A progress file has at most ${megabytes} MB.`,
 		unreadable: (files: number) => `${pluralise(files, "file")} with earlier progress cannot be loaded`,
-		noProgressAdvice: "To get a progress file, select “Save progress as a file…” on the start page.",
+		noProgressAdvice: "To get a progress file, select “Save progress for another computer…” on the start page.",
 		resetTitle: "Begin all lessons again?",
 		resetText: "Answers and progress of all lessons are deleted. The names stay.",
 		resetNow: "Delete answers and progress",
