@@ -63,6 +63,8 @@ const assignmentSummary = z.strictObject({
 	title: text(assignmentLimits.titleChars),
 	deadline: deadlineSchema.optional(),
 	lessonCount: count,
+	/** The ids of its labs if it has `areSolversOff`; otherwise empty. */
+	labsWithoutSolvers: z.array(z.string()),
 });
 export type AssignmentSummary = Infer<typeof assignmentSummary>;
 

@@ -50,6 +50,7 @@ export interface NewAssignment {
 	/** The most students that one hand-in may name; by default, 1. */
 	readonly groupSize?: number | undefined;
 	readonly deadline?: string | null | undefined;
+	readonly areSolversOff?: boolean | undefined;
 	/** The languages that students may use; by default, all that each exercise allows. */
 	readonly languages?: readonly ProgramLanguage[] | undefined;
 }
@@ -225,7 +226,16 @@ const hasPublicAnswers = (lesson: Lesson): boolean => questionsOf(lesson).some((
 
 /** @throws QuorateError `usage`, `lab-invalid` */
 export async function makeAssignment(
-	{ title, lessons, seeds, points, groupSize = 1, deadline = null, languages = programLanguages }: NewAssignment,
+	{
+		title,
+		lessons,
+		seeds,
+		points,
+		groupSize = 1,
+		deadline = null,
+		areSolversOff = false,
+		languages = programLanguages,
+	}: NewAssignment,
 	tester: SeedTester,
 ): Promise<AssignmentKey> {
 	if (lessons.length === 0 || lessons.length > assignmentLimits.parts)
@@ -260,12 +270,13 @@ export async function makeAssignment(
 	}
 	const assignment: Assignment = {
 		format: "quorate-assignment",
-		version: assignmentVersionFor(parts),
+		version: assignmentVersionFor(parts, { areSolversOff }),
 		id,
 		title,
 		quorate: programVersion(),
 		groupSize,
 		...(deadline !== null && { deadline }),
+		...(areSolversOff && { areSolversOff }),
 		parts,
 	};
 	const solvedParts = casesByLesson.map((lessonCases, index) => ({

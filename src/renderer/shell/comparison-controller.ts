@@ -296,6 +296,7 @@ function withoutNotes(host: RunHost): RunHost {
 		},
 		showRejection: (text, at) => host.showRejection(text, at),
 		fail: (error) => host.fail(error),
+		findSolverLock: async (labId) => (await host.findSolverLock?.(labId)) ?? null,
 		attempt: (reply) => host.attempt(reply),
 	};
 }

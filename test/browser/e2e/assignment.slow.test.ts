@@ -35,6 +35,9 @@ test("a teacher creates an assignment, a student hands in one file, and the teac
 	await page.locator("[role=dialog] input[type=file]").setInputFiles(lessonPath);
 	await page.getByLabel("Different runs").fill("3");
 	await page.getByLabel("Largest group").fill("2");
+	await page.getByLabel("Turn off “Find a failure”").check();
+	await page.getByLabel("Deadline, in your time zone").fill("2001-01-15T12:00");
+	await page.getByText("This deadline is in the past.").waitFor();
 	await page.getByText("Points for single questions").click();
 	await page.getByLabel("Question 4: Why does client-1 wait?").fill("5");
 	await page.getByText("5 questions, 13 points in total").waitFor();
@@ -44,6 +47,7 @@ test("a teacher creates an assignment, a student hands in one file, and the teac
 	copyFileSync(await saveFile(() => driver.button("Save the assignment…").click()), assignmentPath);
 	copyFileSync(await saveFile(() => driver.button("Save the key…").click()), keyPath);
 	const key = readKey(readFileSync(keyPath, "utf8"), "key");
+	expect(key.assignment.areSolversOff).toBe(true);
 	expect(key.points).toEqual({ "one-link/why": 5 });
 	await page.keyboard.press("Escape");
 	await page.locator(".home").click();

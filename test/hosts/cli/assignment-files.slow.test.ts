@@ -96,3 +96,28 @@ test("a deadline keeps its time zone, and a corrected one reaches the students w
 	await runAssignment("new one.md --title Other --seeds 1 --deadline 2027-07-01T12:00 --out term/week");
 	expect(new Date(String(deadlineIn("other")))).toEqual(new Date(2027, 6, 1, 12));
 });
+
+test("a deadline in the past gets a remark, and correcting it leaves the solvers off", async () => {
+	const correct = "correct quiz.key.json --deadline";
+	const remark = { code: 0, err: expect.stringContaining("is in the past") };
+	expect(
+		await runAssignment("new one.md --title Quiz --seeds 1 --no-solvers --deadline 2001-01-15T12:00"),
+	).toMatchObject(remark);
+	expect(await runAssignment(`${correct} 2002-01-15T12:00`)).toMatchObject(remark);
+	expect(await runAssignment(`${correct} 2999-01-15T12:00`)).toMatchObject({ code: 0, err: "" });
+	expect(JSON.parse(read("quiz.assignment.json"))).toMatchObject({ version: 9, areSolversOff: true });
+});
+
+test("an option for one path refuses two different paths, but accepts the same one twice", async () => {
+	const lines = {
+		"--key": "mark term --key a.json --key=term/week/quiz.key.json --out marks.csv",
+		"--answers": `assignment ${workCommand} --answers b.yaml`,
+		"--save": "run ping --save a.quorate --save b.quorate",
+	};
+	for (const [option, line] of Object.entries(lines))
+		expect(await runCli(line.split(" "))).toMatchObject({
+			code: 2,
+			err: expect.stringContaining(`${option} is given twice`),
+		});
+	expect(await runAssignment("new one.md --seeds 1 --out same --out ./same")).toMatchObject({ code: 0 });
+});

@@ -48,6 +48,7 @@ export interface NewAssignmentFlags extends LibraryFlag, LanguageFlag {
 	readonly seeds: string;
 	readonly groupSize: string;
 	readonly deadline?: string;
+	readonly solvers: boolean;
 	readonly points: readonly string[];
 	readonly out: string;
 	readonly force?: boolean;
@@ -114,8 +115,12 @@ function parsePointsOption(argument: readonly string[]): AssignmentKey["points"]
 }
 
 /** A time without a zone is in this computer's, with the offset of that day. @throws QuorateError `usage` */
-export const parseDeadlineOption = (argument: string): string | null =>
-	parseDeadline(argument, (localTime) => -new Date(localTime).getTimezoneOffset());
+export function parseDeadlineOption(argument: string, terminal: Terminal): string | null {
+	const deadline = parseDeadline(argument, (localTime) => -new Date(localTime).getTimezoneOffset());
+	if (deadline !== null && Date.parse(deadline) < Date.now())
+		terminal.note(`quorate: the deadline ${formatDeadline(deadline)} is in the past. Check the date.`);
+	return deadline;
+}
 
 const slugify = (title: string): string =>
 	title
@@ -135,7 +140,7 @@ export async function newAssignmentCommand(
 	const lessons = withDistinctIds(names.map((name) => parseLessonArgument(name, flags, terminal)));
 	const seeds = parseIntegerOption("--seeds", flags.seeds, 1_000);
 	const groupSize = parseIntegerOption("--group-size", flags.groupSize, assignmentLimits.groupSize);
-	const deadline = parseDeadlineOption(flags.deadline ?? "none");
+	const deadline = parseDeadlineOption(flags.deadline ?? "none", terminal);
 	const language = parseLanguage(flags);
 	const title = resolveTitle(lessons, flags.title);
 	const [assignmentFile, keyFile] = ["assignment", "key"].map((kind) =>
@@ -158,6 +163,7 @@ export async function newAssignmentCommand(
 				seeds,
 				groupSize,
 				deadline,
+				areSolversOff: !flags.solvers,
 				points: parsePointsOption(flags.points),
 				languages: language && [language],
 			},
@@ -173,6 +179,7 @@ export async function newAssignmentCommand(
 			`${title}: ${pluraliseUngrouped(questions.length, "question")}, ${pluraliseUngrouped(seeds, "different run")}`,
 		);
 		if (deadline !== null) terminal.line(`Deadline: ${formatDeadline(deadline)}`);
+		if (!flags.solvers) terminal.line("Turned off for students: Find a failure, sweeps and the search for causes");
 		terminal.line(`  ${assignmentFile}  for students; it has no answers`);
 		terminal.line(`  ${keyFile}  your key; keep it`);
 		if (backups.length > 0)

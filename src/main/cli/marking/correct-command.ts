@@ -40,7 +40,7 @@ export function correctCommand(
 	const hasChange = Object.keys(flags).length > 0;
 	if (deadline !== undefined && (question !== undefined || hasChange))
 		throw new QuorateError("usage", "Correct the deadline and a question with separate commands");
-	if (deadline !== undefined) return correctDeadline(path, parseDeadlineOption(deadline), terminal);
+	if (deadline !== undefined) return correctDeadline(path, parseDeadlineOption(deadline, terminal), terminal);
 	if (question === undefined && hasChange)
 		throw new QuorateError("usage", "Expected the question to correct, such as load-balancer/spare");
 	// Without a change, this only checks that the question exists.

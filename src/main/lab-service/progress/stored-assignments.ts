@@ -9,6 +9,7 @@ import {
 	readAssignment,
 } from "../../../application/assignment/assignment.ts";
 import type { AssignmentSummary } from "../../../application/contract/progress-calls.ts";
+import { runLabIds } from "../../../application/lesson/lab-ids.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { replaceFileSync } from "../../files/atomic-file.ts";
 import { nullIfMissing } from "../../files/file-errors.ts";
@@ -46,8 +47,16 @@ export function readStoredAssignment(library: string, id: string): Assignment | 
 	}
 }
 
-function summarise({ id, title, deadline, parts }: Assignment): AssignmentSummary {
-	return { id, title, ...(deadline !== undefined && { deadline }), lessonCount: parts.length };
+function summarise({ id, title, deadline, parts, areSolversOff }: Assignment): AssignmentSummary {
+	const cases = areSolversOff ? parts.flatMap((part) => part.cases) : [];
+	const labs = cases.flatMap(({ lesson }) => Object.keys(lesson.labs ?? {}).flatMap((lab) => runLabIds(lesson, lab)));
+	return {
+		id,
+		title,
+		...(deadline !== undefined && { deadline }),
+		lessonCount: parts.length,
+		labsWithoutSolvers: [...new Set(labs)],
+	};
 }
 
 /** Parses each copy once, and again when its file changes. */

@@ -3,6 +3,7 @@ import { ArrowRight, CircleCheck, CircleDashed, ClipboardList, TriangleAlert } f
 import type { ReactElement } from "react";
 import { useApp } from "../../parts/context.ts";
 import { describeDeadline } from "../../parts/DeadlineField.tsx";
+import { hasPassed } from "../../state/deadline-passed.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { displayName } from "../learners/LearnerList.tsx";
@@ -38,7 +39,7 @@ export function AssignmentCards({ order = [] }: { readonly order?: readonly stri
 
 function describeState({ summary, work, handIn }: ListedAssignment): string {
 	if (handIn !== undefined) return strings.assignment.saveStatus(handIn);
-	if (work === undefined) return labels.due;
+	if (work === undefined) return summary?.deadline && hasPassed(summary.deadline) ? labels.overdue : labels.due;
 	if (summary === undefined) return labels.begunWithoutFile;
 	return labels.begun(work.lessons.filter(({ isDone }) => isDone).length, summary.lessonCount);
 }

@@ -122,6 +122,7 @@ function HandInPreview({
 	const app = useApp();
 	const { lines, isComplete } = content;
 	const answeredCount = lines.filter(({ answer }) => answer !== "").length;
+	const warningCount = lines.filter(({ warning }) => warning !== null).length;
 	const { name, number } = work.student;
 	return (
 		<section className="hand-in" aria-labelledby="hand-in-title">
@@ -134,6 +135,7 @@ function HandInPreview({
 			</button>
 			<p>{labels.counts(answeredCount, lines.length)}</p>
 			{!isComplete && <strong role="alert">{labels.unsaved}</strong>}
+			{warningCount > 0 && <p className="tone-bad">{labels.warningCount(warningCount)}</p>}
 			<SaveHandIn assignment={assignment} work={work} learner={learner} />
 			<dl className="hand-in-answers">
 				{lines.map(({ name: key, question, answer, form, warning, file }) => (

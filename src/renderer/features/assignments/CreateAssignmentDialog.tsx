@@ -171,6 +171,15 @@ function Form(): ReactElement {
 				/>
 				<CountField name="groupSize" max={assignmentLimits.groupSize} />
 			</div>
+			<label>
+				<input
+					type="checkbox"
+					disabled={isMaking}
+					checked={form.areSolversOff === true}
+					onChange={({ target }) => maker.edit({ areSolversOff: target.checked })}
+				/>{" "}
+				{labels.solversOff} {form.areSolversOff && <small className="soft">{labels.solversOffHint}</small>}
+			</label>
 			<fieldset className="making-lessons" disabled={isMaking}>
 				<legend>{labels.select}</legend>
 				{picked.lessons.map(({ id, title: name, fileName, labFiles }) => (

@@ -58,6 +58,7 @@ export const assignmentStrings = {
 		content: "What you hand in",
 		studentLine: (name: string, number: string) => `Name: ${name}${number === "" ? "" : `, number ${number}`}`,
 		counts: (answers: number, all: number) => `${answers} of ${pluralise(all, "answer")}`,
+		warningCount: (count: number) => `Read the ${count === 1 ? "warning" : `${count} warnings`} below before you save.`,
 		correctName: "Correct the name…",
 		none: "No answer yet",
 		program: (lines: number) => `Your program, ${pluralise(lines, "line")}`,
@@ -79,7 +80,8 @@ export const assignmentStrings = {
 	assignmentCards: {
 		title: "Assignments",
 		untitled: (lessons: readonly string[]) => `An assignment with “${lessons.join("”, “")}”`,
-		due: "Due. You have not begun yet.",
+		due: "Due, and not yet begun.",
+		overdue: "Overdue, and not yet begun.",
 		begun: (done: number, all: number) =>
 			`Begun, with ${done} of ${pluralise(all, "lesson")} done. Not saved for handing in on this computer.`,
 		begunWithoutFile: "Begun.",
@@ -91,6 +93,13 @@ export const assignmentStrings = {
 		},
 		openAs: (names: string) => `Open as ${names}`,
 	},
+	solvers: {
+		title: "This tool is turned off",
+		off: (assignment: string) =>
+			`The assignment “${assignment}” turns off “Find a failure”, sweeps and the search for causes in its labs.`,
+		until: "Outside the assignment, they return once you have saved the file to hand in and any deadline has passed.",
+		noCauses: "Your assignment turns off the search for causes in this lab.",
+	},
 	deadline: {
 		field: "Deadline, in your time zone",
 		none: "Optional. Students see it.",
@@ -98,7 +107,7 @@ export const assignmentStrings = {
 		stated: (deadline: string) => `Deadline: ${deadline}.`,
 		passed: (deadline: string) => `The deadline passed on ${deadline}.`,
 		local: (deadline: string) => `In this computer's time zone: ${deadline}.`,
-		inThePast: "This deadline is in the past. Check the date.",
+		inThePast: "This deadline is in the past.",
 	},
 	making: {
 		title: "Make an assignment",
@@ -115,6 +124,8 @@ export const assignmentStrings = {
 		groupSize: "Largest group",
 		countHints: { seeds: "Each student gets one of them.", groupSize: "With 1, each student hands in alone." },
 		sameDesignTest: "Not used for designs: all get the same test.",
+		solversOff: "Turn off “Find a failure”, sweeps and the search for causes.",
+		solversOffHint: "Students can still use them in a second copy of Quorate.",
 		languages: "Language of the programs",
 		anyLanguage: "Each student chooses",
 		onlyLanguage: (language: string) => `Only ${language}`,

@@ -23,6 +23,7 @@ export interface AssignmentForm {
 	readonly seeds: number;
 	readonly groupSize: number;
 	readonly deadline: string | null;
+	readonly areSolversOff?: boolean;
 	readonly points: Points;
 	/** The only language that students may use. Without it, they can use all that an exercise allows. */
 	readonly language?: ProgramLanguage | undefined;
@@ -101,6 +102,7 @@ export class AssignmentMaker {
 				seeds: form.seeds,
 				groupSize: form.groupSize,
 				deadline: form.deadline,
+				areSolversOff: form.areSolversOff === true,
 				points,
 				...(form.language !== undefined && { languages: [form.language] }),
 			});

@@ -6,6 +6,7 @@ import { formatShortDuration } from "../../../../shared/time-text.ts";
 import type { AppController } from "../../../app/app-controller.ts";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
 import { Dialog } from "../../../parts/Dialog.tsx";
+import { useSolverLock } from "../../../parts/SolverGate.tsx";
 import { strings } from "../../../strings.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { timelineRegistry } from "../timeline/timeline-registry.ts";
@@ -130,6 +131,7 @@ export function ExportDialog(): ReactElement {
 	const [choice, setChoice] = useState<FormatChoice>("html");
 	const [isVisibleOnly, setVisibleOnly] = useState(false);
 	const [hasCauses, setHasCauses] = useState(true);
+	const solverLock = useSolverLock();
 	// Pictures are light whatever the window's theme, because they go into documents and onto paper.
 	const [theme, setTheme] = useState<DrawingTheme>("light");
 	const visiblePart = useMemo(() => visibleScope(run), [run]);
@@ -143,21 +145,23 @@ export function ExportDialog(): ReactElement {
 			<span>{formatLabels[format]}</span>
 		</label>
 	);
-	const startExport = (): void => {
+	const startExport = async (): Promise<void> => {
 		app.openDialog(null);
 		if (isDrawnByWindow(choice, run, isVisibleOnly)) {
 			if (typeof svg === "string") void savePicture(app, run, choice, svg);
 			return;
 		}
 		const options = { scope: isVisibleOnly ? visiblePart : fullScope, author: run.state.handedInBy, theme };
-		void app.jobs.export({ ...buildExportRequest(run, choice, options), omitsCauses: !hasCauses });
+		// Asks again, because the student may have been faster than the first answer.
+		const isLocked = choice === "html" && (await app.attempt(app.findSolverLock(run.plan.labId))) !== null;
+		await app.jobs.export({ ...buildExportRequest(run, choice, options), omitsCauses: !hasCauses || isLocked });
 	};
 	return (
 		<Dialog title={labels.title} onClose={() => app.openDialog(null)} className="export-dialog">
 			<form
 				onSubmit={(event) => {
 					event.preventDefault();
-					startExport();
+					void startExport();
 				}}
 			>
 				<div className="export-formats">
@@ -187,7 +191,9 @@ export function ExportDialog(): ReactElement {
 				</div>
 				<div className="export-options">
 					{choice === "html" && <AuthorField />}
-					{choice === "html" && <Checkbox label={labels.causes} isChecked={hasCauses} onChange={setHasCauses} />}
+					{choice === "html" && solverLock == null && (
+						<Checkbox label={labels.causes} isChecked={hasCauses} onChange={setHasCauses} />
+					)}
 					{isPicture(choice) && <Preview svg={svg} />}
 					{isPicture(choice) && (
 						<Checkbox

@@ -91,6 +91,7 @@ test("a short outage of a playing run starts no search", async () => {
 test("in a paused run a fault restarts the search, a stopped one waits for retry, and closing cancels it", async () => {
 	const { calls, feed, addFault } = setUp("paused");
 	feed.explain(symptoms);
+	await vi.advanceTimersByTimeAsync(0);
 	addFault();
 	await vi.advanceTimersByTimeAsync(0);
 	feed.cancel();

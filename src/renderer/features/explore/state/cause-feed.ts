@@ -16,8 +16,8 @@ const partsPerRun = 50;
 export const playingDelayMs = 1_000;
 
 export interface CauseState {
-	/** `stopped`: by the user or by an error, until `retry`. `unavailable`: see `obstacle`. */
-	readonly status: "idle" | "running" | "done" | "stopped" | "unavailable";
+	/** `stopped`: by the user or by an error, until `retry`. `unavailable`: see `obstacle`. `off`: by an assignment. */
+	readonly status: "idle" | "running" | "done" | "stopped" | "unavailable" | "off";
 	/** Only those that explain the current symptoms. While it is running, further ones can follow. */
 	readonly failures: readonly FailureCauses[];
 	/** Experiments so far. */
@@ -37,6 +37,7 @@ export interface HeldAnswer extends Pick<CauseState, "status" | "failures"> {
 export interface CauseFeedDependencies {
 	readonly client: Pick<LabClient, "call" | "on">;
 	readonly store: Pick<Store<RunState>, "get" | "subscribe">;
+	isTurnedOff?(): Promise<boolean>;
 	fail(error: unknown): void;
 }
 
@@ -176,6 +177,8 @@ export class CauseFeed {
 		});
 		this.#runningKey = question.key;
 		try {
+			if (await this.#dependencies.isTurnedOff?.()) return this.#update(question, { status: "off" });
+			if (signal.aborted) return;
 			const found = await client.call("causes.find", request, { signal });
 			const isUnavailable = found.obstacle !== null && found.failures.length === 0;
 			this.#update(question, { ...found, status: isUnavailable ? "unavailable" : "done" });

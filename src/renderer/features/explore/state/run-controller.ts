@@ -108,7 +108,12 @@ export class RunController {
 			fail: (error) => this.fail(error),
 		});
 		this.arrangement = new LayoutController(host.client, plan, this.store);
-		this.causes = new CauseFeed({ client: host.client, store: this.store, fail: (error) => this.fail(error) });
+		this.causes = new CauseFeed({
+			client: host.client,
+			store: this.store,
+			isTurnedOff: async () => (await host.findSolverLock?.(plan.labId)) != null,
+			fail: (error) => this.fail(error),
+		});
 		this.#snapshots = new SnapshotFeed(this);
 		this.#marksThrottle = createMarksFeed(this, this.#lifetime.signal);
 		this.#playback = new Playback(this.store, {

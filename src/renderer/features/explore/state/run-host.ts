@@ -22,6 +22,8 @@ export interface RunHost {
 	 * @returns why the command was rejected; otherwise empty
 	 */
 	repeatWith?(command: { readonly atUs: number; readonly line: string }): Promise<string>;
+	/** The title of an assignment that turns off the search for causes in this lab; null if there is none. */
+	findSolverLock?(labId: string): Promise<string | null>;
 	/** Awaits `reply`. On failure, reports the error and returns undefined. */
 	attempt<Reply>(reply: Promise<Reply>): Promise<Reply | undefined>;
 }

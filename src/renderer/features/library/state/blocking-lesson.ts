@@ -4,6 +4,7 @@
  */
 import type { LearnerView, LogKey } from "../../../../application/contract/progress-calls.ts";
 import type { ActionLog } from "../../../../application/lesson/action-log.ts";
+import { runLabIds } from "../../../../application/lesson/lab-ids.ts";
 import type { Lesson } from "../../../../application/lesson/lesson.ts";
 import { emptyBlockWork, foldLog } from "../../../../application/lesson/lesson-work.ts";
 import { asksForHiddenFault } from "../../../../application/lesson/selection.ts";
@@ -13,9 +14,6 @@ export interface BlockingLesson {
 	/** Null for a lesson that exists only in an assignment. */
 	readonly title: string | null;
 }
-
-/** Also matches the ids of checks and variants; at worst, that blocks one more run until the question is answered. */
-const idPattern = /\bid["']?\s*:\s*["']?([a-z0-9-]+)/gi;
 
 interface Sources {
 	/** @returns undefined if there is no such lesson */
@@ -40,20 +38,14 @@ export async function findBlockingLesson(
 		if (lesson === undefined) {
 			if (logs.some(({ key, isDone }) => key.work !== null && !isDone)) return { title: null };
 		} else if (
-			lesson.steps.some(({ blocks }) => blocks.some((block) => "lab" in block && isSameLab(lesson, block.lab, labId)))
+			lesson.steps.some(({ blocks }) =>
+				blocks.some((block) => "lab" in block && runLabIds(lesson, block.lab).includes(labId)),
+			)
 		) {
 			for (const { key } of logs) if (hasOpenFaultQuestion(lesson, await readLog(key))) return lesson;
 		}
 	}
 	return null;
-}
-
-/** A lesson names a lab of its own after the file or folder, and a run after the id in the lab's text. */
-function isSameLab({ labs = {} }: Lesson, lab: string, labId: string): boolean {
-	return (
-		lab === labId ||
-		(Object.hasOwn(labs, lab) && [...(labs[lab] ?? "").matchAll(idPattern)].some(([, id]) => id === labId))
-	);
 }
 
 function hasOpenFaultQuestion({ steps }: Lesson, log: ActionLog): boolean {

@@ -78,6 +78,7 @@ export function CauseSearch(): ReactElement | null {
 	const { causes } = useRun();
 	const status = useStore(causes.store, (state) => state.status);
 	const runCount = useStore(causes.store, (state) => state.runCount);
+	if (status === "off") return <p className="overview-note">{strings.solvers.noCauses}</p>;
 	if (status !== "running" && status !== "stopped") return null;
 	const isRunning = status === "running";
 	const { search } = strings.overview;
