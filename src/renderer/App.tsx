@@ -30,6 +30,7 @@ import { DropZone } from "./parts/DropZone.tsx";
 import { watchFocus } from "./parts/focus.ts";
 import { InlineNotice } from "./parts/InlineNotice.tsx";
 import { Logo } from "./parts/Logo.tsx";
+import { SolverGate } from "./parts/SolverGate.tsx";
 import { useStore } from "./state/store.ts";
 import { strings } from "./strings.ts";
 
@@ -123,8 +124,16 @@ function Dialogs(): ReactElement | null {
 			{dialog.kind === "export" && <ExportDialog />}
 			{dialog.kind === "untilTime" && <RunUntilDialog />}
 			<Suspense fallback={null}>
-				{dialog.kind === "sweep" && <SweepDialog key={run.id} />}
-				{dialog.kind === "search" && <SearchDialog key={run.id} />}
+				{dialog.kind === "sweep" && (
+					<SolverGate key={run.id}>
+						<SweepDialog />
+					</SolverGate>
+				)}
+				{dialog.kind === "search" && (
+					<SolverGate key={run.id}>
+						<SearchDialog />
+					</SolverGate>
+				)}
 			</Suspense>
 		</RunContext>
 	);

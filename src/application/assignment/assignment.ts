@@ -30,9 +30,9 @@ export const assignmentLimits = {
  * files in `labs`, and the key's `firstTestSeed`. Version 4 adds the `deadEnds` of tasks. Version 5 adds the `levels`
  * of `program` blocks. Version 6 adds `walkthrough` blocks, `groupSize` and `deadline`. Version 7 adds Python files in
  * `labs`, and the `alternative` of `program` blocks. Version 8 adds design tasks, which earlier releases would take
- * for programs.
+ * for programs. Version 9 adds `areSolversOff`.
  */
-const assignmentVersion = 8;
+const assignmentVersion = 9;
 
 export const assignmentId = z.string().regex(/^[0-9a-f]{16}$/);
 export const groupSize = z.int().min(1).max(assignmentLimits.groupSize);
@@ -45,7 +45,7 @@ const assignedCase = z.strictObject({ lesson, seeds: list(seed, assignmentLimits
 
 const assignmentSchema = z.strictObject({
 	format: z.literal("quorate-assignment"),
-	version: z.literal([1, 2, 3, 4, 5, 6, 7, assignmentVersion]),
+	version: z.literal([1, 2, 3, 4, 5, 6, 7, 8, assignmentVersion]),
 	id: assignmentId,
 	title,
 	/** The version of Quorate that created the file. */
@@ -53,6 +53,8 @@ const assignmentSchema = z.strictObject({
 	/** The most students that one hand-in may name. Absent before version 6, where every named partner counts. */
 	groupSize: groupSize.optional(),
 	deadline: deadlineSchema.optional(),
+	/** Turns off fault search, sweeps and causes for the labs of the assignment. From version 9 on. */
+	areSolversOff: z.literal(true).optional(),
 	parts: list(z.strictObject({ cases: list(assignedCase, assignmentLimits.cases).min(1) }), assignmentLimits.parts).min(
 		1,
 	),
@@ -61,7 +63,7 @@ export type Assignment = Infer<typeof assignmentSchema>;
 
 const answerKeySchema = z.strictObject({
 	format: z.literal("quorate-key"),
-	version: z.literal([1, 2, 3, 4, 5, 6, 7, assignmentVersion]),
+	version: z.literal([1, 2, 3, 4, 5, 6, 7, 8, assignmentVersion]),
 	assignment: assignmentSchema,
 	parts: list(
 		z.strictObject({
@@ -80,7 +82,11 @@ const answerKeySchema = z.strictObject({
 export type AssignmentKey = Infer<typeof answerKeySchema>;
 
 /** The lowest version that holds the parts. At least 6, because earlier releases would not enforce the group size. */
-export function assignmentVersionFor(parts: Assignment["parts"]): Assignment["version"] {
+export function assignmentVersionFor(
+	parts: Assignment["parts"],
+	{ areSolversOff = false } = {},
+): Assignment["version"] {
+	if (areSolversOff) return 9;
 	const lessons = parts.flatMap(({ cases }) => cases.map((assigned) => assigned.lesson));
 	if (lessons.some(({ steps }) => programBlocksOf(steps).some(isDesign))) return 8;
 	const labs = lessons.flatMap((assigned) => Object.values(assigned.labs ?? {}));

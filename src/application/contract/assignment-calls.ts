@@ -91,6 +91,7 @@ export const assignmentCalls = {
 			points: z.record(text(200), z.number().min(0).max(assignmentLimits.pointsMax)),
 			groupSize: groupSize.optional(),
 			deadline: deadlineSchema.nullable().optional(),
+			areSolversOff: z.boolean().optional(),
 			/** For programs; by default, all that each exercise allows. */
 			languages: languages.optional(),
 		}),

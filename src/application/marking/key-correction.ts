@@ -161,7 +161,8 @@ function applyCorrection(block: GradableBlock, { answer, tolerance }: KeyCorrect
 export function withDeadline(answerKey: AssignmentKey, deadline: string | null): AssignmentKey {
 	const { deadline: _previous, ...assignment } = answerKey.assignment;
 	if (deadline === null) return { ...answerKey, assignment };
-	const version = assignmentVersionFor(assignment.parts);
+	const versionMin = assignmentVersionFor(assignment.parts);
+	const version = answerKey.version > versionMin ? answerKey.version : versionMin;
 	return { ...answerKey, version, assignment: { ...assignment, version, deadline } };
 }
 

@@ -10,6 +10,7 @@ import type { Push } from "../../application/contract/pushes.ts";
 import { isEndless } from "../../shared/plan/free-play.ts";
 import { connectToLab } from "../connection/transport.ts";
 import { AssignmentMaker } from "../features/assignments/state/assignment-maker.ts";
+import { findSolverLock } from "../features/assignments/state/solver-lock.ts";
 import { Batches } from "../features/batches/state/batches.ts";
 import { Editors } from "../features/editor/state/editors.ts";
 import { ActionQueue } from "../features/explore/state/action-queue.ts";
@@ -288,6 +289,10 @@ export class AppController implements AppHost {
 
 	attempt<Reply>(reply: Promise<Reply>): Promise<Reply | undefined> {
 		return this.messages.attempt(reply);
+	}
+
+	findSolverLock(labId: string): Promise<string | null> {
+		return findSolverLock(this, labId);
 	}
 
 	/** Saves the generated file that `ticket` identifies. */
