@@ -22,6 +22,7 @@ const loaders = new Map<string, () => Promise<AddCommand>>([
 	["info", async () => (await import("./sessions/info-command.ts")).addInfoCommand],
 	["export", async () => (await import("./sessions/export-command.ts")).addExportCommand],
 	["assignment", async () => (await import("./marking/assignment-program.ts")).addAssignmentCommands],
+	["course", async () => (await import("./library/course-command.ts")).addCourseCommand],
 	["mark", async () => (await import("./marking/assignment-program.ts")).addMarkCommand],
 	["serve", async () => (await import("./serve-command.ts")).addServeCommand],
 	["coupling", async () => (await import("./coupling-command.ts")).addCouplingCommand],

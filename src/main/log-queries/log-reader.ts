@@ -18,9 +18,11 @@ import { prepareSearch } from "../batch/search-setup.ts";
 import { prepareSweep } from "../batch/sweep.ts";
 import { withSweptSettings } from "../batch/swept-settings.ts";
 import { explainShownRun, shownRunOf } from "../batch/why/shown-failures.ts";
+import { courseQueries } from "../course/course-queries.ts";
 import { SeriesFold } from "../export/series.ts";
 import { FileError } from "../files/file-error.ts";
 import { exportLessons } from "../lesson-export/export-lessons.ts";
+import { findCourseLesson } from "../run/course-catalog.ts";
 import { buildDesignLab } from "../run/design-lab.ts";
 import { checkEditedLab } from "../run/editor-check.ts";
 import { externalCommands } from "../run/external-commands.ts";
@@ -234,14 +236,18 @@ export class LogReader {
 			const lines = [...addedCommandLines(plan, labText), ...given.map(scenarioLine)];
 			return { lines, ...(given.length < commands.length && { hasSkips: true }) };
 		},
+		...courseQueries,
 		lessons: ({ language, library }) => listLessons(language, { library, summaries: this.#summaries }),
-		lesson: ({ lesson, language, library }) => ({ lesson: readLesson(lesson, language, { library }).lesson }),
+		lesson: ({ lesson, language, library }) => ({
+			lesson: findCourseLesson(library, { id: lesson, language }) ?? readLesson(lesson, language, { library }).lesson,
+		}),
 		lessonExport: ({ lesson, language, format, library }) => ({
 			bytes: exportLessons([readLesson(lesson, language, { library })], format),
 		}),
 		compile: ({ library, ...options }) => {
-			const name = options.stored === undefined ? resolveLabName(options.lab, library) : options.lab;
-			const { lab, plan, warnings } = prepareLab({ ...options, lab: name }, this.#registry);
+			const found = options.stored ?? resolveLabName(options.lab, library);
+			const source = typeof found === "string" ? { lab: found } : { stored: found };
+			const { lab, plan, warnings } = prepareLab({ ...options, ...source }, this.#registry);
 			return { plan, labText: lab.text, guide: lab.guide, warnings };
 		},
 		prepareSweep: ({ lab, spec }) => prepareSweep(withSweptSettings(lab, spec), spec),

@@ -19,6 +19,7 @@ import type { SearchSetup } from "../batch/search-setup.ts";
 import type { SweepSetup } from "../batch/sweep-job.ts";
 import type { SavedRun } from "../batch/why/saved-run.ts";
 import type { ShownQuestion } from "../batch/why/shown-failures.ts";
+import type { CourseQueries } from "../course/course-queries.ts";
 import type { EditorCheck } from "../run/editor-check.ts";
 import type { LabText } from "../run/lab-catalog.ts";
 import type { ExecutorOverrides, LabOptions } from "../run/options.ts";
@@ -205,7 +206,7 @@ interface OtherQueries {
 }
 
 export type VerifyReport = NonNullable<CallReply<"jobs.verify">["job"]["verdict"]>;
-export type ReaderQueries = LogQueries & OtherQueries;
+export type ReaderQueries = LogQueries & CourseQueries & OtherQueries;
 export type QueryName = keyof ReaderQueries;
 export type QueryParams<Name extends QueryName> = ReaderQueries[Name]["params"];
 export type QueryResult<Name extends QueryName> = ReaderQueries[Name]["result"];

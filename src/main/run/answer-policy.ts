@@ -17,18 +17,23 @@ interface Installation {
 	readonly env: NodeJS.ProcessEnv;
 }
 
-function markerFolders({ folder, platform, env }: Installation): readonly string[] {
+const thisInstallation = (): Installation => ({
+	folder: programFolder(),
+	platform: process.platform,
+	env: process.env,
+});
+
+/** The folders in which a teacher puts files for all users of a computer: the marker, and courses. */
+export function teacherFolders({ folder, platform, env }: Installation = thisInstallation()): readonly string[] {
 	// The program is a subfolder of the portable folder, and an archive in the desktop application.
 	const installFolders = ["program", "app.asar"].includes(basename(folder)) ? [folder, dirname(folder)] : [folder];
 	if (platform === "win32") return [...installFolders, join(env.ProgramData ?? "C:\\ProgramData", "Quorate")];
 	return [...installFolders, platform === "darwin" ? "/Library/Application Support/Quorate" : "/etc/quorate"];
 }
 
-export function areAnswersOff(
-	installation: Installation = { folder: programFolder(), platform: process.platform, env: process.env },
-): boolean {
+export function areAnswersOff(installation: Installation = thisInstallation()): boolean {
 	if (installation.env.QUORATE_ANSWERS?.trim().toLowerCase() === "off") return true;
-	return markerFolders(installation).some((folder) => markerNames.some((name) => existsSync(join(folder, name))));
+	return teacherFolders(installation).some((folder) => markerNames.some((name) => existsSync(join(folder, name))));
 }
 
 /** @throws QuorateError `not-here` */

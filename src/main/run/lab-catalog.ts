@@ -1,4 +1,5 @@
 /** Finds, reads and compiles labs: shipped ones and those of the library by id, and others by path. */
+
 import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { guideFile } from "../../application/session/session.ts";
@@ -21,6 +22,7 @@ import {
 	mayBeFile,
 	takenNameProblem,
 } from "./catalog-folders.ts";
+import { courseLabs } from "./course-catalog.ts";
 import { attachProgramFiles } from "./program-files.ts";
 
 export const labFile = "lab.yaml";
@@ -61,15 +63,17 @@ export function libraryLabIds(library: string): readonly string[] {
 }
 
 /**
- * Extends the names that `readLab` accepts to the library's labs.
- * @returns the path of the library's lab with this name, or else the name
+ * Extends the names that `readLab` accepts to the labs of the library and of its courses.
+ * @returns the path of the library's lab with this name, the text of a course's lab, or else the name
  * @throws QuorateError `lab-not-found`
  */
-export function resolveLabName(name: string, library: string): string {
+export function resolveLabName(name: string, library: string): string | LabText {
 	if (looksLikePath(name) || labIds().includes(name)) return name;
 	const ownIds = libraryLabIds(library);
-	if (!ownIds.includes(name)) throw labNotFound(name, [...labIds(), ...ownIds]);
-	return resolve(libraryLabsFolder(library), name, labFile);
+	if (ownIds.includes(name)) return resolve(libraryLabsFolder(library), name, labFile);
+	const inCourse = courseLabs(library).find(({ id }) => id === name);
+	if (inCourse === undefined) throw labNotFound(name, [...labIds(), ...ownIds]);
+	return { text: inCourse.text, guide: inCourse.guide, fileName: name };
 }
 
 /** A warning if the name means a shipped lab although the library has a lab of that name. */
@@ -107,10 +111,11 @@ function looksLikePath(name: string): boolean {
 }
 
 /**
- * @param name a lab's id, the path of a lab file, or that of a folder with a `lab.yaml`
+ * @param name a lab's id, the path of a lab file or of a folder with a `lab.yaml`, or the result of `resolveLabName`
  * @throws QuorateError `lab-not-found`
  */
-export function readLab(name: string, folder = labsFolder()): LabText {
+export function readLab(name: string | LabText, folder = labsFolder()): LabText {
+	if (typeof name !== "string") return name;
 	const ids = labIds(folder);
 	if (ids.includes(name))
 		return readLabFile(join(folder, name, labFile), join(basename(dirname(folder)), basename(folder), name, labFile));

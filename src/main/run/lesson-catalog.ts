@@ -28,10 +28,12 @@ import { lstatIfExists } from "../files/stat.ts";
 import { readTextFile } from "../files/text-file.ts";
 import {
 	type CatalogFolders,
+	describeFileProblem,
 	folderNameProblem,
 	foldersWith,
 	type InvalidFile,
 	listEntries,
+	preferredLanguage,
 	takenNameProblem,
 } from "./catalog-folders.ts";
 import { requireValidTask } from "./design-lab.ts";
@@ -54,7 +56,6 @@ const defaultLanguage = "en";
 const lessonFile = "lesson.md";
 const listedLessonsMax = 1_000;
 const invalidLessonsMax = 100;
-const problemCharsMax = 4_000;
 
 const parseWithServices = (file: LessonFile): ParsedLesson => parseLesson({ ...file, services: serviceProfiles });
 
@@ -97,10 +98,7 @@ function locateLesson(
 ): LessonLocation {
 	const isOwn = library !== undefined && !lessonIds(folder).includes(id);
 	const lessonFolder = join(isOwn ? libraryLessonsFolder(library) : folder, id);
-	const languages = languagesIn(lessonFolder);
-	const language = [requestedLanguage, requestedLanguage.split("-")[0]].find(
-		(candidate) => candidate !== undefined && languages.includes(candidate),
-	);
+	const language = preferredLanguage(requestedLanguage, languagesIn(lessonFolder));
 	const path = join(lessonFolder, language === undefined ? lessonFile : `lesson.${language}.md`);
 	const fileName = isOwn ? path : join("resources", "lessons", id, basename(path));
 	return { id, path, fileName, language: language ?? defaultLanguage, library: isOwn ? library : undefined };
@@ -254,8 +252,7 @@ export function listLessons(
 			);
 			lessons.push(file.library === undefined ? summary : { ...summary, isOwn: true });
 		} catch (error) {
-			if (!(error instanceof QuorateError) || error.code === "internal") throw error;
-			invalid.push({ file: file.fileName, problem: error.message.slice(0, problemCharsMax) });
+			invalid.push({ file: file.fileName, problem: describeFileProblem(error) });
 		}
 	}
 	const sortKey = (number: number | null): number => number ?? Number.POSITIVE_INFINITY;
@@ -330,4 +327,20 @@ export function parseWithLabs(lesson: LessonText, compilePlan = createPlanCache(
 		compilePlan,
 		findEarlierQuestion: createEarlierQuestionLookup(lesson.language, { library: lesson.library }),
 	});
+}
+
+/** A lesson of the library in each of its languages, English first. @throws as `readLesson` */
+export function readTranslations(id: string, library: string): readonly Lesson[] {
+	const languages = new Set([defaultLanguage, ...languagesIn(join(libraryLessonsFolder(library), id)).toSorted()]);
+	return [...languages].map((language) => readLesson(id, language, { library }).lesson);
+}
+
+let parsedShippedLessons: readonly Lesson[] | undefined;
+
+/** For comparing texts: they have no labs, and are not validated. */
+export function shippedLessons(): readonly Lesson[] {
+	parsedShippedLessons ??= lessonIds().map(
+		(id) => parseWithServices({ ...readListedLessonText(id), labFiles: {} }).lesson,
+	);
+	return parsedShippedLessons;
 }

@@ -18,6 +18,7 @@ import { QuorateError } from "../../shared/errors.ts";
 import type { ProgramLanguage } from "../../shared/program/language.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { lstatIfExists } from "../files/stat.ts";
+import { findCourseLesson } from "./course-catalog.ts";
 import { buildDesignLab } from "./design-lab.ts";
 import type { LabText } from "./lab-catalog.ts";
 import { allLessonIds, embeddedLab, listLessons, parseWithLabs, readNamedLessonText } from "./lesson-catalog.ts";
@@ -91,7 +92,9 @@ function describeLevels({ levels, file }: ProgramBlock): readonly string[] {
  */
 export function readExercise(name: string, library: string, language?: ProgramLanguage): Exercise {
 	const [, lessonName = name, blockId] = /^(.+)#([a-z][a-z0-9-]*)$/.exec(name) ?? [];
-	const { lesson } = parseWithLabs(readNamedLessonText(resolveLessonName(lessonName, library), library));
+	const lesson =
+		findCourseLesson(library, { id: lessonName, language: "en" }) ??
+		parseWithLabs(readNamedLessonText(resolveLessonName(lessonName, library), library)).lesson;
 	const blocks = programBlocksOf(lesson.steps);
 	if (blocks.length === 0)
 		throw new QuorateError("usage", `The lesson "${lesson.title}" has no program to write`, {

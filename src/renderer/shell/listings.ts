@@ -53,16 +53,21 @@ export class Listings {
 
 	async #refreshCatalogue(): Promise<void> {
 		const requestId = ++this.#lastCatalogueRequestId;
-		const [labs, lessons, stored] = await Promise.all([
+		const listingCourses = this.#messages.attempt(this.#client.call("courses.list", { language: userLanguage() }));
+		const [courses, labs, lessons, stored] = await Promise.all([
+			listingCourses,
 			this.#messages.attempt(this.#client.call("labs.list", {})),
 			this.#messages.attempt(this.#client.call("lessons.list", { language: userLanguage() })),
-			this.#messages.attempt(this.#client.call("progress.listAssignments", {})),
+			// A course that is being installed adds assignments.
+			listingCourses.then(() => this.#messages.attempt(this.#client.call("progress.listAssignments", {}))),
 			this.#prerequisites,
 		]);
 		if (requestId < this.#shownCatalogueRequestId) return;
 		this.#shownCatalogueRequestId = requestId;
 		this.#store.set({
 			hasListings: true,
+			courses: courses?.courses ?? [],
+			invalidCourses: courses?.invalid ?? [],
 			storedAssignments: stored?.assignments ?? [],
 			labs: labs?.labs ?? [],
 			invalidLabs: labs?.invalid ?? [],

@@ -2,14 +2,17 @@
  * The lesson path on the start screen: completed lessons, the current one, and a button to continue. The exercises
  * follow it.
  */
+
 import { ArrowRight, Check, Code, DraftingCompass, RotateCcw, TriangleAlert } from "lucide-react";
 import type { ReactElement } from "react";
+import type { LessonSummary } from "../../../application/lesson/lesson.ts";
 import { useApp } from "../../parts/context.ts";
 import { Logo } from "../../parts/Logo.tsx";
 import type { AppState } from "../../shell/app-state.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { ContinueCard } from "../learners/ContinueCard.tsx";
+import type { Learner } from "../learners/state/learner.ts";
 import { lessonPath, readingOrder } from "./state/lesson-path.ts";
 import { ClusterThumbnail } from "./Thumbnail.tsx";
 
@@ -36,23 +39,50 @@ export const exerciseLists = [
 	},
 ] as const;
 
-export function Lessons(): ReactElement {
+/** A course's own lessons name no listed lab. */
+type PathLesson = LessonSummary & { readonly lab?: string };
+
+interface PathProgress {
+	isDone(lesson: PathLesson): boolean;
+	readonly currentLesson: PathLesson | undefined;
+	readonly offeredLearner: Learner | undefined;
+}
+
+export function useLessonProgress(lessons: readonly PathLesson[]): PathProgress {
 	const app = useApp();
-	const unordered = useStore(app.store, (state) => state.lessons);
-	const invalid = useStore(app.store, (state) => state.invalidLessons);
 	const learner = useStore(app.learners.store, (state) => state.current);
 	// Until the student says who is working, the page knows no progress to show.
 	const offeredLearner = useStore(app.learners.store, ({ current, all }) => (current === null ? all[0] : undefined));
-	const unreadable = useStore(app.learners.store, (state) => state.unreadable);
-	const numbered = lessonPath(unordered).filter(({ isExercise }) => !isExercise);
-	const lessons = readingOrder(numbered);
-	const isDone = ({ id }: ListedLesson): boolean => app.learners.progressOf(id)?.isDone === true;
-	const doneCount = lessons.filter(isDone).length;
+	const isDone = ({ id }: PathLesson): boolean => app.learners.progressOf(id)?.isDone === true;
 	const lastOpenedLesson = lessons.find(({ id }) => id === learner?.lesson);
 	const currentLesson =
 		lastOpenedLesson !== undefined && !isDone(lastOpenedLesson)
 			? lastOpenedLesson
 			: lessons.find((lesson) => !isDone(lesson));
+	return { isDone, currentLesson, offeredLearner };
+}
+
+/** Asks who is working, or else offers the next of `lessons`, with its position in `numbered`. */
+export function LeadCard({
+	lessons,
+	numbered,
+}: Record<"lessons" | "numbered", readonly PathLesson[]>): ReactElement | null {
+	const { currentLesson, offeredLearner } = useLessonProgress(lessons);
+	if (offeredLearner !== undefined) return <ContinueCard learner={offeredLearner} />;
+	const position = currentLesson === undefined ? 0 : numbered.indexOf(currentLesson) + 1;
+	return lessons.length === 0 ? null : <NextLessonCard lesson={currentLesson} position={position} />;
+}
+
+export function Lessons(): ReactElement {
+	const app = useApp();
+	const unordered = useStore(app.store, (state) => state.lessons);
+	const invalid = useStore(app.store, (state) => state.invalidLessons);
+	const hasCourse = useStore(app.store, ({ courses }) => courses.length > 0);
+	const unreadable = useStore(app.learners.store, (state) => state.unreadable);
+	const numbered = lessonPath(unordered).filter(({ isExercise }) => !isExercise);
+	const lessons = readingOrder(numbered);
+	const { isDone, currentLesson, offeredLearner } = useLessonProgress(lessons);
+	const doneCount = lessons.filter(isDone).length;
 	const renderItem = (lesson: ListedLesson): ReactElement => (
 		<PathItem
 			key={lesson.id}
@@ -60,7 +90,7 @@ export function Lessons(): ReactElement {
 			position={numbered.indexOf(lesson) + 1}
 			followedPosition={numbered.findIndex(({ id }) => id === lesson.follows) + 1}
 			isDone={isDone(lesson)}
-			isCurrent={lesson === currentLesson && offeredLearner === undefined}
+			isCurrent={lesson === currentLesson && offeredLearner === undefined && !hasCourse}
 		/>
 	);
 	return (
@@ -79,13 +109,7 @@ export function Lessons(): ReactElement {
 				)}
 			</div>
 			<FileProblems summary={strings.learner.unreadable(unreadable.length)} files={unreadable} />
-			{lessons.length > 0 && offeredLearner !== undefined && <ContinueCard learner={offeredLearner} />}
-			{lessons.length > 0 && offeredLearner === undefined && (
-				<NextLessonCard
-					lesson={currentLesson}
-					position={currentLesson === undefined ? 0 : numbered.indexOf(currentLesson) + 1}
-				/>
-			)}
+			{lessons.length > 0 && !hasCourse && <LeadCard lessons={lessons} numbered={numbered} />}
 			<nav aria-label={labels.lessons}>
 				{lessons.length <= singleRowLessonsMax ? (
 					<ol className="path-row">{lessons.map(renderItem)}</ol>
@@ -153,7 +177,7 @@ function Exercises({
 	);
 }
 
-function FileProblems({
+export function FileProblems({
 	summary,
 	files,
 }: {
@@ -183,7 +207,7 @@ function NextLessonCard({
 	lesson,
 	position,
 }: {
-	readonly lesson: ListedLesson | undefined;
+	readonly lesson: PathLesson | undefined;
 	readonly position: number;
 }): ReactElement {
 	const app = useApp();

@@ -16,7 +16,8 @@ const labels = strings.startPage;
 const recentMax = 3;
 const firstLab = "leader-election";
 
-export function StartScreen(): ReactElement {
+/** @param children shown above the built-in lessons */
+export function StartScreen({ children }: { readonly children: ReactElement }): ReactElement {
 	// Shown earlier, the shelf would count no labs, and its rows would move under the pointer.
 	const hasListings = useStore(useApp().store, (state) => state.hasListings);
 	return (
@@ -27,7 +28,10 @@ export function StartScreen(): ReactElement {
 			<main className="start" tabIndex={-1}>
 				<NoticeRows />
 				<div className="start-body">
-					<Lessons />
+					<div className="start-courses">
+						{children}
+						<Lessons />
+					</div>
 					{hasListings && (
 						<aside className="shelf">
 							<FreePlayLinks />

@@ -36,7 +36,11 @@ export function readingOrder<Listed extends { readonly id: string; readonly foll
 
 /**
  * The displayed lesson number: its position on the path, from 1, without gaps. 0 for an exercise, and for an unlisted
- * lesson.
+ * lesson. A course numbers its own path, with its exercises.
  */
-export const positionOnPath = (lessons: readonly (LessonSummary & OrderedLesson)[], lesson: string): number =>
-	lessonPath(lessons).findIndex(({ id, isExercise }) => id === lesson && !isExercise) + 1;
+export const positionOnPath = (
+	lessons: readonly (LessonSummary & OrderedLesson)[],
+	lesson: string,
+	inCourse?: readonly LessonSummary[],
+): number =>
+	(inCourse ?? lessonPath(lessons).filter(({ isExercise }) => !isExercise)).findIndex(({ id }) => id === lesson) + 1;

@@ -1,0 +1,66 @@
+/** Calls for a student's installed courses, and for the plans from which a teacher makes course files. Pure. */
+import { count, emptyObject, type Infer, text, ticket, uploadId, z } from "../../shared/encoding/schema.ts";
+import { courseId, courseItem, courseTitle, editionRelations } from "../course/course.ts";
+import { coursePlan, planEdit } from "../course/course-plan.ts";
+import { courseFinding } from "../course/course-review.ts";
+import { lessonSummary } from "../lesson/lesson.ts";
+
+/** Its ids are those under which the library serves the items. */
+const courseView = z.strictObject({
+	...coursePlan.shape,
+	edition: count,
+	/** The lessons that are not built in. */
+	lessons: z.array(lessonSummary),
+});
+export type CourseView = Infer<typeof courseView>;
+
+const ofCourse = z.strictObject({ course: courseId });
+const invalid = z.array(z.strictObject({ file: z.string(), problem: z.string() }));
+const findings = z.array(courseFinding);
+
+export const courseCalls = {
+	"courses.list": {
+		request: z.strictObject({ language: text(35) }),
+		reply: z.strictObject({ courses: z.array(courseView), invalid }),
+	},
+	/** Installs an `older` or `diverged` edition only if `isConfirmed`. `formerEdition` is 0 for a new course. */
+	"courses.install": {
+		request: z.strictObject({ upload: uploadId, isConfirmed: z.boolean() }),
+		reply: z.strictObject({
+			relation: z.enum(editionRelations),
+			isInstalled: z.boolean(),
+			title: courseTitle,
+			edition: count,
+			formerEdition: count,
+		}),
+	},
+	/** Keeps all progress, and the assignments that a learner has begun. */
+	"courses.remove": { request: ofCourse, reply: emptyObject },
+
+	/** The plans and the assignments on offer, each with the most recent first. */
+	"coursePlans.list": {
+		request: emptyObject,
+		reply: z.strictObject({
+			plans: z.array(coursePlan),
+			assignments: z.array(z.strictObject({ item: courseItem, addedMs: z.number() })),
+			invalid,
+		}),
+	},
+	/** Creates the plan if it does not exist. */
+	"coursePlans.edit": { request: z.strictObject({ course: courseId, edit: planEdit }), reply: coursePlan },
+	"coursePlans.delete": { request: ofCourse, reply: emptyObject },
+	/** Continues from a course file. Changes nothing if the plan has reached that edition already. */
+	"coursePlans.reopen": {
+		request: z.strictObject({ upload: uploadId }),
+		reply: z.strictObject({ course: courseId, relation: z.enum(editionRelations) }),
+	},
+	/** Puts an assignment on offer: an uploaded file, or the download of one that was just made. */
+	"coursePlans.offerAssignment": {
+		request: z.union([z.strictObject({ upload: uploadId }), z.strictObject({ ticket })]),
+		reply: z.strictObject({ item: courseItem }),
+	},
+	/** `lastEdition` is 0 if the course has never been saved. */
+	"coursePlans.check": { request: ofCourse, reply: z.strictObject({ findings, lastEdition: count }) },
+	/** Makes the next edition, or the last one again if nothing has changed. Fails if the check finds an error. */
+	"coursePlans.publish": { request: ofCourse, reply: z.strictObject({ ticket }) },
+} as const;

@@ -1,0 +1,130 @@
+/**
+ * Finds answers that a course gives away, and changes that would alter the meaning of saved answers. Questions are
+ * compared by what they ask, so renaming a lesson or a question hides nothing. Pure.
+ */
+import { type Infer, text, z } from "../../shared/encoding/schema.ts";
+import type { Assignment } from "../assignment/assignment.ts";
+import { isGradable, questionsOf } from "../assignment/questions.ts";
+import type { Lesson, LessonBlock } from "../lesson/lesson.ts";
+import type { Course } from "./course.ts";
+
+/** An error prevents saving. */
+export const courseFinding = z.strictObject({ severity: z.enum(["error", "warning"]), message: text(65_536) });
+export type CourseFinding = Infer<typeof courseFinding>;
+
+const warning = (message: string): CourseFinding => ({ severity: "warning", message });
+const blocksOf = ({ steps }: Lesson): readonly LessonBlock[] => steps.flatMap(({ blocks }) => blocks);
+const normalise = (markdown: string): string => markdown.toLowerCase().replace(/[\s*_`]+/g, "");
+
+function optionsOf(block: LessonBlock): readonly string[] {
+	if (block.kind === "order") return block.items.map(normalise);
+	return "options" in block ? block.options.map((option) => normalise(option.text)) : [];
+}
+
+/** Uses only what `withoutAnswers` keeps. Exercises often share their text, so their labs tell them apart. */
+function fingerprint({ labs = {} }: Lesson, block: LessonBlock & { readonly text: string }): string {
+	const lab = block.kind === "program" ? labs[block.lab] : "";
+	return JSON.stringify([normalise(block.text), optionsOf(block).toSorted(), lab]);
+}
+
+/** Includes predictions, which reveal the answer to a graded question with the same options. */
+function answeredIn(lesson: Lesson): readonly string[] {
+	return blocksOf(lesson).flatMap((block) => {
+		if (block.kind === "program" && block.alternative !== undefined)
+			return [fingerprint(lesson, block), fingerprint(lesson, { ...block, lab: block.alternative.lab })];
+		return isGradable(block) || block.kind === "predict" ? [fingerprint(lesson, block)] : [];
+	});
+}
+
+/** The name of the first graded question that has one of the fingerprints. */
+const findAsked = (assigned: Lesson, fingerprints: readonly string[]): string | undefined =>
+	questionsOf(assigned).find((block) => fingerprints.includes(fingerprint(assigned, block)))?.id;
+
+/** How a practice lesson reveals answers of an assigned one, as the start of a sentence. */
+function describeLeak(
+	{ practice, assigned }: { readonly practice: Lesson; readonly assigned: Lesson },
+	builtIn: readonly Lesson[],
+): string | undefined {
+	const subject = `The practice lesson “${practice.title}”`;
+	if (practice.id === assigned.id) return `${subject} is also in`;
+	const shared = findAsked(assigned, answeredIn(practice));
+	if (shared !== undefined) return `${subject} has the same question as “${shared}” in`;
+	const { earlier } = practice;
+	if (earlier === null || builtIn.some(({ id }) => id === earlier.lesson)) return undefined;
+	const isAsked = findAsked(assigned, [fingerprint(practice, earlier.question)]) !== undefined;
+	return isAsked || earlier.lesson === assigned.id ? `${subject} repeats a question of a lesson in` : undefined;
+}
+
+export interface ReviewContext {
+	readonly builtIn: readonly Lesson[];
+	readonly previous: Course | undefined;
+}
+
+function reviewAssignment(
+	{ title, parts }: Assignment,
+	lessons: readonly Lesson[],
+	{ builtIn, previous }: ReviewContext,
+): readonly CourseFinding[] {
+	const publicQuestions = builtIn.flatMap(answeredIn);
+	const isBuiltIn = (lesson: Lesson): boolean =>
+		builtIn.some(({ id }) => id === lesson.id) &&
+		questionsOf(lesson).every(
+			(block) => block.kind === "program" || publicQuestions.includes(fingerprint(lesson, block)),
+		);
+	const cases = parts.flatMap((part) => part.cases.map(({ lesson }) => lesson));
+	const ownCases = cases.filter((lesson) => !isBuiltIn(lesson));
+	const leaksOf = (practice: Lesson): readonly string[] =>
+		ownCases.flatMap((assigned) => describeLeak({ practice, assigned }, builtIn) ?? []).slice(0, 1);
+
+	const findings = lessons.flatMap(leaksOf).map(
+		(leak): CourseFinding => ({
+			severity: "error",
+			message: `${leak} the assignment “${title}”. Practice lessons contain their answers, so remove one of the two.`,
+		}),
+	);
+	const released = previous?.lessons.find((practice) => leaksOf(practice).length > 0);
+	if (findings.length === 0 && released !== undefined)
+		findings.push(warning(`The last edition had answers to “${title}”, in the lesson “${released.title}”.`));
+	if (cases.some((assigned) => findAsked(assigned, publicQuestions) !== undefined))
+		findings.push(warning(`The assignment “${title}” has questions from built-in lessons, whose answers are public.`));
+	return findings;
+}
+
+/** A student's place in a lesson is the number of a step. */
+function reviewChanges(lesson: Lesson, { lessons }: Course): readonly CourseFinding[] {
+	const former = lessons.find(({ id, language }) => id === lesson.id && language === lesson.language);
+	if (former === undefined) return [];
+	const headings = lesson.steps.map(({ heading }) => heading);
+	const hasMovedStep = former.steps.some(
+		({ heading }, index) => headings[index] !== heading && headings.includes(heading),
+	);
+	const moved = `Steps of “${lesson.title}” have moved, so students who have begun it may skip or repeat one.`;
+	return [...(hasMovedStep ? [warning(moved)] : []), ...reviewQuestions({ former, lesson })];
+}
+
+/** Saved answers refer to a question by its name, and to an option by its position. */
+function reviewQuestions({ former, lesson }: Record<"former" | "lesson", Lesson>): readonly CourseFinding[] {
+	return blocksOf(former).flatMap((before): readonly CourseFinding[] => {
+		if (!("id" in before)) return [];
+		const subject = `The question “${before.id}” of “${lesson.title}”`;
+		const after = blocksOf(lesson).find((block) => "id" in block && block.id === before.id);
+		if (after === undefined)
+			return [warning(`${subject} is gone, so students will no longer see their answers to it.`)];
+		const keepsOptions = optionsOf(before).every((option, index) => option === optionsOf(after)[index]);
+		if (keepsOptions && after.kind === before.kind) return [];
+		const advice = "Unless you only corrected the wording, give the question a new name.";
+		return [warning(`${subject} has changed, and a saved answer may now mean another option. ${advice}`)];
+	});
+}
+
+export function reviewCourse(
+	{ lessons, assignments }: Pick<Course, "lessons" | "assignments">,
+	context: ReviewContext,
+): readonly CourseFinding[] {
+	const { previous } = context;
+	const findings = [
+		...assignments.flatMap((assignment) => reviewAssignment(assignment, lessons, context)),
+		...(previous === undefined ? [] : lessons.flatMap((lesson) => reviewChanges(lesson, previous))),
+	];
+	return [...new Map(findings.map((finding) => [finding.message, finding])).values()];
+}

@@ -1,0 +1,44 @@
+/** The work on courses that parses whole files, and therefore runs on a reader thread. */
+import { compareEditions, courseJson } from "../../application/course/course.ts";
+import { installedCourses, readCourseFile, viewCourse } from "../run/course-catalog.ts";
+import { CourseMaterial } from "./make-course.ts";
+import { PlanFolder, readAssignmentFile } from "./plan-folder.ts";
+
+interface InLibrary {
+	readonly library: string;
+}
+type OfPlan = InLibrary & { readonly course: string };
+type OfFile = InLibrary & { readonly path: string; readonly name: string };
+
+export const courseQueries = {
+	courses({ library, language }: InLibrary & { readonly language: string }) {
+		const { values, invalid } = installedCourses(library);
+		return { courses: values.map((course) => viewCourse(course, language)), invalid };
+	},
+	/** A damaged installed copy counts as none, so that opening the file again repairs it. */
+	incomingCourse({ library, path, name }: OfFile) {
+		const course = readCourseFile(path, name);
+		const installed = installedCourses(library).values.find(({ id }) => id === course.id);
+		return { course, relation: compareEditions(course, { to: installed }), formerEdition: installed?.edition ?? 0 };
+	},
+	coursePlans: ({ library }: InLibrary) => new PlanFolder(library).list(),
+	reopenCourse: ({ library, path, name }: OfFile) => new PlanFolder(library).reopen(readCourseFile(path, name)),
+	offerAssignment: ({ library, path, name }: OfFile) => ({
+		item: new PlanFolder(library).offerAssignment(readAssignmentFile(path, name)),
+	}),
+	checkCourse(plan: OfPlan) {
+		const { findings, previous } = new CourseMaterial(plan);
+		return { findings, lastEdition: previous?.edition ?? 0 };
+	},
+	publishCourse(plan: OfPlan) {
+		const course = new CourseMaterial(plan).publish();
+		return { title: course.title, bytes: new TextEncoder().encode(courseJson(course)) };
+	},
+} as const;
+
+export type CourseQueries = {
+	readonly [Name in keyof typeof courseQueries]: {
+		readonly params: Parameters<(typeof courseQueries)[Name]>[0];
+		readonly result: ReturnType<(typeof courseQueries)[Name]>;
+	};
+};

@@ -1,0 +1,127 @@
+/** Collects the material of a plan from the library, checks it, and makes the next edition. Runs no simulation. */
+import type { Assignment } from "../../application/assignment/assignment.ts";
+import {
+	type Course,
+	type CourseItem,
+	compareEditions,
+	contentOf,
+	courseJson,
+	courseLimits,
+	courseVersion,
+	hasItem,
+	readCourse,
+} from "../../application/course/course.ts";
+import { type CourseFinding, reviewCourse } from "../../application/course/course-review.ts";
+import type { Lesson } from "../../application/lesson/lesson.ts";
+import { registry } from "../../os/registry.ts";
+import { QuorateError } from "../../shared/errors.ts";
+import { checkFileSize } from "../../shared/text/text-decoding.ts";
+import { describeFileProblem } from "../run/catalog-folders.ts";
+import { compile, labIds, libraryLabIds, readLab, resolveLabName } from "../run/lab-catalog.ts";
+import { allLessonIds, lessonIds, readTranslations, shippedLessons } from "../run/lesson-catalog.ts";
+import { PlanFolder } from "./plan-folder.ts";
+
+export const isBuiltIn = ({ kind, id }: CourseItem): boolean =>
+	kind !== "assignment" && (kind === "lesson" ? lessonIds() : labIds()).includes(id);
+
+/** Parses the built-in lessons only if there is an assignment to compare with them. */
+export function review(course: Pick<Course, "lessons" | "assignments">, previous?: Course): readonly CourseFinding[] {
+	return reviewCourse(course, { builtIn: course.assignments.length === 0 ? [] : shippedLessons(), previous });
+}
+
+/** The material of a plan, as the library has it now. */
+export class CourseMaterial {
+	readonly findings: CourseFinding[] = [];
+	readonly previous: Course | undefined;
+	readonly #library: string;
+	readonly #folder: PlanFolder;
+	readonly #header: Pick<Course, "id" | "title">;
+	readonly #items: CourseItem[] = [];
+	readonly #lessons: Lesson[] = [];
+	readonly #labs: Course["labs"][number][] = [];
+	readonly #assignments: Assignment[] = [];
+
+	constructor({ library, course: id }: { readonly library: string; readonly course: string }) {
+		this.#library = library;
+		this.#folder = new PlanFolder(library);
+		this.previous = this.#folder.lastEdition(id);
+		const { title, items } = this.#folder.plan(id);
+		this.#header = { id, title: title.trim() };
+		for (const item of items) {
+			try {
+				this.#items.push({ ...item, title: this.#collect(item) });
+			} catch (error) {
+				const message = `The ${item.kind} “${item.title}” cannot be used: ${describeFileProblem(error)}`;
+				this.findings.push({ severity: "error", message });
+			}
+		}
+		this.findings.push(...review({ lessons: this.#lessons, assignments: this.#assignments }, this.previous));
+	}
+
+	/** @returns the item's present title */
+	#collect(item: CourseItem): string {
+		const { kind, id } = item;
+		const library = this.#library;
+		if (isBuiltIn(item)) return item.title;
+		if (kind === "assignment") {
+			this.#assignments.push(this.#folder.assignment(id));
+			return item.title;
+		}
+		if (kind === "lesson" && allLessonIds({ library }).includes(id)) {
+			const translations = readTranslations(id, library);
+			this.#lessons.push(...translations);
+			return translations[0]?.title ?? item.title;
+		}
+		if (kind === "lab" && libraryLabIds(library).includes(id)) {
+			const lab = readLab(resolveLabName(id, library));
+			this.#labs.push({ id, text: lab.text, guide: lab.guide });
+			return compile(lab, registry, {}).description.title;
+		}
+		this.#carryOver(item);
+		return item.title;
+	}
+
+	/** For a course that was reopened on another computer. */
+	#carryOver(item: CourseItem): void {
+		const { previous } = this;
+		if (previous === undefined || contentOf(previous, item).length === 0)
+			throw new QuorateError("lab-not-found", "it is no longer in your library.");
+		if (item.kind === "lesson") this.#lessons.push(...previous.lessons.filter(({ id }) => id === item.id));
+		else this.#labs.push(...previous.labs.filter(({ id }) => id === item.id));
+		const message = `The ${item.kind} “${item.title}” is not in your library, so it stays as in edition ${previous.edition}.`;
+		this.findings.push({ severity: "warning", message });
+	}
+
+	/** A question from a lesson that students do not get would never be asked, but would reveal its answer. */
+	#withReachableOpening(lesson: Lesson): Lesson {
+		if (lesson.earlier === null) return lesson;
+		const source: CourseItem = { kind: "lesson", id: lesson.earlier.lesson, title: lesson.earlier.title };
+		return isBuiltIn(source) || hasItem(this.#items, source) ? lesson : { ...lesson, earlier: null };
+	}
+
+	/** Makes the next edition and records it. @throws QuorateError `usage`, `lab-invalid` */
+	publish(): Course {
+		const errors = this.findings.filter(({ severity }) => severity === "error");
+		if (errors[0] !== undefined) throw new QuorateError("usage", errors[0].message);
+		if (this.#header.title === "" || this.#items.length === 0)
+			throw new QuorateError("usage", "A course needs a title, and at least one lesson, lab or assignment");
+		const json = courseJson({
+			format: "quorate-course",
+			version: courseVersion,
+			...this.#header,
+			edition: this.previous?.edition ?? 1,
+			items: this.#items,
+			lessons: this.#lessons.map((lesson) => this.#withReachableOpening(lesson)),
+			labs: this.#labs,
+			assignments: this.#assignments,
+		});
+		// A course that exceeds a limit must fail now, not on the students' computers.
+		const fileName = "The course";
+		checkFileSize(new TextEncoder().encode(json).length, { fileName, bytesMax: courseLimits.fileBytes });
+		const made = readCourse(json, fileName);
+		const hasChanged = compareEditions(made, { to: this.previous }) === "diverged";
+		const course = hasChanged ? { ...made, edition: made.edition + 1 } : made;
+		this.#folder.keepEdition(course);
+		return course;
+	}
+}

@@ -1,0 +1,111 @@
+/** Stores a teacher's course plans in the library, with the last edition of each and the assignments on offer. */
+import { existsSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { type Assignment, assignmentLimits, readAssignment } from "../../application/assignment/assignment.ts";
+import type { CallReply } from "../../application/contract/calls.ts";
+import { type Course, type CourseItem, compareEditions, courseJson, hasItem } from "../../application/course/course.ts";
+import {
+	applyPlanEdit,
+	type CoursePlan,
+	coursePlan,
+	emptyPlan,
+	type PlanEdit,
+} from "../../application/course/course-plan.ts";
+import { QuorateError } from "../../shared/errors.ts";
+import { replaceFileSync } from "../files/atomic-file.ts";
+import { removeSync } from "../files/held-file.ts";
+import { readTextFile } from "../files/text-file.ts";
+import { readIdFiles } from "../run/catalog-folders.ts";
+import { readCourseFile } from "../run/course-catalog.ts";
+
+const planBytesMax = 2_097_152;
+
+function readPlanFile(path: string): CoursePlan {
+	const json = readTextFile(path, { fileName: path, bytesMax: planBytesMax });
+	try {
+		return coursePlan.parse(JSON.parse(json));
+	} catch (cause) {
+		throw new QuorateError("usage", `${path} is damaged`, { advice: "Delete it, and reopen the course file.", cause });
+	}
+}
+
+/** @throws QuorateError, also for a key */
+export const readAssignmentFile = (path: string, fileName = path): Assignment =>
+	readAssignment(readTextFile(path, { fileName, bytesMax: assignmentLimits.fileBytes }), fileName);
+
+const itemOf = ({ id, title }: Assignment): CourseItem => ({ kind: "assignment", id, title });
+
+export class PlanFolder {
+	readonly #folder: string;
+
+	constructor(library: string) {
+		this.#folder = join(library, ".course-plans");
+	}
+
+	#pathOf(kind: "plans" | "editions" | "assignments", id: string): string {
+		return join(this.#folder, kind, `${id}.json`);
+	}
+
+	list(): CallReply<"coursePlans.list"> {
+		const plans = readIdFiles(join(this.#folder, "plans"), readPlanFile);
+		const assignments = readIdFiles(join(this.#folder, "assignments"), (path) => ({
+			item: itemOf(readAssignmentFile(path)),
+			addedMs: statSync(path).mtimeMs,
+		}));
+		return {
+			plans: plans.values,
+			assignments: assignments.values,
+			invalid: [...plans.invalid, ...assignments.invalid],
+		};
+	}
+
+	plan(id: string): CoursePlan {
+		const path = this.#pathOf("plans", id);
+		return existsSync(path) ? readPlanFile(path) : emptyPlan(id);
+	}
+
+	edit(id: string, edit: PlanEdit): CoursePlan {
+		const plan = applyPlanEdit(this.plan(id), edit);
+		replaceFileSync(this.#pathOf("plans", id), JSON.stringify(plan));
+		return plan;
+	}
+
+	delete(id: string): void {
+		removeSync(this.#pathOf("editions", id));
+		removeSync(this.#pathOf("plans", id));
+	}
+
+	lastEdition(id: string): Course | undefined {
+		const path = this.#pathOf("editions", id);
+		return existsSync(path) ? readCourseFile(path, path) : undefined;
+	}
+
+	keepEdition(course: Course): void {
+		replaceFileSync(this.#pathOf("editions", course.id), courseJson(course));
+	}
+
+	/** Items that were selected here, but are in no edition that the file continues, stay selected. */
+	reopen(course: Course): CallReply<"coursePlans.reopen"> {
+		const { id, title, items } = course;
+		const last = existsSync(this.#pathOf("plans", id)) ? this.lastEdition(id) : undefined;
+		const relation = compareEditions(course, { to: last });
+		if (relation === "older" || relation === "same") return { course: id, relation };
+		const superseded = relation === "newer" ? (last?.items ?? []) : [];
+		let plan: CoursePlan = { id, title, items };
+		for (const item of this.plan(id).items)
+			if (!hasItem(superseded, item)) plan = applyPlanEdit(plan, { kind: "add", item });
+		for (const assignment of course.assignments) this.offerAssignment(assignment);
+		replaceFileSync(this.#pathOf("plans", id), JSON.stringify(plan));
+		this.keepEdition(course);
+		return { course: id, relation };
+	}
+
+	assignment(id: string): Assignment {
+		return readAssignmentFile(this.#pathOf("assignments", id));
+	}
+
+	offerAssignment(assignment: Assignment): CourseItem {
+		replaceFileSync(this.#pathOf("assignments", assignment.id), JSON.stringify(assignment));
+		return itemOf(assignment);
+	}
+}

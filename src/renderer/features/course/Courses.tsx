@@ -1,0 +1,128 @@
+/** The top of the start page: each installed course in the teacher's order, then the assignments of no course. */
+import { ArrowRight, BookOpen, CircleCheck, FlaskConical } from "lucide-react";
+import { type ReactElement, useState } from "react";
+import type { CourseView } from "../../../application/contract/course-calls.ts";
+import { type CourseItem, itemKey } from "../../../application/course/course.ts";
+import type { LessonSummary } from "../../../application/lesson/lesson.ts";
+import { ConfirmDialog } from "../../parts/ConfirmDialog.tsx";
+import { useApp } from "../../parts/context.ts";
+import { LabOptionsButton } from "../../parts/LabOptionsButton.tsx";
+import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
+import { AssignmentCard, AssignmentCards, useListedAssignments } from "../assignments/AssignmentCards.tsx";
+import { FileProblems, LeadCard, useLessonProgress } from "../library/Lessons.tsx";
+import { followCourse, lessonsInCourse } from "../library/state/course-path.ts";
+
+const labels = strings.course;
+
+export function Courses(): ReactElement {
+	const { store } = useApp();
+	const courses = useStore(store, (state) => state.courses);
+	const invalid = useStore(store, (state) => state.invalidCourses);
+	return (
+		<>
+			<FileProblems summary={labels.invalid(invalid.length)} files={invalid} />
+			{courses.map((course, index) => (
+				<Course key={course.id} course={course} isFirst={index === 0} />
+			))}
+			<AssignmentCards except={courses.flatMap(({ items }) => items.map(({ id }) => id))} />
+		</>
+	);
+}
+
+function Course({ course, isFirst }: { readonly course: CourseView; readonly isFirst: boolean }): ReactElement {
+	const app = useApp();
+	const builtIn = useStore(app.store, (state) => state.lessons);
+	const lessons = lessonsInCourse(course, builtIn);
+	const { isDone, offeredLearner } = useLessonProgress(lessons);
+	const { listed, learner, isLoading } = useListedAssignments();
+	const [isRemoving, setRemoving] = useState(false);
+	const renderItem = (item: CourseItem): ReactElement => {
+		const key = itemKey(item);
+		if (item.kind === "lab") return <LabRow key={key} lab={item} />;
+		const assignment = item.kind === "assignment" && listed.find(({ id }) => id === item.id);
+		if (assignment) return <AssignmentCard key={key} assignment={assignment} learner={learner} />;
+		const lesson = lessons.find(({ id }) => id === item.id);
+		if (lesson) return <LessonRow key={key} lesson={lesson} position={lessons.indexOf(lesson) + 1} />;
+		return (
+			<li key={key}>
+				<BookOpen aria-hidden="true" />
+				<RowText title={item.title} about={labels.missing[item.kind]} />
+			</li>
+		);
+	};
+	const showsProgress = lessons.length > 0 && offeredLearner === undefined;
+	return (
+		<section className="course" aria-label={course.title} onClickCapture={() => followCourse(course.id)}>
+			<div className="chapter-head">
+				<h1>{course.title}</h1>
+				<span className="progress">
+					{labels.edition(course.edition)}
+					{showsProgress && ` · ${strings.startPage.done(lessons.filter(isDone).length, lessons.length)}`}
+				</span>
+			</div>
+			{(isFirst || showsProgress) && <LeadCard lessons={lessons} numbered={lessons} />}
+			<div className="assignment-cards" aria-busy={isLoading}>
+				<ol className="rows">{course.items.map(renderItem)}</ol>
+			</div>
+			<button type="button" className="button quiet" onClick={() => setRemoving(true)}>
+				{labels.remove}
+			</button>
+			{isRemoving && (
+				<ConfirmDialog
+					title={labels.remove}
+					text={labels.removeEffect(course.title)}
+					confirmLabel={labels.remove}
+					onConfirm={() => void app.attempt(app.client.call("courses.remove", { course: course.id }))}
+					onClose={() => setRemoving(false)}
+				/>
+			)}
+		</section>
+	);
+}
+
+function RowText({ title, about }: { readonly title: string; readonly about: string }): ReactElement {
+	return (
+		<div>
+			<h3>{title}</h3>
+			<p>{about}</p>
+		</div>
+	);
+}
+
+function LessonRow({ lesson, position }: { readonly lesson: LessonSummary; readonly position: number }): ReactElement {
+	const app = useApp();
+	const { id, title, minutes } = lesson;
+	const isDone = app.learners.progressOf(id)?.isDone === true;
+	const state = isDone ? strings.startPage.isDone : strings.startPage.minutes(minutes);
+	return (
+		<li>
+			{isDone ? <CircleCheck className="tone-good" aria-hidden="true" /> : <BookOpen aria-hidden="true" />}
+			<RowText title={title} about={`${strings.startPage.lesson(position)} · ${state}`} />
+			<button type="button" className="button" aria-label={labels.openOf(title)} onClick={() => app.lessons.choose(id)}>
+				{labels.open} <ArrowRight aria-hidden="true" />
+			</button>
+		</li>
+	);
+}
+
+function LabRow({ lab }: { readonly lab: CourseItem }): ReactElement {
+	const app = useApp();
+	return (
+		<li>
+			<FlaskConical aria-hidden="true" />
+			<RowText title={lab.title} about={labels.kinds.lab} />
+			<div className="course-line course-buttons">
+				<LabOptionsButton lab={lab} />
+				<button
+					type="button"
+					className="button"
+					aria-label={strings.freePlay.startOf(lab.title)}
+					onClick={() => void app.freePlay.open({ lab: lab.id })}
+				>
+					{strings.freePlay.title} <ArrowRight aria-hidden="true" />
+				</button>
+			</div>
+		</li>
+	);
+}

@@ -1,0 +1,127 @@
+/** A course's title and ordered material, the findings of its check, and the button that saves it. */
+import { ArrowDown, ArrowUp, Download, OctagonX, TriangleAlert, X } from "lucide-react";
+import { type ReactElement, useState } from "react";
+import { courseLimits, itemKey } from "../../../application/course/course.ts";
+import type { CoursePlan } from "../../../application/course/course-plan.ts";
+import { ConfirmDialog } from "../../parts/ConfirmDialog.tsx";
+import { useApp } from "../../parts/context.ts";
+import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
+import type { CoursePlanner } from "./state/course-planner.ts";
+
+const labels = strings.coursePlan;
+const itemButtons = [
+	{ kind: "up", Icon: ArrowUp },
+	{ kind: "down", Icon: ArrowDown },
+	{ kind: "remove", Icon: X },
+] as const;
+
+export interface PlanProps {
+	readonly planner: CoursePlanner;
+	readonly plan: CoursePlan;
+}
+
+export function PlanPanel({ planner, plan }: PlanProps): ReactElement {
+	const app = useApp();
+	const others = useStore(planner.store, ({ plans }) => plans).filter(({ id }) => id !== plan.id);
+	return (
+		<div className="course-plan">
+			<div className="course-line">
+				<label className="field">
+					<span>{labels.name}</span>
+					<input
+						className="input"
+						maxLength={courseLimits.titleChars}
+						value={plan.title}
+						onChange={({ target }) => void app.attempt(planner.edit({ kind: "rename", title: target.value }))}
+					/>
+				</label>
+				{others.length > 0 && (
+					<label className="field">
+						<span>{labels.courses}</span>
+						<select className="select" value={plan.id} onChange={({ target }) => void planner.show(target.value)}>
+							{[plan, ...others]
+								.sort((a, b) => a.title.localeCompare(b.title))
+								.map(({ id, title }) => (
+									<option key={id} value={id}>
+										{title || labels.untitled}
+									</option>
+								))}
+						</select>
+					</label>
+				)}
+			</div>
+			{plan.items.length === 0 ? <p className="soft">{labels.empty}</p> : <Items planner={planner} plan={plan} />}
+			<SaveBar planner={planner} plan={plan} />
+		</div>
+	);
+}
+
+function Items({ planner, plan }: PlanProps): ReactElement {
+	const app = useApp();
+	return (
+		<ol className="rows" aria-label={labels.selected}>
+			{plan.items.map((item) => (
+				<li key={itemKey(item)} className="course-line">
+					<span>
+						<strong>{item.title}</strong> <small className="soft">{strings.course.kinds[item.kind]}</small>
+					</span>
+					{itemButtons.map(({ kind, Icon }) => (
+						<button
+							key={kind}
+							type="button"
+							className="button quiet icon"
+							aria-label={labels.edits[kind](item.title)}
+							onClick={() => void app.attempt(planner.edit({ kind, item }))}
+						>
+							<Icon aria-hidden="true" />
+						</button>
+					))}
+				</li>
+			))}
+		</ol>
+	);
+}
+
+function SaveBar({ planner, plan }: PlanProps): ReactElement {
+	const app = useApp();
+	const { check, isSaving } = useStore(planner.store, (state) => state);
+	const [isDeleting, setDeleting] = useState(false);
+	// Saving waits for the check, so that its warnings are seen first.
+	const canSave = check?.findings.every(({ severity }) => severity !== "error") === true && !isSaving;
+	return (
+		<>
+			<ul className="course-findings" aria-live="polite">
+				{check?.findings.map(({ severity, message }) => (
+					<li key={message} className={severity === "error" ? "course-line tone-bad" : "course-line"}>
+						{severity === "error" ? <OctagonX aria-hidden="true" /> : <TriangleAlert aria-hidden="true" />}
+						<span>{message}</span>
+					</li>
+				))}
+			</ul>
+			<div className="course-line course-buttons">
+				<button
+					type="button"
+					className="button primary"
+					aria-disabled={!canSave}
+					onClick={() => canSave && void planner.save(plan.id)}
+				>
+					<Download aria-hidden="true" /> {labels.save}
+				</button>
+				<span className="soft">{check === null ? labels.checking : labels.lastEdition(check.lastEdition)}</span>
+				<button type="button" className="button quiet" onClick={() => setDeleting(true)}>
+					{labels.delete}
+				</button>
+			</div>
+			{isDeleting && (
+				<ConfirmDialog
+					title={labels.delete}
+					text={labels.deleteEffect}
+					confirmLabel={labels.delete}
+					onConfirm={() => void app.attempt(planner.delete(plan.id))}
+					onClose={() => setDeleting(false)}
+				/>
+			)}
+		</>
+	);
+}

@@ -1,0 +1,126 @@
+/** The state of the teacher's course screen. Every edit is stored at once. No rendering. */
+import type { CallReply } from "../../../../application/contract/calls.ts";
+import {
+	applyPlanEdit,
+	type CoursePlan,
+	emptyPlan,
+	type PlanEdit,
+} from "../../../../application/course/course-plan.ts";
+import type { AppHost } from "../../../shell/app-host.ts";
+import { LatestRequest } from "../../../state/latest-request.ts";
+import { randomHex } from "../../../state/random-hex.ts";
+import { Store } from "../../../state/store.ts";
+import { uploadParts } from "../../../state/upload.ts";
+import { strings } from "../../../strings.ts";
+
+type PlannerHost = Pick<AppHost, "client" | "attempt" | "notify"> & { save(ticket: string): Promise<unknown> };
+
+interface PlannerState extends CallReply<"coursePlans.list"> {
+	/** Null until the plans are loaded. */
+	readonly plan: CoursePlan | null;
+	/** Null while the plan is being checked. */
+	readonly check: CallReply<"coursePlans.check"> | null;
+	readonly isSaving: boolean;
+}
+
+const newPlanId = (): string => randomHex(8);
+
+export class CoursePlanner {
+	readonly store = new Store<PlannerState>({
+		plans: [],
+		assignments: [],
+		invalid: [],
+		plan: null,
+		check: null,
+		isSaving: false,
+	});
+	readonly #host: PlannerHost;
+	/** Counts edits and loads, so that a late reply cannot undo a later change. */
+	#revision = 0;
+	readonly #checks = new LatestRequest<string>({
+		run: async (course, signal) => {
+			const check = await this.#host.client.call("coursePlans.check", { course });
+			if (!signal.aborted) this.store.set({ check });
+		},
+	});
+
+	constructor(host: PlannerHost) {
+		this.#host = host;
+	}
+
+	/** Reads the library again. At first, it shows the plan that was edited last. */
+	async load(): Promise<void> {
+		const revision = ++this.#revision;
+		const listed = await this.#host.attempt(this.#host.client.call("coursePlans.list", {}));
+		if (listed === undefined) return;
+		this.store.set(listed);
+		const shownId = this.store.get().plan?.id ?? listed.plans[0]?.id ?? newPlanId();
+		const plan = listed.plans.find((stored) => stored.id === shownId) ?? emptyPlan(shownId);
+		if (revision === this.#revision) this.store.set({ plan });
+		this.#check();
+	}
+
+	/** Shows the plan at once, so that the next edit cannot reach the former one. */
+	show(id = newPlanId()): Promise<void> {
+		this.store.set({ plan: this.store.get().plans.find((plan) => plan.id === id) ?? emptyPlan(id) });
+		return this.load();
+	}
+
+	/** @throws QuorateError if the edit could not be stored; the stored plan is then shown again */
+	async edit(edit: PlanEdit): Promise<void> {
+		const { plan } = this.store.get();
+		if (plan === null) return;
+		const revision = ++this.#revision;
+		this.store.set({ plan: applyPlanEdit(plan, edit) });
+		try {
+			const stored = await this.#host.client.call("coursePlans.edit", { course: plan.id, edit });
+			if (revision === this.#revision) this.store.set({ plan: stored });
+		} catch (error) {
+			await this.load();
+			throw error;
+		}
+		if (edit.kind === "add" || edit.kind === "remove") this.#check();
+	}
+
+	async addAssignments(files: readonly File[]): Promise<void> {
+		const { client } = this.#host;
+		for (const file of files) {
+			const { item } = await uploadParts(client, file, (upload) =>
+				client.call("coursePlans.offerAssignment", { upload }),
+			);
+			await this.edit({ kind: "add", item });
+			await this.load();
+		}
+	}
+
+	async reopen(file: File): Promise<void> {
+		const { client } = this.#host;
+		const { course, relation } = await uploadParts(client, file, (upload) =>
+			client.call("coursePlans.reopen", { upload }),
+		);
+		if (relation === "older") this.#host.notify("warning", strings.coursePlan.hasLaterEdition);
+		await this.show(course);
+	}
+
+	async delete(course: string): Promise<void> {
+		await this.#host.client.call("coursePlans.delete", { course });
+		this.store.set({ plan: null });
+		await this.load();
+	}
+
+	async save(course: string): Promise<void> {
+		if (this.store.get().isSaving) return;
+		this.store.set({ isSaving: true });
+		const file = await this.#host.attempt(this.#host.client.call("coursePlans.publish", { course }));
+		if (file !== undefined) await this.#host.save(file.ticket);
+		this.store.set({ isSaving: false });
+		await this.load();
+	}
+
+	#check(): void {
+		const { plan } = this.store.get();
+		this.store.set({ check: null });
+		this.#checks.abort();
+		if (plan !== null) this.#checks.request(plan.id);
+	}
+}

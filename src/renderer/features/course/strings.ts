@@ -1,0 +1,51 @@
+/** UI strings for courses: the teacher's screen, and a student's start page. */
+import { pluralise } from "../../../shared/plural.ts";
+
+export const courseStrings = {
+	course: {
+		kinds: { lesson: "Lesson", lab: "Lab", assignment: "Assignment" },
+		edition: (edition: number) => `Edition ${edition}`,
+		installed: (title: string, edition: number) => `You have edition ${edition} of “${title}”.`,
+		updated: (title: string, edition: number) => `“${title}” is now at edition ${edition}. Your progress was kept.`,
+		notInstalled: (title: string, edition: number, formerEdition: number) =>
+			edition === formerEdition
+				? `You already have a different edition ${edition} of “${title}”. Nothing was changed.`
+				: `This file is edition ${edition} of “${title}”, but you have edition ${formerEdition}. Nothing was changed.`,
+		installAnyway: "Use this file anyway",
+		open: "Open lesson",
+		openOf: (title: string) => `Open lesson “${title}”`,
+		missing: {
+			lesson: "This lesson needs a newer version of Quorate.",
+			assignment: "Open the course file again to get this assignment.",
+		},
+		remove: "Remove course",
+		removeEffect: (title: string) =>
+			`“${title}” will leave the start page. Your progress is kept, and so are the assignments that you have begun.`,
+		invalid: (count: number) => `${pluralise(count, "course file")} cannot be used`,
+	},
+	coursePlan: {
+		title: "Make a course",
+		courses: "Your courses",
+		untitled: "Untitled course",
+		create: "New course",
+		reopen: "Reopen course file…",
+		hasLaterEdition: "You have saved a later edition of this course here, so you continue from that one.",
+		name: "Title of the course",
+		offered: { lesson: "Lessons", lab: "Labs", assignment: "Assignments" },
+		search: "Search the material",
+		addAssignment: "Add assignment file…",
+		assignmentsHint: "An assignment that you make here is listed once you have saved its key.",
+		selected: "In this course",
+		empty: "Nothing is selected. Tick the lessons, labs and assignments that your students should get.",
+		edits: {
+			up: (title: string) => `Move “${title}” up`,
+			down: (title: string) => `Move “${title}” down`,
+			remove: (title: string) => `Remove “${title}”`,
+		},
+		checking: "Checking the course…",
+		lastEdition: (edition: number) => (edition === 0 ? "No edition yet" : `Last saved as edition ${edition}`),
+		save: "Save course file",
+		delete: "Delete course",
+		deleteEffect: "This deletes your selection. Your lessons, labs and saved course files are kept.",
+	},
+} as const;

@@ -1,0 +1,82 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import type { LabClient } from "../../../src/application/contract/client.ts";
+import { type Course, courseJson, readCourse } from "../../../src/application/course/course.ts";
+import { installedCoursePath } from "../../../src/main/run/course-catalog.ts";
+import { uploadParts } from "../../../src/renderer/state/upload.ts";
+import { CourseAuthor, courseFixture, quizLesson } from "../../support/course.ts";
+import { type TestLab, testLab } from "../../support/lab-window.ts";
+import { TempFolder } from "../../support/temp-folder.ts";
+
+const first = readCourse(readFileSync(courseFixture, "utf8"), "course");
+const second: Course = { ...first, edition: 2, assignments: [], items: first.items.slice(0, 2) };
+let programFolder: TempFolder;
+let lab: TestLab;
+let client: LabClient;
+
+vi.mock("../../../src/main/run/answer-policy.ts", async (importOriginal) => ({
+	...(await importOriginal<object>()),
+	teacherFolders: () => [programFolder.path],
+}));
+
+beforeEach(() => {
+	programFolder = new TempFolder();
+	lab = testLab();
+	client = lab.connectClient();
+});
+afterEach(async () => {
+	await lab.close();
+	programFolder.remove();
+});
+
+const install = (course: Course, isConfirmed = false) =>
+	uploadParts(client, new File([courseJson(course)], "a.course.json"), (upload) =>
+		client.call("courses.install", { upload, isConfirmed }),
+	);
+const list = () => client.call("courses.list", { language: "en" });
+const editions = async () => (await list()).courses.map(({ edition }) => edition);
+const assignments = async () => (await client.call("progress.listAssignments", {})).assignments;
+
+test("only a newer edition replaces a course without confirmation", async () => {
+	await Promise.all([install(second), install(first)]);
+	expect(await install(first)).toMatchObject({ isInstalled: false, relation: "older", formerEdition: 2 });
+	expect(await install({ ...second, title: "Other" })).toMatchObject({ isInstalled: false, relation: "diverged" });
+	await expect(install({ ...second, edition: 3, items: [] })).rejects.toThrow(/damaged/);
+	expect(await editions()).toEqual([2]);
+	await install(first, true);
+	expect(await editions()).toEqual([1]);
+
+	writeFileSync(installedCoursePath(lab.folder, first.id), "{");
+	expect((await list()).invalid).toHaveLength(1);
+	await install(first);
+	expect(await editions()).toEqual([1]);
+});
+
+test("two courses and the user's own lesson of the same name stay apart", async () => {
+	new CourseAuthor(lab.folder).addLesson("quiz", quizLesson.replace("Quiz", "Mine"));
+	const other = { ...first, id: "f".repeat(16) };
+	await install(first);
+	await install(other);
+	expect(new Set((await list()).courses.map(({ items }) => items[0]?.id)).size).toBe(2);
+	await client.call("courses.remove", { course: other.id });
+	const titleOf = async (lesson: string) =>
+		(await client.call("lessons.read", { lesson, language: "de-AT" })).lesson.title;
+	expect([await titleOf("quiz"), await titleOf("quiz-27ad1e3f")]).toEqual(["Mine", "Rätsel"]);
+	expect((await client.call("labs.describe", { lab: "counter-945b70e9" })).guide).toBe("Crash the server.");
+	expect(await assignments()).toHaveLength(1);
+	await install(second);
+	expect(await assignments()).toEqual([]);
+});
+
+test("the newest edition beside the program is installed at the start, and a broken file is reported", async () => {
+	await lab.close();
+	writeFileSync(programFolder.file("a.course (1).json"), courseJson(second));
+	writeFileSync(programFolder.file("a.course.json"), courseJson(first));
+	writeFileSync(programFolder.file("b.course.json"), courseJson(first).slice(0, 99));
+	lab = testLab();
+	client = lab.connectClient();
+	expect(await list()).toMatchObject({
+		courses: [{ edition: 2 }],
+		invalid: [{ problem: expect.stringContaining("incomplete") }],
+	});
+});

@@ -1,0 +1,151 @@
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import fc from "fast-check";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { courseJson, readCourse } from "../../../src/application/course/course.ts";
+import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
+import { readListedLessonText } from "../../../src/main/run/lesson-catalog.ts";
+import { QuorateError } from "../../../src/shared/errors.ts";
+import { makeTestAssignment, pingLesson, trustingTester } from "../../support/assignment.ts";
+import { runCli } from "../../support/command-line.ts";
+import { CourseAuthor, courseFixture, quizLesson } from "../../support/course.ts";
+import { exerciseFiles, twoLanguageFiles } from "../../support/exercise.ts";
+import { TempFolder } from "../../support/temp-folder.ts";
+
+const key = await makeTestAssignment({ seeds: 1 });
+const fixtureJson = readFileSync(courseFixture, "utf8");
+const repeating = (source: string): string => quizLesson.replace("lab: ping", `lab: ping\nrepeats: ${source} who`);
+let folder: TempFolder;
+let author: CourseAuthor;
+beforeEach(() => {
+	folder = new TempFolder();
+	author = new CourseAuthor(folder.file("teacher"));
+});
+afterEach(() => folder.remove());
+
+async function assign(id: string, languages?: readonly ["python"]): Promise<void> {
+	const lessons = [{ text: readListedLessonText(id, "en", author), isOpen: false, questions: [] }];
+	const made = await makeAssignment({ title: "Test", seeds: 1, points: {}, lessons, languages }, trustingTester);
+	author.addAssignment(made.assignment);
+}
+
+test("a course has programs, pictures and translations, but no solution, note or assigned answer", () => {
+	author.addLesson("quiz", `${quizLesson}\n![A dot](dot.svg)\n`);
+	const dot = '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"><circle r="4"/></svg>';
+	author.write("lessons/quiz", { "lesson.de.md": quizLesson, "dot.svg": dot });
+	author.write("lessons/rising", exerciseFiles);
+	author.add("lesson", "rising");
+	author.write("labs/counter", exerciseFiles);
+	author.add("lab", "counter");
+	author.addAssignment(key.assignment);
+	expect(author.check()).toEqual([]);
+	const course = author.publish();
+	expect(course.lessons.map(({ id, language }) => `${id} ${language}`)).toEqual(["quiz en", "quiz de", "rising en"]);
+	expect(course.lessons[0]?.pictures).toHaveProperty(["dot.svg"]);
+	expect(course.labs[0]?.text).toContain(JSON.stringify(exerciseFiles["judge.js"]));
+	expect(courseJson(course)).not.toMatch(/secret|quorate-key|Because the answer/);
+});
+
+test.each([
+	["the same lesson, even if rewritten", "one-link", quizLesson],
+	["a renamed copy", "copy", pingLesson.replace("One link", "Other").replaceAll("{#", "{#new-")],
+	["a lesson that repeats its question", "quiz", repeating("one-link")],
+	["a lesson that repeats a question of its copy", "quiz", repeating("copy")],
+])("an assignment is refused beside %s", (_, id, text) => {
+	for (const name of ["one-link", "copy"]) author.write(`lessons/${name}`, { "lesson.md": pingLesson });
+	author.addLesson(id, text);
+	author.addAssignment(key.assignment);
+	expect(() => author.publish()).toThrow(/Practice lessons contain their answers/);
+});
+
+test("a copy of an exercise is recognised when only its second language is assigned", async () => {
+	for (const name of ["rising", "copy"]) author.write(`lessons/${name}`, { ...exerciseFiles, ...twoLanguageFiles });
+	author.add("lesson", "copy");
+	await assign("rising", ["python"]);
+	expect(author.check()).toEqual([expect.stringMatching(/^error: .* same question/)]);
+});
+
+test("a question from a lesson outside the course is left out", () => {
+	author.write("lessons/one-link", { "lesson.md": pingLesson });
+	author.addLesson("quiz", repeating("one-link"));
+	expect(author.publish().lessons[0]?.earlier).toBeNull();
+	author.add("lesson", "one-link");
+	expect(author.publish().lessons[0]?.earlier?.lesson).toBe("one-link");
+});
+
+test("assigned built-in questions give only a warning", async () => {
+	author.add("lesson", "load-balancer");
+	author.addLesson("adapted", readListedLessonText("load-balancer").text);
+	await assign("load-balancer");
+	expect(author.check()).toEqual([expect.stringMatching(/^warning: .* public/)]);
+});
+
+test("assigning a practice lesson of the last edition gives a warning", () => {
+	author.addLesson("one-link", pingLesson);
+	author.publish();
+	author.drop("lesson", "one-link");
+	author.addAssignment(key.assignment);
+	expect(author.check()).toEqual([expect.stringMatching(/^warning: The last edition had answers/)]);
+});
+
+test.each([
+	["That was all", "Goodbye", []],
+	["- [x] three", "- [x] three\n- [ ] one", []],
+	["- [ ] two", "- [ ] one\n- [ ] two", ["another option"]],
+	["#majority", "#most", ["is gone"]],
+	["## A question", "## First\n\nHello.\n\n## A question", ["have moved"]],
+])("changing %j to %j makes a new edition, with the warnings %j", (from, to, warnings) => {
+	author.addLesson("quiz", quizLesson);
+	expect([author.publish().edition, author.publish().edition]).toEqual([1, 1]);
+	author.addLesson("quiz", quizLesson.replace(from, to));
+	expect(author.check()).toEqual(warnings.map((part) => expect.stringContaining(part)));
+	expect(author.publish().edition).toBe(2);
+});
+
+test("a broken or deleted lesson prevents saving", () => {
+	author.addLesson("quiz", "No head");
+	expect(() => author.publish()).toThrow(/expected the head/);
+	rmSync(folder.file("teacher/lessons"), { recursive: true });
+	expect(() => author.publish()).toThrow(/no longer in your library/);
+});
+
+test("a reopened course keeps material that the library lacks, and an older file does not turn it back", () => {
+	const first = readCourse(fixtureJson, "course");
+	author.add("lab", "ping");
+	author.plans.reopen(first);
+	const second = author.publish();
+	expect(second).toEqual({ ...first, edition: 2, items: [...first.items, { kind: "lab", id: "ping", title: "ping" }] });
+	expect(author.plans.reopen(first).relation).toBe("older");
+	expect(author.publish()).toEqual(second);
+});
+
+test("quorate course lists format 1 under the ids that hold students' progress", async () => {
+	const { code, out } = await runCli(["course", courseFixture]);
+	expect(code).toBe(0);
+	expect(out).toContain("Networks, edition 1\n1. Quiz (lesson quiz-27ad1e3f)");
+});
+
+test.each([
+	[{ version: 2 }, /course format 2/],
+	[{ id: "../outside" }, /damaged/],
+	[{ assignments: [key] }, /damaged/],
+	[{ assignments: [] }, /expected one copy/],
+	[{ items: [{ kind: "lab", id: "ping", title: "" }] }, /not listed/],
+	[{ lessons: [] }, /neither in the file/],
+	[{ labs: [{ id: "counter", text: "nodes: 3", guide: "" }] }, /error: counter/],
+])("quorate course rejects unusable file %#", async (change, message) => {
+	writeFileSync(folder.file("a.json"), JSON.stringify({ ...JSON.parse(fixtureJson), ...change }));
+	const { code, out, err } = await runCli(["course", folder.file("a.json")]);
+	expect([code, out + err]).toEqual([2, expect.stringMatching(message)]);
+});
+
+test("a damaged file is either refused with a message or read exactly", () => {
+	const isHandled = (at: number, length: number, inserted: string): void => {
+		const json = fixtureJson.slice(0, at) + inserted + fixtureJson.slice(at + length);
+		try {
+			expect(readCourse(json, "course")).toEqual(JSON.parse(json));
+		} catch (error) {
+			if (!(error instanceof QuorateError)) throw error;
+		}
+	};
+	fc.assert(fc.property(fc.nat(fixtureJson.length), fc.nat(20), fc.string(), isHandled), { seed: 1, numRuns: 300 });
+});
