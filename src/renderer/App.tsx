@@ -1,10 +1,13 @@
 /** Root component: renders the current screen, the open dialog and the overlays. */
+
 import { LoaderCircle } from "lucide-react";
 import { lazy, type ReactElement, Suspense, useEffect } from "react";
 import type { AppController } from "./app/app-controller.ts";
 import { AssignmentScreen } from "./features/assignments/AssignmentScreen.tsx";
 import { CreateAssignmentDialog } from "./features/assignments/CreateAssignmentDialog.tsx";
 import { ConnectionLostScreen } from "./features/connection-lost/ConnectionLostScreen.tsx";
+import { CourseScreen } from "./features/course/CourseScreen.tsx";
+import { Courses } from "./features/course/Courses.tsx";
 import { runWindowAction } from "./features/explore/actions/window-actions.ts";
 import { CommandPalette } from "./features/explore/CommandPalette.tsx";
 import { ExploreScreen } from "./features/explore/ExploreScreen.tsx";
@@ -80,9 +83,16 @@ function Screen(): ReactElement {
 	if (page === "editor" && editor !== null) return <EditorScreen editor={editor} />;
 	if (page === "build") return <BuildScreen />;
 	if (page === "teacher") return <TeacherScreen />;
+	if (page === "course") return <CourseScreen />;
 	if (page === "assignment") return <AssignmentScreen />;
 	if (page === "marking") return <MarkingScreen />;
-	return page === "labs" ? <LabsScreen /> : <StartScreen />;
+	return page === "labs" ? (
+		<LabsScreen />
+	) : (
+		<StartScreen>
+			<Courses />
+		</StartScreen>
+	);
 }
 
 function Help(): ReactElement {

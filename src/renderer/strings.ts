@@ -6,6 +6,7 @@
 import { assignmentStrings } from "./features/assignments/strings.ts";
 import { batchStrings } from "./features/batches/strings.ts";
 import { unsavedWorkStrings } from "./features/connection-lost/strings.ts";
+import { courseStrings } from "./features/course/strings.ts";
 import { designStrings } from "./features/editor/strings/design.ts";
 import { makeTaskStrings } from "./features/editor/strings/make-task.ts";
 import { paletteStrings } from "./features/editor/strings/palette.ts";
@@ -52,6 +53,7 @@ export const strings = {
 	...startPageStrings,
 	...learnerStrings,
 	...teacherStrings,
+	...courseStrings,
 	...assignmentStrings,
 	...markingStrings,
 	...similarAnswerStrings,

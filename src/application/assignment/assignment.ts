@@ -43,7 +43,7 @@ const programVersion = text(64);
 /** One case, and the random seeds for which the lesson's statements about its runs were verified. */
 const assignedCase = z.strictObject({ lesson, seeds: list(seed, assignmentLimits.seeds).min(1) });
 
-const assignmentSchema = z.strictObject({
+export const assignmentSchema = z.strictObject({
 	format: z.literal("quorate-assignment"),
 	version: z.literal([1, 2, 3, 4, 5, 6, 7, 8, assignmentVersion]),
 	id: assignmentId,
@@ -96,18 +96,21 @@ export function assignmentVersionFor(
 const formatDescriptions = {
 	"quorate-assignment": "an assignment for students",
 	"quorate-key": "the key of an assignment",
+	"quorate-course": "a course",
 } as const;
 
 interface ReadOptions<Schema extends z.ZodType> {
 	readonly format: keyof typeof formatDescriptions;
 	readonly schema: Schema;
+	readonly versionMax?: number;
 	/** For messages. */
 	readonly fileName: string;
 }
 
-function parseFile<Schema extends z.ZodType>(
+/** @throws QuorateError `usage` */
+export function parseFile<Schema extends z.ZodType>(
 	json: string,
-	{ format, schema, fileName }: ReadOptions<Schema>,
+	{ format, schema, versionMax = assignmentVersion, fileName }: ReadOptions<Schema>,
 ): Infer<Schema> {
 	const exceededLimit = exceededJsonLimit(json, assignmentLimits.fileValues);
 	if (exceededLimit !== null) throw new QuorateError("usage", `${fileName} ${exceededLimit}`);
@@ -124,9 +127,9 @@ function parseFile<Schema extends z.ZodType>(
 				: `${fileName} is another file`;
 		throw new QuorateError("usage", `${description}; expected ${formatDescriptions[format]}`);
 	}
-	if (typeof version === "number" && version > assignmentVersion) {
-		const name = format === "quorate-key" ? "key format" : "assignment format";
-		const problem = describeNewerFormat(version, { name, versionMax: assignmentVersion });
+	if (typeof version === "number" && version > versionMax) {
+		const name = `${format.replace("quorate-", "")} format`;
+		const problem = describeNewerFormat(version, { name, versionMax });
 		throw new QuorateError("usage", `${fileName} ${problem}`, { advice: updateAdvice });
 	}
 	try {

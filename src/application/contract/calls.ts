@@ -33,6 +33,7 @@ import { exportFormats } from "../session/export-formats.ts";
 import { assignmentCalls } from "./assignment-calls.ts";
 import { batchCalls } from "./batch-calls.ts";
 import { causeCalls } from "./cause-calls.ts";
+import { courseCalls } from "./course-calls.ts";
 import { editorCalls, guideCharsMax } from "./editor-calls.ts";
 import { lessonCalls } from "./lesson-calls.ts";
 import { branchView, jobView, labDescription, labSummary, noteView, sessionView } from "./library-views.ts";
@@ -262,6 +263,7 @@ export const calls = {
 
 	...logCalls,
 	...lessonCalls,
+	...courseCalls,
 	...progressCalls,
 	...assignmentCalls,
 	...ownLabCalls,

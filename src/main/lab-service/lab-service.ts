@@ -23,6 +23,7 @@ import { batchHandlers } from "./batches/batch-calls.ts";
 import { type CallHandlers, emptyReply } from "./connection/call-handlers.ts";
 import { Connection, type WindowPort } from "./connection/connection.ts";
 import { Connections } from "./connection/connections.ts";
+import { courseHandlers } from "./course/course-calls.ts";
 import { LabEditor } from "./editor/lab-editor.ts";
 import { OwnLabs } from "./editor/own-labs.ts";
 import { Jobs } from "./jobs/jobs.ts";
@@ -302,6 +303,14 @@ export class LabService {
 				lessonWorker: this.#lessonWorker,
 				appVersion: this.#host.appVersion,
 			}),
+			...courseHandlers({
+				...common,
+				libraryFolder: library,
+				exporter: this.#lessonExporter,
+				listLearners: () => this.#progress.listLearners(),
+				describeError: (error) => this.errors.toView(error).message,
+				onChange: () => this.#connections.broadcast("ownFiles", {}),
+			}),
 			...this.#progress.handlers(),
 			...this.#editor.handlers(),
 			...batchHandlers({
@@ -391,7 +400,12 @@ export class LabService {
 
 /** Includes marking, because the library stores the answer keys that were opened in it. */
 function revealsAnswers(call: CallName): boolean {
-	return call === "lessons.export" || call === "assignments.make" || call.startsWith("marking.");
+	return (
+		call === "lessons.export" ||
+		call === "assignments.make" ||
+		call.startsWith("marking.") ||
+		call.startsWith("coursePlans.")
+	);
 }
 
 /** Wraps a stack trace reported by the page. */

@@ -77,7 +77,7 @@ export class AppScreens implements Screens {
 			app.goHome();
 			return false;
 		}
-		const isAllowed = !app.state.areAnswersOff || (page !== "teacher" && page !== "marking");
+		const isAllowed = !app.state.areAnswersOff || (page !== "teacher" && page !== "course" && page !== "marking");
 		app.goHome(isAllowed ? page : "start");
 		if (isAllowed && assignment !== null) await this.#resumeMarking(assignment);
 		return isAllowed;

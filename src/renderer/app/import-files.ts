@@ -1,10 +1,12 @@
 /** Opens files that were dropped on the window or picked. */
+
 import { assignmentLimits, readAssignment } from "../../application/assignment/assignment.ts";
 import { readFileText } from "../state/file-text.ts";
 import { uploadFile } from "../state/upload.ts";
 import { strings } from "../strings.ts";
 import type { AppController } from "./app-controller.ts";
 import { continueWithFile } from "./continue-with-file.ts";
+import { openCourse } from "./open-course.ts";
 import { type FileHandle, openOwnLab } from "./own-labs.ts";
 
 const labels = strings.start;
@@ -44,11 +46,12 @@ export async function openFileDialog(app: AppController): Promise<void> {
 	if (opened?.text !== undefined) await importFiles(app, [new File([opened.text.content], opened.text.name)]);
 }
 
-/** Imports an assignment or a learner's progress file. */
+/** Imports a course, an assignment or a learner's progress file. */
 async function importJson(app: AppController, file: File): Promise<void> {
 	try {
 		const text = await readFileText(file, assignmentLimits.fileBytes);
-		if (/"format"\s*:\s*"quorate-(assignment|key)"/.test(text))
+		if (/"format"\s*:\s*"quorate-course"/.test(text)) await openCourse(app, file);
+		else if (/"format"\s*:\s*"quorate-(assignment|key)"/.test(text))
 			await app.lessons.openAssignment(readAssignment(text, file.name));
 		else await continueWithFile(app, file);
 	} catch (error) {

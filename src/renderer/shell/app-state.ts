@@ -64,6 +64,8 @@ export interface AppState {
 	readonly invalidLessons: CallReply<"lessons.list">["invalid"];
 	/** Lab files that were opened or have changed, until the user dismisses them. */
 	readonly ownLabs: readonly OwnLabView[];
+	readonly courses: CallReply<"courses.list">["courses"];
+	readonly invalidCourses: CallReply<"courses.list">["invalid"];
 	readonly sessions: readonly SessionView[];
 	readonly runs: readonly RunView[];
 	/** The page shown when no lesson or run is open. */
@@ -114,6 +116,8 @@ export function initialAppState(theme: Theme): AppState {
 		lessons: [],
 		invalidLessons: [],
 		ownLabs: [],
+		courses: [],
+		invalidCourses: [],
 		sessions: [],
 		runs: [],
 		page: "start",

@@ -4,7 +4,7 @@ import { editorRoute } from "./editor-route.ts";
 
 /** An open run takes precedence over the lesson, and the lesson over the page. */
 const routeSchema = z.object({
-	page: z.enum(["start", "labs", "teacher", "assignment", "marking", "build", "editor"]),
+	page: z.enum(["start", "labs", "teacher", "course", "assignment", "marking", "build", "editor"]),
 	/** Id of the assignment that the page shows or marks. */
 	assignment: text(64).nullable(),
 	lesson: text(64).nullable(),

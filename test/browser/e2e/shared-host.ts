@@ -11,6 +11,8 @@ import { eventually } from "./window-driver.ts";
 /** Entries of a library that the host reads again for each call, so that deleting them makes it forget them. */
 const forgettableEntries = [
 	".assignments",
+	".course-plans",
+	".courses",
 	".drafts",
 	".layouts",
 	".marking",

@@ -3,7 +3,7 @@
  */
 import { access } from "node:fs/promises";
 import { join } from "node:path";
-import type { progressCalls, UnreadableFile } from "../../../application/contract/progress-calls.ts";
+import type { LearnerView, progressCalls, UnreadableFile } from "../../../application/contract/progress-calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { format1Folder } from "../../progress/format-1-folder.ts";
 import { ProgressClient } from "../../progress/progress-client.ts";
@@ -93,6 +93,10 @@ export class ProgressService {
 				}
 			},
 		};
+	}
+
+	listLearners(): Promise<readonly LearnerView[]> {
+		return this.#store.call("list");
 	}
 
 	async close(): Promise<void> {

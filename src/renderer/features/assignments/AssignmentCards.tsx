@@ -15,18 +15,28 @@ import { useHandInStatuses } from "./use-hand-in-statuses.ts";
 const labels = strings.assignmentCards;
 const icons = { due: ClipboardList, begun: CircleDashed, saved: CircleCheck, changed: TriangleAlert };
 
-/** @param order ids of the assignments that come first, such as those of a course */
-export function AssignmentCards({ order = [] }: { readonly order?: readonly string[] }): ReactElement | null {
+export function useListedAssignments(): {
+	readonly listed: readonly ListedAssignment[];
+	readonly learner: Learner | undefined;
+	readonly isLoading: boolean;
+} {
 	const app = useApp();
 	const stored = useStore(app.store, (state) => state.storedAssignments);
 	const hasListings = useStore(app.store, (state) => state.hasListings);
 	// After a restart nobody is working yet. The cards then show, and name, the learner who worked last.
 	const learner = useStore(app.learners.store, ({ current, all }) => current ?? all[0]);
 	const handIns = useHandInStatuses(learner);
-	const listed = listAssignments({ stored, works: learner?.works ?? [], handIns: handIns ?? new Map(), order });
-	if (!hasListings || listed.length === 0) return null;
+	const listed = listAssignments({ stored, works: learner?.works ?? [], handIns: handIns ?? new Map() });
+	return { listed: hasListings ? listed : [], learner, isLoading: handIns === null };
+}
+
+/** @param except ids of the assignments that a course shows */
+export function AssignmentCards({ except }: { readonly except: readonly string[] }): ReactElement | null {
+	const { listed: all, learner, isLoading } = useListedAssignments();
+	const listed = all.filter(({ id }) => !except.includes(id));
+	if (listed.length === 0) return null;
 	return (
-		<section className="assignment-cards" aria-labelledby="assignments-title" aria-busy={handIns === null}>
+		<section className="assignment-cards" aria-labelledby="assignments-title" aria-busy={isLoading}>
 			<h2 id="assignments-title">{labels.title}</h2>
 			<ul className="rows">
 				{listed.map((assignment) => (
@@ -49,7 +59,7 @@ interface AssignmentCardProps {
 	readonly learner: Learner | undefined;
 }
 
-function AssignmentCard({ assignment, learner }: AssignmentCardProps): ReactElement {
+export function AssignmentCard({ assignment, learner }: AssignmentCardProps): ReactElement {
 	const app = useApp();
 	const isLearnerKnown = useStore(app.learners.store, ({ current }) => current !== null);
 	const { id, summary, work, state } = assignment;

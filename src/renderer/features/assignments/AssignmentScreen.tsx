@@ -25,9 +25,10 @@ export function AssignmentScreen(): ReactElement | null {
 	const { current: learner, all } = useStore(app.learners.store, (state) => state);
 	if (assignment === null) return null;
 	const work = app.learners.assignedWork(assignment.id);
-	const isInUse = all.some(({ works }) =>
-		works.some((any) => any.assignment === assignment.id && any.lessons.length > 0),
-	);
+	const isInCourse = app.state.courses.some(({ items }) => items.some(({ id }) => id === assignment.id));
+	const isInUse =
+		isInCourse ||
+		all.some(({ works }) => works.some((any) => any.assignment === assignment.id && any.lessons.length > 0));
 	const remove = async (): Promise<void> => {
 		const reply = await app.attempt(app.client.call("progress.removeAssignment", { assignment: assignment.id }));
 		if (reply === undefined) return;

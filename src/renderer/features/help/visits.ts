@@ -15,6 +15,7 @@ export interface Visit {
 export const screenPages = {
 	start: contentsPage,
 	labs: "docs/reference/labs.md",
+	course: "docs/teachers/own-course.md",
 	lesson: "docs/reference/window.md#lessons",
 	run: "docs/reference/window.md#the-run-screen",
 	workbench: "docs/reference/window.md#the-workbench",

@@ -1,4 +1,5 @@
 /** The lesson page: the step on the left, the run's drawing on the right, and the time bar below it. */
+
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { Ellipsis, Presentation, Wrench } from "lucide-react";
 import { type ReactElement, useEffect, useMemo, useState } from "react";
@@ -9,6 +10,7 @@ import { NoticeRows } from "../../parts/Notices.tsx";
 import { TopBar } from "../../parts/TopBar.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
+import { coursePath } from "../library/state/course-path.ts";
 import { positionOnPath } from "../library/state/lesson-path.ts";
 import { LessonContext, useLesson, useLessonState } from "./context.ts";
 import { wouldRevealAnswer } from "./hidden-fault.ts";
@@ -58,7 +60,9 @@ function Page(): ReactElement {
 		(state) => state.work.isDone && state.run !== null && state.activity !== "running" && !wouldRevealAnswer(state),
 	);
 	const program = useLessonState((state) => visibleProgram(state.step));
-	const lessonNumber = useStore(app.store, ({ lessons }) => positionOnPath(lessons, lesson.id));
+	const lessonNumber = useStore(app.store, (state) =>
+		positionOnPath(state.lessons, lesson.id, coursePath(state, lesson.id)),
+	);
 	const title = lessonNumber === 0 ? lesson.title : `${lessonNumber}. ${lesson.title}`;
 	return (
 		<div className="lesson-screen">

@@ -2,6 +2,7 @@
  * The page after the required part of a lesson: what was learned, its textbook terms, a real system, and where to go
  * next.
  */
+
 import { ArrowLeft, ArrowRight, Check, RotateCcw } from "lucide-react";
 import { type ReactElement, useContext, useEffect, useRef } from "react";
 import { isDesign, programBlocksOf } from "../../../application/lesson/exercise.ts";
@@ -9,6 +10,7 @@ import { useApp } from "../../parts/context.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
+import { coursePath } from "../library/state/course-path.ts";
 import { lessonPath, readingOrder } from "../library/state/lesson-path.ts";
 import { useLesson, useLessonState } from "./context.ts";
 import { Experiment } from "./Experiment.tsx";
@@ -30,9 +32,12 @@ export function Summary(): ReactElement {
 	const glossary = useContext(TermExplainerContext)?.terms;
 	const isExercise = programBlocksOf(steps).length > 0;
 	const hasDesign = programBlocksOf(steps).some(isDesign);
-	const path = readingOrder(lessonPath(useStore(app.store, (state) => state.lessons))).filter(
-		(listed) => (listed.isExercise ?? false) === isExercise && (listed.isDesign ?? false) === hasDesign,
-	);
+	const lessons = useStore(app.store, (state) => state.lessons);
+	const path =
+		coursePath(app.state, id) ??
+		readingOrder(lessonPath(lessons)).filter(
+			(listed) => (listed.isExercise ?? false) === isExercise && (listed.isDesign ?? false) === hasDesign,
+		);
 	const nextLesson = path[path.findIndex((listed) => listed.id === id) + 1];
 	const learned = recap?.learned ?? goals;
 	const textbookTerms = recap?.called ?? Object.keys(terms);

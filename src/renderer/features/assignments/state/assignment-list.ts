@@ -16,8 +16,6 @@ interface ListSources {
 	readonly stored: readonly AssignmentSummary[];
 	readonly works: readonly AssignedWork[];
 	readonly handIns: ReadonlyMap<string, HandInStatus>;
-	/** Ids that come first, in this order. The others follow by deadline. */
-	readonly order: readonly string[];
 }
 
 function stateOf(work: AssignedWork | undefined, handIn: HandInStatus | undefined): ListedAssignment["state"] {
@@ -28,12 +26,12 @@ function stateOf(work: AssignedWork | undefined, handIn: HandInStatus | undefine
 const deadlineMs = ({ deadline }: AssignmentSummary): number =>
 	deadline === undefined ? Number.MAX_SAFE_INTEGER : Date.parse(deadline);
 
-/** Saved assignments come last. */
-export function listAssignments({ stored, works, handIns, order }: ListSources): readonly ListedAssignment[] {
+/** By deadline, except that saved assignments come last. */
+export function listAssignments({ stored, works, handIns }: ListSources): readonly ListedAssignment[] {
 	const byDeadline = stored.toSorted(
 		(a, b) => deadlineMs(a) - deadlineMs(b) || a.title.localeCompare(b.title, "en", { numeric: true }),
 	);
-	const ids = new Set([...order, ...byDeadline.map(({ id }) => id), ...works.map(({ assignment }) => assignment)]);
+	const ids = new Set([...byDeadline.map(({ id }) => id), ...works.map(({ assignment }) => assignment)]);
 	const listed = [...ids].flatMap((id) => {
 		const summary = stored.find((candidate) => candidate.id === id);
 		const own = works.filter(({ assignment }) => assignment === id);

@@ -119,9 +119,14 @@ export class AssignmentMaker {
 		const before = this.state.phase;
 		if (before.kind !== "made") return;
 		const outcome = await this.#dependencies.save(before.files[file].ticket);
+		if (outcome !== "saved" && outcome !== "download") return;
 		const { phase } = this.state;
-		if ((outcome === "saved" || outcome === "download") && phase.kind === "made" && phase.files === before.files)
+		if (phase.kind === "made" && phase.files === before.files)
 			this.store.set({ phase: { ...phase, unsaved: phase.unsaved.filter((other) => other !== file) } });
+		// Only now, because an assignment without its key could not be marked.
+		const { client, fail } = this.#dependencies;
+		if (file === "key")
+			await client.call("coursePlans.offerAssignment", { ticket: before.files.assignment.ticket }).catch(fail);
 	}
 
 	/** Drops the files, and returns to the form that they were made from. */
