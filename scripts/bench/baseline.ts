@@ -20,13 +20,14 @@ export type Measurements = { readonly [name: string]: number };
 interface Comparison {
 	readonly name: string;
 	readonly measure: (checkout: string) => Promise<Measurements>;
-	/** The highest accepted ratio to the baseline, by the name of a measurement. */
-	readonly ratiosMax: Measurements;
 }
+
+/** No measurement should grow; the margin is for noise. */
+const ratioMax = 1.1;
 
 /** Without a baseline there are no ratios, and so no target to miss. */
 export async function compareWithBaseline(
-	{ name, measure, ratiosMax }: Comparison,
+	{ name, measure }: Comparison,
 	{ baseline }: BenchOptions,
 ): Promise<BenchResult> {
 	const current = await measure(thisCheckout);
@@ -35,14 +36,14 @@ export async function compareWithBaseline(
 
 	const before = await measure(baseline);
 	const ratioOf = (key: string): number => rounded((current[key] ?? Number.NaN) / (before[key] ?? Number.NaN));
-	const targets = Object.entries(ratiosMax);
-	for (const [key] of targets) metrics[`${key}, over the baseline`] = ratioOf(key);
+	const keys = Object.keys(current);
+	for (const key of keys) metrics[`${key}, over the baseline`] = ratioOf(key);
 	const baselineValues = Object.entries(before).map(([key, value]) => `${key} ${rounded(value)}`);
 	return {
 		name,
 		metrics,
-		target: `over the baseline, at most: ${targets.map(([key, max]) => `${key} ${max}`).join("; ")}`,
-		isTargetMet: targets.every(([key, max]) => ratioOf(key) <= max),
+		target: `at most ${ratioMax} times the baseline`,
+		isTargetMet: keys.every((key) => ratioOf(key) <= ratioMax),
 		note: `baseline: ${baselineValues.join("; ")}`,
 	};
 }

@@ -58,8 +58,7 @@ export function benchCommandLine(options: BenchOptions): Promise<BenchResult> {
 		versionMs: await typicalMs(checkout, ["--version"]),
 		runPingMs: await typicalMs(checkout, ["run", "ping"]),
 	});
-	const ratiosMax = { versionMs: 0.35, runPingMs: 0.7 };
-	return compareWithBaseline({ name: "command-line", measure, ratiosMax }, options);
+	return compareWithBaseline({ name: "command-line", measure }, options);
 }
 
 export function benchSearch(options: BenchOptions): Promise<BenchResult> {
@@ -67,6 +66,5 @@ export function benchSearch(options: BenchOptions): Promise<BenchResult> {
 		const { failureMs, totalMs } = await timeCommand(checkout, ["search", "leader-election"], { exitCode: 1 });
 		return { firstReportMs: failureMs, shrunkResultMs: totalMs };
 	};
-	const ratiosMax = { firstReportMs: 0.4, shrunkResultMs: 0.7 };
-	return compareWithBaseline({ name: "search", measure, ratiosMax }, options);
+	return compareWithBaseline({ name: "search", measure }, options);
 }

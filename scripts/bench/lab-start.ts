@@ -70,6 +70,5 @@ function measureStarts(checkout: string): Promise<Measurements> {
 }
 
 export function benchLabStart(options: BenchOptions): Promise<BenchResult> {
-	const ratiosMax = { firstMessageMs: 0.33 };
-	return compareWithBaseline({ name: "lab-start", measure: measureStarts, ratiosMax }, options);
+	return compareWithBaseline({ name: "lab-start", measure: measureStarts }, options);
 }

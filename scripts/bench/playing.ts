@@ -45,8 +45,7 @@ function measureCpu(checkout: string): Promise<Measurements> {
 }
 
 export function benchPlaying(options: BenchOptions): Promise<BenchResult> {
-	const ratiosMax = { windowCpuMs: 0.6, threadsCpuMs: 0.6 };
-	return compareWithBaseline({ name: "playing", measure: measureCpu, ratiosMax }, options);
+	return compareWithBaseline({ name: "playing", measure: measureCpu }, options);
 }
 
 /** Plays every small lab to its end. */

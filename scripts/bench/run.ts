@@ -6,6 +6,7 @@ import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { type BenchOptions, cliOf } from "./baseline.ts";
+import { measureInBaseline } from "./baseline-run.ts";
 import { benchBoot } from "./boot.ts";
 import { benchCheckers } from "./checkers.ts";
 import { benchCommandLine, benchSearch } from "./command-line.ts";
@@ -95,6 +96,18 @@ const onlyWhenNamed: ReadonlySet<string> = new Set([
 	"failing-go",
 	"passing-go",
 ]);
+/** Benchmarks that measure the baseline themselves. */
+const selfComparing: ReadonlySet<string> = new Set([
+	"command-line",
+	"search",
+	"simulators",
+	"failing-go",
+	"failing-exercise",
+	"passing-go",
+	"whole-sets",
+	"lab-start",
+	"playing",
+]);
 
 function printSummary({ name, runs, metrics, target, isTargetMet, note }: BenchSummary): void {
 	process.stdout.write(`${name}: ${isTargetMet ? "met" : "MISSED"}, ${runs} runs\n  target  ${target}\n`);
@@ -129,11 +142,16 @@ if (baseline !== null && !existsSync(cliOf(baseline))) {
 	process.stderr.write(`--baseline must be a checkout of Quorate after npm ci; got ${baseline}\n`);
 	process.exit(2);
 }
+const options: BenchOptions = { baseline, labs: values.lab, isSmall: values.small };
 const results: BenchSummary[] = [];
 for (const [name, measure] of Object.entries(benchmarks)) {
 	if (positionals.length > 0 ? !positionals.includes(name) : onlyWhenNamed.has(name)) continue;
 	const runs: BenchResult[] = [];
-	while (runs.length < runCount) runs.push(await measure({ baseline, labs: values.lab, isSmall: values.small }));
+	while (runs.length < runCount) {
+		const run = await measure(options);
+		const baselineMetrics = selfComparing.has(name) ? {} : await measureInBaseline(name, options);
+		runs.push({ ...run, metrics: { ...run.metrics, ...baselineMetrics } });
+	}
 	const result = summarise(runs);
 	printSummary(result);
 	results.push(result);

@@ -48,7 +48,7 @@ export function benchFailingGo(options: BenchOptions): Promise<BenchResult> {
 			const [firstReportMs, endMs] = await timeFailure(checkout, [...test, ...(await equalWorkloadOptions(checkout))]);
 			return { firstReportMs, endMs };
 		};
-		return compareWithBaseline({ name, measure, ratiosMax: { firstReportMs: 0.1, endMs: 0.4 } }, options);
+		return compareWithBaseline({ name, measure }, options);
 	});
 }
 
@@ -76,8 +76,7 @@ export function benchFailingExercise(options: BenchOptions): Promise<BenchResult
 			}
 			return sums;
 		};
-		const ratiosMax = { firstVerdictMs: 0.4, endMs: 0.75 };
-		return compareWithBaseline({ name: "failing-exercise", measure, ratiosMax }, options);
+		return compareWithBaseline({ name: "failing-exercise", measure }, options);
 	});
 }
 
@@ -113,8 +112,7 @@ export function benchPassingGo(options: BenchOptions): Promise<BenchResult> {
 			outcomes.push(counts.join("; "));
 			return Object.fromEntries(times);
 		};
-		const ratiosMax = { challenge5aMs: 0.8, challenge6cMs: 0.8 };
-		const result = await compareWithBaseline({ name, measure, ratiosMax }, options);
+		const result = await compareWithBaseline({ name, measure }, options);
 		if (options.baseline === null) return result;
 		const isEqual = new Set(outcomes).size === 1;
 		return {

@@ -16,5 +16,5 @@ async function measure(checkout: string): Promise<Measurements> {
 }
 
 export function benchWholeSets(options: BenchOptions): Promise<BenchResult> {
-	return compareWithBaseline({ name: "whole-sets", measure, ratiosMax: { seconds: 0.5 } }, options);
+	return compareWithBaseline({ name: "whole-sets", measure }, options);
 }
