@@ -7,12 +7,14 @@ import { computeTotal, type Total } from "../assignment/marked-hand-in.ts";
 import type { QuestionMark } from "../assignment/points.ts";
 import { qualifiedQuestionId } from "../assignment/questions.ts";
 import type { AttributedUpload } from "./authorship.ts";
+import { type Criterion, createRubricFinder, formatTicks, type RubricFinder, tickedPoints } from "./criteria.ts";
 import { digestOfAnswer } from "./name-redaction.ts";
 import { compareText, nameKey } from "./names.ts";
 import {
 	type Basis,
 	emptyMark,
 	type MarkEdit,
+	type MarkingRecords,
 	type MarkTarget,
 	type MarkValue,
 	type Student,
@@ -20,12 +22,14 @@ import {
 } from "./records.ts";
 import { contentHashOf, isMoved, laterOrder, senderKeyOf, shortDigest } from "./uploads.ts";
 
-/** The effective mark for one answer: the automatic one, or the teacher's if `given` has points. */
+/** The effective mark for one answer: the automatic one, or the teacher's if `given` has points or ticks. */
 export interface Mark extends QuestionMark {
 	/** `lesson/question` */
 	readonly name: string;
 	/** The teacher's mark, if there is one. */
 	readonly given: TeacherMark | undefined;
+	/** The criteria with their points. */
+	readonly rubric: readonly Criterion[];
 	/** The automatic result, which the teacher's points replace. */
 	readonly basis: Basis;
 }
@@ -46,12 +50,12 @@ export const toMarkTarget = ({ id }: Attempt, mark: Mark): MarkTarget => ({
 	answer: digestOfAnswer(mark),
 });
 
-export type MarkFields = Partial<Pick<MarkValue, "points" | "comment">>;
+export type MarkFields = Partial<Pick<MarkValue, "points" | "comment" | "ticks">>;
 
 /** An edit of the teacher's mark. Points are stored with the automatic result that they replace. */
 export function editMark(attempt: Attempt, mark: Mark, fields: MarkFields): MarkEdit {
 	const before = mark.given?.value ?? emptyMark;
-	const basis = typeof fields.points === "number" && { basis: mark.basis };
+	const basis = (typeof fields.points === "number" || fields.ticks !== undefined) && { basis: mark.basis };
 	return { target: toMarkTarget(attempt, mark), before, after: { ...before, ...fields, ...basis } };
 }
 
@@ -115,20 +119,24 @@ class MarkIndex {
 		if (sameAnswerMark !== undefined || kind !== "write") return sameAnswerMark;
 		// A replaced free-text answer must be marked again, but keeps its comment.
 		const replaced = submissionMarks.findLast(({ target }) => isRemoved(target.attempt));
-		return replaced && { ...replaced, value: { ...replaced.value, points: null }, revision: "" };
+		return replaced && { ...replaced, value: { ...replaced.value, points: null, ticks: undefined }, revision: "" };
 	}
 }
 
-function applyMark(automatic: QuestionMark, uploadId: string, teacherMarks: MarkIndex): Mark {
+function applyMark(automatic: QuestionMark, uploadId: string, teacherMarks: MarkIndex, findRubric: RubricFinder): Mark {
 	const namedMark = { ...automatic, name: qualifiedQuestionId(automatic.lesson, automatic.question) };
-	const mark = { ...namedMark, given: teacherMarks.find(uploadId, namedMark), basis: basisOf(automatic) };
-	const points = mark.given?.value.points ?? null;
+	const rubric = findRubric(namedMark.name, automatic);
+	const mark = { ...namedMark, rubric, given: teacherMarks.find(uploadId, namedMark), basis: basisOf(automatic) };
+	const points = mark.given?.value.points ?? tickedPoints(mark.given?.value.ticks, rubric, mark.pointsMax);
 	if (points === null) return mark;
 	if (points > mark.pointsMax) return { ...mark, points: null, state: "toMark" };
 	return { ...mark, points, state: points === mark.pointsMax ? "right" : points === 0 ? "wrong" : "partly" };
 }
 
-function excessPointsNotes({ name, given, pointsMax }: Mark): readonly string[] {
+function invalidMarkNotes({ name, given, pointsMax, rubric }: Mark): readonly string[] {
+	const unknown = given?.value.ticks?.filter((index) => index >= rubric.length) ?? [];
+	if (unknown.length > 0)
+		return [`You ticked ${formatTicks(unknown)} for ${name}, which has no such criterion. The ticks do not count.`];
 	const points = given?.value.points ?? 0;
 	return points > pointsMax
 		? [`You gave ${points} points for ${name}, but the maximum is ${pointsMax}. They do not count.`]
@@ -162,23 +170,25 @@ function toAutomaticAuthors(students: readonly Student[] = []): Attempt["automat
 /** @param automaticAuthors by upload id: the students on the roster whom it fits without the teacher's decision */
 export function buildAttempts(
 	uploads: readonly AttributedUpload[],
-	teacherMarks: readonly TeacherMark[],
+	{ marks: teacherMarks, decisions }: Pick<MarkingRecords, "marks" | "decisions">,
 	automaticAuthors: ReadonlyMap<string, readonly Student[]>,
 ): readonly Attempt[] {
 	const index = new MarkIndex(teacherMarks, uploads);
+	const findRubric = createRubricFinder(decisions);
 	const uploadsByWorkId = Map.groupBy(uploads, ({ id, result }) => result?.work || id);
 	const identicalUploads = Map.groupBy(uploads, (upload) => `${toSubmissionId(upload)} ${contentHashOf(upload.id)}`);
 	return [...identicalUploads.values()].flatMap(([upload, ...copies]): readonly Attempt[] => {
 		if (upload === undefined) return [];
 		const { id, result, problem } = upload;
-		const marks = problem === null ? (result?.questions ?? []).map((automatic) => applyMark(automatic, id, index)) : [];
+		const marks =
+			problem === null ? (result?.questions ?? []).map((automatic) => applyMark(automatic, id, index, findRubric)) : [];
 		const flags = problem === null ? (result?.flags ?? []) : [problem];
 		const notes = [
 			...flags.map(({ reason }) => reason),
 			...upload.notes,
 			...sharedWorkNotes(upload, uploadsByWorkId.get(result?.work ?? "") ?? []),
 			...duplicateNotes(upload),
-			...marks.flatMap(excessPointsNotes),
+			...marks.flatMap(invalidMarkNotes),
 		];
 		const members = [upload, ...copies]
 			.flatMap(({ group }) => group)

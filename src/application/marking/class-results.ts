@@ -8,6 +8,7 @@
 import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { type Attempt, buildAttempts, type Mark } from "./attempts.ts";
 import { type AttributedUpload, resolveStudent } from "./authorship.ts";
+import { roundPoints, sumPoints } from "./criteria.ts";
 import { type Identities, identifyStudents } from "./identities.ts";
 import { followSuccessors } from "./list-change.ts";
 import { withZeroForMissing } from "./missing-work.ts";
@@ -168,7 +169,7 @@ function buildReplacedFileResults(
 		}),
 	);
 	return uploads
-		.flatMap((upload) => buildAttempts([hideNames(upload)], [], new Map()))
+		.flatMap((upload) => buildAttempts([hideNames(upload)], { marks: [], decisions: [] }, new Map()))
 		.flatMap((attempt) => attempt.files.map((file) => ({ file, attempt, status: "replaced", reason })));
 }
 
@@ -197,6 +198,16 @@ function missingLatenessWarnings(students: readonly StudentResult[], { latePenal
 	];
 }
 
+function criteriaWarnings(attempts: readonly Attempt[]): readonly string[] {
+	const marksByName = new Map(attempts.flatMap(({ marks }) => marks.map((mark) => [mark.name, mark])));
+	return [...marksByName.values()]
+		.filter(({ rubric, pointsMax }) => rubric.length > 0 && sumPoints(rubric) < roundPoints(pointsMax))
+		.map(
+			({ name, rubric, pointsMax }) =>
+				`The criteria of ${name} add up to only ${sumPoints(rubric)} of ${pluraliseUngrouped(pointsMax, "point")}.`,
+		);
+}
+
 function deriveAttempts(records: MarkingRecords, identities: Identities): readonly Attempt[] {
 	const { uploads: attributed, hideName } = identities;
 	// The automatic match is the basis of a decision, so it must not change when the teacher hides the names.
@@ -209,7 +220,7 @@ function deriveAttempts(records: MarkingRecords, identities: Identities): readon
 			group.flatMap(({ student }) => (enrolledIds.has(student.id) ? student : [])),
 		]),
 	);
-	return buildAttempts(attributed, records.marks, automaticAuthors).map((attempt) => ({
+	return buildAttempts(attributed, records, automaticAuthors).map((attempt) => ({
 		...attempt,
 		automaticAuthors: { ...attempt.automaticAuthors, students: attempt.automaticAuthors.students.map(hideName) },
 	}));
@@ -318,6 +329,7 @@ export function deriveClassResults(records: MarkingRecords): ClassResults {
 		warnings: [
 			...warnings,
 			...otherWorkWarnings(attempts),
+			...criteriaWarnings(contenders),
 			...withdrawalWarnings(replaced, attempts),
 			...missingLatenessWarnings(students, rules),
 		],

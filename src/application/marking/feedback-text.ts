@@ -3,6 +3,7 @@
 import type { ProgramTest } from "../assignment/points.ts";
 import { stripMarkdown } from "../lesson/lesson-text.ts";
 import type { Attempt, Mark } from "./attempts.ts";
+import { formatCriterionPoints } from "./criteria.ts";
 
 export const withheldLine = "More feedback follows later.";
 
@@ -25,6 +26,20 @@ export function questionTitle({ asked }: Mark, charsMax: number): string {
 	const [paragraph = ""] = asked.trim().split("\n\n");
 	const characters = [...stripMarkdown(paragraph).replaceAll(/\s+/g, " ")];
 	return characters.length <= charsMax ? characters.join("") : `${characters.slice(0, charsMax - 1).join("")}…`;
+}
+
+/** A verdict for each criterion, if the teacher used ticks. It has points only if the ticks give the answer's points. */
+export function judgeCriteria({
+	rubric,
+	given,
+	points,
+}: Mark): readonly { readonly verdict: string; readonly text: string }[] {
+	const { ticks, points: ownPoints } = given?.value ?? {};
+	if (ticks === undefined || points === null) return [];
+	return rubric.map((criterion, index) => {
+		const met = ownPoints === null ? `Met (${formatCriterionPoints(criterion)})` : "Met";
+		return { verdict: ticks.includes(index) ? met : "Not met", text: criterion.text };
+	});
 }
 
 /** Says why none of a student's files is marked, and what to do. An attempt's own `problem` is for the teacher. */

@@ -1,8 +1,9 @@
 /**
- * Three-way merge of a teacher's mark (points, comment and cells of custom spreadsheet columns) that two writers edited
+ * Three-way merge of a teacher's mark (points, ticks, comment and cells of custom spreadsheet columns) that two writers edited
  * concurrently. Pure.
  */
-import type { MarkEdit, MarkValue } from "./records.ts";
+import { areSameTicks, formatTicks, selectTicks } from "./criteria.ts";
+import { givesPoints, type MarkEdit, type MarkValue } from "./records.ts";
 
 const separator = " / ";
 
@@ -17,6 +18,14 @@ function mergeText(current: string, { before, after }: { readonly before: string
 		? current.slice(0, -separator.length - before.length)
 		: current;
 	return after === "" ? otherEditorsText : `${otherEditorsText}${separator}${after}`;
+}
+
+/** Merges each criterion by itself, so an editor changes only those that they ticked or unticked. */
+function mergeTicks(current: MarkValue, { before, after }: Omit<MarkEdit, "target">): MarkValue["ticks"] {
+	if (areSameTicks(after.ticks, before.ticks)) return current.ticks;
+	if (areSameTicks(current.ticks, before.ticks) || current.ticks === undefined) return after.ticks;
+	const has = ({ ticks }: MarkValue, index: number): boolean => ticks?.includes(index) === true;
+	return selectTicks((index) => has(has(after, index) === has(before, index) ? current : after, index));
 }
 
 /** The mark's cell in a column that the teacher added to the spreadsheet. */
@@ -43,8 +52,16 @@ export function mergeEdit(
 		conflicts.push(`The points were set to ${current.points} elsewhere. Now they are ${points ?? "removed"}.`);
 	if (comment !== current.comment && comment !== after.comment)
 		conflicts.push("The comment was also changed elsewhere. Both texts are kept.");
-	// The basis belongs to the points: it changes with them, or when the teacher keeps them after a review.
+	const ticks = mergeTicks(current, { before, after });
+	const changesTicks = !areSameTicks(after.ticks, before.ticks);
+	const isTickedElsewhere = !areSameTicks(current.ticks, before.ticks) && !areSameTicks(current.ticks, after.ticks);
+	if (changesTicks && isTickedElsewhere)
+		conflicts.push(`The criteria were also ticked elsewhere. Together, the ticks are: ${formatTicks(ticks)}.`);
+	if (points !== null && (after.points === before.points ? changesTicks : isTickedElsewhere))
+		conflicts.push(`This answer has both ticks and points of its own. The points count: ${points}.`);
+	// The basis belongs to the points and ticks: it changes with them, or when the teacher keeps them after a review.
 	const isReviewed = after.points === points && JSON.stringify(after.basis) !== JSON.stringify(before.basis);
 	const { basis } = after.points !== before.points || isReviewed ? after : current;
-	return { value: { points, comment, extra, ...(points !== null && basis !== undefined && { basis }) }, conflicts };
+	const value = { points, comment, extra, ...(ticks !== undefined && { ticks }) };
+	return { value: { ...value, ...(givesPoints(value) && basis !== undefined && { basis }) }, conflicts };
 }

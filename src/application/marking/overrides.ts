@@ -58,9 +58,23 @@ function reviewMark({ name, basis: now }: Mark, points: number, before: Basis | 
 	return `${given}. Its expected answer has changed since.`;
 }
 
+/** Ticks follow a new maximum by themselves, so only a new model answer needs a review. */
+function toTicksOverride(attempt: Attempt, mark: Mark, ticks: readonly number[]): Override {
+	const basis = mark.given?.value.basis;
+	const isStale = basis !== undefined && basis.digest !== mark.basis.digest;
+	return {
+		subject: mark.name,
+		review: isStale ? `You ticked the criteria of ${mark.name}. Its expected answer has changed since.` : null,
+		hasBasis: basis !== undefined,
+		keep: editMark(attempt, mark, { ticks }),
+		withdraw: editMark(attempt, mark, { ticks: undefined }),
+	};
+}
+
 export function listMarkOverrides(attempt: Attempt): readonly Override[] {
 	return attempt.marks.flatMap((mark) => {
-		const { points = null, basis } = mark.given?.value ?? {};
+		const { points = null, ticks, basis } = mark.given?.value ?? {};
+		if (points === null && ticks !== undefined) return toTicksOverride(attempt, mark, ticks);
 		// Points above the maximum do not count, and have a note of their own.
 		if (points === null || points > mark.pointsMax) return [];
 		return {

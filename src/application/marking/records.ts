@@ -12,6 +12,7 @@ export const markingLimits = {
 	files: 20_000,
 	students: 20_000,
 	groupSize: 100,
+	criteria: 10,
 	commentChars: 32_768,
 	/** The window sends a table file in a single message. */
 	windowFileBytes: 4_000_000,
@@ -28,6 +29,11 @@ export type Platform = (typeof platforms)[number];
 const id = text(200);
 const name = text(markingLimits.nameChars);
 const points = z.number().min(0).max(markingLimits.points).nullable();
+
+const criterionIndex = z
+	.int()
+	.min(0)
+	.max(markingLimits.criteria - 1);
 
 const account = z.strictObject({ platform: z.enum(platforms), id: text(60) });
 export type Account = Infer<typeof account>;
@@ -104,11 +110,16 @@ export const markValue = z.strictObject({
 	points,
 	comment: z.string(),
 	extra: z.array(z.strictObject({ column: z.string(), cell: z.string() })),
+	/** The criteria that the answer meets, ascending. They give its points while `points` is null. Needs format 5. */
+	ticks: list(criterionIndex, markingLimits.criteria).optional(),
 	/** Absent in marks of format 2. */
 	basis: basis.optional(),
 });
 export type MarkValue = Infer<typeof markValue>;
 export const emptyMark: MarkValue = { points: null, comment: "", extra: [] };
+
+/** Whether the mark gives points, directly or by ticks. */
+export const givesPoints = ({ points, ticks }: MarkValue): boolean => points !== null || ticks !== undefined;
 
 /**
  * The answer that a mark belongs to. `question` is `lesson/question`; `answer` is a digest of the answer that the
@@ -155,6 +166,14 @@ export const decision = z.discriminatedUnion("kind", [
 		attempt: id,
 		students: list(student, markingLimits.groupSize).nullable(),
 		basis: text(16).optional(),
+	}),
+	/** The points of one criterion, out of the maximum that its question had then. Needs format 5. */
+	z.strictObject({
+		kind: z.literal("criterion"),
+		question: id,
+		index: criterionIndex,
+		points,
+		pointsMax: z.number().min(0),
 	}),
 	/** Whether these two students count as partners when one of them names the other. */
 	z.strictObject({ kind: z.literal("partners"), students: list(student, 2), isAccepted: z.boolean() }),

@@ -14,6 +14,7 @@ import { changeClassList } from "../../application/marking/list-change.ts";
 import { parseUploader } from "../../application/marking/platform-names.ts";
 import {
 	type Decision,
+	givesPoints,
 	type MarkingRecords,
 	type MarkValue,
 	type ReceivedFile,
@@ -98,7 +99,7 @@ export function isEveryFileMarked({ files, results }: MarkingRecords): boolean {
 
 function lacksBasis(input: MarkValue | Decision): boolean {
 	if ("kind" in input) return (input.kind === "total" || input.kind === "authors") && input.basis === undefined;
-	return input.points !== null && input.basis === undefined;
+	return givesPoints(input) && input.basis === undefined;
 }
 
 export class ClassMarking {

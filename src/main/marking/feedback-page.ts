@@ -13,6 +13,7 @@ import {
 	describeFailingSeed,
 	designLevelRule,
 	explainUnmarked,
+	judgeCriteria,
 } from "../../application/marking/feedback-text.ts";
 import {
 	explainTotal,
@@ -150,6 +151,13 @@ function renderWork(mark: Mark, number: number, key: TaskSource): readonly strin
 	return mark.kind === "program" ? renderProgram(mark) : renderAnswer(mark);
 }
 
+function renderCriteria(mark: Mark): string {
+	const rows = judgeCriteria(mark).map(
+		(criterion) => `<tr><td>${renderMarkdown(criterion.text)}</td><td><p>${criterion.verdict}</p></td></tr>`,
+	);
+	return rows.length === 0 ? "" : `<strong>A good answer</strong><table style="margin-bottom:1rem">${rows.join("")}</table>`;
+}
+
 /** `mark.asked` is the question text, and `mark.given` is the teacher's own mark, if any. */
 function renderQuestion(mark: Mark, number: number, key: TaskSource): string {
 	const [stateLabel, className] = stateLabels[mark.state];
@@ -163,7 +171,7 @@ function renderQuestion(mark: Mark, number: number, key: TaskSource): string {
 	const work = renderWork(mark, number, key);
 	const parts = [
 		htmlElement("div", renderMarkdown(mark.asked), "asked"),
-		...(mark.isDesign ? [commentHtml, ...work] : [...work, commentHtml]),
+		...(mark.isDesign ? [commentHtml, ...work] : [...work, renderCriteria(mark), commentHtml]),
 	];
 	return htmlElement(
 		"div",
@@ -184,10 +192,11 @@ function renderQuestionWithoutAnswer(mark: Mark, number: number, options: Feedba
 		: `Up to ${pluraliseUngrouped(mark.pointsMax, "point")}, included in the total`;
 	const asked = htmlElement("div", renderMarkdown(mark.asked), "asked");
 	const levels = mark.test?.levels ?? [];
+	const summary = levels.length === 0 ? "" : renderPlainText(levelsSummary(levels));
 	const levelLines = levels.map((level) => renderPlainText(levelText(level, levels)));
 	return htmlElement(
 		"div",
-		`<h3>Question ${number}. <span class="mark">${text(heading)}</span></h3>${asked}${levelLines.join("")}`,
+		`<h3>Question ${number}. <span class="mark">${text(heading)}</span></h3>${asked}${summary}${levelLines.join("")}`,
 		"check undecided",
 	);
 }

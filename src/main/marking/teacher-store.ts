@@ -18,6 +18,9 @@ import { type Infer, z } from "../../shared/encoding/schema.ts";
 import type { Database, Row } from "../database/database.ts";
 import { type DatabaseFormat, TransactionalDatabase } from "../database/transactional-database.ts";
 
+/** Marks format 5. Only ticks and the points of criteria need it. */
+const criteriaUserVersion = 4;
+
 const format: DatabaseFormat = {
 	/** "QMRK". */
 	applicationId: 0x514d524b,
@@ -30,6 +33,7 @@ const format: DatabaseFormat = {
 		"SELECT 1",
 		"SELECT 1",
 	],
+	userVersionMax: criteriaUserVersion,
 	versionName: "marks format",
 	// Format 1 had no database.
 	firstVersion: 2,
@@ -107,11 +111,16 @@ export class TeacherTables {
 		const current = row === undefined ? edit.before : parseRow(teacherMark, row).value;
 		const { value, conflicts } = mergeEdit(current, edit);
 		if (JSON.stringify(value) === JSON.stringify(current)) return conflicts;
+		if (value.ticks !== undefined) this.#requireCriteriaFormat();
 		const mark: TeacherMark = { target: edit.target, value, revision: randomBytes(8).toString("hex") };
 		this.#database
 			.prepare("INSERT INTO marks (attempt, question, revision, json) VALUES (?, ?, ?, ?)")
 			.run(attempt, question, mark.revision, JSON.stringify(teacherMark.parse(mark)));
 		return conflicts;
+	}
+
+	#requireCriteriaFormat(): void {
+		this.#database.execute(`PRAGMA user_version = ${criteriaUserVersion}`);
 	}
 
 	decisions(): readonly Decision[] {
@@ -124,6 +133,7 @@ export class TeacherTables {
 	/** Stores a decision or a mark edit. @returns a description of each conflict with another writer */
 	apply(change: Decision | MarkEdit): readonly string[] {
 		if ("target" in change) return this.edit(change);
+		if (change.kind === "criterion") this.#requireCriteriaFormat();
 		this.#database.prepare("INSERT INTO decisions (json) VALUES (?)").run(JSON.stringify(decision.parse(change)));
 		return [];
 	}

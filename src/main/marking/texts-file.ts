@@ -6,6 +6,7 @@
 import { existsSync, statSync } from "node:fs";
 import { type Attempt, type Mark, toMarkTarget } from "../../application/marking/attempts.ts";
 import type { ClassResults } from "../../application/marking/class-results.ts";
+import { formatCriterionPoints, formatTicks, parseTicks } from "../../application/marking/criteria.ts";
 import { extraCell } from "../../application/marking/mark-merge.ts";
 import { compareText } from "../../application/marking/names.ts";
 import { isBlank, normaliseHeading, type Row } from "../../application/marking/platform-tables.ts";
@@ -38,6 +39,7 @@ const columns = [
 	"answer",
 	"model answer",
 	"a good answer",
+	"criteria ticked",
 	"of",
 	"points",
 	"comment",
@@ -72,11 +74,13 @@ export interface TextsSheet {
 	readonly rows: readonly TextRow[];
 	/** Headings of the columns that the teacher added. */
 	readonly extraColumns: readonly string[];
+	/** False in a file of an earlier release, or if the teacher deleted the column. */
+	readonly hasTicks: boolean;
 	readonly separator: string;
 	readonly decimalSign: string;
 }
 
-export const emptySheet: TextsSheet = { rows: [], extraColumns: [], separator: ",", decimalSign: "." };
+export const emptySheet: TextsSheet = { rows: [], extraColumns: [], hasTicks: true, separator: ",", decimalSign: "." };
 
 const formatBasis = ({ points, pointsMax, digest }: Basis): string => `${points ?? ""}/${pointsMax}/${digest}`;
 
@@ -164,15 +168,22 @@ export function readTextsSheet(path: string): TextsSheet {
 				`, row ${index + 1}: the cells are not under their headings`,
 				`Put cells that contain "${separator}" in quotation marks.`,
 			);
+		const ticks = reference === null && cells.id.trim() === "" ? undefined : parseTicks(cells["criteria ticked"]);
+		if (ticks === null)
+			throw usageError(
+				`, row ${index + 1}: expected the letters of criteria, such as A C, or none; found "${cells["criteria ticked"]}"`,
+				"Correct the cell, then give the same command again.",
+			);
 		const extra = [...extraColumns]
 			.map(([column, columnIndex]) => ({ column, cell: cellAt(columnIndex) }))
 			.filter(({ cell }) => cell !== "");
-		return [{ number: index + 1, cells, value: { points, comment: cells.comment, extra }, reference }];
+		return [{ number: index + 1, cells, value: { points, comment: cells.comment, extra, ticks }, reference }];
 	});
 	const usesDecimalSign = (sign: string): boolean => rows.some(({ cells }) => cells.points.includes(sign));
 	return {
 		rows,
 		extraColumns: [...extraColumns.keys()],
+		hasTicks: headings.includes("criteria ticked"),
 		separator,
 		decimalSign: usesDecimalSign(",") || (separator === ";" && !usesDecimalSign(".")) ? "," : ".",
 	};
@@ -198,7 +209,10 @@ function buildRow(attempt: Attempt, mark: Mark, decimalSign: string): Pick<TextR
 		question: mark.asked,
 		answer: mark.answer,
 		"model answer": mark.expected,
-		"a good answer": mark.criteria.map((criterion) => `• ${criterion}`).join("\n"),
+		"a good answer": mark.rubric
+			.map((criterion) => `${criterion.letter}. ${criterion.text} (${formatCriterionPoints(criterion)})`)
+			.join("\n"),
+		"criteria ticked": formatTicks(value.ticks),
 		of: formatPoints(mark.pointsMax),
 		points: formatPoints(value.points),
 		comment: value.comment,

@@ -5,10 +5,11 @@
 import type { MarkedHandIn } from "../../application/assignment/marked-hand-in.ts";
 import { qualifiedQuestionId } from "../../application/assignment/questions.ts";
 import type { ClassResults } from "../../application/marking/class-results.ts";
+import { areSameTicks } from "../../application/marking/criteria.ts";
 import { extraCell } from "../../application/marking/mark-merge.ts";
 import { digestOfAnswer } from "../../application/marking/name-redaction.ts";
 import { parseUploader } from "../../application/marking/platform-names.ts";
-import { emptyMark, type MarkTarget, type MarkValue } from "../../application/marking/records.ts";
+import { emptyMark, givesPoints, type MarkTarget, type MarkValue } from "../../application/marking/records.ts";
 import { uploadId } from "../../application/marking/uploads.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { TeacherTables } from "./teacher-store.ts";
@@ -54,8 +55,7 @@ export function createTargetFinder({ files }: ClassResults, format1Results: read
 	};
 }
 
-const isEmpty = ({ points, comment, extra }: MarkValue): boolean =>
-	points === null && comment === "" && extra.length === 0;
+const isEmpty = (value: MarkValue): boolean => !givesPoints(value) && value.comment === "" && value.extra.length === 0;
 
 /**
  * Applies the sheet's edited cells to `before`. A cell that still shows the exported value is not an edit, so importing
@@ -70,7 +70,8 @@ function applySheetEdits(
 	const extra = [...new Set([...before.extra, ...sheetValue.extra].map(({ column }) => column))]
 		.map((column) => ({ column, cell: mergeCell((value) => extraCell(value, column)) }))
 		.filter(({ cell }) => cell !== "");
-	return { points: mergeCell(({ points }) => points), comment: mergeCell(({ comment }) => comment), extra };
+	const { ticks } = areSameTicks(sheetValue.ticks, exported.ticks) ? before : sheetValue;
+	return { points: mergeCell(({ points }) => points), comment: mergeCell(({ comment }) => comment), extra, ticks };
 }
 
 export interface ImportedRow {
@@ -105,7 +106,7 @@ export function importTextsSheet(
 	for (const { row, target } of rows) {
 		const location = `${path}, row ${row.number} (${row.cells.name || row.cells.file})`;
 		if (target === undefined) {
-			if (row.cells.points.trim() !== "" || row.value.comment !== "")
+			if (row.cells.points.trim() !== "" || givesPoints(row.value) || row.value.comment !== "")
 				warnings.push(`${location} fits no answer. The row is kept, but does not count.`);
 			continue;
 		}
@@ -113,14 +114,17 @@ export function importTextsSheet(
 		const importKey = `${scope} ${target.attempt} ${target.question} ${revision}`;
 		const exported = tables.revision(revision)?.value ?? emptyMark;
 		const lastImported = previousImports.get(importKey) ?? exported;
-		const after = applySheetEdits(row.value, { exported, before: lastImported });
+		const sheetValue = sheet.hasTicks ? row.value : { ...row.value, ticks: exported.ticks };
+		const after = applySheetEdits(sheetValue, { exported, before: lastImported });
 		const { basis: _, ...lastCells } = lastImported;
 		if (JSON.stringify(after) === JSON.stringify(lastCells)) continue;
+		const keepsTicks = areSameTicks(after.ticks, lastImported.ticks);
 		// A second edit of one exported row may come from a colleague's copy of the file, so it conflicts with the first.
 		const before = {
 			points: after.points === lastImported.points ? lastImported.points : exported.points,
 			comment: after.comment === lastImported.comment ? lastImported.comment : exported.comment,
 			extra: lastImported.extra,
+			ticks: exported.ticks,
 		};
 		const earlierRow = editedRows.get(importKey) ?? row;
 		if (earlierRow.value.points !== null && row.value.points !== null && earlierRow.value.points !== row.value.points)
@@ -132,8 +136,9 @@ export function importTextsSheet(
 				},
 			);
 		editedRows.set(importKey, row);
-		const basis = after.points === lastImported.points ? undefined : row.reference?.basis;
-		const edit = { target, before, after: { ...after, ...(basis !== undefined && { basis }) } };
+		const basis = after.points === lastImported.points && keepsTicks ? undefined : row.reference?.basis;
+		const { ticks } = keepsTicks ? exported : after;
+		const edit = { target, before, after: { ...after, ticks, ...(basis !== undefined && { basis }) } };
 		warnings.push(...tables.edit(edit).map((conflict) => `${location}: ${conflict}`));
 		tables.put("imported", importKey, after);
 	}

@@ -74,8 +74,8 @@ describe("a worksheet for Moodle", () => {
 		const course = createCourse();
 		expect(await fill(course, worksheet())).not.toContain("skips");
 		expect(await fill(course, worksheet(), { set: ["Student 1=6"] })).toMatch(/skips 1 row.*Allow updating records/);
-		expect(await fill(course, worksheet({ grade: "4.00", modified: "Monday, 2 June 2025, 9:05 AM" }))).not.toContain(
-			"skip",
+		expect(await fill(course, worksheet({ grade: "4.00", modified: "Monday, 2 June 2025, 9:05 AM" }))).not.toMatch(
+			/\bskips?\b/,
 		);
 		expect(await fill(course, worksheet())).toContain("skips 1 row");
 	});

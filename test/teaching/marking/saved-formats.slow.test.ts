@@ -3,6 +3,7 @@
  * docs/reference/versions.md. All set the points of two answers, a total and an author. Format 3 also has a late
  * penalty of 1 point a day, and an extension of 2 days for the student who is 3 days late. format-4.zip adds
  * a grace period of one day, an accepted partner, 0 points for a missing student, and anonymous marking.
+ * format-5.zip is another class, with ticked criteria, of which the first gives 1.5 points.
  */
 import { readFileSync } from "node:fs";
 import { unzipSync } from "fflate/browser";
@@ -70,4 +71,10 @@ test("marks in format 4 keep their rules", async () => {
 		"Participant 5|2|marked",
 		"Participant 6|0|no submission",
 	]);
+});
+
+test("marks in format 5 keep their ticks and the points of their criteria", async () => {
+	const { course, mark } = openSaved(5);
+	expect(await mark()).not.toContain("LOOK");
+	expect(course.columns(["one-link/why"])).toEqual(["1.5", "1.33", "0"]);
 });

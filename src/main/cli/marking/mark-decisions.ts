@@ -1,5 +1,5 @@
 /**
- * The options of `quorate mark` that store a decision about a student or a file. All values of an option are checked
+ * The options of `quorate mark` that store a decision about a student, a file or a criterion. All values of an option are checked
  * before any is stored.
  */
 
@@ -16,6 +16,7 @@ import type { ClassMarking } from "../../marking/class-marking.ts";
 export interface DecisionFlags {
 	readonly assign: readonly string[];
 	readonly set: readonly string[];
+	readonly criterion?: readonly string[];
 	readonly late?: readonly string[];
 	readonly extend?: readonly string[];
 	readonly keep?: readonly string[];
@@ -104,6 +105,22 @@ function parseSet(results: ClassResults, argument: string): Change {
 	return editMark(best, mark, { points });
 }
 
+function parseCriterion({ contenders }: ClassResults, argument: string): Decision {
+	const [, question, letter = "", value = ""] = /^(.+):([a-z])=(.*)$/i.exec(argument) ?? [];
+	const points = value === "" ? null : parsePoints(value);
+	if (question === undefined || points === undefined)
+		throw new QuorateError("usage", `Expected LESSON/QUESTION:LETTER=POINTS for --criterion; found "${argument}"`);
+	const mark = contenders.flatMap(({ marks }) => marks).find(({ name }) => name === question);
+	const index = mark?.rubric.findIndex((criterion) => criterion.letter === letter.toUpperCase()) ?? -1;
+	if (mark === undefined || index < 0)
+		throw new QuorateError("usage", `There is no criterion ${question}:${letter}`, {
+			advice: "texts.csv has the lesson, the question's id and the letters.",
+		});
+	if ((points ?? 0) > mark.pointsMax)
+		throw new QuorateError("usage", `${question} gives at most ${mark.pointsMax} points; found ${value}`);
+	return { kind: "criterion", question, index, points, pointsMax: mark.pointsMax };
+}
+
 function splitDays(option: string, argument: string): readonly [student: string, days: number | null] {
 	const [, studentText, value = ""] = /^(.+)=([^=]*)$/s.exec(argument) ?? [];
 	const days = value === "" ? null : parsePoints(value.replace(/ ?(d|days?)$/, ""));
@@ -151,6 +168,7 @@ const parsers: readonly (readonly [keyof DecisionFlags, Parser])[] = [
 	["accept", (results, argument) => parsePartners(results, argument, true)],
 	["late", parseLate],
 	["extend", parseExtend],
+	["criterion", parseCriterion],
 	["set", parseSet],
 	["keep", parseKeep],
 ];

@@ -1,9 +1,9 @@
 /** One answer of one student, with the model answer beside it, and the points that the teacher gives. */
 import { ArrowRight } from "lucide-react";
-import { type ReactElement, useEffect, useId, useRef, useState } from "react";
+import { Fragment, type KeyboardEvent, type ReactElement, useEffect, useId, useRef, useState } from "react";
 import { storedLanguage } from "../../../application/lesson/action-log.ts";
 import { languageNames } from "../../../application/lesson/exercise.ts";
-import type { MarkFields as ChangedFields, Mark } from "../../../application/marking/attempts.ts";
+import type { Mark, MarkFields } from "../../../application/marking/attempts.ts";
 import { studentLabel } from "../../../application/marking/class-results.ts";
 import { describeCost } from "../../../application/marking/feedback-text.ts";
 import { describeLateness } from "../../../application/marking/lateness.ts";
@@ -15,10 +15,13 @@ import { PlainText } from "../../parts/PlainText.tsx";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { strings } from "../../strings.ts";
 import { seekFirstViolation } from "../explore/state/first-violation.ts";
+import { CommentField } from "./CommentField.tsx";
+import { CriteriaField, ticksForKey } from "./CriteriaField.tsx";
 import { DesignDrawing } from "./DesignDrawing.tsx";
 import { PointsField, PointsInput } from "./PointsField.tsx";
 import { DesignResult, ProgramResult } from "./ProgramResult.tsx";
 import { StudentNotes } from "./Reviews.tsx";
+import { suggestComments } from "./state/earlier-comments.ts";
 import type { Marking, MarkingState } from "./state/marking.ts";
 import { nextUnmarked } from "./state/marking-order.ts";
 
@@ -27,6 +30,17 @@ const labels = strings.marking;
 interface AnswerPanelProps {
 	readonly marking: Marking;
 	readonly state: MarkingState;
+}
+
+/** Outside text fields, single keys tick criteria, and W goes to the comment. */
+function handleShortcut(event: KeyboardEvent<HTMLFormElement>, mark: Mark, change: (fields: MarkFields) => void): void {
+	const isTyping = event.target instanceof HTMLInputElement && event.target.type === "text";
+	if (isTyping || event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
+	const fields = ticksForKey(mark, event.key);
+	if (fields !== null) change(fields);
+	else if (event.key.toLowerCase() === "w") event.currentTarget.querySelector<HTMLElement>("[role=combobox]")?.focus();
+	else return;
+	event.preventDefault();
 }
 
 export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement | null {
@@ -38,7 +52,7 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 	const [isTableHidden, setTableHidden] = useState(false);
 	const selectionKey = `${open?.student} ${open?.attempt} ${open?.question}`;
 	const previousKey = useRef<string | null>(null);
-	// Move focus to the points input when another answer opens.
+	// Move focus to the criteria or the points when another answer opens.
 	useEffect(() => {
 		const hasChanged = previousKey.current !== null && previousKey.current !== selectionKey;
 		previousKey.current = selectionKey;
@@ -83,6 +97,8 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 		await app.openSession(run.session, run.branch);
 		if (run.atUs !== null) app.state.current?.seek(run.atUs);
 	};
+	const describedBy = `${studentElementId} ${answerId}`;
+	const change = (fields: MarkFields): void => attempt && mark && marking.edit(attempt, mark, fields);
 	return (
 		<section className={classNames.filter(Boolean).join(" ")} aria-label={studentLabel(result)}>
 			<header>
@@ -154,17 +170,27 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 			{attempt !== undefined && mark !== undefined && (
 				<form
 					ref={form}
+					onKeyDown={(event) => handleShortcut(event, mark, change)}
 					onSubmit={(event) => {
 						event.preventDefault();
 						marking.next();
 					}}
 				>
-					<MarkFields
-						key={selectionKey}
-						mark={mark}
-						describedBy={`${studentElementId} ${answerId}`}
-						change={(fields) => marking.edit(attempt, mark, fields)}
-					/>
+					<Fragment key={selectionKey}>
+						{mark.rubric.length > 0 && <CriteriaField mark={mark} describedBy={describedBy} change={change} />}
+						<PointsField
+							points={mark.points}
+							given={mark.given?.value.points ?? null}
+							pointsMax={mark.pointsMax}
+							describedBy={describedBy}
+							change={(points) => change({ points })}
+						/>
+						<CommentField
+							comment={mark.given?.value.comment ?? ""}
+							suggestions={suggestComments(results, mark)}
+							change={(comment) => change({ comment })}
+						/>
+					</Fragment>
 					{nextUnmarked(results, open) === null ? (
 						<p className="soft marking-saved">
 							{mark.points === null ? labels.lastAnswer : isSaved ? labels.saved : labels.unsaved}
@@ -218,7 +244,7 @@ function Answer({ mark, position, answerId, openFailingRun }: AnswerProps): Reac
 }
 
 function WrittenAnswer({
-	mark: { kind, answer, expected, criteria },
+	mark: { kind, answer, expected },
 	answerId,
 }: Pick<AnswerProps, "mark" | "answerId">): ReactElement {
 	const hasOptions = kind === "choice" || kind === "order";
@@ -230,48 +256,7 @@ function WrittenAnswer({
 			<div className="marking-expected">
 				<strong>{labels.expected}</strong>
 				{hasOptions || kind === "write" ? <PlainText text={expected} /> : <p>{expected}</p>}
-				{criteria.length > 0 && (
-					<ul aria-label={labels.criteria}>
-						{criteria.map((criterion) => (
-							<li key={criterion}>
-								<PlainText text={criterion} />
-							</li>
-						))}
-					</ul>
-				)}
 			</div>
-		</>
-	);
-}
-
-interface MarkFieldsProps {
-	readonly mark: Mark;
-	/** Ids of the elements with the student's name and the answer. */
-	readonly describedBy: string;
-	change(fields: ChangedFields): void;
-}
-
-function MarkFields({ mark: { points, pointsMax, given }, describedBy, change }: MarkFieldsProps): ReactElement {
-	const comment = given?.value.comment ?? "";
-	return (
-		<>
-			<PointsField
-				points={points}
-				given={given?.value.points ?? null}
-				pointsMax={pointsMax}
-				describedBy={describedBy}
-				change={(changed) => change({ points: changed })}
-			/>
-			<label className="field">
-				<span>{labels.comment}</span>
-				<input
-					className="input"
-					maxLength={markingLimits.commentChars}
-					placeholder={labels.writeComment}
-					value={comment}
-					onChange={(event) => change({ comment: event.target.value })}
-				/>
-			</label>
 		</>
 	);
 }

@@ -11,12 +11,20 @@ interface PointsInputProps {
 	/** The teacher's own points; null leaves the automatic ones. */
 	readonly given: number | null;
 	readonly pointsMax: number;
+	readonly placeholder?: string;
 	readonly parse?: (text: string) => number | undefined;
 	change(points: number | null): void;
 }
 
 /** A text field, because a number field drops the decimal comma in some locales and reads 1,5 as 15. */
-export function PointsInput({ label, given, pointsMax, parse = parsePoints, change }: PointsInputProps): ReactElement {
+export function PointsInput({
+	label,
+	given,
+	pointsMax,
+	placeholder,
+	parse = parsePoints,
+	change,
+}: PointsInputProps): ReactElement {
 	/** `start` is restored while the text is invalid: typing 15 passes through 1. */
 	const [draft, setDraft] = useState<{
 		readonly text: string;
@@ -38,6 +46,7 @@ export function PointsInput({ label, given, pointsMax, parse = parsePoints, chan
 			<input
 				ref={(input) => input?.setCustomValidity(isInvalid ? labels.pointsRange(pointsMax) : "")}
 				className="input"
+				placeholder={placeholder}
 				inputMode="decimal"
 				aria-invalid={isInvalid}
 				value={activeDraft?.text ?? given ?? ""}
@@ -62,14 +71,14 @@ export function PointsField({ points, describedBy, ...input }: PointsFieldProps)
 			? []
 			: Array.from({ length: Math.ceil(pointsMax) + 1 }, (_, value) => Math.min(value, pointsMax));
 	return (
-		<fieldset className="marking-points" aria-describedby={describedBy}>
+		<fieldset className="marking-points" aria-label={labels.pointsLegend(pointsMax)} aria-describedby={describedBy}>
 			<legend>{labels.pointsLegend(pointsMax)}</legend>
 			{values.map((value) => (
 				<label key={value} className="choice">
 					<input type="radio" name={name} checked={points === value} onChange={() => change(value)} /> {value}
 				</label>
 			))}
-			<PointsInput label={labels.overridePoints} {...input} />
+			<PointsInput label={labels.overridePoints} placeholder={String(points ?? "")} {...input} />
 		</fieldset>
 	);
 }

@@ -1,5 +1,6 @@
 /** Describes the marks and decisions that are not stored, for a teacher who must repeat them. Pure. */
 import { type ClassResults, studentLabel } from "../../../../application/marking/class-results.ts";
+import { formatTicks } from "../../../../application/marking/criteria.ts";
 import type { Decision, MarkEdit } from "../../../../application/marking/records.ts";
 import type { UnsavedItem } from "../../../state/unsaved-work.ts";
 import { strings } from "../../../strings.ts";
@@ -16,11 +17,12 @@ export function describeUnsavedMarks(
 		if ("target" in change) {
 			const { attempt, question } = change.target;
 			const author = students.find(({ attempts }) => attempts.some(({ id }) => id === attempt));
+			const ticks = formatTicks(change.after.ticks);
 			lines.set(
 				`${attempt} ${question}`,
 				labels.mark(
 					author === undefined ? attempt : studentLabel(author),
-					question,
+					ticks === "" ? question : strings.marking.criteria.ticked(question, ticks),
 					change.after.points,
 					change.after.comment,
 				),
@@ -28,11 +30,12 @@ export function describeUnsavedMarks(
 		} else if (change.kind === "total") lines.set(change.student.id, labels.total(change.student.name, change.points));
 	}
 	const place = strings.marking.title;
-	const hasAuthors = changes.some((change) => "kind" in change && change.kind === "authors");
-	const hasRules = changes.some((change) => "kind" in change && change.kind !== "authors" && change.kind !== "total");
+	const kinds = changes.flatMap((change) => ("kind" in change ? change.kind : []));
+	const hasRules = kinds.some((kind) => kind !== "authors" && kind !== "total" && kind !== "criterion");
 	return [
 		...(hasRules ? [{ place, name: strings.marking.rules.title, text: null }] : []),
 		...(lines.size > 0 ? [{ place, name: labels.marks, text: [...lines.values()].join("\n") }] : []),
-		...(hasAuthors ? [{ place, name: labels.authors, text: null }] : []),
+		...(kinds.includes("criterion") ? [{ place, name: strings.marking.criteria.unsaved, text: null }] : []),
+		...(kinds.includes("authors") ? [{ place, name: labels.authors, text: null }] : []),
 	];
 }

@@ -1,0 +1,38 @@
+import { zipSync } from "fflate/browser";
+import { expect, test } from "vitest";
+import { criteriaHandIns, criteriaKey } from "../../teaching/marking/criteria-course.ts";
+import { setUpWindow } from "../e2e/window-fixture.ts";
+
+const { driver } = setUpWindow();
+
+test("a teacher ticks criteria and reuses a comment by keyboard, then changes a criterion's points for all", async () => {
+	const { page } = driver;
+	const chooseFile = (label: string, content: Uint8Array | string) =>
+		page
+			.getByLabel(label)
+			.last()
+			.setInputFiles({ name: "download.zip", mimeType: "", buffer: Buffer.from(content) });
+	const totals = async () => (await page.locator(".marking-sum").allInnerTexts()).map(Number.parseFloat);
+	await driver.button(/For teachers/).click();
+	await driver.button("Mark hand-ins").click();
+	await chooseFile("Open the key…", JSON.stringify(criteriaKey));
+	await chooseFile("Open files…", zipSync({ ...criteriaHandIns, "counter.js": Buffer.from("x") }));
+	await page.getByText("not in a hand-in: download.zip/counter.js").waitFor();
+	await page.getByRole("checkbox", { name: "names the latency" }).focus();
+	await page.keyboard.type("abwName the server.\n");
+	await page.keyboard.type("0\n");
+	await page.keyboard.type("accwserv");
+	await page.keyboard.press("ArrowDown");
+	expect(await driver.axe()).toEqual([]);
+	await page.keyboard.press("Enter");
+	expect(await page.getByRole("combobox", { name: "Comment" }).inputValue()).toBe("Name the server.");
+	expect(await totals()).toEqual([5.33, 4, 4.67]);
+
+	await driver.button("Change the points").click();
+	await page.getByLabel("Points for A").pressSequentially("1,25\n");
+	await page.getByText("1.25 points").waitFor();
+	await page.getByText("Your marks are saved.").waitFor();
+	await page.reload();
+	await page.getByText("All answers are marked.").waitFor();
+	expect(await totals()).toEqual([5.92, 4, 5.25]);
+});
