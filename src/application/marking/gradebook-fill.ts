@@ -76,7 +76,7 @@ function readMaximumCell({ platform, header, rows }: PlatformTable, column: numb
 
 /** Appends Quorate's summary of points to a feedback comment, or replaces an earlier summary. */
 function withSummary(comment: string, summary: string): string {
-	if (summaryPattern.test(comment)) return comment.replace(summaryPattern, summary);
+	if (summaryPattern.test(comment)) return comment.replace(summaryPattern, () => summary);
 	return comment.trim() === "" ? summary : `${comment}<br>${summary}`;
 }
 

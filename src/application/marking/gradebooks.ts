@@ -6,9 +6,10 @@
  */
 import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { isRefusedDesign } from "../assignment/points.ts";
+import { stripMarkdown } from "../lesson/lesson-text.ts";
 import type { Mark } from "./attempts.ts";
 import { type ClassResults, type StudentResult, studentLabel } from "./class-results.ts";
-import { questionTitle, withheldLine } from "./feedback-text.ts";
+import { judgeCriteria, questionTitle, withheldLine } from "./feedback-text.ts";
 import { describeLateness } from "./lateness.ts";
 import { describeClaims } from "./partners.ts";
 import type { Table } from "./platform-tables.ts";
@@ -126,7 +127,31 @@ function formatQuestionLine(mark: Mark, index: number): string {
 	return `Question ${index + 1} (${title}): ${points}`;
 }
 
-/** HTML for Moodle's feedback column. */
+const toEntities = (text: string): string => [...text].map((character) => `&#${character.codePointAt(0)};`).join("");
+
+/**
+ * Free text as HTML. Only the quotation marks tell `summaryPattern` where it ends, because Moodle can strip the tags
+ * from a download. Entities replace backslashes, which PHP's CSV reader takes for escapes, and whatever would start a
+ * formula after a semicolon, including the semicolon of an entity.
+ */
+function quoteAsHtml(text: string): string {
+	const html = text
+		.replaceAll(/[“”]/g, '"')
+		.replaceAll(/(?:[<>&\\]|(?<=;))["'=+\-@＝＋－＠]*/g, toEntities)
+		.replaceAll(/\r\n?|\n/g, " <br>")
+		.replaceAll(/\p{Cc}/gu, " ");
+	return `“${html}”`;
+}
+
+function formatTeacherLines(mark: Mark): readonly string[] {
+	const comment = mark.given?.value.comment.trim() ?? "";
+	return [
+		...judgeCriteria(mark).map(({ verdict, text }) => `${verdict}: ${quoteAsHtml(stripMarkdown(text))}`),
+		...(comment === "" ? [] : [`Comment: ${quoteAsHtml(comment)}`]),
+	];
+}
+
+/** HTML for Moodle's feedback column. @source Moodle, mod/assign/feedback/comments/locallib.php and lib/tablelib.php */
 export function formatFeedbackSummary(
 	result: StudentResult,
 	{ pointsMax, rules }: ClassResults,
@@ -143,9 +168,10 @@ export function formatFeedbackSummary(
 		: toMark === 0
 			? ""
 			: ` (${pluraliseUngrouped(toMark, "answer")} not marked yet)`;
-	const questionLines = (best?.marks ?? []).flatMap((mark, index) =>
-		showsPoints(mark, options) ? formatQuestionLine(mark, index) : [],
-	);
+	const questionLines = (best?.marks ?? []).flatMap((mark, index) => [
+		...(showsPoints(mark, options) ? [formatQuestionLine(mark, index)] : []),
+		...(options.withoutAnswers ? [] : formatTeacherLines(mark)),
+	]);
 	return [
 		`${points} of ${pointsMax} points${statusSuffix}`,
 		...questionLines,
@@ -158,7 +184,8 @@ const scorePattern = String.raw`\d{1,7}(?:\.\d+)? of \d+(?:\.\d+)?`;
 const explanationPattern = String.raw`Handed in [^<]{0,250}?late(?: \([^<)]*\))?(?:, with(?:in)? an extension(?: of [\d.]+ days?)?|, within the grace period)?\.(?: Late penalty: [\d.]+ points?\.)?|Your (?:best|latest) attempt counts\.|No submission\.`;
 /** Earlier releases wrote the question's id. */
 const questionPattern = String.raw`(?:Question \d+ \([^<()]{0,400}\)|[a-z][a-z0-9-]*)`;
-const questionLinePattern = String.raw`(?:<br ?/?>|\s){0,3}(?:${questionPattern}: (?:not marked yet|${scorePattern})|${explanationPattern}|${withheldLine})`;
+const teacherLinePattern = String.raw`(?:Comment|Not met|Met(?: \([\d.]+ points?\))?): “[^“”]*”`;
+const questionLinePattern = String.raw`(?:<br ?/?>|\s){0,3}(?:${questionPattern}: (?:not marked yet|${scorePattern})|${teacherLinePattern}|${explanationPattern}|${withheldLine})`;
 /** Matches the output of `formatFeedbackSummary`, also after its line breaks were rewritten or removed. */
 export const summaryPattern = new RegExp(
 	String.raw`${scorePattern} points(?: \(set by your teacher\)(?:${questionLinePattern})*|(?: \(\d+ answers? not marked yet\))?(?:${questionLinePattern})+)`,
