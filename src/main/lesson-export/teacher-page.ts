@@ -182,7 +182,7 @@ class PageWriter {
 					isDesign(block) ? this.#designTask(block) : this.#exercise(block),
 					...(block.levels ?? []).map((level, _, levels) =>
 						this.#element("p", "", [
-							`Level “${level.title}” (${levelShareText(level, levels)}): `,
+							`Level “${level.title}” (${levelShareText(level, levels)} of the points): `,
 							...this.#richText.inline(level.text),
 						]),
 					),

@@ -92,6 +92,12 @@ export function addMarkCommand({ program, terminal, finish }: CommandContext): v
 			collect,
 			[],
 		)
+		.option(
+			"--criterion <criterion=points>",
+			"set the points of a criterion, such as lesson/question:A=1.5; can be repeated",
+			collect,
+			[],
+		)
 		.option("--accept <student>", "accept the partners in a hand-in; a student or all; can be repeated", collect, [])
 		.option("--reject <student>", "reject the partners in a hand-in; a student or all; can be repeated", collect, [])
 		.option("--late-penalty <amount>", "such as 10%, 10%/day, 2 or 2/day (points); none removes it")
