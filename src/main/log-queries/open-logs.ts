@@ -86,6 +86,10 @@ export class OpenLogs {
 		this.#indexes = this.#indexes.filter(({ key }) => !key.endsWith(` ${path}`));
 	}
 
+	close(): void {
+		for (const { session } of this.#files.splice(0)) session.close();
+	}
+
 	#getOrOpenFile({ path, salvage }: LogLocation): OpenFile {
 		const cached = this.#files.find((file) => file.path === path && file.salvage === salvage);
 		const file = cached ?? this.#openFile(path, salvage);

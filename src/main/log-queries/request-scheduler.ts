@@ -89,6 +89,10 @@ export class RequestScheduler {
 		for (const running of this.#running) if (running.request.id === id) running.isCancelled = true;
 	}
 
+	cancelAll(): void {
+		for (const { id } of [...this.#queue, ...this.#running.map(({ request }) => request)]) this.cancel(id);
+	}
+
 	async #runLoop(): Promise<void> {
 		this.#isBusy = true;
 		for (;;) {

@@ -1,6 +1,6 @@
 /** Runs the methods of a ProgressStore or a ProgressTransfer, which wait for the disk and for other processes. */
 import { workerData } from "node:worker_threads";
-import { receiveRequests, reply } from "../threads/serve-requests.ts";
+import { serveMethods } from "../threads/serve-requests.ts";
 import type { ProgressThreadData } from "./progress-protocol.ts";
 import { ProgressStore } from "./progress-store.ts";
 
@@ -10,6 +10,4 @@ const instance = new (target === "store" ? ProgressStore : (await import("./prog
 	libraryFolder,
 );
 
-receiveRequests(({ id, name, params }) => {
-	void reply(id, () => Reflect.apply(Reflect.get(instance, name), instance, params as readonly unknown[]));
-});
+serveMethods(instance);

@@ -1,28 +1,26 @@
 /** The thread's side of `WorkerClient` and `TaskPool`. */
-import { type MessagePort, parentPort } from "node:worker_threads";
+
 import { required, serialiseError } from "../../shared/errors.ts";
 import { translateFileSystemError } from "../files/file-errors.ts";
 import { toQuorateError } from "../files/unknown-error.ts";
+import { ownPort, type ThreadPort } from "./thread-port.ts";
 import { type FromWorker, type ToWorker, type WorkerRequest, warmUpTask } from "./worker-protocol.ts";
 
 /** Functions of one argument, by name. Arguments and results must survive structured cloning. */
 export type TaskTable = { readonly [name: string]: (input: never) => unknown };
 
-const port: MessagePort = required(parentPort, "the port of a worker thread");
-
-const post = (message: FromWorker): void => port.postMessage(message);
-
 /** @param onCancel omitted if the thread cannot stop a request early */
-export function receiveRequests(onRequest: (request: WorkerRequest) => void, onCancel?: (id: number) => void): void {
+export function receiveRequests(
+	port: ThreadPort,
+	onRequest: (request: WorkerRequest) => void,
+	onCancel?: (id: number) => void,
+): void {
 	port.on("message", (message: ToWorker) => (message.kind === "request" ? onRequest(message) : onCancel?.(message.id)));
 }
 
-export function reportProgress(id: number, done: number, total: number, partial?: unknown): void {
-	post({ kind: "progress", id, done, total, partial });
-}
-
 /** Replies with the result or the error of `work`. Never rejects. */
-export async function reply(id: number, work: () => unknown): Promise<void> {
+export async function reply(port: ThreadPort, id: number, work: () => unknown): Promise<void> {
+	const post = (message: FromWorker): void => port.postMessage(message);
 	try {
 		post({ kind: "result", id, result: await work() });
 	} catch (error) {
@@ -31,7 +29,7 @@ export async function reply(id: number, work: () => unknown): Promise<void> {
 }
 
 /** Answers a `TaskPool`. An unexpected error keeps its message, which the command line prints. */
-export function serveTasks(tasks: TaskTable): void {
+export function serveTasks(tasks: TaskTable, port: ThreadPort = ownPort()): void {
 	const runTask = async ({ name, params }: WorkerRequest): Promise<unknown> => {
 		try {
 			return name === warmUpTask ? null : await required(tasks[name], `the task ${name}`)(params as never);
@@ -39,5 +37,12 @@ export function serveTasks(tasks: TaskTable): void {
 			throw toQuorateError(error);
 		}
 	};
-	receiveRequests((request) => void reply(request.id, () => runTask(request)));
+	receiveRequests(port, (request) => void reply(port, request.id, () => runTask(request)));
+}
+
+/** Answers each request with the method of its name. */
+export function serveMethods(instance: object, port: ThreadPort = ownPort()): void {
+	receiveRequests(port, ({ id, name, params }) => {
+		void reply(port, id, () => Reflect.apply(Reflect.get(instance, name), instance, params as readonly unknown[]));
+	});
 }
