@@ -36,6 +36,9 @@ export const extraInputs = [
 	"scripts/file-summaries.ts",
 	"scripts/lazy-parsers.ts",
 	"scripts/manual.ts",
+	"scripts/one-file/bundles.ts",
+	"scripts/one-file/pack.ts",
+	"tsconfig.page.json",
 	"scripts/sandbox/instrument.ts",
 	"scripts/sandbox/engine-assets.ts",
 	"scripts/sandbox/python/build.ts",
@@ -100,4 +103,16 @@ export function isBuildFresh(root = rootDirectory) {
 		return false; // never built, or the stamp is truncated
 	}
 	return stamp.fingerprint === sourceFingerprint(root);
+}
+
+export const pageFile = join(outDirectory, "quorate.html");
+
+/** Every build removes the one-file page first. Unlike the rest of out/, the page also contains the resources. */
+export function isPageFresh() {
+	if (!existsSync(pageFile)) return false;
+	/** @type {string[]} */
+	const files = [];
+	collectFiles(join(rootDirectory, "resources"), files);
+	const builtMs = statSync(pageFile).mtimeMs;
+	return files.every((path) => statSync(path).mtimeMs <= builtMs);
 }

@@ -2,7 +2,7 @@
  * Builds out/ with electron-vite. Output is staged and then renamed file by file, so a program running from out/ never
  * sees a partial or missing file. A lock file makes concurrent commands share one build.
  * Options: --if-stale (skip when out/ is current), --if-possible (skip when the build tools are not installed, as after
- * `npm ci --omit=dev`), --verbose.
+ * `npm ci --omit=dev`), --without-page (leave out quorate.html, which takes as long as the rest), --verbose.
  */
 import "./needed-node.mjs";
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, unlinkSync, writeFileSync } from "node:fs";
@@ -12,8 +12,10 @@ import {
 	compileCacheDirectory,
 	hasBuildTools,
 	isBuildFresh,
+	isPageFresh,
 	missingPackagesMessage,
 	outDirectory,
+	pageFile,
 	rootDirectory,
 	sourceFingerprint,
 	stampPathOf,
@@ -91,15 +93,29 @@ async function buildIntoOut() {
 	const fingerprint = sourceFingerprint();
 	await build({ logLevel: options.has("--verbose") ? "info" : "warn", build: { outDir: stagingDirectory } });
 	writeNotices(stagingDirectory);
+	rmSync(pageFile, { force: true });
 	publish();
 	// Entries are named after files, and each build has new file names.
 	rmSync(compileCacheDirectory, { recursive: true, force: true });
 	writeFileSync(stampPathOf(), `${JSON.stringify({ fingerprint })}\n`);
 }
 
+async function buildPage() {
+	const { packPage } = await import("./one-file/pack.ts");
+	const stagedPath = join(stagingDirectory, "quorate.html");
+	mkdirSync(stagingDirectory, { recursive: true });
+	writeFileSync(stagedPath, await packPage());
+	renameSync(stagedPath, pageFile);
+}
+
+const needsBuild = () => !options.has("--if-stale") || !isBuildFresh();
+const needsPage = () => !options.has("--without-page") && !isPageFresh();
+
 async function main() {
 	process.chdir(rootDirectory);
-	if (options.has("--if-stale") && isBuildFresh()) return;
+	// Under Vitest, Vite would otherwise bundle the development build of React.
+	process.env.NODE_ENV = "production";
+	if (!needsBuild() && !needsPage()) return;
 	if (!hasBuildTools()) {
 		if (!options.has("--if-possible")) process.exitCode = 1;
 		process.stderr.write(
@@ -111,8 +127,8 @@ async function main() {
 	}
 	await acquireLock();
 	try {
-		if (options.has("--if-stale") && isBuildFresh()) return;
-		await buildIntoOut();
+		if (needsBuild()) await buildIntoOut();
+		if (needsPage()) await buildPage();
 	} finally {
 		rmSync(stagingDirectory, { recursive: true, force: true });
 		rmSync(lockPath, { force: true });

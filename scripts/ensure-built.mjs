@@ -2,17 +2,18 @@
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { isBuildFresh, rootDirectory } from "./build-state.mjs";
+import { isBuildFresh, isPageFresh, rootDirectory } from "./build-state.mjs";
 
 /** An installed package has no sources. */
 export const isCheckout = existsSync(join(rootDirectory, "src"));
 
 /** @returns {boolean} false if the build failed; the error has been printed */
-export function ensureBuilt() {
-	if (!isCheckout || isBuildFresh()) return true;
+export function ensureBuilt({ needsPage = true } = {}) {
+	if (!isCheckout || (isBuildFresh() && (!needsPage || isPageFresh()))) return true;
+	const options = needsPage ? ["--if-stale"] : ["--if-stale", "--without-page"];
 	// Build output goes to stderr, because stdout belongs to the command.
 	return (
-		spawnSync(process.execPath, [join(rootDirectory, "scripts", "build.mjs"), "--if-stale"], {
+		spawnSync(process.execPath, [join(rootDirectory, "scripts", "build.mjs"), ...options], {
 			stdio: ["ignore", 2, 2],
 		}).status === 0
 	);

@@ -22,8 +22,11 @@ function isInsideProject() {
 	return join(process.cwd(), sep).startsWith(join(project, sep));
 }
 
+/** The arguments with which a command may read the one-file page. Other commands do not wait for its build. */
+const pageArgumentPattern = /^(serve|bench|(--format=)?replay)$|\.html$/;
+
 exitWithNpm();
-if (ensureBuilt()) {
+if (ensureBuilt({ needsPage: process.argv.some((argument) => pageArgumentPattern.test(argument)) })) {
 	restoreWorkingDirectory();
 	process.argv[1] = cliPath;
 	// Does nothing where the folder cannot be written. Worker threads find the cache through the variable.

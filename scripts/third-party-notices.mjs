@@ -29,6 +29,14 @@ function formatEntry({
 	return `${name} ${version} (${identifier})\n\n${text.replaceAll("\r\n", "\n")}\n`;
 }
 
+/** @param {readonly LicenseEntry[]} entries */
+export function formatNotices(entries) {
+	const ownLicense = readFileSync(join(rootDirectory, "LICENSE"), "utf8").trim();
+	const header = `Quorate\n\n${ownLicense}\n\nQuorate includes the following software and fonts, each under its own licence.\n`;
+	const sections = [...new Set(entries.map(formatEntry))].sort();
+	return [header, ...sections].join(`\n${"=".repeat(80)}\n`);
+}
+
 /**
  * Replaces the licence lists under `directory` with the notices file.
  * @param {string} directory
@@ -39,9 +47,6 @@ export function writeNotices(directory) {
 		.map((path) => join(directory, path));
 	/** @type {LicenseEntry[]} */
 	const entries = [databaseEntry(), ...lists.flatMap((path) => JSON.parse(readFileSync(path, "utf8")))];
-	const ownLicense = readFileSync(join(rootDirectory, "LICENSE"), "utf8").trim();
-	const header = `Quorate\n\n${ownLicense}\n\nQuorate includes the following software and fonts, each under its own licence.\n`;
-	const sections = [...new Set(entries.map(formatEntry))].sort();
-	writeFileSync(join(directory, noticesFileName), [header, ...sections].join(`\n${"=".repeat(80)}\n`));
+	writeFileSync(join(directory, noticesFileName), formatNotices(entries));
 	for (const path of lists) rmSync(path);
 }

@@ -6,19 +6,22 @@ import type { Plugin } from "vite";
 import { quickJsFileName } from "../../src/main/sandbox/install.ts";
 import { pythonFileNames } from "../../src/main/sandbox/python/python-engine.ts";
 import { sandboxVersions } from "../../src/shared/program/sandbox-version.ts";
-import { licenseListName } from "../third-party-notices.mjs";
+import { type LicenseEntry, licenseListName } from "../third-party-notices.mjs";
 import { instrumentedQuickJs, quickJsPackage } from "./instrument.ts";
 import { readPythonFile } from "./python/build.ts";
 
 /** The package's licence file covers quickjs-emscripten and QuickJS-ng. */
-function licenseList(): string {
+export function quickJsLicense(): LicenseEntry {
 	const manifestPath = createRequire(import.meta.url).resolve(`${quickJsPackage}/package.json`);
 	const { name, version, license } = JSON.parse(readFileSync(manifestPath, "utf8")) as {
-		readonly [field: string]: string;
+		readonly [Field in "name" | "version" | "license"]: string;
 	};
-	return JSON.stringify([
-		{ name, version, identifier: license, text: readFileSync(join(dirname(manifestPath), "LICENSE"), "utf8").trim() },
-	]);
+	return {
+		name,
+		version,
+		identifier: license,
+		text: readFileSync(join(dirname(manifestPath), "LICENSE"), "utf8").trim(),
+	};
 }
 
 /** What Pyodide's module contains. Its package has no licence texts, so they are in python/licenses. */
@@ -55,7 +58,11 @@ export function engineAssets(): Plugin {
 		buildStart() {
 			for (const [fileName, version] of new Map(sandboxVersions.map((version) => [quickJsFileName(version), version])))
 				this.emitFile({ type: "asset", fileName, source: instrumentedQuickJs(version) });
-			this.emitFile({ type: "asset", fileName: licenseListName("quickjs"), source: licenseList() });
+			this.emitFile({
+				type: "asset",
+				fileName: licenseListName("quickjs"),
+				source: JSON.stringify([quickJsLicense()]),
+			});
 			for (const fileName of Object.values(pythonFileNames))
 				this.emitFile({ type: "asset", fileName, source: readPythonFile(fileName) });
 			this.emitFile({ type: "asset", fileName: licenseListName("python"), source: pythonLicenseList() });

@@ -1,16 +1,18 @@
 /**
- * Byte transport to the lab service: Electron's preload bridge if present, otherwise a WebSocket to the page's origin.
- * Does not parse frames.
+ * Byte transport to the lab service: the bridge of Electron or of the one-file page if present, otherwise a WebSocket
+ * to the page's origin. Does not parse frames.
  */
 import type { ByteTransport } from "../../application/contract/client.ts";
 import { strings } from "../strings.ts";
 
-/** The API that the preload script exposes. Only functions and bytes cross it. */
+/** The API that the preload script or the page's loader exposes. Only functions and bytes cross it. */
 interface DesktopBridge {
 	readonly host: string;
 	send(frame: Uint8Array): void;
 	/** @returns a function that unsubscribes */
 	onFrame(listener: (frame: Uint8Array) => void): () => void;
+	/** Only in the one-file page, which cannot fetch the window's files, such as `docs/manual.json`. */
+	readFile?(path: string): Uint8Array | undefined;
 }
 
 declare global {

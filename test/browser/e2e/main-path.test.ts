@@ -1,56 +1,14 @@
 /** The fast tier's only browser test: the main job from end to end. The `*.slow.test.ts` files cover the details. */
-import { readFileSync } from "node:fs";
-import { expect, test } from "vitest";
+
+import { test } from "vitest";
 import { browserSkipReason } from "../../support/browser.ts";
+import { walkMainPath } from "./main-path.ts";
 import { setUpSuiteWindow } from "./suite-window-fixture.ts";
 
 const fixture = setUpSuiteWindow({ executor: "automatic" });
-const { driver } = fixture;
-const link = "client-1 – server-1";
 const title = "a run with a cut link and a crash is saved, reopened, replayed, verified and exported";
 const skipNote = browserSkipReason === null ? "" : ` [NOT RUN: ${browserSkipReason}]`;
 
 test.skipIf(browserSkipReason)(title + skipNote, async () => {
-	const { page } = driver;
-	await driver.start("ping", "Start paused");
-	await driver.showNodes();
-	await driver.button(link).click({ button: "right" });
-	await page.getByRole("menuitem", { name: /^Cut link/ }).click();
-	await driver.waitForRowState(link, "cut");
-	await driver.runUntil("100ms");
-	await driver.clickNodeMenu("server-1", "Crash");
-	await driver.waitForRowState("server-1", "down");
-	await driver.chooseMenuItem("Go to", "Go to end");
-	await page.getByText("Ended", { exact: true }).waitFor();
-	await page.getByRole("button", { name: "Export…" }).click();
-	const sessionPath = await fixture.lab.saveFile(() =>
-		page.getByRole("button", { name: "Session file: the whole run" }).click(),
-	);
-	await driver.keyboard.press("Escape");
-	await driver.home();
-
-	await fixture.lab.chooseFile(sessionPath, () => page.getByRole("button", { name: "Open a file…" }).click());
-	await page.getByText("Replay", { exact: true }).waitFor();
-	await driver.waitForRowState("server-1", "up");
-	await driver.button("Play").click();
-	await driver.waitForRowState("server-1", "down");
-	await driver.waitForRowState(link, "cut");
-	await driver.keyboard.press("End");
-	await driver.button("Play").waitFor();
-
-	await driver.chooseMenuItem("Branch", "Show all branches");
-	await page.getByRole("button", { name: "Verify session" }).click();
-	await page.getByText("Verified: all events match.").waitFor();
-	await page.getByRole("button", { name: "Export…" }).click();
-	await page.locator("input[name=format][value=jsonl]").check();
-	await driver.button("Export").click();
-	const exportPath = await fixture.lab.saveFile(() =>
-		page.locator(".jobs .notice").getByRole("button", { name: "Save…" }).click(),
-	);
-	const events: unknown[] = readFileSync(exportPath, "utf8")
-		.trimEnd()
-		.split("\n")
-		.map((line) => JSON.parse(line));
-	expect(events).toContainEqual(expect.objectContaining({ kind: "linkCut", atUs: 0 }));
-	expect(events).toContainEqual(expect.objectContaining({ kind: "nodeCrashed", node: "server-1", atUs: 100_000 }));
+	await walkMainPath(fixture);
 });

@@ -52,6 +52,23 @@ interface WebOptions extends OpenOptions {
 	readonly firstPath?: string;
 }
 
+/** Downloads go to `folder`. */
+export function browserFiles(page: Page, folder: string): Pick<LabWindow, "saveFile" | "chooseFile"> {
+	let downloadCount = 0;
+	return {
+		async saveFile(action) {
+			const download = await performAndWait(page, { action, result: page.waitForEvent("download") });
+			const path = join(folder, `${++downloadCount} ${basename(download.suggestedFilename())}`);
+			await download.saveAs(path);
+			return path;
+		},
+		async chooseFile(path, action) {
+			const [chooser] = await Promise.all([page.waitForEvent("filechooser"), action()]);
+			await chooser.setFiles(path);
+		},
+	};
+}
+
 export async function openWeb(
 	browser: Browser,
 	{ folder, colours, isOneThread = false, firstPath }: WebOptions,
@@ -82,7 +99,6 @@ export async function openWeb(
 		await context.request.get(url, { maxRedirects: 0 });
 		await page.goto(new URL(firstPath, url).href);
 	}
-	let downloadCount = 0;
 	return {
 		page,
 		strayRequests,
@@ -92,16 +108,7 @@ export async function openWeb(
 			await otherPage.goto(new URL("/", url).href);
 			return otherPage;
 		},
-		async saveFile(action) {
-			const download = await performAndWait(page, { action, result: page.waitForEvent("download") });
-			const path = join(folder, `${++downloadCount} ${basename(download.suggestedFilename())}`);
-			await download.saveAs(path);
-			return path;
-		},
-		async chooseFile(path, action) {
-			const [chooser] = await Promise.all([page.waitForEvent("filechooser"), action()]);
-			await chooser.setFiles(path);
-		},
+		...browserFiles(page, folder),
 		async close() {
 			await context.close();
 			host.child.kill("SIGTERM");

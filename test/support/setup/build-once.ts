@@ -7,6 +7,8 @@ import { fileURLToPath } from "node:url";
 
 export function setup(): void {
 	const script = fileURLToPath(new URL("../../../scripts/build.mjs", import.meta.url));
-	const { status, stderr } = spawnSync(process.execPath, [script, "--if-stale"], { encoding: "utf8" });
+	const { status, stderr } = spawnSync(process.execPath, [script, "--if-stale", "--without-page"], {
+		encoding: "utf8",
+	});
 	if (status !== 0) throw new Error(`building out/ failed:\n${stderr}`);
 }

@@ -1,0 +1,103 @@
+/** Bundles the three scripts of the one-file page: its loader, its workers and the window. */
+import { readFileSync } from "node:fs";
+import { isBuiltin } from "node:module";
+import { join } from "node:path";
+import react from "@vitejs/plugin-react";
+import { build, defaultClientConditions, normalizePath, type Plugin, type PluginOption, type Rolldown } from "vite";
+import { programRoot } from "../../src/main/browser/page-protocol.ts";
+import { rootDirectory } from "../build-state.mjs";
+import { keepConstants } from "../bundle.ts";
+import { pageParsers } from "../lazy-parsers.ts";
+import { rendererConfig } from "../renderer-config.ts";
+import type { LicenseEntry } from "../third-party-notices.mjs";
+
+export interface Bundle {
+	readonly script: string;
+	readonly style: string;
+	readonly licenses: readonly LicenseEntry[];
+}
+
+const fromRoot = (path: string): string => normalizePath(join(rootDirectory, path));
+const nodeGlobals = ["Buffer", "SharedArrayBuffer", "process", "setImmediate", "setInterval", "setTimeout"];
+
+/** The build fails on a module without a replacement, and on a name that the replacement does not export. */
+function replaceNode(): Plugin {
+	const { paths } = JSON.parse(readFileSync(fromRoot("tsconfig.page.json"), "utf8")).compilerOptions;
+	return {
+		name: "quorate:replace-node",
+		enforce: "pre",
+		resolveId: {
+			filter: { id: /^[a-z]/ },
+			handler(id, importer) {
+				if (Object.hasOwn(paths, id)) return fromRoot(paths[id][0]);
+				return isBuiltin(id) ? this.error(`${importer} imports ${id}, which src/main/browser/node lacks`) : null;
+			},
+		},
+		transform: {
+			filter: { id: { include: fromRoot("src/main/**"), exclude: fromRoot("src/main/browser/**") } },
+			handler(code) {
+				const names = nodeGlobals.filter((name) => !code.includes(`import { ${name} }`));
+				return `import { ${names.join(", ")} } from ${JSON.stringify(fromRoot("src/main/browser/node/globals.ts"))};${code}`;
+			},
+		},
+	};
+}
+
+/** Runs first, or Vite would bundle the files that SQLite and zstd can load by URL. */
+const fixModuleLocation: Plugin = {
+	name: "quorate:module-location",
+	enforce: "pre",
+	transform: {
+		filter: { id: /\/(src\/main|sqlite-wasm|zstd-wasm)\//, code: "import.meta." },
+		handler: (code) =>
+			code
+				.replaceAll("import.meta.dirname", `"${programRoot}/out/main"`)
+				.replaceAll("import.meta.url", `"file://${programRoot}/out/main/"`),
+	},
+};
+
+/** Every browser that can run the page reads WOFF2. */
+const dropOldFonts: Plugin = {
+	name: "quorate:drop-old-fonts",
+	enforce: "pre",
+	transform: {
+		filter: { id: /@fontsource.*\.css$/ },
+		handler: (css) => css.replaceAll(/, url\([^)]*\.woff\) format\('woff'\)/g, ""),
+	},
+};
+
+async function bundle(entry: string, format: "es" | "iife", plugins: PluginOption[]): Promise<Bundle> {
+	const { output } = (await build({
+		root: rootDirectory,
+		configFile: false,
+		logLevel: "warn",
+		plugins: [...plugins, pageParsers()],
+		resolve: { ...rendererConfig.resolve, conditions: ["worker", ...defaultClientConditions] },
+		build: {
+			write: false,
+			assetsInlineLimit: Infinity,
+			chunkSizeWarningLimit: Infinity,
+			cssCodeSplit: false,
+			modulePreload: false,
+			reportCompressedSize: false,
+			license: { fileName: "licenses.json" },
+			rolldownOptions: {
+				input: fromRoot(entry),
+				// Only Vite's unused preload helper still has `import.meta`.
+				checks: { bundlerTimings: false, emptyImportMeta: false },
+				output: { ...keepConstants, format, strict: true, codeSplitting: false },
+			},
+		},
+	})) as Rolldown.RolldownOutput;
+	const readAssets = (extension: string): string =>
+		output
+			.map((file) => (file.type === "asset" && file.fileName.endsWith(extension) ? Buffer.from(file.source) : ""))
+			.join("");
+	return { script: output[0].code, style: readAssets(".css"), licenses: JSON.parse(readAssets(".json")) };
+}
+
+export const bundleLoader = (): Promise<Bundle> => bundle("src/main/browser/loader.ts", "es", [fixModuleLocation]);
+export const bundleWindow = (): Promise<Bundle> => bundle("src/renderer/main.tsx", "es", [dropOldFonts, react()]);
+/** A classic script, because a page from a file cannot start a module as a worker. */
+export const bundleWorker = (): Promise<Bundle> =>
+	bundle("src/main/browser/worker.ts", "iife", [fixModuleLocation, replaceNode()]);

@@ -1,0 +1,107 @@
+/**
+ * Files in IndexedDB: an entry for each path, and its content in chunks. Released pages share this database, so a change
+ * of its layout needs another name.
+ *
+ * The connection is also the lock that admits one tab: each tab raises the database's version, which waits until all
+ * other connections are closed. Web Locks are missing on servers without HTTPS.
+ */
+import { dirname } from "pathe";
+import { chunkBytes, type MemoryDisk } from "./memory-disk.ts";
+
+interface Entry {
+	readonly path: string;
+	/** Null for a folder. */
+	readonly size: number | null;
+	readonly changedMs: number;
+}
+
+interface Chunk {
+	readonly path: string;
+	readonly index: number;
+	readonly bytes: Uint8Array;
+}
+
+/** The indices of the changed chunks of each changed path. */
+export type Changes = Map<string, Set<number>>;
+
+const databaseName = "quorate-library";
+const storeNames = ["entries", "chunks"];
+
+const chunksFrom = (path: string, index: number): IDBKeyRange => IDBKeyRange.bound([path, index], [path, Infinity]);
+
+function resultOf<Result>(request: IDBRequest<Result>): Promise<Result> {
+	return new Promise((resolve, reject) => {
+		request.onsuccess = () => resolve(request.result);
+		request.onerror = () => reject(request.error);
+	});
+}
+
+/** Takes no lock, so the connection is only for reading. */
+export function openShared(): Promise<IDBDatabase> {
+	const request = indexedDB.open(databaseName);
+	request.onupgradeneeded = () => {
+		request.result.createObjectStore("entries", { keyPath: "path" });
+		request.result.createObjectStore("chunks", { keyPath: ["path", "index"] });
+	};
+	return resultOf(request);
+}
+
+/** Waits for other tabs. It repeats only if another tab took the same version first. */
+export async function openExclusive(): Promise<IDBDatabase> {
+	for (let database = await openShared(); ; ) {
+		database.close();
+		const request = indexedDB.open(databaseName, database.version + 1);
+		let isOwner = false;
+		request.onupgradeneeded = () => {
+			isOwner = true;
+		};
+		database = await resultOf(request).catch((error: DOMException) =>
+			error.name === "VersionError" ? openShared() : Promise.reject(error),
+		);
+		if (isOwner) return database;
+	}
+}
+
+export async function loadFiles(database: IDBDatabase, disk: MemoryDisk): Promise<void> {
+	const transaction = database.transaction(storeNames);
+	for (const { path, size, changedMs } of await resultOf<Entry[]>(transaction.objectStore("entries").getAll())) {
+		disk.makeFolders(size === null ? path : dirname(path));
+		if (size === null) continue;
+		const content = new Uint8Array(size);
+		const chunks = await resultOf<Chunk[]>(transaction.objectStore("chunks").getAll(chunksFrom(path, 0)));
+		for (const { index, bytes } of chunks) content.set(bytes, index * chunkBytes);
+		disk.create(path, content).changedMs = changedMs;
+	}
+}
+
+function putChanges(transaction: IDBTransaction, disk: MemoryDisk, changes: Changes): void {
+	const entries = transaction.objectStore("entries");
+	const chunks = transaction.objectStore("chunks");
+	for (const [path, indices] of changes) {
+		const inode = disk.find(path);
+		const content = inode?.bytes ?? new Uint8Array();
+		chunks.delete(chunksFrom(path, Math.ceil(content.length / chunkBytes)));
+		if (inode === undefined) entries.delete(path);
+		else
+			entries.put({ path, size: inode.isFolder ? null : content.length, changedMs: inode.changedMs } satisfies Entry);
+		for (const index of indices) {
+			const bytes = content.slice(index * chunkBytes, (index + 1) * chunkBytes);
+			if (bytes.length > 0) chunks.put({ path, index, bytes } satisfies Chunk);
+		}
+	}
+}
+
+/** Stores the present state of the changed paths: all of it, or nothing. */
+export function saveFiles(database: IDBDatabase, disk: MemoryDisk, changes: Changes): Promise<void> {
+	return new Promise((resolve, reject) => {
+		const transaction = database.transaction(storeNames, "readwrite", { durability: "strict" });
+		transaction.oncomplete = () => resolve();
+		transaction.onabort = () => reject(transaction.error);
+		try {
+			putChanges(transaction, disk, changes);
+		} catch (error) {
+			reject(error);
+			transaction.abort();
+		}
+	});
+}

@@ -1,0 +1,86 @@
+/**
+ * Entry of the one-file page. Starts the lab service on a worker and then the window, and connects them through the
+ * same bridge as Electron's preload script. Its notices are outside the window, which may not have started.
+ */
+import type { FileContents } from "../files/page-html.ts";
+import { type FromService, pageFiles, type ServiceStart, type StorageProblem } from "./page-protocol.ts";
+import { createBlobUrl, startWorker } from "./start-worker.ts";
+import { renderBarePage, unpackPayload, unpackProgram } from "./unpack-page.ts";
+
+const storageNotices: { readonly [Problem in StorageProblem]: string } = {
+	unavailable: "This browser does not let Quorate save your work. Download it before you close or reload this page.",
+	full: "The browser's storage is full, so your latest work is not saved. Download it now, or delete some sessions and empty the trash.",
+	otherTab: "Quorate is already open in another tab or window. Carry on there, or close it to continue here.",
+};
+/** Long enough for the browser to ask the user where to save. */
+const downloadLifetimeMs = 600_000;
+const windowFolder = "out/renderer/";
+
+let hasStarted = false;
+
+function showNotice(text: string): void {
+	document.getElementById("page-notice")?.replaceChildren(text);
+}
+
+function showFailure({ message }: Error): void {
+	showNotice(
+		hasStarted
+			? `Something went wrong in Quorate. Download your work, then reload this page. (${message})`
+			: `Quorate could not start. Download this file again, and open it in a recent browser. (${message})`,
+	);
+}
+
+/** The content security policy has the hashes of these texts. */
+function addElement(element: HTMLElement, content: Uint8Array | undefined): void {
+	element.textContent = new TextDecoder().decode(content);
+	document.head.append(element);
+}
+
+function download({ name, mediaType, bytes }: FromService & { readonly kind: "download" }): void {
+	const href = createBlobUrl(bytes, mediaType);
+	Object.assign(document.createElement("a"), { href, download: name }).click();
+	setTimeout(() => URL.revokeObjectURL(href), downloadLifetimeMs);
+}
+
+function startWindow(port: MessagePort, files: FileContents): void {
+	const quorate = {
+		host: "page",
+		send: (frame: Uint8Array): void => port.postMessage(new Uint8Array(frame)),
+		onFrame(listener: (frame: Uint8Array) => void): () => void {
+			const onMessage = ({ data }: MessageEvent): void => (data instanceof Uint8Array ? listener(data) : undefined);
+			port.addEventListener("message", onMessage);
+			return () => port.removeEventListener("message", onMessage);
+		},
+		readFile: (path: string): Uint8Array | undefined => files[windowFolder + path],
+	};
+	Object.assign(window, { quorate });
+	addElement(Object.assign(document.createElement("script"), { type: "module" }), files[pageFiles.windowScript]);
+	hasStarted = true;
+}
+
+const askBeforeLeaving = (event: Event): void => event.preventDefault();
+
+async function start(): Promise<void> {
+	showNotice("");
+	const files = await unpackProgram();
+	addElement(document.createElement("style"), files[pageFiles.windowStyle]);
+	const { port1: port, port2 } = new MessageChannel();
+	const barePage = new TextEncoder().encode(renderBarePage());
+	const role: ServiceStart = { kind: "service", port: port2, barePage, payload: unpackPayload() };
+	const workerFiles = Object.fromEntries(Object.entries(files).filter(([path]) => !path.startsWith(windowFolder)));
+	const worker = startWorker({ files: workerFiles, role }, showFailure);
+	port.onmessage = ({ data }: MessageEvent<FromService>) => {
+		if (data instanceof Uint8Array) return;
+		if (data.kind === "ready") startWindow(port, files);
+		else if (data.kind === "download") download(data);
+		else {
+			showNotice(data.problem === null ? "" : storageNotices[data.problem]);
+			window.onbeforeunload = data.hasUnsaved ? askBeforeLeaving : null;
+		}
+	};
+	// A page in the back-forward cache must not keep the storage from other tabs.
+	addEventListener("pagehide", () => worker.terminate());
+	addEventListener("pageshow", ({ persisted }) => (persisted ? location.reload() : undefined));
+}
+
+start().catch(showFailure);

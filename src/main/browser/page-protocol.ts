@@ -1,0 +1,49 @@
+/** The messages between the page and its workers. Frames of the lab service travel as bare bytes. */
+import type { FileContents, PagePayload } from "../files/page-html.ts";
+
+/** The program's folder on each worker's disk. */
+export const programRoot = "/quorate";
+
+/** Paths in the archive that the installed program does not have. */
+export const pageFiles = {
+	windowScript: "out/renderer/window.js",
+	windowStyle: "out/renderer/window.css",
+	workerScript: "worker.js",
+	sqlite: "sqlite.wasm",
+	zstd: "zstd.wasm",
+} as const;
+
+export interface ThreadStart {
+	readonly kind: "thread";
+	readonly name: string;
+	readonly data: unknown;
+	/** The thread posts null when it has ended. */
+	readonly port: MessagePort;
+}
+
+export interface ServiceStart {
+	readonly kind: "service";
+	readonly port: MessagePort;
+	readonly barePage: Uint8Array;
+	readonly payload: PagePayload | null;
+}
+
+/** The only message to a worker itself. */
+export interface WorkerStart {
+	readonly files: FileContents;
+	readonly role: ThreadStart | ServiceStart;
+}
+
+export type StorageProblem = "unavailable" | "full" | "otherTab";
+
+export interface StorageState {
+	readonly problem: StorageProblem | null;
+	/** Closing the page would lose changes. */
+	readonly hasUnsaved: boolean;
+}
+
+export type FromService =
+	| Uint8Array
+	| { readonly kind: "ready" }
+	| ({ readonly kind: "storage" } & StorageState)
+	| { readonly kind: "download"; readonly name: string; readonly mediaType: string; readonly bytes: Uint8Array };

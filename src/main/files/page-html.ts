@@ -1,0 +1,54 @@
+/** The layout of the one-file page. The build writes it, and the page's loader reads it and can write it again. */
+
+/** From the program's folder. */
+export const pagePath = "out/quorate.html";
+export const pageEnd = "</body>\n</html>\n";
+
+export type FileContents = { readonly [path: string]: Uint8Array };
+
+export interface PagePayload {
+	/**
+	 * `replay`: `files` has one session, which opens at the start, and nothing is stored. `installation`: the files lie
+	 * in the program's folder.
+	 */
+	readonly kind: "replay" | "installation";
+	/** By file name, without folders. */
+	readonly files: FileContents;
+}
+
+export interface PageParts {
+	/** The content security policy. */
+	readonly policy: string;
+	readonly loader: string;
+	/**
+	 * In base64, with spaces between them: an `ArchiveIndex` as JSON, zstd's WebAssembly module, and the compressed
+	 * concatenation of the files.
+	 */
+	readonly archive: string;
+}
+
+export type ArchiveIndex = readonly (readonly [path: string, bytes: number])[];
+
+/** A constant, because the loader contains this module, and a closing tag in its text would end it. */
+const scriptTag = "script";
+
+export const renderDataBlock = (name: "archive" | "payload", base64: string): string =>
+	`<${scriptTag} type="text/plain" id="quorate-${name}">${base64}</${scriptTag}>\n`;
+
+export function renderPage({ policy, loader, archive }: PageParts): string {
+	return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${policy}" id="quorate-policy">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<link rel="icon" href="data:,">
+<title>Quorate</title>
+</head>
+<body>
+<div id="page-notice" role="alert">Quorate is starting. If nothing happens, download this file and open it in a recent browser.</div>
+<div id="root"></div>
+<${scriptTag} type="module" id="quorate-loader">${loader}</${scriptTag}>
+${renderDataBlock("archive", archive)}${pageEnd}`;
+}
