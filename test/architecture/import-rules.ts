@@ -176,6 +176,8 @@ export const entryPoints = [
 	"src/main/cli.ts",
 	"src/main/electron.ts",
 	"src/main/web.ts",
+	"src/main/browser/loader.ts",
+	"src/main/browser/worker.ts",
 	"src/main/simulation/cluster-thread.ts",
 	"src/main/threads/nodes/supervisor-thread.ts",
 	"src/main/threads/enter-thread.ts",
@@ -194,6 +196,7 @@ export const entryPoints = [
  * Electron, and the build bundles the others into out/.
  */
 export const bundledPackages = new Set([
+	"@bokuweb/zstd-wasm",
 	"@codemirror/autocomplete",
 	"@codemirror/commands",
 	"@codemirror/lang-javascript",
@@ -213,8 +216,10 @@ export const bundledPackages = new Set([
 	"@radix-ui/react-dialog",
 	"@radix-ui/react-dropdown-menu",
 	"@radix-ui/react-tabs",
+	"@sqlite.org/sqlite-wasm",
 	"@tanstack/react-virtual",
 	"@xmldom/xmldom",
+	"buffer",
 	"commander",
 	"csv-parse",
 	"cytoscape",
@@ -228,6 +233,7 @@ export const bundledPackages = new Set([
 	"micromark-extension-directive",
 	"minisearch",
 	"msgpackr",
+	"pathe",
 	"react",
 	"react-dom",
 	"read-excel-file",

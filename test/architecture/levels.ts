@@ -48,7 +48,7 @@ const mainLevels: Levels = [
 	["lab-service/resource-usage.ts"],
 	["lab-service/lab-service.ts"],
 	["self-test"],
-	["web"],
+	["browser", "web"],
 	["cli", "window"],
 	["cli.ts", "electron.ts", "web.ts"],
 ];

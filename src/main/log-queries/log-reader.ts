@@ -97,6 +97,10 @@ export class LogReader {
 		return (await handler(params as never, hooks)) as QueryResult<Name>;
 	}
 
+	close(): void {
+		this.#logs.close();
+	}
+
 	readonly #handlers: {
 		readonly [Name in QueryName]: (
 			params: QueryParams<Name>,
