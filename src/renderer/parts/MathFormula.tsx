@@ -16,6 +16,13 @@ export function MathFormula({ tex, isBlock }: Formula): ReactElement {
 	return useMemo(() => {
 		const math = toMathMl({ tex, isBlock });
 		if ("problem" in math) return <code title={math.problem}>{tex}</code>;
-		return <span className={isBlock ? "formula formula-block" : "formula"}>{renderNode(math)}</span>;
+		// An answer option that is only a formula would otherwise have no accessible name.
+		const element = renderNode({ ...math, attributes: { ...math.attributes, "aria-label": tex } });
+		if (!isBlock) return <span className="formula">{element}</span>;
+		return (
+			<p>
+				<span className="formula formula-block">{element}</span>
+			</p>
+		);
 	}, [tex, isBlock]);
 }
