@@ -1,0 +1,94 @@
+/** Pictures, formulas and links in assignments and exports. Never change the JSON files in format-9-pictures/. */
+import { cpSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { strFromU8, unzipSync } from "fflate";
+import { expect, test } from "vitest";
+import { readAssignment, readKey } from "../../../src/application/assignment/assignment.ts";
+import { assignCases } from "../../../src/application/assignment/student.ts";
+import { withDeadline } from "../../../src/application/marking/key-correction.ts";
+import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
+import { exportLessons } from "../../../src/main/lesson-export/export-lessons.ts";
+import { parseWithLabs, readLesson, readLessonText } from "../../../src/main/run/lesson-catalog.ts";
+import { makeTestAssignment, pingLesson, trustingTester } from "../../support/assignment.ts";
+import { runCli } from "../../support/command-line.ts";
+import { Course } from "../marking/course.ts";
+
+const pathOf = (name: string): string =>
+	join(import.meta.dirname, "../../fixtures/assignments/format-9-pictures", name);
+const text = readLessonText(pathOf("ring/lesson.md"));
+const ring = readFileSync(pathOf("ring/ring.svg"), "base64");
+const keys = readFileSync(pathOf("ring/keys.png"), "base64");
+const copiesIn = (file: unknown) => [ring, keys].map((picture) => JSON.stringify(file).split(picture).length - 1);
+const settings = { title: "Ring", seeds: 2, points: {} };
+
+test("an assignment has each picture once, and those of the answers only in its key", async () => {
+	const key = await makeAssignment({ ...settings, lessons: [{ text, isOpen: false, questions: [] }] }, trustingTester);
+	expect(key.parts[0]?.cases).toHaveLength(2);
+	expect(copiesIn(key.assignment)).toEqual([1, 0]);
+	expect(copiesIn(key)).toEqual([1, 1]);
+	expect(withDeadline(key, "2030-01-01T12:00:00+00:00").version).toBe(9);
+});
+
+test("a key whose pictures are too large for the marking screen is refused", async () => {
+	const pictureFiles = { "keys.png": Buffer.concat([Buffer.from(keys, "base64")], 1_000_000) };
+	const lessons = [..."abcd"].map((id) => ({ text: { ...text, id, pictureFiles }, isOpen: false, questions: [] }));
+	await expect(makeAssignment({ ...settings, lessons }, trustingTester)).rejects.toThrow(/pictures/);
+});
+
+test.each([
+	["[a link](https://example.org)", 6],
+	["$`a^2`$", 9],
+	["{a, b}", 9],
+])("a lesson with %s needs format %i", async (markdown, version) => {
+	const lesson = pingLesson.replace(/^## .*/m, (heading) => `${heading}\n\n${markdown}`);
+	expect((await makeTestAssignment({ lesson, seeds: 1 })).version).toBe(version);
+});
+
+test("the pictures of a saved assignment reach the student and the feedback page", async () => {
+	const path = pathOf("ring.assignment.json");
+	const assignment = readAssignment(readFileSync(path, "utf8"), path);
+	expect(copiesIn(assignCases(assignment, { name: "Ada", number: "" }))).toEqual([1, 0]);
+	const course = new Course();
+	course.write("key.json", readFileSync(pathOf("ring.key.json")));
+	expect(readKey(readFileSync(pathOf("ring.key.json"), "utf8"), "key").assignment).toEqual(assignment);
+	const answers = course.write("answers.yaml", "ring:\n  keys: 1\n  why: They are large.\n");
+	await runCli(["assignment", "work", path, "--name", "Ada", "--answers", answers, "--out", course.file("in")]);
+	await course.mark();
+	const [page] = course.pages();
+	expect(copiesIn(page)).toEqual([1, 1]);
+	expect(page).toMatch(/<msup><mn>2<\/mn><mn>1[26]<\/mn>/);
+});
+
+test("every export has the pictures, formulas and addresses", () => {
+	const parsed = parseWithLabs(text);
+	const page = strFromU8(exportLessons([parsed], "page"));
+	const moodle = strFromU8(exportLessons([parsed], "moodle"));
+	const qti = unzipSync(exportLessons([parsed], "qti"));
+	const item = strFromU8(qti["items/ring-keys.xml"]!);
+	for (const document of [page, moodle, item]) {
+		expect(document).toContain("https://example.org/paper?a=1&amp;b=2");
+		expect(document).toMatch(/<math [^>]*MathML"><msup><mn>2<\/mn><mn>12</);
+	}
+	expect(copiesIn(page)).toEqual([2, 2]);
+	const [, name] = /@@PLUGINFILE@@\/(\w+\.png)/.exec(moodle)!;
+	expect(moodle).toContain(`</text><file name="${name}" path="/" encoding="base64">${keys}<`);
+	const [, svg] = /src="(\w+\.svg)"/.exec(item)!;
+	expect(strFromU8(qti["imsmanifest.xml"]!)).toContain(`<file href="items/${svg}"/>`);
+	expect(strFromU8(qti[`items/${svg}`]!)).toContain(`href="data:image/svg+xml;base64,${ring}"`);
+});
+
+test("an earlier question brings its own pictures", () => {
+	const course = new Course();
+	cpSync(pathOf("ring"), course.file("lessons/ring"), { recursive: true });
+	course.write("lessons/next/lesson.md", pingLesson.replace("lab: ping", "lab: ping\nrepeats: ring why"));
+	expect(copiesIn(readLesson("next", "en", { library: course.path }).lesson.earlier)).toEqual([0, 1]);
+});
+
+test("the check warns about a picture that is a link to another folder", async () => {
+	const course = new Course();
+	cpSync(pathOf("ring"), course.file("ring"), { recursive: true });
+	rmSync(course.file("ring/keys.png"));
+	symlinkSync(pathOf("ring/keys.png"), course.file("ring/keys.png"));
+	const { out } = await runCli(["lessons", course.file("ring/lesson.md"), "--seeds", "1"]);
+	expect(out).toMatch(/lesson.md:26:26: warning: .*no file keys.png.*PASS with 2 warnings/s);
+});
