@@ -12,6 +12,7 @@ import { detachFiles } from "../../shared/program/attached-files.ts";
 import { isPythonPath } from "../../shared/program/source-path.ts";
 import { isDesign, programBlocksOf } from "../lesson/exercise.ts";
 import { lesson } from "../lesson/lesson.ts";
+import { picturesSchema } from "../lesson/pictures.ts";
 import { deadlineSchema } from "./deadline.ts";
 
 export const assignmentLimits = {
@@ -30,7 +31,7 @@ export const assignmentLimits = {
  * files in `labs`, and the key's `firstTestSeed`. Version 4 adds the `deadEnds` of tasks. Version 5 adds the `levels`
  * of `program` blocks. Version 6 adds `walkthrough` blocks, `groupSize` and `deadline`. Version 7 adds Python files in
  * `labs`, and the `alternative` of `program` blocks. Version 8 adds design tasks, which earlier releases would take
- * for programs. Version 9 adds `areSolversOff`.
+ * for programs. Version 9 adds `areSolversOff`, `pictures`, and formulas and literal braces in texts.
  */
 const assignmentVersion = 9;
 
@@ -55,9 +56,10 @@ export const assignmentSchema = z.strictObject({
 	deadline: deadlineSchema.optional(),
 	/** Turns off fault search, sweeps and causes for the labs of the assignment. From version 9 on. */
 	areSolversOff: z.literal(true).optional(),
-	parts: list(z.strictObject({ cases: list(assignedCase, assignmentLimits.cases).min(1) }), assignmentLimits.parts).min(
-		1,
-	),
+	parts: list(
+		z.strictObject({ cases: list(assignedCase, assignmentLimits.cases).min(1), pictures: picturesSchema.optional() }),
+		assignmentLimits.parts,
+	).min(1),
 });
 export type Assignment = Infer<typeof assignmentSchema>;
 
@@ -71,6 +73,8 @@ const answerKeySchema = z.strictObject({
 			isOpen: z.boolean(),
 			/** The cases of the corresponding part of `assignment`, with their answers. */
 			cases: list(lesson, assignmentLimits.cases).min(1),
+			/** Those that only the answers use. */
+			pictures: picturesSchema.optional(),
 		}),
 		assignmentLimits.parts,
 	).min(1),
@@ -84,9 +88,9 @@ export type AssignmentKey = Infer<typeof answerKeySchema>;
 /** The lowest version that holds the parts. At least 6, because earlier releases would not enforce the group size. */
 export function assignmentVersionFor(
 	parts: Assignment["parts"],
-	{ areSolversOff = false } = {},
+	{ areSolversOff = false, hasRichText = false } = {},
 ): Assignment["version"] {
-	if (areSolversOff) return 9;
+	if (areSolversOff || hasRichText) return 9;
 	const lessons = parts.flatMap(({ cases }) => cases.map((assigned) => assigned.lesson));
 	if (lessons.some(({ steps }) => programBlocksOf(steps).some(isDesign))) return 8;
 	const labs = lessons.flatMap((assigned) => Object.values(assigned.labs ?? {}));

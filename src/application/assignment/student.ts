@@ -60,8 +60,11 @@ export interface AssignedCase {
 /** The student's case and seed for each lesson of the assignment. */
 export function assignCases({ id, parts }: Assignment, student: Student): readonly AssignedCase[] {
 	const identity = identityOf(student);
-	return parts.map(({ cases }) => {
+	return parts.map(({ cases, pictures }) => {
 		const candidates = cases.flatMap(({ lesson, seeds }, index) => seeds.map((seed) => ({ index, lesson, seed })));
-		return candidates[stableHash(`${id}\n${cases[0]?.lesson.id}\n${identity}`) % candidates.length] as AssignedCase;
+		const assigned = candidates[
+			stableHash(`${id}\n${cases[0]?.lesson.id}\n${identity}`) % candidates.length
+		] as AssignedCase;
+		return pictures === undefined ? assigned : { ...assigned, lesson: { ...assigned.lesson, pictures } };
 	});
 }

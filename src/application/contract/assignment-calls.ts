@@ -8,6 +8,7 @@ import { handInHeader } from "../assignment/hand-in.ts";
 import { drawingThemes } from "../drawing/palette.ts";
 import { actionLog } from "../lesson/action-log.ts";
 import { lesson, lessonLimits } from "../lesson/lesson.ts";
+import { pictureLimits, picturesSchema } from "../lesson/pictures.ts";
 import { gradebookNames } from "../marking/gradebooks.ts";
 import { correctableQuestion, correction } from "../marking/key-correction.ts";
 import { decision, markEdit, markingLimits, markingRecords, totalChange } from "../marking/records.ts";
@@ -23,6 +24,8 @@ const openedMarking = z.strictObject({
 	title: text(200),
 	records: markingRecords,
 	questions: z.array(correctableQuestion),
+	/** By lesson id. */
+	pictures: z.record(text(63), picturesSchema),
 	isCorrected: z.boolean(),
 	changes: z.array(totalChange),
 	warnings: messages,
@@ -39,6 +42,7 @@ const lessonsToAssign = list(
 		lesson: text(63),
 		text: text(65_536).nullable(),
 		labFiles: z.record(fileName, text(lessonLimits.fileChars)).optional(),
+		pictureFiles: z.record(fileName, bytes(pictureLimits.fileBytes)).optional(),
 		questions: list(text(63), 200),
 	}),
 	assignmentLimits.parts,
@@ -95,7 +99,7 @@ export const assignmentCalls = {
 			/** For programs; by default, all that each exercise allows. */
 			languages: languages.optional(),
 		}),
-		reply: z.strictObject({ assignment: generatedFile, key: generatedFile }),
+		reply: z.strictObject({ assignment: generatedFile, key: generatedFile, warnings: messages }),
 	},
 	/**
 	 * Opens an assignment for marking with the text of its key file, and restores the hand-ins that were added earlier.

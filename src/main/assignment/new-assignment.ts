@@ -3,6 +3,7 @@
  * answer key. Students get different random seeds, so only seeds are used for which the lesson's claims (its checkable
  * statements about a run) hold. A lesson with a table of per-student numbers expands into one "case" per row.
  */
+
 import { randomBytes, randomInt } from "node:crypto";
 import {
 	type Assignment,
@@ -11,6 +12,7 @@ import {
 	assignmentVersionFor,
 	readKey,
 } from "../../application/assignment/assignment.ts";
+import { hasNewTextSyntax, picturesOfCases, withoutPictures } from "../../application/assignment/part-pictures.ts";
 import {
 	forAnswerKey,
 	qualifiedQuestionId,
@@ -18,16 +20,18 @@ import {
 	withoutAnswers,
 	withQuestions,
 } from "../../application/assignment/questions.ts";
+import { windowFrameBytesMax } from "../../application/contract/limits.ts";
 import { isDesign, languageBlocks, languagesOf, programBlocksOf } from "../../application/lesson/exercise.ts";
 import type { Lesson, LessonBlock } from "../../application/lesson/lesson.ts";
 import { readNumberRows, substituteNumbers } from "../../application/lesson/numbers.ts";
+import { formatWarnings } from "../../application/lesson/parse-lesson.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type ProgramLanguage, programLanguages } from "../../shared/program/language.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { checkFileSize } from "../../shared/text/text-decoding.ts";
 import { programVersion } from "../files/program-folder.ts";
 import { readLab } from "../run/lab-catalog.ts";
-import { type LessonText, parseWithLabs } from "../run/lesson-catalog.ts";
+import { createPlanCache, type LessonText, parseWithLabs } from "../run/lesson-catalog.ts";
 import { requireLanguage } from "../run/lesson-exercise.ts";
 import type { Finding } from "../run/lesson-walk.ts";
 import { timeFactorFor, type WorkPool } from "./work-pool.ts";
@@ -72,6 +76,8 @@ export interface SeedTester {
 /** Candidate seeds to try per required seed. */
 const triesPerSeed = 3;
 const firstSeed = 1;
+/** The marking screen sends a key in one frame. The margin is for corrections. */
+const windowKeyBytesMax = windowFrameBytesMax - 65_536;
 /** Far above the seeds that students try, and too many to try them all. */
 const testSeedRange = [1_000_000, 1_000_000_000] as const;
 
@@ -92,6 +98,13 @@ export function createSeedTester(
 function expandCases({ text }: AssignedLesson): readonly LessonText[] {
 	const rows = readNumberRows(text.text);
 	return rows.length === 0 ? [text] : rows.map((row) => ({ ...text, text: substituteNumbers(text.text, row) }));
+}
+
+/** The warnings of the teacher's own lessons, such as a missing picture. @throws QuorateError `lab-invalid` */
+export function listLessonWarnings(lessons: readonly AssignedLesson[]): readonly string[] {
+	const texts = lessons.filter(({ isOpen }) => !isOpen).flatMap(expandCases);
+	const planOf = createPlanCache();
+	return [...new Set(texts.flatMap((text) => formatWarnings(parseWithLabs(text, planOf), text.fileName)))];
 }
 
 function parseAndSelect(text: LessonText, questions: readonly string[]): Lesson {
@@ -266,11 +279,17 @@ export async function makeAssignment(
 				lesson: embedLabs(withoutAnswers(lesson, id)),
 				seeds: [...(await findValidSeeds(text, Math.ceil(seeds / lessonCases.length), tester))],
 			});
-		parts.push({ cases: testedCases });
+		parts.push({
+			cases: testedCases.map((tested) => ({ ...tested, lesson: withoutPictures(tested.lesson) })),
+			...picturesOfCases(testedCases.map(({ lesson }) => lesson)),
+		});
 	}
+	const solvedLessons = casesByLesson.flat().map(({ lesson }) => lesson);
+	const hasPictures = picturesOfCases(solvedLessons).pictures !== undefined;
+	const hasRichText = hasPictures || solvedLessons.some(hasNewTextSyntax);
 	const assignment: Assignment = {
 		format: "quorate-assignment",
-		version: assignmentVersionFor(parts, { areSolversOff }),
+		version: assignmentVersionFor(parts, { areSolversOff, hasRichText }),
 		id,
 		title,
 		quorate: programVersion(),
@@ -281,7 +300,11 @@ export async function makeAssignment(
 	};
 	const solvedParts = casesByLesson.map((lessonCases, index) => ({
 		isOpen: lessons[index]?.isOpen === true && lessonCases.some(({ lesson }) => hasPublicAnswers(lesson)),
-		cases: lessonCases.map(({ lesson }) => lesson),
+		cases: lessonCases.map(({ lesson }) => withoutPictures(lesson)),
+		...picturesOfCases(
+			lessonCases.map(({ lesson }) => lesson),
+			parts[index]?.pictures,
+		),
 	}));
 	const answerKey: AssignmentKey = {
 		format: "quorate-key",
@@ -294,5 +317,9 @@ export async function makeAssignment(
 	// A key that exceeds a limit must fail now, not after the class has handed in.
 	const json = `${JSON.stringify(answerKey)}\n`;
 	checkFileSize(Buffer.byteLength(json), { fileName: "The key", bytesMax: assignmentLimits.fileBytes });
+	if (hasPictures && Buffer.byteLength(json) > windowKeyBytesMax)
+		throw new QuorateError("usage", "With its pictures, this assignment is too large", {
+			advice: "Use smaller pictures, or fewer lessons.",
+		});
 	return readKey(json, "The key");
 }

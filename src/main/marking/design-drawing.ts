@@ -11,7 +11,7 @@ import { QuorateError } from "../../shared/errors.ts";
 import { compile } from "../run/lab-catalog.ts";
 import { embeddedLab } from "../run/lesson-catalog.ts";
 
-export type TaskSource = Pick<AssignmentKey, "parts" | "firstTestSeed">;
+export type TaskSource = Pick<AssignmentKey, "parts" | "firstTestSeed"> & Partial<Pick<AssignmentKey, "assignment">>;
 
 interface MarkedDesign {
 	readonly key: TaskSource;

@@ -2,8 +2,9 @@
  * Renders an HTML feedback page for each student: every question with the student's answer, the expected answer, the
  * points and the teacher's comment. An "attempt" is one submitted file; the page shows the one that counts.
  */
-import { Marked } from "marked";
+
 import { levelShareText, levelsSummary } from "../../application/assignment/level-credit.ts";
+import { picturesByLesson } from "../../application/assignment/part-pictures.ts";
 import type { MarkedLevel, MarkState, ProgramTest } from "../../application/assignment/points.ts";
 import { pagePalette } from "../../application/drawing/palette.ts";
 import type { Mark } from "../../application/marking/attempts.ts";
@@ -15,12 +16,7 @@ import {
 	explainUnmarked,
 	judgeCriteria,
 } from "../../application/marking/feedback-text.ts";
-import {
-	explainTotal,
-	type FeedbackOptions,
-	showsPoints,
-	type TableOptions,
-} from "../../application/marking/gradebooks.ts";
+import { explainTotal, showsPoints, type TableOptions } from "../../application/marking/gradebooks.ts";
 import { sanitiseMoodleName } from "../../application/marking/platform-names.ts";
 import { contentHashOf } from "../../application/marking/uploads.ts";
 import { joinWithAnd } from "../../shared/command/wording.ts";
@@ -28,6 +24,8 @@ import { designFileName } from "../../shared/design/task.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { htmlElement, section, text } from "../export/report/report-html.ts";
 import { reportStyle } from "../export/report/report-style.ts";
+import { RichText, richTextStyle } from "../lesson-export/rich-text.ts";
+import { serialiseFragment, XmlTree } from "../lesson-export/xml.ts";
 import { lessonIds, readListedLessonText } from "../run/lesson-catalog.ts";
 import { drawDesign, findTask, type TaskSource } from "./design-drawing.ts";
 
@@ -43,33 +41,25 @@ const stateLabels: { readonly [state in MarkState]: readonly [label: string, cla
 	toMark: ["Not marked yet", "undecided"],
 };
 
-/**
- * Raw HTML is escaped. Links and images are reduced to their labels, because the run that they refer to is not on this
- * page.
- */
-const markdownConverter = new Marked({
-	tokenizer: { html: () => undefined, tag: () => undefined },
-	renderer: {
-		image: (token) => text(token.text),
-		link({ tokens }) {
-			return this.parser.parseInline(tokens);
-		},
-	},
-});
+function renderMarkdown(source: string, { lesson }: Mark, key: TaskSource): string {
+	const pictures = picturesByLesson(key)[lesson];
+	return serialiseFragment(new RichText(new XmlTree(), { medium: "screen", pictures }).blocks(source));
+}
 
-const renderMarkdown = (source: string): string => markdownConverter.parse(source, { async: false });
 const renderPlainText = (source: string): string => `<p class="lines" style="white-space:pre-wrap">${text(source)}</p>`;
 const renderCode = (source: string): string => `<pre style="white-space:pre-wrap;tab-size:2">${text(source)}</pre>`;
 
-function renderAnswer({ kind, state, basis, answer, expected }: Mark): readonly string[] {
+function renderAnswer(mark: Mark, key: TaskSource): readonly string[] {
+	const { kind, state, basis, answer, expected } = mark;
+	const renderRichText = (source: string): string => renderMarkdown(source, mark, key);
 	const hasOptions = kind === "choice" || kind === "order";
 	const isAutomaticallyRight =
 		basis.pointsMax > 0 ? basis.points === basis.pointsMax : state === "right" && kind !== "write";
 	return [
-		`<strong>Your answer</strong>${(hasOptions ? renderMarkdown : renderPlainText)(answer || "–")}`,
+		`<strong>Your answer</strong>${(hasOptions ? renderRichText : renderPlainText)(answer || "–")}`,
 		isAutomaticallyRight
 			? ""
-			: `<strong>Expected answer</strong>${(hasOptions || kind === "write" ? renderMarkdown : renderPlainText)(expected)}`,
+			: `<strong>Expected answer</strong>${(hasOptions || kind === "write" ? renderRichText : renderPlainText)(expected)}`,
 	];
 }
 
@@ -148,14 +138,16 @@ function renderDesign(mark: Mark, number: number, key: TaskSource): readonly str
 
 function renderWork(mark: Mark, number: number, key: TaskSource): readonly string[] {
 	if (mark.isDesign) return renderDesign(mark, number, key);
-	return mark.kind === "program" ? renderProgram(mark) : renderAnswer(mark);
+	return mark.kind === "program" ? renderProgram(mark) : renderAnswer(mark, key);
 }
 
-function renderCriteria(mark: Mark): string {
+function renderCriteria(mark: Mark, key: TaskSource): string {
 	const rows = judgeCriteria(mark).map(
-		(criterion) => `<tr><td>${renderMarkdown(criterion.text)}</td><td><p>${criterion.verdict}</p></td></tr>`,
+		(criterion) => `<tr><td>${renderMarkdown(criterion.text, mark, key)}</td><td><p>${criterion.verdict}</p></td></tr>`,
 	);
-	return rows.length === 0 ? "" : `<strong>A good answer</strong><table style="margin-bottom:1rem">${rows.join("")}</table>`;
+	return rows.length === 0
+		? ""
+		: `<strong>A good answer</strong><table style="margin-bottom:1rem">${rows.join("")}</table>`;
 }
 
 /** `mark.asked` is the question text, and `mark.given` is the teacher's own mark, if any. */
@@ -170,8 +162,8 @@ function renderQuestion(mark: Mark, number: number, key: TaskSource): string {
 	const commentHtml = comment === "" ? "" : `<strong>Comment</strong>${renderPlainText(comment)}`;
 	const work = renderWork(mark, number, key);
 	const parts = [
-		htmlElement("div", renderMarkdown(mark.asked), "asked"),
-		...(mark.isDesign ? [commentHtml, ...work] : [...work, renderCriteria(mark), commentHtml]),
+		htmlElement("div", renderMarkdown(mark.asked, mark, key), "asked"),
+		...(mark.isDesign ? [commentHtml, ...work] : [...work, renderCriteria(mark, key), commentHtml]),
 	];
 	return htmlElement(
 		"div",
@@ -184,13 +176,13 @@ function renderQuestion(mark: Mark, number: number, key: TaskSource): string {
  * Lists what may be shown, so that a new field of a mark stays hidden. A test names a secret seed, a comment can state
  * the answer, and the student's own answer with its points is as good as a model answer.
  */
-function renderQuestionWithoutAnswer(mark: Mark, number: number, options: FeedbackOptions): string {
+function renderQuestionWithoutAnswer(mark: Mark, number: number, options: PageOptions): string {
 	const points =
 		mark.points === null ? stateLabels.toMark[0] : `${mark.points} of ${pluraliseUngrouped(mark.pointsMax, "point")}`;
 	const heading = showsPoints(mark, options)
 		? points
 		: `Up to ${pluraliseUngrouped(mark.pointsMax, "point")}, included in the total`;
-	const asked = htmlElement("div", renderMarkdown(mark.asked), "asked");
+	const asked = htmlElement("div", renderMarkdown(mark.asked, mark, options.key), "asked");
 	const levels = mark.test?.levels ?? [];
 	const summary = levels.length === 0 ? "" : renderPlainText(levelsSummary(levels));
 	const levelLines = levels.map((level) => renderPlainText(levelText(level, levels)));
@@ -236,7 +228,7 @@ function renderFeedbackPage(
 		questionsHtml.length === 0 ? "" : section(withoutAnswers ? "Questions" : "Your answers", ...questionsHtml);
 	return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${text(`${title}: ${student.name}`)}</title>
-<style>${reportStyle}</style></head>
+<style>${reportStyle}${richTextStyle}</style></head>
 <body>${head}<main>${body}</main></body></html>
 `;
 }

@@ -2,10 +2,12 @@
  * The folder in which the window stores one assignment's marking: the answer key ("key" below), the uploaded hand-ins
  * (students' files), and the teacher's marks. Caches nothing, so processes can share it.
  */
+
 import { existsSync, mkdirSync, readdirSync, statSync } from "node:fs";
 import { copyFile } from "node:fs/promises";
 import { basename, dirname, join, relative } from "node:path";
 import type { AssignmentKey } from "../../application/assignment/assignment.ts";
+import { picturesByLesson } from "../../application/assignment/part-pictures.ts";
 import type { CallReply } from "../../application/contract/calls.ts";
 import { deriveClassResults } from "../../application/marking/class-results.ts";
 import { type Correction, listCorrectableQuestions } from "../../application/marking/key-correction.ts";
@@ -156,6 +158,7 @@ export class MarkingFolder {
 			...(deadline !== undefined && { deadline }),
 			records,
 			questions: listCorrectableQuestions(marking.key),
+			pictures: picturesByLesson(marking.key),
 			isCorrected: listKeyBackups(this.#keyPath).length > 0,
 			changes,
 			warnings: isScanned ? warnings : [],

@@ -22,6 +22,7 @@ import { openHandIn } from "../../assignment/hand-in-file.ts";
 import {
 	type AssignedLesson,
 	createSeedTester,
+	listLessonWarnings,
 	makeAssignment,
 	questionsToAssign,
 } from "../../assignment/new-assignment.ts";
@@ -170,6 +171,7 @@ export async function newAssignmentCommand(
 			createSeedTester(pool, (done, total) => progress.show(done, total)),
 		);
 		progress.end();
+		for (const warning of listLessonWarnings(lessons)) terminal.note(warning);
 		const backups = backUp([keyFile, assignmentFile]);
 		// The key comes first: an assignment without its key could not be marked.
 		await writeJson(keyFile, key);

@@ -7,7 +7,12 @@ import { join } from "node:path";
 import { handInFileName } from "../../../application/assignment/hand-in.ts";
 import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
-import { type AssignedLesson, createSeedTester, makeAssignment } from "../../assignment/new-assignment.ts";
+import {
+	type AssignedLesson,
+	createSeedTester,
+	listLessonWarnings,
+	makeAssignment,
+} from "../../assignment/new-assignment.ts";
 import { WorkPool } from "../../assignment/work-pool.ts";
 import { MarkingFolder } from "../../marking/marking-folder.ts";
 import { lessonIds, readListedLessonText, withLibraryLabs } from "../../run/lesson-catalog.ts";
@@ -25,12 +30,19 @@ export function loadAssignedLessons(
 	lessons: CallRequest<"assignments.make">["lessons"],
 	library: string,
 ): readonly AssignedLesson[] {
-	return lessons.map(({ lesson, text, labFiles = {}, questions }) => {
+	return lessons.map(({ lesson, text, labFiles = {}, pictureFiles, questions }) => {
 		if (text === null)
 			return { text: readListedLessonText(lesson, "en", { library }), isOpen: lessonIds().includes(lesson), questions };
 		return {
 			text: withLibraryLabs(
-				{ text, fileName: `${lesson}.md`, id: lesson, language: "en", labFiles: attachPickedPrograms(labFiles, text) },
+				{
+					text,
+					fileName: `${lesson}.md`,
+					id: lesson,
+					language: "en",
+					labFiles: attachPickedPrograms(labFiles, text),
+					pictureFiles,
+				},
 				library,
 			),
 			isOpen: false,
@@ -96,7 +108,11 @@ export class Assignments {
 					mediaType: "application/json",
 				}),
 			);
-		return { assignment: offerJson(key.assignment, "assignment"), key: offerJson(key, "key") };
+		return {
+			assignment: offerJson(key.assignment, "assignment"),
+			key: offerJson(key, "key"),
+			warnings: listLessonWarnings(lessons),
+		};
 	}
 
 	/** Offers the hand-in file at `path` as a download. */

@@ -1,4 +1,5 @@
 /** The student's view of an assignment: name form, lessons, and a preview of the hand-in. */
+
 import { CircleCheck, CircleDashed } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
 import { assignCases } from "../../../application/assignment/student.ts";
@@ -6,6 +7,7 @@ import { isDesign } from "../../../application/lesson/exercise.ts";
 import { CodeListing } from "../../parts/CodeText.tsx";
 import { useApp } from "../../parts/context.ts";
 import { describeDeadline } from "../../parts/DeadlineField.tsx";
+import { PicturesContext } from "../../parts/LessonPicture.tsx";
 import { NoticeRows } from "../../parts/Notices.tsx";
 import { PlainText } from "../../parts/PlainText.tsx";
 import { TopBar } from "../../parts/TopBar.tsx";
@@ -139,17 +141,21 @@ function HandInPreview({
 			{warningCount > 0 && <p className="tone-bad">{labels.warningCount(warningCount)}</p>}
 			<SaveHandIn assignment={assignment} work={work} learner={learner} />
 			<dl className="hand-in-answers">
-				{lines.map(({ name: key, question, answer, form, warning, file }) => (
+				{lines.map(({ name: key, question, answer, form, warning, file, pictures }) => (
 					<div key={key}>
 						<dt>
-							<PlainText text={question} />
+							<PicturesContext value={pictures}>
+								<PlainText text={question} />
+							</PicturesContext>
 						</dt>
 						{form !== "code" && (
 							<dd>
 								{answer === "" ? (
 									<span className="soft">{labels.none}</span>
 								) : form === "markdown" ? (
-									<PlainText text={answer} />
+									<PicturesContext value={pictures}>
+										<PlainText text={answer} />
+									</PicturesContext>
 								) : (
 									answer
 								)}

@@ -1,14 +1,16 @@
 /** Dialog that creates an assignment from lessons: the students' file and the answer key. */
+
 import { Check, Download, FilePlus2, LoaderCircle } from "lucide-react";
 import { type ReactElement, useRef } from "react";
 import { assignmentLimits } from "../../../application/assignment/assignment.ts";
 import { languageNames } from "../../../application/lesson/exercise.ts";
 import { lessonLimits } from "../../../application/lesson/lesson.ts";
+import { isPictureName, pictureLimits } from "../../../application/lesson/pictures.ts";
 import { programLanguages } from "../../../shared/program/language.ts";
 import { useApp } from "../../parts/context.ts";
 import { DeadlineField } from "../../parts/DeadlineField.tsx";
 import { Dialog } from "../../parts/Dialog.tsx";
-import { readFileText } from "../../state/file-text.ts";
+import { readFileBytes, readFileText } from "../../state/file-text.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { lessonPath } from "../library/state/lesson-path.ts";
@@ -23,12 +25,17 @@ export function CreateAssignmentDialog(): ReactElement {
 	const phase = useStore(app.assignmentMaker.store, (state) => state.phase);
 	return (
 		<Dialog title={labels.title} onClose={() => app.openDialog(null)}>
-			{phase.kind === "made" ? <MadeFiles unsaved={phase.unsaved} /> : <Form />}
+			{phase.kind === "made" ? <MadeFiles unsaved={phase.unsaved} warnings={phase.files.warnings} /> : <Form />}
 		</Dialog>
 	);
 }
 
-function MadeFiles({ unsaved }: { readonly unsaved: readonly string[] }): ReactElement {
+interface MadeFilesProps {
+	readonly unsaved: readonly string[];
+	readonly warnings: readonly string[];
+}
+
+function MadeFiles({ unsaved, warnings }: MadeFilesProps): ReactElement {
 	const maker = useApp().assignmentMaker;
 	const iconOf = (file: string): ReactElement =>
 		unsaved.includes(file) ? <Download aria-hidden="true" /> : <Check aria-hidden="true" />;
@@ -37,6 +44,11 @@ function MadeFiles({ unsaved }: { readonly unsaved: readonly string[] }): ReactE
 			<p>
 				<strong>{maker.state.form.title}</strong>
 			</p>
+			{warnings.map((warning) => (
+				<p key={warning} role="alert">
+					{warning}
+				</p>
+			))}
 			<p>{labels.done}</p>
 			<div className="dialog-foot">
 				<button type="button" className="button primary" onClick={() => void maker.save("assignment")}>
@@ -122,7 +134,13 @@ function Form(): ReactElement {
 		assignedLessons.length > 0 &&
 		lessons.every(({ id, isDesign }) => isDesign || !selectedIds.includes(id)) &&
 		picked.lessons.every(({ text }) => text.includes(":::design"));
-	const addFiles = async (files: readonly File[]): Promise<void> => {
+	const addFiles = async (all: readonly File[]): Promise<void> => {
+		const { files = [], pictures = [] } = Object.groupBy(all, ({ name }) =>
+			isPictureName(name) ? "pictures" : "files",
+		);
+		const pictureFiles = await Promise.all(
+			pictures.map(async (file) => [file.name, await readFileBytes(file, pictureLimits.fileBytes)]),
+		);
 		// Read all files first: a lesson is not valid without its lab and program files.
 		const contents = await Promise.all(
 			files.map(async (file) => ({ fileName: file.name, text: await readFileText(file, 4 * lessonLimits.fileChars) })),
@@ -132,7 +150,7 @@ function Form(): ReactElement {
 			app.notify("fault", labels.tooLong(fileName, lessonLimits.fileChars), { isOfDialog: true });
 		const accepted = contents.filter((file) => !tooLong.includes(file));
 		const before = maker.state.form;
-		const updated = addPickedFiles(before.picked, accepted, before.selectedIds);
+		const updated = addPickedFiles(before.picked, accepted, before.selectedIds, Object.fromEntries(pictureFiles));
 		// A revised lesson may have other questions.
 		const revised = updated.lessons.filter(
 			({ id, text }) => !before.picked.lessons.some((other) => other.id === id && other.text === text),
@@ -182,10 +200,11 @@ function Form(): ReactElement {
 			</label>
 			<fieldset className="making-lessons" disabled={isMaking}>
 				<legend>{labels.select}</legend>
-				{picked.lessons.map(({ id, title: name, fileName, labFiles }) => (
+				{picked.lessons.map(({ id, title: name, fileName, labFiles, pictureFiles }) => (
 					<label key={id}>
 						<input type="checkbox" checked onChange={() => maker.edit({ picked: removePickedLesson(picked, id) })} />{" "}
-						{name || id} <small className="soft">{[fileName, ...Object.keys(labFiles)].join(", ")}</small>
+						{name || id}{" "}
+						<small className="soft">{[fileName, ...Object.keys({ ...labFiles, ...pictureFiles })].join(", ")}</small>
 					</label>
 				))}
 				{lessons.map(({ id, title: name, isOwn, isExercise, isDesign }) => (
@@ -223,7 +242,7 @@ function Form(): ReactElement {
 			<input
 				ref={fileInputRef}
 				type="file"
-				accept=".md,.yaml,.yml,.js,.mjs,.cjs,.ts,.mts,.cts,.py,.json"
+				accept=".md,.yaml,.yml,.js,.mjs,.cjs,.ts,.mts,.cts,.py,.json,.png,.jpg,.jpeg,.gif,.webp,.svg"
 				multiple
 				hidden
 				onChange={(event) => {

@@ -1,9 +1,11 @@
 /** Lets the teacher override the default points of each question in a new assignment. */
+
 import { type ReactElement, useEffect, useState } from "react";
 import { assignmentLimits } from "../../../application/assignment/assignment.ts";
 import { defaultPoints } from "../../../application/assignment/points.ts";
 import { qualifiedQuestionId } from "../../../application/assignment/questions.ts";
 import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
+import { fillPlaceholders, stripMarkdown } from "../../../application/lesson/lesson-text.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 import type { Points } from "./state/assignment-maker.ts";
@@ -18,8 +20,7 @@ interface QuestionPointsProps {
 
 /** Strips Markdown and collapses the question to one line. */
 const toPlainLine = (markdown: string): string =>
-	markdown
-		.replaceAll(/[*`_]|\{[^}]*\}/g, "")
+	stripMarkdown(fillPlaceholders(markdown, () => "…"))
 		.replaceAll(/\s+/g, " ")
 		.trim();
 
@@ -27,7 +28,7 @@ export function QuestionPoints({ lessons, points, change }: QuestionPointsProps)
 	const app = useApp();
 	const [isOpen, setOpen] = useState(false);
 	const [loadedLessons, setLoadedLessons] = useState<CallReply<"assignments.questions">["lessons"]>([]);
-	const lessonsJson = JSON.stringify(lessons);
+	const lessonsJson = JSON.stringify(lessons.map(({ pictureFiles: _, ...lesson }) => lesson));
 	useEffect(() => {
 		if (!isOpen) return;
 		let isCurrent = true;

@@ -218,9 +218,9 @@ function TermDefinition(): ReactElement {
 		<div role="status">
 			{openTerm !== null && (
 				<div className="lesson-explanation">
-					<p>
-						<strong>{openTerm.term}</strong>: {openTerm.text}
-					</p>
+					<div>
+						<strong>{openTerm.term}</strong>: <LessonText text={openTerm.text} blockIndex={0} isInline />
+					</div>
 					<button
 						type="button"
 						className="button quiet icon"

@@ -81,7 +81,9 @@ export function Summary(): ReactElement {
 							{textbookTerms.map((term) => (
 								<div key={term}>
 									<dt>{term}</dt>
-									<dd>{glossary?.find(term)?.text}</dd>
+									<dd>
+										<LessonText text={glossary?.find(term)?.text ?? ""} blockIndex={0} isInline />
+									</dd>
 								</div>
 							))}
 						</dl>

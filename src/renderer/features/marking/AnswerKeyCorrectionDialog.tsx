@@ -2,10 +2,12 @@
  * Dialog that corrects one question of the answer key, marks the submissions again, and lists the students whose points
  * changed.
  */
+
 import { type ReactElement, useState } from "react";
 import type { CorrectableQuestion, KeyCorrection } from "../../../application/marking/key-correction.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
+import { PicturesContext } from "../../parts/LessonPicture.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { CorrectionForm, type QuestionCase } from "./CorrectionForm.tsx";
@@ -71,12 +73,14 @@ function CorrectionDialog({ state }: { readonly state: MarkingState }): ReactEle
 					</select>
 				</label>
 				{choice !== undefined && (
-					<CorrectionForm
-						// Resets the form when another question is selected, or a correction has changed this one.
-						key={JSON.stringify(choice)}
-						questionCase={choice}
-						onSubmit={(correction) => void applyCorrection(correction)}
-					/>
+					<PicturesContext value={state.pictures[choice.question.name.split("/")[0] ?? ""]}>
+						<CorrectionForm
+							// Resets the form when another question is selected, or a correction has changed this one.
+							key={JSON.stringify(choice)}
+							questionCase={choice}
+							onSubmit={(correction) => void applyCorrection(correction)}
+						/>
+					</PicturesContext>
 				)}
 				<div role="status">{isBusy ? strings.marking.progress(done, total) : <ChangedTotals state={state} />}</div>
 			</div>

@@ -1,9 +1,11 @@
 /** The marking screen: a table of all students, with the selected answer beside it. */
+
 import { KeyRound, LoaderCircle } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
 import { assignmentLimits } from "../../../application/assignment/assignment.ts";
 import type { CallReply } from "../../../application/contract/calls.ts";
 import { useApp } from "../../parts/context.ts";
+import { PicturesContext } from "../../parts/LessonPicture.tsx";
 import { NoticeRows } from "../../parts/Notices.tsx";
 import { PickButton } from "../../parts/PickButton.tsx";
 import { Scroll } from "../../parts/Scroll.tsx";
@@ -106,7 +108,11 @@ export function MarkingScreen(): ReactElement {
 				) : (
 					<>
 						<MarkTable marking={marking} state={state} />
-						<AnswerPanel marking={marking} state={state} />
+						<PicturesContext
+							value={state.pictures[state.results.questions[state.open?.question ?? 0]?.name.split("/")[0] ?? ""]}
+						>
+							<AnswerPanel marking={marking} state={state} />
+						</PicturesContext>
 					</>
 				)}
 			</main>

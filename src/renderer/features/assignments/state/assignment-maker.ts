@@ -14,6 +14,7 @@ import { noPickedLessons, type PickedLessons } from "./picked-lessons.ts";
 export type Points = { readonly [name: string]: number };
 
 type MadeFiles = CallReply<"assignments.make">;
+type MadeFile = "assignment" | "key";
 
 export interface AssignmentForm {
 	readonly title: string;
@@ -32,7 +33,7 @@ export interface AssignmentForm {
 export type MakingPhase =
 	| { readonly kind: "editing" }
 	| { readonly kind: "making"; readonly done: number; readonly total: number }
-	| { readonly kind: "made"; readonly files: MadeFiles; readonly unsaved: readonly (keyof MadeFiles)[] };
+	| { readonly kind: "made"; readonly files: MadeFiles; readonly unsaved: readonly MadeFile[] };
 
 export interface MakerState {
 	readonly form: AssignmentForm;
@@ -55,7 +56,13 @@ export const assignedLessonsOf = ({
 	picked,
 	selectedIds,
 }: AssignmentForm): CallRequest<"assignments.make">["lessons"] => [
-	...picked.lessons.map(({ id, text, labFiles }) => ({ lesson: id, text, labFiles, questions: [] })),
+	...picked.lessons.map(({ id, text, labFiles, pictureFiles }) => ({
+		lesson: id,
+		text,
+		labFiles,
+		pictureFiles,
+		questions: [],
+	})),
 	...selectedIds.map((lesson) => ({ lesson, text: null, questions: [] })),
 ];
 
@@ -115,7 +122,7 @@ export class AssignmentMaker {
 		}
 	}
 
-	async save(file: keyof MadeFiles): Promise<void> {
+	async save(file: MadeFile): Promise<void> {
 		const before = this.state.phase;
 		if (before.kind !== "made") return;
 		const outcome = await this.#dependencies.save(before.files[file].ticket);

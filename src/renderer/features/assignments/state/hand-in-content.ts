@@ -1,4 +1,5 @@
 /** Builds a student's submission (hand-in) for an assignment from the stored action logs. */
+
 import {
 	deriveAnswers,
 	type LoggedLesson,
@@ -6,6 +7,7 @@ import {
 	type StudentAnswer,
 } from "../../../../application/assignment/answers.ts";
 import type { Assignment } from "../../../../application/assignment/assignment.ts";
+import { withoutPictures } from "../../../../application/assignment/part-pictures.ts";
 import { qualifiedQuestionId } from "../../../../application/assignment/questions.ts";
 import { assignCases } from "../../../../application/assignment/student.ts";
 import type { CallRequest } from "../../../../application/contract/calls.ts";
@@ -22,6 +24,7 @@ import {
 import type { Lesson } from "../../../../application/lesson/lesson.ts";
 import { foldLog } from "../../../../application/lesson/lesson-work.ts";
 import { isRight } from "../../../../application/lesson/marking.ts";
+import type { PicturesField } from "../../../../application/lesson/pictures.ts";
 import { readTypedNumber } from "../../../../application/lesson/typed-number.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import type { AssignedWork, Learners } from "../../learners/state/learner.ts";
@@ -30,7 +33,7 @@ import { SimulationClient } from "../../lessons/state/simulation-client.ts";
 
 type CopyWarning = "copyConflict" | "copyUnreadable";
 
-export interface HandInLine {
+export interface HandInLine extends PicturesField {
 	readonly name: string;
 	readonly question: string;
 	/** Empty if there is none. */
@@ -108,7 +111,7 @@ export async function loadHandIn(
 	const lines: HandInLine[] = [];
 	for (const { lesson, seed, store } of cases) {
 		const copyWarnings = await syncCopies(lesson, store);
-		const logged = { lesson, seed, log: await store.append([]) };
+		const logged = { lesson: withoutPictures(lesson), seed, log: await store.append([]) };
 		const simulation = new SimulationClient(client, lesson);
 		lessons.push(logged);
 		for (const answer of await simulation.run(deriveAnswers(logged))) {
@@ -116,6 +119,7 @@ export async function loadHandIn(
 			lines.push({
 				name: qualifiedQuestionId(lesson.id, id),
 				...(await simulation.run(renderQuestionAndAnswer(answer))),
+				pictures: lesson.pictures,
 				form: kind === "choice" || kind === "order" ? "markdown" : kind === "program" ? "code" : "text",
 				file:
 					answer.question.kind === "program"

@@ -2,8 +2,10 @@
  * Groups the files that a teacher picks for an assignment by lesson. Lessons often use the same names, such as
  * lab.yaml, so each has its own. Pure.
  */
+
 import type { LabFiles } from "../../../../application/lesson/lab-validator.ts";
 import { lessonIdFor } from "../../../../application/lesson/lesson-id.ts";
+import type { PictureFiles } from "../../../../application/lesson/pictures.ts";
 
 export interface PickedFile {
 	readonly fileName: string;
@@ -14,6 +16,7 @@ export interface PickedLesson extends PickedFile {
 	readonly id: string;
 	readonly title: string | undefined;
 	readonly labFiles: LabFiles;
+	readonly pictureFiles?: PictureFiles | undefined;
 }
 
 export interface PickedLessons {
@@ -22,6 +25,7 @@ export interface PickedLessons {
 	readonly latestIds: readonly string[];
 	/** Files that were picked before their lesson. */
 	readonly pendingFiles: LabFiles;
+	readonly pendingPictures?: PictureFiles;
 }
 
 export const noPickedLessons: PickedLessons = { lessons: [], latestIds: [], pendingFiles: {} };
@@ -35,7 +39,9 @@ export function addPickedFiles(
 	picked: PickedLessons,
 	files: readonly PickedFile[],
 	takenIds: readonly string[],
+	pictures: PictureFiles = {},
 ): PickedLessons {
+	const addedPictures = { ...picked.pendingPictures, ...pictures };
 	const added: LabFiles = {
 		...picked.pendingFiles,
 		...Object.fromEntries(files.filter(isLabFile).map(({ fileName, text }) => [fileName, text])),
@@ -49,17 +55,24 @@ export function addPickedFiles(
 		const id = replaced?.id ?? lessonIdFor(fileName, [...takenIds, ...lessons.map((other) => other.id)]);
 		lessons = [
 			...lessons.filter((other) => other !== replaced),
-			{ id, title, fileName, text, labFiles: replaced?.labFiles ?? {} },
+			{ id, title, fileName, text, labFiles: replaced?.labFiles ?? {}, pictureFiles: replaced?.pictureFiles },
 		];
 		pickedIds.push(id);
 	}
 	const latestIds = pickedIds.length > 0 ? pickedIds : picked.latestIds;
 	return {
 		lessons: lessons.map((lesson) =>
-			latestIds.includes(lesson.id) ? { ...lesson, labFiles: { ...lesson.labFiles, ...added } } : lesson,
+			latestIds.includes(lesson.id)
+				? {
+						...lesson,
+						labFiles: { ...lesson.labFiles, ...added },
+						pictureFiles: { ...lesson.pictureFiles, ...addedPictures },
+					}
+				: lesson,
 		),
 		latestIds,
 		pendingFiles: latestIds.length > 0 ? {} : added,
+		...(latestIds.length === 0 && { pendingPictures: addedPictures }),
 	};
 }
 
