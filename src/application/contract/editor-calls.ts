@@ -1,4 +1,4 @@
-/** Calls of the lab editor: the service catalogue, checks, lab files and drafts. Pure. */
+/** Calls of the lab editor and the lesson editor: the service catalogue, checks, files and drafts. Pure. */
 
 import { count, emptyObject, type Infer, labId, list, runId, text, ticket, z } from "../../shared/encoding/schema.ts";
 import { settingCodes, uselessEntryCodes } from "../../shared/lab/problem-cause.ts";
@@ -8,6 +8,14 @@ import type { SourceFiles } from "../../shared/program/attached-files.ts";
 import { findPathProblem, isWasmPath, programLimits } from "../../shared/program/source-path.ts";
 import { isWasmText } from "../../shared/program/wasm-text.ts";
 import { textEncodings } from "../../shared/text/text-decoding.ts";
+import { exampleKinds } from "../lesson-editor/examples.ts";
+import {
+	lessonBase,
+	lessonDocument,
+	lessonOrigin,
+	lessonOutline,
+	lessonProblem,
+} from "../lesson-editor/lesson-document.ts";
 import { ownLabId } from "./own-lab-calls.ts";
 
 /** The compiler's limit for a lab file. */
@@ -154,6 +162,8 @@ const labProblem = z.strictObject({
 });
 
 const draftVersion = z.strictObject({ draft: draftId, version: fileVersion });
+const listedDraft = draftVersion.extend({ title: text(200), changedMs: z.number() });
+const draftWrite = z.strictObject({ draft: draftId, version: fileVersion.nullable(), title: text(200) });
 
 export const editorCalls = {
 	"editor.services": { request: emptyObject, reply: z.strictObject({ services: list(serviceView, 1_000) }) },
@@ -226,10 +236,7 @@ export const editorCalls = {
 	"drafts.list": {
 		request: emptyObject,
 		reply: z.strictObject({
-			drafts: list(
-				draftVersion.extend({ title: text(200), changedMs: z.number(), lab: labId.nullable() }),
-				listedDraftsMax,
-			),
+			drafts: list(listedDraft.extend({ lab: labId.nullable() }), listedDraftsMax),
 		}),
 	},
 	"drafts.read": {
@@ -240,15 +247,40 @@ export const editorCalls = {
 	 * Replies when the draft is on disk. `version` is that of the last read or write, or null for a new draft. If another
 	 * window has written the draft since, both are kept, and the reply has a new id to continue with.
 	 */
-	"drafts.write": {
-		request: z.strictObject({
-			draft: draftId,
-			version: fileVersion.nullable(),
-			title: text(200),
-			document: labDocument,
-		}),
-		reply: draftVersion,
-	},
+	"drafts.write": { request: draftWrite.extend({ document: labDocument }), reply: draftVersion },
 	/** Does nothing if another window has written the draft since that version. */
 	"drafts.discard": { request: draftVersion, reply: emptyObject },
+
+	"lessonEditor.read": { request: lessonOrigin, reply: lessonDocument },
+	/** Starts no run. `outline` is null if the errors prevent a preview. */
+	"lessonEditor.check": {
+		request: lessonDocument,
+		reply: z.strictObject({ problems: z.array(lessonProblem), outline: lessonOutline.nullable() }),
+	},
+	/** Compares a valid lesson with its runs, as `quorate lessons` does. */
+	"lessonEditor.test": { request: lessonDocument, reply: z.strictObject({ problems: z.array(lessonProblem) }) },
+	/** An example for the cursor's line, with the files that it needs. A null `beforeLine` is the end of the text. */
+	"lessonEditor.example": {
+		request: z.strictObject({ document: lessonDocument, kind: z.enum(exampleKinds), line: count }),
+		reply: z.strictObject({ beforeLine: count.nullable(), text: z.string(), files: lessonDocument.shape.files }),
+	},
+	/**
+	 * Saves a valid lesson; without a base, under a free id. Writes nothing if edited files have also changed on disk
+	 * (`conflicts`). To overwrite them, save again with the reply's base.
+	 */
+	"lessonEditor.save": {
+		request: lessonDocument,
+		reply: z.strictObject({ base: lessonBase, conflicts: z.array(text(200)) }),
+	},
+	/** These four work like `drafts.*`. */
+	"lessonEditor.listDrafts": {
+		request: emptyObject,
+		reply: z.strictObject({ drafts: list(listedDraft.extend({ lesson: labId.nullable() }), listedDraftsMax) }),
+	},
+	"lessonEditor.readDraft": {
+		request: z.strictObject({ draft: draftId }),
+		reply: z.strictObject({ found: draftVersion.extend({ document: lessonDocument }).nullable() }),
+	},
+	"lessonEditor.writeDraft": { request: draftWrite.extend({ document: lessonDocument }), reply: draftVersion },
+	"lessonEditor.discardDraft": { request: draftVersion, reply: emptyObject },
 } as const;

@@ -8,7 +8,7 @@ import { fromMarkdown } from "mdast-util-from-markdown";
 import { directive } from "micromark-extension-directive";
 import type { PlainValue } from "../../shared/codec.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { Path } from "../../shared/lab/problems.ts";
+import type { LabProblem, Path } from "../../shared/lab/problems.ts";
 import { type LabSource, readSource } from "../../shared/lab/source.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { normaliseLine, normaliseLineEnds, normaliseText } from "../../shared/text/typed-text.ts";
@@ -29,6 +29,17 @@ export interface LessonSource {
 }
 
 const details = { advice: "Correct the file and try again.", manualPage: "docs/reference/lesson-format.md" };
+
+/** `lab-invalid`, with the problems that its message lists. */
+export class LessonProblemsError extends QuorateError {
+	readonly problems: readonly Pick<LabProblem, "line" | "message">[];
+
+	constructor(message: string, problems: LessonProblemsError["problems"]) {
+		super("lab-invalid", message, details);
+		this.problems = problems;
+	}
+}
+
 /** Limits the nesting of lists and block quotes, which is expensive to parse. */
 const nestingMax = 12;
 const headPattern = /^---[ \t]*\r?\n([\s\S]*?\r?\n)?(---[ \t]*)(?:\r?\n|$)/;
@@ -110,24 +121,22 @@ function normaliseQuotes(text: string): string {
 
 /** @throws QuorateError `lab-invalid` if the text is too long, is nested too deeply or has no front matter */
 export function readLessonSource(rawText: string, fileName: string): LessonSource {
-	const fail = (message: string): never => {
-		throw new QuorateError("lab-invalid", `${fileName}:${message}`, details);
+	const fail = (message: string, line = 1): never => {
+		throw new LessonProblemsError(`${fileName}:${line}:1: ${message}`, [{ line, message }]);
 	};
-	if (rawText.length > lessonLimits.fileChars)
-		fail(`1:1: the file is longer than ${lessonLimits.fileChars} characters`);
+	if (rawText.length > lessonLimits.fileChars) fail(`the file is longer than ${lessonLimits.fileChars} characters`);
 	const original = withoutTrailingSpaces(rawText);
 	const text = normaliseQuotes(normaliseText(original).text);
-	if (text.split("\n").length > lessonLimits.fileLines)
-		fail(`1:1: the file has more than ${lessonLimits.fileLines} lines`);
+	if (text.split("\n").length > lessonLimits.fileLines) fail(`the file has more than ${lessonLimits.fileLines} lines`);
 	const match = headPattern.exec(text);
 	if (match === null)
 		fail(
-			`1:1: expected the head of the lesson: a line with ---, then lines such as title: Split-brain, and another line with ---`,
+			`expected the head of the lesson: a line with ---, then lines such as title: Split-brain, and another line with ---`,
 		);
 	const [frontMatter, , closingFence = "---"] = match as RegExpExecArray;
 	const closingFenceOffset = frontMatter.lastIndexOf(closingFence);
 	const nestingError = findNestingError(text, frontMatter.split("\n").length - 1);
-	if (nestingError !== undefined) fail(`${nestingError.line}:1: ${nestingError.message}`);
+	if (nestingError !== undefined) fail(nestingError.message, nestingError.line);
 
 	// Blanks the body instead of cutting it off, so that the YAML source has the same offsets as the file.
 	const { originalOffset } = normaliseText(original);
@@ -147,7 +156,7 @@ export function readLessonSource(rawText: string, fileName: string): LessonSourc
 			try {
 				head.problems.throwIfAny();
 			} catch (error) {
-				if (error instanceof QuorateError) throw new QuorateError(error.code, error.message, details);
+				if (error instanceof QuorateError) throw new LessonProblemsError(error.message, head.problems.list());
 				throw error;
 			}
 		},

@@ -11,6 +11,7 @@ import type { ProgramLanguage } from "../../shared/program/language.ts";
 import { createPlanCache, type LessonText, parseWithLabs } from "../run/lesson-catalog.ts";
 import { LessonSimulator } from "../run/lesson-simulator.ts";
 import { type Finding, walkLesson } from "../run/lesson-walk.ts";
+import { lessonEditorTasks } from "./lesson-editor-tasks.ts";
 import { type HandInFile, markHandIn } from "./mark-hand-in.ts";
 import { checkExercises, testCode } from "./program-tests.ts";
 import { type HandInContents, type HandInCounts, saveHandIn } from "./save-hand-in.ts";
@@ -21,6 +22,8 @@ const planOf = createPlanCache();
 const simulator = new LessonSimulator(planOf);
 
 export const workerTasks = {
+	...lessonEditorTasks,
+
 	/** Returns the lesson's claims (checkable statements about its runs) that are false with this seed. */
 	testSeed({ lesson, seed }: { readonly lesson: LessonText; readonly seed: number }): readonly Finding[] {
 		return walkLesson(parseWithLabs(lesson, planOf), { seed, planOf });

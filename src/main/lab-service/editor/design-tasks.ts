@@ -9,14 +9,11 @@ import { freeName } from "../../../application/lab-editor/edits/free-name.ts";
 import { QuorateError, required } from "../../../shared/errors.ts";
 import { BatchPool } from "../../batch/batch-pool.ts";
 import { findFailure } from "../../batch/search.ts";
-import { replaceFile } from "../../files/atomic-file.ts";
-import { makeFolder, renameDurably } from "../../files/durable-folder.ts";
-import { remove } from "../../files/held-file.ts";
-import { randomSuffix } from "../../files/random-suffix.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
 import { lessonIds, libraryLessonsFolder } from "../../run/lesson-catalog.ts";
 import { cancelledError } from "../../threads/worker-protocol.ts";
 import { type LabFilesDependencies, labIdFor } from "./lab-files.ts";
+import { addLesson } from "./lesson-files.ts";
 
 type TaskRequest = CallRequest<"editor.makeTask">;
 
@@ -40,30 +37,6 @@ function adviceFor({ status, commands }: TestVerdict): string {
 function modelFailure(verdict: TestVerdict): QuorateError {
 	const message = `Your lab does not pass its own task.\n${verdict.summary} ${verdict.explanation}`;
 	return new QuorateError("usage", message.trim(), { advice: adviceFor(verdict) });
-}
-
-/** The lesson appears with all its files or not at all. @returns its id */
-async function addLesson(
-	{ library }: TaskContext,
-	{ id, mayReplace }: { readonly id: string; readonly mayReplace: boolean },
-	files: { readonly [name: string]: string },
-): Promise<string> {
-	const pathOf = (name: string): string => join(libraryLessonsFolder(library.folder), name);
-	const staged = pathOf(`.new-${randomSuffix()}`);
-	try {
-		await makeFolder(staged);
-		for (const [name, text] of Object.entries(files)) await replaceFile(join(staged, name), text);
-		if (mayReplace && existsSync(pathOf(id))) {
-			const trash = join(library.trashFolder, "lessons");
-			await makeFolder(trash);
-			await renameDurably(pathOf(id), join(trash, `${id}.${randomSuffix()}`));
-		}
-		const freeId = freeName(id, (name) => lessonIds().includes(name) || existsSync(pathOf(name)));
-		await renameDurably(staged, pathOf(freeId));
-		return freeId;
-	} finally {
-		await remove(staged, { recursive: true });
-	}
 }
 
 /** See `editor.makeTask` in the contract. */
@@ -101,7 +74,7 @@ export async function makeDesignTask(
 			});
 		const startLevelCount = required(start.design, "the levels of a tested design").levelsPassed;
 		const files = taskLessonFiles(derived, startLevelCount);
-		const lesson = await lock.run(() => addLesson(context, { id, mayReplace: ifTaken === "replace" }, files));
+		const lesson = await lock.run(() => addLesson(library, { id, mayReplace: ifTaken === "replace" }, files));
 		return { kind: "saved", lesson, startLevelCount };
 	} finally {
 		await pool.close();

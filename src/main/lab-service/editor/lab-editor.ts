@@ -2,6 +2,7 @@
  * Handles the lab editor's calls. Reads and writes files asynchronously, and leaves all parsing of labs to reader
  * threads.
  */
+
 import { zipSync } from "fflate/browser";
 import type { CallName, CallReply } from "../../../application/contract/calls.ts";
 import {
@@ -31,10 +32,11 @@ import { FolderWatch } from "./folder-watch.ts";
 import { encodeLab, requireEditable } from "./lab-bytes.ts";
 import { LabChecker } from "./lab-checker.ts";
 import { LabFiles, labIdFor } from "./lab-files.ts";
+import { LessonEditor } from "./lesson-editor.ts";
 import { ModuleCache } from "./module-cache.ts";
 import type { OwnLabs } from "./own-labs.ts";
 
-type EditorCall = CallName & `${"editor" | "drafts"}.${string}`;
+type EditorCall = CallName & `${"editor" | "drafts" | "lessonEditor"}.${string}`;
 
 export interface LabEditorDependencies {
 	readonly library: Library;
@@ -79,6 +81,7 @@ const rejectAsUserError = (error: unknown): Promise<never> => Promise.reject(tra
 
 export class LabEditor {
 	readonly modules = new ModuleCache();
+	readonly lessons: LessonEditor;
 	readonly #dependencies: LabEditorDependencies;
 	readonly #checker = new LabChecker();
 	readonly #lock: WriteLock;
@@ -92,18 +95,20 @@ export class LabEditor {
 		this.#lock = new WriteLock(library.folder);
 		this.#labs = new LabFiles({ library, ownLabs, lock: this.#lock });
 		this.#drafts = new Drafts({ libraryFolder: library.folder, ownLabs, lock: this.#lock });
+		this.lessons = new LessonEditor({ library, lock: this.#lock, onChange });
 		this.#watch = new FolderWatch([libraryLabsFolder(library.folder), libraryLessonsFolder(library.folder)], onChange);
 	}
 
 	/** Waits for the saves and drafts that are being written. */
 	async close(): Promise<void> {
 		this.#watch.close();
-		await Promise.all([this.#checker.close(), this.#lock.idle]);
+		await Promise.all([this.#checker.close(), this.lessons.close(), this.#lock.idle]);
 	}
 
 	handlers(): CallHandlers<EditorCall> {
 		const { library, files, runs, reader, onChange } = this.#dependencies;
 		return {
+			...this.lessons.handlers(),
 			"editor.services": () => ({ services: describeServices() }),
 			"editor.check": async ({ place, ...request }, _, signal) => {
 				this.modules.touch(request.files ?? []);

@@ -101,7 +101,7 @@ interface SourceListProps {
 	onOpen(id: string): void;
 }
 
-function SourceList({ label, action, options, onOpen }: SourceListProps): ReactElement | null {
+export function SourceList({ label, action, options, onOpen }: SourceListProps): ReactElement | null {
 	const fieldId = useId();
 	const [chosenId, setChosenId] = useState("");
 	const chosen = options.find(({ id }) => id === chosenId) ?? options[0];
@@ -137,6 +137,7 @@ function OpenLabFileButton(): ReactElement {
 		const opened = await app.attempt(app.client.call("files.open", {}));
 		if (opened?.lab) await app.editors.open({ kind: "file", own: opened.lab.own });
 		else if (opened?.session) await app.editors.openSession(opened.session);
+		else if (opened?.lesson) await app.lessonEditors.openDocument(opened.lesson);
 		else if (opened?.text !== undefined) app.notify("warning", labels.notALab(opened.text.name));
 	};
 	if (!hasOpenDialog)

@@ -32,19 +32,17 @@ function complete({ document, catalogue, state }: LabEditing, context: Completio
 }
 
 /** Tab is not bound, so that it moves the focus. */
-function viewExtensions(editing: LabEditing): Extension {
+export function textExtensions(label: string): Extension {
 	return [
 		lineNumbers(),
 		highlightSpecialChars(),
-		yaml(),
 		indentUnit.of("  "),
 		lineMarks,
 		textTheme,
 		findPanel,
-		autocompletion({ override: [(context) => complete(editing, context)], icons: false }),
 		keymap.of([...defaultKeymap.filter(({ key }) => key !== "Mod-Enter"), ...historyKeymap, ...lintKeymap]),
 		EditorView.lineWrapping,
-		EditorView.contentAttributes.of({ "aria-label": strings.editor.labFile, tabindex: "0" }),
+		EditorView.contentAttributes.of({ "aria-label": label, tabindex: "0" }),
 	];
 }
 
@@ -72,7 +70,11 @@ function showMarks(
 
 /** @returns a function that removes the view */
 export function mountTextView(host: HTMLElement, editing: LabEditing): () => void {
-	const { view, unmount } = mountDocument(host, editing.document, viewExtensions(editing));
+	const { view, unmount } = mountDocument(host, editing.document, [
+		textExtensions(strings.editor.labFile),
+		yaml(),
+		autocompletion({ override: [(context) => complete(editing, context)], icons: false }),
+	]);
 	let shown: EditingState | undefined;
 	let isMounted = true;
 	const refresh = (): void => {

@@ -42,7 +42,8 @@ export function Summary(): ReactElement {
 	const learned = recap?.learned ?? goals;
 	const textbookTerms = recap?.called ?? Object.keys(terms);
 	const headingRef = useRef<HTMLHeadingElement>(null);
-	useEffect(() => headingRef.current?.focus(), []);
+	const isPreview = useLessonState((state) => state.isPreview);
+	useEffect(() => (isPreview ? undefined : headingRef.current?.focus()), [isPreview]);
 	return (
 		<main className="lesson-summary" tabIndex={-1}>
 			<Scroll label={labels.title} className="summary-body scroll">
@@ -95,7 +96,7 @@ export function Summary(): ReactElement {
 				<button type="button" className="button quiet" onClick={singleClick(() => controller.back())}>
 					<ArrowLeft aria-hidden="true" /> {labels.back}
 				</button>
-				{!isExercise && (
+				{!isExercise && !isPreview && (
 					<button
 						type="button"
 						className="button"
@@ -110,16 +111,18 @@ export function Summary(): ReactElement {
 						{labels.optional}
 					</button>
 				)}
-				<button
-					type="button"
-					className="button primary"
-					onClick={singleClick(() =>
-						nextLesson === undefined ? app.lessons.leave() : app.lessons.open(nextLesson.id),
-					)}
-				>
-					{nextLesson === undefined ? labels.allLessons : labels.next(nextLesson.title)}{" "}
-					<ArrowRight aria-hidden="true" />
-				</button>
+				{!isPreview && (
+					<button
+						type="button"
+						className="button primary"
+						onClick={singleClick(() =>
+							nextLesson === undefined ? app.lessons.leave() : app.lessons.open(nextLesson.id),
+						)}
+					>
+						{nextLesson === undefined ? labels.allLessons : labels.next(nextLesson.title)}{" "}
+						<ArrowRight aria-hidden="true" />
+					</button>
+				)}
 			</footer>
 		</main>
 	);

@@ -52,6 +52,7 @@ const theme = EditorView.theme({
 
 const highlighting = HighlightStyle.define([
 	{ tag: tags.propertyName, color: "var(--message)" },
+	{ tag: [tags.heading, tags.strong], fontWeight: "700" },
 	{ tag: tags.comment, color: "var(--soft)", fontStyle: "italic" },
 ]);
 

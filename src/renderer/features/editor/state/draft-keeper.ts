@@ -13,40 +13,54 @@ export interface Draft {
 	readonly version: string | null;
 }
 
-interface DraftContent {
+interface DraftContent<Document> {
 	readonly title: string;
-	readonly document: LabDocument;
-	/** The lab's own text differs from the one that was opened or last saved. */
-	readonly isLabEdited: boolean;
+	readonly document: Document;
+	/** The document's main text differs from the one that was opened or last saved. */
+	readonly isTextEdited: boolean;
 }
 
-const labFileName = "lab.yaml";
+/** How one kind of document is stored. */
+interface DraftStorage<Document> extends Pick<RunHost, "fail"> {
+	write(request: Draft & Omit<DraftContent<Document>, "isTextEdited">): Promise<Draft>;
+	discard(request: { readonly draft: string; readonly version: string }): Promise<unknown>;
+	/** The main text first. */
+	textsOf(document: Document): readonly { readonly path: string; readonly text: string }[];
+}
+
+export const labDraftStorage = (host: Pick<RunHost, "client" | "fail">): DraftStorage<LabDocument> => ({
+	write: (request) => host.client.call("drafts.write", request),
+	discard: (request) => host.client.call("drafts.discard", request),
+	textsOf: ({ text, files = [] }) => [{ path: "lab.yaml", text }, ...files.filter(({ path }) => !isWasmPath(path))],
+	fail: (error) => host.fail(error),
+});
 
 export const newDraft = (): Draft => ({ draft: randomHex(12), version: null });
 
-export class DraftKeeper {
+export class DraftKeeper<Document> {
+	readonly #storage: DraftStorage<Document>;
 	#stored: Draft;
 	/** Null while there is no stored draft, or it is being removed. */
-	#storedDocument: LabDocument | null;
-	#latest: DraftContent | null = null;
+	#storedDocument: Document | null;
+	#latest: DraftContent<Document> | null = null;
 	/** Why the last write failed; null if it succeeded. */
 	#failure: string | null = null;
-	readonly #requests: LatestRequest<DraftContent | null>;
+	readonly #requests: LatestRequest<DraftContent<Document> | null>;
 
 	/** @param onId receives the draft's id, which changes if another window has written the same draft */
 	constructor(
-		{ client, fail }: Pick<RunHost, "client" | "fail">,
-		opened: { readonly draft: Draft; readonly document: LabDocument },
+		storage: DraftStorage<Document>,
+		opened: { readonly draft: Draft; readonly document: Document },
 		onId: (draft: string) => void,
 	) {
+		this.#storage = storage;
 		this.#stored = opened.draft;
 		this.#storedDocument = opened.draft.version === null ? null : opened.document;
-		const store = async (content: DraftContent | null): Promise<Draft> => {
+		const store = async (content: DraftContent<Document> | null): Promise<Draft> => {
 			const { draft, version } = this.#stored;
-			if (content !== null)
-				return client.call("drafts.write", { draft, version, title: content.title, document: content.document });
+			if (content !== null) return storage.write({ draft, version, title: content.title, document: content.document });
 			this.#storedDocument = null;
-			if (version !== null) await client.call("drafts.discard", { draft, version });
+			if (version !== null) await storage.discard({ draft, version });
 			return { draft, version: null };
 		};
 		this.#requests = new LatestRequest({
@@ -59,7 +73,7 @@ export class DraftKeeper {
 					onId(this.#stored.draft);
 				} catch (error) {
 					// Reported once, not for every keystroke.
-					if (this.#failure === null) fail(error);
+					if (this.#failure === null) storage.fail(error);
 					this.#failure = (error as Error).message;
 				}
 			},
@@ -67,7 +81,7 @@ export class DraftKeeper {
 	}
 
 	/** @param content null removes the draft */
-	keep(content: DraftContent | null): void {
+	keep(content: DraftContent<Document> | null): void {
 		this.#latest = content;
 		unsavedWriters.add(this);
 		this.#requests.request(content);
@@ -76,13 +90,11 @@ export class DraftKeeper {
 	/** The edited files that the stored draft lacks. */
 	listUnsaved(): readonly UnsavedItem[] {
 		if (this.#latest === null) return [];
-		const { title, document, isLabEdited } = this.#latest;
-		const stored = this.#storedDocument;
-		const isLabUnsaved = stored === null ? isLabEdited : stored.text !== document.text;
-		const programs = (document.files ?? []).filter(
-			({ path, text }) => !isWasmPath(path) && !stored?.files?.some((file) => file.path === path && file.text === text),
-		);
-		const files = [...(isLabUnsaved ? [{ path: labFileName, text: document.text }] : []), ...programs];
+		const { title, document, isTextEdited } = this.#latest;
+		const texts = this.#storage.textsOf(document);
+		const unedited = isTextEdited ? [] : texts.slice(0, 1);
+		const safe = this.#storedDocument === null ? unedited : this.#storage.textsOf(this.#storedDocument);
+		const files = texts.filter(({ path, text }) => !safe.some((file) => file.path === path && file.text === text));
 		return files.map(({ path, text }) => ({ place: title, name: path, fileName: path, text }));
 	}
 

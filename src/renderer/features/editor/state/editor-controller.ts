@@ -18,7 +18,7 @@ import { LatestRequest } from "../../../state/latest-request.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import type { RunHost } from "../../explore/state/run-host.ts";
-import { type Draft, DraftKeeper } from "./draft-keeper.ts";
+import { type Draft, DraftKeeper, labDraftStorage } from "./draft-keeper.ts";
 import { isAboutModule, isError, isMissingProgram, labIdOf, labTitle } from "./editing-state.ts";
 import { LabCodeSource } from "./lab-code-source.ts";
 import { LabEditing } from "./lab-editing.ts";
@@ -56,7 +56,7 @@ export class EditorController {
 	readonly editing: LabEditing;
 	readonly store: Store<FileState>;
 	readonly #host: EditorHost;
-	readonly #drafts: DraftKeeper;
+	readonly #drafts: DraftKeeper<LabDocument>;
 	readonly #programs: ProgramFiles;
 	readonly #checks = new LatestRequest({
 		run: (_: undefined, signal) => this.#check(signal),
@@ -91,11 +91,7 @@ export class EditorController {
 			hasPrograms: document.files !== undefined,
 			code: null,
 		});
-		this.#drafts = new DraftKeeper(
-			{ client: host.client, fail: (error) => host.fail(error) },
-			{ draft, document },
-			(id) => this.store.set({ draft: id }),
-		);
+		this.#drafts = new DraftKeeper(labDraftStorage(host), { draft, document }, (id) => this.store.set({ draft: id }));
 		const lookAtFile = (): void => void this.#inTurn(() => this.#lookAtFile());
 		this.#unsubscribes = [
 			this.editing.document.subscribe(({ docChanged }) => {
@@ -293,10 +289,10 @@ export class EditorController {
 	}
 
 	#updateDraft(): void {
-		const isLabEdited = this.#savedText === null || !this.editing.document.matches(this.#savedText);
-		const hasUnsavedChanges = isLabEdited || this.#programs.hasChanges;
+		const isTextEdited = this.#savedText === null || !this.editing.document.matches(this.#savedText);
+		const hasUnsavedChanges = isTextEdited || this.#programs.hasChanges;
 		this.store.set({ hasUnsavedChanges });
-		this.#drafts.keep(hasUnsavedChanges ? { title: this.#title, document: this.#current, isLabEdited } : null);
+		this.#drafts.keep(hasUnsavedChanges ? { title: this.#title, document: this.#current, isTextEdited } : null);
 		this.#publishPrograms();
 		this.store.get().code?.showSaving(this.#drafts.whenStored(), hasUnsavedChanges);
 	}

@@ -110,7 +110,7 @@ export class LessonController {
 	/** By block id. */
 	readonly #codeSources = new Map<string, ExerciseSource>();
 	readonly #closing = new AbortController();
-	readonly #simulation: SimulationClient;
+	#simulation: SimulationClient;
 	readonly #hintTimer: HintTimer;
 	/** Copies of the lesson's runs made by `explore`, keyed by their serialised `RunPoint`. */
 	readonly #exploredRuns = new Map<string, RunView>();
@@ -144,7 +144,11 @@ export class LessonController {
 	 * @param lessonCase the lesson, the student's seed, and whether the lesson is assigned
 	 * @throws QuorateError if the log cannot be read, or its runs cannot be rebuilt
 	 */
-	static async open(host: RunHost, lessonCase: LessonCase, logStore: LessonLogStore): Promise<LessonController> {
+	static async open(
+		host: RunHost,
+		lessonCase: LessonCase & Pick<LessonState, "isPreview">,
+		logStore: LessonLogStore,
+	): Promise<LessonController> {
 		await flushJournals();
 		const journal = new ActionJournal(lessonCase.lesson, logStore, await logStore.append([]));
 		const simulation = new SimulationClient(host.client, lessonCase.lesson);
@@ -227,6 +231,24 @@ export class LessonController {
 		if (this.state.walk !== null) return;
 		if (this.#queuedInputCount === 0 && countProgressActions(this.#journal.log) !== this.#derivedActionCount)
 			await this.#enqueue(() => this.#apply([]));
+	}
+
+	/**
+	 * Shows another edition of the lesson, at the position in its store's log. Keeps the displayed run if that still fits.
+	 * The exercises must be the same.
+	 */
+	revise(lesson: LessonCase["lesson"]): Promise<void> {
+		return this.#enqueue(async () => {
+			await this.#journal.sync();
+			this.#derivedActionCount = countProgressActions(this.#journal.log);
+			this.#simulation = new SimulationClient(this.#host.client, lesson);
+			const { work } = this.state;
+			const progress = await this.#simulation.run(deriveProgress({ ...this.state, lesson }, work));
+			const step = stepAt(progress, work.step);
+			const values = await this.#simulation.run(queryStepValues(lesson, step));
+			this.store.set({ lesson, progress, step, values, isOnSummary: work.isOnSummary, missedClick: null, walk: null });
+			await this.#updateView();
+		});
 	}
 
 	/** Performs the step's primary action; see `MainAction`. */

@@ -36,6 +36,8 @@ export type MissedClick =
  * assignment.
  */
 export interface LessonState extends LessonCase {
+	/** Shown beside its source in the lesson editor, which keeps the focus and the top bar. */
+	readonly isPreview?: boolean;
 	/** The student's input per block, including drafts. Updated as soon as the action log changes. */
 	readonly work: LessonWork;
 	/**

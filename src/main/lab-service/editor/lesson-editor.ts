@@ -1,0 +1,104 @@
+/** Handles the lesson editor's calls. Leaves parsing and simulating to worker threads. */
+import type { CallName, CallReply } from "../../../application/contract/calls.ts";
+import {
+	documentLimits,
+	type LessonDocument,
+	lessonDocument,
+	lessonFileName,
+	siblingFile,
+} from "../../../application/lesson-editor/lesson-document.ts";
+import { type Infer, list, text, z } from "../../../shared/encoding/schema.ts";
+import { WorkPool } from "../../assignment/work-pool.ts";
+import { requireAnswersOn } from "../../run/answer-policy.ts";
+import type { CallHandlers } from "../connection/call-handlers.ts";
+import { DraftFiles, draftFormat } from "./draft-files.ts";
+import { type LabFilesDependencies, labIdFor } from "./lab-files.ts";
+import { addLesson, updateLesson, versionsOf } from "./lesson-files.ts";
+
+const format = "quorate-lesson-draft";
+const storedDraft = lessonDocument.extend({
+	format: z.literal(format),
+	version: z.literal(draftFormat),
+	title: text(200),
+	files: list(z.strictObject({ name: siblingFile.shape.name, base64: z.string() }), documentLimits.files),
+});
+
+/** The full check is many runs, and tests each exercise in each language. */
+const testTimeFactor = 6;
+
+interface LessonEditorDependencies extends Pick<LabFilesDependencies, "library" | "lock"> {
+	onChange(): void;
+}
+
+export class LessonEditor {
+	readonly #dependencies: LessonEditorDependencies;
+	readonly #worker = new WorkPool({ threads: 1 });
+	readonly #drafts: DraftFiles<Infer<typeof storedDraft>>;
+
+	constructor(dependencies: LessonEditorDependencies) {
+		const { library, lock } = dependencies;
+		this.#dependencies = dependencies;
+		this.#drafts = new DraftFiles({ libraryFolder: library.folder, lock, prefix: "lesson", schema: storedDraft });
+	}
+
+	close(): Promise<void> {
+		return this.#worker.close();
+	}
+
+	/** Reads a lesson that was chosen in the host's dialog. */
+	readFile(path: string): Promise<LessonDocument> {
+		requireAnswersOn();
+		return this.#worker.run("readDocumentFile", { path });
+	}
+
+	handlers(): CallHandlers<CallName & `lessonEditor.${string}`> {
+		const library = this.#dependencies.library.folder;
+		return {
+			"lessonEditor.read": (origin) => this.#worker.run("readDocument", { ...origin, library }),
+			"lessonEditor.check": (document) => this.#worker.run("checkDocument", { document, library }),
+			"lessonEditor.example": (request) => this.#worker.run("writeInsertion", { ...request, library }),
+			"lessonEditor.test": async (document, _, signal) => {
+				// A thread of its own, because only terminating it stops a run.
+				const pool = new WorkPool({ threads: 1 });
+				signal.addEventListener("abort", () => void pool.close());
+				return {
+					problems: await pool.run("testDocument", { document, library }, testTimeFactor).finally(() => pool.close()),
+				};
+			},
+			"lessonEditor.save": (document) => this.#save(document).finally(this.#dependencies.onChange),
+			"lessonEditor.listDrafts": async () => ({
+				drafts: await this.#drafts.list(({ title, base }) => ({ title, lesson: base?.lesson ?? null })),
+			}),
+			"lessonEditor.readDraft": async ({ draft }) => {
+				const found = await this.#drafts.read(draft);
+				if (found === null) return { found };
+				const { stored, version } = found;
+				const files = stored.files.map(({ name, base64 }) => ({ name, bytes: Buffer.from(base64, "base64") }));
+				return { found: { draft, version, document: { text: stored.text, base: stored.base, files } } };
+			},
+			"lessonEditor.writeDraft": ({ title, document, ...draft }) => {
+				const files = document.files.map(({ name, bytes }) => ({
+					name,
+					base64: Buffer.from(bytes).toString("base64"),
+				}));
+				return this.#drafts.write(draft, { format, version: draftFormat, title, ...document, files });
+			},
+			"lessonEditor.discardDraft": (draft) => this.#drafts.discard(draft).then(() => ({})),
+		};
+	}
+
+	async #save(document: LessonDocument): Promise<CallReply<"lessonEditor.save">> {
+		const { library, lock } = this.#dependencies;
+		const { title, files: siblings } = await this.#worker.run("prepareSave", { document, library: library.folder });
+		// The lesson comes last, so that it never names a file that is not there yet.
+		const files = {
+			...Object.fromEntries(siblings.map(({ name, bytes }) => [name, bytes])),
+			[lessonFileName]: Buffer.from(document.text),
+		};
+		return lock.run(async () => {
+			if (document.base !== null) return updateLesson(library, document.base, files);
+			const lesson = await addLesson(library, { id: labIdFor(title), mayReplace: false }, files);
+			return { base: { lesson, versions: versionsOf(files) }, conflicts: [] };
+		});
+	}
+}

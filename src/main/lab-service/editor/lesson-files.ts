@@ -1,0 +1,71 @@
+/** Writes lessons into the library. Callers hold its write lock. */
+import { existsSync } from "node:fs";
+import { dirname, join } from "node:path";
+import type { CallReply } from "../../../application/contract/calls.ts";
+import { freeName } from "../../../application/lab-editor/edits/free-name.ts";
+import { documentLimits } from "../../../application/lesson-editor/lesson-document.ts";
+import { replaceFile } from "../../files/atomic-file.ts";
+import { makeFolder, renameDurably } from "../../files/durable-folder.ts";
+import { sha256Hex } from "../../files/hash.ts";
+import { remove } from "../../files/held-file.ts";
+import { randomSuffix } from "../../files/random-suffix.ts";
+import { readBytesIfPresent } from "../../files/text-file.ts";
+import { lessonIds, libraryLessonsFolder } from "../../run/lesson-catalog.ts";
+import type { LabFilesDependencies } from "./lab-files.ts";
+
+type Library = LabFilesDependencies["library"];
+type Files = { readonly [name: string]: Uint8Array };
+type SaveReply = CallReply<"lessonEditor.save">;
+
+export const versionsOf = (files: Files): SaveReply["base"]["versions"] =>
+	Object.fromEntries(Object.entries(files).map(([name, bytes]) => [name, sha256Hex(bytes)]));
+
+async function writeWithFolder(path: string, content: string | Uint8Array): Promise<void> {
+	await makeFolder(dirname(path));
+	await replaceFile(path, content);
+}
+
+/** The lesson appears with all its files or not at all. @returns its id */
+export async function addLesson(
+	library: Library,
+	{ id, mayReplace }: { readonly id: string; readonly mayReplace: boolean },
+	files: { readonly [name: string]: string | Uint8Array },
+): Promise<string> {
+	const pathOf = (name: string): string => join(libraryLessonsFolder(library.folder), name);
+	const staged = pathOf(`.new-${randomSuffix()}`);
+	try {
+		for (const [name, content] of Object.entries(files)) await writeWithFolder(join(staged, name), content);
+		if (mayReplace && existsSync(pathOf(id))) {
+			const trash = join(library.trashFolder, "lessons");
+			await makeFolder(trash);
+			await renameDurably(pathOf(id), join(trash, `${id}.${randomSuffix()}`));
+		}
+		const freeId = freeName(id, (name) => lessonIds().includes(name) || existsSync(pathOf(name)));
+		await renameDurably(staged, pathOf(freeId));
+		return freeId;
+	} finally {
+		await remove(staged, { recursive: true });
+	}
+}
+
+/** Writes the edited and the missing files, in order, and leaves all others. See `lessonEditor.save` in the contract. */
+export async function updateLesson(
+	library: Library,
+	{ lesson, versions }: SaveReply["base"],
+	files: Files,
+): Promise<SaveReply> {
+	const pathOf = (name: string): string => join(libraryLessonsFolder(library.folder), lesson, name);
+	const writes = new Map<string, Uint8Array>();
+	const theirs: { [name: string]: string } = {};
+	for (const [name, bytes] of Object.entries(files)) {
+		const onDisk = await readBytesIfPresent(pathOf(name), { fileName: name, bytesMax: documentLimits.fileBytes });
+		const current = onDisk && sha256Hex(onDisk);
+		if (current !== null && [current, versions[name]].includes(sha256Hex(bytes))) continue;
+		if (current === null || current === versions[name]) writes.set(name, bytes);
+		else theirs[name] = current;
+	}
+	const conflicts = Object.keys(theirs);
+	if (conflicts.length > 0) return { base: { lesson, versions: { ...versions, ...theirs } }, conflicts };
+	for (const [name, bytes] of writes) await writeWithFolder(pathOf(name), bytes);
+	return { base: { lesson, versions: { ...versions, ...versionsOf(files) } }, conflicts };
+}

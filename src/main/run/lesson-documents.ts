@@ -1,0 +1,129 @@
+/** Reads the documents that the lesson editor starts from. Parses labs, so it must not run on the main thread. */
+
+import { basename, dirname, join } from "node:path";
+import { stringify } from "yaml";
+import type { LabFiles } from "../../application/lesson/lab-validator.ts";
+import { readLessonSource } from "../../application/lesson/lesson-source.ts";
+import { pictureLimits } from "../../application/lesson/pictures.ts";
+import { defaultLessonSeed } from "../../application/lesson/simulation.ts";
+import { pauseTimeUs, writeExample } from "../../application/lesson-editor/examples.ts";
+import {
+	documentLimits,
+	isSiblingName,
+	type LessonDocument,
+	type LessonOrigin,
+	lessonFileName,
+	mergeFiles,
+	type SiblingFile,
+} from "../../application/lesson-editor/lesson-document.ts";
+import { serviceProfiles } from "../../os/profiles.ts";
+import { registry } from "../../os/registry.ts";
+import { describeLab } from "../../shared/lab/compile.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import { detachFiles } from "../../shared/program/attached-files.ts";
+import { decodeText } from "../../shared/text/text-decoding.ts";
+import { sha256Hex } from "../files/hash.ts";
+import { readBytes } from "../files/text-file.ts";
+import { compile, labIds, readLab, resolveLabName } from "./lab-catalog.ts";
+import { type LessonText, libraryLessonsFolder, readListedLessonText } from "./lesson-catalog.ts";
+import { readSiblingFiles, readSiblingPictures } from "./lesson-lab-files.ts";
+import { LessonRun } from "./lesson-run.ts";
+
+/** The labs and solutions as separate files, with each program under the path that its lab uses. */
+export function unpackLabFiles(labFiles: LabFiles = {}): readonly SiblingFile[] {
+	const entries = Object.entries(labFiles).flatMap(([name, attached]) => {
+		const { text, files } = detachFiles(attached);
+		// Leaves out the library's labs, and the labs that are derived for a second language.
+		if (!name.includes(".")) return [];
+		return /^[\w.-]+$/.test(name) ? [[name, text] as const, ...files] : [...files];
+	});
+	return mergeFiles(
+		[],
+		entries.map(([name, text]) => ({ name, bytes: new TextEncoder().encode(text) })),
+	);
+}
+
+function siblingsOf({
+	labFiles,
+	pictureFiles = {},
+}: Pick<LessonText, "labFiles" | "pictureFiles">): readonly SiblingFile[] {
+	const pictures = Object.entries(pictureFiles).map(([name, bytes]) => ({ name, bytes }));
+	const files = [
+		...unpackLabFiles(labFiles),
+		...pictures.filter(({ bytes }) => bytes.length <= pictureLimits.fileBytes),
+	];
+	return files.filter(({ name }) => isSiblingName(name));
+}
+
+/** Reads a lesson, valid or not, with the files that it names. @param lesson its id, if it is in the library */
+export function readDocumentFile({
+	path,
+	lesson,
+}: {
+	readonly path: string;
+	readonly lesson?: string;
+}): LessonDocument {
+	const source = readBytes(path, { fileName: basename(path), bytesMax: documentLimits.textChars });
+	const text = decodeText(source, basename(path));
+	const named = siblingsOf({ labFiles: readSiblingFiles(path, text), pictureFiles: readSiblingPictures(path, text) });
+	if (lesson === undefined) return { text, files: named, base: null };
+	// Versions refer to the bytes on disk, whatever their encoding.
+	const files = named.map(({ name }) => ({
+		name,
+		bytes: readBytes(join(dirname(path), name), { fileName: name, bytesMax: documentLimits.fileBytes }),
+	}));
+	const versions = [...files, { name: lessonFileName, bytes: source }].map(({ name, bytes }) => [
+		name,
+		sha256Hex(bytes),
+	]);
+	return { text, files, base: { lesson, versions: Object.fromEntries(versions) } };
+}
+
+const toYaml = (values: object): string => stringify(values, { lineWidth: 0 });
+
+/** The copy gets another title, and gives up the original's position on the start page. */
+export function copyLesson(id: string, library: string): LessonDocument {
+	const original = readListedLessonText(id, "en", { library });
+	const { title } = readLessonSource(original.text, lessonFileName).head.data as { readonly title: string };
+	const text = original.text.replace(/^---[\s\S]*?\n---/, (head) =>
+		head
+			.replace(/^(?:number|chapter|follows):.*\r?\n(?: .*\r?\n)*/gm, "")
+			.replace(/^title:.*\r?\n(?: .*\r?\n)*/m, () => toYaml({ title: `${title} (copy)` })),
+	);
+	return { text, files: siblingsOf(original), base: null };
+}
+
+/** See `ExampleContext`. */
+export function isTrueAtPause(plan: Plan, condition: string): boolean {
+	const setup = { lab: plan.labId, variant: null, parameters: {}, commands: [] };
+	const point = { setup, seed: defaultLessonSeed, commands: [], atUs: pauseTimeUs(plan) };
+	const run = new LessonRun(plan, point, [condition]);
+	run.advanceTo(point);
+	return run.readAll().get(condition)?.number === 1;
+}
+
+const labStemCharsMax = 58;
+
+/** A lab of the library is copied, so that the lesson's folder is complete. */
+function startFromLab(id: string, library: string): LessonDocument {
+	const source = readLab(resolveLabName(id, library));
+	const { title, shows, variants } = describeLab(source.text, source.fileName, serviceProfiles);
+	const variant = variants.find((candidate) => candidate.id === "no-faults")?.id;
+	const isBuiltIn = labIds().includes(id);
+	const lab = isBuiltIn ? id : `${id.replace(/^\d/, "lab-$&").slice(0, labStemCharsMax)}.yaml`;
+	const steps = writeExample("run", {
+		plan: compile(source, registry, { variant }).plan,
+		labAttribute: "",
+		id: "run",
+		isTrueAtPause,
+	});
+	const text = `---\n${toYaml({ title, summary: shows || title, lab, variant })}---\n\n${steps.join("\n\n")}\n`;
+	return { text, files: isBuiltIn ? [] : siblingsOf({ labFiles: { [lab]: source.text } }), base: null };
+}
+
+/** @throws QuorateError `lab-not-found`, `lab-invalid` */
+export function readDocument({ kind, id, library }: LessonOrigin & { readonly library: string }): LessonDocument {
+	if (kind === "library")
+		return readDocumentFile({ path: join(libraryLessonsFolder(library), id, lessonFileName), lesson: id });
+	return kind === "lab" ? startFromLab(id, library) : copyLesson(id, library);
+}

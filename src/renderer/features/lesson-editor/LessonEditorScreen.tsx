@@ -1,0 +1,88 @@
+/** The lesson editor: the Markdown beside a preview of the step under the cursor. */
+import { ListChecks, Save, Undo2 } from "lucide-react";
+import { type ReactElement, useEffect } from "react";
+import { titleOf } from "../../../application/lesson-editor/lesson-document.ts";
+import { useApp } from "../../parts/context.ts";
+import { NoticeRows } from "../../parts/Notices.tsx";
+import { TopBar } from "../../parts/TopBar.tsx";
+import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
+import { newDraft } from "../editor/state/draft-keeper.ts";
+import { LessonSources } from "./LessonSources.tsx";
+import { PreviewPane } from "./PreviewPane.tsx";
+import { SourcePane } from "./SourcePane.tsx";
+import type { LessonEditor } from "./state/lesson-editor.ts";
+import { lessonEditorStrings as labels } from "./strings.ts";
+import "../editor/editor.css";
+import "./lesson-editor.css";
+
+export function LessonEditorScreen(): ReactElement {
+	const editor = useStore(useApp().lessonEditors.store, (state) => state.current);
+	return editor === null ? <LessonSources /> : <Editor editor={editor} />;
+}
+
+function Editor({ editor }: { readonly editor: LessonEditor }): ReactElement {
+	const app = useApp();
+	const title = useStore(editor.store, ({ text }) => titleOf(text));
+	const status = useStore(editor.store, ({ base, hasUnsavedChanges }) =>
+		hasUnsavedChanges ? "unsaved" : base === null ? "fresh" : "saved",
+	);
+	useEffect(() => {
+		const onKey = (event: KeyboardEvent): void => {
+			if (!(event.ctrlKey || event.metaKey) || event.altKey || event.key.toLowerCase() !== "s") return;
+			event.preventDefault();
+			void editor.save();
+		};
+		window.addEventListener("keydown", onKey, true);
+		return () => window.removeEventListener("keydown", onKey, true);
+	}, [editor]);
+	return (
+		<div className="screen editor">
+			<TopBar back={{ label: strings.teacher.lessons, onClick: () => app.goHome("write") }} title={title}>
+				<span className="soft lesson-editor-status">{strings.editor.status[status]}</span>
+				<button type="button" className="button quiet" onClick={() => editor.textOf(editor.state.shownFile).undo()}>
+					<Undo2 aria-hidden="true" /> {strings.editor.undo}
+				</button>
+				<button type="button" className="button" onClick={() => editor.test()}>
+					<ListChecks aria-hidden="true" /> {labels.test}
+				</button>
+				<button type="button" className="button primary" onClick={() => void editor.save()}>
+					<Save aria-hidden="true" /> {strings.editor.save}
+				</button>
+			</TopBar>
+			<div>
+				<NoticeRows />
+				<Conflict editor={editor} />
+			</div>
+			<div className="lesson-editor">
+				<SourcePane editor={editor} />
+				<PreviewPane editor={editor} />
+			</div>
+		</div>
+	);
+}
+
+function Conflict({ editor }: { readonly editor: LessonEditor }): ReactElement | null {
+	const { lessonEditors } = useApp();
+	const conflict = useStore(editor.store, (state) => state.conflict);
+	if (conflict === null) return null;
+	const { base, conflicts } = conflict;
+	const openTheirs = (): void =>
+		void lessonEditors.restore({ draft: newDraft().draft, origin: { kind: "library", id: base.lesson } });
+	return (
+		<div className="told-rows" role="alert">
+			<div className="notice warning editor-conflict">
+				<div>{labels.conflict(conflicts)}</div>
+				<button type="button" className="button" onClick={openTheirs}>
+					{labels.openTheirs}
+				</button>
+				<button type="button" className="button" onClick={() => void editor.save({ base: null })}>
+					{strings.editor.saveCopy}
+				</button>
+				<button type="button" className="button" onClick={() => void editor.save({ base })}>
+					{labels.replaceTheirs}
+				</button>
+			</div>
+		</div>
+	);
+}

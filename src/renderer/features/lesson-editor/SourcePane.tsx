@@ -1,0 +1,128 @@
+/** The lesson's text and files, with the Insert menu above and the problems below. */
+import * as Menu from "@radix-ui/react-dropdown-menu";
+import { Plus, Trash2 } from "lucide-react";
+import { type ReactElement, useEffect, useRef } from "react";
+import { exampleKinds } from "../../../application/lesson-editor/examples.ts";
+import { lessonFileName } from "../../../application/lesson-editor/lesson-document.ts";
+import { MenuItem } from "../../parts/Menu.tsx";
+import { PickButton } from "../../parts/PickButton.tsx";
+import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
+import { focusTextView } from "../editor/text-view.ts";
+import { mountSourceView } from "./source-view.ts";
+import { addFiles, insertExample, insertInline } from "./state/insertions.ts";
+import type { LessonEditor } from "./state/lesson-editor.ts";
+import { lessonEditorStrings as labels } from "./strings.ts";
+
+interface PaneProps {
+	readonly editor: LessonEditor;
+}
+
+export function SourcePane({ editor }: PaneProps): ReactElement {
+	const files = useStore(editor.store, (state) => state.files);
+	const shownFile = useStore(editor.store, (state) => state.shownFile);
+	const host = useRef<HTMLDivElement>(null);
+	useEffect(
+		() => (host.current === null ? undefined : mountSourceView(host.current, editor, shownFile)),
+		[editor, shownFile],
+	);
+	const remove = (): void => {
+		const perform = (): void => editor.putFiles(files.filter(({ name }) => name === shownFile));
+		editor.removeFile(shownFile);
+		editor.host.notify("note", labels.removed(shownFile), { action: { label: strings.editor.undo, perform } });
+	};
+	return (
+		<section className="lesson-source" aria-label={labels.source}>
+			<div className="pane-head">
+				<InsertMenu editor={editor} />
+				<select
+					className="select"
+					aria-label={labels.file}
+					value={shownFile}
+					onChange={({ target }) => editor.store.set({ shownFile: target.value })}
+				>
+					{[{ name: lessonFileName }, ...files].map(({ name }) => (
+						<option key={name}>{name}</option>
+					))}
+				</select>
+				{shownFile !== lessonFileName && (
+					<button
+						type="button"
+						className="button quiet icon"
+						aria-label={labels.removeFile(shownFile)}
+						onClick={remove}
+					>
+						<Trash2 aria-hidden="true" />
+					</button>
+				)}
+				<PickButton label={labels.addFiles} onPick={(picked) => void addFiles(editor, picked)} />
+			</div>
+			<div className="editor-text" ref={host} />
+			<Problems editor={editor} />
+		</section>
+	);
+}
+
+function InsertMenu({ editor }: PaneProps): ReactElement {
+	const picker = useRef<HTMLInputElement>(null);
+	const focusText = (event: Event): void => {
+		event.preventDefault();
+		focusTextView();
+	};
+	return (
+		<Menu.Root modal={false}>
+			<Menu.Trigger className="button">
+				<Plus aria-hidden="true" /> {labels.insert}
+			</Menu.Trigger>
+			<Menu.Portal>
+				<Menu.Content className="menu insert-menu" align="start" onCloseAutoFocus={focusText}>
+					<MenuItem label={labels.picture} onSelect={() => picker.current?.click()} />
+					{labels.snippets.map(({ label, text }) => (
+						<MenuItem key={label} label={label} onSelect={() => insertInline(editor, text)} />
+					))}
+					{exampleKinds.map((kind) => (
+						<MenuItem
+							key={kind}
+							label={labels.examples[kind]}
+							onSelect={() => void editor.host.attempt(insertExample(editor, kind))}
+						/>
+					))}
+				</Menu.Content>
+			</Menu.Portal>
+			<input
+				ref={picker}
+				type="file"
+				accept=".png,.jpg,.jpeg,.gif,.webp,.svg"
+				hidden
+				aria-label={labels.picture}
+				onChange={({ target }) => {
+					void addFiles(editor, [...(target.files ?? [])], { isInserted: true });
+					target.value = "";
+				}}
+			/>
+		</Menu.Root>
+	);
+}
+
+function Problems({ editor }: PaneProps): ReactElement {
+	const { problems, findings, test } = useStore(editor.store, (state) => state);
+	const distinct = new Map(
+		[...problems, ...findings].map((problem) => [`${problem.line} ${problem.message}`, problem]),
+	);
+	const show = (line: number): void => {
+		editor.moveTo(line);
+		focusTextView();
+	};
+	return (
+		<div className="lesson-problems">
+			<p role="status">
+				{distinct.size === 0 || test === "running" ? labels.testStates[test] : labels.problems(distinct.size)}
+			</p>
+			{[...distinct].map(([key, { severity, line, message }]) => (
+				<button key={key} type="button" onClick={() => show(line)}>
+					<strong className={severity === "error" ? "tone-bad" : "soft"}>{labels.line(line)}</strong> {message}
+				</button>
+			))}
+		</div>
+	);
+}

@@ -1,0 +1,62 @@
+/** Creates the CodeMirror view of one of a lesson's files, and marks the lesson's problems. */
+import { markdownLanguage } from "@codemirror/lang-markdown";
+import { yaml, yamlFrontmatter } from "@codemirror/lang-yaml";
+import { setDiagnostics } from "@codemirror/lint";
+import { Prec } from "@codemirror/state";
+import { EditorView } from "@codemirror/view";
+import { setLineMarks } from "../../parts/code/line-marks.ts";
+import { mountDocument } from "../../parts/code/mount-document.ts";
+import { textExtensions } from "../editor/text-view.ts";
+import type { LessonEditor } from "./state/lesson-editor.ts";
+
+/** Leaves room for the lines of an inserted block. */
+const scrollMarginPx = 120;
+
+const lessonExtensions = [
+	yamlFrontmatter({ content: markdownLanguage }),
+	Prec.high(EditorView.theme({ ".cm-line": { paddingLeft: "0.4rem", textIndent: "0" } })),
+	EditorView.cursorScrollMargin.of({ x: 0, y: scrollMarginPx }),
+];
+
+/** The preview listens for the keys that step through a lesson, which here move the cursor. */
+function keepCursorKeys(event: KeyboardEvent): void {
+	if (/^(Arrow|Page)/.test(event.key)) event.stopPropagation();
+}
+
+function showProblems(view: EditorView, { problems, findings }: LessonEditor["state"]): void {
+	const { doc } = view.state;
+	const diagnostics = [...problems, ...findings].map(({ line, severity, message }) => {
+		const { from, to } = doc.line(Math.min(line, doc.lines));
+		return { from, to, severity, message };
+	});
+	const offsetsOf = (wanted: string): readonly number[] =>
+		diagnostics.filter(({ severity }) => severity === wanted).map(({ from }) => from);
+	const marks = { selected: null, errorOffsets: offsetsOf("error"), warningOffsets: offsetsOf("warning") };
+	view.dispatch(setDiagnostics(view.state, diagnostics), { effects: setLineMarks.of(marks) });
+}
+
+/** @returns a function that removes the view */
+export function mountSourceView(host: HTMLElement, editor: LessonEditor, name: string): () => void {
+	const text = editor.textOf(name);
+	const isLesson = text === editor.markdown;
+	const language = isLesson ? lessonExtensions : /\.ya?ml$/.test(name) ? yaml() : [];
+	const { view, unmount } = mountDocument(host, text, [textExtensions(name), language]);
+	view.dom.addEventListener("keydown", keepCursorKeys);
+	view.dispatch({ effects: EditorView.scrollIntoView(view.state.selection.main.head, { y: "center" }) });
+	if (!isLesson) return unmount;
+	let shown: LessonEditor["state"] | undefined;
+	const refresh = (): void => {
+		const { state } = editor;
+		// Between checks, the view moves the marks with the text.
+		if (!view.dom.isConnected || (state.problems === shown?.problems && state.test === shown.test)) return;
+		shown = state;
+		showProblems(view, state);
+	};
+	// Deferred, because the store changes while a transaction is being applied.
+	const unsubscribe = editor.store.subscribe(() => queueMicrotask(refresh));
+	refresh();
+	return () => {
+		unsubscribe();
+		unmount();
+	};
+}

@@ -1,0 +1,122 @@
+/** Adds examples, files and recorded solutions to the edited lesson. Each change of the text is one undo step. */
+
+import { freeName } from "../../../../application/lab-editor/edits/free-name.ts";
+import { pathInLanguage } from "../../../../application/lesson/alternative-lab.ts";
+import {
+	findPictureNames,
+	isPictureName,
+	pictureLimits,
+	pictureProblem,
+} from "../../../../application/lesson/pictures.ts";
+import type { ExampleKind } from "../../../../application/lesson-editor/examples.ts";
+import {
+	documentLimits,
+	isSiblingName,
+	lessonFileName,
+} from "../../../../application/lesson-editor/lesson-document.ts";
+import { type RecordedSolution, solutionIn, withSolution } from "../../../../application/lesson-editor/solutions.ts";
+import { QuorateError } from "../../../../shared/errors.ts";
+import { languageOf } from "../../../../shared/program/language.ts";
+import { lessonEditorStrings as labels } from "../strings.ts";
+import type { LessonEditor } from "./lesson-editor.ts";
+
+/** Separates the text from its neighbours by empty lines, and moves the cursor to its line `cursorOffset`. */
+function insertParagraphs(
+	editor: LessonEditor,
+	{ at, text, cursorOffset = 0 }: { readonly at: number; readonly text: string; readonly cursorOffset?: number },
+): void {
+	const { markdown } = editor;
+	const from = markdown.text.slice(0, at).replace(/\n{1,2}$/, "").length;
+	const rest = markdown.text.slice(at).replace(/^\n+/, "");
+	markdown.change([
+		{ from, to: markdown.text.length - rest.length, insert: `\n\n${text}\n${rest === "" ? "" : "\n"}` },
+	]);
+	editor.moveTo(markdown.state.doc.lineAt(from).number + 2 + cursorOffset);
+}
+
+export async function insertExample(editor: LessonEditor, kind: ExampleKind): Promise<void> {
+	const { host, document, cursorLine: line } = editor;
+	const { beforeLine, text, files } = await host.client.call("lessonEditor.example", { document, kind, line });
+	if (!editor.isCurrent(document)) return host.notify("warning", labels.changedMeanwhile);
+	if (files.length > 0) editor.putFiles(files.filter(({ name }) => !document.files.some((file) => file.name === name)));
+	const { doc } = editor.markdown.state;
+	const at = beforeLine === null ? doc.length : doc.line(beforeLine).from;
+	if (doc.sliceString(doc.line(line).to, at).includes("\n## ")) host.notify("note", labels.insertedLater);
+	const directiveLine = text.split("\n").findLastIndex((candidate) => candidate.includes(`::${kind}`));
+	insertParagraphs(editor, { at, text, cursorOffset: Math.max(0, directiveLine) });
+}
+
+/** Inserts at the cursor if that is in a text, and otherwise at the nearest place for one. */
+export function insertInline(editor: LessonEditor, text: string): void {
+	const { markdown } = editor;
+	const { doc, selection } = markdown.state;
+	const at = Math.max(selection.main.head, markdown.text.indexOf("\n## ") + 1);
+	const line = doc.lineAt(at);
+	if (/^(#|::|$)/.test(line.text)) {
+		// Nothing may follow the button that ends a step.
+		const button = markdown.text.slice(0, line.to).search(/(?<=\n)::(?:run|continue|compare)\b.*\s*$/);
+		insertParagraphs(editor, { at: button < 0 ? line.to : button, text });
+		return;
+	}
+	markdown.change([{ from: at, to: at, insert: text }]);
+	markdown.update({ selection: { anchor: at + text.length } });
+	editor.store.set({ shownFile: lessonFileName });
+}
+
+/** A picture that the text does not name yet is also inserted. @throws QuorateError */
+async function addFile(editor: LessonEditor, file: File, isInserted: boolean): Promise<void> {
+	const isImage = file.type.startsWith("image/") || isPictureName(file.name);
+	let name = isImage && !isPictureName(file.name) ? file.name.replace(/^.*\./s, "picture.") : file.name;
+	if (!isImage && !isSiblingName(name)) throw new QuorateError("usage", labels.unusableFile(name));
+	// One byte over the limit is enough to be refused.
+	const bytesMax = isImage ? pictureLimits.fileBytes : documentLimits.fileBytes;
+	const bytes = new Uint8Array(await file.slice(0, bytesMax + 1).arrayBuffer());
+	const problem = isImage ? pictureProblem(name, bytes) : null;
+	if (problem !== null) throw new QuorateError("usage", problem);
+	const isNewPicture = isImage && (isInserted || !findPictureNames(editor.state.text).includes(file.name));
+	if (isNewPicture) name = freeFileName(editor, name);
+	editor.putFiles([{ name, bytes }]);
+	if (isNewPicture) insertInline(editor, `![${labels.pictureText}](${/[ ()]/.test(name) ? `<${name}>` : name})`);
+	editor.host.notify("note", labels.added(name));
+}
+
+function freeFileName({ state }: LessonEditor, wanted: string): string {
+	const extension = wanted.slice(wanted.lastIndexOf("."));
+	const isTaken = (stem: string): boolean =>
+		state.files.some(({ name }) => name.toLowerCase() === (stem + extension).toLowerCase());
+	return freeName(wanted.slice(0, -extension.length), isTaken) + extension;
+}
+
+/** @param isInserted pictures are new ones, even if the lesson has others of the same name */
+export async function addFiles(
+	editor: LessonEditor,
+	files: readonly File[],
+	{ isInserted = false } = {},
+): Promise<void> {
+	for (const file of files) await editor.host.attempt(addFile(editor, file, isInserted));
+}
+
+/** Every language needs a file, so an unsolved one gets its starter code. @returns the name for the directive */
+function putSolutionFiles(
+	editor: LessonEditor,
+	named: string,
+	{ programs }: RecordedSolution & { readonly kind: "file" },
+): string {
+	let first = named.replace(/^\.\//, "");
+	for (const { file, code, isEdited } of programs) {
+		first ||= freeFileName(editor, file.replace(/^.*\./, "solution."));
+		const name = pathInLanguage(first, languageOf(file));
+		if (isEdited || !editor.state.files.some((existing) => existing.name === name))
+			editor.putFiles([{ name, bytes: new TextEncoder().encode(code) }]);
+	}
+	return first;
+}
+
+/** @param line of the task's directive */
+export function insertSolution(editor: LessonEditor, line: number, solution: RecordedSolution): void {
+	const { from, to, text } = editor.markdown.state.doc.line(line);
+	const value = solution.kind === "attribute" ? solution.value : putSolutionFiles(editor, solutionIn(text), solution);
+	editor.markdown.change([{ from, to, insert: withSolution(text, value) }]);
+	editor.moveTo(line);
+	editor.host.notify("note", labels.solutionRecorded);
+}

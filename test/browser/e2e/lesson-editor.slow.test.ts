@@ -1,0 +1,65 @@
+/** The wiring of the lesson editor. */
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { setUpWindow } from "./window-fixture.ts";
+
+const fixture = setUpWindow();
+const { driver } = fixture;
+
+const lesson = `---
+title: My ring
+summary: A server crashes.
+lab: front-door
+variant: no-faults
+---
+
+## Start
+
+![A ring](ring.svg)
+
+::run[Start]{until=1s}
+
+## Your turn
+
+::claim{condition="crashes == 7"}
+
+:::task{#crash condition="crashes >= 1"}
+Crash a server.
+:::
+`;
+const picture = '<svg xmlns="http://www.w3.org/2000/svg" width="40" height="40"><circle r="20"/></svg>';
+const file = (name: string, text: string) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
+
+test("a teacher opens a lesson, adds its picture, records a solution and saves it", async () => {
+	const { page } = driver;
+	const preview = page.getByRole("region", { name: "Preview" });
+	await driver.button(/For teachers/).click();
+	await driver.button("Write a lesson").click();
+	await driver.button("Use this lab").waitFor();
+	await page.locator("input[type=file]").setInputFiles(file("lesson.md", lesson));
+	await page.getByLabel("Add files…").setInputFiles(file("ring.svg", picture));
+	await preview.getByRole("img", { name: "A ring" }).waitFor();
+	await driver.button(/^Line 18/).click();
+	await driver.button("Let time pass").click();
+	await preview
+		.getByRole("button", { name: /^web-2/ })
+		.first()
+		.press("Enter");
+	await preview.getByRole("button", { name: "Crash", exact: true }).click();
+	await driver.button("Use as solution").click();
+
+	await driver.chooseMenuItem("Insert", "New step");
+	await preview.getByRole("heading", { name: "A new step" }).waitFor();
+	await driver.keyboard.press("End");
+	await driver.keyboard.type(" of mine");
+	await preview.getByRole("heading", { name: "A new step of mine" }).waitFor();
+	await page.reload();
+	await driver.button(/^Save$/).click();
+	await driver.button(/^Line 16 "crashes == 7" is not true/).waitFor();
+	expect(await page.locator(".cm-line.cm-error-line").allTextContents()).toEqual(['::claim{condition="crashes == 7"}']);
+	const folder = join(fixture.library, "lessons", "my-ring");
+	expect(readFileSync(join(folder, "lesson.md"), "utf8")).toMatch(/solution="2s crash web-2"[\s\S]*of mine/);
+	expect(readFileSync(join(folder, "ring.svg"), "utf8")).toBe(picture);
+	expect(readdirSync(join(fixture.library, ".drafts"))).toEqual([]);
+});

@@ -1,0 +1,108 @@
+/** The lesson editor's calls, against a library on disk. */
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, onTestFinished, test, vi } from "vitest";
+import type { LabClient } from "../../src/application/contract/client.ts";
+import { lessonsFolder } from "../../src/main/run/lesson-catalog.ts";
+import { testLab } from "../support/lab-window.ts";
+import { shareLab } from "../support/shared-lab.ts";
+
+let client: LabClient;
+let library: string;
+shareLab((connected, lab) => {
+	client = connected;
+	library = lab.service.library.folder;
+});
+
+const fromPing = () => client.call("lessonEditor.read", { kind: "lab", id: "ping" });
+
+test("a copy of an exercise is saved with its lab and both starter programs", async () => {
+	const { base } = await client.call(
+		"lessonEditor.save",
+		await client.call("lessonEditor.read", { kind: "copy", id: "exercise-register" }),
+	);
+	expect(readdirSync(join(library, "lessons", base.lesson)).sort()).toEqual([
+		"lab.yaml",
+		"lesson.md",
+		"register.js",
+		"register.py",
+	]);
+	expect((await client.call("lessonEditor.read", { kind: "library", id: base.lesson })).base).toEqual(base);
+});
+
+test("a lesson about the teacher's own lab outlives that lab", async () => {
+	const folder = join(library, "labs", "mine");
+	cpSync(join(lessonsFolder(), "exercise-broadcast"), folder, { recursive: true });
+	const { base } = await client.call(
+		"lessonEditor.save",
+		await client.call("lessonEditor.read", { kind: "lab", id: "mine" }),
+	);
+	rmSync(folder, { recursive: true });
+	const { lesson } = await client.call("lessons.read", { lesson: base.lesson, language: "en" });
+	expect(Object.keys(lesson.labs ?? {})).toEqual(["mine-yaml"]);
+});
+
+test("a save overwrites another writer's change only on request", async () => {
+	const document = await fromPing();
+	const { base } = await client.call("lessonEditor.save", document);
+	expect((await client.call("lessonEditor.save", document)).base.lesson).not.toBe(base.lesson);
+	const path = join(library, "lessons", base.lesson, "lesson.md");
+	writeFileSync(path, "Theirs");
+	await client.call("lessonEditor.save", { ...document, base });
+	const mine = { ...document, text: `${document.text}Mine`, base };
+	const refused = await client.call("lessonEditor.save", mine);
+	expect([refused.conflicts, readFileSync(path, "utf8")]).toEqual([["lesson.md"], "Theirs"]);
+	await client.call("lessonEditor.save", { ...mine, base: refused.base });
+	expect(readFileSync(path, "utf8")).toBe(mine.text);
+});
+
+test.each(["../a.yaml", "/a.js", "a\\b.png", "lesson.md", "con.yaml"])("the file name %s is refused", async (name) => {
+	const document = { ...(await fromPing()), files: [{ name, bytes: new Uint8Array() }] };
+	await expect(client.call("lessonEditor.save", document)).rejects.toMatchObject({ code: "request-invalid" });
+});
+
+test("a task without a solution is an error at its line, but has a preview", async () => {
+	const document = await fromPing();
+	const text = `${document.text}:::task{#a condition="crashes >= 1"}\nCrash it.\n:::\n`;
+	const { problems, outline } = await client.call("lessonEditor.check", { ...document, text });
+	expect(problems).toMatchObject([{ severity: "error", line: document.text.split("\n").length }]);
+	expect(outline?.lesson.steps.at(-1)?.blocks.at(-1)?.kind).toBe("task");
+});
+
+test("a draft of format 1 opens with its files, and two writers both keep theirs", async () => {
+	const draft = "first-format";
+	cpSync(
+		join(import.meta.dirname, "../fixtures/lesson-draft-1.json"),
+		join(library, ".drafts", `lesson-${draft}.json`),
+	);
+	const { found } = await client.call("lessonEditor.readDraft", { draft });
+	expect(new TextDecoder().decode(found?.document.files[0]?.bytes)).toBe("format: 1");
+	const write = (text: string) =>
+		client.call("lessonEditor.writeDraft", {
+			draft,
+			version: found?.version ?? null,
+			title: text,
+			document: { text, files: [], base: null },
+		});
+	await Promise.all([write("A"), write("B")]);
+	expect((await client.call("lessonEditor.listDrafts", {})).drafts.map(({ title }) => title).sort()).toEqual([
+		"A",
+		"B",
+	]);
+	expect((await client.call("drafts.list", {})).drafts).toEqual([]);
+});
+
+test("the host's dialog opens a lesson with its files, unless answers are off", async () => {
+	const lab = testLab(undefined, { showOpenDialog: async () => join(lessonsFolder(), "raft", "lesson.md") });
+	onTestFinished(() => lab.close());
+	const desktop = lab.connectClient();
+	await desktop.welcome;
+	expect((await desktop.call("files.open", {})).lesson).toMatchObject({
+		base: null,
+		files: [{ name: "five-servers.yaml" }],
+	});
+	vi.stubEnv("QUORATE_ANSWERS", "off");
+	onTestFinished(() => void vi.unstubAllEnvs());
+	await expect(desktop.call("files.open", {})).rejects.toMatchObject({ code: "not-here" });
+	await expect(fromPing()).rejects.toMatchObject({ code: "not-here" });
+});

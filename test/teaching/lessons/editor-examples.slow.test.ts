@@ -1,0 +1,47 @@
+/** The lesson editor's examples must pass the check of `quorate lessons` in every built-in lab and lesson. */
+import { expect, test } from "vitest";
+import { type ExampleKind, exampleKinds } from "../../../src/application/lesson-editor/examples.ts";
+import { type LessonDocument, mergeFiles } from "../../../src/application/lesson-editor/lesson-document.ts";
+import { lessonEditorTasks as tasks } from "../../../src/main/assignment/lesson-editor-tasks.ts";
+import { labIds, labsFolder } from "../../../src/main/run/lab-catalog.ts";
+import { lessonIds } from "../../../src/main/run/lesson-catalog.ts";
+import { sample } from "../../support/depth.ts";
+
+/** Has neither a `labs` nor a `lessons` folder. */
+const library = labsFolder();
+const blockKinds = exampleKinds.filter((kind) => kind !== "program" && kind !== "design");
+
+/** Spreads the cursor over the whole text, including the head. */
+function withExamples(original: LessonDocument, kinds: readonly ExampleKind[]): LessonDocument {
+	return kinds.reduce((document, kind, index) => {
+		const lines = document.text.split("\n");
+		const line = 1 + ((index * 37) % lines.length);
+		const { beforeLine, text, files } = tasks.writeInsertion({ document, library, kind, line });
+		lines.splice(beforeLine === null ? lines.length : beforeLine - 1, 0, "", text, "");
+		return { base: null, text: lines.join("\n"), files: mergeFiles(document.files, files) };
+	}, original);
+}
+
+function expectToPass(document: LessonDocument): void {
+	expect(tasks.checkDocument({ document, library }).problems).toEqual([]);
+	expect(tasks.testDocument({ document, library })).toEqual([]);
+}
+
+test.each(sample(labIds(), ["ping", "leader-election", "ten-thousand-drives"]))(
+	"all examples work in the lab %s",
+	(id) => {
+		// This lab has no parameter to try.
+		const kinds = blockKinds.filter((kind) => kind !== "try" || id !== "three-copies");
+		expectToPass(withExamples(tasks.readDocument({ kind: "lab", id, library }), kinds));
+	},
+);
+
+test.each(sample(lessonIds(), ["remote-calls", "split-brain"]))("examples leave a copy of %s true", (id) => {
+	// Not every lesson's lab has a parameter.
+	const kinds = blockKinds.filter((kind) => kind !== "try");
+	expectToPass(withExamples(tasks.readDocument({ kind: "copy", id, library }), kinds));
+});
+
+test("the examples of exercises bring their labs and starter code", () => {
+	expectToPass(withExamples(tasks.readDocument({ kind: "lab", id: "ping", library }), ["program", "design"]));
+});
