@@ -43,6 +43,9 @@ const SearchDialog = lazy(async () => ({
 }));
 const BuildScreen = lazy(async () => ({ default: (await import("./features/editor/BuildScreen.tsx")).BuildScreen }));
 const EditorScreen = lazy(async () => ({ default: (await import("./features/editor/EditorScreen.tsx")).EditorScreen }));
+const LessonEditorScreen = lazy(async () => ({
+	default: (await import("./features/lesson-editor/LessonEditorScreen.tsx")).LessonEditorScreen,
+}));
 const HelpPanel = lazy(async () => ({ default: (await import("./features/help/HelpPanel.tsx")).HelpPanel }));
 
 export function App({ app }: { readonly app: AppController }): ReactElement {
@@ -81,6 +84,7 @@ function Screen(): ReactElement {
 	if (lesson !== null && !isExploring) return <LessonScreen key={lesson.id} lesson={lesson} />;
 	if (run !== null) return <ExploreScreen key={run.id} run={run} />;
 	if (page === "editor" && editor !== null) return <EditorScreen editor={editor} />;
+	if (page === "write" || page === "lessonEditor") return <LessonEditorScreen />;
 	if (page === "build") return <BuildScreen />;
 	if (page === "teacher") return <TeacherScreen />;
 	if (page === "course") return <CourseScreen />;

@@ -24,6 +24,7 @@ import { noteChangeStrings } from "./features/explore/strings/note-changes.ts";
 import { overviewStrings } from "./features/explore/strings/overview.ts";
 import { helpStrings } from "./features/help/strings.ts";
 import { learnerStrings } from "./features/learners/strings.ts";
+import { lessonEditorStrings } from "./features/lesson-editor/strings.ts";
 import { lessonTextStrings } from "./features/lessons/strings/step-text.ts";
 import { lessonStrings } from "./features/lessons/strings.ts";
 import { ownLabFileStrings } from "./features/library/strings/own-lab-files.ts";
@@ -65,6 +66,7 @@ export const strings = {
 	...lessonTextStrings,
 	...scenarioStrings,
 	...editorStrings,
+	lessonEditor: lessonEditorStrings,
 	makeTask: makeTaskStrings,
 	...settingStrings,
 	...paletteStrings,

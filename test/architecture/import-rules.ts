@@ -201,6 +201,7 @@ export const bundledPackages = new Set([
 	"@codemirror/commands",
 	"@codemirror/lang-javascript",
 	"@codemirror/lang-python",
+	"@codemirror/lang-markdown",
 	"@codemirror/lang-yaml",
 	"@codemirror/language",
 	"@codemirror/lint",

@@ -26,7 +26,7 @@ const sharedLevels: Levels = [
 const applicationLevels: Levels = [
 	["program-check"],
 	["batch", "drawing", "lab-editor", "lesson", "session"],
-	["assignment", "design-task"],
+	["assignment", "design-task", "lesson-editor"],
 	["course", "marking"],
 	["contract"],
 ];
@@ -65,6 +65,7 @@ const rendererLevels: Levels = [
 	["features/lessons/state"],
 	["features/assignments/state", "shell"],
 	["features/batches/state", "features/course/state", "features/editor/state"],
+	["features/lesson-editor/state"],
 	["app"],
 	["drawing", "parts"],
 	["features/learners", "views"],
@@ -84,7 +85,7 @@ const rendererLevels: Levels = [
 		"features/marking",
 		"features/teacher",
 	],
-	["features/course"],
+	["features/course", "features/lesson-editor"],
 	["App.tsx"],
 	["main.tsx"],
 ];

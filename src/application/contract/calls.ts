@@ -29,6 +29,7 @@ import { kind } from "../../shared/events/event-kind.ts";
 import { plannedFaultsMax } from "../../shared/events/planned-fault.ts";
 import { attachedSourceCharsMax } from "../../shared/program/attached-files.ts";
 import { threadUsage } from "../../shared/thread-usage.ts";
+import { lessonDocument } from "../lesson-editor/lesson-document.ts";
 import { exportFormats } from "../session/export-formats.ts";
 import { assignmentCalls } from "./assignment-calls.ts";
 import { batchCalls } from "./batch-calls.ts";
@@ -461,6 +462,7 @@ export const calls = {
 		reply: z.strictObject({
 			session: sessionId.nullable(),
 			lab: ownLabView.nullable(),
+			lesson: lessonDocument.optional(),
 			/** An assignment or progress file, which the window parses itself. */
 			text: z.strictObject({ name: text(255), content: text(33_554_432) }).optional(),
 		}),

@@ -62,7 +62,7 @@ export function labTextWithCode(lesson: Pick<Lesson, "labs">, block: ProgramBloc
 	return attachFiles(labTextOf(lesson, block), new Map([[block.file, code]]));
 }
 
-function codeOfFile(lesson: Pick<Lesson, "labs">, block: ProgramBlock, work: BlockWork | undefined): string {
+export function codeOfFile(lesson: Pick<Lesson, "labs">, block: ProgramBlock, work: BlockWork | undefined): string {
 	return work?.codeVersions[languageOf(block.file)].at(-1) ?? starterCode(lesson, block);
 }
 

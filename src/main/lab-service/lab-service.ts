@@ -294,6 +294,7 @@ export class LabService {
 			...fileCalls({
 				...common,
 				host: this.#host,
+				readLesson: (path) => this.#editor.lessons.readFile(path),
 				openLab: (path) => this.openLab(path),
 				importSession: (path) => this.importSession(path),
 			}),
@@ -404,7 +405,8 @@ function revealsAnswers(call: CallName): boolean {
 		call === "lessons.export" ||
 		call === "assignments.make" ||
 		call.startsWith("marking.") ||
-		call.startsWith("coursePlans.")
+		call.startsWith("coursePlans.") ||
+		call.startsWith("lessonEditor.")
 	);
 }
 

@@ -122,9 +122,13 @@ const nameOf = (path: string): string => path.split("/").at(-1) ?? "";
 export function attachPickedPrograms(picked: LabFiles, lessonText: string): LabFiles {
 	const texts = new Map(Object.entries(picked));
 	const attach = (labText: string): string => {
-		const { files } = collectProgramFiles(labText, (path) => (isWasmPath(path) ? undefined : texts.get(nameOf(path))));
+		const { files } = collectProgramFiles(labText, (path) =>
+			isWasmPath(path) ? undefined : (texts.get(path) ?? texts.get(nameOf(path))),
+		);
 		const paths = [...files.keys()];
-		const namesakes = paths.filter((path) => paths.some((other) => other !== path && nameOf(other) === nameOf(path)));
+		const namesakes = paths.filter(
+			(path) => !texts.has(path) && paths.some((other) => other !== path && nameOf(other) === nameOf(path)),
+		);
 		if (namesakes.length === 0) return attachFiles(labText, files);
 		throw new QuorateError(
 			"lab-invalid",

@@ -14,7 +14,9 @@ export async function showOpenDialog(folder: DialogFolder): Promise<string | nul
 		title: "Open File",
 		defaultPath: await folder.find(),
 		properties: ["openFile" as const],
-		filters: [{ name: "Sessions, labs and assignments", extensions: ["quorate", "yaml", "yml", "json"] }],
+		filters: [
+			{ name: "Sessions, labs, lessons and assignments", extensions: ["quorate", "yaml", "yml", "md", "json"] },
+		],
 	};
 	const window = BrowserWindow.getFocusedWindow();
 	const { canceled, filePaths } = await (window === null

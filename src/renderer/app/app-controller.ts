@@ -19,6 +19,7 @@ import { attemptToContinue } from "../features/explore/state/outdated-session.ts
 import { PositionKeeper } from "../features/explore/state/position-keeper.ts";
 import { RunController } from "../features/explore/state/run-controller.ts";
 import { Learners } from "../features/learners/state/learner.ts";
+import { LessonEditors } from "../features/lesson-editor/state/lesson-editors.ts";
 import { defaultRunRequest, type StartableLab } from "../features/library/state/default-run.ts";
 import { FreePlay } from "../features/library/state/free-play.ts";
 import { StoredRuns } from "../features/library/state/stored-runs.ts";
@@ -58,6 +59,7 @@ export class AppController implements AppHost {
 	readonly assignmentMaker: AssignmentMaker;
 	readonly marking: Marking;
 	readonly editors: Editors;
+	readonly lessonEditors: LessonEditors = new LessonEditors(this);
 	/** Sweeps and searches. */
 	readonly batches: Batches;
 	readonly storedRuns: StoredRuns;
@@ -150,6 +152,7 @@ export class AppController implements AppHost {
 		this.leaveRun();
 		this.state.lesson?.close();
 		if (page !== "editor") this.editors.close();
+		if (page !== "lessonEditor") this.lessonEditors.close();
 		this.store.set({ lesson: null, page });
 		document.title = strings.app.name;
 		void this.listings.refreshAll(this.learners.load());

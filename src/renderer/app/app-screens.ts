@@ -1,6 +1,8 @@
 /** Translates between the window's state and routes. */
+
 import { assignCases } from "../../application/assignment/student.ts";
 import type { Editors } from "../features/editor/state/editors.ts";
+import type { LessonEditors } from "../features/lesson-editor/state/lesson-editors.ts";
 import type { Marking } from "../features/marking/state/marking.ts";
 import type { AppHost } from "../shell/app-host.ts";
 import type { Screens } from "../shell/navigation.ts";
@@ -11,6 +13,7 @@ interface ScreensHost extends AppHost {
 	readonly lessons: Lessons;
 	readonly marking: Marking;
 	readonly editors: Editors;
+	readonly lessonEditors: LessonEditors;
 	openSession(session: string, branch: number): Promise<void>;
 }
 
@@ -28,6 +31,7 @@ export class AppScreens implements Screens {
 		this.#app.store.subscribe(listener);
 		this.#app.marking.store.subscribe(listener);
 		this.#app.editors.store.subscribe(listener);
+		this.#app.lessonEditors.store.subscribe(listener);
 	}
 
 	route(): Route | null {
@@ -38,6 +42,7 @@ export class AppScreens implements Screens {
 		return {
 			page,
 			...(editor === null ? {} : { editor }),
+			...(page === "lessonEditor" && { lessonEditor: this.#app.lessonEditors.store.get().route }),
 			assignment: (page === "assignment" ? assignment?.id : markedAssignment) ?? null,
 			lesson: lesson?.id ?? null,
 			run: current === null ? null : { session: current.state.run.session, branch: current.state.run.branch },
@@ -64,11 +69,16 @@ export class AppScreens implements Screens {
 	}
 
 	/** @returns false when another page is shown instead */
-	async #showPage({ page, assignment, editor }: Route): Promise<boolean> {
+	async #showPage({ page, assignment, editor, lessonEditor }: Route): Promise<boolean> {
 		const app = this.#app;
 		if (page === "editor") {
 			if (editor !== undefined && (await app.editors.restore(editor))) return true;
 			app.goHome("build");
+			return false;
+		}
+		if (page === "lessonEditor") {
+			if (lessonEditor !== undefined && (await app.lessonEditors.restore(lessonEditor))) return true;
+			app.goHome(app.state.areAnswersOff ? "start" : "write");
 			return false;
 		}
 		if (page === "assignment") {
@@ -77,7 +87,7 @@ export class AppScreens implements Screens {
 			app.goHome();
 			return false;
 		}
-		const isAllowed = !app.state.areAnswersOff || (page !== "teacher" && page !== "course" && page !== "marking");
+		const isAllowed = !app.state.areAnswersOff || !["teacher", "course", "marking", "write"].includes(page);
 		app.goHome(isAllowed ? page : "start");
 		if (isAllowed && assignment !== null) await this.#resumeMarking(assignment);
 		return isAllowed;

@@ -13,7 +13,7 @@ const labels = strings.start;
 const sessionExtension = ".quorate";
 const progressExtension = ".json";
 const labExtensions = [".yaml", ".yml"] as const;
-export const fileExtensions = [sessionExtension, ...labExtensions, progressExtension] as const;
+export const fileExtensions = [sessionExtension, ...labExtensions, ".md", progressExtension] as const;
 
 /** @param handles file system handles in the order of `files`, if the browser provides them */
 export async function importFiles(
@@ -21,6 +21,7 @@ export async function importFiles(
 	files: readonly File[],
 	handles: Promise<readonly (FileHandle | null)[]> = Promise.resolve([]),
 ): Promise<void> {
+	if (await app.lessonEditors.takeFiles(files)) return;
 	const findByExtension = (extension: string) => files.find(({ name }) => name.toLowerCase().endsWith(extension));
 	const session = findByExtension(sessionExtension);
 	const progress = findByExtension(progressExtension);
@@ -42,6 +43,7 @@ export async function importFiles(
 export async function openFileDialog(app: AppController): Promise<void> {
 	const opened = await app.attempt(app.client.call("files.open", {}));
 	if (opened?.session) await app.openSession(opened.session);
+	if (opened?.lesson) await app.lessonEditors.openDocument(opened.lesson);
 	if (opened?.lab) app.showOwnLab(opened.lab, { isOpened: true });
 	if (opened?.text !== undefined) await importFiles(app, [new File([opened.text.content], opened.text.name)]);
 }

@@ -1,14 +1,29 @@
 /** A location in the app, as stored in a browser history entry. Pure. */
+import { draftId } from "../../application/contract/editor-calls.ts";
+import { lessonOrigin } from "../../application/lesson-editor/lesson-document.ts";
 import { branchNumber, type Infer, sessionId, text, z } from "../../shared/encoding/schema.ts";
 import { editorRoute } from "./editor-route.ts";
 
 /** An open run takes precedence over the lesson, and the lesson over the page. */
 const routeSchema = z.object({
-	page: z.enum(["start", "labs", "teacher", "course", "assignment", "marking", "build", "editor"]),
+	page: z.enum([
+		"start",
+		"labs",
+		"teacher",
+		"course",
+		"assignment",
+		"marking",
+		"build",
+		"editor",
+		"write",
+		"lessonEditor",
+	]),
 	/** Id of the assignment that the page shows or marks. */
 	assignment: text(64).nullable(),
 	lesson: text(64).nullable(),
 	editor: editorRoute.optional(),
+	/** Without unsaved changes there is no such draft, and the origin is read again. */
+	lessonEditor: z.object({ draft: draftId, origin: lessonOrigin.nullable() }).optional(),
 	run: z.object({ session: sessionId, branch: branchNumber }).nullable(),
 });
 
@@ -45,5 +60,11 @@ function isSameEditor({ editor: a }: Route, { editor: b }: Route): boolean {
 }
 
 export function isSameRoute(a: Route, b: Route): boolean {
-	return isSameScreen(a, b) && a.assignment === b.assignment && a.run?.branch === b.run?.branch && isSameEditor(a, b);
+	return (
+		isSameScreen(a, b) &&
+		a.assignment === b.assignment &&
+		a.run?.branch === b.run?.branch &&
+		isSameEditor(a, b) &&
+		JSON.stringify(a.lessonEditor) === JSON.stringify(b.lessonEditor)
+	);
 }

@@ -1,7 +1,9 @@
 /** Handlers of the `files.*` and `uploads.*` calls. */
+
 import { basename } from "node:path";
 import type { CallName } from "../../../application/contract/calls.ts";
 import type { OwnLabView } from "../../../application/contract/own-lab-calls.ts";
+import type { LessonDocument } from "../../../application/lesson-editor/lesson-document.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { readTextFile } from "../../files/text-file.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
@@ -20,6 +22,7 @@ export interface FileCallsDependencies {
 	readonly files: FileTransfers;
 	readonly runs: Runs;
 	readonly fileReader: ReaderClient;
+	readLesson(path: string): Promise<LessonDocument>;
 	openLab(path: string): Promise<OwnLabView>;
 	/** @returns the session name */
 	importSession(path: string): Promise<string>;
@@ -33,6 +36,7 @@ export function fileCalls({
 	files,
 	runs,
 	fileReader,
+	readLesson,
 	openLab,
 	importSession,
 	onChange,
@@ -61,6 +65,7 @@ export function fileCalls({
 				});
 			const path = await host.showOpenDialog();
 			if (path === null) return { session: null, lab: null };
+			if (/\.md$/i.test(path)) return { session: null, lab: null, lesson: await readLesson(path) };
 			if (/\.json$/i.test(path))
 				return {
 					session: null,

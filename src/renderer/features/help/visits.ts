@@ -25,6 +25,8 @@ export const screenPages = {
 	marking: "docs/teachers/marking.md",
 	build: "docs/teachers/own-lab.md",
 	editor: "docs/reference/lab-editor.md",
+	write: "docs/teachers/own-lesson.md",
+	lessonEditor: "docs/teachers/own-lesson.md",
 } as const;
 
 /**

@@ -64,6 +64,17 @@ function Page(): ReactElement {
 		positionOnPath(state.lessons, lesson.id, coursePath(state, lesson.id)),
 	);
 	const title = lessonNumber === 0 ? lesson.title : `${lessonNumber}. ${lesson.title}`;
+	const body = isOnSummary ? (
+		<Summary />
+	) : program !== undefined ? (
+		<main className="lesson-program" tabIndex={-1}>
+			<ProgramStep key={program.id} block={program} />
+		</main>
+	) : (
+		<StepAndStage />
+	);
+	const isPreview = useLessonState((state) => state.isPreview);
+	if (isPreview) return <div className="lesson-screen">{body}</div>;
 	return (
 		<div className="lesson-screen">
 			<TopBar
@@ -81,15 +92,7 @@ function Page(): ReactElement {
 				<NoticeRows />
 				<SaveWarning />
 			</div>
-			{isOnSummary ? (
-				<Summary />
-			) : program !== undefined ? (
-				<main className="lesson-program" tabIndex={-1}>
-					<ProgramStep key={program.id} block={program} />
-				</main>
-			) : (
-				<StepAndStage />
-			)}
+			{body}
 		</div>
 	);
 }

@@ -94,12 +94,14 @@ function StepText(): ReactElement {
 	const headingRef = useRef<HTMLHeadingElement>(null);
 	const textRef = useFollowedText(step);
 	const previousIndex = useRef(stepIndex);
+	const isPreview = useLessonState((state) => state.isPreview);
 	// Move focus to the heading when the step changes, for screen readers.
 	useEffect(() => {
+		if (isPreview) return;
 		if (previousIndex.current !== stepIndex || (stepIndex > 0 && hasProgram && isFocusLost()))
 			headingRef.current?.focus({ preventScroll: true });
 		previousIndex.current = stepIndex;
-	}, [stepIndex, hasProgram]);
+	}, [stepIndex, hasProgram, isPreview]);
 	return (
 		<>
 			<MoreText side="above" />

@@ -1,10 +1,12 @@
 /** The user's own labs and unsaved drafts, with their actions. */
+
 import { FilePen, Pencil, Play, Trash2, TriangleAlert } from "lucide-react";
 import { type ReactElement, useEffect } from "react";
 import { useApp } from "../../parts/context.ts";
 import { LabOptionsButton } from "../../parts/LabOptionsButton.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
+import type { ListedDraft } from "../editor/state/editors.ts";
 import { formatDate } from "./SessionRow.tsx";
 import { ClusterThumbnail } from "./Thumbnail.tsx";
 
@@ -96,6 +98,28 @@ export function Drafts(): ReactElement | null {
 	const { editors } = useApp();
 	const drafts = useStore(editors.store, (state) => state.drafts);
 	useEffect(() => void editors.refreshDrafts(), [editors]);
+	return (
+		<DraftList
+			drafts={drafts}
+			onOpen={({ draft, lab }) =>
+				void editors.restore({ draft, source: lab === null ? null : { kind: "library", lab } })
+			}
+			onDiscard={(listed) => void editors.discardDraft(listed)}
+		/>
+	);
+}
+
+interface DraftListProps<Draft> {
+	readonly drafts: readonly Draft[];
+	onOpen(draft: Draft): void;
+	onDiscard(draft: Draft): void;
+}
+
+export function DraftList<Draft extends Omit<ListedDraft, "lab">>({
+	drafts,
+	onOpen,
+	onDiscard,
+}: DraftListProps<Draft>): ReactElement | null {
 	if (drafts.length === 0) return null;
 	return (
 		<section className="own-labs" aria-labelledby="drafts-title">
@@ -107,12 +131,7 @@ export function Drafts(): ReactElement | null {
 							type="button"
 							className="shelf-row"
 							title={labels.continueDraft(listed.title)}
-							onClick={() =>
-								void editors.restore({
-									draft: listed.draft,
-									source: listed.lab === null ? null : { kind: "library", lab: listed.lab },
-								})
-							}
+							onClick={() => onOpen(listed)}
 						>
 							<FilePen aria-hidden="true" />
 							<span>
@@ -120,7 +139,7 @@ export function Drafts(): ReactElement | null {
 								<small>{formatDate(listed.changedMs)}</small>
 							</span>
 						</button>
-						<TrashButton label={labels.discardDraft(listed.title)} onClick={() => void editors.discardDraft(listed)} />
+						<TrashButton label={labels.discardDraft(listed.title)} onClick={() => onDiscard(listed)} />
 					</li>
 				))}
 			</ul>

@@ -2,7 +2,7 @@
  * The teachers' screen: an answer page and question exports for each lesson, and links to creating and marking
  * assignments.
  */
-import { BookOpen, ClipboardCheck, FilePlus2 } from "lucide-react";
+import { BookOpen, ClipboardCheck, FilePlus2, Pencil } from "lucide-react";
 import type { ReactElement } from "react";
 import { useApp } from "../../parts/context.ts";
 import { NoticeRows } from "../../parts/Notices.tsx";
@@ -15,6 +15,9 @@ export function TeacherScreen(): ReactElement {
 	return (
 		<div className="screen">
 			<TopBar back={{ label: strings.startPage.toStart, onClick: () => app.goHome() }} title={strings.teacher.title}>
+				<button type="button" className="button" onClick={() => app.goHome("write")}>
+					<Pencil aria-hidden="true" /> {strings.lessonEditor.title}
+				</button>
 				<button type="button" className="button" onClick={() => app.openDialog({ kind: "makeAssignment" })}>
 					<FilePlus2 aria-hidden="true" /> {strings.making.title}
 				</button>

@@ -88,6 +88,7 @@ function BackButton(): ReactElement {
 		const text = showsDesign(lesson.state.step) ? strings.design.back : labels.toLesson;
 		return renderButton(text, () => app.lessons.returnToLesson(), "to-lesson");
 	}
+	if (page === "lessonEditor") return renderButton(strings.editor.toEditor, () => app.goHome(page));
 	if (page === "editor") return renderButton(strings.editor.toEditor, () => app.editors.show());
 	if (page === "marking") return renderButton(strings.marking.title, () => app.goHome("marking"));
 	return renderButton(labels.toLabs, () => app.goHome("labs"), "home", strings.app.home);
