@@ -25,6 +25,7 @@ const progressFile = z.discriminatedUnion("version", [
 	learnerRecord.extend({ format: z.literal(format), version: z.literal([2, 3, 4, version]) }),
 ]);
 
+const tooManyValues = `it has more than ${progressLimits.fileValues.toLocaleString("en")} values`;
 const defaultAdvice = "To get a progress file, select “Save progress for another computer…” on the start page.";
 
 /**
@@ -38,8 +39,7 @@ function exceededLimit(root: unknown): string | null {
 		const children: readonly unknown[] = Array.isArray(value) ? value : Object.values(value);
 		if (children.length > logLimits.actions)
 			return `a list has more than ${logLimits.actions.toLocaleString("en")} items`;
-		if (values.push(...children) > progressLimits.fileValues)
-			return `it has more than ${progressLimits.fileValues.toLocaleString("en")} values`;
+		if (values.push(...children) > progressLimits.fileValues) return tooManyValues;
 	}
 	return null;
 }
@@ -58,6 +58,9 @@ export function readProgressFile({
 	if (text.trim() === "") throw fileError("is empty");
 	const nestingProblem = exceededJsonLimit(text);
 	if (nestingProblem !== null) throw fileError(nestingProblem);
+	// The scan counts an empty list twice, so it needs this margin. The exact count follows after parsing.
+	if (exceededJsonLimit(text, 2 * progressLimits.fileValues) !== null)
+		throw fileError(`is too large: ${tooManyValues}`);
 	let json: { readonly format?: unknown; readonly version?: unknown } | null;
 	try {
 		json = JSON.parse(text);

@@ -28,6 +28,8 @@ test.each<[string, (text: string) => string]>([
 		(text) =>
 			JSON.stringify({ ...JSON.parse(text), works: [{ lessons: Array(4).fill({ entries: Array(20_000).fill({}) }) }] }),
 	],
+	// Not valid JSON, so only a check before parsing gives this message.
+	["is too large", () => `[${"{},".repeat(400_000)}`],
 	["the limit is 32 levels", () => "[".repeat(100_000)],
 	["at most 16000000", (text) => text.padEnd(16_000_001)],
 ])("an invalid progress file is rejected with an error that contains: %s", (expectedMessage, corrupt) => {
