@@ -8,9 +8,9 @@ import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { displayName } from "../learners/LearnerList.tsx";
 import type { Learner } from "../learners/state/learner.ts";
+import { useHandInStatuses } from "../learners/use-hand-in-statuses.ts";
 import { OpenFileButton } from "../library/OpenFileButton.tsx";
 import { type ListedAssignment, listAssignments } from "./state/assignment-list.ts";
-import { useHandInStatuses } from "./use-hand-in-statuses.ts";
 
 const labels = strings.assignmentCards;
 const icons = { due: ClipboardList, begun: CircleDashed, saved: CircleCheck, changed: TriangleAlert };

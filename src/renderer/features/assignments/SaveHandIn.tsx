@@ -5,9 +5,9 @@ import type { Assignment } from "../../../application/assignment/assignment.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 import type { AssignedWork, Learner } from "../learners/state/learner.ts";
+import { useHandInStatuses } from "../learners/use-hand-in-statuses.ts";
 import { loadHandIn } from "./state/hand-in-content.ts";
 import { digestWork } from "./state/hand-in-status.ts";
-import { useHandInStatuses } from "./use-hand-in-statuses.ts";
 
 const labels = strings.assignment;
 

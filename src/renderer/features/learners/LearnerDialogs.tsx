@@ -8,10 +8,10 @@ import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
-import { useHandInStatuses } from "../assignments/use-hand-in-statuses.ts";
 import { ContinueOffer, LearnerList } from "./LearnerList.tsx";
 import { ProgressFileButton } from "./ProgressFileButton.tsx";
 import { isSameName, type LearnerChoice, normaliseNames, searchLearners } from "./state/learner-names.ts";
+import { useHandInStatuses } from "./use-hand-in-statuses.ts";
 
 const labels = strings.learner;
 /** Longer lists scroll, and get a search field. */

@@ -1,8 +1,8 @@
 /** Keeps the statuses of a learner's hand-ins up to date, also after work in another window or editor. */
 import { useEffect, useState } from "react";
 import { useApp } from "../../parts/context.ts";
-import type { Learner } from "../learners/state/learner.ts";
-import { type HandInStatus, loadHandInStatuses } from "./state/hand-in-status.ts";
+import { type HandInStatus, loadHandInStatuses } from "../assignments/state/hand-in-status.ts";
+import type { Learner } from "./state/learner.ts";
 
 /** @returns by work id; null until they are loaded */
 export function useHandInStatuses(learner: Learner | undefined): ReadonlyMap<string, HandInStatus> | null {
