@@ -1,7 +1,7 @@
 /** The states of assignments and the lock on solvers, with the window's controllers and a real lab service. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { type Assignment, readAssignment } from "../../../src/application/assignment/assignment.ts";
 import type { LessonAction } from "../../../src/application/lesson/action-log.ts";
 import { storeAssignment } from "../../../src/main/lab-service/progress/stored-assignments.ts";
@@ -44,7 +44,7 @@ async function save(): Promise<void> {
 async function list() {
 	const { assignments: stored } = await tab.host.client.call("progress.listAssignments", {});
 	const handIns = await loadHandInStatuses(tab.host.client, learner());
-	return listAssignments({ stored, works: learner().works, handIns, order: [] });
+	return listAssignments({ stored, works: learner().works, handIns });
 }
 const state = async () => (await list())[0]?.state;
 
@@ -121,6 +121,15 @@ test("solvers return outside the assignment once it is saved and its deadline ha
 	expect([await lockOf("ping"), await lockOf("ping", assignment)]).toEqual([null, "One link"]);
 	await type("Latency.");
 	expect(await lockOf("ping")).toBe("One link");
+});
+
+test("without a deadline, solvers return a week after the save", async () => {
+	await begin();
+	await save();
+	expect(await lockOf("ping")).toBe("One link");
+	vi.setSystemTime(Date.now() + 8 * 86_400_000);
+	onTestFinished(() => void vi.useRealTimers());
+	expect(await lockOf("ping")).toBeNull();
 });
 
 test("an assignment with solvers keeps its earlier format, and locks nothing", async () => {

@@ -91,13 +91,15 @@ export const assignmentStrings = {
 			saved: "Open the assignment",
 			changed: "Continue the assignment",
 		},
+		openFile: "Open the assignment file",
 		openAs: (names: string) => `Open as ${names}`,
 	},
 	solvers: {
 		title: "This tool is turned off",
 		off: (assignment: string) =>
 			`The assignment “${assignment}” turns off “Find a failure”, sweeps and the search for causes in its labs.`,
-		until: "Outside the assignment, they return once you have saved the file to hand in and any deadline has passed.",
+		until:
+			"Outside the assignment, they return once you have saved the file to hand in and the deadline has passed. Without a deadline, they return a week after you save it.",
 		noCauses: "Your assignment turns off the search for causes in this lab.",
 	},
 	deadline: {

@@ -8,6 +8,9 @@ import { hasPassed } from "../../../state/deadline-passed.ts";
 import type { Learners } from "../../learners/state/learner.ts";
 import { loadHandInStatuses } from "./hand-in-status.ts";
 
+/** Counts from the last save. Otherwise, saving an empty hand-in would turn the solvers on. */
+const waitWithoutDeadlineMs = 7 * 24 * 60 * 60 * 1_000;
+
 interface SolverLockHost {
 	readonly client: LabClient;
 	readonly learners: Learners;
@@ -37,7 +40,10 @@ export async function findSolverLock(
 			if (works.length === 0) continue;
 			if (deadline !== undefined && !hasPassed(deadline)) return title;
 			const statuses = await loadHandInStatuses(client, { ...learner, works });
-			if (!works.some(({ work, isActive }) => isActive && statuses.get(work)?.hasChanged === false)) return title;
+			const active = works.find(({ isActive }) => isActive);
+			const saved = active && statuses.get(active.work);
+			if (saved === undefined || saved.hasChanged) return title;
+			if (deadline === undefined && Date.now() < saved.savedMs + waitWithoutDeadlineMs) return title;
 		}
 	}
 	return null;
