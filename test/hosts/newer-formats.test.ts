@@ -103,8 +103,8 @@ test.each<[file: string, name: string, versionMax: number, read: (folder: TempFo
 	],
 	["progress file", "progress format", 5, readNewerProgressFile],
 	["progress database", "schema version", 1, (folder) => readNewerDatabase(new ProgressDatabase(folder.path), 99)],
-	["assignment", "assignment format", 8, () => readAssignment('{"format":"quorate-assignment","version":99}', "a")],
-	["key", "key format", 8, () => readKey('{"format":"quorate-key","version":99}', "a")],
+	["assignment", "assignment format", 9, () => readAssignment('{"format":"quorate-assignment","version":99}', "a")],
+	["key", "key format", 9, () => readKey('{"format":"quorate-key","version":99}', "a")],
 	["hand-in", "hand-in format", 4, openNewerHandIn],
 	["hand-in's session", "session format", 4, (folder) => throwFlag(editedSession(folder, setNewerVersion))],
 	// The first database held marks format 2.

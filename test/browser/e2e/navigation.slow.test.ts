@@ -1,5 +1,5 @@
 /** The browser's Back, Forward and Reload buttons. */
-import { writeFileSync } from "node:fs";
+import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { makeTestAssignment } from "../../support/assignment.ts";
@@ -63,7 +63,7 @@ test('Back returns from "Explore with all tools" to the lesson, even after a rel
 	await navigateAndExpect("goBack", "main.start");
 });
 
-test("an assignment and its lesson survive a reload, until the session storage is cleared", async () => {
+test("an assignment and its lesson survive a reload, until the library loses its copy", async () => {
 	const assignmentPath = join(fixture.folder, "assignment.json");
 	writeFileSync(assignmentPath, JSON.stringify((await makeTestAssignment({ seeds: 1 })).assignment));
 	await fixture.lab.chooseFile(assignmentPath, () => driver.button(/Open a file/).click());
@@ -77,7 +77,7 @@ test("an assignment and its lesson survive a reload, until the session storage i
 	await navigateAndExpect("goBack", ".hand-in");
 	await navigateAndExpect("goBack", "main.start");
 	await navigateAndExpect("goForward", ".hand-in");
-	await driver.page.evaluate("sessionStorage.clear()");
+	rmSync(join(fixture.library, ".assignments"), { recursive: true });
 	await navigateAndExpect("reload", "main.start");
 	await driver.page.getByText("Open the file of the assignment again").first().waitFor();
 });
