@@ -67,8 +67,12 @@ export function AssignmentCard({ assignment, learner }: AssignmentCardProps): Re
 	const lessonTitles = (work?.lessons ?? []).map(
 		({ lesson }) => app.state.lessons.find((listed) => listed.id === lesson)?.title ?? lesson,
 	);
-	const open = (): void => {
+	const offer = offered && labels.openAs(displayName({ learner: offered }));
+	const chooseLearner = (): void => {
 		if (offered !== undefined) app.learners.choose(offered.id);
+	};
+	const open = (): void => {
+		chooseLearner();
 		void app.lessons.reopenAssignment(id);
 	};
 	const Icon = icons[state];
@@ -82,10 +86,10 @@ export function AssignmentCard({ assignment, learner }: AssignmentCardProps): Re
 				{summary?.deadline !== undefined && <p className="soft">{describeDeadline(summary.deadline)}</p>}
 			</div>
 			{summary === undefined ? (
-				<OpenFileButton />
+				<OpenFileButton label={`${offer ?? labels.openFile}…`} onClick={chooseLearner} />
 			) : (
 				<button type="button" className="button" aria-describedby={`assignment-${id}`} onClick={open}>
-					{offered === undefined ? labels.actions[state] : labels.openAs(displayName({ learner: offered }))}
+					{offer ?? labels.actions[state]}
 					<ArrowRight aria-hidden="true" />
 				</button>
 			)}
