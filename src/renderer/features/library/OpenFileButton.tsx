@@ -6,7 +6,17 @@ import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 
-export function OpenFileButton({ className = "button" }: { readonly className?: string }): ReactElement {
+interface OpenFileButtonProps {
+	readonly className?: string;
+	readonly label?: string;
+	onClick?(): void;
+}
+
+export function OpenFileButton({
+	className = "button",
+	label = strings.start.openFile,
+	onClick,
+}: OpenFileButtonProps): ReactElement {
 	const app = useApp();
 	const hasOpenDialog = useStore(app.store, (state) => state.hasOpenDialog);
 	const picker = useRef<HTMLInputElement>(null);
@@ -15,9 +25,13 @@ export function OpenFileButton({ className = "button" }: { readonly className?: 
 			<button
 				type="button"
 				className={className}
-				onClick={() => (hasOpenDialog ? void openFileDialog(app) : picker.current?.click())}
+				onClick={() => {
+					onClick?.();
+					if (hasOpenDialog) void openFileDialog(app);
+					else picker.current?.click();
+				}}
 			>
-				<FolderOpen aria-hidden="true" /> {strings.start.openFile}
+				<FolderOpen aria-hidden="true" /> {label}
 			</button>
 			<input
 				ref={picker}
