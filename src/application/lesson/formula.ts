@@ -27,8 +27,12 @@ interface TemmlNode {
 }
 
 const sizeMax = { em: 20, pt: 200 };
-/** With a macro, a short formula can expand to millions of elements. */
-const definitionPattern = /\\(?:[egx]?def|(?:future)?let|(?:new|renew|provide)command)(?![a-zA-Z])/;
+/** Macros and counts of columns can expand a short formula to millions of elements. */
+const refusals: readonly (readonly [pattern: RegExp, problem: string])[] = [
+	[/\\(?:[egx]?def|(?:future)?let|(?:new|renew|provide)command)(?![a-zA-Z])/, "a formula cannot define commands"],
+	[/\\begin(?!\s*\{[a-zA-Z]+\*?\})|\{align(?:ed)?at/, "use an environment such as \\begin{aligned}"],
+	[/(?<!\\)%/, "% would hide the rest of the line; write \\%"],
+];
 
 /** The rules of Temml's stylesheet that affect a formula's meaning or alignment. */
 const classStyles = new Map([
@@ -59,7 +63,8 @@ function convert(node: TemmlNode): MathElement["children"] {
 }
 
 export function toMathMl({ tex, isBlock }: Formula): MathElement | { readonly problem: string } {
-	if (definitionPattern.test(tex)) return { problem: "a formula cannot define commands" };
+	const [, problem] = refusals.find(([pattern]) => pattern.test(tex)) ?? [];
+	if (problem !== undefined) return { problem };
 	try {
 		const tree = temml.__renderToMathMLTree(tex, {
 			displayMode: isBlock,

@@ -29,6 +29,8 @@ test.each([
 	["$`\\def\\a{x}\\a`$", /cannot define/],
 	["$`\\cancel{x}`$", /not supported/],
 	["$`2 {errors of visit}`$", /not filled in/],
+	["$`99% + x`$", /rest of the line/],
+	["$`\\begin{alignedat}{99999999}a\\end{alignedat}`$", /environment/],
 	["So $a^2$.", /^10:4 the dollar/],
 	["[x](notes.pdf)", /only the text/],
 	["[x](javascript:void)", /only the text/],
@@ -51,6 +53,10 @@ test.each([
 	"[6 s](#6s), [a paper](https://example.org), $`\\boxed{\\overline{x}}`$",
 ])("%j gets no warning", (body) => {
 	expect(warningsOf(body)).toEqual([]);
+});
+
+test("a text that overflows the lexer's stack does not stop the parser", () => {
+	expect(parse(`A ${"*".repeat(4_000)}x${"*".repeat(4_000)}`).lesson.steps).toHaveLength(2);
 });
 
 test("only the braces of values are filled in", () => {

@@ -69,8 +69,21 @@ function findTokenProblem(token: TextToken, pictures: LoadedPictures): string | 
 	}
 }
 
+/** The lexer is recursive, so thousands of asterisks overflow the stack. */
+function checkTokens(
+	markdown: string,
+	check: (token: TextToken) => readonly MarkdownProblem[],
+): readonly MarkdownProblem[] {
+	try {
+		return allTokensOf(markdown).flatMap(check);
+	} catch (error) {
+		if (!(error instanceof RangeError)) throw error;
+		return [{ raw: markdown, message: "this text is nested too deeply to be shown" }];
+	}
+}
+
 export function checkMarkdown(markdown: string, pictures: LoadedPictures): readonly MarkdownProblem[] {
-	return allTokensOf(markdown).flatMap((token) => {
+	return checkTokens(markdown, (token) => {
 		if (token.type === "text" && token.tokens === undefined)
 			return textRules.flatMap(
 				([pattern, message]) => pattern.exec(token.text)?.map((raw) => ({ raw, message })) ?? [],
@@ -82,7 +95,8 @@ export function checkMarkdown(markdown: string, pictures: LoadedPictures): reado
 
 /** For a text that is displayed as typed, such as a title. */
 export function checkPlainText(text: string): readonly MarkdownProblem[] {
-	return allTokensOf(text)
-		.filter(({ type, raw }) => type === "image" || type === "formula" || (type === "link" && raw.startsWith("[")))
-		.map(({ raw }) => ({ raw, message: "a title, summary or button cannot show a picture, formula or link" }));
+	const message = "a title, summary or button cannot show a picture, formula or link";
+	return checkTokens(text, ({ type, raw }) =>
+		type === "image" || type === "formula" || (type === "link" && raw.startsWith("[")) ? [{ raw, message }] : [],
+	);
 }
