@@ -5,7 +5,7 @@ import { expressionsInLesson } from "./expressions.ts";
 import { toMathMl } from "./formula.ts";
 import { fillPlaceholders } from "./lesson-text.ts";
 import { allTokensOf } from "./markdown-tokens.ts";
-import { substituteNumbers } from "./numbers.ts";
+import { readNumberRows, substituteNumbers } from "./numbers.ts";
 import { parseLesson } from "./parse-lesson.ts";
 import { findPictureNames, type PictureFiles, pictureLimits, pictureProblem, picturesSchema } from "./pictures.ts";
 
@@ -71,6 +71,11 @@ test("only the braces of values are filled in", () => {
 test("a student's number stays one term in a formula, and can select a picture", () => {
 	expect(substituteNumbers("{n} `\n\n$`2^{n}`$", { n: 12 })).toBe("12 `\n\n$`2^{12}`$");
 	expect(findPictureNames("---\nnumbers: [{n: 1}, {n: 2}]\n---\n![x](r{n}.png)")).toEqual(["r1.png", "r2.png"]);
+});
+
+test.each(["\r\n", "\r", " \n"])("numbers reach a formula in a file whose lines end in %j", (end) => {
+	const text = "---\nnumbers: [{n: 12}]\n---\n```math\n2^{n}\n```\n{n}".replaceAll("\n", end);
+	expect(substituteNumbers(text, readNumberRows(text)[0])).toMatch(/2\^\{12\}\s+```\s+12$/);
 });
 
 test("pictures are limited in type, bytes and pixels", () => {
