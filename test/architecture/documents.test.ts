@@ -17,7 +17,8 @@ const headingAnchors = (text: string): readonly string[] =>
 	);
 
 test.each([...documents.keys()])("links in %s point to existing files and headings", (path) => {
-	const links = [...(documents.get(path) ?? "").matchAll(/\]\((?!https?:)([^)#\s]*)(?:#([^)\s]+))?\)/g)];
+	const withoutExamples = (documents.get(path) ?? "").replace(/^ {4}!\[.*/gm, "");
+	const links = [...withoutExamples.matchAll(/\]\((?!https?:)([^)#\s]*)(?:#([^)\s]+))?\)/g)];
 	const isLesson = path.startsWith("resources/lessons/");
 	const brokenLinks = links.filter(([, file = "", anchor]) => {
 		// In a lesson, an anchor such as #6s links to a simulation time.

@@ -56,7 +56,8 @@ describe("the packaged application", () => {
 		const bundles = readdirSync(join(outDirectory, "main"), { recursive: true, encoding: "utf8" }).filter((name) =>
 			/\.c?js$/.test(name),
 		);
-		const importPattern = /(?:\bfrom ?|\bimport ?|\bimport\(|\brequire\()"([@a-z][\w./@-]*)"/g;
+		// A line of a comment in Temml begins with `from "`.
+		const importPattern = /(?:(?<!\* )\bfrom ?|\bimport ?|\bimport\(|\brequire\()"([@a-z][\w./@-]*)"/g;
 		const importedPackages = new Set(
 			bundles.flatMap((name) =>
 				[...readFileSync(join(outDirectory, "main", name), "utf8").matchAll(importPattern)].map(
