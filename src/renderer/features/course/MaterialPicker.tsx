@@ -1,10 +1,12 @@
 /** The lessons, labs and assignments that a teacher can put into a course, with the teacher's own first. */
+
 import { type ReactElement, useState } from "react";
 import { type CourseItem, hasItem } from "../../../application/course/course.ts";
 import { useApp } from "../../parts/context.ts";
 import { PickButton } from "../../parts/PickButton.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
+import { formatDate } from "../library/SessionRow.tsx";
 import { lessonPath } from "../library/state/lesson-path.ts";
 import type { PlanProps } from "./PlanPanel.tsx";
 
@@ -32,7 +34,7 @@ export function MaterialPicker({ planner, plan }: PlanProps): ReactElement {
 	const labs = useStore(app.store, (state) => state.labs);
 	const assignments = useStore(planner.store, (state) => state.assignments).map(({ item, addedMs }) => ({
 		item,
-		remark: new Date(addedMs).toLocaleString("en-GB", { dateStyle: "medium", timeStyle: "short" }),
+		remark: formatDate(addedMs),
 	}));
 	const [search, setSearch] = useState("");
 	const matches = ({ item }: Offer): boolean =>

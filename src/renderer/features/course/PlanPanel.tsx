@@ -102,7 +102,7 @@ function SaveBar({ planner, plan }: PlanProps): ReactElement {
 			<div className="course-line course-buttons">
 				<button
 					type="button"
-					className="button primary"
+					className={canSave ? "button primary" : "button"}
 					aria-disabled={!canSave}
 					onClick={() => canSave && void planner.save(plan.id)}
 				>

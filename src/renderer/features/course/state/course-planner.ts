@@ -18,7 +18,7 @@ type PlannerHost = Pick<AppHost, "client" | "attempt" | "notify"> & { save(ticke
 interface PlannerState extends CallReply<"coursePlans.list"> {
 	/** Null until the plans are loaded. */
 	readonly plan: CoursePlan | null;
-	/** Null while the plan is being checked. */
+	/** Null until the selected material has been checked. */
 	readonly check: CallReply<"coursePlans.check"> | null;
 	readonly isSaving: boolean;
 }
@@ -62,7 +62,7 @@ export class CoursePlanner {
 
 	/** Shows the plan at once, so that the next edit cannot reach the former one. */
 	show(id = newPlanId()): Promise<void> {
-		this.store.set({ plan: this.store.get().plans.find((plan) => plan.id === id) ?? emptyPlan(id) });
+		this.store.set({ plan: this.store.get().plans.find((plan) => plan.id === id) ?? emptyPlan(id), check: null });
 		return this.load();
 	}
 
@@ -71,7 +71,9 @@ export class CoursePlanner {
 		const { plan } = this.store.get();
 		if (plan === null) return;
 		const revision = ++this.#revision;
-		this.store.set({ plan: applyPlanEdit(plan, edit) });
+		const changesMaterial = edit.kind === "add" || edit.kind === "remove";
+		this.store.set({ plan: applyPlanEdit(plan, edit), ...(changesMaterial && { check: null }) });
+		if (changesMaterial) this.#checks.abort();
 		try {
 			const stored = await this.#host.client.call("coursePlans.edit", { course: plan.id, edit });
 			if (revision === this.#revision) this.store.set({ plan: stored });
@@ -79,7 +81,7 @@ export class CoursePlanner {
 			await this.load();
 			throw error;
 		}
-		if (edit.kind === "add" || edit.kind === "remove") this.#check();
+		if (changesMaterial) this.#check();
 	}
 
 	async addAssignments(files: readonly File[]): Promise<void> {
@@ -104,7 +106,7 @@ export class CoursePlanner {
 
 	async delete(course: string): Promise<void> {
 		await this.#host.client.call("coursePlans.delete", { course });
-		this.store.set({ plan: null });
+		this.store.set({ plan: null, check: null });
 		await this.load();
 	}
 
@@ -119,7 +121,6 @@ export class CoursePlanner {
 
 	#check(): void {
 		const { plan } = this.store.get();
-		this.store.set({ check: null });
 		this.#checks.abort();
 		if (plan !== null) this.#checks.request(plan.id);
 	}
