@@ -1,0 +1,89 @@
+/** A course in the window: a teacher makes its file, and a student works through two editions. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { courseJson, readCourse } from "../../../src/application/course/course.ts";
+import { pingLesson } from "../../support/assignment.ts";
+import { CourseAuthor, courseFixture, quizLesson } from "../../support/course.ts";
+import { setUpWindow } from "./window-fixture.ts";
+
+const fixture = setUpWindow({
+	prepare: async ({ library }) => new CourseAuthor(library).write("lessons/one-link", { "lesson.md": pingLesson }),
+});
+
+test("a teacher's selection survives a reload, and is saved once it gives no answers away", async () => {
+	const { driver, folder } = fixture;
+	const { page, saveFile } = fixture.lab;
+	await driver.button(/For teachers/).click();
+	await driver.button("Make an assignment").click();
+	await page.getByLabel("Title").fill("Week 1");
+	await page.getByRole("checkbox", { name: /^One link/ }).check();
+	await page.getByLabel("Different runs").fill("1");
+	await driver.button("Make the assignment").click();
+	await saveFile(() => driver.button("Save the assignment…").click());
+	const keyPath = join(folder, "key.json");
+	writeFileSync(keyPath, readFileSync(await saveFile(() => driver.button("Save the key…").click())));
+	await page.keyboard.press("Escape");
+
+	await driver.button("Make a course").click();
+	await driver.button("New course").click();
+	await page.getByLabel("Title of the course").pressSequentially("Spring");
+	await page.getByRole("group", { name: "Labs" }).getByRole("checkbox").first().check();
+	await page.getByRole("checkbox", { name: /^Week 1/ }).check();
+	await driver.button("Move “Week 1” up").click();
+	await page.getByRole("checkbox", { name: /^One link one-link/ }).check();
+	await page.getByText("Practice lessons contain their answers").waitFor();
+	expect(await driver.axe()).toEqual([]);
+	await page.reload();
+	await driver.button("Remove “One link”").click();
+	await page.getByLabel("Add assignment file…").setInputFiles(keyPath);
+	await page.getByText("key.json is the key of an assignment").first().waitFor();
+	const saved = readFileSync(await saveFile(() => driver.button("Save course file").click()), "utf8");
+	expect(readCourse(saved, "saved")).toMatchObject({ title: "Spring", items: [{ title: "Week 1" }, { kind: "lab" }] });
+});
+
+test("a student follows the teacher's order, and keeps all work through a new edition", async () => {
+	const { driver, folder } = fixture;
+	const { page, chooseFile } = fixture.lab;
+	const course = page.getByRole("region", { name: "Networks" });
+	const next = page.locator(".lesson-foot .go");
+	const openFirstEdition = () => chooseFile(courseFixture, () => driver.button(/Open a file/).click());
+	await openFirstEdition();
+	await course.getByRole("listitem").nth(2).getByRole("button").click();
+	await page.getByLabel("Your name").fill("Ada Lovelace");
+	await driver.button("Begin").click();
+	await page.getByRole("button", { name: /^One link/ }).waitFor();
+	await page.locator(".home").click();
+	await course.getByRole("heading", { name: "One link" }).waitFor();
+	expect(await driver.axe()).toEqual([]);
+	await driver.button("Open lesson “Quiz”").click();
+	await page.getByText("three", { exact: true }).click();
+	await next.click();
+	await driver.button("Go to the next step").click();
+	await page.getByText("That was all.").waitFor();
+
+	const author = new CourseAuthor(join(folder, "teacher"));
+	const first = readCourse(readFileSync(courseFixture, "utf8"), "first");
+	author.plans.reopen(first);
+	author.addLesson("quiz", quizLesson.replace("That was all.", "Goodbye."));
+	for (const { id } of first.assignments) author.drop("assignment", id);
+	await driver.drop({ name: "b.json", bytes: new TextEncoder().encode(courseJson(author.publish())) }, "main");
+	await course.getByText("Edition 2").waitFor();
+	await page.getByRole("region", { name: "Assignments" }).getByRole("heading", { name: "One link" }).waitFor();
+	await openFirstEdition();
+	await driver.button("Use this file anyway").waitFor();
+	await course.getByRole("button", { name: "Continue" }).click();
+	await page.getByText("Goodbye.").waitFor();
+	await next.click();
+	await page.locator(".summary-foot .primary").click();
+	await page.getByRole("heading", { name: /^2\. / }).waitFor();
+
+	await page.locator(".home").click();
+	await course.getByRole("button", { name: /free/i }).click();
+	await driver.button("Play the scenario").waitFor();
+	await driver.home();
+	await driver.button("Start page").click();
+	await driver.button("Remove course").click();
+	await page.getByRole("dialog").getByRole("button", { name: "Remove course" }).click();
+	await course.waitFor({ state: "detached" });
+});
