@@ -55,7 +55,7 @@ function lessonsOf(course: Course, requestedLanguage: string): readonly Lesson[]
 	});
 }
 
-export const courseLessons = (library: string, language: string): readonly Lesson[] =>
+const courseLessons = (library: string, language: string): readonly Lesson[] =>
 	installedCourses(library).values.flatMap((course) => lessonsOf(course, language));
 
 export function findCourseLesson(
