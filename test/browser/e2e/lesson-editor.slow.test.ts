@@ -1,5 +1,5 @@
 /** The wiring of the lesson editor. */
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { setUpWindow } from "./window-fixture.ts";
@@ -62,4 +62,14 @@ test("a teacher opens a lesson, adds its picture, records a solution and saves i
 	expect(readFileSync(join(folder, "lesson.md"), "utf8")).toMatch(/solution="2s crash web-2"[\s\S]*of mine/);
 	expect(readFileSync(join(folder, "ring.svg"), "utf8")).toBe(picture);
 	expect(readdirSync(join(fixture.library, ".drafts"))).toEqual([]);
+
+	writeFileSync(join(folder, "lesson.md"), lesson.replace("My ring", "Their ring"));
+	await driver.chooseMenuItem("Insert", "Formula");
+	await preview.locator("math").waitFor();
+	await driver.button("Save").click();
+	await driver.button("Open their version").click();
+	await page.getByRole("heading", { name: "Their ring" }).waitFor();
+	await page.goBack();
+	await driver.button(/^My ring/).click();
+	await preview.locator("math").waitFor();
 });

@@ -5,6 +5,7 @@ import {
 	isSiblingName,
 	type LessonDocument,
 	type LessonOrigin,
+	lessonFileName,
 	titleOf,
 } from "../../../../application/lesson-editor/lesson-document.ts";
 import type { AppHost } from "../../../shell/app-host.ts";
@@ -49,7 +50,9 @@ export class LessonEditors {
 
 	/** Opens the lesson among the files, or adds them to the open one. @returns false if they are not for this editor */
 	async takeFiles(files: readonly File[]): Promise<boolean> {
-		const lesson = files.find(({ name }) => /\.md$/i.test(name));
+		// A lab is often dropped together with its guide.
+		const texts = files.filter(({ name }) => /^(?!guide\.|readme\.).*\.md$/i.test(name));
+		const lesson = texts.find(({ name }) => name === lessonFileName) ?? texts[0];
 		if (lesson !== undefined) {
 			const text = await this.#host.attempt(readFileText(lesson, documentLimits.textChars));
 			if (text === undefined || !(await this.openDocument({ text, files: [], base: null }))) return true;
