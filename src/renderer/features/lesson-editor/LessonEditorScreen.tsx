@@ -24,9 +24,6 @@ export function LessonEditorScreen(): ReactElement {
 function Editor({ editor }: { readonly editor: LessonEditor }): ReactElement {
 	const app = useApp();
 	const title = useStore(editor.store, ({ text }) => titleOf(text));
-	const status = useStore(editor.store, ({ base, hasUnsavedChanges }) =>
-		hasUnsavedChanges ? "unsaved" : base === null ? "fresh" : "saved",
-	);
 	useEffect(() => {
 		const onKey = (event: KeyboardEvent): void => {
 			if (!(event.ctrlKey || event.metaKey) || event.altKey || event.key.toLowerCase() !== "s") return;
@@ -39,9 +36,14 @@ function Editor({ editor }: { readonly editor: LessonEditor }): ReactElement {
 	return (
 		<div className="screen editor">
 			<TopBar back={{ label: strings.teacher.lessons, onClick: () => app.goHome("write") }} title={title}>
-				<span className="soft lesson-editor-status">{strings.editor.status[status]}</span>
-				<button type="button" className="button quiet" onClick={() => editor.textOf(editor.state.shownFile).undo()}>
-					<Undo2 aria-hidden="true" /> {strings.editor.undo}
+				<button
+					type="button"
+					className="button quiet icon"
+					aria-label={strings.editor.undo}
+					title={strings.editor.undo}
+					onClick={() => editor.textOf(editor.state.shownFile).undo()}
+				>
+					<Undo2 aria-hidden="true" />
 				</button>
 				<button type="button" className="button" onClick={() => editor.test()}>
 					<ListChecks aria-hidden="true" /> {labels.test}

@@ -105,7 +105,8 @@ function InsertMenu({ editor }: PaneProps): ReactElement {
 }
 
 function Problems({ editor }: PaneProps): ReactElement {
-	const { problems, findings, test } = useStore(editor.store, (state) => state);
+	const { problems, findings, test, base, hasUnsavedChanges } = useStore(editor.store, (state) => state);
+	const status = hasUnsavedChanges ? "unsaved" : base === null ? "fresh" : "saved";
 	const distinct = new Map(
 		[...problems, ...findings].map((problem) => [`${problem.line} ${problem.message}`, problem]),
 	);
@@ -116,6 +117,7 @@ function Problems({ editor }: PaneProps): ReactElement {
 	return (
 		<div className="lesson-problems">
 			<p role="status">
+				<strong>{strings.editor.status[status]}.</strong>{" "}
 				{distinct.size === 0 || test === "running" ? labels.testStates[test] : labels.problems(distinct.size)}
 			</p>
 			{[...distinct].map(([key, { severity, line, message }]) => (

@@ -10,7 +10,7 @@ export const lessonEditorStrings = {
 	useLab: "Use this lab",
 	own: "One of your lessons",
 	edit: "Edit lesson",
-	file: "File",
+	file: "File to edit",
 	source: "Text of the lesson",
 	addFiles: "Add files…",
 	removeFile: (name: string) => `Remove ${name}`,

@@ -52,7 +52,7 @@ export function insertInline(editor: LessonEditor, text: string): void {
 	const { doc, selection } = markdown.state;
 	const at = Math.max(selection.main.head, markdown.text.indexOf("\n## ") + 1);
 	const line = doc.lineAt(at);
-	if (/^(#|::|$)/.test(line.text)) {
+	if (/^(#|::|$)/.test(line.text) || (at === line.from && /^[!$[]/.test(line.text))) {
 		// Nothing may follow the button that ends a step.
 		const button = markdown.text.slice(0, line.to).search(/(?<=\n)::(?:run|continue|compare)\b.*\s*$/);
 		insertParagraphs(editor, { at: button < 0 ? line.to : button, text });
