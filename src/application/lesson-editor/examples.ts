@@ -42,7 +42,7 @@ const container = (opening: string, ...paragraphs: readonly string[]): string =>
 	`:::${opening}\n${paragraphs.join("\n\n")}\n:::`;
 
 function tryExample({ plan, id, isTrueAtPause }: ExampleContext, runAttributes: string): string {
-	const condition = isTrueAtPause(plan, "delivered >= 1") ? "delivered >= 1" : "errors == 0";
+	const condition = isTrueAtPause(plan, "delivered >= 1") ? "delivered >= 1" : "programErrors == 0";
 	for (const [name, value] of Object.entries(plan.parameters)) {
 		const [, solution, unit] = /^(\d+(?:\.\d{1,6})?)(us|ms|s|min|h|d|%)?$/.exec(String(value)) ?? [];
 		if (solution === undefined) continue;
