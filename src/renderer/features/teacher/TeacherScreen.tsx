@@ -14,22 +14,25 @@ export function TeacherScreen(): ReactElement {
 	const app = useApp();
 	return (
 		<div className="screen">
-			<TopBar back={{ label: strings.startPage.toStart, onClick: () => app.goHome() }} title={strings.teacher.title}>
-				<button type="button" className="button" onClick={() => app.goHome("write")}>
-					<Pencil aria-hidden="true" /> {strings.lessonEditor.title}
-				</button>
-				<button type="button" className="button" onClick={() => app.openDialog({ kind: "makeAssignment" })}>
-					<FilePlus2 aria-hidden="true" /> {strings.making.title}
-				</button>
-				<button type="button" className="button" onClick={() => app.goHome("course")}>
-					<BookOpen aria-hidden="true" /> {strings.coursePlan.title}
-				</button>
-				<button type="button" className="button" onClick={() => app.goHome("marking")}>
-					<ClipboardCheck aria-hidden="true" /> {strings.marking.title}
-				</button>
-			</TopBar>
+			<TopBar back={{ label: strings.startPage.toStart, onClick: () => app.goHome() }} title={strings.teacher.title} />
 			<main className="teacher-page" tabIndex={-1}>
-				<NoticeRows />
+				<div>
+					<NoticeRows />
+					<div className="teacher-bar">
+						<button type="button" className="button" onClick={() => app.goHome("write")}>
+							<Pencil aria-hidden="true" /> {strings.lessonEditor.title}
+						</button>
+						<button type="button" className="button" onClick={() => app.openDialog({ kind: "makeAssignment" })}>
+							<FilePlus2 aria-hidden="true" /> {strings.making.title}
+						</button>
+						<button type="button" className="button" onClick={() => app.goHome("course")}>
+							<BookOpen aria-hidden="true" /> {strings.coursePlan.title}
+						</button>
+						<button type="button" className="button" onClick={() => app.goHome("marking")}>
+							<ClipboardCheck aria-hidden="true" /> {strings.marking.title}
+						</button>
+					</div>
+				</div>
 				<LessonPages />
 			</main>
 		</div>
