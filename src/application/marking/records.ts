@@ -67,7 +67,12 @@ export const receivedFile = z.strictObject({
 	isReplaced: z.boolean().optional(),
 	content: z.discriminatedUnion("kind", [
 		z.strictObject({ kind: z.literal("handIn"), hash: text(64) }),
-		z.strictObject({ kind: z.enum(["skipped", "unreadable"]), reason: text(2_000), otherWork: otherWork.optional() }),
+		z.strictObject({
+			kind: z.enum(["skipped", "unreadable"]),
+			reason: text(2_000),
+			/** Null for a skipped file that cannot have any. Absent in the scans of earlier releases. */
+			otherWork: otherWork.nullable().optional(),
+		}),
 	]),
 });
 export type ReceivedFile = Infer<typeof receivedFile>;

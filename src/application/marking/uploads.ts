@@ -115,7 +115,7 @@ export function groupIntoUploads({ files, results }: Pick<MarkingRecords, "files
 			order: laterOrder(existing?.order ?? order, order),
 			isLateInCanvas: canvas?.isLate === true && existing?.isLateInCanvas !== false,
 			result,
-			otherWork: content.kind === "handIn" ? undefined : content.otherWork,
+			otherWork: content.kind === "handIn" ? undefined : (content.otherWork ?? undefined),
 			problem,
 		});
 	}

@@ -166,8 +166,9 @@ export class MarkingFolder {
 		};
 	}
 
-	/** Whether the last scan covered every uploaded file. */
+	/** Whether the last scan covered every uploaded file, and looked for students' work in those that it skipped. */
 	#isScanned({ files }: MarkingRecords): boolean {
+		if (files.some(({ content }) => content.kind === "skipped" && content.otherWork === undefined)) return false;
 		const scanned = new Set(files.map(({ source }) => source.stored));
 		return readdirSync(this.#handInsFolder, { recursive: true, withFileTypes: true })
 			.filter((entry) => entry.isFile())

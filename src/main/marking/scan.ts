@@ -117,6 +117,7 @@ class Scanner implements Scan {
 					this.#add(location, {
 						kind: "skipped",
 						reason: "Hidden folders, linked folders and special files are not opened.",
+						otherWork: null,
 					});
 			});
 		}
@@ -191,7 +192,10 @@ class Scanner implements Scan {
 	async #tryRead(location: FileLocation, read: () => Promise<void>): Promise<void> {
 		if (this.#options.signal?.aborted === true) return;
 		if (isSystemFile(location.file))
-			return this.#add({ ...location, uploader: null }, { kind: "skipped", reason: "This is a system file." });
+			return this.#add(
+				{ ...location, uploader: null },
+				{ kind: "skipped", reason: "This is a system file.", otherWork: null },
+			);
 		try {
 			await read();
 		} catch (error) {

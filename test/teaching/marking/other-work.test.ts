@@ -1,8 +1,9 @@
 import { readFileSync } from "node:fs";
 import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";
+import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
 import { ProgressDatabase } from "../../../src/main/progress/progress-database.ts";
-import { buildHandIn, Course, key, moodlePath } from "./course.ts";
+import { buildHandIn, Course, key, moodlePath, pool } from "./course.ts";
 
 const assignment = key.assignment.id;
 const student = { name: "Student Two", number: "0041002" };
@@ -106,4 +107,15 @@ test("anonymous marking reports a progress file without its name, and the feedba
 	expect(printed).toContain(withWork);
 	expect(printed + course.read("marks.csv") + course.pages().join()).not.toContain("Student Two");
 	expect(course.pages().join()).toContain("You sent your progress file");
+});
+
+test("the window scans a class again if an earlier release skipped one of its files", async () => {
+	const course = new Course({ "hand-ins/a.json": progress(), "hand-ins/.DS_Store": "x" });
+	const folder = new MarkingFolder(course.file("in"));
+	folder.open(key);
+	await folder.mark({ pool, onProgress: () => {}, onBug: () => expect.unreachable() });
+	const { isComplete, records } = folder.view();
+	const earlierScan = JSON.stringify(records.files, (field, value) => (field === "otherWork" ? undefined : value));
+	course.write("in/marks/files.json", earlierScan);
+	expect([isComplete, folder.view().isComplete]).toEqual([true, false]);
 });
