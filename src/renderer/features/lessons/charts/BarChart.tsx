@@ -14,7 +14,7 @@ import { useDrawingSize } from "../../../views/drawing/use-drawing-size.ts";
 import type { RunController } from "../../explore/state/run-controller.ts";
 import { useLessonState } from "../context.ts";
 import { useSharedAxisMax } from "./ChartScale.tsx";
-import { axisMax, type ChartSpan, countAxisMax, drawnSeries, stack } from "./chart-bars.ts";
+import { axisMax, countAxisMax, drawnSeries, stack } from "./chart-bars.ts";
 import { EmptyChart } from "./EmptyChart.tsx";
 import { type ChartData, useChartData } from "./use-chart-data.ts";
 
@@ -24,14 +24,23 @@ type Unit = ChartData["reply"]["series"][number]["unit"];
 
 /** Width of a tick label such as `120 days`, with padding. */
 const tickLabelWidth = 105;
-/** Gap between a fault's line and its label. Near the end of the chart the label is on the left. */
+/** Gap between a fault's line and its label. */
 const markGap = 8;
 const markFont = `700 17px ${sansFont}`;
-const isNearEnd = (atUs: number, { toUs }: ChartSpan): boolean => atUs > toUs * 0.7;
 const margin = { left: 70, right: 14, bottom: 30 };
 /** Height of a label row above the bars. */
 const lineHeight = 24;
 const classZoom = 1.3;
+
+/** A fault's label is on the left near the end of the chart, and if only that side has room for it. */
+function isLabelLeft(
+	text: string,
+	{ timeRatio, plotWidth }: { readonly timeRatio: number; readonly plotWidth: number },
+): boolean {
+	const roomRight = (1 - timeRatio) * plotWidth + margin.right;
+	const roomLeft = timeRatio * plotWidth + margin.left;
+	return timeRatio > 0.7 || (measureTextWidth(text, markFont) + markGap > roomRight && roomLeft > roomRight);
+}
 
 function formatValue(value: number, unit: Unit): string {
 	if (unit === "ratio") return `${Math.round(value * 100)}%`;
@@ -119,7 +128,9 @@ function Bars({ run, data: { span, reply }, width, height, unitName, series }: B
 		const widthToUs = (labelWidth: number): number => (labelWidth / plotWidth) * span.toUs;
 		return labelMarks(marks, run.plan, (text, { fromUs }) => {
 			const widthUs = widthToUs(measureTextWidth(text, markFont) + 2 * markGap);
-			return isNearEnd(fromUs, span) ? { fromUs: fromUs - widthUs, toUs: fromUs } : { fromUs, toUs: fromUs + widthUs };
+			return isLabelLeft(text, { timeRatio: fromUs / span.toUs, plotWidth })
+				? { fromUs: fromUs - widthUs, toUs: fromUs }
+				: { fromUs, toUs: fromUs + widthUs };
 		});
 	}, [marks, run, span, plotWidth]);
 	// The unit label shares a row with the fault labels if it fits, and otherwise goes above them.
@@ -200,7 +211,7 @@ function Bars({ run, data: { span, reply }, width, height, unitName, series }: B
 				const { atUs } = first;
 				const isHealed = markers.every((marker) => marker.isHealed);
 				const top = marksTop + row * lineHeight;
-				const gap = isNearEnd(atUs, span) ? -markGap : markGap;
+				const gap = isLabelLeft(text, { timeRatio: atUs / span.toUs, plotWidth }) ? -markGap : markGap;
 				return (
 					<g key={atUs}>
 						{markers

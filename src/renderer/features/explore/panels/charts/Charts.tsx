@@ -60,13 +60,13 @@ function ChartRow({ row, names, markUs }: ChartRowProps): ReactElement {
 				{row[0]?.title}
 				<CurveLegend curves={row[0]?.curves ?? []} />
 			</h3>
-			{row[0]?.note !== undefined && row.some(hasValues) && <p className="chart-note">{row[0].note}</p>}
 			<div className="chart-runs">
 				{row.map((chart, side) => (
 					// biome-ignore lint/suspicious/noArrayIndexKey: the position identifies the run
 					<Chart key={side} chart={chart} name={names[side]} markUs={markUs} />
 				))}
 			</div>
+			{row[0]?.note !== undefined && row.some(hasValues) && <p className="chart-note">{row[0].note}</p>}
 		</article>
 	);
 }
