@@ -25,6 +25,8 @@ export function pageStepOf(event: KeyboardEvent, steppedSelector: string): 1 | -
 	if (direction === undefined || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return null;
 	if (document.querySelector("[role=menu], [role=dialog]") !== null) return null;
 	const path = event.composedPath().filter((target) => target instanceof Element);
+	// A code editor leaves the keys unhandled at the ends of its text.
+	if (path[0]?.matches("[contenteditable]")) return null;
 	// Tabs take these keys only as synonyms of Home and End.
 	if (path.some(isInHelp) || (event.defaultPrevented && path[0]?.getAttribute("role") !== "tab")) return null;
 	return path.some((element) => !element.matches(steppedSelector) && canScroll(element, direction)) ? null : direction;
