@@ -33,6 +33,7 @@ export function TopBar({ back, title, children }: TopBarProps): ReactElement {
 			<NoteLine />
 			{children}
 			<HeaderButtons />
+			<p className="wider-screen">{strings.narrow.widerScreen}</p>
 		</header>
 	);
 }

@@ -20,6 +20,10 @@ export const windowStrings = {
 		aboutButton: "About Quorate",
 		home: "All labs and sessions",
 	},
+	narrow: {
+		fold: "Enlarge the drawing",
+		widerScreen: "This page needs a wider screen. Swipe sideways to see all of it.",
+	},
 	textSize: {
 		button: "Text size",
 		names: { compact: "Compact", normal: "Normal", large: "Large" },

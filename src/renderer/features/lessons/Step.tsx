@@ -4,6 +4,7 @@ import { lazy, type ReactElement, Suspense, useContext, useEffect, useRef } from
 import { isDesign, labTextOf, type ProgramBlock, programBlocksOf } from "../../../application/lesson/exercise.ts";
 import { type BlockProgress, isRunBlock } from "../../../application/lesson/progress.ts";
 import { requiredStepCount } from "../../../application/lesson/step-count.ts";
+import { FoldButton } from "../../parts/FoldButton.tsx";
 import { isFocusLost } from "../../parts/focus.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { strings } from "../../strings.ts";
@@ -167,6 +168,7 @@ function StepIndicator(): ReactElement {
 					/>
 				))}
 			</ol>
+			<FoldButton key={`${step.index} ${openBlockIndex(step)}`} />
 		</div>
 	);
 }

@@ -12,7 +12,8 @@ const textSelector = ".scroll:has(.lesson-blocks), .summary-body";
 function onKey(lesson: LessonController, event: KeyboardEvent): void {
 	const direction = pageStepOf(event, textSelector);
 	const text = document.querySelector(textSelector);
-	if (direction === null || text === null) return;
+	// A folded panel hides the text.
+	if (direction === null || text === null || text.clientHeight === 0) return;
 	event.preventDefault();
 	const { state } = lesson;
 	// Above a walkthrough's sentence are the earlier ones, to which a step back leads anyway.

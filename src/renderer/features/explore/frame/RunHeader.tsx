@@ -40,7 +40,7 @@ export function RunHeader(): ReactElement {
 				<Undo2 aria-hidden="true" /> {strings.run.undo}
 			</button>
 			<RedoButton />
-			<button type="button" className="button quiet" onClick={() => app.openDialog({ kind: "export" })}>
+			<button type="button" className="button quiet export-button" onClick={() => app.openDialog({ kind: "export" })}>
 				<Download aria-hidden="true" /> {strings.export.button}
 			</button>
 			<Menu

@@ -2,6 +2,7 @@
 import * as Tabs from "@radix-ui/react-tabs";
 import { type ComponentType, lazy, type ReactElement, Suspense, useMemo } from "react";
 import { useRun, useRunState } from "../../../parts/context.ts";
+import { FoldButton } from "../../../parts/FoldButton.tsx";
 import { Menu, MenuItem, MenuLine } from "../../../parts/Menu.tsx";
 import { strings } from "../../../strings.ts";
 import { viewsForPlan } from "../../../views/registry.ts";
@@ -81,6 +82,7 @@ export function SidePanel(): ReactElement {
 					<MenuLine />
 					<MenuItem label={strings.explore.widenPanel} isOn={isWide} onSelect={() => panels.setSideWide(!isWide)} />
 				</Menu>
+				<FoldButton key={side} />
 			</div>
 			{Panel !== null && (
 				<Tabs.Content key={side} value={side} className="panel" tabIndex={-1}>

@@ -1,0 +1,78 @@
+/** Phones and tablets: the drawing is above one panel, nothing is clipped, and taps are enough. */
+import { expect, test } from "vitest";
+import { required } from "../../../src/shared/errors.ts";
+import { findClipped } from "../../support/clipping.ts";
+import { WindowDriver } from "../e2e/window-driver.ts";
+import { setUpWindow } from "../e2e/window-fixture.ts";
+
+const fixture = setUpWindow();
+const phone = { width: 390, height: 844 };
+const sizes = [{ width: 844, height: 390 }, { width: 768, height: 1024 }, phone];
+
+/** Shows the start page on a touch screen. The fixture closes it. */
+async function openOnPhone(): Promise<WindowDriver> {
+	const { page } = fixture.driver;
+	const storageState = await page.context().storageState();
+	const context = await fixture.browser.newContext({ viewport: phone, storageState, hasTouch: true });
+	const driver = new WindowDriver(await context.newPage());
+	await driver.page.goto(page.url());
+	return driver;
+}
+
+async function expectUnclipped(driver: WindowDriver): Promise<void> {
+	for (const size of sizes) {
+		await driver.page.setViewportSize(size);
+		await driver.waitForFrames(3);
+		expect.soft(await findClipped(driver.page), `${size.width} pixels`).toEqual([]);
+	}
+}
+
+async function expectStacked(driver: WindowDriver, selectors: { drawing: string; panel: string }): Promise<void> {
+	const boxOf = async (selector: string): Promise<{ y: number; width: number; height: number }> =>
+		required((await driver.page.locator(selector).boundingBox()) ?? undefined, selector);
+	const drawing = await boxOf(selectors.drawing);
+	const panel = await boxOf(selectors.panel);
+	expect([drawing.width, panel.width]).toEqual([phone.width, phone.width]);
+	expect(panel.y).toBeGreaterThan(drawing.y + drawing.height - 1);
+	await driver.button("Enlarge the drawing").tap();
+	expect((await boxOf(selectors.drawing)).height).toBeGreaterThan(drawing.height + panel.height / 2);
+}
+
+test("the start page and a lesson fit", async () => {
+	const driver = await openOnPhone();
+	await driver.page.locator(".stop").first().waitFor();
+	await expectUnclipped(driver);
+	await driver.openLesson("Who has my file?");
+	await driver.button("Save the file").tap();
+	await driver.page.getByRole("radio", { name: /^The file opens/ }).tap();
+	await expectUnclipped(driver);
+	expect(await driver.axe()).toEqual([]);
+	await expectStacked(driver, { drawing: ".lesson-stage", panel: ".lesson-step" });
+});
+
+test("a run, its menu and a dialog fit, and a tap on a node offers its faults", async () => {
+	await fixture.openRun({ lab: "front-door", time: "300ms" });
+	const driver = await openOnPhone();
+	const { page } = driver;
+	await driver.openSession();
+	await page.locator(".overview").waitFor();
+	await expectUnclipped(driver);
+	await expectStacked(driver, { drawing: ".stage", panel: ".side" });
+	await driver.button("Enlarge the drawing").tap();
+	const { x, y } = await driver.positionOf("web-1");
+	await page.touchscreen.tap(x, y);
+	await page
+		.locator(".side")
+		.getByRole("button", { name: /^Crash/ })
+		.tap();
+	await page
+		.locator(".side")
+		.getByRole("button", { name: /^Restart/ })
+		.waitFor();
+
+	await driver.button("Menu").tap();
+	await expectUnclipped(driver);
+	await page.getByRole("menuitem", { name: "Export…" }).tap();
+	await page.getByRole("dialog").waitFor();
+	await expectUnclipped(driver);
+});
