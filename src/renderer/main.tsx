@@ -31,6 +31,9 @@ import "./features/explore/timeline/timeline.css";
 import "./features/explore/panels/panels.css";
 import "./views/views.css";
 import "./features/explore/export/export.css";
+import "./style/narrow.css";
+import "./features/lessons/narrow-lesson.css";
+import "./features/explore/frame/narrow-run.css";
 
 const container = document.getElementById("root");
 if (container === null) throw new Error("the page has no #root element");
