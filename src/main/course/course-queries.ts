@@ -1,8 +1,9 @@
 /** The work on courses that parses whole files, and therefore runs on a reader thread. */
 import { compareEditions, courseJson } from "../../application/course/course.ts";
+import { readAssignmentFile } from "../run/assignment-file.ts";
 import { installedCourses, readCourseFile, viewCourse } from "../run/course-catalog.ts";
 import { CourseMaterial } from "./make-course.ts";
-import { PlanFolder, readAssignmentFile } from "./plan-folder.ts";
+import { PlanFolder } from "./plan-folder.ts";
 
 interface InLibrary {
 	readonly library: string;
@@ -24,7 +25,7 @@ export const courseQueries = {
 	coursePlans: ({ library }: InLibrary) => new PlanFolder(library).list(),
 	reopenCourse: ({ library, path, name }: OfFile) => new PlanFolder(library).reopen(readCourseFile(path, name)),
 	offerAssignment: ({ library, path, name }: OfFile) => ({
-		item: new PlanFolder(library).offerAssignment(readAssignmentFile(path, name)),
+		item: new PlanFolder(library).offerAssignment(readAssignmentFile({ path, name })),
 	}),
 	checkCourse(plan: OfPlan) {
 		const { findings, previous } = new CourseMaterial(plan);

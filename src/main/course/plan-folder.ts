@@ -1,7 +1,7 @@
 /** Stores a teacher's course plans in the library, with the last edition of each and the assignments on offer. */
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { type Assignment, assignmentLimits, readAssignment } from "../../application/assignment/assignment.ts";
+import type { Assignment } from "../../application/assignment/assignment.ts";
 import type { CallReply } from "../../application/contract/calls.ts";
 import { type Course, type CourseItem, compareEditions, courseJson, hasItem } from "../../application/course/course.ts";
 import {
@@ -15,6 +15,7 @@ import { QuorateError } from "../../shared/errors.ts";
 import { replaceFileSync } from "../files/atomic-file.ts";
 import { removeSync } from "../files/held-file.ts";
 import { readTextFile } from "../files/text-file.ts";
+import { readAssignmentFile } from "../run/assignment-file.ts";
 import { readIdFiles } from "../run/catalog-folders.ts";
 import { readCourseFile } from "../run/course-catalog.ts";
 
@@ -28,10 +29,6 @@ function readPlanFile(path: string): CoursePlan {
 		throw new QuorateError("usage", `${path} is damaged`, { advice: "Delete it, and reopen the course file.", cause });
 	}
 }
-
-/** @throws QuorateError, also for a key */
-export const readAssignmentFile = (path: string, fileName = path): Assignment =>
-	readAssignment(readTextFile(path, { fileName, bytesMax: assignmentLimits.fileBytes }), fileName);
 
 const itemOf = ({ id, title }: Assignment): CourseItem => ({ kind: "assignment", id, title });
 
@@ -49,7 +46,7 @@ export class PlanFolder {
 	list(): CallReply<"coursePlans.list"> {
 		const plans = readIdFiles(join(this.#folder, "plans"), readPlanFile);
 		const assignments = readIdFiles(join(this.#folder, "assignments"), (path) => ({
-			item: itemOf(readAssignmentFile(path)),
+			item: itemOf(readAssignmentFile({ path })),
 			addedMs: statSync(path).mtimeMs,
 		}));
 		return {
@@ -101,7 +98,7 @@ export class PlanFolder {
 	}
 
 	assignment(id: string): Assignment {
-		return readAssignmentFile(this.#pathOf("assignments", id));
+		return readAssignmentFile({ path: this.#pathOf("assignments", id) });
 	}
 
 	offerAssignment(assignment: Assignment): CourseItem {

@@ -3,7 +3,7 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdtempSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import { type AssignmentKey, assignmentLimits, readAssignment } from "../../../application/assignment/assignment.ts";
+import { type AssignmentKey, assignmentLimits } from "../../../application/assignment/assignment.ts";
 import { formatDeadline, parseDeadline } from "../../../application/assignment/deadline.ts";
 import { type HandInHeader, handInFileName, studentSchema } from "../../../application/assignment/hand-in.ts";
 import { questionsOf } from "../../../application/assignment/questions.ts";
@@ -34,7 +34,7 @@ import { renameDurablySync } from "../../files/durable-folder.ts";
 import { requireFolderName } from "../../files/file-type.ts";
 import { removeSync } from "../../files/held-file.ts";
 import { programVersion } from "../../files/program-folder.ts";
-import { readTextFile } from "../../files/text-file.ts";
+import { readAssignmentFile } from "../../run/assignment-file.ts";
 import { createPlanCache, lessonIds } from "../../run/lesson-catalog.ts";
 import { LessonSimulator } from "../../run/lesson-simulator.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
@@ -213,7 +213,7 @@ export interface WorkFlags {
  */
 export function workCommand(path: string, { name, number, answers, out }: WorkFlags, terminal: Terminal): ExitCode {
 	requireFolderName(out);
-	const assignment = readAssignment(readTextFile(path, { fileName: path, bytesMax: assignmentLimits.fileBytes }), path);
+	const assignment = readAssignmentFile({ path });
 	const student = studentSchema.safeParse({ name: name.trim(), number: number.trim() });
 	if (!student.success) throw new QuorateError("usage", "Expected your name after --name");
 	const { groupSize } = assignment;

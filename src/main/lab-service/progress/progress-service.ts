@@ -7,12 +7,12 @@ import type { LearnerView, progressCalls, UnreadableFile } from "../../../applic
 import { QuorateError } from "../../../shared/errors.ts";
 import { format1Folder } from "../../progress/format-1-folder.ts";
 import { ProgressClient } from "../../progress/progress-client.ts";
+import { readAssignmentFile } from "../../run/assignment-file.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
 import { CodeCopies } from "./code-copies.ts";
 import {
 	AssignmentSummaries,
-	readAssignmentFile,
 	readStoredAssignment,
 	removeStoredAssignment,
 	storeAssignment,

@@ -2,12 +2,7 @@
 
 import { readdir } from "node:fs/promises";
 import { basename, join } from "node:path";
-import {
-	type Assignment,
-	assignmentId,
-	assignmentLimits,
-	readAssignment,
-} from "../../../application/assignment/assignment.ts";
+import { type Assignment, assignmentId } from "../../../application/assignment/assignment.ts";
 import type { AssignmentSummary } from "../../../application/contract/progress-calls.ts";
 import { runLabIds } from "../../../application/lesson/lab-ids.ts";
 import { QuorateError } from "../../../shared/errors.ts";
@@ -15,7 +10,7 @@ import { replaceFileSync } from "../../files/atomic-file.ts";
 import { nullIfMissing } from "../../files/file-errors.ts";
 import { fileStamp } from "../../files/file-stamp.ts";
 import { removeSync } from "../../files/held-file.ts";
-import { readTextFile } from "../../files/text-file.ts";
+import { readAssignmentFile } from "../../run/assignment-file.ts";
 
 const folderName = ".assignments";
 
@@ -29,11 +24,6 @@ export function storeAssignment(library: string, assignment: Assignment): void {
 /** Work on the assignment stays on the start page, but asks for the file. */
 export function removeStoredAssignment(library: string, id: string): void {
 	removeSync(pathOf(library, id));
-}
-
-/** @throws QuorateError */
-export function readAssignmentFile({ path, name }: { readonly path: string; readonly name: string }): Assignment {
-	return readAssignment(readTextFile(path, { fileName: name, bytesMax: assignmentLimits.fileBytes }), name);
 }
 
 /** Null if the copy is missing, damaged or of a newer format. The student is then asked for the file. */
