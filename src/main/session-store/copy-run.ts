@@ -16,10 +16,19 @@ const branchTables = [
 	["blocks", "block", "event_count, stored_count, from_us, until_us, part_count, digest, seal"],
 	["commands", "sequence", "at_us, origin, line, seal"],
 ] as const;
+const noteTable = ["notes", "note", "event_index, wall_ms, text"] as const;
+const answerTable = ["answers", "answer", "event_index, wall_ms, question, answer"] as const;
 const partColumns = "part, first_offset, stored_count, raw_bytes, checksum, records";
 
+/** `all` adds the answers and fields, which hold a hand-in's names and work. */
+export type CopiedAnnotations = "all" | "notes" | "none";
+
 /** @param from a run of a checked session, with its file's format version */
-export function copyRun(from: RunLocation & { readonly formatVersion: number }, to: RunLocation): void {
+export function copyRun(
+	from: RunLocation & { readonly formatVersion: number },
+	to: RunLocation,
+	annotations: CopiedAnnotations,
+): void {
 	const { header, lab, plan } = from.database
 		.prepare("SELECT header, lab, plan FROM session WHERE id = ?")
 		.get(from.run) as ColumnValues;
@@ -30,8 +39,11 @@ export function copyRun(from: RunLocation & { readonly formatVersion: number }, 
 		insertBranch(to.database, to.run, row);
 		copyBranch(from, to, row.branch);
 	}
-	copyNotesAndAnswers(from, to);
-	if (from.formatVersion > 1) copyFiles(from, to);
+	if (annotations !== "none") copyAnnotations(from, to, noteTable);
+	if (annotations === "all") copyAnnotations(from, to, answerTable);
+	if (from.formatVersion === 1) return;
+	copyFiles(from, to);
+	if (annotations === "all") copyRunFields(from, to);
 }
 
 type ColumnValues = { readonly [column: string]: SqlValue };
@@ -71,29 +83,27 @@ function copyParts(
 	}
 }
 
-function copyNotesAndAnswers(from: RunLocation & { readonly formatVersion: number }, to: RunLocation): void {
+function copyAnnotations(
+	from: RunLocation & { readonly formatVersion: number },
+	to: RunLocation,
+	[table, subject, columns]: typeof noteTable | typeof answerTable,
+): void {
 	const branchOffset = storedBranch(to.run, 0) - storedBranch(from.run, 0);
-	for (const [table, subject, columns] of [
-		["notes", "note", "event_index, wall_ms, text"],
-		["answers", "answer", "event_index, wall_ms, question, answer"],
-	] as const) {
-		const selectNext = from.database.prepare(
-			`SELECT id, branch, ${columns} FROM ${table} WHERE id > ? AND branch >= ? AND branch < ? ORDER BY id LIMIT 1`,
-		);
-		const insert = to.database.prepare(
-			`INSERT INTO ${table} (branch, ${columns}) VALUES (?${", ?".repeat(columns.split(",").length)})`,
-		);
-		const bounds = [storedBranch(from.run, 0), storedBranch(from.run + 1, 0)] as const;
-		for (let row = selectNext.get(0, ...bounds); row !== undefined; row = selectNext.get(row.id as number, ...bounds)) {
-			const { id, branch, ...rest } = row as ColumnValues;
-			insert.run((branch as number) + branchOffset, ...Object.values(rest));
-			if (from.formatVersion > 1)
-				copyFields(from, to, { subject, of: id as number, as: [subject, lastInsertId(to.database)] });
-		}
+	const selectNext = from.database.prepare(
+		`SELECT id, branch, ${columns} FROM ${table} WHERE id > ? AND branch >= ? AND branch < ? ORDER BY id LIMIT 1`,
+	);
+	const insert = to.database.prepare(
+		`INSERT INTO ${table} (branch, ${columns}) VALUES (?${", ?".repeat(columns.split(",").length)})`,
+	);
+	const bounds = [storedBranch(from.run, 0), storedBranch(from.run + 1, 0)] as const;
+	for (let row = selectNext.get(0, ...bounds); row !== undefined; row = selectNext.get(row.id as number, ...bounds)) {
+		const { id, branch, ...rest } = row as ColumnValues;
+		insert.run((branch as number) + branchOffset, ...Object.values(rest));
+		if (from.formatVersion > 1)
+			copyFields(from, to, { subject, of: id as number, as: [subject, lastInsertId(to.database)] });
 	}
 }
 
-/** Copies files and the fields of the run and its branches. Session-level fields become fields of the run. */
 function copyFiles(from: RunLocation, to: RunLocation): void {
 	const selectNext = from.database.prepare(
 		"SELECT id, path, checksum, content FROM files WHERE run = ? AND id > ? ORDER BY id LIMIT 1",
@@ -103,6 +113,10 @@ function copyFiles(from: RunLocation, to: RunLocation): void {
 		const { path, checksum, content } = row as ColumnValues;
 		insert.run(to.run, path as string, checksum as Uint8Array, content as Uint8Array);
 	}
+}
+
+/** Copies the fields of the run and its branches. Session-level fields become fields of the run. */
+function copyRunFields(from: RunLocation, to: RunLocation): void {
 	copyFields(from, to, { subject: "session", of: 0, as: ["run", to.run] });
 	copyFields(from, to, { subject: "run", of: from.run, as: ["run", to.run] });
 	for (const { branch } of allBranches(from.database, from.run))

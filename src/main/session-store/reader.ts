@@ -34,7 +34,7 @@ import { FileError, type FileProblem } from "../files/file-error.ts";
 import { statIfExists } from "../files/stat.ts";
 import { answerRow, fieldValue, labFilePaths, labFileRow, noteRow } from "./annotations.ts";
 import { type BranchView, createBranchView } from "./branch-view.ts";
-import { copyRun } from "./copy-run.ts";
+import { type CopiedAnnotations, copyRun } from "./copy-run.ts";
 import { type EventQuery, EventScanner, type StoredBlock } from "./event-scanner.ts";
 import { type CheckDepth, type CheckedSession, checkAppended, checkSession } from "./integrity-check.ts";
 import { insertModules, separateModules } from "./modules.ts";
@@ -249,11 +249,12 @@ export class Session {
 	}
 
 	/** Copies this run into another session that is open for writing. */
-	copyInto(database: Database, run: number): void {
+	copyInto(database: Database, run: number, annotations: CopiedAnnotations): void {
 		this.#read(() =>
 			copyRun(
 				{ database: this.#database, run: this.run, formatVersion: this.#checked.formatVersion },
 				{ database, run },
+				annotations,
 			),
 		);
 		insertModules(database, separateModules(this).modules);

@@ -17,6 +17,7 @@ import { sha256 } from "../files/hash.ts";
 import { AnnotationWriter } from "./annotation-writer.ts";
 import { annotationsDigest, insertLabFile } from "./annotations.ts";
 import type { PackedBlock } from "./compression.ts";
+import type { CopiedAnnotations } from "./copy-run.ts";
 import { insertModules } from "./modules.ts";
 import {
 	limitSize,
@@ -191,17 +192,17 @@ export class SessionWriter {
 	}
 
 	/**
-	 * Creates and commits a file with a full copy of another session's run.
+	 * Creates and commits a file with a copy of another session's run.
 	 * @throws QuorateError as `create` does
 	 */
-	static createFrom(givenPath: string, source: Session): SessionWriter {
+	static createFrom(givenPath: string, source: Session, annotations: CopiedAnnotations = "all"): SessionWriter {
 		const path = checkedPath(givenPath);
 		return withLock(path, (lock) => {
 			requireAbsent(path);
 			return withNewDatabase(path, (database) => {
 				initialiseFile(database, undefined);
 				const file = new WritableFile({ path, database, lock, bytesMax: undefined });
-				const writer = SessionWriter.#copyRunInto(file, source, []);
+				const writer = SessionWriter.#copyRunInto(file, source, [], annotations);
 				file.begin();
 				return writer;
 			});
@@ -209,9 +210,14 @@ export class SessionWriter {
 	}
 
 	/** Copies the run of `source` into the file. Needs an open transaction, and commits it. */
-	static #copyRunInto(file: WritableFile, source: Session, runs: readonly SealedRun[]): SessionWriter {
+	static #copyRunInto(
+		file: WritableFile,
+		source: Session,
+		runs: readonly SealedRun[],
+		annotations: CopiedAnnotations,
+	): SessionWriter {
 		const run = runs.length;
-		source.copyInto(file.database, run);
+		source.copyInto(file.database, run, annotations);
 		const commands = source.branches.flatMap(({ branch }) => [...source.commands(branch)]);
 		const hasSkip = commands.some(({ line }) => isSkipLine(line));
 		requireFormat(file.database, hasSkip ? skipSessionFormatVersion : source.header.formatVersion);
@@ -233,7 +239,7 @@ export class SessionWriter {
 		const writer = SessionWriter.#reopen(givenPath, undefined, (file, { runs }) => {
 			if (runs.length >= sessionLimits.runs) throw tooManyRunsError(file.path);
 			file.database.execute("BEGIN IMMEDIATE");
-			return SessionWriter.#copyRunInto(file, source, runs);
+			return SessionWriter.#copyRunInto(file, source, runs, "all");
 		});
 		writer.close();
 		return writer.run;
