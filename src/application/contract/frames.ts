@@ -6,6 +6,7 @@
 import { decode, encode, type PlainValue } from "../../shared/codec.ts";
 import { count, type Infer, text, z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { capability } from "./capabilities.ts";
 import { labFrameBytesMax, windowFrameBytesMax } from "./limits.ts";
 import { errorView } from "./views.ts";
 
@@ -31,6 +32,7 @@ const welcome = z.strictObject({
 	hasOpenDialog: z.boolean(),
 	/** The lab service rejects the teacher's tools, which would reveal answers. */
 	areAnswersOff: z.boolean().optional(),
+	lacks: z.array(capability).optional(),
 	/** Number of connected windows. */
 	windows: count,
 });

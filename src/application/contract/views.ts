@@ -28,6 +28,7 @@ import type { Plan } from "../../shared/plan/plan.ts";
 import type { FactEntry } from "../../shared/projection/latest-facts.ts";
 import { sessionDetails } from "../session/session.ts";
 import { anomalyView } from "./anomaly-view.ts";
+import { capability } from "./capabilities.ts";
 
 export const nodesMax = 1_024;
 /** Maximum size of the records in one event page. */
@@ -112,6 +113,8 @@ export const runView = z.strictObject({
 	seed: z.int().min(0),
 	/** The run has a hidden fault, which a lesson may ask about. */
 	hasHiddenFault: z.boolean(),
+	/** The capabilities that simulating it takes. Absent if there are none. */
+	needs: z.array(capability).optional(),
 	detail,
 	executor: z.enum(["threads", "inline"]),
 	/** Quorate chose the executor because one thread per node is too slow. */

@@ -6,6 +6,7 @@ import type { Infer } from "../../../shared/encoding/schema.ts";
 import { QuorateError, serialiseError } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { OpenedBranch } from "../../log-queries/reader-protocol.ts";
+import { planNeeds } from "../../run/plan-needs.ts";
 import type { LiveRun } from "./live-run.ts";
 
 export type RunView = Infer<typeof runView>;
@@ -62,6 +63,7 @@ export function toRunView({
 	scratch,
 }: RunEntry): RunView {
 	const { labId, title, variant, hiddenFaults } = plan;
+	const needs = planNeeds(plan);
 	const common = {
 		id,
 		session,
@@ -72,6 +74,7 @@ export function toRunView({
 		variant,
 		seed,
 		hasHiddenFault: hiddenFaults !== undefined,
+		...(needs.length > 0 && { needs }),
 		detail,
 	};
 	if (live !== null) {
