@@ -1,0 +1,48 @@
+/** Puts a course into the one-file page, and finds the items that the page cannot run. */
+import { type Capability, describeUnmetNeeds, pageLacks } from "../../application/contract/capabilities.ts";
+import { type Course, type CourseItem, courseJson } from "../../application/course/course.ts";
+import type { CourseFinding } from "../../application/course/course-review.ts";
+import { builtInNeeds, lessonNeeds } from "../../application/lesson/material-needs.ts";
+import { registry } from "../../os/registry.ts";
+import { addPagePayload, readBarePage } from "../files/page-file.ts";
+import { answersOffMarker } from "../run/answer-policy.ts";
+import { compile } from "../run/lab-catalog.ts";
+import { embeddedLab } from "../run/lesson-catalog.ts";
+import { planNeeds } from "../run/plan-needs.ts";
+
+export type CourseContent = Pick<Course, "items" | "lessons" | "labs" | "assignments">;
+
+export interface CoursePageOptions {
+	readonly areAnswersOff: boolean;
+}
+
+export function makeCoursePage(course: Course, { areAnswersOff }: CoursePageOptions): Uint8Array {
+	const files = {
+		[`${course.id}.course.json`]: Buffer.from(courseJson(course)),
+		...(areAnswersOff && { [answersOffMarker]: Buffer.from("\n") }),
+	};
+	return Buffer.from(addPagePayload(readBarePage(), { kind: "installation", files }));
+}
+
+/** @throws QuorateError as the lab compiler does */
+export function reviewCoursePage({ items, lessons, labs, assignments }: CourseContent): readonly CourseFinding[] {
+	// The cases of an assignment repeat their labs.
+	const needsByText = new Map<string, readonly Capability[]>();
+	function labNeeds(text: string): readonly Capability[] {
+		const needs = needsByText.get(text) ?? planNeeds(compile(embeddedLab("lab-yaml", text), registry, {}).plan);
+		needsByText.set(text, needs);
+		return needs;
+	}
+	function contentNeeds({ kind, id }: CourseItem): readonly Capability[] {
+		const isItem = (entry: { readonly id: string }): boolean => entry.id === id;
+		if (kind === "lab") return labs.filter(isItem).flatMap(({ text }) => labNeeds(text));
+		if (kind === "lesson") return lessons.filter(isItem).flatMap((lesson) => lessonNeeds(lesson, labNeeds));
+		const cases = assignments.filter(isItem).flatMap(({ parts }) => parts.flatMap((part) => part.cases));
+		return cases.flatMap(({ lesson }) => lessonNeeds(lesson, labNeeds));
+	}
+	return items.flatMap((item): readonly CourseFinding[] => {
+		const needs = [...builtInNeeds(item.id), ...contentNeeds(item)];
+		const message = describeUnmetNeeds(`The ${item.kind} “${item.title}”`, { needs, lacks: pageLacks });
+		return message === null ? [] : [{ severity: "warning", message }];
+	});
+}

@@ -1,0 +1,118 @@
+/** The window in the one-file page: what it leaves out, its replays, and a course inside it. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { makeCoursePage } from "../../../src/main/course/course-page.ts";
+import { CourseAuthor, quizLesson } from "../../support/course.ts";
+import { setUpPage } from "./page-fixture.ts";
+
+const fixture = setUpPage();
+const { driver, open } = fixture;
+const pythonSession = "test/fixtures/sessions/python/nodes.quorate";
+
+test("the page has Help, hides the lab that it cannot run, and says what an opened session needs", async () => {
+	const lab = await open();
+	const { page } = lab;
+	await driver.button("About this page").click();
+	await page.getByRole("heading", { name: "Keep your work" }).waitFor();
+	await driver.button("Contents").click();
+	await page.getByText("Licences of the libraries").click();
+	await page.getByRole("link", { name: "Your first experiment" }).first().click();
+	const picture = page.locator("img.when-light").first();
+	await picture.scrollIntoViewIfNeeded();
+	await picture.evaluate((image) => (image as unknown as { decode(): Promise<void> }).decode());
+	await driver.button("Close Help").click();
+	await driver.toLabs();
+	await page.getByText(/^ping ·/).waitFor();
+	expect(await page.getByText(/^misbehaving ·/).count()).toBe(0);
+	await lab.chooseFile(pythonSession, () => driver.button("Open a file…").click());
+	await page
+		.getByText(/This run needs Python/)
+		.first()
+		.waitFor();
+	await driver.button("Export…").click();
+	await page.getByLabel("Replay for any browser").check();
+	await page
+		.getByRole("dialog")
+		.getByText(/This run needs Python/)
+		.waitFor();
+});
+
+test("the replay of a live run explains and branches in a sandboxed frame, and stores nothing", async () => {
+	const lab = await open();
+	await driver.start("ping", "Start paused");
+	await driver.runUntil("100ms");
+	await driver.command("crash server-1");
+	await driver.runUntil("3s");
+	await driver.button("Export…").click();
+	await lab.page.getByLabel("Replay for any browser").check();
+	const html = readFileSync(await lab.saveFile(() => driver.button("Export").click()), "utf8");
+	writeFileSync(fixture.folder.file("replay.html"), html);
+
+	// The first tab still holds the storage, so a replay that used it would wait.
+	const replay = await open(html);
+	await replay.page.getByText("Replay", { exact: true }).waitFor();
+	await driver.command("crash client-1");
+	await replay.page
+		.getByText(/New branch created/)
+		.first()
+		.waitFor();
+	await replay.reload();
+	await replay.page.getByText("Replay", { exact: true }).waitFor();
+	await replay.close();
+	await lab.close();
+
+	const { page } = await open('<iframe sandbox="allow-scripts" src="replay.html" width="1240" height="680"></iframe>');
+	const frame = page.frameLocator("iframe");
+	await frame.getByText("Replay", { exact: true }).click();
+	await page.keyboard.press("End");
+	await frame
+		.getByText(/because of the crash of server-1/)
+		.first()
+		.waitFor();
+	await page.keyboard.press("Home");
+	await page.keyboard.press("/");
+	await frame.getByRole("combobox", { name: "Command" }).fill("crash client-1");
+	await page.keyboard.press("Enter");
+	await frame
+		.getByText(/New branch created/)
+		.first()
+		.waitFor();
+});
+
+test("a teacher saves a course as a page without the teachers' tools", async () => {
+	const lab = await open();
+	await driver.button(/^For teachers/).click();
+	await driver.button("Make a course").click();
+	await lab.page.getByLabel("Title of the course").fill("</script><b>Networks");
+	await lab.page.getByRole("checkbox").first().check();
+	await driver.button("Save as web page…").click();
+	const html = readFileSync(await lab.saveFile(() => driver.button("Save web page").click()), "utf8");
+	await lab.close();
+	const { page } = await open(html);
+	await page.getByRole("heading", { name: "</script><b>Networks" }).waitFor();
+	expect(await driver.button(/^For teachers/).count()).toBe(0);
+});
+
+test("work survives when a newer edition replaces the page", async () => {
+	const author = new CourseAuthor(fixture.folder.file("library"));
+	const openEdition = () => open(Buffer.from(makeCoursePage(author.publish(), { areAnswersOff: false })).toString());
+	author.addLesson("quiz", quizLesson);
+	const first = await openEdition();
+	await driver.button("Open lesson “Quiz”").click();
+	await driver.button("Work without a name").click();
+	await first.page.getByText("three", { exact: true }).click();
+	await driver.button(/^Check/).click();
+	await driver.button("Go to the next step").waitFor();
+	await first.page.goBack();
+	await first.saveFile(() => driver.button("Download progress").click());
+	await first.close();
+
+	author.addLesson("quiz", quizLesson.replace("title: Quiz", "title: Majorities"));
+	author.add("lesson", "misbehaving");
+	const { page } = await openEdition();
+	await page.getByText("Edition 2").waitFor();
+	await page.getByText(/This lesson needs a thread for each node/).waitFor();
+	await driver.button("Continue without a name").click();
+	await driver.button("Open lesson “Majorities”").click();
+	await driver.button("Go to the next step").waitFor();
+});

@@ -1,0 +1,95 @@
+/** The contents of the pages that the command line saves with a run or a course inside. */
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { courseJson } from "../../../src/application/course/course.ts";
+import { labTemplates } from "../../../src/application/lab-editor/palette/templates.ts";
+import { builtInNeeds, lessonNeeds } from "../../../src/application/lesson/material-needs.ts";
+import { personField } from "../../../src/application/session/session.ts";
+import { makeReplay } from "../../../src/main/export/replay.ts";
+import { compile, labIds, readLab } from "../../../src/main/run/lab-catalog.ts";
+import { shippedLessons } from "../../../src/main/run/lesson-catalog.ts";
+import { planNeeds } from "../../../src/main/run/plan-needs.ts";
+import { openSession } from "../../../src/main/session-store/reader.ts";
+import { SessionWriter } from "../../../src/main/session-store/writer.ts";
+import { registry } from "../../../src/os/registry.ts";
+import { buildPageFirst } from "../../browser/one-file/page-fixture.ts";
+import { record, runCli } from "../../support/command-line.ts";
+import { CourseAuthor, quizLesson } from "../../support/course.ts";
+import { TempFolder } from "../../support/temp-folder.ts";
+
+const folder = new TempFolder();
+const handIn = folder.file("SECRET-FILE.quorate");
+const other = folder.file("other.quorate");
+buildPageFirst();
+afterAll(() => folder.remove());
+beforeAll(async () => {
+	await record(handIn, ["ping"]);
+	await record(other, ["misbehaving", "--until", "10ms"]);
+	const source = openSession(other);
+	SessionWriter.copyRun(handIn, source);
+	source.close();
+	const writer = SessionWriter.open(handIn);
+	const place = { branch: 0, eventIndex: -1, wallMs: 0 };
+	writer.annotations.setField(personField, "SECRET-NAME");
+	writer.annotations.addAnswer({ ...place, question: "Why?", answer: "SECRET-ANSWER" });
+	writer.annotations.addNote({ ...place, text: "SECRET-NOTE" });
+	writer.close();
+});
+
+/** The index, then each file. */
+function payloadOf(page: Uint8Array): readonly Buffer[] {
+	const [, text = ""] = /id="quorate-payload"[^>]*>([\w+/= ]+)</.exec(Buffer.from(page).toString()) ?? [];
+	return text.split(" ").map((part) => Buffer.from(part, "base64"));
+}
+
+const exportReplay = (session: string, ...flags: string[]) =>
+	runCli(["export", session, "--format", "replay", "--out", `${session}.html`, ...flags]);
+
+test.each([false, true])("a replay has one verifiable run, and no names or answers (notes: %s)", async (hasNotes) => {
+	const session = openSession(handIn);
+	const payload = payloadOf(await makeReplay(session, { branch: 0, hasNotes }).finally(() => session.close()));
+	expect(payload.join().match(/SECRET-[A-Z]{4}|misbehaving/g)).toEqual(hasNotes ? ["SECRET-NOTE"] : null);
+	const copy = folder.file(`${hasNotes}.quorate`);
+	writeFileSync(copy, payload[1] as Buffer);
+	expect(await runCli(["verify", copy])).toMatchObject({ code: 0 });
+});
+
+test("the export names what the page lacks, and rejects filters", async () => {
+	expect(await exportReplay(other, "--to", "1ms")).toMatchObject({
+		code: 2,
+		err: expect.stringContaining("whole run"),
+	});
+	expect(await exportReplay(other)).toMatchObject({ code: 0, err: expect.stringMatching(/needs a thread.*Saved/s) });
+});
+
+test("a run with a hidden fault is refused", async () => {
+	const session = folder.file("hidden.quorate");
+	await record(session, ["ping", "--at", "100ms to 200ms crash one of server-*"]);
+	expect(await exportReplay(session)).toMatchObject({ code: 2, err: expect.stringContaining("hidden fault") });
+	expect(existsSync(`${session}.html`)).toBe(false);
+});
+
+test("a course page warns of each item that it cannot run, and turns answers off on request", async () => {
+	const author = new CourseAuthor(folder.file("library"));
+	const python = labTemplates.find(({ id }) => id === "python-program");
+	author.write("labs/python-program", { "lab.yaml": python?.text ?? "", ...Object.fromEntries(python?.files ?? []) });
+	author.add("lab", "python-program");
+	author.add("lesson", "misbehaving");
+	author.addLesson("quiz", quizLesson);
+	const [file, page] = [folder.file("a.course.json"), folder.file("course.html")];
+	writeFileSync(file, courseJson(author.publish()));
+	const save = (...flags: string[]) => runCli(["course", file, "--page", page, ...flags]);
+	expect((await save()).out.match(/^warning: [^,]*/gm)).toEqual([
+		"warning: The lab “Python program” needs Python",
+		"warning: The lesson “misbehaving” needs a thread for each node",
+	]);
+	expect(await save("--answers-off")).toMatchObject({ code: 2 });
+	expect(String(payloadOf(readFileSync(page))[0])).not.toContain("answers-off");
+	await save("--answers-off", "--force");
+	expect(String(payloadOf(readFileSync(page))[0])).toContain("answers-off");
+});
+
+test("the declared needs of built-in labs and lessons are their real ones", () => {
+	for (const id of labIds()) expect(planNeeds(compile(readLab(id), registry, {}).plan), id).toEqual(builtInNeeds(id));
+	for (const lesson of shippedLessons()) expect(lessonNeeds(lesson), lesson.id).toEqual(builtInNeeds(lesson.id));
+});
