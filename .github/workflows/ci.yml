@@ -176,3 +176,46 @@ jobs:
           name: installers-${{ matrix.os }}
           path: dist
       - run: bash .github/self-test-package.sh ${{ matrix.package }}
+
+  page:
+    name: one-file page
+    if: github.event_name != 'schedule'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+          check-latest: true
+          cache: npm
+      - run: npm ci
+      - run: npm run build
+      - uses: actions/upload-artifact@v4
+        with:
+          name: page
+          if-no-files-found: error
+          path: out/quorate.html
+
+  # The only job that may write. It runs no code of the repository or its packages.
+  release:
+    name: attach the page to the release
+    if: github.event_name == 'push' && github.ref_type == 'tag'
+    needs: [check, page]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          name: page
+      - name: Attach it, to a new draft if the tag has no release
+        run: |
+          gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes ""
+          gh release upload "$GITHUB_REF_NAME" quorate.html --clobber
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
