@@ -36,6 +36,7 @@ import { similarAnswerStrings } from "./features/marking/strings/similar-answers
 import { markingStrings } from "./features/marking/strings.ts";
 import { teacherStrings } from "./features/teacher/strings.ts";
 import { workbenchStrings } from "./features/workbench/strings.ts";
+import { hostStrings } from "./strings/host.ts";
 import { windowStrings } from "./strings/window.ts";
 
 export const strings = {
@@ -51,6 +52,7 @@ export const strings = {
 	...ownLabStrings,
 	...unsavedWorkStrings,
 	...windowStrings,
+	...hostStrings,
 	...startPageStrings,
 	...learnerStrings,
 	...teacherStrings,

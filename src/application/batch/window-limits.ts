@@ -13,7 +13,7 @@ function requireAtMost(batch: "sweep" | "search", count: number, unit: keyof typ
 		"usage",
 		`This ${batch} has ${formatThousands(count)} ${unit}; the limit in the window is ${formatThousands(windowLimits[unit])}`,
 		{
-			advice: "Make it smaller, or use the command line.",
+			advice: "Make it smaller, or use the installed Quorate's command line.",
 		},
 	);
 }

@@ -30,7 +30,7 @@ import { plannedFaultsMax } from "../../shared/events/planned-fault.ts";
 import { attachedSourceCharsMax } from "../../shared/program/attached-files.ts";
 import { threadUsage } from "../../shared/thread-usage.ts";
 import { lessonDocument } from "../lesson-editor/lesson-document.ts";
-import { exportFormats } from "../session/export-formats.ts";
+import { exportChoices } from "../session/export-formats.ts";
 import { assignmentCalls } from "./assignment-calls.ts";
 import { batchCalls } from "./batch-calls.ts";
 import { causeCalls } from "./cause-calls.ts";
@@ -396,7 +396,9 @@ export const calls = {
 	"jobs.export": {
 		request: z.strictObject({
 			runId,
-			format: z.enum(exportFormats),
+			format: z.enum(exportChoices),
+			/** For a replay, which ignores the filters. */
+			hasNotes: z.boolean().optional(),
 			fromUs: timeUs.nullable(),
 			toUs: timeUs.nullable(),
 			kinds: kindFilter,
@@ -439,7 +441,8 @@ export const calls = {
 		reply: z.discriminatedUnion("kind", [
 			z.strictObject({ kind: z.literal("saved"), name: text(4_096) }),
 			z.strictObject({ kind: z.literal("cancelled") }),
-			z.strictObject({ kind: z.literal("download"), url: text(1_024) }),
+			// `url` is null if the host has started the download itself.
+			z.strictObject({ kind: z.literal("download"), url: text(1_024).nullable() }),
 		]),
 	},
 	/** A ticket for a copy of the session file. A session that is being recorded is copied up to its current position. */

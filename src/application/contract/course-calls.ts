@@ -61,6 +61,12 @@ export const courseCalls = {
 	},
 	/** `lastEdition` is 0 if the course has never been saved. */
 	"coursePlans.check": { request: ofCourse, reply: z.strictObject({ findings, lastEdition: count }) },
+	/** Lists the items that the one-file page cannot run. */
+	"coursePlans.checkPage": { request: ofCourse, reply: z.strictObject({ findings }) },
 	/** Makes the next edition, or the last one again if nothing has changed. Fails if the check finds an error. */
-	"coursePlans.publish": { request: ofCourse, reply: z.strictObject({ ticket }) },
+	"coursePlans.publish": {
+		/** With `page`, the file is the one-file page with the course inside. */
+		request: z.strictObject({ course: courseId, page: z.strictObject({ areAnswersOff: z.boolean() }).optional() }),
+		reply: z.strictObject({ ticket }),
+	},
 } as const;

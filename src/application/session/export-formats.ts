@@ -14,6 +14,10 @@ export const exportFormats = [
 ] as const;
 export type ExportFormat = (typeof exportFormats)[number];
 
+/** A replay is not converted from events: it contains the stored run. */
+export const exportChoices = [...exportFormats, "replay"] as const;
+export type ExportChoice = (typeof exportChoices)[number];
+
 export interface ExportFormatInfo {
 	/** Short user-facing description. */
 	readonly summary: string;
@@ -24,7 +28,7 @@ export interface ExportFormatInfo {
 	readonly isBinary: boolean;
 }
 
-export const exportFormatInfo: { readonly [F in ExportFormat]: ExportFormatInfo } = {
+export const exportFormatInfo: { readonly [F in ExportChoice]: ExportFormatInfo } = {
 	jsonl: {
 		summary: "one JSON object per event, with all its data",
 		extension: "jsonl",
@@ -75,4 +79,10 @@ export const exportFormatInfo: { readonly [F in ExportFormat]: ExportFormatInfo 
 		isBinary: false,
 	},
 	html: { summary: "report on one page, to hand in", extension: "html", mediaType: "text/html", isBinary: false },
+	replay: {
+		summary: "web page that plays the run, without installing Quorate",
+		extension: "replay.html",
+		mediaType: "text/html",
+		isBinary: true,
+	},
 };

@@ -58,6 +58,13 @@ function startWindow(port: MessagePort, files: FileContents): void {
 	hasStarted = true;
 }
 
+/** A replay stores not even preferences. The window works without web storage, as it must in a sandboxed frame. */
+function turnOffWindowStorage(): void {
+	for (const name of ["localStorage", "sessionStorage"]) Object.defineProperty(window, name, { value: null });
+	// After a reload, the history entry may name a branch that is gone.
+	history.replaceState(null, "");
+}
+
 const askBeforeLeaving = (event: Event): void => event.preventDefault();
 
 async function start(): Promise<void> {
@@ -67,6 +74,7 @@ async function start(): Promise<void> {
 	const { port1: port, port2 } = new MessageChannel();
 	const barePage = new TextEncoder().encode(renderBarePage());
 	const role: ServiceStart = { kind: "service", port: port2, barePage, payload: unpackPayload() };
+	if (role.payload?.kind === "replay") turnOffWindowStorage();
 	const workerFiles = Object.fromEntries(Object.entries(files).filter(([path]) => !path.startsWith(windowFolder)));
 	const worker = startWorker({ files: workerFiles, role }, showFailure);
 	port.onmessage = ({ data }: MessageEvent<FromService>) => {

@@ -1,8 +1,12 @@
 /** The host of the lab service in the one-file page. Runs on the worker that has the user's files. */
-import { pagePath } from "../files/page-html.ts";
+
+import { pageLacks, replayLacks } from "../../application/contract/capabilities.ts";
+import { replayPositionFile } from "../export/replay.ts";
+import { type FileContents, pagePath } from "../files/page-html.ts";
 import { programVersion } from "../files/program-folder.ts";
 import { LabService } from "../lab-service/lab-service.ts";
 import type { HostCapabilities } from "../lab-service/transfers/host-capabilities.ts";
+import { answersOffMarker } from "../run/answer-policy.ts";
 import { disk } from "./memory-disk.ts";
 import { startSqlite } from "./node/better-sqlite3.ts";
 import { readFileSync, writeFileSync } from "./node/fs.ts";
@@ -12,20 +16,35 @@ import { type FromService, pageFiles, programRoot, type ServiceStart } from "./p
 import { libraryFolder, StoredLibrary } from "./stored-library.ts";
 import { startZstd } from "./zstd.ts";
 
-function createHost(post: (message: FromService) => void): HostCapabilities {
+function createHost(post: (message: FromService) => void, isReplay: boolean): HostCapabilities {
 	return {
 		name: "web",
 		appVersion: programVersion(),
+		lacks: isReplay ? replayLacks : pageLacks,
+		logError(text) {
+			// biome-ignore lint/suspicious/noConsole: the user cannot open a log in the page's library
+			console.error(text);
+			return "see the browser's console.";
+		},
 		async saveFile({ path, name, mediaType }) {
 			post({ kind: "download", name, mediaType, bytes: readFileSync(path) });
-			return { kind: "saved", name };
+			// The browser may block the download, or the user may cancel it.
+			return { kind: "download", url: null };
 		},
 	};
 }
 
-async function openReplay(service: LabService, path: string): Promise<void> {
+async function openReplay(service: LabService, files: FileContents): Promise<void> {
+	const { [replayPositionFile]: position, ...sessions } = files;
 	try {
-		service.pushFromHost("openSession", { session: await service.importSession(path) });
+		for (const [name, bytes] of Object.entries(sessions)) {
+			const path = join(tmpdir(), basename(name));
+			writeFileSync(path, bytes);
+			const session = await service.importSession(path);
+			if (position !== undefined)
+				service.library.writeViewFile("position", session, new TextDecoder().decode(position));
+			service.pushFromHost("openSession", { session });
+		}
 	} catch (cause) {
 		const error = service.errors.toView(cause);
 		service.pushFromHost("notice", { runId: null, tone: "fault", text: error.message, error });
@@ -42,11 +61,12 @@ export async function serveLab({ port, barePage, payload }: ServiceStart): Promi
 		isReplay ? null : library.open(),
 	]);
 	disk.create(join(programRoot, pagePath), barePage);
-	const payloadPath = (name: string): string => join(isReplay ? tmpdir() : programRoot, basename(name));
-	for (const [name, bytes] of Object.entries(payload?.files ?? {})) writeFileSync(payloadPath(name), bytes);
+	// Sharing a run must not hand out the teachers' answers.
+	const installed = isReplay ? { [answersOffMarker]: new Uint8Array() } : (payload?.files ?? {});
+	for (const [name, bytes] of Object.entries(installed)) writeFileSync(join(programRoot, basename(name)), bytes);
 
-	const service = new LabService({ host: createHost(post), libraryFolder, executor: "inline" });
-	if (isReplay) for (const name of Object.keys(payload.files)) await openReplay(service, payloadPath(name));
+	const service = new LabService({ host: createHost(post, isReplay), libraryFolder, executor: "inline" });
+	if (isReplay) await openReplay(service, payload.files);
 	const connection = service.connect({
 		send(frame) {
 			// A frame is a view of the encoder's larger buffer.

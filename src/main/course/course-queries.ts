@@ -2,6 +2,7 @@
 import { compareEditions, courseJson } from "../../application/course/course.ts";
 import { readAssignmentFile } from "../run/assignment-file.ts";
 import { installedCourses, readCourseFile, viewCourse } from "../run/course-catalog.ts";
+import { type CoursePageOptions, makeCoursePage, reviewCoursePage } from "./course-page.ts";
 import { CourseMaterial } from "./make-course.ts";
 import { PlanFolder } from "./plan-folder.ts";
 
@@ -31,9 +32,13 @@ export const courseQueries = {
 		const { findings, previous } = new CourseMaterial(plan);
 		return { findings, lastEdition: previous?.edition ?? 0 };
 	},
-	publishCourse(plan: OfPlan) {
+	checkCoursePage: (plan: OfPlan) => ({ findings: reviewCoursePage(new CourseMaterial(plan).content) }),
+	publishCourse({ page, ...plan }: OfPlan & { readonly page: CoursePageOptions | undefined }) {
 		const course = new CourseMaterial(plan).publish();
-		return { title: course.title, bytes: new TextEncoder().encode(courseJson(course)) };
+		if (page !== undefined)
+			return { name: `${course.title}.html`, mediaType: "text/html", bytes: makeCoursePage(course, page) };
+		const bytes = new TextEncoder().encode(courseJson(course));
+		return { name: `${course.title}.course.json`, mediaType: "application/json", bytes };
 	},
 } as const;
 

@@ -19,6 +19,7 @@ import { checkFileSize } from "../../shared/text/text-decoding.ts";
 import { describeFileProblem } from "../run/catalog-folders.ts";
 import { compile, labIds, libraryLabIds, readLab, resolveLabName } from "../run/lab-catalog.ts";
 import { allLessonIds, lessonIds, readTranslations, shippedLessons } from "../run/lesson-catalog.ts";
+import type { CourseContent } from "./course-page.ts";
 import { PlanFolder } from "./plan-folder.ts";
 
 export const isBuiltIn = ({ kind, id }: CourseItem): boolean =>
@@ -56,6 +57,15 @@ export class CourseMaterial {
 			}
 		}
 		this.findings.push(...review({ lessons: this.#lessons, assignments: this.#assignments }, this.previous));
+	}
+
+	get content(): CourseContent {
+		return {
+			items: this.#items,
+			lessons: this.#lessons.map((lesson) => this.#withReachableOpening(lesson)),
+			labs: this.#labs,
+			assignments: this.#assignments,
+		};
 	}
 
 	/** @returns the item's present title */
@@ -110,10 +120,7 @@ export class CourseMaterial {
 			version: courseVersion,
 			...this.#header,
 			edition: this.previous?.edition ?? 1,
-			items: this.#items,
-			lessons: this.#lessons.map((lesson) => this.#withReachableOpening(lesson)),
-			labs: this.#labs,
-			assignments: this.#assignments,
+			...this.content,
 		});
 		// A course that exceeds a limit must fail now, not on the students' computers.
 		const fileName = "The course";

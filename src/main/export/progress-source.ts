@@ -1,10 +1,10 @@
 /** Wraps a session to report export progress. Drawings and the report may make several passes over the log. */
-import type { ExportFormat } from "../../application/session/export-formats.ts";
+import type { ExportChoice } from "../../application/session/export-formats.ts";
 import type { Session } from "../session-store/reader.ts";
 import type { ExportSource } from "./source.ts";
 
 /** Approximate number of passes over the log for each format. */
-const passCounts: { readonly [F in ExportFormat]: number } = {
+const passCounts: { readonly [F in ExportChoice]: number } = {
 	jsonl: 1,
 	csv: 1,
 	"csv-excel": 1,
@@ -15,6 +15,7 @@ const passCounts: { readonly [F in ExportFormat]: number } = {
 	"svg-topology": 1,
 	"svg-timeline": 1,
 	html: 7,
+	replay: 1,
 };
 
 export interface ProgressSourceOptions {
@@ -22,7 +23,7 @@ export interface ProgressSourceOptions {
 	readonly branch: number;
 	/** Number of events available to the export. */
 	readonly eventCount: number;
-	readonly format: ExportFormat;
+	readonly format: ExportChoice;
 	/** Called every few thousand events. `done` never decreases. */
 	readonly onProgress: (done: number, total: number) => void;
 }

@@ -101,7 +101,7 @@ export class LabService {
 		void this.library.sweepIncoming(Date.now());
 		void this.library.scratch.sweep();
 		this.files = new FileTransfers(() => this.library.incomingFolder());
-		this.errors = new ErrorLog(libraryFolder);
+		this.errors = new ErrorLog(host.logError ?? libraryFolder);
 		this.#progress = new ProgressService(libraryFolder, this.files);
 		this.#assignments = new Assignments({
 			files: this.files,
@@ -181,6 +181,7 @@ export class LabService {
 				host: this.#host.name,
 				hasOpenDialog: this.#host.showOpenDialog !== undefined,
 				areAnswersOff: areAnswersOff(),
+				...(this.#host.lacks && { lacks: this.#host.lacks }),
 				windows: this.#connections.all.size,
 			}),
 			handle: async (call, request, caller, signal) => {

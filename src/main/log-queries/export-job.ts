@@ -4,6 +4,7 @@ import { isSearchError, parseSearch, type SearchQuery } from "../../shared/event
 import { explainFailures } from "../batch/why/explain-session.ts";
 import { type DrawingOptions, exportSession } from "../export/export.ts";
 import { progressSource } from "../export/progress-source.ts";
+import { makeReplay } from "../export/replay.ts";
 import type { ExportFilter } from "../export/source.ts";
 import { writeOutputFile } from "../files/output-file.ts";
 import type { OpenLog } from "../session-store/log-location.ts";
@@ -33,6 +34,10 @@ export async function exportLog(
 	},
 ): Promise<{ readonly bytes: number }> {
 	const { format, fromUs, toUs, kinds, nodes, drawing } = request;
+	if (format === "replay") {
+		const page = await makeReplay(log.session, { branch: log.branch, hasNotes: request.hasNotes === true });
+		return { bytes: await writeOutputFile(target, (sink) => sink.write(page), { mode: 0o600 }) };
+	}
 	const search = parseOptionalSearch(request.search, log);
 	const filter: ExportFilter = {
 		branch: log.branch,

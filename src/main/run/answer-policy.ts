@@ -1,6 +1,6 @@
 /**
  * Whether a teacher has turned off the tools that show answers. The setting is a marker file or an environment
- * variable. Quorate writes neither, and neither can override the other. It is not in the library, which students can
+ * variable. The window changes neither, and neither overrides the other. It is not in the library, which students can
  * choose and edit.
  */
 import { existsSync } from "node:fs";
@@ -8,8 +8,9 @@ import { basename, dirname, join } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
 import { programFolder } from "../files/program-folder.ts";
 
+export const answersOffMarker = "answers-off.txt";
 /** Windows hides known extensions, so a new text file easily gets two. */
-const markerNames = ["answers-off.txt", "answers-off", "answers-off.txt.txt"];
+const markerNames = [answersOffMarker, "answers-off", "answers-off.txt.txt"];
 
 interface Installation {
 	readonly folder: string;

@@ -29,11 +29,11 @@ function formatError(error: unknown): string {
 const loggedErrors = new WeakMap<object, SerialisedError>();
 
 export class ErrorLog {
-	/** The log goes to the first writable folder. */
-	readonly #folders: readonly string[];
+	readonly #write: (text: string) => string | null;
 
-	constructor(folder: string, fallbackFolder = tmpdir()) {
-		this.#folders = [folder, fallbackFolder];
+	/** @param target the log's folder, or a function that logs an entry and returns where the user finds it */
+	constructor(target: string | ((text: string) => string), fallbackFolder = tmpdir()) {
+		this.#write = typeof target === "string" ? (text) => this.#append(text, [target, fallbackFolder]) : target;
 	}
 
 	/** Converts an error to its user-facing form, logging it if it is internal. */
@@ -65,11 +65,11 @@ export class ErrorLog {
 		return userError;
 	}
 
-	/** @returns the log's path; null if no folder is writable */
-	#write(text: string): string | null {
+	/** Uses the first writable folder. @returns the log's path; null if no folder is writable */
+	#append(text: string, folders: readonly string[]): string | null {
 		const runtime = `Node ${process.versions.node}, ${process.platform} ${process.arch}`;
 		const entry = `${new Date().toISOString()}  ${runtime}\n${text.slice(0, stackCharsMax)}\n\n`;
-		for (const folder of this.#folders) {
+		for (const folder of folders) {
 			const path = join(folder, fileName);
 			try {
 				mkdirSync(folder, { recursive: true });

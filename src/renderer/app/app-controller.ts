@@ -4,6 +4,7 @@
  */
 
 import type { CallRequest } from "../../application/contract/calls.ts";
+import { describeUnmetNeeds } from "../../application/contract/capabilities.ts";
 import { LabClient } from "../../application/contract/client.ts";
 import type { OwnLabView } from "../../application/contract/own-lab-calls.ts";
 import type { Push } from "../../application/contract/pushes.ts";
@@ -99,8 +100,8 @@ export class AppController implements AppHost {
 		this.beside = new ComparisonController(this);
 		this.#listen();
 		client.welcome.then(
-			({ hasOpenDialog, areAnswersOff = false }) => {
-				this.store.set({ connection: "open", hasOpenDialog, areAnswersOff });
+			({ hasOpenDialog, areAnswersOff = false, lacks = [] }) => {
+				this.store.set({ connection: "open", hasOpenDialog, areAnswersOff, lacks });
 				this.#startNavigation(this.listings.refreshAll(this.learners.load()));
 			},
 			(error: unknown) =>
@@ -141,6 +142,8 @@ export class AppController implements AppHost {
 			this.#positionKeeper?.close();
 			this.#positionKeeper = new PositionKeeper(opened);
 			this.store.set({ current: opened, isExploring: true, notices: noticesForRun(this.state.notices, run.id) });
+			const unmet = describeUnmetNeeds(strings.host.subjects.run, { needs: run.needs, lacks: this.state.lacks });
+			if (unmet !== null) this.notify("warning", unmet, { advice: strings.host.viewOnly, runId: run.id });
 			document.title = `${opened.plan.title} · ${strings.app.name}`;
 		} catch (error) {
 			this.fail(error);

@@ -1,8 +1,11 @@
 /** Opens lessons and assignments, and switches between a lesson and its run in the full workspace. */
 import { type Assignment, readAssignment } from "../../application/assignment/assignment.ts";
 import type { AssignedCase } from "../../application/assignment/student.ts";
+import { describeUnmetNeeds } from "../../application/contract/capabilities.ts";
 import type { ActionLog } from "../../application/lesson/action-log.ts";
 import { recentWorkMs, withApplicableOpening } from "../../application/lesson/earlier-question.ts";
+import type { Lesson } from "../../application/lesson/lesson.ts";
+import { lessonNeeds } from "../../application/lesson/material-needs.ts";
 import { defaultLessonSeed } from "../../application/lesson/simulation.ts";
 import { flushJournals } from "../features/lessons/state/action-journal.ts";
 import { LessonController } from "../features/lessons/state/lesson-controller.ts";
@@ -54,6 +57,15 @@ export class Lessons {
 		this.#app.store.set({ isOpening: true });
 		const lesson = await this.#app.attempt(load());
 		this.#app.store.set({ isOpening: false, lesson: lesson ?? null });
+		if (lesson !== undefined && page === "start")
+			this.#warnOfNeeds(strings.host.subjects.lesson, [lesson.state.lesson]);
+	}
+
+	#warnOfNeeds(subject: string, lessons: readonly Lesson[]): void {
+		const { lacks } = this.#app.state;
+		if (lacks.length === 0) return;
+		const unmet = describeUnmetNeeds(subject, { needs: lessons.flatMap((lesson) => lessonNeeds(lesson)), lacks });
+		if (unmet !== null) this.#app.notify("warning", unmet, { advice: strings.host.continueInstalled });
 	}
 
 	/** Also stores it for the start page. If that fails, the student is told and can still work. */
@@ -80,6 +92,8 @@ export class Lessons {
 		// In this order, the history gets no entry for the assignment that was open before.
 		this.#app.store.set({ assignment });
 		this.#app.goHome("assignment");
+		const lessons = assignment.parts.flatMap(({ cases }) => cases.map(({ lesson }) => lesson));
+		this.#warnOfNeeds(strings.host.subjects.assignment, lessons);
 	}
 
 	/** Opens the student's variant of an assigned lesson. Progress is logged under the assignment. */

@@ -12,7 +12,7 @@ export function ExternalLink({
 }): ReactElement {
 	const [status, setStatus] = useState("");
 	const copyOnDesktop = (event: MouseEvent): void => {
-		if (window.quorate === undefined) return;
+		if (window.quorate === undefined || window.quorate.host === "page") return;
 		event.preventDefault();
 		navigator.clipboard.writeText(href).then(
 			() => setStatus(strings.help.addressCopied),

@@ -1,6 +1,7 @@
 /** Top-level state of the window and its initial value. Pure. */
 import type { Assignment } from "../../application/assignment/assignment.ts";
 import type { CallReply } from "../../application/contract/calls.ts";
+import type { Capability } from "../../application/contract/capabilities.ts";
 import type { OwnLabView } from "../../application/contract/own-lab-calls.ts";
 import type { Platform } from "../../application/marking/records.ts";
 import type { RunOptions } from "../../shared/lab/run-flags.ts";
@@ -53,6 +54,8 @@ export interface AppState {
 	readonly hasOpenDialog: boolean;
 	/** The teacher's tools are turned off on this computer. */
 	readonly areAnswersOff: boolean;
+	/** The capabilities that the host does not have. */
+	readonly lacks: readonly Capability[];
 	/** Labs, lessons and sessions have been listed at least once. */
 	readonly hasListings: boolean;
 	/** The bundled labs. */
@@ -110,6 +113,7 @@ export function initialAppState(theme: Theme): AppState {
 		disconnectReason: "",
 		hasOpenDialog: false,
 		areAnswersOff: false,
+		lacks: [],
 		hasListings: false,
 		labs: [],
 		invalidLabs: [],

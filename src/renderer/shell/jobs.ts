@@ -58,7 +58,7 @@ export class Jobs {
 	async save(ticket: string): Promise<CallReply<"files.save">["kind"] | undefined> {
 		const saved = await this.#messages.attempt(this.#client.call("files.save", { ticket }));
 		if (saved?.kind === "saved") this.#messages.notify("note", strings.export.saved(saved.name));
-		if (saved?.kind === "download") {
+		if (saved?.kind === "download" && saved.url !== null) {
 			const link = document.createElement("a");
 			link.href = saved.url;
 			link.download = "";

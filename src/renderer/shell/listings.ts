@@ -1,5 +1,6 @@
 /** Loads the lists of labs, lessons, sessions and runs from the lab service. No rendering. */
 import type { LabClient } from "../../application/contract/client.ts";
+import { builtInNeeds } from "../../application/lesson/material-needs.ts";
 import type { Store } from "../state/store.ts";
 import { userLanguage } from "../state/user-language.ts";
 import type { AppState } from "./app-state.ts";
@@ -64,14 +65,17 @@ export class Listings {
 		]);
 		if (requestId < this.#shownCatalogueRequestId) return;
 		this.#shownCatalogueRequestId = requestId;
+		const { lacks } = this.#store.get();
+		const isUsable = ({ id }: { readonly id: string }): boolean =>
+			!builtInNeeds(id).some((need) => lacks.includes(need));
 		this.#store.set({
 			hasListings: true,
 			courses: courses?.courses ?? [],
 			invalidCourses: courses?.invalid ?? [],
 			storedAssignments: stored?.assignments ?? [],
-			labs: labs?.labs ?? [],
+			labs: labs?.labs.filter(isUsable) ?? [],
 			invalidLabs: labs?.invalid ?? [],
-			lessons: lessons?.lessons ?? [],
+			lessons: lessons?.lessons.filter(isUsable) ?? [],
 			invalidLessons: lessons?.invalid ?? [],
 		});
 	}

@@ -1,19 +1,28 @@
-/** `quorate course`: checks a course file, and lists its material. */
+/** `quorate course`: checks a course file, lists its material, and saves it as a web page. */
 
 import { type Course, contentOf } from "../../../application/course/course.ts";
 import type { CourseFinding } from "../../../application/course/course-review.ts";
 import { registry } from "../../../os/registry.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import { makeCoursePage, reviewCoursePage } from "../../course/course-page.ts";
 import { isBuiltIn, review } from "../../course/make-course.ts";
+import { requireFileType } from "../../files/file-type.ts";
+import { writeOutputFile } from "../../files/output-file.ts";
+import { areAnswersOff } from "../../run/answer-policy.ts";
 import { describeFileProblem } from "../../run/catalog-folders.ts";
 import { readCourseFile, viewCourse } from "../../run/course-catalog.ts";
 import { compile } from "../../run/lab-catalog.ts";
 import type { CommandContext } from "../command-context.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
 import { printable, printableJson } from "../format.ts";
+import { requireNoOverwrite } from "../output-file.ts";
 import type { Terminal } from "../terminal.ts";
 
 interface CourseFlags {
 	readonly json?: boolean;
+	readonly page?: string;
+	readonly answersOff?: boolean;
+	readonly force?: boolean;
 }
 
 export function addCourseCommand({ program, terminal, finish }: CommandContext): void {
@@ -21,8 +30,11 @@ export function addCourseCommand({ program, terminal, finish }: CommandContext):
 		.command("course")
 		.argument("<file>", "course file")
 		.description("check a course file, and list its lessons, labs and assignments")
+		.option("--page <file>", "save Quorate with this course inside, as one web page")
+		.option("--answers-off", "turn off the answers and tools for teachers in that page")
+		.option("--force", "replace an existing file")
 		.option("--json", "print JSON")
-		.action((file: string, flags: CourseFlags) => finish(courseCommand(file, flags, terminal)));
+		.action(async (file: string, flags: CourseFlags) => finish(await courseCommand(file, flags, terminal)));
 }
 
 function findUnusableItems(course: Course): readonly CourseFinding[] {
@@ -39,10 +51,24 @@ function findUnusableItems(course: Course): readonly CourseFinding[] {
 	return messages.map((message) => ({ severity: "error", message }));
 }
 
-function courseCommand(file: string, { json }: CourseFlags, terminal: Terminal): ExitCode {
+async function savePage(course: Course, path: string, { answersOff, force }: CourseFlags): Promise<void> {
+	requireFileType(path, "html");
+	requireNoOverwrite(path, force === true);
+	const page = makeCoursePage(course, { areAnswersOff: answersOff === true || areAnswersOff() });
+	await writeOutputFile(path, (sink) => sink.write(page));
+}
+
+async function courseCommand(file: string, flags: CourseFlags, terminal: Terminal): Promise<ExitCode> {
+	const { json, page, answersOff } = flags;
+	if (answersOff === true && page === undefined) throw new QuorateError("usage", "--answers-off needs --page");
 	const course = readCourseFile(file, file);
 	const { id, title, edition, items } = viewCourse(course, "en");
 	const findings = [...findUnusableItems(course), ...review(course)];
+	const hasErrors = findings.some(({ severity }) => severity === "error");
+	if (page !== undefined && !hasErrors) {
+		findings.push(...reviewCoursePage(course));
+		await savePage(course, page, flags);
+	}
 	if (json === true) terminal.line(printableJson({ id, title, edition, items, findings }));
 	else {
 		terminal.line(`${printable(title)}, edition ${edition}`);
@@ -52,5 +78,6 @@ function courseCommand(file: string, { json }: CourseFlags, terminal: Terminal):
 			);
 		for (const { severity, message } of findings) terminal.line(`${severity}: ${printable(message)}`);
 	}
-	return findings.some(({ severity }) => severity === "error") ? exitCodes.usage : exitCodes.ok;
+	if (page !== undefined) terminal.note(hasErrors ? "The page was not saved." : `Saved as ${page}`);
+	return hasErrors ? exitCodes.usage : exitCodes.ok;
 }

@@ -4,8 +4,9 @@ import { mkdirSync } from "node:fs";
 import { dirname, join, parse } from "node:path";
 import { setImmediate as turn } from "node:timers/promises";
 import type { Explanation } from "../../../application/batch/explanation.ts";
+import { replayWarning } from "../../../application/contract/capabilities.ts";
 import { type DrawingTheme, drawingThemes } from "../../../application/drawing/palette.ts";
-import { type ExportFormat, exportFormatInfo, exportFormats } from "../../../application/session/export-formats.ts";
+import { type ExportChoice, exportChoices, exportFormatInfo } from "../../../application/session/export-formats.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { isSearchError, parseSearch } from "../../../shared/events/search-query.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
@@ -13,10 +14,12 @@ import { parseDurationUs } from "../../../shared/units.ts";
 import { explainFailures } from "../../batch/why/explain-session.ts";
 import { type DrawingOptions, type ExportSource, exportSession } from "../../export/export.ts";
 import { progressSource } from "../../export/progress-source.ts";
+import { makeReplay } from "../../export/replay.ts";
 import type { ExportFilter } from "../../export/source.ts";
 import { requireFileType, requireFolderName } from "../../files/file-type.ts";
 import type { ByteSink } from "../../files/output-file.ts";
 import { writeOutputFile } from "../../files/output-file.ts";
+import { planNeeds } from "../../run/plan-needs.ts";
 import type { Session } from "../../session-store/reader.ts";
 import type { CommandContext } from "../command-context.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
@@ -37,6 +40,7 @@ interface ExportFlags extends FilterFlags, ReadFlags {
 	readonly theme?: string;
 	readonly order?: string;
 	readonly why: boolean;
+	readonly notes?: boolean;
 }
 
 /** Thrown when the reader closes the pipe or the user cancels. */
@@ -53,7 +57,7 @@ export function addExportCommand({ program, terminal, finish }: CommandContext):
 		.description("export a saved run for other programs")
 		.requiredOption(
 			"--format <name>",
-			exportFormats.map((format) => `${format}: ${exportFormatInfo[format].summary}`).join("; "),
+			exportChoices.map((format) => `${format}: ${exportFormatInfo[format].summary}`).join("; "),
 		)
 		.option("--out <file>", "file, or folder for several runs (default: standard output)")
 		.option("--force", "replace an existing file")
@@ -62,13 +66,17 @@ export function addExportCommand({ program, terminal, finish }: CommandContext):
 		.option("--node <name>", "only events of this node; also web-* or @region; can be repeated", collect, [])
 		.option("--kind <kind>", "only this kind of event, or control, network or node; can be repeated", collect, [])
 		.option("--search <line>", "only events that match, such as 'node=web-3 kind=message text~/503/'")
-		.option("--at <time>", "time to draw in svg-topology and html (default: the end), or to mark in svg-timeline")
+		.option(
+			"--at <time>",
+			"time to draw in svg-topology and html (default: the end), to mark in svg-timeline, or to open a replay at",
+		)
 		.option("--theme <name>", "colours of drawings: light or dark (default: light)")
 		.option(
 			"--order <name>",
 			"order of svg-timeline: time, causal (Lamport time) or vector (vector clocks) (default: time)",
 		)
 		.option("--no-why", "html: do not run the lab again to find the causes of failures")
+		.option("--notes", "replay: include the notes")
 		.option("--branch <n>", "branch (default: 0, the main branch)")
 		.option("--salvage", "read the undamaged part of a damaged file")
 		.action(async (files: readonly string[], flags: ExportFlags) =>
@@ -77,8 +85,9 @@ export function addExportCommand({ program, terminal, finish }: CommandContext):
 }
 
 async function exportCommand(paths: readonly string[], flags: ExportFlags, terminal: Terminal): Promise<ExitCode> {
-	const format = parseChoice("format", flags.format, exportFormats);
+	const format = parseChoice("format", flags.format, exportChoices);
 	const drawing = parseDrawingOptions(flags);
+	if (format === "replay") rejectFilters(flags);
 	const usedPaths = new Set<string>();
 	return forEachSession(paths, flags, terminal, async (session, batchItem) => {
 		const branch = parseBranch(session, flags.branch);
@@ -87,7 +96,10 @@ async function exportCommand(paths: readonly string[], flags: ExportFlags, termi
 			...parseSearchFlag(flags.search, session.plan),
 			branch,
 		};
+		if (format === "replay") checkReplay(session.plan, terminal);
 		const write = async (sink: ByteSink, source: ExportSource = session): Promise<void> => {
+			if (format === "replay")
+				return sink.write(await makeReplay(session, { branch, atUs: drawing.atUs, hasNotes: flags.notes === true }));
 			const explanation = format === "html" && flags.why ? await explain(session, branch, terminal) : null;
 			await exportSession(source, format, sink, { filter, drawing, explanation });
 		};
@@ -102,6 +114,23 @@ async function exportCommand(paths: readonly string[], flags: ExportFlags, termi
 		requireFileType(flags.out, exportFormatInfo[format].extension, ...(format === "csv-excel" ? ["tsv"] : []));
 		return exportToFile(flags.out, { ...fileOptions, onSaved: () => terminal.note(`Saved as ${flags.out}`) });
 	});
+}
+
+function rejectFilters({ from, to, search, node = [], kind = [] }: ExportFlags): void {
+	if ([from, to, search, ...node, ...kind].some((flag) => flag !== undefined))
+		throw new QuorateError("usage", "A replay always contains the whole run", {
+			advice: "Leave out --from, --to, --node, --kind and --search.",
+		});
+}
+
+/** Only the window knows the learner, and so whether a hidden fault has been found. */
+function checkReplay(plan: Plan, terminal: Terminal): void {
+	if (plan.hiddenFaults !== undefined)
+		throw new QuorateError("usage", "This run has a hidden fault, which a replay would give away", {
+			advice: "Once the questions about the fault are answered, you can export the replay in the window.",
+		});
+	const warning = replayWarning(planNeeds(plan));
+	if (warning !== null) terminal.note(warning);
 }
 
 async function explain(session: Session, branch: number, terminal: Terminal): Promise<Explanation | null> {
@@ -154,7 +183,7 @@ function parseSearchFlag(line: string | undefined, plan: Plan): Pick<ExportFilte
 }
 
 async function exportToStdout(
-	format: ExportFormat,
+	format: ExportChoice,
 	terminal: Terminal,
 	write: (sink: ByteSink) => Promise<void>,
 ): Promise<ExitCode> {
@@ -179,7 +208,7 @@ interface ExportFileOptions {
 	readonly force: boolean;
 	readonly session: Session;
 	readonly branch: number;
-	readonly format: ExportFormat;
+	readonly format: ExportChoice;
 	readonly terminal: Terminal;
 	readonly write: (sink: ByteSink, source: ExportSource) => Promise<void>;
 	readonly onSaved: () => void;

@@ -35,9 +35,9 @@ export function courseHandlers(dependencies: CourseCallsDependencies): CallHandl
 		"coursePlans.offerAssignment": (source, connection) =>
 			"ticket" in source ? offer(files.get(source.ticket)) : withUpload(connection, source.upload, offer),
 		"coursePlans.check": ({ course }, _, signal) => exporter.query("checkCourse", { library, course }, { signal }),
-		"coursePlans.publish": async ({ course }) => {
-			const { title, bytes } = await exporter.query("publishCourse", { library, course });
-			const file = { name: `${title}.course.json`, mediaType: "application/json" };
+		"coursePlans.checkPage": ({ course }) => exporter.query("checkCoursePage", { library, course }),
+		"coursePlans.publish": async ({ course, page }) => {
+			const { bytes, ...file } = await exporter.query("publishCourse", { library, course, page });
 			return { ticket: files.addDownloadFromBytes(bytes, file).ticket };
 		},
 	};

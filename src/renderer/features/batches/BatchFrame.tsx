@@ -8,6 +8,7 @@ import type { SweepView } from "../../../application/contract/batch-calls.ts";
 import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
+import { useCapability } from "../../parts/capabilities.ts";
 import { useApp } from "../../parts/context.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { strings } from "../../strings.ts";
@@ -138,8 +139,9 @@ function CommandLine({
 	kind,
 	lab,
 	commandArguments,
-}: Pick<FrameProps<unknown>, "kind" | "lab"> & Pick<FormReading<unknown>, "commandArguments">): ReactElement {
+}: Pick<FrameProps<unknown>, "kind" | "lab"> & Pick<FormReading<unknown>, "commandArguments">): ReactElement | null {
 	const app = useApp();
+	if (!useCapability("commandLine")) return null;
 	const name = lab.isInstalled ? lab.description.id : `${lab.description.id}.yaml`;
 	const command = joinShellWords(["quorate", kind, name, ...commandArguments]);
 	const copy = (): void => {

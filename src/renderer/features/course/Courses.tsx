@@ -1,9 +1,11 @@
 /** The top of the start page: each installed course in the teacher's order, then the assignments of no course. */
 import { ArrowRight, BookOpen, CircleCheck, FlaskConical } from "lucide-react";
 import { type ReactElement, useState } from "react";
+import { describeUnmetNeeds } from "../../../application/contract/capabilities.ts";
 import type { CourseView } from "../../../application/contract/course-calls.ts";
 import { type CourseItem, itemKey } from "../../../application/course/course.ts";
 import type { LessonSummary } from "../../../application/lesson/lesson.ts";
+import { builtInNeeds } from "../../../application/lesson/material-needs.ts";
 import { ConfirmDialog } from "../../parts/ConfirmDialog.tsx";
 import { useApp } from "../../parts/context.ts";
 import { LabOptionsButton } from "../../parts/LabOptionsButton.tsx";
@@ -39,17 +41,17 @@ function Course({ course, isFirst }: { readonly course: CourseView; readonly isF
 	const [isRemoving, setRemoving] = useState(false);
 	const renderItem = (item: CourseItem): ReactElement => {
 		const key = itemKey(item);
+		const unmet = describeUnmetNeeds(labels.thisItem(item.kind), {
+			needs: builtInNeeds(item.id),
+			lacks: app.state.lacks,
+		});
+		if (unmet !== null) return <MissingRow key={key} title={item.title} about={unmet} />;
 		if (item.kind === "lab") return <LabRow key={key} lab={item} />;
 		const assignment = item.kind === "assignment" && listed.find(({ id }) => id === item.id);
 		if (assignment) return <AssignmentCard key={key} assignment={assignment} learner={learner} />;
 		const lesson = lessons.find(({ id }) => id === item.id);
 		if (lesson) return <LessonRow key={key} lesson={lesson} position={lessons.indexOf(lesson) + 1} />;
-		return (
-			<li key={key}>
-				<BookOpen aria-hidden="true" />
-				<RowText title={item.title} about={labels.missing[item.kind]} />
-			</li>
-		);
+		return <MissingRow key={key} title={item.title} about={labels.missing[item.kind]} />;
 	};
 	const showsProgress = lessons.length > 0 && offeredLearner === undefined;
 	return (
@@ -87,6 +89,15 @@ function RowText({ title, about }: { readonly title: string; readonly about: str
 			<h3>{title}</h3>
 			<p>{about}</p>
 		</div>
+	);
+}
+
+function MissingRow(text: { readonly title: string; readonly about: string }): ReactElement {
+	return (
+		<li>
+			<BookOpen aria-hidden="true" />
+			<RowText {...text} />
+		</li>
 	);
 }
 

@@ -7,6 +7,7 @@ import { ConfirmDialog } from "../../parts/ConfirmDialog.tsx";
 import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
+import { SavePageDialog } from "./SavePageDialog.tsx";
 import type { CoursePlanner } from "./state/course-planner.ts";
 
 const labels = strings.coursePlan;
@@ -87,6 +88,7 @@ function SaveBar({ planner, plan }: PlanProps): ReactElement {
 	const app = useApp();
 	const { check, isSaving } = useStore(planner.store, (state) => state);
 	const [isDeleting, setDeleting] = useState(false);
+	const [isSavingPage, setSavingPage] = useState(false);
 	// Saving waits for the check, so that its warnings are seen first.
 	const canSave = check?.findings.every(({ severity }) => severity !== "error") === true && !isSaving;
 	return (
@@ -108,11 +110,15 @@ function SaveBar({ planner, plan }: PlanProps): ReactElement {
 				>
 					<Download aria-hidden="true" /> {labels.save}
 				</button>
+				<button type="button" className="button" aria-disabled={!canSave} onClick={() => setSavingPage(canSave)}>
+					{labels.page.open}
+				</button>
 				<span className="soft">{check === null ? labels.checking : labels.lastEdition(check.lastEdition)}</span>
 				<button type="button" className="button quiet" onClick={() => setDeleting(true)}>
 					{labels.delete}
 				</button>
 			</div>
+			{isSavingPage && <SavePageDialog planner={planner} course={plan.id} onClose={() => setSavingPage(false)} />}
 			{isDeleting && (
 				<ConfirmDialog
 					title={labels.delete}

@@ -14,6 +14,7 @@ export const courseStrings = {
 		installAnyway: "Use this file anyway",
 		open: "Open lesson",
 		openOf: (title: string) => `Open lesson “${title}”`,
+		thisItem: (kind: string) => `This ${kind}`,
 		missing: {
 			lesson: "This lesson needs a newer version of Quorate.",
 			assignment: "Open the course file again to get this assignment.",
@@ -45,6 +46,14 @@ export const courseStrings = {
 		checking: "Checking the course…",
 		lastEdition: (edition: number) => (edition === 0 ? "No edition yet" : `Last saved as edition ${edition}`),
 		save: "Save course file",
+		page: {
+			open: "Save as web page…",
+			title: "Save as a web page",
+			about:
+				"You get one file with Quorate and this course inside. Students open it in a browser, and install nothing.",
+			answersOff: "Turn off the answers and tools for teachers",
+			save: "Save web page",
+		},
 		delete: "Delete course",
 		deleteEffect: "This deletes your selection. Your lessons, labs and saved course files are kept.",
 	},

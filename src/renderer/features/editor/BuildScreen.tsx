@@ -5,6 +5,7 @@
 import { ArrowRight, FolderOpen } from "lucide-react";
 import { type ReactElement, useId, useState } from "react";
 import { labTemplates } from "../../../application/lab-editor/palette/templates.ts";
+import { programNeeds } from "../../../application/lesson/material-needs.ts";
 import { uploadOwnLab } from "../../app/own-labs.ts";
 import { useApp } from "../../parts/context.ts";
 import { NoticeRows } from "../../parts/Notices.tsx";
@@ -39,14 +40,17 @@ export function BuildScreen(): ReactElement {
 }
 
 function Templates(): ReactElement {
-	const { editors } = useApp();
+	const { editors, state } = useApp();
+	const usable = labTemplates.filter(
+		({ files }) => ![...files.keys()].flatMap(programNeeds).some((need) => state.lacks.includes(need)),
+	);
 	return (
 		<section aria-labelledby="templates-title">
 			<div className="section-head">
 				<h2 id="templates-title">{labels.templates}</h2>
 			</div>
 			<ul className="cards">
-				{labTemplates.map(({ id, title, shows }) => (
+				{usable.map(({ id, title, shows }) => (
 					<li key={id}>
 						<button
 							type="button"

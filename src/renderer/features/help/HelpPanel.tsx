@@ -22,6 +22,7 @@ import { strings } from "../../strings.ts";
 import { showsDesign } from "../lessons/state/step-view.ts";
 import { ManualPage } from "./ManualPage.tsx";
 import { contentsPage, type Manual, pageOf, sectionsOf } from "./manual.ts";
+import { readEmbeddedText, readManual } from "./manual-files.ts";
 import { createSearch } from "./search.ts";
 import { keepsPlace, screenPages, type Visit } from "./visits.ts";
 import "../explore/panels/guide/guide.css";
@@ -48,11 +49,22 @@ export function HelpPanel({ request }: { readonly request: HelpRequest }): React
 	const app = useApp();
 	const [manual, setManual] = useState(loadedManual);
 	useEffect(() => {
-		const load = async (): Promise<Manual> =>
-			(loadedManual ??= (await (await fetch("docs/manual.json")).json()) as Manual);
+		const load = async (): Promise<Manual> => (loadedManual ??= await readManual());
 		if (app.state.help === request) void app.attempt(load()).then(setManual);
 	}, [app, request]);
 	return manual === undefined ? null : <Panel manual={manual} request={request} />;
+}
+
+/** Other packages have the licences as a file beside the program. */
+function Licences(): ReactElement | null {
+	const text = useMemo(() => readEmbeddedText("THIRD-PARTY-NOTICES.txt"), []);
+	if (text === undefined) return null;
+	return (
+		<details className="help-licences">
+			<summary>{strings.host.licences}</summary>
+			{text}
+		</details>
+	);
 }
 
 function Panel({ manual, request }: { readonly manual: Manual; readonly request: HelpRequest }): ReactElement {
@@ -138,6 +150,7 @@ function Panel({ manual, request }: { readonly manual: Manual; readonly request:
 			<Scroll ref={body} className="scroll guide" label={labels.page}>
 				<p role="status">{query === "" ? "" : labels.results(results.length)}</p>
 				{query === "" && <ManualPage key={pageOf(target)} manual={manual} page={pageOf(target)} onFollow={follow} />}
+				{query === "" && pageOf(target) === contentsPage && <Licences />}
 				{results.map(({ target, pageTitle, heading, passage, excerpt }) => (
 					<button key={target} type="button" className="help-result" onClick={() => follow(target, passage)}>
 						<strong>{heading === pageTitle ? heading : `${pageTitle} › ${heading}`}</strong> {excerpt}

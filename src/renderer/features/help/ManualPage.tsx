@@ -7,6 +7,7 @@ import { ExternalLink } from "../../parts/ExternalLink.tsx";
 import { Markdown } from "../../parts/Markdown.tsx";
 import { strings } from "../../strings.ts";
 import { type Manual, resolveTarget } from "./manual.ts";
+import { pictureUrl } from "./manual-files.ts";
 
 const labels = strings.help;
 
@@ -37,8 +38,8 @@ export function ManualPage({ manual, page, onFollow }: ManualPageProps): ReactEl
 		const common = { ...manual.pictures[light], loading: "lazy" } as const;
 		return (
 			<>
-				<img className="when-light" alt={alt} src={light} {...common} />
-				<img className="when-dark" alt={alt} src={dark in manual.pictures ? dark : light} {...common} />
+				<img className="when-light" alt={alt} src={pictureUrl(light)} {...common} />
+				<img className="when-dark" alt={alt} src={pictureUrl(dark in manual.pictures ? dark : light)} {...common} />
 			</>
 		);
 	};

@@ -8,6 +8,7 @@ import {
 	type ProgramBlock,
 } from "../../../application/lesson/exercise.ts";
 import { languageOf, type ProgramLanguage } from "../../../shared/program/language.ts";
+import { useCapability } from "../../parts/capabilities.ts";
 import { strings } from "../../strings.ts";
 import { useLesson, useLessonState } from "./context.ts";
 
@@ -23,7 +24,10 @@ export function LanguageChoice({ block }: { readonly block: ProgramBlock }): Rea
 	const answered = useLessonState(({ lesson, work }) =>
 		languageOf(answeredProgram(lesson, block, work.blocks.get(block.id)).file),
 	);
-	if (languagesOf(block).length < 2) return null;
+	const hasPython = useCapability("python");
+	// A student who began in Python elsewhere must still see which program counts.
+	const offersPython = hasPython || chosen === "python" || answered === "python";
+	if (languagesOf(block).length < 2 || !offersPython) return null;
 	const describe = answered === chosen ? labels.handedIn : labels.otherHandedIn;
 	return (
 		<div className="lesson-languages">

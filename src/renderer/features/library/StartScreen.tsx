@@ -6,6 +6,7 @@ import { NoticeRows } from "../../parts/Notices.tsx";
 import { TopBar } from "../../parts/TopBar.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
+import { DownloadReminder } from "../learners/DownloadReminder.tsx";
 import { LearnerButton } from "../learners/LearnerButton.tsx";
 import { exerciseLists, Lessons, showExercises } from "./Lessons.tsx";
 import { OpenFileButton } from "./OpenFileButton.tsx";
@@ -29,6 +30,7 @@ export function StartScreen({ children }: { readonly children: ReactElement }): 
 				<NoticeRows />
 				<div className="start-body">
 					<div className="start-courses">
+						<DownloadReminder />
 						{children}
 						<Lessons />
 					</div>

@@ -4,6 +4,7 @@
  */
 import { BookOpen, ClipboardCheck, FilePlus2, Pencil } from "lucide-react";
 import type { ReactElement } from "react";
+import { useCapability } from "../../parts/capabilities.ts";
 import { useApp } from "../../parts/context.ts";
 import { NoticeRows } from "../../parts/Notices.tsx";
 import { TopBar } from "../../parts/TopBar.tsx";
@@ -12,6 +13,8 @@ import { LessonPages } from "./LessonPages.tsx";
 
 export function TeacherScreen(): ReactElement {
 	const app = useApp();
+	const canMark = useCapability("marking");
+	const mark = (): void => (canMark ? app.goHome("marking") : app.notify("warning", strings.host.markElsewhere));
 	return (
 		<div className="screen">
 			<TopBar back={{ label: strings.startPage.toStart, onClick: () => app.goHome() }} title={strings.teacher.title} />
@@ -28,7 +31,7 @@ export function TeacherScreen(): ReactElement {
 						<button type="button" className="button" onClick={() => app.goHome("course")}>
 							<BookOpen aria-hidden="true" /> {strings.coursePlan.title}
 						</button>
-						<button type="button" className="button" onClick={() => app.goHome("marking")}>
+						<button type="button" className="button" onClick={mark}>
 							<ClipboardCheck aria-hidden="true" /> {strings.marking.title}
 						</button>
 					</div>

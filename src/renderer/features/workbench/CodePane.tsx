@@ -13,6 +13,7 @@ import {
 	TriangleAlert,
 } from "lucide-react";
 import { type ReactElement, useEffect, useRef, useState } from "react";
+import { useCapability } from "../../parts/capabilities.ts";
 import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
@@ -143,7 +144,8 @@ function MoreMenu({ onPrompt }: { readonly onPrompt: (prompt: Prompt) => void })
 	const app = useApp();
 	const workbench = useWorkbench();
 	const { source } = workbench;
-	if (source.starter === undefined && source.editElsewhere === undefined) return null;
+	const canEditElsewhere = useCapability("libraryFolder") && source.editElsewhere !== undefined;
+	if (source.starter === undefined && !canEditElsewhere) return null;
 	const editElsewhere = async (): Promise<void> => {
 		await workbench.files.save();
 		const path = await source.editElsewhere?.(workbench.state.path);
@@ -156,7 +158,7 @@ function MoreMenu({ onPrompt }: { readonly onPrompt: (prompt: Prompt) => void })
 			</Menu.Trigger>
 			<Menu.Portal>
 				<Menu.Content className="menu" align="end" collisionPadding={8}>
-					{source.editElsewhere !== undefined && (
+					{canEditElsewhere && (
 						<Menu.Item className="menu-item" onSelect={() => void app.attempt(editElsewhere())}>
 							<FilePen size={16} aria-hidden="true" /> {labels.editElsewhere}
 						</Menu.Item>

@@ -2,6 +2,7 @@
 import type { ReactElement } from "react";
 import { listModulePaths } from "../../../shared/program/module-references.ts";
 import { goBuildCommand } from "../../../shared/program/other-languages.ts";
+import { useUnmetNeeds } from "../../parts/capabilities.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { useWorkbench } from "./context.ts";
@@ -11,6 +12,8 @@ const labels = strings.workbench.modules;
 export function ModuleNotice(): ReactElement {
 	const workbench = useWorkbench();
 	const paths = listModulePaths(useStore(workbench.source.store, (state) => state.labText));
+	const unmet = useUnmetNeeds(strings.host.subjects.program, ["modules"]);
+	if (unmet !== null) return <p className="workbench-modules">{unmet}</p>;
 	return (
 		<div className="workbench-modules">
 			<p>{labels.notEditable(paths)}</p>

@@ -4,6 +4,7 @@
 import { ChevronRight, CircleAlert, CircleCheck, Info, TriangleAlert } from "lucide-react";
 import { type ReactElement, useState } from "react";
 import { isPythonPath } from "../../../shared/program/source-path.ts";
+import { useUnmetNeeds } from "../../parts/capabilities.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { useHasCode, useIsOutdated, useWorkbench, useWorkbenchState } from "./context.ts";
@@ -33,7 +34,8 @@ export function ProblemLine(): ReactElement {
 	const hasRun = !useIsOutdated(finished) && finished !== undefined;
 	// Python is compiled only when a node starts, and has no warnings.
 	const isPython = useWorkbenchState(({ path }) => isPythonPath(path));
-	const pythonText = hasRun ? labels.noRunErrors : labels.unchecked;
+	const unmet = useUnmetNeeds(strings.host.subjects.program, ["python"]);
+	const pythonText = unmet ?? (hasRun ? labels.noRunErrors : labels.unchecked);
 	const [page, setPage] = useState({ index: 0, count: 0 });
 	// Start again with the first problem when one was corrected or added.
 	const index = page.count === pages.length ? page.index : 0;

@@ -3,6 +3,7 @@
  * time, so it is independent of the run.
  */
 import type { ReactElement } from "react";
+import { useCapability } from "../../parts/capabilities.ts";
 import { useApp } from "../../parts/context.ts";
 import type { JobView } from "../../state/contract-types.ts";
 import { useStore } from "../../state/store.ts";
@@ -17,9 +18,10 @@ const scale = { fromNs: 1, toNs: 2e9 };
 
 type Report = NonNullable<JobView["coupling"]>;
 
-export function CouplingBenchmark(): ReactElement {
+export function CouplingBenchmark(): ReactElement | null {
 	const app = useApp();
 	const job = useStore(app.store, (state) => state.jobs.findLast(({ kind }) => kind === "coupling"));
+	if (!useCapability("nodeThreads")) return null;
 	const isRunning = job?.state === "running";
 	return (
 		<Section

@@ -85,7 +85,7 @@ test("a sweep that is too large only for the window is refused, and still has it
 	expect(readSweepForm({ ...form, seeds: "20000" }, lab).problem).toBe("");
 	const { problem, commandArguments } = readSweepForm({ ...form, seeds: "20001" }, lab);
 	expect(problem).toBe(
-		"This sweep has 20,001 runs; the limit in the window is 20,000. Make it smaller, or use the command line.",
+		"This sweep has 20,001 runs; the limit in the window is 20,000. Make it smaller, or use the installed Quorate's command line.",
 	);
 	expect(commandArguments).toContain("20001");
 	expect(readSweepForm({ ...form, seeds: "1", variations: [variationOf("servers", "1..501")] }, lab).problem).toContain(

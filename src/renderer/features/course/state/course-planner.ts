@@ -1,5 +1,5 @@
 /** The state of the teacher's course screen. Every edit is stored at once. No rendering. */
-import type { CallReply } from "../../../../application/contract/calls.ts";
+import type { CallReply, CallRequest } from "../../../../application/contract/calls.ts";
 import {
 	applyPlanEdit,
 	type CoursePlan,
@@ -110,10 +110,12 @@ export class CoursePlanner {
 		await this.load();
 	}
 
-	async save(course: string): Promise<void> {
+	async save(course: string, page?: CallRequest<"coursePlans.publish">["page"]): Promise<void> {
 		if (this.store.get().isSaving) return;
 		this.store.set({ isSaving: true });
-		const file = await this.#host.attempt(this.#host.client.call("coursePlans.publish", { course }));
+		const file = await this.#host.attempt(
+			this.#host.client.call("coursePlans.publish", { course, ...(page && { page }) }),
+		);
 		if (file !== undefined) await this.#host.save(file.ticket);
 		this.store.set({ isSaving: false });
 		await this.load();

@@ -1,7 +1,8 @@
 /** The export dialog: selects the format and the scope (the whole run or the visible part), and previews pictures. */
 import { type ReactElement, useMemo, useState } from "react";
+import { replayWarning } from "../../../../application/contract/capabilities.ts";
 import type { DrawingTheme } from "../../../../application/drawing/palette.ts";
-import type { ExportFormat } from "../../../../application/session/export-formats.ts";
+import type { ExportChoice } from "../../../../application/session/export-formats.ts";
 import { formatShortDuration } from "../../../../shared/time-text.ts";
 import type { AppController } from "../../../app/app-controller.ts";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
@@ -17,7 +18,7 @@ import { type PictureFormat, pictureFormats, usePicture } from "./use-picture.ts
 
 const labels = strings.export;
 const nameCharsMax = 200;
-type FormatChoice = ExportFormat | PictureFormat;
+type FormatChoice = ExportChoice | PictureFormat;
 
 const programFormats = ["csv-excel", "csv", "jsonl", "trace", "otlp", "pcapng", "shiviz"] as const;
 const formatLabels: { readonly [choice in FormatChoice]: string } = { ...labels.formats, ...labels.pictures };
@@ -50,6 +51,14 @@ async function savePicture(app: AppController, run: RunController, format: Pictu
 async function saveSession(app: AppController, run: RunController): Promise<void> {
 	const file = await app.attempt(app.client.call("files.session", { session: run.state.run.session }));
 	if (file !== undefined) await app.save(file.ticket);
+}
+
+/** The replay knows no learner, so it would show a hidden fault and offer the tools that an assignment turns off. */
+async function exportReplay(app: AppController, run: RunController, hasNotes: boolean): Promise<void> {
+	if (await app.storedRuns.isBlockedByLesson(run.state.run)) return;
+	const lock = await app.findSolverLock(run.plan.labId);
+	if (lock !== null) return app.notify("warning", strings.solvers.off(lock), { advice: labels.replay.hasSolvers });
+	await app.jobs.export({ runId: run.id, format: "replay", ...fullScope, kinds: null, drawing: null, hasNotes });
 }
 
 function scopeText(scope: Scope, run: RunController): string {
@@ -98,6 +107,20 @@ function AuthorField(): ReactElement {
 	);
 }
 
+function ReplayOptions(notes: Omit<OptionProps, "label">): ReactElement {
+	const { needs, hasHiddenFault } = useRun().state.run;
+	const warning = replayWarning(needs);
+	return (
+		<>
+			<p>{labels.replay.about}</p>
+			<p className="soft">{labels.replay.contents}</p>
+			{warning !== null && <p className="tone-warning">{warning}</p>}
+			{hasHiddenFault && <p className="tone-warning">{labels.replay.revealsFault}</p>}
+			<Checkbox label={labels.replay.notes} {...notes} />
+		</>
+	);
+}
+
 function Preview({ svg }: { readonly svg: string | null | undefined }): ReactElement {
 	if (typeof svg === "string") return <img className="export-preview" src={svgUrl(svg)} alt={labels.preview} />;
 	return (
@@ -131,6 +154,7 @@ export function ExportDialog(): ReactElement {
 	const [choice, setChoice] = useState<FormatChoice>("html");
 	const [isVisibleOnly, setVisibleOnly] = useState(false);
 	const [hasCauses, setHasCauses] = useState(true);
+	const [hasNotes, setHasNotes] = useState(false);
 	const solverLock = useSolverLock();
 	// Pictures are light whatever the window's theme, because they go into documents and onto paper.
 	const [theme, setTheme] = useState<DrawingTheme>("light");
@@ -147,6 +171,7 @@ export function ExportDialog(): ReactElement {
 	);
 	const startExport = async (): Promise<void> => {
 		app.openDialog(null);
+		if (choice === "replay") return app.attempt(exportReplay(app, run, hasNotes));
 		if (isDrawnByWindow(choice, run, isVisibleOnly)) {
 			if (typeof svg === "string") void savePicture(app, run, choice, svg);
 			return;
@@ -168,6 +193,7 @@ export function ExportDialog(): ReactElement {
 					<fieldset className="choices">
 						<legend className="label">{labels.groups.people}</legend>
 						{renderOption("html")}
+						{renderOption("replay")}
 					</fieldset>
 					<fieldset className="choices">
 						<legend className="label">{labels.groups.drawings}</legend>
@@ -194,6 +220,7 @@ export function ExportDialog(): ReactElement {
 					{choice === "html" && solverLock == null && (
 						<Checkbox label={labels.causes} isChecked={hasCauses} onChange={setHasCauses} />
 					)}
+					{choice === "replay" && <ReplayOptions isChecked={hasNotes} onChange={setHasNotes} />}
 					{isPicture(choice) && <Preview svg={svg} />}
 					{isPicture(choice) && (
 						<Checkbox
@@ -202,7 +229,7 @@ export function ExportDialog(): ReactElement {
 							onChange={(isDark) => setTheme(isDark ? "dark" : "light")}
 						/>
 					)}
-					{choice !== "png-topology" && choice !== "svg-topology" && (
+					{choice !== "png-topology" && choice !== "svg-topology" && choice !== "replay" && (
 						<ScopeChoice
 							label={scopeText({ ...visiblePart, search }, run)}
 							isChecked={isVisibleOnly}

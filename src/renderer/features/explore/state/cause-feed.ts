@@ -4,6 +4,7 @@
  */
 import type { CausesView, FailureCauses, Symptoms } from "../../../../application/contract/cause-calls.ts";
 import type { LabClient } from "../../../../application/contract/client.ts";
+import { QuorateError } from "../../../../shared/errors.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import { Store } from "../../../state/store.ts";
 import { horizonUs, isPlaying, type RunState, shownUs } from "./run-state.ts";
@@ -184,6 +185,9 @@ export class CauseFeed {
 			this.#update(question, { ...found, status: isUnavailable ? "unavailable" : "done" });
 		} catch (error) {
 			if (signal.aborted) return;
+			// The user was told when the run was opened that this host cannot repeat it.
+			if (error instanceof QuorateError && error.code === "not-here")
+				return this.#update(question, { status: "unavailable" });
 			this.#update(question, { status: "stopped" });
 			this.#dependencies.fail(error);
 		} finally {

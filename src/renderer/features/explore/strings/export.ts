@@ -4,10 +4,18 @@ export const exportStrings = {
 	export: {
 		title: "Export",
 		button: "Export…",
-		groups: { people: "Report", drawings: "Pictures", session: "Session", programs: "For other programs" },
+		groups: { people: "Web pages", drawings: "Pictures", session: "Session", programs: "For other programs" },
 		name: "Your name, for the report",
 		nameHint: "Not saved anywhere else. If empty, a note such as “Name: Ada” is used.",
 		causes: "Explain failures (can take a minute)",
+		replay: {
+			about: "Anyone can open this file in a browser and play the run, without installing Quorate.",
+			contents:
+				"It contains the lab, its programs and all branches of this run, but no names or answers from a hand-in.",
+			notes: "Include the notes",
+			hasSolvers: "A replay has these tools, so you cannot export one yet.",
+			revealsFault: "Everyone who opens the replay can see this run's hidden fault.",
+		},
 		scope: "Content",
 		all: "Whole run",
 		visiblePart: "Visible part:",
@@ -38,6 +46,7 @@ export const exportStrings = {
 			"svg-topology": "Cluster as SVG",
 			"svg-timeline": "Timeline as SVG",
 			html: "HTML report",
+			replay: "Replay for any browser",
 		},
 		pictures: {
 			"png-topology": "Cluster as PNG",

@@ -32,10 +32,11 @@ export class StoredRuns {
 		const { host, runs } = this.#dependencies;
 		const live = runs().find((run) => run.session === session && run.branch === branch && run.kind === "live");
 		const run = live ?? (await host.attempt(host.client.call("runs.open", { session, branch, salvage: true })))?.run;
-		return run === undefined || (await this.#isBlockedByLesson(run)) ? undefined : run;
+		return run === undefined || (await this.isBlockedByLesson(run)) ? undefined : run;
 	}
 
-	async #isBlockedByLesson(run: RunView): Promise<boolean> {
+	/** Notifies the user if it is. */
+	async isBlockedByLesson(run: RunView): Promise<boolean> {
 		const { host, learners, isTeaching } = this.#dependencies;
 		if (!run.hasHiddenFault || isTeaching()) return false;
 		// A file can be opened at startup, before the learners are loaded.

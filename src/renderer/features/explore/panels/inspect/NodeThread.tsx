@@ -1,6 +1,7 @@
 /** The inspector's section on the real thread that runs a node. */
 import type { ReactElement } from "react";
 import type { ThreadUsage } from "../../../../../shared/thread-usage.ts";
+import { useCapability } from "../../../../parts/capabilities.ts";
 import { useRunState } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";
 import { KeyValue } from "../../../../views/parts/KeyValue.tsx";
@@ -9,7 +10,10 @@ import { describeThread, threadSituationOf } from "./thread-text.ts";
 const labels = strings.inspect.thread;
 
 export function NodeThread({ usage }: { readonly usage: ThreadUsage | null | undefined }): ReactElement {
-	const { rows, note } = describeThread(useRunState(threadSituationOf), usage);
+	const situation = useRunState(threadSituationOf);
+	const { rows, note } = useCapability("nodeThreads")
+		? describeThread(situation, usage)
+		: { rows: [], note: strings.host.oneThread };
 	return (
 		<section className="block node-thread">
 			<header>
