@@ -1,8 +1,8 @@
 /** Puts a course into the one-file page, and finds the items that the page cannot run. */
 import { type Capability, describeUnmetNeeds, pageLacks } from "../../application/contract/capabilities.ts";
+import { builtInNeeds, lessonNeeds } from "../../application/contract/material-needs.ts";
 import { type Course, type CourseItem, courseJson } from "../../application/course/course.ts";
 import type { CourseFinding } from "../../application/course/course-review.ts";
-import { builtInNeeds, lessonNeeds } from "../../application/lesson/material-needs.ts";
 import { registry } from "../../os/registry.ts";
 import { addPagePayload, readBarePage } from "../files/page-file.ts";
 import { answersOffMarker } from "../run/answer-policy.ts";

@@ -1,6 +1,6 @@
 /** The capabilities that a host needs to simulate a plan. Viewing a recording needs none. */
 import type { Capability } from "../../application/contract/capabilities.ts";
-import { programNeeds } from "../../application/lesson/material-needs.ts";
+import { programNeeds } from "../../application/contract/material-needs.ts";
 import { registry } from "../../os/registry.ts";
 import { findProgramEntry, type Plan } from "../../shared/plan/plan.ts";
 import { runsProcess, serviceNamesOf } from "../../shared/projection/program-nodes.ts";

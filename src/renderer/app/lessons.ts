@@ -2,10 +2,10 @@
 import { type Assignment, readAssignment } from "../../application/assignment/assignment.ts";
 import type { AssignedCase } from "../../application/assignment/student.ts";
 import { describeUnmetNeeds } from "../../application/contract/capabilities.ts";
+import { lessonNeeds } from "../../application/contract/material-needs.ts";
 import type { ActionLog } from "../../application/lesson/action-log.ts";
 import { recentWorkMs, withApplicableOpening } from "../../application/lesson/earlier-question.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
-import { lessonNeeds } from "../../application/lesson/material-needs.ts";
 import { defaultLessonSeed } from "../../application/lesson/simulation.ts";
 import { flushJournals } from "../features/lessons/state/action-journal.ts";
 import { LessonController } from "../features/lessons/state/lesson-controller.ts";

@@ -1,9 +1,9 @@
 /** The contents of the pages that the command line saves with a run or a course inside. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { builtInNeeds, lessonNeeds } from "../../../src/application/contract/material-needs.ts";
 import { courseJson } from "../../../src/application/course/course.ts";
 import { labTemplates } from "../../../src/application/lab-editor/palette/templates.ts";
-import { builtInNeeds, lessonNeeds } from "../../../src/application/lesson/material-needs.ts";
 import { personField } from "../../../src/application/session/session.ts";
 import { makeReplay } from "../../../src/main/export/replay.ts";
 import { compile, labIds, readLab } from "../../../src/main/run/lab-catalog.ts";

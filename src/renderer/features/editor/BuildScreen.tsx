@@ -4,8 +4,8 @@
  */
 import { ArrowRight, FolderOpen } from "lucide-react";
 import { type ReactElement, useId, useState } from "react";
+import { programNeeds } from "../../../application/contract/material-needs.ts";
 import { labTemplates } from "../../../application/lab-editor/palette/templates.ts";
-import { programNeeds } from "../../../application/lesson/material-needs.ts";
 import { uploadOwnLab } from "../../app/own-labs.ts";
 import { useApp } from "../../parts/context.ts";
 import { NoticeRows } from "../../parts/Notices.tsx";

@@ -1,9 +1,9 @@
 /** The capabilities that labs and lessons need, as far as that is known without compiling them. Pure. */
 import { detachFiles } from "../../shared/program/attached-files.ts";
 import { isPythonPath, isWasmPath } from "../../shared/program/source-path.ts";
-import type { Capability } from "../contract/capabilities.ts";
-import { languageBlocks } from "./exercise.ts";
-import type { Lesson, LessonBlock } from "./lesson.ts";
+import { languageBlocks } from "../lesson/exercise.ts";
+import type { Lesson, LessonBlock } from "../lesson/lesson.ts";
+import type { Capability } from "./capabilities.ts";
 
 /** The needs of the built-in lab or lesson with this id. A test compares them with the compiled labs. */
 export const builtInNeeds = (id: string): readonly Capability[] => (id === "misbehaving" ? ["nodeThreads"] : []);
