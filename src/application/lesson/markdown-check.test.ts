@@ -43,6 +43,10 @@ test.each([
 	["The set {a, b}", /^10:10 .*not a value/],
 	["{erors of visit}", /did you mean "errors"/],
 	["::continue[To $`t`$]{until=2s}", /button/],
+	[
+		":::write{#why}\nWhy?\n\n> Because.\n\n- names 2 points of failure\n- says why (2 points)\n:::",
+		/^16:1 .*count equally/,
+	],
 ])("%j gets one warning", (body, expected) => {
 	expect(warningsOf(body)).toEqual([expect.stringMatching(expected)]);
 });

@@ -47,10 +47,17 @@ export function readOrder(reader: DirectiveReader): BlockOf<"order"> | undefined
 	return { kind: "order", id: attributes.id, text: parts.text, items: itemTexts(parts), feedback: parts.quote };
 }
 
+/** Matches `(2 points)` or `[1 mark]` anywhere, and `2 points:` at the start. */
+const statedPoints = /(?:^|[([])\d[\d.,]* ?(?:point|pt|mark)s?[)\]:]/i;
+const statedPointsMessage =
+	"these points are only text; criteria count equally until you press “Change the points” while marking";
+
 export function readWrite(reader: DirectiveReader): BlockOf<"write"> | undefined {
 	const parts = reader.readQuestion();
 	const attributes = reader.readAttributes("write");
 	if (parts.quote === "") reader.report("expected a model answer: lines that begin with >");
+	for (const { text, at } of parts.items)
+		if (statedPoints.test(text)) reader.textReader.warnings.add(at, statedPointsMessage);
 	if (attributes === undefined) return undefined;
 	const { id, start = "" } = attributes;
 	return { kind: "write", id, text: parts.text, start, model: parts.quote, criteria: itemTexts(parts) };
