@@ -13,7 +13,7 @@ import { Dialog } from "../../parts/Dialog.tsx";
 import { readFileBytes, readFileText } from "../../state/file-text.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
-import { lessonPath } from "../library/state/lesson-path.ts";
+import { lessonPath, ownFirst } from "../library/state/lesson-path.ts";
 import { QuestionPoints } from "./QuestionPoints.tsx";
 import { assignedLessonsOf, canMake } from "./state/assignment-maker.ts";
 import { addPickedFiles, removePickedLesson } from "./state/picked-lessons.ts";
@@ -120,7 +120,7 @@ function LanguageField(): ReactElement {
 function Form(): ReactElement {
 	const app = useApp();
 	const maker = app.assignmentMaker;
-	const lessons = lessonPath(useStore(app.store, (state) => state.lessons));
+	const lessons = ownFirst(lessonPath(useStore(app.store, (state) => state.lessons)));
 	const state = useStore(maker.store, (makerState) => makerState);
 	const { form, phase } = state;
 	const { title, selectedIds, picked, points } = form;

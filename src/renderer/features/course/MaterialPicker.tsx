@@ -7,7 +7,7 @@ import { PickButton } from "../../parts/PickButton.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { formatDate } from "../library/SessionRow.tsx";
-import { lessonPath } from "../library/state/lesson-path.ts";
+import { lessonPath, ownFirst } from "../library/state/lesson-path.ts";
 import type { PlanProps } from "./PlanPanel.tsx";
 
 const labels = strings.coursePlan;
@@ -20,12 +20,10 @@ interface Offer {
 type Listed = Pick<CourseItem, "id" | "title"> & { readonly isOwn?: true | undefined };
 
 function offersOf(kind: "lesson" | "lab", listed: readonly Listed[]): readonly Offer[] {
-	return listed
-		.toSorted((a, b) => Number(b.isOwn ?? false) - Number(a.isOwn ?? false))
-		.map(({ id, title, isOwn }) => ({
-			item: { kind, id, title },
-			remark: isOwn ? `${id} · ${strings.building.inLibrary}` : "",
-		}));
+	return ownFirst(listed).map(({ id, title, isOwn }) => ({
+		item: { kind, id, title },
+		remark: isOwn ? `${id} · ${strings.building.inLibrary}` : "",
+	}));
 }
 
 export function MaterialPicker({ planner, plan }: PlanProps): ReactElement {
@@ -34,7 +32,7 @@ export function MaterialPicker({ planner, plan }: PlanProps): ReactElement {
 	const labs = useStore(app.store, (state) => state.labs);
 	const assignments = useStore(planner.store, (state) => state.assignments).map(({ item, addedMs }) => ({
 		item,
-		remark: formatDate(addedMs),
+		remark: labels.addedOn(formatDate(addedMs)),
 	}));
 	const [search, setSearch] = useState("");
 	const matches = ({ item }: Offer): boolean =>

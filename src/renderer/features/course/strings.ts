@@ -35,6 +35,7 @@ export const courseStrings = {
 		offered: { lesson: "Lessons", lab: "Labs", assignment: "Assignments" },
 		search: "Search the material",
 		addAssignment: "Add assignment file…",
+		addedOn: (date: string) => `added on ${date}`,
 		assignmentsHint: "An assignment that you make here is listed once you have saved its key.",
 		selected: "In this course",
 		empty: "Nothing is selected. Tick the lessons, labs and assignments that your students should get.",

@@ -44,3 +44,8 @@ export const positionOnPath = (
 	inCourse?: readonly LessonSummary[],
 ): number =>
 	(inCourse ?? lessonPath(lessons).filter(({ isExercise }) => !isExercise)).findIndex(({ id }) => id === lesson) + 1;
+
+/** Moves the library's lessons or labs before the built-in ones. */
+export function ownFirst<Item extends { readonly isOwn?: true | undefined }>(items: readonly Item[]): readonly Item[] {
+	return items.toSorted((a, b) => Number(b.isOwn ?? false) - Number(a.isOwn ?? false));
+}
