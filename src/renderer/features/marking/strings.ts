@@ -202,7 +202,8 @@ export const markingStrings = {
 			edit: "Change the points",
 			done: "Done",
 			pointsFor: (letter: string) => `Points for ${letter}`,
-			sum: (sum: number, max: number) => `Together ${sum} of ${pluralise(max, "point")}, for the whole class.`,
+			sum: (sum: number, max: number) =>
+				`Together ${sum} of ${pluralise(max, "point")}, for the whole class.${sum > max ? ` Nobody gets more than ${max}.` : ""}`,
 			unsaved: "Points of criteria",
 			ticked: (question: string, letters: string) => `${question} (ticked: ${letters})`,
 		},
