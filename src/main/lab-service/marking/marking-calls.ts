@@ -25,6 +25,9 @@ import type { FileTransfers } from "../transfers/file-transfers.ts";
 import type { Assignments } from "./assignments.ts";
 import { findSimilarAnswers } from "./similar-answers.ts";
 
+/** `unzip` ignores the UTF-8 flag of an entry from MS-DOS, the default system, and garbles accented names. */
+const unixFileOptions = { os: 3, attrs: 0o100644 << 16 };
+
 export interface MarkingCallsDependencies {
 	readonly assignments: Assignments;
 	readonly library: Library;
@@ -94,7 +97,7 @@ async function createDownload(
 			}
 			return offerDownload(
 				files,
-				zipSync(Object.fromEntries(pages)),
+				zipSync(Object.fromEntries(pages), unixFileOptions),
 				`${title} - feedback${withoutAnswers ? " without answers" : ""}`,
 				"zip",
 			);
