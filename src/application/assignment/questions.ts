@@ -40,6 +40,15 @@ export function withQuestions(lesson: Lesson, ids: ReadonlySet<string>): Lesson 
 	return { ...lesson, steps: retainedSteps.map((step) => ({ ...step, isOptional: false })) };
 }
 
+/** Makes every step up to the last question with points required, so that the lesson is not done before it. */
+export function requireGradedSteps(lesson: Lesson, points: { readonly [question: string]: number }): Lesson {
+	const lastIndex = lesson.steps.findLastIndex(({ blocks }) =>
+		blocks.some((block) => isGradable(block) && points[qualifiedQuestionId(lesson.id, block.id)] !== 0),
+	);
+	const steps = lesson.steps.map((step, index) => (index > lastIndex ? step : { ...step, isOptional: false }));
+	return { ...lesson, steps };
+}
+
 /**
  * Blanks an answer expression unless it refers to a hidden fault: the lesson page needs such an expression to know that
  * it must hide the fault. This reveals nothing, because the seed determines the fault.

@@ -40,6 +40,13 @@ function answeredIn(lesson: Lesson): readonly string[] {
 const findAsked = (assigned: Lesson, fingerprints: readonly string[]): string | undefined =>
 	questionsOf(assigned).find((block) => fingerprints.includes(fingerprint(assigned, block)))?.id;
 
+/** Counts the graded questions that built-in lessons answer. The solutions of exercises are not shipped. */
+export function countPublicAnswers(assigned: Lesson, builtIn: readonly Lesson[]): number {
+	const answered = new Set(builtIn.flatMap(answeredIn));
+	const questions = questionsOf(assigned).filter(({ kind }) => kind !== "program");
+	return questions.filter((block) => answered.has(fingerprint(assigned, block))).length;
+}
+
 /** How a practice lesson reveals answers of an assigned one, as the start of a sentence. */
 function describeLeak(
 	{ practice, assigned }: { readonly practice: Lesson; readonly assigned: Lesson },

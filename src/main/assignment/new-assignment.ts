@@ -17,21 +17,24 @@ import {
 	forAnswerKey,
 	qualifiedQuestionId,
 	questionsOf,
+	requireGradedSteps,
 	withoutAnswers,
 	withQuestions,
 } from "../../application/assignment/questions.ts";
 import { windowFrameBytesMax } from "../../application/contract/limits.ts";
+import { countPublicAnswers } from "../../application/course/course-review.ts";
 import { isDesign, languageBlocks, languagesOf, programBlocksOf } from "../../application/lesson/exercise.ts";
 import type { Lesson, LessonBlock } from "../../application/lesson/lesson.ts";
 import { readNumberRows, substituteNumbers } from "../../application/lesson/numbers.ts";
 import { formatWarnings } from "../../application/lesson/parse-lesson.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { pluralise } from "../../shared/plural.ts";
 import { type ProgramLanguage, programLanguages } from "../../shared/program/language.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { checkFileSize } from "../../shared/text/text-decoding.ts";
 import { programVersion } from "../files/program-folder.ts";
 import { readLab } from "../run/lab-catalog.ts";
-import { createPlanCache, type LessonText, parseWithLabs } from "../run/lesson-catalog.ts";
+import { createPlanCache, type LessonText, parseWithLabs, shippedLessons } from "../run/lesson-catalog.ts";
 import { requireLanguage } from "../run/lesson-exercise.ts";
 import type { Finding } from "../run/lesson-walk.ts";
 import { timeFactorFor, type WorkPool } from "./work-pool.ts";
@@ -100,11 +103,21 @@ function expandCases({ text }: AssignedLesson): readonly LessonText[] {
 	return rows.length === 0 ? [text] : rows.map((row) => ({ ...text, text: substituteNumbers(text.text, row) }));
 }
 
+function warnAboutCopiedQuestions(assigned: AssignedLesson): readonly string[] {
+	const [text = assigned.text] = expandCases(assigned);
+	const lesson = parseAndSelect(text, assigned.questions);
+	const count = hasPublicAnswers(lesson) ? countPublicAnswers(lesson, shippedLessons()) : 0;
+	if (count === 0) return [];
+	return [`“${lesson.title}” has ${pluralise(count, "question")} from built-in lessons, whose answers are public.`];
+}
+
 /** The warnings of the teacher's own lessons, such as a missing picture. @throws QuorateError `lab-invalid` */
 export function listLessonWarnings(lessons: readonly AssignedLesson[]): readonly string[] {
-	const texts = lessons.filter(({ isOpen }) => !isOpen).flatMap(expandCases);
+	const ownLessons = lessons.filter(({ isOpen }) => !isOpen);
+	const texts = ownLessons.flatMap(expandCases);
 	const planOf = createPlanCache();
-	return [...new Set(texts.flatMap((text) => formatWarnings(parseWithLabs(text, planOf), text.fileName)))];
+	const warnings = texts.flatMap((text) => formatWarnings(parseWithLabs(text, planOf), text.fileName));
+	return [...new Set(warnings), ...ownLessons.flatMap(warnAboutCopiedQuestions)];
 }
 
 function parseAndSelect(text: LessonText, questions: readonly string[]): Lesson {
@@ -257,7 +270,7 @@ export async function makeAssignment(
 	const casesByLesson = lessons.map((assigned) =>
 		expandCases(assigned).map((text) => ({
 			text,
-			lesson: restrictLanguages(parseAndSelect(text, assigned.questions), languages),
+			lesson: restrictLanguages(requireGradedSteps(parseAndSelect(text, assigned.questions), points), languages),
 		})),
 	);
 	const selected = casesByLesson.map(([first]) => (first as { readonly lesson: Lesson }).lesson);

@@ -1,0 +1,28 @@
+/** Assignments made from a teacher's copy of a built-in lesson. */
+import { expect, test } from "vitest";
+import { questionsOf } from "../../../src/application/assignment/questions.ts";
+import { listLessonWarnings, makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
+import { parseWithLabs, readListedLessonText } from "../../../src/main/run/lesson-catalog.ts";
+import { pingLesson, trustingTester } from "../../support/assignment.ts";
+
+const text = { ...readListedLessonText("quorum"), id: "copy" };
+const copy = { text, isOpen: false, questions: [] };
+const extraSteps = parseWithLabs(text).lesson.steps.filter(({ isOptional }) => isOptional);
+const extraIds = questionsOf({ steps: extraSteps }).map(({ id }) => id);
+
+async function optionalQuestionIds(points: { [question: string]: number }): Promise<readonly string[]> {
+	const { assignment } = await makeAssignment({ title: "Copy", seeds: 1, points, lessons: [copy] }, trustingTester);
+	const steps = assignment.parts.flatMap(({ cases }) => cases.flatMap(({ lesson }) => lesson.steps));
+	return questionsOf({ steps: steps.filter(({ isOptional }) => isOptional) }).map(({ id }) => id);
+}
+
+test("the extra part stays optional only if it gives no points", async () => {
+	expect(extraIds).toHaveLength(1);
+	expect(await optionalQuestionIds({})).toEqual([]);
+	expect(await optionalQuestionIds({ [`copy/${extraIds[0]}`]: 0 })).toEqual(extraIds);
+});
+
+test("only questions copied from a built-in lesson are reported as public", () => {
+	expect(listLessonWarnings([copy])).toEqual([expect.stringMatching(/2 questions .* public/)]);
+	expect(listLessonWarnings([{ ...copy, text: { ...text, text: pingLesson } }])).toEqual([]);
+});
