@@ -61,7 +61,8 @@ function placeInStep(kind: Parameters<typeof writeExample>[0], request: Placemen
 	const cursor = locateLine(outline, line);
 	const step = Math.max(0, cursor.step);
 	const { blocks } = required(outline.lesson.steps[step], "a step");
-	const next = blocks.findIndex((block, index) => index > cursor.block || isRunBlock(block));
+	// A question would hide a drawing below it until it is answered.
+	const next = blocks.findIndex((block, index) => (index > cursor.block && block.kind !== "show") || isRunBlock(block));
 	const beforeLine = outline.lines[step]?.[next] ?? outline.headingLines[step + 1] ?? null;
 	const run = blocksBefore(outline, beforeLine).findLast(startsRun);
 	const canObserve = run !== undefined && !blocks.some((block) => block.kind === "program");

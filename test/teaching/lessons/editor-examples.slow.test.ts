@@ -45,3 +45,9 @@ test.each(sample(lessonIds(), ["remote-calls", "split-brain"]))("examples leave 
 test("the examples of exercises bring their labs and starter code", () => {
 	expectToPass(withExamples(tasks.readDocument({ kind: "lab", id: "ping", library }), ["program", "design"]));
 });
+
+test("a question goes below the drawing that follows the cursor", () => {
+	const document = tasks.readDocument({ kind: "copy", id: "quorum", library });
+	const showLine = document.text.split("\n").findIndex((line) => line.startsWith("::show")) + 1;
+	expect(tasks.writeInsertion({ document, library, kind: "write", line: showLine - 2 }).beforeLine).toBe(showLine + 2);
+});
