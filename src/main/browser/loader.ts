@@ -36,7 +36,7 @@ function addElement(element: HTMLElement, content: Uint8Array | undefined): void
 	document.head.append(element);
 }
 
-function download({ name, mediaType, bytes }: FromService & { readonly kind: "download" }): void {
+function download({ name, mediaType, bytes }: Extract<FromService, { kind: "download" }>): void {
 	const href = createBlobUrl(bytes, mediaType);
 	Object.assign(document.createElement("a"), { href, download: name }).click();
 	setTimeout(() => URL.revokeObjectURL(href), downloadLifetimeMs);
@@ -76,7 +76,7 @@ async function start(): Promise<void> {
 	const role: ServiceStart = { kind: "service", port: port2, barePage, payload: unpackPayload() };
 	if (role.payload?.kind === "replay") turnOffWindowStorage();
 	const workerFiles = Object.fromEntries(Object.entries(files).filter(([path]) => !path.startsWith(windowFolder)));
-	const worker = startWorker({ files: workerFiles, role }, showFailure);
+	const stopWorkers = startWorker({ files: workerFiles, role }, showFailure);
 	port.onmessage = ({ data }: MessageEvent<FromService>) => {
 		if (data instanceof Uint8Array) return;
 		if (data.kind === "ready") startWindow(port, files);
@@ -87,7 +87,7 @@ async function start(): Promise<void> {
 		}
 	};
 	// A page in the back-forward cache must not keep the storage from other tabs.
-	addEventListener("pagehide", () => worker.terminate());
+	addEventListener("pagehide", stopWorkers);
 	addEventListener("pageshow", ({ persisted }) => (persisted ? location.reload() : undefined));
 }
 

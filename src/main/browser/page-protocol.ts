@@ -28,10 +28,22 @@ export interface ServiceStart {
 	readonly payload: PagePayload | null;
 }
 
-/** The only message to a worker itself. */
+/** The first message to a worker itself. */
 export interface WorkerStart {
 	readonly files: FileContents;
 	readonly role: ThreadStart | ServiceStart;
+}
+
+/** A worker asks the page to start a thread on another worker, or with null to end it. */
+export interface ChildRequest {
+	readonly id: number;
+	readonly thread: ThreadStart | null;
+}
+
+/** The page's only answer to a `ChildRequest`. */
+export interface ChildFailure {
+	readonly id: number;
+	readonly message: string;
 }
 
 export type StorageProblem = "unavailable" | "full" | "otherTab";

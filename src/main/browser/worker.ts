@@ -7,11 +7,31 @@ import { tmpdir } from "./node/os.ts";
 import { dirname, join } from "./node/path.ts";
 import { installThreadHost } from "./node/worker-threads.ts";
 import { serveLab } from "./page-host.ts";
-import { programRoot, type WorkerStart } from "./page-protocol.ts";
-import { startWorker } from "./start-worker.ts";
+import {
+	type ChildFailure,
+	type ChildRequest,
+	programRoot,
+	type ThreadStart,
+	type WorkerStart,
+} from "./page-protocol.ts";
 import { placeOf, serveThread } from "./threads.ts";
 
+const errorListeners = new Map<number, (error: Error) => void>();
+let lastChildId = 0;
+
+function startChild(thread: ThreadStart, onError: (error: Error) => void): () => void {
+	const id = ++lastChildId;
+	errorListeners.set(id, onError);
+	postMessage({ id, thread } satisfies ChildRequest, { transfer: [thread.port] });
+	return () => {
+		errorListeners.delete(id);
+		postMessage({ id, thread: null } satisfies ChildRequest);
+	};
+}
+
 async function start({ files, role }: WorkerStart): Promise<void> {
+	// Keeps the port from being collected while the worker only listens to it.
+	Object.assign(globalThis, { ownerPort: role.port });
 	disk.makeFolders(tmpdir());
 	for (const [name, bytes] of Object.entries(files)) {
 		const path = join(programRoot, name);
@@ -23,11 +43,7 @@ async function start({ files, role }: WorkerStart): Promise<void> {
 	installModuleEngine(() => refuse("run WebAssembly programs"));
 	installThreadHost({
 		placeOf,
-		start(place, thread, onError) {
-			if (place === "thisWorker") return serveThread(thread);
-			const worker = startWorker({ files, role: thread }, onError);
-			return () => worker.terminate();
-		},
+		start: (place, thread, onError) => (place === "thisWorker" ? serveThread(thread) : startChild(thread, onError)),
 	});
 	if (role.kind === "thread") serveThread(role);
 	else await serveLab(role);
@@ -35,4 +51,7 @@ async function start({ files, role }: WorkerStart): Promise<void> {
 
 // Only errors reach the worker's owner.
 addEventListener("unhandledrejection", ({ reason }) => reportError(reason));
-addEventListener("message", ({ data }) => void start(data), { once: true });
+addEventListener("message", ({ data }: MessageEvent<WorkerStart | ChildFailure>) => {
+	if ("role" in data) void start(data);
+	else errorListeners.get(data.id)?.(new Error(data.message));
+});
