@@ -29,20 +29,18 @@ interface PageThread {
 
 const refuseNodeThreads = (): never => refuse("give each node a thread of its own, which this lab needs");
 
-/** A node that hangs would stop the whole lab service. */
-class PageExecutor extends WatchedExecutor {
-	override open(plan: Plan, seed: number): void {
-		const services = plan.nodes.flatMap((node) => node.services);
-		if (services.some(({ service }) => registry.get(service)?.needsOwnThread === true)) refuseNodeThreads();
-		super.open(plan, seed);
-	}
+/** A node that hangs would stop its worker, which may be that of the lab service. */
+function createExecutor({ nodes }: Plan): WatchedExecutor {
+	const services = nodes.flatMap((node) => node.services);
+	if (services.some(({ service }) => registry.get(service)?.needsOwnThread === true)) refuseNodeThreads();
+	return new WatchedExecutor(registry, new HandlerProgress());
 }
 
 function serveCluster(port: Port): void {
 	port.once("message", ({ job }: { readonly job: ClusterJob }) =>
 		executeJob(job, {
 			port,
-			makeExecutor: () => new PageExecutor(registry, new HandlerProgress()),
+			makeExecutor: () => createExecutor(job.kind === "run" ? job.task.plan : job.recorded.plan),
 			openRecorder: (target) => new DirectRecorder(target),
 		}),
 	);
@@ -56,7 +54,10 @@ const threads: { readonly [name: string]: PageThread } = {
 	batch: { serve: (port) => serveTasks(batchTasks, port), needsOwnWorker: () => true },
 	work: { serve: (port) => serveTasks(workerTasks, port), needsOwnWorker: ({ name }) => name !== "saveHandIn" },
 	cluster: { serve: serveCluster, needsOwnWorker: ({ job }) => job?.kind === "verify" },
-	reader: { serve: serveQueries, needsOwnWorker: ({ name }) => name === "causes" || name === "checkLab" },
+	reader: {
+		serve: serveQueries,
+		needsOwnWorker: ({ name, params }) => name === "causes" || (name === "checkLab" && params?.folder === undefined),
+	},
 	progress: { serve: serveProgress, needsOwnWorker: () => false },
 };
 

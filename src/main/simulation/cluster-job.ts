@@ -114,7 +114,12 @@ function verify(
 
 export async function executeJob(job: ClusterJob, host: ClusterHost): Promise<void> {
 	const context: ThreadContext = { ...host, post: (message) => host.port.postMessage(message) };
-	if (job.kind === "run") await run(job.task, context);
-	else verify(job, context);
+	try {
+		if (job.kind === "run") await run(job.task, context);
+		else verify(job, context);
+	} catch (error) {
+		// The host has no executor for this job.
+		reportFailure(error, undefined, context.post);
+	}
 	host.port.close();
 }

@@ -13,7 +13,7 @@ export interface RoutedMessage {
 	readonly id?: number;
 	readonly name?: string;
 	readonly job?: { readonly kind: string };
-	readonly params?: { readonly setup?: { readonly cancelFlag?: Int32Array } } | null;
+	readonly params?: { readonly folder?: string; readonly setup?: { readonly cancelFlag?: Int32Array } } | null;
 }
 
 export type Place = "ownWorker" | "thisWorker";
