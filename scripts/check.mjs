@@ -45,6 +45,7 @@ const staticChecks = [
 		name: `types (${layer})`,
 		command: [compiler, "-p", `tsconfig.${layer}.json`, "--singleThreaded"],
 	})),
+	{ name: "types (page)", command: [join(rootDirectory, "scripts", "one-file", "check-types.mjs"), compiler] },
 ];
 
 /** @param {number} fromMs */

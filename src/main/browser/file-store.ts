@@ -5,8 +5,9 @@
  * The connection is also the lock that admits one tab: each tab raises the database's version, which waits until all
  * other connections are closed. Web Locks are missing on servers without HTTPS.
  */
-import { dirname } from "pathe";
+
 import { chunkBytes, type MemoryDisk } from "./memory-disk.ts";
+import { dirname } from "./node/path.ts";
 
 interface Entry {
 	readonly path: string;

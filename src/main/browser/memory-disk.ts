@@ -1,5 +1,5 @@
 /** The files of one worker, in memory. Reports each change, and knows nothing of storage. Paths are normalised. */
-import { dirname } from "pathe";
+import { dirname } from "./node/path.ts";
 
 /** The unit in which changes are tracked and stored. */
 export const chunkBytes = 65_536;
@@ -7,7 +7,7 @@ export const chunkBytes = 65_536;
 const capacityBytes = 1_073_741_824;
 
 export const systemError = (code: string, path: string): Error =>
-	Object.assign(new Error(`${code}: ${path}`), { code, path });
+	Object.assign(new Error(`${code}: ${path}`), { code, path, syscall: "open" });
 
 /** A file or folder. An open file outlives its name, as on POSIX systems. */
 export interface Inode {

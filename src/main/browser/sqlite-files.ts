@@ -96,7 +96,8 @@ function systemMethods({ capi, wasm }: Sqlite3Static, fileMethodsAddress: number
 	return {
 		xOpen: (...args) => attempt(capi.SQLITE_CANTOPEN, () => open(...args)),
 		xDelete: (_, name) => attempt(capi.SQLITE_IOERR_DELETE_NOENT, () => disk.remove(pathAt(name))),
-		xAccess: (...[, name, , result]) => attempt(capi.SQLITE_IOERR, () => wasm.poke32(result, Number(hasContent(name)))),
+		xAccess: (_, name, _flags, result) =>
+			attempt(capi.SQLITE_IOERR, () => wasm.poke32(result, Number(hasContent(name)))),
 		xFullPathname: (_, name, length, result) =>
 			wasm.cstrncpy(result, name, length) < length ? ok : capi.SQLITE_CANTOPEN,
 		xSleep: (_, durationUs) => durationUs,
@@ -107,16 +108,10 @@ function systemMethods({ capi, wasm }: Sqlite3Static, fileMethodsAddress: number
 export function installSqliteFiles(sqlite: Sqlite3Static): void {
 	const { capi, vfs } = sqlite;
 	const io = Object.assign(new capi.sqlite3_io_methods(), { $iVersion: 1 });
-	const { $szOsFile, $mxPathname, $xRandomness, $xCurrentTime } = new capi.sqlite3_vfs(
-		capi.sqlite3_vfs_find("unix-none"),
-	);
-	const system = Object.assign(new capi.sqlite3_vfs(), {
-		$iVersion: 1,
-		$szOsFile,
-		$mxPathname,
-		$xRandomness,
-		$xCurrentTime,
-	});
+	const builtIn = new capi.sqlite3_vfs(capi.sqlite3_vfs_find("unix-none"));
+	const system = Object.assign(new capi.sqlite3_vfs(), { $iVersion: 1 });
+	for (const member of ["$szOsFile", "$mxPathname", "$xRandomness", "$xCurrentTime"])
+		Reflect.set(system, member, Reflect.get(builtIn, member));
 	vfs.installVfs({
 		io: { struct: io, methods: fileMethods(sqlite) },
 		vfs: { struct: system, methods: systemMethods(sqlite, io.pointer), name: "memory-disk", asDefault: true },

@@ -7,6 +7,8 @@ import Sqlite from "better-sqlite3";
 /** The page size of the databases that Quorate creates. */
 export const pageBytes = 4_096;
 
+type Connection = InstanceType<typeof Sqlite>;
+
 export type SqlValue = null | number | string | Uint8Array;
 /** An untrusted row. Validate each column before use. */
 export type Row = { readonly [column: string]: unknown };
@@ -50,10 +52,10 @@ const busyTimeoutMs = 60_000;
 
 export class Database {
 	readonly path: string;
-	readonly #database: Sqlite.Database;
+	readonly #database: Connection;
 	readonly #statements = new Map<string, Statement>();
 
-	private constructor(path: string, database: Sqlite.Database) {
+	private constructor(path: string, database: Connection) {
 		this.path = path;
 		this.#database = database;
 	}

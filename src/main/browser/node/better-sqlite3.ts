@@ -80,7 +80,7 @@ export default class Sqlite {
 		translatingErrors(() => this.#database.exec(sql));
 	}
 
-	pragma(text: string, _options: { readonly simple: true }): unknown {
+	pragma(text: string, _options?: { readonly simple: true }): unknown {
 		return translatingErrors(() => this.#database.selectValues(`PRAGMA ${text}`)[0]);
 	}
 

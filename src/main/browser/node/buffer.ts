@@ -2,7 +2,7 @@
 import { Buffer as PortableBuffer } from "buffer/index.js";
 
 export const Buffer = PortableBuffer as unknown as typeof globalThis.Buffer;
-export type Buffer = globalThis.Buffer;
+export type Buffer = globalThis.Buffer<ArrayBuffer>;
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder("utf-8", { ignoreBOM: true });

@@ -1,15 +1,21 @@
 /** `node:fs` on the worker's `MemoryDisk`, which has no links and no permissions. */
-import { basename, dirname, relative, resolve } from "pathe";
+
 import { required } from "../../../shared/errors.ts";
 import { disk, type Inode, systemError } from "../memory-disk.ts";
 import { Buffer } from "./buffer.ts";
 import { randomBytes } from "./crypto.ts";
+import { basename, dirname, relative, resolve } from "./path.ts";
 import { fileURLToPath } from "./url.ts";
 
 type Path = string | URL;
 export type OpenFlag = "r" | "w" | "wx" | "a";
 export type WriteOptions = { readonly flag?: OpenFlag; readonly flush?: boolean; readonly mode?: number };
 export type ListOptions = { readonly recursive?: boolean; readonly withFileTypes?: boolean };
+export type RmOptions = {
+	readonly force?: boolean;
+	readonly recursive?: boolean;
+	readonly maxRetries?: number;
+};
 type StatOptions = { readonly throwIfNoEntry?: false; readonly bigint?: true };
 
 interface EntryKind {
@@ -105,7 +111,7 @@ export async function* createReadStream(path: Path): AsyncGenerator<Buffer> {
 	yield readFileSync(path);
 }
 
-export function rmSync(path: Path, { force = false, recursive = false } = {}): void {
+export function rmSync(path: Path, { force = false, recursive = false }: RmOptions = {}): void {
 	if (force && !existsSync(path)) return;
 	if (!recursive && statSync(path).isDirectory()) throw systemError("ERR_FS_EISDIR", normalise(path));
 	disk.remove(normalise(path));

@@ -1,5 +1,6 @@
 /** Node's globals. The build imports them into the files of src/main only, so packages still detect a browser. */
 import { existsSync, readFileSync } from "./fs.ts";
+import { leftOut } from "./left-out.ts";
 
 export { Buffer } from "./buffer.ts";
 
@@ -13,7 +14,13 @@ export const process = {
 	arch: navigator.userAgent,
 	pid: 1,
 	env: {} as { readonly [name: string]: string | undefined },
-	versions: { node: "none" },
+	versions: { node: "none", electron: undefined },
+	threadCpuUsage: undefined as (() => { user: number; system: number }) | undefined,
+	/** Only a limited address space needs this event. */
+	on: leftOut as (
+		event: "worker",
+		listener: (worker: { threadId: number; prependOnceListener: typeof leftOut }) => void,
+	) => void,
 	getBuiltinModule: (_name: "node:fs") => ({ existsSync, readFileSync }),
 };
 
