@@ -17,7 +17,7 @@ export const busiestLabs = ["fifty-servers", "slowest-answer", "movie-night", "f
 /** Time for threads to start, and for a switch of the executor. */
 const settleMs = 3_000;
 const measureMs = 4_000;
-const paceRatioMin = 0.95;
+export const paceRatioMin = 0.95;
 const memoryMbMax = 4_096;
 
 /** The simulation time on the page's clock, and the wall time of the reading. */
@@ -31,7 +31,7 @@ export async function readClock(page: Page): Promise<{ readonly seconds: number;
 }
 
 /** `paceRatio` is 1 at the default speed, and null for a lab that runs unpaced or ends during the measurement. */
-async function measureLab(
+export async function measureLab(
 	page: Page,
 	{ id, durationUs }: LabDescription,
 ): Promise<{ paceRatio: number | null; frameP95Ms: number; isFallback: boolean }> {

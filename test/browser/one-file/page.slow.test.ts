@@ -1,9 +1,14 @@
 /** The lab service in the one-file page. */
+
+import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
-import { expect, test } from "vitest";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { expect, onTestFinished, test } from "vitest";
 import { addPagePayload, readBarePage } from "../../../src/main/files/page-file.ts";
 import { record, runCli } from "../../support/command-line.ts";
 import { walkMainPath } from "../e2e/main-path.ts";
+import { WorkbenchDriver } from "../e2e/workbench-driver.ts";
 import { setUpPage } from "./page-fixture.ts";
 
 const fixture = setUpPage();
@@ -30,4 +35,45 @@ test("a replay opens in a sandboxed frame, and verifies on another worker", asyn
 	await frame.getByRole("button", { name: "Verify session" }).click();
 	await frame.getByText("Verified: all events match.").waitFor();
 	expect(await frame.locator("#page-notice").textContent()).toBe("");
+});
+
+test("the causes of an outage are found", async () => {
+	const { page } = await open();
+	await driver.start("leader-election", "Start paused");
+	await driver.runUntil("1s");
+	await driver.command("partition {server-1 server-2} {server-3 server-4 server-5 clients-1 clients-2}");
+	await driver.runUntil("2s");
+	await driver.command("crash server-3");
+	await driver.runUntil("2500ms");
+	await page.getByRole("heading", { name: "Both faults were needed for the outage" }).waitFor();
+});
+
+test("an exercise is tested, and its code survives a reload", async () => {
+	const { page, reload } = await open();
+	const workbench = new WorkbenchDriver(page);
+	await page.getByRole("navigation", { name: "Exercises" }).getByText("Broadcast across partitions").click();
+	await driver.button("Work without a name").click();
+	const code =
+		'export default (node) => { node.on("broadcast", () => ({})); node.on("read", () => ({ messages: [] })); };';
+	await workbench.setCode(code);
+	expect(await workbench.test()).toContain("Seed 1 fails");
+	await reload();
+	expect(await workbench.code()).toContain(code);
+});
+
+test("served by a web server, neither the window nor a worker can make a request", async () => {
+	const requests: unknown[] = [];
+	const server = createServer(({ url }, response) => {
+		requests.push(url);
+		response.writeHead(200, { "Content-Type": "text/html" }).end(readBarePage());
+	}).listen(0, "127.0.0.1");
+	onTestFinished(() => void server.close());
+	await once(server, "listening");
+	const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
+	const page = await (await open("")).openAnother();
+	await page.goto(url);
+	await page.locator(".to-labs").waitFor();
+	const request = `fetch("${url}more").then(() => "sent", () => "blocked")`;
+	expect([await page.evaluate(request), await page.workers()[0]?.evaluate(request)]).toEqual(["blocked", "blocked"]);
+	expect(requests).toEqual(["/"]);
 });
