@@ -50,9 +50,14 @@ function serveProgress(port: Port, { libraryFolder, target }: ProgressThreadData
 	serveMethods(target === "store" ? new ProgressStore(libraryFolder) : new ProgressTransfer(libraryFolder), port);
 }
 
+const tasksWithoutFiles: readonly (keyof typeof workerTasks)[] = ["simulate", "testSeed", "checkExercises", "testCode"];
+
 const threads: { readonly [name: string]: PageThread } = {
 	batch: { serve: (port) => serveTasks(batchTasks, port), needsOwnWorker: () => true },
-	work: { serve: (port) => serveTasks(workerTasks, port), needsOwnWorker: ({ name }) => name !== "saveHandIn" },
+	work: {
+		serve: (port) => serveTasks(workerTasks, port),
+		needsOwnWorker: ({ name }) => tasksWithoutFiles.some((task) => task === name),
+	},
 	cluster: { serve: serveCluster, needsOwnWorker: ({ job }) => job?.kind === "verify" },
 	reader: {
 		serve: serveQueries,
