@@ -13,17 +13,20 @@ export const pageFiles = {
 	zstd: "zstd.wasm",
 } as const;
 
+/** The build also reads this module, and Node's types declare only the constructor. */
+type Port = InstanceType<typeof MessagePort>;
+
 export interface ThreadStart {
 	readonly kind: "thread";
 	readonly name: string;
 	readonly data: unknown;
 	/** The thread posts null when it has ended. */
-	readonly port: MessagePort;
+	readonly port: Port;
 }
 
 export interface ServiceStart {
 	readonly kind: "service";
-	readonly port: MessagePort;
+	readonly port: Port;
 	readonly barePage: Uint8Array;
 	readonly payload: PagePayload | null;
 }

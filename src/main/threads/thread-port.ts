@@ -5,7 +5,8 @@ import { required } from "../../shared/errors.ts";
 export interface ThreadPort {
 	postMessage(message: unknown): void;
 	/** After `close`, a thread that shares its worker with others must end its work and close its files. */
-	on(event: "message" | "close", listener: (message: never) => void): void;
+	on(event: "close", listener: () => void): void;
+	on<Message>(event: "message", listener: (message: Message) => void): void;
 	close(): void;
 }
 
