@@ -75,7 +75,8 @@ function describeHostFailure(cause: unknown): QuorateError {
 export class SandboxFailure extends QuorateError {
 	constructor(cause: unknown) {
 		// A module in a saved file is first read when its node starts.
-		const isExpected = cause instanceof QuorateError && ["lab-invalid", "sandbox-full"].includes(cause.code);
+		const isExpected =
+			cause instanceof QuorateError && ["lab-invalid", "not-here", "sandbox-full"].includes(cause.code);
 		const { code, message, kept, advice, manualPage } = isExpected ? cause : describeHostFailure(cause);
 		super(code, message, { kept, advice, manualPage, cause });
 	}
