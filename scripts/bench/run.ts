@@ -23,6 +23,7 @@ import { benchLabStart } from "./lab-start.ts";
 import { benchManyRuns } from "./many-runs.ts";
 import { benchMarking } from "./marking.ts";
 import { benchMillion } from "./million.ts";
+import { benchOneFile } from "./one-file.ts";
 import { benchOwnThreads, benchPlaying } from "./playing.ts";
 import { benchExercise, benchPrograms } from "./programs.ts";
 import { benchPython } from "./python.ts";
@@ -77,6 +78,7 @@ const benchmarks: { readonly [name: string]: (options: BenchOptions) => Promise<
 	window: benchWindow,
 	"real-time": () => benchRealTime(busiestLabs),
 	"real-time-all": ({ labs }) => benchRealTime(labs),
+	"one-file": benchOneFile,
 	"lab-start": benchLabStart,
 	playing: benchPlaying,
 	"own-threads": benchOwnThreads,

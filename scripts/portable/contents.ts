@@ -2,9 +2,9 @@
  * Lists the files of the portable (no installation) distribution for each platform. Archiving is in make.ts, and
  * downloads are in node-binary.ts.
  */
-import { readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { rootDirectory } from "../build-state.mjs";
+import { pageFile, rootDirectory } from "../build-state.mjs";
 import { noticesFileName } from "../third-party-notices.mjs";
 
 export interface PortableFile {
@@ -52,6 +52,8 @@ export const portableSystems: { readonly [system: string]: PortableSystem } = {
 /** Paths in the checkout that are needed at run time. */
 const runtimePaths = [
 	"out/main",
+	// make.ts builds the page first, but a single test does not.
+	...(existsSync(pageFile) ? ["out/quorate.html"] : []),
 	"out/renderer",
 	"resources/examples",
 	"resources/labs",

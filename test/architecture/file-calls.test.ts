@@ -19,5 +19,5 @@ test("files are renamed and deleted through held-file.ts, unless a failure is ex
 });
 
 test("only stat.ts asks for the status of a file that may be missing", () => {
-	expect(findUsers(/throwIfNoEntry/)).toEqual(["files/stat.ts"]);
+	expect(findUsers(/throwIfNoEntry/)).toEqual(["browser/node/fs.ts", "files/stat.ts"]);
 });
