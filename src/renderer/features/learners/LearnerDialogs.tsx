@@ -4,6 +4,7 @@ import { type ReactElement, useEffect, useState } from "react";
 import { progressLimits } from "../../../application/contract/progress-calls.ts";
 import { lessonLimits } from "../../../application/lesson/lesson.ts";
 import { saveLearnerFile } from "../../app/learner-transfer.ts";
+import { useCapability } from "../../parts/capabilities.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { useStore } from "../../state/store.ts";
@@ -27,6 +28,7 @@ interface LearnerDialogProps {
 export function LearnerDialog({ lesson, isChange = false }: LearnerDialogProps): ReactElement {
 	const app = useApp();
 	const { learners } = app;
+	const hasStorage = useCapability("storage");
 	const [sameNameLearners, setSameNameLearners] = useState<readonly LearnerChoice[]>([]);
 	const [names, setNames] = useState(() =>
 		Array.from({ length: lessonLimits.people }, (_, i) => (isChange ? (learners.current?.people[i] ?? "") : "")),
@@ -89,7 +91,8 @@ export function LearnerDialog({ lesson, isChange = false }: LearnerDialogProps):
 					))}
 				</div>
 				<p className="soft">
-					{labels.hint} {!isChange && labels.namelessHint}
+					{labels.hint} {hasStorage ? labels.savedHint : strings.host.nothingSaved}{" "}
+					{hasStorage && !isChange && labels.namelessHint}
 				</p>
 				{sameNameLearners.length > 0 ? (
 					<ContinueOffer choices={sameNameLearners} onChoose={resume} onSeparate={() => begin(names)} />

@@ -1,5 +1,6 @@
 /** The session library: newest first, searchable and operable by keyboard. */
 import { type KeyboardEvent, type ReactElement, useState } from "react";
+import { useCapability } from "../../parts/capabilities.ts";
 import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
@@ -24,6 +25,7 @@ function moveFocus(event: KeyboardEvent): void {
 export function Sessions(): ReactElement {
 	const app = useApp();
 	const sessions = useStore(app.store, (state) => state.sessions);
+	const hasStorage = useCapability("storage");
 	const [search, setSearch] = useState("");
 	const [visibleCount, setVisibleCount] = useState(pageSize);
 	const query = search.trim().toLowerCase();
@@ -34,7 +36,7 @@ export function Sessions(): ReactElement {
 		<section aria-labelledby="sessions-title">
 			<div className="section-head">
 				<h2 id="sessions-title">{labels.sessions}</h2>
-				<p>{labels.sessionsHint}</p>
+				<p>{hasStorage ? labels.sessionsHint : strings.host.nothingSaved}</p>
 			</div>
 			<LibraryUsage />
 			<input

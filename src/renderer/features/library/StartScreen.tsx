@@ -1,6 +1,7 @@
 /** The start screen: lessons, free play, current learner and recent sessions. */
 import { ArrowRight, ChevronRight, FlaskConical, GraduationCap, PencilRuler } from "lucide-react";
 import type { ReactElement } from "react";
+import { useCapability } from "../../parts/capabilities.ts";
 import { useApp } from "../../parts/context.ts";
 import { NoticeRows } from "../../parts/Notices.tsx";
 import { TopBar } from "../../parts/TopBar.tsx";
@@ -86,11 +87,12 @@ function FreePlayLinks(): ReactElement {
 function RecentSessions(): ReactElement {
 	const app = useApp();
 	const sessions = useStore(app.store, (state) => state.sessions);
+	const hasStorage = useCapability("storage");
 	return (
 		<section aria-labelledby="recent-title">
 			<h2 id="recent-title">{labels.recent}</h2>
 			{sessions.length === 0 ? (
-				<p className="soft">{strings.start.sessionsHint}</p>
+				<p className="soft">{hasStorage ? strings.start.sessionsHint : strings.host.nothingSaved}</p>
 			) : (
 				<ul className="rows">
 					{sessions.slice(0, recentMax).map((session) => (
