@@ -177,6 +177,12 @@ describe("in an assignment", () => {
 		attachedSession.close();
 	});
 
+	test("a lesson with unfinished work counts as begun", async () => {
+		await tab.lesson.command("pause server-1");
+		const { begunLessons, doneLessons } = await tab.handInContent(key);
+		expect([begunLessons.size, doneLessons.size]).toEqual([1, 0]);
+	});
+
 	test("a student can skip a failed task, and redoing the task adds a warning to the answers that depend on its run", async () => {
 		await tab.lesson.command("pause server-1");
 		await tab.lesson.skip();

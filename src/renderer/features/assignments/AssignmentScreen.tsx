@@ -89,6 +89,7 @@ function AssignmentWork({ assignment, work, learner }: AssignmentWorkProps): Rea
 					{assignCases(assignment, work.student).map((assigned) => {
 						const { id, title, minutes } = assigned.lesson;
 						const isDone = content?.doneLessons.has(id) === true;
+						const remaining = content?.begunLessons.has(id) ? labels.lessonBegun : strings.startPage.minutes(minutes);
 						const Icon = isDone ? CircleCheck : CircleDashed;
 						return (
 							<li key={id}>
@@ -96,7 +97,7 @@ function AssignmentWork({ assignment, work, learner }: AssignmentWorkProps): Rea
 									<Icon aria-hidden="true" />
 									<span>
 										<strong>{title}</strong>
-										<small>{isDone ? strings.startPage.isDone : strings.startPage.minutes(minutes)}</small>
+										<small>{isDone ? strings.startPage.isDone : remaining}</small>
 									</span>
 								</button>
 							</li>

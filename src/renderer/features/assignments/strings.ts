@@ -54,6 +54,7 @@ export const assignmentStrings = {
 		answersFollowNumber:
 			"You keep your answers if you change only the name. Another number gives you another run, without them.",
 		otherComputer: "Did you begin on another computer? Open the progress file that you saved there.",
+		lessonBegun: "Begun, not finished",
 		lessons: "Lessons",
 		content: "What you hand in",
 		studentLine: (name: string, number: string) => `Name: ${name}${number === "" ? "" : `, number ${number}`}`,

@@ -53,6 +53,7 @@ export interface HandInLine extends PicturesField {
 
 export interface HandInContent {
 	readonly lines: readonly HandInLine[];
+	readonly begunLessons: ReadonlySet<string>;
 	readonly doneLessons: ReadonlySet<string>;
 	/** False if some work could not be stored, and is therefore missing here. */
 	readonly isComplete: boolean;
@@ -131,6 +132,7 @@ export async function loadHandIn(
 	}
 	return {
 		lines,
+		begunLessons: new Set(lessons.filter(({ log }) => log.length > 0).map(({ lesson }) => lesson.id)),
 		doneLessons: new Set(lessons.filter(({ log }) => foldLog(log).isDone).map(({ lesson }) => lesson.id)),
 		isComplete,
 		request: { header: { assignment: assignment.id, title: assignment.title, student, work }, lessons },
