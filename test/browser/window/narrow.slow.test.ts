@@ -61,6 +61,7 @@ test("a run, its menu and a dialog fit, and a tap on a node offers its faults", 
 	await driver.button("Enlarge the drawing").tap();
 	const { x, y } = await driver.positionOf("web-1");
 	await page.touchscreen.tap(x, y);
+	const stage = await page.locator(".stage").boundingBox();
 	await page
 		.locator(".side")
 		.getByRole("button", { name: /^Crash/ })
@@ -69,6 +70,8 @@ test("a run, its menu and a dialog fit, and a tap on a node offers its faults", 
 		.locator(".side")
 		.getByRole("button", { name: /^Restart/ })
 		.waitFor();
+	await page.locator(".lab-notices .notice").waitFor();
+	expect((await page.locator(".stage").boundingBox())?.height).toBeCloseTo(stage?.height ?? 0, 0);
 
 	await driver.button("Menu").tap();
 	await expectUnclipped(driver);
