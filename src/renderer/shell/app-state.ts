@@ -63,6 +63,8 @@ export interface AppState {
 	/** Lab files that failed to load, with the reason. */
 	readonly invalidLabs: CallReply<"labs.list">["invalid"];
 	readonly lessons: CallReply<"lessons.list">["lessons"];
+	/** Includes those that the host cannot run, so that all hosts number the lessons alike. */
+	readonly allLessons: CallReply<"lessons.list">["lessons"];
 	/** Lesson files that failed to load, with the reason. */
 	readonly invalidLessons: CallReply<"lessons.list">["invalid"];
 	/** Lab files that were opened or have changed, until the user dismisses them. */
@@ -118,6 +120,7 @@ export function initialAppState(theme: Theme): AppState {
 		labs: [],
 		invalidLabs: [],
 		lessons: [],
+		allLessons: [],
 		invalidLessons: [],
 		ownLabs: [],
 		courses: [],

@@ -76,6 +76,7 @@ export class Listings {
 			labs: labs?.labs.filter(isUsable) ?? [],
 			invalidLabs: labs?.invalid ?? [],
 			lessons: lessons?.lessons.filter(isUsable) ?? [],
+			allLessons: lessons?.lessons ?? [],
 			invalidLessons: lessons?.invalid ?? [],
 		});
 	}

@@ -36,6 +36,8 @@ function Course({ course, isFirst }: { readonly course: CourseView; readonly isF
 	const app = useApp();
 	const builtIn = useStore(app.store, (state) => state.lessons);
 	const lessons = lessonsInCourse(course, builtIn);
+	const allLessons = useStore(app.store, (state) => state.allLessons);
+	const numbered = lessonsInCourse(course, allLessons);
 	const { isDone, offeredLearner } = useLessonProgress(lessons);
 	const { listed, learner, isLoading } = useListedAssignments();
 	const [isRemoving, setRemoving] = useState(false);
@@ -50,7 +52,7 @@ function Course({ course, isFirst }: { readonly course: CourseView; readonly isF
 		const assignment = item.kind === "assignment" && listed.find(({ id }) => id === item.id);
 		if (assignment) return <AssignmentCard key={key} assignment={assignment} learner={learner} />;
 		const lesson = lessons.find(({ id }) => id === item.id);
-		if (lesson) return <LessonRow key={key} lesson={lesson} position={lessons.indexOf(lesson) + 1} />;
+		if (lesson) return <LessonRow key={key} lesson={lesson} position={numbered.indexOf(lesson) + 1} />;
 		return <MissingRow key={key} title={item.title} about={labels.missing[item.kind]} />;
 	};
 	const showsProgress = lessons.length > 0 && offeredLearner === undefined;
@@ -63,7 +65,7 @@ function Course({ course, isFirst }: { readonly course: CourseView; readonly isF
 					{showsProgress && ` · ${strings.startPage.done(lessons.filter(isDone).length, lessons.length)}`}
 				</span>
 			</div>
-			{(isFirst || showsProgress) && <LeadCard lessons={lessons} numbered={lessons} />}
+			{(isFirst || showsProgress) && <LeadCard lessons={lessons} numbered={numbered} />}
 			<div className="assignment-cards" aria-busy={isLoading}>
 				<ol className="rows">{course.items.map(renderItem)}</ol>
 			</div>

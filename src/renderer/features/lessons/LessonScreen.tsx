@@ -60,8 +60,8 @@ function Page(): ReactElement {
 		(state) => state.work.isDone && state.run !== null && state.activity !== "running" && !wouldRevealAnswer(state),
 	);
 	const program = useLessonState((state) => visibleProgram(state.step));
-	const lessonNumber = useStore(app.store, (state) =>
-		positionOnPath(state.lessons, lesson.id, coursePath(state, lesson.id)),
+	const lessonNumber = useStore(app.store, ({ courses, allLessons: lessons }) =>
+		positionOnPath(lessons, lesson.id, coursePath({ courses, lessons }, lesson.id)),
 	);
 	const title = lessonNumber === 0 ? lesson.title : `${lessonNumber}. ${lesson.title}`;
 	const body = isOnSummary ? (

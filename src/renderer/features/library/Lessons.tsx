@@ -76,11 +76,12 @@ export function LeadCard({
 export function Lessons(): ReactElement {
 	const app = useApp();
 	const unordered = useStore(app.store, (state) => state.lessons);
+	const allLessons = useStore(app.store, (state) => state.allLessons);
 	const invalid = useStore(app.store, (state) => state.invalidLessons);
 	const hasCourse = useStore(app.store, ({ courses }) => courses.length > 0);
 	const unreadable = useStore(app.learners.store, (state) => state.unreadable);
-	const numbered = lessonPath(unordered).filter(({ isExercise }) => !isExercise);
-	const lessons = readingOrder(numbered);
+	const numbered = lessonPath(allLessons).filter(({ isExercise }) => !isExercise);
+	const lessons = readingOrder(numbered).filter((lesson) => unordered.includes(lesson));
 	const { isDone, currentLesson, offeredLearner } = useLessonProgress(lessons);
 	const doneCount = lessons.filter(isDone).length;
 	const renderItem = (lesson: ListedLesson): ReactElement => (
