@@ -1,16 +1,19 @@
 /** The lesson editor's calls, against a library on disk. */
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { unzipSync } from "fflate/browser";
 import { expect, onTestFinished, test, vi } from "vitest";
 import type { LabClient } from "../../src/application/contract/client.ts";
 import { lessonsFolder } from "../../src/main/run/lesson-catalog.ts";
-import { testLab } from "../support/lab-window.ts";
+import { type TestLab, testLab } from "../support/lab-window.ts";
 import { shareLab } from "../support/shared-lab.ts";
 
 let client: LabClient;
 let library: string;
+let downloads: TestLab["service"]["files"];
 shareLab((connected, lab) => {
 	client = connected;
+	downloads = lab.service.files;
 	library = lab.service.library.folder;
 });
 
@@ -54,6 +57,18 @@ test("a save overwrites another writer's change only on request", async () => {
 	expect([refused.conflicts, readFileSync(path, "utf8")]).toEqual([["lesson.md"], "Theirs"]);
 	await client.call("lessonEditor.save", { ...mine, base: refused.base });
 	expect(readFileSync(path, "utf8")).toBe(mine.text);
+});
+
+test("an unfinished lesson is exported as its text, or as an archive with its files", async () => {
+	const document = { text: "title: ../My ring\n:::täsk", files: [], base: null };
+	const alone = downloads.get((await client.call("lessonEditor.export", document)).ticket);
+	expect([alone.name, readFileSync(alone.path, "utf8")]).toEqual(["lesson.md", document.text]);
+	const bytes = Uint8Array.of(0, 255);
+	const { ticket } = await client.call("lessonEditor.export", { ...document, files: [{ name: "ring.png", bytes }] });
+	expect(unzipSync(readFileSync(downloads.get(ticket).path))).toEqual({
+		"my-ring/lesson.md": new TextEncoder().encode(document.text),
+		"my-ring/ring.png": bytes,
+	});
 });
 
 test.each(["../a.yaml", "/a.js", "a\\b.png", "lesson.md", "con.yaml"])("the file name %s is refused", async (name) => {

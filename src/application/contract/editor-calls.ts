@@ -272,6 +272,8 @@ export const editorCalls = {
 		request: lessonDocument,
 		reply: z.strictObject({ base: lessonBase, conflicts: z.array(text(200)) }),
 	},
+	/** A ticket for `files.save`: `lesson.md`, or a ZIP archive if the document has files. */
+	"lessonEditor.export": { request: lessonDocument, reply: z.strictObject({ ticket }) },
 	/** These four work like `drafts.*`. */
 	"lessonEditor.listDrafts": {
 		request: emptyObject,

@@ -3,7 +3,6 @@
  * threads.
  */
 
-import { zipSync } from "fflate/browser";
 import type { CallName, CallReply } from "../../../application/contract/calls.ts";
 import {
 	guideCharsMax,
@@ -35,6 +34,7 @@ import { LabFiles, labIdFor } from "./lab-files.ts";
 import { LessonEditor } from "./lesson-editor.ts";
 import { ModuleCache } from "./module-cache.ts";
 import type { OwnLabs } from "./own-labs.ts";
+import { type PackedFile, packFolder } from "./pack-folder.ts";
 
 type EditorCall = CallName & `${"editor" | "drafts" | "lessonEditor"}.${string}`;
 
@@ -63,18 +63,11 @@ function describeServices(): CallReply<"editor.services">["services"] {
 }
 
 /** A lab with programs is a folder, so it becomes an archive. */
-function packLab(
-	document: LabDocument,
-	id: string,
-): { readonly bytes: Uint8Array; readonly name: string; readonly mediaType: string } {
+function packLab(document: LabDocument, id: string): PackedFile {
 	const { bytes } = encodeLab(document);
 	if (document.files === undefined) return { bytes, name: `${id}.yaml`, mediaType: "application/yaml" };
-	const programs = document.files.map((file) => [`${id}/${file.path}`, programFileBytes(file)]);
-	return {
-		bytes: zipSync({ [`${id}/${labFile}`]: bytes, ...Object.fromEntries(programs) }),
-		name: `${id}.zip`,
-		mediaType: "application/zip",
-	};
+	const programs = document.files.map((file) => ({ name: file.path, bytes: programFileBytes(file) }));
+	return packFolder(id, [{ name: labFile, bytes }, ...programs]);
 }
 
 const rejectAsUserError = (error: unknown): Promise<never> => Promise.reject(translateFileSystemError(error) ?? error);
@@ -90,12 +83,12 @@ export class LabEditor {
 	readonly #watch: FolderWatch;
 
 	constructor(dependencies: LabEditorDependencies) {
-		const { library, ownLabs, onChange } = dependencies;
+		const { library, ownLabs, files, onChange } = dependencies;
 		this.#dependencies = dependencies;
 		this.#lock = new WriteLock(library.folder);
 		this.#labs = new LabFiles({ library, ownLabs, lock: this.#lock });
 		this.#drafts = new Drafts({ libraryFolder: library.folder, ownLabs, lock: this.#lock });
-		this.lessons = new LessonEditor({ library, lock: this.#lock, onChange });
+		this.lessons = new LessonEditor({ library, lock: this.#lock, files, onChange });
 		this.#watch = new FolderWatch([libraryLabsFolder(library.folder), libraryLessonsFolder(library.folder)], onChange);
 	}
 

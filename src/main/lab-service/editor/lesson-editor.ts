@@ -6,14 +6,17 @@ import {
 	lessonDocument,
 	lessonFileName,
 	siblingFile,
+	titleOf,
 } from "../../../application/lesson-editor/lesson-document.ts";
 import { type Infer, list, text, z } from "../../../shared/encoding/schema.ts";
 import { WorkPool } from "../../assignment/work-pool.ts";
 import { requireAnswersOn } from "../../run/answer-policy.ts";
 import type { CallHandlers } from "../connection/call-handlers.ts";
+import type { FileTransfers } from "../transfers/file-transfers.ts";
 import { DraftFiles, draftFormat } from "./draft-files.ts";
 import { type LabFilesDependencies, labIdFor } from "./lab-files.ts";
 import { addLesson, updateLesson, versionsOf } from "./lesson-files.ts";
+import { type PackedFile, packFolder } from "./pack-folder.ts";
 
 const format = "quorate-lesson-draft";
 const storedDraft = lessonDocument.extend({
@@ -27,7 +30,14 @@ const storedDraft = lessonDocument.extend({
 const testTimeFactor = 6;
 
 interface LessonEditorDependencies extends Pick<LabFilesDependencies, "library" | "lock"> {
+	readonly files: FileTransfers;
 	onChange(): void;
+}
+
+/** Does not parse the lesson, so that unfinished work can be exported too. */
+function packLesson({ text, files }: LessonDocument): PackedFile {
+	const source = { name: lessonFileName, bytes: Buffer.from(text), mediaType: "text/markdown" };
+	return files.length === 0 ? source : packFolder(labIdFor(titleOf(text)), [source, ...files]);
 }
 
 export class LessonEditor {
@@ -66,6 +76,10 @@ export class LessonEditor {
 				};
 			},
 			"lessonEditor.save": (document) => this.#save(document).finally(this.#dependencies.onChange),
+			"lessonEditor.export": (document) => {
+				const { bytes, ...download } = packLesson(document);
+				return { ticket: this.#dependencies.files.addDownloadFromBytes(bytes, download).ticket };
+			},
 			"lessonEditor.listDrafts": async () => ({
 				drafts: await this.#drafts.list(({ title, base }) => ({ title, lesson: base?.lesson ?? null })),
 			}),

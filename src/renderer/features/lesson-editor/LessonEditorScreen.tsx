@@ -1,5 +1,5 @@
 /** The lesson editor: the Markdown beside a preview of the step under the cursor. */
-import { ListChecks, Save, Undo2 } from "lucide-react";
+import { Download, ListChecks, Save, Undo2 } from "lucide-react";
 import { type ReactElement, useEffect } from "react";
 import { titleOf } from "../../../application/lesson-editor/lesson-document.ts";
 import { useApp } from "../../parts/context.ts";
@@ -33,6 +33,9 @@ function Editor({ editor }: { readonly editor: LessonEditor }): ReactElement {
 		window.addEventListener("keydown", onKey, true);
 		return () => window.removeEventListener("keydown", onKey, true);
 	}, [editor]);
+	const exportLesson = async (): Promise<void> => {
+		await app.save((await app.client.call("lessonEditor.export", editor.document)).ticket);
+	};
 	return (
 		<div className="screen editor">
 			<TopBar back={{ label: strings.teacher.lessons, onClick: () => app.goHome("write") }} title={title}>
@@ -44,6 +47,9 @@ function Editor({ editor }: { readonly editor: LessonEditor }): ReactElement {
 					onClick={() => editor.textOf(editor.state.shownFile).undo()}
 				>
 					<Undo2 aria-hidden="true" />
+				</button>
+				<button type="button" className="button" onClick={() => void app.attempt(exportLesson())}>
+					<Download aria-hidden="true" /> {labels.exportFile}
 				</button>
 				<button type="button" className="button" onClick={() => editor.test()}>
 					<ListChecks aria-hidden="true" /> {labels.test}

@@ -50,6 +50,7 @@ export const lessonEditorStrings = {
 	insertedLater: "The example is further down, because the steps in between need their run.",
 	changedMeanwhile: "The text has changed meanwhile. Please try again.",
 	correctFirst: "Correct the errors first. Your text is kept as a draft.",
+	exportFile: "Export lesson…",
 	test: "Check lesson",
 	testStates: {
 		none: "No errors in the text. “Check lesson” also compares it with its runs.",
