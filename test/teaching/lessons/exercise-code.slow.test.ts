@@ -14,6 +14,7 @@ import {
 import { lessonLimits } from "../../../src/application/lesson/lesson.ts";
 import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
 import { readLessonText } from "../../../src/main/run/lesson-catalog.ts";
+import { LessonPreview } from "../../../src/renderer/features/lesson-editor/state/lesson-preview.ts";
 import type { ExerciseSource } from "../../../src/renderer/features/lessons/state/exercise-source.ts";
 import { trustingTester } from "../../support/assignment.ts";
 import { counterCode, exerciseFiles, writeExercise } from "../../support/exercise.ts";
@@ -52,6 +53,18 @@ async function save(tab: LessonTab, code: string, test?: { readonly isPassed: bo
 	await sourceOf(tab).save(files);
 	await tab.lesson.settled;
 }
+
+test("code in the lesson editor's preview is never reported as saved", async () => {
+	const preview = new LessonPreview((await practise()).host);
+	const shown = new Promise<void>((resolve) => preview.store.subscribe(resolve));
+	preview.showLine({ lesson, headingLines: [1], lines: [] }, 1);
+	await shown;
+	const source = preview.store.get().controller?.codeSourceOf(block);
+	const before = source?.store.get().saveState;
+	await source?.save(new Map([[block.file, "// changed"]]));
+	preview.close();
+	expect([before, source?.store.get().saveState]).toEqual(["preview", "preview"]);
+});
 
 test("typed code survives a reload and a restart of the step, and takes one entry of the log", async () => {
 	const tab = await practise();

@@ -20,7 +20,13 @@ export const workbenchStrings = {
 		hasProblem: "has a problem",
 		save: "Save and run",
 		saveHint: `Save and run again with the same seed and faults (${modifierNames.command}+S)`,
-		saveStates: { saved: "Saved", draft: "Draft, not saved", saving: "Saving…", failed: "Not saved" },
+		saveStates: {
+			saved: "Saved",
+			draft: "Draft, not saved",
+			saving: "Saving…",
+			failed: "Not saved",
+			preview: "Preview, not saved",
+		},
 		modules: {
 			notEditable: (paths: readonly string[]) =>
 				`${paths.join(", ")} ${paths.length === 1 ? "is a WebAssembly module, so its" : "are WebAssembly modules, so their"} code cannot be shown here.`,

@@ -22,6 +22,7 @@ import { strings } from "../../../strings.ts";
 import type { RunHost } from "../../explore/state/run-host.ts";
 import type { CodeSource, CodeState, CodeTestResult } from "../../workbench/state/code-source.ts";
 import type { ActionJournal } from "./action-journal.ts";
+import type { LessonState } from "./lesson-state.ts";
 
 const pollIntervalMs = 1_000;
 /** An edit that deletes this many characters, and most of the code, keeps the text before it as a version. */
@@ -65,14 +66,20 @@ export class ExerciseSource implements CodeSource {
 	readonly levels: CodeSource["levels"];
 	readonly fileCharsMax = lessonLimits.codeChars;
 	readonly #lesson: LessonCase["lesson"];
+	readonly #isPreview: boolean;
 	readonly #block: ProgramBlock;
 	readonly #starterCode: string;
 	readonly #dependencies: ExerciseSourceDependencies;
 	#pollTimer: ReturnType<typeof setTimeout> | undefined;
 	#reportedProblem = "";
 
-	constructor({ lesson, seed }: LessonCase, block: ProgramBlock, dependencies: ExerciseSourceDependencies) {
+	constructor(
+		{ lesson, seed, isPreview = false }: LessonState,
+		block: ProgramBlock,
+		dependencies: ExerciseSourceDependencies,
+	) {
 		this.#lesson = lesson;
+		this.#isPreview = isPreview;
 		this.#block = block;
 		this.#dependencies = dependencies;
 		this.#starterCode = starterCode(lesson, block);
@@ -113,12 +120,13 @@ export class ExerciseSource implements CodeSource {
 		// From the stored log, which has no intermediate texts of this tab's typing.
 		const versions = foldLog(stored).blocks.get(id)?.codeVersions[languageOf(file)].slice(0, -1) ?? [];
 		const earlierVersions = versions.filter((version) => version !== code && version !== this.#starterCode).reverse();
+		const progress = isSaved ? "saved" : "saving";
 		const before = this.store.get().earlierVersions;
 		this.store.set({
 			...(code !== this.#code && { files: new Map([[file, code]]) }),
 			...((before.length !== earlierVersions.length ||
 				before.some((version, index) => version !== earlierVersions[index])) && { earlierVersions }),
-			saveState: error !== null ? "failed" : isSaved ? "saved" : "saving",
+			saveState: error !== null ? "failed" : this.#isPreview ? "preview" : progress,
 			saveError: error?.message ?? "",
 		});
 	}

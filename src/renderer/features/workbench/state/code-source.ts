@@ -21,8 +21,9 @@ export interface CodeState {
 	readonly chosenText?: string;
 	/**
 	 * `saved`: everything passed to `change` and `save` survives a crash. `draft`: it does, but is not yet in the files.
+	 * `preview`: nothing is ever stored.
 	 */
-	readonly saveState: "saved" | "draft" | "saving" | "failed";
+	readonly saveState: "saved" | "draft" | "saving" | "failed" | "preview";
 	/** Why `saveState` is `failed`; otherwise empty. */
 	readonly saveError: string;
 	/** Why the latest build of a WebAssembly module cannot run. Absent or empty if it can. */
