@@ -37,10 +37,11 @@ export function explanationHeading({ failures }: Explanation): string {
 const notNeededShownMax = 6;
 
 export const obstacleTexts: { readonly [obstacle in Obstacle]: string } = {
-	runLimit: "The limit on runs was reached, so causes may be missing. To allow more, use quorate why with --runs.",
+	runLimit:
+		"The limit on runs was reached, so causes may be missing. To allow more, use quorate why with --runs on the installed Quorate's command line.",
 	cancelled: "The experiments were cancelled.",
 	notRepeated:
-		"This version does not repeat the saved run. To make a new session, use quorate run --again with --save.",
+		"This version does not repeat the saved run. To make a new session, use quorate run --again with --save on the installed Quorate's command line.",
 	tooLarge: "The run needs too much time or memory to be repeated.",
 	processes: "The run used real processes, which cannot be run again in the same way.",
 };

@@ -125,7 +125,7 @@ function readErrorText(name: string, as?: string): string {
 test.each([
 	["main.go", "package main", "GOOS=wasip1 GOARCH=wasm go build -o node.wasm ."],
 	["main.rs", "fn main() {}", /cargo build --release --target wasm32-wasip1.*threads.*--bin/],
-	["node.rb", "puts", /quorate test --bin ruby .*node\.rb/],
+	["node.rb", "puts", /installed Quorate's command line: quorate test --bin ruby .*node\.rb/],
 	["maelstrom-echo", elfStart, /native executable.*GOOS=wasip1.*--bin/],
 	["echo", moduleVersion(1), "must end in .wasm; rename echo"],
 ])("the error for %s names the way to run it", (name, content, advice) => {

@@ -22,7 +22,8 @@ const nativeMagicPattern = /^(7f454c46|c[ef]faedfe|cafebabe|4d5a)/;
 
 const nativeAdvice: UnsupportedProgramAdvice = {
 	sandbox: `it is a native executable, but the sandbox needs a WebAssembly module. In Go, run ${goBuildCommand} and use node.wasm`,
-	process: "For a Maelstrom workload, quorate test --bin runs this file as a real process",
+	process:
+		"For a Maelstrom workload, quorate test --bin on the installed Quorate's command line runs this file as a real process",
 };
 
 /** The first bytes of a regular file, in hexadecimal; empty for anything else. */

@@ -327,6 +327,9 @@ function describeDamage(damage: SessionDamage, missingData: MissingData | null):
 }
 
 function withSalvageAdvice({ path, problem, predicate, advice }: FileError): FileError {
-	const wording = { predicate, advice: `${advice} To read the undamaged part: quorate info --salvage.` };
+	const wording = {
+		predicate,
+		advice: `${advice} To read the undamaged part, use quorate info --salvage on the installed Quorate's command line.`,
+	};
 	return new FileError(path, { ...problem, withName: () => wording });
 }

@@ -27,7 +27,8 @@ export class ReplaySink implements LogSink {
 		if (this.#replayedDigest !== null && sameBytes(this.#replayedDigest, this.#expected.digest)) return;
 		throw new QuorateError("verify-differs", "The session cannot be continued: when repeated, its events differ", {
 			kept: "The file was not changed.",
-			advice: "It was saved by another version of Quorate. `quorate verify` shows the first difference.",
+			advice:
+				"It was saved by another version of Quorate. On the installed Quorate's command line, `quorate verify` shows the first difference.",
 		});
 	}
 

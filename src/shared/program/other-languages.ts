@@ -32,16 +32,23 @@ export function adviseOnProgram(path: string): UnsupportedProgramAdvice {
 		return {
 			sandbox:
 				"a Rust program must be built first: run cargo build --release --target wasm32-wasip1, and use the .wasm file",
-			process: "If it needs threads or Tokio, build it as usual and test a Maelstrom workload with quorate test --bin",
+			process:
+				"If it needs threads or Tokio, build it as usual and test a Maelstrom workload with quorate test --bin on the installed Quorate's command line",
 		};
 	const sandbox = "expected a JavaScript, TypeScript, Python or WebAssembly file such as ./lock.ts or ./lock.py";
 	const interpreter = interpreters.get(extension);
 	if (interpreter !== undefined) {
 		const command = ["quorate test --bin", ...interpreter, /^[\w./-]+$/.test(path) ? path : `"${path}"`].join(" ");
-		return { sandbox, process: `For a Maelstrom workload, run this file as a real process: ${command}` };
+		return {
+			sandbox,
+			process: `For a Maelstrom workload, run this file as a real process on the installed Quorate's command line: ${command}`,
+		};
 	}
 	const program = compiledExtensions.includes(extension) ? "compile this program and run it" : "run other programs";
-	return { sandbox, process: `For a Maelstrom workload, ${program} with quorate test --bin` };
+	return {
+		sandbox,
+		process: `For a Maelstrom workload, ${program} with quorate test --bin on the installed Quorate's command line`,
+	};
 }
 
 /** All the advice as one text, without a capital or a full stop. */

@@ -18,7 +18,8 @@ export class ModuleRefusal extends QuorateError {
 
 export const buildAdvice =
 	"Build Go with GOOS=wasip1 GOARCH=wasm go build -o node.wasm, or Rust with cargo build --target wasm32-wasip1.";
-export const nativeBuild = "build the program for this computer and test a Maelstrom workload with quorate test --bin";
+export const nativeBuild =
+	"build the program for this computer and test a Maelstrom workload with quorate test --bin on the installed Quorate's command line";
 
 export function refuse(reason: ModuleProblem["reason"], message: string, advice: string): never {
 	throw new ModuleRefusal({ reason, message, advice });

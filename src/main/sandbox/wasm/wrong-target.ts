@@ -25,7 +25,7 @@ export function checkHeader(bytes: Uint8Array): void {
 
 function refuseOtherFile(start: string): never {
 	if (executablePrefixes.some((prefix) => start.startsWith(prefix))) {
-		const advice = `${buildAdvice} For a Maelstrom workload, quorate test --bin runs this file if its name does not end in .wasm.`;
+		const advice = `${buildAdvice} For a Maelstrom workload, quorate test --bin on the installed Quorate's command line runs this file if its name does not end in .wasm.`;
 		refuse("not-wasm", "The file is a native program, not a WebAssembly module.", advice);
 	}
 	if (start.startsWith("!<arch>")) {
