@@ -1,7 +1,10 @@
 /** The window in the one-file page: what it leaves out, its replays, and a course inside it. */
 import { readFileSync, writeFileSync } from "node:fs";
+import { unzipSync } from "fflate/browser";
 import { expect, test } from "vitest";
 import { makeCoursePage } from "../../../src/main/course/course-page.ts";
+import { listLessons } from "../../../src/main/run/lesson-catalog.ts";
+import { record, runCli } from "../../support/command-line.ts";
 import { CourseAuthor, quizLesson } from "../../support/course.ts";
 import { setUpPage } from "./page-fixture.ts";
 
@@ -79,6 +82,46 @@ test("the replay of a live run explains and branches in a sandboxed frame, and s
 		.waitFor();
 });
 
+test("a replay opens at --at in --branch, or at the end of a shorter branch", async () => {
+	const [session, out] = [fixture.folder.file("ping.quorate"), fixture.folder.file("replay.html")];
+	await record(session, ["ping", "--until", "2s"]);
+	await runCli(["run", "--fork", session, "--from", "1s", "--at", "1500ms crash client-1", "--until", "4s"]);
+	for (const [branch, clock] of Object.entries({ 0: /2\.000/, 1: /3\.000/ })) {
+		await runCli(["export", session, "--format", "replay", "--out", out, "--force", "--branch", branch, "--at", "3s"]);
+		const replay = await open(readFileSync(out, "utf8"));
+		await driver.clock.filter({ hasText: clock }).waitFor();
+		await replay.close();
+	}
+});
+
+test("after a restart, the session list offers no way to a replay of a fault that is still hidden", async () => {
+	const session = fixture.folder.file("hidden.quorate");
+	await record(session, ["shopping-cart", "--at", "100ms to 200ms crash one of web-*", "--until", "300ms"]);
+	const lab = await open();
+	await driver.openLesson("Review");
+	await lab.page.locator(".lesson-foot .go").click();
+	await lab.page
+		.getByText(/^Step 2/)
+		.first()
+		.waitFor();
+	await lab.page.goBack();
+	await lab.chooseFile(session, () => driver.button("Open a file…").click());
+	await lab.page
+		.getByText(/asks you to find the fault/)
+		.first()
+		.waitFor();
+	await lab.close();
+
+	const { page } = await open();
+	await driver.toLabs();
+	await page.locator(".session-open").click();
+	await page
+		.getByText(/asks you to find the fault/)
+		.first()
+		.waitFor();
+	expect(await driver.button("Export…").count()).toBe(0);
+});
+
 test("a teacher saves a course as a page without the teachers' tools", async () => {
 	const lab = await open();
 	await driver.button(/^For teachers/).click();
@@ -109,10 +152,43 @@ test("work survives when a newer edition replaces the page", async () => {
 
 	author.addLesson("quiz", quizLesson.replace("title: Quiz", "title: Majorities"));
 	author.add("lesson", "misbehaving");
+	author.add("lesson", "raft");
 	const { page } = await openEdition();
 	await page.getByText("Edition 2").waitFor();
 	await page.getByText(/This lesson needs a thread for each node/).waitFor();
+	await page.getByText(/^Lesson 3 ·/).waitFor();
 	await driver.button("Continue without a name").click();
 	await driver.button("Open lesson “Majorities”").click();
 	await driver.button("Go to the next step").waitFor();
+});
+
+test("the lesson after a hidden one keeps its number", async () => {
+	const { lessons } = listLessons("en");
+	const index = lessons.findIndex(({ id }) => id === "misbehaving") + 1;
+	const title = lessons[index]?.title ?? "";
+	const { page } = await open();
+	expect(await page.locator(".stop", { hasText: title }).locator("b").textContent()).toBe(`${index + 1}`);
+	expect(await page.locator(".stop b").allTextContents()).not.toContain(`${index}`);
+	await driver.openLesson(title);
+	await page.getByRole("heading", { name: `${index + 1}. ${title}` }).waitFor();
+});
+
+test("a lesson that is exported from the page opens again with its files", async () => {
+	const lab = await open();
+	const { page } = lab;
+	await driver.button(/^For teachers/).click();
+	await driver.button("Write a lesson").click();
+	await page.getByLabel("A copy of a lesson").selectOption("exercise-register");
+	await driver.button("Edit a copy").click();
+	const archive = unzipSync(readFileSync(await lab.saveFile(() => driver.button("Export lesson…").click())));
+	await page.goBack();
+	await driver.button("Edit a copy").waitFor();
+	const [source = [], ...files] = Object.entries(archive).map(([path, bytes]) => ({
+		name: path.replace(/^.*\//, ""),
+		mimeType: "text/plain",
+		buffer: Buffer.from(bytes),
+	}));
+	await page.locator("input[type=file]").setInputFiles(source);
+	await page.getByLabel("Add files…").setInputFiles(files);
+	await page.getByText("Preview, not saved").waitFor();
 });

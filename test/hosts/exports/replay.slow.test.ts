@@ -62,6 +62,13 @@ test("the export names what the page lacks, and rejects filters", async () => {
 	expect(await exportReplay(other)).toMatchObject({ code: 0, err: expect.stringMatching(/needs a thread.*Saved/s) });
 });
 
+test.each([
+	["--branch", "3", /Branch not found/],
+	["--at", "soon", /soon/],
+])("%s %s is refused", async (flag, value, message) => {
+	expect(await exportReplay(other, flag, value)).toMatchObject({ code: 2, err: expect.stringMatching(message) });
+});
+
 test("a run with a hidden fault is refused", async () => {
 	const session = folder.file("hidden.quorate");
 	await record(session, ["ping", "--at", "100ms to 200ms crash one of server-*"]);
