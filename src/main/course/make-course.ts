@@ -12,6 +12,7 @@ import {
 	readCourse,
 } from "../../application/course/course.ts";
 import { type CourseFinding, reviewCourse } from "../../application/course/course-review.ts";
+import { keepOptionPositions } from "../../application/course/option-positions.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
 import { registry } from "../../os/registry.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -79,7 +80,7 @@ export class CourseMaterial {
 		}
 		if (kind === "lesson" && allLessonIds({ library }).includes(id)) {
 			const translations = readTranslations(id, library);
-			this.#lessons.push(...translations);
+			this.#lessons.push(...keepOptionPositions(translations, this.previous?.lessons ?? []));
 			return translations[0]?.title ?? item.title;
 		}
 		if (kind === "lab" && libraryLabIds(library).includes(id)) {

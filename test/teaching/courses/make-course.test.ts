@@ -90,7 +90,8 @@ test("assigning a practice lesson of the last edition gives a warning", () => {
 test.each([
 	["That was all", "Goodbye", []],
 	["- [x] three", "- [x] three\n- [ ] one", []],
-	["- [ ] two", "- [ ] one\n- [ ] two", ["another option"]],
+	["- [ ] two", "- [ ] one\n- [ ] two", []],
+	["- [ ] two", "- [ ] one", ["another option"]],
 	["#majority", "#most", ["is gone"]],
 	["## A question", "## First\n\nHello.\n\n## A question", ["have moved"]],
 ])("changing %j to %j makes a new edition, with the warnings %j", (from, to, warnings) => {
@@ -99,6 +100,21 @@ test.each([
 	author.addLesson("quiz", quizLesson.replace(from, to));
 	expect(author.check()).toEqual(warnings.map((part) => expect.stringContaining(part)));
 	expect(author.publish().edition).toBe(2);
+});
+
+test("options keep their positions through editions, in every language", () => {
+	const publish = (options: string): readonly string[] => {
+		const lessonWith = (list: string): string => quizLesson.replace("- [ ] two\n- [x] three", list);
+		author.addLesson("quiz", lessonWith(options));
+		if (options.includes("one"))
+			author.write("lessons/quiz", { "lesson.de.md": lessonWith(options.replace("one", "eins")) });
+		const blocks = author.publish().lessons.flatMap(({ steps }) => steps.flatMap((step) => step.blocks));
+		return blocks.flatMap((block) => (block.kind === "choice" ? block.options.map(({ text }) => text).join() : []));
+	};
+	expect(publish("- [ ] two\n- [x] three")).toEqual(["two,three"]);
+	expect(publish("- [ ] one\n- [x] three\n- [ ] two")).toEqual(["two,three,one", "two,three,eins"]);
+	expect(author.publish().edition).toBe(2);
+	expect(publish("- [ ] one\n- [x] 3\n- [ ] 2")).toEqual(["2,3,one", "2,3,eins"]);
 });
 
 test("a broken or deleted lesson prevents saving", () => {
