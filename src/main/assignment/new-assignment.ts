@@ -111,12 +111,16 @@ function warnAboutCopiedQuestions(assigned: AssignedLesson): readonly string[] {
 	return [`“${lesson.title}” has ${pluralise(count, "question")} from built-in lessons, whose answers are public.`];
 }
 
+const formatWarningsByTitle: typeof formatWarnings = ({ lesson, warnings }) =>
+	warnings.map(({ line, message }) => `“${lesson.title}”, line ${line}: ${message}`);
+
 /** The warnings of the teacher's own lessons, such as a missing picture. @throws QuorateError `lab-invalid` */
-export function listLessonWarnings(lessons: readonly AssignedLesson[]): readonly string[] {
+export function listLessonWarnings(lessons: readonly AssignedLesson[], { namesFiles = false } = {}): readonly string[] {
 	const ownLessons = lessons.filter(({ isOpen }) => !isOpen);
 	const texts = ownLessons.flatMap(expandCases);
 	const planOf = createPlanCache();
-	const warnings = texts.flatMap((text) => formatWarnings(parseWithLabs(text, planOf), text.fileName));
+	const format = namesFiles ? formatWarnings : formatWarningsByTitle;
+	const warnings = texts.flatMap((text) => format(parseWithLabs(text, planOf), text.fileName));
 	return [...new Set(warnings), ...ownLessons.flatMap(warnAboutCopiedQuestions)];
 }
 

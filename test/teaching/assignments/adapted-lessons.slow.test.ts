@@ -26,3 +26,9 @@ test("only questions copied from a built-in lesson are reported as public", () =
 	expect(listLessonWarnings([copy])).toEqual([expect.stringMatching(/2 questions .* public/)]);
 	expect(listLessonWarnings([{ ...copy, text: { ...text, text: pingLesson } }])).toEqual([]);
 });
+
+test("a warning names its lesson by title, or by file for the command line", () => {
+	const lessons = [{ ...copy, text: { ...text, text: `${pingLesson}\n![A ring](ring.png)\n` } }];
+	expect(listLessonWarnings(lessons)).toEqual([expect.stringMatching(/^“One link”, line \d+: .*ring.png/)]);
+	expect(listLessonWarnings(lessons, { namesFiles: true })).toEqual([expect.stringContaining(text.fileName)]);
+});

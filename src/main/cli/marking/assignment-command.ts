@@ -171,7 +171,7 @@ export async function newAssignmentCommand(
 			createSeedTester(pool, (done, total) => progress.show(done, total)),
 		);
 		progress.end();
-		for (const warning of listLessonWarnings(lessons)) terminal.note(warning);
+		for (const warning of listLessonWarnings(lessons, { namesFiles: true })) terminal.note(warning);
 		const backups = backUp([keyFile, assignmentFile]);
 		// The key comes first: an assignment without its key could not be marked.
 		await writeJson(keyFile, key);
