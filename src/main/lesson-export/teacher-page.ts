@@ -119,6 +119,7 @@ class PageWriter {
 				(token) =>
 					token.type === "image" ||
 					(token.type === "formula" && token.isBlock) ||
+					(token.type === "paragraph" && token.tokens?.every(({ type }) => type === "formula")) ||
 					(token.type === "link" && isExternalAddress(token.href)),
 			)
 			.map(({ raw }) => this.#line("p", "", raw));
