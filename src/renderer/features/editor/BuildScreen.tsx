@@ -102,12 +102,13 @@ interface SourceListProps {
 	readonly label: string;
 	readonly action: string;
 	readonly options: readonly { readonly id: string; readonly title: string }[];
+	readonly initialId?: string;
 	onOpen(id: string): void;
 }
 
-export function SourceList({ label, action, options, onOpen }: SourceListProps): ReactElement | null {
+export function SourceList({ label, action, options, initialId = "", onOpen }: SourceListProps): ReactElement | null {
 	const fieldId = useId();
-	const [chosenId, setChosenId] = useState("");
+	const [chosenId, setChosenId] = useState(initialId);
 	const chosen = options.find(({ id }) => id === chosenId) ?? options[0];
 	if (chosen === undefined) return null;
 	return (

@@ -30,12 +30,14 @@ export function LessonSources(): ReactElement {
 						<SourceList
 							label={labels.own}
 							action={labels.edit}
+							initialId={editors.suggestedId}
 							options={lessons.filter(({ isOwn }) => isOwn)}
 							onOpen={(id) => void editors.open({ kind: "library", id })}
 						/>
 						<SourceList
 							label={labels.fromLesson}
 							action={labels.copyLesson}
+							initialId={editors.suggestedId}
 							options={lessons}
 							onOpen={(id) => void editors.open({ kind: "copy", id })}
 						/>

@@ -31,6 +31,7 @@ export function LessonPages(): ReactElement {
 		app.attempt(app.client.call("lessons.export", { lesson, language: userLanguage(), format }));
 	const showPreview = async (lesson: LessonSummary): Promise<void> => {
 		selectedIdRef.current = lesson.id;
+		app.lessonEditors.suggestedId = lesson.id;
 		setPreview({ lesson, exported: null });
 		const exported = await exportLesson(lesson.id, "page");
 		if (selectedIdRef.current === lesson.id) setPreview(exported === undefined ? null : { lesson, exported });

@@ -25,6 +25,8 @@ export class LessonEditors {
 		readonly route: EditorRoute | undefined;
 		readonly drafts: CallReply<"lessonEditor.listDrafts">["drafts"];
 	}>({ current: null, route: undefined, drafts: [] });
+	/** The lesson last selected on the teachers' screen, which is offered as the one to start from. */
+	suggestedId = "";
 	readonly #host: AppHost;
 	#closed = Promise.resolve();
 	#lastOpeningId = 0;
