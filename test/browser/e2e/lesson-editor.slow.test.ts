@@ -73,3 +73,32 @@ test("a teacher opens a lesson, adds its picture, records a solution and saves i
 	await driver.button(/^My ring/).click();
 	await preview.locator("math").waitFor();
 });
+
+test("a copy of the selected lesson takes a large photo and a formula, whose samples are typed over", async () => {
+	const { page } = driver;
+	const preview = page.getByRole("region", { name: "Preview" });
+	await driver.button(/For teachers/).click();
+	await driver.button(/Quorum$/).click();
+	await driver.button("Write a lesson").click();
+	await driver.button("Edit a copy").click();
+	await page.getByRole("heading", { name: "Quorum (copy)" }).waitFor();
+
+	const buffer = Buffer.concat([await page.screenshot({ type: "jpeg" }), Buffer.alloc(3_000_000)]);
+	const chooser = page.waitForEvent("filechooser");
+	await driver.chooseMenuItem("Insert", "Picture…");
+	await (await chooser).setFiles({ name: "Board (1).JPG", mimeType: "image/jpeg", buffer });
+	await page.getByText("A smaller copy of Board (1).JPG").first().waitFor();
+	await driver.keyboard.type("The board");
+	await driver.chooseMenuItem("Insert", "Formula");
+	await preview.locator("math").waitFor();
+	await driver.keyboard.type("\\sqrt x");
+	await preview.locator("msqrt").waitFor();
+	await preview.getByRole("img", { name: "The board", exact: true }).waitFor();
+
+	await driver.button(/^Save$/).click();
+	await page.getByText("The lesson is saved").first().waitFor();
+	await driver.button("Lessons").click();
+	await driver.button("For teachers").click();
+	await driver.button(/Quorum \(copy\)/).click();
+	await expect.poll(() => page.locator(".paper msqrt").count(), { timeout: 30_000 }).toBe(1);
+});

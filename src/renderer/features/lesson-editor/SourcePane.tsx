@@ -77,8 +77,8 @@ function InsertMenu({ editor }: PaneProps): ReactElement {
 			<Menu.Portal>
 				<Menu.Content className="menu insert-menu" align="start" onCloseAutoFocus={focusText}>
 					<MenuItem label={labels.picture} onSelect={() => picker.current?.click()} />
-					{labels.snippets.map(({ label, text }) => (
-						<MenuItem key={label} label={label} onSelect={() => insertInline(editor, text)} />
+					{labels.snippets.map(({ label, ...snippet }) => (
+						<MenuItem key={label} label={label} onSelect={() => insertInline(editor, snippet)} />
 					))}
 					{exampleKinds.map((kind) => (
 						<MenuItem

@@ -16,14 +16,15 @@ export const lessonEditorStrings = {
 	removeFile: (name: string) => `Remove ${name}`,
 	removed: (name: string) => `${name} was removed.`,
 	added: (name: string) => `${name} was added to the lesson.`,
+	addedSmaller: (name: string) => `A smaller copy of ${name} was added to the lesson.`,
 	unusableFile: (name: string) => `A lesson cannot use “${name}”. Add pictures, labs or programs.`,
 	tooLarge: "The lesson would be too large. Remove something that it no longer needs.",
 	insert: "Insert",
 	picture: "Picture…",
 	pictureText: "Describe the picture",
 	snippets: [
-		{ label: "Formula", text: "$`\\lfloor n/2 \\rfloor + 1`$" },
-		{ label: "Link", text: "[the Raft paper](https://raft.github.io/raft.pdf)" },
+		{ label: "Formula", before: "$`", sample: "\\lfloor n/2 \\rfloor + 1", after: "`$" },
+		{ label: "Link", before: "[", sample: "the Raft paper", after: "](https://raft.github.io/raft.pdf)" },
 	],
 	examples: {
 		choice: "Multiple choice",

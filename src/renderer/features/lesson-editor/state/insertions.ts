@@ -19,6 +19,7 @@ import { QuorateError } from "../../../../shared/errors.ts";
 import { languageOf } from "../../../../shared/program/language.ts";
 import { lessonEditorStrings as labels } from "../strings.ts";
 import type { LessonEditor } from "./lesson-editor.ts";
+import { shrinkPhoto } from "./shrink-photo.ts";
 
 /** Separates the text from its neighbours by empty lines, and moves the cursor to its line `cursorOffset`. */
 function insertParagraphs(
@@ -46,20 +47,26 @@ export async function insertExample(editor: LessonEditor, kind: ExampleKind): Pr
 	insertParagraphs(editor, { at, text, cursorOffset: Math.max(0, directiveLine) });
 }
 
-/** Inserts at the cursor if that is in a text, and otherwise at the nearest place for one. */
-export function insertInline(editor: LessonEditor, text: string): void {
+/** Inserts at the cursor if that is in a text, and otherwise at the nearest place for one. Selects the sample. */
+export function insertInline(
+	editor: LessonEditor,
+	{ before, sample, after }: Record<"before" | "sample" | "after", string>,
+): void {
 	const { markdown } = editor;
+	const text = before + sample + after;
 	const { doc, selection } = markdown.state;
-	const at = Math.max(selection.main.head, markdown.text.indexOf("\n## ") + 1);
+	// The last insertion's sample may still be selected, and snippets do not nest.
+	const cursor = selection.main.empty ? selection.main.head : doc.lineAt(selection.main.to).to;
+	let at = Math.max(cursor, markdown.text.indexOf("\n## ") + 1);
 	const line = doc.lineAt(at);
-	if (/^(#|::|$)/.test(line.text) || (at === line.from && /^[!$[]/.test(line.text))) {
+	if (/^(#|::|$)/.test(line.text) || /^(!?\[.*\)|\$`.*`\$)$/.test(line.text)) {
 		// Nothing may follow the button that ends a step.
 		const button = markdown.text.slice(0, line.to).search(/(?<=\n)::(?:run|continue|compare)\b.*\s*$/);
 		insertParagraphs(editor, { at: button < 0 ? line.to : button, text });
-		return;
-	}
-	markdown.change([{ from: at, to: at, insert: text }]);
-	markdown.update({ selection: { anchor: at + text.length } });
+		at = markdown.state.selection.main.head;
+	} else markdown.change([{ from: at, to: at, insert: text }]);
+	const anchor = at + before.length;
+	markdown.update({ selection: { anchor, head: anchor + sample.length } });
 	editor.store.set({ shownFile: lessonFileName });
 }
 
@@ -68,16 +75,18 @@ async function addFile(editor: LessonEditor, file: File, isInserted: boolean): P
 	const isImage = file.type.startsWith("image/") || isPictureName(file.name);
 	let name = isImage && !isPictureName(file.name) ? file.name.replace(/^.*\./s, "picture.") : file.name;
 	if (!isImage && !isSiblingName(name)) throw new QuorateError("usage", labels.unusableFile(name));
+	const content = isImage ? await shrinkPhoto(file) : file;
 	// One byte over the limit is enough to be refused.
 	const bytesMax = isImage ? pictureLimits.fileBytes : documentLimits.fileBytes;
-	const bytes = new Uint8Array(await file.slice(0, bytesMax + 1).arrayBuffer());
+	const bytes = new Uint8Array(await content.slice(0, bytesMax + 1).arrayBuffer());
 	const problem = isImage ? pictureProblem(name, bytes) : null;
 	if (problem !== null) throw new QuorateError("usage", problem);
 	const isNewPicture = isImage && (isInserted || !findPictureNames(editor.state.text).includes(file.name));
 	if (isNewPicture) name = freeFileName(editor, name);
 	editor.putFiles([{ name, bytes }]);
-	if (isNewPicture) insertInline(editor, `![${labels.pictureText}](${/[ ()]/.test(name) ? `<${name}>` : name})`);
-	editor.host.notify("note", labels.added(name));
+	const address = /[ ()]/.test(name) ? `<${name}>` : name;
+	if (isNewPicture) insertInline(editor, { before: "![", sample: labels.pictureText, after: `](${address})` });
+	editor.host.notify("note", content === file ? labels.added(name) : labels.addedSmaller(name));
 }
 
 function freeFileName({ state }: LessonEditor, wanted: string): string {
