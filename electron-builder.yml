@@ -18,6 +18,7 @@ files:
   - resources/**
   - package.json
   - "!**/*.map"
+  - "!out/.building/**"
   # Everything is bundled but the database's own native code; each system gets its own, below.
   - "!node_modules/**"
   - node_modules/better-sqlite3/package.json
