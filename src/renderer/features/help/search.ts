@@ -23,10 +23,11 @@ export const isGuide = (target: string): boolean => /^docs\/(students|teachers)\
 
 const tokenize = (text: string): string[] => text.match(/[\p{L}\p{N}]+/gu) ?? [];
 
-/** Drops a filler word, and the ending of any other, so that "marking" finds "marks". */
+/** Drops a filler word, and the ending of any other, so that "marking" finds "marks", and "copy" "copied". */
 function processTerm(word: string): string | null {
 	const lowerCase = word.toLowerCase();
-	return fillerWords.has(lowerCase) ? null : lowerCase.replace(/(?<=.{3})(ing|e[sd]?|(?<!s)s)$/, "");
+	if (fillerWords.has(lowerCase)) return null;
+	return lowerCase.replace(/(?<=.{3})ie[sd]$/, "y").replace(/(?<=.{3})(ing|e[sd]?|(?<!s)s)$/, "");
 }
 
 /** The first cell of a table row names a term, a key, a command or a symptom. */
