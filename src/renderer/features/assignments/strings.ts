@@ -81,8 +81,8 @@ export const assignmentStrings = {
 	assignmentCards: {
 		title: "Assignments",
 		untitled: (lessons: readonly string[]) => `An assignment with “${lessons.join("”, “")}”`,
-		due: "Due, and not yet begun.",
-		overdue: "Overdue, and not yet begun.",
+		due: "To do. You have not begun yet.",
+		overdue: "Overdue. You have not begun yet.",
 		begun: (done: number, all: number) =>
 			`Begun, with ${done} of ${pluralise(all, "lesson")} done. Not saved for handing in on this computer.`,
 		begunWithoutFile: "Begun.",
