@@ -11,6 +11,7 @@ import { openBrowser } from "../../support/browser.ts";
 import { browserEngines } from "../../support/browser-engines.ts";
 import type { BrowserSession } from "../../support/browser-session.ts";
 import { record } from "../../support/command-line.ts";
+import { sample } from "../../support/depth.ts";
 import { readRun, storedRuns } from "../../support/fixed-runs.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { connectToPage, runJob, uploadSession } from "./page-client.ts";
@@ -19,7 +20,8 @@ import { buildPageFirst } from "./page-fixture.ts";
 type Session = Pick<BrowserSession, "goto" | "evaluate" | "close">;
 
 /** The page has no node threads and no real processes. */
-const runs = storedRuns.filter((run) => run !== "misbehaving" && run !== "process");
+const supportedRuns = storedRuns.filter((run) => run !== "misbehaving" && run !== "process");
+const runs = sample(supportedRuns, ["ping", "clock-sync", "files-user", "front-door", "leader-election", "program"]);
 const timeout = 600_000;
 const recursions = {
 	calls: "const f = (n) => f(n + 1) + 1; f(0);",
