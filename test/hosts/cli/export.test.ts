@@ -62,7 +62,7 @@ describe("quorate export", () => {
 			runCli(["export", sessionPath]),
 		]);
 		expect([unknown.code, missing.code]).toEqual([2, 2]);
-		expect(unknown.err).toMatch(/--format must be one of jsonl, csv, .*html; found "xml"/);
+		expect(unknown.err).toMatch(/--format must be one of jsonl, csv, .*html, replay; found "xml"/);
 		expect(missing.err).toMatch(/--format/);
 	});
 });

@@ -171,7 +171,7 @@ describe("a question", () => {
 		["- [x] A\n- [ ] B", /expected a question above the answers/],
 		["? Is it $who?\n- [x] A\n- [ ] B", /no selector of this walkthrough has \$who/],
 		["? Who?\n- [x] A\n- [ ] B\n  Not $who.", /no selector of this walkthrough has \$who/],
-		["? Who?\n- [x] {nonsense}\n- [ ] B", /nonsense/],
+		["? Who?\n- [x] {errors of nonsense}\n- [ ] B", /nonsense/],
 	])("%j is refused", (question, message) => {
 		expect(() => parse(lessonWith(withQuestion(question)))).toThrow(message);
 	});
