@@ -1,5 +1,5 @@
 /**
- * The backend of the window, shared by both hosts. Owns the runs, the session library, jobs and file transfers; handles
+ * The backend of the window, shared by all hosts. Owns the runs, the session library, jobs and file transfers; handles
  * calls and pushes updates to the connected windows. Independent of the transport. Must never block its thread.
  */
 
