@@ -169,6 +169,9 @@ test("the lesson after a hidden one keeps its number", async () => {
 	const { page } = await open();
 	expect(await page.locator(".stop", { hasText: title }).locator("b").textContent()).toBe(`${index + 1}`);
 	expect(await page.locator(".stop b").allTextContents()).not.toContain(`${index}`);
+	await driver.button(/^For teachers/).click();
+	await driver.button(`${index + 1} ${title}`).waitFor();
+	await page.goBack();
 	await driver.openLesson(title);
 	await page.getByRole("heading", { name: `${index + 1}. ${title}` }).waitFor();
 });

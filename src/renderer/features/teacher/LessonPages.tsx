@@ -7,7 +7,7 @@ import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
 import { userLanguage } from "../../state/user-language.ts";
 import { strings } from "../../strings.ts";
-import { lessonPath } from "../library/state/lesson-path.ts";
+import { lessonPath, ownFirst, positionOnPath } from "../library/state/lesson-path.ts";
 import { PrintPreview } from "./PrintPreview.tsx";
 
 const labels = strings.teacher;
@@ -23,7 +23,8 @@ const scrollIntoView = (element: HTMLElement | null): void => void element?.scro
 
 export function LessonPages(): ReactElement {
 	const app = useApp();
-	const lessons = lessonPath(useStore(app.store, (state) => state.lessons));
+	const lessons = ownFirst(lessonPath(useStore(app.store, (state) => state.lessons)));
+	const allLessons = useStore(app.store, (state) => state.allLessons);
 	const [preview, setPreview] = useState<Preview | null>(null);
 	/** Id of the most recently selected lesson; replies for earlier selections are ignored. */
 	const selectedIdRef = useRef("");
@@ -41,7 +42,7 @@ export function LessonPages(): ReactElement {
 			<nav className="teacher-lessons" aria-labelledby="teacher-lessons">
 				<h2 id="teacher-lessons">{labels.lessons}</h2>
 				<ol className="rows">
-					{lessons.map((lesson, index) => (
+					{lessons.map((lesson) => (
 						<li key={lesson.id}>
 							<button
 								type="button"
@@ -55,7 +56,7 @@ export function LessonPages(): ReactElement {
 									) : lesson.isExercise ? (
 										<Code aria-hidden="true" />
 									) : (
-										index + 1
+										positionOnPath(allLessons, lesson.id)
 									)}
 								</b>
 								<span>{lesson.title}</span>
