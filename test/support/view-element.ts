@@ -73,7 +73,7 @@ export async function createViewHost(
 	);
 	if (AppContext === undefined || RunContext === undefined || SelectionContext === undefined)
 		throw new Error("a React context is no longer exported");
-	const app = { store: new Store({ theme: "light", jobs: [] }) };
+	const app = { store: new Store({ theme: "light", jobs: [], lacks: [] }) };
 	const run = {
 		plan,
 		queryLog: () => new Promise(() => {}),
