@@ -2,7 +2,7 @@
 export const teacherStrings = {
 	teacher: {
 		title: "For teachers",
-		about: "Assignments, marking, answers to print",
+		about: "Lessons, courses, assignments and marking",
 		lessons: "Lessons",
 		select:
 			"Select a lesson. You get one sheet to print: its idea, the usual wrong idea, what to discuss, and all answers.",
