@@ -81,9 +81,10 @@ function checkDocument(edited: EditedLesson): CallReply<"lessonEditor.check"> {
 	}
 }
 
-/** Each line reports only the first seed that contradicts it. */
-function testDocument(edited: EditedLesson): readonly LessonProblem[] {
-	const parsed = parse(toLessonText(edited));
+const parseDocument = (edited: EditedLesson): ParsedLesson => parseWithLabs(toLessonText(edited), planOf);
+
+/** Reads no file of the library. Each line reports only the first seed that contradicts it. */
+function testLesson(parsed: ParsedLesson): readonly LessonProblem[] {
 	const findings = [...checkExercises(parsed)];
 	for (const seed of checkedSeeds) {
 		const added = walkLesson(parsed, { seed, planOf }).filter(
@@ -152,7 +153,8 @@ export const lessonEditorTasks = {
 	readDocument,
 	readDocumentFile,
 	checkDocument,
-	testDocument,
+	parseDocument,
+	testLesson,
 	writeInsertion,
 	prepareSave,
 } as const;

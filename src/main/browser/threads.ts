@@ -50,7 +50,13 @@ function serveProgress(port: Port, { libraryFolder, target }: ProgressThreadData
 	serveMethods(target === "store" ? new ProgressStore(libraryFolder) : new ProgressTransfer(libraryFolder), port);
 }
 
-const tasksWithoutFiles: readonly (keyof typeof workerTasks)[] = ["simulate", "testSeed", "checkExercises", "testCode"];
+const tasksWithoutFiles: readonly (keyof typeof workerTasks)[] = [
+	"simulate",
+	"testSeed",
+	"checkExercises",
+	"testCode",
+	"testLesson",
+];
 
 const threads: { readonly [name: string]: PageThread } = {
 	batch: { serve: (port) => serveTasks(batchTasks, port), needsOwnWorker: () => true },

@@ -60,6 +60,16 @@ test("a search runs on other workers, which end when it is cancelled", async () 
 	await expect.poll(() => page.workers().length).toBe(1);
 });
 
+test("the lesson editor's check runs on another worker, so that drafts are saved meanwhile", async () => {
+	const started: unknown[] = [];
+	fixture.driver.page.on("worker", (worker) => started.push(worker));
+	const head = "---\ntitle: Ping\nsummary: One link.\nlab: ping\n---";
+	const text = [head, "## Start", "Watch.", "::run[Start]{until=1s}", '::claim{condition="crashes == 7"}'].join("\n\n");
+	const { problems } = await client.call("lessonEditor.test", { text, files: [], base: null });
+	expect(problems).toMatchObject([{ severity: "error", line: 13 }]);
+	expect(started).toHaveLength(1);
+});
+
 test("labs that need node threads, Python or WebAssembly are refused", async () => {
 	await expect(client.call("runs.start", startRequest("misbehaving"))).rejects.toMatchObject({ code: "not-here" });
 	for (const path of ["python/nodes.quorate", "92d67826/module.quorate"]) {

@@ -24,7 +24,7 @@ function withExamples(original: LessonDocument, kinds: readonly ExampleKind[]): 
 
 function expectToPass(document: LessonDocument): void {
 	expect(tasks.checkDocument({ document, library }).problems).toEqual([]);
-	expect(tasks.testDocument({ document, library })).toEqual([]);
+	expect(tasks.testLesson(tasks.parseDocument({ document, library }))).toEqual([]);
 }
 
 test.each(sample(labIds(), ["ping", "leader-election", "ten-thousand-drives"]))(

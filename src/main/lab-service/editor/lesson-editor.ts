@@ -1,4 +1,5 @@
 /** Handles the lesson editor's calls. Leaves parsing and simulating to worker threads. */
+
 import type { CallName, CallReply } from "../../../application/contract/calls.ts";
 import {
 	documentLimits,
@@ -11,6 +12,7 @@ import {
 import { type Infer, list, text, z } from "../../../shared/encoding/schema.ts";
 import { WorkPool } from "../../assignment/work-pool.ts";
 import { requireAnswersOn } from "../../run/answer-policy.ts";
+import { cancelledError } from "../../threads/worker-protocol.ts";
 import type { CallHandlers } from "../connection/call-handlers.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
 import { DraftFiles, draftFormat } from "./draft-files.ts";
@@ -68,11 +70,13 @@ export class LessonEditor {
 			"lessonEditor.check": (document) => this.#worker.run("checkDocument", { document, library }),
 			"lessonEditor.example": (request) => this.#worker.run("writeInsertion", { ...request, library }),
 			"lessonEditor.test": async (document, _, signal) => {
+				const parsed = await this.#worker.run("parseDocument", { document, library });
+				if (signal.aborted) throw cancelledError();
 				// A thread of its own, because only terminating it stops a run.
 				const pool = new WorkPool({ threads: 1 });
 				signal.addEventListener("abort", () => void pool.close());
 				return {
-					problems: await pool.run("testDocument", { document, library }, testTimeFactor).finally(() => pool.close()),
+					problems: await pool.run("testLesson", parsed, testTimeFactor).finally(() => pool.close()),
 				};
 			},
 			"lessonEditor.save": (document) => this.#save(document).finally(this.#dependencies.onChange),
