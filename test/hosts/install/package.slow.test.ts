@@ -8,6 +8,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { buildManual } from "../../../scripts/manual.ts";
 import { rootDirectory } from "../../architecture/files.ts";
 import { bundledPackages } from "../../architecture/import-rules.ts";
+import { buildPageFirst } from "../../browser/one-file/page-fixture.ts";
 import { buildGoProgram, goSkipReason } from "../../support/go.ts";
 import { runAsUser, serveAsUser, userEnvironment } from "./user-environment.ts";
 
@@ -33,6 +34,7 @@ interface PackResult {
 /** Has the package, installed from its tarball. */
 let installation = "";
 let paths: readonly string[] = [];
+buildPageFirst();
 beforeAll(() => {
 	const args = ["pack", "--json", "--ignore-scripts", "--pack-destination", root];
 	const output = JSON.parse(runAsUser(rootDirectory, "npm", args)) as
@@ -49,7 +51,7 @@ test("the tarball contains only runtime files", () => {
 	expect(
 		paths.filter(
 			(path) =>
-				!/^(out\/(main|renderer)|resources\/(examples|labs|lessons|programs|slurm)|scripts)\/|^(package\.json|README\.md|LICENSE|out\/THIRD-PARTY-NOTICES\.txt|resources\/lab\.schema\.json)$/.test(
+				!/^(out\/(main|renderer)|resources\/(examples|labs|lessons|programs|slurm)|scripts)\/|^(package\.json|README\.md|LICENSE|out\/(THIRD-PARTY-NOTICES\.txt|quorate\.html)|resources\/lab\.schema\.json)$/.test(
 					path,
 				),
 		),
@@ -74,6 +76,8 @@ test("installed from the tarball, the package runs, saves, verifies, exports, ru
 	expect(quorate(folder, "run", "ping", "--save", "monday.quorate")).toMatch(/again +npx quorate run ping --seed 1/);
 	expect(quorate(folder, "verify", "monday.quorate")).toMatch(/^PASS: \d+ events match/);
 	expect(quorate(folder, "export", "monday.quorate", "--format", "html")).toMatch(/^<!DOCTYPE html>/);
+	quorate(folder, "export", "monday.quorate", "--format", "replay", "--out", "replay.html");
+	expect(readFileSync(join(folder, "replay.html"), "utf8").slice(0, 2_000)).toContain("default-src 'none'");
 	const programs = "node_modules/quorate/resources/programs";
 	expect(paths).toEqual(
 		expect.arrayContaining(["resources/programs/quorate.d.ts", "resources/programs/examples/broadcast.py"]),
@@ -126,6 +130,7 @@ function createRepository(): string {
 		".npmrc",
 		".gitignore",
 		"electron.vite.config.ts",
+		"tsconfig.page.json",
 		"LICENSE",
 	])
 		cpSync(join(rootDirectory, name), join(folder, name), { recursive: true });
