@@ -21,7 +21,7 @@ function optionsOf(block: LessonBlock): readonly string[] {
 	return "options" in block ? block.options.map((option) => normalise(option.text)) : [];
 }
 
-/** Uses only what `withoutAnswers` keeps. Exercises often share their text, so their labs tell them apart. */
+/** Uses only what `withoutAnswers` keeps. Exercises often share their text, so their labs distinguish them. */
 function fingerprint({ labs = {} }: Lesson, block: LessonBlock & { readonly text: string }): string {
 	const lab = block.kind === "program" ? labs[block.lab] : "";
 	return JSON.stringify([normalise(block.text), optionsOf(block).toSorted(), lab]);

@@ -45,7 +45,7 @@ function createStudentFinder(
 	};
 }
 
-/** Afterwards, `otherWork` remains only on the uploads that the teacher must be told about. */
+/** Afterwards, `otherWork` remains only on the uploads that need a warning. */
 export function attributeOtherWork(uploads: readonly AttributedUpload[], roster: Roster): readonly AttributedUpload[] {
 	if (uploads.every(({ otherWork }) => otherWork === undefined)) return uploads;
 	const handIns = uploads.filter(({ problem }) => problem === null);

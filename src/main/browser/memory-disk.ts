@@ -18,7 +18,7 @@ export interface Inode {
 	/** A view of the start of its buffer, whose rest is zero. */
 	bytes: Uint8Array;
 	changedMs: number;
-	/** Tells apart changes within one millisecond. */
+	/** Distinguishes changes within one millisecond. */
 	changeCount: number;
 }
 

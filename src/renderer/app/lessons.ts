@@ -68,7 +68,7 @@ export class Lessons {
 		if (unmet !== null) this.#app.notify("warning", unmet, { advice: strings.host.continueInstalled });
 	}
 
-	/** Also stores it for the start page. If that fails, the student is told and can still work. */
+	/** Also stores it for the start page. If that fails, the student is notified and can still work. */
 	async openAssignment(assignment: Assignment): Promise<void> {
 		const { client } = this.#app;
 		const file = new File([JSON.stringify(assignment)], "assignment.json");

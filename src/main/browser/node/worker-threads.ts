@@ -74,7 +74,7 @@ export class Worker extends Emitter<{ message: never; error: Error; exit: number
 	ref(): void {}
 	unref(): void {}
 
-	/** Browsers do not tell. */
+	/** Browsers do not report it. */
 	async getHeapStatistics(): Promise<{ used_heap_size: number; external_memory: number }> {
 		return { used_heap_size: 0, external_memory: 0 };
 	}

@@ -185,7 +185,7 @@ export class CauseFeed {
 			this.#update(question, { ...found, status: isUnavailable ? "unavailable" : "done" });
 		} catch (error) {
 			if (signal.aborted) return;
-			// The user was told when the run was opened that this host cannot repeat it.
+			// The user was warned when the run was opened that this host cannot repeat it.
 			if (error instanceof QuorateError && error.code === "not-here")
 				return this.#update(question, { status: "unavailable" });
 			this.#update(question, { status: "stopped" });

@@ -228,7 +228,7 @@ export class LessonEditor {
 		if (outline !== null) this.preview.showLine(outline, this.cursorLine);
 	}
 
-	/** Tells the user if it is not. */
+	/** Notifies the user if it is not. */
 	async #isValid(document: LessonDocument): Promise<boolean> {
 		const { problems } = await this.host.client.call("lessonEditor.check", document);
 		const error = problems.find(({ severity }) => severity === "error");
