@@ -10,13 +10,15 @@ export interface MountedDocument {
 
 /**
  * When Chromium replaces highlighted text itself, it tries to keep the colour with an inline style, which the content
- * security policy reports.
+ * security policy reports. When it inserts several lines itself, as for dictation, CodeMirror reads them back and loses
+ * a line break elsewhere in a long text.
  */
 const replaceSelection = EditorView.domEventHandlers({
 	beforeinput({ inputType, isComposing, data }, view) {
 		const { state } = view;
 		const { from, to, empty } = state.selection.main;
-		if (inputType !== "insertText" || isComposing || data === null || empty) return false;
+		if (inputType !== "insertText" || isComposing || data === null) return false;
+		if (empty && !data.includes("\n")) return false;
 		const insert = () => state.update(state.replaceSelection(data), { userEvent: "input.type", scrollIntoView: true });
 		if (!state.facet(EditorView.inputHandler).some((handle) => handle(view, from, to, data, insert)))
 			view.dispatch(insert());
