@@ -102,3 +102,15 @@ test("a copy of the selected lesson takes a large photo and a formula, whose sam
 	await driver.button(/Quorum \(copy\)/).click();
 	await expect.poll(() => page.locator(".paper msqrt").count(), { timeout: 30_000 }).toBe(1);
 });
+
+test("dictated lines leave the rest of the text intact, and a warning does not hide a passed check", async () => {
+	const { page } = driver;
+	await driver.button(/For teachers/).click();
+	await driver.button("Write a lesson").click();
+	await driver.button("Edit a copy").click();
+	await page.locator(".cm-line:has-text('## A laptop and three servers') + .cm-line").click();
+	await driver.keyboard.insertText("\nIt takes $n^2$ messages.\n");
+	expect(await driver.button(/^Line \d+/).textContent()).toContain("dollar signs");
+	await driver.button("Check lesson").click();
+	await page.getByText("The check passed").waitFor();
+});

@@ -110,6 +110,7 @@ function Problems({ editor }: PaneProps): ReactElement {
 	const distinct = new Map(
 		[...problems, ...findings].map((problem) => [`${problem.line} ${problem.message}`, problem]),
 	);
+	const hasPassed = test === "done" && findings.length === 0;
 	const show = (line: number): void => {
 		editor.moveTo(line);
 		focusTextView();
@@ -118,7 +119,9 @@ function Problems({ editor }: PaneProps): ReactElement {
 		<div className="lesson-problems">
 			<p role="status">
 				<strong>{strings.editor.status[status]}.</strong>{" "}
-				{distinct.size === 0 || test === "running" ? labels.testStates[test] : labels.problems(distinct.size)}
+				{distinct.size === 0 || test === "running" || hasPassed
+					? labels.testStates[test]
+					: labels.problems(distinct.size)}
 			</p>
 			{[...distinct].map(([key, { severity, line, message }]) => (
 				<button key={key} type="button" onClick={() => show(line)}>
