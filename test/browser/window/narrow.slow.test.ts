@@ -79,3 +79,18 @@ test("a run, its menu and a dialog fit, and a tap on a node offers its faults", 
 	await page.getByRole("dialog").waitFor();
 	await expectUnclipped(driver);
 });
+
+test("the command field asks for no capitals, and stays above a selected node's actions", async () => {
+	const driver = await openOnPhone();
+	const { page } = driver;
+	await driver.openLesson("Who has my file?");
+	await driver.button("Save the file").tap();
+	await page.getByRole("radio", { name: /^The file opens/ }).tap();
+	await page.locator(".lesson-foot .is-ready").tap();
+	const field = page.getByLabel("Command, laptop");
+	expect.soft(await field.getAttribute("autocapitalize")).toBe("none");
+	await driver.button(/^tokyo-1/).tap();
+	await driver.button(/^Crash$/).waitFor();
+	const { y, height } = required((await field.boundingBox()) ?? undefined, "the command field");
+	expect((await page.locator(".lesson-acts").boundingBox())?.y).toBeGreaterThanOrEqual(y + height);
+});

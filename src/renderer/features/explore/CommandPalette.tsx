@@ -139,6 +139,8 @@ export function CommandPalette({ line: initial }: { readonly line: string }): Re
 				aria-label={labels.title}
 				placeholder={labels.placeholder}
 				spellCheck={false}
+				autoCapitalize="none"
+				autoCorrect="off"
 				autoComplete="off"
 				value={line}
 				onChange={(event) => {

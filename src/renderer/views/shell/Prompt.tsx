@@ -55,6 +55,8 @@ export function Prompt({ laptop, commands, history, onSubmit }: PromptProps): Re
 				placeholder={labels.placeholder}
 				aria-label={`${labels.inputLabel}, ${laptop}`}
 				spellCheck={false}
+				autoCapitalize="none"
+				autoCorrect="off"
 				autoComplete="off"
 				maxLength={4_096}
 				onChange={(event) => setText(event.target.value)}
