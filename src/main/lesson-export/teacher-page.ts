@@ -55,12 +55,13 @@ class PageWriter {
 						`For those who finished “${earlier.title}”`,
 						new PageWriter(this.#filled, earlier).#block(earlier.question),
 					),
-			...steps.map(({ heading, blocks }, index) => {
+			...steps.map(({ heading, blocks, isOptional }, index) => {
 				const valueLines = (this.#filled.valueSentences[index] ?? []).map((sentence) =>
 					this.#line("p", "result", sentence),
 				);
 				const items = [...valueLines, ...blocks.flatMap((block) => this.#block(block))];
-				return items.length === 0 ? undefined : this.#section(String(index + 1), heading, items);
+				const label = isOptional ? `${heading} (extra part)` : heading;
+				return items.length === 0 ? undefined : this.#section(String(index + 1), label, items);
 			}),
 		];
 		const body = this.#element("div", "steps", content);

@@ -33,3 +33,10 @@ test("the teacher's page has both, and shows the rule as typed", () => {
 	for (const text of ["Round robin", "Crashes", "A book", "Crash a server.", "<pre>if a&lt;b&gt;c:\n  *send*</pre>"])
 		expect(page).toContain(text);
 });
+
+test("the teacher's page says which steps belong to the extra part", () => {
+	const question = (id: string): string => `:::choice{#${id}}\nWhich?\n\n- [x] This\n- [ ] That\n:::\n`;
+	const text = `---\ntitle: T\nsummary: S\nlab: ping\n---\n\n## One\n\n${question("a")}\n# Two\n\n${question("b")}`;
+	const parsed = parseWithLabs({ text, fileName: "lesson.md", id: "extra", language: "en" });
+	expect(teacherDocument([fillLesson(parsed, createPlanCache())])).toMatch(/One<\/h2>.*Two \(extra part\)<\/h2>/s);
+});
