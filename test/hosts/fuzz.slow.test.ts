@@ -116,7 +116,8 @@ const callArbitrary: fc.Arbitrary<PlainValue> = fc.oneof(
 		request: plainValue,
 	}),
 	fc.constantFrom(...callNames).chain((name: CallName) => {
-		const keys = Object.keys(calls[name].request.shape);
+		const { request } = calls[name];
+		const keys = ("options" in request ? request.options : [request]).flatMap(({ shape }) => Object.keys(shape));
 		return fc.record({
 			kind: fc.constant("call"),
 			id: fc.integer({ min: 1, max: 1_000_000 }),
