@@ -75,7 +75,7 @@ test.each([
 	[editLesson("solution.js", "../solution.js"), "expected a file beside the lesson"],
 	[editLesson("lab: lab.yaml", "lab: ping"), "an exercise needs a lab of your own"],
 	[editLesson("## Afterwards", "::run[Start]{until=1s}\n\n## Afterwards"), ":::program or :::design has no other"],
-	[editLesson("That is all.", "That is {all}."), "there is no value before the first run"],
+	[editLesson("That is all.", "That is {crashes}."), "there is no value before the first run"],
 	[{ "counter.js": counterCode.broken }, /counter.js:3/],
 ])("an invalid exercise is rejected with its cause (%#)", (changes, message) => {
 	expect(() => readLessonFile(write(changes))).toThrow(message);
