@@ -64,11 +64,16 @@ class Pinger {
 
 	pingFirstPeer(): string | Task<string> {
 		const [first] = this.#tallies;
-		return first === undefined ? `${this.#ctx.self.name} has no node to ping.` : this.#ping(...first);
+		return first === undefined ? `${this.#ctx.self.name} has no node to ping.` : this.#pingForUser(...first);
 	}
 
-	/** @returns the answer for the user */
-	*#ping(peer: string, tally: PeerTally): Task<string> {
+	*#pingForUser(peer: string, tally: PeerTally): Task<string> {
+		const rttUs = yield* this.#ping(peer, tally);
+		return rttUs === null ? `${peer} did not answer in time.` : `${peer} answered in ${formatAccountDuration(rttUs)}.`;
+	}
+
+	/** @returns the round-trip time; null without an answer */
+	*#ping(peer: string, tally: PeerTally): Task<number | null> {
 		const ctx = this.#ctx;
 		const span = ctx.startSpan(pingSpan);
 		const startedUs = ctx.monoUs();
@@ -77,7 +82,7 @@ class Pinger {
 		if (!result.ok) {
 			tally.lost++;
 			span.finish("error", { peer, error: result.error });
-			return `${peer} did not answer in time.`;
+			return null;
 		}
 		const rttUs = ctx.monoUs() - startedUs;
 		tally.answered++;
@@ -86,7 +91,7 @@ class Pinger {
 		tally.rttUsMax = Math.max(tally.rttUsMax ?? rttUs, rttUs);
 		ctx.measure(rttMeasure, rttUs);
 		span.finish("ok", { peer, rttUs });
-		return `${peer} answered in ${formatAccountDuration(rttUs)}.`;
+		return rttUs;
 	}
 
 	inspect(): { readonly [peer: string]: { readonly [field: string]: number | null } } {
