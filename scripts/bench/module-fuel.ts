@@ -2,7 +2,6 @@
  * `node scripts/bench/module-fuel.ts CHECKOUT FILE.wasm OPTION...` runs `quorate test` with the sources of a checkout,
  * and prints the fuel of all steps together. No report has that figure.
  */
-import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { Command } from "commander";
@@ -14,10 +13,8 @@ const load = (path: string) => import(sourceUrl(path).href);
 
 const { installModuleEngine } = await load("core/sandbox/sandbox-engine.ts");
 const { WasiEngine } = await load("main/sandbox/module-engine.ts");
-// In 005b8fab, these files have no folder of their own.
-const testFolder = existsSync(sourceUrl("main/cli/test")) ? "main/cli/test" : "main/cli";
-const { addTestOptions } = await load(`${testFolder}/test-flags.ts`);
-const { prepareTest } = await load(`${testFolder}/test-subject.ts`);
+const { addTestOptions } = await load("main/cli/test/test-flags.ts");
+const { prepareTest } = await load("main/cli/test/test-subject.ts");
 const { testInTurn } = await load("main/maelstrom/test-run.ts");
 
 const engine: ModuleEngine = new WasiEngine({ entry: sourceUrl("main/sandbox/module-thread.ts") });

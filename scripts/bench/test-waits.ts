@@ -15,16 +15,10 @@ const challenge6c = `-w txn-rw-register --node-count 2 ${load} --availability to
 const smallTest = "--time-limit 6 --rate 20 --seeds 2";
 const failedCode = 1;
 
-/** Every release since 005b8fab begins the report of a failure like this. */
+/** The first line of the report of a failure. */
 const failurePattern = /^Seed \d+ fails/m;
 
 const goSource = (name: string): string => readFileSync(join(import.meta.dirname, "go", name), "utf8");
-
-/** The options that give every version the same requests. Releases without the option have only generator version 1. */
-async function equalWorkloadOptions(checkout: string): Promise<readonly string[]> {
-	const { output } = await timeCommand(checkout, ["test", "--help"]);
-	return output.includes("--generator-version") ? ["--generator-version", "1"] : [];
-}
 
 /** A later option replaces an earlier one. */
 const sized = (options: string, { isSmall }: BenchOptions): readonly string[] =>
@@ -45,7 +39,7 @@ export function benchFailingGo(options: BenchOptions): Promise<BenchResult> {
 		const main = goSource("txn.go").replace("refusesWhenCutOff = false", "refusesWhenCutOff = true");
 		const test = [buildGoProgram(folder, { main }), ...sized(`${challenge6c} --time-limit 20`, options)];
 		const measure = async (checkout: string): Promise<Measurements> => {
-			const [firstReportMs, endMs] = await timeFailure(checkout, [...test, ...(await equalWorkloadOptions(checkout))]);
+			const [firstReportMs, endMs] = await timeFailure(checkout, test);
 			return { firstReportMs, endMs };
 		};
 		return compareWithBaseline({ name, measure }, options);
@@ -99,11 +93,9 @@ export function benchPassingGo(options: BenchOptions): Promise<BenchResult> {
 		/** The digests and the fuel of this checkout, and then of the baseline. */
 		const outcomes: string[] = [];
 		const measure = async (checkout: string): Promise<Measurements> => {
-			const equalOptions = await equalWorkloadOptions(checkout);
 			const times: [string, number][] = [];
 			const counts: string[] = [];
-			for (const [metric, given] of Object.entries(tests)) {
-				const test = [...given, ...equalOptions];
+			for (const [metric, test] of Object.entries(tests)) {
 				const { totalMs, output } = await timeCommand(checkout, ["test", ...test, "--json"]);
 				const { digest } = JSON.parse(output) as { readonly digest: string };
 				times.push([metric, totalMs]);
