@@ -1,5 +1,10 @@
-/** Runs the first lesson in Firefox, and the full run screen in WebKit. The deep tier runs both in both. */
+/**
+ * Runs the first lesson and the full run screen in Firefox and WebKit, served and from the one-file page. Only the deep
+ * tier runs every combination.
+ */
+import { pathToFileURL } from "node:url";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { pageFile } from "../../../scripts/build-state.mjs";
 import type { LessonBlock, LessonStep } from "../../../src/application/lesson/lesson.ts";
 import { readLesson } from "../../../src/main/run/lesson-catalog.ts";
 import { openWebLab, type WebLab } from "../../../src/main/web/web-lab.ts";
@@ -8,6 +13,7 @@ import { browserEngines } from "../../support/browser-engines.ts";
 import { isDeep } from "../../support/depth.ts";
 import { labText } from "../../support/lab-run.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
+import { buildPageFirst } from "../one-file/page-fixture.ts";
 import { EngineDriver } from "./engine-driver.ts";
 
 const { lesson } = readLesson("who-has-my-file");
@@ -75,21 +81,25 @@ async function completeStep(driver: EngineDriver, { heading, blocks }: LessonSte
 	await pressPrimaryButton(driver);
 }
 
-for (const { name, skipReason, open } of browserEngines) {
-	describe.skipIf(skipReason)(skipReason === null ? name : `${name} [NOT RUN: ${skipReason}]`, () => {
+const targets = browserEngines.flatMap((engine) => [false, true].map((isOneFile) => ({ ...engine, isOneFile })));
+
+buildPageFirst();
+for (const { name, skipReason, open, isOneFile } of targets) {
+	const title = `${name}, ${isOneFile ? "one file" : "served"}`;
+	describe.skipIf(skipReason)(skipReason === null ? title : `${title} [NOT RUN: ${skipReason}]`, () => {
 		let folder: TempFolder;
-		let webLab: WebLab;
+		let webLab: WebLab | null;
 		let driver: EngineDriver;
 
 		beforeEach(async () => {
 			folder = new TempFolder();
-			webLab = await openWebLab({ libraryFolder: folder.file("library"), executor: "inline" });
+			webLab = isOneFile ? null : await openWebLab({ libraryFolder: folder.file("library"), executor: "inline" });
 			driver = new EngineDriver(await open(folder.path));
-			await driver.open(webLab.host.url);
+			await driver.open(webLab?.host.url ?? pathToFileURL(pageFile).href);
 		});
 		// After-hooks run in reverse order.
 		afterEach(async () => {
-			await Promise.all([driver?.session.close(), webLab.close()]);
+			await Promise.all([driver?.session.close(), webLab?.close()]);
 			folder.remove();
 		});
 		afterEach(async ({ task }) => {
@@ -98,7 +108,7 @@ for (const { name, skipReason, open } of browserEngines) {
 			expect(await driver.errors()).toEqual([]);
 		});
 
-		test.runIf(isDeep || name === "Firefox")(
+		test.runIf(isDeep || (name === "Firefox" && !isOneFile))(
 			"a student completes the first lesson, and each shell command needs only one Enter press",
 			async () => {
 				await driver.click(".stop", lesson.title);
@@ -109,7 +119,7 @@ for (const { name, skipReason, open } of browserEngines) {
 			},
 		);
 
-		test.runIf(isDeep || name === "WebKit")(
+		test.runIf(isDeep || isOneFile || name === "WebKit")(
 			"a user starts a lab, crashes a node, steps back, creates a branch and verifies the session",
 			async () => {
 				await driver.click(".to-labs");
