@@ -10,8 +10,8 @@ import type { OwnLabView } from "../../application/contract/own-lab-calls.ts";
 import type { Push } from "../../application/contract/pushes.ts";
 import { isEndless } from "../../shared/plan/free-play.ts";
 import { connectToLab } from "../connection/transport.ts";
+import { findSolverLock } from "../features/assignments/state/assignment-locks.ts";
 import { AssignmentMaker } from "../features/assignments/state/assignment-maker.ts";
-import { findSolverLock } from "../features/assignments/state/solver-lock.ts";
 import { Batches } from "../features/batches/state/batches.ts";
 import { Editors } from "../features/editor/state/editors.ts";
 import { ActionQueue } from "../features/explore/state/action-queue.ts";
@@ -40,6 +40,7 @@ import { Store } from "../state/store.ts";
 import { applyTheme, nextTheme, savedTheme } from "../state/theme.ts";
 import { strings } from "../strings.ts";
 import { AppScreens } from "./app-screens.ts";
+import { findFaultLock } from "./fault-lock.ts";
 import { Lessons } from "./lessons.ts";
 
 export interface AppDependencies {
@@ -90,9 +91,8 @@ export class AppController implements AppHost {
 		this.listings = new Listings({ store: this.store, client, messages: this.messages });
 		this.storedRuns = new StoredRuns({
 			host: this,
-			learners: this.learners,
 			runs: () => this.state.runs,
-			isTeaching: () => this.state.page === "teacher" || this.state.page === "marking",
+			findFaultLock: (labId) => findFaultLock(this, labId),
 		});
 		this.lessons = new Lessons(this);
 		this.editors = new Editors(this);

@@ -6,8 +6,8 @@ import { type Assignment, readAssignment } from "../../../src/application/assign
 import type { LessonAction } from "../../../src/application/lesson/action-log.ts";
 import { storeAssignment } from "../../../src/main/lab-service/progress/stored-assignments.ts";
 import { listAssignments } from "../../../src/renderer/features/assignments/state/assignment-list.ts";
+import { findSolverLock } from "../../../src/renderer/features/assignments/state/assignment-locks.ts";
 import { digestWork, loadHandInStatuses } from "../../../src/renderer/features/assignments/state/hand-in-status.ts";
-import { findSolverLock } from "../../../src/renderer/features/assignments/state/solver-lock.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { makeTestAssignment } from "../../support/assignment.ts";
 import { startRequest, type TestLab, testLab } from "../../support/lab-window.ts";

@@ -4,6 +4,7 @@ import { readdir } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { type Assignment, assignmentId } from "../../../application/assignment/assignment.ts";
 import type { AssignmentSummary } from "../../../application/contract/progress-calls.ts";
+import { hiddenFaultLabIds } from "../../../application/lesson/fault-questions.ts";
 import { runLabIds } from "../../../application/lesson/lab-ids.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { replaceFileSync } from "../../files/atomic-file.ts";
@@ -38,14 +39,15 @@ export function readStoredAssignment(library: string, id: string): Assignment | 
 }
 
 function summarise({ id, title, deadline, parts, areSolversOff }: Assignment): AssignmentSummary {
-	const cases = areSolversOff ? parts.flatMap((part) => part.cases) : [];
-	const labs = cases.flatMap(({ lesson }) => Object.keys(lesson.labs ?? {}).flatMap((lab) => runLabIds(lesson, lab)));
+	const lessons = parts.flatMap(({ cases }) => cases.map(({ lesson }) => lesson));
+	const labs = lessons.flatMap((lesson) => Object.keys(lesson.labs ?? {}).flatMap((lab) => runLabIds(lesson, lab)));
 	return {
 		id,
 		title,
 		...(deadline !== undefined && { deadline }),
 		lessonCount: parts.length,
-		labsWithoutSolvers: [...new Set(labs)],
+		labsWithoutSolvers: areSolversOff ? [...new Set(labs)] : [],
+		labsWithHiddenFaults: [...new Set(lessons.flatMap(hiddenFaultLabIds))],
 	};
 }
 

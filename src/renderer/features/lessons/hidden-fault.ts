@@ -3,7 +3,7 @@
  * Symptoms, such as unanswered messages, stay visible.
  */
 
-import { asksForHiddenFault } from "../../../application/lesson/selection.ts";
+import { hasOpenFaultQuestion } from "../../../application/lesson/fault-questions.ts";
 import { noNodeFaults } from "../../../shared/events/node-faults.ts";
 import { ratePeriodAt, unchangedHardware } from "../../../shared/events/snapshot.ts";
 import type { Store } from "../../state/store.ts";
@@ -22,12 +22,7 @@ export function isFaultHidden({
 	isAssigned,
 }: Pick<LessonState, "isAssigned" | "lesson" | "progress" | "run">): boolean {
 	if (run?.controller.plan.hiddenFaults === undefined) return false;
-	const closedKeys = new Set(
-		progress.flatMap(({ blocks }) => blocks.filter(({ status }) => status !== "open").map(({ key }) => key)),
-	);
-	return lesson.steps.some(({ blocks }) =>
-		blocks.some((block) => "id" in block && asksForHiddenFault(block) && (isAssigned || !closedKeys.has(block.id))),
-	);
+	return hasOpenFaultQuestion(lesson, isAssigned ? [] : progress);
 }
 
 /**

@@ -4,20 +4,14 @@
  */
 
 import type { RunView } from "../../../state/contract-types.ts";
-import { reportUnless } from "../../../state/ignore-rejection.ts";
-import { userLanguage } from "../../../state/user-language.ts";
-import { strings } from "../../../strings.ts";
 import type { RunHost } from "../../explore/state/run-host.ts";
-import type { Learners } from "../../learners/state/learner.ts";
-import { findBlockingLesson } from "./blocking-lesson.ts";
 
 export interface StoredRunsDependencies {
 	readonly host: Pick<RunHost, "client" | "attempt" | "notify">;
-	readonly learners: Learners;
 	/** The runs that the lab service has open. */
 	runs(): readonly RunView[];
-	/** The window shows a page for teachers. */
-	isTeaching(): boolean;
+	/** Why a run of this lab with a hidden fault must stay closed; null if it may be opened. */
+	findFaultLock(labId: string): Promise<string | null>;
 }
 
 export class StoredRuns {
@@ -37,21 +31,10 @@ export class StoredRuns {
 
 	/** Notifies the user if it is. */
 	async isBlockedByLesson(run: RunView): Promise<boolean> {
-		const { host, learners, isTeaching } = this.#dependencies;
-		if (!run.hasHiddenFault || isTeaching()) return false;
-		// A file can be opened at startup, before the learners are loaded.
-		await host.attempt(learners.load());
-		const { current, all } = learners.store.get();
-		const blockingLesson = await findBlockingLesson(run, current === null ? all : [current], {
-			readLesson: (lesson) =>
-				host.client.call("lessons.read", { lesson, language: userLanguage() }).then(
-					(reply) => reply.lesson,
-					reportUnless("lab-not-found"), // the lesson is not installed
-				),
-			readLog: async (key) => (await host.attempt(learners.readLog(key))) ?? [],
-		});
-		if (blockingLesson !== null)
-			host.notify("warning", strings.lesson.runLockedByTask(blockingLesson.title), { runId: run.id });
-		return blockingLesson !== null;
+		if (!run.hasHiddenFault) return false;
+		const { host, findFaultLock } = this.#dependencies;
+		const reason = await host.attempt(findFaultLock(run.labId));
+		if (typeof reason === "string") host.notify("warning", reason, { runId: run.id });
+		return reason !== null;
 	}
 }
