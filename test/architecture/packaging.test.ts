@@ -73,8 +73,9 @@ describe("the packaged application", () => {
 	});
 
 	test("contains the build output, the resources and package.json, and nothing unneeded", () => {
+		// Another test may be building the page, with a lock file and a staging folder.
 		const builtFiles = readdirSync(outDirectory, { recursive: true, encoding: "utf8" }).filter(
-			(name) => statSync(join(outDirectory, name)).isFile() && !name.endsWith(".map"),
+			(name) => !name.startsWith(".") && statSync(join(outDirectory, name)).isFile() && !name.endsWith(".map"),
 		);
 		expect(packagedPaths).toEqual(expect.arrayContaining(builtFiles.map((name) => `out/${name}`)));
 		const { main } = JSON.parse(readFileSync(join(rootDirectory, "package.json"), "utf8")) as { readonly main: string };
