@@ -5,6 +5,7 @@ import type { AssignmentKey } from "../../../src/application/assignment/assignme
 import { handInField } from "../../../src/application/assignment/hand-in.ts";
 import { waitsMax } from "../../../src/application/lesson/tasks.ts";
 import { openSession } from "../../../src/main/session-store/reader.ts";
+import { findFaultLock } from "../../../src/renderer/app/fault-lock.ts";
 import { canIssueCommands, isPlaybackLocked } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
 import { StoredRuns } from "../../../src/renderer/features/library/state/stored-runs.ts";
 import { makeTestAssignment } from "../../support/assignment.ts";
@@ -112,12 +113,18 @@ describe("in practice mode", () => {
 				session: "found",
 			}),
 		);
-		const canOpen = async (isTeaching = false): Promise<boolean> =>
-			(await new StoredRuns({ host, learners, runs: () => [], isTeaching: () => isTeaching }).open("found")) !==
-			undefined;
+		const canOpen = async (page = "start"): Promise<boolean> => {
+			const app = { client: host.client, learners, state: { page, assignment: null } };
+			const storedRuns = new StoredRuns({ host, runs: () => [], findFaultLock: (labId) => findFaultLock(app, labId) });
+			return (await storedRuns.open("found")) !== undefined;
+		};
+		const faultStep = 4;
 		const log = learners.logStore({ lesson: "review", assignment: null });
-		await log.append([{ kind: "reveal", block: "node" }]);
-		expect([await canOpen(), await canOpen(true)]).toEqual([false, true]);
+		await log.append([
+			{ kind: "next", to: faultStep },
+			{ kind: "reveal", block: "node" },
+		]);
+		expect([await canOpen(), await canOpen("teacher")]).toEqual([false, true]);
 		await log.append([{ kind: "reveal", block: "time" }]);
 		expect(await canOpen()).toBe(true);
 	});
