@@ -18,16 +18,27 @@ async function freePort(): Promise<number> {
 	return port;
 }
 
-async function request<Value>(method: string, url: string, body?: object): Promise<Value> {
+async function send<Value>(method: string, url: string, body?: object): Promise<Value> {
 	const response = await fetch(url, { method, body: body === undefined ? null : JSON.stringify(body) });
 	const { value } = (await response.json()) as { value: Value };
 	if (!response.ok) throw new Error(`${method} ${url} ${JSON.stringify(body)}: ${JSON.stringify(value)}`);
 	return value;
 }
 
+/** Sends one command at a time. WebKitWebDriver can drop the connection if a session is deleted during a command. */
+function createRequestQueue(): typeof send {
+	let previous: Promise<unknown> = Promise.resolve();
+	return <Value>(method: string, url: string, body?: object) => {
+		const result = previous.then(() => send<Value>(method, url, body));
+		previous = Promise.allSettled([result]);
+		return result;
+	};
+}
+
 /** @param folder for the browser's temporary files */
 export async function openWebKit(folder: string): Promise<BrowserSession> {
 	const port = await freePort();
+	const request = createRequestQueue();
 	const driver = spawn(
 		"xvfb-run",
 		["--auto-servernum", "--server-args=-screen 0 1280x900x24", "WebKitWebDriver", `--port=${port}`],

@@ -91,7 +91,10 @@ for (const { name, skipReason, open } of [
 			browser = await open(folder.path);
 			client = await connectToPage(browser, folder.path);
 		}, timeout);
-		afterAll(() => browser.close());
+		afterAll(async () => {
+			client?.close();
+			await browser?.close();
+		});
 
 		test("the fixed runs have their digests", async () => {
 			for (const run of runs) expect.soft(await verify(await upload(run)), run).toBe("same");
