@@ -2,6 +2,18 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { JsonReporter } from "vitest/node";
 
+/**
+ * The first error in a hook of a `describe` block.
+ * @param {import("vitest/node").TestModule | undefined} module
+ */
+function findSuiteError(module) {
+	for (const suite of module?.children.allSuites() ?? []) {
+		const [error] = suite.errors();
+		if (error !== undefined) return `${suite.fullName}: ${error.stack ?? error.message}`;
+	}
+	return "";
+}
+
 // biome-ignore lint/style/noDefaultExport: Vitest loads a reporter from its default export.
 export default class JsonReporterWithErrors extends JsonReporter {
 	/**
@@ -16,6 +28,9 @@ export default class JsonReporterWithErrors extends JsonReporter {
 			stack: stack ?? message,
 			file: VITEST_TEST_PATH,
 		}));
-		writeFileSync(path, JSON.stringify({ ...JSON.parse(readFileSync(path, "utf8")), unhandledErrors }));
+		const report = JSON.parse(readFileSync(path, "utf8"));
+		for (const file of report.testResults)
+			file.message ||= findSuiteError(modules.find(({ moduleId }) => moduleId === file.name));
+		writeFileSync(path, JSON.stringify({ ...report, unhandledErrors }));
 	}
 }

@@ -147,10 +147,14 @@ describe("the summary of a test run", () => {
 		]);
 	});
 
-	test("gives the file and the text of a rejection that no test handled", () => {
+	test("gives the error of a suite's hook, and of a rejection that no test handled", () => {
 		const source = `test("passes", async () => {
 			Promise.reject(new Error("left behind"));
 			await new Promise(setImmediate);
+		});
+		describe("WebKit", () => {
+			beforeAll(() => Promise.reject(new Error("no display")));
+			test("is skipped", () => {});
 		});`;
 		write("stray.test.js", source);
 		const reportPath = join(directory, "report.json");
@@ -158,8 +162,10 @@ describe("the summary of a test run", () => {
 		const reporter = join(rootDirectory, "scripts", "json-reporter.mjs");
 		const options = ["--globals", `--reporter=${reporter}`, `--outputFile=${reportPath}`];
 		spawnSync(process.execPath, [vitest, "run", ...options], { cwd: directory });
-		expect(formatSummary(readReport(reportPath), [], 1)).toMatch(
-			/FAILED {2}unhandled error 1, during .*stray\.test\.js\n +Error: left behind at .*\n1 passed, 1 failed/,
+		const summary = formatSummary(readReport(reportPath), [], 1);
+		expect(summary).toMatch(/in a hook\)\n.* WebKit: Error: no display\n/);
+		expect(summary).toMatch(
+			/FAILED {2}unhandled error 1, during .*stray\.test\.js\n +Error: left behind at .*\n1 passed, 2 failed/,
 		);
 	});
 
