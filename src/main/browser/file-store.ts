@@ -47,11 +47,15 @@ export function openShared(): Promise<IDBDatabase> {
 	return resultOf(request);
 }
 
-/** Waits for other tabs. It repeats only if another tab took the same version first. */
-export async function openExclusive(): Promise<IDBDatabase> {
+/**
+ * Waits for other tabs. It repeats only if another tab took the same version first.
+ * @param onBlocked called if another tab has the database, but only when this one is first in the connection queue
+ */
+export async function openExclusive(onBlocked: () => void): Promise<IDBDatabase> {
 	for (let database = await openShared(); ; ) {
 		database.close();
 		const request = indexedDB.open(databaseName, database.version + 1);
+		request.onblocked = onBlocked;
 		let isOwner = false;
 		request.onupgradeneeded = () => {
 			isOwner = true;

@@ -11,6 +11,7 @@ const storageNotices: { readonly [Problem in StorageProblem]: string } = {
 	unavailable: "This browser does not let Quorate save your work. Download it before you close or reload this page.",
 	full: "The browser's storage is full, so your latest work is not saved. Download it now, or delete some sessions and empty the trash.",
 	otherTab: "Quorate is already open in another tab or window. Carry on there, or close it to continue here.",
+	slow: "Quorate is waiting for the browser's storage. If you have Quorate open in other tabs, close them.",
 };
 /** Long enough for the browser to ask the user where to save. */
 const downloadLifetimeMs = 600_000;
@@ -18,8 +19,10 @@ const windowFolder = "out/renderer/";
 
 let hasStarted = false;
 
-function showNotice(text: string): void {
-	document.getElementById("page-notice")?.replaceChildren(text);
+function showNotice(text: string, problem: StorageProblem | null = null): void {
+	const notice = document.getElementById("page-notice");
+	notice?.replaceChildren(text);
+	notice?.setAttribute("data-problem", problem ?? "");
 }
 
 function showFailure({ message }: Error): void {
@@ -82,7 +85,7 @@ async function start(): Promise<void> {
 		if (data.kind === "ready") startWindow(port, files);
 		else if (data.kind === "download") download(data);
 		else {
-			showNotice(data.problem === null ? "" : storageNotices[data.problem]);
+			showNotice(data.problem === null ? "" : storageNotices[data.problem], data.problem);
 			window.onbeforeunload = data.hasUnsaved ? askBeforeLeaving : null;
 		}
 	};

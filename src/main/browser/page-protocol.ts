@@ -49,7 +49,8 @@ export interface ChildFailure {
 	readonly message: string;
 }
 
-export type StorageProblem = "unavailable" | "full" | "otherTab";
+/** `slow`: the storage has not opened yet, because the disk is busy or a second tab is already waiting for the first. */
+export type StorageProblem = "unavailable" | "full" | "otherTab" | "slow";
 
 export interface StorageState {
 	readonly problem: StorageProblem | null;

@@ -13,7 +13,7 @@ export const libraryFolder = "/library";
 const transientPattern = /^\/library\/\.(scratch|incoming)(\/|$)|\.quorate-lock$/;
 const recordingPattern = /\.quorate(-journal)?$/;
 /** Longer than a reloaded page takes to release the storage. */
-const otherTabDelayMs = 3_000;
+const noticeDelayMs = 3_000;
 /** A failing save copies all unsaved changes, so it must not follow each write of a run. */
 const delayAfterFailureMs = 2_000;
 
@@ -39,11 +39,16 @@ export class StoredLibrary {
 
 	/** Loads the files once no other tab has them, and stores changes from then on. Never rejects. */
 	async open(): Promise<void> {
-		const timer = setTimeout(() => this.#report({ problem: "otherTab", hasUnsaved: false }), otherTabDelayMs);
+		let timer: ReturnType<typeof setTimeout> | undefined;
+		const scheduleNotice = (cause: StorageProblem): void => {
+			clearTimeout(timer);
+			timer = setTimeout(() => this.#report({ problem: cause, hasUnsaved: false }), noticeDelayMs);
+		};
+		scheduleNotice("slow");
 		let problem: StorageProblem | null = null;
 		try {
 			// Taking the lock is a write. On a full disk, the user must still be able to download their work.
-			const database = await openExclusive().catch((error: unknown) => {
+			const database = await openExclusive(() => scheduleNotice("otherTab")).catch((error: unknown) => {
 				problem = problemOf(error);
 				return openShared();
 			});

@@ -18,12 +18,14 @@ const relayScript = `<script>{
 	window.exchangeFrames = (frames) => {
 		sent.push(...frames);
 		if (bridge) for (const frame of sent.splice(0)) bridge.send(Uint8Array.from(atob(frame), (c) => c.charCodeAt(0)));
-		return { frames: received.splice(0), notice: document.getElementById("page-notice").textContent };
+		const { textContent, dataset } = document.getElementById("page-notice");
+		const isWaiting = dataset.problem === "slow" || dataset.problem === "otherTab";
+		return { frames: received.splice(0), notice: isWaiting ? "" : textContent };
 	};
 }</script>`;
 const partBytes = 262_144;
 
-/** Loads the page. A notice of the page closes the client. */
+/** Loads the page. A notice closes the client, unless the page is only waiting for its storage. */
 export async function connectToPage(
 	browser: Pick<BrowserSession, "goto" | "evaluate">,
 	folder: string,
@@ -73,5 +75,6 @@ export async function runJob(client: LabClient, start: () => Promise<unknown>): 
 	const ended = Promise.withResolvers<Push<"job">["job"]>();
 	const unsubscribe = client.on("job", ({ job }) => (job.state === "running" ? undefined : ended.resolve(job)));
 	await start();
-	return ended.promise.finally(unsubscribe);
+	const unsubscribeClose = client.onClose(ended.reject);
+	return ended.promise.finally(unsubscribe).finally(unsubscribeClose);
 }

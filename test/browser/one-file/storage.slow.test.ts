@@ -57,6 +57,24 @@ test("a second tab waits for the first, and then has the run that was playing wh
 	await expectVerifiedDownload(second);
 });
 
+test("a page whose storage is slow to open does not blame another tab, and starts when it opens", async () => {
+	// An endless first upgrade delays later requests without a `blocked` event, as a busy disk does.
+	const busy = await open("");
+	await busy.page.evaluate(`new Promise((resolve) => {
+		indexedDB.open("quorate-library").onupgradeneeded = ({ target }) => {
+			const store = target.result.createObjectStore("busy");
+			const keepAlive = () => (store.count().onsuccess = keepAlive);
+			keepAlive();
+			resolve();
+		};
+	})`);
+	const { page } = await open();
+	await waitForNotice("waiting for the browser's storage");
+	await busy.close();
+	await page.locator(".to-labs").waitFor();
+	expect(await page.locator("#page-notice").textContent()).toBe("");
+});
+
 test("a page whose storage is full says so, keeps the work, and stores it once there is room", async () => {
 	const lab = await open();
 	await driver.toLabs();
