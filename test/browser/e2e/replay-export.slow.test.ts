@@ -48,7 +48,7 @@ test("a run that is already open is refused once a lesson asks for its hidden fa
 		.waitFor();
 	await other.page.close();
 	expect(await chooseReplay()).toEqual([expect.stringContaining("can see this run's hidden fault")]);
-	await expectRefusal(/asks you to find the fault/);
+	await expectRefusal(/asks you to find a hidden fault/);
 });
 
 test("a run is refused while an assignment turns off the solvers for its lab", async () => {

@@ -107,7 +107,7 @@ test("after a restart, the session list offers no way to a replay of a fault tha
 	await lab.page.goBack();
 	await lab.chooseFile(session, () => driver.button("Open a file…").click());
 	await lab.page
-		.getByText(/asks you to find the fault/)
+		.getByText(/asks you to find a hidden fault/)
 		.first()
 		.waitFor();
 	await lab.close();
@@ -116,7 +116,7 @@ test("after a restart, the session list offers no way to a replay of a fault tha
 	await driver.toLabs();
 	await page.locator(".session-open").click();
 	await page
-		.getByText(/asks you to find the fault/)
+		.getByText(/asks you to find a hidden fault/)
 		.first()
 		.waitFor();
 	expect(await driver.button("Export…").count()).toBe(0);

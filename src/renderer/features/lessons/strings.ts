@@ -9,11 +9,10 @@ export const lessonStrings = {
 		menu: "More",
 		explore: "Explore with all tools",
 		exploreLater: "First answer the question: the tools would show the result.",
-		/** @param title null if the lesson exists only in an assignment */
 		runLockedByTask: (title: string) =>
-			`The lesson “${title}” asks you to find the fault in this run. After that, you can open the run.`,
+			`The lesson “${title}” asks you to find a hidden fault in this lab. After that, you can open this run.`,
 		runLockedByAssignment: (title: string) =>
-			`The assignment “${title}” asks you to find the fault in this run. You can open the run once you have handed in and the deadline has passed, or a week after handing in if there is no deadline.`,
+			`The assignment “${title}” asks you to find a hidden fault in this lab. You can open this run once you have handed in and the deadline has passed, or a week after handing in if there is no deadline.`,
 		classView: "Class view",
 		classViewEnd: "End class view",
 		step: (step: number, steps: number) => `Step ${step} of ${steps}`,
