@@ -69,16 +69,22 @@ export function parsersFile({ root, target, external }: Pick<BundleOptions, "roo
  * demand.
  */
 export function pageParsers(): Plugin {
+	const imports = {
+		"sucrase/dist/esm/index.js": "{ transform }",
+		"sucrase/dist/esm/parser/index.js": "{ parse }",
+		"sucrase/dist/esm/parser/tokenizer/index.js": "* as tokenizer",
+		"sucrase/dist/esm/parser/tokenizer/state.js": "State",
+		"sucrase/dist/esm/parser/tokenizer/types.js": "{ TokenType }",
+		"@lezer/python": "{ parser }",
+	};
+	const importLines = Object.entries(imports).map(([path, names]) => `import ${names} from "${path}";`);
 	return {
 		name: "quorate:page-parsers",
+		// Vite's dependency scan skips virtual modules. Finding these later would reload the page.
+		config: () => ({ optimizeDeps: { include: Object.keys(imports) } }),
 		transform: { filter: { id: /sucrase.*RootTransformer\.js$/ }, handler: dropUnusedTemplates },
 		...replaceLoader(`
-			import { transform } from "sucrase/dist/esm/index.js";
-			import { parse } from "sucrase/dist/esm/parser/index.js";
-			import * as tokenizer from "sucrase/dist/esm/parser/tokenizer/index.js";
-			import State from "sucrase/dist/esm/parser/tokenizer/state.js";
-			import { TokenType } from "sucrase/dist/esm/parser/tokenizer/types.js";
-			import { parser } from "@lezer/python";
+			${importLines.join("\n")}
 			export const loadPythonParser = () => parser;
 			export const loadSucrase = () => ({ transform, parse, tokenizer, State, TokenType });`),
 	};

@@ -62,6 +62,8 @@ async function expectHotReload(): Promise<void> {
 	appendFileSync(checkout.file("src/renderer/views/shell/shell.css"), ".edited { visibility: hidden; }\n");
 	await page.locator(".edited").waitFor({ state: "hidden" });
 	expect(await input.inputValue()).toBe("unsent text");
+	// Vite reloads the page when it finds a dependency that its scan missed.
+	expect(await page.evaluate(`performance.getEntriesByType("navigation")[0].type`)).toBe("navigate");
 	expect(driver.pageErrors).toEqual([]);
 }
 
