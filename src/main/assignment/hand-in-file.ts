@@ -66,8 +66,9 @@ function errorFlag(error: QuorateError): Flag {
 	const join = (message: string, advice = ""): string => errorSentences({ message, kept: "", advice }).join(". ");
 	if (!(error instanceof FileError))
 		return incompleteFlag(join(error.message, error.advice), "This file cannot be opened.");
-	const { predicate, advice, problem } = error;
-	return incompleteFlag(join(`This file ${predicate}`, advice), join(`This file ${problem.predicate}`, problem.advice));
+	// Files with the same content share one result, so it must not name any of them.
+	const { predicate, advice } = error.problem;
+	return incompleteFlag(join(`This file ${predicate}`, advice));
 }
 
 const damageFlags: { readonly [part in DamagedPart]: Flag } = {

@@ -171,9 +171,14 @@ test.each<[string, (path: string) => void, string]>([
 	expectNoName(course, printed);
 });
 
-test("marking with names still says which file to copy again", async () => {
-	const course = new Course({ [moodlePath("Eli Moreau", 1, "Moreau.quorate")]: "" });
-	expect(await course.mark()).toContain("This file is incomplete: it is empty. Copy Moreau.quorate again from");
+test("marking with names gives each of two empty files its own name", async () => {
+	const files = [moodlePath("Ana Ruiz", 1, "Ruiz.quorate"), moodlePath("Eli Moreau", 2, "Moreau.quorate")];
+	const course = new Course(Object.fromEntries(files.map((file) => [file, ""])));
+	const printed = await course.mark();
+	for (const file of files)
+		expect(printed).toContain(`(${file}): This file is incomplete: it is empty. Copy it again from`);
+	expect(course.columns(["file"])).toEqual(files);
+	expect(course.columns(["remarks"]).join()).not.toMatch(identityPattern);
 });
 
 test.each([
