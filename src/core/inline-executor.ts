@@ -2,27 +2,37 @@
  * Runs all nodes sequentially on the kernel's thread, with the same runtime, records and codec as the threaded
  * executors.
  */
+
 import { assert, fail } from "../shared/errors.ts";
 import type { RecordBuffer } from "../shared/events/event-record.ts";
 import type { Plan } from "../shared/plan/plan.ts";
 import type { BootInput, Delivery, Executor, NodeControl, NodeInspection, WindowResult } from "./executor.ts";
 import type { ServiceRegistry } from "./node-api.ts";
 import { NodeRuntime } from "./node-runtime.ts";
+import type { SandboxEngines } from "./sandbox/sandbox-engine.ts";
+import { installedEngines } from "./sandbox/sandbox-engine.ts";
+
+type HandlerListener = (node: number, step: number, atUs: number) => void;
+
+export interface InlineOptions {
+	/** Default: the engines that are installed on this thread. */
+	readonly sandbox?: SandboxEngines;
+	/** Called before every handler, so that the watchdog can identify one that hangs. */
+	readonly onHandlerStart?: HandlerListener;
+}
 
 export class InlineExecutor implements Executor {
 	readonly name = "inline";
 	readonly #registry: ServiceRegistry;
-	/** Called before every handler, so that the watchdog can identify one that hangs. */
-	readonly #onHandlerStart: ((node: number, step: number, atUs: number) => void) | null;
+	readonly #sandbox: SandboxEngines;
+	readonly #onHandlerStart: HandlerListener | undefined;
 	#runtimes: (NodeRuntime | null)[] = [];
 	#plan: Plan | null = null;
 	#seed = 0;
 
-	constructor(
-		registry: ServiceRegistry,
-		onHandlerStart: ((node: number, step: number, atUs: number) => void) | null = null,
-	) {
+	constructor(registry: ServiceRegistry, { sandbox = installedEngines, onHandlerStart }: InlineOptions = {}) {
 		this.#registry = registry;
+		this.#sandbox = sandbox;
 		this.#onHandlerStart = onHandlerStart;
 	}
 
@@ -35,9 +45,15 @@ export class InlineExecutor implements Executor {
 	boot(boot: BootInput): void {
 		assert(this.#plan !== null, "the executor is open");
 		assert(this.#runtimes[boot.node] === null, "a node is stopped before it boots again");
-		const runtime = new NodeRuntime({ plan: this.#plan, seed: this.#seed, services: this.#registry, boot });
+		const runtime = new NodeRuntime({
+			plan: this.#plan,
+			seed: this.#seed,
+			services: this.#registry,
+			sandbox: this.#sandbox,
+			boot,
+		});
 		const onHandlerStart = this.#onHandlerStart;
-		if (onHandlerStart !== null) runtime.onHandlerStart = (step, atUs) => onHandlerStart(boot.node, step, atUs);
+		if (onHandlerStart !== undefined) runtime.onHandlerStart = (step, atUs) => onHandlerStart(boot.node, step, atUs);
 		this.#runtimes[boot.node] = runtime;
 	}
 

@@ -30,12 +30,14 @@ import { PendingCalls } from "./node/pending-calls.ts";
 import { ReceivedMessage } from "./node/received-message.ts";
 import { noTrace, type TraceContext } from "./node/trace.ts";
 import type { Handled, Inspection, Message, Service, ServiceSource } from "./node-api.ts";
+import type { SandboxEngines } from "./sandbox/sandbox-engine.ts";
 import { SandboxFailure } from "./sandbox/sandbox-engine.ts";
 
 export interface NodeRuntimeOptions {
 	readonly plan: ProgramPlan;
 	readonly seed: number;
 	readonly services: ServiceSource;
+	readonly sandbox: SandboxEngines;
 	readonly boot: BootInput;
 }
 
@@ -92,7 +94,7 @@ export class NodeRuntime {
 	#queuedCount = 0;
 	#failure: NodeFailure | null = null;
 
-	constructor({ plan, seed, services, boot }: NodeRuntimeOptions) {
+	constructor({ plan, seed, services, sandbox, boot }: NodeRuntimeOptions) {
 		this.#boot = boot;
 		this.#handlerDurationUs = handlerDurationUs(boot.factorMilli);
 		this.#machine = new Machine(plan, seed, boot);
@@ -101,6 +103,7 @@ export class NodeRuntime {
 		this.#contextDependencies = {
 			machine: this.#machine,
 			calls: new PendingCalls(this.#machine),
+			sandbox,
 			deliverToSelf: (delivery) => this.#deliverToSelf(delivery),
 		};
 		this.#context = new ProgramContext({ ...this.#contextDependencies, gate: null });

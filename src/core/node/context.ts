@@ -27,6 +27,7 @@ import type {
 	Timer,
 } from "../node-api.ts";
 import type { Sandbox, SandboxScript } from "../sandbox/sandbox-api.ts";
+import type { SandboxEngines } from "../sandbox/sandbox-engine.ts";
 import { type OpenSandbox, openModule, openSandbox, type SandboxOptions } from "../sandbox/sandbox-engine.ts";
 import { CallbackTarget, eventRanks } from "./local-events.ts";
 import type { Machine } from "./machine.ts";
@@ -51,6 +52,7 @@ export class RequestedCrash extends Error {}
 export interface ContextDependencies {
 	readonly machine: Machine;
 	readonly calls: PendingCalls;
+	readonly sandbox: SandboxEngines;
 	/** Delivers a loopback message. */
 	readonly deliverToSelf: (delivery: Delivery) => void;
 	/** Null if the service does not use output commit. */
@@ -69,13 +71,15 @@ export class ProgramContext implements NodeContext {
 	/** Storage for the bodies of loopback and held messages. */
 	readonly #bodies = new ByteArena();
 	readonly #calls: PendingCalls;
+	readonly #sandbox: SandboxEngines;
 	readonly #deliverToSelf: (delivery: Delivery) => void;
 	readonly #gate: OutputGate | null;
 
-	constructor({ machine, calls, deliverToSelf, gate }: ContextDependencies) {
+	constructor({ machine, calls, sandbox, deliverToSelf, gate }: ContextDependencies) {
 		this.#machine = machine;
 		this.#deliverToSelf = deliverToSelf;
 		this.#calls = calls;
+		this.#sandbox = sandbox;
 		this.#gate = gate;
 		this.#tables = planTables(machine.plan);
 		this.self = this.#tables.peerInfos[machine.node] as PeerInfo;
@@ -195,11 +199,11 @@ export class ProgramContext implements NodeContext {
 	}
 
 	openSandbox(scripts: readonly SandboxScript[], version: SandboxVersion = latestSandboxVersion): Sandbox {
-		return this.#ownSandbox((options) => openSandbox(scripts, version, options));
+		return this.#ownSandbox((options) => openSandbox(this.#sandbox, scripts, version, options));
 	}
 
 	openModule(module: PackedModule): Sandbox {
-		return this.#ownSandbox((options) => openModule(module, options));
+		return this.#ownSandbox((options) => openModule(this.#sandbox, module, options));
 	}
 
 	#ownSandbox(open: (options: SandboxOptions) => OpenSandbox): Sandbox {

@@ -28,6 +28,13 @@ export interface ModuleEngine {
 	open(module: PackedModule, options: SandboxOptions): OpenSandbox;
 }
 
+/** The engines with which a node runs programs. Each is asked for only when a program needs it. */
+export interface SandboxEngines {
+	javascript(version: SandboxVersion): SandboxEngine;
+	python(): SandboxEngine;
+	module(): ModuleEngine;
+}
+
 let createModuleEngine: (() => ModuleEngine) | null = null;
 let moduleEngine: ModuleEngine | null = null;
 
@@ -61,6 +68,21 @@ export function sandboxEngine(version: SandboxVersion): SandboxEngine {
 	return engine;
 }
 
+/** Those of this thread. */
+export const installedEngines: SandboxEngines = {
+	javascript: sandboxEngine,
+	python() {
+		assert(createPythonEngine !== null, "this thread's entry point installs a Python engine");
+		pythonEngine ??= createPythonEngine();
+		return pythonEngine;
+	},
+	module() {
+		assert(createModuleEngine !== null, "this thread's entry point installs a module engine");
+		moduleEngine ??= createModuleEngine();
+		return moduleEngine;
+	},
+};
+
 function describeHostFailure(cause: unknown): QuorateError {
 	const reason = cause instanceof Error ? cause.message : String(cause);
 	return new QuorateError("too-busy", `This computer cannot run the sandbox for programs (${reason})`, {
@@ -93,25 +115,20 @@ function onHost<Result>(action: () => Result): Result {
 
 /** @throws SandboxFailure, also from the sandbox's methods */
 export function openSandbox(
+	engines: SandboxEngines,
 	scripts: readonly SandboxScript[],
 	version: SandboxVersion,
 	options: SandboxOptions,
 ): OpenSandbox {
 	return guardSandbox(() => {
-		if (!isPythonPath(scripts[0]?.name ?? "")) return sandboxEngine(version).open(scripts, options);
-		assert(createPythonEngine !== null, "this thread's entry point installs a Python engine");
-		pythonEngine ??= createPythonEngine();
-		return pythonEngine.open(scripts, options);
+		const engine = isPythonPath(scripts[0]?.name ?? "") ? engines.python() : engines.javascript(version);
+		return engine.open(scripts, options);
 	});
 }
 
 /** @throws SandboxFailure, also from the sandbox's methods */
-export function openModule(module: PackedModule, options: SandboxOptions): OpenSandbox {
-	return guardSandbox(() => {
-		assert(createModuleEngine !== null, "this thread's entry point installs a module engine");
-		moduleEngine ??= createModuleEngine();
-		return moduleEngine.open(module, options);
-	});
+export function openModule(engines: SandboxEngines, module: PackedModule, options: SandboxOptions): OpenSandbox {
+	return guardSandbox(() => engines.module().open(module, options));
 }
 
 function guardSandbox(open: () => OpenSandbox): OpenSandbox {

@@ -21,9 +21,11 @@ export class WatchedExecutor implements Executor {
 
 	constructor(registry: ServiceRegistry, progress: HandlerProgress) {
 		this.#progress = progress;
-		this.#inner = new InlineExecutor(registry, (node, step, atUs) => {
-			if (this.#moduleNodes.has(node)) progress.leave();
-			else progress.enter(node, this.#incarnations[node] as number, step, atUs);
+		this.#inner = new InlineExecutor(registry, {
+			onHandlerStart: (node, step, atUs) => {
+				if (this.#moduleNodes.has(node)) progress.leave();
+				else progress.enter(node, this.#incarnations[node] as number, step, atUs);
+			},
 		});
 	}
 

@@ -67,7 +67,9 @@ export class StateReplay<History extends StateRecorder> {
 
 	constructor({ session, branch }: OpenLog, { registry, nodes, history, nowMs }: ReplayOptions<History>) {
 		const commands = externalCommands(session, branch);
-		const executor = new InlineExecutor(registry, (node, _step, atUs) => this.#onHandlerStart(node, atUs));
+		const executor = new InlineExecutor(registry, {
+			onHandlerStart: (node, _step, atUs) => this.#onHandlerStart(node, atUs),
+		});
 		this.history = history;
 		this.#nodes = new Set(nodes);
 		this.#nowMs = nowMs;

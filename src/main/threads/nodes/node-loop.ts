@@ -9,6 +9,7 @@
 import type { ServiceSource } from "../../../core/node-api.ts";
 import { NodeRuntime } from "../../../core/node-runtime.ts";
 import { RingReceiver, RingSender } from "../../../core/ring-channel.ts";
+import { installedEngines } from "../../../core/sandbox/sandbox-engine.ts";
 import { ByteArena } from "../../../shared/encoding/byte-range.ts";
 import { assert } from "../../../shared/errors.ts";
 import type { ProgramPlan } from "../../../shared/plan/plan.ts";
@@ -117,7 +118,7 @@ export class NodeLoop {
 		const boot = readBoot(this.#inbox);
 		// Load the code before the first handler, in which a file error would count as a failure of the node.
 		for (const { service } of plan.nodes[boot.node]?.services ?? []) services.get(service);
-		const runtime = new NodeRuntime({ plan, seed, services, boot });
+		const runtime = new NodeRuntime({ plan, seed, services, sandbox: installedEngines, boot });
 		runtime.onHandlerStart = (step, atUs) => this.#startHandler(runtime, step, atUs);
 		this.#runtime = runtime;
 	}
