@@ -23,7 +23,7 @@ const otherTier = [
 ];
 
 /** These tests need no build. If there is one anyway, they share the processes and the loaded code of the others. */
-const pureTests = ["src/{shared,application,core,os}/**/*"];
+const pureTests = ["src/{shared,application,core,engine,os}/**/*"];
 const isBuilt = process.env.QUORATE_IS_BUILT === "1";
 
 const needsBuild = { globalSetup: ["test/support/setup/build-once.ts"] };
@@ -32,7 +32,9 @@ const nativeLoader = { experimental: { viteModuleRunner: false } };
 /** Reuses worker processes: loading the same modules again for each file would take half of the time. */
 const sharedWorker = { experimental: { ...nativeLoader.experimental, nodeLoader: false }, isolate: false };
 /** Where Vite is needed, it still leaves the layers without JSX and style sheets to Node. */
-const viteLoader = { server: { deps: { external: [/\/src\/(shared|application|core|os|main)\//, /\/scripts\//] } } };
+const viteLoader = {
+	server: { deps: { external: [/\/src\/(shared|application|core|engine|os|main)\//, /\/scripts\//] } },
+};
 
 /** Only Vite can load these. */
 const mocksElectron = "test/hosts/fuzz-hosts";

@@ -6,15 +6,17 @@
  * correct program fails, or a wrong one passes the full test. `--record` instead stores the failure that the full test
  * finds for each wrong program, which the tests replay. `--python` takes the Python programs.
  */
+import { engineContext } from "../src/main/run/engine-context.ts";
+import { serviceTables } from "../src/os/registry.ts";
 import "./sandbox/install-from-source.ts";
 import { parseArgs } from "node:util";
 import { testSpec } from "../src/application/batch/test-spec.ts";
 import { type Level, levelSpec } from "../src/application/lesson/level.ts";
+import type { LabText } from "../src/engine/run/lab-text.ts";
 import { executeInline } from "../src/main/batch/headless-run.ts";
 import { testInline } from "../src/main/batch/inline-test.ts";
-import { runSeed } from "../src/main/batch/search-job.ts";
 import { prepareSearch } from "../src/main/batch/search-setup.ts";
-import type { LabText } from "../src/main/run/lab-catalog.ts";
+import { runSeed } from "../src/main/batch/seed-search.ts";
 import { describeLab } from "../src/shared/lab/compile.ts";
 import { hasFailure } from "../src/shared/search/search-spec.ts";
 import {
@@ -69,16 +71,17 @@ function findLevel(name: ExerciseName): Level | undefined {
 
 function expectPass(label: string, lab: LabText, level: Level | undefined): void {
 	const before = process.cpuUsage();
-	const { status, summary, explanation, commands } = testInline(lab, { seeds }, level);
+	const { status, summary, explanation, commands } = testInline(engineContext, lab, { seeds }, level);
 	const { user, system } = process.cpuUsage(before);
 	print([`${label}: ${summary} ${((user + system) / 1e6).toFixed(1)} CPU s`, explanation || [], commands].flat());
 	if (status !== "passed") process.exitCode = 1;
 }
 
 function expectFailure(label: string, lab: LabText, level: Level | undefined): void {
-	const { status, summary, explanation, commands } = testInline(lab, {}, level);
-	const setup = prepareSearch(lab, levelSpec(testSpec(describeLab(lab.text).search), level));
-	const fails = (_: unknown, index: number): boolean => hasFailure(executeInline(runSeed(setup, index + 1)));
+	const { status, summary, explanation, commands } = testInline(engineContext, lab, {}, level);
+	const setup = prepareSearch(engineContext, lab, levelSpec(testSpec(describeLab(lab.text).search), level));
+	const fails = (_: unknown, index: number): boolean =>
+		hasFailure(executeInline(engineContext, runSeed(serviceTables, setup, index + 1)));
 	const share = `${Array.from({ length: seeds }).filter(fails).length} of ${seeds} seeds fail.`;
 	print([`${label}: ${share} ${summary}`, explanation || [], commands].flat());
 	if (status !== "failed" && status !== "overLimit" && level?.test == null) process.exitCode = 1;
@@ -97,7 +100,7 @@ function recordFailures(name: ExerciseName): void {
 	const { mistakes, exploits } = programsOf(name, language);
 	const failures = Object.entries({ ...mistakes, ...exploits }).flatMap(([title, { program }]) => {
 		if (!title.includes(values.only)) return stored[title] === undefined ? [] : [[title, stored[title]] as const];
-		const verdict = testInline(labOf(name, program));
+		const verdict = testInline(engineContext, labOf(name, program));
 		print([`${name}, ${title}: ${verdict.summary}`, verdict.explanation]);
 		return [[title, toKnownFailure(verdict)] as const];
 	});

@@ -2,10 +2,10 @@ import { expect, test } from "vitest";
 import { labPlan } from "../../test/support/lab-run.ts";
 import { type FaultKind, faultKinds } from "../shared/search/fault-kinds.ts";
 import { canTolerate, isInsideModel } from "./fault-models.ts";
-import { faultModels } from "./registry.ts";
+import { serviceTables } from "./registry.ts";
 
 test("every kind of fault is in a fault model", () => {
-	const declared = new Set([...faultModels.values()].flatMap(({ tolerates }) => tolerates));
+	const declared = new Set([...serviceTables.faultModels.values()].flatMap(({ tolerates }) => tolerates));
 	expect(faultKinds.filter((kind) => !declared.has(kind))).toEqual([]);
 });
 
@@ -28,15 +28,15 @@ test.each<[string, string, FaultKind, string, boolean]>([
 	["carts.nothingLost", "shopping-cart", "wipe", "db-1", false],
 	["carts.nothingLost", "shopping-cart", "wipe", "web-1", true],
 ])("%s in %s tolerates %s of %s: %s", (invariant, lab, kind, node, isTolerated) => {
-	expect(isInsideModel(invariant, { kind, nodes: [node] }, labPlan(lab))).toBe(isTolerated);
+	expect(isInsideModel(serviceTables, invariant, { kind, nodes: [node] }, labPlan(lab))).toBe(isTolerated);
 });
 
 test("a setting narrows the fault model, but not the faults that a search may draw", () => {
 	const partition = { kind: "partition", nodes: ["coordinator"] } as const;
 	const threePhase = labPlan("two-phase-commit", { parameters: { protocol: "three-phase" } });
-	expect(isInsideModel("commit.atomic", partition, labPlan("two-phase-commit"))).toBe(true);
-	expect(isInsideModel("commit.atomic", partition, threePhase)).toBe(false);
-	expect(canTolerate("commit.atomic", partition, threePhase)).toBe(true);
+	expect(isInsideModel(serviceTables, "commit.atomic", partition, labPlan("two-phase-commit"))).toBe(true);
+	expect(isInsideModel(serviceTables, "commit.atomic", partition, threePhase)).toBe(false);
+	expect(canTolerate(serviceTables, "commit.atomic", partition, threePhase)).toBe(true);
 });
 
 test.each<[guard: string, tokens: string, FaultKind, isPromised: boolean]>([
@@ -47,7 +47,7 @@ test.each<[guard: string, tokens: string, FaultKind, isPromised: boolean]>([
 	["quorum", "ignored", "drift", true],
 ])("with the guard %s and tokens %s, one writer is promised under %s: %s", (guard, tokens, kind, isPromised) => {
 	const plan = labPlan("split-brain", { parameters: { guard, tokens } });
-	expect(isInsideModel("pair.oneWriter", { kind, nodes: [] }, plan)).toBe(isPromised);
+	expect(isInsideModel(serviceTables, "pair.oneWriter", { kind, nodes: [] }, plan)).toBe(isPromised);
 });
 
 test.each<[string, string, string, FaultKind]>([
@@ -64,6 +64,6 @@ test.each<[string, string, string, FaultKind]>([
 	["files.acknowledgedStands", "three-copies", "no-sync", "crash"],
 	["jobs.effectsOnce", "server-on-fire", "no-fence", "pause"],
 ])("%s in %s is not promised in the variant %s under %s", (invariant, lab, variant, kind) => {
-	expect(isInsideModel(invariant, { kind, nodes: [] }, labPlan(lab))).toBe(true);
-	expect(isInsideModel(invariant, { kind, nodes: [] }, labPlan(lab, { variant }))).toBe(false);
+	expect(isInsideModel(serviceTables, invariant, { kind, nodes: [] }, labPlan(lab))).toBe(true);
+	expect(isInsideModel(serviceTables, invariant, { kind, nodes: [] }, labPlan(lab, { variant }))).toBe(false);
 });

@@ -4,8 +4,9 @@ import { tinyPlan } from "../../test/support/tiny-plan.ts";
 import type { Narration } from "../shared/overview/narration.ts";
 import { TurningPointFold } from "../shared/overview/turning-point-fold.ts";
 import { serviceProfiles } from "./profiles.ts";
-import { descriptors, faultModels, narrators, registry } from "./registry.ts";
+import { descriptors, serviceTables } from "./registry.ts";
 
+const { faultModels, narrators, registry } = serviceTables;
 const services = descriptors.flatMap((descriptor) => Object.entries(descriptor.services));
 
 test("every service is described once, under the name of its definition", () => {

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
-import { faultModels, protectiveSettings, quantities, registry, unsafeSettings } from "./registry.ts";
+import { serviceTables } from "./registry.ts";
 import { configWithDefaults } from "./unsafe-settings.ts";
 
+const { faultModels, protectiveSettings, quantities, registry, unsafeSettings } = serviceTables;
 const declared = [...unsafeSettings].flatMap(([service, settings]) =>
 	settings.map((setting) => ({ service, ...setting })),
 );
@@ -20,7 +21,7 @@ test.each(declared)("$key of $service has an unsafe value, and a safe one to rep
 	const { service, key, safeValue, givesUp = [] } = setting;
 	const values = sampleValues(service, key);
 	const replacementOf = (value: string | number) =>
-		safeValue(configWithDefaults({ service, config: { [key]: value } }), 3);
+		safeValue(configWithDefaults(serviceTables, { service, config: { [key]: value } }), 3);
 	const replacements = values.flatMap((value) => replacementOf(value) ?? []);
 	expect(replacements).not.toEqual([]);
 	for (const replacement of replacements) {

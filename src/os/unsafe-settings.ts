@@ -1,13 +1,13 @@
 /** Finds the settings of a lab that give up a guarantee or a protection, as the descriptors declare. Pure. */
+import type { ServiceTables } from "../engine/context.ts";
 import { type ConfigMap, isConfigMap } from "../shared/lab/settings.ts";
 import type { Plan, ServicePlan } from "../shared/plan/plan.ts";
 import type { FaultKind } from "../shared/search/fault-kinds.ts";
 import type { ProtectiveSetting, UnsafeSetting } from "../shared/service/descriptor.ts";
-import { protectiveSettings, registry, unsafeSettings } from "./registry.ts";
 
 /** The service's settings on one node, with the declared defaults. */
-export function configWithDefaults({ service, config }: ServicePlan): ConfigMap {
-	const settings = registry.get(service)?.settings ?? [];
+export function configWithDefaults(services: ServiceTables, { service, config }: ServicePlan): ConfigMap {
+	const settings = services.registry.get(service)?.settings ?? [];
 	const defaults = settings.flatMap((setting) =>
 		setting.default === undefined ? [] : [[setting.key, setting.default]],
 	);
@@ -28,36 +28,40 @@ export interface UnsafeUse extends SettingUse {
 }
 
 const instancesOf = (name: string, { nodes }: Plan): readonly ServicePlan[] =>
-	nodes.flatMap(({ services }) => services.filter(({ service }) => service === name));
+	nodes.flatMap((node) => node.services.filter(({ service }) => service === name));
 
-function usesOf(setting: ProtectiveSetting, targets: readonly ServicePlan[]): readonly SettingUse[] {
+function usesOf(
+	services: ServiceTables,
+	setting: ProtectiveSetting,
+	targets: readonly ServicePlan[],
+): readonly SettingUse[] {
 	return targets.flatMap((target) => {
-		const safeValue = setting.safeValue(configWithDefaults(target), targets.length);
+		const safeValue = setting.safeValue(configWithDefaults(services, target), targets.length);
 		return safeValue === null ? [] : [{ target, key: setting.key, safeValue, meaning: setting.meaning }];
 	});
 }
 
-function appliesTo({ onlyWith }: UnsafeSetting, plan: Plan): boolean {
+function appliesTo(services: ServiceTables, { onlyWith }: UnsafeSetting, plan: Plan): boolean {
 	if (onlyWith === undefined) return true;
 	const { service, key, value } = onlyWith;
-	return instancesOf(service, plan).some((instance) => configWithDefaults(instance)[key] === value);
+	return instancesOf(service, plan).some((instance) => configWithDefaults(services, instance)[key] === value);
 }
 
-export function findUnsafeSettings(plan: Plan): readonly UnsafeUse[] {
-	return [...unsafeSettings].flatMap(([name, settings]) => {
-		const invariants = registry.get(name)?.invariants?.map((invariant) => invariant.name) ?? [];
+export function findUnsafeSettings(services: ServiceTables, plan: Plan): readonly UnsafeUse[] {
+	return [...services.unsafeSettings].flatMap(([name, settings]) => {
+		const invariants = services.registry.get(name)?.invariants?.map((invariant) => invariant.name) ?? [];
 		return settings
-			.filter((setting) => appliesTo(setting, plan))
+			.filter((setting) => appliesTo(services, setting, plan))
 			.flatMap((setting) => {
 				const { givesUp = invariants, under } = setting;
-				return usesOf(setting, instancesOf(name, plan)).map((use) => ({ ...use, givesUp, under }));
+				return usesOf(services, setting, instancesOf(name, plan)).map((use) => ({ ...use, givesUp, under }));
 			});
 	});
 }
 
 /** The protective settings that the lab does not use. */
-export function findUnusedProtections(plan: Plan): readonly SettingUse[] {
-	return [...protectiveSettings].flatMap(([name, settings]) =>
-		settings.flatMap((setting) => usesOf(setting, instancesOf(name, plan))),
+export function findUnusedProtections(services: ServiceTables, plan: Plan): readonly SettingUse[] {
+	return [...services.protectiveSettings].flatMap(([name, settings]) =>
+		settings.flatMap((setting) => usesOf(services, setting, instancesOf(name, plan))),
 	);
 }

@@ -57,6 +57,14 @@ const layers: readonly Layer[] = [
 		packages: purePackages,
 	},
 	{
+		name: "src/engine",
+		mayImport: ["src/core", "src/application", "src/shared"],
+		reason: "its callers pass the services, the sandbox, the executor and the hash function",
+		forbidsNodeBuiltins: true,
+		// The cache reads the clock only for entries that expire, and the engine has none.
+		packages: [...purePackages, "lru-cache"],
+	},
+	{
 		name: "src/os/*/fact-names.ts",
 		mayImport: ["src/shared"],
 		reason: "the renderer imports these files and must not load service code",
@@ -93,7 +101,14 @@ const layers: readonly Layer[] = [
 	},
 	{
 		name: "src/main",
-		mayImport: ["src/os", "src/core", "src/application", "src/shared", "src/renderer/views/run-captions.ts"],
+		mayImport: [
+			"src/engine",
+			"src/os",
+			"src/core",
+			"src/application",
+			"src/shared",
+			"src/renderer/views/run-captions.ts",
+		],
 		reason: "the renderer and the preload script run in other processes; exports share only the pure captions",
 		forbidsNodeBuiltins: false,
 	},

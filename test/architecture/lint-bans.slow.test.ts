@@ -94,12 +94,13 @@ describe("lint in the deterministic layers", () => {
 		cpSync(join(rootDirectory, "biome.json"), join(directory, "biome.json"));
 		cpSync(join(rootDirectory, "scripts/lint"), join(directory, "scripts/lint"), { recursive: true });
 		for (const [index, [, snippet]] of bannedSnippets.entries()) {
-			for (const layer of ["shared", "application", "core", "os", "main"])
+			for (const layer of ["shared", "application", "core", "engine", "os", "main"])
 				write(snippetPath(layer, index), `${snippet}\n`);
 			write(`src/core/ban-${index}.test.ts`, `${snippet}\n`);
 		}
 		write("src/core/allowed.ts", allowedSnippet);
-		write("src/core/later.ts", "export const x = Promise.resolve(1);\n");
+		for (const layer of ["core", "engine", "os"])
+			write(`src/${layer}/later.ts`, "export const x = Promise.resolve(1);\n");
 		const { stdout } = spawnSync(
 			process.execPath,
 			[
@@ -123,7 +124,7 @@ describe("lint in the deterministic layers", () => {
 	test.each(bannedSnippets.map(([name, , diagnostic], index) => ({ name, diagnostic, index })))(
 		"forbids $name",
 		({ diagnostic, index }) => {
-			for (const layer of ["shared", "application", "core", "os"])
+			for (const layer of ["shared", "application", "core", "engine", "os"])
 				expect((errorsByFile.get(snippetPath(layer, index)) ?? []).join("\n"), layer).toMatch(diagnostic);
 		},
 	);
@@ -132,8 +133,8 @@ describe("lint in the deterministic layers", () => {
 		expect(errorsByFile.get("src/core/allowed.ts")).toBeUndefined();
 	});
 
-	test("forbids promises in core", () => {
-		expect(errorsByFile.get("src/core/later.ts")?.join("\n")).toMatch(/No Promise in core and os/);
+	test.each(["core", "engine", "os"])("forbids promises in %s", (layer) => {
+		expect(errorsByFile.get(`src/${layer}/later.ts`)?.join("\n")).toMatch(/No Promise in core, engine and os/);
 	});
 
 	test("does not apply the bans to main or to tests", () => {

@@ -1,4 +1,5 @@
 /** Making a design task from a lab, through the lab service. */
+
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -6,6 +7,7 @@ import type { CallRequest } from "../../src/application/contract/calls.ts";
 import { labTemplates } from "../../src/application/lab-editor/palette/templates.ts";
 import { programBlocksOf } from "../../src/application/lesson/exercise.ts";
 import { checkExercises } from "../../src/main/assignment/program-tests.ts";
+import { engineContext } from "../../src/main/run/engine-context.ts";
 import { readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { required } from "../../src/shared/errors.ts";
 import { designs, designWith } from "../support/design-task.ts";
@@ -39,7 +41,7 @@ test("a saved task is listed, passes the check of lessons, and gives no points f
 	expect(lessons.filter(({ isOwn }) => isOwn)).toMatchObject([{ id: "my-shop", title: "My shop" }]);
 	const parsed = readLesson("my-shop", "en", { library: folder });
 	expect(programBlocksOf(parsed.lesson.steps)[0]?.levels?.map(({ weight }) => weight)).toEqual([0, 1, 1, 1]);
-	expect(checkExercises(parsed)).toEqual([]);
+	expect(checkExercises(engineContext, parsed)).toEqual([]);
 });
 
 test("another lesson is replaced only on request, and then moves to the trash", async () => {

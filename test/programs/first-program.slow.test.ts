@@ -1,4 +1,5 @@
 /** Follows docs/students/first-program.md: its programs fail as it quotes, and the last one passes. */
+
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import {
@@ -7,6 +8,7 @@ import {
 	starterPath,
 } from "../../src/application/lab-editor/palette/program-template.ts";
 import { testInline } from "../../src/main/batch/inline-test.ts";
+import { engineContext } from "../../src/main/run/engine-context.ts";
 import { faultText } from "../../src/renderer/features/workbench/state/fault-text.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
 import { labPlan } from "../support/lab-run.ts";
@@ -34,7 +36,8 @@ describe.each([
 		return attachFiles(templateText(template), files);
 	}
 
-	const verdictOf = (program: string) => testInline({ text: labWith(program), fileName: "lab.yaml", guide: "" });
+	const verdictOf = (program: string) =>
+		testInline(engineContext, { text: labWith(program), fileName: "lab.yaml", guide: "" });
 
 	test("the first program fails without added faults", () => {
 		expect(verdictOf(greetsOnce)).toMatchObject({ status: "failed", seed: 1, commands: [], explanation: firstFailure });

@@ -1,4 +1,5 @@
 /** A test reports its failure when it is known, and then spends a bounded number of events on it. Counts, not times. */
+
 import { expect, test } from "vitest";
 import { causeLines } from "../../src/application/batch/cause-text.ts";
 import { testSpec } from "../../src/application/batch/test-spec.ts";
@@ -6,10 +7,12 @@ import { batchTasks } from "../../src/main/batch/batch-tasks.ts";
 import { executeInline } from "../../src/main/batch/headless-run.ts";
 import { runSearch, type SearchOptions, type SearchOutcome } from "../../src/main/batch/search.ts";
 import { explainFailure } from "../../src/main/batch/search-cause.ts";
-import { type CheckedRun, runSeed, type TriedSeed, trialRun } from "../../src/main/batch/search-job.ts";
 import { prepareSearch, type SearchSetup } from "../../src/main/batch/search-setup.ts";
+import { type CheckedRun, runSeed, type TriedSeed, trialRun } from "../../src/main/batch/seed-search.ts";
 import { parseSpecOverrides, parseWorkloadOptions, type TestFlags } from "../../src/main/cli/test/test-flags.ts";
 import { prepareWorkloadTest } from "../../src/main/maelstrom/workload-lab.ts";
+import { engineContext } from "../../src/main/run/engine-context.ts";
+import { serviceTables } from "../../src/os/registry.ts";
 import { describeLab } from "../../src/shared/lab/compile.ts";
 import type { SearchSpec } from "../../src/shared/search/search-spec.ts";
 import { programs } from "../support/maelstrom-programs.ts";
@@ -71,18 +74,26 @@ test("a test that is cancelled while it shrinks keeps the failure that it has re
 });
 
 test("shrinking stops at its budget, with a whole run that fails", () => {
-	const { failure, reported } = executeInline(runSeed(lossy, 1)) as Extract<TriedSeed, { status: "finished" }>;
+	const { failure, reported } = executeInline(engineContext, runSeed(serviceTables, lossy, 1)) as Extract<
+		TriedSeed,
+		{ status: "finished" }
+	>;
 	const check = lossy.checks.find(({ id }) => id === failure?.check)!;
 	// The runs are real, but count as those of a large test.
 	const inflated = (run: CheckedRun): CheckedRun => ({ ...run, eventCount: 500_000 });
-	const explaining = explainFailure(lossy, { ...reported!, check, run: inflated(reported!.run) });
+	const explaining = explainFailure(serviceTables, lossy, { ...reported!, check, run: inflated(reported!.run) });
 	let runCount = 0;
 	let step = explaining.next();
 	for (; step.done !== true; runCount++)
-		step = explaining.next([inflated(executeInline(trialRun(step.value.setup, step.value.trials[0]!))!)]);
+		step = explaining.next([
+			inflated(executeInline(engineContext, trialRun(serviceTables, step.value.setup, step.value.trials[0]!))!),
+		]);
 	expect(runCount).toBe(1);
 	expect(step.value.failure.cause.isUntested).toBe(true);
-	const repeated = executeInline(trialRun(lossy, { seed: 1, faults: step.value.reported.faults }));
+	const repeated = executeInline(
+		engineContext,
+		trialRun(serviceTables, lossy, { seed: 1, faults: step.value.reported.faults }),
+	);
 	expect(repeated?.digest).toBe(step.value.failure.digest);
 });
 
@@ -101,7 +112,7 @@ test("a history that is judged at the end is shortened to its conflict, with fau
 
 function balancerTest(source: string, overrides: Partial<SearchSpec>): SearchSetup {
 	const lab = exerciseLab("load-balancer", source);
-	return prepareSearch(lab, testSpec(describeLab(lab.text).search, overrides));
+	return prepareSearch(engineContext, lab, testSpec(describeLab(lab.text).search, overrides));
 }
 
 test("every crash that swallowed an attempt of the failed request is its cause", async () => {
@@ -132,7 +143,7 @@ test("every crash that swallowed an attempt of the failed request is its cause",
 test("without aimed restarts, a seed keeps its first run, so that a pass stays a pass", () => {
 	const runOf = (overrides: Partial<SearchSpec>) => {
 		const setup = balancerTest(solutionOf("load-balancer"), { ...overrides, seeds: 1 });
-		const result = executeInline(runSeed(setup, setup.spec.firstSeed));
+		const result = executeInline(engineContext, runSeed(serviceTables, setup, setup.spec.firstSeed));
 		return { runs: result.status === "finished" && result.runs, digest: result.reported?.run.digest };
 	};
 	const aimed = runOf({ firstSeed: 5, aimedRestarts: true });

@@ -1,9 +1,11 @@
 /** A failed check leads to its requests, and their messages are followed as the programs handled them. */
+
 import { describe, expect, test } from "vitest";
 import { testSpec } from "../../src/application/batch/test-spec.ts";
 import { levelSpec } from "../../src/application/lesson/level.ts";
+import { compile } from "../../src/engine/run/lab-text.ts";
 import { prepareSearch } from "../../src/main/batch/search-setup.ts";
-import { compile } from "../../src/main/run/lab-catalog.ts";
+import { engineContext } from "../../src/main/run/engine-context.ts";
 import { registry } from "../../src/os/registry.ts";
 import { locateViolation } from "../../src/shared/check/violation.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
@@ -84,7 +86,11 @@ describe("the report of an exercise shows the mistake of a solution that", () =>
 
 	test("in leader-election asks a dead node first, with the refused votes between the running nodes", () => {
 		const level = levelsOf("leader-election")[0]!;
-		const setup = prepareSearch(exerciseLab("leader-election", waitsForDeadVoter), levelSpec(testSpec({}), level));
+		const setup = prepareSearch(
+			engineContext,
+			exerciseLab("leader-election", waitsForDeadVoter),
+			levelSpec(testSpec({}), level),
+		);
 		const { observed, lines } = followedRun(setup.plan, 7).failures[0]!;
 		expect(observed).toContain("no node answered as leader");
 		expect(lines.join("\n")).toMatch(/n2 sent vote .* to n1: timed out/);

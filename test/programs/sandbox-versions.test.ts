@@ -1,6 +1,8 @@
 /** Assignments and sessions embed a lab's text, whose programs keep the sandbox with which they were attached. */
+
 import { expect, test } from "vitest";
 import { testInline } from "../../src/main/batch/inline-test.ts";
+import { engineContext } from "../../src/main/run/engine-context.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
 import { labPlan, runPlan } from "../support/lab-run.ts";
 import { withNode } from "./program-run.ts";
@@ -15,7 +17,11 @@ const withBody = (text: string, body: string): string => attachFiles(text, new M
 test("a large set of integers passes now, and still fails an assignment that was made with the first sandbox", () => {
 	const body = "const set = new Set(); for (let i = 0; i < 100000; i++) set.add(i % 2000);";
 	const verdictOf = (text: string) =>
-		testInline({ text: withBody(text, body), fileName: "lab.yaml", guide: "" }, { seeds: 1, kinds: ["pause"] });
+		testInline(
+			engineContext,
+			{ text: withBody(text, body), fileName: "lab.yaml", guide: "" },
+			{ seeds: 1, kinds: ["pause"] },
+		);
 	expect(verdictOf(lab).status).toBe("passed");
 	expect(verdictOf(earlierLab)).toMatchObject({
 		status: "failed",

@@ -3,6 +3,7 @@ import { labSearchSpec } from "../../src/application/batch/test-spec.ts";
 import { batchTasks } from "../../src/main/batch/batch-tasks.ts";
 import { findFailure, type SearchOptions } from "../../src/main/batch/search.ts";
 import { prepareSearch } from "../../src/main/batch/search-setup.ts";
+import { engineContext } from "../../src/main/run/engine-context.ts";
 import { describeLab } from "../../src/shared/lab/compile.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
 
@@ -19,7 +20,9 @@ async function search({ judge = false, checks = [] as string[] }) {
 		new Map([["main.js", `export default (node) => { ${judge ? "node.judge.pass();" : ""} };`]]),
 	);
 	const spec = { ...labSearchSpec(describeLab(text).search), checks };
-	const result = await findFailure(prepareSearch({ text, fileName: "lab.yaml", guide: "" }, spec), { pool });
+	const result = await findFailure(prepareSearch(engineContext, { text, fileName: "lab.yaml", guide: "" }, spec), {
+		pool,
+	});
 	return { checks: result.checks, neverDecided: result.tried.neverDecided, undecidedRuns: result.tried.undecidedRuns };
 }
 

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { testInline } from "../../src/main/batch/inline-test.ts";
+import { engineContext } from "../../src/main/run/engine-context.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
 import { withNode } from "./program-run.ts";
 
@@ -11,7 +12,7 @@ const lab = JSON.stringify({ id: "test", title: "Test", shows: "Test.", duration
 function passWith(story: readonly string[]): string {
 	const text = attachFiles(lab, new Map([["main.js", withNode("")]]));
 	const overrides = { seeds: 2, kinds: ["delay" as const], story: [...story] };
-	const { summary, explanation } = testInline({ text, fileName: "lab.yaml", guide: "" }, overrides);
+	const { summary, explanation } = testInline(engineContext, { text, fileName: "lab.yaml", guide: "" }, overrides);
 	return `${summary} ${explanation}`;
 }
 

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { testInline } from "../../src/main/batch/inline-test.ts";
 import { addTestOptions, parseWorkloadOptions, type TestFlags } from "../../src/main/cli/test/test-flags.ts";
 import { workloadLab } from "../../src/main/maelstrom/workload-lab.ts";
+import { engineContext } from "../../src/main/run/engine-context.ts";
 import { withNode } from "./program-run.ts";
 
 test.each([
@@ -13,6 +14,7 @@ test.each([
 	const options = parseWorkloadOptions(addTestOptions(new Command()).parse(args, { from: "user" }).opts<TestFlags>());
 	const source = withNode(`node.on("topology", (body) => { throw new Error(JSON.stringify(body)); });`);
 	const { explanation } = testInline(
+		engineContext,
 		workloadLab(options, { service: "./main.js", files: new Map([["main.js", source]]) }),
 		{ seeds: 1 },
 	);

@@ -1,4 +1,5 @@
 /** Builds a small assignment and hand-ins for it with the same code that the CLI uses. */
+
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { AssignmentKey } from "../../src/application/assignment/assignment.ts";
@@ -10,10 +11,11 @@ import { makeAssignment, type SeedTester } from "../../src/main/assignment/new-a
 import { saveHandIn } from "../../src/main/assignment/save-hand-in.ts";
 import { applyAnswerSheet } from "../../src/main/assignment/work-through.ts";
 import { workerTasks } from "../../src/main/assignment/worker-tasks.ts";
+import { engineContext } from "../../src/main/run/engine-context.ts";
 import { createPlanCache } from "../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../src/main/run/lesson-simulator.ts";
 
-const simulator = new LessonSimulator(createPlanCache());
+const simulator = new LessonSimulator(engineContext, createPlanCache());
 
 /** Tests lessons on the calling thread. */
 export const inlineTester: SeedTester = {

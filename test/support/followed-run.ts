@@ -1,6 +1,8 @@
 /** Runs a lab with programs to its end, and follows the requests that its failed checks name. */
+
 import { CheckSet } from "../../src/core/checks/check-set.ts";
 import { executeInline } from "../../src/main/batch/headless-run.ts";
+import { engineContext } from "../../src/main/run/engine-context.ts";
 import { registry } from "../../src/os/registry.ts";
 import { citationsOf } from "../../src/shared/check/violation.ts";
 import { followRequests, requestLines } from "../../src/shared/overview/followed-request.ts";
@@ -13,6 +15,7 @@ export function followedRun(plan: Plan, seed: number) {
 	const traffic = new ProgramTraffic(plan);
 	const events = new EventList(plan);
 	executeInline(
+		engineContext,
 		(function* () {
 			yield { plan, seed, observers: [checks, traffic, events], limits: { eventsMax: 500_000 } };
 		})(),

@@ -23,6 +23,7 @@ import { withStandInSolutions } from "../../application/lesson-editor/solutions.
 import { QuorateError } from "../../shared/errors.ts";
 import { LabProblemsError } from "../../shared/lab/problems.ts";
 import { decodeText } from "../../shared/text/text-decoding.ts";
+import { engineContext } from "../run/engine-context.ts";
 import { createPlanCache, type LessonText, parseWithLabs, withLibraryLabs } from "../run/lesson-catalog.ts";
 import { copyLesson, isTrueAtPause, readDocument, readDocumentFile, unpackLabFiles } from "../run/lesson-documents.ts";
 import { attachPickedPrograms } from "../run/lesson-lab-files.ts";
@@ -85,9 +86,9 @@ const parseDocument = (edited: EditedLesson): ParsedLesson => parseWithLabs(toLe
 
 /** Reads no file of the library. Each line reports only the first seed that contradicts it. */
 function testLesson(parsed: ParsedLesson): readonly LessonProblem[] {
-	const findings = [...checkExercises(parsed)];
+	const findings = [...checkExercises(engineContext, parsed)];
 	for (const seed of checkedSeeds) {
-		const added = walkLesson(parsed, { seed, planOf }).filter(
+		const added = walkLesson(engineContext, parsed, { seed, planOf }).filter(
 			({ line }) => !findings.some((known) => known.line === line),
 		);
 		findings.push(...added.map(({ line, message }) => ({ line, message: `${message} (seed ${seed})` })));

@@ -6,12 +6,13 @@ import { TempFolder } from "../../../test/support/temp-folder.ts";
 import type { AssignmentKey } from "../../application/assignment/assignment.ts";
 import { computeTotal } from "../../application/assignment/marked-hand-in.ts";
 import { assignCases } from "../../application/assignment/student.ts";
+import { engineContext } from "../run/engine-context.ts";
 import { createPlanCache } from "../run/lesson-catalog.ts";
 import { LessonSimulator } from "../run/lesson-simulator.ts";
 import { markHandIn } from "./mark-hand-in.ts";
 
 const folder = new TempFolder();
-const simulator = new LessonSimulator(createPlanCache());
+const simulator = new LessonSimulator(engineContext, createPlanCache());
 let answerKey: AssignmentKey;
 beforeAll(async () => {
 	answerKey = await makeTestAssignment();

@@ -9,11 +9,12 @@ import { isDesign, languageBlocks, type ProgramBlock, starterCode } from "../../
 import type { Lesson } from "../../application/lesson/lesson.ts";
 import type { Level } from "../../application/lesson/level.ts";
 import type { ParsedLesson } from "../../application/lesson/parse-lesson.ts";
+import type { EngineContext } from "../../engine/context.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { languageOf, type ProgramLanguage, programLanguages } from "../../shared/program/language.ts";
 import type { SearchSpec } from "../../shared/search/search-spec.ts";
 import { testInline } from "../batch/inline-test.ts";
-import { labWithCode } from "../run/lesson-exercise.ts";
+import { labWithCode } from "../run/lab-with-code.ts";
 import type { Finding } from "../run/lesson-walk.ts";
 
 export interface CodeToTest {
@@ -36,9 +37,14 @@ export function testOverrides({ block: { variant, parameters }, firstSeed }: Cod
  * Runs one level, or else the full test. Code that does not compile fails.
  * @throws QuorateError `usage` if the lab cannot be tested
  */
-function testLevel(toTest: CodeToTest, level?: Level): TestVerdict {
+function testLevel(context: EngineContext, toTest: CodeToTest, level?: Level): TestVerdict {
 	try {
-		return testInline(labWithCode(toTest.lesson, toTest.block, toTest.code), testOverrides(toTest), level);
+		return testInline(
+			context,
+			labWithCode(context.services, toTest.lesson, toTest.block, toTest.code),
+			testOverrides(toTest),
+			level,
+		);
 	} catch (error) {
 		if (!(error instanceof QuorateError) || error.code !== "lab-invalid") throw error;
 		return {
@@ -52,11 +58,11 @@ function testLevel(toTest: CodeToTest, level?: Level): TestVerdict {
 }
 
 /** Runs the full test and, after a failure, the other levels. @throws QuorateError `usage` */
-export function testCode(toTest: CodeToTest): ProgramVerdict {
+export function testCode(context: EngineContext, toTest: CodeToTest): ProgramVerdict {
 	const { levels } = toTest.block;
-	const full = testLevel(toTest);
+	const full = testLevel(context, toTest);
 	if (levels === undefined) return full;
-	const verdicts = new Map(levelsToTest(levels, full).map((level) => [level.id, testLevel(toTest, level)]));
+	const verdicts = new Map(levelsToTest(levels, full).map((level) => [level.id, testLevel(context, toTest, level)]));
 	return { ...full, levels: levelVerdicts(levels, full, verdicts) };
 }
 
@@ -72,8 +78,8 @@ export function describeVerdict({ summary, explanation, cause }: TestVerdict): s
 const idleCode = { javascript: "export default function () {}\n", python: "def main(node):\n    pass\n" } as const;
 
 /** A level must require progress, and more than the starter code does. */
-function findUnearnedCredit(toTest: CodeToTest, subject: string): readonly string[] {
-	const { status, levels = [] } = testCode(toTest);
+function findUnearnedCredit(context: EngineContext, toTest: CodeToTest, subject: string): readonly string[] {
+	const { status, levels = [] } = testCode(context, toTest);
 	if (status === "passed") return [`${subject} passes the test already`];
 	const advice = isDesign(toTest.block)
 		? 'start with less, or give that level no weight, as in weights="0 1 1 1"'
@@ -84,11 +90,11 @@ function findUnearnedCredit(toTest: CodeToTest, subject: string): readonly strin
 }
 
 /** Marking skips the other levels of a program that passes the full test, so it would not notice an impossible one. */
-function findSolutionProblems(toTest: CodeToTest, subject: string): readonly string[] {
-	const full = testLevel(toTest);
+function findSolutionProblems(context: EngineContext, toTest: CodeToTest, subject: string): readonly string[] {
+	const full = testLevel(context, toTest);
 	if (full.status !== "passed") return [`${subject} does not pass. ${describeVerdict(full)}`];
 	return (toTest.block.levels ?? []).flatMap((level) => {
-		const verdict = level.test === null ? full : testLevel(toTest, level);
+		const verdict = level.test === null ? full : testLevel(context, toTest, level);
 		return verdict.status === "passed"
 			? []
 			: [`${subject} does not pass the level ${level.id}. ${describeVerdict(verdict)}`];
@@ -97,6 +103,7 @@ function findSolutionProblems(toTest: CodeToTest, subject: string): readonly str
 
 /** With levels, a program that does nothing must not earn points either. That is the same in every language. */
 function checkExercise(
+	context: EngineContext,
 	{ lesson, solutions }: ParsedLesson,
 	blocks: readonly ProgramBlock[],
 	firstSeed: number | undefined,
@@ -105,18 +112,19 @@ function checkExercise(
 		const language = languageOf(block.file);
 		const withCode = (code: string): CodeToTest => ({ lesson, block, code, firstSeed });
 		const starter = isDesign(block) ? "the starting design" : `the starter code ${block.file}`;
-		const messages = [...findUnearnedCredit(withCode(starterCode(lesson, block)), starter)];
+		const messages = [...findUnearnedCredit(context, withCode(starterCode(lesson, block)), starter)];
 		if (block.levels !== undefined && index === 0 && !isDesign(block))
-			messages.push(...findUnearnedCredit(withCode(idleCode[language]), "a program that does nothing"));
+			messages.push(...findUnearnedCredit(context, withCode(idleCode[language]), "a program that does nothing"));
 		const solution = solutions.get(block.id)?.find(({ fileName }) => languageOf(fileName) === language);
 		if (solution !== undefined)
-			messages.push(...findSolutionProblems(withCode(solution.code), `the solution ${solution.fileName}`));
+			messages.push(...findSolutionProblems(context, withCode(solution.code), `the solution ${solution.fileName}`));
 		return messages;
 	});
 }
 
 /** Reports each exercise whose starter code earns points, or whose solution fails a test, in one of the languages. */
 export function checkExercises(
+	context: EngineContext,
 	parsed: ParsedLesson,
 	firstSeed?: number,
 	languages: readonly ProgramLanguage[] = programLanguages,
@@ -129,7 +137,7 @@ export function checkExercises(
 			const allowed = languageBlocks(block).filter(
 				({ file }) => isDesign({ file }) || languages.includes(languageOf(file)),
 			);
-			findings.push(...checkExercise(parsed, allowed, firstSeed).map((message) => ({ line, message })));
+			findings.push(...checkExercise(context, parsed, allowed, firstSeed).map((message) => ({ line, message })));
 		}
 	return findings;
 }

@@ -3,6 +3,7 @@
  * the simulation runs rebuilt from those logs. A `RunPoint` describes a run up to a time. Also extracts a single run
  * from a hand-in.
  */
+
 import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -21,6 +22,7 @@ import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { removeSync } from "../files/held-file.ts";
+import { engineContext } from "../run/engine-context.ts";
 import { prepareLessonLab } from "../run/lesson-catalog.ts";
 import { LessonRun } from "../run/lesson-run.ts";
 import type { LessonSimulator } from "../run/lesson-simulator.ts";
@@ -72,7 +74,7 @@ function recordRun(path: string, point: RunPoint, createdMs: number): void {
 		createdMs,
 	});
 	const recorder = new DirectRecorder({ kind: "create", path, session });
-	const run = new LessonRun(plan, point);
+	const run = new LessonRun(engineContext, plan, point);
 	try {
 		run.kernel.log.observe(new CommandRecorder(run.kernel, (command) => recorder.onCommand(command)));
 		run.kernel.log.addSink(recorder);

@@ -34,6 +34,7 @@ import { readTask } from "../../shared/design/task.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { languageOf } from "../../shared/program/language.ts";
 import { normaliseLine } from "../../shared/text/typed-text.ts";
+import { engineContext } from "../run/engine-context.ts";
 import { requireLanguage } from "../run/lesson-exercise.ts";
 import type { LessonSimulator } from "../run/lesson-simulator.ts";
 import type { AnswerSheet } from "./answer-sheet.ts";
@@ -141,7 +142,7 @@ function applyProgramAnswer(
 		return [{ kind: "skip", block: id }];
 	}
 	print(`> ${block.file}:\n\n${code.trimEnd()}\n`);
-	const verdict = testCode({ lesson, block, code });
+	const verdict = testCode(engineContext, { lesson, block, code });
 	if (verdict.status === "passed") print(`${verdict.summary}\n`);
 	else {
 		const levels = verdict.levels === undefined ? "" : `${describeLevels(verdict.levels)} `;

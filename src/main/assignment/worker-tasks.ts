@@ -5,28 +5,31 @@
 
 import type { AssignmentKey } from "../../application/assignment/assignment.ts";
 import type { MarkedHandIn } from "../../application/assignment/marked-hand-in.ts";
+import type { ProgramVerdict } from "../../application/assignment/program-verdict.ts";
 import type { SimulationRequest, SimulationResult } from "../../application/lesson/simulation.ts";
 import { compareAnswers } from "../../application/marking/similarity/compare-answers.ts";
 import type { ProgramLanguage } from "../../shared/program/language.ts";
+import { engineContext } from "../run/engine-context.ts";
 import { createPlanCache, type LessonText, parseWithLabs } from "../run/lesson-catalog.ts";
 import { LessonSimulator } from "../run/lesson-simulator.ts";
 import { type Finding, walkLesson } from "../run/lesson-walk.ts";
 import { lessonEditorTasks } from "./lesson-editor-tasks.ts";
 import { type HandInFile, markHandIn } from "./mark-hand-in.ts";
+import type { CodeToTest } from "./program-tests.ts";
 import { checkExercises, testCode } from "./program-tests.ts";
 import { type HandInContents, type HandInCounts, saveHandIn } from "./save-hand-in.ts";
 
 /** Returns a lab's compiled plan. Cached, so each thread compiles a lab once. */
 const planOf = createPlanCache();
 /** Students with the same seed share its cached results. */
-const simulator = new LessonSimulator(planOf);
+const simulator = new LessonSimulator(engineContext, planOf);
 
 export const workerTasks = {
 	...lessonEditorTasks,
 
 	/** Returns the lesson's claims (checkable statements about its runs) that are false with this seed. */
 	testSeed({ lesson, seed }: { readonly lesson: LessonText; readonly seed: number }): readonly Finding[] {
-		return walkLesson(parseWithLabs(lesson, planOf), { seed, planOf });
+		return walkLesson(engineContext, parseWithLabs(lesson, planOf), { seed, planOf });
 	},
 
 	/** Tests the starter code and the solution of each exercise, with the seeds that will mark it. */
@@ -39,10 +42,10 @@ export const workerTasks = {
 		readonly firstSeed: number;
 		readonly languages: readonly ProgramLanguage[];
 	}): readonly Finding[] {
-		return checkExercises(parseWithLabs(lesson, planOf), firstSeed, languages);
+		return checkExercises(engineContext, parseWithLabs(lesson, planOf), firstSeed, languages);
 	},
 
-	testCode,
+	testCode: (toTest: CodeToTest): ProgramVerdict => testCode(engineContext, toTest),
 
 	/** Leaves programs unmarked; see `ProgramMarker`. */
 	markHandIn({

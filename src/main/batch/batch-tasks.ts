@@ -1,7 +1,7 @@
 /** The tasks that `BatchPool` threads run. Each result depends only on the task's setup and the job's index. */
 import { runTrial, searchSeed } from "./search-job.ts";
 import { combinationWarnings, sweepRun } from "./sweep-job.ts";
-import { observeRun } from "./why/observed-run.ts";
+import { observeRun } from "./why/why-job.ts";
 
 /**
  * Long enough to hide the round trip to the main thread, and short enough for smooth progress and an even load at the

@@ -1,8 +1,7 @@
 /** Says what a failure shows about a design, in the words of its task. Pure. */
 
 import type { Fault } from "../../core/fault-search/fault.ts";
-import { serviceProfiles } from "../../os/profiles.ts";
-import { registry } from "../../os/registry.ts";
+import type { ServiceTables } from "../../engine/context.ts";
 import { repairKindOf } from "../../shared/command/command.ts";
 import { commandSentence } from "../../shared/command/command-sentence.ts";
 import { verticesOf } from "../../shared/command/command-targets.ts";
@@ -17,13 +16,13 @@ const runs = ({ services }: NodePlan, service: string): boolean => services.some
 const hostsOf = (service: string, { nodes }: Plan): readonly NodePlan[] => nodes.filter((node) => runs(node, service));
 
 /** Students know a service by the simplest part that has it, provided that all its hosts do that part's work. */
-function titleOf(service: string, plan: Plan, { rules }: DesignTest): string {
+function titleOf(services: ServiceTables, service: string, plan: Plan, { rules }: DesignTest): string {
 	const [simplest] = rules.parts
 		.map(({ title, node }) => ({ title, services: (node.services ?? []).map(serviceNameOf) }))
 		.filter(({ services }) => services.includes(service))
 		.filter(({ services }) => hostsOf(service, plan).every((host) => services.every((each) => runs(host, each))))
 		.sort((a, b) => a.services.length - b.services.length);
-	return (simplest ?? serviceProfiles.find(({ name }) => name === service))?.title ?? service;
+	return (simplest ?? services.profiles.find(({ name }) => name === service))?.title ?? service;
 }
 
 /** The nodes that the faults crash. Empty if the failure also needs another kind of fault, or a run decides them. */
@@ -37,7 +36,7 @@ function crashedNodes(faults: readonly Fault[], plan: Plan): readonly NodePlan[]
 }
 
 /** Names only a loss that stops a service for certain. Other counts would point at machines that may be enough. */
-function diagnose(faults: readonly Fault[], plan: Plan, test: DesignTest): string {
+function diagnose(services: ServiceTables, faults: readonly Fault[], plan: Plan, test: DesignTest): string {
 	const lastUs = Math.max(...faults.map(({ atUs }) => atUs));
 	// Machines that are down one after the other are never missing together.
 	if (faults.some(({ atUs, durationUs }) => durationUs > 0 && atUs + durationUs <= lastUs)) return "";
@@ -45,19 +44,20 @@ function diagnose(faults: readonly Fault[], plan: Plan, test: DesignTest): strin
 	const [first] = crashed;
 	if (first === undefined) return "";
 	const titlesOf = (group: readonly string[]): string =>
-		[...new Set(group.map((service) => `“${titleOf(service, plan, test)}”`))].join(" or ");
-	const services = [...new Set(crashed.flatMap((node) => node.services.map(({ service }) => service)))];
-	const sole = crashed.length === 1 ? services.filter((service) => hostsOf(service, plan).length === 1) : [];
+		[...new Set(group.map((service) => `“${titleOf(services, service, plan, test)}”`))].join(" or ");
+	const crashedServices = [...new Set(crashed.flatMap((node) => node.services.map(({ service }) => service)))];
+	const sole = crashed.length === 1 ? crashedServices.filter((service) => hostsOf(service, plan).length === 1) : [];
 	if (sole.length > 0) {
-		const remark = sole.length === services.length && test.machines.find(({ name }) => name === first.name)?.part?.sole;
+		const remark =
+			sole.length === crashedServices.length && test.machines.find(({ name }) => name === first.name)?.part?.sole;
 		const reason = remark || `No other machine works as ${titlesOf(sole)}.`;
 		return `${reason} So ${first.name} is a single point of failure.`;
 	}
 	const leftCount = (service: string): number =>
 		hostsOf(service, plan).filter((node) => !crashed.includes(node)).length;
-	const lost = services.filter((service) => leftCount(service) === 0);
+	const lost = crashedServices.filter((service) => leftCount(service) === 0);
 	const sentences = lost.length === 0 ? [] : [`No machine is left that works as ${titlesOf(lost)}.`];
-	for (const service of services.filter((name) => registry.get(name)?.needs?.needsMajority)) {
+	for (const service of crashedServices.filter((name) => services.registry.get(name)?.needs?.needsMajority)) {
 		const left = leftCount(service);
 		const count = hostsOf(service, plan).length;
 		const majority = Math.floor(count / 2) + 1;
@@ -88,12 +88,13 @@ interface DesignFailure {
 }
 
 export function describeDesignFailure(
+	services: ServiceTables,
 	test: DesignTest,
 	{ check, faults, plan, isShrunk }: DesignFailure,
 ): NonNullable<SearchFailure["design"]> {
 	const advice = test.rules.advice?.find((entry) => entry.check === check)?.text ?? "";
 	return {
 		faults: faults.map((fault, index) => describeFault(fault, faults.slice(index + 1), plan)),
-		diagnosis: (isShrunk && diagnose(faults, plan, test)) || advice,
+		diagnosis: (isShrunk && diagnose(services, faults, plan, test)) || advice,
 	};
 }

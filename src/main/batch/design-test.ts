@@ -1,7 +1,7 @@
 /** Plans the runs of a design's test. Pure. */
 
 import { Choices } from "../../core/fault-search/choices.ts";
-import { registry } from "../../os/registry.ts";
+import type { ServiceTables } from "../../engine/context.ts";
 import { listMachines, type Machine, totalCost } from "../../shared/design/machines.ts";
 import { placeFault, randomDelayUsOf } from "../../shared/design/placements.ts";
 import { readTask } from "../../shared/design/task.ts";
@@ -29,10 +29,10 @@ function drawRun(faults: readonly (readonly Run[])[], choices: Choices, delayUsM
 }
 
 /** @param labText from `composeDesign` @throws QuorateError as `placeFault` does */
-export function planDesignTest(labText: string, plan: Plan, firstSeed: number): DesignTest {
+export function planDesignTest(services: ServiceTables, labText: string, plan: Plan, firstSeed: number): DesignTest {
 	const task = readTask(labText);
 	const { budget, faults, randomRuns = designLimits.randomRunsDefault } = task.rules;
-	const machines = listMachines(task.topology, { task, services: [...registry.values()] });
+	const machines = listMachines(task.topology, { task, services: [...services.registry.values()] });
 	const placed = faults.map(({ commands }) => placeFault(commands, { plan, machines }));
 	const listed = [[], ...placed.flat()];
 	const random = Array.from({ length: randomRuns }, (_, index) =>

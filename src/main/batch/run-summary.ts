@@ -2,11 +2,10 @@
  * Collects what `quorate test` reports about one run: message counts, the clients' statistics, and the errors of
  * programs.
  */
+
 import type { CheckVerdict } from "../../core/checks/check-fold.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
-import { historyFacts } from "../../os/maelstrom/fact-names.ts";
-import { History } from "../../os/maelstrom/history.ts";
-import { type HistoryStatistics, measureHistory } from "../../os/maelstrom/statistics.ts";
+import type { ServiceTables } from "../../engine/context.ts";
 import { citationsOf } from "../../shared/check/violation.ts";
 import { decode } from "../../shared/codec.ts";
 import {
@@ -25,6 +24,7 @@ import { followRequests, requestLines } from "../../shared/overview/followed-req
 import type { Plan } from "../../shared/plan/plan.ts";
 import { nameErrorSubject } from "../../shared/program/error-subject.ts";
 import { ProgramTraffic } from "../../shared/projection/program-traffic.ts";
+import type { HistoryReading, HistoryStatistics } from "../../shared/service/history-meter.ts";
 
 export interface RunStatistics extends HistoryStatistics {
 	/** Sent messages, delivered or not. `servers` leaves out those from and to clients. */
@@ -54,6 +54,13 @@ export interface RunSummary {
 	readonly followed: ReadonlyMap<string, readonly string[]>;
 }
 
+const noHistory: HistoryStatistics = {
+	operations: 0,
+	succeeded: 0,
+	availability: null,
+	latency: null,
+	stableLatency: null,
+};
 const logLinesMax = 10;
 /** 32 MB. Requests after these events are not followed. */
 const recordWordsMax = 8_000_000;
@@ -77,12 +84,15 @@ export class RunSummariser implements EventObserver {
 	/** The events for `#traffic`. Only a failed run needs them parsed. */
 	readonly #records = new RecordBuffer();
 	readonly #recordIndexes: number[] = [];
-	readonly #history = new History();
+	readonly #historyFacts: readonly string[];
+	readonly #history: HistoryReading | undefined;
 	readonly #logs: readonly string[][];
 	readonly #messages = { all: 0, servers: 0 };
 
-	constructor(plan: Plan) {
+	constructor({ historyMeter }: ServiceTables, plan: Plan) {
 		this.#plan = plan;
+		this.#historyFacts = historyMeter?.facts ?? [];
+		this.#history = historyMeter?.start();
 		this.#traffic = new ProgramTraffic(plan);
 		this.kindIds = new Set([sentKind, factKind, logKind, crashKind, ...this.#traffic.kindIds]);
 		this.#isClient = plan.nodes.map(({ role }) => role === "client");
@@ -107,7 +117,8 @@ export class RunSummariser implements EventObserver {
 				break;
 			case factKind: {
 				const name = this.#plan.names[words[start + factNameOffset] as number] ?? "";
-				if (historyFacts.includes(name)) this.#history.add({ node, name, atUs, value: decode(bodyOf(words, start)) });
+				if (this.#historyFacts.includes(name))
+					this.#history?.add({ node, name, atUs, value: decode(bodyOf(words, start)) });
 				break;
 			}
 			case logKind: {
@@ -133,7 +144,7 @@ export class RunSummariser implements EventObserver {
 	}
 
 	summary(verdicts: readonly CheckVerdict[]): RunSummary {
-		const history = measureHistory(this.#history.operations);
+		const history = this.#history?.statistics() ?? noHistory;
 		const { all, servers } = this.#messages;
 		const { operations } = history;
 		const statistics = {

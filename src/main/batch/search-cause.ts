@@ -9,13 +9,13 @@ import { splitSharedRestarts } from "../../core/fault-search/omitted-faults.ts";
 import { type ScenarioFault, scenarioFaults, storyWith } from "../../core/fault-search/scenario-faults.ts";
 import { minimise, shrinkFaults } from "../../core/fault-search/shrink.ts";
 import { messageSubstitutes } from "../../core/fault-search/shrink-messages.ts";
+import type { ServiceTables } from "../../engine/context.ts";
 import { isInsideModel } from "../../os/fault-models.ts";
-import { registry } from "../../os/registry.ts";
 import { locateViolation } from "../../shared/check/violation.ts";
 import { isTest, type SearchProgress } from "../../shared/search/search-spec.ts";
 import { type Candidate, describeFailure, type Finding, failureTimeUs, violationIn } from "./search-failure.ts";
-import type { CheckedRun, Trial } from "./search-job.ts";
 import type { SearchSetup, WatchedCheck } from "./search-setup.ts";
+import type { CheckedRun, Trial } from "./seed-search.ts";
 import { type Experiments, follow, TrialCache, type TrialRequest, timeToleranceRatio } from "./trials.ts";
 import { violationNodes, violationPattern, violationValues } from "./violation-parts.ts";
 
@@ -33,12 +33,13 @@ const roundingRunsMin = 20;
 
 /** Lists with one fault in place of all message faults. A test reports only faults that it drew. */
 export function simplerLists(
+	services: ServiceTables,
 	{ spec, space, plan, soleNodes }: SearchSetup,
 	{ check, faults }: Candidate,
 ): readonly (readonly Fault[])[] {
 	if (isTest(spec)) return [];
 	const isTolerated = ({ kind }: Fault, nodes: readonly string[]): boolean =>
-		check.invariant === null || kind === null || isInsideModel(check.invariant, { kind, nodes }, plan);
+		check.invariant === null || kind === null || isInsideModel(services, check.invariant, { kind, nodes }, plan);
 	// A broken guarantee must not turn into a failure that the service's page allows.
 	const staysInModel = faults.filter(isMessageFault).every((fault) => isTolerated(fault, []));
 	const others = faults.filter((fault) => !isMessageFault(fault));
@@ -58,6 +59,7 @@ interface Experiment {
 }
 
 class CauseFinder {
+	readonly #services: ServiceTables;
 	readonly #found: Candidate;
 	readonly #budget: number;
 	#setup: SearchSetup;
@@ -66,7 +68,8 @@ class CauseFinder {
 	/** The fewest faults that are known to fail, and their run, which may have been stopped at the failure. */
 	#best: { readonly faults: readonly Fault[]; readonly run: CheckedRun };
 
-	constructor(setup: SearchSetup, found: Candidate, run: CheckedRun) {
+	constructor(services: ServiceTables, setup: SearchSetup, found: Candidate, run: CheckedRun) {
+		this.#services = services;
 		this.#setup = setup;
 		this.#found = found;
 		this.#progress = shrinkingProgress(found);
@@ -83,7 +86,7 @@ class CauseFinder {
 		const { faults } = this.#best;
 		const cause = kept && [...faults.map((added) => ({ added })), ...kept.map((scenario) => ({ scenario }))];
 		const drawnFaults = this.#found.faults.length;
-		return describeFailure(this.#setup, { ...this.#found, faults, run }, { drawnFaults, cause });
+		return describeFailure(this.#services, this.#setup, { ...this.#found, faults, run }, { drawnFaults, cause });
 	}
 
 	/** @returns the scenario's faults that the failure needs */
@@ -202,7 +205,8 @@ class CauseFinder {
 			const faults = yield* follow(shrinking, (lists) => this.#firstFailing(lists));
 			// The shrinker sorts its result by time, as a run does.
 			this.#accept(faults, this.#best.run);
-			if ((yield* this.#firstFailing(simplerLists(this.#setup, { ...this.#found, faults }))) >= 0) continue;
+			if ((yield* this.#firstFailing(simplerLists(this.#services, this.#setup, { ...this.#found, faults }))) >= 0)
+				continue;
 			const fewer = faults.map((omitted) => faults.filter((fault) => fault !== omitted));
 			if ((yield* this.#firstFailing(fewer, plan.untilUs)) < 0) return;
 		}
@@ -223,8 +227,8 @@ class CauseFinder {
 		if (!(whole.firedStory ?? plan.story).some(({ atUs }) => atUs < failedByUs)) return [];
 		const fired = whole.firedStory === undefined ? [] : [{ ...trial, story: whole.firedStory }];
 		const unsplit = fired[yield* this.#runs.firstIndex(fired, isSameFailure)]?.story ?? plan.story;
-		const story = splitSharedRestarts(unsplit, plan, registry);
-		const all = scenarioFaults(story, plan, registry);
+		const story = splitSharedRestarts(unsplit, plan, this.#services.registry);
+		const all = scenarioFaults(story, plan, this.#services.registry);
 		const experiment: Experiment = {
 			candidates: all.filter(({ command }) => command.atUs < failedByUs),
 			observed,
@@ -291,7 +295,7 @@ export function shrinkingProgress({ seed, check, faults }: Candidate): SearchPro
 }
 
 /** @throws QuorateError `usage` if the failure does not repeat */
-export function* explainFailure(setup: SearchSetup, found: Candidate): Trials<Finding> {
+export function* explainFailure(services: ServiceTables, setup: SearchSetup, found: Candidate): Trials<Finding> {
 	const step = {
 		trials: [{ seed: found.seed, faults: found.faults }],
 		isWanted: () => true,
@@ -299,10 +303,10 @@ export function* explainFailure(setup: SearchSetup, found: Candidate): Trials<Fi
 		progress: shrinkingProgress(found),
 	};
 	const run = found.run ?? (yield step)[0] ?? undefined;
-	const unshrunk = describeFailure(setup, { ...found, run });
+	const unshrunk = describeFailure(services, setup, { ...found, run });
 	// The printed command of a workload's failure takes a single run.
 	const isRepetition = setup.isWorkload === true && setup.space.kinds.length === 0 && setup.spec.story.length > 0;
 	return isRepetition
 		? unshrunk
-		: ((yield* new CauseFinder(setup, found, unshrunk.reported.run).explain()) ?? unshrunk);
+		: ((yield* new CauseFinder(services, setup, found, unshrunk.reported.run).explain()) ?? unshrunk);
 }

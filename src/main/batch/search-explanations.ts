@@ -2,6 +2,7 @@
  * Shrinks and explains a search's failure on a pool. It can begin with a seed that has failed while lower seeds are
  * still running, and begins again if one of those fails too. Thread: main.
  */
+import { serviceTables } from "../../os/registry.ts";
 import type { SearchProgress } from "../../shared/search/search-spec.ts";
 import { explainFailure } from "./search-cause.ts";
 import type { Candidate, Finding } from "./search-failure.ts";
@@ -18,7 +19,7 @@ export async function explainOnPool(
 	found: Candidate,
 	options: ExplanationOptions & PoolOptions,
 ): Promise<Finding | null> {
-	const explaining = explainFailure(setup, found);
+	const explaining = explainFailure(serviceTables, setup, found);
 	let step = explaining.next();
 	while (step.done !== true) {
 		options.onProgress?.(step.value.progress);

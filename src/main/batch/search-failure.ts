@@ -3,8 +3,8 @@
 import type { CheckVerdict } from "../../core/checks/check-fold.ts";
 import type { Fault } from "../../core/fault-search/fault.ts";
 import { findInterruption, type ScenarioFault } from "../../core/fault-search/scenario-faults.ts";
+import type { ServiceTables } from "../../engine/context.ts";
 import { isInsideModel } from "../../os/fault-models.ts";
-import { serviceProfiles } from "../../os/profiles.ts";
 import { type AnchorKeyword, type CheckInterval, programErrorsCheck } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
 import type { CommandKind } from "../../shared/command/command.ts";
@@ -33,8 +33,8 @@ import {
 } from "../../shared/search/search-spec.ts";
 import { contentLines } from "../../shared/text/typed-text.ts";
 import { describeDesignFailure } from "./design-failure.ts";
-import { type CheckedRun, failedVerdicts } from "./search-job.ts";
 import type { SearchSetup, WatchedCheck } from "./search-setup.ts";
+import { type CheckedRun, failedVerdicts } from "./seed-search.ts";
 
 export interface Candidate {
 	readonly seed: number;
@@ -139,10 +139,17 @@ function withOneStart(faults: readonly ListedFault[], { to, isLastOnly }: CheckI
 	return faults.map((fault) => ({ ...fault, startsCheck: fault === start }));
 }
 
-function kindsOutsideModel(faults: readonly ListedFault[], { invariant }: WatchedCheck, plan: Plan): FaultKind[] {
+function kindsOutsideModel(
+	services: ServiceTables,
+	faults: readonly ListedFault[],
+	{ invariant }: WatchedCheck,
+	plan: Plan,
+): FaultKind[] {
 	if (invariant === null) return [];
 	return faultKinds.filter((kind) =>
-		faults.some((fault) => fault.kind === kind && !isInsideModel(invariant, { kind, nodes: fault.nodes }, plan)),
+		faults.some(
+			(fault) => fault.kind === kind && !isInsideModel(services, invariant, { kind, nodes: fault.nodes }, plan),
+		),
 	);
 }
 
@@ -158,6 +165,7 @@ function earliestFailed({ design, checks }: SearchSetup, { check, run }: Candida
  * @throws QuorateError `usage` if the check does not fail in the run
  */
 export function describeFailure(
+	services: ServiceTables,
 	setup: SearchSetup,
 	found: Candidate,
 	{
@@ -190,7 +198,7 @@ export function describeFailure(
 		shows: check.shows,
 		expression: check.expression,
 		observed: verdict.observed,
-		happened: failureText(verdict, plan, serviceProfiles),
+		happened: failureText(verdict, plan, services.profiles),
 		...(evidence !== undefined && evidence.text !== verdict.observed && { evidence: evidence.text }),
 		atUs: evidence?.atUs ?? run.untilUs,
 		eventIndex: evidence?.index ?? null,
@@ -203,10 +211,10 @@ export function describeFailure(
 			unaffectedSeed: null,
 			hasHiddenFault: plan.hiddenFaults !== undefined,
 		},
-		outsideModel: kindsOutsideModel(listed, check, plan),
+		outsideModel: kindsOutsideModel(services, listed, check, plan),
 		hasNoModel: check.isGoal && faults.length > 0 && !isTest(spec),
 		...(design && {
-			design: describeDesignFailure(design, { check: check.id, faults, plan, isShrunk: cause !== undefined }),
+			design: describeDesignFailure(services, design, { check: check.id, faults, plan, isShrunk: cause !== undefined }),
 		}),
 		digest: run.digest,
 	};

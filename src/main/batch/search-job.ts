@@ -1,162 +1,28 @@
-/** The work of a search that pool threads do: the runs of one seed, and the replay of a list of faults. */
+/** The work of a search that pool threads do. They compile each lab once, and execute the engine's runs. */
 
 import { LRUCache } from "lru-cache";
-import { sumByKind } from "../../application/batch/search-tally.ts";
-import type { CheckVerdict } from "../../core/checks/check-fold.ts";
-import { CheckSet, createCheckFold } from "../../core/checks/check-set.ts";
-import { AppliedFaults } from "../../core/fault-search/applied-faults.ts";
-import { type Fault, parseFault, toWrittenFault } from "../../core/fault-search/fault.ts";
-import { FiredCommands, type StoryCommand } from "../../core/fault-search/scenario-faults.ts";
-import { type PlannedRun, replayOf, runsOfSeed } from "../../core/fault-search/seed-runs.ts";
-import { withoutSoleNodes } from "../../core/fault-search/sole-nodes.ts";
-import { StrayMessages } from "../../core/fault-search/stray-messages.ts";
-import type { Kernel } from "../../core/kernel.ts";
-import type { EventObserver } from "../../core/log-sink.ts";
-import { registry } from "../../os/registry.ts";
-import { parseScheduled } from "../../shared/command/command-grammar.ts";
-import { required } from "../../shared/errors.ts";
-import type { Plan, ScheduledCommand } from "../../shared/plan/plan.ts";
-import { scheduledFaultLine, type WrittenFault } from "../../shared/search/fault-kinds.ts";
-import { isTest, type SeedResult } from "../../shared/search/search-spec.ts";
-import { formatThousands } from "../../shared/units.ts";
+import { compile } from "../../engine/run/lab-text.ts";
+import { registry, serviceTables } from "../../os/registry.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { toQuorateError } from "../files/unknown-error.ts";
-import { compile } from "../run/lab-catalog.ts";
 import { isSandboxFull } from "../sandbox/memory-budget.ts";
 import { type CancelFlag, untilCancelled } from "./cancel-flag.ts";
-import { EventSources } from "./event-sources.ts";
-import { executeHeadless, type RunSequence } from "./headless-run.ts";
-import { RunSummariser, type RunSummary } from "./run-summary.ts";
-import { type JobSetup, labOverridesOf } from "./search-setup.ts";
+import { executeHeadless } from "./headless-executor.ts";
+import type { SeedSetup } from "./search-setup.ts";
+import { labOverridesOf } from "./search-setup.ts";
+import type { CheckedRun, Trial, TriedSeed } from "./seed-search.ts";
+import { runReportedSeed, trialRun } from "./seed-search.ts";
+
+/** Plain data, because every chunk carries it to a thread. */
+export type JobSetup = Omit<SeedSetup, "plan">;
 
 const plans = new LRUCache<string, Plan>({ max: 4 });
 
-function cachedPlan({ id, lab, spec }: JobSetup): Plan {
-	const plan = plans.get(id) ?? compile(lab, registry, labOverridesOf(spec)).plan;
-	plans.set(id, plan);
-	return plan;
+function withPlan(job: JobSetup): SeedSetup {
+	const plan = plans.get(job.id) ?? compile(job.lab, registry, labOverridesOf(job.spec)).plan;
+	plans.set(job.id, plan);
+	return { ...job, plan };
 }
-
-export interface CheckedRun {
-	readonly digest: string;
-	readonly eventCount: number;
-	/** Before the lab's end if the run was stopped. */
-	readonly untilUs: number;
-	/** Whether a known fault hit a message that the search must spare. */
-	readonly hasStrayFault: boolean;
-	/** For known faults: by when each check had failed for good, unless only the end of the run decided that. */
-	readonly failedByUs: ReadonlyMap<string, number>;
-	/** For known faults: the scenario with the commands that its rules gave, if it has such rules. */
-	readonly firedStory?: readonly StoryCommand[];
-	/** Only for a run that the report of a test may describe. */
-	readonly summary?: RunSummary;
-	/** Those of the watched checks, in their order. The built-in check has none if it passes. */
-	readonly verdicts: readonly CheckVerdict[];
-}
-
-interface RunOptions {
-	/** Replaces the scenario. */
-	readonly story?: readonly ScheduledCommand[];
-	/** Stops the run at this time, or as soon as this check has failed for good. */
-	readonly stop?: { readonly atUs: number; readonly check: string } | undefined;
-	/** Follows the checks and the rules. Not for faults that are drawn during the run, which that would disturb. */
-	readonly hasKnownFaults?: boolean;
-}
-
-/** A run with known faults evaluates its checks this often. */
-const evaluationsPerRun = 100;
-
-/** @param failedByUs gets the time by which each check had failed for good */
-function datingFailures(
-	kernel: Kernel,
-	{ checks, stop }: Pick<RunOptions, "stop"> & { readonly checks: CheckSet },
-	failedByUs: Map<string, number>,
-): Pick<Kernel, "advance"> {
-	const stepUs = Math.ceil(kernel.plan.untilUs / evaluationsPerRun);
-	const endUs = stop?.atUs ?? kernel.plan.untilUs;
-	return {
-		advance(limit) {
-			const untilUs = Math.min(endUs, (Math.floor(kernel.nowUs / stepUs) + 1) * stepUs);
-			const reason = kernel.advance({ ...limit, untilUs });
-			if (reason !== "until" || untilUs === endUs) return reason;
-			for (const { id, result, final } of checks.verdicts(untilUs))
-				if (final && result === "failed" && !failedByUs.has(id)) failedByUs.set(id, untilUs);
-			return stop !== undefined && failedByUs.has(stop.check) ? "until" : "stopped";
-		},
-	};
-}
-
-/**
- * Known faults become part of the scenario, as with `quorate run --at`.
- * @returns null if the run has too many events
- */
-export function* checkedRun(
-	setup: JobSetup,
-	seed: number,
-	{ given, drive }: PlannedRun,
-	{ story: scenario, stop, hasKnownFaults = false }: RunOptions = {},
-): RunSequence<CheckedRun | null> {
-	const base = cachedPlan(setup);
-	const added = given.map((fault) => parseScheduled(scheduledFaultLine(fault), base));
-	const plan = { ...base, story: [...(scenario ?? base.story), ...added].sort((a, b) => a.atUs - b.atUs) };
-	const folds = setup.checks.map((check) => createCheckFold(check, plan, registry));
-	const checks = new CheckSet(plan, registry, folds);
-	const strays = new StrayMessages({ ...setup.space, plan }, given);
-	const fired = hasKnownFaults && scenario === undefined ? new FiredCommands(base, registry) : null;
-	const failedByUs = new Map<string, number>();
-	let reachedUs = (): number => plan.untilUs;
-	const driveRun = (kernel: Kernel): Pick<Kernel, "advance"> => {
-		if (fired !== null) kernel.watchRules((firing) => fired.add(firing));
-		if (stop !== undefined) reachedUs = () => kernel.nowUs;
-		const driver = drive(kernel);
-		return hasKnownFaults ? datingFailures(kernel, { checks, stop }, failedByUs) : driver;
-	};
-	const end = yield { plan, seed, observers: [checks, strays], limits: setup.limits, drive: driveRun };
-	if (end === null) return null;
-	const untilUs = reachedUs();
-	const firedStory = fired?.story() ?? null;
-	return {
-		digest: end.digest,
-		eventCount: end.events,
-		untilUs,
-		failedByUs,
-		verdicts: checks.verdicts(untilUs),
-		hasStrayFault: strays.hasHit,
-		...(firedStory !== null && { firedStory }),
-	};
-}
-
-function observedBy(observer: EventObserver, planned: PlannedRun): PlannedRun {
-	const drive: PlannedRun["drive"] = (kernel) => {
-		kernel.log.observe(observer);
-		return planned.drive(kernel);
-	};
-	return { ...planned, drive };
-}
-
-/** Adds the summary in a test, so that its report need not repeat the run. */
-function* summarisedRun(
-	setup: JobSetup,
-	seed: number,
-	planned: PlannedRun,
-	options: RunOptions,
-): RunSequence<CheckedRun | null> {
-	if (!isTest(setup.spec)) return yield* checkedRun(setup, seed, planned, options);
-	const summariser = new RunSummariser(cachedPlan(setup));
-	const run = yield* checkedRun(setup, seed, observedBy(summariser, planned), options);
-	return run && { ...run, summary: summariser.summary(run.verdicts) };
-}
-
-export const failedVerdicts = (run: CheckedRun | null): readonly CheckVerdict[] =>
-	run?.verdicts.filter(({ result }) => result === "failed") ?? [];
-
-/** One run with known faults. */
-export interface Trial extends Omit<RunOptions, "hasKnownFaults"> {
-	readonly seed: number;
-	readonly faults: readonly Fault[];
-}
-
-export const trialRun = (setup: JobSetup, trial: Trial): RunSequence<CheckedRun | null> =>
-	summarisedRun(setup, trial.seed, replayOf(trial.faults), { ...trial, hasKnownFaults: true });
 
 interface PoolJob {
 	readonly search: JobSetup;
@@ -168,95 +34,13 @@ export function runTrial({
 	trial,
 	cancelFlag,
 }: PoolJob & { readonly trial: Trial }): Promise<CheckedRun | null> {
-	return executeHeadless(untilCancelled(trialRun(search, trial), cancelFlag));
-}
-
-/** A test reports the faults, because a program may flood only after one of them. */
-export function overEventLimit(
-	{ limits, spec }: JobSetup,
-	sources: readonly string[],
-	faults: readonly Fault[] = [],
-): SeedResult {
-	return {
-		status: "overLimit",
-		reason: `It has more than ${formatThousands(limits.eventsMax)} events`,
-		...(isTest(spec) && { eventsMax: limits.eventsMax, sources }),
-		...(isTest(spec) && faults.length > 0 && { faults: faults.map(toWrittenFault) }),
-	};
-}
-
-/** `reported` is not saved. It is the failing run, or else the first run of the last seed of a test. */
-export type TriedSeed = SeedResult & { readonly reported?: Trial & { readonly run: CheckedRun } };
-
-function plannedRuns(setup: JobSetup, seed: number): Iterable<PlannedRun> {
-	const plan = cachedPlan(setup);
-	if (setup.design === undefined) return runsOfSeed({ ...setup.space, plan }, seed);
-	const faults = required(setup.design.runs[seed - setup.spec.firstSeed], "a run of the design's test");
-	return [replayOf(faults.map((fault) => parseFault(fault, plan)))];
-}
-
-export function* runSeed(setup: JobSetup, seed: number): RunSequence<TriedSeed> {
-	const { spec, isWorkload: hasKnownFaults = false } = setup;
-	const isLastOfTest = isTest(spec) && seed === spec.firstSeed + spec.seeds - 1;
-	// A test does not require the invariants of parts that the lab never uses.
-	const requiredIds = setup.checks.filter(({ isAdded }) => !isAdded || !isTest(spec)).map(({ id }) => id);
-	const isGoal = ({ id }: CheckVerdict): boolean => setup.checks.some((check) => check.id === id && check.isGoal);
-	const faults: Fault[] = [];
-	const undecidedByRun: (readonly CheckVerdict[])[] = [];
-	// A pass names the faults that took effect, whereas a search counts those that it has drawn.
-	const applied = isTest(spec) ? new AppliedFaults(cachedPlan(setup)) : null;
-	let failure: { check: string; faults: WrittenFault[] } | null = null;
-	let reported: TriedSeed["reported"];
-	for (const planned of plannedRuns(setup, seed)) {
-		const execute = hasKnownFaults || isLastOfTest ? summarisedRun : checkedRun;
-		const sources = new EventSources(cachedPlan(setup), setup.limits.eventsMax);
-		const watched = applied === null ? planned : observedBy(sources, applied.watching(planned));
-		let run = yield* execute(setup, seed, watched, { hasKnownFaults });
-		const failsOnlyGoals = failedVerdicts(run).every(isGoal);
-		const counted = failsOnlyGoals
-			? withoutSoleNodes(planned.faults(), cachedPlan(setup), { targets: setup.space.nodes, sole: setup.soleNodes })
-			: planned.faults();
-		// Only a failure that its recorded commands repeat is of use.
-		const isReplay = planned.faults().length === planned.given.length && counted.length === planned.given.length;
-		const needsReplay = failedVerdicts(run).length > 0 && !isReplay;
-		if (needsReplay) run = yield* trialRun(setup, { seed, faults: counted });
-		if (run === null) return overEventLimit(setup, sources.largest(), planned.faults());
-		const failures = run.hasStrayFault && !isTest(spec) ? [] : failedVerdicts(run);
-		// A search prefers a broken guarantee to a missed goal.
-		const failed = failures.find((verdict) => isTest(spec) || !isGoal(verdict)) ?? failures[0];
-		faults.push(...planned.faults());
-		undecidedByRun.push(run.verdicts.filter(({ id, result }) => result === "undecided" && requiredIds.includes(id)));
-		if (isLastOfTest) reported ??= { seed, faults: counted, run };
-		if (failed === undefined) continue;
-		reported = hasKnownFaults || needsReplay ? { seed, faults: counted, run } : undefined;
-		failure = { check: failed.id, faults: counted.map(toWrittenFault) };
-		break;
-	}
-	const undecidedRuns = undecidedByRun.slice(0, failure === null ? undefined : -1).filter((run) => run.length > 0);
-	return {
-		status: "finished",
-		runs: undecidedByRun.length,
-		faults: sumByKind(applied?.counts ?? faults.map(({ kind }) => ({ kind, count: 1 }))),
-		undecidedRuns: undecidedRuns.length,
-		undecided: requiredIds.filter((id) => undecidedByRun.every((run) => run.some((verdict) => verdict.id === id))),
-		...(isTest(spec) && undecidedRuns[0] && { undecidedReasons: undecidedRuns[0].map(({ reason }) => reason) }),
-		failure,
-		...(reported !== undefined && { reported }),
-	};
-}
-
-/** Like `runSeed`, but a failure always comes with a run that can be reported. */
-function* runReportedSeed(setup: JobSetup, seed: number): RunSequence<TriedSeed> {
-	const result = yield* runSeed(setup, seed);
-	if (result.status !== "finished" || result.failure === null || result.reported !== undefined) return result;
-	const trial = { seed, faults: result.failure.faults.map((fault) => parseFault(fault, cachedPlan(setup))) };
-	const run = yield* trialRun(setup, trial);
-	return run === null ? result : { ...result, reported: { ...trial, run } };
+	return executeHeadless(untilCancelled(trialRun(serviceTables, withPlan(search), trial), cancelFlag));
 }
 
 export async function searchSeed({ search, cancelFlag }: PoolJob, index: number): Promise<TriedSeed> {
 	try {
-		return await executeHeadless(untilCancelled(runReportedSeed(search, search.spec.firstSeed + index), cancelFlag));
+		const runs = runReportedSeed(serviceTables, withPlan(search), search.spec.firstSeed + index);
+		return await executeHeadless(untilCancelled(runs, cancelFlag));
 	} catch (error) {
 		const { code, message } = toQuorateError(error);
 		if (code === "cancelled" || isSandboxFull(error)) throw error;

@@ -1,4 +1,5 @@
 /** The kinds of faults that a search or a test draws if neither the user nor the lab selects any. Pure. */
+import type { ServiceTables } from "../../engine/context.ts";
 import { canTolerate } from "../../os/fault-models.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { FaultKind } from "../../shared/search/fault-kinds.ts";
@@ -20,12 +21,20 @@ const usualKinds: readonly FaultKind[] = [
 	"drop",
 ];
 
+export interface SearchTargets {
+	readonly plan: Plan;
+	readonly nodes: readonly string[];
+}
+
 /** The usual kinds that all these invariants tolerate at all these nodes. */
 export function toleratedKinds(
+	services: ServiceTables,
 	invariants: readonly string[],
-	{ plan, nodes }: { readonly plan: Plan; readonly nodes: readonly string[] },
+	{ plan, nodes }: SearchTargets,
 ): readonly FaultKind[] {
-	return usualKinds.filter((kind) => invariants.every((invariant) => canTolerate(invariant, { kind, nodes }, plan)));
+	return usualKinds.filter((kind) =>
+		invariants.every((invariant) => canTolerate(services, invariant, { kind, nodes }, plan)),
+	);
 }
 
 /**

@@ -2,8 +2,9 @@
 import type { BatchPool } from "./batch-pool.ts";
 import { type CancelFlag, cancelFlagOf } from "./cancel-flag.ts";
 import { runBatch } from "./runner.ts";
-import type { CheckedRun, Trial, TriedSeed } from "./search-job.ts";
-import type { JobSetup, SearchSetup } from "./search-setup.ts";
+import type { JobSetup } from "./search-job.ts";
+import type { SearchSetup } from "./search-setup.ts";
+import type { CheckedRun, Trial, TriedSeed } from "./seed-search.ts";
 import type { TrialRequest } from "./trials.ts";
 
 export interface PoolOptions {

@@ -1,10 +1,11 @@
 /** Repeats the failure that a search found, and saves it as a session. Thread: main. */
+
+import { compile } from "../../engine/run/lab-text.ts";
 import { registry } from "../../os/registry.ts";
 import { deserialiseError } from "../../shared/errors.ts";
 import type { LabOverrides } from "../../shared/lab/compile.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { SearchFailure, SearchSpec } from "../../shared/search/search-spec.ts";
-import { compile } from "../run/lab-catalog.ts";
 import { LabRun } from "../run/lab-run.ts";
 import { defaultTask, newSession } from "../run/options.ts";
 import { labOverridesOf, type SearchSetup } from "./search-setup.ts";

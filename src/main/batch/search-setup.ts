@@ -8,9 +8,11 @@ import type { FaultSpace } from "../../core/fault-search/fault-space.ts";
 import { scenarioFaults } from "../../core/fault-search/scenario-faults.ts";
 import { soleNodes } from "../../core/fault-search/sole-nodes.ts";
 import { collectInvariants } from "../../core/invariants.ts";
-import { registry } from "../../os/registry.ts";
+import type { EngineContext, ServiceTables } from "../../engine/context.ts";
+import { compile, type LabText } from "../../engine/run/lab-text.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
 import { takeTargets, verticesOf } from "../../shared/command/command-targets.ts";
+import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { LabOverrides } from "../../shared/lab/compile.ts";
 import { invariantCheck } from "../../shared/lab/invariant-names.ts";
@@ -19,10 +21,9 @@ import type { FaultKind } from "../../shared/search/fault-kinds.ts";
 import { isTest, type SearchSpec } from "../../shared/search/search-spec.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { Cursor } from "../../shared/text/scanner.ts";
-import { compile, type LabText } from "../run/lab-catalog.ts";
 import { type DesignTest, planDesignTest } from "./design-test.ts";
 import { type RunLimits, runLimitsDefault } from "./headless-run.ts";
-import { hashJson } from "./identity.ts";
+import type { SearchTargets } from "./search-kinds.ts";
 import { testKinds, toleratedKinds } from "./search-kinds.ts";
 
 export interface WatchedCheck extends CheckPlan {
@@ -34,11 +35,12 @@ export interface WatchedCheck extends CheckPlan {
 	readonly isGoal: boolean;
 }
 
-/** Plain data, because every chunk carries it to a thread. */
-export interface JobSetup {
+/** All that the runs of a seed need. Plain data. */
+export interface SeedSetup {
 	/** Identifies the plan in the threads' caches. */
 	readonly id: string;
 	readonly lab: LabText;
+	readonly plan: Plan;
 	readonly spec: SearchSpec;
 	readonly checks: readonly WatchedCheck[];
 	readonly space: Omit<FaultSpace, "plan">;
@@ -51,8 +53,7 @@ export interface JobSetup {
 	readonly design?: DesignTest;
 }
 
-export interface SearchSetup extends JobSetup {
-	readonly plan: Plan;
+export interface SearchSetup extends SeedSetup {
 	/** The ids of the checks that only the run without added faults watches. */
 	readonly withoutFaultsOnly: readonly string[];
 	readonly warnings: readonly string[];
@@ -83,7 +84,7 @@ export function labOverridesOf({
 }
 
 /** The lab's checks, the built-in one, and then the other invariants of its services. */
-function searchableChecks(plan: Plan): readonly WatchedCheck[] {
+function searchableChecks(services: ServiceTables, plan: Plan): readonly WatchedCheck[] {
 	const own = [...plan.checks, builtInCheck(plan) ?? []].flat().map((check): WatchedCheck => {
 		const { subject } = parseCheck(check.expression, plan);
 		return {
@@ -93,13 +94,13 @@ function searchableChecks(plan: Plan): readonly WatchedCheck[] {
 			isGoal: subject.kind !== "invariant" && subject.kind !== "programErrors",
 		};
 	});
-	const others = collectInvariants(plan, registry).filter(
+	const others = collectInvariants(plan, services.registry).filter(
 		({ name }) => plan.names.includes(name) && !own.some(({ invariant }) => invariant === name),
 	);
 	return [
 		...own,
 		...others.map(({ name }) => ({
-			...invariantCheck(name, plan, [...registry.values()]),
+			...invariantCheck(name, plan, [...services.registry.values()]),
 			invariant: name,
 			isAdded: true,
 			isGoal: false,
@@ -108,17 +109,19 @@ function searchableChecks(plan: Plan): readonly WatchedCheck[] {
 }
 
 /** Leaves out the added invariants that the lab cannot decide, such as that of a judge if it has none. */
-export function defaultChecks(plan: Plan): readonly WatchedCheck[] {
+export function defaultChecks(services: ServiceTables, plan: Plan): readonly WatchedCheck[] {
 	const cluster = new ClusterTracker(plan);
-	const undecidable = collectInvariants(plan, registry).filter((invariant) => invariant.appliesTo?.(cluster) === false);
-	return searchableChecks(plan).filter(
+	const undecidable = collectInvariants(plan, services.registry).filter(
+		(invariant) => invariant.appliesTo?.(cluster) === false,
+	);
+	return searchableChecks(services, plan).filter(
 		({ isAdded, invariant }) => !isAdded || !undecidable.some(({ name }) => name === invariant),
 	);
 }
 
-function selectChecks(plan: Plan, names: readonly string[]): readonly WatchedCheck[] {
-	if (names.length === 0) return defaultChecks(plan);
-	const all = searchableChecks(plan);
+function selectChecks(services: ServiceTables, plan: Plan, names: readonly string[]): readonly WatchedCheck[] {
+	if (names.length === 0) return defaultChecks(services, plan);
+	const all = searchableChecks(services, plan);
 	const selected = names.map((name) => {
 		const check = all.find(({ id }) => id === name) ?? all.find(({ invariant }) => invariant === name);
 		if (check !== undefined) return check;
@@ -132,12 +135,12 @@ function selectChecks(plan: Plan, names: readonly string[]): readonly WatchedChe
  * A test always watches for program errors. They come first, because the first failed check is reported, and they
  * explain later failures.
  */
-function selectTestChecks(plan: Plan, names: readonly string[]): readonly WatchedCheck[] {
+function selectTestChecks(services: ServiceTables, plan: Plan, names: readonly string[]): readonly WatchedCheck[] {
 	const isAboutErrors = ({ expression }: WatchedCheck): boolean =>
 		parseCheck(expression, plan).subject.kind === "programErrors";
 	return [
-		...searchableChecks(plan).filter(isAboutErrors),
-		...selectChecks(plan, names).filter((check) => !isAboutErrors(check)),
+		...searchableChecks(services, plan).filter(isAboutErrors),
+		...selectChecks(services, plan, names).filter((check) => !isAboutErrors(check)),
 	];
 }
 
@@ -146,15 +149,17 @@ function selectTestChecks(plan: Plan, names: readonly string[]): readonly Watche
  * presumes the scenario's faults at that time and no others.
  */
 function checksWithoutFaults(
+	services: ServiceTables,
 	spec: SearchSpec,
 	checks: readonly WatchedCheck[],
-	targets: Parameters<typeof toleratedKinds>[1],
+	targets: SearchTargets,
 ): readonly WatchedCheck[] {
 	if (isTest(spec) || spec.checks.length > 0) return [];
 	const { plan } = targets;
-	const hasScenario = spec.withoutScenario || scenarioFaults(plan.story, plan, registry).length > 0;
+	const hasScenario = spec.withoutScenario || scenarioFaults(plan.story, plan, services.registry).length > 0;
 	return checks.filter(({ invariant, isGoal, expression }) => {
-		if (invariant !== null) return spec.kinds.length === 0 && toleratedKinds([invariant], targets).length === 0;
+		if (invariant !== null)
+			return spec.kinds.length === 0 && toleratedKinds(services, [invariant], targets).length === 0;
 		const { from, to } = parseCheck(expression, plan).when;
 		const isWholeRun = from.kind === "at" && from.us === 0 && to.kind === "end";
 		return isGoal && hasScenario && !isWholeRun;
@@ -162,14 +167,15 @@ function checksWithoutFaults(
 }
 
 function selectKinds(
+	services: ServiceTables,
 	spec: SearchSpec,
 	checks: readonly WatchedCheck[],
-	targets: Parameters<typeof toleratedKinds>[1],
+	targets: SearchTargets,
 ): readonly FaultKind[] {
 	if (spec.withoutAddedFaults === true) return [];
 	if (spec.kinds.length > 0) return spec.kinds;
 	const invariants = checks.flatMap(({ invariant }) => invariant ?? []);
-	const kinds = isTest(spec) ? testKinds(invariants) : toleratedKinds(invariants, targets);
+	const kinds = isTest(spec) ? testKinds(invariants) : toleratedKinds(services, invariants, targets);
 	if (kinds.length > 0) return kinds;
 	throw new QuorateError("usage", "No kind of fault is inside the fault models of all these checks", {
 		advice: "Select one check, or the kinds of faults.",
@@ -205,25 +211,33 @@ function designSpec(spec: SearchSpec, plan: Plan, { runs, machines }: DesignTest
  * Starts no run.
  * @throws QuorateError `usage`, `lab-invalid`, `command-invalid`, `check-invalid`
  */
-export function prepareSearch(lab: LabText, requested: SearchSpec, limits: RunLimits = runLimitsDefault): SearchSetup {
+export function prepareSearch(
+	context: EngineContext,
+	lab: LabText,
+	requested: SearchSpec,
+	limits: RunLimits = runLimitsDefault,
+): SearchSetup {
+	const { services } = context;
 	const overrides = labOverridesOf(requested);
-	const { plan, warnings, description } = compile(lab, registry, overrides);
+	const { plan, warnings, description } = compile(lab, services.registry, overrides);
 	const isDesignTest = isTest(requested) && description.isDesignTask === true;
-	const design = isDesignTest ? planDesignTest(lab.text, plan, requested.firstSeed) : undefined;
+	const design = isDesignTest ? planDesignTest(services, lab.text, plan, requested.firstSeed) : undefined;
 	const spec = design === undefined ? requested : designSpec(requested, plan, design);
 	if (spec.firstSeed > Number.MAX_SAFE_INTEGER - (spec.seeds - 1))
 		throw new QuorateError("usage", `The last seed is above ${Number.MAX_SAFE_INTEGER}`);
-	const checks = isTest(spec) ? selectTestChecks(plan, spec.checks) : selectChecks(plan, spec.checks);
+	const checks = isTest(spec)
+		? selectTestChecks(services, plan, spec.checks)
+		: selectChecks(services, plan, spec.checks);
 	const vertices = [...plan.nodes, ...plan.switches].map(({ name }) => name);
 	const sparedVertices = new Set(spec.spared?.flatMap((text) => parseNodes(text, plan)));
 	const spared = vertices.filter((_, vertex) => sparedVertices.has(vertex));
 	const nodes = selectNodes(plan, spec.nodes, isTest(spec) ? [] : spared);
-	const leftOut = checksWithoutFaults(spec, checks, { plan, nodes });
+	const leftOut = checksWithoutFaults(services, spec, checks, { plan, nodes });
 	const watched = checks.filter((check) => !leftOut.includes(check));
 	const space: SearchSetup["space"] = {
 		nodes,
 		linkOnlyTargets: vertices.filter((name) => !nodes.includes(name) && !spared.includes(name)),
-		kinds: selectKinds(spec, watched, { plan, nodes }),
+		kinds: selectKinds(services, spec, watched, { plan, nodes }),
 		faultsMax: spec.faultsMax,
 		wipesMax: 1,
 		fromUs: 0,
@@ -236,7 +250,7 @@ export function prepareSearch(lab: LabText, requested: SearchSpec, limits: RunLi
 	const eventsMax = Math.min(limits.eventsMax, spec.testEventsMax ?? limits.eventsMax);
 	const prefersRedundant = !isTest(spec) && spec.nodes.length === 0 && watched.some(({ isGoal }) => isGoal);
 	return {
-		id: hashJson([lab.text, overrides]),
+		id: context.sha256Hex(canonicalJson([lab.text, overrides])),
 		lab,
 		spec,
 		checks,

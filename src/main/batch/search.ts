@@ -1,7 +1,9 @@
 /** Searches a lab for a failure on a pool, and shrinks it. Shared by the command line and the window. Thread: main. */
+
 import { indexInBatch, type Part, partSize, wholeBatch } from "../../application/batch/part.ts";
 import { addSeed, nothingTried } from "../../application/batch/search-tally.ts";
 import { parseFault } from "../../core/fault-search/fault.ts";
+import { serviceTables } from "../../os/registry.ts";
 import { assert, QuorateError } from "../../shared/errors.ts";
 import {
 	endsSearch,
@@ -14,10 +16,12 @@ import {
 import { runBatch } from "./runner.ts";
 import { explainFailure, shrinkingProgress } from "./search-cause.ts";
 import { Explanations } from "./search-explanations.ts";
-import { type Candidate, describeFailure, type Finding, type ReportedRun, resultOf } from "./search-failure.ts";
-import { failedVerdicts, type TriedSeed } from "./search-job.ts";
+import { type Candidate, describeFailure, type Finding, type ReportedRun } from "./search-failure.ts";
 import { type PoolOptions, runSeeds, runTrials, SpeculativeWork } from "./search-pool.ts";
 import type { SearchSetup } from "./search-setup.ts";
+import { failedVerdicts, type TriedSeed } from "./seed-search.ts";
+import type { Watched } from "./watched-checks.ts";
+import { resultAfter, selectWatched } from "./watched-checks.ts";
 
 /** Lets a search continue. */
 export interface SeedStore {
@@ -48,14 +52,6 @@ interface EarlyWork {
 	/** The first seeds by position, beside the run without faults. They presume that no check fails there. */
 	readonly seeds: SpeculativeWork<number, readonly TriedSeed[]>;
 	readonly explanations: Explanations;
-}
-
-interface Watched {
-	/** Has the checks that are watched under added faults. */
-	readonly setup: SearchSetup;
-	/** The checks whose failure can be the result. */
-	readonly candidates: SearchSetup["checks"];
-	readonly alreadyViolated: readonly string[];
 }
 
 interface SeedsOutcome {
@@ -131,19 +127,6 @@ async function trySeeds(
 	return { ...outcome, isCancelled: status === "cancelled" };
 }
 
-/** @param failedIds the checks that fail without any added fault */
-function selectWatched(prepared: SearchSetup, failedIds: readonly string[]): Watched {
-	const { spec } = prepared;
-	const mayLeaveOut = spec.checks.length === 0 && !isTest(spec);
-	const alreadyViolated = prepared.checks
-		.filter(({ id, isAdded }) => isAdded && mayLeaveOut && failedIds.includes(id))
-		.map(({ id }) => id);
-	const candidates = prepared.checks.filter(({ id }) => !alreadyViolated.includes(id));
-	const withoutFaultsOnly = prepared.withoutFaultsOnly.filter((id) => !alreadyViolated.includes(id));
-	const checks = candidates.filter(({ id }) => !withoutFaultsOnly.includes(id));
-	return { setup: { ...prepared, checks, withoutFaultsOnly }, candidates, alreadyViolated };
-}
-
 /**
  * Shrinks a failure. A test has failed whatever happens next, so it reports that first, and keeps it if it is cancelled.
  * @param explain resolves with null if cancelled
@@ -157,8 +140,9 @@ export async function concludeFailure(
 		result: { ...result, status: finding === null ? "cancelled" : "found", failure: finding?.failure ?? null },
 		reported: finding?.reported ?? null,
 	});
-	const unshrunk = isTest(setup.spec) && found.run !== undefined ? describeFailure(setup, found) : null;
-	if (unshrunk !== null && explainFailure(setup, found).next().done !== true) onFailure?.(outcomeOf(unshrunk));
+	const unshrunk = isTest(setup.spec) && found.run !== undefined ? describeFailure(serviceTables, setup, found) : null;
+	if (unshrunk !== null && explainFailure(serviceTables, setup, found).next().done !== true)
+		onFailure?.(outcomeOf(unshrunk));
 	return outcomeOf((await explain()) ?? unshrunk);
 }
 
@@ -176,15 +160,8 @@ async function search(prepared: SearchSetup, early: EarlyWork, options: SearchOp
 	const failedIds = failedVerdicts(run ?? null).map(({ id }) => id);
 	if (failedIds.length > 0) void early.seeds.cancel();
 	const watched = selectWatched(prepared, failedIds);
-	const { setup, candidates, alreadyViolated } = watched;
-	const resultAfter = (tried: SearchTried, status: SearchResult["status"]): SearchResult => ({
-		...resultOf(setup, tried, null),
-		status,
-		alreadyViolated: [...alreadyViolated],
-		withoutFaultsOnly: [...setup.withoutFaultsOnly],
-		soleNodes: [...setup.soleNodes],
-	});
-	if (baseline === null) return { result: resultAfter(nothingTried, "cancelled"), reported: null };
+	const { setup, candidates } = watched;
+	if (baseline === null) return { result: resultAfter(watched, nothingTried, "cancelled"), reported: null };
 	assert(setup.checks.length > 0, "the check for program errors is never left out");
 	const check = candidates.find(({ id }) => failedIds.includes(id));
 	const { tried, found, isCancelled, reported }: SeedsOutcome =
@@ -193,11 +170,12 @@ async function search(prepared: SearchSetup, early: EarlyWork, options: SearchOp
 			: { tried: nothingTried, found: { seed, check, faults: [], run }, isCancelled: false };
 	if (found === null)
 		return {
-			result: resultAfter(tried, isCancelled ? "cancelled" : "notFound"),
+			result: resultAfter(watched, tried, isCancelled ? "cancelled" : "notFound"),
 			reported: reported === undefined ? null : { ...reported, setup },
 		};
-	if (check === undefined && part !== null) return { result: resultAfter(tried, "partFailed"), reported: null };
-	const failed = { setup: prepared, found, result: resultAfter(tried, "found") };
+	if (check === undefined && part !== null)
+		return { result: resultAfter(watched, tried, "partFailed"), reported: null };
+	const failed = { setup: prepared, found, result: resultAfter(watched, tried, "found") };
 	return concludeFailure(failed, () => early.explanations.finish(found, options.signal), options);
 }
 

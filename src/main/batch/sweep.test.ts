@@ -7,11 +7,13 @@ import { isInPart } from "../../application/batch/part.ts";
 import type { SweepLayout, SweepRow } from "../../application/batch/sweep-row.ts";
 import type { SweepSpec } from "../../application/batch/sweep-spec.ts";
 import { sweepReportLines } from "../cli/batch/sweep-report.ts";
+import { engineContext } from "../run/engine-context.ts";
 import { readLab } from "../run/lab-catalog.ts";
 import { batchTasks } from "./batch-tasks.ts";
 import { type RowSource, SavedRuns } from "./saved-runs.ts";
-import { prepareSweep, runSweep, type SweepOptions, validateSweep } from "./sweep.ts";
+import { runSweep, type SweepOptions, validateSweep } from "./sweep.ts";
 import { sweepRun } from "./sweep-job.ts";
+import { prepareSweep } from "./sweep-setup.ts";
 import { writeSweepCsv } from "./sweep-table.ts";
 
 const baseSpec: SweepSpec = {
@@ -32,16 +34,23 @@ const pool = {
 
 test("a command or measure that is invalid in a later combination is refused, with that combination", async () => {
 	const settings = [{ name: "servers", values: "5,4" }];
-	const setup = prepareSweep(readLab("front-door"), { ...baseSpec, settings, measures: ["requests to web-5"] });
+	const setup = prepareSweep(engineContext, readLab("front-door"), {
+		...baseSpec,
+		settings,
+		measures: ["requests to web-5"],
+	});
 	await expect(validateSweep(setup, { pool })).rejects.toThrow(/^With servers=4: measure "requests to web-5": .*web-5/);
 	await expect(
-		validateSweep(prepareSweep(readLab("front-door"), { ...baseSpec, settings, story: ["1s crash web-5"] }), { pool }),
+		validateSweep(
+			prepareSweep(engineContext, readLab("front-door"), { ...baseSpec, settings, story: ["1s crash web-5"] }),
+			{ pool },
+		),
 	).rejects.toThrow("With servers=4");
 });
 
 test("a run may have exactly the limit of events, and one more makes a row that says so", async () => {
 	const rowWith = (eventsMax: number): Promise<SweepRow> =>
-		sweepRun(prepareSweep(readLab("ping"), { ...baseSpec, untilUs: 1_000_000 }, { eventsMax }), 0);
+		sweepRun(prepareSweep(engineContext, readLab("ping"), { ...baseSpec, untilUs: 1_000_000 }, { eventsMax }), 0);
 	const row = await rowWith(1_000_000);
 	const events = row.status === "finished" ? row.events : expect.unreachable(row.reason);
 	expect(await rowWith(events)).toEqual(row);
@@ -59,7 +68,7 @@ test("runs in which an event never happens have an empty cell, and are counted a
 		story: ["500ms crash server-1 server-2"],
 	};
 	const measures = ["time of fact raft.leader after crash *"];
-	const setup = prepareSweep(readLab("leader-election"), { ...spec, measures });
+	const setup = prepareSweep(engineContext, readLab("leader-election"), { ...spec, measures });
 	const rows: SweepRow[] = [];
 	await runSweep(setup, { pool, onRow: (row) => rows.push(row) });
 	const summary = await writeSweepCsv(folder.file("runs.csv"), setup.layout, rows);
@@ -118,7 +127,7 @@ test("the table has a row for each run, and no cell that a spreadsheet would eva
 test("a sweep executes exactly the runs that no earlier sweep has, and delivers all rows in order", async () => {
 	const seeds = 7;
 	const settings = [{ name: "latency", values: "1ms..3ms" }];
-	const setup = prepareSweep(readLab("ping"), { ...baseSpec, seeds, settings });
+	const setup = prepareSweep(engineContext, readLab("ping"), { ...baseSpec, seeds, settings });
 	const runNames = (count: number): string[] =>
 		["a", "b", "c"].flatMap((combination) => Array.from({ length: count }, (_, seed) => `${combination}${seed}`));
 	const rowOf = (reason = ""): SweepRow => ({ status: "error", reason });

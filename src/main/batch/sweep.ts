@@ -1,46 +1,13 @@
-/** Prepares a sweep and runs it on a pool. Shared by the command line and the window. Thread: main. */
+/** Runs a sweep on a pool. Shared by the command line and the window. Thread: main. */
 
 import { indexInBatch, type Part, partSize, wholeBatch } from "../../application/batch/part.ts";
-import type { SweepLayout, SweepRow } from "../../application/batch/sweep-row.ts";
-import {
-	combinationCount,
-	resolveGrid,
-	runCount,
-	type SweepSpec,
-	sweepLimits,
-} from "../../application/batch/sweep-spec.ts";
-import { builtInCheck } from "../../core/checks/program-errors.ts";
-import { QuorateError, required } from "../../shared/errors.ts";
-import { describeLab } from "../../shared/lab/compile.ts";
-import type { LabText } from "../run/lab-catalog.ts";
+import type { SweepRow } from "../../application/batch/sweep-row.ts";
+import { combinationCount, runCount } from "../../application/batch/sweep-spec.ts";
+import { required } from "../../shared/errors.ts";
 import type { BatchPool } from "./batch-pool.ts";
-import { type RunLimits, runLimitsDefault } from "./headless-run.ts";
-import { hashJson } from "./identity.ts";
 import { type Batch, type BatchOutcome, runBatch } from "./runner.ts";
 import type { SavedRuns } from "./saved-runs.ts";
-import { compileCombination, type SweepSetup } from "./sweep-job.ts";
-
-/**
- * Validates the specification and the first combination. Starts no run.
- * @throws QuorateError `usage`, `lab-invalid`, `command-invalid`, `check-invalid`
- */
-export function prepareSweep(lab: LabText, spec: SweepSpec, limits: RunLimits = runLimitsDefault): SweepSetup {
-	if (spec.measures.length > sweepLimits.measures)
-		throw new QuorateError("usage", `A sweep can have at most ${sweepLimits.measures} measures`);
-	const grid = resolveGrid(spec, describeLab(lab.text, lab.fileName).parameters);
-	const first = compileCombination({ lab, spec }, grid, 0);
-	const { plan, measures } = first;
-	const layout: SweepLayout = {
-		grid,
-		parameters: Object.entries(plan.parameters).map(([name, value]) => ({ name, value: String(value) })),
-		checks: [...plan.checks, builtInCheck(plan)].flatMap((check) => check?.id ?? []),
-		measures: measures.map(({ unit, comparison }, position) => ({
-			expression: spec.measures[position] as string,
-			unit: comparison === null ? unit : "count",
-		})),
-	};
-	return { id: hashJson([lab.text, spec]), lab: { ...lab, guide: "" }, spec, layout, limits, first };
-}
+import type { SweepSetup } from "./sweep-setup.ts";
 
 interface PoolOptions extends Pick<Batch<unknown>, "signal" | "onProgress"> {
 	readonly pool: Pick<BatchPool, "threads" | "run">;

@@ -2,18 +2,18 @@
 
 import { resolveGrid, type SweepGrid, type SweepSpec } from "../../application/batch/sweep-spec.ts";
 import { withSettingsAsParameters } from "../../application/lab-editor/forms/sweep-settings.ts";
-import { registry } from "../../os/registry.ts";
+import type { LabText } from "../../engine/run/lab-text.ts";
+import { registry, serviceTables } from "../../os/registry.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
-import type { LabText } from "../run/lab-catalog.ts";
-import { compileCombination } from "./sweep-job.ts";
+import { compileCombination } from "./sweep-setup.ts";
 
 /** Whether the first two values of an axis give the same plan, while the other axes have their first. */
 function hasNoEffect(lab: LabText, spec: SweepSpec, grid: SweepGrid, name: string): boolean {
 	const axes = grid.axes.map((axis) => (axis.name === name ? axis : { ...axis, values: axis.values.slice(0, 1) }));
 	const planOf = (combination: number): string => {
-		const { plan } = compileCombination({ lab, spec }, { ...grid, axes }, combination);
+		const { plan } = compileCombination(serviceTables, { lab, spec }, { ...grid, axes }, combination);
 		return canonicalJson({ ...plan, parameters: {}, labUntilUs: 0 });
 	};
 	return axes.some(({ values }) => values.length > 1) && planOf(0) === planOf(1);

@@ -3,11 +3,10 @@ import { type Capability, describeUnmetNeeds, pageLacks } from "../../applicatio
 import { builtInNeeds, lessonNeeds } from "../../application/contract/material-needs.ts";
 import { type Course, type CourseItem, courseJson } from "../../application/course/course.ts";
 import type { CourseFinding } from "../../application/course/course-review.ts";
+import { compile, embeddedLab } from "../../engine/run/lab-text.ts";
 import { registry } from "../../os/registry.ts";
 import { addPagePayload, readBarePage } from "../files/page-file.ts";
 import { answersOffMarker } from "../run/answer-policy.ts";
-import { compile } from "../run/lab-catalog.ts";
-import { embeddedLab } from "../run/lesson-catalog.ts";
 import { planNeeds } from "../run/plan-needs.ts";
 
 export type CourseContent = Pick<Course, "items" | "lessons" | "labs" | "assignments">;

@@ -14,11 +14,12 @@ import {
 import { type CourseFinding, reviewCourse } from "../../application/course/course-review.ts";
 import { keepOptionPositions } from "../../application/course/option-positions.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
+import { compile } from "../../engine/run/lab-text.ts";
 import { registry } from "../../os/registry.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { checkFileSize } from "../../shared/text/text-decoding.ts";
 import { describeFileProblem } from "../run/catalog-folders.ts";
-import { compile, labIds, libraryLabIds, readLab, resolveLabName } from "../run/lab-catalog.ts";
+import { labIds, libraryLabIds, readLab, resolveLabName } from "../run/lab-catalog.ts";
 import { allLessonIds, lessonIds, readTranslations, shippedLessons } from "../run/lesson-catalog.ts";
 import type { CourseContent } from "./course-page.ts";
 import { PlanFolder } from "./plan-folder.ts";

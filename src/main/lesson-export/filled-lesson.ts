@@ -16,6 +16,7 @@ import { defaultLessonSeed, type RunPoint, type Simulated, valuesAt } from "../.
 import type { TeacherNotes } from "../../application/lesson/teacher-notes.ts";
 import { formatNumberWithUnit } from "../../application/lesson/typed-number.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { engineContext } from "../run/engine-context.ts";
 import { walkLesson } from "../run/lesson-walk.ts";
 
 /** A question that can be answered without a run. `context` is the text that precedes it in its step. */
@@ -69,7 +70,7 @@ export function fillLesson(parsed: ParsedLesson, planOf: PlanCompiler): FilledLe
 	const { lesson } = parsed;
 	const steps: LessonStep[] = [];
 	const valueSentences: (readonly string[])[] = [];
-	const findings = walkLesson(parsed, {
+	const findings = walkLesson(engineContext, parsed, {
 		seed: defaultLessonSeed,
 		planOf,
 		onStep: ({ heading, isOptional, before, blocks }, simulate) => {

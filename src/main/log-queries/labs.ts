@@ -3,6 +3,7 @@
 import { basename } from "node:path";
 import type { CallReply } from "../../application/contract/calls.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
+import { compile, type LabText } from "../../engine/run/lab-text.ts";
 import { serviceProfiles } from "../../os/profiles.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
@@ -11,9 +12,7 @@ import { fileStampSync } from "../files/file-stamp.ts";
 import type { CatalogFolders } from "../run/catalog-folders.ts";
 import { FileSummaries } from "../run/file-summaries.ts";
 import {
-	compile,
 	guideOfIdenticalLab,
-	type LabText,
 	labFile,
 	readCatalogue,
 	readLab,

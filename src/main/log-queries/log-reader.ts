@@ -7,6 +7,7 @@ import { pageBytesMax } from "../../application/contract/views.ts";
 import { toHex } from "../../core/digest.ts";
 import { omitFault } from "../../core/fault-search/omitted-faults.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
+import { serviceTables } from "../../os/registry.ts";
 import { scenarioLine, withRestGroup } from "../../shared/command/command-grammar.ts";
 import { isSkipLine } from "../../shared/command/descriptors/skip.ts";
 import { QuorateError, type SerialisedError, serialiseError } from "../../shared/errors.ts";
@@ -15,22 +16,24 @@ import { questionsToAssign } from "../assignment/new-assignment.ts";
 import { extractRun } from "../assignment/save-hand-in.ts";
 import { readSavedBatch } from "../batch/saved-batch.ts";
 import { prepareSearch } from "../batch/search-setup.ts";
-import { prepareSweep } from "../batch/sweep.ts";
+import { prepareSweep } from "../batch/sweep-setup.ts";
 import { withSweptSettings } from "../batch/swept-settings.ts";
 import { explainShownRun, shownRunOf } from "../batch/why/shown-failures.ts";
 import { courseQueries } from "../course/course-queries.ts";
 import { SeriesFold } from "../export/series.ts";
 import { FileError } from "../files/file-error.ts";
 import { exportLessons } from "../lesson-export/export-lessons.ts";
+import { completePlan } from "../run/complete-plan.ts";
 import { findCourseLesson } from "../run/course-catalog.ts";
 import { buildDesignLab } from "../run/design-lab.ts";
 import { checkEditedLab } from "../run/editor-check.ts";
+import { engineContext } from "../run/engine-context.ts";
 import { externalCommands } from "../run/external-commands.ts";
 import { FileSummaries } from "../run/file-summaries.ts";
 import { resolveLabName } from "../run/lab-catalog.ts";
 import { listLessons, readLesson } from "../run/lesson-catalog.ts";
 import { defaultTask, prepareLab } from "../run/options.ts";
-import { addedCommandLines, recoverOverrides, withAddedCommands } from "../run/recover-overrides.ts";
+import { addedCommandLines, recoverOverrides } from "../run/recover-overrides.ts";
 import { prepareFork, requireReproducible } from "../run/session-fork.ts";
 import { prepareRerun } from "../run/session-rerun.ts";
 import { copySession } from "../session-store/copy.ts";
@@ -237,7 +240,7 @@ export class LogReader {
 		scenario: async ({ location, plan, labText }, hooks) => {
 			const commands = await manualCommands(this.#scanContext(location, hooks));
 			const given = commands.filter(({ line }) => !isSkipLine(line)).map((command) => withRestGroup(command, plan));
-			const lines = [...addedCommandLines(plan, labText), ...given.map(scenarioLine)];
+			const lines = [...addedCommandLines(serviceTables, plan, labText), ...given.map(scenarioLine)];
 			return { lines, ...(given.length < commands.length && { hasSkips: true }) };
 		},
 		...courseQueries,
@@ -254,9 +257,9 @@ export class LogReader {
 			const { lab, plan, warnings } = prepareLab({ ...options, ...source }, this.#registry);
 			return { plan, labText: lab.text, guide: lab.guide, warnings };
 		},
-		prepareSweep: ({ lab, spec }) => prepareSweep(withSweptSettings(lab, spec), spec),
-		prepareSearch: ({ lab, spec }) => prepareSearch(lab, spec),
-		designLab: (texts) => buildDesignLab(texts),
+		prepareSweep: ({ lab, spec }) => prepareSweep(engineContext, withSweptSettings(lab, spec), spec),
+		prepareSearch: ({ lab, spec }) => prepareSearch(engineContext, lab, spec),
+		designLab: (texts) => buildDesignLab(serviceTables, texts),
 		prepareTask,
 		savedBatch: ({ path }) => readSavedBatch(path),
 		setup: ({ plan, labText }) => {
@@ -268,7 +271,7 @@ export class LogReader {
 				freePlay,
 				withoutScenario,
 				invariants,
-			} = recoverOverrides(plan, labText);
+			} = recoverOverrides(serviceTables, plan, labText);
 			return {
 				variant,
 				parameters: { ...parameters },
@@ -408,7 +411,7 @@ function requireResultSize(bytes: number): void {
 }
 
 async function prepareContinue({ path, branch, executor, speed }: QueryParams<"prepareContinue">): Promise<RunTask> {
-	const session = openSession(path, { damaged: "prefix", completePlan: withAddedCommands });
+	const session = openSession(path, { damaged: "prefix", completePlan });
 	try {
 		if (session.damage !== null)
 			throw new QuorateError("session-damaged", "A damaged session can be viewed, but not continued", {

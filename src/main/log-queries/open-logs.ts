@@ -5,7 +5,7 @@
 
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { withAddedCommands } from "../run/recover-overrides.ts";
+import { completePlan } from "../run/complete-plan.ts";
 import { fingerprintOf, type LogLocation, type OpenLog } from "../session-store/log-location.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
 import { AccountIndex } from "./account-index.ts";
@@ -105,7 +105,7 @@ export class OpenLogs {
 			session: openSession(path, {
 				damaged: salvage ? "prefix" : "refuse",
 				depth: "structure",
-				completePlan: withAddedCommands,
+				completePlan,
 			}),
 		};
 	}

@@ -1,10 +1,12 @@
 /** Derives a design task from a lab, and prepares the tests of its two designs. Runs on a reader thread. */
+
 import { testSpec } from "../../application/batch/test-spec.ts";
 import { type DerivedTask, deriveTask, type TaskSource } from "../../application/design-task/derive-task.ts";
-import { registry } from "../../os/registry.ts";
+import { registry, serviceTables } from "../../os/registry.ts";
 import { startingDesign } from "../../shared/design/task.ts";
 import { prepareSearch, type SearchSetup } from "../batch/search-setup.ts";
 import { buildDesignLab } from "../run/design-lab.ts";
+import { engineContext } from "../run/engine-context.ts";
 
 export interface PreparedTask {
 	readonly derived: DerivedTask;
@@ -15,6 +17,7 @@ export interface PreparedTask {
 export function prepareTask(source: TaskSource): PreparedTask {
 	const derived = deriveTask(source, [...registry.values()]);
 	const task = { text: derived.task, fileName: "task.yaml", guide: "" };
-	const prepare = (design: string): SearchSetup => prepareSearch(buildDesignLab({ task, design }), testSpec());
+	const prepare = (design: string): SearchSetup =>
+		prepareSearch(engineContext, buildDesignLab(serviceTables, { task, design }), testSpec());
 	return { derived, setups: { model: prepare(derived.model), start: prepare(startingDesign(derived.task)) } };
 }

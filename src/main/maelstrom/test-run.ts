@@ -6,18 +6,20 @@ import { AppliedFaults } from "../../core/fault-search/applied-faults.ts";
 import type { Fault } from "../../core/fault-search/fault.ts";
 import { type PlannedRun, replayOf, runsOfSeed } from "../../core/fault-search/seed-runs.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
+import { serviceTables } from "../../os/registry.ts";
 import { assert, required } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { scheduledFaultLine } from "../../shared/search/fault-kinds.ts";
 import type { SearchResult, SeedResult } from "../../shared/search/search-spec.ts";
 import { EventSources } from "../batch/event-sources.ts";
-import { type HeadlessRun, runHeadless } from "../batch/headless-run.ts";
+import { runHeadless } from "../batch/headless-executor.ts";
+import type { HeadlessRun } from "../batch/headless-run.ts";
 import { RunSummariser, type RunSummary } from "../batch/run-summary.ts";
 import type { SearchOutcome } from "../batch/search.ts";
 import { describeFailure, resultOf, violationIn } from "../batch/search-failure.ts";
-import { type CheckedRun, checkedRun, failedVerdicts, overEventLimit } from "../batch/search-job.ts";
 import { type SaveTarget, saveFailure } from "../batch/search-session.ts";
 import type { SearchSetup } from "../batch/search-setup.ts";
+import { type CheckedRun, checkedRun, failedVerdicts, overEventLimit } from "../batch/seed-search.ts";
 import type { Interference, ProcessRecording } from "../processes/record-processes.ts";
 import { verdictsDespite } from "./interference.ts";
 
@@ -65,11 +67,11 @@ async function observe(
 	planned: PlannedRun,
 	{ record, watch }: RunHooks,
 ): Promise<ObservedRun> {
-	const sequence = checkedRun(setup, seed, planned, { hasKnownFaults: setup.isWorkload === true });
+	const sequence = checkedRun(serviceTables, setup, seed, planned, { hasKnownFaults: setup.isWorkload === true });
 	const start = sequence.next();
 	assert(start.done !== true, "a checked run yields one run");
 	const { plan, observers } = start.value;
-	const summariser = new RunSummariser(plan);
+	const summariser = new RunSummariser(serviceTables, plan);
 	const sources = new EventSources(plan, setup.limits.eventsMax);
 	const watchers = watch === undefined ? [] : [watch({ plan, seed })];
 	const recording = await record?.({ plan, seed, observers: watchers });
@@ -169,7 +171,9 @@ export async function testInTurn(setup: SearchSetup, hooks: RunHooks = {}): Prom
 		previous = run;
 		tried = addSeed(tried, seedResultOf(setup, run, applied), seed, spec);
 		const check = checks.find((watched) => violationIn(run.checked, watched) !== undefined);
-		const finding = check && describeFailure(setup, { seed, check, faults: run.faults, run: run.checked ?? undefined });
+		const finding =
+			check &&
+			describeFailure(serviceTables, setup, { seed, check, faults: run.faults, run: run.checked ?? undefined });
 		if (finding !== undefined || run.checked === null || run.interference !== undefined || tried.seeds === spec.seeds)
 			return { result: resultOf(setup, tried, finding?.failure ?? null), run };
 	}

@@ -1,6 +1,8 @@
 /** Builds the lab and the test for a Maelstrom workload from the options of `quorate test`. */
+
 import { stringify } from "yaml";
 import { testEventsMaxDefault, testSpec } from "../../application/batch/test-spec.ts";
+import type { LabText } from "../../engine/run/lab-text.ts";
 import {
 	clientService,
 	keyPoolWorkloads,
@@ -17,7 +19,7 @@ import type { FaultKind } from "../../shared/search/fault-kinds.ts";
 import { type SearchSpec, searchLimits } from "../../shared/search/search-spec.ts";
 import { formatDurationUs, usPerSecond } from "../../shared/units.ts";
 import { prepareSearch, type SearchSetup } from "../batch/search-setup.ts";
-import type { LabText } from "../run/lab-catalog.ts";
+import { engineContext } from "../run/engine-context.ts";
 
 export const latencyDistributions = ["constant", "uniform", "exponential"] as const;
 
@@ -236,7 +238,7 @@ export function prepareWorkloadTest(
 		{ nodes: ["role:server"], faultsMax: searchLimits.faults, testEventsMax: eventsMaxDefault(options) },
 		overrides,
 	);
-	const setup = prepareSearch(workloadLab(options, program), spec);
+	const setup = prepareSearch(engineContext, workloadLab(options, program), spec);
 	const fromUs = startUs(options);
 	const requestGapUs = usPerSecond / options.ratePerSecond;
 	const bootDelayUs = Math.max(...setup.plan.nodes.map((node) => node.bootDelayUs));

@@ -5,11 +5,10 @@ import { qualifiedQuestionId } from "../../application/assignment/questions.ts";
 import { planSvg, type TopologySvgInput } from "../../application/drawing/topology/topology-svg.ts";
 import { labTextOf, programBlocksOf } from "../../application/lesson/exercise.ts";
 import { placeholder } from "../../application/marking/name-redaction.ts";
+import { compile, embeddedLab } from "../../engine/run/lab-text.ts";
 import { registry } from "../../os/registry.ts";
 import { designFileName, withTaskPrograms } from "../../shared/design/task.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { compile } from "../run/lab-catalog.ts";
-import { embeddedLab } from "../run/lesson-catalog.ts";
 
 export type TaskSource = Pick<AssignmentKey, "parts" | "firstTestSeed"> & Partial<Pick<AssignmentKey, "assignment">>;
 

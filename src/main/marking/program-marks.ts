@@ -19,14 +19,15 @@ import type { TestVerdict } from "../../application/batch/test-verdict.ts";
 import { storedLanguage } from "../../application/lesson/action-log.ts";
 import { inLanguage, programBlocksOf } from "../../application/lesson/exercise.ts";
 import { levelSpec } from "../../application/lesson/level.ts";
-import { registry } from "../../os/registry.ts";
+import { compile } from "../../engine/run/lab-text.ts";
+import { registry, serviceTables } from "../../os/registry.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type CodeToTest, testOverrides } from "../assignment/program-tests.ts";
 import { hashJson } from "../batch/identity.ts";
 import { failureOverrides, saveFailure } from "../batch/search-session.ts";
 import { labOverridesOf, prepareSearch } from "../batch/search-setup.ts";
-import { compile } from "../run/lab-catalog.ts";
-import { labWithCode } from "../run/lesson-exercise.ts";
+import { engineContext } from "../run/engine-context.ts";
+import { labWithCode } from "../run/lab-with-code.ts";
 
 /** Everything but the code comes from the key. @throws QuorateError `usage` */
 function codeToTest(key: AssignmentKey, { student }: MarkedHandIn, mark: QuestionMark): CodeToTest {
@@ -146,11 +147,11 @@ export async function saveFailingRun(
 	if (result === undefined || mark === undefined || failure === null)
 		throw new QuorateError("session-not-found", "This answer has no failing run");
 	const toTest = codeToTest(key, result, mark);
-	const lab = labWithCode(toTest.lesson, toTest.block, toTest.code);
+	const lab = labWithCode(serviceTables, toTest.lesson, toTest.block, toTest.code);
 	const overrides = testOverrides(toTest);
 	const { description } = compile(lab, registry, labOverridesOf(testSpec({}, overrides)));
 	const failedLevel = toTest.block.levels?.find(({ id }) => id === level);
-	const setup = prepareSearch(lab, levelSpec(testSpec(description.search, overrides), failedLevel));
+	const setup = prepareSearch(engineContext, lab, levelSpec(testSpec(description.search, overrides), failedLevel));
 	const run = { ...failure, check: "", isAddedInvariant: false };
 	// A mark does not name the failed check, so the run gets every invariant that the test watched.
 	const invariants = setup.checks.flatMap(({ id, isAdded }) => (isAdded ? [id] : []));

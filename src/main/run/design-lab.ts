@@ -1,6 +1,7 @@
 /** Turns a student's design into a lab that can be run and tested, or refuses it. */
 
-import { registry } from "../../os/registry.ts";
+import type { ServiceTables } from "../../engine/context.ts";
+import { compile, type LabText } from "../../engine/run/lab-text.ts";
 import { placeFault } from "../../shared/design/placements.ts";
 import { reviewDesign } from "../../shared/design/review.ts";
 import {
@@ -15,7 +16,6 @@ import { QuorateError } from "../../shared/errors.ts";
 import { type LabProblem, LabProblemsError } from "../../shared/lab/problems.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { GrammarError } from "../../shared/text/scanner.ts";
-import { compile, type LabText } from "./lab-catalog.ts";
 
 interface DesignInput {
 	readonly task: LabText;
@@ -33,20 +33,23 @@ function throwIfAny(problems: readonly LabProblem[], fileName: string): void {
 }
 
 /** @throws QuorateError `lab-invalid` */
-export function requireValidTask({ text, fileName }: LabText, plan: Plan): void {
-	throwIfAny(findTaskProblems(text, plan, registry.values()), fileName);
+export function requireValidTask(services: ServiceTables, { text, fileName }: LabText, plan: Plan): void {
+	throwIfAny(findTaskProblems(text, plan, services.registry.values()), fileName);
 }
 
 /** @throws QuorateError `lab-invalid` with the reasons */
-export function buildDesignLab({ task, design, fileName = designFileName }: DesignInput): LabText {
+export function buildDesignLab(
+	services: ServiceTables,
+	{ task, design, fileName = designFileName }: DesignInput,
+): LabText {
 	const parsed = readTask(task.text);
-	const { problems, machines } = reviewDesign(parsed, design, registry.values());
+	const { problems, machines } = reviewDesign(parsed, design, services.registry.values());
 	throwIfAny(problems, fileName);
 	// Alone, so that its mistakes have their own lines.
-	compile({ ...task, fileName, text: withTaskPrograms({ task: task.text, lab: design }) }, registry, {});
+	compile({ ...task, fileName, text: withTaskPrograms({ task: task.text, lab: design }) }, services.registry, {});
 	const lab = { ...task, text: composeDesign({ task: task.text, design }) };
 	try {
-		const { plan } = compile(lab, registry, {});
+		const { plan } = compile(lab, services.registry, {});
 		for (const { commands } of parsed.rules.faults) placeFault(commands, { plan, machines });
 	} catch (error) {
 		if (error instanceof GrammarError) throw refusal(`The task's faults do not fit this design: ${error.complaint}`);

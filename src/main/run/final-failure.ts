@@ -1,7 +1,8 @@
 /** Detects that a condition of a lesson has become false for good, such as `crashes == 0` after a crash. */
+
 import { createFoldForCheck } from "../../core/checks/check-set.ts";
 import type { Kernel } from "../../core/kernel.ts";
-import { registry } from "../../os/registry.ts";
+import type { ServiceTables } from "../../engine/context.ts";
 import type { ParsedValue } from "../../shared/check/value-expression.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 
@@ -10,6 +11,7 @@ import type { Plan } from "../../shared/plan/plan.ts";
  * @param unboundedPlan a plan without an end: a task may run past the lab's duration, so that end finalises nothing
  */
 export function watchForFinalFailure(
+	services: ServiceTables,
 	{ subject, unit, when, comparison, isNegated }: ParsedValue,
 	unboundedPlan: Plan,
 	log: Kernel["log"],
@@ -19,7 +21,12 @@ export function watchForFinalFailure(
 	const canBeReset = when.isLastOnly === true;
 	if (comparison === null || isState || canBeReset) return () => false;
 	const description = { id: "goal", expression: "", shows: "" };
-	const fold = createFoldForCheck({ subject, unit, when, ...comparison }, description, unboundedPlan, registry);
+	const fold = createFoldForCheck(
+		{ subject, unit, when, ...comparison },
+		description,
+		unboundedPlan,
+		services.registry,
+	);
 	log.observe(fold);
 	return (atUs) => {
 		const { result, final } = fold.verdict(atUs);

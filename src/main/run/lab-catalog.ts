@@ -3,10 +3,10 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { guideFile } from "../../application/session/session.ts";
-import type { ServiceRegistry } from "../../core/node-api.ts";
+import type { LabText } from "../../engine/run/lab-text.ts";
 import { serviceProfiles } from "../../os/profiles.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { type CompiledLab, compileLab, describeLab, type LabOverrides } from "../../shared/lab/compile.ts";
+import { describeLab } from "../../shared/lab/compile.ts";
 import type { LabDescription } from "../../shared/lab/describe.ts";
 import { isEntryPath } from "../../shared/program/source-path.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
@@ -29,15 +29,6 @@ export const labFile = "lab.yaml";
 export const labBytesMax = 8_388_608;
 const guideBytesMax = 1_048_576;
 const labIdPattern = /^[a-z0-9][a-z0-9-]{0,62}$/;
-
-export interface LabText {
-	/** With the files of its programs attached. */
-	readonly text: string;
-	/** Shown in error messages. */
-	readonly fileName: string;
-	/** Markdown; empty if the lab has no guide. */
-	readonly guide: string;
-}
 
 /** Finds `resources/labs` by searching upwards from this module. */
 export function labsFolder(): string {
@@ -145,11 +136,6 @@ function labNotFound(name: string, ids: readonly string[]): QuorateError {
 	return new QuorateError("lab-not-found", `Lab not found: "${name}"${suggestionHint(name, ids)}`, {
 		advice: "To list the labs: quorate labs. For a lab of your own, give its path, such as ./my-lab/lab.yaml.",
 	});
-}
-
-/** @throws QuorateError `lab-invalid`, `usage`, `command-invalid`, `check-invalid` */
-export function compile(lab: LabText, registry: ServiceRegistry, overrides: LabOverrides): CompiledLab {
-	return compileLab({ ...lab, services: registry.values(), overrides });
 }
 
 export interface InvalidLab extends InvalidFile {

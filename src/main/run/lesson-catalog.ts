@@ -18,8 +18,9 @@ import {
 } from "../../application/lesson/parse-lesson.ts";
 import { picturesUsedBy } from "../../application/lesson/pictures.ts";
 import { requiredStepCount } from "../../application/lesson/step-count.ts";
+import { compile, embeddedLab } from "../../engine/run/lab-text.ts";
 import { serviceProfiles } from "../../os/profiles.ts";
-import { registry } from "../../os/registry.ts";
+import { registry, serviceTables } from "../../os/registry.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
@@ -38,15 +39,7 @@ import {
 } from "./catalog-folders.ts";
 import { requireValidTask } from "./design-lab.ts";
 import { FileSummaries } from "./file-summaries.ts";
-import {
-	compile,
-	type LabText,
-	labFile,
-	labsFolder,
-	libraryLabIds,
-	libraryLabsFolder,
-	readLab,
-} from "./lab-catalog.ts";
+import { labFile, labsFolder, libraryLabIds, libraryLabsFolder, readLab } from "./lab-catalog.ts";
 import { lessonFileBytesMax, readLessonLab, readSiblingFiles, readSiblingPictures } from "./lesson-lab-files.ts";
 import type { PreparedLab } from "./options.ts";
 
@@ -104,14 +97,6 @@ function locateLesson(
 	return { id, path, fileName, language: language ?? defaultLanguage, library: isOwn ? library : undefined };
 }
 
-/**
- * A lab whose text a lesson carries. Assignments and keys must stay usable even if it has a mistake that only a later
- * release refuses.
- */
-export function embeddedLab(id: string, text: string): LabText & { readonly isSaved: true } {
-	return { text, guide: "", isSaved: true, fileName: id.replace(/^alternative-\d+-/, "").replace(/-(ya?ml)$/, ".$1") };
-}
-
 /** @throws QuorateError as the lab compiler does */
 export function prepareLessonLab({ lab, labText, variant, parameters, commands, freePlay }: RunSetup): PreparedLab {
 	const source = labText === undefined ? readLab(lab) : embeddedLab(lab, labText);
@@ -127,7 +112,8 @@ export function createPlanCache(): PlanCompiler {
 		const key = JSON.stringify([lab, labText, variant, parameters, commands, freePlay]);
 		const plan = plans.get(key) ?? prepareLessonLab(setup).plan;
 		plans.set(key, plan);
-		if (setup.isDesignTask) requireValidTask(labText === undefined ? readLab(lab) : embeddedLab(lab, labText), plan);
+		if (setup.isDesignTask)
+			requireValidTask(serviceTables, labText === undefined ? readLab(lab) : embeddedLab(lab, labText), plan);
 		return plan;
 	};
 }

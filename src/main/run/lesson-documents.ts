@@ -16,6 +16,7 @@ import {
 	mergeFiles,
 	type SiblingFile,
 } from "../../application/lesson-editor/lesson-document.ts";
+import { compile } from "../../engine/run/lab-text.ts";
 import { serviceProfiles } from "../../os/profiles.ts";
 import { registry } from "../../os/registry.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
@@ -24,7 +25,8 @@ import { detachFiles } from "../../shared/program/attached-files.ts";
 import { decodeText } from "../../shared/text/text-decoding.ts";
 import { sha256Hex } from "../files/hash.ts";
 import { readBytes } from "../files/text-file.ts";
-import { compile, labIds, readLab, resolveLabName } from "./lab-catalog.ts";
+import { engineContext } from "./engine-context.ts";
+import { labIds, readLab, resolveLabName } from "./lab-catalog.ts";
 import { type LessonText, libraryLessonsFolder, readListedLessonText } from "./lesson-catalog.ts";
 import { readSiblingFiles, readSiblingPictures } from "./lesson-lab-files.ts";
 import { LessonRun } from "./lesson-run.ts";
@@ -97,7 +99,7 @@ export function copyLesson(id: string, library: string): LessonDocument {
 export function isTrueAtPause(plan: Plan, condition: string): boolean {
 	const setup = { lab: plan.labId, variant: null, parameters: {}, commands: [] };
 	const point = { setup, seed: defaultLessonSeed, commands: [], atUs: pauseTimeUs(plan) };
-	const run = new LessonRun(plan, point, [condition]);
+	const run = new LessonRun(engineContext, plan, point, [condition]);
 	run.advanceTo(point);
 	return run.readAll().get(condition)?.number === 1;
 }

@@ -5,7 +5,6 @@ import {
 	inLanguage,
 	isDesign,
 	labTextOf,
-	labTextWithCode,
 	languageNames,
 	languagesOf,
 	type ProgramBlock,
@@ -14,14 +13,16 @@ import {
 } from "../../application/lesson/exercise.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
 import { fillPlaceholders } from "../../application/lesson/lesson-text.ts";
+import type { LabText } from "../../engine/run/lab-text.ts";
+import { embeddedLab } from "../../engine/run/lab-text.ts";
+import { serviceTables } from "../../os/registry.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { ProgramLanguage } from "../../shared/program/language.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { lstatIfExists } from "../files/stat.ts";
 import { findCourseLesson } from "./course-catalog.ts";
-import { buildDesignLab } from "./design-lab.ts";
-import type { LabText } from "./lab-catalog.ts";
-import { allLessonIds, embeddedLab, listLessons, parseWithLabs, readNamedLessonText } from "./lesson-catalog.ts";
+import { labWithCode } from "./lab-with-code.ts";
+import { allLessonIds, listLessons, parseWithLabs, readNamedLessonText } from "./lesson-catalog.ts";
 
 const shippedPrefix = "exercise-";
 
@@ -32,15 +33,6 @@ export interface Exercise extends Pick<ProgramBlock, "file" | "variant" | "param
 	/** With the starter code attached as `file`. For a design, the task. */
 	readonly lab: LabText;
 	readonly starter: string;
-}
-
-/**
- * The lab of a `program` block, with `code` in place of the starter code.
- * @throws QuorateError `lab-invalid` for a refused design
- */
-export function labWithCode(lesson: Pick<Lesson, "labs">, block: ProgramBlock, code: string): LabText {
-	if (isDesign(block)) return buildDesignLab({ task: embeddedLab(block.lab, labTextOf(lesson, block)), design: code });
-	return embeddedLab(block.lab, labTextWithCode(lesson, block, code));
 }
 
 /** `inLanguage`, for a language that the user has asked for. @throws QuorateError `usage` */
@@ -122,7 +114,9 @@ export function readExercise(name: string, library: string, language?: ProgramLa
 	return {
 		title: lesson.title,
 		description,
-		lab: isDesign(block) ? embeddedLab(block.lab, labTextOf(lesson, block)) : labWithCode(lesson, program, starter),
+		lab: isDesign(block)
+			? embeddedLab(block.lab, labTextOf(lesson, block))
+			: labWithCode(serviceTables, lesson, program, starter),
 		file,
 		variant,
 		parameters,

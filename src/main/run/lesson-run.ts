@@ -6,17 +6,16 @@
 import type { BlockOf } from "../../application/lesson/lesson.ts";
 import type { RunPoint, RunValue } from "../../application/lesson/simulation.ts";
 import { ValueFold } from "../../core/checks/value-fold.ts";
-import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel } from "../../core/kernel.ts";
-import { registry } from "../../os/registry.ts";
+import type { EngineContext, ServiceTables } from "../../engine/context.ts";
+import { eventWatch } from "../../engine/run/event-watch.ts";
 import { parseValueExpression } from "../../shared/check/value-expression.ts";
 import { canonicalLine } from "../../shared/command/command-grammar.ts";
 import { rejectSkip } from "../../shared/command/descriptors/skip.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { GrammarError } from "../../shared/text/scanner.ts";
 import { usMax } from "../../shared/units.ts";
-import { sha256 } from "../files/hash.ts";
-import { eventWatch } from "../simulation/breakpoints.ts";
+import { inlineExecutor } from "../batch/headless-run.ts";
 import { watchForFinalFailure } from "./final-failure.ts";
 
 /**
@@ -28,6 +27,7 @@ const pollsPerLabMax = 10_000;
 
 export class LessonRun {
 	readonly kernel: Kernel;
+	readonly #services: ServiceTables;
 	/**
 	 * One evaluator per expression; null if the expression is invalid in this lab because it belongs to another lab of
 	 * the lesson.
@@ -35,8 +35,9 @@ export class LessonRun {
 	readonly #evaluators = new Map<string, ((atUs: number) => RunValue) | null>();
 	#point: RunPoint;
 
-	constructor(plan: Plan, { setup, seed }: RunPoint, expressions: Iterable<string> = []) {
-		this.kernel = new Kernel({ plan, seed, executor: new InlineExecutor(registry), sha256 });
+	constructor(context: EngineContext, plan: Plan, { setup, seed }: RunPoint, expressions: Iterable<string> = []) {
+		this.#services = context.services;
+		this.kernel = new Kernel({ plan, seed, executor: inlineExecutor(context), sha256: context.sha256 });
 		this.#point = { setup, seed, commands: [], atUs: 0 };
 		const unboundedPlan: Plan = { ...plan, untilUs: usMax, labUntilUs: plan.labUntilUs ?? plan.untilUs };
 		for (const expression of expressions)
@@ -51,9 +52,9 @@ export class LessonRun {
 		const { plan, log } = this.kernel;
 		try {
 			const parsed = parseValueExpression(expression, plan);
-			const fold = new ValueFold(parsed, plan, registry);
+			const fold = new ValueFold(parsed, plan, this.#services.registry);
 			log.observe(fold);
-			const staysFalse = watchForFinalFailure(parsed, unboundedPlan, log);
+			const staysFalse = watchForFinalFailure(this.#services, parsed, unboundedPlan, log);
 			const isStateValue = parsed.comparison === null && ["nodes", "latest"].includes(parsed.subject.kind);
 			const read = (source: ValueFold, atUs: number): RunValue => {
 				const value = source.read(atUs);
@@ -63,7 +64,7 @@ export class LessonRun {
 			if (parsed.subject.kind !== "invariant") return (atUs) => read(fold, atUs);
 			// Evaluating an invariant at the lab's end time finalises its result. A lesson task may run past that time, so
 			// all other times use a second fold whose plan has no end.
-			const unboundedFold = new ValueFold(parsed, unboundedPlan, registry);
+			const unboundedFold = new ValueFold(parsed, unboundedPlan, this.#services.registry);
 			log.observe(unboundedFold);
 			return (atUs) => read(atUs === plan.untilUs ? fold : unboundedFold, atUs);
 		} catch (error) {
@@ -102,7 +103,7 @@ export class LessonRun {
 
 	/** Advances until just after the first matching event, or to `untilUs`. */
 	advanceToEvent({ event, node }: NonNullable<BlockOf<"run">["waitFor"]>, untilUs: number): void {
-		const breakpoint = { kind: "event", event, ...(node === null ? {} : { node }) } as const;
+		const breakpoint = { event, ...(node === null ? {} : { node }) };
 		const unobserve = this.kernel.log.observe(
 			eventWatch(this.kernel.plan, breakpoint, () => this.kernel.requestStop()),
 		);

@@ -3,7 +3,7 @@
  * commands and time. Caches results, and keeps the last runs alive so that the next query can continue one. No result
  * depends on what is cached.
  */
-import { hash } from "node:crypto";
+
 import { LRUCache } from "lru-cache";
 import { conditionParts } from "../../application/lesson/expressions.ts";
 import type { PlanCompiler } from "../../application/lesson/lab-validator.ts";
@@ -24,6 +24,7 @@ import {
 } from "../../application/lesson/simulation.ts";
 import { OccurrenceCollector } from "../../application/lesson/walkthrough/occurrences.ts";
 import { findWalkthrough, parsePatterns } from "../../application/lesson/walkthrough/search.ts";
+import type { EngineContext } from "../../engine/context.ts";
 import { parseRule } from "../../shared/command/command-rule.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type DecodedEvent, decodeRecord, kindId } from "../../shared/events/event-record.ts";
@@ -39,26 +40,20 @@ const liveRunsMax = 3;
 const cacheLimits = { max: 5_000 };
 const textCharsMax = 4_000;
 
-/** Hashed, because a point can contain the text of its lab. */
-const cacheKey = (value: unknown): string => hash("sha256", JSON.stringify(value), "base64");
-
 interface Snapshot {
 	readonly values: RunValues;
 	readonly digest: string;
 }
 
-/** Commands that have not taken effect do not change the values at a point. */
-const snapshotKey = ({ setup, seed, commands, atUs }: RunPoint): string =>
-	cacheKey([setup, seed, atUs, commands.filter((command) => command.atUs < atUs)]);
-
 /** Repeats the run up to the point, and reports its events of these kinds. */
 function replayEvents(
+	context: EngineContext,
 	plan: Plan,
 	point: RunPoint,
 	kindIds: ReadonlySet<number>,
 	onEvent: (event: DecodedEvent, index: number) => void,
 ): void {
-	const run = new LessonRun(plan, point);
+	const run = new LessonRun(context, plan, point);
 	run.kernel.log.observe({
 		kindIds,
 		onEvent(words, start, index) {
@@ -71,6 +66,7 @@ function replayEvents(
 
 export class LessonSimulator {
 	readonly planOf: PlanCompiler;
+	readonly #context: EngineContext;
 	readonly #results = new LRUCache<string, SimulationResult>(cacheLimits);
 	readonly #snapshots = new LRUCache<string, Snapshot>(cacheLimits);
 	readonly #selections = new LRUCache<string, readonly string[]>({
@@ -82,7 +78,8 @@ export class LessonSimulator {
 	/** Most recently used first. */
 	#liveRuns: readonly LessonRun[] = [];
 
-	constructor(planOf: PlanCompiler) {
+	constructor(context: EngineContext, planOf: PlanCompiler) {
+		this.#context = context;
 		this.planOf = planOf;
 	}
 
@@ -112,14 +109,14 @@ export class LessonSimulator {
 	/** The digest of all events before the point, in hexadecimal. @throws as `answer` does */
 	digestAt(point: RunPoint, watch: readonly string[]): string {
 		return (
-			this.#snapshots.get(snapshotKey(point))?.digest ??
+			this.#snapshots.get(this.#snapshotKey(point))?.digest ??
 			this.#withRun(point, { needed: [], watch }, (run) => run.kernel.log.digest())
 		);
 	}
 
 	/** @throws QuorateError if the point has a lab or a command that is not valid */
 	answer({ query, watch }: SimulationRequest): SimulationResult {
-		const key = cacheKey(query);
+		const key = this.#cacheKey(query);
 		const result = this.#results.get(key) ?? {
 			ok: true,
 			atUs: 0,
@@ -156,7 +153,7 @@ export class LessonSimulator {
 				const plan = this.planOf(query.point.setup);
 				const selected = parseSelected(query.selected ?? "", plan);
 				const selectedText = selected === null ? "" : formatSelected(selected, plan);
-				const key = `${snapshotKey(query.point)} ${query.condition}`;
+				const key = `${this.#snapshotKey(query.point)} ${query.condition}`;
 				const candidates = this.#selections.get(key) ?? this.#matchingSelections(query, watch);
 				this.#selections.set(key, candidates);
 				const match = candidates.find((text) => query.selected === null || text === selectedText);
@@ -180,7 +177,7 @@ export class LessonSimulator {
 	}
 
 	#evaluate(point: RunPoint, needed: readonly string[], watch: readonly string[]): SimulationResult["values"] {
-		const cached = this.#snapshots.get(snapshotKey(point))?.values;
+		const cached = this.#snapshots.get(this.#snapshotKey(point))?.values;
 		const values =
 			cached !== undefined && needed.every((name) => cached.has(name))
 				? cached
@@ -200,11 +197,15 @@ export class LessonSimulator {
 		const reusable = this.#liveRuns.find(
 			(live) => canContinueTo(live.point, point) && needed.every((name) => live.observes(name)),
 		);
-		const run = reusable ?? new LessonRun(this.planOf(point.setup), point, new Set([...needed, ...watch]));
+		const run =
+			reusable ?? new LessonRun(this.#context, this.planOf(point.setup), point, new Set([...needed, ...watch]));
 		// A run that throws must not be used again.
 		this.#liveRuns = this.#liveRuns.filter((live) => live !== run);
 		const takeSnapshot = (): void =>
-			void this.#snapshots.set(snapshotKey(run.point), { values: run.readAll(), digest: run.kernel.log.digest() });
+			void this.#snapshots.set(this.#snapshotKey(run.point), {
+				values: run.readAll(),
+				digest: run.kernel.log.digest(),
+			});
 		for (const atUs of this.#snapshotTimesUs) {
 			if (atUs <= run.point.atUs || atUs >= point.atUs) continue;
 			run.advanceTo({ ...point, atUs });
@@ -226,9 +227,9 @@ export class LessonSimulator {
 			selectors: patterns.map(({ selector }) => selector),
 			hiddenNodes: new Set(block.hide.flatMap((pattern) => planIndexOf(plan).nodesMatching(pattern))),
 			afterUs: block.afterUs,
-			shapes: messageShapesOf(plan),
+			shapes: messageShapesOf(this.#context.services, plan),
 		});
-		replayEvents(plan, point, collector.kindIds, (event, index) => collector.add(event, index));
+		replayEvents(this.#context, plan, point, collector.kindIds, (event, index) => collector.add(event, index));
 		const { occurrences, namesByKind } = collector;
 		const found = findWalkthrough({ plan, patterns, occurrences, namesByKind, afterUs: block.afterUs });
 		return typeof found === "string" ? { ok: false, text: found } : { walkthrough: found };
@@ -254,9 +255,19 @@ export class LessonSimulator {
 		}
 		const matches: string[] = [];
 		const kindIds = new Set([kindId(criteria.subject.kind === "count" ? criteria.subject.event : "factStated")]);
-		replayEvents(plan, point, kindIds, (event, index) => {
+		replayEvents(this.#context, plan, point, kindIds, (event, index) => {
 			if (matchesEvent(criteria, event)) matches.push(formatSelected({ kind: "event", index }, plan));
 		});
 		return matches;
+	}
+
+	/** Hashed, because a point can contain the text of its lab. */
+	#cacheKey(value: unknown): string {
+		return this.#context.sha256Hex(JSON.stringify(value));
+	}
+
+	/** Commands that have not taken effect do not change the values at a point. */
+	#snapshotKey({ setup, seed, commands, atUs }: RunPoint): string {
+		return this.#cacheKey([setup, seed, atUs, commands.filter((command) => command.atUs < atUs)]);
 	}
 }

@@ -5,6 +5,7 @@ import { expectedNumber } from "../../application/lesson/marking.ts";
 import { parseLesson } from "../../application/lesson/parse-lesson.ts";
 import { fillPlaceholdersAt, type RunPoint } from "../../application/lesson/simulation.ts";
 import { valueText } from "../../shared/check/value-text.ts";
+import { engineContext } from "./engine-context.ts";
 import { createPlanCache } from "./lesson-catalog.ts";
 import { LessonSimulator } from "./lesson-simulator.ts";
 import { walkLesson } from "./lesson-walk.ts";
@@ -42,7 +43,9 @@ Now there are errors.
 
 const walk = (solution: number): readonly string[] => {
 	const parsed = parseLesson({ text: lesson(solution), fileName: "lesson.md", id: "try", language: "en", compilePlan });
-	return walkLesson(parsed, { seed: 42, planOf: compilePlan }).map(({ line, message }) => `${line}: ${message}`);
+	return walkLesson(engineContext, parsed, { seed: 42, planOf: compilePlan }).map(
+		({ line, message }) => `${line}: ${message}`,
+	);
 };
 
 test("a lesson continues with the value that solves a try block", () => expect(walk(6)).toEqual([]));
@@ -55,7 +58,7 @@ test("reports a solution that fails the condition or is not the boundary value",
 });
 
 test("a text has the state at the end of its period, and a number question keeps the current one", () => {
-	const simulator = new LessonSimulator(compilePlan);
+	const simulator = new LessonSimulator(engineContext, compilePlan);
 	const setup = { lab: "server-on-fire", variant: "no-faults", parameters: {}, commands: [] };
 	const point = (atUs: number): RunPoint => ({ setup, seed: 42, commands: [], atUs });
 	const fill = (value: string, atUs: number): string =>
@@ -93,13 +96,13 @@ How long did it take?
 :::
 `;
 	const parsed = parseLesson({ text, fileName: "lesson.md", id: "time", language: "en", compilePlan });
-	expect(walkLesson(parsed, { seed: 42, planOf: compilePlan })).toEqual([]);
+	expect(walkLesson(engineContext, parsed, { seed: 42, planOf: compilePlan })).toEqual([]);
 
 	const plan = labPlan("leader-election", { variant: "no-faults" });
 	const list = new EventList(plan);
 	runPlan({ ...plan, untilUs: 2_000_000 }, 42, { observers: [list] });
 	const electedUs = list.facts("raft.leader")[0]?.atUs ?? Number.NaN;
-	const simulator = new LessonSimulator(compilePlan);
+	const simulator = new LessonSimulator(engineContext, compilePlan);
 	const setup = { lab: "leader-election", variant: "no-faults", parameters: {}, commands: [] };
 	const point: RunPoint = { setup, seed: 42, commands: [], atUs: 2_000_000 };
 	const answer = "time of fact raft.leader";

@@ -2,6 +2,7 @@
  * Checks a lesson against its runs: drives the engine like a student who asks for every solution, and tests each claim
  * and value.
  */
+
 import type { LessonAction } from "../../application/lesson/action-log.ts";
 import { deriveProgress } from "../../application/lesson/engine.ts";
 import {
@@ -21,6 +22,7 @@ import { matchesNumber } from "../../application/lesson/remarks.ts";
 import { isMet, type RunPoint, type RunValue, type Simulated, valuesAt } from "../../application/lesson/simulation.ts";
 import { pointAtMoment } from "../../application/lesson/walkthrough/resolve.ts";
 import { questionTexts } from "../../application/lesson/walkthrough/walkthrough.ts";
+import type { EngineContext } from "../../engine/context.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import { LessonSimulator } from "./lesson-simulator.ts";
 
@@ -50,9 +52,13 @@ export function checkedExpressions({ lesson, claims }: ParsedLesson): readonly s
 }
 
 /** @returns findings in the order of the lesson */
-export function walkLesson(parsed: ParsedLesson, { seed, planOf, onStep }: WalkOptions): readonly Finding[] {
+export function walkLesson(
+	context: EngineContext,
+	parsed: ParsedLesson,
+	{ seed, planOf, onStep }: WalkOptions,
+): readonly Finding[] {
 	const { lesson } = parsed;
-	const simulator = new LessonSimulator(planOf);
+	const simulator = new LessonSimulator(context, planOf);
 	const watch = checkedExpressions(parsed);
 	const simulate = <Result>(task: Simulated<Result>): Result => simulator.run(task, watch);
 	const log: LessonAction[] = [];

@@ -1,14 +1,16 @@
 /**
  * Field names of message bodies, from the current version of the services. A session may come from other versions; a
- * body that does not match its shape is shown raw. Runs in the main process.
+ * body that does not match its shape is shown raw.
  */
-import { registry } from "../../os/registry.ts";
+import type { ServiceTables } from "../../engine/context.ts";
 import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 
-const allShapes: MessageShapes = Object.assign({}, ...[...registry.values()].map(({ bodies }) => bodies ?? {}));
-
-export function messageShapesOf({ names }: Pick<Plan, "names">): MessageShapes {
+export function messageShapesOf(services: ServiceTables, { names }: Pick<Plan, "names">): MessageShapes {
+	const allShapes: MessageShapes = Object.assign(
+		{},
+		...[...services.registry.values()].map(({ bodies }) => bodies ?? {}),
+	);
 	return Object.fromEntries(
 		names.flatMap((name) => (Object.hasOwn(allShapes, name) ? [[name, allShapes[name] ?? {}] as const] : [])),
 	);

@@ -15,6 +15,7 @@ import {
 } from "../../application/session/session.ts";
 import { digestHeader, engineVersion } from "../../core/event-log.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
+import { compile, type LabText } from "../../engine/run/lab-text.ts";
 import { processService } from "../../os/process/recording.ts";
 import { registry } from "../../os/registry.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
@@ -38,7 +39,7 @@ import {
 } from "../simulation/cluster-protocol.ts";
 import { nodeHeapMbDefault } from "../threads/nodes/thread-memory.ts";
 import { processMemories } from "../threads/process-memories.ts";
-import { compile, type LabText, readLab } from "./lab-catalog.ts";
+import { readLab } from "./lab-catalog.ts";
 import { collectServiceVersions } from "./parts.ts";
 
 export const seedDefault = 1;

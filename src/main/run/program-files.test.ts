@@ -4,9 +4,10 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, truncateSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { compile } from "../../engine/run/lab-text.ts";
 import { registry } from "../../os/registry.ts";
 import { detachFiles } from "../../shared/program/attached-files.ts";
-import { compile, readCatalogue, readLab } from "./lab-catalog.ts";
+import { readCatalogue, readLab } from "./lab-catalog.ts";
 import { readProgram } from "./program-files.ts";
 
 let root: string;

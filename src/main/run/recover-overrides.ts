@@ -1,6 +1,6 @@
 /** Recovers the options that a run was started with, by comparing its plan with the lab's defaults. Pure. */
 
-import { registry } from "../../os/registry.ts";
+import type { ServiceTables } from "../../engine/context.ts";
 import { formatHiddenFault } from "../../shared/command/hidden-fault.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -9,9 +9,14 @@ import type { Plan, ScheduledCommand } from "../../shared/plan/plan.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 
 /** @throws QuorateError if the lab does not compile, because it was tampered with or is from another version */
-export function compileLabText(labText: string, overrides: LabOverrides): Plan {
-	return compileLab({ text: labText, fileName: "lab.yaml", services: registry.values(), overrides, isSaved: true })
-		.plan;
+export function compileLabText(services: ServiceTables, labText: string, overrides: LabOverrides): Plan {
+	return compileLab({
+		text: labText,
+		fileName: "lab.yaml",
+		services: services.registry.values(),
+		overrides,
+		isSaved: true,
+	}).plan;
 }
 
 function hiddenFaultLines(plan: Plan): readonly string[] {
@@ -21,18 +26,18 @@ function hiddenFaultLines(plan: Plan): readonly string[] {
 /**
  * The commands that were added to the lab's scenario at the start, as by `--at` or a search. Hidden faults stay hidden.
  */
-export function addedCommandLines(plan: Plan, labText: string): readonly string[] {
+export function addedCommandLines(services: ServiceTables, plan: Plan, labText: string): readonly string[] {
 	const hidden = new Set(hiddenFaultLines(plan));
-	return (recoverOverrides(plan, labText).story ?? []).filter((line) => !hidden.has(line));
+	return (recoverOverrides(services, plan, labText).story ?? []).filter((line) => !hidden.has(line));
 }
 
 const scenarioLineOf = ({ atUs, line }: ScheduledCommand): string => `${formatDurationUs(atUs)} ${line}`;
 
 /** Restores `addedCommands` in a stored plan. If the lab no longer compiles, all commands count as the scenario's. */
-export function withAddedCommands(plan: Plan, labText: string): Plan {
+export function withAddedCommands(services: ServiceTables, plan: Plan, labText: string): Plan {
 	if (plan.story.length === 0) return plan;
 	try {
-		const lines = new Set(addedCommandLines(plan, labText));
+		const lines = new Set(addedCommandLines(services, plan, labText));
 		const addedCommands = plan.story.filter((command) => lines.has(scenarioLineOf(command)));
 		return addedCommands.length === 0 ? plan : { ...plan, addedCommands };
 	} catch (error) {
@@ -46,17 +51,17 @@ export function withAddedCommands(plan: Plan, labText: string): Plan {
  * @param labText the lab that the plan was compiled from
  * @throws as `compileLabText`
  */
-export function recoverOverrides(plan: Plan, labText: string): LabOverrides {
+export function recoverOverrides(services: ServiceTables, plan: Plan, labText: string): LabOverrides {
 	const { variant } = plan;
 	const mode = plan.freePlay === undefined ? {} : { freePlay: true };
-	const defaultPlan = compileLabText(labText, { ...mode, variant });
+	const defaultPlan = compileLabText(services, labText, { ...mode, variant });
 	const changed = Object.entries(plan.parameters).filter(
 		([name, value]) => canonicalJson(value) !== canonicalJson(defaultPlan.parameters[name] ?? null),
 	);
 	const parameters = Object.fromEntries(changed.map(([name, value]) => [name, String(value)]));
 	const keyOf = ({ atUs, line }: ScheduledCommand): string => `${atUs} ${line}`;
 	// The lab's scenario may depend on its parameters.
-	const lab = changed.length === 0 ? defaultPlan : compileLabText(labText, { ...mode, variant, parameters });
+	const lab = changed.length === 0 ? defaultPlan : compileLabText(services, labText, { ...mode, variant, parameters });
 	const scenarioOf = (one: Plan): ReadonlySet<string> => new Set([...one.story.map(keyOf), ...hiddenFaultLines(one)]);
 	const runCommands = scenarioOf(plan);
 	const withoutScenario = [...scenarioOf(lab)].some((command) => !runCommands.has(command));

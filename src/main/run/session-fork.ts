@@ -14,10 +14,10 @@ import { QuorateError } from "../../shared/errors.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
 import type { ForkPoint, RunTask, Speed } from "../simulation/cluster-protocol.ts";
+import { completePlan } from "./complete-plan.ts";
 import { externalCommands } from "./external-commands.ts";
 import { defaultTask, type ExecutorOverrides, executorOptionsFor, newSession } from "./options.ts";
 import { changedPartNames } from "./parts.ts";
-import { withAddedCommands } from "./recover-overrides.ts";
 import { tryReproduce } from "./verify-session.ts";
 
 export interface BranchOptions {
@@ -73,7 +73,7 @@ export async function requireReproducible(session: Session, branch: number): Pro
 }
 
 export async function prepareFork(options: BranchOptions): Promise<RunTask> {
-	const session = openSession(options.path, { depth: options.checkDepth ?? "full", completePlan: withAddedCommands });
+	const session = openSession(options.path, { depth: options.checkDepth ?? "full", completePlan });
 	try {
 		await requireReproducible(session, options.branch);
 		return buildForkTask(session, options);

@@ -2,6 +2,7 @@
 
 import type { SessionDetail } from "../../application/session/session.ts";
 import type { RecordedCommand } from "../../core/kernel.ts";
+import { serviceTables } from "../../os/registry.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { openSession } from "../session-store/reader.ts";
 import { externalCommands } from "./external-commands.ts";
@@ -25,7 +26,7 @@ export function prepareRerun(path: string, branch: number): Rerun {
 	try {
 		const { labText, header } = session;
 		// The saved plan lists the message and timer names of the old services, so the lab is compiled again.
-		const plan = compileLabText(labText, recoverOverrides(session.plan, labText));
+		const plan = compileLabText(serviceTables, labText, recoverOverrides(serviceTables, session.plan, labText));
 		// The watchdog's commands refer to handlers of the old run.
 		const commands = externalCommands(session, branch).filter(({ origin }) => origin === "user");
 		const { untilUs: reachedUs, finished } = session.head(branch);

@@ -6,12 +6,13 @@ import { deflateRawSync } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { moduleLab, moduleVersion } from "../../../test/support/module-lab.ts";
 import { catchQuorateError } from "../../../test/support/recorded-run.ts";
+import { compile } from "../../engine/run/lab-text.ts";
 import { registry } from "../../os/registry.ts";
 import { attachFiles } from "../../shared/program/attached-files.ts";
 import { programLimits, wasmBytesMax } from "../../shared/program/source-path.ts";
 import { sha256Hex } from "../files/hash.ts";
 import { packModule, unpackModule } from "../sandbox/packed-module.ts";
-import { compile, readLab } from "./lab-catalog.ts";
+import { readLab } from "./lab-catalog.ts";
 import { attachPickedPrograms, readLessonLab } from "./lesson-lab-files.ts";
 import { readProgram } from "./program-files.ts";
 

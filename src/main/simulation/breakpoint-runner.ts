@@ -4,9 +4,10 @@
  */
 import type { CheckSet } from "../../core/checks/check-set.ts";
 import type { Kernel } from "../../core/kernel.ts";
+import { eventWatch } from "../../engine/run/event-watch.ts";
 import type { CheckResult } from "../../shared/check/result.ts";
 import type { FactEntry } from "../../shared/projection/latest-facts.ts";
-import { eventWatch, leaderWatch } from "./breakpoints.ts";
+import { leaderWatch } from "./breakpoints.ts";
 import type { Breakpoint } from "./cluster-protocol.ts";
 
 export interface AdvanceLimit {

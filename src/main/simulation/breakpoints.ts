@@ -1,36 +1,10 @@
-/** Log observers that stop a run at a breakpoint: an event of a given kind, or a new leader. */
+/** A log observer that stops a run when a new leader appears. */
 import type { EventObserver } from "../../core/log-sink.ts";
 import { roleResolver } from "../../os/profiles.ts";
-import { QuorateError } from "../../shared/errors.ts";
 import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
 import { decodeOrNull } from "../../shared/events/preview.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
-import { planIndexOf } from "../../shared/plan/plan-index.ts";
 import type { FactEntry } from "../../shared/projection/latest-facts.ts";
-import { suggestionHint } from "../../shared/text/nearest.ts";
-import type { Breakpoint } from "./cluster-protocol.ts";
-
-/** @returns an observer that calls `stop` for each matching event */
-export function eventWatch(
-	plan: Plan,
-	breakpoint: Breakpoint & { readonly kind: "event" },
-	stop: () => void,
-): EventObserver {
-	const node = breakpoint.node === undefined ? -1 : planIndexOf(plan).nodeNames.indexOf(breakpoint.node);
-	if (breakpoint.node !== undefined && node < 0)
-		throw new QuorateError(
-			"usage",
-			`Node not found: "${breakpoint.node}"${suggestionHint(breakpoint.node, planIndexOf(plan).nodeNames)}`,
-		);
-	const afterUs = breakpoint.afterUs ?? -1;
-	return {
-		kindIds: new Set([kindId(breakpoint.event)]),
-		onEvent(words, start) {
-			if (node >= 0 && words[start + recordNodeWord] !== node) return;
-			if (readUs(words, start + recordAtWord) > afterUs) stop();
-		},
-	};
-}
 
 const factNameWord = offsetOf("factStated", "name");
 const resetKindIds: ReadonlySet<number> = new Set([kindId("nodeCrashed"), kindId("nodeBooted")]);

@@ -10,8 +10,8 @@ import type { RecordedCommand } from "../../core/kernel.ts";
 import type { InFlightSummary } from "../../core/network/network.ts";
 import type { Inspection, PlainValue } from "../../core/node-api.ts";
 import type { RecordedRun, Verification } from "../../core/verify.ts";
+import type { WatchedEvent } from "../../engine/run/event-watch.ts";
 import type { SerialisedError } from "../../shared/errors.ts";
-import type { EventKind } from "../../shared/events/event-schema.ts";
 import type { PlannedFault } from "../../shared/events/planned-fault.ts";
 import type { NamedMessage } from "../../shared/events/program-messages.ts";
 import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
@@ -36,8 +36,7 @@ export type Breakpoint =
 	| { readonly kind: "checkFails" }
 	/** A node that was not a leader publishes that it is. */
 	| { readonly kind: "leader"; readonly afterUs: number }
-	/** An event of this kind, optionally limited to one node and to times after `afterUs`. */
-	| { readonly kind: "event"; readonly event: EventKind; readonly node?: string; readonly afterUs?: number };
+	| ({ readonly kind: "event" } & WatchedEvent);
 
 export interface ExecutorOptions {
 	readonly name: ExecutorName;

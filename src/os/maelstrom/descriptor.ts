@@ -11,6 +11,7 @@ import {
 } from "./maelstrom.ts";
 import { maelstromNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { historyMeter } from "./statistics.ts";
 
 const maelstromFaults: FaultModel = { tolerates: [...crashes, ...losses, ...stalls, "delay", ...clockFaults] };
 
@@ -65,4 +66,5 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"maelstrom.progress": maelstromFaults,
 		"maelstrom.validReplies": maelstromFaults,
 	},
+	historyMeter,
 };

@@ -1,26 +1,9 @@
 /** Measures availability and latencies in the history of a workload. Pure. */
-import { isAnswer, type Operation } from "./history.ts";
+import type { HistoryMeter, HistoryStatistics, Latencies } from "../../shared/service/history-meter.ts";
+import { historyFacts } from "./fact-names.ts";
+import { History, isAnswer, type Operation } from "./history.ts";
 import { countedOperations } from "./progress.ts";
 import { elementOf, elementsRead } from "./set-checker.ts";
-
-export interface Latencies {
-	readonly medianUs: number;
-	readonly p95Us: number;
-	readonly p99Us: number;
-	readonly maxUs: number;
-}
-
-export interface HistoryStatistics {
-	/** Requests of the load and final requests. */
-	readonly operations: number;
-	readonly succeeded: number;
-	/** The share of completed operations that succeeded; null without any. */
-	readonly availability: number | null;
-	/** From a successful request to its reply. */
-	readonly latency: Latencies | null;
-	/** Only for sets: from the acknowledgement of a value until the last read that lacked it. */
-	readonly stableLatency: Latencies | null;
-}
 
 function summarise(durationsUs: readonly number[]): Latencies | null {
 	if (durationsUs.length === 0) return null;
@@ -75,3 +58,11 @@ export function measureHistory(all: readonly Operation[]): HistoryStatistics {
 		stableLatency: summarise(stableLatenciesUs(all)),
 	};
 }
+
+export const historyMeter: HistoryMeter = {
+	facts: historyFacts,
+	start() {
+		const history = new History();
+		return { add: (fact) => void history.add(fact), statistics: () => measureHistory(history.operations) };
+	},
+};

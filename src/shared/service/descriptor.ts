@@ -1,11 +1,13 @@
 /**
  * The descriptor that each service folder in src/os exports: all that the rest of Quorate knows about its services.
- * Every field is required, so that the type checker reports an omission. Pure.
+ * All fields of a service are required, so that the type checker reports an omission. Pure.
  */
+
 import type { ConfigMap } from "../lab/settings.ts";
 import type { Narrator } from "../overview/narration.ts";
 import type { NodePlan, Plan } from "../plan/plan.ts";
 import type { FaultKind } from "../search/fault-kinds.ts";
+import type { HistoryMeter } from "./history-meter.ts";
 import type { ServiceProfiles } from "./profile.ts";
 import type { Quantity } from "./quantity.ts";
 
@@ -60,4 +62,6 @@ export interface ServiceDescriptor<Profiles extends ServiceProfiles, Definition>
 	readonly services: { readonly [name in keyof Profiles]: DescribedService<Definition> };
 	/** By the name of the invariant, as "Guarantees" and "Limits" in docs/reference/os state them. */
 	readonly faultModels: { readonly [invariant: string]: FaultModel };
+	/** Only the folder with the workloads' clients has one. */
+	readonly historyMeter?: HistoryMeter;
 }

@@ -2,6 +2,7 @@
  * The assignment workflow in the window: a teacher creates it, a student hands it in, and the teacher marks it. The
  * desktop application differs only in its file dialogs, which desktop.slow.test.ts covers.
  */
+
 import { copyFileSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { zipSync } from "fflate/browser";
@@ -9,6 +10,7 @@ import { expect, test } from "vitest";
 import { readKey } from "../../../src/application/assignment/assignment.ts";
 import { computeTotal } from "../../../src/application/assignment/marked-hand-in.ts";
 import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache } from "../../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../../src/main/run/lesson-simulator.ts";
 import { pingLesson } from "../../support/assignment.ts";
@@ -77,7 +79,7 @@ test("a teacher creates an assignment, a student hands in one file, and the teac
 	const markedHandIn = markHandIn(
 		{ path: handInPath, file: "ada", hash: "", platformId: null, name: "" },
 		key,
-		new LessonSimulator(createPlanCache()),
+		new LessonSimulator(engineContext, createPlanCache()),
 	);
 	expect(markedHandIn.flags).toEqual([]);
 	expect(markedHandIn.questions.map(({ question, state }) => `${question} ${state}`)).toEqual([

@@ -5,8 +5,9 @@ import { builtInNeeds, lessonNeeds } from "../../../src/application/contract/mat
 import { courseJson } from "../../../src/application/course/course.ts";
 import { labTemplates } from "../../../src/application/lab-editor/palette/templates.ts";
 import { personField } from "../../../src/application/session/session.ts";
+import { compile } from "../../../src/engine/run/lab-text.ts";
 import { makeReplay } from "../../../src/main/export/replay.ts";
-import { compile, labIds, readLab } from "../../../src/main/run/lab-catalog.ts";
+import { labIds, readLab } from "../../../src/main/run/lab-catalog.ts";
 import { shippedLessons } from "../../../src/main/run/lesson-catalog.ts";
 import { planNeeds } from "../../../src/main/run/plan-needs.ts";
 import { openSession } from "../../../src/main/session-store/reader.ts";

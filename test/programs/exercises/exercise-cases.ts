@@ -5,7 +5,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Level } from "../../../src/application/lesson/level.ts";
-import { type LabText, readLabFile } from "../../../src/main/run/lab-catalog.ts";
+import type { LabText } from "../../../src/engine/run/lab-text.ts";
+import { readLabFile } from "../../../src/main/run/lab-catalog.ts";
 import { readExercise } from "../../../src/main/run/lesson-exercise.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { attachFiles } from "../../../src/shared/program/attached-files.ts";

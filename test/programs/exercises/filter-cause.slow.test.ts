@@ -1,6 +1,8 @@
 /** A judge filters several links at once, and only one of them explains the reported failure. */
+
 import { expect, test } from "vitest";
 import { testInline } from "../../../src/main/batch/inline-test.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { firstSeeds } from "../../support/depth.ts";
 import { exerciseLab, sourceOf } from "./exercise-cases.ts";
 
@@ -9,7 +11,7 @@ const lab = exerciseLab("broadcast", sourceOf("broadcast", [["if (reply.ok) retu
 test("the cause of a lost broadcast is the filter between the two nodes of the explanation", () => {
 	let checkedCount = 0;
 	for (const firstSeed of firstSeeds(10, 30)) {
-		const { explanation, cause } = testInline(lab, { firstSeed, seeds: 1 });
+		const { explanation, cause } = testInline(engineContext, lab, { firstSeed, seeds: 1 });
 		const causeText = JSON.stringify(cause ?? null);
 		const [, a, b, filter] = /set link (n\d) (?:-> )?(n\d) filter (\d+)/.exec(causeText) ?? [];
 		if (filter === undefined) continue;
@@ -27,7 +29,7 @@ test("the cause of a broadcast that was sent only once is a fault that was in fo
 	const seeds = firstSeeds(12, 60);
 	let checkedCount = 0;
 	for (const firstSeed of seeds) {
-		const { explanation, cause, commands } = testInline(lab, { firstSeed, seeds: 1 });
+		const { explanation, cause, commands } = testInline(engineContext, lab, { firstSeed, seeds: 1 });
 		if (commands.length > 0 || cause?.faults.length !== 1) continue;
 		const [, start, end] = /^(\S+) .*?(?:, (\S+) heal.*)?$/.exec(cause.faults[0]!)!;
 		const sentMs = toMs(/acknowledged at (\S+ m?s)/.exec(explanation)![1]!);

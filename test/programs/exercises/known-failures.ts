@@ -2,16 +2,19 @@
  * The seed and the shrunk faults with which each wrong program fails the default test. A replay takes one run, whereas
  * the search takes up to several hundred. `node scripts/test-exercises.ts --record` writes the files.
  */
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { nothingTried } from "../../../src/application/batch/search-tally.ts";
 import { testSpec } from "../../../src/application/batch/test-spec.ts";
 import { type TestVerdict, testVerdict } from "../../../src/application/batch/test-verdict.ts";
+import type { LabText } from "../../../src/engine/run/lab-text.ts";
 import { executeInline } from "../../../src/main/batch/headless-run.ts";
 import { testInline } from "../../../src/main/batch/inline-test.ts";
 import { describeFailure } from "../../../src/main/batch/search-failure.ts";
-import { failedVerdicts, trialRun } from "../../../src/main/batch/search-job.ts";
 import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
-import type { LabText } from "../../../src/main/run/lab-catalog.ts";
+import { failedVerdicts, trialRun } from "../../../src/main/batch/seed-search.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { serviceTables } from "../../../src/os/registry.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
 import type { ProgramLanguage } from "../../../src/shared/program/language.ts";
@@ -49,14 +52,19 @@ export function toKnownFailure({ status, seed, commands, summary }: TestVerdict)
 /** @returns a verdict for each check that the run fails */
 export function replayFailure(lab: LabText, { status, seed, commands }: KnownFailure): readonly TestVerdict[] {
 	// A run over the event limit is not shrunk, so its seed is all there is to replay.
-	if (status === "overLimit") return [testInline(lab, { firstSeed: seed, seeds: 1 })];
+	if (status === "overLimit") return [testInline(engineContext, lab, { firstSeed: seed, seeds: 1 })];
 	const spec = testSpec(describeLab(lab.text).search, { story: [...commands] });
-	const setup = prepareSearch(lab, spec);
-	const run = executeInline(trialRun(setup, { seed, faults: [] }));
+	const setup = prepareSearch(engineContext, lab, spec);
+	const run = executeInline(engineContext, trialRun(serviceTables, setup, { seed, faults: [] }));
 	const failedChecks = setup.checks.filter((check) => failedVerdicts(run).some(({ id }) => id === check.id));
 	const search = { checks: [], alreadyViolated: [], kinds: [], nodes: [], tried: nothingTried };
 	return failedChecks.map((check) => {
-		const { failure } = describeFailure(setup, { seed, check, faults: [], run: run ?? undefined }, { cause: [] });
+		const { failure } = describeFailure(
+			serviceTables,
+			setup,
+			{ seed, check, faults: [], run: run ?? undefined },
+			{ cause: [] },
+		);
 		return testVerdict({ ...search, status: "found", failure }, spec);
 	});
 }

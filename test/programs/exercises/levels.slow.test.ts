@@ -2,12 +2,15 @@
  * Which levels of the built-in exercises a program earns. wrong-programs.slow.test.ts shows that every wrong program
  * here fails the full test, which is the last level.
  */
+
 import { describe, expect, test } from "vitest";
 import { testSpec } from "../../../src/application/batch/test-spec.ts";
 import { levelSpec } from "../../../src/application/lesson/level.ts";
 import { executeInline } from "../../../src/main/batch/headless-run.ts";
-import { runSeed } from "../../../src/main/batch/search-job.ts";
 import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
+import { runSeed } from "../../../src/main/batch/seed-search.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { serviceTables } from "../../../src/os/registry.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
 import { sample } from "../../support/depth.ts";
 import {
@@ -36,10 +39,10 @@ function expectOutcomes(name: ExerciseName, source: string, outcomes: readonly O
 	const lowerLevels = levelsOf(name).slice(0, -1);
 	expect(lowerLevels).toHaveLength(outcomes.length);
 	for (const [index, level] of lowerLevels.entries()) {
-		const setup = prepareSearch(lab, levelSpec(testSpec(describeLab(lab.text).search), level));
+		const setup = prepareSearch(engineContext, lab, levelSpec(testSpec(describeLab(lab.text).search), level));
 		const { isPassed, seeds } = outcomes[index]!;
 		for (const seed of seeds) {
-			const result = executeInline(runSeed(setup, seed));
+			const result = executeInline(engineContext, runSeed(serviceTables, setup, seed));
 			const hasPassed = result.status === "finished" && result.failure === null && result.undecidedRuns === 0;
 			expect(hasPassed, `level ${level.id}, seed ${seed}`).toBe(isPassed);
 		}

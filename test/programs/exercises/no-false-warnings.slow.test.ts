@@ -1,4 +1,5 @@
 /** The correct programs of the repository get no warning, although the checker understands them. */
+
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -6,6 +7,7 @@ import { labTemplates } from "../../../src/application/lab-editor/palette/templa
 import { findWarnings } from "../../../src/application/program-check/warnings.ts";
 import { testInline } from "../../../src/main/batch/inline-test.ts";
 import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { serviceNamesOf } from "../../../src/shared/projection/program-nodes.ts";
 import { searchSpecDefault } from "../../../src/shared/search/search-spec.ts";
 import { programApi as api } from "../../support/program-warnings.ts";
@@ -54,7 +56,9 @@ test.each(exerciseNames)("each misspelt member of the node in the solution of %s
 });
 
 function judgeWarnings(name: ExerciseName, sources: readonly string[]): readonly string[] {
-	const services = serviceNamesOf(prepareSearch(exerciseLab(name, starterOf(name)), searchSpecDefault).plan);
+	const services = serviceNamesOf(
+		prepareSearch(engineContext, exerciseLab(name, starterOf(name)), searchSpecDefault).plan,
+	);
 	return sources.flatMap((source) =>
 		findWarnings(new Map([["a.js", source]]), { api, mainPaths: ["a.js"], services }).warnings.map(({ from, to }) =>
 			source.slice(from, to),
@@ -78,12 +82,14 @@ test.each([
 ] as const)("the solution of %s fails and gets a warning if %s becomes %s", (name, before, after, marked) => {
 	const source = sourceOf(name, [[before, after]]);
 	expect(judgeWarnings(name, [source])).toEqual([marked]);
-	expect(testInline(exerciseLab(name, source), { seeds: 1 }).status).toBe("failed");
+	expect(testInline(engineContext, exerciseLab(name, source), { seeds: 1 }).status).toBe("failed");
 });
 
 test("a misspelt receipt gets a warning, and the failure names the field where the code hides the reply", () => {
 	const misspell = (source: string): string => source.replaceAll("{ receipt:", "{ reciept:");
 	expect(judgeWarnings("at-most-once", [misspell(starterOf("at-most-once"))])).toEqual(["reciept"]);
-	const { explanation } = testInline(exerciseLab("at-most-once", misspell(solutionOf("at-most-once"))), { seeds: 1 });
+	const { explanation } = testInline(engineContext, exerciseLab("at-most-once", misspell(solutionOf("at-most-once"))), {
+		seeds: 1,
+	});
 	expect(explanation).toContain("without the field receipt");
 });

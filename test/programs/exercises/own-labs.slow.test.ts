@@ -1,7 +1,9 @@
 /** A teacher's own lab can use the judges with either set of rules, and with faults of its own. */
+
 import { expect, test } from "vitest";
+import type { LabText } from "../../../src/engine/run/lab-text.ts";
 import { testInline } from "../../../src/main/batch/inline-test.ts";
-import type { LabText } from "../../../src/main/run/lab-catalog.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { attachFiles } from "../../../src/shared/program/attached-files.ts";
 import { exerciseLab, programs, solutionOf, sourceOf } from "./exercise-cases.ts";
 
@@ -30,8 +32,8 @@ test.each([
 		"at-most-once",
 		programs["at-most-once"].exploits["gives no receipts until the faults end"]?.program,
 	);
-	expect(testInline(kioskLab(rules, solutionOf("at-most-once"))).status).toBe("passed");
-	expect(testInline(kioskLab(rules, waiting)).status).toBe(status);
+	expect(testInline(engineContext, kioskLab(rules, solutionOf("at-most-once"))).status).toBe("passed");
+	expect(testInline(engineContext, kioskLab(rules, waiting)).status).toBe(status);
 });
 
 test.each([
@@ -44,6 +46,6 @@ test.each([
 	["lamport-clocks", "0s crash n3"],
 	["load-balancer", "1s crash web-1 web-2"],
 ] as const)("the strict rules of %s do not blame a correct program for: %s", (name, command) => {
-	const verdict = testInline(exerciseLab(name, solutionOf(name)), { seeds: 1, story: [command] });
+	const verdict = testInline(engineContext, exerciseLab(name, solutionOf(name)), { seeds: 1, story: [command] });
 	expect(verdict).toMatchObject({ status: "passed" });
 });

@@ -2,8 +2,10 @@
  * The exercises judge Python as they judge JavaScript. The deep tier runs the solutions through their full tests and
  * levels, and searches for each failure instead of replaying it.
  */
+
 import { describe, expect, test } from "vitest";
 import { testInline } from "../../../src/main/batch/inline-test.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { readExercise } from "../../../src/main/run/lesson-exercise.ts";
 import { isDeep, seedCount } from "../../support/depth.ts";
 import { exerciseLab, exerciseNames, levelsOf, programsOf, solutionOf, sourceOf, starterOf } from "./exercise-cases.ts";
@@ -18,19 +20,22 @@ describe.each(exerciseNames)("%s in Python", (name) => {
 
 	test("the lesson's starter code fails for the same reason as in JavaScript", () => {
 		const { lab, starter } = readExercise(name, import.meta.dirname, "python");
-		const { status, summary } = testInline(exerciseLab(name, starterOf(name)), { seeds: 1 });
+		const { status, summary } = testInline(engineContext, exerciseLab(name, starterOf(name)), { seeds: 1 });
 		expect([starter, status]).toEqual([starterOf(name, "python"), "failed"]);
-		expect(testInline(lab, { seeds: 1 })).toMatchObject({ status, summary });
+		expect(testInline(engineContext, lab, { seeds: 1 })).toMatchObject({ status, summary });
 	});
 
 	test("the reference solution passes", () => {
-		const verdict = testInline(labOf(solutionOf(name, "python")), { seeds: seedCount(2, 12) });
+		const verdict = testInline(engineContext, labOf(solutionOf(name, "python")), { seeds: seedCount(2, 12) });
 		expect(verdict).toMatchObject({ status: "passed" });
 	});
 
 	test.runIf(isDeep).each(levelsOf(name))(
 		"the reference solution passes all seeds of the level $id",
-		(level) => expect(testInline(labOf(solutionOf(name, "python")), {}, level)).toMatchObject({ status: "passed" }),
+		(level) =>
+			expect(testInline(engineContext, labOf(solutionOf(name, "python")), {}, level)).toMatchObject({
+				status: "passed",
+			}),
 		fullTestsMs,
 	);
 
@@ -41,6 +46,6 @@ describe.each(exerciseNames)("%s in Python", (name) => {
 		expect(replayFailure(lab, known!), recordAdvice).toContainEqual(
 			expect.objectContaining({ status: known!.status, explanation: expect.stringMatching(explanation) }),
 		);
-		if (isDeep) expect(toKnownFailure(testInline(lab)), recordAdvice).toEqual(known);
+		if (isDeep) expect(toKnownFailure(testInline(engineContext, lab)), recordAdvice).toEqual(known);
 	});
 });

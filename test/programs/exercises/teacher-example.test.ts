@@ -1,8 +1,10 @@
 /** Runs the example of docs/reference/exercises.md, as a teacher would save it. */
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import type { TestVerdict } from "../../../src/application/batch/test-verdict.ts";
 import { testInline } from "../../../src/main/batch/inline-test.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { readLabFile } from "../../../src/main/run/lab-catalog.ts";
 import { readExercise } from "../../../src/main/run/lesson-exercise.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
@@ -30,7 +32,7 @@ function save(program: string): void {
 
 function verdictOf(program: string): TestVerdict {
 	save(program);
-	return testInline(readLabFile(folder.file("lab.yaml"), "lab.yaml"), { seeds: 10 });
+	return testInline(engineContext, readLabFile(folder.file("lab.yaml"), "lab.yaml"), { seeds: 10 });
 }
 
 test("the lesson is an exercise with its starter code", () => {

@@ -2,15 +2,18 @@
  * A test gives the same verdict on a pool and inline, and passes only a program that finished and satisfied every
  * check.
  */
+
 import { expect, onTestFinished, test, vi } from "vitest";
 import { labSearchSpec, testSpec } from "../../../src/application/batch/test-spec.ts";
 import { type TestVerdict, testVerdict } from "../../../src/application/batch/test-verdict.ts";
 import { sandboxEngine } from "../../../src/core/sandbox/sandbox-engine.ts";
+import type { LabText } from "../../../src/engine/run/lab-text.ts";
 import { batchTasks } from "../../../src/main/batch/batch-tasks.ts";
 import { testInline } from "../../../src/main/batch/inline-test.ts";
 import { findFailure, type SearchOptions } from "../../../src/main/batch/search.ts";
 import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
-import { type LabText, readLab } from "../../../src/main/run/lab-catalog.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { readLab } from "../../../src/main/run/lab-catalog.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
 import { latestSandboxVersion } from "../../../src/shared/program/sandbox-version.ts";
 import type { SearchSpec } from "../../../src/shared/search/search-spec.ts";
@@ -23,8 +26,8 @@ const pool = {
 
 async function verdictOf(lab: LabText, overrides: Partial<SearchSpec> = {}): Promise<TestVerdict> {
 	const spec = testSpec(describeLab(lab.text).search, overrides);
-	const verdict = testVerdict(await findFailure(prepareSearch(lab, spec), { pool }), spec);
-	expect(testInline(lab, overrides)).toEqual(verdict);
+	const verdict = testVerdict(await findFailure(prepareSearch(engineContext, lab, spec), { pool }), spec);
+	expect(testInline(engineContext, lab, overrides)).toEqual(verdict);
 	return verdict;
 }
 
@@ -101,11 +104,13 @@ test("a computer without memory for a sandbox gives no verdict", async () => {
 		.mockReturnValue({ call: fail, peek: fail, close() {} });
 	onTestFinished(() => open.mockRestore());
 	// Marking leaves a program to the teacher after this code.
-	expect(() => testInline(correct)).toThrow(
+	expect(() => testInline(engineContext, correct)).toThrow(
 		expect.objectContaining({ code: "too-busy", message: expect.stringContaining("could not allocate memory") }),
 	);
 	const spec = testSpec({ seeds: 2 });
-	expect(testVerdict(await findFailure(prepareSearch(correct, spec), { pool }), spec).status).toBe("incomplete");
+	expect(testVerdict(await findFailure(prepareSearch(engineContext, correct, spec), { pool }), spec).status).toBe(
+		"incomplete",
+	);
 });
 
 test("the first run over the event limit ends the test", async () => {
@@ -141,7 +146,10 @@ test("another kind of check is explained by its value and evidence", async () =>
 
 test("a cancelled test does not pass", async () => {
 	const spec = testSpec({ seeds: 5 });
-	const result = await findFailure(prepareSearch(ticketLab({}), spec), { pool, signal: AbortSignal.abort() });
+	const result = await findFailure(prepareSearch(engineContext, ticketLab({}), spec), {
+		pool,
+		signal: AbortSignal.abort(),
+	});
 	expect(testVerdict(result, spec)).toMatchObject({
 		status: "incomplete",
 		summary: "The test stopped after 0 of 5 seeds.",
@@ -149,7 +157,11 @@ test("a cancelled test does not pass", async () => {
 });
 
 test("a plain search takes the lab's faults and their end, but not the event limit of its test", () => {
-	const { space, limits, spec } = prepareSearch(correct, labSearchSpec(describeLab(correct.text).search));
+	const { space, limits, spec } = prepareSearch(
+		engineContext,
+		correct,
+		labSearchSpec(describeLab(correct.text).search),
+	);
 	expect(space).toMatchObject({
 		kinds: ["partition", "isolate"],
 		nodes: ["n1", "n2", "n3"],
@@ -160,5 +172,5 @@ test("a plain search takes the lab's faults and their end, but not the event lim
 });
 
 test("a lab whose nodes may hang is not tested inline", () => {
-	expect(() => testInline(readLab("misbehaving"))).toThrow(/misbehaving cannot be marked/);
+	expect(() => testInline(engineContext, readLab("misbehaving"))).toThrow(/misbehaving cannot be marked/);
 });

@@ -2,8 +2,10 @@
  * The judges of the exercises explain wrong programs. Each program's known failure is replayed. The search for it is
  * repeated for one program of each exercise, and for all in the deep tier.
  */
+
 import { describe, expect, test } from "vitest";
 import { testInline } from "../../../src/main/batch/inline-test.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { sample } from "../../support/depth.ts";
 import { type ExerciseName, exerciseLab, exerciseNames, programs, sourceOf, starterOf } from "./exercise-cases.ts";
 import { readKnownFailures, replayFailure, toKnownFailure } from "./known-failures.ts";
@@ -27,7 +29,7 @@ describe.each(exerciseNames)("%s", (name) => {
 	const labOf = (title: string) => exerciseLab(name, sourceOf(name, wrongPrograms[title]!.program));
 
 	test("the starter code runs, and fails a check without any added fault", () => {
-		const { summary, explanation } = testInline(exerciseLab(name, starterOf(name)));
+		const { summary, explanation } = testInline(engineContext, exerciseLab(name, starterOf(name)));
 		expect(summary).toMatch(
 			/^Seed 1 fails (without any added fault|with \d+ faults? from the scenario)\. [A-Z].+ \(check “.+”\)\.$/,
 		);
@@ -51,7 +53,7 @@ describe.each(exerciseNames)("%s", (name) => {
 	test.each(sample(titles, [searchedPrograms[name]]))(
 		"the default test finds and shrinks the failure of a solution that %s",
 		(title) => {
-			const verdict = testInline(labOf(title));
+			const verdict = testInline(engineContext, labOf(title));
 			expect(verdict.explanation).toMatch(wrongPrograms[title]!.explanation);
 			expect(toKnownFailure(verdict), recordAdvice).toEqual(knownFailures[title]);
 		},

@@ -2,11 +2,12 @@
 /**
  * The compiler with the real services: typed substitution, invariant names, and the positions of errors and warnings.
  */
+
 import { describe, expect, test } from "vitest";
 import { prepareLessonLab } from "../../../src/main/run/lesson-catalog.ts";
 import { prepareLab } from "../../../src/main/run/options.ts";
 import { compileLabText } from "../../../src/main/run/recover-overrides.ts";
-import { registry } from "../../../src/os/registry.ts";
+import { registry, serviceTables } from "../../../src/os/registry.ts";
 import { type CompiledLab, compileLab } from "../../../src/shared/lab/compile.ts";
 import { type LabProblem, LabProblemsError } from "../../../src/shared/lab/problems.ts";
 import { labHeader } from "../../support/lab-text.ts";
@@ -99,7 +100,7 @@ describe("holds", () => {
 
 	test("does not stop the lab of a saved session from compiling", () => {
 		const text = labHolding("store", "store.read");
-		expect(compileLabText(text, {}).checks).toHaveLength(1);
+		expect(compileLabText(serviceTables, text, {}).checks).toHaveLength(1);
 		expect(prepareLab({ lab: "small", stored: { text, guide: "" } }, registry).warnings).toEqual([
 			expect.stringContaining(":11:32: unknown invariant"),
 		]);

@@ -2,7 +2,9 @@
  * A claim is a condition that a lesson asserts about its run. Claims must also be true for other seeds, because
  * assignments vary the seed. For a long lesson, use `quorate lessons files-on-cheap-drives --seeds 10`.
  */
+
 import { expect, test } from "vitest";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, lessonIds, readLesson } from "../../../src/main/run/lesson-catalog.ts";
 import { walkLesson } from "../../../src/main/run/lesson-walk.ts";
 import { firstSeeds, sample } from "../../support/depth.ts";
@@ -16,5 +18,6 @@ const lessons = sample(
 test.each(lessons)("the claims of %s hold with other seeds", (id) => {
 	const parsed = readLesson(id);
 	const planOf = createPlanCache();
-	for (const seed of firstSeeds(1, 2)) expect(walkLesson(parsed, { seed, planOf }), `seed ${seed}`).toEqual([]);
+	for (const seed of firstSeeds(1, 2))
+		expect(walkLesson(engineContext, parsed, { seed, planOf }), `seed ${seed}`).toEqual([]);
 });

@@ -8,6 +8,7 @@ import { describe, expect, test } from "vitest";
 import { containerSchemas, headSchema, leafSchemas } from "../../../src/application/lesson/directives.ts";
 import type { LessonStep } from "../../../src/application/lesson/lesson.ts";
 import { parseLesson } from "../../../src/application/lesson/parse-lesson.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, listLessons, readLesson } from "../../../src/main/run/lesson-catalog.ts";
 import { walkLesson } from "../../../src/main/run/lesson-walk.ts";
 import { filledLesson } from "../../support/filled-lessons.ts";
@@ -95,7 +96,9 @@ describe("a false claim", () => {
 			language: "en",
 			compilePlan,
 		});
-		return walkLesson(parsed, { seed: 42, planOf: compilePlan }).map(({ line, message }) => `${line}: ${message}`);
+		return walkLesson(engineContext, parsed, { seed: 42, planOf: compilePlan }).map(
+			({ line, message }) => `${line}: ${message}`,
+		);
 	};
 	const lineOf = (lineStart: string): number => text.split("\n").findIndex((line) => line.startsWith(lineStart)) + 1;
 
@@ -137,7 +140,7 @@ describe("docs/reference/lesson-format.md", () => {
 		const compilePlan = createPlanCache();
 		const parsed = parseLesson({ text, fileName: "example", id: "example", language: "en", compilePlan });
 		expect(parsed.lesson.steps.length).toBeGreaterThan(3);
-		expect(walkLesson(parsed, { seed: 42, planOf: compilePlan })).toEqual([]);
+		expect(walkLesson(engineContext, parsed, { seed: 42, planOf: compilePlan })).toEqual([]);
 	});
 
 	test("documents every directive and attribute", () => {
@@ -169,7 +172,7 @@ The server has crashed.
 `;
 	const compilePlan = createPlanCache();
 	expect(
-		walkLesson(parseLesson({ text, fileName: "lesson.md", id: "crash", language: "en", compilePlan }), {
+		walkLesson(engineContext, parseLesson({ text, fileName: "lesson.md", id: "crash", language: "en", compilePlan }), {
 			seed: 42,
 			planOf: compilePlan,
 		}),

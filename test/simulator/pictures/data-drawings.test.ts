@@ -3,6 +3,7 @@
 import { describe, expect, test } from "vitest";
 import { matchesEvent, parseSelectionCondition } from "../../../src/application/lesson/selection.ts";
 import type { RunPoint } from "../../../src/application/lesson/simulation.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { LessonRun } from "../../../src/main/run/lesson-run.ts";
 import { serviceProfiles } from "../../../src/os/profiles.ts";
 import { buildShopModel } from "../../../src/renderer/views/carts/drawing-model.ts";
@@ -43,7 +44,7 @@ function observe(scenario: Scenario) {
 		commands: commands.map(([atSeconds, line]) => ({ line, atUs: atSeconds * usPerSecond })),
 		atUs: untilSeconds * usPerSecond,
 	} as unknown as RunPoint;
-	const run = new LessonRun(plan, point, expressions);
+	const run = new LessonRun(engineContext, plan, point, expressions);
 	const table = new LatestFacts();
 	const projection = new Projection(plan, serviceProfiles);
 	const condition = selection === undefined ? null : parseSelectionCondition(selection, plan);

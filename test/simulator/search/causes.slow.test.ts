@@ -1,13 +1,16 @@
 /** The faults that a search lists are checked with ordinary runs, which know nothing of the search. */
+
 import { expect, test } from "vitest";
 import { causeLines, causeNotes } from "../../../src/application/batch/cause-text.ts";
 import { testSpec } from "../../../src/application/batch/test-spec.ts";
 import type { EventObserver } from "../../../src/core/log-sink.ts";
+import type { LabText } from "../../../src/engine/run/lab-text.ts";
 import { findFailure } from "../../../src/main/batch/search.ts";
 import { failureOverrides } from "../../../src/main/batch/search-session.ts";
 import { labOverridesOf, prepareSearch } from "../../../src/main/batch/search-setup.ts";
 import { searchReportLines } from "../../../src/main/cli/batch/search-report.ts";
-import { type LabText, readLab } from "../../../src/main/run/lab-catalog.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { readLab } from "../../../src/main/run/lab-catalog.ts";
 import { decode } from "../../../src/shared/codec.ts";
 import { parseScheduled } from "../../../src/shared/command/command-grammar.ts";
 import { bodyOf, kindId, readUs, recordAtWord } from "../../../src/shared/events/event-record.ts";
@@ -26,7 +29,7 @@ import { labPlan, labText, runPlan } from "../../support/lab-run.ts";
 import { inlinePool, labOf, meshLab } from "./search-lab.ts";
 
 async function search(lab: LabText, options: Partial<SearchSpec>): Promise<SearchResult> {
-	const setup = prepareSearch(lab, { ...searchSpecDefault, ...options });
+	const setup = prepareSearch(engineContext, lab, { ...searchSpecDefault, ...options });
 	return searchResult.parse(await findFailure(setup, { pool: inlinePool }));
 }
 
@@ -174,7 +177,7 @@ test("a failure is reported before any run that shrinks it", async () => {
 		runs += task === "searchTrials" ? 1 : 0;
 		return inlinePool.run(task, input);
 	};
-	await findFailure(prepareSearch(readLab("ping"), searchSpecDefault), {
+	await findFailure(prepareSearch(engineContext, readLab("ping"), searchSpecDefault), {
 		pool: { threads: 1, run } as typeof inlinePool,
 		onProgress: ({ found }) => void (found !== undefined && reports.push([runs, found])),
 	});

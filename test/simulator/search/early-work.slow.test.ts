@@ -1,10 +1,12 @@
 /** A search starts work before it knows that it needs it. No order in which the pool finishes may change the result. */
+
 import { expect, test } from "vitest";
 import { batchTasks } from "../../../src/main/batch/batch-tasks.ts";
 import { cancelFlagOf, untilCancelled } from "../../../src/main/batch/cancel-flag.ts";
 import { executeInline, type RunSequence } from "../../../src/main/batch/headless-run.ts";
 import { findFailure, type SearchOptions } from "../../../src/main/batch/search.ts";
 import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { type SearchResult, type SearchSpec, searchSpecDefault } from "../../../src/shared/search/search-spec.ts";
 import { inlinePool, meshLab } from "./search-lab.ts";
 
@@ -43,7 +45,9 @@ async function searchInOrder(
 		});
 	const pool = { threads, run } as SearchOptions["pool"];
 	let isDone = false;
-	const searching = findFailure(prepareSearch(meshLab, { ...searchSpecDefault, ...spec }), { pool }).finally(() => {
+	const searching = findFailure(prepareSearch(engineContext, meshLab, { ...searchSpecDefault, ...spec }), {
+		pool,
+	}).finally(() => {
 		isDone = true;
 	});
 	while (!isDone) {
@@ -63,7 +67,7 @@ test.each<Partial<SearchSpec>>([
 	{ story: ["1s crash a"] },
 	{ kinds: ["clock"], seeds: 3 },
 ])("the result with %j is that of one thread, in any order", async (spec) => {
-	const setup = prepareSearch(meshLab, { ...searchSpecDefault, ...spec });
+	const setup = prepareSearch(engineContext, meshLab, { ...searchSpecDefault, ...spec });
 	const expected = await findFailure(setup, { pool: inlinePool });
 	for (const select of [oldestFirst, newestFirst])
 		expect((await searchInOrder(spec, { threads: 3, select })).result).toEqual(expected);
@@ -81,7 +85,7 @@ test("a failure is shrunk while a lower seed still runs", async () => {
 });
 
 test("a cancelled job ends in the middle of its run", () => {
-	const { plan, limits } = prepareSearch(meshLab, searchSpecDefault);
+	const { plan, limits } = prepareSearch(engineContext, meshLab, searchSpecDefault);
 	const controller = new AbortController();
 	let events = 0;
 	function* job(): RunSequence<void> {
@@ -100,6 +104,8 @@ test("a cancelled job ends in the middle of its run", () => {
 			}),
 		};
 	}
-	expect(() => executeInline(untilCancelled(job(), cancelFlagOf(controller.signal)))).toThrow("Cancelled");
+	expect(() => executeInline(engineContext, untilCancelled(job(), cancelFlagOf(controller.signal)))).toThrow(
+		"Cancelled",
+	);
 	expect(events).toBeGreaterThan(0);
 });

@@ -1,4 +1,5 @@
 /** A search keeps to its limits when it draws, shrinks and rounds, and a test draws what the first release drew. */
+
 import { expect, test } from "vitest";
 import { testSpec } from "../../../src/application/batch/test-spec.ts";
 import { Choices } from "../../../src/core/fault-search/choices.ts";
@@ -8,9 +9,11 @@ import { shrinkWith } from "../../../src/core/fault-search/shrink.ts";
 import { executeInline } from "../../../src/main/batch/headless-run.ts";
 import { hashJson } from "../../../src/main/batch/identity.ts";
 import { findFailure } from "../../../src/main/batch/search.ts";
-import { trialRun } from "../../../src/main/batch/search-job.ts";
 import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
+import { trialRun } from "../../../src/main/batch/seed-search.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { readLab } from "../../../src/main/run/lab-catalog.ts";
+import { serviceTables } from "../../../src/os/registry.ts";
 import { type FaultKind, faultKinds, scheduledFaultLine } from "../../../src/shared/search/fault-kinds.ts";
 import { type SearchSpec, searchSpecDefault } from "../../../src/shared/search/search-spec.ts";
 import { tryParseDurationUs } from "../../../src/shared/units.ts";
@@ -82,7 +85,7 @@ test("drawn, shrunk and rounded faults keep to random limits", async () => {
 	const seen = { faults: 0, failures: 0 };
 	for (let seed = 1; seed <= 80; seed++) {
 		const spec = randomSpec(seed);
-		const setup = prepareSearch(meshLab, spec);
+		const setup = prepareSearch(engineContext, meshLab, spec);
 		const expectWithinLimits = (lines: readonly string[]): void =>
 			expect(violations(lines, spec), `seed ${seed}: ${JSON.stringify(spec)}`).toEqual([]);
 		for (const faults of drawnFaults(setup, seed)) {
@@ -102,10 +105,10 @@ test("drawn, shrunk and rounded faults keep to random limits", async () => {
 });
 
 test("a shrunk fault that would hit a message to a spared node is recognised", () => {
-	const setup = prepareSearch(meshLab, { ...searchSpecDefault, spared: ["b"] });
+	const setup = prepareSearch(engineContext, meshLab, { ...searchSpecDefault, spared: ["b"] });
 	const isStray = (atUs: number, line: string): boolean | undefined => {
 		const faults = [parseFault({ kind: "drop", atUs, line, durationUs: 0 }, setup.plan)];
-		return executeInline(trialRun(setup, { seed: 1, faults }))?.hasStrayFault;
+		return executeInline(engineContext, trialRun(serviceTables, setup, { seed: 1, faults }))?.hasStrayFault;
 	};
 	// The first message of a is its ping to b, and the second its answer to d.
 	expect(isStray(1_000, "drop a#1")).toBe(true);
@@ -117,7 +120,7 @@ test("a shrunk fault that would hit a message to a spared node is recognised", (
 test("a test draws the faults that it always drew, even beyond its limits", () => {
 	const spec = testSpec({ kinds: faultKinds, spared: ["b"], faultDurationUsMax: 160_000, faultsUntilUs: 900_000 });
 	const lists = [spec, { ...spec, kinds: [] }].flatMap((options) => {
-		const setup = prepareSearch(meshLab, options);
+		const setup = prepareSearch(engineContext, meshLab, options);
 		return Array.from({ length: 20 }, (_, index) => drawnFaults(setup, index + 1));
 	});
 	const written = lists.map((runs) => runs.map((faults) => faults.map(toWrittenFault)));
@@ -136,12 +139,12 @@ test.each([
 	["one-box-or-many", "pause partition isolate cut oneWay clog loss delay drop"],
 	["tickets", "crash pause partition isolate cut oneWay clog loss delay drop"],
 ])("a test of %s draws the kinds that it always drew", (lab, kinds) => {
-	expect(prepareSearch(readLab(lab), testSpec()).space.kinds.join(" ")).toBe(kinds);
+	expect(prepareSearch(engineContext, readLab(lab), testSpec()).space.kinds.join(" ")).toBe(kinds);
 });
 
 test("in a lab that lasts a year, no delay is longer than the day that its command allows", () => {
 	const year = meshLab.text.replace("duration: 3s", "duration: 365d").replaceAll(/period: \w+/g, "period: 3d");
-	const setup = prepareSearch({ ...meshLab, text: year }, { ...searchSpecDefault, kinds: ["delay"] });
+	const setup = prepareSearch(engineContext, { ...meshLab, text: year }, { ...searchSpecDefault, kinds: ["delay"] });
 	const delays = drawnFaults(setup, 1).flat();
 	expect(Math.max(...delays.map(({ line }) => tryParseDurationUs(line.split(" ")[2] ?? "") ?? 0))).toBe(
 		tryParseDurationUs("1d"),

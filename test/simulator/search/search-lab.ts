@@ -2,12 +2,14 @@
 
 import type { Fault } from "../../../src/core/fault-search/fault.ts";
 import { runsOfSeed } from "../../../src/core/fault-search/seed-runs.ts";
+import type { LabText } from "../../../src/engine/run/lab-text.ts";
 import { batchTasks } from "../../../src/main/batch/batch-tasks.ts";
 import { executeInline } from "../../../src/main/batch/headless-run.ts";
 import type { SearchOptions } from "../../../src/main/batch/search.ts";
-import { checkedRun } from "../../../src/main/batch/search-job.ts";
 import type { SearchSetup } from "../../../src/main/batch/search-setup.ts";
-import type { LabText } from "../../../src/main/run/lab-catalog.ts";
+import { checkedRun } from "../../../src/main/batch/seed-search.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { serviceTables } from "../../../src/os/registry.ts";
 
 export const inlinePool = {
 	threads: 1,
@@ -40,7 +42,7 @@ checks: [{ id: few-errors, expression: "errors of ping <= 1", shows: At most one
 export function drawnFaults(setup: SearchSetup, seed: number): readonly (readonly Fault[])[] {
 	const lists: (readonly Fault[])[] = [];
 	for (const planned of runsOfSeed({ ...setup.space, plan: setup.plan }, seed)) {
-		executeInline(checkedRun(setup, seed, planned));
+		executeInline(engineContext, checkedRun(serviceTables, setup, seed, planned));
 		lists.push(planned.faults());
 	}
 	return lists;

@@ -1,10 +1,13 @@
 /** The pauses that a search tries in place of many message faults. */
+
 import { expect, test } from "vitest";
 import { testSpec } from "../../../src/application/batch/test-spec.ts";
 import { parseFault } from "../../../src/core/fault-search/fault.ts";
 import { simplerLists } from "../../../src/main/batch/search-cause.ts";
 import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { readLab } from "../../../src/main/run/lab-catalog.ts";
+import { serviceTables } from "../../../src/os/registry.ts";
 import { scheduledFaultLine, type WrittenFault } from "../../../src/shared/search/fault-kinds.ts";
 import { type SearchSpec, searchSpecDefault } from "../../../src/shared/search/search-spec.ts";
 
@@ -17,10 +20,16 @@ const drops = (sender: string, count = 5): readonly WrittenFault[] =>
 	}));
 
 function candidates(written: readonly WrittenFault[], options: Partial<SearchSpec> = {}): readonly string[] {
-	const setup = prepareSearch(readLab("quorum-of-three"), { ...searchSpecDefault, checks: ["one-leader"], ...options });
+	const setup = prepareSearch(engineContext, readLab("quorum-of-three"), {
+		...searchSpecDefault,
+		checks: ["one-leader"],
+		...options,
+	});
 	const check = setup.checks.at(-1) ?? expect.unreachable("no check");
 	const faults = written.map((fault) => parseFault(fault, setup.plan));
-	return simplerLists(setup, { seed: 1, check, faults }).map((list) => list.map(scheduledFaultLine).join(", "));
+	return simplerLists(serviceTables, setup, { seed: 1, check, faults }).map((list) =>
+		list.map(scheduledFaultLine).join(", "),
+	);
 }
 
 test("the sender with the most faults is paused first, within the time limits, and other faults stay", () => {

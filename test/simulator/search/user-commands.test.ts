@@ -1,9 +1,11 @@
 /** A report tells the commands of `--at` from those of the lab or level. */
+
 import { expect, test } from "vitest";
 import { causeLines, failureHeadline } from "../../../src/application/batch/cause-text.ts";
 import { levelSpec } from "../../../src/application/lesson/level.ts";
 import { findFailure } from "../../../src/main/batch/search.ts";
 import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { readLab } from "../../../src/main/run/lab-catalog.ts";
 import { type SearchSpec, searchResult, searchSpecDefault } from "../../../src/shared/search/search-spec.ts";
 import { inlinePool } from "./search-lab.ts";
@@ -12,7 +14,7 @@ import { inlinePool } from "./search-lab.ts";
 const inMemory = { ...searchSpecDefault, variant: "in-memory", checks: ["no-ticket-twice"], untilUs: 7_000_000 };
 
 async function report(changes: Partial<SearchSpec>): Promise<readonly string[]> {
-	const setup = prepareSearch(readLab("tickets"), { ...inMemory, ...changes });
+	const setup = prepareSearch(engineContext, readLab("tickets"), { ...inMemory, ...changes });
 	const { failure } = searchResult.parse(await findFailure(setup, { pool: inlinePool }));
 	return failure === null ? [] : [failureHeadline(failure), ...causeLines(failure)];
 }

@@ -3,6 +3,7 @@ import { batchTasks } from "../../../src/main/batch/batch-tasks.ts";
 import { findFailure, type SearchOptions } from "../../../src/main/batch/search.ts";
 import { failureOverrides } from "../../../src/main/batch/search-session.ts";
 import { prepareSearch, type SearchSetup } from "../../../src/main/batch/search-setup.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { readLab } from "../../../src/main/run/lab-catalog.ts";
 import type * as Rules from "../../../src/os/elections/restart-rules.ts";
 import { faultKinds } from "../../../src/shared/search/fault-kinds.ts";
@@ -34,7 +35,7 @@ afterEach(() => {
 const poolOf = (threads: number) =>
 	({ threads, run: (task: keyof typeof batchTasks, input: never) => batchTasks[task](input) }) as SearchOptions["pool"];
 const prepare = (lab: string, spec: Partial<SearchSpec>): SearchSetup =>
-	prepareSearch(readLab(lab), { ...searchSpecDefault, ...spec });
+	prepareSearch(engineContext, readLab(lab), { ...searchSpecDefault, ...spec });
 const search = async (
 	lab: string,
 	spec: Partial<SearchSpec>,
@@ -112,7 +113,9 @@ test("an invariant that the lab does not check is watched, unless it is violated
 	const lab = readLab("elections");
 	const withoutChecks = { ...lab, text: lab.text.split("\nchecks:")[0] ?? "" };
 	const spec = { ...searchSpecDefault, settings: [{ name: "mistake", value: "impatient" }], seeds: 1 };
-	const { checks, alreadyViolated } = await findFailure(prepareSearch(withoutChecks, spec), { pool: poolOf(1) });
+	const { checks, alreadyViolated } = await findFailure(prepareSearch(engineContext, withoutChecks, spec), {
+		pool: poolOf(1),
+	});
 	expect(alreadyViolated).toContain("election.oneLeaderARound");
 	expect(checks).not.toContain("election.oneLeaderARound");
 	expect(prepare("split-brain", {}).checks.map(({ id }) => id)).toEqual([

@@ -1,4 +1,5 @@
 /** Messages are sent as positional lists, so each service's definition must name every part of every message. */
+
 import { expect, test } from "vitest";
 import { messageShapes } from "../../../src/application/contract/views.ts";
 import { messageShapesOf } from "../../../src/main/run/message-shapes.ts";
@@ -6,7 +7,7 @@ import { acceptedShape, encodeAccepted } from "../../../src/os/commit/acceptor.t
 import { electionBodies } from "../../../src/os/elections/elections.ts";
 import { bodyOfWrite, writeShape } from "../../../src/os/logical-clocks/stamp.ts";
 import { encodeUpdates, updatesShape } from "../../../src/os/membership/updates.ts";
-import { registry } from "../../../src/os/registry.ts";
+import { registry, serviceTables } from "../../../src/os/registry.ts";
 import type { PlainValue } from "../../../src/shared/codec.ts";
 import { decodeRecord, kindId } from "../../../src/shared/events/event-record.ts";
 import { decodeOrNull } from "../../../src/shared/events/preview.ts";
@@ -56,7 +57,7 @@ test("every part of every message of every lab, and of its variants, has a name"
 				parameters: parametersByLab[lab] ?? {},
 				...(variant === undefined ? {} : { variant }),
 			});
-			const shapes = messageShapesOf(plan);
+			const shapes = messageShapesOf(serviceTables, plan);
 			const onEvent = (words: Int32Array, start: number): void => {
 				const event = decodeRecord(words, start);
 				if (typeof event === "string") throw new Error(event);

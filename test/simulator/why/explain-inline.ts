@@ -1,4 +1,5 @@
 /** Explains a run on the test's own thread, without a session file. */
+
 import type { ExplainedFailure, ExplainedFault, Explanation } from "../../../src/application/batch/explanation.ts";
 import { explanationBlocks } from "../../../src/application/batch/explanation-text.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
@@ -7,7 +8,8 @@ import { executeInline } from "../../../src/main/batch/headless-run.ts";
 import { Explainer } from "../../../src/main/batch/why/explainer.ts";
 import { type ObservedRun, observedRun } from "../../../src/main/batch/why/observed-run.ts";
 import type { SavedRun } from "../../../src/main/batch/why/saved-run.ts";
-import { registry } from "../../../src/os/registry.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { registry, serviceTables } from "../../../src/os/registry.ts";
 import { parseScheduled } from "../../../src/shared/command/command-grammar.ts";
 import type { LabOverrides } from "../../../src/shared/lab/compile.ts";
 import { labPlan } from "../../support/lab-run.ts";
@@ -36,11 +38,13 @@ export function saveRun(labText: string, { seed = 1, typed = [], ...overrides }:
 }
 
 export function explainSaved(saved: SavedRun, onRun?: (run: ObservedRun) => void): Explanation {
-	const explainer = new Explainer(saved);
+	const explainer = new Explainer(serviceTables, saved);
 	const experiments = explainer.experiments();
 	let step = experiments.next();
 	while (step.done !== true) {
-		const runs = step.value.trials.slice(0, 1).map((job) => executeInline(observedRun(explainer.inputOf(job))));
+		const runs = step.value.trials
+			.slice(0, 1)
+			.map((job) => executeInline(engineContext, observedRun(serviceTables, explainer.inputOf(job))));
 		for (const run of runs) if (run !== null) onRun?.(run);
 		step = experiments.next(runs);
 	}

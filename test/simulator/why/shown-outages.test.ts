@@ -1,8 +1,11 @@
 /** The outage that the window asks about, for each kind of trouble. */
+
 import { expect, test } from "vitest";
 import { executeInline } from "../../../src/main/batch/headless-run.ts";
 import { observedRun } from "../../../src/main/batch/why/observed-run.ts";
 import { runInputOf, savedTrial } from "../../../src/main/batch/why/saved-run.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { serviceTables } from "../../../src/os/registry.ts";
 import { type Trouble, worstTroubleAt } from "../../../src/shared/overview/health.ts";
 import { labText } from "../../support/lab-run.ts";
 import { briefly, explainSaved, saveRun } from "./explain-inline.ts";
@@ -27,7 +30,8 @@ test.each<[claim: string, kind: Trouble["kind"], typed: string[], cause: string[
 ])("only the fault that is needed now is blamed for %s", (_, kind, typed, cause) => {
 	const options = { variant: "no-faults", parameters: { think: "500ms" }, untilUs, typed };
 	const saved = saveRun(labText("leader-election"), options);
-	const outages = executeInline(observedRun(runInputOf(savedTrial, saved, [])))?.outages ?? [];
+	const outages =
+		executeInline(engineContext, observedRun(serviceTables, runInputOf(savedTrial, saved, [])))?.outages ?? [];
 	const { fromUs: outageSinceUs, troubles } = outages.at(-1)!;
 	const atUs = kind === "overdue" ? 4_000_000 : 8_000_000;
 	expect(worstTroubleAt(troubles, atUs)?.kind).toBe(kind);

@@ -2,6 +2,7 @@
  * An assignment embeds its labs, so one that was handed out before the strict rules keeps its judges, its faults and
  * its marks. If a test here fails, change the product and not the files in basic-rules/.
  */
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
@@ -11,9 +12,11 @@ import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
 import { type CodeToTest, testOverrides } from "../../../src/main/assignment/program-tests.ts";
 import { testInline } from "../../../src/main/batch/inline-test.ts";
 import { ProgramMarker } from "../../../src/main/marking/program-marks.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { labWithCode } from "../../../src/main/run/lab-with-code.ts";
 import { createPlanCache } from "../../../src/main/run/lesson-catalog.ts";
-import { labWithCode } from "../../../src/main/run/lesson-exercise.ts";
 import { LessonSimulator } from "../../../src/main/run/lesson-simulator.ts";
+import { serviceTables } from "../../../src/os/registry.ts";
 import { listMarkingRuns } from "./marking-runs.ts";
 
 const samplePath = (name: string): string => join(import.meta.dirname, "../../fixtures/assignments/basic-rules", name);
@@ -32,10 +35,15 @@ test.each(rows)("the hand-in $file gets the runs and the marks of release 78f555
 	const marker = new ProgramMarker(key, async (toTest: CodeToTest) => {
 		const { lesson, block, code } = toTest;
 		runs[block.id] = listMarkingRuns(toTest, expectedRuns[block.id]?.length ?? 1);
-		return testInline(labWithCode(lesson, block, code), { ...testOverrides(toTest), seeds: markedSeeds });
+		return testInline(engineContext, labWithCode(serviceTables, lesson, block, code), {
+			...testOverrides(toTest),
+			seeds: markedSeeds,
+		});
 	});
 	const file = { path: samplePath(row.file ?? ""), file: "", hash: "", platformId: null, name: "" };
-	const { flags, questions } = await marker.mark(markHandIn(file, key, new LessonSimulator(createPlanCache())));
+	const { flags, questions } = await marker.mark(
+		markHandIn(file, key, new LessonSimulator(engineContext, createPlanCache())),
+	);
 	expect(runs).toEqual(expectedRuns);
 	expect(flags).toEqual([]);
 	expect(questions.map(({ lesson, question, points }) => [`${lesson}/${question}`, String(points)])).toEqual(

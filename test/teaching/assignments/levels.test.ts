@@ -1,4 +1,5 @@
 /** Marks programs by levels, with the key in format-5/. If a test here fails, change the product and not those files. */
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -9,6 +10,7 @@ import type { ProgramVerdict } from "../../../src/application/assignment/program
 import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
 import { type CodeToTest, testCode } from "../../../src/main/assignment/program-tests.ts";
 import { ProgramMarker } from "../../../src/main/marking/program-marks.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache } from "../../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../../src/main/run/lesson-simulator.ts";
 import { counterCode } from "../../support/exercise.ts";
@@ -18,9 +20,12 @@ const keyText = readFileSync(pathOf("rising-numbers.key.json"), "utf8");
 const key = readKey(keyText, "key");
 
 /** @param code replaces that of the hand-in */
-function mark(code?: string, runTest: (toTest: CodeToTest) => ProgramVerdict = testCode): Promise<MarkedHandIn> {
+function mark(
+	code?: string,
+	runTest: (toTest: CodeToTest) => ProgramVerdict = (toTest) => testCode(engineContext, toTest),
+): Promise<MarkedHandIn> {
 	const file = { path: pathOf("forgetful.quorate"), file: "", hash: "", platformId: null, name: "" };
-	const result = markHandIn(file, key, new LessonSimulator(createPlanCache()));
+	const result = markHandIn(file, key, new LessonSimulator(engineContext, createPlanCache()));
 	const questions = result.questions.map((question) => ({ ...question, answer: code ?? question.answer }));
 	return new ProgramMarker(key, async (toTest) => runTest(toTest)).mark({ ...result, questions });
 }
@@ -62,7 +67,7 @@ test.each(["starter", "looping", "flooding", "broken"] as const)("the %s code ge
 
 test("a level that could not be tested leaves the program to the teacher", async () => {
 	const result = await mark(undefined, (toTest) => {
-		const verdict = testCode(toTest);
+		const verdict = testCode(engineContext, toTest);
 		return { ...verdict, levels: verdict.levels!.with(0, { ...verdict.levels![0]!, status: "incomplete" }) };
 	});
 	expect(result).toMatchObject({ flags: [{ kind: "failed" }], questions: [{ state: "toMark", points: null }] });

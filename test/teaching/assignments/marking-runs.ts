@@ -3,9 +3,11 @@
 import { testSpec } from "../../../src/application/batch/test-spec.ts";
 import { type CodeToTest, testOverrides } from "../../../src/main/assignment/program-tests.ts";
 import { executeInline, type RunSequence } from "../../../src/main/batch/headless-run.ts";
-import { runSeed } from "../../../src/main/batch/search-job.ts";
 import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
-import { labWithCode } from "../../../src/main/run/lesson-exercise.ts";
+import { runSeed } from "../../../src/main/batch/seed-search.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { labWithCode } from "../../../src/main/run/lab-with-code.ts";
+import { serviceTables } from "../../../src/os/registry.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
 
 const digestChars = 8;
@@ -22,11 +24,14 @@ function* recordDigests<Result>(runs: RunSequence<Result>, digests: string[]): R
 
 /** One line for each of the first seeds: the digests of its runs, and then `passed` or the check that failed. */
 export function listMarkingRuns(toTest: CodeToTest, seeds: number): readonly string[] {
-	const lab = labWithCode(toTest.lesson, toTest.block, toTest.code);
-	const setup = prepareSearch(lab, testSpec(describeLab(lab.text).search, testOverrides(toTest)));
+	const lab = labWithCode(serviceTables, toTest.lesson, toTest.block, toTest.code);
+	const setup = prepareSearch(engineContext, lab, testSpec(describeLab(lab.text).search, testOverrides(toTest)));
 	return Array.from({ length: seeds }, (_, index) => {
 		const digests: string[] = [];
-		const result = executeInline(recordDigests(runSeed(setup, setup.spec.firstSeed + index), digests));
+		const result = executeInline(
+			engineContext,
+			recordDigests(runSeed(serviceTables, setup, setup.spec.firstSeed + index), digests),
+		);
 		const outcome = result.status === "finished" ? (result.failure?.check ?? "passed") : result.status;
 		return [...digests, outcome].join(" ");
 	});

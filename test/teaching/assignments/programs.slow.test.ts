@@ -1,4 +1,5 @@
 /** An assignment with a program, on the command line: making it, handing in files, and marking them in the sandbox. */
+
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -15,6 +16,7 @@ import { saveHandIn } from "../../../src/main/assignment/save-hand-in.ts";
 import { WorkPool } from "../../../src/main/assignment/work-pool.ts";
 import { ClassMarking, type MarkOptions } from "../../../src/main/marking/class-marking.ts";
 import { ProgramMarker, saveFailingRun } from "../../../src/main/marking/program-marks.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, readLessonText } from "../../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../../src/main/run/lesson-simulator.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
@@ -26,7 +28,7 @@ import { TempFolder } from "../../support/temp-folder.ts";
 const folder = new TempFolder();
 const handIns = new TempFolder();
 const pool = new WorkPool({ threads: 2 });
-const simulator = new LessonSimulator(createPlanCache());
+const simulator = new LessonSimulator(engineContext, createPlanCache());
 const quorate = (...args: readonly string[]): Promise<CliResult> =>
 	new CliProcess(args, { cwd: folder.path, env: { HOME: folder.path } }).finished;
 let key: AssignmentKey;

@@ -1,4 +1,5 @@
 /** An exercise in two languages on the command line, and the marks of saved hand-ins with Python. */
+
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
@@ -11,6 +12,7 @@ import { WorkPool } from "../../../src/main/assignment/work-pool.ts";
 import { applyAnswerSheet } from "../../../src/main/assignment/work-through.ts";
 import { ClassMarking } from "../../../src/main/marking/class-marking.ts";
 import { saveFailingRun } from "../../../src/main/marking/program-marks.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, parseWithLabs, readLessonText } from "../../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../../src/main/run/lesson-simulator.ts";
 import { CliProcess, type CliResult } from "../../support/cli-process.ts";
@@ -74,7 +76,7 @@ test("an assignment of an earlier release takes no Python", () => {
 	writeFileSync(folder.file("old.py"), pythonCounterCode.solution);
 	writeFileSync(folder.file("old.yaml"), `${cases[0]?.lesson.id}:\n  counter: ./old.py\n`);
 	const sheet = AnswerSheet.read(folder.file("old.yaml"));
-	const simulator = new LessonSimulator(createPlanCache());
+	const simulator = new LessonSimulator(engineContext, createPlanCache());
 	expect(() => applyAnswerSheet({ cases, sheet, simulator, print: () => {} })).toThrow("only JavaScript, not Python");
 });
 
@@ -85,9 +87,9 @@ test("a lesson's check reports Python starter code that earns points, and a Pyth
 		"solution.py": pythonCounterCode.broken,
 	});
 	const parsed = parseWithLabs(readLessonText(path));
-	expect(checkExercises(parsed).map(({ message }) => message)).toEqual([
+	expect(checkExercises(engineContext, parsed).map(({ message }) => message)).toEqual([
 		expect.stringContaining("the starter code counter.py earns the level no-faults"),
 		expect.stringMatching(/the solution solution.py does not pass.*IndentationError/),
 	]);
-	expect(checkExercises(parsed, undefined, ["javascript"])).toEqual([]);
+	expect(checkExercises(engineContext, parsed, undefined, ["javascript"])).toEqual([]);
 }, 60_000);

@@ -1,4 +1,5 @@
 /** Tests that updating Quorate in the middle of a school term does not change any student's marks. */
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
@@ -11,6 +12,7 @@ import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
 import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
 import { saveHandIn } from "../../../src/main/assignment/save-hand-in.ts";
 import { applyAnswerSheet } from "../../../src/main/assignment/work-through.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { readLab } from "../../../src/main/run/lab-catalog.ts";
 import { createPlanCache, readLessonText } from "../../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../../src/main/run/lesson-simulator.ts";
@@ -24,7 +26,7 @@ const getPlan = createPlanCache();
 const folder = new TempFolder();
 afterAll(() => folder.remove());
 
-const mark = (path: string, key = releasedKey, simulator = new LessonSimulator(getPlan)): MarkedHandIn =>
+const mark = (path: string, key = releasedKey, simulator = new LessonSimulator(engineContext, getPlan)): MarkedHandIn =>
 	markHandIn({ path, file: "", hash: "", platformId: null, name: "" }, key, simulator);
 const unmarkedQuestions = ({ questions }: MarkedHandIn): readonly string[] =>
 	questions.filter(({ points }) => points === null).map(({ question }) => question);
@@ -35,13 +37,13 @@ const runDependentQuestions = ["sent", "delivery", "errors", "crash", "far", "la
 /** Simulates lessons as a later Quorate version would if `edit` had been applied to its built-in ping lab. */
 function createEditedLabSimulator(edit: (text: string) => string): LessonSimulator {
 	const edited = edit(readLab("ping").text);
-	return new LessonSimulator((setup) => getPlan({ ...setup, labText: setup.labText ?? edited }));
+	return new LessonSimulator(engineContext, (setup) => getPlan({ ...setup, labText: setup.labText ?? edited }));
 }
 const increaseLatency = (text: string): string => text.replace("default: 10ms", "default: 300ms");
 
 function writeHandIn({ assignment }: Pick<AssignmentKey, "assignment">, fileName: string): string {
 	const student = { name: "right", number: "" };
-	const simulator = new LessonSimulator(getPlan);
+	const simulator = new LessonSimulator(engineContext, getPlan);
 	const { lessons } = applyAnswerSheet({
 		cases: assignCases(assignment, student),
 		sheet: AnswerSheet.read(samplePath("right.yaml")),
@@ -132,7 +134,7 @@ describe.each([1, 2])("a hand-in of format %d", (format) => {
 	});
 
 	test("is marked with at most five simulations, and with none when the same runs are marked a second time", () => {
-		const simulator = new LessonSimulator(getPlan);
+		const simulator = new LessonSimulator(engineContext, getPlan);
 		// The five simulations are the two recorded runs, the two values adjacent to the answer of the `try` block, and the
 		// search for the event that the student selected. Verifying the recorded runs needs no further simulation.
 		expect(countEchoStarts(() => mark(path, key, simulator))).toBeLessThanOrEqual(5);

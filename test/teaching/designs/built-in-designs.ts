@@ -1,7 +1,9 @@
 /** Right and wrong designs for the built-in design tasks. They are here so that no package contains a solution. */
+
 import { readFileSync } from "node:fs";
+import type { LabText } from "../../../src/engine/run/lab-text.ts";
 import { buildDesignLab } from "../../../src/main/run/design-lab.ts";
-import type { LabText } from "../../../src/main/run/lab-catalog.ts";
+import { serviceTables } from "../../../src/os/registry.ts";
 import type { designLevels } from "../../../src/shared/design/levels.ts";
 import { formatLab, isGiven, partTemplate, readTask, startingDesign } from "../../../src/shared/design/task.ts";
 import { asMap, type PlainMap } from "../../../src/shared/encoding/plain-value.ts";
@@ -63,7 +65,7 @@ export function designText({ task: taskId, design }: DesignCase): string {
 }
 
 export const designLab = (designCase: DesignCase): LabText =>
-	buildDesignLab({ task: taskLab(designCase.task), design: designText(designCase) });
+	buildDesignLab(serviceTables, { task: taskLab(designCase.task), design: designText(designCase) });
 
 type Row = readonly [title: string, design: Design | null, fails?: DesignCase["fails"]];
 

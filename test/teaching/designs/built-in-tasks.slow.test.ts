@@ -2,8 +2,9 @@ import { describe, expect, test } from "vitest";
 import { testSpec } from "../../../src/application/batch/test-spec.ts";
 import { testVerdict } from "../../../src/application/batch/test-verdict.ts";
 import { Choices } from "../../../src/core/fault-search/choices.ts";
-import { findFailureInline } from "../../../src/main/batch/inline-test.ts";
+import { findFailureInline } from "../../../src/main/batch/inline-search.ts";
 import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { lessonIds } from "../../../src/main/run/lesson-catalog.ts";
 import { designLevels, levelsBefore } from "../../../src/shared/design/levels.ts";
 import { explain, wordsOf } from "../../simulator/why/explain-inline.ts";
@@ -16,7 +17,7 @@ const seeds = firstSeeds(1, 10).map((number) => 1 + (number - 1) * 7_919);
 
 function testDesign(design: DesignCase, firstSeed = 1) {
 	const spec = testSpec({}, { firstSeed });
-	const result = findFailureInline(prepareSearch(designLab(design), spec));
+	const result = findFailureInline(engineContext, prepareSearch(engineContext, designLab(design), spec));
 	return { ...testVerdict(result, spec), check: result.failure?.check };
 }
 

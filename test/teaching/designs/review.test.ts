@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { compile, type LabText } from "../../../src/engine/run/lab-text.ts";
 import { buildDesignLab, requireValidTask } from "../../../src/main/run/design-lab.ts";
-import { compile, type LabText } from "../../../src/main/run/lab-catalog.ts";
-import { registry } from "../../../src/os/registry.ts";
+import { registry, serviceTables } from "../../../src/os/registry.ts";
 import { reviewDesign } from "../../../src/shared/design/review.ts";
 import { readTask, startingDesign } from "../../../src/shared/design/task.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
@@ -11,7 +11,7 @@ import { designs, designWith, taskLab } from "../../support/design-task.ts";
 
 const labOf = (text: string): LabText => ({ text, fileName: "lab.yaml", guide: "" });
 const planOf = (design: string, task = taskLab): Plan =>
-	compile(buildDesignLab({ task: labOf(task), design }), registry, {}).plan;
+	compile(buildDesignLab(serviceTables, { task: labOf(task), design }), registry, {}).plan;
 
 function changed(text: string, from: string, to: string): string {
 	expect(text).toContain(from);
@@ -129,7 +129,8 @@ describe("a design", () => {
 });
 
 describe("a task", () => {
-	const check = (text: string): void => requireValidTask(labOf(text), compile(labOf(text), registry, {}).plan);
+	const check = (text: string): void =>
+		requireValidTask(serviceTables, labOf(text), compile(labOf(text), registry, {}).plan);
 
 	test.each([
 		["no check after its faults", " after 1.5s", "", "users are served"],

@@ -1,12 +1,15 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
 import { testSpec } from "../../../src/application/batch/test-spec.ts";
+import type { LabText } from "../../../src/engine/run/lab-text.ts";
 import { checkExercises } from "../../../src/main/assignment/program-tests.ts";
-import { findFailureInline, testInline } from "../../../src/main/batch/inline-test.ts";
+import { findFailureInline } from "../../../src/main/batch/inline-search.ts";
+import { testInline } from "../../../src/main/batch/inline-test.ts";
 import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
 import { buildDesignLab } from "../../../src/main/run/design-lab.ts";
-import type { LabText } from "../../../src/main/run/lab-catalog.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { parseWithLabs } from "../../../src/main/run/lesson-catalog.ts";
+import { serviceTables } from "../../../src/os/registry.ts";
 import { composeDesign } from "../../../src/shared/design/task.ts";
 import { scheduledFaultLine } from "../../../src/shared/search/fault-kinds.ts";
 import { parseLastJson, runCli } from "../../support/command-line.ts";
@@ -15,10 +18,10 @@ import { labPlan, runPlan } from "../../support/lab-run.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const labOf = (design: string, text = taskLab): LabText =>
-	buildDesignLab({ task: { text, fileName: "lab.yaml", guide: "" }, design });
+	buildDesignLab(serviceTables, { task: { text, fileName: "lab.yaml", guide: "" }, design });
 
 function runsOf(lab: LabText, firstSeed = 1): readonly string[] {
-	const { design } = prepareSearch(lab, testSpec({}, { firstSeed }));
+	const { design } = prepareSearch(engineContext, lab, testSpec({}, { firstSeed }));
 	return design?.runs.map((faults) => faults.map(scheduledFaultLine).join("; ")) ?? [];
 }
 
@@ -58,7 +61,7 @@ describe("the runs of a design's test", () => {
 
 	test.each(["leader", "followers", "for", "all", "one", "crowded"])("also crash a machine named %s", (name) => {
 		const task = taskLab.replace("given: [crowd, door]", "given: [crowd*, door]");
-		const verdict = testInline(labOf(designWith("east").replace("web-1", name), task));
+		const verdict = testInline(engineContext, labOf(designWith("east").replace("web-1", name), task));
 		expect(verdict).toMatchObject({ status: "failed", commands: [`1s crash ${name}`] });
 	});
 });
@@ -70,7 +73,7 @@ describe("the verdict on a design", () => {
 		[designs.overBudget, 3, 3, ""],
 		[designs.right, 2, 4, ""],
 	])("has its cost, its levels and a diagnosis (%#)", (design, cost, levelsPassed, diagnosis) => {
-		expect(testInline(labOf(design))).toMatchObject({
+		expect(testInline(engineContext, labOf(design))).toMatchObject({
 			status: levelsPassed === 4 ? "passed" : "failed",
 			design: { cost, budget: 2, levelsPassed, diagnosis },
 		});
@@ -79,27 +82,31 @@ describe("the verdict on a design", () => {
 	test("is about the check that fails first, in a run that the window repeats", () => {
 		const task = taskLab.replace("design:", "  - { id: up, expression: crashes == 0, shows: No crash. }\ndesign:");
 		const design = designWith("east");
-		const { check, commands, seed, digest } = findFailureInline(prepareSearch(labOf(design, task), testSpec()))
-			.failure!;
+		const { check, commands, seed, digest } = findFailureInline(
+			engineContext,
+			prepareSearch(engineContext, labOf(design, task), testSpec()),
+		).failure!;
 		expect(check).toBe("up");
 		const opened = labPlan("canteen", {}, composeDesign({ task, design, faults: commands }));
 		expect(runPlan(opened, seed).fingerprint).toContain(digest);
 	});
 
 	test("names a lost region", () => {
-		expect(testInline(labOf(designs.oneRegion)).summary).toContain("stay down. That is the whole region east.");
+		expect(testInline(engineContext, labOf(designs.oneRegion)).summary).toContain(
+			"stay down. That is the whole region east.",
+		);
 	});
 
 	test("names only the commands that the failure needs", () => {
 		const task = withFault("0.5s slow <machine> 2x", "1.05s crash <machine>");
-		expect(testInline(labOf(designWith("east"), task)).commands).toEqual(["1.05s crash web-1"]);
+		expect(testInline(engineContext, labOf(designWith("east"), task)).commands).toEqual(["1.05s crash web-1"]);
 	});
 
 	test.each([
 		["fails", "within 800ms", "within 1ms", "failed"],
 		["is not decided", "after 1.5s", "after partition", "undecided"],
 	])("gives no level if a check %s without a fault", (_, from, to, status) => {
-		const verdict = testInline(labOf(designs.right, taskLab.replace(from, to)));
+		const verdict = testInline(engineContext, labOf(designs.right, taskLab.replace(from, to)));
 		expect(verdict).toMatchObject({ status, commands: [], design: { levelsPassed: 0 } });
 	});
 });
@@ -108,7 +115,7 @@ describe("the check of a lesson", () => {
 	function findingsOf(changes: { readonly [name: string]: string }): readonly string[] {
 		const { "lesson.md": text, ...labFiles } = { ...taskFiles, ...changes };
 		const parsed = parseWithLabs({ id: "task", language: "en", fileName: "lesson.md", text, labFiles });
-		return checkExercises(parsed).map(({ message }) => message);
+		return checkExercises(engineContext, parsed).map(({ message }) => message);
 	}
 
 	test("accepts the manual's example", () => {

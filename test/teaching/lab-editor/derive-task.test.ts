@@ -1,4 +1,5 @@
 /** Derives design tasks from labs. test/hosts/make-task.slow.test.ts saves some. */
+
 import { lexer, walkTokens } from "marked";
 import { expect, test } from "vitest";
 import { deriveTask } from "../../../src/application/design-task/derive-task.ts";
@@ -13,9 +14,10 @@ import { programBlocksOf } from "../../../src/application/lesson/exercise.ts";
 import { testInline } from "../../../src/main/batch/inline-test.ts";
 import { prepareTask } from "../../../src/main/log-queries/prepare-task.ts";
 import { buildDesignLab } from "../../../src/main/run/design-lab.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { labIds, readLab } from "../../../src/main/run/lab-catalog.ts";
 import { parseWithLabs } from "../../../src/main/run/lesson-catalog.ts";
-import { registry } from "../../../src/os/registry.ts";
+import { registry, serviceTables } from "../../../src/os/registry.ts";
 import { readTask, startingDesign } from "../../../src/shared/design/task.ts";
 import { assert, required } from "../../../src/shared/errors.ts";
 
@@ -179,8 +181,11 @@ test("the teacher's texts stay text in the lesson and in the labs", () => {
 test("the starting design of a failover pair works until its servers lose contact", () => {
 	const edits = { "given database": true, "setting pair.guard": true, "start witness": "0", "fault contact": true };
 	const { task } = derive(labWithPart("failover-pair"), edits);
-	const lab = buildDesignLab({ task: { text: task, fileName: "task.yaml", guide: "" }, design: startingDesign(task) });
-	expect(testInline(lab)).toMatchObject({
+	const lab = buildDesignLab(serviceTables, {
+		task: { text: task, fileName: "task.yaml", guide: "" },
+		design: startingDesign(task),
+	});
+	expect(testInline(engineContext, lab)).toMatchObject({
 		commands: [expect.stringContaining("partition")],
 		design: { levelsPassed: 2 },
 	});

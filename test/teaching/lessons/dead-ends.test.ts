@@ -1,5 +1,7 @@
 /** A task that cannot succeed any more says so: in practice, in an assignment, and in the check of a lesson. */
+
 import { describe, expect, test } from "vitest";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, parseWithLabs } from "../../../src/main/run/lesson-catalog.ts";
 import { walkLesson } from "../../../src/main/run/lesson-walk.ts";
 import { chooseMainAction } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
@@ -49,7 +51,7 @@ describe("a declared dead end", () => {
 
 	test("that is true for the task's solution fails the check of the lesson", () => {
 		const parsed = parseWithLabs({ text: withDeadEnd("crashes >= 1"), fileName: "", id: "one-link", language: "en" });
-		expect(walkLesson(parsed, { seed: 1, planOf: createPlanCache() })).toEqual([
+		expect(walkLesson(engineContext, parsed, { seed: 1, planOf: createPlanCache() })).toEqual([
 			expect.objectContaining({ message: expect.stringContaining('::stuck with "crashes >= 1" is true') }),
 		]);
 	});

@@ -2,16 +2,18 @@
  * Tests that a student can continue lesson work from format 1, which saved a snapshot of the answers instead of an
  * action log.
  */
+
 import { expect, test } from "vitest";
 import { withoutAnswers } from "../../../src/application/assignment/questions.ts";
 import type { ActionLog, ActionOf } from "../../../src/application/lesson/action-log.ts";
 import { deriveProgress } from "../../../src/application/lesson/engine.ts";
 import { foldLog } from "../../../src/application/lesson/lesson-work.ts";
 import type { BlockProgress } from "../../../src/application/lesson/progress.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, readLesson } from "../../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../../src/main/run/lesson-simulator.ts";
 
-const simulator = new LessonSimulator(createPlanCache());
+const simulator = new LessonSimulator(engineContext, createPlanCache());
 const { lesson } = readLesson("commit");
 const givenAnswer = { chosen: [], text: "", isGiven: true, wasShown: false, run: null };
 /** Builds the action that restores a snapshot. `hands` is the stored name for class vote counts. */

@@ -8,6 +8,7 @@ import type { Lesson } from "../../../src/application/lesson/lesson.ts";
 import { type BlockProgress, findOpenBlock, type LessonCase } from "../../../src/application/lesson/progress.ts";
 import { defaultLessonSeed } from "../../../src/application/lesson/simulation.ts";
 import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, readLesson } from "../../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../../src/main/run/lesson-simulator.ts";
 import { type HandInContent, loadHandIn } from "../../../src/renderer/features/assignments/state/hand-in-content.ts";
@@ -122,7 +123,11 @@ export class LessonTab {
 		const { path } = this.#lab.service.files.get(file.ticket);
 		return {
 			path,
-			...markHandIn({ path, file: file.name, hash: "", platformId: null, name: "" }, key, new LessonSimulator(getPlan)),
+			...markHandIn(
+				{ path, file: file.name, hash: "", platformId: null, name: "" },
+				key,
+				new LessonSimulator(engineContext, getPlan),
+			),
 		};
 	}
 

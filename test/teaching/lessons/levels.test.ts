@@ -1,9 +1,11 @@
 /** How a lesson declares the levels of an exercise, and what the check of a lesson says about them. */
+
 import { afterAll, expect, test } from "vitest";
 import { programBlocksOf } from "../../../src/application/lesson/exercise.ts";
 import type { Level } from "../../../src/application/lesson/level.ts";
 import type { ParsedLesson } from "../../../src/application/lesson/parse-lesson.ts";
 import { checkExercises } from "../../../src/main/assignment/program-tests.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { parseWithLabs, readLessonText } from "../../../src/main/run/lesson-catalog.ts";
 import { counterCode, exerciseFiles, writeExercise } from "../../support/exercise.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
@@ -19,7 +21,8 @@ function parse(levels: readonly string[], files: { readonly [name: string]: stri
 }
 
 const levelsOf = ({ lesson }: ParsedLesson): readonly Level[] => programBlocksOf(lesson.steps)[0]?.levels ?? [];
-const findings = (parsed: ParsedLesson): readonly string[] => checkExercises(parsed).map(({ message }) => message);
+const findings = (parsed: ParsedLesson): readonly string[] =>
+	checkExercises(engineContext, parsed).map(({ message }) => message);
 
 test("a level has the values of its directive, and the last one is the full test", () => {
 	const levels = [

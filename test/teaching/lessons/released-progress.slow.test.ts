@@ -1,4 +1,5 @@
 /** Progress that an earlier release saved means the same in today's lessons, however they were reworded. */
+
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { actionLog } from "../../../src/application/lesson/action-log.ts";
@@ -7,6 +8,7 @@ import { expressionsInLesson } from "../../../src/application/lesson/expressions
 import { foldLog } from "../../../src/application/lesson/lesson-work.ts";
 import { type LessonProgress, stepAt } from "../../../src/application/lesson/progress.ts";
 import { defaultLessonSeed } from "../../../src/application/lesson/simulation.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, readLesson } from "../../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../../src/main/run/lesson-simulator.ts";
 import { describePosition, describeStep } from "./progress-summary.ts";
@@ -28,7 +30,7 @@ test.each(Object.entries(savedLessons))("%s keeps the step, answers and verdicts
 		seed: defaultLessonSeed,
 		isAssigned: false,
 	};
-	const simulator = new LessonSimulator(createPlanCache());
+	const simulator = new LessonSimulator(engineContext, createPlanCache());
 	const watch = expressionsInLesson(lessonCase.lesson);
 	const log = actionLog.parse(saved.log);
 	let progress: LessonProgress = [];

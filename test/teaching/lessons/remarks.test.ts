@@ -1,6 +1,8 @@
 /** Remarks and hints that depend on the student's attempt: on the page, in the check of a lesson, and in assignments. */
+
 import { describe, expect, test } from "vitest";
 import { matchesNumber } from "../../../src/application/lesson/remarks.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, parseWithLabs } from "../../../src/main/run/lesson-catalog.ts";
 import { walkLesson } from "../../../src/main/run/lesson-walk.ts";
 import { makeTestAssignment } from "../../support/assignment.ts";
@@ -116,7 +118,7 @@ test.each([
 	["nodePaused == 1", "nodePaused == 0", "applies before the student has done anything"],
 ])("the check of a lesson reports %s changed to %s", (from, to, message) => {
 	const parsed = parseWithLabs({ text: lesson.replace(from, to), fileName: "", id: "one-link", language: "en" });
-	expect(walkLesson(parsed, { seed: 1, planOf: createPlanCache() })).toEqual([
+	expect(walkLesson(engineContext, parsed, { seed: 1, planOf: createPlanCache() })).toEqual([
 		expect.objectContaining({ message: expect.stringContaining(message) }),
 	]);
 });

@@ -1,7 +1,9 @@
 /**
  * Every task has test cases, which tasks.slow.test.ts runs. test/simulator/labs/lessons.test.ts tries its own solution.
  */
+
 import { describe, expect, test } from "vitest";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, lessonIds, readLesson } from "../../../src/main/run/lesson-catalog.ts";
 import { walkLesson } from "../../../src/main/run/lesson-walk.ts";
 import { laptopCommand, waits } from "./task-cases/task-case.ts";
@@ -31,7 +33,7 @@ describe("regressions", () => {
 	});
 
 	test("gossip: the claims hold with a seed whose rumour spreads unusually slowly", () => {
-		expect(walkLesson(readLesson("gossip"), { seed: 11, planOf: createPlanCache() })).toEqual([]);
+		expect(walkLesson(engineContext, readLesson("gossip"), { seed: 11, planOf: createPlanCache() })).toEqual([]);
 	});
 
 	test.each([

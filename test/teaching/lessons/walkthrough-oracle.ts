@@ -1,4 +1,5 @@
 /** Compares the moments of a walkthrough with the raw event log of its run, without the code that found them. */
+
 import { expect } from "vitest";
 import type { RunPoint } from "../../../src/application/lesson/simulation.ts";
 import type {
@@ -6,6 +7,7 @@ import type {
 	Mark,
 	WalkthroughBlock,
 } from "../../../src/application/lesson/walkthrough/walkthrough.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { LessonRun } from "../../../src/main/run/lesson-run.ts";
 import { type DecodedEvent, decodeRecord, kindId } from "../../../src/shared/events/event-record.ts";
 import { eventKinds } from "../../../src/shared/events/event-schema.ts";
@@ -14,7 +16,7 @@ import type { Plan } from "../../../src/shared/plan/plan.ts";
 
 function readLog(plan: Plan, point: RunPoint, afterUs: number): ReadonlyMap<number, DecodedEvent> {
 	const events = new Map<number, DecodedEvent>();
-	const run = new LessonRun(plan, point);
+	const run = new LessonRun(engineContext, plan, point);
 	run.advanceTo({ ...point, atUs: afterUs });
 	run.kernel.log.observe({
 		kindIds: new Set(eventKinds.map((kind) => kindId(kind))),

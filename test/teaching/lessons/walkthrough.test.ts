@@ -1,4 +1,5 @@
 /** The walkthrough block: its selectors, its errors, and stepping through it on the lesson page. */
+
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { deriveProgress } from "../../../src/application/lesson/engine.ts";
@@ -6,6 +7,7 @@ import { foldLog } from "../../../src/application/lesson/lesson-work.ts";
 import type { BlockProgress } from "../../../src/application/lesson/progress.ts";
 import { type ResolvedWalkthrough, resolveWalkthrough } from "../../../src/application/lesson/walkthrough/resolve.ts";
 import { parseSelector } from "../../../src/application/lesson/walkthrough/selector.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, parseWithLabs, readLesson } from "../../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../../src/main/run/lesson-simulator.ts";
 import { walkLesson } from "../../../src/main/run/lesson-walk.ts";
@@ -54,7 +56,7 @@ const parse = (text: string) => parseWithLabs({ text, fileName: "lesson.md", id:
 
 function resolve(sentences: string, attributes = ""): ResolvedWalkthrough {
 	const { lesson } = parse(lessonWith(sentences, attributes));
-	const simulator = new LessonSimulator(planOf);
+	const simulator = new LessonSimulator(engineContext, planOf);
 	const steps = simulator.run(
 		deriveProgress({ lesson, seed: 7, isAssigned: false }, foldLog([{ kind: "next", to: 1 }])),
 		[],
@@ -80,7 +82,7 @@ describe("selectors", () => {
 
 	test("a label shows a field as a time of day", () => {
 		const { lesson } = readLesson("which-event-came-first");
-		const simulator = new LessonSimulator(planOf);
+		const simulator = new LessonSimulator(engineContext, planOf);
 		const steps = simulator.run(
 			deriveProgress({ lesson, seed: 7, isAssigned: false }, foldLog([{ kind: "next", to: 2 }])),
 			[],
@@ -143,7 +145,9 @@ describe("the lesson checker", () => {
 		["`reply` term {term}", 'sentence 2: {term} has no value in "term {term}"'],
 	])("reports %s with the block's line", (event, message) => {
 		const parsed = parse(lessonWith(`1. One.\n   - \`sent message\`\n2. Two.\n   - ${event}`));
-		expect(walkLesson(parsed, { seed: 1, planOf })).toEqual([{ line: 13, message: expect.stringContaining(message) }]);
+		expect(walkLesson(engineContext, parsed, { seed: 1, planOf })).toEqual([
+			{ line: 13, message: expect.stringContaining(message) },
+		]);
 	});
 });
 
@@ -212,7 +216,7 @@ describe("the drawing", () => {
 
 test("in the Raft lesson, the servers that refuse a vote have a longer log than the candidate", () => {
 	for (const seed of [1, 2, 3])
-		walkLesson(readLesson("raft"), {
+		walkLesson(engineContext, readLesson("raft"), {
 			seed,
 			planOf,
 			onStep({ blocks }, simulate) {
@@ -300,7 +304,10 @@ describe("on the page", () => {
 		await tab.answer({ chosen: [], text: "Mine" });
 		const { work, seed } = tab.lesson.state;
 		const lesson = parseTestLesson(lessonWith(call));
-		const steps = new LessonSimulator(planOf).run(deriveProgress({ lesson, seed, isAssigned: false }, work), []);
+		const steps = new LessonSimulator(engineContext, planOf).run(
+			deriveProgress({ lesson, seed, isAssigned: false }, work),
+			[],
+		);
 		expect(steps[1]?.blocks.map(({ status }) => status)).toEqual(["done", "done"]);
 	});
 });

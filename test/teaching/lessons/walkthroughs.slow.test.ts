@@ -1,9 +1,11 @@
 /** Every walkthrough of the built-in lessons, over several seeds: against the event log, and as it is drawn. */
+
 import { expect, test } from "vitest";
 import { type Box, boxAround, overlapArea } from "../../../src/application/drawing/boxes.ts";
 import { layOutWalkthrough } from "../../../src/application/drawing/topology/walkthrough-layout.ts";
 import { defaultLessonSeed } from "../../../src/application/lesson/simulation.ts";
 import { resolveWalkthrough } from "../../../src/application/lesson/walkthrough/resolve.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, readLesson } from "../../../src/main/run/lesson-catalog.ts";
 import { walkLesson } from "../../../src/main/run/lesson-walk.ts";
 import { describeMoment, uninvolvedNames } from "../../../src/renderer/features/lessons/walkthrough/scene.ts";
@@ -60,7 +62,7 @@ test("the lessons about an exchange of messages have a walkthrough", () => {
 test.each(lessons)("the walkthroughs of $lesson.id show real events of every seed's run", (parsed) => {
 	const planOf = createPlanCache();
 	for (const seed of [defaultLessonSeed, ...firstSeeds(2, 12)]) {
-		const findings = walkLesson(parsed, {
+		const findings = walkLesson(engineContext, parsed, {
 			seed,
 			planOf,
 			onStep({ blocks }, simulate) {

@@ -1,9 +1,9 @@
 /** Follows one check through a run, to find when it failed and by how much. Pure. */
+
 import type { Failure } from "../../../application/batch/explanation.ts";
 import type { CheckFold, CheckVerdict } from "../../../core/checks/check-fold.ts";
 import { createFoldForCheck } from "../../../core/checks/check-set.ts";
-import { serviceProfiles } from "../../../os/profiles.ts";
-import { registry } from "../../../os/registry.ts";
+import type { ServiceTables } from "../../../engine/context.ts";
 import type { Check } from "../../../shared/check/check.ts";
 import { parseCheck } from "../../../shared/check/check-grammar.ts";
 import type { CheckResult } from "../../../shared/check/result.ts";
@@ -62,6 +62,7 @@ function violationTime({ evidence, history }: CheckVerdict): FailureTime | null 
 
 export class CheckWatch {
 	readonly fold: CheckFold;
+	readonly #services: ServiceTables;
 	readonly #watched: WatchedCheck;
 	readonly #check: Check;
 	readonly #plan: Plan;
@@ -71,11 +72,12 @@ export class CheckWatch {
 	#verdict: CheckVerdict | null = null;
 	#failure: (FailureTime & { readonly knownUs: number }) | null = null;
 
-	constructor(watched: WatchedCheck, plan: Plan) {
+	constructor(services: ServiceTables, watched: WatchedCheck, plan: Plan) {
+		this.#services = services;
 		this.#watched = watched;
 		this.#check = parseCheck(watched.expression, plan);
 		this.#plan = plan;
-		this.fold = createFoldForCheck(this.#check, watched, plan, registry);
+		this.fold = createFoldForCheck(this.#check, watched, plan, services.registry);
 	}
 
 	get id(): string {
@@ -140,7 +142,7 @@ export class CheckWatch {
 		const time = invariant === null ? this.#failure : violationTime(verdict);
 		const value = invariant === null ? this.fold.value(endUs) : null;
 		const describe = (one: CheckVerdict): string =>
-			result === "failed" ? failureText(one, this.#plan, serviceProfiles) : "";
+			result === "failed" ? failureText(one, this.#plan, this.#services.profiles) : "";
 		const { from } = this.#check.when;
 		const firstVerdict = this.#failure === null ? verdict : (this.#verdict ?? verdict);
 		return {

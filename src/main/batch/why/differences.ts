@@ -4,9 +4,11 @@ import { pluralise } from "../../../shared/plural.ts";
 import { isPeak, type Quantity } from "../../../shared/service/quantity.ts";
 import { formatAccountDuration, formatAccountTime } from "../../../shared/time-text.ts";
 import { formatThousands } from "../../../shared/units.ts";
-import { allQuantities, type Measurements, type MessageFate, type Sample } from "./quantity-recorder.ts";
+import type { Measurements, MessageFate, Sample } from "./quantity-recorder.ts";
 
 export interface MeasuredPair {
+	/** In the order of the measured series. */
+	readonly quantities: readonly Quantity[];
 	readonly failing: Measurements;
 	readonly contrast: Measurements;
 	/** Follows the other run's amount: "without the fault". */
@@ -153,17 +155,17 @@ export function quantityDifferences(
 	period: ComparedPeriod,
 	isSelected: (quantity: Quantity) => boolean,
 ): readonly Difference[] {
-	return allQuantities
+	return pair.quantities
 		.filter(isSelected)
 		.flatMap((quantity) => dueToCause(pair, (runs) => differencesIn(quantity, runs, period)));
 }
 
 function differencesIn(
 	quantity: Quantity,
-	{ failing, contrast, ...names }: MeasuredPair,
+	{ quantities, failing, contrast, ...names }: MeasuredPair,
 	period: ComparedPeriod,
 ): readonly Difference[] {
-	const index = allQuantities.indexOf(quantity);
+	const index = quantities.indexOf(quantity);
 	const pairs = [...(failing.series[index] ?? [])].map(([pattern, samples]) => ({
 		own: within(samples, period),
 		other: within(contrast.series[index]?.get(pattern), period),

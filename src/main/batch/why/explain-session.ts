@@ -1,7 +1,8 @@
 /** Explains a branch of a session on a pool, within a limit on runs. The calling thread simulates nothing. */
+
 import { type Explanation, noFaultFindings, type Obstacle } from "../../../application/batch/explanation.ts";
 import { toHex } from "../../../core/digest.ts";
-import { narrators } from "../../../os/registry.ts";
+import { narrators, serviceTables } from "../../../os/registry.ts";
 import { checkDescription } from "../../../shared/check/check.ts";
 import { readStoredResult } from "../../../shared/check/result.ts";
 import { TurningPointFold } from "../../../shared/overview/turning-point-fold.ts";
@@ -13,6 +14,7 @@ import { runUntilWanted } from "../search-pool.ts";
 import { Explainer } from "./explainer.ts";
 import { unlessInvalid } from "./lab-changes.ts";
 import type { SavedRun } from "./saved-run.ts";
+import { defaultRunsMax } from "./saved-run.ts";
 
 export interface ExplainOptions {
 	/** Is closed afterwards. Default: a new one. */
@@ -25,15 +27,8 @@ export interface ExplainOptions {
 	onPartial?(explanation: Explanation): void;
 }
 
-/** The default limit counts events, not seconds, so that every computer gives the same answer. */
-const defaultLimit = { runsMin: 12, runsMax: 200, events: 20_000_000 } as const;
 const earlyThreadsMax = 4;
 const nothingExplained = { failures: [], omittedOutageCount: 0, undecidedCheckCount: 0, runCount: 0 } as const;
-
-function defaultRunsMax(eventCount: number): number {
-	const { runsMin, runsMax, events } = defaultLimit;
-	return Math.max(runsMin, Math.min(runsMax, Math.floor(events / eventCount)));
-}
 
 export function savedRunOf(session: Session, branch: number): SavedRun {
 	const { eventCount, untilUs, finished, digest } = session.head(branch);
@@ -100,7 +95,7 @@ export async function explainRun(saved: SavedRun, options: ExplainOptions): Prom
 	signal?.addEventListener("abort", () => void pool.close(), { once: true });
 	try {
 		pool.startThreads(earlyThreadsMax);
-		const explainer = unlessInvalid(() => new Explainer(saved));
+		const explainer = unlessInvalid(() => new Explainer(serviceTables, saved));
 		if (explainer === null) return { ...nothingExplained, obstacle: "notRepeated" };
 		return explainer.result(await runExperiments(explainer, { ...options, pool, runsMax }));
 	} finally {

@@ -1,4 +1,5 @@
 /** Explains the failures of a saved run by experiment. Yields the runs that it needs, and can stop after any. Pure. */
+
 import {
 	blamedFaults,
 	type ExplainedFailure,
@@ -8,6 +9,7 @@ import {
 	type Outcome,
 	type Remedy,
 } from "../../../application/batch/explanation.ts";
+import type { ServiceTables } from "../../../engine/context.ts";
 import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import { timeToleranceRatio } from "../trials.ts";
 import { type TrackedFailure, trackFailures } from "./failures.ts";
@@ -73,6 +75,7 @@ function passesByLuck({ isReverting = false }: LabChange, tracked: TrackedFailur
 export class Explainer implements Laboratory {
 	readonly runs = new WhyRuns();
 	readonly toleranceUs: number;
+	readonly #services: ServiceTables;
 	readonly #saved: SavedRun;
 	readonly #changes: readonly LabChange[];
 	readonly #suspects: Suspects;
@@ -82,13 +85,14 @@ export class Explainer implements Laboratory {
 	/** What is known so far about each failure. */
 	readonly #answers = new Map<TrackedFailure, Partial<ExplainedFailure>>();
 
-	constructor(saved: SavedRun) {
+	constructor(services: ServiceTables, saved: SavedRun) {
+		this.#services = services;
 		this.#saved = saved;
 		// Free play can last for hours, but its events are no slower for that.
 		const scaleUs = Math.min(saved.untilUs, saved.plan.freePlay?.scenarioUs ?? saved.untilUs);
 		this.toleranceUs = Math.ceil(scaleUs * timeToleranceRatio);
-		this.#changes = labChanges(saved.plan, saved.labText);
-		this.#suspects = suspectsOf(saved);
+		this.#changes = labChanges(services, saved.plan, saved.labText);
+		this.#suspects = suspectsOf(services, saved);
 	}
 
 	get runCount(): number {
@@ -99,7 +103,7 @@ export class Explainer implements Laboratory {
 		const input = runInputOf(trial, this.#saved, this.#changes);
 		if (depth === "measured") return input;
 		const purpose = { ...this.#questions, depth, savedUntilUs: this.#saved.untilUs };
-		return { ...(depth === "longer" ? lengthened(input, this.#saved) : input), purpose };
+		return { ...(depth === "longer" ? lengthened(this.#services, input, this.#saved) : input), purpose };
 	}
 
 	/** @returns null if all failures were examined */
@@ -114,7 +118,8 @@ export class Explainer implements Laboratory {
 		this.#original = original;
 		const { firedStory } = original.repetition;
 		// The commands of a rule can follow from a hidden fault.
-		const fired = firedStory === null || this.#hasHiddenFaults ? null : suspectsOf(this.#saved, firedStory);
+		const fired =
+			firedStory === null || this.#hasHiddenFaults ? null : suspectsOf(this.#services, this.#saved, firedStory);
 		const { tracked: failures, omittedOutageCount } = trackFailures(original, this.toleranceUs, this.#saved.focus);
 		this.#omittedOutageCount = omittedOutageCount;
 		for (const tracked of failures) this.#answers.set(tracked, {});
@@ -208,6 +213,7 @@ export class Explainer implements Laboratory {
 			const steps = chain?.run
 				? stepsToFailure({
 						...common,
+						quantities: this.#services.allQuantities,
 						contrast: chain.run,
 						reduced: chain.reducedRun,
 						faults: chain.faults,

@@ -1,6 +1,7 @@
 /** The changes to a lab that might prevent a failure: safer settings, and undoing the variant and parameters. Pure. */
+
 import type { Remedy } from "../../../application/batch/explanation.ts";
-import { registry } from "../../../os/registry.ts";
+import type { ServiceTables } from "../../../engine/context.ts";
 import { configWithDefaults, findUnsafeSettings, findUnusedProtections } from "../../../os/unsafe-settings.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
 import { joinWithAnd } from "../../../shared/command/wording.ts";
@@ -66,11 +67,11 @@ function applyEdits(service: ServicePlan, edits: readonly SettingEdit[]): Servic
 
 function settingChange(plan: Plan, edits: readonly SettingEdit[]): LabChange {
 	const settings = [...new Set(edits.map(settingText))];
-	const services = [...new Set(edits.map(({ target }) => target.service))];
+	const serviceNames = [...new Set(edits.map(({ target }) => target.service))];
 	const nodes = plan.nodes.map((node) => ({ ...node, services: node.services.map((one) => applyEdits(one, edits)) }));
 	return {
 		setting: settings.join(", "),
-		condition: `With ${joinWithAnd([...new Set(edits.map(quotedSetting))])} in the settings of ${joinWithAnd(services)}`,
+		condition: `With ${joinWithAnd([...new Set(edits.map(quotedSetting))])} in the settings of ${joinWithAnd(serviceNames)}`,
 		plan: { ...plan, nodes },
 		kind: settings.length > 1 ? "combined" : "single",
 	};
@@ -83,13 +84,16 @@ function settingChanges(plan: Plan, edits: readonly SettingEdit[]): readonly Lab
 }
 
 /** The edits that give the services of `plan` the settings that they have in `base`. */
-function revertingEdits({ plan, base }: { readonly plan: Plan; readonly base: Plan }): readonly SettingEdit[] {
-	return plan.nodes.flatMap(({ services }, node) =>
-		services.flatMap((target) => {
+function revertingEdits(
+	services: ServiceTables,
+	{ plan, base }: { readonly plan: Plan; readonly base: Plan },
+): readonly SettingEdit[] {
+	return plan.nodes.flatMap(({ services: targets }, node) =>
+		targets.flatMap((target) => {
 			const original = base.nodes[node]?.services.find(({ service }) => service === target.service);
 			if (original === undefined) return [];
-			const values = configWithDefaults(original);
-			return Object.entries(configWithDefaults(target))
+			const values = configWithDefaults(services, original);
+			return Object.entries(configWithDefaults(services, target))
 				.filter(([key, value]) => !isSame(value, values[key]))
 				.map(([key]) => ({ target, key, value: values[key] }));
 		}),
@@ -97,15 +101,15 @@ function revertingEdits({ plan, base }: { readonly plan: Plan; readonly base: Pl
 }
 
 /** Undoes each parameter, each setting of the variant and its links, and then all of them. */
-function* revertingChanges(plan: Plan, labText: string): Generator<LabChange> {
-	const overrides = recoverOverrides(plan, labText);
+function* revertingChanges(services: ServiceTables, plan: Plan, labText: string): Generator<LabChange> {
+	const overrides = recoverOverrides(services, plan, labText);
 	const hasVariant = plan.variant !== "";
 	const hasParameters = Object.keys(overrides.parameters ?? {}).length > 0;
 	if (!hasVariant && !hasParameters) return;
 	const compile = (changed: LabOverrides): Plan | null =>
-		unlessInvalid(() => compileLabText(labText, { ...overrides, ...changed }));
+		unlessInvalid(() => compileLabText(services, labText, { ...overrides, ...changed }));
 	const unchanged = compile({ variant: "", parameters: {} });
-	const defaults = (unchanged ?? compileLabText(labText, { freePlay: overrides.freePlay })).parameters;
+	const defaults = (unchanged ?? compileLabText(services, labText, { freePlay: overrides.freePlay })).parameters;
 	const changedDefaults = Object.entries(defaults).filter(([key, value]) => !isSame(value, plan.parameters[key]));
 	for (const [key, value] of changedDefaults) {
 		const reset = compile({ parameters: { ...overrides.parameters, [key]: String(value) } });
@@ -116,7 +120,7 @@ function* revertingChanges(plan: Plan, labText: string): Generator<LabChange> {
 	const parameters = Object.fromEntries(changedDefaults.map(([key]) => [key, String(plan.parameters[key])]));
 	const base = hasVariant ? compile({ variant: "", parameters }) : null;
 	if (base !== null) {
-		yield* settingChanges(plan, revertingEdits({ plan, base }));
+		yield* settingChanges(plan, revertingEdits(services, { plan, base }));
 		const condition = "Without the variant's changes to the links";
 		yield { setting: "links: default", condition, plan: { ...plan, links: base.links }, kind: "single" };
 	}
@@ -127,11 +131,15 @@ function* revertingChanges(plan: Plan, labText: string): Generator<LabChange> {
 }
 
 /** A server that stops for want of a database is not overloaded any more, but that is no cure. */
-function needsMissingService({ target, key, value = null }: SettingEdit, { nodes }: Plan): boolean {
-	const config = configWithDefaults(target);
-	return (registry.get(target.service)?.needs?.requires ?? [])
+function needsMissingService(
+	services: ServiceTables,
+	{ target, key, value = null }: SettingEdit,
+	{ nodes }: Plan,
+): boolean {
+	const config = configWithDefaults(services, target);
+	return (services.registry.get(target.service)?.needs?.requires ?? [])
 		.filter((need) => !appliesTo(need, config) && appliesTo(need, { ...config, [key]: value }))
-		.some((need) => !nodes.some(({ services }) => services.some(({ service }) => service === need.service)));
+		.some((need) => !nodes.some((node) => node.services.some(({ service }) => service === need.service)));
 }
 
 function protectiveChanges(plan: Plan, edits: readonly SettingEdit[]): readonly LabChange[] {
@@ -140,19 +148,19 @@ function protectiveChanges(plan: Plan, edits: readonly SettingEdit[]): readonly 
 }
 
 /** Safe settings come first. Each change gives another run than the plan and the earlier changes. */
-export function labChanges(plan: Plan, labText: string): readonly LabChange[] {
+export function labChanges(services: ServiceTables, plan: Plan, labText: string): readonly LabChange[] {
 	// Null for an ordinary lab, in which every setting is open.
 	const task = unlessInvalid(() => readTask(labText));
 	const isPossible = (edit: SettingEdit): boolean =>
-		!needsMissingService(edit, plan) &&
+		!needsMissingService(services, edit, plan) &&
 		(task === null || isOpenSetting(task, { service: edit.target.service, key: edit.key }));
-	const safeEdits = findUnsafeSettings(plan)
+	const safeEdits = findUnsafeSettings(services, plan)
 		.map((use) => ({ ...use, value: use.safeValue }))
 		.filter(isPossible);
-	const protections = findUnusedProtections(plan)
+	const protections = findUnusedProtections(services, plan)
 		.map((use) => ({ ...use, value: use.safeValue }))
 		.filter(isPossible);
-	const reverting = unlessInvalid(() => [...revertingChanges(plan, labText)]) ?? [];
+	const reverting = unlessInvalid(() => [...revertingChanges(services, plan, labText)]) ?? [];
 	const changes = [...settingChanges(plan, safeEdits), ...reverting, ...protectiveChanges(plan, protections)].map(
 		(change) => ({
 			...change,

@@ -1,17 +1,16 @@
-/** One run of `quorate why` on a pool thread. It answers for all failures, and stops when it has. */
+/** One run of `quorate why`. It answers for all failures, and stops when it has. */
+
 import { CheckSet } from "../../../core/checks/check-set.ts";
 import { FiredCommands, type StoryCommand } from "../../../core/fault-search/scenario-faults.ts";
 import type { Kernel, RecordedCommand } from "../../../core/kernel.ts";
-import { narrators, registry } from "../../../os/registry.ts";
-import { QuorateError } from "../../../shared/errors.ts";
+import type { ServiceTables } from "../../../engine/context.ts";
 import type { FaultPeriod } from "../../../shared/overview/health.ts";
 import { toOccurrence } from "../../../shared/overview/occurrence-list.ts";
 import type { RecordedOutage } from "../../../shared/overview/outage-list.ts";
 import type { Occurrence } from "../../../shared/overview/turning-point.ts";
 import { TurningPointFold } from "../../../shared/overview/turning-point-fold.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
-import { type CancelFlag, untilCancelled } from "../cancel-flag.ts";
-import { executeHeadless, type RunLimits, type RunSequence } from "../headless-run.ts";
+import type { RunLimits, RunSequence } from "../headless-run.ts";
 import { defaultChecks } from "../search-setup.ts";
 import { type CheckQuestion, CheckWatch, type ObservedCheck } from "./check-watch.ts";
 import { type Measurements, QuantityRecorder } from "./quantity-recorder.ts";
@@ -82,24 +81,26 @@ function isAnswered({ purpose }: RunInput, watches: readonly CheckWatch[], nowUs
 	);
 }
 
-function watchChecks({ plan, checkIds, purpose }: RunInput): readonly CheckWatch[] {
+function watchChecks(services: ServiceTables, { plan, checkIds, purpose }: RunInput): readonly CheckWatch[] {
 	const ids = purpose?.checks.map(({ check }) => check) ?? checkIds;
-	return defaultChecks(plan)
+	return defaultChecks(services, plan)
 		.filter(({ id }) => ids?.includes(id) ?? true)
-		.map((check) => new CheckWatch(check, plan));
+		.map((check) => new CheckWatch(services, check, plan));
 }
 
 /** @returns null if the run has too many events */
-export function* observedRun(input: RunInput): RunSequence<ObservedRun | null> {
+export function* observedRun(services: ServiceTables, input: RunInput): RunSequence<ObservedRun | null> {
 	const { plan, seed, commands, untilUs, limits, purpose, saved } = input;
 	const stepUs = pollStepUs(purpose?.savedUntilUs ?? untilUs);
-	const watches = watchChecks(input);
+	const watches = watchChecks(services, input);
 	const folds = watches.map(({ fold }) => fold);
 	const needsOutages = purpose === undefined || (purpose.outagesUntilUs !== null && purpose.depth !== "longer");
-	const account = needsOutages ? new TurningPointFold(plan, narrators) : null;
-	const recorder = purpose === undefined ? new QuantityRecorder(plan, stepUs, input.commandsUs ?? []) : null;
-	const observers = [new CheckSet(plan, registry, folds), account, recorder].filter((observer) => observer !== null);
-	const fired = new FiredCommands({ ...plan, story: saved?.story ?? [] }, registry);
+	const account = needsOutages ? new TurningPointFold(plan, services.narrators) : null;
+	const recorder = purpose === undefined ? new QuantityRecorder(services, plan, stepUs, input.commandsUs ?? []) : null;
+	const observers = [new CheckSet(plan, services.registry, folds), account, recorder].filter(
+		(observer) => observer !== null,
+	);
+	const fired = new FiredCommands({ ...plan, story: saved?.story ?? [] }, services.registry);
 	let isExact = saved?.eventCount === 0;
 	let reachedUs = 0;
 	const drive = (kernel: Kernel): Pick<Kernel, "advance"> => {
@@ -148,7 +149,8 @@ function detailsOf(account: TurningPointFold, { measurements }: QuantityRecorder
 	};
 }
 
-const notRepeated: ObservedRun = {
+/** Stands for a repetition that this version cannot run. */
+export const notRepeated: ObservedRun = {
 	checks: [],
 	untilUs: 0,
 	isStoppedEarly: false,
@@ -156,19 +158,3 @@ const notRepeated: ObservedRun = {
 	...noDetails,
 	repetition: { isExact: false, firedStory: null },
 };
-
-export async function observeRun({
-	input,
-	cancelFlag,
-}: {
-	readonly input: RunInput;
-	readonly cancelFlag: CancelFlag;
-}): Promise<ObservedRun | null> {
-	try {
-		return await executeHeadless(untilCancelled(observedRun(input), cancelFlag));
-	} catch (error) {
-		if (!(error instanceof QuorateError) || error.code === "cancelled") throw error;
-		// An old plan can lack names that this version needs, and a changed lab the node of a user's command.
-		return input.saved === undefined ? null : notRepeated;
-	}
-}

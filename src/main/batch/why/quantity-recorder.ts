@@ -1,6 +1,7 @@
 /** Measures, in one run, the quantities that the services' descriptors name, and the lost messages. Pure. */
+
 import type { EventObserver } from "../../../core/log-sink.ts";
-import { quantities } from "../../../os/registry.ts";
+import type { ServiceTables } from "../../../engine/context.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
 import {
 	bodyOf,
@@ -17,7 +18,7 @@ import { programMessageIndex } from "../../../shared/events/program-messages.ts"
 import { isMalformedFact } from "../../../shared/fact.ts";
 import { quoted } from "../../../shared/overview/turning-point-text.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
-import { isPeak, type Quantity, type Signal } from "../../../shared/service/quantity.ts";
+import { isPeak, type Signal } from "../../../shared/service/quantity.ts";
 
 /** The count or the peak of one node within one step of time. */
 export interface Sample {
@@ -47,13 +48,11 @@ export interface Measurements {
 	readonly stepUs: number;
 	/** The times of the saved run's commands, ascending. Each also begins a step, so that counts can begin at a fault. */
 	readonly commandsUs: readonly number[];
-	/** For each of `allQuantities`, the samples by the pattern of a log line. Other signals have the pattern "". */
+	/** For each of the services' `allQuantities`, the samples by the pattern of a log line. Other signals have the pattern "". */
 	readonly series: readonly ReadonlyMap<string, readonly Sample[]>[];
 	readonly messages: { readonly [fate in MessageFate]: readonly Sample[] };
 	readonly finalLosses: readonly FinalLoss[];
 }
-
-export const allQuantities: readonly Quantity[] = [...new Set([...quantities.values()].flat())];
 
 const patternsMax = 200;
 const patternCharsMax = 80;
@@ -141,12 +140,13 @@ export class QuantityRecorder implements EventObserver {
 	#stepEndUs = 0;
 	/** By event kind id. */
 	readonly #readers: (Read[] | undefined)[] = [];
-	readonly #series = allQuantities.map(() => new Map<string, Series>());
+	readonly #series: readonly Map<string, Series>[];
 	readonly #messages: { readonly [fate in MessageFate]: Series };
 	readonly #finalLosses = new Map<number, FinalLoss>();
 	readonly #clock: Clock;
 
-	constructor(plan: Plan, stepUs: number, commandsUs: readonly number[]) {
+	constructor({ quantities, allQuantities }: ServiceTables, plan: Plan, stepUs: number, commandsUs: readonly number[]) {
+		this.#series = allQuantities.map(() => new Map());
 		this.#plan = plan;
 		this.#stepUs = stepUs;
 		this.#commandsUs = commandsUs;

@@ -11,13 +11,14 @@ import {
 	storyWith,
 } from "../../../core/fault-search/scenario-faults.ts";
 import type { RecordedCommand } from "../../../core/kernel.ts";
-import { registry } from "../../../os/registry.ts";
+import type { ServiceTables } from "../../../engine/context.ts";
 import { programErrorsCheck } from "../../../shared/check/check.ts";
 import { scenarioLine } from "../../../shared/command/command-grammar.ts";
 import { ownerOf } from "../../../shared/command/command-owners.ts";
 import { withDisplayWords } from "../../../shared/command/command-verbs.ts";
-import { endlessUs } from "../../../shared/plan/free-play.ts";
+import { endlessUs, timeScaleUs } from "../../../shared/plan/free-play.ts";
 import type { Plan, ScheduledCommand } from "../../../shared/plan/plan.ts";
+import { timeToleranceRatio } from "../trials.ts";
 import type { LabChange } from "./lab-changes.ts";
 import type { RunInput } from "./observed-run.ts";
 
@@ -53,6 +54,14 @@ export const savedTrial: Trial = { kind: "saved" };
 const eventGrowthMax = 10;
 const eventLimitMin = 2_000_000;
 
+/** The default limit counts events, not seconds, so that every computer gives the same answer. */
+const defaultLimit = { runsMin: 12, runsMax: 200, events: 20_000_000 } as const;
+
+export function defaultRunsMax(eventCount: number): number {
+	const { runsMin, runsMax, events } = defaultLimit;
+	return Math.max(runsMin, Math.min(runsMax, Math.floor(events / eventCount)));
+}
+
 export function runInputOf(trial: Trial, saved: SavedRun, changes: readonly LabChange[]): RunInput {
 	const { plan, seed, commands, untilUs, eventCount, digest } = saved;
 	const limits = { eventsMax: Math.max(eventLimitMin, eventCount * eventGrowthMax) };
@@ -83,14 +92,30 @@ export function labEndUs({ plan, untilUs }: SavedRun): number {
 	return plan.freePlay === undefined ? (plan.labUntilUs ?? plan.untilUs) : untilUs + plan.freePlay.scenarioUs;
 }
 
+/**
+ * The experiments go a little beyond the displayed time, or a failure that another run has a moment later would pass
+ * for prevented. They end before the next fault, which must not be blamed for the present.
+ */
+export function experimentEndUs(
+	{ registry }: ServiceTables,
+	saved: SavedRun,
+	atUs: number,
+	isFinished: boolean,
+): number {
+	const { plan } = saved;
+	const runEndUs = isFinished ? saved.untilUs : Math.max(plan.untilUs, saved.untilUs);
+	const next = scenarioFaults(wholeStory(saved), plan, registry).find(({ command }) => command.atUs > atUs);
+	return Math.min(runEndUs, atUs + Math.ceil(timeScaleUs(plan) * timeToleranceRatio), next?.command.atUs ?? runEndUs);
+}
+
 /** The same run, continued to the end of the lab or to twice its length. It gets no fault that the saved run lacks. */
-export function lengthened(input: RunInput, saved: SavedRun): RunInput {
+export function lengthened(services: ServiceTables, input: RunInput, saved: SavedRun): RunInput {
 	const { labUntilUs: _labUntilUs, ...unbounded } = input.plan;
 	const isFreePlay = unbounded.freePlay !== undefined;
 	const plan = isFreePlay ? { ...unbounded, labUntilUs: endlessUs } : unbounded;
 	const untilUs = isFreePlay ? labEndUs(saved) : Math.max(labEndUs(saved), 2 * saved.untilUs);
-	const story = splitSharedRestarts(plan.story, plan, registry);
-	const all = scenarioFaults(story, plan, registry);
+	const story = splitSharedRestarts(plan.story, plan, services.registry);
+	const all = scenarioFaults(story, plan, services.registry);
 	const kept = all.filter(({ command }) => command.atUs < saved.untilUs);
 	return { ...input, plan: { ...plan, untilUs, story: storyWith(story, { all, kept }) }, untilUs };
 }
@@ -111,10 +136,10 @@ export interface Suspects {
 }
 
 /** @param firedStory replaces the saved story */
-export function suspectsOf(saved: SavedRun, firedStory?: readonly StoryCommand[]): Suspects {
+export function suspectsOf(services: ServiceTables, saved: SavedRun, firedStory?: readonly StoryCommand[]): Suspects {
 	const { plan } = saved;
-	const story = splitSharedRestarts(firedStory ?? wholeStory(saved), plan, registry);
-	const faults = scenarioFaults(story, plan, registry).filter((fault) => !isHarmless(fault, plan));
+	const story = splitSharedRestarts(firedStory ?? wholeStory(saved), plan, services.registry);
+	const faults = scenarioFaults(story, plan, services.registry).filter((fault) => !isHarmless(fault, plan));
 	const hasHappened = ({ atUs }: ScheduledCommand): boolean => atUs < saved.untilUs;
 	const lineOf = ({ atUs, line }: ScheduledCommand): string =>
 		scenarioLine({ atUs, line: withDisplayWords(line, plan) });

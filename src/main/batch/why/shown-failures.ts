@@ -5,17 +5,14 @@ import { blamedFaults, type ExplainedFault, type Explanation } from "../../../ap
 import type { CausesView, FailureCauses, Symptoms } from "../../../application/contract/cause-calls.ts";
 import { lessonTitleFile } from "../../../application/session/session.ts";
 import { toHex } from "../../../core/digest.ts";
-import { wholeStory } from "../../../core/fault-search/omitted-faults.ts";
-import { scenarioFaults } from "../../../core/fault-search/scenario-faults.ts";
-import { registry } from "../../../os/registry.ts";
-import { timeScaleUs } from "../../../shared/plan/free-play.ts";
+import { registry, serviceTables } from "../../../os/registry.ts";
 import { runsProcess } from "../../../shared/projection/program-nodes.ts";
 import { changedPartNames } from "../../run/parts.ts";
 import type { OpenLog } from "../../session-store/log-location.ts";
 import { BatchPool } from "../batch-pool.ts";
-import { timeToleranceRatio } from "../trials.ts";
 import { explainRun, savedRunOf } from "./explain-session.ts";
 import type { SavedRun } from "./saved-run.ts";
+import { experimentEndUs } from "./saved-run.ts";
 
 const threadsMax = 4;
 /** A third of the CPU time that a playing run gets. */
@@ -24,17 +21,6 @@ const backgroundNiceness = 5;
 export interface ShownQuestion {
 	readonly atUs: number;
 	readonly symptoms: Symptoms;
-}
-
-/**
- * The experiments go a little beyond the displayed time, or a failure that another run has a moment later would pass
- * for prevented. They end before the next fault, which must not be blamed for the present.
- */
-function experimentEndUs(saved: SavedRun, atUs: number, isFinished: boolean): number {
-	const { plan } = saved;
-	const runEndUs = isFinished ? saved.untilUs : Math.max(plan.untilUs, saved.untilUs);
-	const next = scenarioFaults(wholeStory(saved), plan, registry).find(({ command }) => command.atUs > atUs);
-	return Math.min(runEndUs, atUs + Math.ceil(timeScaleUs(plan) * timeToleranceRatio), next?.command.atUs ?? runEndUs);
 }
 
 /** Reads all that the experiments need, so that they do not keep the file open. @returns the run, or an obstacle */
@@ -47,7 +33,7 @@ export function shownRunOf(
 	if (plan.hiddenFaults !== undefined || session.labFilePaths().includes(lessonTitleFile)) return "withheld";
 	if (session.damage !== null || session.unknownFields.length > 0) return "notRepeated";
 	const saved = savedRunOf(session, branch);
-	const untilUs = experimentEndUs(saved, atUs, session.head(branch).finished);
+	const untilUs = experimentEndUs(serviceTables, saved, atUs, session.head(branch).finished);
 	const blocks = [...session.blocks({ branch })].filter((block) => block.untilUs < untilUs);
 	const last = blocks.at(-1);
 	// No digest would show that another version gives other events.

@@ -29,6 +29,8 @@ export interface Comparison {
 	/** See `ComparedRuns`. */
 	readonly reduced: ObservedRun | null;
 	/** See `MeasuredPair`. */
+	readonly quantities: readonly Quantity[];
+	/** See `MeasuredPair`. */
 	readonly contrastName: string;
 	/** The faults that `contrast` lacks, in order of time; none if it has other settings. */
 	readonly faults: readonly ExplainedFault[];
@@ -130,6 +132,7 @@ function measuredSteps(comparison: Comparison, course: Course, isUnrecovered: bo
 	if (failing.measurements === undefined || contrast.measurements === undefined) return [];
 	const nodeNames = plan.nodes.map(({ name }) => name);
 	const pair: MeasuredPair = {
+		quantities: comparison.quantities,
 		failing: failing.measurements,
 		contrast: contrast.measurements,
 		reduced: comparison.reduced?.measurements,

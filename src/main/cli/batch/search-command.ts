@@ -27,6 +27,7 @@ import { failureOverrides, saveFailure } from "../../batch/search-session.ts";
 import { prepareSearch, type SearchSetup } from "../../batch/search-setup.ts";
 import { requireFileType } from "../../files/file-type.ts";
 import { removeSync } from "../../files/held-file.ts";
+import { engineContext } from "../../run/engine-context.ts";
 import { readLab, resolveLabName, takenLabNameWarnings } from "../../run/lab-catalog.ts";
 import { parseSeed } from "../../run/options.ts";
 import { runArguments } from "../../run/run-arguments.ts";
@@ -171,6 +172,7 @@ async function searchCommand(labName: string, flags: SearchFlags, context: Batch
 	const workLimits = parseWorkLimits(flags);
 	const lab = readLab(resolveLabName(labName, libraryOf(flags)));
 	const setup = prepareSearch(
+		engineContext,
 		lab,
 		parseSpec(flags, labSearchSpec(describeLab(lab.text, lab.fileName).search)),
 		parseRunLimits(flags),

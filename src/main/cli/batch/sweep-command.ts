@@ -10,7 +10,7 @@ import { type BatchIdentity, identifyBatch, identityDifference } from "../../bat
 import { JournalWriter, readJournal } from "../../batch/journal.ts";
 import { findParts, journalPath, mergeParts } from "../../batch/merge.ts";
 import type { SavedRuns } from "../../batch/saved-runs.ts";
-import { prepareSweep, runSweep, validateSweep } from "../../batch/sweep.ts";
+import { runSweep, validateSweep } from "../../batch/sweep.ts";
 import {
 	adoptEarlierRuns,
 	archiveFinishedSweep,
@@ -22,8 +22,10 @@ import {
 	summariseSavedRuns,
 	toSweepHeader,
 } from "../../batch/sweep-journals.ts";
+import { prepareSweep } from "../../batch/sweep-setup.ts";
 import { writeSweepCsv } from "../../batch/sweep-table.ts";
 import { requireFileType } from "../../files/file-type.ts";
+import { engineContext } from "../../run/engine-context.ts";
 import { readLab, resolveLabName, takenLabNameWarnings } from "../../run/lab-catalog.ts";
 import { seedDefault } from "../../run/options.ts";
 import type { WorkLimits } from "../../threads/task-pool.ts";
@@ -111,7 +113,12 @@ function readSweep(labName: string, flags: SweepFlags): Sweep {
 		measures: flags.measure,
 	};
 	const workLimits = parseWorkLimits(flags);
-	const setup = prepareSweep(readLab(resolveLabName(labName, libraryOf(flags))), spec, parseRunLimits(flags));
+	const setup = prepareSweep(
+		engineContext,
+		readLab(resolveLabName(labName, libraryOf(flags))),
+		spec,
+		parseRunLimits(flags),
+	);
 	const { lab, layout, limits } = setup;
 	// The grid replaces the settings, so that `3..5` and `3,4,5` are the same sweep.
 	const options = { ...spec, settings: layout.grid.axes, limits, workLimits: { ...workLimits, threads: undefined } };

@@ -2,6 +2,7 @@
 
 import { type Course, contentOf } from "../../../application/course/course.ts";
 import type { CourseFinding } from "../../../application/course/course-review.ts";
+import { compile } from "../../../engine/run/lab-text.ts";
 import { registry } from "../../../os/registry.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { makeCoursePage, reviewCoursePage } from "../../course/course-page.ts";
@@ -11,7 +12,6 @@ import { writeOutputFile } from "../../files/output-file.ts";
 import { areAnswersOff } from "../../run/answer-policy.ts";
 import { describeFileProblem } from "../../run/catalog-folders.ts";
 import { readCourseFile, viewCourse } from "../../run/course-catalog.ts";
-import { compile } from "../../run/lab-catalog.ts";
 import type { CommandContext } from "../command-context.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
 import { printable, printableJson } from "../format.ts";

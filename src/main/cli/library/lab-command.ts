@@ -6,6 +6,7 @@ import { checkLab } from "../../../application/lab-editor/advice/check-lab.ts";
 import type { LabProblem } from "../../../application/lab-editor/model.ts";
 import { labTemplates, newLabText } from "../../../application/lab-editor/palette/templates.ts";
 import { guideFile } from "../../../application/session/session.ts";
+import type { LabText } from "../../../engine/run/lab-text.ts";
 import { registry } from "../../../os/registry.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { labFormatPage } from "../../../shared/lab/problems.ts";
@@ -17,7 +18,7 @@ import { isPythonPath, isScriptPath } from "../../../shared/program/source-path.
 import { suggestionHint } from "../../../shared/text/nearest.ts";
 import { labIdFor } from "../../lab-service/editor/lab-files.ts";
 import { editorSupportFiles } from "../../run/editor-support.ts";
-import { type LabText, labFile, readLab, resolveLabName } from "../../run/lab-catalog.ts";
+import { labFile, readLab, resolveLabName } from "../../run/lab-catalog.ts";
 import { programFileBytes } from "../../run/wasm-files.ts";
 import { citeManual } from "../errors.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";

@@ -10,6 +10,7 @@ import { pluraliseUngrouped } from "../../../shared/plural.ts";
 import { languageOf } from "../../../shared/program/language.ts";
 import { checkExercises } from "../../assignment/program-tests.ts";
 import { requireAnswersOn } from "../../run/answer-policy.ts";
+import { engineContext } from "../../run/engine-context.ts";
 import { createPlanCache, listLessons, parseWithLabs } from "../../run/lesson-catalog.ts";
 import { type Finding, walkLesson } from "../../run/lesson-walk.ts";
 import type { CommandContext } from "../command-context.ts";
@@ -86,9 +87,9 @@ function checkLesson(name: string, { seeds: seedCount, json, ...flags }: Lessons
 	const parsed = parseWithLabs(text);
 	const { steps } = parsed.lesson;
 	const planOf = createPlanCache();
-	const findings: (Finding & { readonly seed?: number })[] = [...checkExercises(parsed)];
+	const findings: (Finding & { readonly seed?: number })[] = [...checkExercises(engineContext, parsed)];
 	for (const seed of seeds)
-		findings.push(...walkLesson(parsed, { seed, planOf }).map((finding) => ({ ...finding, seed })));
+		findings.push(...walkLesson(engineContext, parsed, { seed, planOf }).map((finding) => ({ ...finding, seed })));
 	const warnings = parsed.warnings.map(({ line, column, message }) => ({ line, column, message }));
 	if (json === true)
 		terminal.line(JSON.stringify({ steps: steps.length, words: parsed.requiredWords, seeds, findings, warnings }));

@@ -35,6 +35,7 @@ import { requireFolderName } from "../../files/file-type.ts";
 import { removeSync } from "../../files/held-file.ts";
 import { programVersion } from "../../files/program-folder.ts";
 import { readAssignmentFile } from "../../run/assignment-file.ts";
+import { engineContext } from "../../run/engine-context.ts";
 import { createPlanCache, lessonIds } from "../../run/lesson-catalog.ts";
 import { LessonSimulator } from "../../run/lesson-simulator.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
@@ -222,7 +223,7 @@ export function workCommand(path: string, { name, number, answers, out }: WorkFl
 	if (groupSize === 1 && fullNamesIn(name).length > 1)
 		terminal.note(`quorate: ${describeGroupSize(groupSize)} "${student.data.name}" counts as one name.`);
 	const sheet = answers === undefined ? AnswerSheet.empty : AnswerSheet.read(answers);
-	const simulator = new LessonSimulator(createPlanCache());
+	const simulator = new LessonSimulator(engineContext, createPlanCache());
 	const print = (text: string): void => {
 		if (out === undefined) terminal.line(text.replaceAll(/[^\t\n\P{Cc}]/gu, " "));
 	};

@@ -1,6 +1,8 @@
 /** `quorate run`: builds a run from the options, shows it live and reports the result. Thread: main. */
 
 import { sessionDetails } from "../../../application/session/session.ts";
+import type { LabText } from "../../../engine/run/lab-text.ts";
+import { compile } from "../../../engine/run/lab-text.ts";
 import { registry } from "../../../os/registry.ts";
 import { watchdogNotice } from "../../../shared/command/command-notices.ts";
 import { deserialiseError, QuorateError } from "../../../shared/errors.ts";
@@ -11,8 +13,7 @@ import { runsProcess } from "../../../shared/projection/program-nodes.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
 import { formatDurationUs, parseDurationUs } from "../../../shared/units.ts";
 import { requireFileType } from "../../files/file-type.ts";
-import type { LabText } from "../../run/lab-catalog.ts";
-import { compile, readLab, resolveLabName, takenLabNameWarnings } from "../../run/lab-catalog.ts";
+import { readLab, resolveLabName, takenLabNameWarnings } from "../../run/lab-catalog.ts";
 import { LabRun } from "../../run/lab-run.ts";
 import { defaultTask, newSession, parseSeed, parseSpeed } from "../../run/options.ts";
 import { requireNewSessionPath } from "../../run/session-file.ts";

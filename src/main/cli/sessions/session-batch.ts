@@ -9,7 +9,7 @@ import { QuorateError } from "../../../shared/errors.ts";
 import { FileError } from "../../files/file-error.ts";
 import { statIfExists } from "../../files/stat.ts";
 import { toQuorateError } from "../../files/unknown-error.ts";
-import { withAddedCommands } from "../../run/recover-overrides.ts";
+import { completePlan } from "../../run/complete-plan.ts";
 import { openSession, type Session } from "../../session-store/reader.ts";
 import { reportCrash } from "../crash-report.ts";
 import { type ExitCode, exitCodeOf, exitCodes } from "../exit-codes.ts";
@@ -134,7 +134,7 @@ async function withRun<Result>(
 	const session = openSession(path, {
 		run,
 		damaged: flags.salvage === true ? "prefix" : "refuse",
-		completePlan: withAddedCommands,
+		completePlan,
 	});
 	try {
 		return await use(session);

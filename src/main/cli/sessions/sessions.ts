@@ -7,7 +7,7 @@ import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { suggestionHint } from "../../../shared/text/nearest.ts";
 import { parseDurationUs } from "../../../shared/units.ts";
 import type { ExportFilter } from "../../export/source.ts";
-import { withAddedCommands } from "../../run/recover-overrides.ts";
+import { completePlan } from "../../run/complete-plan.ts";
 import { openSession, type Session } from "../../session-store/reader.ts";
 import type { Terminal } from "../terminal.ts";
 
@@ -25,7 +25,7 @@ export async function withSession<Result>(
 ): Promise<Result> {
 	const session = openSession(path, {
 		damaged: flags.salvage === true ? "prefix" : "refuse",
-		completePlan: withAddedCommands,
+		completePlan,
 	});
 	try {
 		if (session.problem !== null)

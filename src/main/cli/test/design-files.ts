@@ -1,6 +1,8 @@
 /** The files of a design task: those that `quorate exercise` writes, and the design that `quorate test` reads. */
+
 import { testSpec } from "../../../application/batch/test-spec.ts";
 import { lessonLimits } from "../../../application/lesson/lesson.ts";
+import { serviceTables } from "../../../os/registry.ts";
 import { describeDesignRules } from "../../../shared/design/rules-text.ts";
 import { readTask, startingDesign } from "../../../shared/design/task.ts";
 import { detachFiles, type SourceFiles } from "../../../shared/program/attached-files.ts";
@@ -8,6 +10,7 @@ import type { SearchSpec } from "../../../shared/search/search-spec.ts";
 import { prepareSearch, type SearchSetup } from "../../batch/search-setup.ts";
 import { readTextFile } from "../../files/text-file.ts";
 import { buildDesignLab } from "../../run/design-lab.ts";
+import { engineContext } from "../../run/engine-context.ts";
 import type { Exercise } from "../../run/lesson-exercise.ts";
 
 /** The starting lab with the programs that it runs, and the task as a README. */
@@ -26,5 +29,9 @@ const designBytesMax = 4 * lessonLimits.codeChars;
 /** @throws QuorateError `lab-not-found`, or `lab-invalid` if the design is refused */
 export function prepareDesignTest({ lab }: Exercise, fileName: string, overrides: Partial<SearchSpec>): SearchSetup {
 	const design = readTextFile(fileName, { fileName, bytesMax: designBytesMax });
-	return prepareSearch(buildDesignLab({ task: lab, design, fileName }), testSpec({}, overrides));
+	return prepareSearch(
+		engineContext,
+		buildDesignLab(serviceTables, { task: lab, design, fileName }),
+		testSpec({}, overrides),
+	);
 }

@@ -3,10 +3,12 @@
  * program that `quorate test --exercise` runs. The exercise's lab has one program for the student; its other programs
  * are the judge.
  */
+
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { testSpec } from "../../../application/batch/test-spec.ts";
 import { renameProgram } from "../../../application/lesson/alternative-lab.ts";
+import { compile } from "../../../engine/run/lab-text.ts";
 import { registry } from "../../../os/registry.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { CompiledLab } from "../../../shared/lab/compile.ts";
@@ -17,7 +19,7 @@ import { folderOf, isWasmPath } from "../../../shared/program/source-path.ts";
 import type { SearchSpec } from "../../../shared/search/search-spec.ts";
 import { prepareSearch, type SearchSetup } from "../../batch/search-setup.ts";
 import { editorSupportFiles } from "../../run/editor-support.ts";
-import { compile } from "../../run/lab-catalog.ts";
+import { engineContext } from "../../run/engine-context.ts";
 import type { Exercise } from "../../run/lesson-exercise.ts";
 import { readProgram } from "../../run/program-files.ts";
 
@@ -70,7 +72,7 @@ function prepareTest(exercise: Exercise, lab: Exercise["lab"], overrides: Partia
 	const { variant, parameters } = exercise;
 	const { search } = compileStarterLab(exercise);
 	const settings = Object.entries(parameters).map(([name, value]) => ({ name, value }));
-	return prepareSearch(lab, testSpec(search, { variant: variant ?? "", settings, ...overrides }));
+	return prepareSearch(engineContext, lab, testSpec(search, { variant: variant ?? "", settings, ...overrides }));
 }
 
 /**

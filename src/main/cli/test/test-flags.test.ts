@@ -1,10 +1,10 @@
 import { Command } from "commander";
 import { expect, test } from "vitest";
+import { compile } from "../../../engine/run/lab-text.ts";
 import { workloadNames } from "../../../os/maelstrom/config.ts";
 import { registry } from "../../../os/registry.ts";
 import { errorSentences, type QuorateError } from "../../../shared/errors.ts";
 import { type WorkloadOptions, workloadLab } from "../../maelstrom/workload-lab.ts";
-import { compile } from "../../run/lab-catalog.ts";
 import { addTestOptions, parseWorkloadOptions, type TestFlags } from "./test-flags.ts";
 
 const parse = (line: string): WorkloadOptions =>

@@ -1,4 +1,5 @@
 /** The levels of an exercise in `quorate test`: selects one, tests them after the full test, and prints them. */
+
 import { levelShareText } from "../../../application/assignment/level-credit.ts";
 import { describeLevels, levelsToTest, levelVerdicts } from "../../../application/assignment/program-verdict.ts";
 import { type TestVerdict, testVerdict } from "../../../application/batch/test-verdict.ts";
@@ -6,6 +7,7 @@ import { type Level, levelSpec } from "../../../application/lesson/level.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { SearchResult } from "../../../shared/search/search-spec.ts";
 import { prepareSearch, type SearchSetup } from "../../batch/search-setup.ts";
+import { engineContext } from "../../run/engine-context.ts";
 import type { Exercise } from "../../run/lesson-exercise.ts";
 import { printable } from "../format.ts";
 
@@ -35,7 +37,7 @@ export function findLevel({ title, levels = [] }: Exercise, id: string): Level {
 }
 
 export function prepareLevelTest({ lab, spec, warnings }: SearchSetup, level: Level): SearchSetup {
-	return { ...prepareSearch(lab, levelSpec(spec, level)), warnings };
+	return { ...prepareSearch(engineContext, lab, levelSpec(spec, level)), warnings };
 }
 
 /** Ends at the first level that is interrupted. */

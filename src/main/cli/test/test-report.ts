@@ -6,10 +6,10 @@
 import type { TestVerdict } from "../../../application/batch/test-verdict.ts";
 import { transactionText } from "../../../application/drawing/anomaly-text.ts";
 import type { CheckVerdict } from "../../../core/checks/check-fold.ts";
-import type { Latencies } from "../../../os/maelstrom/statistics.ts";
 import type { AnomalyExcerpt } from "../../../shared/check/anomaly-excerpt.ts";
 import { levelsBefore } from "../../../shared/design/levels.ts";
 import { pluralise } from "../../../shared/plural.ts";
+import type { Latencies } from "../../../shared/service/history-meter.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
 import { formatDurationText, formatMilliseconds, formatNearestMs } from "../../../shared/time-text.ts";
 import type { NodeError, RunStatistics } from "../../batch/run-summary.ts";

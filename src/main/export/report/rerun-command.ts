@@ -3,6 +3,7 @@
  * built-in one, the run had no manual commands, and the command's options compile to the session's plan.
  */
 
+import { serviceTables } from "../../../os/registry.ts";
 import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { toStoredPlan } from "../../../shared/plan/plan.ts";
@@ -18,8 +19,9 @@ export function rerunCommand(source: ExportSource, branch: number): string | nul
 	if (labText === undefined || !isReproducible(source, branch)) return null;
 	return nullOnError(() => {
 		if (!labIds().includes(plan.labId) || readLab(plan.labId).text !== labText) return null;
-		const setup = recoverOverrides(plan, labText);
-		return canonicalJson(toStoredPlan(compileLabText(labText, setup))) === canonicalJson(toStoredPlan(plan))
+		const setup = recoverOverrides(serviceTables, plan, labText);
+		return canonicalJson(toStoredPlan(compileLabText(serviceTables, labText, setup))) ===
+			canonicalJson(toStoredPlan(plan))
 			? joinShellWords(["quorate", ...runArguments({ lab: plan.labId, seed: header.seed, overrides: setup })])
 			: null;
 	});

@@ -4,12 +4,12 @@
  */
 
 import type { BatchJobView } from "../../../application/contract/batch-calls.ts";
+import type { LabText } from "../../../engine/run/lab-text.ts";
 import { isHiddenFault } from "../../../shared/command/hidden-fault.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { contentLines } from "../../../shared/text/typed-text.ts";
 import { BatchPool } from "../../batch/batch-pool.ts";
 import { hashJson, identifyBatch } from "../../batch/identity.ts";
-import type { LabText } from "../../run/lab-catalog.ts";
 import type { BatchKind, JobContext, Jobs, JobView } from "../jobs/jobs.ts";
 import type { RunEntry } from "../runs/run-entry.ts";
 import type { BatchFiles } from "./batch-files.ts";

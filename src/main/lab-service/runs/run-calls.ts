@@ -1,6 +1,7 @@
 /** Handlers of the `runs.*` calls. */
 
 import type { CallName } from "../../../application/contract/calls.ts";
+import { serviceTables } from "../../../os/registry.ts";
 import { canonicalLine } from "../../../shared/command/command-grammar.ts";
 import { rejectSkip } from "../../../shared/command/descriptors/skip.ts";
 import { QuorateError } from "../../../shared/errors.ts";
@@ -57,7 +58,7 @@ export function runCalls({
 		"runs.describe": ({ runId }) => {
 			const entry = runs.get(runId);
 			const plan = mapPlanModules(entry.plan, toReference);
-			return { run: toRunView(entry), plan, bodies: messageShapesOf(entry.plan) };
+			return { run: toRunView(entry), plan, bodies: messageShapesOf(serviceTables, entry.plan) };
 		},
 		"runs.setup": ({ runId }) => {
 			const { plan, labText } = runs.get(runId);

@@ -1,13 +1,13 @@
 /** Prepares and starts a run from a lab, from the result of a batch or from a saved session. */
 import { randomInt } from "node:crypto";
 import type { CallRequest } from "../../../application/contract/calls.ts";
+import type { LabText } from "../../../engine/run/lab-text.ts";
 import { carryOver } from "../../../shared/command/carry-over.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { LabOverrides } from "../../../shared/lab/compile.ts";
 import { runsProcess } from "../../../shared/projection/program-nodes.ts";
 import { usMax } from "../../../shared/units.ts";
 import type { StoredLab } from "../../log-queries/labs.ts";
-import type { LabText } from "../../run/lab-catalog.ts";
 import { defaultTask, seedDefault } from "../../run/options.ts";
 import { fingerprintOf, type LogLocation } from "../../session-store/log-location.ts";
 import type { RunTask, Speed } from "../../simulation/cluster-protocol.ts";

@@ -17,7 +17,7 @@ import {
 } from "../../../application/contract/step-views.ts";
 import type { SessionDetail } from "../../../application/session/session.ts";
 import type { ServiceRegistry } from "../../../core/node-api.ts";
-import { registry as realRegistry } from "../../../os/registry.ts";
+import { registry as realRegistry, serviceTables } from "../../../os/registry.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { attachFiles } from "../../../shared/program/attached-files.ts";
@@ -339,7 +339,7 @@ test("searches for changes share one replay, and find nothing in a run that cann
 });
 
 async function readModuleStep(labText: string): Promise<StepReply> {
-	const plan = compileLabText(withModule(labText, moduleVersion(1)), {});
+	const plan = compileLabText(serviceTables, withModule(labText, moduleVersion(1)), {});
 	const location = new ProgramRecording(folder.file("run.quorate"), plan, "full", realRegistry).finish();
 	const context = { log: () => logs.open(location), sliceEvents: 50, yieldControl: async () => {} };
 	const steps = new ProgramSteps(plan, realRegistry);

@@ -1,0 +1,52 @@
+/** The lookup tables that are derived from a list of descriptors. Pure. */
+import { required } from "../errors.ts";
+import type { Narrator, Narrators } from "../overview/narration.ts";
+import type { FaultModel, ProtectiveSetting, ServiceDescriptor, UnsafeSetting } from "./descriptor.ts";
+import type { HistoryMeter } from "./history-meter.ts";
+import type { ServiceProfile, ServiceProfiles } from "./profile.ts";
+import type { Quantity } from "./quantity.ts";
+
+/** `Definition` is the kernel's `ServiceDefinition`, which this layer cannot import. */
+export interface TablesOf<Definition> {
+	/** All services, by the name that labs use. */
+	readonly registry: ReadonlyMap<string, Definition & ServiceProfile>;
+	/** In the order of the registry. */
+	readonly profiles: readonly (ServiceProfile & { readonly name: string })[];
+	readonly narrators: Narrators;
+	/** By the name of the service. */
+	readonly unsafeSettings: ReadonlyMap<string, readonly UnsafeSetting[]>;
+	/** By the name of the service. */
+	readonly protectiveSettings: ReadonlyMap<string, readonly ProtectiveSetting[]>;
+	/** By the name of the service. */
+	readonly quantities: ReadonlyMap<string, readonly Quantity[]>;
+	/** Each once, although services can share one. */
+	readonly allQuantities: readonly Quantity[];
+	/** By the name of the invariant. */
+	readonly faultModels: ReadonlyMap<string, FaultModel>;
+	readonly historyMeter: HistoryMeter | undefined;
+}
+
+export function deriveServiceTables<Definition>(
+	descriptors: readonly ServiceDescriptor<ServiceProfiles, Definition>[],
+): TablesOf<Definition> {
+	const services = descriptors.flatMap(({ services, profiles }) =>
+		Object.entries(services).map(([name, service]) => ({
+			...service,
+			name,
+			profile: required(profiles[name], `the profile of ${name}`),
+		})),
+	);
+	return {
+		registry: new Map(services.map(({ name, definition, profile }) => [name, { ...definition, ...profile }])),
+		profiles: services.map(({ name, profile }) => ({ name, ...profile })),
+		narrators: new Map(
+			services.flatMap(({ name, narrator }): [string, Narrator][] => ("start" in narrator ? [[name, narrator]] : [])),
+		),
+		unsafeSettings: new Map(services.map((service) => [service.name, service.unsafeSettings])),
+		protectiveSettings: new Map(services.map((service) => [service.name, service.protectiveSettings])),
+		quantities: new Map(services.map((service) => [service.name, service.quantities])),
+		allQuantities: [...new Set(services.flatMap((service) => service.quantities))],
+		faultModels: new Map(descriptors.flatMap((descriptor) => Object.entries(descriptor.faultModels))),
+		historyMeter: descriptors.find(({ historyMeter }) => historyMeter !== undefined)?.historyMeter,
+	};
+}
