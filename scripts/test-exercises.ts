@@ -12,11 +12,11 @@ import "./sandbox/install-from-source.ts";
 import { parseArgs } from "node:util";
 import { testSpec } from "../src/application/batch/test-spec.ts";
 import { type Level, levelSpec } from "../src/application/lesson/level.ts";
+import { testInline } from "../src/engine/program-test/inline-test.ts";
+import { executeInline } from "../src/engine/run/headless-run.ts";
 import type { LabText } from "../src/engine/run/lab-text.ts";
-import { executeInline } from "../src/main/batch/headless-run.ts";
-import { testInline } from "../src/main/batch/inline-test.ts";
-import { prepareSearch } from "../src/main/batch/search-setup.ts";
-import { runSeed } from "../src/main/batch/seed-search.ts";
+import { prepareSearch } from "../src/engine/search/search-setup.ts";
+import { runSeed } from "../src/engine/search/seed-search.ts";
 import { describeLab } from "../src/shared/lab/compile.ts";
 import { hasFailure } from "../src/shared/search/search-spec.ts";
 import {

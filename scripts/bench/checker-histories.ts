@@ -1,5 +1,5 @@
 /** Histories of correct servers for the benchmark of the workloads' checkers, made without the simulator. */
-import { Choices } from "../../src/core/fault-search/choices.ts";
+import { Choices } from "../../src/engine/faults/choices.ts";
 import type { WorkloadName } from "../../src/os/maelstrom/config.ts";
 import type { ReplyValue, RequestBody } from "../../src/os/maelstrom/fact-names.ts";
 import type { Operation } from "../../src/os/maelstrom/history.ts";

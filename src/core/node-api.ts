@@ -366,7 +366,7 @@ export interface InvariantFold {
 
 /**
  * A property that a service guarantees, such as "no two leaders in one term". It is evaluated outside the nodes, from
- * their published facts. A lab checks it with `holds NAME`. `src/os/fault-models.ts` lists the faults that it
+ * their published facts. A lab checks it with `holds NAME`. `src/engine/services/fault-models.ts` lists the faults that it
  * tolerates.
  */
 export interface Invariant {

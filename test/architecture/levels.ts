@@ -31,6 +31,14 @@ const applicationLevels: Levels = [
 	["contract"],
 ];
 
+const engineLevels: Levels = [
+	["context.ts"],
+	["faults", "run", "services"],
+	["design-test", "lesson", "shrink", "sweep"],
+	["search"],
+	["program-test", "why"],
+];
+
 const mainLevels: Levels = [
 	["files", "sandbox"],
 	["database", "processes", "threads"],
@@ -93,6 +101,7 @@ const rendererLevels: Levels = [
 const levelsByLayer: Readonly<Record<string, Levels>> = {
 	"src/shared": sharedLevels,
 	"src/application": applicationLevels,
+	"src/engine": engineLevels,
 	"src/main": mainLevels,
 	"src/renderer": rendererLevels,
 };

@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from "vitest";
 import type { CallRequest } from "../../src/application/contract/calls.ts";
 import { labTemplates } from "../../src/application/lab-editor/palette/templates.ts";
 import { programBlocksOf } from "../../src/application/lesson/exercise.ts";
-import { checkExercises } from "../../src/main/assignment/program-tests.ts";
+import { checkExercises } from "../../src/engine/program-test/program-tests.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
 import { readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { required } from "../../src/shared/errors.ts";

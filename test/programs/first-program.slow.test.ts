@@ -7,7 +7,7 @@ import {
 	pythonJudgeSource,
 	starterPath,
 } from "../../src/application/lab-editor/palette/program-template.ts";
-import { testInline } from "../../src/main/batch/inline-test.ts";
+import { testInline } from "../../src/engine/program-test/inline-test.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
 import { faultText } from "../../src/renderer/features/workbench/state/fault-text.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";

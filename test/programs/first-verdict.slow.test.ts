@@ -3,12 +3,12 @@
 import { expect, test } from "vitest";
 import { causeLines } from "../../src/application/batch/cause-text.ts";
 import { testSpec } from "../../src/application/batch/test-spec.ts";
+import { executeInline } from "../../src/engine/run/headless-run.ts";
+import { explainFailure } from "../../src/engine/search/search-cause.ts";
+import { prepareSearch, type SearchSetup } from "../../src/engine/search/search-setup.ts";
+import { type CheckedRun, runSeed, type TriedSeed, trialRun } from "../../src/engine/search/seed-search.ts";
 import { batchTasks } from "../../src/main/batch/batch-tasks.ts";
-import { executeInline } from "../../src/main/batch/headless-run.ts";
 import { runSearch, type SearchOptions, type SearchOutcome } from "../../src/main/batch/search.ts";
-import { explainFailure } from "../../src/main/batch/search-cause.ts";
-import { prepareSearch, type SearchSetup } from "../../src/main/batch/search-setup.ts";
-import { type CheckedRun, runSeed, type TriedSeed, trialRun } from "../../src/main/batch/seed-search.ts";
 import { parseSpecOverrides, parseWorkloadOptions, type TestFlags } from "../../src/main/cli/test/test-flags.ts";
 import { prepareWorkloadTest } from "../../src/main/maelstrom/workload-lab.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { testSpec } from "../../src/application/batch/test-spec.ts";
 import { levelSpec } from "../../src/application/lesson/level.ts";
 import { compile } from "../../src/engine/run/lab-text.ts";
-import { prepareSearch } from "../../src/main/batch/search-setup.ts";
+import { prepareSearch } from "../../src/engine/search/search-setup.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
 import { registry } from "../../src/os/registry.ts";
 import { locateViolation } from "../../src/shared/check/violation.ts";

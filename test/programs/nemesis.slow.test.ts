@@ -1,10 +1,10 @@
 /** The nemeses, judged by what happens in the kernel and not by the commands that are drawn. */
 import { expect, test } from "vitest";
-import { drawAlternatingPartitions } from "../../src/core/fault-search/alternating-partitions.ts";
-import { drawNemesisFaults } from "../../src/core/fault-search/nemesis.ts";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
 import type { Message, NodeContext, Service } from "../../src/core/node-api.ts";
+import { drawAlternatingPartitions } from "../../src/engine/faults/alternating-partitions.ts";
+import { drawNemesisFaults } from "../../src/engine/faults/nemesis.ts";
 import { compile } from "../../src/engine/run/lab-text.ts";
 import { parseWorkloadOptions } from "../../src/main/cli/test/test-flags.ts";
 import { prepareWorkloadTest } from "../../src/main/maelstrom/workload-lab.ts";

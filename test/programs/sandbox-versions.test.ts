@@ -1,7 +1,7 @@
 /** Assignments and sessions embed a lab's text, whose programs keep the sandbox with which they were attached. */
 
 import { expect, test } from "vitest";
-import { testInline } from "../../src/main/batch/inline-test.ts";
+import { testInline } from "../../src/engine/program-test/inline-test.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
 import { labPlan, runPlan } from "../support/lab-run.ts";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { labSearchSpec } from "../../src/application/batch/test-spec.ts";
+import { prepareSearch } from "../../src/engine/search/search-setup.ts";
 import { batchTasks } from "../../src/main/batch/batch-tasks.ts";
 import { findFailure, type SearchOptions } from "../../src/main/batch/search.ts";
-import { prepareSearch } from "../../src/main/batch/search-setup.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
 import { describeLab } from "../../src/shared/lab/compile.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";

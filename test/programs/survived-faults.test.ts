@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { testInline } from "../../src/main/batch/inline-test.ts";
+import { testInline } from "../../src/engine/program-test/inline-test.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
 import { withNode } from "./program-run.ts";

@@ -1,6 +1,6 @@
 import { Command } from "commander";
 import { expect, test } from "vitest";
-import { testInline } from "../../src/main/batch/inline-test.ts";
+import { testInline } from "../../src/engine/program-test/inline-test.ts";
 import { addTestOptions, parseWorkloadOptions, type TestFlags } from "../../src/main/cli/test/test-flags.ts";
 import { workloadLab } from "../../src/main/maelstrom/workload-lab.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";

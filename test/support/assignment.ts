@@ -6,6 +6,7 @@ import type { AssignmentKey } from "../../src/application/assignment/assignment.
 import { type HandInHeader, handInFileName } from "../../src/application/assignment/hand-in.ts";
 import { assignCases, type Student } from "../../src/application/assignment/student.ts";
 import { stableHash } from "../../src/application/lesson/shuffle.ts";
+import { LessonSimulator } from "../../src/engine/lesson/lesson-simulator.ts";
 import { AnswerSheet } from "../../src/main/assignment/answer-sheet.ts";
 import { makeAssignment, type SeedTester } from "../../src/main/assignment/new-assignment.ts";
 import { saveHandIn } from "../../src/main/assignment/save-hand-in.ts";
@@ -13,7 +14,6 @@ import { applyAnswerSheet } from "../../src/main/assignment/work-through.ts";
 import { workerTasks } from "../../src/main/assignment/worker-tasks.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
 import { createPlanCache } from "../../src/main/run/lesson-catalog.ts";
-import { LessonSimulator } from "../../src/main/run/lesson-simulator.ts";
 
 const simulator = new LessonSimulator(engineContext, createPlanCache());
 

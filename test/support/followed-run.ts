@@ -1,7 +1,7 @@
 /** Runs a lab with programs to its end, and follows the requests that its failed checks name. */
 
 import { CheckSet } from "../../src/core/checks/check-set.ts";
-import { executeInline } from "../../src/main/batch/headless-run.ts";
+import { executeInline } from "../../src/engine/run/headless-run.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
 import { registry } from "../../src/os/registry.ts";
 import { citationsOf } from "../../src/shared/check/violation.ts";

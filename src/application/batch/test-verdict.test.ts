@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { addSeed, nothingTried } from "../../engine/search/search-tally.ts";
 import type { SearchResult, SearchSpec, SeedResult } from "../../shared/search/search-spec.ts";
-import { addSeed, nothingTried } from "./search-tally.ts";
 import { testVerdict } from "./test-verdict.ts";
 
 test("a pass groups the digits of its seeds, runs and faults", () => {

@@ -7,6 +7,7 @@
 import type { Flag } from "../../application/assignment/marked-hand-in.ts";
 import type { RunPoint } from "../../application/lesson/simulation.ts";
 import { DigestChain, toHex } from "../../core/digest.ts";
+import type { LessonSimulator } from "../../engine/lesson/lesson-simulator.ts";
 import { registry } from "../../os/registry.ts";
 import { decode } from "../../shared/codec.ts";
 import { canonicalLine } from "../../shared/command/command-grammar.ts";
@@ -17,7 +18,6 @@ import { runIdentity } from "../../shared/plan/run-identity.ts";
 import { formatDurationText } from "../../shared/time-text.ts";
 import { sha256 } from "../files/hash.ts";
 import { externalCommands } from "../run/external-commands.ts";
-import type { LessonSimulator } from "../run/lesson-simulator.ts";
 import { changedPartNames } from "../run/parts.ts";
 import { atUsOf, idOf, kindOf } from "../session-store/log-location.ts";
 import type { Session } from "../session-store/reader.ts";

@@ -20,6 +20,8 @@ import {
 } from "../../application/lesson-editor/lesson-document.ts";
 import { findStepBoundary, placeExample } from "../../application/lesson-editor/placement.ts";
 import { withStandInSolutions } from "../../application/lesson-editor/solutions.ts";
+import { walkLesson } from "../../engine/lesson/lesson-walk.ts";
+import { checkExercises } from "../../engine/program-test/program-tests.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { LabProblemsError } from "../../shared/lab/problems.ts";
 import { decodeText } from "../../shared/text/text-decoding.ts";
@@ -27,8 +29,6 @@ import { engineContext } from "../run/engine-context.ts";
 import { createPlanCache, type LessonText, parseWithLabs, withLibraryLabs } from "../run/lesson-catalog.ts";
 import { copyLesson, isTrueAtPause, readDocument, readDocumentFile, unpackLabFiles } from "../run/lesson-documents.ts";
 import { attachPickedPrograms } from "../run/lesson-lab-files.ts";
-import { walkLesson } from "../run/lesson-walk.ts";
-import { checkExercises } from "./program-tests.ts";
 
 interface EditedLesson {
 	readonly document: LessonDocument;

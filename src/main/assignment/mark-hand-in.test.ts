@@ -6,9 +6,9 @@ import { TempFolder } from "../../../test/support/temp-folder.ts";
 import type { AssignmentKey } from "../../application/assignment/assignment.ts";
 import { computeTotal } from "../../application/assignment/marked-hand-in.ts";
 import { assignCases } from "../../application/assignment/student.ts";
+import { LessonSimulator } from "../../engine/lesson/lesson-simulator.ts";
 import { engineContext } from "../run/engine-context.ts";
 import { createPlanCache } from "../run/lesson-catalog.ts";
-import { LessonSimulator } from "../run/lesson-simulator.ts";
 import { markHandIn } from "./mark-hand-in.ts";
 
 const folder = new TempFolder();

@@ -20,8 +20,8 @@ import { type AssignedCase, assignCases } from "../../application/assignment/stu
 import { expressionsInLesson } from "../../application/lesson/expressions.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
 import { defaultLessonSeed } from "../../application/lesson/simulation.ts";
+import type { LessonSimulator } from "../../engine/lesson/lesson-simulator.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { LessonSimulator } from "../run/lesson-simulator.ts";
 import { openHandIn } from "./hand-in-file.ts";
 import { type HandInLog, type HandInSource, readHandInLog } from "./hand-in-logs.ts";
 import { type VerifyContext, verifyRun } from "./hand-in-runs.ts";

@@ -27,6 +27,7 @@ import { isDesign, languageBlocks, languagesOf, programBlocksOf } from "../../ap
 import type { Lesson, LessonBlock } from "../../application/lesson/lesson.ts";
 import { readNumberRows, substituteNumbers } from "../../application/lesson/numbers.ts";
 import { formatWarnings } from "../../application/lesson/parse-lesson.ts";
+import type { Finding } from "../../engine/lesson/lesson-walk.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { type ProgramLanguage, programLanguages } from "../../shared/program/language.ts";
@@ -36,7 +37,6 @@ import { programVersion } from "../files/program-folder.ts";
 import { readLab } from "../run/lab-catalog.ts";
 import { createPlanCache, type LessonText, parseWithLabs, shippedLessons } from "../run/lesson-catalog.ts";
 import { requireLanguage } from "../run/lesson-exercise.ts";
-import type { Finding } from "../run/lesson-walk.ts";
 import { timeFactorFor, type WorkPool } from "./work-pool.ts";
 
 export interface AssignedLesson {

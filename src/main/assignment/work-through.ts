@@ -28,6 +28,8 @@ import { parseSelected } from "../../application/lesson/selection.ts";
 import { fillPlaceholdersAt, type Simulated } from "../../application/lesson/simulation.ts";
 import { scriptToMoves } from "../../application/lesson/tasks.ts";
 import { formatNumberWithUnit, readTypedNumber } from "../../application/lesson/typed-number.ts";
+import type { LessonSimulator } from "../../engine/lesson/lesson-simulator.ts";
+import { describeVerdict, testCode } from "../../engine/program-test/program-tests.ts";
 import { parseRule } from "../../shared/command/command-rule.ts";
 import { describeDesignRules } from "../../shared/design/rules-text.ts";
 import { readTask } from "../../shared/design/task.ts";
@@ -36,9 +38,7 @@ import { languageOf } from "../../shared/program/language.ts";
 import { normaliseLine } from "../../shared/text/typed-text.ts";
 import { engineContext } from "../run/engine-context.ts";
 import { requireLanguage } from "../run/lesson-exercise.ts";
-import type { LessonSimulator } from "../run/lesson-simulator.ts";
 import type { AnswerSheet } from "./answer-sheet.ts";
-import { describeVerdict, testCode } from "./program-tests.ts";
 
 export interface WorkOptions {
 	/** This student's version of each lesson, with its seed. */

@@ -8,15 +8,15 @@ import type { MarkedHandIn } from "../../application/assignment/marked-hand-in.t
 import type { ProgramVerdict } from "../../application/assignment/program-verdict.ts";
 import type { SimulationRequest, SimulationResult } from "../../application/lesson/simulation.ts";
 import { compareAnswers } from "../../application/marking/similarity/compare-answers.ts";
+import { LessonSimulator } from "../../engine/lesson/lesson-simulator.ts";
+import { type Finding, walkLesson } from "../../engine/lesson/lesson-walk.ts";
+import type { CodeToTest } from "../../engine/program-test/program-tests.ts";
+import { checkExercises, testCode } from "../../engine/program-test/program-tests.ts";
 import type { ProgramLanguage } from "../../shared/program/language.ts";
 import { engineContext } from "../run/engine-context.ts";
 import { createPlanCache, type LessonText, parseWithLabs } from "../run/lesson-catalog.ts";
-import { LessonSimulator } from "../run/lesson-simulator.ts";
-import { type Finding, walkLesson } from "../run/lesson-walk.ts";
 import { lessonEditorTasks } from "./lesson-editor-tasks.ts";
 import { type HandInFile, markHandIn } from "./mark-hand-in.ts";
-import type { CodeToTest } from "./program-tests.ts";
-import { checkExercises, testCode } from "./program-tests.ts";
 import { type HandInContents, type HandInCounts, saveHandIn } from "./save-hand-in.ts";
 
 /** Returns a lab's compiled plan. Cached, so each thread compiles a lab once. */

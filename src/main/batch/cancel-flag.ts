@@ -2,8 +2,9 @@
  * Ends a job that is no longer needed without ending its thread, which would lose the compiled code. A busy thread
  * receives no messages, so the flag is in shared memory.
  */
+
+import type { HeadlessRun, RunSequence } from "../../engine/run/headless-run.ts";
 import { cancelledError } from "../threads/worker-protocol.ts";
-import type { HeadlessRun, RunSequence } from "./headless-run.ts";
 
 export type CancelFlag = Int32Array;
 

@@ -1,11 +1,11 @@
 /** Executes the engine's runs on this thread, or with a thread for each node if a lab needs that. */
 
+import type { HeadlessRun, RunEnd, RunSequence } from "../../engine/run/headless-run.ts";
+import { runInline, runOn } from "../../engine/run/headless-run.ts";
 import { engineContext } from "../run/engine-context.ts";
 import { defaultTask } from "../run/options.ts";
 import { ThreadsExecutor } from "../threads/nodes/threads-executor.ts";
 import { nodeThreadFiles } from "../threads/thread-entry.ts";
-import type { HeadlessRun, RunEnd, RunSequence } from "./headless-run.ts";
-import { runInline, runOn } from "./headless-run.ts";
 
 /**
  * Runs to `plan.untilUs`. Labs whose programs may hang or exhaust memory get a thread for each node, so that only that

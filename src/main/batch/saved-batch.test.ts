@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
 import { TempFolder } from "../../../test/support/temp-folder.ts";
-import { nothingTried } from "../../application/batch/search-tally.ts";
+import { nothingTried } from "../../engine/search/search-tally.ts";
 import { searchSpecDefault } from "../../shared/search/search-spec.ts";
 import { readSavedBatch } from "./saved-batch.ts";
 

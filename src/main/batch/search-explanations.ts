@@ -2,12 +2,13 @@
  * Shrinks and explains a search's failure on a pool. It can begin with a seed that has failed while lower seeds are
  * still running, and begins again if one of those fails too. Thread: main.
  */
+
+import { explainFailure } from "../../engine/search/search-cause.ts";
+import type { Candidate, Finding } from "../../engine/search/search-failure.ts";
+import type { SearchSetup } from "../../engine/search/search-setup.ts";
 import { serviceTables } from "../../os/registry.ts";
 import type { SearchProgress } from "../../shared/search/search-spec.ts";
-import { explainFailure } from "./search-cause.ts";
-import type { Candidate, Finding } from "./search-failure.ts";
 import { type PoolOptions, runTrials, SpeculativeWork } from "./search-pool.ts";
-import type { SearchSetup } from "./search-setup.ts";
 
 interface ExplanationOptions extends Pick<PoolOptions, "pool"> {
 	onProgress?(progress: SearchProgress): void;

@@ -2,16 +2,16 @@
 
 import { LRUCache } from "lru-cache";
 import { compile } from "../../engine/run/lab-text.ts";
+import type { SeedSetup } from "../../engine/search/search-setup.ts";
+import { labOverridesOf } from "../../engine/search/search-setup.ts";
+import type { CheckedRun, Trial, TriedSeed } from "../../engine/search/seed-search.ts";
+import { runReportedSeed, trialRun } from "../../engine/search/seed-search.ts";
 import { registry, serviceTables } from "../../os/registry.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { toQuorateError } from "../files/unknown-error.ts";
 import { isSandboxFull } from "../sandbox/memory-budget.ts";
 import { type CancelFlag, untilCancelled } from "./cancel-flag.ts";
 import { executeHeadless } from "./headless-executor.ts";
-import type { SeedSetup } from "./search-setup.ts";
-import { labOverridesOf } from "./search-setup.ts";
-import type { CheckedRun, Trial, TriedSeed } from "./seed-search.ts";
-import { runReportedSeed, trialRun } from "./seed-search.ts";
 
 /** Plain data, because every chunk carries it to a thread. */
 export type JobSetup = Omit<SeedSetup, "plan">;

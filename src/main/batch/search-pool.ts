@@ -1,11 +1,12 @@
 /** Gives the seeds and trials of a search to a pool, and starts work early on threads that would wait. Thread: main. */
+
+import type { SearchSetup } from "../../engine/search/search-setup.ts";
+import type { CheckedRun, Trial, TriedSeed } from "../../engine/search/seed-search.ts";
+import type { TrialRequest } from "../../engine/shrink/trials.ts";
 import type { BatchPool } from "./batch-pool.ts";
 import { type CancelFlag, cancelFlagOf } from "./cancel-flag.ts";
 import { runBatch } from "./runner.ts";
 import type { JobSetup } from "./search-job.ts";
-import type { SearchSetup } from "./search-setup.ts";
-import type { CheckedRun, Trial, TriedSeed } from "./seed-search.ts";
-import type { TrialRequest } from "./trials.ts";
 
 export interface PoolOptions {
 	readonly pool: Pick<BatchPool, "threads" | "run">;

@@ -1,6 +1,7 @@
 /** Repeats the failure that a search found, and saves it as a session. Thread: main. */
 
 import { compile } from "../../engine/run/lab-text.ts";
+import { labOverridesOf, type SearchSetup } from "../../engine/search/search-setup.ts";
 import { registry } from "../../os/registry.ts";
 import { deserialiseError } from "../../shared/errors.ts";
 import type { LabOverrides } from "../../shared/lab/compile.ts";
@@ -8,7 +9,6 @@ import type { Plan } from "../../shared/plan/plan.ts";
 import type { SearchFailure, SearchSpec } from "../../shared/search/search-spec.ts";
 import { LabRun } from "../run/lab-run.ts";
 import { defaultTask, newSession } from "../run/options.ts";
-import { labOverridesOf, type SearchSetup } from "./search-setup.ts";
 
 type RunToSave = Pick<SearchFailure, "seed" | "commands" | "check" | "isAddedInvariant">;
 

@@ -1,8 +1,14 @@
 /** Searches a lab for a failure on a pool, and shrinks it. Shared by the command line and the window. Thread: main. */
 
 import { indexInBatch, type Part, partSize, wholeBatch } from "../../application/batch/part.ts";
-import { addSeed, nothingTried } from "../../application/batch/search-tally.ts";
-import { parseFault } from "../../core/fault-search/fault.ts";
+import { parseFault } from "../../engine/faults/fault.ts";
+import { explainFailure, shrinkingProgress } from "../../engine/search/search-cause.ts";
+import { type Candidate, describeFailure, type Finding, type ReportedRun } from "../../engine/search/search-failure.ts";
+import type { SearchSetup } from "../../engine/search/search-setup.ts";
+import { addSeed, nothingTried } from "../../engine/search/search-tally.ts";
+import { failedVerdicts, type TriedSeed } from "../../engine/search/seed-search.ts";
+import type { Watched } from "../../engine/search/watched-checks.ts";
+import { resultAfter, selectWatched } from "../../engine/search/watched-checks.ts";
 import { serviceTables } from "../../os/registry.ts";
 import { assert, QuorateError } from "../../shared/errors.ts";
 import {
@@ -14,14 +20,8 @@ import {
 	type SeedResult,
 } from "../../shared/search/search-spec.ts";
 import { runBatch } from "./runner.ts";
-import { explainFailure, shrinkingProgress } from "./search-cause.ts";
 import { Explanations } from "./search-explanations.ts";
-import { type Candidate, describeFailure, type Finding, type ReportedRun } from "./search-failure.ts";
 import { type PoolOptions, runSeeds, runTrials, SpeculativeWork } from "./search-pool.ts";
-import type { SearchSetup } from "./search-setup.ts";
-import { failedVerdicts, type TriedSeed } from "./seed-search.ts";
-import type { Watched } from "./watched-checks.ts";
-import { resultAfter, selectWatched } from "./watched-checks.ts";
 
 /** Lets a search continue. */
 export interface SeedStore {

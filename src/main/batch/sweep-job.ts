@@ -3,13 +3,13 @@
 import { LRUCache } from "lru-cache";
 import type { SweepRow } from "../../application/batch/sweep-row.ts";
 import { runAt } from "../../application/batch/sweep-spec.ts";
+import { measuredRun } from "../../engine/sweep/sweep-run.ts";
+import type { CompiledCombination, SweepSetup } from "../../engine/sweep/sweep-setup.ts";
+import { compileCombination } from "../../engine/sweep/sweep-setup.ts";
 import { serviceTables } from "../../os/registry.ts";
 import { toQuorateError } from "../files/unknown-error.ts";
 import { isSandboxFull } from "../sandbox/memory-budget.ts";
 import { executeHeadless } from "./headless-executor.ts";
-import { measuredRun } from "./sweep-run.ts";
-import type { CompiledCombination, SweepSetup } from "./sweep-setup.ts";
-import { compileCombination } from "./sweep-setup.ts";
 
 /** Runs are ordered by combination, so a thread needs only the last few. */
 const compiled = new LRUCache<string, CompiledCombination>({ max: 16 });

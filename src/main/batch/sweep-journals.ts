@@ -10,6 +10,7 @@ import { type Part, wholeBatch } from "../../application/batch/part.ts";
 import { type SweepRow, sweepLayout, sweepRow } from "../../application/batch/sweep-row.ts";
 import { combinationCount, runCount, sweepLimits, sweepSpec } from "../../application/batch/sweep-spec.ts";
 import { SweepSummary } from "../../application/batch/sweep-summary.ts";
+import { compileCombination, type SweepSetup } from "../../engine/sweep/sweep-setup.ts";
 import { serviceTables } from "../../os/registry.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
@@ -21,7 +22,6 @@ import { type JournalHeader, JournalWriter, journalProgress, readJournal, readJo
 import { journalPath } from "./merge.ts";
 import { servicesChangedSince } from "./released-simulators.ts";
 import { type RowSource, SavedRuns } from "./saved-runs.ts";
-import { compileCombination, type SweepSetup } from "./sweep-setup.ts";
 import { isSweepCsvOf } from "./sweep-table.ts";
 
 /** Saved with each journal, so that a merge or a summary needs no other input. */

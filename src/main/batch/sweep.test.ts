@@ -6,6 +6,7 @@ import { TempFolder } from "../../../test/support/temp-folder.ts";
 import { isInPart } from "../../application/batch/part.ts";
 import type { SweepLayout, SweepRow } from "../../application/batch/sweep-row.ts";
 import type { SweepSpec } from "../../application/batch/sweep-spec.ts";
+import { prepareSweep } from "../../engine/sweep/sweep-setup.ts";
 import { sweepReportLines } from "../cli/batch/sweep-report.ts";
 import { engineContext } from "../run/engine-context.ts";
 import { readLab } from "../run/lab-catalog.ts";
@@ -13,7 +14,6 @@ import { batchTasks } from "./batch-tasks.ts";
 import { type RowSource, SavedRuns } from "./saved-runs.ts";
 import { runSweep, type SweepOptions, validateSweep } from "./sweep.ts";
 import { sweepRun } from "./sweep-job.ts";
-import { prepareSweep } from "./sweep-setup.ts";
 import { writeSweepCsv } from "./sweep-table.ts";
 
 const baseSpec: SweepSpec = {

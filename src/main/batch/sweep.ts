@@ -3,11 +3,11 @@
 import { indexInBatch, type Part, partSize, wholeBatch } from "../../application/batch/part.ts";
 import type { SweepRow } from "../../application/batch/sweep-row.ts";
 import { combinationCount, runCount } from "../../application/batch/sweep-spec.ts";
+import type { SweepSetup } from "../../engine/sweep/sweep-setup.ts";
 import { required } from "../../shared/errors.ts";
 import type { BatchPool } from "./batch-pool.ts";
 import { type Batch, type BatchOutcome, runBatch } from "./runner.ts";
 import type { SavedRuns } from "./saved-runs.ts";
-import type { SweepSetup } from "./sweep-setup.ts";
 
 interface PoolOptions extends Pick<Batch<unknown>, "signal" | "onProgress"> {
 	readonly pool: Pick<BatchPool, "threads" | "run">;

@@ -3,11 +3,11 @@
 import { resolveGrid, type SweepGrid, type SweepSpec } from "../../application/batch/sweep-spec.ts";
 import { withSettingsAsParameters } from "../../application/lab-editor/forms/sweep-settings.ts";
 import type { LabText } from "../../engine/run/lab-text.ts";
+import { compileCombination } from "../../engine/sweep/sweep-setup.ts";
 import { registry, serviceTables } from "../../os/registry.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
-import { compileCombination } from "./sweep-setup.ts";
 
 /** Whether the first two values of an axis give the same plan, while the other axes have their first. */
 function hasNoEffect(lab: LabText, spec: SweepSpec, grid: SweepGrid, name: string): boolean {

@@ -15,9 +15,9 @@ import { asksForHiddenFault } from "../../application/lesson/selection.ts";
 import { defaultLessonSeed, type RunPoint, type Simulated, valuesAt } from "../../application/lesson/simulation.ts";
 import type { TeacherNotes } from "../../application/lesson/teacher-notes.ts";
 import { formatNumberWithUnit } from "../../application/lesson/typed-number.ts";
+import { walkLesson } from "../../engine/lesson/lesson-walk.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { engineContext } from "../run/engine-context.ts";
-import { walkLesson } from "../run/lesson-walk.ts";
 
 /** A question that can be answered without a run. `context` is the text that precedes it in its step. */
 export type Question = (BlockOf<"choice"> | BlockOf<"number"> | BlockOf<"order"> | BlockOf<"write">) & {

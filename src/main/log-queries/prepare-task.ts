@@ -2,10 +2,10 @@
 
 import { testSpec } from "../../application/batch/test-spec.ts";
 import { type DerivedTask, deriveTask, type TaskSource } from "../../application/design-task/derive-task.ts";
+import { buildDesignLab } from "../../engine/design-test/design-lab.ts";
+import { prepareSearch, type SearchSetup } from "../../engine/search/search-setup.ts";
 import { registry, serviceTables } from "../../os/registry.ts";
 import { startingDesign } from "../../shared/design/task.ts";
-import { prepareSearch, type SearchSetup } from "../batch/search-setup.ts";
-import { buildDesignLab } from "../run/design-lab.ts";
 import { engineContext } from "../run/engine-context.ts";
 
 export interface PreparedTask {

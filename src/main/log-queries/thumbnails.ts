@@ -5,8 +5,8 @@
 
 import type { CallReply } from "../../application/contract/calls.ts";
 import { thumbnailBuckets, thumbnailMarksMax } from "../../application/contract/library-views.ts";
-import { findFaultRequest } from "../../core/fault-search/scenario-faults.ts";
 import { blockEvents } from "../../core/log-sink.ts";
+import { findFaultRequest } from "../../engine/faults/scenario-faults.ts";
 import { registry } from "../../os/registry.ts";
 import { type CommandTemplate, descriptors } from "../../shared/command/command.ts";
 import { isImmediate } from "../../shared/command/command-rule.ts";

@@ -2,11 +2,12 @@
  * Tells the user of `quorate test` when a program needs real processes, and when it does not. The errors
  * themselves cannot say so: they are events of saved runs, and appear in exercises and labs, which have no `--bin`.
  */
+
+import type { NodeError, RunSummary } from "../../engine/search/run-summary.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { SandboxObstacle } from "../../shared/events/recorded-texts.ts";
 import type { SourceFiles } from "../../shared/program/attached-files.ts";
 import { isPythonPath, isScriptPath, isTypeScriptPath, isWasmPath } from "../../shared/program/source-path.ts";
-import type { NodeError, RunSummary } from "../batch/run-summary.ts";
 import { readProgram } from "../run/program-files.ts";
 
 const missingGlobalPattern = /ReferenceError: '?(\w+)'? is not defined/;

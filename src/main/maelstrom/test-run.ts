@@ -1,25 +1,25 @@
 /** Runs the seeds of a test on this thread, and repeats or saves the run that its report describes. Thread: main. */
 
-import { addSeed, nothingTried, sumByKind } from "../../application/batch/search-tally.ts";
 import { testVerdict } from "../../application/batch/test-verdict.ts";
-import { AppliedFaults } from "../../core/fault-search/applied-faults.ts";
-import type { Fault } from "../../core/fault-search/fault.ts";
-import { type PlannedRun, replayOf, runsOfSeed } from "../../core/fault-search/seed-runs.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
+import { AppliedFaults } from "../../engine/faults/applied-faults.ts";
+import type { Fault } from "../../engine/faults/fault.ts";
+import { type PlannedRun, replayOf, runsOfSeed } from "../../engine/faults/seed-runs.ts";
+import type { HeadlessRun } from "../../engine/run/headless-run.ts";
+import { EventSources } from "../../engine/search/event-sources.ts";
+import { RunSummariser, type RunSummary } from "../../engine/search/run-summary.ts";
+import { describeFailure, resultOf, violationIn } from "../../engine/search/search-failure.ts";
+import type { SearchSetup } from "../../engine/search/search-setup.ts";
+import { addSeed, nothingTried, sumByKind } from "../../engine/search/search-tally.ts";
+import { type CheckedRun, checkedRun, failedVerdicts, overEventLimit } from "../../engine/search/seed-search.ts";
 import { serviceTables } from "../../os/registry.ts";
 import { assert, required } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { scheduledFaultLine } from "../../shared/search/fault-kinds.ts";
 import type { SearchResult, SeedResult } from "../../shared/search/search-spec.ts";
-import { EventSources } from "../batch/event-sources.ts";
 import { runHeadless } from "../batch/headless-executor.ts";
-import type { HeadlessRun } from "../batch/headless-run.ts";
-import { RunSummariser, type RunSummary } from "../batch/run-summary.ts";
 import type { SearchOutcome } from "../batch/search.ts";
-import { describeFailure, resultOf, violationIn } from "../batch/search-failure.ts";
 import { type SaveTarget, saveFailure } from "../batch/search-session.ts";
-import type { SearchSetup } from "../batch/search-setup.ts";
-import { type CheckedRun, checkedRun, failedVerdicts, overEventLimit } from "../batch/seed-search.ts";
 import type { Interference, ProcessRecording } from "../processes/record-processes.ts";
 import { verdictsDespite } from "./interference.ts";
 

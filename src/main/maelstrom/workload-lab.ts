@@ -3,6 +3,7 @@
 import { stringify } from "yaml";
 import { testEventsMaxDefault, testSpec } from "../../application/batch/test-spec.ts";
 import type { LabText } from "../../engine/run/lab-text.ts";
+import { prepareSearch, type SearchSetup } from "../../engine/search/search-setup.ts";
 import {
 	clientService,
 	keyPoolWorkloads,
@@ -18,7 +19,6 @@ import { attachFiles, type SourceFiles } from "../../shared/program/attached-fil
 import type { FaultKind } from "../../shared/search/fault-kinds.ts";
 import { type SearchSpec, searchLimits } from "../../shared/search/search-spec.ts";
 import { formatDurationUs, usPerSecond } from "../../shared/units.ts";
-import { prepareSearch, type SearchSetup } from "../batch/search-setup.ts";
 import { engineContext } from "../run/engine-context.ts";
 
 export const latencyDistributions = ["constant", "uniform", "exponential"] as const;

@@ -19,15 +19,15 @@ import type { TestVerdict } from "../../application/batch/test-verdict.ts";
 import { storedLanguage } from "../../application/lesson/action-log.ts";
 import { inLanguage, programBlocksOf } from "../../application/lesson/exercise.ts";
 import { levelSpec } from "../../application/lesson/level.ts";
+import { labWithCode } from "../../engine/program-test/lab-with-code.ts";
+import { type CodeToTest, testOverrides } from "../../engine/program-test/program-tests.ts";
 import { compile } from "../../engine/run/lab-text.ts";
+import { labOverridesOf, prepareSearch } from "../../engine/search/search-setup.ts";
 import { registry, serviceTables } from "../../os/registry.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { type CodeToTest, testOverrides } from "../assignment/program-tests.ts";
 import { hashJson } from "../batch/identity.ts";
 import { failureOverrides, saveFailure } from "../batch/search-session.ts";
-import { labOverridesOf, prepareSearch } from "../batch/search-setup.ts";
 import { engineContext } from "../run/engine-context.ts";
-import { labWithCode } from "../run/lab-with-code.ts";
 
 /** Everything but the code comes from the key. @throws QuorateError `usage` */
 function codeToTest(key: AssignmentKey, { student }: MarkedHandIn, mark: QuestionMark): CodeToTest {

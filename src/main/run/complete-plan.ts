@@ -1,7 +1,8 @@
 /** Restores what a session file does not store of a plan, for `openSession`. */
+
+import { withAddedCommands } from "../../engine/run/recover-overrides.ts";
 import { serviceTables } from "../../os/registry.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
-import { withAddedCommands } from "./recover-overrides.ts";
 
 export function completePlan(plan: Plan, labText: string): Plan {
 	return withAddedCommands(serviceTables, plan, labText);

@@ -18,6 +18,7 @@ import {
 } from "../../application/lesson/parse-lesson.ts";
 import { picturesUsedBy } from "../../application/lesson/pictures.ts";
 import { requiredStepCount } from "../../application/lesson/step-count.ts";
+import { requireValidTask } from "../../engine/design-test/design-lab.ts";
 import { compile, embeddedLab } from "../../engine/run/lab-text.ts";
 import { serviceProfiles } from "../../os/profiles.ts";
 import { registry, serviceTables } from "../../os/registry.ts";
@@ -37,7 +38,6 @@ import {
 	preferredLanguage,
 	takenNameProblem,
 } from "./catalog-folders.ts";
-import { requireValidTask } from "./design-lab.ts";
 import { FileSummaries } from "./file-summaries.ts";
 import { labFile, labsFolder, libraryLabIds, libraryLabsFolder, readLab } from "./lab-catalog.ts";
 import { lessonFileBytesMax, readLessonLab, readSiblingFiles, readSiblingPictures } from "./lesson-lab-files.ts";

@@ -16,6 +16,7 @@ import {
 	mergeFiles,
 	type SiblingFile,
 } from "../../application/lesson-editor/lesson-document.ts";
+import { LessonRun } from "../../engine/lesson/lesson-run.ts";
 import { compile } from "../../engine/run/lab-text.ts";
 import { serviceProfiles } from "../../os/profiles.ts";
 import { registry } from "../../os/registry.ts";
@@ -29,7 +30,6 @@ import { engineContext } from "./engine-context.ts";
 import { labIds, readLab, resolveLabName } from "./lab-catalog.ts";
 import { type LessonText, libraryLessonsFolder, readListedLessonText } from "./lesson-catalog.ts";
 import { readSiblingFiles, readSiblingPictures } from "./lesson-lab-files.ts";
-import { LessonRun } from "./lesson-run.ts";
 
 /** The labs and solutions as separate files, with each program under the path that its lab uses. */
 export function unpackLabFiles(labFiles: LabFiles = {}): readonly SiblingFile[] {

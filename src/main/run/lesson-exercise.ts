@@ -13,6 +13,7 @@ import {
 } from "../../application/lesson/exercise.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
 import { fillPlaceholders } from "../../application/lesson/lesson-text.ts";
+import { labWithCode } from "../../engine/program-test/lab-with-code.ts";
 import type { LabText } from "../../engine/run/lab-text.ts";
 import { embeddedLab } from "../../engine/run/lab-text.ts";
 import { serviceTables } from "../../os/registry.ts";
@@ -21,7 +22,6 @@ import type { ProgramLanguage } from "../../shared/program/language.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { lstatIfExists } from "../files/stat.ts";
 import { findCourseLesson } from "./course-catalog.ts";
-import { labWithCode } from "./lab-with-code.ts";
 import { allLessonIds, listLessons, parseWithLabs, readNamedLessonText } from "./lesson-catalog.ts";
 
 const shippedPrefix = "exercise-";

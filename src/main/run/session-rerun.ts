@@ -2,11 +2,11 @@
 
 import type { SessionDetail } from "../../application/session/session.ts";
 import type { RecordedCommand } from "../../core/kernel.ts";
+import { compileLabText, recoverOverrides } from "../../engine/run/recover-overrides.ts";
 import { serviceTables } from "../../os/registry.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { openSession } from "../session-store/reader.ts";
 import { externalCommands } from "./external-commands.ts";
-import { compileLabText, recoverOverrides } from "./recover-overrides.ts";
 
 export interface Rerun {
 	readonly plan: Plan;

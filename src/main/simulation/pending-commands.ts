@@ -3,8 +3,9 @@
  * the kernel has applied or rejected it. A command for a later time is answered as soon as it is scheduled. Runs on the
  * cluster thread.
  */
-import { skipOfPlannedFaults } from "../../core/fault-search/omitted-faults.ts";
+
 import type { Kernel, RecordedCommand } from "../../core/kernel.ts";
+import { skipOfPlannedFaults } from "../../engine/faults/omitted-faults.ts";
 import { registry } from "../../os/registry.ts";
 import { canonicalLine } from "../../shared/command/command-grammar.ts";
 import { skipFaultsLine } from "../../shared/command/descriptors/skip.ts";

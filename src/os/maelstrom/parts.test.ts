@@ -1,6 +1,6 @@
 /** The pure parts of the workloads: JSON, topologies, sums and statistics. */
 import { expect, test } from "vitest";
-import { Choices } from "../../core/fault-search/choices.ts";
+import { Choices } from "../../engine/faults/choices.ts";
 import { isSubsetSum } from "./counter-checker.ts";
 import type { ReplyValue, RequestBody } from "./fact-names.ts";
 import type { Operation } from "./history.ts";

@@ -9,10 +9,10 @@ import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";
 import { readKey } from "../../../src/application/assignment/assignment.ts";
 import { computeTotal } from "../../../src/application/assignment/marked-hand-in.ts";
+import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache } from "../../../src/main/run/lesson-catalog.ts";
-import { LessonSimulator } from "../../../src/main/run/lesson-simulator.ts";
 import { pingLesson } from "../../support/assignment.ts";
 import { setUpWindow } from "./window-fixture.ts";
 

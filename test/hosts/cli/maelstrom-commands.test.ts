@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { Command } from "commander";
 import { afterAll, expect, test } from "vitest";
-import { drawNemesisFaults } from "../../../src/core/fault-search/nemesis.ts";
+import { drawNemesisFaults } from "../../../src/engine/faults/nemesis.ts";
 import { repairDashes } from "../../../src/main/cli/option-dashes.ts";
 import { addTestOptions, type TestFlags } from "../../../src/main/cli/test/test-flags.ts";
 import { prepareTest, resolveRequest, type Test } from "../../../src/main/cli/test/test-subject.ts";

@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { Command } from "commander";
 import { afterAll, expect, test } from "vitest";
-import type { RunStatistics } from "../../../src/main/batch/run-summary.ts";
+import type { RunStatistics } from "../../../src/engine/search/run-summary.ts";
 import { addTestOptions, type TestFlags } from "../../../src/main/cli/test/test-flags.ts";
 import { prepareTest, resolveRequest, type Test } from "../../../src/main/cli/test/test-subject.ts";
 import { moduleVersion } from "../../support/module-lab.ts";

@@ -1,7 +1,7 @@
 /** The judges of the exercises accept correct programs. scripts/test-exercises.ts runs more seeds. */
 
 import { describe, expect, test } from "vitest";
-import { testInline } from "../../../src/main/batch/inline-test.ts";
+import { testInline } from "../../../src/engine/program-test/inline-test.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { seedCount } from "../../support/depth.ts";
 import { exerciseLab, exerciseNames, programs, solutionOf, sourceOf } from "./exercise-cases.ts";

@@ -1,7 +1,7 @@
 /** A judge filters several links at once, and only one of them explains the reported failure. */
 
 import { expect, test } from "vitest";
-import { testInline } from "../../../src/main/batch/inline-test.ts";
+import { testInline } from "../../../src/engine/program-test/inline-test.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { firstSeeds } from "../../support/depth.ts";
 import { exerciseLab, sourceOf } from "./exercise-cases.ts";

@@ -4,15 +4,15 @@
  */
 
 import { readFileSync, writeFileSync } from "node:fs";
-import { nothingTried } from "../../../src/application/batch/search-tally.ts";
 import { testSpec } from "../../../src/application/batch/test-spec.ts";
 import { type TestVerdict, testVerdict } from "../../../src/application/batch/test-verdict.ts";
+import { testInline } from "../../../src/engine/program-test/inline-test.ts";
+import { executeInline } from "../../../src/engine/run/headless-run.ts";
 import type { LabText } from "../../../src/engine/run/lab-text.ts";
-import { executeInline } from "../../../src/main/batch/headless-run.ts";
-import { testInline } from "../../../src/main/batch/inline-test.ts";
-import { describeFailure } from "../../../src/main/batch/search-failure.ts";
-import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
-import { failedVerdicts, trialRun } from "../../../src/main/batch/seed-search.ts";
+import { describeFailure } from "../../../src/engine/search/search-failure.ts";
+import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
+import { nothingTried } from "../../../src/engine/search/search-tally.ts";
+import { failedVerdicts, trialRun } from "../../../src/engine/search/seed-search.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
 import { required } from "../../../src/shared/errors.ts";

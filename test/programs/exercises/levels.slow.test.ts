@@ -6,9 +6,9 @@
 import { describe, expect, test } from "vitest";
 import { testSpec } from "../../../src/application/batch/test-spec.ts";
 import { levelSpec } from "../../../src/application/lesson/level.ts";
-import { executeInline } from "../../../src/main/batch/headless-run.ts";
-import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
-import { runSeed } from "../../../src/main/batch/seed-search.ts";
+import { executeInline } from "../../../src/engine/run/headless-run.ts";
+import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
+import { runSeed } from "../../../src/engine/search/seed-search.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";

@@ -1,8 +1,8 @@
 /** A teacher's own lab can use the judges with either set of rules, and with faults of its own. */
 
 import { expect, test } from "vitest";
+import { testInline } from "../../../src/engine/program-test/inline-test.ts";
 import type { LabText } from "../../../src/engine/run/lab-text.ts";
-import { testInline } from "../../../src/main/batch/inline-test.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { attachFiles } from "../../../src/shared/program/attached-files.ts";
 import { exerciseLab, programs, solutionOf, sourceOf } from "./exercise-cases.ts";

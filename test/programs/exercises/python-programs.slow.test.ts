@@ -4,7 +4,7 @@
  */
 
 import { describe, expect, test } from "vitest";
-import { testInline } from "../../../src/main/batch/inline-test.ts";
+import { testInline } from "../../../src/engine/program-test/inline-test.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { readExercise } from "../../../src/main/run/lesson-exercise.ts";
 import { isDeep, seedCount } from "../../support/depth.ts";

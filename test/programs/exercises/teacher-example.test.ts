@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import type { TestVerdict } from "../../../src/application/batch/test-verdict.ts";
-import { testInline } from "../../../src/main/batch/inline-test.ts";
+import { testInline } from "../../../src/engine/program-test/inline-test.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { readLabFile } from "../../../src/main/run/lab-catalog.ts";
 import { readExercise } from "../../../src/main/run/lesson-exercise.ts";

@@ -4,7 +4,7 @@
  */
 
 import { describe, expect, test } from "vitest";
-import { testInline } from "../../../src/main/batch/inline-test.ts";
+import { testInline } from "../../../src/engine/program-test/inline-test.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { sample } from "../../support/depth.ts";
 import { type ExerciseName, exerciseLab, exerciseNames, programs, sourceOf, starterOf } from "./exercise-cases.ts";

@@ -2,12 +2,13 @@
  * Describes a service to the fault search: a small cluster that runs it, the allowed faults, and the expected end
  * state.
  */
-import type { FaultSpace } from "../../../src/core/fault-search/fault-space.ts";
+
 import type { Inspection, ServiceRegistry } from "../../../src/core/node-api.ts";
+import type { FaultSpace } from "../../../src/engine/faults/fault-space.ts";
 import { faultKinds as allKinds, type FaultKind } from "../../../src/shared/search/fault-kinds.ts";
 import type { FactList } from "./fact-list.ts";
 
-export type { AdminCommands } from "../../../src/core/fault-search/fault-space.ts";
+export type { AdminCommands } from "../../../src/engine/faults/fault-space.ts";
 export type { FaultKind };
 
 /** Clusters set duplicates and disk speeds in their plans, and a service may stop on a full disk. */

@@ -1,13 +1,14 @@
 /**
- * One run of a service under the faults of src/core/fault-search, with its invariants and the checks of its end state.
+ * One run of a service under the faults of src/engine/faults, with its invariants and the checks of its end state.
  */
-import { FaultInjector } from "../../../src/core/fault-search/injector.ts";
-import type { PlannedRun } from "../../../src/core/fault-search/seed-runs.ts";
+
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { collectInvariants, InvariantMonitor, type InvariantResult } from "../../../src/core/invariants.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
 import type { EventObserver } from "../../../src/core/log-sink.ts";
 import type { Inspection } from "../../../src/core/node-api.ts";
+import { FaultInjector } from "../../../src/engine/faults/injector.ts";
+import type { PlannedRun } from "../../../src/engine/faults/seed-runs.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { faultLine } from "../../../src/shared/search/fault-kinds.ts";
 import type { ClusterUnderTest } from "./cluster.ts";

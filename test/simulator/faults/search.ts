@@ -1,8 +1,8 @@
 /** Applies the generator and the shrinker of `quorate search` to a service's test cluster. */
 
-import type { Fault } from "../../../src/core/fault-search/fault.ts";
-import { replayOf, runsOfSeed } from "../../../src/core/fault-search/seed-runs.ts";
-import { shrinkWith } from "../../../src/core/fault-search/shrink.ts";
+import type { Fault } from "../../../src/engine/faults/fault.ts";
+import { replayOf, runsOfSeed } from "../../../src/engine/faults/seed-runs.ts";
+import { shrinkWith } from "../../../src/engine/shrink/shrink.ts";
 import { scheduledFaultLine } from "../../../src/shared/search/fault-kinds.ts";
 import { joinShellWords } from "../../../src/shared/text/shell-words.ts";
 import type { ServiceUnderTest } from "./cluster.ts";

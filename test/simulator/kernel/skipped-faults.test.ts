@@ -1,9 +1,9 @@
 /** A run with `skip` is compared with the run of a lab that never had the skipped lines. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { omitFault, skipOfPlannedFaults } from "../../../src/core/fault-search/omitted-faults.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../../src/core/kernel.ts";
+import { omitFault, skipOfPlannedFaults } from "../../../src/engine/faults/omitted-faults.ts";
 import { parseScheduled } from "../../../src/shared/command/command-grammar.ts";
 import { parseHiddenFault } from "../../../src/shared/command/hidden-fault.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";

@@ -8,9 +8,9 @@ import { describe, expect, test } from "vitest";
 import { containerSchemas, headSchema, leafSchemas } from "../../../src/application/lesson/directives.ts";
 import type { LessonStep } from "../../../src/application/lesson/lesson.ts";
 import { parseLesson } from "../../../src/application/lesson/parse-lesson.ts";
+import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, listLessons, readLesson } from "../../../src/main/run/lesson-catalog.ts";
-import { walkLesson } from "../../../src/main/run/lesson-walk.ts";
 import { filledLesson } from "../../support/filled-lessons.ts";
 import { labIds } from "../../support/lab-run.ts";
 import {

@@ -3,8 +3,8 @@
 import { describe, expect, test } from "vitest";
 import { matchesEvent, parseSelectionCondition } from "../../../src/application/lesson/selection.ts";
 import type { RunPoint } from "../../../src/application/lesson/simulation.ts";
+import { LessonRun } from "../../../src/engine/lesson/lesson-run.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { LessonRun } from "../../../src/main/run/lesson-run.ts";
 import { serviceProfiles } from "../../../src/os/profiles.ts";
 import { buildShopModel } from "../../../src/renderer/views/carts/drawing-model.ts";
 import { buildDriveRacks } from "../../../src/renderer/views/drives/drawing-model.ts";

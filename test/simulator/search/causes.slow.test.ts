@@ -5,9 +5,9 @@ import { causeLines, causeNotes } from "../../../src/application/batch/cause-tex
 import { testSpec } from "../../../src/application/batch/test-spec.ts";
 import type { EventObserver } from "../../../src/core/log-sink.ts";
 import type { LabText } from "../../../src/engine/run/lab-text.ts";
+import { labOverridesOf, prepareSearch } from "../../../src/engine/search/search-setup.ts";
 import { findFailure } from "../../../src/main/batch/search.ts";
 import { failureOverrides } from "../../../src/main/batch/search-session.ts";
-import { labOverridesOf, prepareSearch } from "../../../src/main/batch/search-setup.ts";
 import { searchReportLines } from "../../../src/main/cli/batch/search-report.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { readLab } from "../../../src/main/run/lab-catalog.ts";

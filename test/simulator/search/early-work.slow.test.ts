@@ -1,11 +1,11 @@
 /** A search starts work before it knows that it needs it. No order in which the pool finishes may change the result. */
 
 import { expect, test } from "vitest";
+import { executeInline, type RunSequence } from "../../../src/engine/run/headless-run.ts";
+import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
 import { batchTasks } from "../../../src/main/batch/batch-tasks.ts";
 import { cancelFlagOf, untilCancelled } from "../../../src/main/batch/cancel-flag.ts";
-import { executeInline, type RunSequence } from "../../../src/main/batch/headless-run.ts";
 import { findFailure, type SearchOptions } from "../../../src/main/batch/search.ts";
-import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { type SearchResult, type SearchSpec, searchSpecDefault } from "../../../src/shared/search/search-spec.ts";
 import { inlinePool, meshLab } from "./search-lab.ts";

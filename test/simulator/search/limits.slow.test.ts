@@ -2,15 +2,15 @@
 
 import { expect, test } from "vitest";
 import { testSpec } from "../../../src/application/batch/test-spec.ts";
-import { Choices } from "../../../src/core/fault-search/choices.ts";
-import { type Fault, parseFault, toWrittenFault } from "../../../src/core/fault-search/fault.ts";
-import { timeLimitsOf } from "../../../src/core/fault-search/limits.ts";
-import { shrinkWith } from "../../../src/core/fault-search/shrink.ts";
-import { executeInline } from "../../../src/main/batch/headless-run.ts";
+import { Choices } from "../../../src/engine/faults/choices.ts";
+import { type Fault, parseFault, toWrittenFault } from "../../../src/engine/faults/fault.ts";
+import { timeLimitsOf } from "../../../src/engine/faults/limits.ts";
+import { executeInline } from "../../../src/engine/run/headless-run.ts";
+import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
+import { trialRun } from "../../../src/engine/search/seed-search.ts";
+import { shrinkWith } from "../../../src/engine/shrink/shrink.ts";
 import { hashJson } from "../../../src/main/batch/identity.ts";
 import { findFailure } from "../../../src/main/batch/search.ts";
-import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
-import { trialRun } from "../../../src/main/batch/seed-search.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { readLab } from "../../../src/main/run/lab-catalog.ts";
 import { serviceTables } from "../../../src/os/registry.ts";

@@ -1,13 +1,13 @@
 /** A small lab for tests of the search itself, and the means to search it on the test's thread. */
 
-import type { Fault } from "../../../src/core/fault-search/fault.ts";
-import { runsOfSeed } from "../../../src/core/fault-search/seed-runs.ts";
+import type { Fault } from "../../../src/engine/faults/fault.ts";
+import { runsOfSeed } from "../../../src/engine/faults/seed-runs.ts";
+import { executeInline } from "../../../src/engine/run/headless-run.ts";
 import type { LabText } from "../../../src/engine/run/lab-text.ts";
+import type { SearchSetup } from "../../../src/engine/search/search-setup.ts";
+import { checkedRun } from "../../../src/engine/search/seed-search.ts";
 import { batchTasks } from "../../../src/main/batch/batch-tasks.ts";
-import { executeInline } from "../../../src/main/batch/headless-run.ts";
 import type { SearchOptions } from "../../../src/main/batch/search.ts";
-import type { SearchSetup } from "../../../src/main/batch/search-setup.ts";
-import { checkedRun } from "../../../src/main/batch/seed-search.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
 

@@ -2,9 +2,9 @@
 
 import { expect, test } from "vitest";
 import { testSpec } from "../../../src/application/batch/test-spec.ts";
-import { parseFault } from "../../../src/core/fault-search/fault.ts";
-import { simplerLists } from "../../../src/main/batch/search-cause.ts";
-import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
+import { parseFault } from "../../../src/engine/faults/fault.ts";
+import { simplerLists } from "../../../src/engine/search/search-cause.ts";
+import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { readLab } from "../../../src/main/run/lab-catalog.ts";
 import { serviceTables } from "../../../src/os/registry.ts";

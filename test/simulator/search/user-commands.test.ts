@@ -3,8 +3,8 @@
 import { expect, test } from "vitest";
 import { causeLines, failureHeadline } from "../../../src/application/batch/cause-text.ts";
 import { levelSpec } from "../../../src/application/lesson/level.ts";
+import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
 import { findFailure } from "../../../src/main/batch/search.ts";
-import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { readLab } from "../../../src/main/run/lab-catalog.ts";
 import { type SearchSpec, searchResult, searchSpecDefault } from "../../../src/shared/search/search-spec.ts";

@@ -1,8 +1,8 @@
 import { afterEach, expect, test, vi } from "vitest";
+import { prepareSearch, type SearchSetup } from "../../../src/engine/search/search-setup.ts";
 import { batchTasks } from "../../../src/main/batch/batch-tasks.ts";
 import { findFailure, type SearchOptions } from "../../../src/main/batch/search.ts";
 import { failureOverrides } from "../../../src/main/batch/search-session.ts";
-import { prepareSearch, type SearchSetup } from "../../../src/main/batch/search-setup.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { readLab } from "../../../src/main/run/lab-catalog.ts";
 import type * as Rules from "../../../src/os/elections/restart-rules.ts";

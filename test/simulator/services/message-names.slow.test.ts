@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { messageShapes } from "../../../src/application/contract/views.ts";
-import { messageShapesOf } from "../../../src/main/run/message-shapes.ts";
+import { messageShapesOf } from "../../../src/engine/services/message-shapes.ts";
 import { acceptedShape, encodeAccepted } from "../../../src/os/commit/acceptor.ts";
 import { electionBodies } from "../../../src/os/elections/elections.ts";
 import { bodyOfWrite, writeShape } from "../../../src/os/logical-clocks/stamp.ts";

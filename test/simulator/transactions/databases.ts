@@ -1,5 +1,5 @@
 /** Long histories from small simulated databases whose guarantees are known by their construction. */
-import { Choices } from "../../../src/core/fault-search/choices.ts";
+import { Choices } from "../../../src/engine/faults/choices.ts";
 import type { Element, MicroOperation } from "../../../src/os/maelstrom/fact-names.ts";
 import type { Operation } from "../../../src/os/maelstrom/history.ts";
 

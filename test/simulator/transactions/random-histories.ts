@@ -1,5 +1,5 @@
 /** Small random histories. Most are nearly right, so that every model accepts some and rejects some. */
-import { Choices } from "../../../src/core/fault-search/choices.ts";
+import { Choices } from "../../../src/engine/faults/choices.ts";
 import type { Element, MicroOperation } from "../../../src/os/maelstrom/fact-names.ts";
 import type { Transaction } from "../../../src/os/maelstrom/transactions/key-history.ts";
 import type { SmallHistory } from "./executions.ts";

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { answerOf } from "../../../src/application/batch/explanation.ts";
-import { explanationHeading } from "../../../src/application/batch/explanation-text.ts";
+import { explanationHeading } from "../../../src/engine/why/explanation-text.ts";
 import { labText } from "../../support/lab-run.ts";
 import { briefly, explain, explainSaved, saveRun, wordsOf } from "./explain-inline.ts";
 

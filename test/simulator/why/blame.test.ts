@@ -1,7 +1,7 @@
 /** The rules by which `quorate why` decides that another run has the same failure, and how far such a run goes. */
 import { expect, test } from "vitest";
-import { explanationBlocks } from "../../../src/application/batch/explanation-text.ts";
-import type { ObservedRun } from "../../../src/main/batch/why/observed-run.ts";
+import { explanationBlocks } from "../../../src/engine/why/explanation-text.ts";
+import type { ObservedRun } from "../../../src/engine/why/observed-run.ts";
 import { labText } from "../../support/lab-run.ts";
 import { briefly, explain, explainSaved, saveRun, wordsOf } from "./explain-inline.ts";
 

@@ -1,13 +1,13 @@
 /** Explains a run on the test's own thread, without a session file. */
 
 import type { ExplainedFailure, ExplainedFault, Explanation } from "../../../src/application/batch/explanation.ts";
-import { explanationBlocks } from "../../../src/application/batch/explanation-text.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
-import { executeInline } from "../../../src/main/batch/headless-run.ts";
-import { Explainer } from "../../../src/main/batch/why/explainer.ts";
-import { type ObservedRun, observedRun } from "../../../src/main/batch/why/observed-run.ts";
-import type { SavedRun } from "../../../src/main/batch/why/saved-run.ts";
+import { executeInline } from "../../../src/engine/run/headless-run.ts";
+import { Explainer } from "../../../src/engine/why/explainer.ts";
+import { explanationBlocks } from "../../../src/engine/why/explanation-text.ts";
+import { type ObservedRun, observedRun } from "../../../src/engine/why/observed-run.ts";
+import type { SavedRun } from "../../../src/engine/why/saved-run.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { registry, serviceTables } from "../../../src/os/registry.ts";
 import { parseScheduled } from "../../../src/shared/command/command-grammar.ts";

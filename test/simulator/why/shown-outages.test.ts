@@ -1,9 +1,9 @@
 /** The outage that the window asks about, for each kind of trouble. */
 
 import { expect, test } from "vitest";
-import { executeInline } from "../../../src/main/batch/headless-run.ts";
-import { observedRun } from "../../../src/main/batch/why/observed-run.ts";
-import { runInputOf, savedTrial } from "../../../src/main/batch/why/saved-run.ts";
+import { executeInline } from "../../../src/engine/run/headless-run.ts";
+import { observedRun } from "../../../src/engine/why/observed-run.ts";
+import { runInputOf, savedTrial } from "../../../src/engine/why/saved-run.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
 import { type Trouble, worstTroubleAt } from "../../../src/shared/overview/health.ts";

@@ -8,14 +8,14 @@ import { join } from "node:path";
 import { parse } from "csv-parse/sync";
 import { expect, test } from "vitest";
 import { readKey } from "../../../src/application/assignment/assignment.ts";
+import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
+import { testInline } from "../../../src/engine/program-test/inline-test.ts";
+import { labWithCode } from "../../../src/engine/program-test/lab-with-code.ts";
+import { type CodeToTest, testOverrides } from "../../../src/engine/program-test/program-tests.ts";
 import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
-import { type CodeToTest, testOverrides } from "../../../src/main/assignment/program-tests.ts";
-import { testInline } from "../../../src/main/batch/inline-test.ts";
 import { ProgramMarker } from "../../../src/main/marking/program-marks.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { labWithCode } from "../../../src/main/run/lab-with-code.ts";
 import { createPlanCache } from "../../../src/main/run/lesson-catalog.ts";
-import { LessonSimulator } from "../../../src/main/run/lesson-simulator.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
 import { listMarkingRuns } from "./marking-runs.ts";
 

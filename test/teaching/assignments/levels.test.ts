@@ -7,12 +7,12 @@ import { readAssignment, readKey } from "../../../src/application/assignment/ass
 import { type MarkedHandIn, markedHandIn } from "../../../src/application/assignment/marked-hand-in.ts";
 import { withProgramPointsMax } from "../../../src/application/assignment/points.ts";
 import type { ProgramVerdict } from "../../../src/application/assignment/program-verdict.ts";
+import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
+import { type CodeToTest, testCode } from "../../../src/engine/program-test/program-tests.ts";
 import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
-import { type CodeToTest, testCode } from "../../../src/main/assignment/program-tests.ts";
 import { ProgramMarker } from "../../../src/main/marking/program-marks.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache } from "../../../src/main/run/lesson-catalog.ts";
-import { LessonSimulator } from "../../../src/main/run/lesson-simulator.ts";
 import { counterCode } from "../../support/exercise.ts";
 
 const pathOf = (name: string): string => join(import.meta.dirname, "../../fixtures/assignments/format-5", name);

@@ -1,12 +1,12 @@
 /** Lists the runs with which a program is marked, so that two releases can be compared. */
 
 import { testSpec } from "../../../src/application/batch/test-spec.ts";
-import { type CodeToTest, testOverrides } from "../../../src/main/assignment/program-tests.ts";
-import { executeInline, type RunSequence } from "../../../src/main/batch/headless-run.ts";
-import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
-import { runSeed } from "../../../src/main/batch/seed-search.ts";
+import { labWithCode } from "../../../src/engine/program-test/lab-with-code.ts";
+import { type CodeToTest, testOverrides } from "../../../src/engine/program-test/program-tests.ts";
+import { executeInline, type RunSequence } from "../../../src/engine/run/headless-run.ts";
+import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
+import { runSeed } from "../../../src/engine/search/seed-search.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { labWithCode } from "../../../src/main/run/lab-with-code.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
 

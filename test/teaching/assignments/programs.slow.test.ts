@@ -9,6 +9,7 @@ import { assignCases } from "../../../src/application/assignment/student.ts";
 import type { ActionLog } from "../../../src/application/lesson/action-log.ts";
 import { codeDigest } from "../../../src/application/lesson/exercise.ts";
 import { lessonLimits } from "../../../src/application/lesson/lesson.ts";
+import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { AnswerSheet } from "../../../src/main/assignment/answer-sheet.ts";
 import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
 import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
@@ -18,7 +19,6 @@ import { ClassMarking, type MarkOptions } from "../../../src/main/marking/class-
 import { ProgramMarker, saveFailingRun } from "../../../src/main/marking/program-marks.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, readLessonText } from "../../../src/main/run/lesson-catalog.ts";
-import { LessonSimulator } from "../../../src/main/run/lesson-simulator.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
 import { inlineTester, makeTestAssignment } from "../../support/assignment.ts";
 import { CliProcess, type CliResult } from "../../support/cli-process.ts";

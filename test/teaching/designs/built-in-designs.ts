@@ -1,8 +1,8 @@
 /** Right and wrong designs for the built-in design tasks. They are here so that no package contains a solution. */
 
 import { readFileSync } from "node:fs";
+import { buildDesignLab } from "../../../src/engine/design-test/design-lab.ts";
 import type { LabText } from "../../../src/engine/run/lab-text.ts";
-import { buildDesignLab } from "../../../src/main/run/design-lab.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
 import type { designLevels } from "../../../src/shared/design/levels.ts";
 import { formatLab, isGiven, partTemplate, readTask, startingDesign } from "../../../src/shared/design/task.ts";

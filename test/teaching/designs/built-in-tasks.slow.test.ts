@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { testSpec } from "../../../src/application/batch/test-spec.ts";
 import { testVerdict } from "../../../src/application/batch/test-verdict.ts";
-import { Choices } from "../../../src/core/fault-search/choices.ts";
-import { findFailureInline } from "../../../src/main/batch/inline-search.ts";
-import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
+import { Choices } from "../../../src/engine/faults/choices.ts";
+import { findFailureInline } from "../../../src/engine/search/inline-search.ts";
+import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { lessonIds } from "../../../src/main/run/lesson-catalog.ts";
 import { designLevels, levelsBefore } from "../../../src/shared/design/levels.ts";

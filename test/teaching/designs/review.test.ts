@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { buildDesignLab, requireValidTask } from "../../../src/engine/design-test/design-lab.ts";
 import { compile, type LabText } from "../../../src/engine/run/lab-text.ts";
-import { buildDesignLab, requireValidTask } from "../../../src/main/run/design-lab.ts";
 import { registry, serviceTables } from "../../../src/os/registry.ts";
 import { reviewDesign } from "../../../src/shared/design/review.ts";
 import { readTask, startingDesign } from "../../../src/shared/design/task.ts";

@@ -1,12 +1,12 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
 import { testSpec } from "../../../src/application/batch/test-spec.ts";
+import { buildDesignLab } from "../../../src/engine/design-test/design-lab.ts";
+import { testInline } from "../../../src/engine/program-test/inline-test.ts";
+import { checkExercises } from "../../../src/engine/program-test/program-tests.ts";
 import type { LabText } from "../../../src/engine/run/lab-text.ts";
-import { checkExercises } from "../../../src/main/assignment/program-tests.ts";
-import { findFailureInline } from "../../../src/main/batch/inline-search.ts";
-import { testInline } from "../../../src/main/batch/inline-test.ts";
-import { prepareSearch } from "../../../src/main/batch/search-setup.ts";
-import { buildDesignLab } from "../../../src/main/run/design-lab.ts";
+import { findFailureInline } from "../../../src/engine/search/inline-search.ts";
+import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { parseWithLabs } from "../../../src/main/run/lesson-catalog.ts";
 import { serviceTables } from "../../../src/os/registry.ts";

@@ -11,9 +11,9 @@ import { applyEdit } from "../../../src/application/lab-editor/edits/apply-edit.
 import { labTemplates } from "../../../src/application/lab-editor/palette/templates.ts";
 import { readyPartsOf } from "../../../src/application/lab-editor/recipes/ready-parts.ts";
 import { programBlocksOf } from "../../../src/application/lesson/exercise.ts";
-import { testInline } from "../../../src/main/batch/inline-test.ts";
+import { buildDesignLab } from "../../../src/engine/design-test/design-lab.ts";
+import { testInline } from "../../../src/engine/program-test/inline-test.ts";
 import { prepareTask } from "../../../src/main/log-queries/prepare-task.ts";
-import { buildDesignLab } from "../../../src/main/run/design-lab.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { labIds, readLab } from "../../../src/main/run/lab-catalog.ts";
 import { parseWithLabs } from "../../../src/main/run/lesson-catalog.ts";

@@ -1,9 +1,9 @@
 /** A task that cannot succeed any more says so: in practice, in an assignment, and in the check of a lesson. */
 
 import { describe, expect, test } from "vitest";
+import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, parseWithLabs } from "../../../src/main/run/lesson-catalog.ts";
-import { walkLesson } from "../../../src/main/run/lesson-walk.ts";
 import { chooseMainAction } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
 import { makeTestAssignment } from "../../support/assignment.ts";
 import { parseTestLesson, setUpTab, taskLesson } from "./lesson-page.ts";

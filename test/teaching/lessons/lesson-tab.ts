@@ -7,10 +7,10 @@ import type { AnswerInput } from "../../../src/application/lesson/action-log.ts"
 import type { Lesson } from "../../../src/application/lesson/lesson.ts";
 import { type BlockProgress, findOpenBlock, type LessonCase } from "../../../src/application/lesson/progress.ts";
 import { defaultLessonSeed } from "../../../src/application/lesson/simulation.ts";
+import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, readLesson } from "../../../src/main/run/lesson-catalog.ts";
-import { LessonSimulator } from "../../../src/main/run/lesson-simulator.ts";
 import { type HandInContent, loadHandIn } from "../../../src/renderer/features/assignments/state/hand-in-content.ts";
 import type { RunHost } from "../../../src/renderer/features/explore/state/run-host.ts";
 import { Learners } from "../../../src/renderer/features/learners/state/learner.ts";

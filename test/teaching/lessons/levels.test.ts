@@ -4,7 +4,7 @@ import { afterAll, expect, test } from "vitest";
 import { programBlocksOf } from "../../../src/application/lesson/exercise.ts";
 import type { Level } from "../../../src/application/lesson/level.ts";
 import type { ParsedLesson } from "../../../src/application/lesson/parse-lesson.ts";
-import { checkExercises } from "../../../src/main/assignment/program-tests.ts";
+import { checkExercises } from "../../../src/engine/program-test/program-tests.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { parseWithLabs, readLessonText } from "../../../src/main/run/lesson-catalog.ts";
 import { counterCode, exerciseFiles, writeExercise } from "../../support/exercise.ts";

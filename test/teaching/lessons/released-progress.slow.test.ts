@@ -8,9 +8,9 @@ import { expressionsInLesson } from "../../../src/application/lesson/expressions
 import { foldLog } from "../../../src/application/lesson/lesson-work.ts";
 import { type LessonProgress, stepAt } from "../../../src/application/lesson/progress.ts";
 import { defaultLessonSeed } from "../../../src/application/lesson/simulation.ts";
+import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, readLesson } from "../../../src/main/run/lesson-catalog.ts";
-import { LessonSimulator } from "../../../src/main/run/lesson-simulator.ts";
 import { describePosition, describeStep } from "./progress-summary.ts";
 
 interface SavedLesson {

@@ -2,9 +2,9 @@
 
 import { describe, expect, test } from "vitest";
 import { matchesNumber } from "../../../src/application/lesson/remarks.ts";
+import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, parseWithLabs } from "../../../src/main/run/lesson-catalog.ts";
-import { walkLesson } from "../../../src/main/run/lesson-walk.ts";
 import { makeTestAssignment } from "../../support/assignment.ts";
 import { parseTestLesson, setUpTab } from "./lesson-page.ts";
 import type { LessonTab } from "./lesson-tab.ts";

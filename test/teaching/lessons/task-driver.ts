@@ -10,10 +10,10 @@ import type { ParsedLesson } from "../../../src/application/lesson/parse-lesson.
 import { type BlockProgress, type StepProgress, stepAt } from "../../../src/application/lesson/progress.ts";
 import { defaultLessonSeed } from "../../../src/application/lesson/simulation.ts";
 import { buildCommandActions } from "../../../src/application/lesson/student-actions.ts";
+import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
+import { checkedExpressions, checkStep } from "../../../src/engine/lesson/lesson-walk.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, readLesson } from "../../../src/main/run/lesson-catalog.ts";
-import { LessonSimulator } from "../../../src/main/run/lesson-simulator.ts";
-import { checkedExpressions, checkStep } from "../../../src/main/run/lesson-walk.ts";
 
 const simulator = new LessonSimulator(engineContext, createPlanCache());
 const lessonCache = new Map<string, ParsedLesson>();

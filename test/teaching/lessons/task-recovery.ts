@@ -9,9 +9,9 @@ import type { BlockOf } from "../../../src/application/lesson/lesson.ts";
 import type { Move } from "../../../src/application/lesson/lesson-work.ts";
 import type { RunPoint } from "../../../src/application/lesson/simulation.ts";
 import { replayTask, scriptToMoves, type TaskAttempt } from "../../../src/application/lesson/tasks.ts";
+import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache } from "../../../src/main/run/lesson-catalog.ts";
-import { LessonSimulator } from "../../../src/main/run/lesson-simulator.ts";
 import type { Inputs } from "./task-cases/task-case.ts";
 import { taskCases } from "./task-cases.ts";
 

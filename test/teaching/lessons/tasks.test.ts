@@ -3,9 +3,9 @@
  */
 
 import { describe, expect, test } from "vitest";
+import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, lessonIds, readLesson } from "../../../src/main/run/lesson-catalog.ts";
-import { walkLesson } from "../../../src/main/run/lesson-walk.ts";
 import { laptopCommand, waits } from "./task-cases/task-case.ts";
 import { taskCases } from "./task-cases.ts";
 import { attemptTask, listTasks } from "./task-driver.ts";

@@ -7,8 +7,8 @@ import type {
 	Mark,
 	WalkthroughBlock,
 } from "../../../src/application/lesson/walkthrough/walkthrough.ts";
+import { LessonRun } from "../../../src/engine/lesson/lesson-run.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { LessonRun } from "../../../src/main/run/lesson-run.ts";
 import { type DecodedEvent, decodeRecord, kindId } from "../../../src/shared/events/event-record.ts";
 import { eventKinds } from "../../../src/shared/events/event-schema.ts";
 import { decodeOrNull } from "../../../src/shared/events/preview.ts";

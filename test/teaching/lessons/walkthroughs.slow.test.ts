@@ -5,9 +5,9 @@ import { type Box, boxAround, overlapArea } from "../../../src/application/drawi
 import { layOutWalkthrough } from "../../../src/application/drawing/topology/walkthrough-layout.ts";
 import { defaultLessonSeed } from "../../../src/application/lesson/simulation.ts";
 import { resolveWalkthrough } from "../../../src/application/lesson/walkthrough/resolve.ts";
+import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, readLesson } from "../../../src/main/run/lesson-catalog.ts";
-import { walkLesson } from "../../../src/main/run/lesson-walk.ts";
 import { describeMoment, uninvolvedNames } from "../../../src/renderer/features/lessons/walkthrough/scene.ts";
 import { layOutLesson } from "../../../src/renderer/views/drawing/lesson-layout.ts";
 import { assert } from "../../../src/shared/errors.ts";

@@ -2,6 +2,10 @@
 
 import { type Explanation, noFaultFindings, type Obstacle } from "../../../application/batch/explanation.ts";
 import { toHex } from "../../../core/digest.ts";
+import { Explainer } from "../../../engine/why/explainer.ts";
+import { unlessInvalid } from "../../../engine/why/lab-changes.ts";
+import type { SavedRun } from "../../../engine/why/saved-run.ts";
+import { defaultRunsMax } from "../../../engine/why/saved-run.ts";
 import { narrators, serviceTables } from "../../../os/registry.ts";
 import { checkDescription } from "../../../shared/check/check.ts";
 import { readStoredResult } from "../../../shared/check/result.ts";
@@ -11,10 +15,6 @@ import { externalCommands } from "../../run/external-commands.ts";
 import type { Session } from "../../session-store/reader.ts";
 import { BatchPool } from "../batch-pool.ts";
 import { runUntilWanted } from "../search-pool.ts";
-import { Explainer } from "./explainer.ts";
-import { unlessInvalid } from "./lab-changes.ts";
-import type { SavedRun } from "./saved-run.ts";
-import { defaultRunsMax } from "./saved-run.ts";
 
 export interface ExplainOptions {
 	/** Is closed afterwards. Default: a new one. */

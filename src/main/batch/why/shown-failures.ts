@@ -5,14 +5,14 @@ import { blamedFaults, type ExplainedFault, type Explanation } from "../../../ap
 import type { CausesView, FailureCauses, Symptoms } from "../../../application/contract/cause-calls.ts";
 import { lessonTitleFile } from "../../../application/session/session.ts";
 import { toHex } from "../../../core/digest.ts";
+import type { SavedRun } from "../../../engine/why/saved-run.ts";
+import { experimentEndUs } from "../../../engine/why/saved-run.ts";
 import { registry, serviceTables } from "../../../os/registry.ts";
 import { runsProcess } from "../../../shared/projection/program-nodes.ts";
 import { changedPartNames } from "../../run/parts.ts";
 import type { OpenLog } from "../../session-store/log-location.ts";
 import { BatchPool } from "../batch-pool.ts";
 import { explainRun, savedRunOf } from "./explain-session.ts";
-import type { SavedRun } from "./saved-run.ts";
-import { experimentEndUs } from "./saved-run.ts";
 
 const threadsMax = 4;
 /** A third of the CPU time that a playing run gets. */

@@ -1,11 +1,12 @@
 /** The work of `quorate why` that pool threads do: one observed run. */
+
+import type { ObservedRun, RunInput } from "../../../engine/why/observed-run.ts";
+import { notRepeated, observedRun } from "../../../engine/why/observed-run.ts";
 import { serviceTables } from "../../../os/registry.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { CancelFlag } from "../cancel-flag.ts";
 import { untilCancelled } from "../cancel-flag.ts";
 import { executeHeadless } from "../headless-executor.ts";
-import type { ObservedRun, RunInput } from "./observed-run.ts";
-import { notRepeated, observedRun } from "./observed-run.ts";
 
 export async function observeRun({
 	input,

@@ -4,6 +4,7 @@ import { indexInBatch, type Part, partSize, wholeBatch } from "../../../applicat
 import { type SweepRow, sweepRow } from "../../../application/batch/sweep-row.ts";
 import { combinationCount, runCount, type SweepSpec } from "../../../application/batch/sweep-spec.ts";
 import { SweepSummary } from "../../../application/batch/sweep-summary.ts";
+import { prepareSweep } from "../../../engine/sweep/sweep-setup.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { type BatchIdentity, identifyBatch, identityDifference } from "../../batch/identity.ts";
@@ -22,7 +23,6 @@ import {
 	summariseSavedRuns,
 	toSweepHeader,
 } from "../../batch/sweep-journals.ts";
-import { prepareSweep } from "../../batch/sweep-setup.ts";
 import { writeSweepCsv } from "../../batch/sweep-table.ts";
 import { requireFileType } from "../../files/file-type.ts";
 import { engineContext } from "../../run/engine-context.ts";

@@ -5,14 +5,14 @@ import { lessonFormatInfo, lessonFormats } from "../../../application/lesson/les
 import { formatWarnings } from "../../../application/lesson/parse-lesson.ts";
 import { defaultLessonSeed } from "../../../application/lesson/simulation.ts";
 import { requiredStepCount } from "../../../application/lesson/step-count.ts";
+import { type Finding, walkLesson } from "../../../engine/lesson/lesson-walk.ts";
+import { checkExercises } from "../../../engine/program-test/program-tests.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { pluraliseUngrouped } from "../../../shared/plural.ts";
 import { languageOf } from "../../../shared/program/language.ts";
-import { checkExercises } from "../../assignment/program-tests.ts";
 import { requireAnswersOn } from "../../run/answer-policy.ts";
 import { engineContext } from "../../run/engine-context.ts";
 import { createPlanCache, listLessons, parseWithLabs } from "../../run/lesson-catalog.ts";
-import { type Finding, walkLesson } from "../../run/lesson-walk.ts";
 import type { CommandContext } from "../command-context.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
 import { type LibraryFlag, libraryOf, libraryOption } from "../library-flag.ts";

@@ -15,6 +15,7 @@ import {
 	identityOf,
 } from "../../../application/assignment/student.ts";
 import { lessonIdFor } from "../../../application/lesson/lesson-id.ts";
+import { LessonSimulator } from "../../../engine/lesson/lesson-simulator.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { pluraliseUngrouped } from "../../../shared/plural.ts";
 import { AnswerSheet } from "../../assignment/answer-sheet.ts";
@@ -37,7 +38,6 @@ import { programVersion } from "../../files/program-folder.ts";
 import { readAssignmentFile } from "../../run/assignment-file.ts";
 import { engineContext } from "../../run/engine-context.ts";
 import { createPlanCache, lessonIds } from "../../run/lesson-catalog.ts";
-import { LessonSimulator } from "../../run/lesson-simulator.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
 import { type LanguageFlag, parseLanguage } from "../language-flag.ts";
 import { readLessonArgument } from "../library/lesson-argument.ts";

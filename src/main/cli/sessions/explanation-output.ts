@@ -1,10 +1,6 @@
 /** Runs and prints an explanation in the terminal, for `why`, `replay --summary` and `export`. */
 import type { Explanation } from "../../../application/batch/explanation.ts";
-import {
-	explanationBlocks,
-	explanationHeading,
-	explanationNotes,
-} from "../../../application/batch/explanation-text.ts";
+import { explanationBlocks, explanationHeading, explanationNotes } from "../../../engine/why/explanation-text.ts";
 import type { ExplainOptions } from "../../batch/why/explain-session.ts";
 import { printable } from "../format.ts";
 import { withInterruptSignal } from "../interrupts.ts";

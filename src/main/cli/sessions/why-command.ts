@@ -2,7 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { answerOf, type ExplainedFailure, type ExplainedFault } from "../../../application/batch/explanation.ts";
-import { obstacleTexts } from "../../../application/batch/explanation-text.ts";
+import { obstacleTexts } from "../../../engine/why/explanation-text.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { isEndless } from "../../../shared/plan/free-play.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";

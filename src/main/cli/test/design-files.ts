@@ -2,14 +2,14 @@
 
 import { testSpec } from "../../../application/batch/test-spec.ts";
 import { lessonLimits } from "../../../application/lesson/lesson.ts";
+import { buildDesignLab } from "../../../engine/design-test/design-lab.ts";
+import { prepareSearch, type SearchSetup } from "../../../engine/search/search-setup.ts";
 import { serviceTables } from "../../../os/registry.ts";
 import { describeDesignRules } from "../../../shared/design/rules-text.ts";
 import { readTask, startingDesign } from "../../../shared/design/task.ts";
 import { detachFiles, type SourceFiles } from "../../../shared/program/attached-files.ts";
 import type { SearchSpec } from "../../../shared/search/search-spec.ts";
-import { prepareSearch, type SearchSetup } from "../../batch/search-setup.ts";
 import { readTextFile } from "../../files/text-file.ts";
-import { buildDesignLab } from "../../run/design-lab.ts";
 import { engineContext } from "../../run/engine-context.ts";
 import type { Exercise } from "../../run/lesson-exercise.ts";
 

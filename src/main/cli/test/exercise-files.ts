@@ -9,6 +9,7 @@ import { dirname, join } from "node:path";
 import { testSpec } from "../../../application/batch/test-spec.ts";
 import { renameProgram } from "../../../application/lesson/alternative-lab.ts";
 import { compile } from "../../../engine/run/lab-text.ts";
+import { prepareSearch, type SearchSetup } from "../../../engine/search/search-setup.ts";
 import { registry } from "../../../os/registry.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { CompiledLab } from "../../../shared/lab/compile.ts";
@@ -17,7 +18,6 @@ import { attachFiles, detachFiles, type SourceFiles } from "../../../shared/prog
 import { languageOf } from "../../../shared/program/language.ts";
 import { folderOf, isWasmPath } from "../../../shared/program/source-path.ts";
 import type { SearchSpec } from "../../../shared/search/search-spec.ts";
-import { prepareSearch, type SearchSetup } from "../../batch/search-setup.ts";
 import { editorSupportFiles } from "../../run/editor-support.ts";
 import { engineContext } from "../../run/engine-context.ts";
 import type { Exercise } from "../../run/lesson-exercise.ts";

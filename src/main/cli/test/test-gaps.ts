@@ -1,7 +1,8 @@
 /** What a passed test of a workload could not show, and the command that can. */
+
+import type { RunStatistics } from "../../../engine/search/run-summary.ts";
 import { isWasmPath } from "../../../shared/program/source-path.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
-import type { RunStatistics } from "../../batch/run-summary.ts";
 import type { WorkloadOptions } from "../../maelstrom/workload-lab.ts";
 import { programFileBytes } from "../../run/wasm-files.ts";
 import { ownCommand } from "../own-command.ts";

@@ -4,9 +4,9 @@ import { levelShareText } from "../../../application/assignment/level-credit.ts"
 import { describeLevels, levelsToTest, levelVerdicts } from "../../../application/assignment/program-verdict.ts";
 import { type TestVerdict, testVerdict } from "../../../application/batch/test-verdict.ts";
 import { type Level, levelSpec } from "../../../application/lesson/level.ts";
+import { prepareSearch, type SearchSetup } from "../../../engine/search/search-setup.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { SearchResult } from "../../../shared/search/search-spec.ts";
-import { prepareSearch, type SearchSetup } from "../../batch/search-setup.ts";
 import { engineContext } from "../../run/engine-context.ts";
 import type { Exercise } from "../../run/lesson-exercise.ts";
 import { printable } from "../format.ts";

@@ -6,13 +6,13 @@
 import type { TestVerdict } from "../../../application/batch/test-verdict.ts";
 import { transactionText } from "../../../application/drawing/anomaly-text.ts";
 import type { CheckVerdict } from "../../../core/checks/check-fold.ts";
+import type { NodeError, RunStatistics } from "../../../engine/search/run-summary.ts";
 import type { AnomalyExcerpt } from "../../../shared/check/anomaly-excerpt.ts";
 import { levelsBefore } from "../../../shared/design/levels.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import type { Latencies } from "../../../shared/service/history-meter.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
 import { formatDurationText, formatMilliseconds, formatNearestMs } from "../../../shared/time-text.ts";
-import type { NodeError, RunStatistics } from "../../batch/run-summary.ts";
 import type { Lag } from "../../processes/pace.ts";
 import { formatCount, printable } from "../format.ts";
 import { ownCommand } from "../own-command.ts";

@@ -1,13 +1,13 @@
 /** Turns the outcome of `quorate test` into its report and its exit code. */
 
 import { type TestVerdict, testVerdict } from "../../../application/batch/test-verdict.ts";
+import type { SearchSetup } from "../../../engine/search/search-setup.ts";
 import { defaultConsistencyModel } from "../../../os/maelstrom/transactions/models.ts";
 import { passCaveat } from "../../../os/maelstrom/transactions/transaction-checker.ts";
 import { faultKindInfo, scheduledFaultLine } from "../../../shared/search/fault-kinds.ts";
 import type { SearchResult } from "../../../shared/search/search-spec.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
 import { usPerSecond } from "../../../shared/units.ts";
-import type { SearchSetup } from "../../batch/search-setup.ts";
 import { describeInterference } from "../../maelstrom/interference.ts";
 import { relevantVerdicts, type TestOutcome } from "../../maelstrom/test-run.ts";
 import { type ExitCode, exitCodeOfChecks, exitCodes } from "../exit-codes.ts";

@@ -2,6 +2,8 @@
 
 import { availableParallelism, totalmem } from "node:os";
 import { isDesign } from "../../../application/lesson/exercise.ts";
+import type { RunStatistics, RunSummary } from "../../../engine/search/run-summary.ts";
+import type { SearchSetup } from "../../../engine/search/search-setup.ts";
 import { processService } from "../../../os/process/recording.ts";
 import { QuorateError, required } from "../../../shared/errors.ts";
 import { pluralise } from "../../../shared/plural.ts";
@@ -9,8 +11,6 @@ import { languageOf } from "../../../shared/program/language.ts";
 import { isPythonPath, isScriptPath, isWasmPath } from "../../../shared/program/source-path.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
 import { usPerSecond } from "../../../shared/units.ts";
-import type { RunStatistics, RunSummary } from "../../batch/run-summary.ts";
-import type { SearchSetup } from "../../batch/search-setup.ts";
 import { processAdvice, seemsToFitSandbox } from "../../maelstrom/run-advice.ts";
 import { describeDifferences } from "../../maelstrom/sandbox-differences.ts";
 import type { RecordRun } from "../../maelstrom/test-run.ts";

@@ -7,7 +7,7 @@ import {
 	explanationHeading,
 	explanationNotes,
 	type Paragraph,
-} from "../../../application/batch/explanation-text.ts";
+} from "../../../engine/why/explanation-text.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
 import { tryParseDurationUs } from "../../../shared/units.ts";
 import { htmlElement, section, text } from "./report-html.ts";

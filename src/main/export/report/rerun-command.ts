@@ -3,13 +3,13 @@
  * built-in one, the run had no manual commands, and the command's options compile to the session's plan.
  */
 
+import { compileLabText, recoverOverrides } from "../../../engine/run/recover-overrides.ts";
 import { serviceTables } from "../../../os/registry.ts";
 import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { toStoredPlan } from "../../../shared/plan/plan.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
 import { labIds, readLab } from "../../run/lab-catalog.ts";
-import { compileLabText, recoverOverrides } from "../../run/recover-overrides.ts";
 import { runArguments } from "../../run/run-arguments.ts";
 import type { ExportSource } from "../source.ts";
 

@@ -6,7 +6,7 @@ import { hash } from "node:crypto";
 import { LRUCache } from "lru-cache";
 import type { CallRequest } from "../../../application/contract/calls.ts";
 import type { CausesView } from "../../../application/contract/cause-calls.ts";
-import type { SavedRun } from "../../batch/why/saved-run.ts";
+import type { SavedRun } from "../../../engine/why/saved-run.ts";
 import { ReaderClient } from "../../log-queries/reader-client.ts";
 import { cancelledError } from "../../threads/worker-protocol.ts";
 import type { Runs } from "./runs.ts";

@@ -1,6 +1,7 @@
 /** Handlers of the `runs.*` calls. */
 
 import type { CallName } from "../../../application/contract/calls.ts";
+import { messageShapesOf } from "../../../engine/services/message-shapes.ts";
 import { serviceTables } from "../../../os/registry.ts";
 import { canonicalLine } from "../../../shared/command/command-grammar.ts";
 import { rejectSkip } from "../../../shared/command/descriptors/skip.ts";
@@ -9,7 +10,6 @@ import { mapPlanModules, toReference } from "../../../shared/program/module-refe
 import { normaliseLine } from "../../../shared/text/typed-text.ts";
 import type { StoredLab } from "../../log-queries/labs.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
-import { messageShapesOf } from "../../run/message-shapes.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
 import type { Connections } from "../connection/connections.ts";
 import type { Library } from "../library/library.ts";

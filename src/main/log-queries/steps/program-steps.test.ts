@@ -17,12 +17,12 @@ import {
 } from "../../../application/contract/step-views.ts";
 import type { SessionDetail } from "../../../application/session/session.ts";
 import type { ServiceRegistry } from "../../../core/node-api.ts";
+import { compileLabText } from "../../../engine/run/recover-overrides.ts";
 import { registry as realRegistry, serviceTables } from "../../../os/registry.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { attachFiles } from "../../../shared/program/attached-files.ts";
 import { programMessageName } from "../../../shared/program/message.ts";
-import { compileLabText } from "../../run/recover-overrides.ts";
 import type { LogLocation } from "../../session-store/log-location.ts";
 import { OpenLogs } from "../open-logs.ts";
 import { toBoundedJson } from "./bounded-json.ts";

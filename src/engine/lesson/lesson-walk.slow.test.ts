@@ -1,0 +1,112 @@
+import { expect, test } from "vitest";
+import { EventList } from "../../../test/support/event-list.ts";
+import { labPlan, runPlan } from "../../../test/support/lab-run.ts";
+import { expectedNumber } from "../../application/lesson/marking.ts";
+import { parseLesson } from "../../application/lesson/parse-lesson.ts";
+import { fillPlaceholdersAt, type RunPoint } from "../../application/lesson/simulation.ts";
+import { engineContext } from "../../main/run/engine-context.ts";
+import { createPlanCache } from "../../main/run/lesson-catalog.ts";
+import { valueText } from "../../shared/check/value-text.ts";
+import { LessonSimulator } from "./lesson-simulator.ts";
+import { walkLesson } from "./lesson-walk.ts";
+
+const compilePlan = createPlanCache();
+/** A thousand visitors a second need six servers. */
+const lesson = (solution: number): string => `---
+title: How many?
+summary: Try it.
+lab: front-door
+variant: no-faults
+parameters: { ratePerSecond: 1000 }
+values:
+  errors: errors of visit
+---
+
+## Find it
+
+:::try[Test it]{#enough parameter=servers solution=${solution} step=1 until=8s condition="errors == 0" shows="{errors} errors"}
+What is the smallest number of servers without errors?
+
+> {errors} errors.
+:::
+
+## Crash one
+
+::continue[Crash one]{commands="crash web-${solution}" until=12s}
+
+## Too few
+
+::claim{condition="errors > 0"}
+
+Now there are errors.
+`;
+
+const walk = (solution: number): readonly string[] => {
+	const parsed = parseLesson({ text: lesson(solution), fileName: "lesson.md", id: "try", language: "en", compilePlan });
+	return walkLesson(engineContext, parsed, { seed: 42, planOf: compilePlan }).map(
+		({ line, message }) => `${line}: ${message}`,
+	);
+};
+
+test("a lesson continues with the value that solves a try block", () => expect(walk(6)).toEqual([]));
+
+test("reports a solution that fails the condition or is not the boundary value", () => {
+	expect(walk(5)).toEqual([
+		expect.stringMatching(/^13: the solution does not make "errors of visit == 0" true; the value is [\d,]+ at 8s$/),
+	]);
+	expect(walk(20)[0]).toBe('13: "errors of visit == 0" is true also one step below and above the solution at 8s');
+});
+
+test("a text has the state at the end of its period, and a number question keeps the current one", () => {
+	const simulator = new LessonSimulator(engineContext, compilePlan);
+	const setup = { lab: "server-on-fire", variant: "no-faults", parameters: {}, commands: [] };
+	const point = (atUs: number): RunPoint => ({ setup, seed: 42, commands: [], atUs });
+	const fill = (value: string, atUs: number): string =>
+		simulator.run(fillPlaceholdersAt(`{${value}}`, point(atUs)), []);
+	const answer = "latest jobs.job done before 4s";
+	const [early, current] = [4_000_001, 7_000_000].map((atUs) => fill("latest jobs.job done", atUs));
+	expect(early).not.toBe(current);
+	expect(fill(answer, 7_000_000)).toBe(early);
+	const question = { kind: "number", id: "done", text: "", answer, tolerance: 0, unit: "", feedback: "" } as const;
+	expect(simulator.run(expectedNumber(question, point(7_000_000)), [])?.value).toBe(Number(current));
+});
+
+test("a lesson names the time of a fact as a value, and uses it in a text, a claim and an answer", () => {
+	const text = `---
+title: How long?
+summary: Time an election.
+lab: leader-election
+variant: no-faults
+values:
+  elected: time of fact raft.leader
+---
+
+## Elect
+
+::run[Start]{until=2s}
+
+## Read
+
+::claim{condition="elected < 2s"}
+
+The first leader took {elected}.
+
+:::number{#took answer=elected unit=ms tolerance=1}
+How long did it take?
+:::
+`;
+	const parsed = parseLesson({ text, fileName: "lesson.md", id: "time", language: "en", compilePlan });
+	expect(walkLesson(engineContext, parsed, { seed: 42, planOf: compilePlan })).toEqual([]);
+
+	const plan = labPlan("leader-election", { variant: "no-faults" });
+	const list = new EventList(plan);
+	runPlan({ ...plan, untilUs: 2_000_000 }, 42, { observers: [list] });
+	const electedUs = list.facts("raft.leader")[0]?.atUs ?? Number.NaN;
+	const simulator = new LessonSimulator(engineContext, compilePlan);
+	const setup = { lab: "leader-election", variant: "no-faults", parameters: {}, commands: [] };
+	const point: RunPoint = { setup, seed: 42, commands: [], atUs: 2_000_000 };
+	const answer = "time of fact raft.leader";
+	expect(simulator.run(fillPlaceholdersAt(`{${answer}}`, point), [])).toBe(valueText(electedUs, "us"));
+	const question = { kind: "number", id: "took", text: "", answer, tolerance: 1, unit: "ms", feedback: "" } as const;
+	expect(simulator.run(expectedNumber(question, point), [])?.value).toBe(Math.round(electedUs / 1_000));
+});

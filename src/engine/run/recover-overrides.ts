@@ -1,0 +1,85 @@
+/** Recovers the options that a run was started with, by comparing its plan with the lab's defaults. Pure. */
+
+import { formatHiddenFault } from "../../shared/command/hidden-fault.ts";
+import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
+import { QuorateError } from "../../shared/errors.ts";
+import { compileLab, type LabOverrides } from "../../shared/lab/compile.ts";
+import type { Plan, ScheduledCommand } from "../../shared/plan/plan.ts";
+import { formatDurationUs } from "../../shared/units.ts";
+import type { ServiceTables } from "../context.ts";
+
+/** @throws QuorateError if the lab does not compile, because it was tampered with or is from another version */
+export function compileLabText(services: ServiceTables, labText: string, overrides: LabOverrides): Plan {
+	return compileLab({
+		text: labText,
+		fileName: "lab.yaml",
+		services: services.registry.values(),
+		overrides,
+		isSaved: true,
+	}).plan;
+}
+
+function hiddenFaultLines(plan: Plan): readonly string[] {
+	return (plan.hiddenFaults ?? []).map((fault) => formatHiddenFault(fault, plan));
+}
+
+/**
+ * The commands that were added to the lab's scenario at the start, as by `--at` or a search. Hidden faults stay hidden.
+ */
+export function addedCommandLines(services: ServiceTables, plan: Plan, labText: string): readonly string[] {
+	const hidden = new Set(hiddenFaultLines(plan));
+	return (recoverOverrides(services, plan, labText).story ?? []).filter((line) => !hidden.has(line));
+}
+
+const scenarioLineOf = ({ atUs, line }: ScheduledCommand): string => `${formatDurationUs(atUs)} ${line}`;
+
+/** Restores `addedCommands` in a stored plan. If the lab no longer compiles, all commands count as the scenario's. */
+export function withAddedCommands(services: ServiceTables, plan: Plan, labText: string): Plan {
+	if (plan.story.length === 0) return plan;
+	try {
+		const lines = new Set(addedCommandLines(services, plan, labText));
+		const addedCommands = plan.story.filter((command) => lines.has(scenarioLineOf(command)));
+		return addedCommands.length === 0 ? plan : { ...plan, addedCommands };
+	} catch (error) {
+		if (error instanceof QuorateError) return plan;
+		throw error;
+	}
+}
+
+/**
+ * The overrides that turn the lab into `plan`, in the form a user would enter them.
+ * @param labText the lab that the plan was compiled from
+ * @throws as `compileLabText`
+ */
+export function recoverOverrides(services: ServiceTables, plan: Plan, labText: string): LabOverrides {
+	const { variant } = plan;
+	const mode = plan.freePlay === undefined ? {} : { freePlay: true };
+	const defaultPlan = compileLabText(services, labText, { ...mode, variant });
+	const changed = Object.entries(plan.parameters).filter(
+		([name, value]) => canonicalJson(value) !== canonicalJson(defaultPlan.parameters[name] ?? null),
+	);
+	const parameters = Object.fromEntries(changed.map(([name, value]) => [name, String(value)]));
+	const keyOf = ({ atUs, line }: ScheduledCommand): string => `${atUs} ${line}`;
+	// The lab's scenario may depend on its parameters.
+	const lab = changed.length === 0 ? defaultPlan : compileLabText(services, labText, { ...mode, variant, parameters });
+	const scenarioOf = (one: Plan): ReadonlySet<string> => new Set([...one.story.map(keyOf), ...hiddenFaultLines(one)]);
+	const runCommands = scenarioOf(plan);
+	const withoutScenario = [...scenarioOf(lab)].some((command) => !runCommands.has(command));
+	const labCommands = withoutScenario ? new Set<string>() : scenarioOf(lab);
+	const invariants = plan.checks
+		.filter(({ id, expression }) => expression === `holds ${id}` && !lab.checks.some((own) => own.id === id))
+		.map(({ id }) => id);
+	return {
+		...mode,
+		variant,
+		parameters,
+		...(plan.untilUs === defaultPlan.untilUs ? {} : { untilUs: plan.untilUs }),
+		story: [
+			...plan.story.filter((command) => !labCommands.has(keyOf(command))).map(scenarioLineOf),
+			...hiddenFaultLines(plan).filter((fault) => !labCommands.has(fault)),
+		],
+		exploreRaces: plan.exploreRaces,
+		...(withoutScenario && { withoutScenario }),
+		...(invariants.length > 0 && { invariants }),
+	};
+}

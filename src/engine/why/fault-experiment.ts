@@ -1,0 +1,195 @@
+/** Finds the faults that one failure needs, with the shrinker of the search. Pure. */
+import type { ExplainedFault, FaultFindings, Outcome } from "../../application/batch/explanation.ts";
+import { minimise } from "../shrink/shrink.ts";
+import { follow } from "../shrink/trials.ts";
+import { differenceRatioMin, type TrackedFailure } from "./failures.ts";
+import type { Depth, ObservedRun } from "./observed-run.ts";
+import type { Suspect, Suspects, Trial } from "./saved-run.ts";
+import type { Trials, WhyRuns } from "./why-runs.ts";
+
+type Faults = readonly Suspect[];
+
+export interface Laboratory {
+	readonly runs: WhyRuns;
+	readonly toleranceUs: number;
+	/** The outcomes of trials. One that ends before the check is decided is run again for longer. */
+	outcomes(tracked: TrackedFailure, trials: readonly Trial[], depth: Depth): Trials<readonly Outcome[]>;
+}
+
+export interface FaultResult {
+	readonly findings: FaultFindings;
+	/** The faults of all causes in order of time, and the run without them; null if there is no cause. */
+	readonly contrast: {
+		readonly faults: readonly ExplainedFault[];
+		readonly run: ObservedRun | null;
+		/** The run with only these faults; null if no other fault precedes the end of the failure. */
+		readonly reducedRun: ObservedRun | null;
+	} | null;
+}
+
+/** Runs that look for a further cause. */
+const exclusionsMax = 12;
+/** With more faults that are not needed, only their joint effect is measured. */
+const worseningTestsMax = 8;
+/** For a larger cause, it is not told what the other faults do without each one. */
+const partialTestsMax = 3;
+
+const without = (faults: Faults, omitted: Faults): Faults => faults.filter((fault) => !omitted.includes(fault));
+const describe = (faults: Faults): readonly ExplainedFault[] => faults.map(({ fault }) => fault);
+
+export class FaultExperiment {
+	readonly #tracked: TrackedFailure;
+	readonly #suspects: Suspects;
+	readonly #laboratory: Laboratory;
+
+	/** @param suspects all of them together must give the failure */
+	constructor(tracked: TrackedFailure, suspects: Suspects, laboratory: Laboratory) {
+		this.#tracked = tracked;
+		this.#suspects = suspects;
+		this.#laboratory = laboratory;
+	}
+
+	/** @param causesMax with 1, it also leaves out the details that a further cause would make useless */
+	*run(causesMax: number): Trials<FaultResult> {
+		const { all, trialWith } = this.#suspects;
+		const sets = yield* this.#smallestSets(causesMax);
+		const undecided = yield* this.#undecidedWithout(sets);
+		const involved = all.filter((fault) => sets.some((set) => set.includes(fault)));
+		const blamed = without(involved, undecided);
+		const rest = without(all, blamed);
+		const notNeeded = without(all, involved);
+		const isFinal = causesMax > 1;
+		const contrastRun = blamed.length === 0 ? null : yield* this.#laboratory.runs.one(trialWith(rest), "measured");
+		const [withoutCauses = null] = blamed.length === 0 ? [] : yield* this.#outcomes([rest], "measured");
+		const hasBystanders = blamed.length > 0 && notNeeded.some(({ atUs }) => atUs <= this.#tracked.lastUs);
+		const reducedRun = hasBystanders ? yield* this.#laboratory.runs.one(trialWith(involved), "measured") : null;
+		const [reduced] = yield* this.#outcomes([involved], this.#amountDepth);
+		const findings: FaultFindings = {
+			causes: sets.filter((set) => set.some((fault) => blamed.includes(fault))).map(describe),
+			failsWithoutFaults: involved.length === 0,
+			undecidedWithout: describe(undecided),
+			withoutCauses,
+			withoutEach: isFinal && sets.length === 1 ? yield* this.#withoutEach(involved) : [],
+			secondCause:
+				isFinal && withoutCauses?.kind === "later" ? yield* this.#secondCause(rest, withoutCauses.atUs) : null,
+			notNeeded: describe(notNeeded),
+			amountWithoutOthers: reduced?.kind === "same" ? reduced.amount : "",
+			worsening: isFinal && this.#isSmaller(reduced) ? yield* this.#worsening(notNeeded) : [],
+		};
+		return {
+			findings,
+			contrast: blamed.length === 0 ? null : { faults: describe(blamed), run: contrastRun, reducedRun },
+		};
+	}
+
+	/** The amount of a check covers the whole run, and that of an outage only its period. */
+	get #amountDepth(): Depth {
+		const { check, amount } = this.#tracked.failure;
+		return check !== null && amount !== "" ? "whole" : "recurrence";
+	}
+
+	*#firstWith(lists: readonly Faults[], depth: Depth, isWanted: (outcome: Outcome) => boolean): Trials<number> {
+		const trials = lists.map(this.#suspects.trialWith);
+		const found = yield* this.#laboratory.runs.first(trials, depth, (run) => isWanted(this.#tracked.outcomeIn(run)));
+		return found?.index ?? -1;
+	}
+
+	#firstFailing(lists: readonly Faults[]): Trials<number> {
+		return this.#firstWith(lists, "recurrence", ({ kind }) => kind === "same");
+	}
+
+	#outcomes(lists: readonly Faults[], depth: Depth): Trials<readonly Outcome[]> {
+		return this.#laboratory.outcomes(this.#tracked, lists.map(this.#suspects.trialWith), depth);
+	}
+
+	#minimise(faults: Faults): Trials<Faults> {
+		return follow(minimise(faults), (lists) => this.#firstFailing(lists));
+	}
+
+	/** @returns null if the faults before the failure do not give it */
+	*#minimiseEarlier(faults: Faults): Trials<Faults | null> {
+		const fewest = yield* this.#minimise(faults.filter(({ atUs }) => atUs <= this.#tracked.causedByUs));
+		return (yield* this.#firstFailing([fewest])) === 0 ? fewest : null;
+	}
+
+	/**
+	 * A further set must lack one fault of each known set, so these combinations are left out in turn.
+	 * @source Reiter: A Theory of Diagnosis from First Principles (Artificial Intelligence 1987), the hitting set tree
+	 */
+	*#smallestSets(causesMax: number): Trials<readonly Faults[]> {
+		const { all, trialWith } = this.#suspects;
+		// A repeat did nothing in the saved run, but would stand in for the fault that it repeats.
+		const effective = all.filter(({ commands }) => commands?.isRepeat !== true);
+		// A history that is judged at the end can depend on faults after its conflict.
+		const first = (yield* this.#minimiseEarlier(effective)) ?? (yield* this.#minimise(all));
+		// The chain needs this run in any case, and it also answers the first question about a further cause.
+		if (first.length > 0) yield* this.#laboratory.runs.one(trialWith(without(all, first)), "measured");
+		const sets = [first];
+		let exclusions: readonly Faults[] = first.slice(0, exclusionsMax).map((fault) => [fault]);
+		while (exclusions.length > 0 && sets.length < causesMax) {
+			const lists = exclusions.map((excluded) => without(effective, excluded));
+			const index = yield* this.#firstFailing(lists);
+			if (index < 0) break;
+			const found = yield* this.#minimiseEarlier(lists[index] as Faults);
+			if (found === null) {
+				exclusions = exclusions.slice(index + 1);
+				continue;
+			}
+			sets.push(found);
+			const extend = (excluded: Faults): readonly Faults[] =>
+				found.some((fault) => excluded.includes(fault)) ? [excluded] : found.map((fault) => [...excluded, fault]);
+			exclusions = exclusions.slice(index).flatMap(extend).slice(0, exclusionsMax);
+		}
+		// Faults can mask each other, so a set may contain a later one although no single fault could leave it.
+		const smallest = sets.filter((set) => !sets.some((other) => other !== set && without(other, set).length === 0));
+		return yield* this.#preferPunctual(smallest);
+	}
+
+	/** A set that fails much sooner by itself was masked in the saved run, if another set fails at the right time. */
+	*#preferPunctual(sets: readonly Faults[]): Trials<readonly Faults[]> {
+		const outcomes = yield* this.#outcomes(sets, "recurrence");
+		const punctual = sets.filter((_, index) => outcomes[index]?.kind === "same" && !outcomes[index].isSooner);
+		return punctual.length > 0 ? punctual : sets;
+	}
+
+	/** The shrinker has made these runs already. */
+	*#undecidedWithout(sets: readonly Faults[]): Trials<Faults> {
+		const lists = sets.flatMap((set) => set.map((fault) => without(set, [fault])));
+		const outcomes = yield* this.#outcomes(lists, "recurrence");
+		return [...new Set(sets.flat().filter((_, index) => outcomes[index]?.kind === "undecided"))];
+	}
+
+	/** A fault of a joint cause may only make the failure come sooner, or make it larger. */
+	*#withoutEach(cause: Faults): Trials<FaultFindings["withoutEach"]> {
+		if (cause.length < 2 || cause.length > partialTestsMax) return [];
+		const lists = cause.map((fault) => without(cause, [fault]));
+		const outcomes = yield* this.#outcomes(lists, "result");
+		return cause.flatMap(({ fault }, index) => {
+			const outcome = outcomes[index];
+			return outcome?.kind === "later" || outcome?.kind === "milder" ? [{ fault, outcome }] : [];
+		});
+	}
+
+	/** @param faults they make the check fail at `atUs` */
+	*#secondCause(faults: Faults, atUs: number): Trials<readonly ExplainedFault[]> {
+		const failsByThen = (outcome: Outcome): boolean =>
+			outcome.kind === "later"
+				? outcome.atUs <= atUs + this.#laboratory.toleranceUs
+				: outcome.kind === "same" || outcome.kind === "milder";
+		return describe(yield* follow(minimise(faults), (lists) => this.#firstWith(lists, "result", failsByThen)));
+	}
+
+	#isSmaller(outcome: Outcome | undefined): outcome is Extract<Outcome, { kind: "same" }> {
+		return outcome?.kind === "same" && outcome.severity < this.#tracked.severity * (1 - differenceRatioMin);
+	}
+
+	*#worsening(notNeeded: Faults): Trials<FaultFindings["worsening"]> {
+		if (notNeeded.length > worseningTestsMax) return [];
+		const lists = notNeeded.map((fault) => without(this.#suspects.all, [fault]));
+		const outcomes = yield* this.#outcomes(lists, this.#amountDepth);
+		return notNeeded.flatMap(({ fault }, index) => {
+			const outcome = outcomes[index];
+			return this.#isSmaller(outcome) ? [{ fault, amountWithout: outcome.amount }] : [];
+		});
+	}
+}

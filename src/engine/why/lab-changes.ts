@@ -1,0 +1,178 @@
+/** The changes to a lab that might prevent a failure: safer settings, and undoing the variant and parameters. Pure. */
+
+import type { Remedy } from "../../application/batch/explanation.ts";
+import type { PlainValue } from "../../shared/codec.ts";
+import { joinWithAnd } from "../../shared/command/wording.ts";
+import { isOpenSetting, readTask } from "../../shared/design/task.ts";
+import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
+import { isUnloggedBug, QuorateError } from "../../shared/errors.ts";
+import type { LabOverrides } from "../../shared/lab/compile.ts";
+import { appliesTo } from "../../shared/lab/service-needs.ts";
+import { isConfigMap } from "../../shared/lab/settings.ts";
+import type { Plan, ServicePlan } from "../../shared/plan/plan.ts";
+import { runIdentity } from "../../shared/plan/run-identity.ts";
+import type { ServiceTables } from "../context.ts";
+import { compileLabText, recoverOverrides } from "../run/recover-overrides.ts";
+import { configWithDefaults, findUnsafeSettings, findUnusedProtections } from "../services/unsafe-settings.ts";
+
+export interface LabChange extends Remedy {
+	readonly plan: Plan;
+	/**
+	 * The kinds are tried in this order, each only if none of the kind before helps. `single` undoes one unsafe setting,
+	 * parameter or change of the variant, `combined` several, and `protective` adds a protection.
+	 */
+	readonly kind: "single" | "combined" | "protective";
+	/** It restores something that the variant or a parameter has changed. */
+	readonly isReverting?: boolean;
+}
+
+/** A new value for one setting on one node. Undefined stands for a computed default. */
+interface SettingEdit {
+	readonly target: ServicePlan;
+	readonly key: string;
+	readonly value: PlainValue | undefined;
+	readonly meaning?: string | undefined;
+}
+
+/** Null if the lab does not compile, as when a command names a node that the change removes. */
+export function unlessInvalid<Result>(compile: () => Result): Result | null {
+	try {
+		return compile();
+	} catch (error) {
+		if (error instanceof QuorateError && !isUnloggedBug(error)) return null;
+		throw error;
+	}
+}
+
+const isSame = (a: PlainValue | undefined, b: PlainValue | undefined): boolean =>
+	canonicalJson(a ?? null) === canonicalJson(b ?? null);
+
+function settingText({ key, value = "default" }: Omit<SettingEdit, "target">): string {
+	return `${key}: ${typeof value === "string" ? value : canonicalJson(value)}`;
+}
+
+const quotedSetting = (edit: SettingEdit): string =>
+	`“${settingText(edit)}”${edit.meaning === undefined ? "" : ` (${edit.meaning})`}`;
+
+function applyEdits(service: ServicePlan, edits: readonly SettingEdit[]): ServicePlan {
+	const own = edits.filter(({ target }) => target === service);
+	if (own.length === 0) return service;
+	const config = isConfigMap(service.config) ? { ...service.config } : {};
+	for (const { key, value } of own) {
+		if (value === undefined) delete config[key];
+		else config[key] = value;
+	}
+	return { ...service, config };
+}
+
+function settingChange(plan: Plan, edits: readonly SettingEdit[]): LabChange {
+	const settings = [...new Set(edits.map(settingText))];
+	const serviceNames = [...new Set(edits.map(({ target }) => target.service))];
+	const nodes = plan.nodes.map((node) => ({ ...node, services: node.services.map((one) => applyEdits(one, edits)) }));
+	return {
+		setting: settings.join(", "),
+		condition: `With ${joinWithAnd([...new Set(edits.map(quotedSetting))])} in the settings of ${joinWithAnd(serviceNames)}`,
+		plan: { ...plan, nodes },
+		kind: settings.length > 1 ? "combined" : "single",
+	};
+}
+
+/** One change for each setting, on all its nodes, and one for all settings. */
+function settingChanges(plan: Plan, edits: readonly SettingEdit[]): readonly LabChange[] {
+	const groups = [...Map.groupBy(edits, settingText).values(), edits];
+	return groups.map((group) => settingChange(plan, group));
+}
+
+/** The edits that give the services of `plan` the settings that they have in `base`. */
+function revertingEdits(
+	services: ServiceTables,
+	{ plan, base }: { readonly plan: Plan; readonly base: Plan },
+): readonly SettingEdit[] {
+	return plan.nodes.flatMap(({ services: targets }, node) =>
+		targets.flatMap((target) => {
+			const original = base.nodes[node]?.services.find(({ service }) => service === target.service);
+			if (original === undefined) return [];
+			const values = configWithDefaults(services, original);
+			return Object.entries(configWithDefaults(services, target))
+				.filter(([key, value]) => !isSame(value, values[key]))
+				.map(([key]) => ({ target, key, value: values[key] }));
+		}),
+	);
+}
+
+/** Undoes each parameter, each setting of the variant and its links, and then all of them. */
+function* revertingChanges(services: ServiceTables, plan: Plan, labText: string): Generator<LabChange> {
+	const overrides = recoverOverrides(services, plan, labText);
+	const hasVariant = plan.variant !== "";
+	const hasParameters = Object.keys(overrides.parameters ?? {}).length > 0;
+	if (!hasVariant && !hasParameters) return;
+	const compile = (changed: LabOverrides): Plan | null =>
+		unlessInvalid(() => compileLabText(services, labText, { ...overrides, ...changed }));
+	const unchanged = compile({ variant: "", parameters: {} });
+	const defaults = (unchanged ?? compileLabText(services, labText, { freePlay: overrides.freePlay })).parameters;
+	const changedDefaults = Object.entries(defaults).filter(([key, value]) => !isSame(value, plan.parameters[key]));
+	for (const [key, value] of changedDefaults) {
+		const reset = compile({ parameters: { ...overrides.parameters, [key]: String(value) } });
+		const setting = settingText({ key, value });
+		if (reset !== null)
+			yield { setting, condition: `With the default parameter “${setting}”`, plan: reset, kind: "single" };
+	}
+	const parameters = Object.fromEntries(changedDefaults.map(([key]) => [key, String(plan.parameters[key])]));
+	const base = hasVariant ? compile({ variant: "", parameters }) : null;
+	if (base !== null) {
+		yield* settingChanges(plan, revertingEdits(services, { plan, base }));
+		const condition = "Without the variant's changes to the links";
+		yield { setting: "links: default", condition, plan: { ...plan, links: base.links }, kind: "single" };
+	}
+	if (unchanged === null) return;
+	const parts = [hasVariant && `the variant ${plan.variant}`, hasParameters && "the changed parameters"];
+	const undone = joinWithAnd(parts.filter((part) => part !== false));
+	yield { setting: `without ${undone}`, condition: `Without ${undone}`, plan: unchanged, kind: "combined" };
+}
+
+/** A server that stops for want of a database is not overloaded any more, but that is no cure. */
+function needsMissingService(
+	services: ServiceTables,
+	{ target, key, value = null }: SettingEdit,
+	{ nodes }: Plan,
+): boolean {
+	const config = configWithDefaults(services, target);
+	return (services.registry.get(target.service)?.needs?.requires ?? [])
+		.filter((need) => !appliesTo(need, config) && appliesTo(need, { ...config, [key]: value }))
+		.some((need) => !nodes.some((node) => node.services.some(({ service }) => service === need.service)));
+}
+
+function protectiveChanges(plan: Plan, edits: readonly SettingEdit[]): readonly LabChange[] {
+	const groups = [...Map.groupBy(edits, settingText).values()];
+	return groups.map((group) => ({ ...settingChange(plan, group), kind: "protective" }));
+}
+
+/** Safe settings come first. Each change gives another run than the plan and the earlier changes. */
+export function labChanges(services: ServiceTables, plan: Plan, labText: string): readonly LabChange[] {
+	// Null for an ordinary lab, in which every setting is open.
+	const task = unlessInvalid(() => readTask(labText));
+	const isPossible = (edit: SettingEdit): boolean =>
+		!needsMissingService(services, edit, plan) &&
+		(task === null || isOpenSetting(task, { service: edit.target.service, key: edit.key }));
+	const safeEdits = findUnsafeSettings(services, plan)
+		.map((use) => ({ ...use, value: use.safeValue }))
+		.filter(isPossible);
+	const protections = findUnusedProtections(services, plan)
+		.map((use) => ({ ...use, value: use.safeValue }))
+		.filter(isPossible);
+	const reverting = unlessInvalid(() => [...revertingChanges(services, plan, labText)]) ?? [];
+	const changes = [...settingChanges(plan, safeEdits), ...reverting, ...protectiveChanges(plan, protections)].map(
+		(change) => ({
+			...change,
+			isReverting: reverting.some(({ setting }) => setting === change.setting),
+		}),
+	);
+	const identityOf = (changed: Plan): string => runIdentity(changed) + JSON.stringify(changed.checks);
+	const seen = new Set([identityOf(plan)]);
+	return changes.filter((change) => {
+		const keys = [identityOf(change.plan), change.setting];
+		if (keys.some((key) => seen.has(key))) return false;
+		for (const key of keys) seen.add(key);
+		return true;
+	});
+}
