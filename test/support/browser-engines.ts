@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { launch } from "puppeteer-core";
 import type { BrowserSession } from "./browser-session.ts";
+import { skipReasonUnless } from "./other-programs.ts";
 import { openWebKit } from "./webkit.ts";
 
 interface BrowserEngine {
@@ -47,14 +48,15 @@ async function openFirefox(): Promise<BrowserSession> {
 export const browserEngines: readonly BrowserEngine[] = [
 	{
 		name: "Firefox",
-		skipReason: firefox === "" ? "install firefox-esr or set QUORATE_FIREFOX" : null,
+		skipReason: skipReasonUnless(firefox !== "", "install firefox-esr or set QUORATE_FIREFOX"),
 		open: openFirefox,
 	},
 	{
 		name: "WebKit",
-		skipReason: ["WebKitWebDriver", "xvfb-run", "xauth"].every(findOnPath)
-			? null
-			: "install webkit2gtk-driver, xvfb and xauth",
+		skipReason: skipReasonUnless(
+			["WebKitWebDriver", "xvfb-run", "xauth"].every(findOnPath),
+			"install webkit2gtk-driver, xvfb and xauth",
+		),
 		open: openWebKit,
 	},
 ];

@@ -3,6 +3,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { rootDirectory } from "../architecture/files.ts";
+import { skipReasonUnless } from "./other-programs.ts";
 
 /** The first version with `GOOS=wasip1` is 1.21. */
 const minorVersionMin = 21;
@@ -16,10 +17,11 @@ const environment = { ...process.env, GOPROXY: "off", GOTOOLCHAIN: "local", GOWO
 function findSkipReason(): string | null {
 	const { stdout } = spawnSync(goCommand, ["version"], { encoding: "utf8", env: environment });
 	const minorVersion = Number(/ go1\.(\d+)/.exec(stdout ?? "")?.[1] ?? 0);
-	if (minorVersion >= minorVersionMin) return null;
+	const isInstalled = minorVersion >= minorVersionMin;
 	const reason = `needs Go 1.${minorVersionMin} or newer, on the path or in QUORATE_GO`;
-	if (process.env.QUORATE_GO !== undefined) throw new Error(`${goCommand} does not work: the test ${reason}`);
-	return reason;
+	if (!isInstalled && process.env.QUORATE_GO !== undefined)
+		throw new Error(`${goCommand} does not work: the test ${reason}`);
+	return skipReasonUnless(isInstalled, reason);
 }
 
 /** Null if Go can build WebAssembly programs. */

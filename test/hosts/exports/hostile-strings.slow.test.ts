@@ -2,121 +2,32 @@
  * Tests that every export format stays valid and preserves the text when names, titles, notes and messages contain
  * hostile strings, such as markup, formulas, control characters and lone surrogates.
  */
-import { spawnSync } from "node:child_process";
-import { writeFileSync } from "node:fs";
 import { parseChunked } from "@discoveryjs/json-ext";
 import { DOMParser } from "@xmldom/xmldom";
 import { parse } from "csv-parse/sync";
 import fc from "fast-check";
 import { HtmlValidate } from "html-validate";
-import { afterAll, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { closeBidiControls } from "../../../src/main/export/well-formed.ts";
 import { decode, encode } from "../../../src/shared/codec.ts";
-import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { exportBytes, exportText, type JsonlEvent } from "../../support/export-helpers.ts";
-import { MemorySource } from "../../support/memory-source.ts";
+import type { MemorySource } from "../../support/memory-source.ts";
 import { parsePcapng } from "../../support/pcapng-parser.ts";
 import { checkShivizLog, shivizLabel } from "../../support/shiviz-validator.ts";
-import { logEvent, syntheticPlan } from "../../support/synthetic-run.ts";
-import { TempFolder } from "../../support/temp-folder.ts";
 import { checkTrace } from "../../support/trace-validator.ts";
+import { buildSource, type HostileRun, hostileSamples } from "./hostile-run.ts";
 
-const folder = new TempFolder();
-afterAll(() => folder.remove());
-
-const hostileSamples = [
-	"<script>alert(1)</script>",
-	"</desc></title></style>]]>-->",
-	"=cmd|'/c calc'!A0",
-	'@SUM("a",1)',
-	"'quoted'",
-	'"double", and, commas',
-	"two\nlines\r\nthree\rfour",
-	"\u0000\u0001\u0007\u001b[31m\u007f\u0085\u009f",
-	"half \ud800 and half \udfff",
-	"\\ud800 \\\\ \\n",
-	"\u202eright to left\u202c \u2067open",
-	"\u2028\u2029\ufeff\ufffe\uffff",
-	"=== (?<trace>.*) ===",
-	'web-9 {"web-9":7}',
-	"constructor",
-	"__proto__",
-	"",
-	" ",
-	"😀ünïcode",
-	"x".repeat(10_000),
-	"<&\"'\n=".repeat(1_700),
-];
 const hostileString = fc.oneof(
 	{ weight: 3, arbitrary: fc.constantFrom(...hostileSamples) },
 	{ weight: 1, arbitrary: fc.string({ unit: "binary", maxLength: 40 }) },
 );
 
-interface HostileRun {
-	readonly names: readonly string[];
-	readonly texts: readonly string[];
-	readonly title: string;
-	/** Used for IDs, roles and all other short names. */
-	readonly word: string;
-}
 const hostileRuns: fc.Arbitrary<HostileRun> = fc.record({
 	names: fc.array(hostileString, { minLength: 3, maxLength: 3 }),
 	texts: fc.array(hostileString, { minLength: 2, maxLength: 5 }),
 	title: hostileString,
 	word: hostileString,
 });
-
-/** Builds a run with hostile names everywhere, and a message, log line, span, command and crash for each text. */
-function buildSource({ names, texts, title, word }: HostileRun): MemorySource {
-	const plan = syntheticPlan();
-	const source = new MemorySource({
-		...plan,
-		title,
-		labId: word,
-		variant: word,
-		parameters: { [title]: word },
-		regions: [word],
-		nodes: plan.nodes.map((node, i) => ({ ...node, name: names[i] as string, role: word })),
-		switches: plan.switches.map((networkSwitch) => ({ ...networkSwitch, name: title })),
-		links: plan.links.map((link) => ({ ...link, name: word })),
-		checks: [{ id: word, expression: title, shows: title }],
-		names: plan.names.map(() => word),
-	} satisfies Plan);
-	texts.forEach((text, i) => {
-		const atUs = i * 1_000;
-		const sent = {
-			sequence: i + 1,
-			to: 1,
-			name: 1,
-			expects: 0,
-			inReplyTo: 0,
-			traceNode: 0,
-			traceSequence: i + 1,
-			spanNode: -1,
-			spanSequence: 0,
-		};
-		const delivered = { from: 0, sequence: i + 1, copy: 0, name: 1, inReplyTo: 0, sentUs: atUs };
-		logEvent(source.log, "logLine", { atUs, node: 0 }, { level: 1 }, text);
-		logEvent(source.log, "messageSent", { atUs, node: 0 }, sent, { text, [text]: 1 });
-		logEvent(source.log, "messageDelivered", { atUs: atUs + 10, node: 1 }, delivered);
-		const span = { spanSequence: i + 1, name: 3, traceNode: 1, traceSequence: i + 1 };
-		logEvent(source.log, "spanStarted", { atUs: atUs + 10, node: 1 }, { ...span, parentNode: -1, parentSequence: 0 });
-		logEvent(
-			source.log,
-			"spanFinished",
-			{ atUs: atUs + 20, node: 1 },
-			{ spanSequence: i + 1, name: 3, status: 0, startedUs: atUs + 10 },
-			{ text },
-		);
-		logEvent(source.log, "commandApplied", { atUs: atUs + 30, node: -1 }, { commandSequence: i, origin: 1 }, text);
-		logEvent(source.log, "nodeCrashed", { atUs: atUs + 30, node: 2 }, { incarnation: 1, reason: 1 }, text);
-	});
-	source.noteList = texts.map((text, i) => ({ id: i + 1, branch: 0, eventIndex: i, wallMs: 0, text }));
-	source.verdicts = [
-		{ id: word, ok: false, expression: title, observed: word, evidence: [{ index: 1, atUs: 2, text: title }] },
-	];
-	return source;
-}
 
 const wellFormed = (text: string): string => text.toWellFormed();
 /** The text after a round trip through the body codec. */
@@ -276,43 +187,3 @@ async function validationErrors(html: string): Promise<readonly string[]> {
 		messages.map(({ line, ruleId, message }) => `${line} ${ruleId}: ${message}`.slice(0, 300)),
 	);
 }
-
-const hasXmllint = spawnSync("xmllint", ["--version"]).error === undefined;
-
-test.skipIf(!hasXmllint)("xmllint accepts SVG exports with hostile names (if installed)", async () => {
-	for (let offset = 0; offset < hostileSamples.length; offset += 3) {
-		const names = [0, 1, 2].map((i) => hostileSamples[(offset + i) % hostileSamples.length] as string);
-		const source = buildSource({ names, texts: names, title: names[0] as string, word: names[1] as string });
-		for (const format of ["svg-topology", "svg-timeline"] as const) {
-			const { status, stderr } = spawnSync("xmllint", ["--noout", "-"], {
-				input: await exportText(source, format),
-				encoding: "utf8",
-			});
-			expect([names, status, stderr]).toEqual([names, 0, ""]);
-		}
-	}
-});
-
-const hasTshark = spawnSync("tshark", ["--version"]).error === undefined;
-
-test.skipIf(!hasTshark)("tshark accepts pcapng exports with hostile names (if installed)", async () => {
-	for (let offset = 0; offset < hostileSamples.length; offset += 3) {
-		const names = [0, 1, 2].map((i) => hostileSamples[(offset + i) % hostileSamples.length] as string);
-		const capture = folder.file("hostile.pcapng");
-		writeFileSync(
-			capture,
-			await exportBytes(
-				buildSource({ names, texts: names, title: names[0] as string, word: names[1] as string }),
-				"pcapng",
-			),
-		);
-		const { status, stdout } = spawnSync(
-			"tshark",
-			["-r", capture, "-N", "n", "-T", "fields", "-e", "frame.number", "-e", "_ws.malformed"],
-			{
-				encoding: "utf8",
-			},
-		);
-		expect([names, status, stdout.trim().split(/\s+/)]).toEqual([names, 0, ["1", "2", "3", "4", "5", "6"]]);
-	}
-});

@@ -9,6 +9,7 @@ import {
 	recordFaultySession,
 	withSession,
 } from "../../support/export-helpers.ts";
+import { hasProgram } from "../../support/other-programs.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();
@@ -34,7 +35,7 @@ function tshark(...args: readonly string[]): readonly string[] {
 	return stdout.trimEnd().split("\n");
 }
 
-const hasTshark = spawnSync("tshark", ["--version"]).status === 0;
+const hasTshark = hasProgram("tshark");
 
 describe("pcapng packets in tshark (if installed)", () => {
 	test.skipIf(!hasTshark)("are all present, with names, interfaces and simulation times", () => {
@@ -95,7 +96,7 @@ describe("pcapng packets in tshark (if installed)", () => {
 	});
 });
 
-const hasCapinfos = spawnSync("capinfos", ["--version"]).status === 0;
+const hasCapinfos = hasProgram("capinfos");
 
 test.skipIf(!hasCapinfos)("capinfos shows the metadata of a pcapng file (if installed)", async () => {
 	const capture = folder.file("held.pcapng");

@@ -1,6 +1,4 @@
-import { spawnSync } from "node:child_process";
-import { mkdirSync, readFileSync, renameSync } from "node:fs";
-import { pathToFileURL } from "node:url";
+import { mkdirSync, renameSync } from "node:fs";
 import fc from "fast-check";
 import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";
@@ -175,43 +173,3 @@ test("for randomly generated classes, every output matches independently compute
 	const examples = [2, undefined].map((groupSize) => [teams, 1, { groupSize, graceMinutes: 15 }]);
 	await fc.assert(property, { seed: 20, numRuns: seedCount(12, 60), examples, endOnFailure: true });
 });
-
-const hasLibreOffice = spawnSync("soffice", ["--version"]).status === 0;
-
-test.runIf(hasLibreOffice)(
-	"texts.csv keeps its points, comments and extra columns when LibreOffice saves it with a German locale",
-	async () => {
-		const comments = ["=1+1", '- schön;\n- "gut"', "007", "1/2", "12 Mai", "(5)", "falsch"];
-		const course = new Course(Object.fromEntries(comments.map((_, index) => [index, buildHandIn(`Student ${index}`)])));
-		await course.mark();
-		course.editTexts(({ file }) => ({
-			points: "1,5",
-			comment: comments[Number(file)] ?? "",
-			Notiz: "prüfen",
-			Raum: "007",
-		}));
-		await course.mark();
-		const pages = course.pages();
-		// Filter options: separator, quote, character set (76: UTF-8, 1: Windows-1252), first line, formats, language
-		// (1031: German).
-		const filter = "Text - txt - csv (StarCalc)";
-		const profile = `-env:UserInstallation=${pathToFileURL(course.file("profile"))}`;
-		const options = [
-			`--infilter=${filter}:44,34,76,1,,1031,false,true`,
-			"--convert-to",
-			`csv:${filter}:59,34,1,1,,1031`,
-			"--outdir",
-			course.path,
-		];
-		spawnSync("soffice", [profile, "--headless", ...options, course.file("marks/texts.csv")], {
-			env: { ...process.env, LC_ALL: "de_DE.UTF-8" },
-		});
-		const saved = readFileSync(course.file("texts.csv"), "latin1");
-		expect(saved).toMatch(/;1,5;.*prüfen/);
-		course.write("marks/texts.csv", Buffer.from(saved.replace(";1,5;", ";0,5;"), "latin1"));
-		expect(await course.mark()).not.toContain("quorate:");
-		expect(course.columns(["points"])).toEqual(comments.map((_, index) => (index === 0 ? "4.5" : "5.5")));
-		expect(course.read("marks/texts.csv").match(/;prüfen;'007\r\n/g)).toHaveLength(comments.length);
-		expect(course.pages().slice(1)).toEqual(pages.slice(1));
-	},
-);
