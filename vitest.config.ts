@@ -1,13 +1,16 @@
 /**
  * A file named `*.slow.test.ts` is in the slow tier, every other in the fast tier. `QUORATE_TIER=fast|slow` selects
- * one, and `unit` the fast tests of src and test/architecture; by default all run. `deep` runs all with more seeds and
- * cases (test/support/depth.ts). Projects group files by how they are loaded, whatever their tier.
+ * one, and `unit` the fast tests of src and test/architecture; by default all run. `deep` runs the files that use
+ * test/support/depth.ts, with more seeds and cases. `QUORATE_SHARDS=a,b` narrows a tier to shards of
+ * test/tiers/shards.ts. Projects group files by how they are loaded, whatever their tier.
  */
 import { globSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
+import { selectFiles } from "./test/tiers/shards.ts";
+import { isSlow, listTestFiles } from "./test/tiers/test-files.ts";
 
 const root = import.meta.dirname;
 
@@ -16,8 +19,21 @@ process.env.NODE_COMPILE_CACHE ??= join(root, "node_modules", ".cache", "compile
 
 const tier = process.env.QUORATE_TIER;
 const suffix = tier === "slow" ? "slow.test.{ts,tsx}" : "test.{ts,tsx}";
-const hasSlowTests = tier !== "fast" && tier !== "unit";
-const otherTier = [
+const shards = process.env.QUORATE_SHARDS?.split(",").filter((name) => name !== "") ?? [];
+const isOnlyFastShard = shards.length === 1 && shards[0] === "fast";
+const hasSlowTests = tier !== "fast" && tier !== "unit" && !isOnlyFastShard;
+
+/** The files outside the chosen shards, and in the deep tier those that do not depend on depth. */
+function listUnselectedFiles(): readonly string[] {
+	const isDeep = tier === "deep";
+	if (!isDeep && shards.length === 0) return [];
+	const files = listTestFiles();
+	const selected = new Set(selectFiles(files, { isDeep, shards }));
+	return files.map(({ path }) => path).filter((path) => !selected.has(path));
+}
+
+const excluded = [
+	...listUnselectedFiles(),
 	...(hasSlowTests ? [] : ["**/*.slow.test.*"]),
 	...(tier === "unit" ? ["test/!(architecture)/**"] : []),
 ];
@@ -57,7 +73,7 @@ function project(
 	const withSuffix = (stem: string): string => `${stem}{,.slow}.${suffix}`;
 	return {
 		extends: true,
-		test: { name, ...options, include: include.map(withSuffix), exclude: [...exclude.map(withSuffix), ...otherTier] },
+		test: { name, ...options, include: include.map(withSuffix), exclude: [...exclude.map(withSuffix), ...excluded] },
 	};
 }
 
@@ -88,7 +104,7 @@ const longFiles = [
  * rather than among or after those of "node", whose workers keep a browser.
  */
 function rankOf({ moduleId, project }: TestSpecification): number {
-	if (!moduleId.includes(".slow.test.")) return 2;
+	if (!isSlow(moduleId)) return 2;
 	if (project.name !== "node") return 0;
 	return longFiles.some((name) => moduleId.endsWith(`/${name}.slow.test.ts`)) ? 1 : 2;
 }

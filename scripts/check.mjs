@@ -1,6 +1,6 @@
 /**
  * Runs lint, the type checks and the tests in parallel. Every step runs even if another fails.
- * Usage: check.mjs MODE [arguments for Vitest], as in `npm test -- src/core/network`.
+ * Usage: check.mjs MODE [--shard NAME]... [arguments for Vitest], as in `npm test -- src/core/network`.
  */
 import "./needed-node.mjs";
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
@@ -8,22 +8,25 @@ import { tmpdir } from "node:os";
 import { join, relative, resolve } from "node:path";
 import { hasBuildTools, missingPackagesMessage, rootDirectory } from "./build-state.mjs";
 import { spawnGroup } from "./child-groups.mjs";
+import { takeShards } from "./shard-option.mjs";
 import { formatOverBudget, formatSummary, readReport } from "./test-report.mjs";
 import { exitWithNpm } from "./under-npm.mjs";
 
 /** Vitest projects that can run without out/. */
 const unbuiltProjects = ["pure", "web", "web-isolated"];
 
-/** @type {{ readonly [name: string]: { tier: string, hasStaticChecks: boolean } }} */
+/** @type {{ readonly [name: string]: { tier: string, hasStaticChecks: boolean, shards?: readonly string[] } }} */
 const modes = {
 	unit: { tier: "unit", hasStaticChecks: true },
 	fast: { tier: "fast", hasStaticChecks: true },
+	gate: { tier: "slow", hasStaticChecks: false, shards: ["gate-browser", "gate-node"] },
 	slow: { tier: "slow", hasStaticChecks: false },
 	full: { tier: "all", hasStaticChecks: true },
-	deep: { tier: "deep", hasStaticChecks: true },
+	deep: { tier: "deep", hasStaticChecks: false },
 };
 
 const [modeName = "unit", ...args] = process.argv.slice(2);
+const { shards: chosenShards, vitestArguments } = takeShards(args);
 
 /** The user types paths relative to the current folder; Vitest expects them relative to the project. */
 function toVitestArgument(/** @type {string} */ argument) {
@@ -96,7 +99,7 @@ async function runTests(projects) {
 				"--reporter=default",
 				"--reporter=./scripts/json-reporter.mjs",
 				`--outputFile=${reportPath}`,
-				...args.map(toVitestArgument),
+				...vitestArguments.map(toVitestArgument),
 			],
 			{ live: true },
 		);
@@ -124,10 +127,21 @@ async function main() {
 	const mode = modes[modeName];
 	if (mode === undefined)
 		throw new Error(`unknown mode ${modeName}; expected one of: ${Object.keys(modes).join(", ")}`);
+	// Not a static import, which an old Node would try to load before it starts the pinned one.
+	const { shardNames } = await import("../test/tiers/shards.ts");
+	const shards = chosenShards.length > 0 ? chosenShards : (mode.shards ?? []);
+	const unknownShard = shards.find((name) => !shardNames.includes(name));
+	if (unknownShard !== undefined) {
+		process.stderr.write(`There is no shard "${unknownShard}". The shards are: ${shardNames.join(", ")}.\n`);
+		process.exitCode = 1;
+		return;
+	}
 	process.env.QUORATE_TIER = mode.tier;
+	process.env.QUORATE_SHARDS = shards.join(",");
 	exitWithNpm();
 	const startMs = performance.now();
-	const checks = mode.hasStaticChecks ? staticChecks.map(({ name, command }) => runQuietly(name, command)) : [];
+	const hasStaticChecks = mode.hasStaticChecks && (shards.length === 0 || shards.includes("fast"));
+	const checks = hasStaticChecks ? staticChecks.map(({ name, command }) => runQuietly(name, command)) : [];
 	const { build, report } = await buildAndTest();
 	const steps = [build, ...(await Promise.all(checks))];
 	const failedSteps = steps.filter(({ ok }) => !ok);

@@ -2,9 +2,9 @@
  * The fast tier uses no browser, child process or wall clock, so that it is quick and its results do not depend on the
  * computer's load. A test that needs one belongs in a `*.slow.test.ts` file.
  */
-import { posix } from "node:path";
 import { expect, test } from "vitest";
-import { type FileTree, isTestFile, readTree, rootDirectory } from "./files.ts";
+import { importsOf, isSlow, listTestFiles, readTestTree } from "../tiers/test-files.ts";
+import type { FileTree } from "./files.ts";
 import { parseModule, visit } from "./imports.ts";
 
 type Need = "browser" | "child process" | "wall clock" | "retry";
@@ -27,11 +27,6 @@ const packageNeeds: { readonly [specifier: string]: Need } = {
 
 const clockCall = /\b(setTimeout|setInterval|Date\.now|performance\.now)\(/;
 const callsClock = new RegExp(`^${clockCall.source}`);
-
-/** Specifiers of the imports that load something. Parsing every test for them would take seconds. */
-function importsOf(text: string): readonly string[] {
-	return [...text.matchAll(/^import (?!type )[^";]*"([^"]+)";$/gm)].map(([, specifier = ""]) => specifier);
-}
 
 /** Looks at the syntax, because the programs in tests' strings have a simulated clock. */
 function readsClock(path: string, text: string): boolean {
@@ -59,20 +54,15 @@ function ownNeeds(path: string, text: string): readonly Need[] {
 /** @returns the needs of each fast test and of the helpers that it imports, for the tests that have any */
 function findNeeds(tree: FileTree): { readonly [path: string]: readonly Need[] } {
 	const needsByFile = new Map([...tree].map(([path, text]) => [path, ownNeeds(path, text)]));
-	const tests = [...tree.keys()].filter((path) => /(?<!\.slow)\.test\.tsx?$/.test(path));
-	const entries = tests.map((path) => {
-		const reached = new Set([path]);
-		for (const file of reached)
-			for (const specifier of importsOf(tree.get(file) ?? "")) reached.add(posix.join(posix.dirname(file), specifier));
-		return [path, [...new Set([...reached].flatMap((file) => needsByFile.get(file) ?? []))].sort()] as const;
+	const entries = listTestFiles(tree).map(({ path, loads }) => {
+		const needs = new Set([...loads].flatMap((file) => needsByFile.get(file) ?? []));
+		return [path, [...needs].sort()] as const;
 	});
 	return Object.fromEntries(entries.filter(([, needs]) => needs.length > 0));
 }
 
 test("only the listed tests of the fast tier need a browser, a child process or the wall clock", () => {
-	const files = [...readTree(rootDirectory, ["src", "test"], [".ts", ".tsx"])].filter(
-		([path]) => isTestFile(path) && !path.includes(".slow.") && path !== "test/architecture/fast-tier.test.ts",
-	);
+	const files = [...readTestTree()].filter(([path]) => !isSlow(path) && path !== "test/architecture/fast-tier.test.ts");
 	expect(findNeeds(new Map(files))).toEqual(exceptions);
 });
 
