@@ -40,10 +40,47 @@ jobs:
         with:
           go-version: stable
           cache: false
-      - run: npm ci
-      - name: Allow Chromium's sandbox
+      - name: Allow the browsers' sandboxes
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      - run: npm run test:deep
+      - run: .ci/full --deep
+
+  full:
+    name: tests (${{ matrix.shard }})
+    strategy:
+      fail-fast: false
+      matrix:
+        shard:
+          - fast
+          - gate-browser
+          - gate-node
+          - other-programs
+          - packages
+          - lessons
+          - window-a-m
+          - window-n-z
+          - e2e
+          - hosts
+          - programs-and-teaching
+          - simulator
+    runs-on: ubuntu-24.04
+    timeout-minutes: 40
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+          check-latest: true
+          cache: npm
+      - uses: actions/setup-go@v7
+        if: matrix.shard == 'other-programs'
+        with:
+          go-version: stable
+          cache: false
+      - name: Allow the browsers' sandboxes
+        run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      - run: .ci/full ${{ matrix.shard }}
 
   check:
     if: github.event_name != 'schedule'
@@ -53,6 +90,9 @@ jobs:
       matrix:
         os: [ubuntu-24.04, macos-15, windows-2025]
         task: [tests, electron]
+        exclude:
+          # The job `full` runs these.
+          - { os: ubuntu-24.04, task: tests }
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
@@ -73,14 +113,6 @@ jobs:
       - name: Run the fast tier
         if: matrix.task == 'tests'
         run: node scripts/require-browser.mjs && npm test
-      - uses: actions/setup-go@v7
-        if: matrix.task == 'tests' && runner.os == 'Linux'
-        with:
-          go-version: stable
-          cache: false
-      - name: Run the slow tier
-        if: matrix.task == 'tests' && runner.os == 'Linux'
-        run: npm run test:slow
 
       - name: Download Electron
         if: matrix.task == 'electron'
@@ -203,7 +235,7 @@ jobs:
   release:
     name: attach the page to the release
     if: github.event_name == 'push' && github.ref_type == 'tag'
-    needs: [check, page]
+    needs: [check, full, page]
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:
