@@ -121,7 +121,7 @@ const timeoutMs = 300_000;
 export default defineConfig({
 	test: {
 		pool: "forks",
-		setupFiles: ["test/support/setup/each-file.ts"],
+		setupFiles: ["test/support/setup/cpu-time.ts", "test/support/setup/each-file.ts"],
 		// The slow tier's browser tests spend part of their time waiting. Otherwise a further process only compiles the
 		// same code again.
 		maxWorkers: Math.min(4, availableParallelism() + (hasSlowTests ? 1 : 0)),

@@ -9,7 +9,7 @@ import { join, relative, resolve } from "node:path";
 import { hasBuildTools, missingPackagesMessage, rootDirectory } from "./build-state.mjs";
 import { spawnGroup } from "./child-groups.mjs";
 import { takeShards } from "./shard-option.mjs";
-import { formatOverBudget, formatSummary, readReport } from "./test-report.mjs";
+import { formatCpuTimes, formatOverBudget, formatSummary, readReport } from "./test-report.mjs";
 import { exitWithNpm } from "./under-npm.mjs";
 
 /** Vitest projects that can run without out/. */
@@ -144,6 +144,7 @@ async function main() {
 	const checks = hasStaticChecks ? staticChecks.map(({ name, command }) => runQuietly(name, command)) : [];
 	const { build, report } = await buildAndTest();
 	const steps = [build, ...(await Promise.all(checks))];
+	process.stdout.write(formatCpuTimes(report));
 	const failedSteps = steps.filter(({ ok }) => !ok);
 	for (const { name, output } of failedSteps) process.stdout.write(`\n--- ${name}\n${output.trimEnd()}\n`);
 	if (mode.tier !== "deep") process.stdout.write(formatOverBudget(report));

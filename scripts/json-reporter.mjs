@@ -1,4 +1,7 @@
-/** Vitest's JSON report, with the errors outside any test. They fail a run, but its own report omits them. */
+/**
+ * Vitest's JSON report, with two things that it omits: the errors outside any test, which fail a run, and the metadata
+ * of each file.
+ */
 import { readFileSync, writeFileSync } from "node:fs";
 import { JsonReporter } from "vitest/node";
 
@@ -29,8 +32,11 @@ export default class JsonReporterWithErrors extends JsonReporter {
 			file: VITEST_TEST_PATH,
 		}));
 		const report = JSON.parse(readFileSync(path, "utf8"));
-		for (const file of report.testResults)
-			file.message ||= findSuiteError(modules.find(({ moduleId }) => moduleId === file.name));
+		for (const file of report.testResults) {
+			const module = modules.find(({ moduleId }) => moduleId === file.name);
+			file.message ||= findSuiteError(module);
+			file.meta = module?.meta();
+		}
 		writeFileSync(path, JSON.stringify({ ...report, unhandledErrors }));
 	}
 }

@@ -10,6 +10,8 @@ import { rootDirectory } from "./build-state.mjs";
 const slowestFileCount = 10;
 /** The wall time that one test file may take on two busy cores. Timings are noisy, so exceeding it fails nothing. */
 const fileBudgetSeconds = { fast: 15, slow: 60 };
+/** Most files take less, and count only in the total. */
+const listedCpuSecondsMin = 1;
 const reasonLengthMax = 200;
 const unhandledLinesMax = 3;
 
@@ -19,7 +21,14 @@ const unhandledLinesMax = 3;
  * @property {readonly string[]} failed names, as `file > suite > test`
  * @property {ReadonlyMap<string, string>} reasons why a test failed, by its name
  * @property {readonly string[]} skipped names
- * @property {readonly { path: string, seconds: number }[]} files wall time from the first to the last test of each file
+ * @property {readonly FileTimes[]} files
+ */
+
+/**
+ * @typedef {object} FileTimes
+ * @property {string} path
+ * @property {number} seconds wall time from the first to the last test
+ * @property {number | undefined} [cpuSeconds] from loading to the last hook, with child processes; only on Linux
  */
 
 /**
@@ -29,6 +38,7 @@ const unhandledLinesMax = 3;
  * @property {string} [message] the error of a file that failed outside its tests
  * @property {number} startTime
  * @property {number} endTime
+ * @property {{ cpuSeconds?: number }} [meta] from test/support/setup/cpu-time.ts
  * @property {readonly { status: string, ancestorTitles: readonly string[], title: string, failureMessages?: readonly
  * string[] | null }[]} assertionResults
  */
@@ -84,7 +94,7 @@ export function readReport(reportPath) {
 	const files = [];
 	for (const file of results) {
 		const path = projectPath(file.name);
-		files.push({ path, seconds: (file.endTime - file.startTime) / 1000 });
+		files.push({ path, seconds: (file.endTime - file.startTime) / 1000, cpuSeconds: file.meta?.cpuSeconds });
 		for (const { status, ancestorTitles, title, failureMessages } of file.assertionResults) {
 			const name = [path, ...ancestorTitles, title].join(" > ").replaceAll("\n", " ");
 			if (status === "passed") passed++;
@@ -112,6 +122,22 @@ const slowestFirst = (files) => files.toSorted((a, b) => b.seconds - a.seconds);
 
 /** @param {TestReport["files"][number]} file */
 const formatFile = ({ path, seconds }) => `${seconds.toFixed(1).padStart(7)} s  ${path}`;
+
+/**
+ * Lists the CPU time of the files, the costliest first.
+ * @param {Pick<TestReport, "files">} report
+ * @returns {string} empty if none was measured
+ */
+export function formatCpuTimes({ files }) {
+	const measured = files.flatMap(({ path, cpuSeconds }) =>
+		cpuSeconds === undefined ? [] : { path, seconds: cpuSeconds },
+	);
+	if (measured.length === 0) return "";
+	const totalSeconds = measured.reduce((sum, { seconds }) => sum + seconds, 0);
+	const heading = `CPU time: ${totalSeconds.toFixed(1)} s in all files. Files with ${listedCpuSecondsMin} s or more:`;
+	const listed = measured.filter(({ seconds }) => seconds >= listedCpuSecondsMin);
+	return ["", heading, ...slowestFirst(listed).map(formatFile), ""].join("\n");
+}
 
 /**
  * Lists the files that took longer than the budget of their tier.

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { extraInputs, isBuildFresh, sourceFingerprint, stampPathOf } from "../../scripts/build-state.mjs";
-import { formatOverBudget, formatSummary, readReport } from "../../scripts/test-report.mjs";
+import { formatCpuTimes, formatOverBudget, formatSummary, readReport } from "../../scripts/test-report.mjs";
 import { rootDirectory } from "./files.ts";
 
 let directory: string;
@@ -20,6 +20,16 @@ function write(path: string, text: string): string {
 	mkdirSync(dirname(fullPath), { recursive: true });
 	writeFileSync(fullPath, text);
 	return fullPath;
+}
+
+/** Runs the tests in the scratch folder with the project's reporter. */
+function runVitest(): ReturnType<typeof readReport> {
+	const reportPath = join(directory, "report.json");
+	const vitest = join(rootDirectory, "node_modules", "vitest", "vitest.mjs");
+	const reporter = join(rootDirectory, "scripts", "json-reporter.mjs");
+	const options = ["--globals", `--reporter=${reporter}`, `--outputFile=${reportPath}`];
+	spawnSync(process.execPath, [vitest, "run", ...options], { cwd: directory });
+	return readReport(reportPath);
 }
 
 describe("build freshness", () => {
@@ -157,12 +167,7 @@ describe("the summary of a test run", () => {
 			test("is skipped", () => {});
 		});`;
 		write("stray.test.js", source);
-		const reportPath = join(directory, "report.json");
-		const vitest = join(rootDirectory, "node_modules", "vitest", "vitest.mjs");
-		const reporter = join(rootDirectory, "scripts", "json-reporter.mjs");
-		const options = ["--globals", `--reporter=${reporter}`, `--outputFile=${reportPath}`];
-		spawnSync(process.execPath, [vitest, "run", ...options], { cwd: directory });
-		const summary = formatSummary(readReport(reportPath), [], 1);
+		const summary = formatSummary(runVitest(), [], 1);
 		expect(summary).toMatch(/in a hook\)\n.* WebKit: Error: no display\n/);
 		expect(summary).toMatch(
 			/FAILED {2}unhandled error 1, during .*stray\.test\.js\n +Error: left behind at .*\n1 passed, 2 failed/,
@@ -189,3 +194,34 @@ test("the runner lists the files over the budget of their tier, slowest first", 
 	]);
 	expect(formatOverBudget({ files: files.slice(1, 3) })).toBe("");
 });
+
+test("the runner lists the CPU time of the costly files, and the total of all", () => {
+	const files = [0.5, 2, undefined, 30].map((cpuSeconds, index) => ({ path: `${index}.ts`, seconds: 9, cpuSeconds }));
+	expect(formatCpuTimes({ files }).trim().split("\n")).toEqual([
+		"CPU time: 32.5 s in all files. Files with 1 s or more:",
+		"   30.0 s  3.ts",
+		"    2.0 s  1.ts",
+	]);
+	expect(formatCpuTimes({ files: files.slice(2, 3) })).toBe("");
+});
+
+test.runIf(process.platform === "linux")(
+	"a file's CPU time includes its exited and its running child processes",
+	() => {
+		// Each child works until it has used one second of CPU time, whatever the computer's load.
+		const work = "while (process.cpuUsage().user < 1e6) Math.hypot(...new Array(1e4).fill(1));";
+		write("exits.cjs", work);
+		write("stays.cjs", `${work} console.log("done"); process.stdin.resume();`);
+		const source = `import { spawn, spawnSync } from "node:child_process";
+		import { once } from "node:events";
+		test("starts two children", async () => {
+			spawnSync(process.execPath, ["exits.cjs"]);
+			await once(spawn(process.execPath, ["stays.cjs"]).stdout, "data");
+		});`;
+		write("children.test.js", source);
+		const setupFiles = [join(rootDirectory, "test/support/setup/cpu-time.ts")];
+		write("vitest.config.mjs", `export default ${JSON.stringify({ test: { setupFiles } })};`);
+		const [file] = runVitest().files;
+		expect(file?.cpuSeconds).toBeGreaterThan(1.9);
+	},
+);
