@@ -9,8 +9,9 @@ import { teacherDocument } from "../../../src/main/lesson-export/teacher-page.ts
 import { lessonIds, listLessons } from "../../../src/main/run/lesson-catalog.ts";
 import { rootDirectory } from "../../architecture/files.ts";
 import { openBrowser } from "../../support/browser.ts";
+import { sample } from "../../support/depth.ts";
 import { filledLesson } from "../../support/filled-lessons.ts";
-import { exerciseIds } from "../../support/lesson-ids.ts";
+import { exerciseIds, lessonsWithEveryBlock } from "../../support/lesson-ids.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
@@ -31,7 +32,7 @@ describe("on paper", () => {
 	});
 	afterAll(() => browser.close());
 
-	test.each(lessonIds())(
+	test.each(sample(lessonIds(), [...lessonsWithEveryBlock, "design-shop", "exercise-broadcast"]))(
 		"the lesson %s has only true claims, questions for Moodle, and a teacher page that fits both sides of an A4 or Letter sheet",
 		async (id) => {
 			// Throws if a claim is false.

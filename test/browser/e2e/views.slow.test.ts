@@ -1,6 +1,7 @@
 /**
- * Opens every service view at a representative time of a lab, and checks its published facts, its fit in the narrowest
- * side panel and its accessibility in both themes. The runs are recorded once, by the command line, and opened in turn in one window.
+ * Opens service views at a representative time of a lab, and checks their published facts, their fit in the narrowest
+ * side panel and their accessibility in both themes. The runs are recorded once, by the command line, and opened in
+ * turn in one window. The deep tier opens every view; view-highlighting.slow.test.ts renders all without a browser.
  */
 import { globSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -9,13 +10,19 @@ import { expect, test } from "vitest";
 import { serviceProfiles } from "../../../src/os/profiles.ts";
 import { rootDirectory } from "../../architecture/files.ts";
 import { record } from "../../support/command-line.ts";
-import { isDeep } from "../../support/depth.ts";
+import { isDeep, sample } from "../../support/depth.ts";
 import { type ViewCase, viewCases } from "../../support/view-cases.ts";
 import { showSession } from "./declared-run.ts";
 import { setUpSuiteWindow } from "./suite-window-fixture.ts";
 
 const viewsFolder = join(rootDirectory, "src/renderer/views");
 const viewSelector = ".service-view[data-state=active]";
+
+const sampledViews = sample(
+	viewCases.map(({ view }) => view),
+	["broadcast", "clocks", "commit", "files", "raft", "shell"],
+);
+const sampledCases = viewCases.filter(({ view }) => sampledViews.includes(view));
 
 /** Name of the recorded session in the library. */
 const sessionNameOf = ({ lab, variant }: ViewCase): string => (variant === undefined ? lab : `${lab} ${variant}`);
@@ -47,7 +54,7 @@ const findMisfits = `(() => {
 })()`;
 
 async function recordViewCases(library: string): Promise<void> {
-	for (const viewCase of viewCases) {
+	for (const viewCase of sampledCases) {
 		const variantArgs = viewCase.variant === undefined ? [] : ["--variant", viewCase.variant];
 		const args = [viewCase.lab, ...variantArgs, "--until", viewCase.until];
 		await record(join(library, `${sessionNameOf(viewCase)}.quorate`), args);
@@ -78,7 +85,7 @@ const waitForText = (view: Locator, pattern: RegExp): Promise<void> =>
 			throw new Error(`the view does not show ${pattern}:\n${await view.innerText()}`);
 		});
 
-test.each(viewCases.map((viewCase) => [viewCase.view, viewCase] as const))(
+test.each(sampledCases.map((viewCase) => [viewCase.view, viewCase] as const))(
 	"the view of %s shows the published facts",
 	async (_, viewCase) => {
 		const { page } = driver;
@@ -107,7 +114,7 @@ test.each(viewCases.map((viewCase) => [viewCase.view, viewCase] as const))(
 		await view.locator(".view-cone", { hasText: "selected event" }).waitFor();
 		await view.locator(".cone-self").first().waitFor();
 		// The page around the view is the same for all views.
-		const scope = isDeep || viewCase === viewCases[0] ? {} : { within: viewSelector };
+		const scope = isDeep || viewCase === sampledCases[0] ? {} : { within: viewSelector };
 		expect(await driver.axe(["color-contrast"], scope), "highlighted, dark").toEqual([]);
 		await page.emulateMedia({ colorScheme: "light" });
 		expect(await driver.axe(undefined, scope), "highlighted, light").toEqual([]);

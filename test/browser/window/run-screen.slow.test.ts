@@ -1,6 +1,7 @@
 /** The frame of the run screen: the topology's share of the window, the number of controls, the drawer and the panel. */
 import { expect, test } from "vitest";
 import { findClipped } from "../../support/clipping.ts";
+import { sample } from "../../support/depth.ts";
 import { labIds } from "../../support/lab-run.ts";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
@@ -11,6 +12,15 @@ const sizes = [
 	{ width: 1024, height: 768 },
 	{ width: 1280, height: 720 },
 ];
+/** The smallest lab, two of the largest, and labs with a service view, a shell and programs. */
+const labs = sample(labIds, [
+	"budget-pdf",
+	"fifty-servers",
+	"leader-election",
+	"misbehaving",
+	"ping",
+	"ten-thousand-drives",
+]);
 /** The content of the side panel consists of rows. */
 const controlSelector = ".lab :is(button, a, input, select, summary, hr[tabindex]):not([role=tabpanel] *):visible";
 
@@ -21,8 +31,8 @@ async function boxOf(selector: string): Promise<{ x: number; y: number; width: n
 }
 
 // One test, because a reload for each lab would double the time.
-test("every lab opens with half of the window for the topology, and at most 28 controls", async () => {
-	for (const lab of labIds) {
+test("a lab opens with half of the window for the topology, and at most 28 controls", async () => {
+	for (const lab of labs) {
 		await openRun({ lab });
 		await driver.button("Play").waitFor();
 		for (const size of sizes) {

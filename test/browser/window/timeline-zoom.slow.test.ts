@@ -1,5 +1,4 @@
 /** The timeline's automatic zoom shows single messages in every lab. Uses the lab service without a browser. */
-import { readdirSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import {
 	cursorRatio,
@@ -7,6 +6,8 @@ import {
 	readableSpanUs,
 } from "../../../src/renderer/features/explore/timeline/readable-span.ts";
 import { sampleTraffic } from "../../../src/renderer/features/explore/timeline/traffic-sample.ts";
+import { sample } from "../../support/depth.ts";
+import { labIds } from "../../support/lab-run.ts";
 import { nextPush, startRequest, testLab } from "../../support/lab-window.ts";
 
 const lab = testLab();
@@ -15,7 +16,8 @@ afterAll(() => lab.close());
 
 /** The timeline in a window of 1024 by 768. */
 const widthPx = 470;
-const labIds = readdirSync(new URL("../../../resources/labs", import.meta.url));
+/** From a few messages to thousands per second, steady and in bursts. */
+const labs = sample(labIds, ["fifty-servers", "front-door", "leader-election", "ping", "two-phase-commit"]);
 /** Short for the busy labs, to save time. */
 const durationsUs: { readonly [lab: string]: number } = {
 	"fifty-servers": 200_000,
@@ -23,14 +25,14 @@ const durationsUs: { readonly [lab: string]: number } = {
 	"front-door": 500_000,
 };
 
-test.each(labIds)("the timeline of %s shows some messages, but not too many to tell apart", async (id) => {
+test.each(labs)("the timeline of %s shows some messages, but not too many to tell apart", async (id) => {
 	const untilUs = durationsUs[id] ?? 2_500_000;
 	const ended = nextPush(client, "run", ({ run }) => run.mode === "ended");
 	const { id: runId } = (await client.call("runs.start", startRequest(id, { untilUs }))).run;
 	await ended;
-	const sample = await sampleTraffic(client, { runId, atUs: untilUs, widthPx }, new AbortController().signal);
-	const spanUs = readableSpanUs(sample, widthPx);
-	const fromUs = Math.max(0, Math.floor(sample.anchorUs - spanUs * cursorRatio));
+	const traffic = await sampleTraffic(client, { runId, atUs: untilUs, widthPx }, new AbortController().signal);
+	const spanUs = readableSpanUs(traffic, widthPx);
+	const fromUs = Math.max(0, Math.floor(traffic.anchorUs - spanUs * cursorRatio));
 	const { messages } = await client.call("log.messages", { runId, fromUs, toUs: untilUs, nodes: null, limit: 5_000 });
 	const sentCount = messages.filter(({ sentUs }) => sentUs >= fromUs).length;
 	expect(sentCount).toBeGreaterThan(0);
