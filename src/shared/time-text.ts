@@ -113,6 +113,13 @@ export function formatShortDuration(us: number): string {
 	return `${Math.floor(us / unitUs)} ${name}${rest === 0 ? "" : ` ${rest} ${restName}`}`;
 }
 
+/** Smaller skews are not shown. */
+const shownSkewUsMin = 500;
+
+export function skewText(skewUs: number): string {
+	return Math.abs(skewUs) < shownSkewUsMin ? "" : `${skewUs > 0 ? "+" : "−"}${formatShortDuration(Math.abs(skewUs))}`;
+}
+
 // The account of a run
 
 /** The account writes shorter times in seconds. */

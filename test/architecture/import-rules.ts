@@ -79,6 +79,20 @@ const layers: readonly Layer[] = [
 		packages: [],
 	},
 	{
+		name: "src/os/*/view",
+		mayImport: ["src/shared", "src/os/*/fact-names.ts"],
+		reason: "the renderer imports these files and must not load service code",
+		forbidsNodeBuiltins: true,
+		packages: [],
+	},
+	{
+		name: "src/os/*/captions.ts",
+		mayImport: ["src/shared", "src/os/*/fact-names.ts", "src/os/*/profile.ts", "src/os/*/view"],
+		reason: "the renderer loads these files and must not load service code",
+		forbidsNodeBuiltins: true,
+		packages: [],
+	},
+	{
 		name: "src/os/all-profiles.ts",
 		mayImport: ["src/os/*/profile.ts"],
 		reason: "the renderer loads this file and must not load service code",
@@ -101,15 +115,8 @@ const layers: readonly Layer[] = [
 	},
 	{
 		name: "src/main",
-		mayImport: [
-			"src/engine",
-			"src/os",
-			"src/core",
-			"src/application",
-			"src/shared",
-			"src/renderer/views/run-captions.ts",
-		],
-		reason: "the renderer and the preload script run in other processes; exports share only the pure captions",
+		mayImport: ["src/engine", "src/os", "src/core", "src/application", "src/shared"],
+		reason: "the renderer and the preload script run in other processes",
 		forbidsNodeBuiltins: false,
 	},
 	{
@@ -125,6 +132,8 @@ const layers: readonly Layer[] = [
 			"src/application",
 			"src/shared",
 			"src/os/*/fact-names.ts",
+			"src/os/*/view",
+			"src/os/all-captions.ts",
 			"src/os/profiles.ts",
 			"docs/reference/glossary.md",
 			"resources/programs/quorate.d.ts",
@@ -177,7 +186,6 @@ const forbiddenPackages: readonly { readonly entry: string; readonly name: strin
 		name: "msgpackr",
 		reason: "the pool's threads must start before the simulator is loaded",
 	},
-	{ entry: "src/renderer/views/run-captions.ts", name: "react", reason: "exports load it without a window" },
 	{ entry: "src/main/web.ts", name: "electron", reason: "the web host must run without Electron installed" },
 	{
 		entry: "src/main/simulation/cluster-thread.ts",

@@ -19,7 +19,7 @@ const sharedLevels: Levels = [
 	["check"],
 	["command"],
 	["lab", "projection"],
-	["design", "overview"],
+	["design", "overview", "view"],
 	["service"],
 ];
 

@@ -2,10 +2,12 @@
 import { describe, expect, test } from "vitest";
 import { strings } from "../../src/renderer/strings.ts";
 import { isTestFile, readTree, rootDirectory } from "./files.ts";
+import { isUnder } from "./levels.ts";
 
 const isStringTable = (path: string): boolean => /\/strings\/|\/(lesson-)?strings\.ts$/.test(path);
-const sources = [...readTree(rootDirectory, ["src/renderer"], [".ts", ".tsx"])].filter(
-	([path]) => !isTestFile(path) && !isStringTable(path),
+const uiFiles = ["src/renderer", "src/shared/view", "src/os/*/view", "src/os/*/captions.ts"];
+const sources = [...readTree(rootDirectory, ["src"], [".ts", ".tsx"])].filter(
+	([path]) => uiFiles.some((pattern) => isUnder(path, pattern)) && !isTestFile(path) && !isStringTable(path),
 );
 
 const withoutComments = (text: string): string =>

@@ -2,10 +2,9 @@
  * Derives the display state of nodes and links from the projection. The state selects label, tone and icon together, so
  * that nothing is conveyed by colour alone. Pure.
  */
-import type { LinkView, NodeView } from "../../shared/events/snapshot.ts";
 
-/** A semantic colour; each tone is a key of the palette. */
-export type Tone = "good" | "bad" | "warning" | "quiet" | "accent";
+import type { LinkView, NodeView } from "../../shared/events/snapshot.ts";
+import type { Tone } from "../../shared/view/view.ts";
 
 /** Each state has its own icon and label. */
 export const nodeStates = [

@@ -3,12 +3,18 @@
  * outcomes, node roles, captions and clock skew. Memory is bounded by the messages in flight.
  */
 
+import {
+	captionFactNames,
+	captionScene,
+	type RunCaptions,
+	readCaptions,
+} from "../../application/drawing/run-captions.ts";
 import { describeScene, type TopologyScene } from "../../application/drawing/topology/topology-scene.ts";
 import type { PictureSentence, TopologyMessage } from "../../application/drawing/topology/topology-svg.ts";
 import { ClockHistory } from "../../core/clock-history.ts";
+import { captionsByName } from "../../os/all-captions.ts";
 import { roleResolver, serviceProfiles } from "../../os/profiles.ts";
 import { narrators } from "../../os/registry.ts";
-import { captionFactNames, captionScene, type RunCaptions, readCaptions } from "../../renderer/views/run-captions.ts";
 import { readUs, recordAtWord, recordKindWord } from "../../shared/events/event-record.ts";
 import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
 import { isActiveAt } from "../../shared/overview/health.ts";
@@ -58,9 +64,11 @@ export function* snapshotsAt(
 	const facts = new LatestFacts();
 	const account = new TurningPointFold(plan, narrators);
 	const roleFactNames = new Set(roleResolver.factNameIndexes(plan));
-	const captionNames = new Set(captionFactNames(plan));
+	const captionNames = new Set(captionFactNames(plan, captionsByName));
 	const hasFacts = header.detail !== "summary";
 	const pending: PendingSnapshot[] = [];
+	const captionsOf = (cluster: ProjectionSnapshot): RunCaptions =>
+		readCaptions({ plan, facts: facts.entries(captionNames, queryEntriesMax), cluster }, captionsByName);
 	const takeSnapshot = (): void => {
 		const atUs = timesUs[pending.length] as number;
 		projection.advanceTo(atUs);
@@ -69,7 +77,7 @@ export function* snapshotsAt(
 			view: snapshot,
 			nodeRoles: roleResolver.resolve(plan, facts.entries(roleFactNames, queryEntriesMax), snapshot.nodes),
 			sentence: hasFacts ? describeOutage(account, atUs) : undefined,
-			captions: hasFacts ? readCaptions(plan, facts.entries(captionNames, queryEntriesMax), snapshot) : undefined,
+			captions: hasFacts ? captionsOf(snapshot) : undefined,
 			list: tracker.list(snapshot, messagesInFlightMax),
 		});
 	};

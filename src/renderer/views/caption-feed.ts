@@ -1,14 +1,16 @@
 /** Keeps the captions of a run up to date with its displayed time. One feed serves all readers of a run. No rendering. */
+
+import { captionFactNames, type RunCaptions, readCaptions } from "../../application/drawing/run-captions.ts";
+import { captionsByName } from "../../os/all-captions.ts";
 import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
 import type { FactEntry } from "../../shared/projection/latest-facts.ts";
+import type { ServiceConclusion } from "../../shared/view/view.ts";
 import { ChangeDetector } from "../drawing/change-detector.ts";
 import { LatestFactsFeed } from "../features/explore/state/latest-facts-feed.ts";
 import type { RunController } from "../features/explore/state/run-controller.ts";
 import { isPlaying } from "../features/explore/state/run-state.ts";
 import { Throttle } from "../features/explore/state/throttle.ts";
 import { Store, useStore } from "../state/store.ts";
-import { captionFactNames, type RunCaptions, readCaptions } from "./run-captions.ts";
-import type { ServiceConclusion } from "./view.ts";
 
 /** While the run plays. Words that change faster cannot be read, and each change repaints the topology. */
 const intervalMs = 250;
@@ -44,7 +46,7 @@ class CaptionFeed {
 
 	#start(): () => void {
 		const run = this.#run;
-		const names = captionFactNames(run.plan);
+		const names = captionFactNames(run.plan, captionsByName);
 		const feed = new LatestFactsFeed({
 			client: run.client,
 			runId: run.id,
@@ -78,7 +80,7 @@ class CaptionFeed {
 
 	#publish(facts: readonly FactEntry[], cluster: ProjectionSnapshot): void {
 		const startMs = performance.now();
-		const captions = readCaptions(this.#run.plan, facts, cluster);
+		const captions = readCaptions({ plan: this.#run.plan, facts, cluster }, captionsByName);
 		this.#restUntilMs = startMs + (performance.now() - startMs) * restFactor;
 		const previous = this.get();
 		// An unchanged conclusion keeps its identity, so that the status sentence does not render again.

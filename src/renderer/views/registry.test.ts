@@ -1,13 +1,14 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import { labIds, labPlan } from "../../../test/support/lab-run.ts";
 import { viewCases } from "../../../test/support/view-cases.ts";
+import { captionsForPlan } from "../../application/drawing/run-captions.ts";
 import { lessonViewsOf } from "../../application/lesson/views.ts";
+import { captionsByName } from "../../os/all-captions.ts";
 import { serviceProfiles } from "../../os/profiles.ts";
 import { registry } from "../../os/registry.ts";
 import { compileLab } from "../../shared/lab/compile.ts";
-import { captionsByName, lessonDrawingOf, viewsByName, viewsForPlan } from "./registry.ts";
-import { captionsForPlan } from "./run-captions.ts";
+import { lessonDrawingOf, viewsByName, viewsForPlan } from "./registry.ts";
 
 vi.mock("uplot", () => ({ default: {} }));
 vi.hoisted(() => vi.stubGlobal("matchMedia", () => new EventTarget()));
@@ -15,12 +16,6 @@ vi.hoisted(() => vi.stubGlobal("matchMedia", () => new EventTarget()));
 test("the profiles of services name exactly the folders of the views", () => {
 	const named = serviceProfiles.flatMap(({ view }) => view ?? []);
 	expect(new Set(named)).toEqual(new Set(viewsByName.keys()));
-});
-
-test("all-captions.ts lists every file of captions", () => {
-	const paths = readdirSync("src/renderer/views", { recursive: true, encoding: "utf8" });
-	const names = paths.flatMap((path) => /([a-z-]+)\.captions\.ts$/.exec(path)?.[1] ?? []);
-	expect([...captionsByName.keys()]).toEqual(names.sort());
 });
 
 test("a lesson may name exactly the views that the page can draw", () => {
@@ -50,7 +45,7 @@ test.each(labIds)("%s opens on the view of its own subject, which also labels th
 	const view = viewsByName.get(subjects.get(lab) ?? "");
 	expect(subjects.has(lab)).toBe(true);
 	expect(viewsForPlan(plan)[0]).toBe(view);
-	const services = captionsForPlan(plan)[0]?.services ?? [];
+	const services = captionsForPlan(plan, captionsByName)[0]?.services ?? [];
 	if (view !== undefined) expect(services.filter((service) => view.services.includes(service))).not.toEqual([]);
 	else expect(services).toContain("crowd");
 });

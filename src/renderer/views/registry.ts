@@ -1,12 +1,10 @@
 /** Discovers service views by file name, so adding one needs no registration. */
 import { serviceProfiles } from "../../os/profiles.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
-import { allCaptions } from "./all-captions.ts";
+import { selectForPlan } from "../../shared/view/select-for-plan.ts";
 import { HistoryDrawing } from "./history/HistoryDrawing.tsx";
 import { ProcessesDrawing } from "./processes/ProcessesDrawing.tsx";
-import { selectForPlan } from "./select-for-plan.ts";
 import type { ServiceView } from "./service-view.ts";
-import type { CaptionSource } from "./view.ts";
 import { RingDrawing } from "./web/RingDrawing.tsx";
 import { CacheDrawing, QueueDrawing, ShardsDrawing } from "./web/WebDrawings.tsx";
 
@@ -31,8 +29,6 @@ export const viewsByName: ReadonlyMap<string, RegisteredView> = new Map(
 		return [folder, { ...module, name: folder, services }];
 	}),
 );
-
-export const captionsByName: ReadonlyMap<string, CaptionSource> = new Map(Object.entries(allCaptions));
 
 /** Lesson drawings that belong to no service's view. */
 const generalDrawings: ReadonlyMap<string, ServiceView["LessonDrawing"]> = new Map([

@@ -18,8 +18,8 @@ import type { ComponentType } from "react";
 import type { LaneNote } from "../../application/drawing/timeline/lesson-timeline.ts";
 import type { DiagramArrow } from "../../application/drawing/timeline/timeline-types.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
+import type { FactHistory, ViewProps } from "../../shared/view/view.ts";
 import type { RunController } from "../features/explore/state/run-controller.ts";
-import type { FactHistory, ViewProps } from "./view.ts";
 
 /**
  * Props of a lesson drawing: a large, simplified picture of a run. A walkthrough draws its arrows over it, between the

@@ -3,14 +3,14 @@
 import { expect, test } from "vitest";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
+import { hasLastingCycle, readDeadlockMembers } from "../../../src/os/deadlock/view/model.ts";
 import { serviceProfiles } from "../../../src/os/profiles.ts";
 import { registry } from "../../../src/os/registry.ts";
-import { hasLastingCycle, readDeadlockMembers } from "../../../src/renderer/views/deadlock/model.ts";
-import { captionTickets } from "../../../src/renderer/views/tickets/captions.ts";
-import type { CaptionProps } from "../../../src/renderer/views/view.ts";
+import { captionTickets } from "../../../src/os/tickets/view/lesson-captions.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { LatestFacts } from "../../../src/shared/projection/latest-facts.ts";
 import { Projection } from "../../../src/shared/projection/projection.ts";
+import type { CaptionProps } from "../../../src/shared/view/view.ts";
 import { labPlan } from "../../support/lab-run.ts";
 
 function start(plan: Plan) {

@@ -1,9 +1,9 @@
 /** The Raft view's explanations in real runs, compared with what the servers do next. */
 import { expect, test } from "vitest";
+import { explainLeadership } from "../../../src/os/store/view/leadership.ts";
+import { findLeader, readServerRows } from "../../../src/os/store/view/model.ts";
+import { explainVacancy } from "../../../src/os/store/view/no-leader.ts";
 import { buildLogModel } from "../../../src/renderer/views/raft/drawing-model.ts";
-import { explainLeadership } from "../../../src/renderer/views/raft/leadership.ts";
-import { findLeader, readServerRows } from "../../../src/renderer/views/raft/model.ts";
-import { explainVacancy } from "../../../src/renderer/views/raft/no-leader.ts";
 import { labPlan } from "../../support/lab-run.ts";
 import { type Props, type Run, restart, runUntil, start } from "./view-run.ts";
 

@@ -1,28 +1,24 @@
 /** Service views after crashes and partitions in real runs, compared with the state of the services themselves. */
 import { expect, test } from "vitest";
+import { readCarts } from "../../../src/os/carts/view/model.ts";
+import { readCommit, summariseCommit } from "../../../src/os/commit/view/model.ts";
+import { readWorkloadRuns } from "../../../src/os/coupling/view/model.ts";
+import { countStranded, readDeadlockMembers } from "../../../src/os/deadlock/view/model.ts";
+import { countDriveFaults, readDriveYear } from "../../../src/os/drives/view/model.ts";
+import { readAudiences, readPlayers } from "../../../src/os/edge/view/model.ts";
+import { countCutOffFollowers, findLeaderAbsence, readElectionMembers } from "../../../src/os/elections/view/model.ts";
+import { readFilesMap } from "../../../src/os/files/view/model.ts";
+import { readRumour } from "../../../src/os/gossip/view/model.ts";
+import { currentStateOf, readJobs } from "../../../src/os/jobs/view/model.ts";
+import { countClocks, readSyncedClocks } from "../../../src/os/logical-clocks/view/model.ts";
+import { readMembers } from "../../../src/os/membership/view/model.ts";
+import { listMissingVoters, readContenders } from "../../../src/os/mutual-exclusion/view/model.ts";
+import { readPair } from "../../../src/os/pair/view/model.ts";
+import { readQuorum } from "../../../src/os/quorum-store/view/model.ts";
+import { readBank } from "../../../src/os/snapshot/view/model.ts";
 import { readDatabaseAccess } from "../../../src/renderer/views/carts/database.ts";
 import { buildShopModel } from "../../../src/renderer/views/carts/drawing-model.ts";
-import { readCarts } from "../../../src/renderer/views/carts/model.ts";
-import { countClocks, readSyncedClocks } from "../../../src/renderer/views/clocks/model.ts";
-import { readCommit, summariseCommit } from "../../../src/renderer/views/commit/model.ts";
-import { readWorkloadRuns } from "../../../src/renderer/views/coupling/model.ts";
-import { countStranded, readDeadlockMembers } from "../../../src/renderer/views/deadlock/model.ts";
 import { buildDriveRacks } from "../../../src/renderer/views/drives/drawing-model.ts";
-import { countDriveFaults, readDriveYear } from "../../../src/renderer/views/drives/model.ts";
-import {
-	countCutOffFollowers,
-	findLeaderAbsence,
-	readElectionMembers,
-} from "../../../src/renderer/views/elections/model.ts";
-import { readFilesMap } from "../../../src/renderer/views/files/model.ts";
-import { readRumour } from "../../../src/renderer/views/gossip/model.ts";
-import { currentStateOf, readJobs } from "../../../src/renderer/views/jobs/model.ts";
-import { readMembers } from "../../../src/renderer/views/membership/model.ts";
-import { listMissingVoters, readContenders } from "../../../src/renderer/views/mutual-exclusion/model.ts";
-import { readPair } from "../../../src/renderer/views/pair/model.ts";
-import { readQuorum } from "../../../src/renderer/views/quorum-store/model.ts";
-import { readBank } from "../../../src/renderer/views/snapshot/model.ts";
-import { readAudiences, readPlayers } from "../../../src/renderer/views/streaming/model.ts";
 import { labPlan, reducedParameters } from "../../support/lab-run.ts";
 import { type Props, restart, runUntil, separate, start } from "./view-run.ts";
 

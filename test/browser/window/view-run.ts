@@ -4,11 +4,11 @@ import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
 import { serviceProfiles } from "../../../src/os/profiles.ts";
 import { registry } from "../../../src/os/registry.ts";
-import type { ViewProps } from "../../../src/renderer/views/view.ts";
 import type { ProjectionSnapshot } from "../../../src/shared/events/snapshot.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { LatestFacts } from "../../../src/shared/projection/latest-facts.ts";
 import { Projection } from "../../../src/shared/projection/projection.ts";
+import type { ViewProps } from "../../../src/shared/view/view.ts";
 
 export type Props = Omit<ViewProps, "command" | "cluster"> & { readonly cluster: ProjectionSnapshot };
 export type Run = (durationUs: number, ...lines: readonly string[]) => Props;

@@ -5,21 +5,21 @@ import { matchesEvent, parseSelectionCondition } from "../../../src/application/
 import type { RunPoint } from "../../../src/application/lesson/simulation.ts";
 import { LessonRun } from "../../../src/engine/lesson/lesson-run.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { captions as gossipCaptions } from "../../../src/os/gossip/captions.ts";
+import { captions as membershipCaptions } from "../../../src/os/membership/captions.ts";
 import { serviceProfiles } from "../../../src/os/profiles.ts";
 import { buildShopModel } from "../../../src/renderer/views/carts/drawing-model.ts";
 import { buildDriveRacks } from "../../../src/renderer/views/drives/drawing-model.ts";
 import { buildFileLocations } from "../../../src/renderer/views/files/drawing-model.ts";
-import { captions as gossipCaptions } from "../../../src/renderer/views/gossip/gossip.captions.ts";
-import { captions as membershipCaptions } from "../../../src/renderer/views/membership/membership.captions.ts";
 import { buildPairModel } from "../../../src/renderer/views/pair/drawing-model.ts";
 import { readFilm } from "../../../src/renderer/views/streaming/drawing-model.ts";
-import type { CaptionSource } from "../../../src/renderer/views/view.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { decodeRecord } from "../../../src/shared/events/event-record.ts";
 import type { LabOverrides } from "../../../src/shared/lab/compile.ts";
 import { LatestFacts, latestFactsMax } from "../../../src/shared/projection/latest-facts.ts";
 import { Projection } from "../../../src/shared/projection/projection.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
+import type { CaptionSource } from "../../../src/shared/view/view.ts";
 import { labPlan, reducedParameters } from "../../support/lab-run.ts";
 
 interface Scenario {

@@ -3,15 +3,13 @@
  * network. The labels come from published facts and the projection, so the two share no code.
  */
 import { expect } from "vitest";
-import {
-	describeScene,
-	skewText,
-	type TopologyScene,
-} from "../../../src/application/drawing/topology/topology-scene.ts";
+import { captionFactNames, captionScene, readCaptions } from "../../../src/application/drawing/run-captions.ts";
+import { describeScene, type TopologyScene } from "../../../src/application/drawing/topology/topology-scene.ts";
+import { captionsByName } from "../../../src/os/all-captions.ts";
 import { roleResolver } from "../../../src/os/profiles.ts";
-import { captionFactNames, captionScene, readCaptions } from "../../../src/renderer/views/run-captions.ts";
-import type { ServiceConclusion } from "../../../src/renderer/views/view.ts";
+import { skewText } from "../../../src/shared/time-text.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
+import type { ServiceConclusion } from "../../../src/shared/view/view.ts";
 import type { LabMoment } from "./lab-truth.ts";
 import { countReach, findWorkingLeader, type Inspected, inspectAll } from "./service-truth.ts";
 
@@ -127,7 +125,8 @@ function checkMarks({ nodes }: TopologyScene, moment: LabMoment): void {
 /** @returns the labels that the scene has */
 export function checkLabels(moment: LabMoment): readonly string[] {
 	const { plan, kernel, atUs, window } = moment;
-	const captions = readCaptions(plan, window.facts.query(new Set(captionFactNames(plan))).entries, window.view);
+	const { entries } = window.facts.query(new Set(captionFactNames(plan, captionsByName)));
+	const captions = readCaptions({ plan, facts: entries, cluster: window.view }, captionsByName);
 	const roleFacts = window.facts.query(new Set(roleResolver.factNameIndexes(plan))).entries;
 	const nodeRoles = roleResolver.resolve(plan, roleFacts, window.view.nodes);
 	const skewsUs = plan.nodes.map((_, node) => kernel.wallUs(node) - kernel.nowUs);

@@ -7,15 +7,15 @@ import { drawLessonTimeline } from "../../../src/application/drawing/timeline/le
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
 import { type Arrow, MessageTracker } from "../../../src/main/log-queries/messages.ts";
+import { findWasted } from "../../../src/os/gossip/view/wasted-calls.ts";
+import { readJobs } from "../../../src/os/jobs/view/model.ts";
 import { serviceProfiles } from "../../../src/os/profiles.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { selectLatest } from "../../../src/renderer/features/lessons/timeline-contents.ts";
 import { listTimelineNotes as listChatNotes } from "../../../src/renderer/views/broadcast/timeline-notes.ts";
 import { readCounter } from "../../../src/renderer/views/coupling/drawing-model.ts";
 import { followBlocks, readCopyChanges } from "../../../src/renderer/views/drives/block-copies.ts";
-import { findWasted } from "../../../src/renderer/views/gossip/wasted-calls.ts";
 import { findCheckpointHolders } from "../../../src/renderer/views/jobs/lanes.ts";
-import { readJobs } from "../../../src/renderer/views/jobs/model.ts";
 import { buildLogModel } from "../../../src/renderer/views/raft/drawing-model.ts";
 import { buildBankModel } from "../../../src/renderer/views/snapshot/drawing-model.ts";
 import { listTimelineNotes as listBankNotes } from "../../../src/renderer/views/snapshot/timeline-notes.ts";

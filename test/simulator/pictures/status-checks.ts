@@ -4,13 +4,14 @@
  */
 
 import { expect } from "vitest";
+import { captionFactNames, readCaptions } from "../../../src/application/drawing/run-captions.ts";
 import { CheckSet } from "../../../src/core/checks/check-set.ts";
 import type { Kernel } from "../../../src/core/kernel.ts";
 import { RunAccount } from "../../../src/main/run/run-account.ts";
+import { captionsByName } from "../../../src/os/all-captions.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { assessSituation, type SituationInput } from "../../../src/renderer/features/explore/status/situation.ts";
 import { describeSituation } from "../../../src/renderer/features/explore/status/status-sentence.ts";
-import { captionFactNames, readCaptions } from "../../../src/renderer/views/run-captions.ts";
 import { isActiveAt } from "../../../src/shared/overview/health.ts";
 import { formatAccountTime } from "../../../src/shared/time-text.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
@@ -27,7 +28,8 @@ const recentUs = 6 * usPerSecond;
 function checkStalls(sentence: string, { plan, window }: LabMoment, context: string): void {
 	const count = /(\d+) stalls? interrupted/.exec(sentence)?.[1];
 	if (count === undefined) return;
-	const { byNode } = readCaptions(plan, window.facts.query(new Set(captionFactNames(plan))).entries, window.view);
+	const { entries } = window.facts.query(new Set(captionFactNames(plan, captionsByName)));
+	const { byNode } = readCaptions({ plan, facts: entries, cluster: window.view }, captionsByName);
 	const shown = [...byNode.values()].map(({ text }) =>
 		text.endsWith(" stalled") ? Number.parseInt(text, 10) || 1 : 0,
 	);
@@ -52,7 +54,8 @@ export class StatusOracle {
 	/** Not truth: what the window gets. */
 	windowInput({ plan, atUs, window: { view, facts } }: LabMoment): SituationInput {
 		const health = { ...this.#account.healthAt({ atUs, reachedUs: atUs }), eventCount: view.events };
-		const { conclusion } = readCaptions(plan, facts.query(new Set(captionFactNames(plan))).entries, view);
+		const { entries } = facts.query(new Set(captionFactNames(plan, captionsByName)));
+		const { conclusion } = readCaptions({ plan, facts: entries, cluster: view }, captionsByName);
 		return { plan, snapshot: { view, checks: this.#checks.verdicts(atUs) }, health, conclusion, account: "current" };
 	}
 

@@ -6,10 +6,10 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { registry } from "../../../src/os/registry.ts";
 import { readHistory } from "../../../src/renderer/views/history/drawing-model.ts";
-import type { CaptionProps } from "../../../src/renderer/views/view.ts";
 import { readCachedVersions, readShards } from "../../../src/renderer/views/web/drawing-model.ts";
 import { compileLab, type LabOverrides } from "../../../src/shared/lab/compile.ts";
 import { LatestFacts } from "../../../src/shared/projection/latest-facts.ts";
+import type { CaptionProps } from "../../../src/shared/view/view.ts";
 import { EventList } from "../../support/event-list.ts";
 import { runPlan } from "../../support/lab-run.ts";
 

@@ -2,10 +2,11 @@
  * Paints a large group: collapsed as a summary with one cell per node, or expanded as a grid of nodes. Both name the
  * failures. Pure.
  */
+import type { Tone } from "../../../shared/view/view.ts";
 import { areaOf, boxAround, inflate } from "../boxes.ts";
 import { drawingLabels } from "../labels.ts";
 import { nodeIcons } from "../node-icons.ts";
-import { linkTones, loadTone, type NodeState, nodeTones, type Tone } from "../node-state.ts";
+import { linkTones, loadTone, type NodeState, nodeTones } from "../node-state.ts";
 import { displayName, groupPaddingPx, lineHeight, memberName, notePx } from "./item-sizes.ts";
 import { dimOpacity, Line, loadRun, type Painter, paintNode, textRun } from "./node-painter.ts";
 import { paintIcon, paintNodeSymbol } from "./node-symbol.ts";

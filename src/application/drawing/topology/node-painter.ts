@@ -2,10 +2,11 @@
  * Paints a node with its rings and its label: the name, then as much of state, clock skew, caption, load and queue as
  * fits. Pure.
  */
+import type { Tone } from "../../../shared/view/view.ts";
 import type { Box } from "../boxes.ts";
 import { drawingLabels } from "../labels.ts";
 import type { Point } from "../message-path.ts";
-import { loadLimitRatio, nodeTones, type Tone } from "../node-state.ts";
+import { loadLimitRatio, nodeTones } from "../node-state.ts";
 import type { DrawingPalette } from "../palette.ts";
 import type { Surface } from "../surface.ts";
 import {

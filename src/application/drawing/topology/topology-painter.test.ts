@@ -1,11 +1,12 @@
 import { expect, test } from "vitest";
+import { skewText } from "../../../shared/time-text.ts";
 import type { Size } from "../boxes.ts";
 import { palettes } from "../palette.ts";
 import { SvgSurface } from "../svg-surface.ts";
 import { stateWidthEm, topologyStyles } from "./item-sizes.ts";
 import { layOutTopology } from "./topology-layout.ts";
 import { paintTopology } from "./topology-painter.ts";
-import { type NodeLook, skewText } from "./topology-scene.ts";
+import type { NodeLook } from "./topology-scene.ts";
 
 interface Cluster {
 	readonly serverCount: number;

@@ -14,7 +14,8 @@ import {
 import { programNodesOf } from "../../../shared/projection/program-nodes.ts";
 import { Projection } from "../../../shared/projection/projection.ts";
 import { linksOfRoute } from "../../../shared/projection/routes.ts";
-import { formatShortDuration } from "../../../shared/time-text.ts";
+import { skewText } from "../../../shared/time-text.ts";
+import type { LegendEntry, Tone } from "../../../shared/view/view.ts";
 import { drawingLabels } from "../labels.ts";
 import {
 	estimateQueueLength,
@@ -23,7 +24,6 @@ import {
 	type NodeState,
 	nodeStateOf,
 	shapeForRole,
-	type Tone,
 } from "../node-state.ts";
 import { displayName } from "./item-sizes.ts";
 import { linkTexts } from "./link-labels.ts";
@@ -94,7 +94,7 @@ export interface TopologyScene {
 	readonly detours: readonly DetourHop[];
 	readonly partition: ProjectionSnapshot["partition"];
 	/** Painted under a drawing whose nodes are too small for captions. */
-	readonly legend?: readonly { readonly mark: "filled" | "hollow" | "down"; readonly text: string }[] | undefined;
+	readonly legend?: readonly LegendEntry[] | undefined;
 }
 
 export interface SceneSource {
@@ -107,17 +107,11 @@ export interface SceneSource {
 	readonly isLoadKnown?: boolean;
 }
 
-/** Smaller skews are not shown. */
-const shownSkewUsMin = 500;
 /** A role shows load bars while one of its nodes has this much. */
 const shownLoadRatioMin = 0.02;
 /** With more faulty links, only their marks are drawn. */
 const namedFaultsMax = 3;
 const denseLinksMin = 24;
-
-export function skewText(skewUs: number): string {
-	return Math.abs(skewUs) < shownSkewUsMin ? "" : `${skewUs > 0 ? "+" : "−"}${formatShortDuration(Math.abs(skewUs))}`;
-}
 
 /** A fault of the link itself. The boundary explains the links that a partition blocks. */
 export const hasOwnFault = (state: LinkState): boolean => state !== "up" && state !== "changed" && state !== "blocked";

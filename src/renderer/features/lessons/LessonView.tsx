@@ -1,10 +1,11 @@
 /** Chooses the drawing that a `show` block or a walkthrough names. */
 import { type ReactElement, useMemo } from "react";
 import type { BlockOf } from "../../../application/lesson/lesson.ts";
+import { captionsByName } from "../../../os/all-captions.ts";
 import { RunContext } from "../../parts/context.ts";
 import { CaptionedDrawing } from "../../views/drawing/CaptionedDrawing.tsx";
 import { ClusterDrawing } from "../../views/drawing/ClusterDrawing.tsx";
-import { captionsByName, lessonDrawingOf, viewsForPlan } from "../../views/registry.ts";
+import { lessonDrawingOf, viewsForPlan } from "../../views/registry.ts";
 import { ServiceViewHost } from "../explore/panels/ServiceViewHost.tsx";
 import type { RunController } from "../explore/state/run-controller.ts";
 import { Timeline } from "../explore/timeline/Timeline.tsx";

@@ -3,6 +3,7 @@
  * marked, and the messages that it holds back.
  */
 import { type ReactElement, useMemo } from "react";
+import { broadcastFacts, type Delivery } from "../../../os/broadcast/view/model.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
@@ -10,7 +11,6 @@ import { type LogQuery, useLogQuery } from "../drawing/use-log-query.ts";
 import type { DrawingProps } from "../service-view.ts";
 import { type Arrival, buildChat, type Chat, type ChatMember } from "./chat-model.ts";
 import { lessonChatStrings as labels } from "./lesson-strings.ts";
-import { broadcastFacts, type Delivery } from "./model.ts";
 import "./chat-drawing.css";
 
 /** Only the latest messages fit. */

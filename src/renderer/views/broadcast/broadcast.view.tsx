@@ -1,11 +1,19 @@
 /** Broadcast view: each member's messages in delivery order, with causal-order violations marked. */
 
 import type { ReactElement } from "react";
+import { broadcastStrings as labels } from "../../../os/broadcast/view/strings.ts";
 import { ChatDrawing } from "./ChatDrawing.tsx";
-import { broadcastStrings as labels } from "./strings.ts";
 import { listTimelineNotes } from "./timeline-notes.ts";
 import "./broadcast.css";
+import {
+	type BroadcastModel,
+	broadcastFacts,
+	type Delivery,
+	type Receiver,
+	readBroadcast,
+} from "../../../os/broadcast/view/model.ts";
 import { parsePost } from "../../../shared/events/recorded-texts.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink } from "../parts/FactLink.tsx";
@@ -15,8 +23,6 @@ import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView } from "../service-view.ts";
-import type { ViewProps } from "../view.ts";
-import { type BroadcastModel, broadcastFacts, type Delivery, type Receiver, readBroadcast } from "./model.ts";
 
 const deliveriesMax = 6;
 const receiversMax = 6;

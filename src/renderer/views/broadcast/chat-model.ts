@@ -1,9 +1,9 @@
 /** View model for the chat drawing: the messages that each member has received but holds back. Pure. */
 import { messageDelivered, messagePosted } from "../../../os/broadcast/fact-names.ts";
-import { listMembers, selectFacts } from "../parts/members.ts";
-import { readString } from "../parts/values.ts";
-import type { ViewProps } from "../view.ts";
-import { type Receiver, readBroadcast } from "./model.ts";
+import { type Receiver, readBroadcast } from "../../../os/broadcast/view/model.ts";
+import { listMembers, selectFacts } from "../../../shared/view/members.ts";
+import { readString } from "../../../shared/view/values.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
 
 /** A message that the network has handed to a node. */
 export interface Arrival {

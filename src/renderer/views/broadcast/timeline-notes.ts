@@ -1,8 +1,8 @@
 /** Notes for a lesson's timeline: each member's vector clock as it changes, or else the texts that it posts. Pure. */
 import type { LaneNote } from "../../../application/drawing/timeline/lesson-timeline.ts";
 import { messageDelivered, messagePosted } from "../../../os/broadcast/fact-names.ts";
-import { selectFacts } from "../parts/members.ts";
-import type { FactHistory } from "../view.ts";
+import { selectFacts } from "../../../shared/view/members.ts";
+import type { FactHistory } from "../../../shared/view/view.ts";
 import { usesVectorClocks } from "./chat-model.ts";
 import { lessonChatStrings as labels } from "./lesson-strings.ts";
 

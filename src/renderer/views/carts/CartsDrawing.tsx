@@ -1,5 +1,6 @@
 /** Lesson drawing of a shop: its servers with their carts, and the database if it stores them. */
 import { type ReactElement, useMemo, useState } from "react";
+import { cartFacts } from "../../../os/carts/view/model.ts";
 import type { RunController } from "../../features/explore/state/run-controller.ts";
 import { useStore } from "../../state/store.ts";
 import { NodeButton } from "../drawing/NodeButton.tsx";
@@ -9,7 +10,6 @@ import type { DrawingProps } from "../service-view.ts";
 import { databaseFacts } from "./database.ts";
 import { buildShopModel, type CartModel, type DatabaseModel, type ShopModel } from "./drawing-model.ts";
 import { lessonCartsStrings as labels } from "./lesson-strings.ts";
-import { cartFacts } from "./model.ts";
 import "../drawing/boxes.css";
 import "./carts-drawing.css";
 

@@ -4,11 +4,18 @@
  */
 
 import type { ReactElement } from "react";
+import {
+	type CartRow,
+	cartFacts,
+	readCarts,
+	type ServerStorage,
+	type StoredCart,
+} from "../../../os/carts/view/model.ts";
+import { cartsStrings as labels } from "../../../os/carts/view/strings.ts";
 import { CartsDrawing } from "./CartsDrawing.tsx";
 import { type DatabaseAccess, databaseFacts, readDatabaseAccess } from "./database.ts";
-import { type CartRow, cartFacts, readCarts, type ServerStorage, type StoredCart } from "./model.ts";
-import { cartsStrings as labels } from "./strings.ts";
 import "./carts.css";
+import type { ViewProps } from "../../../shared/view/view.ts";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
@@ -17,7 +24,6 @@ import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView } from "../service-view.ts";
-import type { ViewProps } from "../view.ts";
 
 /** Rows are padded to this many cells so that they line up. */
 const cellsMin = 8;

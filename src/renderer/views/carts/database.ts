@@ -1,10 +1,10 @@
 /** Whether the shop's web servers can use the Raft database that stores the carts. Pure. */
 import { leaderSilent, logRecovered, serverState } from "../../../os/raft/fact-names.ts";
-import { listMembers } from "../parts/members.ts";
-import { findSeparations } from "../parts/reachability.ts";
-import { explainLeadership } from "../raft/leadership.ts";
-import { findLeader, readServerRows } from "../raft/model.ts";
-import type { ViewProps } from "../view.ts";
+import { explainLeadership } from "../../../os/store/view/leadership.ts";
+import { findLeader, readServerRows } from "../../../os/store/view/model.ts";
+import { listMembers } from "../../../shared/view/members.ts";
+import { findSeparations } from "../../../shared/view/reachability.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
 
 /** Enough to tell who leads and who votes; the logs are left out. */
 export const databaseFacts = [serverState, logRecovered, leaderSilent];

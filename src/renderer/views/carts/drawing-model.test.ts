@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { tinyPlan } from "../../../../test/support/tiny-plan.ts";
 import { cartAnswered, cartKept, cartShelf } from "../../../os/carts/fact-names.ts";
+import { cartFacts } from "../../../os/carts/view/model.ts";
 import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { buildShopModel } from "./drawing-model.ts";
-import { cartFacts } from "./model.ts";
 
 let index = 0;
 const entry = (

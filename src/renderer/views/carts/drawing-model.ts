@@ -1,12 +1,12 @@
 /** View model for the carts lesson drawing: where each cart is stored, its items and its losses. Pure. */
 
+import { type CartRow, type CartsModel, readCarts, type StoredCart } from "../../../os/carts/view/model.ts";
+import { hasQuorumInReach, readServerRows } from "../../../os/store/view/model.ts";
 import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
 import { type NodeModel, nodesRunning } from "../drawing/node-models.ts";
-import { hasQuorumInReach, readServerRows } from "../raft/model.ts";
-import type { ViewProps } from "../view.ts";
-import { type CartRow, type CartsModel, readCarts, type StoredCart } from "./model.ts";
 
 export interface CartModel {
 	readonly number: string;

@@ -1,10 +1,10 @@
 /** Lesson drawing of clock synchronisation: each clock's current error, and the exchange that last set it. */
 import type { ReactElement } from "react";
 import { formatRunningTime, formatTimeOfDay } from "../../../shared/time-text.ts";
+import { captionEach } from "../../../shared/view/captions.ts";
 import { useStore } from "../../state/store.ts";
 import { ClusterWithTable } from "../drawing/ClusterWithTable.tsx";
 import { useViewProps } from "../drawing/use-view-props.ts";
-import { captionEach } from "../parts/captions.ts";
 import type { DrawingProps } from "../service-view.ts";
 import { clockErrorText, clockSyncStrings as labels, shownUsMin } from "./lesson-strings.ts";
 import { readCorrectedClocks, syncFacts } from "./sync-model.ts";

@@ -4,21 +4,11 @@
  */
 
 import type { ReactElement, ReactNode } from "react";
+import { clockStrings as labels } from "../../../os/logical-clocks/view/strings.ts";
 import { formatShortDuration, formatTimeOfDay } from "../../../shared/time-text.ts";
 import { ClocksDrawing } from "./ClocksDrawing.tsx";
-import { clockStrings as labels } from "./strings.ts";
 import { listTimelineNotes } from "./timeline-notes.ts";
 import "./clocks.css";
-import { Badge, StatusBadge } from "../parts/Badge.tsx";
-import { EmptyView } from "../parts/EmptyView.tsx";
-import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
-import { Grid, type GridRow } from "../parts/Grid.tsx";
-import type { SourceEvents } from "../parts/highlight.ts";
-import { Legend, type LegendItem } from "../parts/Legend.tsx";
-import { Section } from "../parts/Section.tsx";
-import { StatusLine } from "../parts/StatusLine.tsx";
-import type { ServiceView } from "../service-view.ts";
-import type { ViewProps } from "../view.ts";
 import {
 	chooseDialPeriodUs,
 	clockFacts,
@@ -32,7 +22,17 @@ import {
 	readNoteWrites,
 	readSyncedClocks,
 	type SyncedClock,
-} from "./model.ts";
+} from "../../../os/logical-clocks/view/model.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
+import { Badge, StatusBadge } from "../parts/Badge.tsx";
+import { EmptyView } from "../parts/EmptyView.tsx";
+import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
+import { Grid, type GridRow } from "../parts/Grid.tsx";
+import type { SourceEvents } from "../parts/highlight.ts";
+import { Legend, type LegendItem } from "../parts/Legend.tsx";
+import { Section } from "../parts/Section.tsx";
+import { StatusLine } from "../parts/StatusLine.tsx";
+import type { ServiceView } from "../service-view.ts";
 
 const writesMax = 6;
 const facesMax = 8;

@@ -3,12 +3,12 @@
  * one wins. Pure.
  */
 import { noteKept, noteWritten } from "../../../os/logical-clocks/fact-names.ts";
+import { lastKnownErrorUs } from "../../../os/logical-clocks/view/model.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { formatTimeOfDay } from "../../../shared/time-text.ts";
-import { selectFacts } from "../parts/members.ts";
-import { readString } from "../parts/values.ts";
-import { lastKnownErrorUs } from "./model.ts";
+import { selectFacts } from "../../../shared/view/members.ts";
+import { readString } from "../../../shared/view/values.ts";
 
 export const clocksModelFacts = [noteWritten, noteKept];
 

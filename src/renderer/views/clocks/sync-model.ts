@@ -1,7 +1,7 @@
 /** View model for the clock synchronisation drawing: each corrected clock's error, now and when it was set. Pure. */
 import { clockSet } from "../../../os/time-sync/fact-names.ts";
-import { latestByNode, listMembers, type Member, selectMemoryFacts } from "../parts/members.ts";
-import type { ViewProps } from "../view.ts";
+import { latestByNode, listMembers, type Member, selectMemoryFacts } from "../../../shared/view/members.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
 
 export const syncFacts = [clockSet];
 

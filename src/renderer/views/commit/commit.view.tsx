@@ -1,9 +1,18 @@
 /** Atomic commit view: each member's state in each transaction, with blocked members marked. */
 
 import type { ReactElement } from "react";
+import { commitStrings as labels } from "../../../os/commit/view/strings.ts";
 import { formatShortDuration } from "../../../shared/time-text.ts";
-import { commitStrings as labels } from "./strings.ts";
 import "./commit.css";
+import {
+	type CommitCell,
+	type CommitModel,
+	type CommitState,
+	commitFacts,
+	readCommit,
+	summariseCommit,
+} from "../../../os/commit/view/model.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
 import { Badge, type BadgeProps, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink } from "../parts/FactLink.tsx";
@@ -13,15 +22,6 @@ import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView } from "../service-view.ts";
-import type { ViewProps } from "../view.ts";
-import {
-	type CommitCell,
-	type CommitModel,
-	type CommitState,
-	commitFacts,
-	readCommit,
-	summariseCommit,
-} from "./model.ts";
 
 const transactionsMax = 9;
 const membersMax = 12;

@@ -3,6 +3,7 @@
  * time, so it is independent of the run.
  */
 import type { ReactElement } from "react";
+import { couplingStrings } from "../../../os/coupling/view/strings.ts";
 import { useCapability } from "../../parts/capabilities.ts";
 import { useApp } from "../../parts/context.ts";
 import type { JobView } from "../../state/contract-types.ts";
@@ -11,7 +12,6 @@ import { Badge } from "../parts/Badge.tsx";
 import { Bar } from "../parts/Bar.tsx";
 import { LogBars, type LogGroup } from "../parts/LogBars.tsx";
 import { Section } from "../parts/Section.tsx";
-import { couplingStrings } from "./strings.ts";
 
 const labels = couplingStrings.measured;
 const scale = { fromNs: 1, toNs: 2e9 };

@@ -1,5 +1,6 @@
 /** Lesson drawing that compares threads sharing memory with nodes sending messages on the same workloads. */
 import { type CSSProperties, type ReactElement, useMemo } from "react";
+import { couplingFacts } from "../../../os/coupling/view/model.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { formatMeasuredDuration } from "../../../shared/time-text.ts";
 import { MessageIcon } from "../drawing/NodeIcon.tsx";
@@ -9,7 +10,6 @@ import { useViewProps } from "../drawing/use-view-props.ts";
 import type { DrawingProps } from "../service-view.ts";
 import { buildCouplingModel, readCounter, type WorkloadTimes } from "./drawing-model.ts";
 import { lessonCouplingStrings as labels } from "./lesson-strings.ts";
-import { couplingFacts } from "./model.ts";
 import "./coupling-drawing.css";
 
 const messagesMax = 5_000;

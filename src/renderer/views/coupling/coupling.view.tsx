@@ -4,9 +4,17 @@
  */
 
 import type { ReactElement } from "react";
+import { couplingStrings as labels } from "../../../os/coupling/view/strings.ts";
 import { CouplingDrawing } from "./CouplingDrawing.tsx";
-import { couplingStrings as labels } from "./strings.ts";
 import "./coupling.css";
+import {
+	couplingFacts,
+	readWorkloadRuns,
+	type WorkloadRun,
+	workloads,
+	worlds,
+} from "../../../os/coupling/view/model.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink } from "../parts/FactLink.tsx";
@@ -14,9 +22,7 @@ import { LogBars, type LogGroup, type LogRow } from "../parts/LogBars.tsx";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView } from "../service-view.ts";
-import type { ViewProps } from "../view.ts";
 import { CouplingBenchmark } from "./CouplingBenchmark.tsx";
-import { couplingFacts, readWorkloadRuns, type WorkloadRun, workloads, worlds } from "./model.ts";
 
 /** Simulation time has microsecond resolution. */
 const scale = { fromNs: 1e3, toNs: 2e10 };

@@ -4,8 +4,8 @@
  */
 
 import type { DiagramArrow } from "../../../application/drawing/timeline/timeline-types.ts";
-import type { ViewProps } from "../view.ts";
-import { readWorkloadRuns, type WorkloadRun } from "./model.ts";
+import { readWorkloadRuns, type WorkloadRun } from "../../../os/coupling/view/model.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
 
 export type Architecture = "box" | "many";
 

@@ -5,6 +5,13 @@ import { pagePalette } from "../../../application/drawing/palette.ts";
 import { estimateWidth } from "../../../application/drawing/topology/item-sizes.ts";
 import { paintNode } from "../../../application/drawing/topology/node-painter.ts";
 import type { PlacedVertex } from "../../../application/drawing/topology/topology-layout.ts";
+import {
+	type DeadlockMember,
+	deadlockFacts,
+	hasLastingCycle,
+	readDeadlockMembers,
+	readDetectedCycles,
+} from "../../../os/deadlock/view/model.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { Painted } from "../../drawing/Painted.tsx";
 import { NodeAnchors } from "../drawing/ClusterDrawing.tsx";
@@ -17,13 +24,6 @@ import { Badge } from "../parts/Badge.tsx";
 import type { DrawingProps } from "../service-view.ts";
 import { describeLocks } from "./captions.ts";
 import { lessonDeadlockStrings as labels } from "./lesson-strings.ts";
-import {
-	type DeadlockMember,
-	deadlockFacts,
-	hasLastingCycle,
-	readDeadlockMembers,
-	readDetectedCycles,
-} from "./model.ts";
 import "./deadlock-drawing.css";
 
 /** A cycle is marked only after this time, so that students can first look for it and predict what it does. */

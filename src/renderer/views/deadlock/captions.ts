@@ -1,6 +1,7 @@
 /** What the lesson drawing says about a node: the accounts that it has locked, and the one that it needs. Pure. */
+
+import type { DeadlockMember } from "../../../os/deadlock/view/model.ts";
 import { lessonDeadlockStrings as labels } from "./lesson-strings.ts";
-import type { DeadlockMember } from "./model.ts";
 
 /** Accounts are numbered from 1, like the nodes. */
 const accountOf = (resource: number): number => resource + 1;

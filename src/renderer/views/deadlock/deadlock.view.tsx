@@ -1,18 +1,10 @@
 /** Deadlock view: the wait-for graph with its cycles, held and requested resources, and the probes' detections. */
 
 import type { ReactElement } from "react";
+import { deadlockStrings as labels } from "../../../os/deadlock/view/strings.ts";
 import { formatShortDuration } from "../../../shared/time-text.ts";
 import { DeadlockDrawing } from "./DeadlockDrawing.tsx";
-import { deadlockStrings as labels } from "./strings.ts";
 import "./deadlock.css";
-import { Badge, StatusBadge } from "../parts/Badge.tsx";
-import { EmptyView } from "../parts/EmptyView.tsx";
-import { SvgFactLink } from "../parts/FactLink.tsx";
-import { Grid } from "../parts/Grid.tsx";
-import { Section } from "../parts/Section.tsx";
-import { StatusLine } from "../parts/StatusLine.tsx";
-import type { ServiceView } from "../service-view.ts";
-import type { ViewProps } from "../view.ts";
 import {
 	countStranded,
 	type DeadlockMember,
@@ -21,7 +13,15 @@ import {
 	findCycles,
 	readDeadlockMembers,
 	readDetectedCycles,
-} from "./model.ts";
+} from "../../../os/deadlock/view/model.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
+import { Badge, StatusBadge } from "../parts/Badge.tsx";
+import { EmptyView } from "../parts/EmptyView.tsx";
+import { SvgFactLink } from "../parts/FactLink.tsx";
+import { Grid } from "../parts/Grid.tsx";
+import { Section } from "../parts/Section.tsx";
+import { StatusLine } from "../parts/StatusLine.tsx";
+import type { ServiceView } from "../service-view.ts";
 
 const detectionsMax = 4;
 /** With more nodes, names would overlap. */

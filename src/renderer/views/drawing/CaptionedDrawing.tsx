@@ -1,9 +1,9 @@
 /** The cluster drawing with a caption for each node at the displayed time. */
 import { type ReactElement, useMemo } from "react";
+import type { CaptionProps, CaptionSource } from "../../../shared/view/view.ts";
 import { shownUs } from "../../features/explore/state/run-state.ts";
 import { useStore } from "../../state/store.ts";
 import type { DrawingProps } from "../service-view.ts";
-import type { CaptionProps, CaptionSource } from "../view.ts";
 import { ClusterDrawing } from "./ClusterDrawing.tsx";
 import { useRunFacts } from "./use-run-facts.ts";
 

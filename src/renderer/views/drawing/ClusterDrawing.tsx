@@ -17,12 +17,12 @@ import { toggleExpanded } from "../../../application/drawing/topology/topology-m
 import { paintTopology } from "../../../application/drawing/topology/topology-painter.ts";
 import type { NodeLook, TopologyScene } from "../../../application/drawing/topology/topology-scene.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
+import type { Captions } from "../../../shared/view/view.ts";
 import { LegendSymbol } from "../../drawing/LegendSymbol.tsx";
 import { Painted } from "../../drawing/Painted.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import type { DrawingProps } from "../service-view.ts";
-import type { Captions } from "../view.ts";
 import { ClusterTraffic, usePlacedTraffic } from "./ClusterTraffic.tsx";
 import { layOutLesson, spreadItemsMax } from "./lesson-layout.ts";
 import { describeLessonScene } from "./lesson-scene.ts";

@@ -1,7 +1,7 @@
 /** The cluster drawing with its legend, above a table of figures that do not fit into captions. */
 import { type ReactElement, type ReactNode, useState } from "react";
+import type { Captions } from "../../../shared/view/view.ts";
 import type { DrawingProps } from "../service-view.ts";
-import type { Captions } from "../view.ts";
 import { ClusterDrawing } from "./ClusterDrawing.tsx";
 import "./cluster-with-table.css";
 

@@ -1,7 +1,7 @@
 /** The frame of a drawing that has a summary above it and a legend below it. */
 import { type ReactElement, type ReactNode, useState } from "react";
+import type { Captions } from "../../../shared/view/view.ts";
 import type { DrawingProps } from "../service-view.ts";
-import type { Captions } from "../view.ts";
 import { ClusterDrawing } from "./ClusterDrawing.tsx";
 import "./summarised-drawing.css";
 

@@ -10,10 +10,10 @@ import {
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { formatThousands } from "../../../shared/units.ts";
+import { describeUnserved } from "../../../shared/view/client-captions.ts";
+import type { Captions } from "../../../shared/view/view.ts";
 import type { RunState } from "../../features/explore/state/run-state.ts";
 import { strings } from "../../strings.ts";
-import { describeUnserved } from "../clients/clients.captions.ts";
-import type { Captions } from "../view.ts";
 import { hasVisitors } from "./visitors.ts";
 
 const labels = strings.lesson.drawing;

@@ -2,8 +2,8 @@
 import { loadTone } from "../../../application/drawing/node-state.ts";
 import type { NodeView } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
+import type { ServerCell } from "../../../shared/view/server-cell.ts";
 import { strings } from "../../strings.ts";
-import type { ServerCell } from "../parts/server-cell.ts";
 import { lessonServersStrings as labels } from "./lesson-strings.ts";
 
 /** Smaller clusters are drawn as individual nodes. */

@@ -1,8 +1,8 @@
 /** Hook for the input of a view model, with every fact up to the displayed time instead of only the latest ones. */
 import { useMemo } from "react";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
 import type { RunController } from "../../features/explore/state/run-controller.ts";
-import type { ViewProps } from "../view.ts";
 import { readFactHistory } from "./fact-history.ts";
 import { type LogQuery, useLogQuery } from "./use-log-query.ts";
 

@@ -1,8 +1,8 @@
 /** Hook for the input of a view model at a run's displayed time. */
 import { useMemo } from "react";
+import type { ViewProps } from "../../../shared/view/view.ts";
 import type { RunController } from "../../features/explore/state/run-controller.ts";
 import { useStore } from "../../state/store.ts";
-import type { ViewProps } from "../view.ts";
 import { useRunFacts } from "./use-run-facts.ts";
 
 export function useViewProps(run: RunController, factNames: readonly string[]): Omit<ViewProps, "command"> {

@@ -3,9 +3,9 @@ import { stateSampled } from "../../../os/drives/fact-names.ts";
 import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
+import { selectFacts } from "../../../shared/view/members.ts";
+import { readNumber, readString } from "../../../shared/view/values.ts";
 import { nodesRunning } from "../drawing/node-models.ts";
-import { selectFacts } from "../parts/members.ts";
-import { readNumber, readString } from "../parts/values.ts";
 
 export interface RackModel {
 	readonly region: string;

@@ -4,6 +4,14 @@
  */
 
 import type { ReactElement } from "react";
+import {
+	countDriveFaults,
+	type DriveDay,
+	type DriveYear,
+	drivesFacts,
+	readDriveYear,
+} from "../../../os/drives/view/model.ts";
+import { drivesStrings as labels } from "../../../os/drives/view/strings.ts";
 import { formatCoarseTime } from "../../../shared/time-text.ts";
 import { formatThousands } from "../../../shared/units.ts";
 import { useRun, useRunState } from "../../parts/context.ts";
@@ -16,11 +24,9 @@ import { MiniChart } from "../parts/MiniChart.tsx";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import { DrivesDrawing } from "./DrivesDrawing.tsx";
-import { countDriveFaults, type DriveDay, type DriveYear, drivesFacts, readDriveYear } from "./model.ts";
-import { drivesStrings as labels } from "./strings.ts";
 import "./drives.css";
+import type { ViewProps } from "../../../shared/view/view.ts";
 import type { ServiceView } from "../service-view.ts";
-import type { ViewProps } from "../view.ts";
 
 const minuteUs = 60_000_000;
 const dayUs = 86_400_000_000;

@@ -1,14 +1,6 @@
 /** Elections view: each member's leader, and each round's message count compared with the textbook formula. */
 
 import type { ReactElement } from "react";
-import { Badge, StatusBadge } from "../parts/Badge.tsx";
-import { EmptyView } from "../parts/EmptyView.tsx";
-import { FormulaComparison } from "../parts/FormulaComparison.tsx";
-import { Grid } from "../parts/Grid.tsx";
-import { Section } from "../parts/Section.tsx";
-import { StatusLine } from "../parts/StatusLine.tsx";
-import type { ServiceView } from "../service-view.ts";
-import type { ViewProps } from "../view.ts";
 import {
 	countCutOffFollowers,
 	countFollowers,
@@ -18,8 +10,16 @@ import {
 	type Round,
 	readElectionMembers,
 	readRounds,
-} from "./model.ts";
-import { electionStrings as labels } from "./strings.ts";
+} from "../../../os/elections/view/model.ts";
+import { electionStrings as labels } from "../../../os/elections/view/strings.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
+import { Badge, StatusBadge } from "../parts/Badge.tsx";
+import { EmptyView } from "../parts/EmptyView.tsx";
+import { FormulaComparison } from "../parts/FormulaComparison.tsx";
+import { Grid } from "../parts/Grid.tsx";
+import { Section } from "../parts/Section.tsx";
+import { StatusLine } from "../parts/StatusLine.tsx";
+import type { ServiceView } from "../service-view.ts";
 
 const roundsMax = 5;
 

@@ -2,14 +2,14 @@
  * View model for the files lesson drawing: which servers in which regions hold a replica, and what the user sees. Pure.
  */
 import { copiesFound, copyHeld, openingEnded } from "../../../os/files/fact-names.ts";
+import { filesFacts, type MachineBox, type RegionBox, readFilesMap } from "../../../os/files/view/model.ts";
 import { lineTyped } from "../../../os/shell/fact-names.ts";
+import { readLaptops } from "../../../os/shell/view/model.ts";
 import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
+import { selectFacts } from "../../../shared/view/members.ts";
 import { type NodeModel, nodesRunning } from "../drawing/node-models.ts";
-import { selectFacts } from "../parts/members.ts";
-import { readLaptops } from "../shell/model.ts";
-import { filesFacts, type MachineBox, type RegionBox, readFilesMap } from "./model.ts";
 
 export const fileLocationFacts: readonly string[] = [...filesFacts, openingEnded, lineTyped];
 

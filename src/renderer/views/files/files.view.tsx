@@ -5,18 +5,9 @@
 
 import { HardDrive } from "lucide-react";
 import type { ReactElement } from "react";
+import { filesStrings as labels } from "../../../os/files/view/strings.ts";
 import { FilesDrawing } from "./FilesDrawing.tsx";
-import { filesStrings as labels } from "./strings.ts";
 import "./files.css";
-import { Badge, StatusBadge } from "../parts/Badge.tsx";
-import { EmptyView } from "../parts/EmptyView.tsx";
-import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
-import { Legend, type LegendItem } from "../parts/Legend.tsx";
-import { memoRow } from "../parts/memo-row.ts";
-import { Section } from "../parts/Section.tsx";
-import { StatusLine } from "../parts/StatusLine.tsx";
-import type { ServiceView } from "../service-view.ts";
-import type { ViewProps } from "../view.ts";
 import {
 	type BlockRow,
 	type DriveBox,
@@ -27,7 +18,16 @@ import {
 	type RegionBox,
 	type ReplicaChip,
 	readFilesMap,
-} from "./model.ts";
+} from "../../../os/files/view/model.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
+import { Badge, StatusBadge } from "../parts/Badge.tsx";
+import { EmptyView } from "../parts/EmptyView.tsx";
+import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
+import { Legend, type LegendItem } from "../parts/Legend.tsx";
+import { memoRow } from "../parts/memo-row.ts";
+import { Section } from "../parts/Section.tsx";
+import { StatusLine } from "../parts/StatusLine.tsx";
+import type { ServiceView } from "../service-view.ts";
 
 /** Display limits; the rest is shown as a count. */
 const chipsMax = 40;

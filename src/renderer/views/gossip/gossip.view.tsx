@@ -1,10 +1,19 @@
 /** Gossip view: the round in which each member learned the rumour, and the actual and expected spread. */
 
 import { type ReactElement, useState } from "react";
+import { gossipStrings as labels } from "../../../os/gossip/view/strings.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
 import { Grid } from "../parts/Grid.tsx";
-import { gossipStrings as labels } from "./strings.ts";
 import "./gossip.css";
+import {
+	type GossipMember,
+	gossipFacts,
+	type NamedRumour,
+	type Rumour,
+	readRumour,
+	readRumours,
+} from "../../../os/gossip/view/model.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink } from "../parts/FactLink.tsx";
@@ -15,8 +24,6 @@ import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView } from "../service-view.ts";
-import type { ViewProps } from "../view.ts";
-import { type GossipMember, gossipFacts, type NamedRumour, type Rumour, readRumour, readRumours } from "./model.ts";
 
 const membersMax = 128;
 const hueCount = 6;

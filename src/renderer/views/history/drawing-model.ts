@@ -1,8 +1,8 @@
 /** The recent reads and writes of a store's clients, as the bars of a history. Pure. */
 import { answerReceived, requestSent } from "../../../os/store/fact-names.ts";
 import type { CallHistory, HistoryCall } from "../../../shared/check/call-history.ts";
-import { selectFacts } from "../parts/members.ts";
-import type { ViewProps } from "../view.ts";
+import { selectFacts } from "../../../shared/view/members.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
 import { historyStrings as labels } from "./lesson-strings.ts";
 
 /** Longer periods leave no room for the labels. */

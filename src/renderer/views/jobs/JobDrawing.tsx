@@ -1,6 +1,9 @@
 /** Lesson drawing of a job: one lane per node with its steps, and a line at the latest checkpoint. */
 import { HardDrive } from "lucide-react";
 import type { CSSProperties, ReactElement } from "react";
+import type { JobRow } from "../../../os/jobs/view/model.ts";
+import { stretchKinds } from "../../../os/jobs/view/model.ts";
+import { jobDrawingStrings as labels } from "../../../os/jobs/view/strings.ts";
 import { useStore } from "../../state/store.ts";
 import { NodeButton } from "../drawing/NodeButton.tsx";
 import { nodesRunning } from "../drawing/node-models.ts";
@@ -9,9 +12,7 @@ import { Badge } from "../parts/Badge.tsx";
 import { Legend } from "../parts/Legend.tsx";
 import { viewStrings } from "../parts/strings.ts";
 import type { DrawingProps } from "../service-view.ts";
-import { findCheckpointHolders, type Lane, readJobLanes, stretchKinds } from "./lanes.ts";
-import type { JobRow } from "./model.ts";
-import { jobDrawingStrings as labels } from "./strings.ts";
+import { findCheckpointHolders, type Lane, readJobLanes } from "./lanes.ts";
 import "./job-drawing.css";
 
 const legend = [

@@ -4,6 +4,15 @@
  */
 import { Flame } from "lucide-react";
 import type { CSSProperties, ReactElement } from "react";
+import {
+	currentStateOf,
+	type JobRow,
+	jobFacts,
+	readJobs,
+	readTakeovers,
+	type Takeover,
+} from "../../../os/jobs/view/model.ts";
+import { jobsStrings as labels } from "../../../os/jobs/view/strings.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { formatStopwatch } from "../../../shared/time-text.ts";
 import { Badge, type BadgeProps, StatusBadge } from "../parts/Badge.tsx";
@@ -13,12 +22,10 @@ import { Legend, type LegendItem } from "../parts/Legend.tsx";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import { JobDrawing } from "./JobDrawing.tsx";
-import { currentStateOf, type JobRow, jobFacts, readJobs, readTakeovers, type Takeover } from "./model.ts";
-import { jobsStrings as labels } from "./strings.ts";
 import "./jobs.css";
+import type { ViewProps } from "../../../shared/view/view.ts";
 import { memoRow } from "../parts/memo-row.ts";
 import type { ServiceView } from "../service-view.ts";
-import type { ViewProps } from "../view.ts";
 
 const jobsMax = 12;
 const takeoversMax = 8;

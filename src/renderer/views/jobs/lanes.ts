@@ -1,20 +1,12 @@
 /** View model for a lesson's drawing of a job: the steps that each node did, lost and has to repeat. Pure. */
+
 import { changeBegun, changeEnded, copyHeld } from "../../../os/files/fact-names.ts";
 import { jobRecorded } from "../../../os/jobs/fact-names.ts";
+import type { Stretch } from "../../../os/jobs/view/model.ts";
+import { type JobRow, readJobs } from "../../../os/jobs/view/model.ts";
+import { selectFacts } from "../../../shared/view/members.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
 import type { NodeModel } from "../drawing/node-models.ts";
-import { selectFacts } from "../parts/members.ts";
-import type { ViewProps } from "../view.ts";
-import { type JobRow, readJobs } from "./model.ts";
-
-/** `due`: the node has not yet got past the steps that it has to repeat. */
-export const stretchKinds = ["done", "lost", "due", "repeated"] as const;
-
-/** The steps after `fromStep`, up to and including `toStep`. */
-export interface Stretch {
-	readonly kind: (typeof stretchKinds)[number];
-	readonly fromStep: number;
-	readonly toStep: number;
-}
 
 export interface Lane {
 	readonly model: NodeModel;

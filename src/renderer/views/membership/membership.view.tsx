@@ -4,10 +4,17 @@
  */
 
 import type { ReactElement } from "react";
+import {
+	type Member,
+	membershipFacts,
+	type PeerState,
+	readMembers,
+	summariseMembership,
+} from "../../../os/membership/view/model.ts";
+import { membershipStrings as labels } from "../../../os/membership/view/strings.ts";
 import { viewStrings } from "../parts/strings.ts";
-import { type Member, membershipFacts, type PeerState, readMembers, summariseMembership } from "./model.ts";
-import { membershipStrings as labels } from "./strings.ts";
 import "./membership.css";
+import type { ViewProps } from "../../../shared/view/view.ts";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink } from "../parts/FactLink.tsx";
@@ -16,7 +23,6 @@ import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView } from "../service-view.ts";
-import type { ViewProps } from "../view.ts";
 
 /** A larger matrix is unreadable. */
 const membersMax = 24;

@@ -1,11 +1,11 @@
 /** Lesson drawing of mutual exclusion: the state of the printer, and whose consent each node still needs. */
 import type { ReactElement } from "react";
+import { captionContenders, captionPrinter } from "../../../os/mutual-exclusion/view/lesson-captions.ts";
+import { mutexFacts, readContenders } from "../../../os/mutual-exclusion/view/model.ts";
 import { SummarisedCluster } from "../drawing/SummarisedDrawing.tsx";
 import { useViewProps } from "../drawing/use-view-props.ts";
 import { Badge } from "../parts/Badge.tsx";
 import type { DrawingProps } from "../service-view.ts";
-import { captionContenders, captionPrinter } from "./captions.ts";
-import { mutexFacts, readContenders } from "./model.ts";
 
 const printerBadges = {
 	plain: { tone: "quiet", icon: "empty" },

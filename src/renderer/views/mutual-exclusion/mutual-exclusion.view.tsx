@@ -3,19 +3,10 @@
  */
 
 import type { ReactElement } from "react";
+import { mutexStrings as labels } from "../../../os/mutual-exclusion/view/strings.ts";
 import { formatShortDuration } from "../../../shared/time-text.ts";
 import { PrinterDrawing } from "./PrinterDrawing.tsx";
-import { mutexStrings as labels } from "./strings.ts";
 import "./mutual-exclusion.css";
-import { Badge, StatusBadge } from "../parts/Badge.tsx";
-import { EmptyView } from "../parts/EmptyView.tsx";
-import { FactLink } from "../parts/FactLink.tsx";
-import { FormulaComparison } from "../parts/FormulaComparison.tsx";
-import { Grid, type GridRow } from "../parts/Grid.tsx";
-import { Section } from "../parts/Section.tsx";
-import { StatusLine } from "../parts/StatusLine.tsx";
-import type { ServiceView } from "../service-view.ts";
-import type { ViewProps } from "../view.ts";
 import {
 	type Contender,
 	computeMessageCost,
@@ -24,7 +15,16 @@ import {
 	readContenders,
 	shortName,
 	waitingQueue,
-} from "./model.ts";
+} from "../../../os/mutual-exclusion/view/model.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
+import { Badge, StatusBadge } from "../parts/Badge.tsx";
+import { EmptyView } from "../parts/EmptyView.tsx";
+import { FactLink } from "../parts/FactLink.tsx";
+import { FormulaComparison } from "../parts/FormulaComparison.tsx";
+import { Grid, type GridRow } from "../parts/Grid.tsx";
+import { Section } from "../parts/Section.tsx";
+import { StatusLine } from "../parts/StatusLine.tsx";
+import type { ServiceView } from "../service-view.ts";
 
 const queueMax = 12;
 /** Up to this many voters get a chip each; beyond it, only a few that have not consented do. */

@@ -1,10 +1,10 @@
 /** The database in the failover pair lesson drawing: the featured record, its neighbours and the damage so far. */
 import { Check, TriangleAlert, X } from "lucide-react";
 import type { ReactElement } from "react";
+import { pairStrings } from "../../../os/pair/view/strings.ts";
 import { nodesRunning } from "../drawing/node-models.ts";
 import type { PairRecordModel } from "./drawing-model.ts";
 import { Customer, type PartProps, sideOf, Target } from "./PairParts.tsx";
-import { pairStrings } from "./strings.ts";
 
 const labels = pairStrings.lesson;
 

@@ -3,6 +3,8 @@
  */
 import { Ban, CloudRain, Heart, HeartOff, Scissors, TrafficCone } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
+import { pairFacts } from "../../../os/pair/view/model.ts";
+import { pairStrings } from "../../../os/pair/view/strings.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { formatCoarseTime } from "../../../shared/time-text.ts";
 import { useStore } from "../../state/store.ts";
@@ -10,11 +12,9 @@ import { strings } from "../../strings.ts";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../service-view.ts";
 import { buildPairModel, type PairServerModel, type WriteArrow } from "./drawing-model.ts";
-import { pairFacts } from "./model.ts";
 import { PairDatabase } from "./PairDatabase.tsx";
 import { Customer, Face, type PartProps, type Side, sideOf, Target } from "./PairParts.tsx";
 import { Ballots, Witness } from "./PairVotes.tsx";
-import { pairStrings } from "./strings.ts";
 import "./pair-drawing.css";
 
 const labels = pairStrings.lesson;

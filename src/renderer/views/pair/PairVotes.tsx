@@ -1,10 +1,10 @@
 /** The votes in the failover pair lesson drawing: the witness with its arrow, and the ballots of each server. */
 import { Vote } from "lucide-react";
 import type { ReactElement } from "react";
+import { pairStrings } from "../../../os/pair/view/strings.ts";
 import { strings } from "../../strings.ts";
 import type { PairServerModel } from "./drawing-model.ts";
 import { Face, type PartProps, sideOf, Target } from "./PairParts.tsx";
-import { pairStrings } from "./strings.ts";
 import "./pair-votes.css";
 
 const labels = pairStrings.lesson;

@@ -3,12 +3,12 @@ import { labPlan, labText } from "../../../../test/support/lab-run.ts";
 import { CheckSet } from "../../../core/checks/check-set.ts";
 import { InlineExecutor } from "../../../core/inline-executor.ts";
 import { Kernel } from "../../../core/kernel.ts";
+import { pairFacts } from "../../../os/pair/view/model.ts";
 import { registry } from "../../../os/registry.ts";
 import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import { LatestFacts } from "../../../shared/projection/latest-facts.ts";
 import { Projection } from "../../../shared/projection/projection.ts";
 import { buildPairModel, type PairDrawingModel } from "./drawing-model.ts";
-import { pairFacts } from "./model.ts";
 
 interface Moment {
 	readonly model: PairDrawingModel;

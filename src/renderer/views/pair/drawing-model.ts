@@ -3,14 +3,14 @@
  * record. Pure.
  */
 import { orderAcknowledged, roleChanged } from "../../../os/pair/fact-names.ts";
+import { type ModelInput, type PairRecord, type PairServer, readPair } from "../../../os/pair/view/model.ts";
 import type { LinkStatusView, ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { selectFacts } from "../parts/members.ts";
-import { findSeparations } from "../parts/reachability.ts";
-import { readNumber, readString } from "../parts/values.ts";
-import { type ModelInput, type PairRecord, type PairServer, readPair } from "./model.ts";
+import { selectFacts } from "../../../shared/view/members.ts";
+import { findSeparations } from "../../../shared/view/reachability.ts";
+import { readNumber, readString } from "../../../shared/view/values.ts";
 import { deriveVotes, findLeader } from "./votes.ts";
 
 /** A customer's order as one server wrote it to a record. */

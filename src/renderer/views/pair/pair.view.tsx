@@ -12,10 +12,11 @@ import {
 	type PairServer,
 	pairFacts,
 	readPair,
-} from "./model.ts";
+} from "../../../os/pair/view/model.ts";
+import { pairStrings as labels } from "../../../os/pair/view/strings.ts";
 import { PairDrawing } from "./PairDrawing.tsx";
-import { pairStrings as labels } from "./strings.ts";
 import "./pair.css";
+import type { ViewProps } from "../../../shared/view/view.ts";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
@@ -24,7 +25,6 @@ import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView } from "../service-view.ts";
-import type { ViewProps } from "../view.ts";
 
 /** Display limits for conflicting and for recent records. */
 const conflictsMax = 12;

@@ -2,8 +2,9 @@
  * Derives each voter's vote from the servers' roles and the network, because voters publish no facts. A vote counts only
  * while it can reach its server, so each voter is counted at most once. Pure.
  */
-import type { IsSeparated } from "../parts/reachability.ts";
-import type { PairServer } from "./model.ts";
+
+import type { PairServer } from "../../../os/pair/view/model.ts";
+import type { IsSeparated } from "../../../shared/view/reachability.ts";
 
 interface VoteInput {
 	readonly servers: readonly PairServer[];

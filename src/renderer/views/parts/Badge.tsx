@@ -27,8 +27,7 @@ import {
 	Vote,
 } from "lucide-react";
 import { type ReactElement, useContext } from "react";
-import type { Tone } from "../../../application/drawing/node-state.ts";
-import type { ViewProps } from "../view.ts";
+import type { Tone, ViewProps } from "../../../shared/view/view.ts";
 import { MutedContext } from "./outage-context.ts";
 import { viewStrings } from "./strings.ts";
 

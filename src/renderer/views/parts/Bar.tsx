@@ -1,6 +1,7 @@
 /** A progress bar with a value label and an optional limit line. */
+
 import type { CSSProperties, ReactElement } from "react";
-import type { Tone } from "../../../application/drawing/node-state.ts";
+import type { Tone } from "../../../shared/view/view.ts";
 
 export interface BarProps {
 	/** Accessible name. */

@@ -1,6 +1,6 @@
 /** Grouped duration bars on a logarithmic scale. Bars in a group differ by hatching as well as colour. */
 import { type CSSProperties, Fragment, type ReactElement, type ReactNode } from "react";
-import type { Tone } from "../../../application/drawing/node-state.ts";
+import type { Tone } from "../../../shared/view/view.ts";
 import "./log-bars.css";
 import { formatNanoseconds } from "../../../shared/time-text.ts";
 import { highlightClass, useHighlight } from "./FactLink.tsx";

@@ -1,7 +1,7 @@
 /** Warns that a view is incomplete because `selectFacts` leaves out malformed facts. Only a file can contain them. */
 import type { ReactElement } from "react";
 import { isMalformedFact } from "../../../shared/fact.ts";
-import type { ViewProps } from "../view.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
 import { Badge } from "./Badge.tsx";
 import { StatusLine } from "./StatusLine.tsx";
 import { viewStrings } from "./strings.ts";

@@ -1,7 +1,7 @@
 /** A compact grid with one cell per server, for clusters too large to draw as nodes. */
 import { ArrowDown, Hourglass } from "lucide-react";
 import type { CSSProperties, ReactElement } from "react";
-import type { ServerCell } from "./server-cell.ts";
+import type { ServerCell } from "../../../shared/view/server-cell.ts";
 import "./server-grid.css";
 
 const icons = { down: ArrowDown, late: Hourglass } as const;

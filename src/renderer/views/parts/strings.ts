@@ -38,13 +38,3 @@ export const comparisonStrings = {
 	below: "fewer than expected",
 	worstCase: (count: string) => `The line shows the maximum, ${count}.`,
 } as const;
-
-/** The captions and conclusions of every service that has a leader. */
-export const leadershipCaptionStrings = {
-	leader: "leader",
-	formerLeader: "down, was the leader",
-	leads: (name: string) => `${name} is the leader`,
-	severalLeaders: (count: number) => `${count} nodes act as the leader`,
-	noLeader: "no leader",
-	firstElection: "the first leader is not elected yet",
-} as const;

@@ -1,10 +1,10 @@
 /** Lesson drawing of the quorum store: the quorum sizes, the replicas of one cart, and its shoppers. */
 import type { ReactElement } from "react";
+import { captionCart, cartFacts, readQuorums } from "../../../os/quorum-store/view/lesson-captions.ts";
+import { lessonLeaderlessStrings as labels } from "../../../os/quorum-store/view/lesson-strings.ts";
 import { SummarisedCluster } from "../drawing/SummarisedDrawing.tsx";
 import { useViewProps } from "../drawing/use-view-props.ts";
 import type { DrawingProps } from "../service-view.ts";
-import { captionCart, cartFacts, readQuorums } from "./captions.ts";
-import { lessonLeaderlessStrings as labels } from "./lesson-strings.ts";
 
 export function CartDrawing(props: DrawingProps): ReactElement {
 	const viewProps = useViewProps(props.run, cartFacts);

@@ -4,17 +4,14 @@
  */
 
 import type { ReactElement } from "react";
+import { quorumStrings as labels } from "../../../os/quorum-store/view/strings.ts";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink } from "../parts/FactLink.tsx";
 import { Grid } from "../parts/Grid.tsx";
 import { Section } from "../parts/Section.tsx";
 import { CartDrawing } from "./CartDrawing.tsx";
-import { quorumStrings as labels } from "./strings.ts";
 import "./quorum-store.css";
-import { StatusLine } from "../parts/StatusLine.tsx";
-import type { ServiceView } from "../service-view.ts";
-import type { ViewProps } from "../view.ts";
 import {
 	type Hint,
 	type KeyReplicas,
@@ -23,7 +20,10 @@ import {
 	quorumFacts,
 	type Replica,
 	readQuorum,
-} from "./model.ts";
+} from "../../../os/quorum-store/view/model.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
+import { StatusLine } from "../parts/StatusLine.tsx";
+import type { ServiceView } from "../service-view.ts";
 
 /** Display limits; a store can hold thousands of keys. */
 const keysMax = 12;

@@ -1,12 +1,12 @@
 /** Lesson drawing of Raft: the cluster with each server's role, above their terms, votes and latest log entries. */
 import { type ReactElement, useMemo } from "react";
+import { captionEach, good, plain, warning } from "../../../shared/view/captions.ts";
+import type { Caption } from "../../../shared/view/view.ts";
 import { ClusterWithTable } from "../drawing/ClusterWithTable.tsx";
 import { useRunTotal } from "../drawing/use-run-total.ts";
 import { useViewProps } from "../drawing/use-view-props.ts";
 import { Badge } from "../parts/Badge.tsx";
-import { captionEach, good, plain, warning } from "../parts/captions.ts";
 import type { DrawingProps } from "../service-view.ts";
-import type { Caption } from "../view.ts";
 import { buildLogModel, type LogEntry, type LogRow, logFacts } from "./drawing-model.ts";
 import { lessonLogStrings as labels } from "./lesson-strings.ts";
 import "./log-drawing.css";

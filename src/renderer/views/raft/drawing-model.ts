@@ -1,7 +1,8 @@
 /** View model for the replicated log lesson drawing: the term and state of each entry on each server. Pure. */
-import { listMembers } from "../parts/members.ts";
-import type { ViewProps } from "../view.ts";
-import { hasQuorumInReach, raftFacts, readServerRows, type ServerRow } from "./model.ts";
+
+import { hasQuorumInReach, raftFacts, readServerRows, type ServerRow } from "../../../os/store/view/model.ts";
+import { listMembers } from "../../../shared/view/members.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
 
 export const logFacts = raftFacts;
 

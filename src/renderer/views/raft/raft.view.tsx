@@ -4,21 +4,21 @@
  */
 
 import { type CSSProperties, Fragment, type ReactElement } from "react";
+import { raftStrings as labels } from "../../../os/store/view/strings.ts";
 import { Partition } from "../../../shared/network/partition.ts";
 import { formatShortDuration } from "../../../shared/time-text.ts";
 import { Badge, type BadgeProps, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { Legend, type LegendItem } from "../parts/Legend.tsx";
 import { LogDrawing } from "./LogDrawing.tsx";
-import { raftStrings as labels } from "./strings.ts";
 import "./raft.css";
+import { explainLeadership, type Leadership } from "../../../os/store/view/leadership.ts";
+import { raftFacts, readServerRows, type ServerRow } from "../../../os/store/view/model.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
 import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { memoRow } from "../parts/memo-row.ts";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView } from "../service-view.ts";
-import type { ViewProps } from "../view.ts";
-import { explainLeadership, type Leadership } from "./leadership.ts";
-import { raftFacts, readServerRows, type ServerRow } from "./model.ts";
 
 /** Number of log entries shown. */
 const cellsMax = 11;

@@ -1,5 +1,7 @@
 /** Lesson drawing of a search engine: its servers during the latest search, and the duration of every search. */
 import type { ReactElement } from "react";
+import { idleCell, listSearches, readSearch, type SearchDuration } from "../../../os/search/view/model.ts";
+import { searchStrings as labels } from "../../../os/search/view/strings.ts";
 import { formatCoarseTime } from "../../../shared/time-text.ts";
 import { useStore } from "../../state/store.ts";
 import { nodesRunning } from "../drawing/node-models.ts";
@@ -8,8 +10,6 @@ import { Badge } from "../parts/Badge.tsx";
 import { ServerGrid } from "../parts/ServerGrid.tsx";
 import { viewStrings } from "../parts/strings.ts";
 import type { DrawingProps } from "../service-view.ts";
-import { idleCell, listSearches, readSearch, type SearchDuration } from "./model.ts";
-import { searchStrings as labels } from "./strings.ts";
 import "./search-drawing.css";
 
 export function SearchDrawing({ run }: DrawingProps): ReactElement {

@@ -1,17 +1,17 @@
 /** A search engine: which servers delayed the latest query, and how many queries were slow. */
 import type { ReactElement } from "react";
 import { queriesCounted, queryAnswered } from "../../../os/search/fact-names.ts";
+import { readSearch } from "../../../os/search/view/model.ts";
+import { searchStrings as labels } from "../../../os/search/view/strings.ts";
 import { formatCoarseTime } from "../../../shared/time-text.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink } from "../parts/FactLink.tsx";
 import { ServerGrid } from "../parts/ServerGrid.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView } from "../service-view.ts";
-import type { ViewProps } from "../view.ts";
-import { readSearch } from "./model.ts";
 import { SearchDrawing } from "./SearchDrawing.tsx";
-import { searchStrings as labels } from "./strings.ts";
 
 function SearchView(props: ViewProps): ReactElement {
 	const search = readSearch(props);

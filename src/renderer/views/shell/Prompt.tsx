@@ -1,7 +1,7 @@
 /** The terminal's input line, with tab completion and history. */
 import { type KeyboardEvent, type ReactElement, type SyntheticEvent, useId, useState } from "react";
-import { commonPrefix, completions, type ShellCommand } from "./model.ts";
-import { shellStrings as labels } from "./strings.ts";
+import { commonPrefix, completions, type ShellCommand } from "../../../os/shell/view/model.ts";
+import { shellStrings as labels } from "../../../os/shell/view/strings.ts";
 import "./shell.css";
 
 /** Marks a key that an input method handled. Safari clears `isComposing` before the Enter that confirms the text. */

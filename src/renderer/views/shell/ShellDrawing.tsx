@@ -3,6 +3,7 @@
  * action.
  */
 import { type ReactElement, useEffect, useMemo, useRef, useState } from "react";
+import type { HistoryEntry } from "../../../os/shell/view/model.ts";
 import { formatCoarseTime, formatRunningTime } from "../../../shared/time-text.ts";
 import { shownUs } from "../../features/explore/state/run-state.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
@@ -12,7 +13,6 @@ import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../service-view.ts";
 import { buildShellModel, noLeaders, shellModelFacts } from "./drawing-model.ts";
 import { lessonShellStrings as labels } from "./lesson-strings.ts";
-import type { HistoryEntry } from "./model.ts";
 import { Prompt } from "./Prompt.tsx";
 import "./shell-drawing.css";
 

@@ -1,12 +1,12 @@
 /** Trace summary of a request, queried from the event log: which machines served it, when, and with which resources. */
 import { type CSSProperties, type ReactElement, useEffect, useState } from "react";
 import type { CallReply } from "../../../application/contract/calls.ts";
+import type { HistoryEntry } from "../../../os/shell/view/model.ts";
+import { shellStrings as labels } from "../../../os/shell/view/strings.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { formatShortDuration } from "../../../shared/time-text.ts";
 import { useRun } from "../../parts/context.ts";
 import { Grid } from "../parts/Grid.tsx";
-import type { HistoryEntry } from "./model.ts";
-import { shellStrings as labels } from "./strings.ts";
 
 type XrayReply = CallReply<"log.xray">;
 

@@ -1,14 +1,15 @@
 /**
  * View model for the shell lesson drawing: the laptop's commands, and captions for the nodes that hold a file. Pure.
  */
+
+import { type Laptop, readLaptops, shellFacts } from "../../../os/shell/view/model.ts";
 import { copyStored } from "../../../os/store/fact-names.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { bad, good } from "../parts/captions.ts";
-import { selectFacts } from "../parts/members.ts";
-import type { Caption } from "../view.ts";
+import { bad, good } from "../../../shared/view/captions.ts";
+import { selectFacts } from "../../../shared/view/members.ts";
+import type { Caption } from "../../../shared/view/view.ts";
 import { lessonShellStrings as labels } from "./lesson-strings.ts";
-import { type Laptop, readLaptops, shellFacts } from "./model.ts";
 
 export const shellModelFacts: readonly string[] = [...shellFacts, copyStored];
 /** Leaders are hidden, because they are invisible to the system's user. */

@@ -4,19 +4,19 @@
  */
 
 import { type ReactElement, useEffect, useRef, useState } from "react";
+import { type HistoryEntry, readLaptops, shellFacts } from "../../../os/shell/view/model.ts";
+import { shellStrings as labels } from "../../../os/shell/view/strings.ts";
 import { formatStopwatch } from "../../../shared/time-text.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { Section } from "../parts/Section.tsx";
-import { type HistoryEntry, readLaptops, shellFacts } from "./model.ts";
 import { ShellDrawing } from "./ShellDrawing.tsx";
-import { shellStrings as labels } from "./strings.ts";
 import "./shell.css";
+import type { ViewProps } from "../../../shared/view/view.ts";
 import { memoRow } from "../parts/memo-row.ts";
 import type { ServiceView } from "../service-view.ts";
-import type { ViewProps } from "../view.ts";
 import { Prompt } from "./Prompt.tsx";
 import { Xray } from "./Xray.tsx";
 

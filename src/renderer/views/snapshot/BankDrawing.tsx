@@ -1,15 +1,15 @@
 /** Lesson drawing of the bank: each branch's coins, and the latest count beside the true amounts. */
 import type { ReactElement } from "react";
+import { lessonBankStrings as labels } from "../../../os/snapshot/view/lesson-strings.ts";
+import { snapshotFacts } from "../../../os/snapshot/view/model.ts";
 import { formatRunningTime } from "../../../shared/time-text.ts";
 import { formatThousands } from "../../../shared/units.ts";
+import { plain } from "../../../shared/view/captions.ts";
 import { ClusterDrawing } from "../drawing/ClusterDrawing.tsx";
 import { ClusterWithTable } from "../drawing/ClusterWithTable.tsx";
 import { useViewProps } from "../drawing/use-view-props.ts";
-import { plain } from "../parts/captions.ts";
 import type { DrawingProps } from "../service-view.ts";
 import { type BankModel, buildBankModel } from "./drawing-model.ts";
-import { lessonBankStrings as labels } from "./lesson-strings.ts";
-import { snapshotFacts } from "./model.ts";
 import "./snapshot.css";
 
 export function BankDrawing(props: DrawingProps): ReactElement {

@@ -1,9 +1,9 @@
 /** View model for the bank drawing: where the coins are now, and what the latest snapshot recorded. Pure. */
 import { partFinished, snapshotBegun } from "../../../os/snapshot/fact-names.ts";
-import { listMembers, selectFacts } from "../parts/members.ts";
-import { readNumber, readString } from "../parts/values.ts";
-import type { ViewProps } from "../view.ts";
-import { type Bank, readBank, readSnapshots, type SnapshotRow } from "./model.ts";
+import { type Bank, readBank, readSnapshots, type SnapshotRow } from "../../../os/snapshot/view/model.ts";
+import { listMembers, selectFacts } from "../../../shared/view/members.ts";
+import { readNumber, readString } from "../../../shared/view/values.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
 
 export interface LatestCount {
 	readonly begunUs: number;

@@ -1,6 +1,7 @@
 /** Snapshot view: bank accounts, money in flight, and the totals that each snapshot recorded. */
 
 import type { CSSProperties, ReactElement } from "react";
+import { snapshotStrings as labels } from "../../../os/snapshot/view/strings.ts";
 import { formatThousands } from "../../../shared/units.ts";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
@@ -9,13 +10,19 @@ import { FormulaComparison } from "../parts/FormulaComparison.tsx";
 import { Grid } from "../parts/Grid.tsx";
 import { Section } from "../parts/Section.tsx";
 import { BankDrawing } from "./BankDrawing.tsx";
-import { snapshotStrings as labels } from "./strings.ts";
 import { listTimelineNotes } from "./timeline-notes.ts";
 import "./snapshot.css";
+import {
+	type Bank,
+	checkSnapshot,
+	readBank,
+	readSnapshots,
+	type SnapshotRow,
+	snapshotFacts,
+} from "../../../os/snapshot/view/model.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView } from "../service-view.ts";
-import type { ViewProps } from "../view.ts";
-import { type Bank, checkSnapshot, readBank, readSnapshots, type SnapshotRow, snapshotFacts } from "./model.ts";
 
 const snapshotsMax = 5;
 const hueCount = 6;

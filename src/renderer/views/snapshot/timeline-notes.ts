@@ -2,10 +2,10 @@
 import type { LaneNote } from "../../../application/drawing/timeline/lesson-timeline.ts";
 import type { DiagramArrow } from "../../../application/drawing/timeline/timeline-types.ts";
 import { accountChanged, snapshotBegun } from "../../../os/snapshot/fact-names.ts";
+import { lessonBankStrings as labels } from "../../../os/snapshot/view/lesson-strings.ts";
 import { formatThousands } from "../../../shared/units.ts";
-import { selectFacts } from "../parts/members.ts";
-import type { FactHistory } from "../view.ts";
-import { lessonBankStrings as labels } from "./lesson-strings.ts";
+import { selectFacts } from "../../../shared/view/members.ts";
+import type { FactHistory } from "../../../shared/view/view.ts";
 
 export function listTimelineNotes(history: FactHistory, messages: readonly DiagramArrow[]): readonly LaneNote[] {
 	const accounts = selectFacts(history, accountChanged);

@@ -1,6 +1,8 @@
 /** Lesson drawing of streaming from the viewer's side: the serving city, the screen and the buffer. */
 import { Pause, Play, X } from "lucide-react";
 import { type CSSProperties, type ReactElement, useMemo } from "react";
+import { streamingFacts } from "../../../os/edge/view/model.ts";
+import { streamingStrings } from "../../../os/edge/view/strings.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { shownUs } from "../../features/explore/state/run-state.ts";
 import { useStore } from "../../state/store.ts";
@@ -9,8 +11,6 @@ import { nodesRunning } from "../drawing/node-models.ts";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../service-view.ts";
 import { type FilmCity, type FilmModel, type FilmPart, readFilm } from "./drawing-model.ts";
-import { streamingFacts } from "./model.ts";
-import { streamingStrings } from "./strings.ts";
 import "./film-drawing.css";
 
 const labels = streamingStrings.lesson;

@@ -1,13 +1,19 @@
 /** The routes of the latest segments (front door, edge, origin) with a latency breakdown. */
 import { ChevronRight } from "lucide-react";
 import { type CSSProperties, Fragment, type ReactElement } from "react";
+import {
+	buildRoute,
+	type Hop,
+	type LoadedSegment,
+	networkUsOf,
+	type PlayerState,
+} from "../../../os/edge/view/model.ts";
+import { streamingStrings as labels } from "../../../os/edge/view/strings.ts";
 import { formatMilliseconds } from "../../../shared/time-text.ts";
 import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { Legend } from "../parts/Legend.tsx";
 import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
-import { buildRoute, type Hop, type LoadedSegment, networkUsOf, type PlayerState } from "./model.ts";
-import { streamingStrings as labels } from "./strings.ts";
 
 const latestMax = 3;
 const latencyParts = ["road", "here", "origin"] as const;

@@ -1,5 +1,7 @@
 /** A video player: its phase, its buffer, the film's segments coloured by server, and the latest routes. */
 import type { CSSProperties, ReactElement } from "react";
+import type { LoadedSegment, PlayerState, Stall } from "../../../os/edge/view/model.ts";
+import { streamingStrings as labels } from "../../../os/edge/view/strings.ts";
 import { Badge, type BadgeProps } from "../parts/Badge.tsx";
 import { Bar } from "../parts/Bar.tsx";
 import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
@@ -7,9 +9,7 @@ import { Legend } from "../parts/Legend.tsx";
 import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
-import type { LoadedSegment, PlayerState, Stall } from "./model.ts";
 import { Hops } from "./StreamingHops.tsx";
-import { streamingStrings as labels } from "./strings.ts";
 
 /** Longer films are grouped into this many cells. */
 const cellsMax = 80;

@@ -1,12 +1,12 @@
 /** The server side of the streaming view: health as reported by name servers, cache statistics, and other viewers. */
 import type { CSSProperties, ReactElement } from "react";
+import type { AudienceState, CacheState, ServerHealth } from "../../../os/edge/view/model.ts";
+import { streamingStrings as labels } from "../../../os/edge/view/strings.ts";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { FactLink } from "../parts/FactLink.tsx";
 import { Grid } from "../parts/Grid.tsx";
 import { Legend } from "../parts/Legend.tsx";
 import { Section } from "../parts/Section.tsx";
-import type { AudienceState, CacheState, ServerHealth } from "./model.ts";
-import { streamingStrings as labels } from "./strings.ts";
 
 const fullWidth = { "--share": 1 } as CSSProperties;
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { labPlan } from "../../../../test/support/lab-run.ts";
+import type { LoadedSegment, PlayerState } from "../../../os/edge/view/model.ts";
 import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import { buildFilmModel } from "./drawing-model.ts";
-import type { LoadedSegment, PlayerState } from "./model.ts";
 
 const plan = labPlan("movie-night");
 const loaded = (segment: number, from: string): LoadedSegment => ({

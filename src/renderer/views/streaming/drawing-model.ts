@@ -3,10 +3,10 @@
  * source city. Pure.
  */
 
+import { type PlayerState, readPlayers } from "../../../os/edge/view/model.ts";
 import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
-import type { CaptionProps } from "../view.ts";
-import { type PlayerState, readPlayers } from "./model.ts";
+import type { CaptionProps } from "../../../shared/view/view.ts";
 
 /** A part of the timeline. Times count from the start of playback and include stalls. */
 export interface FilmPart {

@@ -4,6 +4,7 @@
  */
 
 import type { ReactElement } from "react";
+import { streamingStrings as labels } from "../../../os/edge/view/strings.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
@@ -11,11 +12,16 @@ import { StatusLine } from "../parts/StatusLine.tsx";
 import { FilmDrawing } from "./FilmDrawing.tsx";
 import { Player } from "./StreamingPlayer.tsx";
 import { Audiences, Caches, ServerHealthList } from "./StreamingServers.tsx";
-import { streamingStrings as labels } from "./strings.ts";
 import "./streaming.css";
+import {
+	readAudiences,
+	readCaches,
+	readPlayers,
+	readServerHealth,
+	streamingFacts,
+} from "../../../os/edge/view/model.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
 import type { ServiceView } from "../service-view.ts";
-import type { ViewProps } from "../view.ts";
-import { readAudiences, readCaches, readPlayers, readServerHealth, streamingFacts } from "./model.ts";
 
 const hasViewers = (plan: Plan): boolean =>
 	plan.nodes.some(({ services }) => services.some(({ service }) => service === "player" || service === "audience"));

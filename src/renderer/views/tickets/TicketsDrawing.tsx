@@ -1,13 +1,13 @@
 /** Lesson drawing of tickets: those handed out before and after the server's restart, above the cluster. */
 import type { ReactElement } from "react";
+import { captionTickets, readTicketRows, type TicketRow } from "../../../os/tickets/view/lesson-captions.ts";
+import { lessonTicketsStrings as labels } from "../../../os/tickets/view/lesson-strings.ts";
 import { SummarisedCluster } from "../drawing/SummarisedDrawing.tsx";
 import { useFactHistory } from "../drawing/use-fact-history.ts";
 import { useRunTotal } from "../drawing/use-run-total.ts";
 import { useViewProps } from "../drawing/use-view-props.ts";
 import { Badge } from "../parts/Badge.tsx";
 import type { DrawingProps } from "../service-view.ts";
-import { captionTickets, readTicketRows, type TicketRow } from "./captions.ts";
-import { lessonTicketsStrings as labels } from "./lesson-strings.ts";
 
 const noFactNames: readonly string[] = [];
 

@@ -2,15 +2,15 @@
 
 import type { ReactElement } from "react";
 import { ticketReceived } from "../../../os/tickets/fact-names.ts";
+import { type Client, readClients, type Ticket } from "../../../os/tickets/view/model.ts";
+import { ticketsStrings as labels } from "../../../os/tickets/view/strings.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink } from "../parts/FactLink.tsx";
 import { Grid, type GridColumn, type GridRow } from "../parts/Grid.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView } from "../service-view.ts";
-import type { ViewProps } from "../view.ts";
-import { type Client, readClients, type Ticket } from "./model.ts";
-import { ticketsStrings as labels } from "./strings.ts";
 import { TicketsDrawing } from "./TicketsDrawing.tsx";
 import "./tickets.css";
 

@@ -1,8 +1,8 @@
 /** Lesson drawing of consistent hashing: servers outside the ring and keys inside it, each at its hash. */
 import type { ReactElement } from "react";
 import { keyPlaced, ringBuilt } from "../../../os/balancer/fact-names.ts";
+import { selectFacts } from "../../../shared/view/members.ts";
 import { useViewProps } from "../drawing/use-view-props.ts";
-import { selectFacts } from "../parts/members.ts";
 import type { DrawingProps } from "../service-view.ts";
 import { readShards } from "./drawing-model.ts";
 import { webStrings as labels } from "./lesson-strings.ts";

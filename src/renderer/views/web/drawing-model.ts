@@ -2,9 +2,9 @@
 import { keyPlaced } from "../../../os/balancer/fact-names.ts";
 import { versionCached, versionPublished } from "../../../os/edge/fact-names.ts";
 import type { FactValue } from "../../../shared/fact.ts";
-import { bad, captionEach, good, plain } from "../parts/captions.ts";
-import { listMembers, selectFacts, selectMemoryFacts } from "../parts/members.ts";
-import type { CaptionProps, Captions } from "../view.ts";
+import { bad, captionEach, good, plain } from "../../../shared/view/captions.ts";
+import { listMembers, selectFacts, selectMemoryFacts } from "../../../shared/view/members.ts";
+import type { CaptionProps, Captions } from "../../../shared/view/view.ts";
 import { webStrings as labels } from "./lesson-strings.ts";
 
 export interface Shard {

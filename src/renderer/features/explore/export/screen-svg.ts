@@ -5,6 +5,7 @@
 
 import { drawingLabels } from "../../../../application/drawing/labels.ts";
 import { type DrawingTheme, palettes } from "../../../../application/drawing/palette.ts";
+import { captionFactNames, captionScene, readCaptions } from "../../../../application/drawing/run-captions.ts";
 import { type Heading, runModeLabels, withMetadata } from "../../../../application/drawing/svg.ts";
 import { timelineSvg, timelineWidthPx } from "../../../../application/drawing/timeline/timeline-svg.ts";
 import { describeScene } from "../../../../application/drawing/topology/topology-scene.ts";
@@ -18,9 +19,9 @@ import {
 	type ExportScope,
 	serialiseMetadataAscii,
 } from "../../../../application/session/export-metadata.ts";
+import { captionsByName } from "../../../../os/all-captions.ts";
 import { branchLabel } from "../../../../shared/projection/common-labels.ts";
 import { formatAccountTime, formatTimeRange } from "../../../../shared/time-text.ts";
-import { captionFactNames, captionScene, readCaptions } from "../../../views/run-captions.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isLoadKnown, type RunState, shownUs } from "../state/run-state.ts";
 import { TimelineLoader } from "../timeline/timeline-loader.ts";
@@ -79,7 +80,7 @@ export async function renderTopologySvg(
 	const shown = loaded ?? (await run.client.call("log.view", { runId: run.id, atUs: Math.floor(shownUs(run.state)) }));
 	const { plan } = run;
 	const { view, flights, clocks } = shown;
-	const names = [...captionFactNames(plan)];
+	const names = [...captionFactNames(plan, captionsByName)];
 	const facts =
 		names.length === 0
 			? []
@@ -93,7 +94,7 @@ export async function renderTopologySvg(
 	};
 	const svg = topologySvg({
 		...source,
-		scene: captionScene(describeScene(source), readCaptions(plan, facts, view)),
+		scene: captionScene(describeScene(source), readCaptions({ plan, facts, cluster: view }, captionsByName)),
 		layout,
 		flights,
 		sentence,

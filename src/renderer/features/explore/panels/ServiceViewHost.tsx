@@ -2,6 +2,7 @@
 
 import { type ReactElement, useEffect, useMemo, useState } from "react";
 import { type FactEntry, queryEntriesMax } from "../../../../shared/projection/latest-facts.ts";
+import type { ViewProps } from "../../../../shared/view/view.ts";
 import { useRun, useRunState } from "../../../parts/context.ts";
 import { ConeLine } from "../../../views/parts/ConeLine.tsx";
 import { LoadingContext } from "../../../views/parts/EmptyView.tsx";
@@ -10,7 +11,6 @@ import { MalformedFacts } from "../../../views/parts/MalformedFacts.tsx";
 import { OutageContext } from "../../../views/parts/outage-context.ts";
 import { viewStrings } from "../../../views/parts/strings.ts";
 import type { ServiceView } from "../../../views/service-view.ts";
-import type { ViewProps } from "../../../views/view.ts";
 import { isSameRequest, LatestFactsFeed, type LatestFactsRequest } from "../state/latest-facts-feed.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isPlaying, type RunState, shownUs } from "../state/run-state.ts";

@@ -14,8 +14,8 @@ import {
 	worstTroubleAt,
 } from "../../../../shared/overview/health.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
+import type { ServiceConclusion } from "../../../../shared/view/view.ts";
 import type { StateSnapshot } from "../../../state/contract-types.ts";
-import type { ServiceConclusion } from "../../../views/view.ts";
 import { activeFaultsOf, type FaultGroup, groupFaults, singleFaults } from "./fault-groups.ts";
 
 export interface SituationInput {

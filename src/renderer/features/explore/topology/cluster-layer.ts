@@ -1,4 +1,6 @@
 /** Paints the nodes and links. That is expensive, so it is repeated only when their appearance has changed. */
+
+import { captionScene } from "../../../../application/drawing/run-captions.ts";
 import { paintTopology } from "../../../../application/drawing/topology/topology-painter.ts";
 import {
 	describeScene,
@@ -12,7 +14,6 @@ import { CanvasSurface } from "../../../drawing/canvas-surface.ts";
 import { ChangeDetector } from "../../../drawing/change-detector.ts";
 import { readPalette } from "../../../state/theme.ts";
 import { captionFeedOf } from "../../../views/caption-feed.ts";
-import { captionScene } from "../../../views/run-captions.ts";
 import { spellingOf, stateCaption } from "../state/program-state-text.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isLoadKnown, isStarting, shownUs } from "../state/run-state.ts";

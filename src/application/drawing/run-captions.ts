@@ -1,0 +1,79 @@
+/** Merges the captions of all services of a lab into the labels of the run screen and of exports. Pure. */
+
+import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import type { FactEntry } from "../../shared/projection/latest-facts.ts";
+import { captionEach } from "../../shared/view/captions.ts";
+import { selectForPlan } from "../../shared/view/select-for-plan.ts";
+import { leadershipCaptionStrings } from "../../shared/view/strings.ts";
+import type { Caption, CaptionProps, CaptionSource, Captions } from "../../shared/view/view.ts";
+import { drawingLabels } from "./labels.ts";
+import type { NodeLook, TopologyScene } from "./topology/topology-scene.ts";
+
+export type RunCaptions = Pick<Captions, "byNode" | "formerLeaders" | "fill" | "conclusion">;
+
+type CaptionsByName = ReadonlyMap<string, CaptionSource>;
+
+export interface CaptionedState {
+	readonly plan: Plan;
+	/** The latest facts with the names of `captionFactNames`. */
+	readonly facts: readonly FactEntry[];
+	readonly cluster: ProjectionSnapshot;
+}
+
+export function captionsForPlan(plan: Plan, sources: CaptionsByName): readonly CaptionSource[] {
+	return selectForPlan(plan, sources.values());
+}
+
+/** Indexes into the plan's names. */
+export function captionFactNames(plan: Plan, sources: CaptionsByName): readonly number[] {
+	const factNames = new Set(captionsForPlan(plan, sources).flatMap(({ factNames: names }) => names));
+	return plan.names.flatMap((name, index) => (factNames.has(name) ? [index] : []));
+}
+
+const isAlarming = ({ tone }: Caption): boolean => tone === "warning" || tone === "bad";
+
+/** Labels the nodes that are up. The lab's own subject has the word, unless only another service reports trouble. */
+export function readCaptions({ plan, facts, cluster }: CaptionedState, sources: CaptionsByName): RunCaptions {
+	const props: CaptionProps = {
+		plan,
+		atUs: cluster.virtualUs,
+		facts,
+		cluster,
+		statusOf: (node) => cluster.nodes[node]?.status ?? "down",
+		nameOf: ({ name }) => plan.names[name] ?? "",
+	};
+	const all = captionsForPlan(plan, sources).map((source) => source.read(props));
+	const upNodes = cluster.nodes.flatMap(({ status }, node) => (status === "up" ? [{ node }] : []));
+	const conclusions = all.flatMap(({ conclusion }) => conclusion ?? []);
+	return {
+		byNode: captionEach(upNodes, ({ node }) => {
+			const candidates = all.flatMap(({ byNode }) => byNode.get(node) ?? []);
+			return candidates.find(isAlarming) ?? candidates[0] ?? null;
+		}),
+		formerLeaders: all.flatMap(({ formerLeaders = [] }) => formerLeaders),
+		fill: all[0]?.fill,
+		conclusion: conclusions.find(({ isProblem }) => isProblem) ?? all[0]?.conclusion,
+	};
+}
+
+/** While a run plays, the captions can be a little older than the scene, so a node's state decides whether one applies. */
+function captionOf({ state }: NodeLook, node: number, { byNode, formerLeaders }: RunCaptions): NodeLook["caption"] {
+	if (state === "down" && formerLeaders?.includes(node))
+		return { text: leadershipCaptionStrings.formerLeader, tone: "bad" };
+	const caption = byNode.get(node);
+	if (caption === undefined || state === "down" || state === "booting" || state === "paused") return undefined;
+	// A caption replaces the word for the state, which must not hide a fault.
+	const text = state === "slow" ? `${drawingLabels.nodeStates.slow}, ${caption.text}` : caption.text;
+	return { text, tone: caption.tone === "plain" ? "soft" : caption.tone };
+}
+
+export function captionScene(scene: TopologyScene, captions: RunCaptions): TopologyScene {
+	const { fill } = captions;
+	const nodes = scene.nodes.map((look, node) => ({
+		...look,
+		caption: captionOf(look, node, captions),
+		isFilled: look.state === "down" ? undefined : fill?.nodes.includes(node),
+	}));
+	return { ...scene, nodes, legend: fill?.legend };
+}

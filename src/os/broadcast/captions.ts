@@ -1,0 +1,26 @@
+/** Captions for broadcast: each node's messages, and those that came before their causes. Pure. */
+
+import { atLeast, bad, captionEach, plain } from "../../shared/view/captions.ts";
+import type { CaptionSource } from "../../shared/view/view.ts";
+import { broadcastFacts, readBroadcast } from "./view/model.ts";
+import { broadcastCaptionStrings } from "./view/strings.ts";
+
+const labels = broadcastCaptionStrings;
+
+export const captions: CaptionSource = {
+	services: ["broadcast"],
+	factNames: broadcastFacts,
+	read(props) {
+		const { receivers, deliveryCount } = readBroadcast(props);
+		const total = receivers.reduce((sum, { violationCount }) => sum + violationCount, 0);
+		return {
+			byNode: captionEach(receivers, ({ violationCount, deliveries }) =>
+				violationCount > 0 ? bad(labels.outOfOrder(violationCount)) : plain(labels.delivered(deliveries.length)),
+			),
+			conclusion:
+				total > 0
+					? { text: labels.violations(total), isProblem: true }
+					: { text: atLeast(props, labels.inOrder(deliveryCount)) },
+		};
+	},
+};

@@ -1,0 +1,134 @@
+/**
+ * View model for shopping carts: what shoppers see and what servers store. In-memory carts are lost on restart. Pure.
+ */
+
+import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
+import { selectFacts, type TypedEntry } from "../../../shared/view/members.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
+import { cartAnswered, cartKept, cartShelf } from "../fact-names.ts";
+
+export const cartFacts = [cartAnswered, cartKept, cartShelf];
+
+export interface CartRow {
+	readonly cart: string;
+	readonly items: readonly string[];
+	/** Items confirmed to the shopper that later disappeared. */
+	readonly lost: readonly string[];
+	/** The server that answered last. */
+	readonly servedBy: string;
+	readonly eventIndex: number;
+}
+
+export interface StoredCart {
+	readonly cart: string;
+	readonly itemCount: number;
+	/** Index of the source event. */
+	readonly eventIndex: number;
+}
+
+/** The carts that one server stores. */
+export interface ServerStorage {
+	readonly node: number;
+	readonly name: string;
+	readonly status: ReturnType<ViewProps["statusOf"]>;
+	readonly location: "memory" | "database";
+	/** Index of the event that published `location`. */
+	readonly eventIndex: number;
+	readonly carts: readonly StoredCart[];
+	/** Carts lost in a crash or restart. */
+	readonly lostCarts: readonly StoredCart[];
+}
+
+export interface CartsModel {
+	readonly rows: readonly CartRow[];
+	readonly servers: readonly ServerStorage[];
+	/** Carts in the shared database; null if no server uses it. */
+	readonly database: readonly StoredCart[] | null;
+	/** Items that a shopper has missed or a crash has erased, even if their shopper has not come back. */
+	readonly losses: { readonly itemCount: number; readonly cartCount: number };
+}
+
+type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
+type StoredEntry = TypedEntry<typeof cartKept>;
+
+export function readCarts(props: ModelInput): CartsModel {
+	const { plan, statusOf } = props;
+	const storageFacts = selectFacts(props, cartShelf);
+	const rows = selectFacts(props, cartAnswered).map(toCartRow).sort(byCart);
+	// Only the server that checks a cart out withdraws its fact, so in free play the shoppers' carts decide.
+	const openCarts = new Set(rows.map(({ cart }) => cart));
+	const isShoppersCart = (cart: string): boolean => plan.nodes.some(({ name }) => cart.startsWith(`${name}-`));
+	const stored = selectFacts(props, cartKept).filter(
+		({ key }) => plan.freePlay === undefined || openCarts.has(key) || !isShoppersCart(key),
+	);
+	const servers = storageFacts
+		.map((storageFact) =>
+			readServerStorage(storageFact, stored, {
+				name: plan.nodes[storageFact.node]?.name ?? "",
+				status: statusOf(storageFact.node),
+			}),
+		)
+		.sort((a, b) => a.node - b.node);
+	const erasedIndexes = new Set(servers.flatMap(({ lostCarts }) => lostCarts.map(({ eventIndex }) => eventIndex)));
+	return {
+		rows,
+		servers,
+		losses: countLosses(
+			rows,
+			stored.filter(({ index }) => erasedIndexes.has(index)),
+		),
+		database: servers.some(({ location }) => location === "database") ? latestCarts(stored) : null,
+	};
+}
+
+function countLosses(rows: readonly CartRow[], erased: readonly StoredEntry[]): CartsModel["losses"] {
+	const lost = [
+		...rows.flatMap(({ cart, lost }) => lost.map((item) => ({ cart, item }))),
+		...erased.flatMap(({ key: cart, value }) => value.items.map((item) => ({ cart, item }))),
+	];
+	return {
+		itemCount: new Set(lost.map(({ cart, item }) => `${cart} ${item}`)).size,
+		cartCount: new Set(lost.map(({ cart }) => cart)).size,
+	};
+}
+
+function readServerStorage(
+	storageFact: TypedEntry<typeof cartShelf>,
+	stored: readonly StoredEntry[],
+	{ name, status }: { readonly name: string; readonly status: ServerStorage["status"] },
+): ServerStorage {
+	const location = storageFact.value.where;
+	const storedHere = location === "memory" ? stored.filter(({ node }) => node === storageFact.node) : [];
+	const isInMemory = ({ index }: FactEntry): boolean =>
+		index > storageFact.index && (status === "up" || status === "paused");
+	return {
+		node: storageFact.node,
+		name,
+		status,
+		location,
+		eventIndex: storageFact.index,
+		carts: storedHere.filter(isInMemory).map(toStoredCart).sort(byCart),
+		lostCarts: storedHere
+			.filter((entry) => !isInMemory(entry))
+			.map(toStoredCart)
+			.sort(byCart),
+	};
+}
+
+function toCartRow({ key, value, index: eventIndex }: TypedEntry<typeof cartAnswered>): CartRow {
+	return { cart: key, items: value.items, lost: value.lost, servedBy: value.by, eventIndex };
+}
+
+/** The last write of each cart. Relies on entries being oldest first. */
+function latestCarts(stored: readonly StoredEntry[]): readonly StoredCart[] {
+	return [...new Map(stored.map((entry) => [entry.key, toStoredCart(entry)])).values()].sort(byCart);
+}
+
+function toStoredCart({ key, value, index: eventIndex }: StoredEntry): StoredCart {
+	return { cart: key, itemCount: value.items.length, eventIndex };
+}
+
+/** Sorts `shoppers-2` before `shoppers-10`. */
+function byCart({ cart: a }: { readonly cart: string }, { cart: b }: { readonly cart: string }): number {
+	return a.length - b.length || (a < b ? -1 : a > b ? 1 : 0);
+}

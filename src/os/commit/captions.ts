@@ -1,0 +1,80 @@
+/** Captions for atomic commit: each node's state in the latest transaction. Pure. */
+
+import { formatCoarseTime } from "../../shared/time-text.ts";
+import { atLeast, bad, captionEach, plain } from "../../shared/view/captions.ts";
+import type { Caption, CaptionProps, CaptionSource, Captions, ServiceConclusion } from "../../shared/view/view.ts";
+import { lessonCommitStrings as labels } from "./view/lesson-strings.ts";
+import { type CommitCell, type CommitModel, commitFacts, readCommit, summariseCommit } from "./view/model.ts";
+import { commitCaptionStrings, commitStrings } from "./view/strings.ts";
+
+/** Shorter waits for a decision are normal and not shown. */
+const longWaitUs = 1_000_000;
+
+export function readForLesson(props: CaptionProps): Captions {
+	const { members, transactions } = readCommit(props);
+	const cells = transactions[0]?.cells ?? [];
+	const lines = members.flatMap(({ node }, memberIndex): readonly [number, Caption][] => {
+		const caption =
+			memberIndex === 0
+				? coordinatorCaption(cells[0])
+				: participantCaption(cells[memberIndex], labels.bookingItem(memberIndex - 1));
+		return caption === null ? [] : [[node, caption]];
+	});
+	return { byNode: new Map(lines) };
+}
+
+function coordinatorCaption(cell: CommitCell | undefined): Caption | null {
+	if (cell?.state === "commit" || cell?.state === "abort")
+		return { text: labels.decided[cell.state], tone: cell.state === "commit" ? "good" : "bad" };
+	return cell === undefined || cell.state === "none" ? null : { text: labels.voteRequest, tone: "plain" };
+}
+
+function participantCaption(cell: CommitCell | undefined, item: string): Caption {
+	switch (cell?.state) {
+		case "commit":
+			return { text: labels.outcome.commit(item), tone: "good" };
+		case "abort":
+			return { text: labels.outcome.abort(item), tone: "bad" };
+		case "votedNo":
+			return { text: labels.votedNo(item), tone: "plain" };
+		case "votedYes":
+		case "precommitted":
+			if (cell.inDoubtUs !== null && cell.inDoubtUs >= longWaitUs)
+				return { text: labels.inDoubt(item, formatCoarseTime(cell.inDoubtUs)), tone: "bad" };
+			return { text: labels.votedYes(item), tone: "plain" };
+		default:
+			return { text: item, tone: "plain" };
+	}
+}
+
+function conclude(model: CommitModel, props: CaptionProps): ServiceConclusion | undefined {
+	const texts = commitCaptionStrings;
+	const { blockedCount, nonAtomic, committed, aborted } = summariseCommit(model);
+	if (nonAtomic.length > 0) return { text: texts.notAtomic(nonAtomic.length), isProblem: true };
+	if (blockedCount > 0) return { text: texts.blocked(blockedCount), isProblem: true };
+	const [coordinator] = model.members;
+	if (coordinator?.status === "down" || coordinator?.status === "paused")
+		return { text: texts.stopped(coordinator.name, coordinator.status), isProblem: true };
+	return committed + aborted === 0 ? undefined : { text: atLeast(props, texts.outcomes(committed, aborted)) };
+}
+
+/** Each node's latest transaction, unless an earlier one blocks it. */
+function read(props: CaptionProps): Captions {
+	const model = readCommit(props);
+	const { state: describeState } = commitCaptionStrings;
+	const byNode = captionEach(model.members, (_, index) => {
+		const blocking = model.transactions.find(({ cells }) => cells[index]?.isBlocked);
+		if (blocking !== undefined) return bad(describeState(blocking.number, commitStrings.blockedState));
+		const latest = model.transactions.find(({ cells }) => cells[index]?.state !== "none");
+		const state = latest?.cells[index]?.state;
+		return latest && state ? plain(describeState(latest.number, commitStrings.states[state])) : null;
+	});
+	return { byNode, conclusion: conclude(model, props) };
+}
+
+export const captions: CaptionSource = {
+	services: ["commit"],
+	factNames: commitFacts,
+	read,
+	readForLesson,
+};

@@ -1,0 +1,31 @@
+/** Captions for deadlock detection: the node that each one waits for. Pure. */
+
+import { captionEach, good, plain } from "../../shared/view/captions.ts";
+import type { Caption, CaptionSource } from "../../shared/view/view.ts";
+import { type DeadlockMember, deadlockFacts, hasLastingCycle, readDeadlockMembers } from "./view/model.ts";
+import { deadlockCaptionStrings } from "./view/strings.ts";
+
+const labels = deadlockCaptionStrings;
+/** Cycles form all the time in a working lab, and the detector breaks them sooner. */
+const lastingUs = 1_000_000;
+
+export const captions: CaptionSource = {
+	services: ["deadlock"],
+	factNames: deadlockFacts,
+	read(props) {
+		const members = readDeadlockMembers(props);
+		const byNode = captionEach(members, (member) => describeMember(member, members));
+		const cycle = members.filter(({ isInCycle }) => isInCycle);
+		if (cycle.length === 0) return { byNode, conclusion: { text: labels.none } };
+		const isProblem = hasLastingCycle(members, props.atUs - lastingUs);
+		return { byNode, conclusion: { text: isProblem ? labels.deadlocked(cycle.length) : labels.recent, isProblem } };
+	},
+};
+
+function describeMember(member: DeadlockMember, members: readonly DeadlockMember[]): Caption | null {
+	const { waitsFor, isInCycle, requestedResource, heldResources } = member;
+	const holder = waitsFor === null ? undefined : members[waitsFor];
+	if (holder !== undefined) return { text: labels.waitsFor(holder.name), tone: isInCycle ? "bad" : "plain" };
+	if (requestedResource !== null && !heldResources.includes(requestedResource)) return plain(labels.waiting);
+	return heldResources.length > 0 ? good(labels.holds(heldResources.length)) : null;
+}

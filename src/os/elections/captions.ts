@@ -1,0 +1,61 @@
+/** Captions for elections: the leader that each node follows. Pure. */
+
+import { captionEach, plain, warning } from "../../shared/view/captions.ts";
+import { selectFacts } from "../../shared/view/members.ts";
+import { findSeparations } from "../../shared/view/reachability.ts";
+import { leadershipCaptionStrings } from "../../shared/view/strings.ts";
+import type { Caption, CaptionProps, CaptionSource, Captions, ServiceConclusion } from "../../shared/view/view.ts";
+import { electionWon } from "./fact-names.ts";
+import { lessonElectionStrings as labels } from "./view/lesson-strings.ts";
+import { type ElectionMember, electionFacts, readElectionMembers } from "./view/model.ts";
+
+export function readForLesson(props: CaptionProps): Captions {
+	const members = readElectionMembers(props).filter(({ isAlive, eventIndex }) => isAlive && eventIndex >= 0);
+	const leaders = new Set(members.flatMap(({ node, isLeader }) => (isLeader ? [node] : [])));
+	// A paused leader is drawn without its caption, so it does not make another leader look wrong.
+	const hasRivals = members.filter(({ isLeader, status }) => isLeader && status === "up").length > 1;
+	return {
+		leaders,
+		byNode: new Map(
+			members.map(({ node, leader, isLeader, isElecting }): [number, Caption] => {
+				if (isElecting || leader === "") return [node, { text: labels.electing, tone: "plain" }];
+				return [
+					node,
+					isLeader
+						? { text: labels.leader, tone: hasRivals ? "bad" : "good" }
+						: { text: labels.follows(leader), tone: "plain" },
+				];
+			}),
+		),
+	};
+}
+
+function conclude(leaders: readonly ElectionMember[], props: CaptionProps): ServiceConclusion {
+	const texts = leadershipCaptionStrings;
+	if (leaders.length > 1) return { text: texts.severalLeaders(leaders.length), isProblem: true };
+	if (leaders[0] !== undefined) return { text: texts.leads(leaders[0].name) };
+	const hasHadLeader = selectFacts(props, electionWon).length > 0;
+	return hasHadLeader ? { text: texts.noLeader, isProblem: true } : { text: texts.firstElection };
+}
+
+function read(props: CaptionProps): Captions {
+	const members = readElectionMembers(props).filter(({ status, eventIndex }) => status === "up" && eventIndex >= 0);
+	const leaders = members.filter(({ isLeader }) => isLeader);
+	const isSeparated = findSeparations(props);
+	const byNode = captionEach(members, ({ node, leader, isLeader, isElecting }) => {
+		if (isLeader) return { text: leadershipCaptionStrings.leader, tone: leaders.length > 1 ? "bad" : "good" };
+		if (isElecting || leader === "") return plain(labels.electing);
+		const hasLeader = leaders.some((other) => other.name === leader && !isSeparated(node, other.node));
+		return hasLeader ? plain(labels.follows(leader)) : warning(labels.follows(leader));
+	});
+	const winner = selectFacts(props, electionWon).at(-1)?.node;
+	const formerLeaders = winner !== undefined && leaders.length === 0 ? [winner] : [];
+	return { byNode, formerLeaders, conclusion: conclude(leaders, props) };
+}
+
+export const captions: CaptionSource = {
+	services: ["elections"],
+	factNames: electionFacts,
+	read,
+	readForLesson,
+};

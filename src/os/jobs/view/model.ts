@@ -1,0 +1,139 @@
+/** View model for jobs: each job's progress, the steps each machine contributed, and takeovers. Pure. */
+
+import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
+import { selectFacts } from "../../../shared/view/members.ts";
+import type { ViewProps } from "../../../shared/view/view.ts";
+import { answerReceived, jobRecorded, jobTakenOver } from "../fact-names.ts";
+
+export const jobFacts = [jobRecorded, jobTakenOver, answerReceived];
+
+/** A range of steps run by one machine, excluding work lost in a crash. */
+export interface Segment {
+	readonly machine: string;
+	readonly fromStep: number;
+	readonly toStep: number;
+}
+
+export interface Takeover {
+	readonly job: string;
+	readonly from: string;
+	readonly to: string;
+	/** The checkpoint from which the new owner resumed. */
+	readonly step: number;
+	readonly reason: string;
+	readonly atUs: number;
+	readonly eventIndex: number;
+}
+
+export interface JobRow {
+	readonly id: string;
+	readonly program: string;
+	readonly argument: number;
+	readonly state: string;
+	readonly completedSteps: number;
+	readonly steps: number;
+	/** Step of the last checkpoint; null if none. */
+	readonly checkpointStep: number | null;
+	/** Empty while unassigned. */
+	readonly owner: string;
+	/** A second machine that also runs the job because the owner is slow; empty if none. */
+	readonly backupNode: string;
+	/** Machine to which the job should migrate; empty if none. */
+	readonly migrationTarget: string;
+	readonly segments: readonly Segment[];
+	/** Oldest first. */
+	readonly takeovers: readonly Takeover[];
+	/** The result that the client received; null until then. */
+	readonly answer: string | null;
+	/** Index of the event that published `answer`, or -1. */
+	readonly answerEventIndex: number;
+	readonly eventIndex: number;
+}
+
+type ModelInput = Pick<ViewProps, "facts" | "nameOf">;
+
+/** The latest entry per key across all nodes, because any node that changes a job publishes it. */
+function latestByKey<Entry extends FactEntry>(entries: readonly Entry[]): readonly Entry[] {
+	const latest = new Map<string, Entry>();
+	for (const entry of entries) if ((latest.get(entry.key)?.index ?? -1) < entry.index) latest.set(entry.key, entry);
+	return [...latest.values()].sort((a, b) => Number(b.key) - Number(a.key) || b.index - a.index);
+}
+
+/** Newest job first. */
+export function readJobs(props: ModelInput): readonly JobRow[] {
+	const takeovers = readTakeovers(props);
+	const answers = new Map(selectFacts(props, answerReceived).map((entry) => [entry.key, entry]));
+	return latestByKey(selectFacts(props, jobRecorded)).map(({ key, value, index: eventIndex }): JobRow => {
+		const jobTakeovers = takeovers.filter(({ job }) => job === key);
+		const answer = answers.get(key);
+		const owner = value.owner ?? "";
+		return {
+			id: key,
+			program: value.program,
+			argument: value.argument,
+			state: value.state,
+			completedSteps: value.done,
+			steps: Math.max(1, value.steps),
+			checkpointStep: value.saved?.done ?? null,
+			owner,
+			backupNode: value.helper ?? "",
+			migrationTarget: value.wanted ?? "",
+			segments: buildSegments(jobTakeovers, owner, value.done),
+			takeovers: jobTakeovers,
+			answer: answer?.value.answer ?? null,
+			answerEventIndex: answer?.index ?? -1,
+			eventIndex,
+		};
+	});
+}
+
+/** All takeovers, oldest first. Deduplicated, because several nodes may publish the same one. */
+export function readTakeovers(props: ModelInput): readonly Takeover[] {
+	return latestByKey(selectFacts(props, jobTakenOver))
+		.map(
+			({ key, value, atUs, index: eventIndex }): Takeover => ({
+				job: key.split(".")[0] ?? "",
+				from: value.from,
+				to: value.to,
+				step: value.step,
+				reason: value.why,
+				atUs,
+				eventIndex,
+			}),
+		)
+		.sort((a, b) => a.eventIndex - b.eventIndex);
+}
+
+/** Each segment ends at the checkpoint from which the next owner resumed; the last one ends at the current step. */
+function buildSegments(takeovers: readonly Takeover[], owner: string, done: number): readonly Segment[] {
+	let fromStep = 0;
+	const earlier = takeovers.map(({ from, step }) => {
+		const segment = { machine: from, fromStep, toStep: Math.max(fromStep, step) };
+		fromStep = segment.toStep;
+		return segment;
+	});
+	const lastOwner = owner === "" ? (takeovers.at(-1)?.to ?? "") : owner;
+	return [...earlier, { machine: lastOwner, fromStep, toStep: Math.max(fromStep, done) }].filter(
+		(segment) => segment.toStep > segment.fromStep,
+	);
+}
+
+/** The job's recorded state, or `interrupted` if it is recorded as running but none of its nodes is up. */
+export function currentStateOf(
+	{ state, owner, backupNode }: JobRow,
+	{ plan, statusOf }: Pick<ViewProps, "plan" | "statusOf">,
+): string {
+	const isUp = (name: string): boolean =>
+		plan.nodes.some((node, index) => node.name === name && statusOf(index) === "up");
+	return state === "running" && !isUp(owner) && !isUp(backupNode) ? "interrupted" : state;
+}
+
+/** `due`: the node has not yet got past the steps that it has to repeat. */
+export const stretchKinds = ["done", "lost", "due", "repeated"] as const;
+
+/** The steps after `fromStep`, up to and including `toStep`. */
+export interface Stretch {
+	readonly kind: (typeof stretchKinds)[number];
+	readonly fromStep: number;
+	readonly toStep: number;
+}

@@ -1,0 +1,29 @@
+/** Captions for clocks: the correction that each node applies to its skewed clock, or its latest write. Pure. */
+
+import { skewText } from "../../shared/time-text.ts";
+import { bad, captionEach, plain } from "../../shared/view/captions.ts";
+import { latestByNode, listMembers, selectMemoryFacts } from "../../shared/view/members.ts";
+import type { CaptionSource } from "../../shared/view/view.ts";
+import { clockSet } from "../time-sync/fact-names.ts";
+import { clockFacts, readLogicalClocks, readNoteWrites } from "./view/model.ts";
+import { clocksCaptionStrings } from "./view/strings.ts";
+
+const labels = clocksCaptionStrings;
+
+export const captions: CaptionSource = {
+	services: ["time-sync", "logical-clocks"],
+	factNames: clockFacts,
+	read(props) {
+		const adjustments = latestByNode(selectMemoryFacts(props, clockSet));
+		const synced = captionEach(listMembers(props, "time-sync"), ({ node }, index) => {
+			const correctionUs = adjustments.get(node)?.value.correctionUs;
+			if (correctionUs !== undefined) return plain(labels.corrects(skewText(correctionUs)));
+			return plain(index === 0 ? labels.server : labels.notSet);
+		});
+		const writers = captionEach(readLogicalClocks(props, readNoteWrites(props)), ({ lastWrite }) => {
+			if (lastWrite === null) return null;
+			return lastWrite.lostTo.length > 0 ? bad(labels.lostWrite) : plain(labels.wrote(lastWrite.text));
+		});
+		return { byNode: new Map([...synced, ...writers]) };
+	},
+};

@@ -1,0 +1,24 @@
+/** Captions for mutual exclusion: who is in the critical section, and who waits for whom. Pure. */
+
+import type { CaptionProps, CaptionSource, ServiceConclusion } from "../../shared/view/view.ts";
+import { captionContenders, isBlocked } from "./view/lesson-captions.ts";
+import { type Contender, computeMessageCost, mutexFacts, readContenders } from "./view/model.ts";
+import { mutexCaptionStrings } from "./view/strings.ts";
+
+const labels = mutexCaptionStrings;
+
+export const captions: CaptionSource = {
+	services: ["mutual-exclusion"],
+	factNames: mutexFacts,
+	read(props) {
+		const contenders = readContenders(props);
+		return { ...captionContenders(contenders, labels.inside), conclusion: conclude(contenders, props) };
+	},
+};
+
+function conclude(contenders: readonly Contender[], props: CaptionProps): ServiceConclusion {
+	const insideCount = contenders.filter(({ state }) => state === "inside").length;
+	if (insideCount > 1) return { text: labels.violated(insideCount), isProblem: true };
+	if (isBlocked(contenders, props.atUs)) return { text: labels.blocked, isProblem: true };
+	return { text: labels.entries(computeMessageCost(props, contenders).entryCount) };
+}

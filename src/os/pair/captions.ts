@@ -1,0 +1,39 @@
+/** Captions for the failover pair: each server's role. Pure. */
+
+import { bad, captionEach, good, plain } from "../../shared/view/captions.ts";
+import { findSeparations } from "../../shared/view/reachability.ts";
+import type { CaptionProps, CaptionSource, ServiceConclusion } from "../../shared/view/view.ts";
+import { roleChanged } from "./fact-names.ts";
+import { type PairServer, readPair } from "./view/model.ts";
+import { pairCaptionStrings, pairStrings } from "./view/strings.ts";
+
+const labels = pairCaptionStrings;
+
+const isActive = ({ role, status }: PairServer): boolean => role === "active" && status === "up";
+
+export const captions: CaptionSource = {
+	services: ["pair"],
+	factNames: [roleChanged],
+	read(props) {
+		const { servers } = readPair(props);
+		const activeCount = servers.filter(isActive).length;
+		const byNode = captionEach(servers, ({ role }) => {
+			const text = pairStrings.roles[role];
+			if (text === undefined) return null;
+			if (role !== "active") return plain(text);
+			return activeCount > 1 ? bad(text) : good(text);
+		});
+		return { byNode, conclusion: conclude(servers, props) };
+	},
+};
+
+function conclude(servers: readonly PairServer[], props: CaptionProps): ServiceConclusion {
+	const [active, rival] = servers.filter(isActive);
+	if (rival !== undefined) return { text: labels.bothActive, isProblem: true };
+	if (active !== undefined) return { text: labels.active(active.name) };
+	// Two servers that can talk to each other are about to agree, as at the start of a run.
+	const isSeparated = findSeparations(props);
+	const isHindered = ({ node, status }: PairServer): boolean =>
+		status === "down" || status === "paused" || servers.some((other) => isSeparated(node, other.node));
+	return { text: labels.noneActive, isProblem: servers.some(isHindered) };
+}

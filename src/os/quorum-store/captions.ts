@@ -1,0 +1,26 @@
+/** Captions for the quorum store: the items that each replica lacks, and the hints that it holds. Pure. */
+
+import { captionEach, plain, warning } from "../../shared/view/captions.ts";
+import { listMembers } from "../../shared/view/members.ts";
+import type { CaptionSource } from "../../shared/view/view.ts";
+import { cartFacts } from "./view/lesson-captions.ts";
+import { readQuorum } from "./view/model.ts";
+import { quorumCaptionStrings } from "./view/strings.ts";
+
+const labels = quorumCaptionStrings;
+
+export const captions: CaptionSource = {
+	services: ["quorum-store"],
+	factNames: cartFacts,
+	read(props) {
+		const { keys, hints } = readQuorum(props);
+		const byNode = captionEach(listMembers(props, "quorum-store"), ({ node, name }) => {
+			const own = keys.flatMap(({ replicas }) => replicas.filter((replica) => replica.node === node));
+			const missing = own.reduce((sum, { missingCount }) => sum + missingCount, 0);
+			const hintCount = hints.filter((hint) => hint.node === name).length;
+			if (missing > 0) return warning(labels.missing(missing));
+			return plain(hintCount > 0 ? labels.hints(hintCount) : labels.keys(own.length));
+		});
+		return { byNode };
+	},
+};

@@ -1,0 +1,72 @@
+/** What the lesson drawing says about one cart: the items in each replica, and what each shopper gets. Pure. */
+
+import type { PlainValue } from "../../../shared/codec.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
+import { parseDurationUs } from "../../../shared/units.ts";
+import { listMembers, type Member, selectMemoryFacts } from "../../../shared/view/members.ts";
+import { findSeparations } from "../../../shared/view/reachability.ts";
+import { readNumber, readString } from "../../../shared/view/values.ts";
+import type { Caption, Captions, ViewProps } from "../../../shared/view/view.ts";
+import { itemAdded, readAnswered } from "../fact-names.ts";
+import { lessonLeaderlessStrings as labels } from "./lesson-strings.ts";
+import { quorumFacts, type Replica, readQuorum } from "./model.ts";
+
+type ModelInput = Omit<ViewProps, "command">;
+
+export const cartFacts: readonly string[] = [...quorumFacts, readAnswered];
+
+const storeService = "quorum-store";
+const clientService = "quorum-client";
+
+const configOf = (plan: Plan, service: string): PlainValue | undefined =>
+	plan.nodes.flatMap(({ services }) => services).find((used) => used.service === service)?.config;
+
+/** The number of replicas that a read and a write need. */
+export function readQuorums(plan: Plan): { readonly read: number; readonly write: number } {
+	const config = configOf(plan, storeService);
+	return { read: readNumber(config, "read"), write: readNumber(config, "write") };
+}
+
+export function captionCart(props: ModelInput): Captions {
+	const replicas = readQuorum(props).keys[0]?.replicas ?? [];
+	const byNode = new Map(replicas.map((replica) => [replica.node, captionReplica(replica)]));
+	for (const shopper of listMembers(props, clientService)) {
+		const caption = replicas.length === 0 ? null : captionShopper(props, shopper, replicas);
+		if (caption !== null) byNode.set(shopper.node, caption);
+	}
+	return { byNode };
+}
+
+function captionReplica({ versions, missingCount }: Replica): Caption {
+	const count = new Set(versions.flatMap(({ items }) => items)).size;
+	return missingCount === 0
+		? { text: labels.items(count), tone: "good" }
+		: { text: labels.missing(count, count + missingCount), tone: "bad" };
+}
+
+function captionShopper(props: ModelInput, { node }: Member, replicas: readonly Replica[]): Caption | null {
+	const uptimeUs = props.atUs - (props.cluster?.nodes[node]?.restartedUs ?? 0);
+	const lasts = readString(configOf(props.plan, clientService), "lasts");
+	const isEndless = readString(configOf(props.plan, clientService), "endless") === "on";
+	if (!isEndless && lasts !== "" && uptimeUs >= parseDurationUs(lasts)) return { text: labels.finished, tone: "plain" };
+	const lastRead = selectMemoryFacts(props, readAnswered).find((entry) => entry.node === node);
+	if (lastRead === undefined) return null;
+	const { read, write } = readQuorums(props.plan);
+	const reachableCount = countReachable(props, node, replicas);
+	if (reachableCount < read) return { text: labels.cannotRead(reachableCount), tone: "bad" };
+	const addedSince = selectMemoryFacts(props, itemAdded).filter(
+		(entry) => entry.node === node && entry.index > lastRead.index,
+	);
+	const seenCount = lastRead.value.items.length + addedSince.length;
+	return reachableCount < write
+		? { text: labels.cannotAdd(seenCount), tone: "bad" }
+		: { text: labels.saw(seenCount), tone: "plain" };
+}
+
+/** Any store passes a request on to the replicas, so the store that reaches the most of them counts. */
+function countReachable(props: ModelInput, shopper: number, replicas: readonly Replica[]): number {
+	const isSeparated = findSeparations(props);
+	const reaches = (from: number, to: number): boolean => props.statusOf(to) === "up" && !isSeparated(from, to);
+	const stores = listMembers(props, storeService).filter(({ node }) => reaches(shopper, node));
+	return Math.max(0, ...stores.map((store) => replicas.filter(({ node }) => reaches(store.node, node)).length));
+}

@@ -1,0 +1,16 @@
+/**
+ * Readers for the fields of a value that has no schema: a service's settings in a plan, or a fact that is declared by
+ * its type only. A field that is absent or has another type gives the fallback. Pure.
+ */
+import { getFieldByPath } from "../check/fact-fields.ts";
+import type { PlainValue } from "../codec.ts";
+
+export function readNumber(value: PlainValue | undefined, name: string, fallback = 0): number {
+	const field = getFieldByPath(value ?? null, name);
+	return typeof field === "number" && Number.isFinite(field) ? field : fallback;
+}
+
+export function readString(value: PlainValue | undefined, name: string, fallback = ""): string {
+	const field = getFieldByPath(value ?? null, name);
+	return typeof field === "string" ? field : fallback;
+}

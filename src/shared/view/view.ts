@@ -1,0 +1,90 @@
+/** The types of the models and captions of services. The window and exports share them. Pure. */
+import type { ProjectionSnapshot } from "../events/snapshot.ts";
+import type { Plan } from "../plan/plan.ts";
+import type { FactEntry } from "../projection/latest-facts.ts";
+
+export interface ViewProps {
+	readonly plan: Plan;
+	/** Displayed simulation time. */
+	readonly atUs: number;
+	/** The latest entry per node, fact name and key, oldest first. Limited to the view's `factNames`. */
+	readonly facts: readonly FactEntry[];
+	/** Node status at `atUs`. */
+	statusOf(node: number): "down" | "booting" | "up" | "paused";
+	/** The cluster at `atUs`, once loaded. Models read it through `selectMemoryFacts` and `findSeparations`. */
+	readonly cluster?: Pick<ProjectionSnapshot, "nodes" | "links" | "partition"> | undefined;
+	/** The error of each node's uncorrected clock at `atUs`, by node index, once loaded. */
+	readonly skewsUs?: readonly number[] | undefined;
+	nameOf(entry: FactEntry): string;
+	/**
+	 * Sends a command in palette syntax, e.g. `ask laptop "ls"`. Creates a branch if the displayed time is in the past.
+	 */
+	command(line: string): void;
+}
+
+/** A semantic colour; each tone is a key of the palette. */
+export type Tone = "good" | "bad" | "warning" | "quiet" | "accent";
+
+/** The line of text under a node's name in the cluster drawing. */
+export interface Caption {
+	readonly text: string;
+	readonly tone: "plain" | "good" | "warning" | "bad";
+	/** In a lesson, it is also shown while the node is down. */
+	readonly outlastsCrash?: boolean;
+}
+
+/** The state of a whole service, for the status sentence. */
+export interface ServiceConclusion {
+	/** A clause without a capital or a full stop, such as "no leader". */
+	readonly text: string;
+	/** The text names something wrong, such as two leaders. Whether it is an outage, only the run's health says. */
+	readonly isProblem?: boolean;
+}
+
+export interface LegendEntry {
+	readonly mark: "filled" | "hollow" | "down";
+	readonly text: string;
+}
+
+export interface Captions {
+	/** Keyed by node index. */
+	readonly byNode: ReadonlyMap<number, Caption>;
+	/** Nodes that consider themselves leader, drawn with a crown. Defaults to the run's known leaders. */
+	readonly leaders?: ReadonlySet<number>;
+	/** Nodes drawn dimmed, e.g. because a rumour has not reached them. */
+	readonly dimmed?: ReadonlySet<number>;
+	/** Omits the nodes' clock offsets, because the captions describe their corrected clocks. */
+	readonly hidesSkew?: boolean;
+	/** What the bar above a website counts, if "Visitors" is the wrong word. */
+	readonly visitorsTitle?: string;
+	/** Nodes that were the leader when they crashed, and have no successor yet. */
+	readonly formerLeaders?: readonly number[];
+	/** For nodes that are too small for a caption: the ones drawn solid, and what that means. */
+	readonly fill?: { readonly nodes: readonly number[]; readonly legend: readonly LegendEntry[] } | undefined;
+	readonly conclusion?: ServiceConclusion | undefined;
+}
+
+export type CaptionProps = Omit<ViewProps, "command">;
+
+export interface WalkthroughMessage {
+	/** The index of its send event. */
+	readonly id: number;
+	readonly to: number;
+	/** When it arrives or is lost. Null if it is still in transit at the end of the run. */
+	readonly endUs: number | null;
+}
+
+export interface CaptionSource {
+	/** Service names as used in lab files. */
+	readonly services: readonly string[];
+	/** Full names of the facts to subscribe to. */
+	readonly factNames: readonly string[];
+	/** For the run screen. A caption has at most about 20 characters. */
+	read(props: CaptionProps): Captions;
+	/** Captions in a lesson's words, if the view has no `LessonDrawing`. */
+	readForLesson?(props: CaptionProps): Captions;
+	/** The ids of those messages of a walkthrough that told their receivers nothing new. */
+	findWasted?(props: CaptionProps, messages: readonly WalkthroughMessage[]): ReadonlySet<number>;
+}
+
+export type FactHistory = Pick<ViewProps, "plan" | "facts" | "nameOf">;
