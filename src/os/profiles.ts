@@ -1,5 +1,5 @@
 /** The tables that are derived from the services' profiles. The window loads it, so it imports no service's code. */
-import { NodeRoleResolver } from "../shared/projection/node-roles.ts";
+import { mergeRoleFacts, NodeRoleResolver } from "../shared/projection/node-roles.ts";
 import type { ServiceProfile, ServiceProfiles } from "../shared/service/profile.ts";
 import * as allProfiles from "./all-profiles.ts";
 
@@ -8,10 +8,5 @@ export const serviceProfiles: readonly (ServiceProfile & { readonly name: string
 	allProfiles,
 ).flatMap((profiles) => Object.entries(profiles).map(([name, profile]) => ({ name, ...profile })));
 
-/** Identifies leaders and suspected nodes, for the window, exports and "run until a leader". */
-export const roleResolver = new NodeRoleResolver({
-	elected: serviceProfiles.flatMap(({ roleFacts }) => roleFacts?.elected ?? []),
-	roles: serviceProfiles.flatMap(({ roleFacts }) => roleFacts?.roles ?? []),
-	opinions: serviceProfiles.flatMap(({ roleFacts }) => roleFacts?.opinions ?? []),
-	clockCorrections: serviceProfiles.flatMap(({ roleFacts }) => roleFacts?.clockCorrections ?? []),
-});
+/** Identifies leaders and suspected nodes. */
+export const roleResolver = new NodeRoleResolver(mergeRoleFacts(serviceProfiles));

@@ -3,8 +3,8 @@ import { describe, expect, test } from "vitest";
 import { tinyPlan } from "../../test/support/tiny-plan.ts";
 import type { Narration } from "../shared/overview/narration.ts";
 import { TurningPointFold } from "../shared/overview/turning-point-fold.ts";
-import { serviceProfiles } from "./profiles.ts";
-import { descriptors, serviceTables } from "./registry.ts";
+import { serviceProfiles as windowProfiles } from "./profiles.ts";
+import { descriptors, serviceProfiles, serviceTables } from "./registry.ts";
 
 const { faultModels, narrators, registry } = serviceTables;
 const services = descriptors.flatMap((descriptor) => Object.entries(descriptor.services));
@@ -14,6 +14,7 @@ test("every service is described once, under the name of its definition", () => 
 });
 
 test("the window has the profile of every service", () => {
+	expect(windowProfiles).toEqual(serviceProfiles);
 	expect([...registry.values()]).toMatchObject(serviceProfiles);
 });
 

@@ -2,6 +2,7 @@
 
 import type { RegisteredService, ServiceDefinition } from "../core/node-api.ts";
 import type { Narrators } from "../shared/overview/narration.ts";
+import { mergeRoleFacts, NodeRoleResolver } from "../shared/projection/node-roles.ts";
 import type { ServiceDescriptor } from "../shared/service/descriptor.ts";
 import type { ServiceProfile, ServiceProfiles } from "../shared/service/profile.ts";
 import { deriveServiceTables } from "../shared/service/service-tables.ts";
@@ -27,3 +28,11 @@ export const serviceTables = deriveServiceTables(descriptors);
 export const registry: ReadonlyMap<string, RegisteredService & ServiceProfile> = serviceTables.registry;
 
 export const narrators: Narrators = serviceTables.narrators;
+
+/** The same as the window has from `profiles.ts`, which a run must not load because of the captions. */
+export const serviceProfiles: readonly (ServiceProfile & { readonly name: string })[] = descriptors.flatMap(
+	({ profiles }) => Object.entries(profiles).map(([name, profile]) => ({ name, ...profile })),
+);
+
+/** Identifies leaders and suspected nodes, for exports and "run until a leader". */
+export const roleResolver = new NodeRoleResolver(mergeRoleFacts(serviceProfiles));

@@ -13,8 +13,7 @@ import { describeScene, type TopologyScene } from "../../application/drawing/top
 import type { PictureSentence, TopologyMessage } from "../../application/drawing/topology/topology-svg.ts";
 import { ClockHistory } from "../../core/clock-history.ts";
 import { captionsByName } from "../../os/all-captions.ts";
-import { roleResolver, serviceProfiles } from "../../os/profiles.ts";
-import { narrators } from "../../os/registry.ts";
+import { narrators, roleResolver, serviceProfiles } from "../../os/registry.ts";
 import { readUs, recordAtWord, recordKindWord } from "../../shared/events/event-record.ts";
 import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
 import { isActiveAt } from "../../shared/overview/health.ts";

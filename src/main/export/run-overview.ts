@@ -1,8 +1,7 @@
 /** Reads the answers of the Overview from a session, for the report and for `quorate replay --summary`. */
 
 import type { RecordedCheckResult } from "../../application/session/session.ts";
-import { serviceProfiles } from "../../os/profiles.ts";
-import { registry } from "../../os/registry.ts";
+import { registry, serviceProfiles } from "../../os/registry.ts";
 import { checkDescription } from "../../shared/check/check.ts";
 import { type CheckStatus, checkStatusOf, readStoredResult } from "../../shared/check/result.ts";
 import { type ActiveFault, listActiveFaults } from "../../shared/overview/active-faults.ts";

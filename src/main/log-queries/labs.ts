@@ -4,7 +4,7 @@ import { basename } from "node:path";
 import type { CallReply } from "../../application/contract/calls.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { compile, type LabText } from "../../engine/run/lab-text.ts";
-import { serviceProfiles } from "../../os/profiles.ts";
+import { serviceProfiles } from "../../os/registry.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
 import { mapLabModules, toReference } from "../../shared/program/module-references.ts";

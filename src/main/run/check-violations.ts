@@ -8,7 +8,7 @@ import { type CheckFold, isUpperBound } from "../../core/checks/check-fold.ts";
 import { createFoldForCheck } from "../../core/checks/check-set.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
-import { serviceProfiles } from "../../os/profiles.ts";
+import { serviceProfiles } from "../../os/registry.ts";
 import { allMilli, type Check, programErrorsCheck } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
 import { readStoredResult } from "../../shared/check/result.ts";

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { guideFile } from "../../application/session/session.ts";
 import type { LabText } from "../../engine/run/lab-text.ts";
-import { serviceProfiles } from "../../os/profiles.ts";
+import { serviceProfiles } from "../../os/registry.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
 import type { LabDescription } from "../../shared/lab/describe.ts";

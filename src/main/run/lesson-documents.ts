@@ -18,8 +18,7 @@ import {
 } from "../../application/lesson-editor/lesson-document.ts";
 import { LessonRun } from "../../engine/lesson/lesson-run.ts";
 import { compile } from "../../engine/run/lab-text.ts";
-import { serviceProfiles } from "../../os/profiles.ts";
-import { registry } from "../../os/registry.ts";
+import { registry, serviceProfiles } from "../../os/registry.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { detachFiles } from "../../shared/program/attached-files.ts";

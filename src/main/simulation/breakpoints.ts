@@ -1,6 +1,6 @@
 /** A log observer that stops a run when a new leader appears. */
 import type { EventObserver } from "../../core/log-sink.ts";
-import { roleResolver } from "../../os/profiles.ts";
+import { roleResolver } from "../../os/registry.ts";
 import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
 import { decodeOrNull } from "../../shared/events/preview.ts";
 import type { Plan } from "../../shared/plan/plan.ts";

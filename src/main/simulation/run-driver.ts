@@ -9,7 +9,7 @@ import { CheckSet } from "../../core/checks/check-set.ts";
 import type { Executor } from "../../core/executor.ts";
 import { Kernel, type RecordedCommand } from "../../core/kernel.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
-import { roleResolver, serviceProfiles } from "../../os/profiles.ts";
+import { roleResolver, serviceProfiles } from "../../os/registry.ts";
 import { type SerialisedError, serialiseError } from "../../shared/errors.ts";
 import { Projection } from "../../shared/projection/projection.ts";
 import { sha256 } from "../files/hash.ts";

@@ -21,6 +21,16 @@ export interface RoleFacts {
 	readonly clockCorrections: readonly FactName<{ readonly correctionUs: number }>[];
 }
 
+/** The role facts of all these services. */
+export function mergeRoleFacts(services: readonly { readonly roleFacts?: Partial<RoleFacts> }[]): RoleFacts {
+	return {
+		elected: services.flatMap(({ roleFacts }) => roleFacts?.elected ?? []),
+		roles: services.flatMap(({ roleFacts }) => roleFacts?.roles ?? []),
+		opinions: services.flatMap(({ roleFacts }) => roleFacts?.opinions ?? []),
+		clockCorrections: services.flatMap(({ roleFacts }) => roleFacts?.clockCorrections ?? []),
+	};
+}
+
 export interface NodeRoles {
 	readonly leaders: ReadonlySet<number>;
 	/** For the leaders whose service has another word for them, such as `active`. */

@@ -2,7 +2,7 @@
 
 import { drawingLabels } from "../../../application/drawing/labels.ts";
 import type { CheckVerdict } from "../../../core/checks/check-fold.ts";
-import { serviceProfiles } from "../../../os/profiles.ts";
+import { serviceProfiles } from "../../../os/registry.ts";
 import { checkDescription } from "../../../shared/check/check.ts";
 import { type CheckStatus, checkStatusLabels, checkStatusOf } from "../../../shared/check/result.ts";
 import { countInTransit, type NodeStatusView } from "../../../shared/events/snapshot.ts";

@@ -2,8 +2,7 @@
 
 import type { RecordedCheckResult, SessionBranch, SessionNote } from "../../../application/session/session.ts";
 import { CheckSet } from "../../../core/checks/check-set.ts";
-import { serviceProfiles } from "../../../os/profiles.ts";
-import { registry } from "../../../os/registry.ts";
+import { registry, serviceProfiles } from "../../../os/registry.ts";
 import { checkDescription } from "../../../shared/check/check.ts";
 import { readStoredResult } from "../../../shared/check/result.ts";
 import { QuorateError } from "../../../shared/errors.ts";
