@@ -26,7 +26,7 @@ const runtimeModules = /[\\/](src[\\/](core|shared|application|main)|node_module
 const programModules =
 	/[\\/](src[\\/]main[\\/]sandbox[\\/]|sandbox-part\.ts|process-memories\.ts|src[\\/]shared[\\/]program[\\/](?!program\.ts))/;
 
-const descriptorModules = /[\\/]src[\\/]os[\\/].*\b(descriptor|profile|narrator)\.ts$/;
+const descriptorModules = /[\\/]src[\\/]os[\\/].*\b((descriptor|profile|narrator|captions)\.ts$|view[\\/])/;
 
 interface ServiceModule {
 	/** File name of the part, without extension. */

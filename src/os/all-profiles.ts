@@ -1,33 +1,37 @@
-/** The data-only part of each descriptor in `all-descriptors.ts`, for the window. */
-export { profiles as balancer } from "./balancer/profile.ts";
-export { profiles as broadcast } from "./broadcast/profile.ts";
-export { profiles as carts } from "./carts/profile.ts";
-export { profiles as chatter } from "./chatter/profile.ts";
-export { profiles as commit } from "./commit/profile.ts";
-export { profiles as coupling } from "./coupling/profile.ts";
-export { profiles as crowd } from "./crowd/profile.ts";
-export { profiles as deadlock } from "./deadlock/profile.ts";
-export { profiles as drives } from "./drives/profile.ts";
-export { profiles as edge } from "./edge/profile.ts";
-export { profiles as elections } from "./elections/profile.ts";
-export { profiles as exercises } from "./exercises/profile.ts";
-export { profiles as files } from "./files/profile.ts";
-export { profiles as gossip } from "./gossip/profile.ts";
-export { profiles as jobs } from "./jobs/profile.ts";
-export { profiles as logicalClocks } from "./logical-clocks/profile.ts";
-export { profiles as maelstrom } from "./maelstrom/profile.ts";
-export { profiles as membership } from "./membership/profile.ts";
-export { profiles as misbehaving } from "./misbehaving/profile.ts";
-export { profiles as mutualExclusion } from "./mutual-exclusion/profile.ts";
-export { profiles as pair } from "./pair/profile.ts";
-export { profiles as ping } from "./ping/profile.ts";
-export { profiles as process } from "./process/profile.ts";
-export { profiles as program } from "./program/profile.ts";
-export { profiles as quorumStore } from "./quorum-store/profile.ts";
-export { profiles as search } from "./search/profile.ts";
-export { profiles as shell } from "./shell/profile.ts";
-export { profiles as snapshot } from "./snapshot/profile.ts";
-export { profiles as store } from "./store/profile.ts";
-export { profiles as tickets } from "./tickets/profile.ts";
-export { profiles as timeSync } from "./time-sync/profile.ts";
-export { profiles as webServer } from "./web-server/profile.ts";
+/**
+ * What the window knows of each folder in `all-descriptors.ts`: its `profiles`, and its `captions` if it has any. A
+ * folder's `captions.ts` exports both.
+ */
+// biome-ignore-all lint/performance/noReExportAll: each module is one entry of the list
+export * as balancer from "./balancer/profile.ts";
+export * as broadcast from "./broadcast/captions.ts";
+export * as carts from "./carts/captions.ts";
+export * as chatter from "./chatter/profile.ts";
+export * as commit from "./commit/captions.ts";
+export * as coupling from "./coupling/captions.ts";
+export * as crowd from "./crowd/profile.ts";
+export * as deadlock from "./deadlock/captions.ts";
+export * as drives from "./drives/captions.ts";
+export * as edge from "./edge/captions.ts";
+export * as elections from "./elections/captions.ts";
+export * as exercises from "./exercises/profile.ts";
+export * as files from "./files/captions.ts";
+export * as gossip from "./gossip/captions.ts";
+export * as jobs from "./jobs/captions.ts";
+export * as logicalClocks from "./logical-clocks/captions.ts";
+export * as maelstrom from "./maelstrom/profile.ts";
+export * as membership from "./membership/captions.ts";
+export * as misbehaving from "./misbehaving/profile.ts";
+export * as mutualExclusion from "./mutual-exclusion/captions.ts";
+export * as pair from "./pair/captions.ts";
+export * as ping from "./ping/profile.ts";
+export * as process from "./process/profile.ts";
+export * as program from "./program/profile.ts";
+export * as quorumStore from "./quorum-store/captions.ts";
+export * as search from "./search/captions.ts";
+export * as shell from "./shell/captions.ts";
+export * as snapshot from "./snapshot/captions.ts";
+export * as store from "./store/captions.ts";
+export * as tickets from "./tickets/captions.ts";
+export * as timeSync from "./time-sync/profile.ts";
+export * as webServer from "./web-server/profile.ts";

@@ -14,7 +14,7 @@ type Descriptor = ServiceDescriptor<ServiceProfiles, ServiceDefinition>;
 /** Has a type error that names the folder if only one of the two lists has it. */
 type ListedInBoth<
 	Descriptors extends Record<keyof typeof allProfiles, Descriptor>,
-	Profiles extends Record<keyof Descriptors, ServiceProfiles>,
+	Profiles extends Record<keyof Descriptors, Pick<Descriptor, "profiles">>,
 > = Record<keyof Profiles, Descriptor>;
 
 const descriptorsByFolder: ListedInBoth<typeof allDescriptors, typeof allProfiles> = allDescriptors;

@@ -94,7 +94,7 @@ const layers: readonly Layer[] = [
 	},
 	{
 		name: "src/os/all-profiles.ts",
-		mayImport: ["src/os/*/profile.ts"],
+		mayImport: ["src/os/*/profile.ts", "src/os/*/captions.ts"],
 		reason: "the renderer loads this file and must not load service code",
 		forbidsNodeBuiltins: true,
 		packages: [],
@@ -133,7 +133,6 @@ const layers: readonly Layer[] = [
 			"src/shared",
 			"src/os/*/fact-names.ts",
 			"src/os/*/view",
-			"src/os/all-captions.ts",
 			"src/os/profiles.ts",
 			"docs/reference/glossary.md",
 			"resources/programs/quorate.d.ts",

@@ -12,7 +12,7 @@ import {
 import { describeScene, type TopologyScene } from "../../application/drawing/topology/topology-scene.ts";
 import type { PictureSentence, TopologyMessage } from "../../application/drawing/topology/topology-svg.ts";
 import { ClockHistory } from "../../core/clock-history.ts";
-import { captionsByName } from "../../os/all-captions.ts";
+import { captionsByName } from "../../os/profiles.ts";
 import { narrators, roleResolver, serviceProfiles } from "../../os/registry.ts";
 import { readUs, recordAtWord, recordKindWord } from "../../shared/events/event-record.ts";
 import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";

@@ -5,6 +5,8 @@ import type { CaptionSource } from "../../shared/view/view.ts";
 import { broadcastFacts, readBroadcast } from "./view/model.ts";
 import { broadcastCaptionStrings } from "./view/strings.ts";
 
+export { profiles } from "./profile.ts";
+
 const labels = broadcastCaptionStrings;
 
 export const captions: CaptionSource = {

@@ -5,6 +5,8 @@ import type { CaptionSource } from "../../shared/view/view.ts";
 import { cartFacts, readCarts } from "./view/model.ts";
 import { cartsCaptionStrings } from "./view/strings.ts";
 
+export { profiles } from "./profile.ts";
+
 const labels = cartsCaptionStrings;
 
 export const captions: CaptionSource = {

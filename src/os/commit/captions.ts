@@ -7,6 +7,8 @@ import { lessonCommitStrings as labels } from "./view/lesson-strings.ts";
 import { type CommitCell, type CommitModel, commitFacts, readCommit, summariseCommit } from "./view/model.ts";
 import { commitCaptionStrings, commitStrings } from "./view/strings.ts";
 
+export { profiles } from "./profile.ts";
+
 /** Shorter waits for a decision are normal and not shown. */
 const longWaitUs = 1_000_000;
 

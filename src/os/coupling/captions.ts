@@ -6,6 +6,8 @@ import type { Caption, CaptionSource, Captions } from "../../shared/view/view.ts
 import { couplingFacts, readWorkloadRuns, type WorkloadRun } from "./view/model.ts";
 import { couplingCaptionStrings } from "./view/strings.ts";
 
+export { profiles } from "./profile.ts";
+
 const labels = couplingCaptionStrings;
 
 export const captions: CaptionSource = {

@@ -5,6 +5,8 @@ import type { Caption, CaptionSource } from "../../shared/view/view.ts";
 import { type DeadlockMember, deadlockFacts, hasLastingCycle, readDeadlockMembers } from "./view/model.ts";
 import { deadlockCaptionStrings } from "./view/strings.ts";
 
+export { profiles } from "./profile.ts";
+
 const labels = deadlockCaptionStrings;
 /** Cycles form all the time in a working lab, and the detector breaks them sooner. */
 const lastingUs = 1_000_000;

@@ -6,6 +6,8 @@ import type { CaptionSource } from "../../shared/view/view.ts";
 import { drivesFacts, readDriveYear } from "./view/model.ts";
 import { drivesCaptionStrings } from "./view/strings.ts";
 
+export { profiles } from "./profile.ts";
+
 const labels = drivesCaptionStrings;
 
 export const captions: CaptionSource = {

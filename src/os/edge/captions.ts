@@ -7,6 +7,8 @@ import { audienceStated, cacheStated, playerStated } from "./fact-names.ts";
 import { readAudiences, readCaches, readPlayers } from "./view/model.ts";
 import { streamingCaptionStrings } from "./view/strings.ts";
 
+export { profiles } from "./profile.ts";
+
 const labels = streamingCaptionStrings;
 
 export const captions: CaptionSource = {

@@ -9,6 +9,8 @@ import { electionWon } from "./fact-names.ts";
 import { lessonElectionStrings as labels } from "./view/lesson-strings.ts";
 import { type ElectionMember, electionFacts, readElectionMembers } from "./view/model.ts";
 
+export { profiles } from "./profile.ts";
+
 export function readForLesson(props: CaptionProps): Captions {
 	const members = readElectionMembers(props).filter(({ isAlive, eventIndex }) => isAlive && eventIndex >= 0);
 	const leaders = new Set(members.flatMap(({ node, isLeader }) => (isLeader ? [node] : [])));

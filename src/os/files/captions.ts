@@ -5,6 +5,8 @@ import type { CaptionSource } from "../../shared/view/view.ts";
 import { filesFacts, readFilesMap } from "./view/model.ts";
 import { filesCaptionStrings } from "./view/strings.ts";
 
+export { profiles } from "./profile.ts";
+
 const labels = filesCaptionStrings;
 
 export const captions: CaptionSource = {

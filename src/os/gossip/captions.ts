@@ -8,6 +8,8 @@ import { gossipFacts, readRumour } from "./view/model.ts";
 import { gossipCaptionStrings } from "./view/strings.ts";
 import { findWasted } from "./view/wasted-calls.ts";
 
+export { profiles } from "./profile.ts";
+
 export function readForLesson(props: CaptionProps): Captions {
 	// Before the run, no node has published anything. The first member will start with the rumour.
 	const liveMembers =

@@ -6,6 +6,8 @@ import type { CaptionSource } from "../../shared/view/view.ts";
 import { jobFacts, readJobs } from "./view/model.ts";
 import { jobsCaptionStrings } from "./view/strings.ts";
 
+export { profiles } from "./profile.ts";
+
 const labels = jobsCaptionStrings;
 
 export const captions: CaptionSource = {

@@ -8,6 +8,8 @@ import { clockSet } from "../time-sync/fact-names.ts";
 import { clockFacts, readLogicalClocks, readNoteWrites } from "./view/model.ts";
 import { clocksCaptionStrings } from "./view/strings.ts";
 
+export { profiles } from "./profile.ts";
+
 const labels = clocksCaptionStrings;
 
 export const captions: CaptionSource = {

@@ -5,6 +5,8 @@ import { lessonMembershipStrings as labels } from "./view/lesson-strings.ts";
 import { type Member, membershipFacts, readMembers, summariseMembership } from "./view/model.ts";
 import { membershipCaptionStrings } from "./view/strings.ts";
 
+export { profiles } from "./profile.ts";
+
 /** An opinion stands under its observer, because its subject may be down or paused, and then shows no caption. */
 export function readForLesson(props: CaptionProps): Captions {
 	const members = readMembers(props);

@@ -5,6 +5,8 @@ import { captionContenders, isBlocked } from "./view/lesson-captions.ts";
 import { type Contender, computeMessageCost, mutexFacts, readContenders } from "./view/model.ts";
 import { mutexCaptionStrings } from "./view/strings.ts";
 
+export { profiles } from "./profile.ts";
+
 const labels = mutexCaptionStrings;
 
 export const captions: CaptionSource = {

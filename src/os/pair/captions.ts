@@ -7,6 +7,8 @@ import { roleChanged } from "./fact-names.ts";
 import { type PairServer, readPair } from "./view/model.ts";
 import { pairCaptionStrings, pairStrings } from "./view/strings.ts";
 
+export { profiles } from "./profile.ts";
+
 const labels = pairCaptionStrings;
 
 const isActive = ({ role, status }: PairServer): boolean => role === "active" && status === "up";

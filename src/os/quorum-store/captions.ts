@@ -7,6 +7,8 @@ import { cartFacts } from "./view/lesson-captions.ts";
 import { readQuorum } from "./view/model.ts";
 import { quorumCaptionStrings } from "./view/strings.ts";
 
+export { profiles } from "./profile.ts";
+
 const labels = quorumCaptionStrings;
 
 export const captions: CaptionSource = {

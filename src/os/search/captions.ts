@@ -7,6 +7,8 @@ import { queryAnswered } from "./fact-names.ts";
 import { readSearch } from "./view/model.ts";
 import { searchCaptionStrings } from "./view/strings.ts";
 
+export { profiles } from "./profile.ts";
+
 const labels = searchCaptionStrings;
 
 export const captions: CaptionSource = {

@@ -6,6 +6,8 @@ import type { CaptionSource } from "../../shared/view/view.ts";
 import { readLaptops, shellFacts } from "./view/model.ts";
 import { shellCaptionStrings } from "./view/strings.ts";
 
+export { profiles } from "./profile.ts";
+
 const labels = shellCaptionStrings;
 
 export const captions: CaptionSource = {

@@ -6,6 +6,8 @@ import { lessonBankStrings } from "./view/lesson-strings.ts";
 import { checkSnapshot, readBank, readSnapshots, snapshotFacts } from "./view/model.ts";
 import { snapshotCaptionStrings } from "./view/strings.ts";
 
+export { profiles } from "./profile.ts";
+
 const labels = snapshotCaptionStrings;
 
 export const captions: CaptionSource = {

@@ -9,6 +9,8 @@ import { explainLeadership, type Leadership } from "./view/leadership.ts";
 import { findLeader, raftFacts, readServerRows, type ServerRow } from "./view/model.ts";
 import { raftCaptionStrings } from "./view/strings.ts";
 
+export { profiles } from "./profile.ts";
+
 const labels = raftCaptionStrings;
 const leaderLabels = leadershipCaptionStrings;
 

@@ -4,6 +4,8 @@ import type { CaptionSource } from "../../shared/view/view.ts";
 import { ticketGiven, ticketReceived } from "./fact-names.ts";
 import { captionClients } from "./view/lesson-captions.ts";
 
+export { profiles } from "./profile.ts";
+
 export const captions: CaptionSource = {
 	services: ["ticket-client"],
 	factNames: [ticketGiven, ticketReceived],

@@ -1,7 +1,7 @@
 /** Keeps the captions of a run up to date with its displayed time. One feed serves all readers of a run. No rendering. */
 
 import { captionFactNames, type RunCaptions, readCaptions } from "../../application/drawing/run-captions.ts";
-import { captionsByName } from "../../os/all-captions.ts";
+import { captionsByName } from "../../os/profiles.ts";
 import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
 import type { FactEntry } from "../../shared/projection/latest-facts.ts";
 import type { ServiceConclusion } from "../../shared/view/view.ts";

@@ -4,15 +4,15 @@
  * up to the displayed time, so it looks the same live, in a replay and in a reopened session.
  *
  * Use `raft.view.tsx` as a template:
- * - A pure, tested `model.ts` derives the view model from the facts, which `selectFacts` (parts/members.ts) validates
- *   against their schemas. State that a crash destroys is read with `selectMemoryFacts` instead.
- * - Styles and strings are in the same folder, shared pieces in parts/ and views.css.
+ * - A pure, tested `model.ts` in the service's folder `view` (src/os/store/view) derives the view model from the facts,
+ *   which `selectFacts` (src/shared/view/members.ts) validates against their schemas. State that a crash destroys is
+ *   read with `selectMemoryFacts` instead. The strings are beside the model.
+ * - Styles are beside the components, shared pieces in parts/ and views.css.
  * - Repeated rows use `memoRow` (parts/memo-row.ts) and receive only the props they display.
  * - `FactLink` and `useHighlight` (parts/FactLink.tsx) link a fact to its event and highlight causes and effects of the
  *   selection.
  * - The optional lesson drawing is in the same folder, built from the pieces in drawing/. Nothing here imports lesson/.
- * - `NAME.captions.ts` exports `captions`, which label the nodes of the topology. It reads the same model as the view,
- *   and is listed in `all-captions.ts`.
+ * - The service's `captions.ts`, beside its profile, labels the nodes of the topology. It reads the same model.
  */
 import type { ComponentType } from "react";
 import type { LaneNote } from "../../application/drawing/timeline/lesson-timeline.ts";

@@ -8,7 +8,7 @@ import { captionFactNames, readCaptions } from "../../../src/application/drawing
 import { CheckSet } from "../../../src/core/checks/check-set.ts";
 import type { Kernel } from "../../../src/core/kernel.ts";
 import { RunAccount } from "../../../src/main/run/run-account.ts";
-import { captionsByName } from "../../../src/os/all-captions.ts";
+import { captionsByName } from "../../../src/os/profiles.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { assessSituation, type SituationInput } from "../../../src/renderer/features/explore/status/situation.ts";
 import { describeSituation } from "../../../src/renderer/features/explore/status/status-sentence.ts";

@@ -1,7 +1,7 @@
 /** Chooses the drawing that a `show` block or a walkthrough names. */
 import { type ReactElement, useMemo } from "react";
 import type { BlockOf } from "../../../application/lesson/lesson.ts";
-import { captionsByName } from "../../../os/all-captions.ts";
+import { captionsByName } from "../../../os/profiles.ts";
 import { RunContext } from "../../parts/context.ts";
 import { CaptionedDrawing } from "../../views/drawing/CaptionedDrawing.tsx";
 import { ClusterDrawing } from "../../views/drawing/ClusterDrawing.tsx";

@@ -19,7 +19,7 @@ import {
 	type ExportScope,
 	serialiseMetadataAscii,
 } from "../../../../application/session/export-metadata.ts";
-import { captionsByName } from "../../../../os/all-captions.ts";
+import { captionsByName } from "../../../../os/profiles.ts";
 import { branchLabel } from "../../../../shared/projection/common-labels.ts";
 import { formatAccountTime, formatTimeRange } from "../../../../shared/time-text.ts";
 import type { RunController } from "../state/run-controller.ts";

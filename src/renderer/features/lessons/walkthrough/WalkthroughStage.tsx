@@ -3,7 +3,7 @@ import { type ReactElement, useMemo, useRef, useState } from "react";
 import { pagePalette as palette } from "../../../../application/drawing/palette.ts";
 import type { WalkthroughScene } from "../../../../application/drawing/topology/walkthrough-layout.ts";
 import { paintWalkthrough, walkthroughLegend } from "../../../../application/drawing/topology/walkthrough-painter.ts";
-import { captionsByName } from "../../../../os/all-captions.ts";
+import { captionsByName } from "../../../../os/profiles.ts";
 import { Painted } from "../../../drawing/Painted.tsx";
 import { useStore } from "../../../state/store.ts";
 import { LegendItems } from "../../../views/drawing/ClusterDrawing.tsx";
