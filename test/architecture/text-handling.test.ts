@@ -26,6 +26,36 @@ const rules: readonly TextRule[] = [
 		owners: ["src/shared/command/"],
 	},
 	{
+		name: "only the grammar scans a command or matches its phrases; use or add a function in src/shared/command",
+		pattern: /new Cursor\(.*"command-invalid"|\bone\\s\+?of\b|\(leader\|followers\)|startsWith\("(leader|followers)/,
+		examples: [
+			'new Cursor(text, "command-invalid")',
+			String.raw`head.replace(/\s+one\s+of$/i, "")`,
+			"/(leader|followers) of $/.exec(text)",
+			'word.startsWith("leader")',
+		],
+		owners: ["src/shared/command/"],
+	},
+	{
+		name: "only the grammar cuts a line into words; see written-line.ts and line-display.ts in src/shared/command",
+		pattern:
+			/\b(line|commandLine|prompt)(\.trim\w*\(\))?\.(split\((" "|\/\[?\\s)|(replace|match)(All)?\(\/.*\\S\+)|\\S\+.*\.exec\(commandLine\)/,
+		examples: [
+			String.raw`line.split(/\s+/)`,
+			String.raw`line.trim().split(/[\s{}]+/)`,
+			String.raw`line.replace(/^\S+/, toTime)`,
+			String.raw`line.replaceAll(/"[^"]*"|\S+/g, toWord)`,
+			'item.prompt.split(" ")',
+		],
+		owners: [
+			"src/shared/command/",
+			// The text of an `ask` has the syntax of the service that answers it.
+			"src/os/",
+			"src/core/node/ask-routing.ts",
+			"src/renderer/views/shell/",
+		],
+	},
+	{
 		name: "only time-text.ts converts microseconds for display",
 		pattern: /\$\{[^}]*(\bus|Us)\b[^}]* \/ [^}]*\} (µs|ms|s|min|h)\b/,
 		examples: [`\${(us / 1_000).toFixed(1)} ms`, `\${Math.round(waitUs / usPerSecond)} s`],

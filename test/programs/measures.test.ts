@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
+import { offeredMeasures } from "../../src/application/lab-editor/offered-measures.ts";
 import { CheckSet } from "../../src/core/checks/check-set.ts";
 import { checkEditedLab } from "../../src/main/run/editor-check.ts";
 import { serviceProfiles } from "../../src/os/profiles.ts";
 import { registry } from "../../src/os/registry.ts";
 import { formatCheckForm } from "../../src/shared/check/check-form.ts";
-import { offeredMeasures } from "../../src/shared/check/offered-measures.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
 import { EventList } from "../support/event-list.ts";
 import { labPlan, runPlan } from "../support/lab-run.ts";

@@ -1,11 +1,11 @@
 /** The words for the cause of a failure, shared by the command line, the window and feedback. Pure. */
 
+import { withLongTimes, withShortLists, withShortTime } from "../../shared/command/line-display.ts";
 import { listText } from "../../shared/overview/turning-point-text.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { faultKindInfo } from "../../shared/search/fault-kinds.ts";
 import type { CauseFault, SearchFailure } from "../../shared/search/search-spec.ts";
-import { formatAccountDuration, formatAccountTime, formatPreciseTime, longTimeUsMin } from "../../shared/time-text.ts";
-import { tryParseDurationUs } from "../../shared/units.ts";
+import { formatAccountTime, formatPreciseTime, longTimeUsMin } from "../../shared/time-text.ts";
 
 const isFromUser = ({ line, userLines = [] }: CauseFault): boolean => userLines.includes(line);
 
@@ -58,44 +58,14 @@ function withRemarks(text: string, fault: CauseFault): string {
 	return remarks.length === 0 ? text : `${text} (${remarks.join("; ")})`;
 }
 
-/** A judge draws the times of its faults to the microsecond. They are shown as precisely as in `formatPreciseTime`. */
-function withShortTime(line: string): string {
-	return line.replace(
-		/^(\d+\.\d+)(s|ms)(?= )/,
-		(_, value: string, unit: string) => `${Number(Number(value).toFixed(unit === "s" ? 3 : 1))}${unit}`,
-	);
-}
-
-/** Commands count in seconds, even in a run of a year. */
-function withLongTimes(line: string): string {
-	return line.replaceAll(/"(?:[^"\\]|\\.)*"|\S+/g, (word, offset: number) => {
-		const us = tryParseDurationUs(word);
-		if (us === undefined || Math.abs(us) < longTimeUsMin) return word;
-		return offset === 0
-			? `${formatAccountTime(us)}:`
-			: `${/^[+-]/.exec(word)?.[0] ?? ""}${formatAccountDuration(Math.abs(us))}`;
-	});
-}
-
-const namesShownMax = 8;
-/** A quoted text, a group of a partition, or a series of numbered names such as `web-1 web-2`. */
-const quoteOrNames = /"(?:[^"\\]|\\.)*"|(?<=\{)[^{}]+(?=\})|(?<= )[a-z][\w-]*\d(?: [a-z][\w-]*\d)+(?= |$)/g;
-
-function withShortLists(line: string): string {
-	return line.replaceAll(quoteOrNames, (text) => {
-		const names = text.split(" ");
-		// `leader of web-*` is one target.
-		const isList = !text.startsWith('"') && !names.includes("of");
-		return isList && names.length > namesShownMax ? listText(names) : text;
-	});
-}
-
 /** A scenario's line with rounded times and shortened lists. */
-export const readableLine = (line: string): string => withShortLists(withLongTimes(withShortTime(line)));
+export const readableLine = (line: string): string => withShortLists(withLongTimes(withShortTime(line)), listText);
 
 /** An added fault reads as in the command that repeats the run, except for long times and lists. */
 function commandsText({ line, repairs, origin }: CauseFault): string {
-	return origin === "added" ? withShortLists(withLongTimes(line)) : [line, ...repairs].map(readableLine).join(", ");
+	return origin === "added"
+		? withShortLists(withLongTimes(line), listText)
+		: [line, ...repairs].map(readableLine).join(", ");
 }
 
 /** One line for each fault, such as `4s crash a, 8s restart a (scenario)`. */

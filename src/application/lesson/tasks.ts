@@ -7,8 +7,9 @@
  * - In a `try` block, the student tests values for a lab parameter, each in a new run.
  * - A run point (`RunPoint`) is a run's inputs plus a simulation time.
  */
+
+import { parseDelayedCommand } from "../../shared/command/delayed-command.ts";
 import { type AnswerInput, logLimits } from "./action-log.ts";
-import { parseDelayedCommand } from "./delay.ts";
 import type { BlockOf } from "./lesson.ts";
 import type { Move } from "./lesson-work.ts";
 import { adjacentValues, parametersWithValue } from "./parameter-value.ts";

@@ -6,7 +6,7 @@ import { builtInCheck } from "../../core/checks/program-errors.ts";
 import { ClusterTracker } from "../../core/cluster-tracker.ts";
 import { collectInvariants } from "../../core/invariants.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
-import { takeTargets, verticesOf } from "../../shared/command/command-targets.ts";
+import { parseTargets, verticesOf } from "../../shared/command/command-targets.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { LabOverrides } from "../../shared/lab/compile.ts";
@@ -15,7 +15,6 @@ import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
 import type { FaultKind } from "../../shared/search/fault-kinds.ts";
 import { isTest, type SearchSpec } from "../../shared/search/search-spec.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
-import { Cursor } from "../../shared/text/scanner.ts";
 import type { EngineContext, ServiceTables } from "../context.ts";
 import { type DesignTest, planDesignTest } from "../design-test/design-test.ts";
 import type { FaultSpace } from "../faults/fault-space.ts";
@@ -183,9 +182,7 @@ function selectKinds(
 }
 
 function parseNodes(text: string, plan: Plan): readonly number[] {
-	const cursor = new Cursor(text, "command-invalid");
-	const targets = takeTargets(cursor, plan);
-	if (cursor.peek().kind !== "end") cursor.fail(cursor.peek(), "a node");
+	const targets = parseTargets(text, plan);
 	if (targets.some(({ standing }) => standing !== null))
 		throw new QuorateError("usage", `A search needs fixed nodes, and "${text}" changes during a run`, {
 			advice: "Use names, patterns, regions or roles.",

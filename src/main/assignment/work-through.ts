@@ -9,7 +9,6 @@ import { describeLevels } from "../../application/assignment/program-verdict.ts"
 import { isGradable, qualifiedQuestionId } from "../../application/assignment/questions.ts";
 import type { AssignedCase } from "../../application/assignment/student.ts";
 import { type ActionLog, type LessonAction, languageField, logLimits } from "../../application/lesson/action-log.ts";
-import { parseDelayedCommand } from "../../application/lesson/delay.ts";
 import { deriveProgress } from "../../application/lesson/engine.ts";
 import {
 	isDesign,
@@ -31,6 +30,7 @@ import { formatNumberWithUnit, readTypedNumber } from "../../application/lesson/
 import type { LessonSimulator } from "../../engine/lesson/lesson-simulator.ts";
 import { describeVerdict, testCode } from "../../engine/program-test/program-tests.ts";
 import { parseRule } from "../../shared/command/command-rule.ts";
+import { parseDelayedCommand } from "../../shared/command/delayed-command.ts";
 import { describeDesignRules } from "../../shared/design/rules-text.ts";
 import { readTask } from "../../shared/design/task.ts";
 import { QuorateError } from "../../shared/errors.ts";

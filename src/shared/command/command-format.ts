@@ -30,6 +30,13 @@ export function formatTarget({ pattern, standing }: Target): string {
 	return standing === null ? pattern : `${standing} of ${pattern}`;
 }
 
+/** Inverse of `formatTarget`. */
+export function splitTarget(text: string): Pick<Target, "pattern" | "standing"> {
+	const [first, , pattern] = text.split(" ");
+	if (pattern === undefined) return { pattern: text, standing: null };
+	return { pattern, standing: first === "leader" ? "leader" : "followers" };
+}
+
 /** A template that stands for one known command has the text of that command. */
 export function formatTemplate(template: CommandTemplate, plan: Plan): string {
 	return formatLine(template, formatTypedTarget(template, plan), plan);

@@ -7,7 +7,7 @@ import { hasLeaders } from "../plan/leader-facts.ts";
 import type { Plan } from "../plan/plan.ts";
 import { globMatches, planIndexOf } from "../plan/plan-index.ts";
 import { abbreviateList, closestMatch } from "../text/nearest.ts";
-import type { Cursor, GrammarIssue, Token } from "../text/scanner.ts";
+import { Cursor, type GrammarIssue, type Token } from "../text/scanner.ts";
 import { formatDurationUs, tryParseDurationUs, usMax } from "../units.ts";
 import type { LinkAddress, LinkDirection, LinkPattern, Target } from "./addresses.ts";
 import { type Grammar, type NoArguments, noArguments, type TypedTargets } from "./descriptor.ts";
@@ -82,6 +82,17 @@ export function takeTargets(
 ): readonly Target[] {
 	const targets = [takeTarget(cursor, plan)];
 	while (cursor.peek().kind === "word" && !isTerminator(cursor.peek())) targets.push(takeTarget(cursor, plan));
+	return targets;
+}
+
+/**
+ * Parses a text that has nothing but targets.
+ * @throws GrammarError `command-invalid`
+ */
+export function parseTargets(text: string, plan: Plan): readonly Target[] {
+	const cursor = new Cursor(text, "command-invalid");
+	const targets = takeTargets(cursor, plan);
+	if (cursor.peek().kind !== "end") cursor.fail(cursor.peek(), "a node");
 	return targets;
 }
 

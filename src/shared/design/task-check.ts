@@ -3,6 +3,7 @@
 import { parseCheck } from "../check/check-grammar.ts";
 import { parseScheduled } from "../command/command-grammar.ts";
 import { parseRule } from "../command/command-rule.ts";
+import { writtenWords } from "../command/written-line.ts";
 import type { PlainMap } from "../encoding/plain-value.ts";
 import type { LabProblem, Path } from "../lab/problems.ts";
 import { isProgramReference } from "../lab/program-references.ts";
@@ -143,7 +144,7 @@ class TaskChecker {
 				? linkEnds.join(" ")
 				: String(names[placeholders.indexOf(placeholder) % plan.nodes.length]),
 		);
-		const namesMachine = line.split(/[\s{}]+/).some((word) => this.#namesMachine(word));
+		const namesMachine = writtenWords(line).some((word) => this.#namesMachine(word));
 		const message = namesMachine ? "students name their own machines, so write <machine> or a part's id" : undefined;
 		const command = this.#tryParse(path, () => parseScheduled(sample, plan), message);
 		if (command === undefined) return undefined;

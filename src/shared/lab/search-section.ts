@@ -1,11 +1,11 @@
 /** The `search` section of a lab: the defaults of a search or a test of that lab. It is not part of the plan. Pure. */
 import { z } from "zod";
-import { takeTargets } from "../command/command-targets.ts";
+import { parseTargets } from "../command/command-targets.ts";
 import type { Plan } from "../plan/plan.ts";
 import { faultKindInfo, faultKinds, parseFaultKinds } from "../search/fault-kinds.ts";
 import { type SearchSpec, searchLimits } from "../search/search-spec.ts";
 import { suggestionHint } from "../text/nearest.ts";
-import { Cursor, GrammarError } from "../text/scanner.ts";
+import { GrammarError } from "../text/scanner.ts";
 import { readShape, valueAt } from "./shape.ts";
 import type { LabSource } from "./source.ts";
 import { duration, fields, wholeNumber } from "./values.ts";
@@ -127,9 +127,7 @@ export function readSearch(source: LabSource, section: unknown): LabSearch | und
 
 function findTargetProblem(text: string, plan: Plan): string | undefined {
 	try {
-		const cursor = new Cursor(text, "command-invalid");
-		const targets = takeTargets(cursor, plan);
-		if (cursor.peek().kind !== "end") cursor.fail(cursor.peek(), "a node");
+		const targets = parseTargets(text, plan);
 		return targets.some(({ standing }) => standing !== null)
 			? `a search needs fixed nodes, and "${text}" changes during a run`
 			: undefined;

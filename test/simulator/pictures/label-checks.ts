@@ -5,8 +5,7 @@
 import { expect } from "vitest";
 import { captionFactNames, captionScene, readCaptions } from "../../../src/application/drawing/run-captions.ts";
 import { describeScene, type TopologyScene } from "../../../src/application/drawing/topology/topology-scene.ts";
-import { captionsByName } from "../../../src/os/profiles.ts";
-import { roleResolver } from "../../../src/os/profiles.ts";
+import { captionsByName, roleResolver } from "../../../src/os/profiles.ts";
 import { skewText } from "../../../src/shared/time-text.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
 import type { ServiceConclusion } from "../../../src/shared/view/view.ts";

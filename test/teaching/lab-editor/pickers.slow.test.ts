@@ -14,6 +14,7 @@ import { fieldGroups } from "../../../src/application/lab-editor/forms/fields.ts
 import { sweepSettings, withSettingsAsParameters } from "../../../src/application/lab-editor/forms/sweep-settings.ts";
 import { targetOptions } from "../../../src/application/lab-editor/forms/target-options.ts";
 import type { Outline } from "../../../src/application/lab-editor/model.ts";
+import { offeredMeasures } from "../../../src/application/lab-editor/offered-measures.ts";
 import { outlinePlan } from "../../../src/application/lab-editor/outline-plan.ts";
 import { registry } from "../../../src/os/registry.ts";
 import {
@@ -31,7 +32,6 @@ import {
 } from "../../../src/shared/check/check-form.ts";
 import { parseCheck } from "../../../src/shared/check/check-grammar.ts";
 import { checkSentence } from "../../../src/shared/check/check-sentence.ts";
-import { offeredMeasures } from "../../../src/shared/check/offered-measures.ts";
 import { required } from "../../../src/shared/errors.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { joinQuantity } from "../../../src/shared/text/quantity-input.ts";

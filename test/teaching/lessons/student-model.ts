@@ -8,7 +8,6 @@ import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
 import { questionsOf } from "../../../src/application/assignment/questions.ts";
 import type { AnswerInput } from "../../../src/application/lesson/action-log.ts";
-import { parseDelayedCommand } from "../../../src/application/lesson/delay.ts";
 import type { Lesson, LessonBlock } from "../../../src/application/lesson/lesson.ts";
 import { isRight } from "../../../src/application/lesson/marking.ts";
 import { type BlockProgress, isRunBlock, isTaskBlock } from "../../../src/application/lesson/progress.ts";
@@ -24,6 +23,7 @@ import {
 } from "../../../src/main/run/lesson-catalog.ts";
 import { chooseMainAction, isAtEnd } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
 import { RunPlayer } from "../../../src/renderer/features/lessons/state/run-player.ts";
+import { parseDelayedCommand } from "../../../src/shared/command/delayed-command.ts";
 import { assert } from "../../../src/shared/errors.ts";
 import { trustingTester } from "../../support/assignment.ts";
 import { type TestLab, testLab } from "../../support/lab-window.ts";

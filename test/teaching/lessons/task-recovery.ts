@@ -3,7 +3,6 @@
  * reached, so it is independent of the rules that report dead ends.
  */
 
-import { parseDelayedCommand } from "../../../src/application/lesson/delay.ts";
 import { conditionParts } from "../../../src/application/lesson/expressions.ts";
 import type { BlockOf } from "../../../src/application/lesson/lesson.ts";
 import type { Move } from "../../../src/application/lesson/lesson-work.ts";
@@ -12,6 +11,7 @@ import { replayTask, scriptToMoves, type TaskAttempt } from "../../../src/applic
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache } from "../../../src/main/run/lesson-catalog.ts";
+import { parseDelayedCommand } from "../../../src/shared/command/delayed-command.ts";
 import type { Inputs } from "./task-cases/task-case.ts";
 import { taskCases } from "./task-cases.ts";
 

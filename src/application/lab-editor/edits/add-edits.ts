@@ -2,10 +2,10 @@
  * Adds parts, services, parameters, checks and commands, with defaults that work. Each function returns the new entry's
  * path. Pure.
  */
+
 import type { PlainValue } from "../../../shared/codec.ts";
-import { stripListBullet } from "../../../shared/command/command-grammar.ts";
+import { writtenTimeUs } from "../../../shared/command/written-line.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
-import { tryParseDurationUs } from "../../../shared/units.ts";
 import { matching, membersAt, type Vertex } from "../lab-graph.ts";
 import type { Catalogue, LabEdit, PartKind } from "../model.ts";
 import { type PalettePart, paletteParts, webServices } from "../palette/palette.ts";
@@ -123,9 +123,7 @@ function scenarioPath(draft: Draft, variantId: string): Path {
 /** A command goes after those with the same time, which is the order in which a run applies it. */
 export function addScenario(draft: Draft, { lines, variant = "" }: EditOf<"addScenario">): Path | undefined {
 	const path = scenarioPath(draft, variant);
-	const timeOf = (line: PlainValue): number =>
-		tryParseDurationUs(/^\s*([\d.,]+\s*[a-zµ]+)/i.exec(stripListBullet(draft.graph.resolve(line)))?.[1] ?? "") ??
-		Number.POSITIVE_INFINITY;
+	const timeOf = (line: PlainValue): number => writtenTimeUs(draft.graph.resolve(line)) ?? Number.POSITIVE_INFINITY;
 	let added: Path | undefined;
 	for (const line of lines) {
 		const atUs = timeOf(line);

@@ -1,11 +1,11 @@
 /** Adds checks, and keeps their generated sentences in step with their conditions. Pure. */
 import { type CheckForm, checkForm, formatCheckForm } from "../../../shared/check/check-form.ts";
 import { checkSentence } from "../../../shared/check/check-sentence.ts";
-import type { OfferedMeasure } from "../../../shared/check/offered-measures.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
 import { isProgramReference } from "../../../shared/lab/program-references.ts";
 import { programService } from "../../../shared/program/program.ts";
 import type { Catalogue, LabEdit, Outline } from "../model.ts";
+import type { OfferedMeasure } from "../offered-measures.ts";
 import { asText, mapsAt, type RawMap } from "../raw-data.ts";
 import type { Draft } from "./draft.ts";
 import { freeName } from "./free-name.ts";

@@ -1,4 +1,5 @@
 /** Treats a node that joins a cluster like the older members, in its settings and in the lab's commands and checks. Pure. */
+import { standingBefore } from "../../../shared/command/written-line.ts";
 import { leaderRoleByFact } from "../../../shared/plan/leader-facts.ts";
 import { selectsNode } from "../../../shared/plan/plan-index.ts";
 import { type LabGraph, targetsFor, type Vertex } from "../lab-graph.ts";
@@ -41,7 +42,7 @@ export function followClusters(draft: Draft, before: LabGraph, catalogue: Catalo
 		const replace = (words: string): void => draft.set(path, text.slice(0, from) + words + text.slice(to));
 		const role = `role:${added[0]?.role}`;
 		// In a command, a standing takes only one pattern.
-		const standing = place === "command" ? /\b(leader|followers) of $/.exec(text.slice(0, from))?.[1] : undefined;
+		const standing = place === "command" ? standingBefore(text, from) : undefined;
 		// Existing nodes stay excluded, except from `leader of` and `followers of`, which need the whole cluster.
 		if (standing === undefined && added.some(({ name }) => before.vertices.some((old) => old.name === name))) continue;
 		if (selectsExactly(role, graph, service)) replace(role);

@@ -1,4 +1,5 @@
 /** Removes entries, resizes groups and moves nodes in the drawing. Pure. */
+import { withoutGroupMember } from "../../../shared/command/written-line.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
 import { nodesMax } from "../../../shared/plan/plan.ts";
 import { isGroupName, type LabGraph, matching, membersAt, toPoint, type Vertex } from "../lab-graph.ts";
@@ -12,12 +13,9 @@ import { refuse, refuseMissing } from "./refusal.ts";
 import { parameterUses, renameVertex, requireFreeNames } from "./rename-edits.ts";
 
 /** Takes a target out of a group of a partition, unless it is the group's last. */
-function leavePartitionGroup(draft: Draft, { path, from, to }: Reference): void {
-	const line = asText(draft.get(path));
-	const before = line.slice(0, from).replace(/[\s,]+$/, "");
-	const after = before.endsWith("{") ? line.slice(to).replace(/^[\s,]+/, "") : line.slice(to);
-	const isInGroup = /\{[^}]*$/.test(before) && !/\bof$/.test(before);
-	if (isInGroup && !(before.endsWith("{") && after.startsWith("}"))) draft.set(path, before + after);
+function leavePartitionGroup(draft: Draft, reference: Reference): void {
+	const line = withoutGroupMember(asText(draft.get(reference.path)), reference);
+	if (line !== null) draft.set(reference.path, line);
 }
 
 /**

@@ -1,9 +1,8 @@
 /** Finds the places where a lab refers to nodes, switches and regions by name. Pure. */
 
+import { checkTargets, type Word, wordsOf } from "../../../shared/check/written-check.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
-import { descriptors } from "../../../shared/command/command.ts";
-import { isTriggerWord } from "../../../shared/command/command-trigger.ts";
-import { commandVerbs, verbs } from "../../../shared/command/command-verbs.ts";
+import { commandTargets } from "../../../shared/command/written-targets.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
 import { effectiveType } from "../../../shared/lab/settings.ts";
 import type { Catalogue, TextRange } from "../model.ts";
@@ -16,79 +15,6 @@ export interface Reference extends TextRange {
 	readonly place: "link" | "region" | "setting" | "override" | "command" | "check";
 	/** Whether several targets may stand in its place. */
 	readonly allowsMany: boolean;
-}
-
-interface Word extends TextRange {
-	readonly text: string;
-	/** The grammar allows exactly one target here. */
-	readonly isSingle?: boolean;
-}
-
-/**
- * The tokens of the command and check grammars. The scanner cannot be used here, because it splits `${victim}` at the
- * braces.
- */
-const wordPattern = /"(?:[^"\\]|\\.)*"|[“”„][^“”„"]*[“”]|[<>=!≤≥≠]+|(?:\$\{[^{}]*\}|(?!->)[^\s,{}"<>=!#→≤≥≠])+/g;
-
-function wordsOf(line: string): readonly Word[] {
-	const spaced = line.replaceAll("->", "  ");
-	return [...spaced.matchAll(wordPattern)].map(({ 0: text, index }) => ({
-		text,
-		from: index,
-		to: index + text.length,
-	}));
-}
-
-const listStartPattern = /^(of|at|to|from|requestsTo|crash|restart|boot|pause|resume|=)$/;
-const listEndPattern = /^(after|before|between|over|and|because|with|wait|then)$|^[<>=!≤≥≠+-]/;
-
-function checkTargets(words: readonly Word[]): readonly Word[] {
-	if (words[0]?.text === "time") return checkTargets(words.slice(/^(first|last)$/.test(words[2]?.text ?? "") ? 3 : 2));
-	// After these subjects, `of` introduces a span.
-	const hasSpan = /^(errors?|throughput|p\d.*)$/.test(words[0]?.text ?? "") && words[1]?.text === "of";
-	let isInList = false;
-	return words.slice(hasSpan ? 3 : 0).filter(({ text }, index, all) => {
-		if (text === "leader" && all[index + 1]?.text === "of") return false;
-		const startsList = listStartPattern.test(text);
-		if (startsList || listEndPattern.test(text)) isInList = startsList;
-		return isInList && !startsList;
-	});
-}
-
-/** Questions to the `store` service that name a node. */
-const memberQuestionPattern = /^(.(?:learner|voter|remove|transfer) )([\w-]+).$/;
-
-function questionTargets(question: Word | undefined): readonly Word[] {
-	const [, prefix, name] = memberQuestionPattern.exec(question?.text ?? "") ?? [];
-	if (question === undefined || prefix === undefined || name === undefined) return [];
-	return [{ text: name, from: question.from + prefix.length, to: question.to - 1 }];
-}
-
-function argumentTargets(verb: string, words: readonly Word[]): readonly Word[] {
-	const bare = verbs.get(verb)?.bare;
-	const kind = bare ?? verbs.get(verb)?.keyworded[0];
-	// Drop the second word of a verb such as `set link`, and `one of` or `leader of`.
-	const names = words
-		.slice(bare === undefined ? 1 : 0)
-		.filter(({ text }, index, all) => text !== "of" && all[index + 1]?.text !== "of");
-	const firstOnes = (count: number): readonly Word[] =>
-		names.slice(0, count).map((word) => ({ ...word, isSingle: true }));
-	if (verb === "ask") return [...firstOnes(1), ...questionTargets(names[1])];
-	if (verb === "heal" && names.length === 1) return [];
-	return kind !== undefined && descriptors[kind].target === "link" ? firstOnes(2) : names;
-}
-
-function commandTargets(words: readonly Word[]): readonly Word[] {
-	// A verb can also name an event in the condition of a trigger: `when ... after crash web-3 then cut a b`.
-	const isVerb = ({ text }: Word, index: number): boolean =>
-		commandVerbs.includes(text) && !/^(after|before|between|and|last|with|=)$/.test(words[index - 1]?.text ?? "");
-	const verbIndex = words.findIndex(isVerb);
-	// The verb may be a parameter.
-	if (verbIndex < 0) return words.slice(2);
-	const head = words.slice(0, verbIndex);
-	const whenIndex = head.findIndex(({ text }) => isTriggerWord(text));
-	const condition = whenIndex < 0 ? [] : checkTargets(head.slice(whenIndex + 1));
-	return [...condition, ...argumentTargets(words[verbIndex]?.text ?? "", words.slice(verbIndex + 1))];
 }
 
 /** The link entries of the lab, its variants and its free play. */

@@ -2,12 +2,12 @@
 
 import { formatCheckForm, readCheckForm } from "../../../shared/check/check-form.ts";
 import { checkSentence } from "../../../shared/check/check-sentence.ts";
-import { offeredMeasures } from "../../../shared/check/offered-measures.ts";
 import { mergeMeasures } from "../../../shared/check/service-measures.ts";
 import { parseRule } from "../../../shared/command/command-rule.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { GrammarError } from "../../../shared/text/scanner.ts";
 import type { Catalogue } from "../model.ts";
+import { offeredMeasures } from "../offered-measures.ts";
 import { capitalise } from "./fault-offers.ts";
 
 export interface OfferedCondition {

@@ -2,15 +2,16 @@
  * Works out when each line of a scenario is in force, without running the lab. It follows the kernel's `RuleRunner`.
  * What services do to nodes, such as a power cut, is not known here. Pure.
  */
+
 import type { Target } from "../../../shared/command/addresses.ts";
 import { type Command, type CommandTemplate, descriptors, inverseOf } from "../../../shared/command/command.ts";
 import { resolveTemplate, targetsOf } from "../../../shared/command/command-resolution.ts";
 import { type SlotSetting, settingsOf } from "../../../shared/command/fault-slots.ts";
+import type { LineMeaning } from "../../../shared/command/line-parts.ts";
 import type { NoEffectCode } from "../../../shared/lab/problem-cause.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { type Acceptance, FaultLedger, type Hold, type Holder, type HoldState, isSameCommand } from "./fault-ledger.ts";
 import { isRepair } from "./fault-offers.ts";
-import type { LineMeaning } from "./scenario-line.ts";
 
 /** The fault is in force on all targets of its line, on some of them, or only if the run decides so. */
 export type Extent = "all" | "some" | "maybe";

@@ -2,14 +2,14 @@
  * The commands that the editor offers for a scenario. They derive from the descriptors: from the menu items of a healthy
  * node or link, and from the usage example of a command that has none. Pure.
  */
+
 import { type CommandKind, commandKinds, descriptors, repairKindOf } from "../../../shared/command/command.ts";
+import { exampleValues, promptValues, withLabFileWord } from "../../../shared/command/command-values.ts";
 import { commandVerbs, joinWords } from "../../../shared/command/command-verbs.ts";
 import type { MenuIcon, MenuItem } from "../../../shared/command/descriptor.ts";
 import { faultEvents } from "../../../shared/command/fault-events.ts";
-import { labFileWordOf } from "../../../shared/command/link-properties.ts";
 import { noNodeFaults } from "../../../shared/events/node-faults.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
-import { Cursor } from "../../../shared/text/scanner.ts";
 
 export interface FaultOffer {
 	readonly id: string;
@@ -53,24 +53,6 @@ export function isRepair(kind: CommandKind): boolean {
 	return roles[0] === "repair" || commandKinds.some((fault) => repairKindOf(fault) === kind);
 }
 
-/** The values of the first usage example. */
-function exampleValues(kind: CommandKind): string {
-	const { target, grammar } = descriptors[kind];
-	const [example] = grammar.examples;
-	if (target === "groups") return example.slice(example.lastIndexOf("}") + 1).trim();
-	const targetWordCount = target === "none" ? 0 : target === "link" ? 2 : 1;
-	return example.slice(new Cursor(example, "command-invalid").peek(targetWordCount).at);
-}
-
-/** Completes the beginning of a command's values with the first suggestions that are not zero. */
-function completeValues(kind: CommandKind, words: readonly string[]): string {
-	const suggestions = descriptors[kind].grammar.complete(words);
-	if (suggestions.length === 0) return words.length === 0 ? exampleValues(kind) : words.join(" ");
-	const isKeyword = suggestions.every((word) => /^[a-z]/i.test(word));
-	const next = suggestions.find((word) => Number.parseFloat(word) !== 0) ?? "";
-	return isKeyword ? completeValues(kind, [...words, next]) : joinWords(...words, next);
-}
-
 /** @returns null if the descriptor has no menu for its type of target */
 function menuItemsOf(kind: CommandKind, plan: Plan): readonly MenuItem<object>[] | null {
 	const { menu, target } = descriptors[kind];
@@ -90,15 +72,12 @@ function menuItemsOf(kind: CommandKind, plan: Plan): readonly MenuItem<object>[]
 }
 
 function toOffers(kind: CommandKind, items: readonly MenuItem<object>[], plan: Plan): readonly OfferItem[] {
-	const { grammar, target } = descriptors[kind];
+	const { grammar } = descriptors[kind];
 	return items.map((item) => {
 		const { id, label, icon } = item;
 		if ("items" in item) return { id, label, icon, items: toOffers(kind, item.items, plan) };
-		const values =
-			"command" in item
-				? grammar.format(item.command, plan)
-				: completeValues(kind, item.prompt.split(" ").slice(target === "link" ? 2 : 1));
-		return { id, label, icon, kind, values: values.replace(/^\S+/, labFileWordOf) };
+		const values = "command" in item ? grammar.format(item.command, plan) : promptValues(kind, item.prompt);
+		return { id, label, icon, kind, values: withLabFileWord(values) };
 	});
 }
 

@@ -2,7 +2,7 @@
 import { selectNodes } from "../../../shared/check/check-nodes.ts";
 import type { Target } from "../../../shared/command/addresses.ts";
 import type { CommandTemplate } from "../../../shared/command/command.ts";
-import { formatTarget } from "../../../shared/command/command-format.ts";
+import { formatTarget, splitTarget } from "../../../shared/command/command-format.ts";
 import { linksMatching, nodeName, verticesOf } from "../../../shared/command/command-targets.ts";
 import { isRest, restPattern } from "../../../shared/command/descriptors/partition.ts";
 import { unreachable } from "../../../shared/errors.ts";
@@ -25,7 +25,7 @@ export type PickedTarget =
 	| { readonly kind: "message"; readonly sender: string; readonly sequence: number }
 	| { readonly kind: "none" };
 
-export const isStanding = (member: string): boolean => member.includes(" ");
+export const isStanding = (member: string): boolean => splitTarget(member).standing !== null;
 
 function membersOf(targets: readonly Target[], plan: Plan): Members {
 	const names = verticesOf(targets.filter(({ standing }) => standing === null)).map((node) => nodeName(node, plan));

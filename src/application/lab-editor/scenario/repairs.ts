@@ -1,7 +1,8 @@
 /** Finds the faults of a time track that a repair is meant for. Pure. */
+
 import { slotsEndedBy } from "../../../shared/command/fault-slots.ts";
+import type { LineMeaning } from "../../../shared/command/line-parts.ts";
 import { candidateCommands } from "./dry-run.ts";
-import type { LineMeaning } from "./scenario-line.ts";
 import { isOnce, slotsOf, type Track, type TrackRow } from "./track.ts";
 
 export interface RepairableFault {

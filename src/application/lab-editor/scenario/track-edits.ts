@@ -2,11 +2,14 @@
  * Turns the actions of the time track into edits of the lab's text. Each new line is parsed first and compared with what
  * was picked, so an action can be refused but cannot write a wrong line. Pure.
  */
+
 import { selectNodes } from "../../../shared/check/check-nodes.ts";
 import { descriptors } from "../../../shared/command/command.ts";
 import { formatTarget } from "../../../shared/command/command-format.ts";
 import { targetsOf } from "../../../shared/command/command-resolution.ts";
 import { commandHead, joinWords } from "../../../shared/command/command-verbs.ts";
+import type { LineMeaning, LineTiming } from "../../../shared/command/line-parts.ts";
+import { plainHead } from "../../../shared/command/written-line.ts";
 import { required } from "../../../shared/errors.ts";
 import { formatLabDuration } from "../../../shared/time-text.ts";
 import { Refusal, refuse } from "../edits/refusal.ts";
@@ -17,15 +20,7 @@ import { capitalise, commandLabel, type FaultOffer, resetValues } from "./fault-
 import { formatPickedTarget, isSameTarget, type PickedTarget, pickedTargetOf } from "./picked-target.ts";
 import { findDueFaults, findRepairable, type RepairableFault } from "./repairs.ts";
 import type { Scenario, ScenarioLine } from "./scenario.ts";
-import {
-	hasParameter,
-	joinParts,
-	type LineMeaning,
-	type LineParts,
-	type LineTiming,
-	type PartName,
-	readLine,
-} from "./scenario-line.ts";
+import { hasParameter, joinParts, type LineParts, type PartName, readLine } from "./scenario-line.ts";
 import { canEditPart, isOnce, type Track, type TrackRow } from "./track.ts";
 
 export type TrackAction =
@@ -225,7 +220,7 @@ function proposeTiming(
 function switchTiming(row: TrackRow, track: Track, kind: LineTiming["kind"], catalogue: Catalogue): readonly LabEdit[] {
 	const { line, ending } = row;
 	const { atUs, timing, durationUs } = proposeTiming(row, track, kind, catalogue);
-	const head = line.parts?.head.replace(/\s+one\s+of$/i, "") ?? "";
+	const head = plainHead(line.parts?.head ?? "");
 	const edit = changeLine(line, track.scenario, {
 		...timingParts(atUs, timing),
 		head: kind === "hidden" ? `${head} one of` : head,

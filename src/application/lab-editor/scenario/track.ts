@@ -1,11 +1,13 @@
 /** The time track: one row for each line of a scenario, with its bars and with what dragging may change. Pure. */
+
 import { descriptors } from "../../../shared/command/command.ts";
 import { settingsOf } from "../../../shared/command/fault-slots.ts";
+import type { LineMeaning, LineTiming } from "../../../shared/command/line-parts.ts";
 import { required } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { candidateCommands, forecastScenario, isRepairing, type LineForecast } from "./dry-run.ts";
 import type { Scenario, ScenarioLine } from "./scenario.ts";
-import { hasParameter, type LineMeaning, type LineTiming, type PartName } from "./scenario-line.ts";
+import { hasParameter, type PartName } from "./scenario-line.ts";
 
 export interface TrackRow {
 	readonly line: ScenarioLine;

@@ -1,5 +1,7 @@
 /** Shows the values of any command as one field, by its descriptor's grammar. Pure. */
+
 import { type CommandTemplate, descriptors } from "../../../shared/command/command.ts";
+import { splitValues } from "../../../shared/command/command-values.ts";
 import { joinWords } from "../../../shared/command/command-verbs.ts";
 import { labFileWordOf } from "../../../shared/command/link-properties.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
@@ -35,16 +37,16 @@ export function valueFieldOf(template: CommandTemplate, plan: Plan): ValueField 
 	const { grammar } = descriptors[template.kind];
 	const values = grammar.format(template, plan);
 	if (values === "") return undefined;
-	if (values.startsWith('"'))
+	const split = splitValues(values);
+	if (split.kind === "text")
 		return {
 			name: "",
 			isText: true,
-			input: JSON.parse(values),
+			input: split.text,
 			suggestions: [],
 			toValues: (text) => JSON.stringify(text),
 		};
-	const words = values.split(" ");
-	const value = words.pop() as string;
+	const { leadingWords: words, value } = split;
 	const display = words.at(-1)?.endsWith("Ratio") ? asPercentage : (text: string): string => text;
 	const input = display(value);
 	const name = words.map(labFileWordOf).join(" ");

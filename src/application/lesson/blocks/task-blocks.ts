@@ -1,5 +1,5 @@
 /** Reads the directives that give the student a goal to reach. Each function returns undefined after an error. Pure. */
-import { parseDelayedCommand } from "../delay.ts";
+import { parseDelayedCommand } from "../../../shared/command/delayed-command.ts";
 import type { BlockOf } from "../lesson.ts";
 import { parametersWithValue } from "../parameter-value.ts";
 import { itemTexts } from "./container-parts.ts";

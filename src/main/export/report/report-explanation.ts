@@ -8,8 +8,7 @@ import {
 	explanationNotes,
 	type Paragraph,
 } from "../../../engine/why/explanation-text.ts";
-import { formatAccountTime } from "../../../shared/time-text.ts";
-import { tryParseDurationUs } from "../../../shared/units.ts";
+import { withReportTime } from "../../../shared/command/line-display.ts";
 import { htmlElement, section, text } from "./report-html.ts";
 
 const note = (sentence: string): string => htmlElement("p", text(sentence), "shows");
@@ -24,14 +23,6 @@ function blockHtml({ failures, paragraphs }: ExplanationBlock): string {
 		({ heading, detail }) => htmlElement("h3", text(heading)) + (detail === "" ? "" : note(`Found: ${detail}`)),
 	);
 	return htmlElement("div", [...headings, ...paragraphs.map(paragraphHtml)].join("\n"), "why");
-}
-
-/** The command line writes a fault as a line of a scenario. The report gives it the same time as its other sections. */
-function withReportTime(line: string): string {
-	return line.replace(/^\S+/, (time) => {
-		const atUs = tryParseDurationUs(time);
-		return atUs === undefined ? time : `${formatAccountTime(atUs)}:`;
-	});
 }
 
 function withReportTimes(failure: ExplainedFailure): ExplainedFailure {

@@ -8,9 +8,9 @@ import {
 	sweepLimits,
 } from "../../../../application/batch/sweep-spec.ts";
 import { requireSweepFitsWindow } from "../../../../application/batch/window-limits.ts";
+import { offeredMeasures } from "../../../../application/lab-editor/offered-measures.ts";
 import { serviceProfiles } from "../../../../os/profiles.ts";
 import { formatCheckForm } from "../../../../shared/check/check-form.ts";
-import { offeredMeasures } from "../../../../shared/check/offered-measures.ts";
 import { parseValueExpression } from "../../../../shared/check/value-expression.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import type { LabDescription, ParameterDescription } from "../../../../shared/lab/describe.ts";

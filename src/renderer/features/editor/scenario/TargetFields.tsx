@@ -15,7 +15,7 @@ import type { Scenario } from "../../../../application/lab-editor/scenario/scena
 import { canEditPart, type TrackRow } from "../../../../application/lab-editor/scenario/track.ts";
 import type { Target } from "../../../../shared/command/addresses.ts";
 import type { CommandTemplate } from "../../../../shared/command/command.ts";
-import { formatTarget } from "../../../../shared/command/command-format.ts";
+import { formatTarget, splitTarget } from "../../../../shared/command/command-format.ts";
 import { targetsOf } from "../../../../shared/command/command-resolution.ts";
 import { restPattern } from "../../../../shared/command/descriptors/partition.ts";
 import { strings } from "../../../strings.ts";
@@ -54,7 +54,7 @@ export function LeaderButtons({
 	readonly isLink: boolean;
 }): ReactElement {
 	const editing = useScenarioEditing();
-	const words = standingWords(scenario).filter((word) => !isLink || word.startsWith("leader"));
+	const words = standingWords(scenario).filter((word) => !isLink || splitTarget(word).standing === "leader");
 	const pick = (word: string): void => {
 		editing.pick([word]);
 		if (editing.state.pending === null) editing.stopPicking();

@@ -4,16 +4,17 @@ import { conditionText } from "../../../../application/lab-editor/scenario/condi
 import { hasStanding, noEffectOf } from "../../../../application/lab-editor/scenario/dry-run.ts";
 import { capitalise, commandLabel } from "../../../../application/lab-editor/scenario/fault-offers.ts";
 import type { Scenario } from "../../../../application/lab-editor/scenario/scenario.ts";
-import { hasParameter, type LineMeaning, waitUsOf } from "../../../../application/lab-editor/scenario/scenario-line.ts";
+import { hasParameter, waitUsOf } from "../../../../application/lab-editor/scenario/scenario-line.ts";
 import type { Track, TrackRow } from "../../../../application/lab-editor/scenario/track.ts";
 import { valueFieldOf } from "../../../../application/lab-editor/scenario/value-field.ts";
 import { serviceProfiles } from "../../../../os/profiles.ts";
 import { selectNodes } from "../../../../shared/check/check-nodes.ts";
 import type { Target } from "../../../../shared/command/addresses.ts";
-import { formatTarget } from "../../../../shared/command/command-format.ts";
+import { formatTarget, splitTarget } from "../../../../shared/command/command-format.ts";
 import { targetsOf } from "../../../../shared/command/command-resolution.ts";
 import { nodeName, verticesOf } from "../../../../shared/command/command-targets.ts";
 import { isRest } from "../../../../shared/command/descriptors/partition.ts";
+import type { LineMeaning } from "../../../../shared/command/line-parts.ts";
 import { abbreviateList } from "../../../../shared/text/nearest.ts";
 import { formatLabDurationText } from "../../../../shared/time-text.ts";
 import { strings } from "../../../strings.ts";
@@ -23,9 +24,9 @@ const namedEndingsMax = 3;
 
 /** "The leader" if the lab has only one, else "The leader of db-*". Names and their patterns stay. */
 export function targetWordText(word: string, { leaderTargets, plan }: Scenario): string {
-	const [standing, , pattern] = word.split(" ");
+	const { standing, pattern } = splitTarget(word);
 	if (word.startsWith("role:")) return strings.settingControls.targetName(word);
-	if (pattern === undefined) return word.startsWith("@") ? labels.regionTarget(word.slice(1)) : word;
+	if (standing === null) return word.startsWith("@") ? labels.regionTarget(word.slice(1)) : word;
 	const text = standing === "leader" ? labels.standings.leader : labels.standings.followers;
 	const nodesOf = (target: string): string => selectNodes(plan, target).join();
 	const isOnlyCluster =

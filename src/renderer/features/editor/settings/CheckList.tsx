@@ -11,11 +11,11 @@ import {
 } from "../../../../application/lab-editor/edits/check-edits.ts";
 import { defaultSentence } from "../../../../application/lab-editor/edits/parameter-edits.ts";
 import type { Field, Outline, OutlineEntry } from "../../../../application/lab-editor/model.ts";
+import { type OfferedMeasure, offeredMeasures } from "../../../../application/lab-editor/offered-measures.ts";
 import { outlinePlan } from "../../../../application/lab-editor/outline-plan.ts";
 import { asMap, asText, rawAt } from "../../../../application/lab-editor/raw-data.ts";
 import { type CheckForm, formatCheckForm, readCheckForm } from "../../../../shared/check/check-form.ts";
 import { checkSentence } from "../../../../shared/check/check-sentence.ts";
-import { type OfferedMeasure, offeredMeasures } from "../../../../shared/check/offered-measures.ts";
 import { required } from "../../../../shared/errors.ts";
 import { strings } from "../../../strings.ts";
 import { useEditing, useEditingState } from "../context.ts";

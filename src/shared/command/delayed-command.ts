@@ -1,5 +1,5 @@
 /** Parses the optional delay before a command in a task's solution script. Pure. */
-import { tryParseDurationUs } from "../../shared/units.ts";
+import { tryParseDurationUs } from "../units.ts";
 
 /**
  * Splits `3s resume server-1` into a delay of three seconds and the command. Without a leading duration, the delay is

@@ -1,12 +1,21 @@
 /** The measures that a lab's services have, each as a check to start from. Pure. */
-import type { Plan } from "../plan/plan.ts";
-import { measuresOf } from "../program/measures.ts";
-import type { Program } from "../program/program.ts";
-import { type AnchorKeyword, canHitLeader, type Operator } from "./check.ts";
-import { everyNode } from "./check-choices.ts";
-import { type CheckForm, checkForm, type FormTime, formatCheckForm, isNodeEvent, leaderOf } from "./check-form.ts";
-import { capitalise, valueTitle } from "./check-sentence.ts";
-import { type MeasuredService, mergeMeasures, type ServiceMilestone } from "./service-measures.ts";
+
+import { type AnchorKeyword, canHitLeader, type Operator } from "../../shared/check/check.ts";
+import { everyNode } from "../../shared/check/check-choices.ts";
+import {
+	type CheckForm,
+	checkForm,
+	type FormTime,
+	formatCheckForm,
+	isNodeEvent,
+	leaderOf,
+} from "../../shared/check/check-form.ts";
+import { capitalise, valueTitle } from "../../shared/check/check-sentence.ts";
+import { type MeasuredService, mergeMeasures, type ServiceMilestone } from "../../shared/check/service-measures.ts";
+import { mentionsVerb } from "../../shared/command/written-line.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import { measuresOf } from "../../shared/program/measures.ts";
+import type { Program } from "../../shared/program/program.ts";
 
 export interface OfferedMeasure {
 	readonly label: string;
@@ -53,9 +62,8 @@ function timeMeasures(milestone: ServiceMilestone, lab: OfferingLab): readonly O
 	const { name, occurrence, isSuccession } = milestone;
 	const victim = (event: AnchorKeyword): string =>
 		isSuccession && canHitLeader(event) ? leaderBefore(milestone, lab) : everyNode;
-	const words = lab.scenario.flatMap((line) => line.split(/\s+/));
 	const faults = faultEvents
-		.filter((event) => words.includes(event))
+		.filter((event) => lab.scenario.some((line) => mentionsVerb(line, event)))
 		.map((event): FormTime => ({ kind: "event", event, nodes: isNodeEvent(event) ? [victim(event)] : [], offset: "" }));
 	return [...faults, null].map((from) => {
 		const value = checkForm("time", { name, statistic: occurrence, from });

@@ -1,0 +1,39 @@
+/**
+ * Reads and edits a scenario's line as it is written, where the grammar cannot: the line may have parameters,
+ * placeholders or errors, or its lab may not compile. Pure.
+ */
+import { tryParseDurationUs } from "../units.ts";
+import { stripListBullet } from "./command-grammar.ts";
+
+/** Whether the verb is a word of the line, either in its command or in the condition of its trigger. */
+export const mentionsVerb = (line: string, verb: string): boolean => line.split(/\s+/).includes(verb);
+
+/** Without the braces of a partition's groups. */
+export const writtenWords = (line: string): readonly string[] => line.split(/[\s{}]+/);
+
+/** Undefined if the line does not begin with a time. */
+export function writtenTimeUs(line: string): number | undefined {
+	return tryParseDurationUs(/^\s*([\d.,]+\s*[a-zµ]+)/i.exec(stripListBullet(line))?.[1] ?? "");
+}
+
+/** `leader` or `followers`, if the target that begins at this offset has a standing. */
+export function standingBefore(line: string, offset: number): string | undefined {
+	return /\b(leader|followers) of $/.exec(line.slice(0, offset))?.[1];
+}
+
+/**
+ * Takes the target at these offsets out of a group of a partition.
+ * @returns null if it is in no group, has a standing, or is the group's last
+ */
+export function withoutGroupMember(
+	line: string,
+	{ from, to }: { readonly from: number; readonly to: number },
+): string | null {
+	const before = line.slice(0, from).replace(/[\s,]+$/, "");
+	const after = before.endsWith("{") ? line.slice(to).replace(/^[\s,]+/, "") : line.slice(to);
+	const isInGroup = /\{[^}]*$/.test(before) && !/\bof$/.test(before);
+	return isInGroup && !(before.endsWith("{") && after.startsWith("}")) ? before + after : null;
+}
+
+/** The verb and keyword of a line, without the `one of` of a hidden fault. */
+export const plainHead = (head: string): string => head.replace(/\s+one\s+of$/i, "");
