@@ -29,6 +29,7 @@ import { engineContext } from "../run/engine-context.ts";
 import { createPlanCache, type LessonText, parseWithLabs, withLibraryLabs } from "../run/lesson-catalog.ts";
 import { copyLesson, isTrueAtPause, readDocument, readDocumentFile, unpackLabFiles } from "../run/lesson-documents.ts";
 import { attachPickedPrograms } from "../run/lesson-lab-files.ts";
+import { type TaskDeclarations, withFiles, withoutFiles } from "../threads/task-needs.ts";
 
 interface EditedLesson {
 	readonly document: LessonDocument;
@@ -84,7 +85,7 @@ function checkDocument(edited: EditedLesson): CallReply<"lessonEditor.check"> {
 
 const parseDocument = (edited: EditedLesson): ParsedLesson => parseWithLabs(toLessonText(edited), planOf);
 
-/** Reads no file of the library. Each line reports only the first seed that contradicts it. */
+/** Each line reports only the first seed that contradicts it. */
 function testLesson(parsed: ParsedLesson): readonly LessonProblem[] {
 	const findings = [...checkExercises(engineContext, parsed)];
 	for (const seed of checkedSeeds) {
@@ -159,3 +160,13 @@ export const lessonEditorTasks = {
 	writeInsertion,
 	prepareSave,
 } as const;
+
+export const lessonEditorTaskNeeds: TaskDeclarations<typeof lessonEditorTasks> = {
+	readDocument: withFiles,
+	readDocumentFile: withFiles,
+	checkDocument: withFiles,
+	parseDocument: withFiles,
+	testLesson: withoutFiles,
+	writeInsertion: withFiles,
+	prepareSave: withFiles,
+};

@@ -15,7 +15,8 @@ import { checkExercises, testCode } from "../../engine/program-test/program-test
 import type { ProgramLanguage } from "../../shared/program/language.ts";
 import { engineContext } from "../run/engine-context.ts";
 import { createPlanCache, type LessonText, parseWithLabs } from "../run/lesson-catalog.ts";
-import { lessonEditorTasks } from "./lesson-editor-tasks.ts";
+import { type TaskDeclarations, withFiles, withoutFiles } from "../threads/task-needs.ts";
+import { lessonEditorTaskNeeds, lessonEditorTasks } from "./lesson-editor-tasks.ts";
 import { type HandInFile, markHandIn } from "./mark-hand-in.ts";
 import { type HandInContents, type HandInCounts, saveHandIn } from "./save-hand-in.ts";
 
@@ -72,3 +73,14 @@ export const workerTasks = {
 } as const;
 
 export type WorkerTasks = typeof workerTasks;
+
+export const workerTaskNeeds: TaskDeclarations<WorkerTasks> = {
+	...lessonEditorTaskNeeds,
+	testSeed: withoutFiles,
+	checkExercises: withoutFiles,
+	testCode: withoutFiles,
+	markHandIn: withFiles,
+	compareAnswers: withoutFiles,
+	simulate: withoutFiles,
+	saveHandIn: withFiles,
+};

@@ -1,4 +1,5 @@
 /** The tasks that `BatchPool` threads run. Each result depends only on the task's setup and the job's index. */
+import { type TaskDeclarations, type TaskNeeds, withoutFiles } from "../threads/task-needs.ts";
 import { runTrial, searchSeed } from "./search-job.ts";
 import { combinationWarnings, sweepRun } from "./sweep-job.ts";
 import { observeRun } from "./why/why-job.ts";
@@ -35,3 +36,15 @@ export const batchTasks = {
 } as const;
 
 export type BatchTasks = typeof batchTasks;
+
+function cancellableWithoutFiles({ setup }: { readonly setup: { readonly cancelFlag: Int32Array } }): TaskNeeds {
+	return { needsFiles: false, cancelFlag: setup.cancelFlag };
+}
+
+export const batchTaskNeeds: TaskDeclarations<BatchTasks> = {
+	combinationWarnings: withoutFiles,
+	observeRuns: cancellableWithoutFiles,
+	searchTrials: cancellableWithoutFiles,
+	searchSeeds: cancellableWithoutFiles,
+	sweepRuns: withoutFiles,
+};

@@ -1,4 +1,4 @@
-/** What each thread of the lab service runs in the page, and on which worker. */
+/** What each thread of the lab service runs in the page. */
 import { registry } from "../../os/registry.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { workerTasks } from "../assignment/worker-tasks.ts";
@@ -16,16 +16,11 @@ import type { ThreadPort } from "../threads/thread-port.ts";
 import { WatchedExecutor } from "../threads/watched-executor.ts";
 import { Emitter } from "./emitter.ts";
 import { refuse } from "./node/left-out.ts";
-import type { Place, RoutedMessage } from "./node/worker-threads.ts";
+import type { Route } from "./node/worker-threads.ts";
 import type { ThreadStart } from "./page-protocol.ts";
+import { type PageThread, routers } from "./routing.ts";
 
 type Port = ThreadPort & Emitter<{ message: never; close: never }>;
-
-interface PageThread {
-	serve(port: Port, data: unknown): void;
-	/** True for long work that needs none of the user's files. */
-	needsOwnWorker(message: RoutedMessage): boolean;
-}
 
 const refuseNodeThreads = (): never => refuse("give each node a thread of its own, which this lab needs");
 
@@ -50,32 +45,18 @@ function serveProgress(port: Port, { libraryFolder, target }: ProgressThreadData
 	serveMethods(target === "store" ? new ProgressStore(libraryFolder) : new ProgressTransfer(libraryFolder), port);
 }
 
-const tasksWithoutFiles: readonly (keyof typeof workerTasks)[] = [
-	"simulate",
-	"testSeed",
-	"checkExercises",
-	"testCode",
-	"testLesson",
-];
-
-const threads: { readonly [name: string]: PageThread } = {
-	batch: { serve: (port) => serveTasks(batchTasks, port), needsOwnWorker: () => true },
-	work: {
-		serve: (port) => serveTasks(workerTasks, port),
-		needsOwnWorker: ({ name }) => tasksWithoutFiles.some((task) => task === name),
-	},
-	cluster: { serve: serveCluster, needsOwnWorker: ({ job }) => job?.kind === "verify" },
-	reader: {
-		serve: serveQueries,
-		needsOwnWorker: ({ name, params }) => name === "causes" || (name === "checkLab" && params?.folder === undefined),
-	},
-	progress: { serve: serveProgress, needsOwnWorker: () => false },
+const servers: { readonly [Name in PageThread]: (port: Port, data: never) => void } = {
+	batch: (port) => serveTasks(batchTasks, port),
+	work: (port) => serveTasks(workerTasks, port),
+	reader: serveQueries,
+	cluster: serveCluster,
+	progress: serveProgress,
 };
 
-const threadNamed = (name: string): PageThread => threads[name] ?? refuseNodeThreads();
+const threadNamed = (name: string): PageThread => (name in servers ? (name as PageThread) : refuseNodeThreads());
 
-export const placeOf = (name: string, message: RoutedMessage): Place =>
-	threadNamed(name).needsOwnWorker(message) ? "ownWorker" : "thisWorker";
+export const routeMessage = (thread: string, message: unknown): Route | null =>
+	routers[threadNamed(thread)](message as never);
 
 /** Runs a thread on this worker. @returns a function that asks it to end */
 export function serveThread({ name, data, port: channel }: ThreadStart): () => void {
@@ -83,7 +64,7 @@ export function serveThread({ name, data, port: channel }: ThreadStart): () => v
 		postMessage: (message: unknown) => channel.postMessage(message),
 		close: () => channel.postMessage(null),
 	});
-	threadNamed(name).serve(port, data);
+	servers[threadNamed(name)](port, data as never);
 	channel.onmessage = (event) => port.emit("message", event.data as never);
 	return () => {
 		channel.onmessage = null;

@@ -14,7 +14,7 @@ import {
 	type ThreadStart,
 	type WorkerStart,
 } from "./page-protocol.ts";
-import { placeOf, serveThread } from "./threads.ts";
+import { routeMessage, serveThread } from "./threads.ts";
 
 const errorListeners = new Map<number, (error: Error) => void>();
 let lastChildId = 0;
@@ -42,7 +42,7 @@ async function start({ files, role }: WorkerStart): Promise<void> {
 	installPythonEngine(() => refuse("run Python programs"));
 	installModuleEngine(() => refuse("run WebAssembly programs"));
 	installThreadHost({
-		placeOf,
+		route: routeMessage,
 		start: (place, thread, onError) => (place === "thisWorker" ? serveThread(thread) : startChild(thread, onError)),
 	});
 	if (role.kind === "thread") serveThread(role);

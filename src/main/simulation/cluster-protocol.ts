@@ -19,6 +19,7 @@ import type { Plan } from "../../shared/plan/plan.ts";
 import type { FactQueryResult } from "../../shared/projection/latest-facts.ts";
 import type { ThreadUsage } from "../../shared/thread-usage.ts";
 import type { RecordingTarget } from "../session-store/recording.ts";
+import { type TaskNeeds, withFiles, withoutFiles } from "../threads/task-needs.ts";
 import type { LostMessage } from "./recent-losses.ts";
 
 /** Simulated seconds per wall second (0.01 to 100), or `max` for unpaced. */
@@ -100,6 +101,11 @@ export interface RunTask {
 export type ClusterJob =
 	| { readonly kind: "run"; readonly task: RunTask }
 	| { readonly kind: "verify"; readonly recorded: RecordedRun; readonly executor: ExecutorOptions };
+
+export const clusterJobNeeds: { readonly [Kind in ClusterJob["kind"]]: TaskNeeds } = {
+	run: withFiles,
+	verify: withoutFiles,
+};
 
 export type ToCluster =
 	| { readonly kind: "stop" }

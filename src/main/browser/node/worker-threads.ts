@@ -1,6 +1,7 @@
 /**
- * `node:worker_threads`. Web workers share no files, so each message goes to one of two instances of the thread: on a
- * worker of its own, or on the caller's worker, where threads take turns. Each starts with its first message.
+ * `node:worker_threads`. Web workers share no files, so each task goes to one of two instances of the thread: on a
+ * worker of its own, or on the caller's worker, where threads take turns. Each starts with its first task. The host
+ * chooses the instance; this module does not read the messages.
  */
 import { required, serialiseError } from "../../../shared/errors.ts";
 import { cancelledError, type FromWorker } from "../../threads/worker-protocol.ts";
@@ -8,18 +9,22 @@ import { Emitter } from "../emitter.ts";
 import type { ThreadStart } from "../page-protocol.ts";
 import { basename } from "./path.ts";
 
-/** The fields of the threads' messages that decide where they are handled, and when they are cancelled. */
-export interface RoutedMessage {
-	readonly id?: number;
-	readonly name?: string;
-	readonly job?: { readonly kind: string };
-	readonly params?: { readonly folder?: string; readonly setup?: { readonly cancelFlag?: Int32Array } } | null;
-}
-
 export type Place = "ownWorker" | "thisWorker";
 
+/** The request is cancelled once its caller has set the flag. */
+interface Cancellation {
+	readonly requestId: number;
+	readonly flag: Int32Array;
+}
+
+export interface Route {
+	readonly place: Place;
+	readonly cancellation?: Cancellation;
+}
+
 export interface ThreadHost {
-	placeOf(thread: string, message: RoutedMessage): Place;
+	/** @returns null for a message about work that has already begun, which goes to each running instance */
+	route(thread: string, message: unknown): Route | null;
 	/** @returns a function that ends the thread */
 	start(place: Place, thread: ThreadStart, onError: (error: Error) => void): () => void;
 }
@@ -57,9 +62,14 @@ export class Worker extends Emitter<{ message: never; error: Error; exit: number
 
 	postMessage(message: unknown): void {
 		if (this.#hasExited) return;
-		const place = this.#host.placeOf(this.#name, message as RoutedMessage);
+		const route = this.#host.route(this.#name, message);
+		if (route === null) {
+			for (const { port } of this.#instances.values()) port.postMessage(message);
+			return;
+		}
+		const { place, cancellation } = route;
 		(this.#instances.get(place)?.port ?? this.#start(place)).postMessage(message);
-		this.#watchCancelFlag(message as RoutedMessage);
+		if (cancellation !== undefined) this.#watchCancelFlag(cancellation);
 	}
 
 	async terminate(): Promise<void> {
@@ -109,9 +119,7 @@ export class Worker extends Emitter<{ message: never; error: Error; exit: number
 	}
 
 	/** The other worker has only a copy of a task's flag, so cancelling ends that worker. A pool's thread has one task. */
-	#watchCancelFlag({ id, params }: RoutedMessage): void {
-		const flag = params?.setup?.cancelFlag;
-		if (flag === undefined || id === undefined) return;
+	#watchCancelFlag({ requestId: id, flag }: Cancellation): void {
 		this.#cancelTimer = setInterval(() => {
 			if (flag[0] === 0) return;
 			this.#stopInstances();

@@ -1,0 +1,81 @@
+/** Declares for each query of a reader thread whether it needs the library's files. */
+import { briefWithoutFiles, type TaskDeclaration, withFiles, withoutFiles } from "../threads/task-needs.ts";
+import type { QueryName, QueryParams } from "./reader-protocol.ts";
+
+export const queryNeeds: { readonly [Name in QueryName]: TaskDeclaration<QueryParams<Name>> } = {
+	causes: withoutFiles,
+	checkLab: ({ folder }) => (folder === undefined ? withoutFiles : withFiles),
+	coupling: withoutFiles,
+
+	designLab: briefWithoutFiles,
+	prepareSearch: briefWithoutFiles,
+	prepareSweep: briefWithoutFiles,
+	prepareTask: briefWithoutFiles,
+	ready: briefWithoutFiles,
+	setup: briefWithoutFiles,
+
+	// Logs
+	"log.branches": withFiles,
+	"log.causality": withFiles,
+	"log.chart": withFiles,
+	"log.clocks": withFiles,
+	"log.commands": withFiles,
+	"log.compare": withFiles,
+	"log.density": withFiles,
+	"log.event": withFiles,
+	"log.events": withFiles,
+	"log.facts": withFiles,
+	"log.head": withFiles,
+	"log.messages": withFiles,
+	"log.requests": withFiles,
+	"log.series": withFiles,
+	"log.spans": withFiles,
+	"log.step": withFiles,
+	"log.stepChange": withFiles,
+	"log.traces": withFiles,
+	"log.turningPoints": withFiles,
+	"log.view": withFiles,
+	"log.xray": withFiles,
+
+	// Sessions and batches
+	addNote: withFiles,
+	changeNote: withFiles,
+	check: withFiles,
+	copy: withFiles,
+	describe: withFiles,
+	export: withFiles,
+	forget: withFiles,
+	notes: withFiles,
+	omitFault: withFiles,
+	open: withFiles,
+	prepareContinue: withFiles,
+	prepareFork: withFiles,
+	prepareRerun: withFiles,
+	savedBatch: withFiles,
+	scenario: withFiles,
+	settle: withFiles,
+	shownRun: withFiles,
+	summary: withFiles,
+	takeRun: withFiles,
+	verify: withFiles,
+
+	// Labs and lessons
+	compile: withFiles,
+	lab: withFiles,
+	labs: withFiles,
+	lesson: withFiles,
+	lessonExport: withFiles,
+	lessons: withFiles,
+	ownLab: withFiles,
+	questions: withFiles,
+
+	// Courses
+	checkCourse: withFiles,
+	checkCoursePage: withFiles,
+	coursePlans: withFiles,
+	courses: withFiles,
+	incomingCourse: withFiles,
+	offerAssignment: withFiles,
+	publishCourse: withFiles,
+	reopenCourse: withFiles,
+};
