@@ -26,7 +26,7 @@ import { countPublicAnswers } from "../../application/course/course-review.ts";
 import { isDesign, languageBlocks, languagesOf, programBlocksOf } from "../../application/lesson/exercise.ts";
 import type { Lesson, LessonBlock } from "../../application/lesson/lesson.ts";
 import { readNumberRows, substituteNumbers } from "../../application/lesson/numbers.ts";
-import { formatWarnings } from "../../application/lesson/parse-lesson.ts";
+import { formatWarnings, type ParsedLesson } from "../../application/lesson/parse-lesson.ts";
 import type { Finding } from "../../engine/lesson/lesson-walk.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { pluralise } from "../../shared/plural.ts";
@@ -62,12 +62,13 @@ export interface NewAssignment {
 	readonly languages?: readonly ProgramLanguage[] | undefined;
 }
 
+/** Gets parsed lessons, because parsing may read the library, which a thread in the one-file page cannot. */
 export interface SeedTester {
 	/** Returns the lesson's claims that are false with this seed. */
-	testSeed(lesson: LessonText, seed: number): Promise<readonly Finding[]>;
+	testSeed(lesson: ParsedLesson, seed: number): Promise<readonly Finding[]>;
 	/** Returns the problems of the lesson's exercises when they are tested from this seed on. */
 	checkExercises(
-		lesson: LessonText,
+		lesson: ParsedLesson,
 		firstSeed: number,
 		languages: readonly ProgramLanguage[],
 	): Promise<readonly Finding[]>;
@@ -77,6 +78,13 @@ export interface SeedTester {
 }
 
 /** Candidate seeds to try per required seed. */
+interface ParsedCase {
+	readonly text: LessonText;
+	readonly parsed: ParsedLesson;
+	/** The part that is assigned. */
+	readonly lesson: Lesson;
+}
+
 const triesPerSeed = 3;
 const firstSeed = 1;
 /** The marking screen sends a key in one frame. The margin is for corrections. */
@@ -105,7 +113,7 @@ function expandCases({ text }: AssignedLesson): readonly LessonText[] {
 
 function warnAboutCopiedQuestions(assigned: AssignedLesson): readonly string[] {
 	const [text = assigned.text] = expandCases(assigned);
-	const lesson = parseAndSelect(text, assigned.questions);
+	const lesson = selectQuestions(parseWithLabs(text), assigned.questions);
 	const count = hasPublicAnswers(lesson) ? countPublicAnswers(lesson, shippedLessons()) : 0;
 	if (count === 0) return [];
 	return [`“${lesson.title}” has ${pluralise(count, "question")} from built-in lessons, whose answers are public.`];
@@ -124,8 +132,7 @@ export function listLessonWarnings(lessons: readonly AssignedLesson[], { namesFi
 	return [...new Set(warnings), ...ownLessons.flatMap(warnAboutCopiedQuestions)];
 }
 
-function parseAndSelect(text: LessonText, questions: readonly string[]): Lesson {
-	const { lesson } = parseWithLabs(text);
+function selectQuestions({ lesson }: ParsedLesson, questions: readonly string[]): Lesson {
 	const questionIds = questionsOf(lesson).map(({ id }) => id);
 	const unknownId = questions.find((id) => !questionIds.includes(id));
 	if (unknownId !== undefined)
@@ -184,7 +191,7 @@ export interface LessonQuestions {
 export function questionsToAssign(lessons: readonly AssignedLesson[]): readonly LessonQuestions[] {
 	return lessons.map((assigned) => {
 		const [text = assigned.text] = expandCases(assigned);
-		const lesson = parseAndSelect(text, assigned.questions);
+		const lesson = selectQuestions(parseWithLabs(text), assigned.questions);
 		return {
 			lesson: lesson.id,
 			title: lesson.title,
@@ -202,7 +209,7 @@ export function questionsToAssign(lessons: readonly AssignedLesson[]): readonly 
  * @throws QuorateError `lab-invalid` if too few do, citing the first failure
  */
 async function findValidSeeds(
-	text: LessonText,
+	{ text, parsed }: ParsedCase,
 	requiredCount: number,
 	{ testSeed, threads, onProgress }: SeedTester,
 ): Promise<readonly number[]> {
@@ -213,7 +220,7 @@ async function findValidSeeds(
 	const testNextSeeds = async (): Promise<void> => {
 		while (validSeeds.length < requiredCount && nextSeed < seedLimit) {
 			const seed = nextSeed++;
-			const [finding] = await testSeed(text, seed);
+			const [finding] = await testSeed(parsed, seed);
 			if (finding === undefined) validSeeds.push(seed);
 			else if (firstFailure === "")
 				firstFailure = `${text.fileName}:${finding.line}: ${finding.message} (seed ${seed})`;
@@ -234,15 +241,15 @@ async function findValidSeeds(
 
 /** Draws the secret seeds for marking programs. Undefined if there is no program. @throws QuorateError `lab-invalid` */
 async function drawTestSeed(
-	cases: readonly { readonly text: LessonText; readonly lesson: Lesson }[],
+	cases: readonly ParsedCase[],
 	languages: readonly ProgramLanguage[],
 	tester: SeedTester,
 ): Promise<number | undefined> {
 	const exercises = cases.filter(({ lesson }) => programBlocksOf(lesson.steps).length > 0);
 	if (exercises.length === 0) return undefined;
 	const firstTestSeed = randomInt(...testSeedRange);
-	for (const { text } of exercises) {
-		const [finding] = await tester.checkExercises(text, firstTestSeed, languages);
+	for (const { text, parsed } of exercises) {
+		const [finding] = await tester.checkExercises(parsed, firstTestSeed, languages);
 		if (finding !== undefined)
 			throw new QuorateError("lab-invalid", `${text.fileName}:${finding.line}: ${finding.message}`, {
 				advice: "Correct the exercise.",
@@ -272,10 +279,11 @@ export async function makeAssignment(
 		throw new QuorateError("usage", `An assignment has 1 to ${assignmentLimits.parts} lessons, not ${lessons.length}`);
 	const id = randomBytes(8).toString("hex");
 	const casesByLesson = lessons.map((assigned) =>
-		expandCases(assigned).map((text) => ({
-			text,
-			lesson: restrictLanguages(requireGradedSteps(parseAndSelect(text, assigned.questions), points), languages),
-		})),
+		expandCases(assigned).map((text): ParsedCase => {
+			const parsed = parseWithLabs(text);
+			const graded = requireGradedSteps(selectQuestions(parsed, assigned.questions), points);
+			return { text, parsed, lesson: restrictLanguages(graded, languages) };
+		}),
 	);
 	const selected = casesByLesson.map(([first]) => (first as { readonly lesson: Lesson }).lesson);
 	const duplicate = selected.find((lesson, index) => selected.findIndex((other) => other.id === lesson.id) !== index);
@@ -291,10 +299,10 @@ export async function makeAssignment(
 	const parts: Assignment["parts"][number][] = [];
 	for (const lessonCases of casesByLesson) {
 		const testedCases: Assignment["parts"][number]["cases"][number][] = [];
-		for (const { text, lesson } of lessonCases)
+		for (const lessonCase of lessonCases)
 			testedCases.push({
-				lesson: embedLabs(withoutAnswers(lesson, id)),
-				seeds: [...(await findValidSeeds(text, Math.ceil(seeds / lessonCases.length), tester))],
+				lesson: embedLabs(withoutAnswers(lessonCase.lesson, id)),
+				seeds: [...(await findValidSeeds(lessonCase, Math.ceil(seeds / lessonCases.length), tester))],
 			});
 		parts.push({
 			cases: testedCases.map((tested) => ({ ...tested, lesson: withoutPictures(tested.lesson) })),

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from "vitest";
-import type { LessonText } from "../run/lesson-catalog.ts";
+import { type LessonText, parseWithLabs } from "../run/lesson-catalog.ts";
 import { WorkPool } from "./work-pool.ts";
 
 const pools: WorkPool[] = [];
@@ -30,8 +30,8 @@ test.each([
 	"a task that exceeds the %s limit is terminated, and the queued task still runs",
 	async (_, heavyLesson, limit, message) => {
 		const pool = createPool({ threads: 1, ...limit });
-		const heavy = pool.run("testSeed", { lesson: heavyLesson, seed: 1 });
-		const queued = pool.run("testSeed", { lesson: createLesson("10ms"), seed: 1 });
+		const heavy = pool.run("testSeed", { lesson: parseWithLabs(heavyLesson), seed: 1 });
+		const queued = pool.run("testSeed", { lesson: parseWithLabs(createLesson("10ms")), seed: 1 });
 		await expect(heavy).rejects.toMatchObject({ code: "too-busy", message });
 		expect(await queued).toEqual([]);
 	},

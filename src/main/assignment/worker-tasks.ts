@@ -6,6 +6,7 @@
 import type { AssignmentKey } from "../../application/assignment/assignment.ts";
 import type { MarkedHandIn } from "../../application/assignment/marked-hand-in.ts";
 import type { ProgramVerdict } from "../../application/assignment/program-verdict.ts";
+import type { ParsedLesson } from "../../application/lesson/parse-lesson.ts";
 import type { SimulationRequest, SimulationResult } from "../../application/lesson/simulation.ts";
 import { compareAnswers } from "../../application/marking/similarity/compare-answers.ts";
 import { LessonSimulator } from "../../engine/lesson/lesson-simulator.ts";
@@ -14,7 +15,7 @@ import type { CodeToTest } from "../../engine/program-test/program-tests.ts";
 import { checkExercises, testCode } from "../../engine/program-test/program-tests.ts";
 import type { ProgramLanguage } from "../../shared/program/language.ts";
 import { engineContext } from "../run/engine-context.ts";
-import { createPlanCache, type LessonText, parseWithLabs } from "../run/lesson-catalog.ts";
+import { createPlanCache } from "../run/lesson-catalog.ts";
 import { type TaskDeclarations, withFiles, withoutFiles } from "../threads/task-needs.ts";
 import { lessonEditorTaskNeeds, lessonEditorTasks } from "./lesson-editor-tasks.ts";
 import { type HandInFile, markHandIn } from "./mark-hand-in.ts";
@@ -29,8 +30,8 @@ export const workerTasks = {
 	...lessonEditorTasks,
 
 	/** Returns the lesson's claims (checkable statements about its runs) that are false with this seed. */
-	testSeed({ lesson, seed }: { readonly lesson: LessonText; readonly seed: number }): readonly Finding[] {
-		return walkLesson(engineContext, parseWithLabs(lesson, planOf), { seed, planOf });
+	testSeed({ lesson, seed }: { readonly lesson: ParsedLesson; readonly seed: number }): readonly Finding[] {
+		return walkLesson(engineContext, lesson, { seed, planOf });
 	},
 
 	/** Tests the starter code and the solution of each exercise, with the seeds that will mark it. */
@@ -39,11 +40,11 @@ export const workerTasks = {
 		firstSeed,
 		languages,
 	}: {
-		readonly lesson: LessonText;
+		readonly lesson: ParsedLesson;
 		readonly firstSeed: number;
 		readonly languages: readonly ProgramLanguage[];
 	}): readonly Finding[] {
-		return checkExercises(engineContext, parseWithLabs(lesson, planOf), firstSeed, languages);
+		return checkExercises(engineContext, lesson, firstSeed, languages);
 	},
 
 	testCode: (toTest: CodeToTest): ProgramVerdict => testCode(engineContext, toTest),
