@@ -4,7 +4,7 @@
  * from a hand-in.
  */
 
-import { mkdtempSync } from "node:fs";
+import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import {
@@ -32,13 +32,29 @@ import { openSession } from "../session-store/reader.ts";
 import { SessionWriter } from "../session-store/writer.ts";
 import { CommandRecorder } from "../simulation/command-recorder.ts";
 
-export interface HandInContents {
+export interface HandInWork {
 	readonly header: HandInHeader;
 	readonly lessons: readonly LoggedLesson[];
-	/** Paths of session files with the student's notes. Their runs are appended after the rebuilt runs. */
-	readonly attachments: readonly string[];
 	/** Wall time, milliseconds since 1970. */
 	readonly nowMs: number;
+}
+
+/** Paths of session files with the student's notes. Their runs are appended after the rebuilt runs. */
+type Attachments = readonly string[];
+
+/** The parts of a hand-in that are written after its last run. */
+interface HandInAnnotations {
+	readonly handIn: HandIn;
+	readonly answers: readonly { readonly question: string; readonly answer: string }[];
+	readonly rebuiltRunCount: number;
+	readonly nowMs: number;
+}
+
+/** A hand-in in memory, before its attachments are added. */
+export interface RecordedHandIn {
+	/** A session file with the rebuilt runs. */
+	readonly session: Uint8Array;
+	readonly annotations: HandInAnnotations;
 }
 
 export interface HandInCounts {
@@ -95,29 +111,32 @@ function appendRun(target: string, { path }: { readonly path: string }): void {
 	}
 }
 
-function recordRuns(target: string, [first = emptyRun, ...others]: readonly RunPoint[], nowMs: number): void {
-	recordRun(target, first, nowMs);
+function withTemporaryFolder<Result>(use: (folder: string) => Result): Result {
 	const folder = mkdtempSync(join(tmpdir(), "quorate-hand-in-"));
 	try {
-		for (const [index, point] of others.entries()) {
-			const path = join(folder, `${index}.quorate`);
-			recordRun(path, point, nowMs);
-			appendRun(target, { path });
-		}
+		return use(folder);
 	} finally {
 		removeSync(folder, { recursive: true });
 	}
 }
 
-/**
- * @param target must not exist
- * @throws QuorateError as SessionWriter.create does, and `usage` if the logs are too long
- */
-export function saveHandIn(
+function recordRuns(target: string, [first = emptyRun, ...others]: readonly RunPoint[], nowMs: number): void {
+	recordRun(target, first, nowMs);
+	withTemporaryFolder((folder) => {
+		for (const [index, point] of others.entries()) {
+			const path = join(folder, `${index}.quorate`);
+			recordRun(path, point, nowMs);
+			appendRun(target, { path });
+		}
+	});
+}
+
+/** Replays the logs, and records the runs that the answers refer to. */
+function recordWork(
 	target: string,
-	{ header, lessons, attachments, nowMs }: HandInContents,
+	{ header, lessons, nowMs }: HandInWork,
 	simulator: LessonSimulator,
-): HandInCounts {
+): HandInAnnotations {
 	const answeredLessons = lessons.map((logged) => {
 		const watch = expressionsInLesson(logged.lesson);
 		const answers = simulator.run(deriveAnswers(logged), watch).filter(({ input }) => input !== null);
@@ -149,18 +168,64 @@ export function saveHandIn(
 			},
 		);
 	recordRuns(target, runs, nowMs);
+	const answers = answeredLessons.flatMap(({ readable }) => readable);
+	return { handIn, answers, rebuiltRunCount: runs.length, nowMs };
+}
+
+function attachAndAnnotate(
+	target: string,
+	{ handIn, answers, rebuiltRunCount, nowMs }: HandInAnnotations,
+	attachments: Attachments,
+): HandInCounts {
 	for (const path of attachments) appendRun(target, { path });
-	const renderedAnswers = answeredLessons.flatMap((lesson) => lesson.readable);
 	const writer = SessionWriter.open(target);
 	try {
 		writer.annotations.setField(handInField, handIn);
-		writer.annotations.setField(personField, header.student.name);
-		for (const { question, answer } of renderedAnswers)
+		writer.annotations.setField(personField, handIn.student.name);
+		for (const { question, answer } of answers)
 			writer.annotations.addAnswer({ branch: 0, eventIndex: -1, wallMs: nowMs, question, answer: shorten(answer) });
 	} finally {
 		writer.close();
 	}
-	return { answers: renderedAnswers.length, runs: runs.length + attachments.length };
+	return { answers: answers.length, runs: rebuiltRunCount + attachments.length };
+}
+
+/**
+ * @param target must not exist
+ * @throws QuorateError as SessionWriter.create does, and `usage` if the logs are too long
+ */
+export function saveHandIn(
+	target: string,
+	{ attachments, ...work }: HandInWork & { readonly attachments: Attachments },
+	simulator: LessonSimulator,
+): HandInCounts {
+	return attachAndAnnotate(target, recordWork(target, work, simulator), attachments);
+}
+
+/**
+ * The first part of `saveHandIn`, with all its simulations. Uses only temporary files of its own.
+ * @throws QuorateError as `saveHandIn` does
+ */
+export function recordHandIn(work: HandInWork, simulator: LessonSimulator): RecordedHandIn {
+	return withTemporaryFolder((folder) => {
+		const path = join(folder, "hand-in.quorate");
+		const annotations = recordWork(path, work, simulator);
+		return { session: readFileSync(path), annotations };
+	});
+}
+
+/** The rest of `saveHandIn`, which only copies data. `target` must not exist. */
+export function writeHandIn({
+	target,
+	recorded,
+	attachments,
+}: {
+	readonly target: string;
+	readonly recorded: RecordedHandIn;
+	readonly attachments: Attachments;
+}): HandInCounts {
+	writeFileSync(target, recorded.session, { flag: "wx" });
+	return attachAndAnnotate(target, recorded.annotations, attachments);
 }
 
 /**

@@ -19,7 +19,7 @@ import { createPlanCache } from "../run/lesson-catalog.ts";
 import { type TaskDeclarations, withFiles, withoutFiles } from "../threads/task-needs.ts";
 import { lessonEditorTaskNeeds, lessonEditorTasks } from "./lesson-editor-tasks.ts";
 import { type HandInFile, markHandIn } from "./mark-hand-in.ts";
-import { type HandInContents, type HandInCounts, saveHandIn } from "./save-hand-in.ts";
+import { type HandInWork, type RecordedHandIn, recordHandIn, writeHandIn } from "./save-hand-in.ts";
 
 /** Returns a lab's compiled plan. Cached, so each thread compiles a lab once. */
 const planOf = createPlanCache();
@@ -68,9 +68,11 @@ export const workerTasks = {
 		return simulator.answer(request);
 	},
 
-	saveHandIn({ target, parts }: { readonly target: string; readonly parts: HandInContents }): HandInCounts {
-		return saveHandIn(target, parts, simulator);
+	recordHandIn(work: HandInWork): RecordedHandIn {
+		return recordHandIn(work, simulator);
 	},
+
+	writeHandIn,
 } as const;
 
 export type WorkerTasks = typeof workerTasks;
@@ -83,5 +85,6 @@ export const workerTaskNeeds: TaskDeclarations<WorkerTasks> = {
 	markHandIn: withFiles,
 	compareAnswers: withoutFiles,
 	simulate: withoutFiles,
-	saveHandIn: withFiles,
+	recordHandIn: withoutFiles,
+	writeHandIn: withFiles,
 };

@@ -8,13 +8,12 @@ import { LabService } from "../lab-service/lab-service.ts";
 import type { HostCapabilities } from "../lab-service/transfers/host-capabilities.ts";
 import { answersOffMarker } from "../run/answer-policy.ts";
 import { disk } from "./memory-disk.ts";
-import { startSqlite } from "./node/better-sqlite3.ts";
 import { readFileSync, writeFileSync } from "./node/fs.ts";
 import { tmpdir } from "./node/os.ts";
 import { basename, join } from "./node/path.ts";
-import { type FromService, pageFiles, programRoot, type ServiceStart } from "./page-protocol.ts";
+import { type FromService, programRoot, type ServiceStart } from "./page-protocol.ts";
+import { startSessionStore } from "./start-session-store.ts";
 import { libraryFolder, StoredLibrary } from "./stored-library.ts";
-import { startZstd } from "./zstd.ts";
 
 function createHost(post: (message: FromService) => void, isReplay: boolean): HostCapabilities {
 	return {
@@ -55,11 +54,7 @@ export async function serveLab({ port, barePage, payload }: ServiceStart): Promi
 	const post = (message: FromService): void => port.postMessage(message);
 	const isReplay = payload?.kind === "replay";
 	const library = new StoredLibrary(disk, (state) => post({ kind: "storage", ...state }));
-	await Promise.all([
-		startSqlite(readFileSync(join(programRoot, pageFiles.sqlite))),
-		startZstd(readFileSync(join(programRoot, pageFiles.zstd))),
-		isReplay ? null : library.open(),
-	]);
+	await Promise.all([startSessionStore(), isReplay ? null : library.open()]);
 	disk.create(join(programRoot, pagePath), barePage);
 	// Sharing a run must not hand out the teachers' answers.
 	const installed = isReplay ? { [answersOffMarker]: new Uint8Array() } : (payload?.files ?? {});

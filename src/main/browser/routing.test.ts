@@ -11,6 +11,8 @@ test.each<[thread: PageThread, task: string, place: Place]>([
 	["batch", warmUpTask, "ownWorker"],
 	["work", "simulate", "ownWorker"],
 	["work", "testLesson", "ownWorker"],
+	["work", "recordHandIn", "ownWorker"],
+	["work", "writeHandIn", "thisWorker"],
 	["work", "checkDocument", "thisWorker"],
 	["work", "markHandIn", "thisWorker"],
 	["reader", "causes", "ownWorker"],

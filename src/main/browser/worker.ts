@@ -14,6 +14,7 @@ import {
 	type ThreadStart,
 	type WorkerStart,
 } from "./page-protocol.ts";
+import { startSessionStore } from "./start-session-store.ts";
 import { routeMessage, serveThread } from "./threads.ts";
 
 const errorListeners = new Map<number, (error: Error) => void>();
@@ -45,8 +46,10 @@ async function start({ files, role }: WorkerStart): Promise<void> {
 		route: routeMessage,
 		start: (place, thread, onError) => (place === "thisWorker" ? serveThread(thread) : startChild(thread, onError)),
 	});
-	if (role.kind === "thread") serveThread(role);
-	else await serveLab(role);
+	if (role.kind === "service") return serveLab(role);
+	// A task may record sessions of its own, as that of a hand-in does. Its message waits in the port meanwhile.
+	await startSessionStore();
+	serveThread(role);
 }
 
 // Only errors reach the worker's owner.

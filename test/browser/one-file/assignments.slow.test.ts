@@ -1,15 +1,93 @@
 /** The page's work on assignments, which is split between the worker that has the files and the others. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Page } from "playwright-core";
 import { beforeEach, expect, test } from "vitest";
+import type { LoggedLesson } from "../../../src/application/assignment/answers.ts";
+import type { Assignment } from "../../../src/application/assignment/assignment.ts";
+import { assignCases } from "../../../src/application/assignment/student.ts";
 import type { LabClient } from "../../../src/application/contract/client.ts";
-import { pingLesson } from "../../support/assignment.ts";
-import { connectToPage } from "./page-client.ts";
+import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
+import { AnswerSheet } from "../../../src/main/assignment/answer-sheet.ts";
+import { openHandIn } from "../../../src/main/assignment/hand-in-file.ts";
+import { saveHandIn } from "../../../src/main/assignment/save-hand-in.ts";
+import { applyAnswerSheet } from "../../../src/main/assignment/work-through.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { createPlanCache } from "../../../src/main/run/lesson-catalog.ts";
+import { goodAnswers, makeTestAssignment, pingLesson } from "../../support/assignment.ts";
+import { summarizeSessionFile } from "../../support/session-summary.ts";
+import type { LabWindow } from "../e2e/targets.ts";
+import { connectToPage, uploadSession } from "./page-client.ts";
 import { setUpPage } from "./page-fixture.ts";
 
 const fixture = setUpPage();
+const simulator = new LessonSimulator(engineContext, createPlanCache());
+const student = { name: "Student A", number: "" };
+const exploredSession = join(import.meta.dirname, "../../fixtures/sessions/892db54/commit.quorate");
+let tab: LabWindow;
 let client: LabClient;
 
 beforeEach(async () => {
-	client = await connectToPage((await fixture.open("")).page, fixture.folder.path);
+	tab = await fixture.open("");
+	client = await connectToPage(tab.page, fixture.folder.path);
+});
+
+/** Keeps the workers that start from now on waiting for their work. @returns a function that lets them begin */
+async function holdNewWorkers(page: Page): Promise<() => Promise<void>> {
+	const hold = await page.evaluateHandle(() => {
+		const released = Promise.withResolvers<void>();
+		const send = Worker.prototype.postMessage;
+		Worker.prototype.postMessage = function (...message: unknown[]): void {
+			void released.promise.then(() => Reflect.apply(send, this, message));
+		};
+		return released;
+	});
+	return () => hold.evaluate(({ resolve }) => resolve());
+}
+
+function workThrough(assignment: Assignment): readonly LoggedLesson[] {
+	const path = fixture.folder.file("answers.yaml");
+	writeFileSync(path, JSON.stringify({ "one-link": goodAnswers }));
+	const cases = assignCases(assignment, student);
+	return applyAnswerSheet({ cases, sheet: AnswerSheet.read(path), simulator, print: () => {} }).lessons;
+}
+
+const download = (ticket: string): Promise<string> =>
+	tab.saveFile(async () => void (await client.call("files.save", { ticket })));
+
+function readHandIn(path: string): object {
+	const { session, handIn, flags } = openHandIn(path);
+	session?.close();
+	return { handIn, flags, runs: summarizeSessionFile(path) };
+}
+
+test("the service answers while a hand-in is recorded, and the hand-in is the same as in Node", async () => {
+	const { assignment } = await makeTestAssignment({ seeds: 1 });
+	const session = await uploadSession(client, exploredSession);
+	const lessons = workThrough(assignment).map(({ lesson, seed, log }) => ({
+		lesson,
+		seed,
+		log: [...log, { kind: "attach" as const, session }],
+	}));
+	const header = { assignment: assignment.id, title: assignment.title, student, work: "0123456789abcdef" };
+
+	const release = await holdNewWorkers(tab.page);
+	const workerStarted = tab.page.waitForEvent("worker");
+	let isSaved = false;
+	const saving = client.call("assignments.handIn", { header, lessons }).finally(() => {
+		isSaved = true;
+	});
+	await workerStarted;
+	await client.call("notes.add", { session, branch: 0, eventIndex: -1, text: "Written meanwhile." });
+	expect(isSaved).toBe(false);
+	await release();
+	const saved = await download((await saving).file.ticket);
+
+	const attachments = [await download((await client.call("files.session", { session })).ticket)];
+	const expected = fixture.folder.file("expected.quorate");
+	const contents = { header: { ...header, quorate: assignment.quorate }, lessons, attachments, nowMs: 0 };
+	expect(saveHandIn(expected, contents, simulator)).toEqual({ answers: 3, runs: 2 });
+	expect(readHandIn(saved)).toEqual(readHandIn(expected));
 });
 
 test("a lesson that repeats a question of the library's lessons can be assigned", async () => {

@@ -35,6 +35,9 @@ async function createHandIn(
 	{ assignments, library, files, runs, fileReader, lessonWorker, appVersion }: AssignmentCallsDependencies,
 	{ header, lessons }: CallRequest<"assignments.handIn">,
 ): Promise<CallReply<"assignments.handIn">> {
+	// Two tasks, so that the one-file page can simulate on a worker that has no files.
+	const work = { header: { ...header, quorate: appVersion }, lessons, nowMs: Date.now() };
+	const recorded = await lessonWorker.run("recordHandIn", work);
 	const attachments: string[] = [];
 	let missingSessions = 0;
 	for (const session of new Set(lessons.flatMap(({ log }) => [...foldLog(log).sessions]))) {
@@ -48,9 +51,6 @@ async function createHandIn(
 		}
 	}
 	const target = files.newPath();
-	await lessonWorker.run("saveHandIn", {
-		target,
-		parts: { header: { ...header, quorate: appVersion }, lessons, attachments, nowMs: Date.now() },
-	});
+	await lessonWorker.run("writeHandIn", { target, recorded, attachments });
 	return { file: assignments.offerHandIn(target, header), missingSessions };
 }
