@@ -2,6 +2,7 @@
  * Performs the user's actions on the run screen one after another. An action such as Undo replaces the displayed run,
  * so the next one must wait, and then act on the new run. No rendering.
  */
+import { SerialQueue } from "../../../../shared/serial-queue.ts";
 
 /** Holding a key down must not keep the window busy for minutes. */
 const waitingActionsMax = 256;
@@ -9,15 +10,13 @@ const waitingActionsMax = 256;
 export class ActionQueue<Run> {
 	/** The run that the window shows now. */
 	readonly shownRun: () => Run | null;
-	/** The first one is in progress. */
-	#turns: { readonly key: string | undefined; readonly start: PromiseWithResolvers<boolean> }[] = [];
+	#queue = new SerialQueue();
+	/** One for each action that has not started. Resolving it answers the caller. */
+	readonly #waiting = new Set<PromiseWithResolvers<undefined>>();
+	#lastKey: string | undefined;
 
 	constructor(shownRun: () => Run | null) {
 		this.shownRun = shownRun;
-	}
-
-	get isIdle(): boolean {
-		return this.#turns.length === 0;
 	}
 
 	/**
@@ -26,19 +25,15 @@ export class ActionQueue<Run> {
 	 * @returns undefined if the action was not performed
 	 */
 	async add<Result>(action: () => Promise<Result> | Result, key?: string): Promise<Result | undefined> {
-		const turns = this.#turns;
-		if ((key !== undefined && key === turns.at(-1)?.key) || turns.length > waitingActionsMax) return undefined;
-		const turn = { key, start: Promise.withResolvers<boolean>() };
-		turns.push(turn);
-		if (turns.length > 1 && !(await turn.start.promise)) return undefined;
-		try {
-			const result = action();
-			// A synchronous action leaves the queue idle for its caller's next one.
-			return result instanceof Promise ? await result : result;
-		} finally {
-			turns.shift();
-			turns[0]?.start.resolve(true);
-		}
+		const isRepeat = key !== undefined && key === this.#lastKey && this.#queue.length > 0;
+		if (isRepeat || this.#queue.length > waitingActionsMax) return undefined;
+		this.#lastKey = key;
+		const dropped = Promise.withResolvers<undefined>();
+		this.#waiting.add(dropped);
+		const performed = this.#queue.addOrStart<Result | undefined>(() =>
+			this.#waiting.delete(dropped) ? action() : undefined,
+		);
+		return await Promise.race([performed, dropped.promise]);
 	}
 
 	/** Like `add`, for an action on the run that is shown when its turn comes. */
@@ -49,9 +44,10 @@ export class ActionQueue<Run> {
 		}, key);
 	}
 
-	/** Drops the waiting actions, because the user has left their run. */
+	/** Drops the waiting actions, because the user has left their run. New ones do not wait for the one in progress. */
 	clear(): void {
-		for (const { start } of this.#turns.splice(1)) start.resolve(false);
-		this.#turns = [];
+		for (const dropped of this.#waiting) dropped.resolve(undefined);
+		this.#waiting.clear();
+		this.#queue = new SerialQueue();
 	}
 }
