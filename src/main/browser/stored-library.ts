@@ -3,6 +3,7 @@
  * tab leaves what a killed process would, and the lab service recovers in the same way. After a failed save, work goes
  * on in memory, and the next save includes its changes.
  */
+import { SerialQueue } from "../../shared/serial-queue.ts";
 import { type Changes, loadFiles, openExclusive, openShared, saveFiles } from "./file-store.ts";
 import { type ChangeListener, chunkBytes, type MemoryDisk } from "./memory-disk.ts";
 import type { StorageProblem, StorageState } from "./page-protocol.ts";
@@ -26,7 +27,7 @@ export class StoredLibrary {
 	#state: StorageState = { problem: null, hasUnsaved: false };
 	#database: IDBDatabase | null = null;
 	#changes: Changes = new Map();
-	#lastSave: Promise<void> = Promise.resolve();
+	readonly #saves = new SerialQueue();
 	/** The last save that replies must wait for. */
 	#awaitedSave: Promise<void> = Promise.resolve();
 	#isSaveQueued = false;
@@ -82,10 +83,10 @@ export class StoredLibrary {
 		const { start, end } = range ?? { start: 0, end: this.#disk.find(path)?.bytes.length ?? 0 };
 		const indices = this.#changedChunks(path);
 		for (let index = Math.floor(start / chunkBytes); index * chunkBytes < end; index++) indices.add(index);
-		if (!this.#isSaveQueued) this.#lastSave = this.#lastSave.then(() => this.#save(database));
+		if (!this.#isSaveQueued) void this.#saves.add(() => this.#save(database));
 		this.#isSaveQueued = true;
 		const isRecording = range !== undefined && recordingPattern.test(path);
-		if (!isRecording && this.#state.problem === null) this.#awaitedSave = this.#lastSave;
+		if (!isRecording && this.#state.problem === null) this.#awaitedSave = this.#saves.settled;
 	};
 
 	#changedChunks(path: string): Set<number> {

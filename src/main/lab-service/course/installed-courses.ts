@@ -1,8 +1,10 @@
 /** Installs and removes a library's courses, one change at a time, and keeps its stored assignments in step. */
+
 import { join } from "node:path";
 import type { CallReply } from "../../../application/contract/calls.ts";
 import type { LearnerView } from "../../../application/contract/progress-calls.ts";
 import { courseJson } from "../../../application/course/course.ts";
+import { SerialQueue } from "../../../shared/serial-queue.ts";
 import { replaceFileSync } from "../../files/atomic-file.ts";
 import { removeSync } from "../../files/held-file.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
@@ -37,7 +39,7 @@ export class InstalledCourses {
 	readonly #dependencies: InstalledCoursesDependencies;
 	readonly #library: string;
 	readonly #unusableFiles: InvalidFile[] = [];
-	#lastChange: Promise<unknown> = Promise.resolve();
+	readonly #changes = new SerialQueue();
 
 	/** Starts to install the course files that lie beside the program. */
 	constructor(dependencies: InstalledCoursesDependencies) {
@@ -57,7 +59,7 @@ export class InstalledCourses {
 	}
 
 	async list(language: string): Promise<CallReply<"courses.list">> {
-		await this.#lastChange;
+		await this.#changes.settled;
 		const { courses, invalid } = await this.#read(language);
 		return { courses, invalid: [...invalid, ...this.#unusableFiles] };
 	}
@@ -91,7 +93,7 @@ export class InstalledCourses {
 	}
 
 	#change<Result>(change: () => Promise<Result>): Promise<Result> {
-		const changed = this.#lastChange.then(async () => {
+		return this.#changes.add(async () => {
 			const before = await this.#assignmentIds();
 			const result = await change();
 			const after = await this.#assignmentIds();
@@ -99,8 +101,6 @@ export class InstalledCourses {
 			this.#dependencies.onChange();
 			return result;
 		});
-		this.#lastChange = Promise.allSettled([changed]);
-		return changed;
 	}
 
 	async #removeUnlessBegun(assignments: readonly string[]): Promise<void> {

@@ -1,7 +1,9 @@
 /** Serialises the writes to a library's labs, drafts and code copies, between windows and between processes. */
+
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { QuorateError } from "../../../shared/errors.ts";
+import { SerialQueue } from "../../../shared/serial-queue.ts";
 import { acquireFileLock, type FileLock } from "../../database/file-lock.ts";
 import { makeFolder } from "../../files/durable-folder.ts";
 import { isDiskFull, translateFileSystemError } from "../../files/file-errors.ts";
@@ -23,7 +25,7 @@ function toUserError(error: unknown, folder: string): unknown {
 
 export class WriteLock {
 	readonly #libraryFolder: string;
-	#lastWrite: Promise<unknown> = Promise.resolve();
+	readonly #writes = new SerialQueue();
 
 	constructor(libraryFolder: string) {
 		this.#libraryFolder = libraryFolder;
@@ -31,19 +33,19 @@ export class WriteLock {
 
 	/** Resolves when the queued writes have ended. */
 	get idle(): Promise<unknown> {
-		return this.#lastWrite;
+		return this.#writes.settled;
 	}
 
 	/** @throws QuorateError `too-busy`, `disk-full`, `not-here`, or that of `write` */
 	run<Result>(write: () => Promise<Result>): Promise<Result> {
-		const result = this.#lastWrite
-			.then(async () => {
+		return this.#writes.add(async () => {
+			try {
 				const lock = await this.#acquire();
-				return write().finally(() => lock.release());
-			})
-			.catch((error: unknown) => Promise.reject(toUserError(error, this.#libraryFolder)));
-		this.#lastWrite = result.catch(() => {});
-		return result;
+				return await write().finally(() => lock.release());
+			} catch (error) {
+				throw toUserError(error, this.#libraryFolder);
+			}
+		});
 	}
 
 	async #acquire(): Promise<FileLock> {

@@ -2,11 +2,13 @@
  * Answers `causes.find` in the background, one search at a time. A search is no job: it has a thread of its own, so it
  * takes no place from exports and sweeps, and it ends with its call.
  */
+
 import { hash } from "node:crypto";
 import { LRUCache } from "lru-cache";
 import type { CallRequest } from "../../../application/contract/calls.ts";
 import type { CausesView } from "../../../application/contract/cause-calls.ts";
 import type { SavedRun } from "../../../engine/why/saved-run.ts";
+import { SerialQueue } from "../../../shared/serial-queue.ts";
 import { ReaderClient } from "../../log-queries/reader-client.ts";
 import { cancelledError } from "../../threads/worker-protocol.ts";
 import type { Runs } from "./runs.ts";
@@ -22,7 +24,7 @@ export class CauseFinder {
 	readonly #runs: Runs;
 	readonly #reader: ReaderClient;
 	readonly #answers = new LRUCache<string, CausesView>({ max: answersMax });
-	#lastSearch: Promise<unknown> = Promise.resolve();
+	readonly #searches = new SerialQueue();
 
 	constructor(runs: Runs, reader: ReaderClient) {
 		this.#runs = runs;
@@ -39,16 +41,14 @@ export class CauseFinder {
 		const key = hash("sha256", JSON.stringify([fingerprint, location.path, saved.commands, saved.untilUs, question]));
 		const known = this.#answers.get(key);
 		if (known !== undefined) return known;
-		const search = this.#lastSearch.then(() => this.#search(saved, options));
-		this.#lastSearch = Promise.allSettled([search]);
-		const found = await search;
+		const found = await this.#searches.add(() => this.#search(saved, options));
 		this.#answers.set(key, found);
 		return found;
 	}
 
 	/** Resolves when the threads of all searches have exited. Abort their calls first. */
 	async whenIdle(): Promise<void> {
-		await this.#lastSearch;
+		await this.#searches.settled;
 	}
 
 	async #search(saved: SavedRun, { signal, onProgress }: SearchOptions): Promise<CausesView> {

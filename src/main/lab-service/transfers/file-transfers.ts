@@ -9,6 +9,7 @@ import { type FileHandle, open } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { QuorateError } from "../../../shared/errors.ts";
+import { SerialQueue } from "../../../shared/serial-queue.ts";
 import { removeSync } from "../../files/held-file.ts";
 
 export interface Download {
@@ -27,8 +28,20 @@ interface Upload {
 	readonly path: string;
 	readonly file: FileHandle;
 	received: number;
-	/** Tail of the queue of writes. */
-	lastWrite: Promise<unknown>;
+	readonly writes: SerialQueue;
+	/** The first write that failed. The file is then incomplete, despite the byte count. */
+	failure: { readonly error: unknown } | null;
+}
+
+/** @throws the error of this write, or of an earlier one */
+async function writeChunk(upload: Upload, bytes: Uint8Array, position: number): Promise<void> {
+	if (upload.failure !== null) throw upload.failure.error;
+	try {
+		await upload.file.write(bytes, 0, bytes.length, position);
+	} catch (error) {
+		upload.failure = { error };
+		throw error;
+	}
 }
 
 /** Maximum number of retained downloads. */
@@ -135,7 +148,16 @@ export class FileTransfers {
 		const file = await open(path, "wx", 0o600).finally(() => {
 			this.#creatingCount--;
 		});
-		this.#uploads.set(upload, { owner, name, bytes, path, file, received: 0, lastWrite: Promise.resolve() });
+		this.#uploads.set(upload, {
+			owner,
+			name,
+			bytes,
+			path,
+			file,
+			received: 0,
+			writes: new SerialQueue(),
+			failure: null,
+		});
 		if (signal?.aborted === true) {
 			// The owner disconnected while the file was being created, so `abortAllOf` missed this upload.
 			await this.abort(owner, upload);
@@ -154,23 +176,22 @@ export class FileTransfers {
 		}
 		state.received += bytes.length;
 		const position = state.received - bytes.length;
-		state.lastWrite = state.lastWrite.then(() => state.file.write(bytes, 0, bytes.length, position));
-		await state.lastWrite;
+		await state.writes.add(() => writeChunk(state, bytes, position));
 		return state.received;
 	}
 
 	/** Completes an upload. The caller owns the returned file. */
 	async end(owner: object, upload: string): Promise<{ readonly path: string; readonly name: string }> {
-		const { received, bytes, lastWrite, file, path, name } = this.#getUpload(owner, upload);
+		const state = this.#getUpload(owner, upload);
+		const { received, bytes, writes, file, path, name } = state;
 		if (received !== bytes)
 			throw new QuorateError("request-invalid", `Only ${received} of ${bytes} bytes were received`);
 		this.#uploads.delete(upload);
 		try {
-			await lastWrite;
-			return { path, name };
-		} catch (error) {
-			this.discard(path); // a write failed, so the file is incomplete despite the byte count
-			throw error;
+			await writes.settled;
+			if (state.failure === null) return { path, name };
+			this.discard(path);
+			throw state.failure.error;
 		} finally {
 			await file.close();
 		}
@@ -179,7 +200,7 @@ export class FileTransfers {
 	async abort(owner: object, upload: string): Promise<void> {
 		const state = this.#getUpload(owner, upload);
 		this.#uploads.delete(upload);
-		await state.lastWrite.catch(() => {});
+		await state.writes.settled;
 		await state.file.close().catch(() => {});
 		removeSync(state.path);
 	}

@@ -2,6 +2,7 @@
  * Connects the lab that is being edited to the lab service: checks, the draft, saving and changes by other programs. No
  * rendering.
  */
+
 import type { CallRequest } from "../../../../application/contract/calls.ts";
 import { type LabDocument, labCharsMax, withFiles } from "../../../../application/contract/editor-calls.ts";
 import type { Catalogue } from "../../../../application/lab-editor/model.ts";
@@ -12,6 +13,7 @@ import { QuorateError } from "../../../../shared/errors.ts";
 import { mayHavePrograms } from "../../../../shared/lab/program-references.ts";
 import { attachFiles } from "../../../../shared/program/attached-files.ts";
 import { isPythonPath, isScriptPath } from "../../../../shared/program/source-path.ts";
+import { SerialQueue } from "../../../../shared/serial-queue.ts";
 import { initialSpeed } from "../../../maths/speed-scale.ts";
 import type { EditorRoute, LabSource } from "../../../shell/editor-route.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
@@ -65,7 +67,7 @@ export class EditorController {
 	/**
 	 * Saves and looks at the file run in turn, so that a look never mistakes our own save for another program's change.
 	 */
-	#fileQueue: Promise<unknown> = Promise.resolve();
+	readonly #fileQueue = new SerialQueue();
 	readonly #unsubscribes: readonly (() => void)[];
 	#document: LabDocument;
 	/** The text that needs no draft: as it was opened or last saved. Null if unknown. */
@@ -111,7 +113,7 @@ export class EditorController {
 		for (const unsubscribe of this.#unsubscribes) unsubscribe();
 		this.#checks.close();
 		this.closeProgram();
-		await this.#fileQueue;
+		await this.#fileQueue.settled;
 		await this.#drafts.whenStored();
 	}
 
@@ -272,9 +274,7 @@ export class EditorController {
 	}
 
 	#inTurn(task: () => Promise<void>): Promise<void> {
-		const done = this.#fileQueue.then(task).catch((error: unknown) => this.#host.fail(error));
-		this.#fileQueue = done;
-		return done;
+		return this.#fileQueue.add(() => task().catch((error: unknown) => this.#host.fail(error)));
 	}
 
 	/** Takes `document` as the file's known state. */

@@ -2,11 +2,13 @@
  * Data source of the event list for one search: a contiguous, bounded window of the log around a target. Extends by a
  * page in either direction on request, and reloads when the target is outside it. No rendering.
  */
+
 import type { CallRequest } from "../../../../application/contract/calls.ts";
 import { type EventPage, type PagedEvent, readEventPage } from "../../../../application/contract/event-page.ts";
 import { matchesSearch, type SearchQuery } from "../../../../shared/events/search-query.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { eventText } from "../../../../shared/projection/event-text.ts";
+import { SerialQueue } from "../../../../shared/serial-queue.ts";
 import { reportRejection } from "../../../state/ignore-rejection.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import { Store } from "../../../state/store.ts";
@@ -95,8 +97,7 @@ export class EventFeed {
 	/** Event index from which to load later rows; -1 before the first load. */
 	#laterIndex = -1;
 	readonly #seeks = new LatestRequest<FeedTarget>({ run: (target) => this.#enqueue(() => this.#ensureLoaded(target)) });
-	/** Tail of the request queue, which runs one request at a time. */
-	#queue: Promise<void> = Promise.resolve();
+	readonly #queue = new SerialQueue();
 	#isClosed = false;
 
 	constructor(run: FeedRun, query: SearchQuery) {
@@ -126,13 +127,12 @@ export class EventFeed {
 	}
 
 	#enqueue(task: () => Promise<void>): Promise<void> {
-		this.#queue = this.#queue.then(async () => {
+		return this.#queue.add(async () => {
 			if (this.#isClosed) return;
 			this.store.set({ isLoading: true });
 			await task().catch(reportRejection);
 			this.store.set({ isLoading: false });
 		});
-		return this.#queue;
 	}
 
 	async #ensureLoaded(target: FeedTarget): Promise<void> {

@@ -1,8 +1,10 @@
 /** Moves between program steps by setting the displayed time and the selection, so every view follows. No rendering. */
+
 import type { CallRequest } from "../../../../application/contract/calls.ts";
 import type { EventPlace, StepReply } from "../../../../application/contract/step-views.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import type { FollowedRequest } from "../../../../shared/overview/followed-request.ts";
+import { SerialQueue } from "../../../../shared/serial-queue.ts";
 import { strings } from "../../../strings.ts";
 import type { ProgramStepFeed, ProgramStepSource } from "./program-step-feed.ts";
 import type { RunSelection } from "./run-selection.ts";
@@ -30,7 +32,7 @@ export interface SteppedRun extends ProgramStepSource {
 export class ProgramStepper {
 	readonly #run: SteppedRun;
 	/** Moves run in order, so that no key press is lost. */
-	#lastMove = Promise.resolve();
+	readonly #moves = new SerialQueue();
 
 	constructor(run: SteppedRun) {
 		this.#run = run;
@@ -95,19 +97,18 @@ export class ProgramStepper {
 
 	#enqueue(move: (reply: StepReply) => Promise<void>): Promise<void> {
 		const feed = this.#run.programSteps;
-		this.#lastMove = this.#lastMove
-			.then(async () => {
+		return this.#moves.add(async () => {
+			try {
 				if (isPlaying(this.#run.state)) await this.#run.pause();
 				await feed.whenIdle();
 				const { reply } = feed.store.get();
 				if (reply !== null) await move(reply);
-			})
-			.catch((error: unknown) => {
+			} catch (error) {
 				// The run can end before this window has heard of it, and the user can leave during a search.
 				const isExpected = error instanceof QuorateError && ["run-not-live", "cancelled"].includes(error.code);
 				if (!isExpected) this.#run.fail(error);
-			});
-		return this.#lastMove;
+			}
+		});
 	}
 
 	async #move(reply: StepReply, direction: Direction): Promise<void> {

@@ -14,6 +14,7 @@ import type {
 } from "../../../../application/contract/progress-calls.ts";
 import type { ActionLog, LessonLogStore } from "../../../../application/lesson/action-log.ts";
 import { assert } from "../../../../shared/errors.ts";
+import { SerialQueue } from "../../../../shared/serial-queue.ts";
 import { randomHex } from "../../../state/random-hex.ts";
 import { readStored, writeStored } from "../../../state/session-storage.ts";
 import { Store } from "../../../state/store.ts";
@@ -53,7 +54,7 @@ export class Learners {
 	/** New learners that are not in the database yet. Each write retries creating them, for example after a full disk. */
 	readonly #unsaved = new Map<string, Learner>();
 	/** Calls run in order, so an older reply never replaces a newer one. */
-	#queue: Promise<unknown> = Promise.resolve();
+	readonly #queue = new SerialQueue();
 
 	constructor({ client, fail, remembered = rememberedId }: LearnersDependencies) {
 		this.#client = client;
@@ -67,7 +68,7 @@ export class Learners {
 
 	/** Refreshes the list, which other tabs and processes change too. @throws QuorateError */
 	load(): Promise<void> {
-		return this.#enqueue(async () => {
+		return this.#queue.add(async () => {
 			const { learners, unreadable } = await this.#client.call("progress.list", {});
 			const all = [...this.#unsaved.values(), ...learners];
 			const id = this.current?.id ?? this.#remembered.get();
@@ -80,7 +81,7 @@ export class Learners {
 	 */
 	begin(people: readonly string[]): Learner {
 		const learner = this.#add(people);
-		this.#enqueue(() => this.#ensureSaved(learner.id)).catch(this.#fail);
+		this.#queue.add(() => this.#ensureSaved(learner.id)).catch(this.#fail);
 		return learner;
 	}
 
@@ -126,13 +127,13 @@ export class Learners {
 				return (await this.#write(key.learner, () => this.#client.call("progress.append", { ...key, writer, actions })))
 					.log;
 			},
-			syncCode: (request) => this.#enqueue(() => this.#client.call("progress.syncCode", { ...key, ...request })),
+			syncCode: (request) => this.#queue.add(() => this.#client.call("progress.syncCode", { ...key, ...request })),
 		};
 	}
 
 	/** @throws QuorateError */
 	async readLog(key: LogKey): Promise<ActionLog> {
-		return (await this.#enqueue(() => this.#client.call("progress.read", key))).log;
+		return (await this.#queue.add(() => this.#client.call("progress.read", key))).log;
 	}
 
 	/** @returns null if the current learner has not begun the assignment */
@@ -171,7 +172,7 @@ export class Learners {
 
 	/** @throws QuorateError */
 	remove(id: string): Promise<void> {
-		return this.#enqueue(async () => {
+		return this.#queue.add(async () => {
 			if (!this.#unsaved.delete(id)) await this.#client.call("progress.remove", { learner: id });
 			this.store.set({ all: this.store.get().all.filter((learner) => learner.id !== id) });
 			if (this.current?.id === id) this.choose(null);
@@ -180,13 +181,13 @@ export class Learners {
 
 	/** @returns the ticket of a progress file that includes all earlier appends @throws QuorateError */
 	async exportFile({ id }: Learner, name: string): Promise<string> {
-		await this.#enqueue(() => this.#ensureSaved(id));
+		await this.#queue.add(() => this.#ensureSaved(id));
 		return (await this.#client.call("progress.export", { learner: id, name })).ticket;
 	}
 
 	/** Merges a progress file into the library, and makes its learner current. @throws QuorateError */
 	async importFile(file: File): Promise<Learner> {
-		await this.#queue;
+		await this.#queue.settled;
 		const current = this.current?.id ?? null;
 		const { learner } = await uploadParts(this.#client, file, (upload) =>
 			this.#client.call("progress.import", { upload, current }),
@@ -219,7 +220,7 @@ export class Learners {
 	}
 
 	#write<Reply extends { readonly learner: Learner }>(id: string, call: () => Promise<Reply>): Promise<Reply> {
-		return this.#enqueue(async () => {
+		return this.#queue.add(async () => {
 			await this.#ensureSaved(id);
 			const reply = await call();
 			this.#cache(reply.learner);
@@ -233,11 +234,5 @@ export class Learners {
 			all: [learner, ...all.filter(({ id }) => id !== learner.id)],
 			current: current?.id === learner.id ? learner : current,
 		});
-	}
-
-	#enqueue<Reply>(call: () => Promise<Reply>): Promise<Reply> {
-		const reply = this.#queue.then(call);
-		this.#queue = reply.catch(() => {}); // the caller gets the error
-		return reply;
 	}
 }

@@ -1,4 +1,5 @@
 /** One lesson in the editor: its texts and files, their checks, the draft and saving. No rendering. */
+
 import { EditorState, type Transaction } from "@codemirror/state";
 import type { CallReply } from "../../../../application/contract/calls.ts";
 import { isPictureName } from "../../../../application/lesson/pictures.ts";
@@ -13,6 +14,7 @@ import {
 	titleOf,
 } from "../../../../application/lesson-editor/lesson-document.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
+import { SerialQueue } from "../../../../shared/serial-queue.ts";
 import { decodeText } from "../../../../shared/text/text-decoding.ts";
 import { EditorDocument } from "../../../state/editor-document.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
@@ -56,7 +58,7 @@ export class LessonEditor {
 	readonly #tests: LatestRequest;
 	/** As opened or last saved. Null if only the draft has this lesson. */
 	#saved: LessonDocument | null;
-	#saving: Promise<unknown> = Promise.resolve();
+	readonly #saves = new SerialQueue();
 
 	constructor(host: RunHost, opened: { readonly draft: Draft; readonly document: LessonDocument }) {
 		const { document, draft } = opened;
@@ -168,8 +170,7 @@ export class LessonEditor {
 
 	/** @param options `base` replaces the document's own; null saves a new lesson */
 	async save(options: Partial<Pick<LessonDocument, "base">> = {}): Promise<void> {
-		this.#saving = this.#saving.then(() => this.host.attempt(this.#save({ ...this.document, ...options })));
-		await this.#saving;
+		await this.#saves.add(() => this.host.attempt(this.#save({ ...this.document, ...options })));
 	}
 
 	/** Unsaved changes stay in the draft. */
@@ -177,7 +178,7 @@ export class LessonEditor {
 		this.#checks.close();
 		this.#tests.close();
 		this.preview.close();
-		await this.#saving;
+		await this.#saves.settled;
 		await this.#drafts.whenStored();
 	}
 

@@ -12,6 +12,7 @@ import {
 } from "../../../../application/lesson/action-log.ts";
 import type { Lesson } from "../../../../application/lesson/lesson.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
+import { SerialQueue } from "../../../../shared/serial-queue.ts";
 import { type UnsavedItem, unsavedWriters } from "../../../state/unsaved-work.ts";
 import { describeUnsavedActions } from "./unsaved-actions.ts";
 
@@ -41,7 +42,7 @@ export class ActionJournal {
 	#stored: ActionLog;
 	#inFlight: ActionLog = [];
 	#pending: ActionLog = [];
-	#lastWrite: Promise<void> = Promise.resolve();
+	readonly #writes = new SerialQueue();
 	#isWriteQueued = false;
 	#retryTimer: ReturnType<typeof setTimeout> | undefined;
 
@@ -90,9 +91,9 @@ export class ActionJournal {
 
 	/** Writes the pending actions, and reads those that other writers (such as other tabs) appended. Never rejects. */
 	sync(): Promise<void> {
-		if (!this.#isWriteQueued) this.#lastWrite = this.#lastWrite.then(() => this.#write());
+		if (!this.#isWriteQueued) void this.#writes.add(() => this.#write());
 		this.#isWriteQueued = true;
-		return this.#lastWrite;
+		return this.#writes.settled;
 	}
 
 	async #write(): Promise<void> {

@@ -7,6 +7,7 @@
  * the first one that still needs input. A run point (`RunPoint`) is a run's inputs plus a simulation time. An assigned
  * lesson is graded later and gives no feedback; any other is a practice lesson.
  */
+
 import {
 	type ActionLog,
 	type AnswerInput,
@@ -40,6 +41,7 @@ import {
 } from "../../../../application/lesson/student-actions.ts";
 import { resolveWalkthrough } from "../../../../application/lesson/walkthrough/resolve.ts";
 import type { ProgramLanguage } from "../../../../shared/program/language.ts";
+import { SerialQueue } from "../../../../shared/serial-queue.ts";
 import type { RunView } from "../../../state/contract-types.ts";
 import { ignoreEndedRun } from "../../../state/ignore-rejection.ts";
 import { Store } from "../../../state/store.ts";
@@ -116,7 +118,7 @@ export class LessonController {
 	readonly #exploredRuns = new Map<string, RunView>();
 	/** For each button with an unhandled press, the step that was displayed at that press. */
 	readonly #pendingPresses = new Map<string, StepProgress>();
-	#queue: Promise<void> = Promise.resolve();
+	readonly #inputs = new SerialQueue();
 	#queuedInputCount = 0;
 	/** `countProgressActions` of the log that the store's progress was derived from. */
 	#derivedActionCount = 0;
@@ -187,7 +189,7 @@ export class LessonController {
 
 	/** Resolves when every input so far has been handled. */
 	get settled(): Promise<void> {
-		return this.#queue;
+		return this.#inputs.settled;
 	}
 
 	get #isClosed(): boolean {
@@ -296,7 +298,7 @@ export class LessonController {
 
 	endWalk(): Promise<void> {
 		const { walk } = this.state;
-		return walk === null ? this.#queue : this.#enqueueForPage("main", () => this.#closeWalk(walk.key));
+		return walk === null ? this.settled : this.#enqueueForPage("main", () => this.#closeWalk(walk.key));
 	}
 
 	async #openWalk(target: BlockProgress): Promise<void> {
@@ -320,7 +322,7 @@ export class LessonController {
 	openOptional(): Promise<void> {
 		const { lesson, step } = this.state;
 		const to = lesson.steps.findIndex(({ isOptional }, index) => isOptional && index > step.index);
-		return to < 0 ? this.#queue : this.#enqueueActions([{ kind: "next", to }]);
+		return to < 0 ? this.settled : this.#enqueueActions([{ kind: "next", to }]);
 	}
 
 	/** Saves unsubmitted input as a draft. */
@@ -433,7 +435,7 @@ export class LessonController {
 	 */
 	#enqueueForPage(button: "main" | "back", operation: () => Promise<void>): Promise<void> {
 		const { step, activity } = this.state;
-		if (activity === "running" || this.#pendingPresses.get(button) === step) return this.#queue;
+		if (activity === "running" || this.#pendingPresses.get(button) === step) return this.settled;
 		this.#pendingPresses.set(button, step);
 		const page = pageIdentity(this.state);
 		return this.#enqueue(async () => {
@@ -456,14 +458,16 @@ export class LessonController {
 			() => this.state.activity === "saving" && this.store.set({ activity: "starting" }),
 			busyIndicatorDelayMs,
 		);
-		this.#queue = this.#queue
-			.then(operation)
-			.catch((error: unknown) => this.#reportError(error))
-			.finally(() => {
+		return this.#inputs.add(async () => {
+			try {
+				await operation();
+			} catch (error) {
+				this.#reportError(error);
+			} finally {
 				clearTimeout(busyTimer);
 				if (--this.#queuedInputCount === 0) this.store.set({ activity: "idle" });
-			});
-		return this.#queue;
+			}
+		});
 	}
 
 	#onLogChange(): void {

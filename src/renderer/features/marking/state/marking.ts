@@ -2,6 +2,7 @@
  * Controls the marking of a class's submissions (hand-ins): the records, the open answer and unsaved input. Outlives
  * the marking screen.
  */
+
 import { type CallReply, uploadPartBytesMax } from "../../../../application/contract/calls.ts";
 import type { LabClient } from "../../../../application/contract/client.ts";
 import { type Attempt, editMark, type Mark, type MarkFields } from "../../../../application/marking/attempts.ts";
@@ -9,6 +10,7 @@ import { type ClassResults, deriveClassResults } from "../../../../application/m
 import type { Correction } from "../../../../application/marking/key-correction.ts";
 import { type Change, type NewDecision, withBasis } from "../../../../application/marking/overrides.ts";
 import { hasOutgrownWorksheet } from "../../../../application/marking/worksheet-age.ts";
+import { SerialQueue } from "../../../../shared/serial-queue.ts";
 import { randomHex } from "../../../state/random-hex.ts";
 import { Store } from "../../../state/store.ts";
 import type { UnsavedItem } from "../../../state/unsaved-work.ts";
@@ -57,7 +59,7 @@ export class Marking {
 	#saveTimer: ReturnType<typeof setTimeout> | undefined;
 	#saving: Promise<unknown> = Promise.resolve();
 	/** Serialises uploads and marking runs. */
-	#workQueue: Promise<unknown> = Promise.resolve();
+	readonly #workQueue = new SerialQueue();
 
 	constructor({ client, fail }: MarkingDependencies) {
 		this.#client = client;
@@ -189,7 +191,7 @@ export class Marking {
 
 	#markAfter(prepare: (assignment: string) => Promise<unknown>): Promise<void> {
 		const assignment = this.#assignment;
-		const run = async (): Promise<void> => {
+		return this.#workQueue.add(async () => {
 			try {
 				await prepare(assignment);
 				this.#set(assignment, { progress: { kind: "marking", done: 0, total: 0 } });
@@ -197,10 +199,7 @@ export class Marking {
 			} finally {
 				this.#set(assignment, { progress: null });
 			}
-		};
-		const finished = this.#workQueue.then(run, run);
-		this.#workQueue = finished;
-		return finished;
+		});
 	}
 
 	/** Uploads cannot be empty, so an empty file becomes a space. It is unreadable either way. */

@@ -2,7 +2,9 @@
  * The run that the workbench shows. Replaces it when the code or the scenario changes, and decides which time it opens
  * at. No rendering.
  */
+
 import { errorSentences, isUnloggedBug, QuorateError } from "../../../../shared/errors.ts";
+import { SerialQueue } from "../../../../shared/serial-queue.ts";
 import { initialSpeed, type Speed } from "../../../maths/speed-scale.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
@@ -45,7 +47,7 @@ export class RunSlot {
 	readonly #host: RunHost;
 	readonly #source: CodeSource;
 	/** Starts are sequential, so that at most two runs exist. */
-	#queue: Promise<unknown> = Promise.resolve();
+	readonly #queue = new SerialQueue();
 	#latestId = 0;
 	#latest: Promise<WorkbenchRun | null> = Promise.resolve(null);
 	#speed: Speed | null = null;
@@ -66,12 +68,11 @@ export class RunSlot {
 	show(inputs: RunInputs, opening: OpeningTime): Promise<WorkbenchRun | null> {
 		const id = ++this.#latestId;
 		this.store.set({ isStarting: true });
-		const shown = this.#queue.then(async () => {
+		const shown = this.#queue.add(async () => {
 			const run = id === this.#latestId ? await this.#replace(inputs, opening, id) : null;
 			if (id === this.#latestId) this.store.set({ isStarting: false });
 			return run;
 		});
-		this.#queue = shown;
 		this.#latest = shown.then((run) => (id === this.#latestId ? run : this.#latest));
 		return this.#latest;
 	}
