@@ -20,14 +20,15 @@ export type Measurements = { readonly [name: string]: number };
 interface Comparison {
 	readonly name: string;
 	readonly measure: (checkout: string) => Promise<Measurements>;
+	readonly ratioMax?: number;
 }
 
 /** No measurement should grow; the margin is for noise. */
-const ratioMax = 1.1;
+export const baselineRatioMax = 1.1;
 
 /** Without a baseline there are no ratios, and so no target to miss. */
 export async function compareWithBaseline(
-	{ name, measure }: Comparison,
+	{ name, measure, ratioMax = baselineRatioMax }: Comparison,
 	{ baseline }: BenchOptions,
 ): Promise<BenchResult> {
 	const current = await measure(thisCheckout);

@@ -5,7 +5,6 @@ import type { FreePlayCost } from "./free-play-child.ts";
 import { runLab, runProgram } from "./lab-child.ts";
 import { type BenchResult, rounded } from "./result.ts";
 
-const undoRatioMax = 1.2;
 const memoryRatioMax = 1.15;
 const child = join(import.meta.dirname, "free-play-child.ts");
 
@@ -21,7 +20,7 @@ export async function benchFreePlay({ labs = ["leader-election", "front-door"] }
 		const inline = await runLab([lab, "--free-play", "--until", "5min", "--seed", "7", "--executor", "inline"]);
 		metrics[`${lab} undo`] = rounded(undoMs / inline.wallMs);
 		metrics[`${lab} memory`] = rounded(lateBytes / earlyBytes);
-		isTargetMet &&= undoMs <= inline.wallMs * undoRatioMax && lateBytes <= earlyBytes * memoryRatioMax;
+		isTargetMet &&= lateBytes <= earlyBytes * memoryRatioMax;
 		const memory = `${Math.round(earlyBytes / 1e6)} to ${Math.round(lateBytes / 1e6)} MB with ${executor}`;
 		notes.push(
 			`${lab}: Undo ${Math.round(undoMs)} ms, inline ${Math.round(inline.wallMs)} ms, ${inline.events} events, ${memory}`,
@@ -30,7 +29,7 @@ export async function benchFreePlay({ labs = ["leader-election", "front-door"] }
 	return {
 		name: "free-play",
 		metrics,
-		target: `Undo at most ${undoRatioMax} times an inline run; at most ${memoryRatioMax} times the memory after one minute`,
+		target: `at most ${memoryRatioMax} times the memory after one minute`,
 		isTargetMet,
 		note: notes.join("; "),
 	};

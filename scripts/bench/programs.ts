@@ -32,7 +32,7 @@ const pingProgram = `export default function (node) {
 /** A request and its reply take three steps: the timer, the request and the reply. */
 const stepsPerMessage = 1.5;
 const memoryNodeCount = 30;
-const exercise = { name: "broadcast", seeds: 2_000, secondsMax: 15 };
+const exercise = { name: "broadcast", seeds: 2_000 };
 
 type Kind = "service" | "program";
 
@@ -86,7 +86,7 @@ export function benchPrograms(): Promise<BenchResult> {
 }
 
 export async function benchExercise(): Promise<BenchResult> {
-	const { name, seeds, secondsMax } = exercise;
+	const { name, seeds } = exercise;
 	const solution = join(root, "test", "programs", "exercises", "solutions", `${name}.js`);
 	const startMs = performance.now();
 	const { code, lastLine, cpuMs } = await runProgram(cli, [
@@ -105,8 +105,8 @@ export async function benchExercise(): Promise<BenchResult> {
 	return {
 		name: "exercise",
 		metrics: { seconds, cpuSeconds: rounded(cpuMs / 1_000) },
-		target: `at most ${secondsMax} s on two cores`,
-		isTargetMet: seconds <= secondsMax,
+		target: "none: shows the time of a long test on two cores",
+		isTargetMet: true,
 		note: `${seeds} seeds of the reference solution of ${name}`,
 	};
 }

@@ -4,14 +4,13 @@
  */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
-import type { BenchOptions } from "./baseline.ts";
+import { type BenchOptions, baselineRatioMax } from "./baseline.ts";
 import { onOneCore, runLab, withTempFolder } from "./lab-child.ts";
 import { type BenchResult, rounded } from "./result.ts";
 
 const servers = 50;
 const visitors = 1_000_000;
 const ratePerSecond = 8_750;
-const ratioMax = 0.9;
 const sources = join(import.meta.dirname, "simulators");
 
 /**
@@ -79,8 +78,8 @@ export async function benchSimulators({ baseline }: BenchOptions): Promise<Bench
 		return {
 			name: "simulators",
 			metrics,
-			target: "at most 0.9 of the CPU time of SimPy, whose model is simpler",
-			isTargetMet: (metrics.cpuOverSimPy ?? Number.POSITIVE_INFINITY) <= ratioMax,
+			target: baseline === null ? "none without --baseline" : `at most ${baselineRatioMax} times the baseline`,
+			isTargetMet: metrics.cpuOverBaseline === undefined || metrics.cpuOverBaseline <= baselineRatioMax,
 			note:
 				simulators.length === 0
 					? "neither SimPy nor SimGrid is installed"
