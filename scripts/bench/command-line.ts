@@ -1,12 +1,15 @@
 /** How long users wait for the command line, from the start of its process. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type BenchOptions, compareWithBaseline, type Measurements } from "./baseline.ts";
+import { type BenchOptions, baselineRatioMax, compareWithBaseline, type Measurements } from "./baseline.ts";
 import { withTempFolder } from "./lab-child.ts";
 import { type BenchResult, median } from "./result.ts";
 
 const repeatCount = 5;
+/** This release started more slowly than the one before, so matching it is not enough. */
+const slowRelease = { version: "0.5.0", ratioMax: 0.95 };
 
 interface CommandTimes {
 	readonly totalMs: number;
@@ -30,7 +33,8 @@ export function timeCommand(
 	return withTempFolder(async (library) => {
 		const startedMs = performance.now();
 		const child = spawn(process.execPath, [join(checkout, "scripts", "quorate.mjs"), ...args], {
-			env: { ...process.env, QUORATE_LIBRARY: library },
+			// The benchmark's own launcher has set the variable, but each checkout must use its own cache.
+			env: { ...process.env, NODE_COMPILE_CACHE: undefined, QUORATE_LIBRARY: library },
 			stdio: ["ignore", "pipe", "pipe"],
 		});
 		let failureMs = Number.NaN;
@@ -53,12 +57,18 @@ async function typicalMs(checkout: string, args: readonly string[]): Promise<num
 	return median(times);
 }
 
+function startRatioMax({ baseline }: BenchOptions): number {
+	if (baseline === null) return baselineRatioMax;
+	const { version } = JSON.parse(readFileSync(join(baseline, "package.json"), "utf8")) as { readonly version: string };
+	return version === slowRelease.version ? slowRelease.ratioMax : baselineRatioMax;
+}
+
 export function benchCommandLine(options: BenchOptions): Promise<BenchResult> {
 	const measure = async (checkout: string): Promise<Measurements> => ({
 		versionMs: await typicalMs(checkout, ["--version"]),
 		runPingMs: await typicalMs(checkout, ["run", "ping"]),
 	});
-	return compareWithBaseline({ name: "command-line", measure }, options);
+	return compareWithBaseline({ name: "command-line", measure, ratioMax: startRatioMax(options) }, options);
 }
 
 export function benchSearch(options: BenchOptions): Promise<BenchResult> {
