@@ -181,6 +181,11 @@ const forbiddenPackages: readonly { readonly entry: string; readonly name: strin
 		reason: "hundreds of node threads start at once, and none opens a database",
 	},
 	{
+		entry: "src/main/cli/standby-cluster.ts",
+		name: "msgpackr",
+		reason: "the cluster thread must start before the simulator is loaded",
+	},
+	{
 		entry: "src/main/cli/standby-pool.ts",
 		name: "msgpackr",
 		reason: "the pool's threads must start before the simulator is loaded",

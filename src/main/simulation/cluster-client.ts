@@ -4,6 +4,7 @@
  */
 import { Worker, type WorkerOptions } from "node:worker_threads";
 import { HandlerProgress } from "../threads/handler-progress.ts";
+import { processMemories } from "../threads/process-memories.ts";
 import { StandbyWorker } from "../threads/standby-worker.ts";
 import { threadEntry } from "../threads/thread-entry.ts";
 import {
@@ -45,8 +46,15 @@ function takeThread({ name, heapMb }: ExecutorOptions): Worker {
 	return name === "inline" && heapMb !== inlineHeapMbDefault ? startInlineThread(heapMb) : standbyThreads[name].take();
 }
 
-function prepareThread(executor: ExecutorName, request: StandbyRequest): void {
+/** Starts the thread that the next job with this executor takes, without a recorder or node threads. */
+export function startStandbyCluster(executor: ExecutorName): void {
+	// The thread inherits the budget, so it must exist by now.
+	processMemories();
 	standbyThreads[executor].prepare();
+}
+
+function prepareThread(executor: ExecutorName, request: StandbyRequest): void {
+	startStandbyCluster(executor);
 	standbyThreads[executor].send(request);
 }
 
