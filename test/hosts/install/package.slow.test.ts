@@ -6,9 +6,11 @@ import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { buildManual } from "../../../scripts/manual.ts";
+import { required } from "../../../src/shared/errors.ts";
 import { rootDirectory } from "../../architecture/files.ts";
 import { bundledPackages } from "../../architecture/import-rules.ts";
 import { buildPageFirst } from "../../browser/one-file/page-fixture.ts";
+import { sample } from "../../support/depth.ts";
 import { buildGoProgram, goSkipReason } from "../../support/go.ts";
 import { runAsUser, serveAsUser, userEnvironment } from "./user-environment.ts";
 
@@ -118,8 +120,8 @@ const buildTools = new Set([
 ]);
 
 /** Creates a git repository of the current sources. Omits test and lint dependencies, to keep the install fast. */
-function createRepository(): string {
-	const folder = emptyFolder("repository");
+function createRepository(folderName: string): string {
+	const folder = emptyFolder(folderName);
 	for (const name of [
 		"src",
 		"scripts",
@@ -149,11 +151,32 @@ function createRepository(): string {
 	return folder;
 }
 
-test("installed from git, the package builds to the same files as the tarball, and runs", () => {
-	const folder = emptyFolder("from repository");
-	install(folder, `git+${pathToFileURL(createRepository())}`);
-	const isDifferent = (path: string): boolean =>
-		!readFileSync(join(folder, "node_modules/quorate", path)).equals(readFileSync(join(rootDirectory, path)));
-	expect(paths.filter((path) => !["package.json", "README.md"].includes(path)).filter(isDifferent)).toEqual([]);
-	expect(quorate(folder, "run", "ping")).toMatch(/digest/);
-});
+/** The arguments of npm in the manual's command for an installation from git. */
+function documentedGitInstall(repository: string): readonly string[] {
+	const manual = readFileSync(join(rootDirectory, "docs/teachers/install.md"), "utf8");
+	const command = required(/^npm (install .*)git\+file:\S+$/m.exec(manual)?.[1], "the manual's command for git");
+	return [...command.trim().split(" "), `git+${pathToFileURL(repository)}`];
+}
+
+/** @param npm a package of the registry, or "installed" for the computer's own, with the default of npm 12 for git */
+function environmentWith(npm: string): NodeJS.ProcessEnv {
+	const env: NodeJS.ProcessEnv = { ...userEnvironment(), npm_config_prefer_offline: "true", npm_config_audit: "false" };
+	if (npm === "installed") return { ...env, npm_config_allow_git: "none" };
+	const folder = emptyFolder(npm);
+	install(folder, npm);
+	// npm 12 needs a newer Node than the computer may have.
+	return { ...env, PATH: [join(folder, "node_modules/.bin"), dirname(process.execPath), env.PATH].join(":") };
+}
+
+test.each(sample(["installed", "npm@10", "npm@11", "npm@12"], ["installed"]))(
+	"installed from git as the manual says, the package builds to the same files as the tarball, and runs (%s)",
+	(npm) => {
+		const folder = emptyFolder(`from repository with ${npm}`);
+		const env = environmentWith(npm);
+		runAsUser(folder, "npm", documentedGitInstall(createRepository(`repository for ${npm}`)), env);
+		const isDifferent = (path: string): boolean =>
+			!readFileSync(join(folder, "node_modules/quorate", path)).equals(readFileSync(join(rootDirectory, path)));
+		expect(paths.filter((path) => !["package.json", "README.md"].includes(path)).filter(isDifferent)).toEqual([]);
+		expect(runAsUser(folder, "npx", ["--no", "quorate", "run", "ping", "--save", "a.quorate"], env)).toMatch(/digest/);
+	},
+);
