@@ -52,8 +52,6 @@ export const portableSystems: { readonly [system: string]: PortableSystem } = {
 /** Paths in the checkout that are needed at run time. */
 const runtimePaths = [
 	"out/main",
-	// make.ts builds the page first, but a single test does not.
-	...(existsSync(pageFile) ? ["out/quorate.html"] : []),
 	"out/renderer",
 	"resources/examples",
 	"resources/labs",
@@ -101,7 +99,9 @@ export function portableContents(options: ContentsOptions): readonly PortableFil
 	const database = ["package.json", "LICENSE", `prebuilds/${system}.node`].map(
 		(name) => `node_modules/better-sqlite3/${name}`,
 	);
-	const copied = [...runtimePaths, ...database, "node_modules/better-sqlite3/lib"].flatMap((path) =>
+	// make.ts builds the page after it has imported this module. A single test does not build it.
+	const page = existsSync(pageFile) ? ["out/quorate.html"] : [];
+	const copied = [...runtimePaths, ...page, ...database, "node_modules/better-sqlite3/lib"].flatMap((path) =>
 		filesUnder(rootDirectory, path),
 	);
 	// Notepad and cmd.exe expect CRLF.
