@@ -6,9 +6,9 @@
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { instrumentedQuickJs } from "../../scripts/sandbox/instrument.ts";
-import { interpreterHash } from "../../scripts/sandbox/python/build.ts";
 import { prelude } from "../../src/main/sandbox/guest-call.ts";
 import { sandboxLimits } from "../../src/main/sandbox/limits.ts";
+import { interpreterHash } from "../../src/main/sandbox/python/python-engine.ts";
 import * as pythonLimits from "../../src/main/sandbox/python/python-limits.ts";
 import { limitMessage } from "../../src/main/sandbox/stop-messages.ts";
 import { pythonGuestCode } from "../../src/os/program/python-guest-code.ts";

@@ -7,7 +7,7 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { pythonFileNames } from "../../../src/main/sandbox/python/python-engine.ts";
+import { interpreterHash, pythonFileNames } from "../../../src/main/sandbox/python/python-engine.ts";
 import { rootDirectory } from "../../build-state.mjs";
 import { buildInterpreter } from "./boot.ts";
 
@@ -15,9 +15,6 @@ const inputHashes = {
 	"pyodide.asm.wasm": "e14d49ceca9b4a0e274ea918f3a898de2d3880b6e5573a6cfe1a2267ecc70329",
 	"python_stdlib.zip": "2bd3394a145bfbbe5bbc9d9d6ab9136abbb986c6fef6c142b3a2962227aa5c28",
 } as const;
-
-/** Of the module, the library and the image, in this order. */
-export const interpreterHash = "824c348a9eec9841988ebe0e9059cfa3a57bf4aa5cd190fdf0ab416e0e424309";
 
 const folderOf = (hash: string): string => join(rootDirectory, "node_modules", ".cache", "quorate-python", hash);
 const hashOf = (parts: readonly Uint8Array[]): string =>

@@ -1,16 +1,18 @@
 /** The part of the self-test that the window performs, one step for each `selfTest` push. Pure. */
-import { emptyObject, text, z } from "../../shared/encoding/schema.ts";
+import { emptyObject, type Infer, text, z } from "../../shared/encoding/schema.ts";
 
-/** In order. */
-export const windowTestSteps = ["window", "lab", "run", "crash", "save", "verify"] as const;
+export const windowTestSteps = ["window", "lab", "run", "crash", "save", "verify", "python"] as const;
 export type WindowTestStep = (typeof windowTestSteps)[number];
 
-export const failureCharsMax = 4_096;
+export const reasonCharsMax = 4_096;
+
+const stepOutcome = z.discriminatedUnion("kind", [
+	z.strictObject({ kind: z.literal("passed") }),
+	z.strictObject({ kind: z.enum(["failed", "skipped"]), reason: text(reasonCharsMax) }),
+]);
+export type StepOutcome = Infer<typeof stepOutcome>;
 
 export const selfTestCalls = {
-	/** Answers a `selfTest` push. `failure` is null if the step passed. Ignored outside a self-test. */
-	"selfTest.report": {
-		request: z.strictObject({ failure: text(failureCharsMax).nullable() }),
-		reply: emptyObject,
-	},
+	/** Answers a `selfTest` push. Ignored outside a self-test. */
+	"selfTest.report": { request: z.strictObject({ outcome: stepOutcome }), reply: emptyObject },
 } as const;

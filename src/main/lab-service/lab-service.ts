@@ -7,7 +7,7 @@ import { writeFile } from "node:fs/promises";
 import type { CallName } from "../../application/contract/calls.ts";
 import type { OwnLabView } from "../../application/contract/own-lab-calls.ts";
 import type { Push } from "../../application/contract/pushes.ts";
-import type { WindowTestStep } from "../../application/contract/self-test.ts";
+import type { StepOutcome, WindowTestStep } from "../../application/contract/self-test.ts";
 import { lessonFormatInfo } from "../../application/lesson/lesson-formats.ts";
 import { exportFormatInfo } from "../../application/session/export-formats.ts";
 import { engineVersion } from "../../core/event-log.ts";
@@ -90,7 +90,7 @@ export class LabService {
 	readonly #access: SessionFileAccess;
 	readonly #editor: LabEditor;
 	readonly #handlers: CallHandlers;
-	#onSelfTestReport: ((failure: string | null) => void) | null = null;
+	#onSelfTestReport: ((outcome: StepOutcome) => void) | null = null;
 
 	constructor({ host, libraryFolder, executor }: LabServiceOptions) {
 		this.#host = host;
@@ -244,8 +244,8 @@ export class LabService {
 			this.#queuedPushes.push((connection) => connection.push(push, content));
 	}
 
-	/** Has the window perform a step, once it is connected. @returns why the step failed, or null */
-	runSelfTestStep(step: WindowTestStep): Promise<string | null> {
+	/** Has the window perform a step, once it is connected. */
+	runSelfTestStep(step: WindowTestStep): Promise<StepOutcome> {
 		return new Promise((resolve) => {
 			this.#onSelfTestReport = resolve;
 			this.pushFromHost("selfTest", { step });
@@ -324,7 +324,7 @@ export class LabService {
 				onSaveError: (error) => void this.errors.toView(error),
 			}),
 
-			"selfTest.report": ({ failure }) => emptyReply(this.#onSelfTestReport?.(failure)),
+			"selfTest.report": ({ outcome }) => emptyReply(this.#onSelfTestReport?.(outcome)),
 			"errors.report": ({ stack }) => ({ advice: this.errors.toView(windowError(stack)).advice }),
 
 			"labs.list": async () => {

@@ -5,16 +5,18 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { windowTestSteps } from "../../application/contract/self-test.ts";
+import type { StepOutcome } from "../../application/contract/self-test.ts";
 import { errorSentences } from "../../shared/errors.ts";
-import { programVersion } from "../files/program-folder.ts";
+import { programFolder, programVersion } from "../files/program-folder.ts";
 import type { LabService } from "../lab-service/lab-service.ts";
 import { ErrorLog } from "../run/error-log.ts";
+import { checkPythonFiles } from "./python-files.ts";
 
 const flag = "--self-test";
 const limitSecondsDefault = 120;
 const closeLimitMs = 10_000;
 
+/** In order. */
 const stepTitles = {
 	start: "start Quorate",
 	window: "open the window",
@@ -23,9 +25,21 @@ const stepTitles = {
 	crash: "crash a node",
 	save: "save the session",
 	verify: "verify the session",
+	pythonFiles: "check Python's files",
+	python: "run a Python program",
 	close: "close Quorate",
 } as const;
 type Step = keyof typeof stepTitles;
+type LaterStep = Exclude<Step, "start">;
+const laterSteps = (Object.keys(stepTitles) as Step[]).filter((step) => step !== "start");
+
+const passed = (): StepOutcome => ({ kind: "passed" });
+const failed = (reason: string): StepOutcome => ({ kind: "failed", reason });
+
+function describeStep(step: Step, outcome: StepOutcome): string {
+	if (outcome.kind === "passed") return `passed  ${stepTitles[step]}`;
+	return `${outcome.kind === "failed" ? "FAILED " : "skipped"} ${stepTitles[step]}: ${outcome.reason}`;
+}
 
 /** A started lab service, whose window is opening. */
 export interface SelfTestHost {
@@ -44,6 +58,13 @@ export interface SelfTestResult {
 
 export function findSelfTestFlag(args: readonly string[]): string | undefined {
 	return args.find((arg) => arg === flag || arg.startsWith(`${flag}=`));
+}
+
+async function perform(step: LaterStep, host: SelfTestHost): Promise<StepOutcome> {
+	if (step === "pythonFiles") return checkPythonFiles(join(programFolder(), "out", "main")).then(passed);
+	if (step === "close") return host.close().then(passed);
+	await host.shown;
+	return host.service.runSelfTestStep(step);
 }
 
 export class SelfTest {
@@ -91,24 +112,18 @@ export class SelfTest {
 
 	/** @returns the step that failed, or null */
 	async #runSteps(starting: Promise<SelfTestHost>): Promise<Step | null> {
-		if (!(await this.#passes("start", starting))) return "start";
+		if (!(await this.#passes("start", starting.then(passed)))) return "start";
 		const host = await starting;
-		for (const step of windowTestSteps) {
-			const reported = Promise.resolve(host.shown).then(() => host.service.runSelfTestStep(step));
-			const failed = reported.then((failure) => (failure === null ? undefined : this.abort(failure)));
-			if (!(await this.#passes(step, failed))) return step;
-		}
-		return (await this.#passes("close", host.close())) ? null : "close";
+		for (const step of laterSteps) if (!(await this.#passes(step, perform(step, host)))) return step;
+		return null;
 	}
 
-	async #passes(step: Step, work: Promise<unknown>): Promise<boolean> {
-		const outcome = work.then(
-			() => null,
-			(error: unknown) => this.#describe(error),
-		);
-		const failure = await Promise.race([this.#aborted.promise, outcome]);
-		this.#print(failure === null ? `passed  ${stepTitles[step]}` : `FAILED  ${stepTitles[step]}: ${failure}`);
-		return failure === null;
+	/** A skipped step does not fail the test. */
+	async #passes(step: Step, work: Promise<StepOutcome>): Promise<boolean> {
+		const finished = work.catch((error: unknown) => failed(this.#describe(error)));
+		const outcome = await Promise.race([this.#aborted.promise.then(failed), finished]);
+		this.#print(describeStep(step, outcome));
+		return outcome.kind !== "failed";
 	}
 
 	#describe(error: unknown): string {

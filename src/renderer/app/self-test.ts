@@ -2,14 +2,16 @@
  * The window's steps of the self-test; src/main/self-test orders them and limits their time. They use the window's own
  * connection and screens, so they pass only if a user could do the same.
  */
+import { type Capability, describeUnmetNeeds } from "../../application/contract/capabilities.ts";
 import type { LabDocument } from "../../application/contract/editor-calls.ts";
-import { failureCharsMax, type WindowTestStep } from "../../application/contract/self-test.ts";
+import { reasonCharsMax, type StepOutcome, type WindowTestStep } from "../../application/contract/self-test.ts";
 import { errorSentences, QuorateError } from "../../shared/errors.ts";
 import type { RunController } from "../features/explore/state/run-controller.ts";
 import { defaultRunRequest } from "../features/library/state/default-run.ts";
 import { selfTestStrings as labels } from "../strings/self-test.ts";
 import { strings } from "../strings.ts";
 import type { AppController } from "./app-controller.ts";
+import { testPython } from "./self-test-python.ts";
 
 const lab = { id: "front-door", durationUs: 2_000_000 };
 const crashedNode = "web-1";
@@ -99,15 +101,26 @@ const steps: { readonly [Step in WindowTestStep]: (app: AppController) => Promis
 		if (job?.error != null) throw new Error(errorSentences(job.error).join(" "));
 		if (job?.verdict?.result !== "same") throw new Error(labels.notVerified);
 	},
+
+	python: testPython,
 };
 
-export async function performSelfTestStep(app: AppController, step: WindowTestStep): Promise<void> {
-	let failure: string | null = null;
+/** A host that lacks one of these skips the step. */
+const stepNeeds: { readonly [Step in WindowTestStep]?: readonly Capability[] } = { python: ["python"] };
+
+async function attemptStep(app: AppController, step: WindowTestStep): Promise<StepOutcome> {
+	const unmet = describeUnmetNeeds(labels.thisStep, { needs: stepNeeds[step], lacks: app.state.lacks });
+	if (unmet !== null) return { kind: "skipped", reason: unmet };
 	try {
 		await steps[step](app);
+		return { kind: "passed" };
 	} catch (error) {
 		const advice = error instanceof QuorateError ? error.advice : "";
-		failure = `${error instanceof Error ? error.message : error} ${advice}`.trim().slice(0, failureCharsMax);
+		const reason = `${error instanceof Error ? error.message : error} ${advice}`.trim().slice(0, reasonCharsMax);
+		return { kind: "failed", reason };
 	}
-	await app.client.call("selfTest.report", { failure });
+}
+
+export async function performSelfTestStep(app: AppController, step: WindowTestStep): Promise<void> {
+	await app.client.call("selfTest.report", { outcome: await attemptStep(app, step) });
 }

@@ -77,6 +77,8 @@ describe("the self-test", () => {
 			"passed  crash a node",
 			"passed  save the session",
 			"passed  verify the session",
+			"passed  check Python's files",
+			"passed  run a Python program",
 			"passed  close Quorate",
 			"The self-test passed.",
 			"",

@@ -7,6 +7,7 @@ import {
 	mkdirSync,
 	mkdtempSync,
 	readdirSync,
+	readFileSync,
 	renameSync,
 	rmSync,
 	symlinkSync,
@@ -146,7 +147,7 @@ describe.runIf(isLinux)("the unpacked portable folder for Linux", () => {
 	test("passes its self-test, which leaves no files behind", async () => {
 		rmSync(join(home, "Quorate"), { recursive: true, force: true });
 		const { code, output, files } = await selfTest();
-		expect(output).toMatch(/passed {2}verify the session\n.*\nThe self-test passed\.\n$/);
+		expect(output).toMatch(/passed {2}run a Python program\n.*\nThe self-test passed\.\n$/);
 		expect([code, files, existsSync(join(home, "Quorate"))]).toEqual([0, [], false]);
 	});
 
@@ -158,6 +159,31 @@ describe.runIf(isLinux)("the unpacked portable folder for Linux", () => {
 		expect(output).toMatch(/passed {2}save a lab.*\nFAILED {2}run a lab with one thread per node: \S/);
 		expect(output).not.toContain("time limit was reached");
 		expect(code).toBe(1);
+	});
+
+	test("fails its self-test if Python's standard library is cut short", async () => {
+		const library = join(installFolder, "program/out/main/python-1.zip");
+		const original = readFileSync(library);
+		onTestFinished(() => writeFileSync(library, original));
+		writeFileSync(library, original.subarray(0, original.length / 2));
+		const { code, output } = await selfTest();
+		expect(output).toMatch(
+			/FAILED {2}check Python's files: Python's files in .* are damaged\. Install Quorate again\./,
+		);
+		expect(code).toBe(1);
+	});
+
+	test("fails its self-test at Python if the nodes cannot load the sandbox", async () => {
+		const sandbox = join(installFolder, "program/out/main/node-program/sandbox.cjs");
+		renameSync(sandbox, `${sandbox}.lost`);
+		onTestFinished(() => renameSync(`${sandbox}.lost`, sandbox));
+		const { code, output } = await selfTest();
+		expect(output).toMatch(/passed {2}check Python's files\nFAILED {2}run a Python program: Python does not work\. \S/);
+		expect(code).toBe(1);
+	});
+
+	test("has the one-file page, even if that had to be built first", () => {
+		expect(existsSync(join(installFolder, "program/out/quorate.html"))).toBe(true);
 	});
 
 	test("runs from a stick without execute permission", () => {

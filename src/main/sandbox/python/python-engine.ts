@@ -18,6 +18,9 @@ import { type PythonImage, type PythonJob, PythonProcess, withProcess } from "./
 /** The output of scripts/sandbox/python, beside the built entry files. */
 export const pythonFileNames = { module: "python-1.wasm", library: "python-1.zip", image: "python-1.image" } as const;
 
+/** SHA-256 of the module, the library and the image, in this order. */
+export const interpreterHash = "824c348a9eec9841988ebe0e9059cfa3a57bf4aa5cd190fdf0ab416e0e424309";
+
 export interface LoadedProgram {
 	readonly scripts: readonly SandboxScript[];
 	readonly image: PythonImage;
