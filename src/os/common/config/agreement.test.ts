@@ -1,7 +1,10 @@
 /** Settings that contradict each other are refused when the lab is read, and the error contains both. */
 import { expect, test } from "vitest";
+import type { PlainValue } from "../../../shared/codec.ts";
 import { compileLab } from "../../../shared/lab/compile.ts";
+import { SettingError } from "../../../shared/lab/lab-context.ts";
 import { registry } from "../../registry.ts";
+import { settingsOfOthers } from "./agreement.ts";
 
 type Config = { readonly [key: string]: string | number };
 type Nodes = readonly (readonly [service: string, config: Config])[];
@@ -98,4 +101,24 @@ test("settings without a contradiction are accepted", () => {
 	expect(refusalOf(members(4, { protocol: "paxos" }))).toBe("");
 	expect(refusalOf([["store", {}]])).toBe("");
 	expect(refusalOf(carts({}, {}, { sync: "off" }))).toBe("");
+});
+
+test("equal settings of other nodes are read once, and invalid ones are left out", () => {
+	const nodes = [1, 1, 2, 0, 0, 1].map((size, index) => ({
+		name: `n${index}`,
+		role: "node",
+		services: [{ service: "sized", config: size }],
+	}));
+	const reads: PlainValue[] = [];
+	const others = settingsOfOthers({ self: "n0", nodes, untilUs: 1, remark: () => {} }, "sized", (size) => {
+		reads.push(size);
+		if (size === 0) throw new SettingError({ service: "sized", path: [], reason: "too small" });
+		return size;
+	});
+	expect(others).toEqual([
+		{ node: "n1", config: 1 },
+		{ node: "n2", config: 2 },
+		{ node: "n5", config: 1 },
+	]);
+	expect(reads).toEqual([1, 2, 0]);
 });

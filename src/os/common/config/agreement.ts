@@ -33,21 +33,30 @@ export function refuseTogether(own: Setting, other: Setting, why: string): never
 	});
 }
 
+function readIfValid<Config>(read: (config: PlainValue) => Config, config: PlainValue): Config | undefined {
+	try {
+		return read(config);
+	} catch (error) {
+		if (error instanceof SettingError) return undefined;
+		throw error;
+	}
+}
+
 /** The settings of a service on the other nodes of the lab. Errors in them are reported when those nodes are read. */
 export function settingsOfOthers<Config>(
 	lab: LabContext,
 	service: string,
 	read: (config: PlainValue) => Config,
 ): readonly { readonly node: string; readonly config: Config }[] {
+	// Each node of a group asks for all the others, which mostly have equal settings.
+	const configsByJson = new Map<string, Config | undefined>();
 	return lab.nodes.flatMap(({ name, services }) =>
 		services.flatMap((use) => {
 			if (use.service !== service || name === lab.self) return [];
-			try {
-				return [{ node: name, config: read(use.config) }];
-			} catch (error) {
-				if (error instanceof SettingError) return [];
-				throw error;
-			}
+			const json = JSON.stringify(use.config);
+			if (!configsByJson.has(json)) configsByJson.set(json, readIfValid(read, use.config));
+			const config = configsByJson.get(json);
+			return config === undefined ? [] : [{ node: name, config }];
 		}),
 	);
 }
