@@ -3,7 +3,18 @@
  * count are bounded, and aliases, tags and `__proto__` are rejected, so the result is a plain tree. Independent of the
  * lab format. Pure.
  */
-import { isAlias, isMap, isScalar, isSeq, Lexer, type Node, type Pair, parseDocument, type Scalar } from "yaml";
+import {
+	type Document,
+	isAlias,
+	isMap,
+	isScalar,
+	isSeq,
+	Lexer,
+	type Node,
+	type Pair,
+	parseDocument,
+	type Scalar,
+} from "yaml";
 import type { PlainValue } from "../codec.ts";
 import { findTypo, isAmbiguousNumber, normaliseLineEnds, normaliseText, type Typo } from "../text/typed-text.ts";
 import type { ProblemCause, ProblemContent } from "./problem-cause.ts";
@@ -40,8 +51,13 @@ export interface FileSource extends LabSource {
 	locateWithin(path: Path, text: string, position: number): SourceRange;
 }
 
+interface ExceededLimit {
+	readonly at: number;
+	readonly message: string;
+}
+
 /** Uses the lexer to detect input so deep or large that parsing would be slow or overflow the stack. */
-function findExceededLimit(text: string): { readonly at: number; readonly message: string } | undefined {
+function findExceededLimit(text: string): ExceededLimit | undefined {
 	let flowDepth = 0;
 	let blockDepth = 0;
 	let scalarCount = 0;
@@ -193,13 +209,42 @@ export const parserOptions = {
 	resolveKnownTags: false,
 } as const;
 
+type Repair = (text: string) => string;
+type ParsedText = { readonly text: string; readonly document: Document.Parsed } | ExceededLimit;
+
+const withoutRepair: Repair = (text) => text;
+
+function parseText(normalised: string, repair: Repair): ParsedText {
+	const limitBeforeRepair = findExceededLimit(normalised);
+	const text = limitBeforeRepair === undefined ? repair(normalised) : normalised;
+	const exceededLimit = text === normalised ? limitBeforeRepair : findExceededLimit(text);
+	return exceededLimit ?? { text, document: parseDocument(text, parserOptions) };
+}
+
+const cachedTextsMax = 4;
+const cachedCharsMax = 20_000;
+/** Most recently used first. */
+let cachedTexts: readonly { readonly normalised: string; readonly repair: Repair; readonly parsed: ParsedText }[] = [];
+
+/**
+ * Parsing is most of a compilation, and lessons, sweeps and design tests compile one text with many overrides. The
+ * result is shared, so it must not be changed.
+ */
+function parseCached(normalised: string, repair: Repair): ParsedText {
+	if (normalised.length > cachedCharsMax) return parseText(normalised, repair);
+	const cached = cachedTexts.find((entry) => entry.normalised === normalised && entry.repair === repair);
+	const entry = cached ?? { normalised, repair, parsed: parseText(normalised, repair) };
+	cachedTexts = [entry, ...cachedTexts.filter((other) => other !== entry)].slice(0, cachedTextsMax);
+	return entry.parsed;
+}
+
 /**
  * Parses the text. Unreadable values become null and are reported in `problems`.
  * @param original the file's text, before normalisation
  * @param fileName for messages only
  * @param repair corrects the normalised text without changing its length
  */
-export function readSource(original: string, fileName: string, repair = (text: string): string => text): FileSource {
+export function readSource(original: string, fileName: string, repair: Repair = withoutRepair): FileSource {
 	const { text: normalised, originalOffset } = normaliseText(original);
 	const locateOffset = (offset: number): SourceLocation => locationOf(original, originalOffset(offset));
 	const lists = { problems: new Problems(fileName, locateOffset), warnings: new Problems(fileName, locateOffset) };
@@ -210,11 +255,9 @@ export function readSource(original: string, fileName: string, repair = (text: s
 	};
 	if (original.length > labCharsMax) return reject(0, `the file is longer than ${labCharsMax} characters`);
 	if (normalised.trim() === "") return reject(0, "the file is empty");
-	const limitBeforeRepair = findExceededLimit(normalised);
-	const text = limitBeforeRepair === undefined ? repair(normalised) : normalised;
-	const exceededLimit = text === normalised ? limitBeforeRepair : findExceededLimit(text);
-	if (exceededLimit !== undefined) return reject(exceededLimit.at, exceededLimit.message);
-	const document = parseDocument(text, parserOptions);
+	const parsed = parseCached(normalised, repair);
+	if (!("document" in parsed)) return reject(parsed.at, parsed.message);
+	const { text, document } = parsed;
 	// Report only the first error; later ones are usually follow-on errors.
 	const [firstError] = [...document.errors, ...document.warnings];
 	if (firstError !== undefined) {

@@ -65,8 +65,7 @@ function adoptKeys(node: unknown, read: PlainValue | undefined): void {
 	}
 }
 
-/** Applies the compiler's limits and its repairs of slips. @returns undefined unless the text is a readable map */
-export function readTree(original: string): YamlTree | undefined {
+function parseTree(original: string): YamlTree | undefined {
 	const { data } = readLabSource(original, "");
 	if (!isRawMap(data)) return undefined;
 	const { text: normalised, originalOffset } = normaliseText(original);
@@ -74,6 +73,18 @@ export function readTree(original: string): YamlTree | undefined {
 	const root = parseDocument(text, { ...parserOptions, keepSourceTokens: true }).contents as YAMLMap;
 	adoptKeys(root, data);
 	return { text, originalOffset, root, data: toData(root) };
+}
+
+/** An edit reads its result, and the outline and the next edit then read the same text. */
+let lastRead: { readonly original: string; readonly tree: YamlTree | undefined } | undefined;
+
+/**
+ * Applies the compiler's limits and its repairs of slips. Callers share the tree, and must not change it.
+ * @returns undefined unless the text is a readable map
+ */
+export function readTree(original: string): YamlTree | undefined {
+	if (lastRead?.original !== original) lastRead = { original, tree: parseTree(original) };
+	return lastRead.tree;
 }
 
 function presentNode(value: unknown): Node | undefined {
