@@ -59,23 +59,33 @@ function parseLine(line: Buffer): unknown {
 
 /** Yields the value of each line; undefined for one that is not JSON. */
 function* readJsonLines(path: string): Generator<unknown, void> {
-	let rest: Buffer = Buffer.alloc(0);
+	/** The line so far. Joining it after every block would take quadratic time. */
+	let pieces: Buffer[] = [];
+	let pieceBytes = 0;
+	const takeLine = (): Buffer => {
+		const line = Buffer.concat(pieces);
+		pieces = [];
+		pieceBytes = 0;
+		return line;
+	};
 	for (let offset = 0; ; ) {
-		const block = readBlock(path, offset);
+		let block = readBlock(path, offset);
 		if (block.length === 0) break;
 		offset += block.length;
 		// An overlong line counts as damaged at once, so that reading a header never scans a whole file.
-		if (rest.length > lineBytesMax) {
+		if (pieceBytes > lineBytesMax) {
 			yield undefined;
-			rest = Buffer.alloc(0);
+			takeLine();
 		}
-		rest = Buffer.concat([rest, block]);
-		for (let end = rest.indexOf(lineFeed); end >= 0; end = rest.indexOf(lineFeed)) {
-			yield parseLine(rest.subarray(0, end));
-			rest = rest.subarray(end + 1);
+		for (let end = block.indexOf(lineFeed); end >= 0; end = block.indexOf(lineFeed)) {
+			pieces.push(block.subarray(0, end));
+			yield parseLine(takeLine());
+			block = block.subarray(end + 1);
 		}
+		pieces.push(block);
+		pieceBytes += block.length;
 	}
-	yield parseLine(rest);
+	yield parseLine(takeLine());
 }
 
 /** @returns undefined if the file does not start with a valid header */
