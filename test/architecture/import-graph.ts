@@ -87,10 +87,25 @@ function reconstructPath(predecessors: ReadonlyMap<string, string | undefined>, 
 	return chain;
 }
 
+/** The modules that are in a cycle or import one, directly or not. Takes linear time, unlike a search from each. */
+function findModulesAboveCycles(graph: ImportGraph): readonly string[] {
+	const isAboveCycle = new Map<string, boolean>();
+	const visit = (path: string): boolean => {
+		const known = isAboveCycle.get(path);
+		if (known !== undefined) return known;
+		// Only a cycle leads back here before the answer is known.
+		isAboveCycle.set(path, true);
+		const answer = (graph.edgesOf.get(path) ?? []).some(({ to }) => to.kind === "file" && visit(to.path));
+		isAboveCycle.set(path, answer);
+		return answer;
+	};
+	return graph.files.filter(visit);
+}
+
 /** Returns the shortest cycle through each module, without duplicates. Each cycle ends with its first module. */
 export function findCycles(graph: ImportGraph): readonly (readonly string[])[] {
 	const cycles = new Map<string, readonly string[]>();
-	for (const file of graph.files) {
+	for (const file of findModulesAboveCycles(graph)) {
 		const importedFiles = (graph.edgesOf.get(file) ?? []).flatMap((edge) =>
 			edge.to.kind === "file" ? [edge.to.path] : [],
 		);
