@@ -120,6 +120,17 @@ function candidateFiles(): readonly string[] {
 	];
 }
 
+const matchesByPattern = new Map<string, Map<string, boolean>>();
+
+/** `matchesGlob` compiles its pattern in every call, and all platforms share most patterns. */
+function matches(path: string, pattern: string): boolean {
+	const results = matchesByPattern.get(pattern) ?? new Map<string, boolean>();
+	matchesByPattern.set(pattern, results);
+	const isMatch = results.get(path) ?? matchesGlob(path, pattern);
+	results.set(path, isMatch);
+	return isMatch;
+}
+
 /** Returns the packaged paths, sorted. As in electron-builder, the last matching pattern wins. */
 export function packagedFiles(config: BuilderConfig, platform: Platform, arch: string): readonly string[] {
 	const patterns = [
@@ -133,8 +144,8 @@ export function packagedFiles(config: BuilderConfig, platform: Platform, arch: s
 			patterns.reduce(
 				(isIncluded, pattern) =>
 					pattern.startsWith("!")
-						? isIncluded && !matchesGlob(path, pattern.slice(1))
-						: isIncluded || matchesGlob(path, pattern),
+						? isIncluded && !matches(path, pattern.slice(1))
+						: isIncluded || matches(path, pattern),
 				false,
 			),
 		)
