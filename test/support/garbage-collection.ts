@@ -22,6 +22,11 @@ export async function countRetained(refs: readonly WeakRef<object>[]): Promise<n
 	return retained;
 }
 
+/** Lets the finalizers of collected objects run. */
+export async function runFinalizers(): Promise<void> {
+	for (let turn = 0; turn < turnsMax; turn++) await new Promise(setImmediate);
+}
+
 /** Files under a folder that this process has open. Linux only; empty elsewhere. */
 export function openFilesUnder(folder: string): readonly string[] {
 	if (process.platform !== "linux") return [];

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { instrumentedQuickJs } from "../../../scripts/sandbox/instrument.ts";
-import { countRetained } from "../../../test/support/garbage-collection.ts";
+import { countRetained, runFinalizers } from "../../../test/support/garbage-collection.ts";
 import { latestSandboxVersion } from "../../shared/program/sandbox-version.ts";
 import { InstancePool } from "./instance-pool.ts";
 import { sandboxLimits } from "./limits.ts";
@@ -65,8 +65,8 @@ test("a large instance keeps its slot until it is collected, and is reused if no
 	const pool = poolOfLargeInstances(memories);
 	const [replaced, reused] = [useOnce(pool), useOnce(pool)] as const;
 	expect(memories.usedCount).toBe(2);
-	// The reused one stays, so this waits for as many turns as finalizers may need.
-	expect(await countRetained([replaced, reused])).toBe(1);
+	expect(await countRetained([replaced])).toBe(0);
+	await runFinalizers();
 	expect(memories.usedCount).toBe(1);
 	expect(pool.acquire(() => {})).toBe(reused.deref());
 });
