@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
 import { labPlan, runPlan } from "../support/lab-run.ts";
 import { runApi, runProgram } from "./program-run.ts";
-import { python, runPython } from "./python-run.ts";
+import { PythonBodies, python, runPython } from "./python-run.ts";
 
 const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 
@@ -229,17 +229,17 @@ describe("errors", () => {
 		expect(runProgram({ files: { "main.py": source } }).error?.message).toContain("def main(node):");
 	});
 
-	// The mistake is in the last line.
-	test.each([
+	// The mistake is in the last line, unless a comment gives the number of another.
+	const mistakes: readonly (readonly [body: string, message: string])[] = [
 		["node.peer", "Did you mean: 'peers'?"],
-		["count = 0\ndef add(): count += 1\nnode.after('1ms', add) #4", "begin this function with: nonlocal count"],
+		["count = 0\ndef add(): count += 1\nnode.after('1ms', add) #2", "begin this function with: nonlocal count"],
 		["{'key': 1}.key", 'Write ["key"]'],
 		["node.call('c1', 'a').ok", "Did you forget await?"],
 		["if node.disk.get('a'): pass", "node.disk.get(...) has not been awaited. Did you forget await?"],
 		["value = node.disk.get('a')\nvalue['b']", "node.disk.get(...) has not been awaited"],
 		["keys = node.disk.keys()\nfor key in keys: pass", "node.disk.keys(...) has not been awaited"],
 		["value = node.disk.get('a')\nnode.send('c1', 'a', {'b': f'{value}'})", "has not been awaited"],
-		["value = node.disk.get('a')\nawait node.sleep('9ms')\nprint(value is None) #3", "has not been awaited"],
+		["value = node.disk.get('a')\nawait node.sleep('9ms')\nprint(value is None) #1", "has not been awaited"],
 		["node.disk.sync()", "node.disk.sync(...) has not been awaited"],
 		["node.disk.put('a', 1)", "node.disk.put(...) has not been awaited"],
 		["node.disk.remove('a')", "node.disk.remove(...) has not been awaited"],
@@ -254,9 +254,9 @@ describe("errors", () => {
 		["async def work(): pass\nwork()", "work(...) never ran. Write await before it"],
 		["async def work(): pass\nnode.every('1s', work())", "Write work without the parentheses"],
 		["async def work(): pass\nnode.spawn(work)", "node.spawn takes a call of an async function"],
-		["async def work(): raise ValueError('late')\nasyncio.create_task(work()) #3", "ValueError: late"],
-		["async def work(): raise ValueError('early')\nnode.spawn(work()) #3", "ValueError: early"],
-		["async def work(): await node.sleep('1ms'); 1 / 0\nnode.after('1ms', work) #3", "ZeroDivisionError"],
+		["async def work(): raise ValueError('late')\nasyncio.create_task(work()) #1", "ValueError: late"],
+		["async def work(): raise ValueError('early')\nnode.spawn(work()) #1", "ValueError: early"],
+		["async def work(): await node.sleep('1ms'); 1 / 0\nnode.after('1ms', work) #1", "ZeroDivisionError"],
 		["await node.send('c1', 'a')", "Use await only for"],
 		["if await node.call('c1', 'a'): pass", "Test result.ok"],
 		["(await node.call('c1', 'a', {}, '1ms')).body['x']", "test result.ok first"],
@@ -289,10 +289,13 @@ describe("errors", () => {
 		["import subprocess; subprocess.run(['ls'])", "cannot start another process"],
 		["import socket; socket.socket()", "Use node.send or node.call"],
 		["import pathlib; pathlib.Path('state.json').read_text()", "cannot use 'state.json'. Keep data with node.disk"],
-	])("%s", (body, message) => {
+	];
+	const bodies = new PythonBodies(mistakes.map(([body]) => body));
+
+	test.each(mistakes)("%s", (body, message) => {
 		const client = `node.on("a", () => {}); if (${body.includes("'go'")}) node.call("n1", "go");`;
-		const line = Number(/#(\d)$/.exec(body)?.[1] ?? 2 + body.split("\n").length);
-		expect(runPython(body, { client }).error).toMatchObject({ line, message: expect.stringContaining(message) });
+		const line = bodies.linesBefore(body) + Number(/#(\d)$/.exec(body)?.[1] ?? body.split("\n").length);
+		expect(bodies.run(body, client).error).toMatchObject({ line, message: expect.stringContaining(message) });
 	});
 });
 
