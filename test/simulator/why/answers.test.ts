@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { answerOf } from "../../../src/application/batch/explanation.ts";
 import { explanationHeading } from "../../../src/engine/why/explanation-text.ts";
+import { sample } from "../../support/depth.ts";
 import { labText } from "../../support/lab-run.ts";
 import { briefly, explain, explainSaved, saveRun, wordsOf } from "./explain-inline.ts";
 
@@ -188,10 +189,38 @@ test.each(["crash server", "cut client server"])("a second “%s” is not blame
 	expect(briefly(failures[0]!)).toMatchObject({ causes: [[`5.01s ${line}`]], notNeeded: [`5.02s ${line}`] });
 });
 
-test("a fault that all causes share is listed first, and once", () => {
-	const explanation = explain(labText("three-copies"), { typed: ["10s crash ireland-3"], untilUs: 29_000_000 });
-	expect(explanation.failures[0]!.causes).toHaveLength(4);
-	const words = wordsOf(explanation);
-	expect(words).toMatch(/^Cause:\n10s crash ireland-3 \(user\)\ntogether with any one of these:/);
-	expect(words.match(/crash ireland-3/g)).toHaveLength(1);
-});
+/** The scenario cuts all four links of the detour. */
+const detourLab = `
+id: detour
+title: Detour
+shows: Pings take a detour if the direct link is cut.
+duration: 3s
+switches: [{ name: a }, { name: b }, { name: c }]
+nodes:
+  - { name: client, services: [{ service: ping, config: { peer: server, period: 100ms, timeout: 50ms } }] }
+  - { name: server, services: [{ service: echo }] }
+links:
+  - { between: [client, [server, a]], latency: 1ms }
+  - { between: [b, [a, c]], latency: 1ms }
+  - { between: [c, server], latency: 1ms }
+scenario: [500ms cut client a, 600ms cut a b, 700ms cut b c, 800ms cut c server]
+checks:
+  - { id: answered, expression: errors of ping == 0, shows: Pings are answered. }
+`;
+
+const smallSharedFault = { lab: "detour", text: detourLab, time: "2s", fault: "cut client server", untilUs: 3_000_000 };
+const sharedFaults = [
+	smallSharedFault,
+	{ lab: "three-copies", text: labText("three-copies"), time: "10s", fault: "crash ireland-3", untilUs: 29_000_000 },
+];
+
+test.each(sample(sharedFaults, [smallSharedFault]))(
+	"in $lab, a fault that all causes share is listed first, and once",
+	({ text, time, fault, untilUs }) => {
+		const explanation = explain(text, { typed: [`${time} ${fault}`], untilUs });
+		expect(explanation.failures[0]!.causes).toHaveLength(4);
+		const words = wordsOf(explanation);
+		expect(words).toMatch(new RegExp(`^Cause:\\n${time} ${fault} \\(user\\)\\ntogether with any one of these:`));
+		expect(words.match(new RegExp(fault, "g"))).toHaveLength(1);
+	},
+);
