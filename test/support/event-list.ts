@@ -2,8 +2,8 @@
 
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import { decode, type PlainValue } from "../../src/shared/codec.ts";
-import { type DecodedEvent, decodeRecord } from "../../src/shared/events/event-record.ts";
-import { type EventKind, eventSchema, type FieldType } from "../../src/shared/events/event-schema.ts";
+import { type DecodedEvent, decodeRecord, layoutOf } from "../../src/shared/events/event-record.ts";
+import type { EventKind } from "../../src/shared/events/event-schema.ts";
 import type { FactValue } from "../../src/shared/fact.ts";
 import type { Plan } from "../../src/shared/plan/plan.ts";
 
@@ -20,14 +20,11 @@ export interface ListedEvent {
 export type ListedFact<Name extends string> = Omit<ListedEvent, "body"> & { readonly body: FactValue<Name> };
 
 function toListedEvent(event: DecodedEvent, plan: Plan): ListedEvent {
-	const types = eventSchema[event.kind].fields as { readonly [field: string]: FieldType };
-	const fields: { [field: string]: number | string } = {};
-	for (const [field, value] of Object.entries(event.fields)) {
-		const type = types[field];
-		if (type === "node") fields[field] = plan.nodes[value as number]?.name ?? "";
-		else if (type === "name") fields[field] = plan.names[value as number] ?? "";
-		else if (type === "link") fields[field] = plan.links[value as number]?.name ?? "";
-		else fields[field] = value;
+	const fields = { ...event.fields };
+	for (const { name, type } of layoutOf(event.kind).fields) {
+		if (type === "node") fields[name] = plan.nodes[fields[name] as number]?.name ?? "";
+		else if (type === "name") fields[name] = plan.names[fields[name] as number] ?? "";
+		else if (type === "link") fields[name] = plan.links[fields[name] as number]?.name ?? "";
 	}
 	return {
 		kind: event.kind,
