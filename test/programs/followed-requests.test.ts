@@ -16,7 +16,19 @@ import { type ExerciseName, exerciseLab, levelsOf, mistakeOf } from "./exercises
 import { readKnownFailures } from "./exercises/known-failures.ts";
 import { waitsForDeadVoter } from "./exercises/programs/waits-for-dead-voter.ts";
 
-function knownFailure(name: ExerciseName, title: string) {
+type Failure = ReturnType<typeof followedRun>["failures"][number];
+
+/** Several tests read the report of one mistake. */
+const failuresByMistake = new Map<string, Failure>();
+
+function knownFailure(name: ExerciseName, title: string): Failure {
+	const key = `${name} ${title}`;
+	const failure = failuresByMistake.get(key) ?? runKnownFailure(name, title);
+	failuresByMistake.set(key, failure);
+	return failure;
+}
+
+function runKnownFailure(name: ExerciseName, title: string): Failure {
 	const { seed, commands } = readKnownFailures(name)[title]!;
 	const { plan } = compile(exerciseLab(name, mistakeOf(name, title)), registry, { story: [...commands] });
 	return followedRun(plan, seed).failures[0]!;
