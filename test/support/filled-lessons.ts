@@ -2,14 +2,16 @@
  * Simulates each built-in lesson once, for the tests of every tier and process. The result is kept in a file until the
  * source, a lab or a lesson changes.
  */
+
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { rootDirectory, sourceFingerprint } from "../../scripts/build-state.mjs";
 import { replaceFileSync } from "../../src/main/files/atomic-file.ts";
 import { type FilledLesson, fillLesson } from "../../src/main/lesson-export/filled-lesson.ts";
-import { createPlanCache, readLesson } from "../../src/main/run/lesson-catalog.ts";
+import { createPlanCache } from "../../src/main/run/lesson-catalog.ts";
 import { readTree } from "../architecture/files.ts";
+import { readCachedLesson } from "./cached-lessons.ts";
 
 const cacheFolder = join(rootDirectory, "node_modules", ".cache", "filled-lessons");
 const resources = readTree(rootDirectory, ["resources/labs", "resources/lessons"], [""]);
@@ -27,7 +29,7 @@ export function filledLesson(id: string): FilledLesson {
 	const path = join(cacheFolder, `${id}.json`);
 	const cached: CacheEntry | null = existsSync(path) ? JSON.parse(readFileSync(path, "utf8")) : null;
 	if (cached?.inputsHash === inputsHash) return cached.filled;
-	const filled = fillLesson(readLesson(id), createPlanCache());
+	const filled = fillLesson(readCachedLesson(id), createPlanCache());
 	replaceFileSync(path, JSON.stringify({ inputsHash, filled } satisfies CacheEntry));
 	return filled;
 }

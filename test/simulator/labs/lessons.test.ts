@@ -10,7 +10,9 @@ import type { LessonStep } from "../../../src/application/lesson/lesson.ts";
 import { parseLesson } from "../../../src/application/lesson/parse-lesson.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { createPlanCache, listLessons, readLesson } from "../../../src/main/run/lesson-catalog.ts";
+import { createPlanCache, listLessons } from "../../../src/main/run/lesson-catalog.ts";
+import { readCachedLesson } from "../../support/cached-lessons.ts";
+import { sample } from "../../support/depth.ts";
 import { filledLesson } from "../../support/filled-lessons.ts";
 import { labIds } from "../../support/lab-run.ts";
 import {
@@ -23,7 +25,16 @@ import {
 } from "../../support/lesson-ids.ts";
 
 const listed = listLessons("en");
-const parsedLessons = new Map(pathLessonIds().map((id) => [id, readLesson(id)]));
+const parsedLessons = new Map(pathLessonIds().map((id) => [id, readCachedLesson(id)]));
+
+/** The test of the teacher pages, in the slow tier, checks the claims of every lesson. */
+const simulatedLessons = pathLessonIds().filter((id) => !longLessons.includes(id));
+/** Each of these takes seconds. */
+const busyLessons = ["film-goes-on", "job-goes-on", "review", "slowest-answer"];
+const checkedLessons = sample(
+	simulatedLessons,
+	simulatedLessons.filter((id) => !busyLessons.includes(id)),
+);
 
 test("all lessons parse and have unique, ascending numbers", () => {
 	const { lessons, invalid } = listed;
@@ -64,8 +75,7 @@ describe.each([...parsedLessons])("%s", (id, parsed) => {
 		expect(parsed.claims.length).toBeGreaterThanOrEqual(questions.length);
 	});
 
-	// The test of the teacher pages, in the slow tier, checks the claims of the long lessons.
-	if (!longLessons.includes(id))
+	if (checkedLessons.includes(id))
 		test("has only claims that hold in its runs", () => expect(() => filledLesson(id)).not.toThrow());
 });
 
@@ -85,7 +95,41 @@ test("the samples of lessons have every kind of block and every drawing", () => 
 });
 
 describe("a false claim", () => {
-	const text = readFileSync(new URL("../../../resources/lessons/load-balancer/lesson.md", import.meta.url), "utf8");
+	const text = `---
+title: Claims
+summary: A server is down for two seconds.
+lab: ping
+values:
+  errors: errors of ping
+---
+
+## Start
+
+::run[Start]{until=2s}
+
+## Predict
+
+:::predict{#crash check="errors >= 1"}
+Does a ping fail?
+
+- [x] Yes
+- [ ] No
+:::
+
+::continue[Crash the server]{commands="crash server-1 for 2s" until=5s}
+
+## Result
+
+:::result{of=crash}
+{errors} pings failed.
+:::
+
+## Crash both
+
+:::wait{condition="crashes >= 3" solution="crash client-1; crash server-1"}
+Crash both nodes.
+:::
+`;
 	const findings = (original: string, replacement: string): readonly string[] => {
 		expect(text).toContain(original);
 		const compilePlan = createPlanCache();
@@ -105,22 +149,22 @@ describe("a false claim", () => {
 	test.each([
 		[
 			"a prediction",
-			'check="errors >= 24"',
+			'check="errors >= 1"',
 			'check="errors == 0"',
 			":::result",
-			'"errors of visit == 0" is not true; the value is',
+			'"errors of ping == 0" is not true; the value is',
 		],
 		[
 			"a value that the run does not have",
-			"{errors} visitors",
-			"{p50 of visit after 15s} visitors",
+			"{errors} pings",
+			"{p50 of ping after 15s} pings",
 			":::result",
-			"{p50 of visit after 15s} has no value",
+			"{p50 of ping after 15s} has no value",
 		],
-		["a solution", "crash web-1; crash web-2", "crash web-1", ":::wait", "the solution does not make"],
+		["a solution", "crash client-1; crash server-1", "crash client-1", ":::wait", "the solution does not make"],
 		[
 			"a goal that is reached already",
-			'condition="errors >= 1; highest balancer.refused >= 1; crashes of web-* >= 3"',
+			'condition="crashes >= 3"',
 			'condition="crashes >= 1"',
 			":::wait",
 			'"crashes >= 1" is true before',

@@ -2,6 +2,7 @@
  * Checks the content of the built-in lessons: edits do not invalidate saved answers, no guessing strategy beats chance,
  * and the textbook terms are taught, in the glossary and in the review.
  */
+
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { questionsOf } from "../../../src/application/assignment/questions.ts";
@@ -9,9 +10,10 @@ import { blockTexts } from "../../../src/application/lesson/expressions.ts";
 import type { BlockOf, Lesson, LessonBlock } from "../../../src/application/lesson/lesson.ts";
 import { shuffledOptions } from "../../../src/application/lesson/shuffle.ts";
 import { defaultLessonSeed } from "../../../src/application/lesson/simulation.ts";
-import { listLessons, readLesson } from "../../../src/main/run/lesson-catalog.ts";
+import { listLessons } from "../../../src/main/run/lesson-catalog.ts";
 import { shuffleSalt } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
 import { Terms } from "../../../src/renderer/features/lessons/terms.ts";
+import { readCachedLesson } from "../../support/cached-lessons.ts";
 
 /**
  * The structure of each lesson as it was released. Saved work refers to step indices, question ids and option indices,
@@ -53,7 +55,9 @@ const releasedOutlines: { readonly [lesson: string]: string } = {
 
 type Question = BlockOf<"predict" | "choice">;
 
-const lessons = listLessons("en").lessons.flatMap(({ id, isExercise }) => (isExercise ? [] : [readLesson(id).lesson]));
+const lessons = listLessons("en").lessons.flatMap(({ id, isExercise }) =>
+	isExercise ? [] : [readCachedLesson(id).lesson],
+);
 const isQuestion = (block: LessonBlock): block is Question => block.kind === "predict" || block.kind === "choice";
 const questions = lessons.flatMap(({ steps }) => steps.flatMap(({ blocks }) => blocks.filter(isQuestion)));
 const correctOptionText = ({ options }: Question): string => options.find(({ isRight }) => isRight)?.text ?? "";
@@ -111,7 +115,7 @@ describe("guessing strategies", () => {
 		["causal-order", /answer|reply|overtak/i],
 		["deadlock", /deadlock|forever|cycle/i],
 	])("the title and summary of the lesson %s do not reveal the answer to its prediction question", (id, spoiler) => {
-		const { title, summary } = readLesson(id).lesson;
+		const { title, summary } = readCachedLesson(id).lesson;
 		expect(`${title} ${summary}`).not.toMatch(spoiler);
 	});
 
@@ -161,7 +165,7 @@ describe("textbook terms", () => {
 
 	const glossary = new Terms({}, readFileSync("docs/reference/glossary.md", "utf8"));
 	/** Each question of the review with its correct options. A distractor or an explanation does not examine a term. */
-	const reviewQuestions = questionsOf(readLesson("review").lesson).map((question) =>
+	const reviewQuestions = questionsOf(readCachedLesson("review").lesson).map((question) =>
 		question.kind === "choice" ? `${question.text} ${correctOptionText(question)}` : question.text,
 	);
 
@@ -203,7 +207,7 @@ describe("textbook terms", () => {
 
 	test("the lesson, the glossary and the review all cover the odd number of voters for a quorum", () => {
 		const oddVoters = /number of voters.* odd/;
-		expect(readLesson("quorum").lesson.terms.quorum).toMatch(oddVoters);
+		expect(readCachedLesson("quorum").lesson.terms.quorum).toMatch(oddVoters);
 		expect(glossary.find("quorum")?.text).toMatch(oddVoters);
 		expect(reviewQuestions).toContainEqual(expect.stringMatching(oddVoters));
 	});

@@ -8,12 +8,14 @@ import { chooseMainAction } from "../../../src/renderer/features/lessons/state/l
 import { makeTestAssignment } from "../../support/assignment.ts";
 import { parseTestLesson, setUpTab, taskLesson } from "./lesson-page.ts";
 import type { LessonTab } from "./lesson-tab.ts";
+import { attemptTask } from "./task-driver.ts";
 
 let tab: LessonTab;
 setUpTab((newTab) => {
 	tab = newTab;
 });
 
+const parse = (text: string) => parseWithLabs({ text, fileName: "", id: "one-link", language: "en" });
 const withGoal = (condition: string): string => taskLesson.replace("crashes of server-1 >= 1", condition);
 const withDeadEnd = (condition: string): string =>
 	taskLesson.replace(
@@ -50,7 +52,7 @@ describe("a declared dead end", () => {
 	});
 
 	test("that is true for the task's solution fails the check of the lesson", () => {
-		const parsed = parseWithLabs({ text: withDeadEnd("crashes >= 1"), fileName: "", id: "one-link", language: "en" });
+		const parsed = parse(withDeadEnd("crashes >= 1"));
 		expect(walkLesson(engineContext, parsed, { seed: 1, planOf: createPlanCache() })).toEqual([
 			expect.objectContaining({ message: expect.stringContaining('::stuck with "crashes >= 1" is true') }),
 		]);
@@ -69,10 +71,11 @@ describe("without a declaration", () => {
 			inputs: ["cut client-1 server-1", "pause client-1"],
 			isDeadEnd: false,
 		},
-	])("the goal $part has failed for good: $isDeadEnd", async ({ part, inputs, isDeadEnd }) => {
-		await tab.practise(parseTestLesson(withGoal(`crashes of server-1 >= 1; ${part}`)), 2);
-		for (const input of inputs) await tab.lesson.command(...(input === "wait" ? [] : [input]));
-		expect(tab.block("stop").deadEnd).toEqual(isDeadEnd ? { kind: "failedPart", part } : null);
+	])("the goal $part has failed for good: $isDeadEnd", ({ part, inputs, isDeadEnd }) => {
+		const lesson = parse(withGoal(`crashes of server-1 >= 1; ${part}`));
+		expect(attemptTask({ lesson, task: "stop", inputs }).progress.deadEnd).toEqual(
+			isDeadEnd ? { kind: "failedPart", part } : null,
+		);
 	});
 
 	test("an attempt that has used up its time is a dead end", async () => {

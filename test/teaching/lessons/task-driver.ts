@@ -1,5 +1,5 @@
 /**
- * Test driver that attempts one task of a built-in lesson. It feeds the lesson engine the same actions that the page's
+ * Test driver that attempts one task of a lesson. It feeds the lesson engine the same actions that the page's
  * buttons produce.
  */
 
@@ -13,25 +13,22 @@ import { buildCommandActions } from "../../../src/application/lesson/student-act
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { checkedExpressions, checkStep } from "../../../src/engine/lesson/lesson-walk.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { createPlanCache, readLesson } from "../../../src/main/run/lesson-catalog.ts";
+import { createPlanCache } from "../../../src/main/run/lesson-catalog.ts";
+import { readCachedLesson } from "../../support/cached-lessons.ts";
 
 const simulator = new LessonSimulator(engineContext, createPlanCache());
-const lessonCache = new Map<string, ParsedLesson>();
 
-export function readCachedLesson(id: string): ParsedLesson {
-	const parsed = lessonCache.get(id) ?? readLesson(id);
-	lessonCache.set(id, parsed);
-	return parsed;
-}
+const resolveLesson = (lesson: string | ParsedLesson): ParsedLesson =>
+	typeof lesson === "string" ? readCachedLesson(lesson) : lesson;
 
 /**
  * Lists a lesson's tasks, which are its blocks of kind `wait`, `task`, `try` or `select`. `key` is the block's id;
  * `wait` blocks have no id and are numbered `wait:1`, `wait:2` and so on. `step` is the index of the step that contains
  * the block.
  */
-export function listTasks(lesson: string): readonly { readonly key: string; readonly step: number }[] {
+export function listTasks(lesson: string | ParsedLesson): readonly { readonly key: string; readonly step: number }[] {
 	let waitCount = 0;
-	return readCachedLesson(lesson).lesson.steps.flatMap(({ blocks }, step) =>
+	return resolveLesson(lesson).lesson.steps.flatMap(({ blocks }, step) =>
 		blocks.flatMap((block) => {
 			if (block.kind === "wait") return [{ key: `wait:${++waitCount}`, step }];
 			return block.kind === "task" || block.kind === "try" || block.kind === "select" ? [{ key: block.id, step }] : [];
@@ -40,7 +37,8 @@ export function listTasks(lesson: string): readonly { readonly key: string; read
 }
 
 export interface TaskAttempt {
-	readonly lesson: string;
+	/** The id of a built-in lesson, or a test's own lesson. */
+	readonly lesson: string | ParsedLesson;
 	readonly task: string;
 	/**
 	 * The student's inputs, in order. The notation depends on the kind of block:
@@ -70,11 +68,12 @@ export interface TaskResult {
  * Applies the inputs to a task. All other tasks of the lesson are completed by revealing their solutions, as the "Show
  * me" button does.
  */
-export function attemptTask({ lesson: id, task, inputs, seed = defaultLessonSeed }: TaskAttempt): TaskResult {
-	const parsed = readCachedLesson(id);
+export function attemptTask({ lesson: source, task, inputs, seed = defaultLessonSeed }: TaskAttempt): TaskResult {
+	const parsed = resolveLesson(source);
 	const { lesson } = parsed;
+	const { id } = lesson;
 	const watch = checkedExpressions(parsed);
-	const taskStep = listTasks(id).find(({ key }) => key === task)?.step;
+	const taskStep = listTasks(parsed).find(({ key }) => key === task)?.step;
 	if (taskStep === undefined) throw new Error(`${id} has no task ${task}`);
 	const log: LessonAction[] = [{ kind: "next", to: taskStep }];
 	const deriveStep = (index: number): StepProgress =>

@@ -1,10 +1,11 @@
 /** Defines the tests for one lesson's entries in `taskCases`. */
 import { describe, expect, test } from "vitest";
+import { readCachedLesson } from "../../support/cached-lessons.ts";
 import { isDeep } from "../../support/depth.ts";
 import { longLessons } from "../../support/lesson-ids.ts";
 import { waits } from "./task-cases/task-case.ts";
 import { taskCases } from "./task-cases.ts";
-import { attemptTask, readCachedLesson } from "./task-driver.ts";
+import { attemptTask } from "./task-driver.ts";
 
 /** Each wait advances the run by at least a tenth of the lab's duration, so eleven waits go past its end. */
 const waitsPastLabEnd = waits(11);

@@ -5,7 +5,8 @@
 import { describe, expect, test } from "vitest";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { createPlanCache, lessonIds, readLesson } from "../../../src/main/run/lesson-catalog.ts";
+import { createPlanCache, lessonIds } from "../../../src/main/run/lesson-catalog.ts";
+import { readCachedLesson } from "../../support/cached-lessons.ts";
 import { laptopCommand, waits } from "./task-cases/task-case.ts";
 import { taskCases } from "./task-cases.ts";
 import { attemptTask, listTasks } from "./task-driver.ts";
@@ -33,7 +34,7 @@ describe("regressions", () => {
 	});
 
 	test("gossip: the claims hold with a seed whose rumour spreads unusually slowly", () => {
-		expect(walkLesson(engineContext, readLesson("gossip"), { seed: 11, planOf: createPlanCache() })).toEqual([]);
+		expect(walkLesson(engineContext, readCachedLesson("gossip"), { seed: 11, planOf: createPlanCache() })).toEqual([]);
 	});
 
 	test.each([

@@ -10,11 +10,13 @@ import { parseSelector } from "../../../src/application/lesson/walkthrough/selec
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { createPlanCache, parseWithLabs, readLesson } from "../../../src/main/run/lesson-catalog.ts";
+import { createPlanCache, parseWithLabs } from "../../../src/main/run/lesson-catalog.ts";
 import { describeMoment } from "../../../src/renderer/features/lessons/walkthrough/scene.ts";
 import { assert } from "../../../src/shared/errors.ts";
 import { GrammarError } from "../../../src/shared/text/scanner.ts";
 import { makeTestAssignment } from "../../support/assignment.ts";
+import { readCachedLesson } from "../../support/cached-lessons.ts";
+import { firstSeeds } from "../../support/depth.ts";
 import { parseTestLesson, runStateOf, setUpTab } from "./lesson-page.ts";
 import type { LessonTab } from "./lesson-tab.ts";
 import { expectTrueWalkthrough } from "./walkthrough-oracle.ts";
@@ -81,7 +83,7 @@ describe("selectors", () => {
 	});
 
 	test("a label shows a field as a time of day", () => {
-		const { lesson } = readLesson("which-event-came-first");
+		const { lesson } = readCachedLesson("which-event-came-first");
 		const simulator = new LessonSimulator(engineContext, planOf);
 		const steps = simulator.run(
 			deriveProgress({ lesson, seed: 7, isAssigned: false }, foldLog([{ kind: "next", to: 2 }])),
@@ -215,8 +217,8 @@ describe("the drawing", () => {
 });
 
 test("in the Raft lesson, the servers that refuse a vote have a longer log than the candidate", () => {
-	for (const seed of [1, 2, 3])
-		walkLesson(engineContext, readLesson("raft"), {
+	for (const seed of firstSeeds(1, 3))
+		walkLesson(engineContext, readCachedLesson("raft"), {
 			seed,
 			planOf,
 			onStep({ blocks }, simulate) {
