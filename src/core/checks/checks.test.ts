@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { seedCount } from "../../../test/support/depth.ts";
 import { frontPlan } from "../../../test/support/plans.ts";
 import { LogBuilder } from "../../../test/support/records.ts";
 import { kindId } from "../../shared/events/event-record.ts";
@@ -352,7 +353,7 @@ describe("percentiles", () => {
 					expect(reportedUs).toBeLessThanOrEqual(exact + exact / 128);
 				},
 			),
-			{ seed: 7, numRuns: 300 },
+			{ seed: 7, numRuns: seedCount(75, 300) },
 		);
 	});
 });
@@ -461,7 +462,7 @@ describe("utilisation", () => {
 						expect(reported ?? "0").toBe(String(Math.floor((peakBusyUs / (overUs * cores)) * 10_000) / 100));
 				},
 			),
-			{ seed: 11, numRuns: 400 },
+			{ seed: 11, numRuns: seedCount(100, 400) },
 		);
 	});
 });

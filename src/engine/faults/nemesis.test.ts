@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
+import { firstSeeds } from "../../../test/support/depth.ts";
 import type { FaultKind, WrittenFault } from "../../shared/search/fault-kinds.ts";
 import { drawNemesisFaults } from "./nemesis.ts";
 
 const second = 1_000_000;
-const seeds = Array.from({ length: 40 }, (_, index) => index + 1);
+const seeds = firstSeeds(8, 40);
 const bootDelayUs = 100_000;
 const endUs = ({ atUs, durationUs }: WrittenFault): number => atUs + durationUs;
 const runsAgainUs = (fault: WrittenFault): number => endUs(fault) + (fault.kind === "crash" ? bootDelayUs : 0);

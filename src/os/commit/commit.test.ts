@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { firstSeeds } from "../../../test/support/depth.ts";
 import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/service-run.ts";
 import { plainDisk } from "../../../test/support/tiny-plan.ts";
 import { Acceptor, decodeAccepted, proposalFor } from "./acceptor.ts";
@@ -77,7 +78,7 @@ describe.each(["two-phase", "three-phase", "paxos"] as const)("%s", (protocol) =
 	});
 
 	test("with any single crash at any time, all members decide the same outcome", () => {
-		for (let seed = 1; seed <= 20; seed++) {
+		for (const seed of firstSeeds(8, 20)) {
 			const story = Array.from({ length: 8 }, (_, index): [number, string] => [
 				500_000 + (index >> 1) * 1_500_000 + ((seed * 37_987 + index * 91_139) % 400_000) + (index % 2) * 500_000,
 				`${index % 2 === 0 ? "crash" : "restart"} n${1 + ((seed + (index >> 1)) % 4)}`,

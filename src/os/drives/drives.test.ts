@@ -2,7 +2,9 @@
  * Nodes with drives on the real kernel. The reported failures, repairs and losses are compared with the real content of
  * the drives.
  */
+
 import { describe, expect, test } from "vitest";
+import { sample } from "../../../test/support/depth.ts";
 import { DriveRun, type DriveRunOptions, dayUs } from "../../../test/support/drive-run.ts";
 import type { PlainValue } from "../../core/node-api.ts";
 import { encode } from "../../shared/codec.ts";
@@ -326,9 +328,10 @@ describe("the coordinator", () => {
 		]);
 	});
 
-	test("finally knows the real content of the drives, after any failures and lost messages: 8 seeds", () => {
+	test("finally knows the real content of the drives, after any failures and lost messages", () => {
 		let lostInAll = 0;
-		for (let seed = 1; seed <= 8; seed++) {
+		// The seeds 5 to 8 have every code, and lose messages.
+		for (const seed of sample([1, 2, 3, 4, 5, 6, 7, 8], [5, 6, 7, 8])) {
 			const copies = (["1", "2", "3", "6+3"] as const)[seed % 4] as CodeName;
 			const deaths = Array.from({ length: 12 }, (_, i): [number, string] => [
 				(3 + i + seed / 30) * dayUs,

@@ -1,9 +1,10 @@
 import { describe, expect, test } from "vitest";
+import { firstSeeds } from "../../../test/support/depth.ts";
 import { type PairLab, type PairRun, runPair } from "../../../test/support/pair-run.ts";
 import { readPairConfig } from "./config.ts";
 import { recordWritten, roleChanged } from "./fact-names.ts";
 
-const seeds = [1, 2];
+const seeds = firstSeeds(1, 2);
 const cutUs = 1_500_000;
 const healUs = 4_000_000;
 const cutCable: [number, string][] = [

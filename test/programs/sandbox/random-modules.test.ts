@@ -1,20 +1,21 @@
 /** Seeded properties of the module reader and the instrumenter. `QUORATE_SEEDS=50` tries fifty times as many modules. */
+
 import { expect, test } from "vitest";
 import { findModuleProblem } from "../../../src/main/sandbox/wasm/check-module.ts";
 import { instrumentModule } from "../../../src/main/sandbox/wasm/instrument-module.ts";
 import { ModuleRefusal } from "../../../src/main/sandbox/wasm/module-problem.ts";
 import { readSections, writeModule } from "../../../src/main/sandbox/wasm/wasm-binary.ts";
+import { firstSeeds } from "../../support/depth.ts";
 import { type DrawBelow, drawsOf, randomModule } from "../../support/random-modules.ts";
 import { buildModule } from "../../support/wasm-builder.ts";
 import { echoModule } from "../../support/wasm-echo.ts";
 import { runMetered, runOriginal } from "../../support/wasm-runs.ts";
 
-const scale = Number(process.env.QUORATE_SEEDS ?? 1);
-const timeout = 30_000 * scale;
+const timeout = 30_000 * Number(process.env.QUORATE_SEEDS ?? 1);
 
 test("instrumenting changes neither a program's results nor its traps", { timeout }, () => {
 	const ends = new Set<string>();
-	for (let seed = 1; seed <= 150 * scale; seed++) {
+	for (const seed of firstSeeds(50, 150)) {
 		const bytes = randomModule(drawsOf(seed));
 		const original = runOriginal(bytes);
 		const metered = runMetered(bytes, { fuel: 1e9 });
@@ -66,7 +67,8 @@ const nearLimits = buildModule({
 test("a mutated module is refused with a reason, or runs within its limits", { timeout }, () => {
 	const limits = { fuel: 100_000, memoryBytes: 1_048_576 };
 	const outcomes = new Set<string>();
-	for (let seed = 1; seed <= 20 * scale; seed++) {
+	// Few mutations run out of fuel or stack. The seeds 8 and 14 have one of each.
+	for (const seed of new Set([...firstSeeds(6, 20), 8, 14])) {
 		const below = drawsOf(seed);
 		const original = [randomModule(below), echoModule(), nearLimits][seed % 3] as Uint8Array;
 		for (let attempt = 1; attempt <= 150; attempt++) {

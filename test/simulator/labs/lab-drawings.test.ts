@@ -1,4 +1,5 @@
 /** The geometry of every lab's topology, at the sizes that its canvas has in the window. */
+
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type Box, boundingBox, boxAround, overlapArea, type Size } from "../../../src/application/drawing/boxes.ts";
@@ -16,6 +17,7 @@ import { buildScene } from "../../../src/renderer/features/editor/plan-scene.ts"
 import { hitTest } from "../../../src/renderer/features/explore/topology/hit-testing.ts";
 import { layOutLesson } from "../../../src/renderer/views/drawing/lesson-layout.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
+import { sample, seedCount } from "../../support/depth.ts";
 import { labIds, labPlan, labText } from "../../support/lab-run.ts";
 import { centresOf, layoutProblems, runsThrough, wallProblems } from "../../support/topology-geometry.ts";
 
@@ -59,7 +61,7 @@ const layOutRun = (plan: Plan, size: Size): TopologyLayout =>
 /** Two or three groups that are not empty, and sometimes nodes in no group. */
 function randomPartitions(nodeCount: number): readonly (readonly (readonly number[])[])[] {
 	const groupOfNodes = [fc.nat(1), fc.nat(2), fc.integer({ min: -1, max: 2 })].flatMap((group) =>
-		fc.sample(fc.array(group, { minLength: nodeCount, maxLength: nodeCount }), { seed: 49, numRuns: 2 }),
+		fc.sample(fc.array(group, { minLength: nodeCount, maxLength: nodeCount }), { seed: 49, numRuns: seedCount(1, 2) }),
 	);
 	return groupOfNodes
 		.map((groupOf) => [0, 1, 2].map((group) => [...groupOf.keys()].filter((node) => groupOf[node] === group)))
@@ -92,7 +94,12 @@ function expectSameArrangement(layout: TopologyLayout, nodes: readonly number[],
 const namedNodesOf = ({ items }: TopologyLayout): readonly number[] =>
 	items.flatMap(({ kind, vertices }) => (kind === "node" ? vertices : []));
 
-describe.each([...labIds.map((lab) => [lab, {}] as const), ...largerLabs])(
+/** The largest ring, a long fan, and a fan that is drawn as a summary. */
+const sampledLargerLabs = largerLabs.filter(
+	([lab, { servers }]) => lab === "gossip" || (lab === "front-door" && (servers === "19" || servers === "30")),
+);
+
+describe.each([...labIds.map((lab) => [lab, {}] as const), ...sample(largerLabs, sampledLargerLabs)])(
 	"the topology of %s %o",
 	(lab, parameters) => {
 		const plan = labPlan(lab, { parameters });
@@ -125,7 +132,7 @@ describe.each([...labIds.map((lab) => [lab, {}] as const), ...largerLabs])(
 		});
 
 		test("keeps its nodes in place in a partition, whose walls enclose exactly their groups", () => {
-			for (const { name, layout } of layouts.slice(0, 2))
+			for (const { name, layout } of sample(layouts.slice(0, 2), layouts.slice(0, 1)))
 				for (const groups of randomPartitions(plan.nodes.length)) {
 					const partitioned = layout.withPartition(groups);
 					expect(centresOf(partitioned)).toEqual(centresOf(layout));

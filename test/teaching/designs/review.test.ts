@@ -7,6 +7,7 @@ import { reviewDesign } from "../../../src/shared/design/review.ts";
 import { readTask, startingDesign } from "../../../src/shared/design/task.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
+import { seedCount } from "../../support/depth.ts";
 import { designs, designWith, taskLab } from "../../support/design-task.ts";
 
 const labOf = (text: string): LabText => ({ text, fileName: "lab.yaml", guide: "" });
@@ -117,7 +118,7 @@ describe("a design", () => {
 				if (!(error instanceof QuorateError) || error.code !== "lab-invalid") throw error;
 			}
 		});
-		fc.assert(property, { seed: 1, numRuns: 400 });
+		fc.assert(property, { seed: 1, numRuns: seedCount(120, 400) });
 	});
 
 	test.each(["", "[", "- 1", "nodes: 5", designs.right.replace(": 20", ": .inf")])(

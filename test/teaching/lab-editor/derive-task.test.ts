@@ -20,6 +20,7 @@ import { parseWithLabs } from "../../../src/main/run/lesson-catalog.ts";
 import { registry, serviceTables } from "../../../src/os/registry.ts";
 import { readTask, startingDesign } from "../../../src/shared/design/task.ts";
 import { assert, required } from "../../../src/shared/errors.ts";
+import { sample } from "../../support/depth.ts";
 
 const services = [...registry.values()];
 const catalogue = services.map(({ invariants: _, ...service }) => service);
@@ -37,10 +38,13 @@ function labWithPart(part: string): string {
 	return result.text;
 }
 
+/** One built-in lab for each reason below, and some that give a task. */
+const sampledLabs = ["budget-pdf", "fifty-servers", "gossip", "ping", "front-door", "split-brain"];
+
 const labs = [
 	...labTemplates.map(({ id, text }) => [id, text] as const),
 	...readyPartsOf(catalogue).map(({ id }) => [id, labWithPart(id)] as const),
-	...labIds().map((id) => [id, readLab(id).text] as const),
+	...sample(labIds(), sampledLabs).map((id) => [id, readLab(id).text] as const),
 ];
 
 const labsByReason = {

@@ -16,6 +16,7 @@ import { parseRule } from "../../../src/shared/command/command-rule.ts";
 import { labFileWordOf } from "../../../src/shared/command/link-properties.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { planIndexOf } from "../../../src/shared/plan/plan-index.ts";
+import { seedCount } from "../../support/depth.ts";
 import { labPlan, labText } from "../../support/lab-run.ts";
 import { catalogue, edit, outlineOf } from "./editing.ts";
 import { trackLab } from "./track-lab.ts";
@@ -128,7 +129,7 @@ test("whatever is picked compiles, and means what was picked", () => {
 			const { template } = parseRule(labPlan("", {}, editing.document.text).story[0]?.line ?? "", plan);
 			expect(valueFieldOf(template, plan)?.input).toBe(input);
 		});
-		fc.assert(property, { seed, numRuns: 2 * Number(process.env.QUORATE_SEEDS ?? 1) });
+		fc.assert(property, { seed, numRuns: seedCount(1, 2) });
 	}
 });
 

@@ -1,4 +1,5 @@
 /** Moving nodes between regions, and deleting members of groups. */
+
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
@@ -6,6 +7,7 @@ import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
 import { outlinePlan } from "../../../src/application/lab-editor/outline-plan.ts";
 import { registry } from "../../../src/os/registry.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
+import { seedCount } from "../../support/depth.ts";
 import { labPlan } from "../../support/lab-run.ts";
 import { edit, linksOf, outlineOf, templateText } from "./editing.ts";
 
@@ -98,7 +100,7 @@ test("after any moves and deletions, nodes have the latencies of their regions a
 			for (const [b, to] of placed.filter(([name]) => name !== a))
 				expect(latency(a, b)).toBe(Number(accessMs.get(from)) + (from === to ? 0 : 40) + Number(accessMs.get(to)));
 	});
-	fc.assert(property, { seed: 37, numRuns: 30 * Number(process.env.QUORATE_SEEDS ?? 1) });
+	fc.assert(property, { seed: 37, numRuns: seedCount(12, 30) });
 });
 
 test("a link with settings of its own survives a move", () => {

@@ -1,9 +1,11 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: parameters of labs
+
 import { readdirSync, readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { TrackRow } from "../../../src/application/lab-editor/scenario/track.ts";
 import type { TrackAction } from "../../../src/application/lab-editor/scenario/track-edits.ts";
+import { seedCount } from "../../support/depth.ts";
 import { labPlan, labText } from "../../support/lab-run.ts";
 import { perform, randomScenario, trackLab } from "./track-lab.ts";
 import { findMismatches, trackOf } from "./track-truth.ts";
@@ -80,7 +82,7 @@ describe("the bars", () => {
 				const text = trackLab(lines).replace("duration: 6s", "duration: 2200ms");
 				expect(findMismatches(trackOf(text), labPlan("", {}, text), 1)).toEqual([]);
 			}),
-			{ seed: 37, numRuns: 60 * Number(process.env.QUORATE_SEEDS ?? 1) },
+			{ seed: 37, numRuns: seedCount(25, 60) },
 		);
 	});
 

@@ -1,9 +1,11 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: parameters of labs
+
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { noEffectCodes } from "../../../src/shared/lab/problem-cause.ts";
+import { seedCount } from "../../support/depth.ts";
 import { labPlan } from "../../support/lab-run.ts";
 import { randomScenario, trackLab } from "./track-lab.ts";
 import { faultHistory } from "./track-truth.ts";
@@ -75,10 +77,12 @@ test("a run has the same faults without the commands that are said to have no ef
 		}),
 		{
 			seed: 53,
-			numRuns: 80 * Number(process.env.QUORATE_SEEDS ?? 1),
+			numRuns: seedCount(37, 82),
 			examples: [
 				[["1s crash leader of db-*", "1s pause leader of db-*"]],
 				[["1s partition {db-1} {*}", "2s heal all web-1"]],
+				[["1s crash db-1", "2s crash db-1"]],
+				[["1s crash db-1", "2s pause db-1"]],
 			],
 		},
 	);

@@ -14,6 +14,7 @@ import {
 	sourceOf,
 	starterOf,
 } from "../../../programs/exercises/exercise-cases.ts";
+import { sample } from "../../../support/depth.ts";
 import { Choices } from "./choices.ts";
 import { disguiseProgram } from "./disguises.ts";
 import { classOf, classOf200, generateClass, numbered, reportOn, score } from "./generated-class.ts";
@@ -67,21 +68,24 @@ describe.each(exerciseNames)("the solutions of %s", (name) => {
 });
 
 describe("in a generated class of 200", () => {
-	test.each([
-		["at-most-once", 22, 4],
-		["load-balancer", 20, 10],
-		["broadcast", 18, 20],
-		["split-brain", 16, 2],
-	] as const)("%s has at least %i of 28 copies found, and at most %i false hints", (question, foundMin, falseMax) => {
-		const scores = [1, 2].map((seed) => {
-			const generated = generateClass(question, { ...classOf200, seed });
-			return score(generated, reportOn(classOf(question, generated.answers)).pairs);
-		});
-		expect(scores.reduce((sum, { found }) => sum + found, 0)).toBeGreaterThanOrEqual(foundMin);
-		expect(scores.reduce((sum, { falseHints }) => sum + falseHints, 0)).toBeLessThanOrEqual(falseMax);
-	});
+	const program = ["at-most-once", 22, 4] as const;
+	const text = ["split-brain", 16, 2] as const;
+	const questions = [program, ["load-balancer", 20, 10], ["broadcast", 18, 20], text] as const;
+	const ringSolutions = [...solutionsOf("at-most-once").entries()].slice(1);
 
-	test.each([...solutionsOf("at-most-once").entries()].slice(1))(
+	test.each(sample(questions, [program, text]))(
+		"%s has at least %i of 28 copies found, and at most %i false hints",
+		(question, foundMin, falseMax) => {
+			const scores = [1, 2].map((seed) => {
+				const generated = generateClass(question, { ...classOf200, seed });
+				return score(generated, reportOn(classOf(question, generated.answers)).pairs);
+			});
+			expect(scores.reduce((sum, { found }) => sum + found, 0)).toBeGreaterThanOrEqual(foundMin);
+			expect(scores.reduce((sum, { falseHints }) => sum + falseHints, 0)).toBeLessThanOrEqual(falseMax);
+		},
+	);
+
+	test.each(sample(ringSolutions, ringSolutions.slice(0, 1)))(
 		"a ring of five disguised copies of solution %i takes four pairs",
 		(_, solution) => {
 			const choices = new Choices("ring");
