@@ -41,3 +41,12 @@ export const lessonsWithNewExtras: readonly string[] = ["review", "tickets"];
 
 /** One run of these has up to a million events. */
 export const longLessons: readonly string[] = ["files-on-cheap-drives", "fifty-servers"];
+
+/** Simulating one of these takes seconds. */
+export const slowLessons: readonly string[] = [
+	...longLessons,
+	"film-goes-on",
+	"job-goes-on",
+	"review",
+	"slowest-answer",
+];

@@ -12,7 +12,6 @@ import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, listLessons } from "../../../src/main/run/lesson-catalog.ts";
 import { readCachedLesson } from "../../support/cached-lessons.ts";
-import { sample } from "../../support/depth.ts";
 import { filledLesson } from "../../support/filled-lessons.ts";
 import { labIds } from "../../support/lab-run.ts";
 import {
@@ -20,21 +19,12 @@ import {
 	lessonsWithEveryBlock,
 	lessonsWithEveryDrawing,
 	lessonsWithNewExtras,
-	longLessons,
 	pathLessonIds,
+	slowLessons,
 } from "../../support/lesson-ids.ts";
 
 const listed = listLessons("en");
 const parsedLessons = new Map(pathLessonIds().map((id) => [id, readCachedLesson(id)]));
-
-/** The test of the teacher pages, in the slow tier, checks the claims of every lesson. */
-const simulatedLessons = pathLessonIds().filter((id) => !longLessons.includes(id));
-/** Each of these takes seconds. */
-const busyLessons = ["film-goes-on", "job-goes-on", "review", "slowest-answer"];
-const checkedLessons = sample(
-	simulatedLessons,
-	simulatedLessons.filter((id) => !busyLessons.includes(id)),
-);
 
 test("all lessons parse and have unique, ascending numbers", () => {
 	const { lessons, invalid } = listed;
@@ -75,7 +65,8 @@ describe.each([...parsedLessons])("%s", (id, parsed) => {
 		expect(parsed.claims.length).toBeGreaterThanOrEqual(questions.length);
 	});
 
-	if (checkedLessons.includes(id))
+	// long-lessons.slow.test.ts has the others.
+	if (!slowLessons.includes(id))
 		test("has only claims that hold in its runs", () => expect(() => filledLesson(id)).not.toThrow());
 });
 

@@ -1,0 +1,8 @@
+/** Complements lessons.test.ts with the lessons that take too long for the fast tier. */
+import { expect, test } from "vitest";
+import { filledLesson } from "../../support/filled-lessons.ts";
+import { slowLessons } from "../../support/lesson-ids.ts";
+
+test.each(slowLessons)("%s has only claims that hold in its runs", (id) => {
+	expect(() => filledLesson(id)).not.toThrow();
+});
