@@ -1,19 +1,24 @@
-/** The topology, timeline and scrubber canvases show the same state as the tables, using shapes and text. */
-import { beforeEach, expect, test } from "vitest";
+/**
+ * The topology, timeline and scrubber canvases follow the run and the user's actions. The shapes and labels of nodes
+ * and links are tested in test/simulator/pictures/topology-symbols.test.ts.
+ */
+import { expect, test } from "vitest";
 import { nodeIcons } from "../../../src/application/drawing/node-icons.ts";
 import { palettes } from "../../../src/application/drawing/palette.ts";
 import { type CanvasFrame, lastCanvasFrame } from "../../support/canvas-recorder.ts";
+import type { DeclaredRun } from "../e2e/declared-run.ts";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
 const colours = palettes.light;
 const { driver, openRun } = setUpWindow({ recordsCanvas: true });
-beforeEach(async () => {
-	await openRun({ lab: "front-door" });
+
+async function openFrontDoor(state: Omit<DeclaredRun, "lab"> = {}): Promise<void> {
+	await openRun({ lab: "front-door", ...state });
 	await driver.keyboard.press("m");
 	await driver.keyboard.press("2");
 	await driver.page.locator(".topology-graph").waitFor();
-});
+}
 
 const staticLayer = (): Promise<CanvasFrame> => lastCanvasFrame(driver.page, ".topology-canvas", 0);
 const animatedLayer = (): Promise<CanvasFrame> => lastCanvasFrame(driver.page, ".topology-canvas", 1);
@@ -33,71 +38,26 @@ async function readNodeLabels(node: string): Promise<readonly string[]> {
 		.map(({ text }) => text);
 }
 
-test("each node is drawn with its name, state, clock offset and state icon", async () => {
-	for (const command of ["crash web-1", "pause web-2", "slow web-3 4x", "clock web-4 +2s"])
-		await driver.command(command);
-	await driver.waitForRowState("web-3", "slow");
-	for (const [node, state] of [
-		["web-1", "down"],
-		["web-2", "paused"],
-		["web-3", "slow"],
-		["web-4", "+2 s"],
-	] as const)
-		await expect.poll(() => readNodeLabels(node), eventually).toContain(state);
-	expect(await readNodeLabels("web-5")).toEqual(["web-5"]);
-	const { icons } = await staticLayer();
-	expect(
-		[nodeIcons.down, nodeIcons.paused, nodeIcons.slow, nodeIcons.up].map((icon) => countOccurrences(icons, icon)),
-	).toEqual([1, 1, 1, 4]);
-});
-
-test("a busy node shows its queue length, and its load bar turns red above the threshold", async () => {
-	await driver.command("slow web-2 20x");
-	await driver.keyboard.press("/");
-	await driver.keyboard.press("Escape");
-	const redBarCount = async (): Promise<number> => countOccurrences((await staticLayer()).fills, colours.bad);
-	expect(await redBarCount()).toBe(0);
-	await driver.runUntil("2s");
+test("the topology's canvas shows the states, clocks and loads of a run, and is repainted after a command", async () => {
+	await openFrontDoor({ commands: ["0s slow web-2 20x", "0s clock web-4 +2s", "0s cut balancer web-1"], time: "2s" });
+	const cutLineCount = async (): Promise<number> => countOccurrences((await staticLayer()).lines, `${colours.bad} 9,6`);
 	await expect
 		.poll(() => readNodeLabels("web-2"), eventually)
 		.toEqual(expect.arrayContaining(["slow", expect.stringMatching(/^queue [1-9]/)]));
-	await expect.poll(redBarCount, eventually).toBeGreaterThan(0);
-});
-
-test("a link shows its latency and loss, and its dash pattern shows its state", async () => {
-	const linkCases = [
-		["cut balancer web-1", "balancer – web-1", "cut", `${colours.bad} 9,6`],
-		["clog balancer web-2", "balancer – web-2", "holds messages", `${colours.warning} 2,5`],
-		["set link balancer web-4 lossRatio 10%", "balancer – web-4", "changed", `${colours.warning} 12,4,3,4`],
-	] as const;
-	const linesBefore = (await staticLayer()).lines;
-	for (const [, , , lineStyle] of linkCases) expect(linesBefore).not.toContain(lineStyle);
-	for (const [command, row, state, lineStyle] of linkCases) {
-		await driver.command(command);
-		await driver.waitForRowState(row, state);
-		await expect.poll(async () => countOccurrences((await staticLayer()).lines, lineStyle), eventually).toBe(1);
-	}
-	await driver.command("cut balancer -> web-3");
-	await driver.waitForRowState("balancer – web-3", "cut one way");
-	await expect
-		.poll(async () => countOccurrences((await staticLayer()).lines, `${colours.bad} 9,6`), eventually)
-		.toBe(2);
-	await driver.command("set link balancer web-5 floorUs 30ms");
-	const drawnTexts = async (): Promise<readonly string[]> => [
-		...textsOf(await staticLayer()),
-		...textsOf(await animatedLayer()),
-	];
-	await expect.poll(drawnTexts, eventually).toEqual(expect.arrayContaining(["1 ms · loss 10%", "30 ms"]));
+	await expect.poll(() => readNodeLabels("web-4"), eventually).toContain("+2 s");
+	await expect.poll(async () => (await staticLayer()).fills, eventually).toContain(colours.bad);
+	await expect.poll(cutLineCount, eventually).toBe(1);
 	await driver.command("heal all");
-	await expect
-		.poll(async () => countOccurrences((await staticLayer()).lines, `${colours.bad} 9,6`), eventually)
-		.toBe(0);
+	await expect.poll(cutLineCount, eventually).toBe(0);
+
+	await openRun({ lab: "leader-election", time: "1s" });
+	await expect.poll(async () => countOccurrences((await staticLayer()).icons, nodeIcons.leader), eventually).toBe(1);
 });
 
 test("a partition puts walls around nodes that stay in place, and the label on the wall heals only the partition", async () => {
 	const readLetters = async () => textsOf(await staticLayer()).filter((text) => /^[A-D]$/.test(text));
+	await openFrontDoor({ commands: ["0s cut balancer web-5"] });
 	const before = await driver.positionOf("web-2");
-	await driver.command("cut balancer web-5");
 	await driver.command("partition {web-2} {web-4} {crowd balancer web-1 web-3 web-5}");
 	await expect.poll(readLetters, eventually).toEqual(["A", "B"]);
 	expect(await driver.positionOf("web-2")).toEqual(before);
@@ -112,14 +72,13 @@ test("a partition puts walls around nodes that stay in place, and the label on t
 });
 
 test("an in-flight message is drawn as an envelope, becomes a cross when dropped, and arrives later when delayed", async () => {
-	await driver.runUntil("30ms");
+	await openFrontDoor({ time: "30ms" });
 	const crossCount = async (): Promise<number> =>
 		(await animatedLayer()).stamps.filter((stamp) => stamp.includes(colours.bad)).length;
 	const envelopeCount = async (): Promise<number> =>
 		(await animatedLayer()).stamps.filter((stamp) => stamp.includes(colours.message)).length;
+	await expect.poll(envelopeCount, eventually).toBeGreaterThan(0);
 	expect(await crossCount()).toBe(0);
-	const envelopesBefore = await envelopeCount();
-	expect(envelopesBefore).toBeGreaterThan(0);
 	await driver.showNodes();
 	await driver.page.getByText(/^Messages in transit: /).click();
 	const rows = driver.page.locator(".messages-under-way tbody tr");
@@ -152,7 +111,7 @@ test("a duplicate message has its own symbol and is labelled in the legend, the 
 	const legend = driver.page.locator(".legend", { hasText: "duplicate" });
 	const duplicateCount = async (): Promise<number> =>
 		(await animatedLayer()).stamps.filter((stamp) => stamp.includes(colours.warning)).length;
-	await driver.runUntil("30ms");
+	await openFrontDoor({ time: "30ms" });
 	await driver.chooseMenuItem("View", "Show legend");
 	await expect.poll(async () => (await animatedLayer()).stamps.length, eventually).toBeGreaterThan(0);
 	expect([await duplicateCount(), await legend.count()]).toEqual([0, 0]);
@@ -179,6 +138,7 @@ test("the scrubber has labels and different marks for faults and repairs", async
 		const { fills, lines } = await scrubber();
 		return { faults: countOccurrences(fills, colours.bad), repairs: countOccurrences(lines, colours.good) };
 	};
+	await openFrontDoor();
 	expect(await readMarkCounts()).toEqual({ faults: 0, repairs: 0 });
 	await driver.command("crash web-3");
 	await expect.poll(async () => (await readMarkCounts()).faults, eventually).toBeGreaterThan(0);
@@ -202,8 +162,7 @@ async function readLaneNames(): Promise<readonly string[]> {
 }
 
 test("the timeline's axis switches between simulation time, node clocks, Lamport time and vector clocks", async () => {
-	await driver.command("clock web-1 +1s");
-	await driver.runUntil("300ms");
+	await openFrontDoor({ commands: ["0s clock web-1 +1s"], time: "300ms" });
 	await driver.keyboard.press("3");
 	await expect
 		.poll(readLaneNames, eventually)
@@ -233,7 +192,7 @@ test("the timeline's axis switches between simulation time, node clocks, Lamport
 });
 
 test("lanes are reordered and zoomed by keyboard, and every view highlights the selected event's causes and effects", async () => {
-	await driver.runUntil("300ms");
+	await openFrontDoor({ time: "300ms" });
 	await driver.keyboard.press("1");
 	await driver.chooseMenuItem("Options", "Lanes…");
 	await driver.button("Move web-1 up").press("Enter");
@@ -283,20 +242,4 @@ test("lanes are reordered and zoomed by keyboard, and every view highlights the 
 		await driver.page.locator("tr").filter({ hasText: label }).first().waitFor();
 	await driver.keyboard.press("Escape");
 	await expect.poll(readHighlights, eventually).toEqual({ topology: [false, false], timeline: [false, false] });
-});
-
-test("the leader has a crown and a label, and a node that is considered dead has a badge", async () => {
-	await openRun({ lab: "leader-election" });
-	await driver.keyboard.press("2");
-	expect(textsOf(await staticLayer())).not.toContain("leader");
-	await driver.runUntil("1s");
-	await expect.poll(async () => countOccurrences(textsOf(await staticLayer()), "leader"), eventually).toBe(1);
-	expect(countOccurrences((await staticLayer()).icons, nodeIcons.leader)).toBe(1);
-
-	await openRun({ lab: "failure-detectors", commands: ["0s pause node-3"], time: "4s" });
-	await driver.keyboard.press("2");
-	await expect
-		.poll(async () => countOccurrences((await staticLayer()).icons, nodeIcons.consideredDead), eventually)
-		.toBe(1);
-	expect(await readNodeLabels("node-3")).toContain("paused");
 });
