@@ -128,6 +128,7 @@ const workflows = [
 	"test/browser/marking/gradebooks-window.slow.test.ts",
 	"test/browser/marking/partners-window.slow.test.ts",
 	"test/browser/marking/window.slow.test.ts",
+	"test/browser/one-file/assignments.slow.test.ts",
 	"test/browser/one-file/page.slow.test.ts",
 	"test/browser/one-file/storage.slow.test.ts",
 	"test/browser/progress/window.slow.test.ts",
