@@ -1,3 +1,4 @@
+import { Buffer as PortableBuffer } from "buffer/index.js";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { anyCharacter } from "../../test/support/any-text.ts";
@@ -33,6 +34,11 @@ function isPlain(input: unknown): boolean {
 }
 
 describe("the codec", () => {
+	test("encodes a Buffer of the one-file page as bytes", () => {
+		const bytes = PortableBuffer.from([1, 2, 3]) as Uint8Array;
+		expect(decode(encode({ bytes }))).toEqual({ bytes: Uint8Array.of(1, 2, 3) });
+	});
+
 	test("round-trips any plain value", () => {
 		fc.assert(
 			fc.property(plainValue, (input) => {

@@ -22,6 +22,8 @@ const options = {
 	int64AsType: "number",
 	copyBuffers: true,
 	variableMapSize: true,
+	// The one-file page's Buffer has a `toJSON` that msgpackr does not recognise, and would be encoded as an object.
+	useToJSON: false,
 } as const;
 const packr = new Packr(options);
 const unpackr = new Unpackr(options);
