@@ -2,42 +2,30 @@
  * Files that a release wrote give the results that it gave. If a test here fails, change the product and not the
  * archives in test/fixtures/releases. Sessions are in sessions/backward-compatibility.test.ts.
  */
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { dirname } from "node:path";
-import { unzipSync } from "fflate/browser";
-import { beforeEach, describe, expect, test } from "vitest";
+import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
+import { describe, expect, test } from "vitest";
 import { readAssignment, readKey } from "../../src/application/assignment/assignment.ts";
+import type { LabClient } from "../../src/application/contract/client.ts";
+import { readCourse } from "../../src/application/course/course.ts";
 import { readJournalHeader } from "../../src/main/batch/journal.ts";
 import { servicesChangedSince } from "../../src/main/batch/released-simulators.ts";
+import { CourseMaterial } from "../../src/main/course/make-course.ts";
 import { Drafts, type DraftsDependencies } from "../../src/main/lab-service/editor/drafts.ts";
 import { WriteLock } from "../../src/main/lab-service/library/write-lock.ts";
 import { ResultCache } from "../../src/main/marking/result-cache.ts";
 import { ProgressStore } from "../../src/main/progress/progress-store.ts";
-import { enterFolder, runCli } from "../support/command-line.ts";
-import { TempFolder } from "../support/temp-folder.ts";
+import { uploadParts } from "../../src/renderer/state/upload.ts";
+import { runCli } from "../support/command-line.ts";
+import { testLab } from "../support/lab-window.ts";
+import { summarizeLibrary } from "../support/library-summary.ts";
+import { expectReleasedMarks, useFilesOf } from "../support/release-archive.ts";
 import { Computer } from "../teaching/progress/fixtures.ts";
 
 const read = (path: string): string => readFileSync(path, "utf8");
 const readJson = (path: string) => JSON.parse(read(path));
 
-/** Runs each test of the enclosing suite in a fresh copy of the release's archive. */
-function useFilesOf(release: string): void {
-	const files = unzipSync(readFileSync(new URL(`../fixtures/releases/${release}.zip`, import.meta.url)));
-	beforeEach(() => {
-		const folder = new TempFolder();
-		const leaveFolder = enterFolder(folder.path);
-		for (const [path, content] of Object.entries(files)) {
-			mkdirSync(dirname(path), { recursive: true });
-			writeFileSync(path, content);
-		}
-		return () => {
-			leaveFolder();
-			folder.remove();
-		};
-	});
-}
-
-describe.each(["005b8fab", "92d67826"])("the files of release %s", (release) => {
+describe.each(["005b8fab", "92d67826", "6c8c6553"])("the files of release %s", (release) => {
 	useFilesOf(release);
 
 	test("the assignment is the one in its key", () => {
@@ -45,14 +33,7 @@ describe.each(["005b8fab", "92d67826"])("the files of release %s", (release) => 
 		expect(readAssignment(read("marking/release.assignment.json"), "assignment")).toEqual(assignment);
 	});
 
-	test.each([
-		{ source: "the cached results", input: "--merge", removed: "marking/in" },
-		{ source: "the hand-ins", input: "marking/in", removed: "marking/marks" },
-	])("$source and the teacher's decisions give the same marks", async ({ input, removed }) => {
-		for (const path of [removed, "marking/marks.csv"]) rmSync(path, { recursive: true });
-		await runCli(["mark", input, "--key", "marking/release.key.json", "--out", "marking/marks.csv", "--threads", "1"]);
-		expect(read("marking/marks.csv")).toBe(read("expected/marks.csv"));
-	});
+	test("the cached results and the teacher's decisions give the same marks", () => expectReleasedMarks("cache"));
 
 	test.each([
 		{
@@ -93,8 +74,15 @@ describe.each(["005b8fab", "92d67826"])("the files of release %s", (release) => 
 	});
 });
 
-describe("the files of release 92d67826", () => {
-	useFilesOf("92d67826");
+// Those of later releases take longer: released-hand-ins.slow.test.ts.
+describe.each(["005b8fab", "92d67826"])("the hand-ins of release %s", (release) => {
+	useFilesOf(release);
+
+	test("give the same marks, with the teacher's decisions", () => expectReleasedMarks("handIns"));
+});
+
+describe.each(["92d67826", "6c8c6553"])("the files of release %s", (release) => {
+	useFilesOf(release);
 
 	test("the cached results are final, so marking continues without replaying a hand-in", () => {
 		const cache = new ResultCache("marking/marks", readKey(read("marking/release.key.json"), "key"));
@@ -107,5 +95,32 @@ describe("the files of release 92d67826", () => {
 		await runCli([...args, "--part", "2/2"]);
 		expect((await runCli([...args, "--merge"])).err).toBe("");
 		expect(read(out)).toBe(read("expected/programs.csv"));
+	});
+});
+
+describe("the library of release 6c8c6553", () => {
+	useFilesOf("6c8c6553");
+
+	/** The service closes before the folder is removed. */
+	async function withLibrary(work: (client: LabClient) => Promise<void>): Promise<void> {
+		const { service, connectClient } = testLab(resolve("library"));
+		await work(connectClient()).finally(() => service.close());
+	}
+
+	test("opens with its courses, assignments, progress and drafts", () =>
+		withLibrary(async (client) => {
+			expect(await summarizeLibrary(client)).toEqual(readJson("expected/library.json"));
+		}));
+
+	test("has the course file's edition installed", () =>
+		withLibrary(async (client) => {
+			const file = new File([read("networks.course.json")], "networks.course.json");
+			const install = (upload: string) => client.call("courses.install", { upload, isConfirmed: false });
+			expect(await uploadParts(client, file, install)).toMatchObject({ relation: "same", edition: 1 });
+		}));
+
+	test("publishes its unchanged course as the same edition", () => {
+		const course = readCourse(read("networks.course.json"), "course");
+		expect(new CourseMaterial({ library: "library", course: course.id }).publish()).toEqual(course);
 	});
 });

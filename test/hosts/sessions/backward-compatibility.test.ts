@@ -33,6 +33,8 @@ const sampleSets = [
 	{ savedBy: "release 92d67826", folderName: "92d67826" },
 	// A Python judge with a package, a Maelstrom program with asyncio, and a node that raises an exception.
 	{ savedBy: "the first build with Python", folderName: "python" },
+	// `program` is in JavaScript, and has a second branch that skips its crash. `module` has format 3.
+	{ savedBy: "release 6c8c6553", folderName: "6c8c6553" },
 ];
 
 describe.each(sampleSets)("a session of $savedBy", ({ folderName, journalSuffix = "-journal" }) => {

@@ -21,10 +21,15 @@ interface SavedLesson {
 	readonly steps: readonly string[];
 }
 
-const fixture = new URL("../../fixtures/progress/release-92d67826/lessons.json", import.meta.url);
-const savedLessons: { readonly [id: string]: SavedLesson } = JSON.parse(readFileSync(fixture, "utf8"));
+function readSavedLessons(release: string): readonly (readonly [id: string, release: string, SavedLesson])[] {
+	const fixture = new URL(`../../fixtures/progress/release-${release}/lessons.json`, import.meta.url);
+	const lessons: { readonly [id: string]: SavedLesson } = JSON.parse(readFileSync(fixture, "utf8"));
+	return Object.entries(lessons).map(([id, saved]) => [id, release, saved]);
+}
 
-test.each(Object.entries(savedLessons))("%s keeps the step, answers and verdicts of release 92d67826", (id, saved) => {
+const savedLessons = ["92d67826", "6c8c6553"].flatMap(readSavedLessons);
+
+test.each(savedLessons)("%s keeps the step, answers and verdicts of release %s", (id, _, saved) => {
 	const lessonCase = {
 		lesson: { ...readLesson(id).lesson, earlier: null },
 		seed: defaultLessonSeed,
