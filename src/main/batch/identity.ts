@@ -34,7 +34,11 @@ export function simulatorVersions(): { readonly engineVersion: number; readonly 
  * Versions whose checks, measures and searches give the same results as an earlier version. They keep its identity, and
  * so continue its batches.
  */
-const equivalentVersions: { readonly [version: string]: string } = { "0.4.0": "0.3.0", "0.5.0": "0.3.0" };
+const equivalentVersions: { readonly [version: string]: string } = {
+	"0.4.0": "0.3.0",
+	"0.5.0": "0.3.0",
+	"0.6.0": "0.3.0",
+};
 
 /**
  * @param kind the command, such as `sweep`
