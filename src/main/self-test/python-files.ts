@@ -13,9 +13,9 @@ export async function checkPythonFiles(folder: string): Promise<void> {
 	const hash = createHash("sha256");
 	for (const name of [pythonFileNames.module, pythonFileNames.library, pythonFileNames.image]) {
 		const path = join(folder, name);
-		if (!existsSync(path)) throw new QuorateError("not-here", `Python's file ${path} is missing`, { advice });
+		if (!existsSync(path)) throw new QuorateError("not-here", `Python's file ${path} is missing.`, { advice });
 		hash.update(await readFile(path));
 	}
 	if (hash.digest("hex") !== interpreterHash)
-		throw new QuorateError("not-here", `Python's files in ${folder} are damaged`, { advice });
+		throw new QuorateError("not-here", `Python's files in ${folder} are damaged.`, { advice });
 }
