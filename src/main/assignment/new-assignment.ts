@@ -77,7 +77,6 @@ export interface SeedTester {
 	onProgress(foundCount: number, requiredCount: number): void;
 }
 
-/** Candidate seeds to try per required seed. */
 interface ParsedCase {
 	readonly text: LessonText;
 	readonly parsed: ParsedLesson;
@@ -85,6 +84,7 @@ interface ParsedCase {
 	readonly lesson: Lesson;
 }
 
+/** Candidate seeds to try per required seed. */
 const triesPerSeed = 3;
 const firstSeed = 1;
 /** The marking screen sends a key in one frame. The margin is for corrections. */
