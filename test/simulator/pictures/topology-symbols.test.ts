@@ -38,7 +38,7 @@ interface Drawing {
 	/** The name of a node, and the texts that share its label. */
 	labelOf(node: string): readonly string[];
 	/** The number of shapes that have all these attributes. */
-	count(attributes: { readonly [name: string]: string }): number;
+	count(attributes: { readonly [name: string]: string }, tag?: string): number;
 }
 
 function draw({ lab = "front-door", commands = [], time = "1ms", skewsUs = {} }: Run): Drawing {
@@ -71,10 +71,10 @@ function draw({ lab = "front-door", commands = [], time = "1ms", skewsUs = {} }:
 			const box = inflate(required(item, `the item of ${node}`).label, 1);
 			return labels.filter((label) => contains(box, label)).map(({ text }) => text);
 		},
-		count(attributes) {
+		count(attributes, tag = "*") {
 			const hasAll = (shape: Element): boolean =>
 				Object.entries(attributes).every(([name, value]) => shape.getAttribute(name) === value);
-			return descendants(svg, "*").filter(hasAll).length;
+			return descendants(svg, tag).filter(hasAll).length;
 		},
 	};
 }
@@ -97,7 +97,7 @@ test("a busy node shows its queue length, and its load bar turns red above the t
 	expect(draw({ time: "2s" }).count({ fill: palette.bad })).toBe(0);
 	const { labelOf, count } = draw({ commands: ["slow web-2 20x"], time: "2s" });
 	expect(labelOf("web-2")).toEqual(expect.arrayContaining(["slow", expect.stringMatching(/^queue [1-9]/)]));
-	expect(count({ fill: palette.bad })).toBeGreaterThan(0);
+	expect(count({ fill: palette.bad }, "rect")).toBe(1);
 });
 
 test.each([
