@@ -19,14 +19,14 @@ import { uploadParts } from "../../src/renderer/state/upload.ts";
 import { runCli } from "../support/command-line.ts";
 import { testLab } from "../support/lab-window.ts";
 import { summarizeLibrary } from "../support/library-summary.ts";
-import { expectReleasedMarks, useFilesOf } from "../support/release-archive.ts";
+import { expectReleasedMarks, setUpFilesOf } from "../support/release-archive.ts";
 import { Computer } from "../teaching/progress/fixtures.ts";
 
 const read = (path: string): string => readFileSync(path, "utf8");
 const readJson = (path: string) => JSON.parse(read(path));
 
 describe.each(["005b8fab", "92d67826", "6c8c6553"])("the files of release %s", (release) => {
-	useFilesOf(release);
+	setUpFilesOf(release);
 
 	test("the assignment is the one in its key", () => {
 		const { assignment } = readKey(read("marking/release.key.json"), "key");
@@ -76,13 +76,13 @@ describe.each(["005b8fab", "92d67826", "6c8c6553"])("the files of release %s", (
 
 // Those of later releases take longer: released-hand-ins.slow.test.ts.
 describe.each(["005b8fab", "92d67826"])("the hand-ins of release %s", (release) => {
-	useFilesOf(release);
+	setUpFilesOf(release);
 
 	test("give the same marks, with the teacher's decisions", () => expectReleasedMarks("handIns"));
 });
 
 describe.each(["92d67826", "6c8c6553"])("the files of release %s", (release) => {
-	useFilesOf(release);
+	setUpFilesOf(release);
 
 	test("the cached results are final, so marking continues without replaying a hand-in", () => {
 		const cache = new ResultCache("marking/marks", readKey(read("marking/release.key.json"), "key"));
@@ -99,7 +99,7 @@ describe.each(["92d67826", "6c8c6553"])("the files of release %s", (release) => 
 });
 
 describe("the library of release 6c8c6553", () => {
-	useFilesOf("6c8c6553");
+	setUpFilesOf("6c8c6553");
 
 	/** The service closes before the folder is removed. */
 	async function withLibrary(work: (client: LabClient) => Promise<void>): Promise<void> {

@@ -1,8 +1,8 @@
 /** Complements released-files.test.ts with the hand-ins that take seconds to mark. */
 import { test } from "vitest";
-import { expectReleasedMarks, useFilesOf } from "../support/release-archive.ts";
+import { expectReleasedMarks, setUpFilesOf } from "../support/release-archive.ts";
 
-useFilesOf("6c8c6553");
+setUpFilesOf("6c8c6553");
 
 const timeoutMs = 120_000;
 

@@ -12,7 +12,7 @@ export function readReleaseArchive(release: string): { readonly [path: string]: 
 }
 
 /** Runs each test of the enclosing suite in a fresh copy of the release's archive. */
-export function useFilesOf(release: string): void {
+export function setUpFilesOf(release: string): void {
 	const files = readReleaseArchive(release);
 	beforeEach(() => {
 		const folder = new TempFolder();
@@ -33,7 +33,7 @@ const markSources = {
 	handIns: { input: "marking/in", removed: "marking/marks" },
 } as const;
 
-/** Marks the class in the copy that `useFilesOf` made, from this source alone. */
+/** Marks the class in the copy that `setUpFilesOf` made, from this source alone. */
 export async function expectReleasedMarks(source: keyof typeof markSources): Promise<void> {
 	const { input, removed } = markSources[source];
 	for (const path of [removed, "marking/marks.csv"]) rmSync(path, { recursive: true });
