@@ -222,6 +222,7 @@ test.runIf(process.platform === "linux")(
 		const setupFiles = [join(rootDirectory, "test/support/setup/cpu-time.ts")];
 		write("vitest.config.mjs", `export default ${JSON.stringify({ test: { setupFiles } })};`);
 		const [file] = runVitest().files;
-		expect(file?.cpuSeconds).toBeGreaterThan(1.9);
+		// Halfway between one child and both, because the kernel's accounting is not exact.
+		expect(file?.cpuSeconds).toBeGreaterThan(1.5);
 	},
 );
