@@ -4,7 +4,7 @@ import { summarizeLibrary } from "../../support/library-summary.ts";
 import { readReleaseArchive } from "../../support/release-archive.ts";
 import { connectToPage, runJob } from "./page-client.ts";
 import { setUpPage } from "./page-fixture.ts";
-import { restoreStorage } from "./storage-dump.ts";
+import { dumpStorage, restoreStorage } from "./storage-dump.ts";
 
 const fixture = setUpPage();
 const files = readReleaseArchive("6c8c6553");
@@ -12,7 +12,9 @@ const read = (path: string): string => new TextDecoder().decode(files[path]);
 
 test("the storage of release 6c8c6553 opens with all its work, and its session is verified", async () => {
 	const { page } = await fixture.open("");
-	await restoreStorage(page, read("browser/storage.json"));
+	const released = read("browser/storage.json");
+	await restoreStorage(page, released);
+	expect(JSON.parse(await dumpStorage(page))).toEqual(JSON.parse(released));
 	const client = await connectToPage(page, fixture.folder.path);
 	expect(await summarizeLibrary(client)).toEqual(JSON.parse(read("expected/browser.json")));
 
