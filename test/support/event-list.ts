@@ -19,7 +19,7 @@ export interface ListedEvent {
 /** A fact, with the type of its value if its name declares one. */
 export type ListedFact<Name extends string> = Omit<ListedEvent, "body"> & { readonly body: FactValue<Name> };
 
-function toListedEvent(event: DecodedEvent, plan: Plan): ListedEvent {
+export function toListedEvent(event: DecodedEvent, plan: Plan): ListedEvent {
 	const fields = { ...event.fields };
 	for (const { name, type } of layoutOf(event.kind).fields) {
 		if (type === "node") fields[name] = plan.nodes[fields[name] as number]?.name ?? "";

@@ -1,0 +1,74 @@
+/** Counts the requests of the exercises' judges and of Maelstrom's workloads, from the histories that they publish. */
+
+import {
+	eventStamped,
+	leadersPolled,
+	minorityProbed,
+	paymentAbandoned,
+	paymentAnswered,
+	paymentOrdered,
+	pollAnswered,
+	stampMissed,
+	visitEnded,
+} from "../../../src/os/exercises/fact-names.ts";
+import { requestCompleted, requestInvoked } from "../../../src/os/maelstrom/fact-names.ts";
+import { errorCodes } from "../../../src/os/maelstrom/rpc.ts";
+import type { Counter, Unit } from "./work-ledger.ts";
+
+/** A store that replies with one of these has done its job. */
+const answerCodes: readonly (number | null)[] = [errorCodes.keyDoesNotExist, errorCodes.preconditionFailed];
+
+export const countWorkloadRequests: Counter = (ledger, nodes) => {
+	const units = new Map<string, Unit>();
+	ledger.onFact(requestInvoked, ({ id, server }, node) => {
+		if (nodes.includes(node)) units.set(`${node} ${id}`, ledger.begin({ kind: "request", asker: node, key: server }));
+	});
+	ledger.onFact(requestCompleted, ({ id, outcome }, node) => {
+		const isAnswered = outcome.kind === "ok" || (outcome.kind === "failed" && answerCodes.includes(outcome.code));
+		ledger.end(units.get(`${node} ${id}`), isAnswered ? "served" : "failed");
+	});
+};
+
+export const countPayments: Counter = (ledger) => {
+	const units = new Map<string, Unit>();
+	ledger.onFact(paymentOrdered, ({ number }, node) => {
+		units.set(`${node} ${number}`, ledger.begin({ kind: "payment", asker: node }));
+	});
+	ledger.onFact(paymentAnswered, ({ number }, node) => ledger.end(units.get(`${node} ${number}`), "served"));
+	ledger.onFact(paymentAbandoned, ({ number }, node) => ledger.end(units.get(`${node} ${number}`), "failed"));
+};
+
+export const countVisits: Counter = (ledger, nodes) => {
+	ledger.onFact(visitEnded, ({ problem, ageUs }, asker) => {
+		if (nodes.includes(asker)) ledger.add({ kind: "visit", asker }, problem === "" ? "served" : "failed", ageUs);
+	});
+};
+
+export const countStamps: Counter = (ledger) => {
+	ledger.onFact(eventStamped, ({ node, ageUs }, asker) => {
+		ledger.add({ kind: "stamp", asker, key: node }, "served", ageUs);
+	});
+	ledger.onFact(stampMissed, ({ node, ageUs }, asker) => {
+		ledger.add({ kind: "stamp", asker, key: node }, "failed", ageUs);
+	});
+};
+
+/** A poll is served if a node answers as the leader. Before the first leader, the cluster is still starting. */
+export const countPolls: Counter = (ledger) => {
+	let hasStarted = false;
+	const add = (asker: string, hasLeader: boolean, ageUs: number): void => {
+		hasStarted ||= hasLeader;
+		if (hasStarted) ledger.add({ kind: "poll", asker }, hasLeader ? "served" : "failed", ageUs);
+	};
+	ledger.onFact(pollAnswered, ({ answers, ageUs }, asker) => {
+		const hasLeader = answers.some(({ term }) => term !== null);
+		add(asker, hasLeader, ageUs);
+	});
+	ledger.onFact(leadersPolled, ({ leaders, ageUs }, asker) => add(asker, leaders.length > 0, ageUs));
+};
+
+export const countProbes: Counter = (ledger) => {
+	ledger.onFact(minorityProbed, ({ problem }, asker) => {
+		ledger.add({ kind: "probe", asker }, problem === "" ? "served" : "failed");
+	});
+};

@@ -1,0 +1,157 @@
+/** Counts the work of the services that make requests. Written from the services' code, not from their declarations. */
+
+import { transactionBegun, transactionDecided, transactionVoted } from "../../../src/os/commit/fact-names.ts";
+import { workBegun, workDone } from "../../../src/os/coupling/fact-names.ts";
+import { jobRecorded } from "../../../src/os/jobs/fact-names.ts";
+import { readSent } from "../../../src/os/quorum-store/fact-names.ts";
+import { lineTyped } from "../../../src/os/shell/fact-names.ts";
+import { requestSent } from "../../../src/os/store/fact-names.ts";
+import type { ListedEvent } from "../../support/event-list.ts";
+import type { Counter, Outcome, Unit, WorkLedger } from "./work-ledger.ts";
+
+const attributeOf = ({ body }: ListedEvent, name: string): string =>
+	String((body as { readonly [name: string]: unknown } | null)?.[name] ?? "");
+
+const isUsersMistake = (spanEnd: ListedEvent): boolean =>
+	["notFound", "badName", "tooLarge"].includes(attributeOf(spanEnd, "error"));
+
+function outcomeOf(spanEnd: ListedEvent): Outcome {
+	if (spanEnd.fields.status === "ok") return "served";
+	return isUsersMistake(spanEnd) ? "void" : "failed";
+}
+
+interface SpanOptions {
+	/** The attribute of the span's end that names the key. */
+	readonly keyAttribute?: string;
+	/** A fact that directly follows the span's start, and its field that names the key. */
+	readonly keyFact?: readonly [name: string, field: string];
+}
+
+/** Each span with one of these names is a unit. */
+export function countSpans(names: readonly string[], { keyAttribute, keyFact }: SpanOptions = {}): Counter {
+	return (ledger, nodes) => {
+		const open = new Map<string, Unit>();
+		const latest = new Map<string, Unit>();
+		ledger.on("spanStarted", ({ node, fields }) => {
+			if (!names.includes(String(fields.name)) || !nodes.includes(node)) return;
+			const unit = ledger.begin({ kind: String(fields.name), asker: node });
+			open.set(`${node} ${fields.spanSequence}`, unit);
+			latest.set(node, unit);
+		});
+		ledger.on("spanFinished", (event) => {
+			const unit = open.get(`${event.node} ${event.fields.spanSequence}`);
+			if (unit?.outcome !== "waiting") return;
+			if (keyAttribute !== undefined) unit.key = attributeOf(event, keyAttribute);
+			ledger.end(unit, outcomeOf(event));
+		});
+		if (keyFact === undefined) return;
+		ledger.on("factStated", (event) => {
+			const unit = latest.get(event.node);
+			if (event.fields.name === keyFact[0] && unit?.key === "") unit.key = attributeOf(event, keyFact[1]);
+		});
+	};
+}
+
+export const countStoreRequests = countSpans(["store-load.request"], { keyFact: [requestSent, "key"] });
+export const countCartRequests = countSpans(["quorum-client.add", "quorum-client.look"], {
+	keyFact: [readSent, "about"],
+});
+
+/** Users do not stop wanting work because the part of the service that starts it has stopped. */
+function countUnmetDemand(ledger: WorkLedger, starters: readonly string[], kind: string): void {
+	const demands = new Map<string, Unit>();
+	ledger.onNodeState((node, state) => {
+		if (!starters.includes(node)) return;
+		if (state === "running") ledger.end(demands.get(node), "void");
+		else if (demands.get(node)?.outcome !== "waiting")
+			demands.set(node, ledger.begin({ kind, asker: "users", key: node }));
+	});
+}
+
+export const countQueries: Counter = (ledger, nodes) => {
+	countSpans(["query"])(ledger, nodes);
+	countUnmetDemand(ledger, nodes, "query");
+};
+
+/** A lost marker is not sent again. So a snapshot has failed when a later one finishes. */
+export const countSnapshots: Counter = (ledger, nodes) => {
+	const open = new Map<number, Unit>();
+	ledger.on("spanStarted", ({ node, fields }) => {
+		if (fields.name === "snapshot")
+			open.set(Number(fields.spanSequence), ledger.begin({ kind: "snapshot", asker: node }));
+	});
+	ledger.on("spanFinished", ({ fields }) => {
+		const finished = fields.name === "snapshot" ? open.get(Number(fields.spanSequence)) : undefined;
+		if (finished === undefined) return;
+		ledger.end(finished, "served");
+		for (const unit of open.values()) if (unit.beganUs < finished.beganUs) ledger.end(unit, "failed");
+	});
+	countUnmetDemand(ledger, nodes.slice(0, 1), "snapshot");
+};
+
+export const countComputations: Counter = (ledger, nodes) => {
+	const current = new Map<string, Unit>();
+	ledger.onFact(workBegun, (_, node) => {
+		if (nodes.includes(node)) current.set(node, ledger.begin({ kind: "computation", asker: node }));
+	});
+	ledger.onFact(workDone, (_, node) => ledger.end(current.get(node), "served"));
+	countUnmetDemand(ledger, nodes, "computation");
+};
+
+export const countTransactions: Counter = (ledger, nodes) => {
+	const units = new Map<number, Unit>();
+	const vetoed = new Set<number>();
+	ledger.onFact(transactionBegun, ({ transaction }, node) => {
+		units.set(transaction, ledger.begin({ kind: "transaction", asker: node }));
+	});
+	ledger.onFact(transactionVoted, ({ transaction, yes }) => {
+		if (!yes) vetoed.add(transaction);
+	});
+	ledger.onFact(transactionDecided, ({ transaction, outcome }, node) => {
+		if (node !== nodes[0]) return;
+		const aborted = vetoed.has(transaction) ? "void" : "failed";
+		ledger.end(units.get(transaction), outcome === "commit" ? "served" : aborted);
+	});
+	countUnmetDemand(ledger, nodes.slice(0, 1), "transaction");
+};
+
+/** The shell answers these by itself. `run` is counted as its submission and the steps of its job. */
+const uncountedWords = ["date", "history", "help", "run"];
+
+/** A command that ends badly is the user's mistake if the cluster was not asked, or answered that it is one. */
+export const countCommands: Counter = (ledger, nodes) => {
+	const commands = new Map<string, { readonly unit: Unit; readonly parts: Outcome[] }>();
+	const parents = new Map<string, string>();
+	ledger.onFact(lineTyped, ({ line, answer, ok, span, tookUs }, node) => {
+		const [word = "", key = ""] = line.trim().split(/\s+/);
+		if (span === 0 || uncountedWords.includes(word)) return;
+		if (answer === null) {
+			commands.set(`${node} ${span}`, { unit: ledger.begin({ kind: word, asker: node, key }), parts: [] });
+			return;
+		}
+		const { unit, parts = [] } = commands.get(`${node} ${span}`) ?? {};
+		const isMistake = tookUs === 0 || (parts.length > 0 && !parts.includes("failed"));
+		const refused = isMistake ? "void" : "failed";
+		ledger.end(unit, ok ? "served" : refused);
+	});
+	ledger.on("spanStarted", ({ node, fields }) => {
+		if (fields.parentNode === node) parents.set(`${node} ${fields.spanSequence}`, `${node} ${fields.parentSequence}`);
+	});
+	ledger.on("spanFinished", (event) => {
+		commands.get(parents.get(`${event.node} ${event.fields.spanSequence}`) ?? "")?.parts.push(outcomeOf(event));
+	});
+	countSpans(["jobs.submit"])(ledger, nodes);
+};
+
+/** The next step of each job that is not over. */
+export const countJobSteps: Counter = (ledger) => {
+	const jobs = new Map<string, { readonly done: number; readonly step: Unit | undefined }>();
+	ledger.onFact(jobRecorded, ({ id, state, done }) => {
+		const known = jobs.get(id);
+		const isOver = state !== "queued" && state !== "running";
+		const hasAdvanced = known === undefined || done > known.done;
+		if (!hasAdvanced && !isOver) return;
+		ledger.end(known?.step, hasAdvanced ? "served" : "void");
+		jobs.set(id, { done, step: isOver ? undefined : ledger.begin({ kind: "step", asker: "users", key: id }) });
+	});
+};
