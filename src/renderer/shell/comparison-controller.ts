@@ -222,7 +222,10 @@ export class ComparisonController {
 			if (this.#app.state.beside === beside) runs[side] = await this.#finish(runs[side]);
 		beside.store.set({ isFinishing: false });
 		const isReplaced = beside.runs.some(({ id }, side) => id !== runs[side]?.id);
-		if (isReplaced && this.#app.state.beside === beside) await this.#reopen(beside, runs, beside.names);
+		if (this.#app.state.beside !== beside) return;
+		const current = isReplaced ? await this.#reopen(beside, runs, beside.names) : beside.current;
+		// The checks are those of the displayed time, which may have been in the past.
+		if (current !== null && current.state.cursorUs !== null) await current.toEnd();
 	}
 
 	/** @returns the run that has reached the end, which is a new one if `run` had to be continued */

@@ -6,6 +6,7 @@ import { AppController } from "../../../src/renderer/app/app-controller.ts";
 import { nameBranch } from "../../../src/renderer/features/explore/state/comparison-text.ts";
 import type { RunComparison } from "../../../src/renderer/features/explore/state/run-comparison.ts";
 import type { RunController } from "../../../src/renderer/features/explore/state/run-controller.ts";
+import type { CheckComparison } from "../../../src/renderer/features/explore/state/run-differences.ts";
 import { firstSeeds } from "../../support/depth.ts";
 import { nextPush, startRequest } from "../../support/lab-window.ts";
 import { shareLab } from "../../support/shared-lab.ts";
@@ -78,7 +79,7 @@ test("a second Undo during the first undoes the command before, and Redo returns
 	await current(app).panels.nameBranches({ hasOutcomes: true });
 	expect([1, 2].map((branch) => nameBranch(branch, current(app).state.branchSummaries))).toEqual([
 		"without the cut link",
-		"without the crash of server-1: works",
+		"without the crash of server-1: works at its end",
 	]);
 
 	await Promise.all([commands.redo(), commands.redo()]);
@@ -255,5 +256,29 @@ test("the variant of a finished scenario runs to its end", async () => {
 	);
 	expect(differences?.settings[0]?.kind).toBe("variant");
 	expect(differences?.runs[1].checks.map(({ id }) => id)).toContain(breaks);
+	app.leaveRun();
+});
+
+test("a comparison counts the checks at the displayed time, and running both to the end shows that end", async () => {
+	const app = new AppController({ client });
+	await untilState(app.store, ({ connection }) => connection === "open");
+	await app.start(startRequest("split-brain", { speed: 1, startPaused: true }));
+	await runTo(app, 12_000_000);
+	await app.beside.openWhatIf({ variant: "naive-pair", parameters: {}, names: ["a", "b"] });
+	const { store } = beside(app);
+	const failsOnRight = (checks: readonly CheckComparison[] = []): boolean =>
+		checks.some(({ failsOnlyIn }) => failsOnlyIn === 1);
+	await untilState(
+		store,
+		(state) => failsOnRight(state.shownChecks.checks) && failsOnRight(state.differences?.latestChecks),
+	);
+
+	current(app).seek(1_000_000);
+	await untilState(beside(app).other.store, ({ listed }) => listed?.view.virtualUs === 1_000_000);
+	expect(failsOnRight(store.get().shownChecks.checks)).toBe(false);
+	expect(failsOnRight(store.get().differences?.latestChecks)).toBe(true);
+
+	await app.beside.finishBoth();
+	await untilState(beside(app).store, ({ shownChecks }) => shownChecks.isFinal && failsOnRight(shownChecks.checks));
 	app.leaveRun();
 });

@@ -54,19 +54,15 @@ export function SideBySide({ comparison, children }: ComparisonProps & { readonl
 
 function Headline({ comparison }: ComparisonProps): ReactElement {
 	const differences = useStore(comparison.store, (state) => state.differences);
+	const shownChecks = useStore(comparison.store, (state) => state.shownChecks);
 	const events = useStore(comparison.store, (state) => state.events);
+	const input = differences === null ? null : { differences, shownChecks, names: comparison.names };
 	return (
 		<p className="beside-verdict" role="status">
-			{differences === null ? (
+			{input === null ? (
 				labels.headline.comparing
 			) : (
-				<NoWrapUnits
-					text={
-						comparison.whatIf === null
-							? comparisonHeadline(differences, comparison.names, events)
-							: whatIfHeadline(differences, comparison.names)
-					}
-				/>
+				<NoWrapUnits text={comparison.whatIf === null ? comparisonHeadline(input, events) : whatIfHeadline(input)} />
 			)}
 		</p>
 	);

@@ -6,14 +6,21 @@ import { isActiveAt, type Period } from "../../../../shared/overview/health.ts";
 import { formatAccountDuration, formatAccountTime } from "../../../../shared/time-text.ts";
 import type { CompareView, RunView } from "../../../state/contract-types.ts";
 import { strings } from "../../../strings.ts";
-import { mapPair, type Pair, type RunDifferences, type SettingDifference } from "./run-differences.ts";
+import {
+	type CheckComparison,
+	mapPair,
+	type Pair,
+	type RunDifferences,
+	type SettingDifference,
+	type ShownChecks,
+} from "./run-differences.ts";
 
 const labels = strings.comparison;
 /** The headline counts further parameters, and leaves longer values to the table. */
 const namedParametersMax = 2;
 const valueCharsMax = 24;
 
-/** Such as "without the partition: works". Until a branch differs from its parent, its number names it. */
+/** Such as "without the partition: works at its end". Until a branch differs from its parent, its number names it. */
 export function nameBranch(branch: number, summaries: readonly BranchSummary[]): string {
 	const { title = "", outcome = "unknown" } = summaries.find((summary) => summary.branch === branch) ?? {};
 	const name = title === "" ? strings.run.branch(branch) : title;
@@ -31,24 +38,27 @@ export function nameRuns(runs: Pair<Pick<RunView, "session" | "branch" | "varian
 	});
 }
 
+export interface HeadlineInput {
+	readonly differences: RunDifferences;
+	readonly shownChecks: ShownChecks;
+	readonly names: Pair<string>;
+}
+
 /** @param events null while the logs have not been compared */
-export function comparisonHeadline(
-	differences: RunDifferences,
-	names: Pair<string>,
-	events: CompareView | null,
-): string {
+export function comparisonHeadline(input: HeadlineInput, events: CompareView | null): string {
+	const { differences, names } = input;
 	const causes = [...describeSettings(differences), ...describeCommands(differences, names)];
 	if (causes.length === 0) {
 		causes.push(labels.headline.sameInput);
 		// For example, two versions of Quorate recorded them.
 		if (events?.event != null && events.otherEvent !== null) causes.push(labels.headline.otherEvents);
 	}
-	return [...causes, ...describeFailures(differences, names)].join(" ");
+	return [...causes, ...describeFailures(input)].join(" ");
 }
 
 /** The remarks of `WhatIf` take the place of the commands. */
-export function whatIfHeadline(differences: RunDifferences, names: Pair<string>): string {
-	return [...describeSettings(differences), ...describeFailures(differences, names), strings.whatIf.actions].join(" ");
+export function whatIfHeadline(input: HeadlineInput): string {
+	return [...describeSettings(input.differences), ...describeFailures(input), strings.whatIf.actions].join(" ");
 }
 
 function describeSettings({ settings }: RunDifferences): readonly string[] {
@@ -75,16 +85,21 @@ function describeCommands({ commands, commandCount }: RunDifferences, names: Pai
 	return commandCount === 1 ? [sentence] : [sentence, labels.headline.moreCommands(commandCount - 1)];
 }
 
-function describeFailures({ checks, runs }: RunDifferences, names: Pair<string>): readonly string[] {
+/** Counts the checks at the displayed time. A run that has been rewound also says what is still to come. */
+function describeFailures({ differences, shownChecks, names }: HeadlineInput): readonly string[] {
+	const { failsOnly, failsOnlySoFar, failsOnlyLater } = labels.headline;
 	return mapPair(names, (name, side) => {
-		const count = checks.filter(({ failsOnlyIn }) => failsOnlyIn === side).length;
-		if (count === 0) return [];
-		const isFinal = runs.every(({ run }) => run.finished);
-		return [isFinal ? labels.headline.failsOnly(name, count) : labels.headline.failsOnlySoFar(name, count)];
+		const failsOnlyHere = ({ failsOnlyIn }: CheckComparison): boolean => failsOnlyIn === side;
+		const count = shownChecks.checks.filter(failsOnlyHere).length;
+		if (count > 0) return [(shownChecks.isFinal ? failsOnly : failsOnlySoFar)(name, count)];
+		const isStillToFail = ({ key }: CheckComparison): boolean =>
+			shownChecks.checks.some((shown) => shown.key === key && shown.outcomes[side]?.status !== "failed");
+		const laterCount = differences.latestChecks.filter(failsOnlyHere).filter(isStillToFail).length;
+		return laterCount === 0 ? [] : [failsOnlyLater(name, laterCount)];
 	}).flat();
 }
 
-/** How long a run had been without service by a time. */
+/** How long the outages of a run had lasted by a time. */
 export function describeOutageTime(outages: readonly Period[], untilUs: number): string {
 	const begun = outages.filter(({ fromUs }) => fromUs <= untilUs);
 	if (begun.length === 0) return labels.noOutage;

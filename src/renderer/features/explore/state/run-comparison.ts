@@ -10,20 +10,25 @@ import { divergenceUs, nameRuns } from "./comparison-text.ts";
 import type { RunController } from "./run-controller.ts";
 import {
 	type ComparedRun,
+	compareChecks,
 	findDifferences,
 	mapPair,
 	mayDivergeAtHiddenFault,
 	type Pair,
+	type RunChecks,
 	type RunDifferences,
+	type ShownChecks,
 } from "./run-differences.ts";
-import { horizonUs, shownUs } from "./run-state.ts";
+import { horizonUs, isAtEnd, shownUs } from "./run-state.ts";
 import { WhatIf, type WhatIfSettings } from "./what-if.ts";
 
 const refreshCooldownMs = 700;
+const noChecks: RunChecks["checks"] = [];
 
 export interface ComparisonState {
 	/** Null until both runs have been read. */
 	readonly differences: RunDifferences | null;
+	readonly shownChecks: ShownChecks;
 	/** The first differing event of the current and of the other run. Null until the logs have been compared. */
 	readonly events: CompareView | null;
 	/** The runs are being run to their ends. */
@@ -31,7 +36,12 @@ export interface ComparisonState {
 }
 
 export class RunComparison {
-	readonly store = new Store<ComparisonState>({ differences: null, events: null, isFinishing: false });
+	readonly store = new Store<ComparisonState>({
+		differences: null,
+		shownChecks: { checks: [], isFinal: false },
+		events: null,
+		isFinishing: false,
+	});
 	readonly current: RunController;
 	readonly other: RunController;
 	readonly runs: Pair<RunController>;
@@ -44,6 +54,7 @@ export class RunComparison {
 		run: (_: void, signal) => this.#refresh(signal),
 		cooldownMs: () => refreshCooldownMs,
 	});
+	#shownRuns: Pair<RunChecks> | null = null;
 	/** Null while the other run shows its present. */
 	#otherUs: number | null = -1;
 	#progress = "";
@@ -92,6 +103,7 @@ export class RunComparison {
 			else this.other.showRecorded(otherUs);
 		}
 		this.whatIf?.follow();
+		this.#compareShownChecks();
 		const progress = this.runs
 			.map(({ state: { run, present } }) => `${run.events} ${run.virtualUs} ${run.mode} ${present?.view.events}`)
 			.join();
@@ -99,6 +111,20 @@ export class RunComparison {
 			this.#progress = progress;
 			this.#refreshes.request();
 		}
+	}
+
+	/** Reads the same snapshots as the summary above each run, so that the two cannot disagree. */
+	#compareShownChecks(): void {
+		const runs = mapPair(
+			this.runs,
+			({ plan, state }): RunChecks => ({ plan, checks: state.listed?.checks ?? noChecks, isAtEnd: isAtEnd(state) }),
+		);
+		const isUnchanged = this.#shownRuns?.every(
+			(previous, side) => previous.checks === runs[side]?.checks && previous.isAtEnd === runs[side].isAtEnd,
+		);
+		if (isUnchanged) return;
+		this.#shownRuns = runs;
+		this.store.set({ shownChecks: { checks: compareChecks(runs), isFinal: runs.every((run) => run.isAtEnd) } });
 	}
 
 	async #refresh(signal: AbortSignal): Promise<void> {

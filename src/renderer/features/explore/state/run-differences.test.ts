@@ -3,7 +3,7 @@ import { labPlan } from "../../../../../test/support/lab-run.ts";
 import { canonicalJson } from "../../../../shared/encoding/canonical-json.ts";
 import type { CheckResultView } from "../../../state/contract-types.ts";
 import { comparisonHeadline, describeEvents, nameRuns } from "./comparison-text.ts";
-import { type ComparedRun, findDifferences, mayDivergeAtHiddenFault } from "./run-differences.ts";
+import { type ComparedRun, compareChecks, findDifferences, mayDivergeAtHiddenFault } from "./run-differences.ts";
 
 const second = 1_000_000;
 const plan = labPlan("ping");
@@ -16,7 +16,8 @@ function compare(left: Partial<ComparedRun>, right: Partial<ComparedRun>) {
 		{ ...base, ...left },
 		{ ...base, ...right },
 	]);
-	return { ...differences, headline: comparisonHeadline(differences, ["A", "B"], null) };
+	const shownChecks = { checks: differences.latestChecks, isFinal: differences.runs.every(({ run }) => run.finished) };
+	return { ...differences, headline: comparisonHeadline({ differences, shownChecks, names: ["A", "B"] }, null) };
 }
 
 function check(id: string, result: CheckResultView["result"], expression = id): CheckResultView {
@@ -94,8 +95,8 @@ describe("the commands", () => {
 });
 
 describe("the checks", () => {
-	const statusesOf = ({ checks }: ReturnType<typeof compare>) =>
-		checks.map(({ outcomes }) => outcomes.map((outcome) => outcome?.status ?? null));
+	const statusesOf = ({ latestChecks }: ReturnType<typeof compare>) =>
+		latestChecks.map(({ outcomes }) => outcomes.map((outcome) => outcome?.status ?? null));
 
 	test("that fail in only one run come first", () => {
 		const differences = compare(
@@ -113,6 +114,22 @@ describe("the checks", () => {
 		const differences = compare({ checks: [check("a", "failed")] }, { run: stopped, checks: [check("a", "passed")] });
 		expect(statusesOf(differences)).toEqual([["failed", "soFar"]]);
 		expect(differences.headline).toMatch(/So far, 1 check fails only in “A”\.$/);
+	});
+
+	test("of rewound runs are counted at the displayed time, and later failures are named as such", () => {
+		const differences = compare(
+			{ checks: [check("a", "failed"), check("b", "failed")] },
+			{ checks: [check("a", "passed"), check("b", "passed")] },
+		);
+		const headlineWith = (result: CheckResultView["result"]): string => {
+			const checks = compareChecks([
+				{ plan, checks: [check("a", result), check("b", "passed")], isAtEnd: false },
+				{ plan, checks: [check("a", "passed"), check("b", "passed")], isAtEnd: false },
+			]);
+			return comparisonHeadline({ differences, shownChecks: { checks, isFinal: false }, names: ["A", "B"] }, null);
+		};
+		expect(headlineWith("passed")).toMatch(/same\. Later, 2 checks will fail only in “A”\.$/);
+		expect(headlineWith("failed")).toMatch(/same\. So far, 1 check fails only in “A”\.$/);
 	});
 
 	test("are not compared if only one run has them, or if they test different limits", () => {

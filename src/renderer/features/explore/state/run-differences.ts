@@ -70,6 +70,13 @@ export interface CheckComparison {
 	readonly failsOnlyIn: 0 | 1 | null;
 }
 
+/** The checks of both runs at the displayed time. */
+export interface ShownChecks {
+	readonly checks: readonly CheckComparison[];
+	/** Both runs have finished by then. */
+	readonly isFinal: boolean;
+}
+
 export interface RunDifferences {
 	readonly runs: Pair<ComparedRun>;
 	readonly settings: readonly SettingDifference[];
@@ -79,12 +86,23 @@ export interface RunDifferences {
 	readonly commandTimesOmitted: number;
 	/** Number of commands that only one run has, including those not listed. */
 	readonly commandCount: number;
-	/** All checks of both runs; those that fail in only one come first. */
-	readonly checks: readonly CheckComparison[];
+	/** As far as each run has got. */
+	readonly latestChecks: readonly CheckComparison[];
+}
+
+/** The checks of a run at one time. */
+export interface RunChecks {
+	readonly plan: Plan;
+	readonly checks: readonly CheckResultView[];
+	/** Whether the run has finished by that time. */
+	readonly isAtEnd: boolean;
 }
 
 export function findDifferences(runs: Pair<ComparedRun>): RunDifferences {
-	return { runs, settings: compareSettings(runs), ...compareCommands(runs), checks: compareChecks(runs) };
+	const latestChecks = compareChecks(
+		mapPair(runs, ({ plan, checks, run }) => ({ plan, checks, isAtEnd: run.finished })),
+	);
+	return { runs, settings: compareSettings(runs), ...compareCommands(runs), latestChecks };
 }
 
 /** Whether the time of the first differing event could give a hidden fault away. The same set-up draws the same one. */
@@ -191,8 +209,11 @@ function clauseOrLine(line: string, plan: Plan): string {
 	}
 }
 
-/** Checks of the same id are the same check only if they test the same expression. */
-function compareChecks(runs: Pair<ComparedRun>): readonly CheckComparison[] {
+/**
+ * Checks of the same id are the same check only if they test the same expression.
+ * @returns all checks of both runs; those that fail in only one come first
+ */
+export function compareChecks(runs: Pair<RunChecks>): readonly CheckComparison[] {
 	const keyOf = ({ id, expression }: CheckResultView): string => `${id} ${expression}`;
 	const byKey = mapPair(runs, ({ checks }) => new Map(checks.map((check) => [keyOf(check), check])));
 	const descriptions = new Map(
@@ -201,10 +222,10 @@ function compareChecks(runs: Pair<ComparedRun>): readonly CheckComparison[] {
 		),
 	);
 	const comparisons = [...descriptions].map(([key, description]): CheckComparison => {
-		const outcomes = mapPair(runs, ({ run, plan }, side) => {
+		const outcomes = mapPair(runs, ({ isAtEnd, plan }, side) => {
 			const check = byKey[side].get(key);
 			if (check === undefined) return null;
-			const status = checkStatusOf(check, run.finished);
+			const status = checkStatusOf(check, isAtEnd);
 			return { check, status, finding: status === "undecided" ? check.reason : findingText(check, plan) };
 		});
 		return { key, description, outcomes, failsOnlyIn: findOnlyFailure(outcomes) };

@@ -34,6 +34,8 @@ export const comparisonStrings = {
 				`${pluralise(count, "check")} ${count === 1 ? "fails" : "fail"} only in “${name}”.`,
 			failsOnlySoFar: (name: string, count: number) =>
 				`So far, ${pluralise(count, "check")} ${count === 1 ? "fails" : "fail"} only in “${name}”.`,
+			failsOnlyLater: (name: string, count: number) =>
+				`Later, ${pluralise(count, "check")} will fail only in “${name}”.`,
 		},
 		setUp: "Set-up",
 		sameSetUp: (seed: number) => `The same variant, parameters and seed (${seed}).`,
@@ -60,7 +62,8 @@ export const comparisonStrings = {
 		moreCommands: (count: number) => `${pluralise(count, "later time")} with different commands not listed`,
 		moreAtTime: (count: number) => `and ${count.toLocaleString("en")} more`,
 		outages: "Outages",
-		outageTime: "Time without service",
+		outageTime: "Total duration",
+		upTo: (at: string) => `Up to ${at}.`,
 		noOutage: "none",
 		outageTotal: (duration: string, count: number, isOpen: boolean) =>
 			`${duration} in ${pluralise(count, "outage")}${isOpen ? ", and not over yet" : ""}`,

@@ -254,7 +254,7 @@ export const inspectionStrings = {
 	},
 	branches: {
 		label: "Branches",
-		hint: "Each line is a branch. Old branches are kept.",
+		hint: "Each line is a branch, with the result at its end. Old branches are kept.",
 		open: "Show",
 		compare: "Compare",
 		compareSession: (session: string) => `Compare session ${session} with this`,
@@ -262,7 +262,12 @@ export const inspectionStrings = {
 		noSession: "No other session of this lab.",
 		currentBranch: "shown here",
 		notFinished: "not finished",
-		outcomes: { works: "works", recovered: "works again", outage: "does not work", checkFailed: "a check failed" },
+		outcomes: {
+			works: "works at its end",
+			recovered: "works again at its end",
+			outage: "does not work at its end",
+			checkFailed: "a check fails by its end",
+		},
 		forkedFrom: branchOriginLabel,
 		openBranch: (branch: string) => `Show ${branch}`,
 		compareBranch: (branch: string) => `Compare ${branch} with this`,

@@ -14,6 +14,7 @@ import { canAdvance, canBeResumed } from "../../state/run-commands.ts";
 import type { RunComparison } from "../../state/run-comparison.ts";
 import type { RunController } from "../../state/run-controller.ts";
 import type { CheckOutcome, ComparedRun, RunDifferences } from "../../state/run-differences.ts";
+import { listedUs } from "../../state/run-state.ts";
 import { accountFeedOf } from "../../state/turning-point-feed.ts";
 import { Charts } from "../charts/Charts.tsx";
 import { badgeStyles } from "../check-badge.ts";
@@ -51,7 +52,7 @@ function ChangeTable({ comparison }: Pick<SectionProps, "comparison">): ReactEle
 				<Outages comparison={comparison} />
 				<Commands differences={differences} />
 				<Events comparison={comparison} />
-				<Checks comparison={comparison} differences={differences} />
+				<Checks comparison={comparison} />
 			</table>
 			<Charts />
 		</Scroll>
@@ -94,10 +95,17 @@ function Settings({ differences: { settings, runs } }: Pick<SectionProps, "diffe
 	);
 }
 
+/** The headings of the columns say how far each run has got, which can be further. */
+function ShownTime({ comparison }: Pick<SectionProps, "comparison">): string {
+	return labels.upTo(formatAccountTime(useStore(comparison.current.store, listedUs)));
+}
+
 function Outages({ comparison }: Pick<SectionProps, "comparison">): ReactElement {
 	return (
 		<tbody>
-			<SectionHead title={labels.outages} />
+			<SectionHead title={labels.outages}>
+				<ShownTime comparison={comparison} />
+			</SectionHead>
 			<tr>
 				<th scope="row">{labels.outageTime}</th>
 				{sides.map((side) => (
@@ -109,10 +117,9 @@ function Outages({ comparison }: Pick<SectionProps, "comparison">): ReactElement
 }
 
 function OutageCell({ run }: { readonly run: RunController }): ReactElement {
-	const text = useStore(accountFeedOf(run), ({ status, health, readUs }) =>
-		status === "ready" ? describeOutageTime(health.outages, readUs) : "",
-	);
-	return <td>{text}</td>;
+	const atUs = useStore(run.store, listedUs);
+	const { status, health, readUs } = useStore(accountFeedOf(run), (account) => account);
+	return <td>{status === "ready" && describeOutageTime(health.outages, Math.min(atUs, readUs))}</td>;
 }
 
 function Commands({ differences }: Pick<SectionProps, "differences">): ReactElement {
@@ -179,15 +186,22 @@ function Events({ comparison }: Pick<SectionProps, "comparison">): ReactElement 
 	);
 }
 
-function Checks({ comparison, differences: { checks } }: SectionProps): ReactElement {
+function Checks({ comparison }: Pick<SectionProps, "comparison">): ReactElement {
 	const app = useApp();
+	const checks = useStore(comparison.store, (state) => state.shownChecks.checks);
 	const isFinishing = useStore(comparison.store, (state) => state.isFinishing);
 	const hasEnds = !comparison.runs.some(({ plan }) => isEndless(plan));
 	const canFinish = hasEnds && comparison.runs.some(({ state: { run } }) => canAdvance(run) || canBeResumed(run));
 	return (
 		<tbody>
 			<SectionHead title={labels.checks}>
-				<span>{checks.length === 0 ? labels.noChecks : canFinish && labels.finishHint}</span>
+				{checks.length === 0 ? (
+					<span>{labels.noChecks}</span>
+				) : (
+					<span>
+						<ShownTime comparison={comparison} /> {canFinish && labels.finishHint}
+					</span>
+				)}
 				{canFinish && (
 					<button
 						type="button"
