@@ -5,6 +5,7 @@ import type { Setting } from "../../shared/lab/settings.ts";
 import { refuseTogether, settingsOfOthers } from "../common/config/agreement.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { quorumStoreService } from "./contract.ts";
+import { quorumDefaults } from "./fact-names.ts";
 import { reconciliations } from "./versions.ts";
 
 export const quorumSettings = [
@@ -13,7 +14,7 @@ export const quorumSettings = [
 		label: "Replicas (N)",
 		help: "N: the number of nodes that store a key.",
 		type: { kind: "integer", from: 1, to: 100, unit: "nodes" },
-		default: 3,
+		default: quorumDefaults.replicas,
 		isBasic: true,
 	},
 	{
@@ -21,7 +22,7 @@ export const quorumSettings = [
 		label: "Read quorum (R)",
 		help: "R: the number of answers that a read waits for.",
 		type: { kind: "integer", from: 1, to: 100, unit: "answers" },
-		default: 2,
+		default: quorumDefaults.read,
 		isBasic: true,
 	},
 	{
@@ -29,7 +30,7 @@ export const quorumSettings = [
 		label: "Write quorum (W)",
 		help: "W: the number of answers that a write waits for.",
 		type: { kind: "integer", from: 1, to: 100, unit: "answers" },
-		default: 2,
+		default: quorumDefaults.write,
 		isBasic: true,
 	},
 	{

@@ -2,6 +2,9 @@
 import { is, type SchemaType } from "../../shared/encoding/value-schema.ts";
 import { factName } from "../../shared/fact.ts";
 
+/** N, R and W if a lab does not set them. The view needs them, too. */
+export const quorumDefaults = { replicas: 3, read: 2, write: 2 } as const;
+
 /** Number of included writes for each writer. */
 export type Vector = SchemaType<typeof vector>;
 const vector = is.record(is.number);

@@ -1,31 +1,19 @@
 /** What the lesson drawing says about one cart: the items in each replica, and what each shopper gets. Pure. */
 
-import type { PlainValue } from "../../../shared/codec.ts";
-import type { Plan } from "../../../shared/plan/plan.ts";
 import { parseDurationUs } from "../../../shared/units.ts";
 import { listMembers, type Member, selectMemoryFacts } from "../../../shared/view/members.ts";
 import { findSeparations } from "../../../shared/view/reachability.ts";
-import { readNumber, readString } from "../../../shared/view/values.ts";
+import { readString } from "../../../shared/view/values.ts";
 import type { Caption, Captions, ViewProps } from "../../../shared/view/view.ts";
 import { itemAdded, readAnswered } from "../fact-names.ts";
 import { lessonLeaderlessStrings as labels } from "./lesson-strings.ts";
-import { quorumFacts, type Replica, readQuorum } from "./model.ts";
+import { configOf, quorumFacts, type Replica, readQuorum, readQuorums, storeService } from "./model.ts";
 
 type ModelInput = Omit<ViewProps, "command">;
 
 export const cartFacts: readonly string[] = [...quorumFacts, readAnswered];
 
-const storeService = "quorum-store";
 const clientService = "quorum-client";
-
-const configOf = (plan: Plan, service: string): PlainValue | undefined =>
-	plan.nodes.flatMap(({ services }) => services).find((used) => used.service === service)?.config;
-
-/** The number of replicas that a read and a write need. */
-export function readQuorums(plan: Plan): { readonly read: number; readonly write: number } {
-	const config = configOf(plan, storeService);
-	return { read: readNumber(config, "read"), write: readNumber(config, "write") };
-}
 
 export function captionCart(props: ModelInput): Captions {
 	const replicas = readQuorum(props).keys[0]?.replicas ?? [];

@@ -21,12 +21,12 @@ const facts = [
 	["a", "quorum.added", { key: "eggs", to: "cart" }],
 ] as const;
 
-test("compares each replica with the most common version set", () => {
+test("compares each replica with the others", () => {
 	const [cart] = readQuorum(propsFor(facts)).keys;
-	expect(cart?.replicas.map(({ name, isInSync, missingCount }) => [name, isInSync, missingCount])).toEqual([
-		["a", true, 0],
-		["b", true, 0],
-		["c", false, 1],
+	expect(cart?.replicas.map(({ name, standing, missingCount }) => [name, standing, missingCount])).toEqual([
+		["a", "complete", 0],
+		["b", "complete", 0],
+		["c", "behind", 1],
 	]);
 });
 
@@ -34,4 +34,10 @@ test("an item is lost if it was dropped and no replica has it", () => {
 	const { losses, hints } = readQuorum(propsFor(facts));
 	expect(losses).toMatchObject([{ item: "eggs", key: "cart", winner: "bob", wasAcknowledged: true }]);
 	expect(hints).toMatchObject([{ node: "b", key: "cart", owner: "c", itemCount: 1 }]);
+});
+
+test("a majority of replicas that lack an item is behind", () => {
+	const stale = ["b", "quorum.holds", { key: "cart", versions: [milk] }] as const;
+	const [cart] = readQuorum(propsFor([...facts, stale])).keys;
+	expect(cart?.replicas.map(({ standing }) => standing)).toEqual(["complete", "behind", "behind"]);
 });

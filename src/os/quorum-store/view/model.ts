@@ -1,10 +1,15 @@
 /** View model for the quorum store: replicas per key, hinted handoffs and lost items. Pure. */
 
-import { isInMemory, isWipedSince, selectFacts } from "../../../shared/view/members.ts";
+import type { PlainValue } from "../../../shared/codec.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
+import { isInMemory, isWipedSince, listMembers, selectFacts } from "../../../shared/view/members.ts";
+import { readNumber } from "../../../shared/view/values.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
-import { hintStored, itemAdded, itemsDropped, type Version, versionsStored } from "../fact-names.ts";
+import { hintStored, itemAdded, itemsDropped, quorumDefaults, type Version, versionsStored } from "../fact-names.ts";
 
 export const quorumFacts: readonly string[] = [versionsStored, hintStored, itemsDropped, itemAdded];
+
+export const storeService = "quorum-store";
 
 export interface VersionView {
 	readonly writer: string;
@@ -20,14 +25,21 @@ export interface Replica {
 	readonly versions: readonly VersionView[];
 	/** Number of items that only other replicas of this key have. */
 	readonly missingCount: number;
-	/** Whether it has the most common version set. */
-	readonly isInSync: boolean;
+	/**
+	 * `behind`: it lacks items. `alone`: no other replica is available. `same`: all replicas have its versions.
+	 * `complete`: it has all items, but some replica differs. `different`: the same for a register, which has no items.
+	 */
+	readonly standing: "behind" | "alone" | "same" | "complete" | "different";
 	readonly eventIndex: number;
 }
 
 export interface KeyReplicas {
 	readonly key: string;
+	/** Those that have stored the key. A node that has been down since the first write has none. */
 	readonly replicas: readonly Replica[];
+	/** Those of `replicas` that have a version, on a node that is up. */
+	readonly availableCount: number;
+	readonly areEqual: boolean;
 }
 
 export interface Hint {
@@ -49,6 +61,8 @@ export interface Loss {
 }
 
 export interface QuorumModel {
+	/** The number of replicas that each key should have. */
+	readonly replicaCount: number;
 	readonly keys: readonly KeyReplicas[];
 	readonly hints: readonly Hint[];
 	/** Dropped items that no replica has. */
@@ -56,7 +70,7 @@ export interface QuorumModel {
 }
 
 /** A replica before it is compared with the others. */
-type StoredReplica = Omit<Replica, "missingCount" | "isInSync">;
+type StoredReplica = Omit<Replica, "missingCount" | "standing">;
 type Dropped = Omit<Loss, "wasAcknowledged" | "eventIndexes"> & { readonly eventIndex: number };
 type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf" | "cluster">;
 
@@ -66,6 +80,22 @@ function describeVersion({ by: writer, items, vector }: Version): VersionView {
 }
 
 const fingerprint = (versions: readonly VersionView[]): string => versions.map(({ vector }) => vector).join("; ");
+
+const isAvailable = ({ status, versions }: StoredReplica): boolean => status === "up" && versions.length > 0;
+
+export function configOf(plan: Plan, service: string): PlainValue | undefined {
+	return plan.nodes.flatMap(({ services }) => services).find((used) => used.service === service)?.config;
+}
+
+/** N, and the number of replicas that a read and a write need. */
+export function readQuorums(plan: Plan): { readonly [setting in keyof typeof quorumDefaults]: number } {
+	const config = configOf(plan, storeService);
+	return {
+		replicas: readNumber(config, "replicas", quorumDefaults.replicas),
+		read: readNumber(config, "read", quorumDefaults.read),
+		write: readNumber(config, "write", quorumDefaults.write),
+	};
+}
 
 export function readQuorum(props: ModelInput): QuorumModel {
 	const { plan, statusOf } = props;
@@ -96,28 +126,28 @@ export function readQuorum(props: ModelInput): QuorumModel {
 		value.items.map((item): Dropped => ({ item, key: value.of, winner: value.winner, eventIndex })),
 	);
 	const added = new Map(selectFacts(props, itemAdded).map(({ key, index }) => [key, index]));
-	const keys = [...byKey.keys()]
-		.sort()
-		.map((key): KeyReplicas => ({ key, replicas: compareReplicas(byKey.get(key) ?? []) }));
-	return { keys, hints, losses: findLosses(keys, dropped, added) };
+	const keys = [...byKey.keys()].sort().map((key) => compareReplicas(key, byKey.get(key) ?? []));
+	const replicaCount = Math.min(readQuorums(plan).replicas, listMembers(props, storeService).length);
+	return { replicaCount, keys, hints, losses: findLosses(keys, dropped, added) };
 }
 
-/** Compares each replica with the most common version set. */
-function compareReplicas(replicas: readonly StoredReplica[]): readonly Replica[] {
-	const counts = new Map<string, number>();
-	for (const { versions } of replicas) counts.set(fingerprint(versions), (counts.get(fingerprint(versions)) ?? 0) + 1);
-	const [[mostCommon] = [""]] = [...counts].sort(([, a], [, b]) => b - a);
-	const allItems = new Set(replicas.flatMap(({ versions }) => versions.flatMap(({ items }) => items)));
-	return [...replicas]
-		.sort((a, b) => a.node - b.node)
+function compareReplicas(key: string, stored: readonly StoredReplica[]): KeyReplicas {
+	const areEqual = new Set(stored.map(({ versions }) => fingerprint(versions))).size === 1;
+	const allItems = new Set(stored.flatMap(({ versions }) => versions.flatMap(({ items }) => items)));
+	const available = stored.filter(isAvailable);
+	const standingOf = (replica: StoredReplica, missingCount: number): Replica["standing"] => {
+		if (missingCount > 0) return "behind";
+		if (available.every((other) => other === replica)) return "alone";
+		if (areEqual) return "same";
+		return allItems.size > 0 ? "complete" : "different";
+	};
+	const replicas = stored
+		.toSorted((a, b) => a.node - b.node)
 		.map((replica): Replica => {
-			const ownItems = new Set(replica.versions.flatMap(({ items }) => items));
-			return {
-				...replica,
-				missingCount: allItems.size - ownItems.size,
-				isInSync: fingerprint(replica.versions) === mostCommon,
-			};
+			const missingCount = allItems.size - new Set(replica.versions.flatMap(({ items }) => items)).size;
+			return { ...replica, missingCount, standing: standingOf(replica, missingCount) };
 		});
+	return { key, replicas, availableCount: available.length, areEqual };
 }
 
 function findLosses(

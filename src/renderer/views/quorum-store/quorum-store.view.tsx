@@ -37,7 +37,7 @@ function QuorumView(props: ViewProps): ReactElement {
 		<div className="view">
 			<StatusSummary model={model} />
 			{model.keys.slice(0, keysMax).map((key) => (
-				<Replicas key={key.key} entry={key} />
+				<Replicas key={key.key} entry={key} replicaCount={model.replicaCount} />
 			))}
 			{model.hints.length > 0 && <Hints hints={model.hints.slice(-hintsMax)} />}
 			{model.losses.length > 0 && <Losses losses={model.losses.slice(-lossesMax)} />}
@@ -45,24 +45,31 @@ function QuorumView(props: ViewProps): ReactElement {
 	);
 }
 
-function StatusSummary({ model: { keys, losses } }: { readonly model: QuorumModel }): ReactElement {
-	const divergentKeys = keys.filter(({ replicas }) => replicas.some(({ isInSync }) => !isInSync)).length;
+function StatusSummary({ model: { keys, losses, replicaCount } }: { readonly model: QuorumModel }): ReactElement {
+	const incompleteKeys = keys.filter(({ availableCount }) => availableCount < replicaCount).length;
+	const divergentKeys = keys.filter(({ areEqual }) => !areEqual).length;
 	return (
 		<StatusLine>
-			{divergentKeys === 0 ? (
-				<Badge tone="good" icon="check" text={labels.allInSync} />
-			) : (
-				<Badge tone="warning" icon="copy" text={labels.divergentKeys(divergentKeys)} />
-			)}
+			{incompleteKeys > 0 && <Badge tone="warning" icon="warning" text={labels.incompleteKeys(incompleteKeys)} />}
+			{divergentKeys > 0 && <Badge tone="warning" icon="copy" text={labels.divergentKeys(divergentKeys)} />}
+			{incompleteKeys + divergentKeys === 0 && <Badge tone="good" icon="check" text={labels.allInSync} />}
 			{losses.length > 0 && <Badge tone="bad" icon="cross" text={labels.lost(losses.length)} />}
 		</StatusLine>
 	);
 }
 
-function Replicas({ entry: { key, replicas } }: { readonly entry: KeyReplicas }): ReactElement {
+interface ReplicasProps {
+	readonly entry: KeyReplicas;
+	readonly replicaCount: number;
+}
+
+function Replicas({ entry: { key, replicas, availableCount }, replicaCount }: ReplicasProps): ReactElement {
 	const { columns } = labels;
 	return (
-		<Section title={labels.replicasTitle(key)}>
+		<Section
+			title={labels.replicasTitle(key)}
+			aside={<span className="soft">{labels.available(availableCount, replicaCount)}</span>}
+		>
 			<Grid
 				label={labels.replicasTitle(key)}
 				isStackable
@@ -106,10 +113,13 @@ function Versions({ replica: { versions } }: { readonly replica: Replica }): Rea
 
 function StateBadge({ replica }: { readonly replica: Replica }): ReactElement {
 	if (replica.status !== "up") return <StatusBadge status={replica.status} />;
-	if (!replica.isInSync) return <Badge tone="warning" icon="clock" text={labels.behind(replica.missingCount)} />;
+	const { standing } = replica;
+	if (standing === "behind") return <Badge tone="warning" icon="clock" text={labels.behind(replica.missingCount)} />;
+	if (standing === "alone" || standing === "different")
+		return <Badge tone="warning" icon="warning" text={labels.standings[standing]} />;
 	if (replica.versions.length > 1)
 		return <Badge tone="accent" icon="copy" text={labels.siblings(replica.versions.length)} />;
-	return <Badge tone="good" icon="check" text={labels.inSync} />;
+	return <Badge tone="good" icon="check" text={labels.standings[standing]} />;
 }
 
 function Hints({ hints }: { readonly hints: readonly Hint[] }): ReactElement {
