@@ -118,3 +118,11 @@ test("a restarted leader has no role and no commit index while it reads its disk
 	run(1, "slow disk server-1 1000x", "crash server-1");
 	expect(readServerRows(restart(run, "server-1"))[0]).toMatchObject({ status: "up", role: "", commitIndex: 0 });
 });
+
+test.each([
+	["partition {server-1} {server-2 server-3 server-4 server-5}", "noMajority"],
+	["pause server-1", "paused"],
+	["crash server-2", null],
+])("after %s a majority still runs, and the drawing knows whether the leader can commit", (line, leaderObstacle) => {
+	expect(buildLogModel(startLed()(1, line), 1)).toMatchObject({ hasMajority: true, hasQuorum: true, leaderObstacle });
+});

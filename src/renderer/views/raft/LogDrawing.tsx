@@ -7,26 +7,26 @@ import { useRunTotal } from "../drawing/use-run-total.ts";
 import { useViewProps } from "../drawing/use-view-props.ts";
 import { Badge } from "../parts/Badge.tsx";
 import type { DrawingProps } from "../service-view.ts";
-import { buildLogModel, type LogEntry, type LogRow, logFacts } from "./drawing-model.ts";
+import { buildLogModel, type LogEntry, type LogModel, type LogRow, logFacts } from "./drawing-model.ts";
 import { lessonLogStrings as labels } from "./lesson-strings.ts";
 import "./log-drawing.css";
 
 const entriesMax = 12;
 const hueCount = 6;
 
-function describeRole({ role, isOldLeader, status }: LogRow): Caption | null {
+function describeRole({ role, isOldLeader, status }: LogRow, { leaderObstacle }: LogModel): Caption | null {
 	if (role === "") return null;
 	if (role === "leader" && status === "paused") return { ...warning(labels.pausedLeader), outlastsCrash: true };
-	if (role === "leader") return isOldLeader ? warning(labels.oldLeader) : good(labels.leader);
+	if (role === "leader" && isOldLeader) return warning(labels.oldLeader);
+	if (role === "leader") return leaderObstacle === null ? good(labels.leader) : warning(labels.leader);
 	return role === "follower" ? plain(labels.follower) : warning(labels.candidate);
 }
 
 export function LogDrawing(props: DrawingProps): ReactElement {
 	const viewProps = useViewProps(props.run, logFacts);
 	const model = useMemo(() => buildLogModel(viewProps, entriesMax), [viewProps]);
-	const { rows, logIndexes, hasMajority, hasQuorum } = model;
+	const { rows, logIndexes } = model;
 	const failed = useRunTotal(props.run, "errors of store-load.request");
-	const running = labels.running(model.runningCount, rows.length);
 	const leaders = new Set(rows.flatMap(({ node, role }) => (role === "leader" ? [node] : [])));
 	const columns = [...labels.columns, ...logIndexes.map(String)];
 	const key = (
@@ -38,18 +38,14 @@ export function LogDrawing(props: DrawingProps): ReactElement {
 	);
 	const summary = (
 		<>
-			{hasMajority && hasQuorum ? (
-				<Badge tone="good" icon="check" text={labels.majority(running)} />
-			) : (
-				<Badge tone="bad" icon="warning" text={(hasMajority ? labels.noQuorum : labels.noMajority)(running)} />
-			)}
+			<MajorityBadge model={model} />
 			{failed > 0 && <Badge tone="bad" icon="cross" text={labels.failed(failed)} />}
 		</>
 	);
 	return (
 		<ClusterWithTable
 			{...props}
-			captions={{ byNode: captionEach(rows, describeRole), leaders }}
+			captions={{ byNode: captionEach(rows, (row) => describeRole(row, model)), leaders }}
 			className="log-drawing"
 			title={labels.label}
 			columns={columns}
@@ -61,6 +57,16 @@ export function LogDrawing(props: DrawingProps): ReactElement {
 			))}
 		</ClusterWithTable>
 	);
+}
+
+function MajorityBadge({ model }: { readonly model: LogModel }): ReactElement {
+	const { rows, runningCount, hasMajority, hasQuorum, leaderObstacle } = model;
+	const running = labels.running(runningCount, rows.length);
+	if (!hasMajority) return <Badge tone="bad" icon="warning" text={labels.noMajority(running)} />;
+	if (!hasQuorum) return <Badge tone="bad" icon="warning" text={labels.noQuorum(running)} />;
+	if (leaderObstacle !== null)
+		return <Badge tone="warning" icon="warning" text={labels.leaderObstacles[leaderObstacle](running)} />;
+	return <Badge tone="good" icon="check" text={labels.majority(running)} />;
 }
 
 function Server({ row, logIndexes }: { readonly row: LogRow; readonly logIndexes: readonly number[] }): ReactElement {

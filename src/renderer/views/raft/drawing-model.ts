@@ -1,6 +1,13 @@
 /** View model for the replicated log lesson drawing: the term and state of each entry on each server. Pure. */
 
-import { hasQuorumInReach, raftFacts, readServerRows, type ServerRow } from "../../../os/store/view/model.ts";
+import { explainLeadership } from "../../../os/store/view/leadership.ts";
+import {
+	findLeader,
+	hasQuorumInReach,
+	raftFacts,
+	readServerRows,
+	type ServerRow,
+} from "../../../os/store/view/model.ts";
 import { listMembers } from "../../../shared/view/members.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
 
@@ -29,6 +36,8 @@ export interface LogModel {
 	readonly hasMajority: boolean;
 	/** Whether enough of them have a vote and reach each other. */
 	readonly hasQuorum: boolean;
+	/** Why the leader cannot commit, although other servers might elect one that can. Null without such a leader. */
+	readonly leaderObstacle: "paused" | "noMajority" | null;
 }
 
 /** @param entriesMax number of entries shown per row */
@@ -56,5 +65,11 @@ export function buildLogModel(props: Omit<ViewProps, "command">, entriesMax: num
 		runningCount,
 		hasMajority: runningCount > rows.length / 2,
 		hasQuorum: hasQuorumInReach(servers),
+		leaderObstacle: findLeaderObstacle(servers),
 	};
+}
+
+function findLeaderObstacle(servers: readonly ServerRow[]): LogModel["leaderObstacle"] {
+	if (explainLeadership(servers).kind !== "blocked") return null;
+	return findLeader(servers)?.status === "paused" ? "paused" : "noMajority";
 }
