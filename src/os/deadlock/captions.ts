@@ -1,9 +1,15 @@
 /** Captions for deadlock detection: the node that each one waits for. Pure. */
 
 import { captionEach, good, plain } from "../../shared/view/captions.ts";
-import type { Caption, CaptionSource } from "../../shared/view/view.ts";
-import { type DeadlockMember, deadlockFacts, hasLastingCycle, readDeadlockMembers } from "./view/model.ts";
-import { deadlockCaptionStrings } from "./view/strings.ts";
+import type { Caption, CaptionSource, ServiceConclusion } from "../../shared/view/view.ts";
+import {
+	countStranded,
+	type DeadlockMember,
+	deadlockFacts,
+	hasLastingCycle,
+	readDeadlockMembers,
+} from "./view/model.ts";
+import { deadlockCaptionStrings, deadlockStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
 
@@ -18,11 +24,17 @@ export const captions: CaptionSource = {
 		const members = readDeadlockMembers(props);
 		const byNode = captionEach(members, (member) => describeMember(member, members));
 		const cycle = members.filter(({ isInCycle }) => isInCycle);
-		if (cycle.length === 0) return { byNode, conclusion: { text: labels.none } };
+		if (cycle.length === 0) return { byNode, conclusion: concludeWithoutCycle(members) };
 		const isProblem = hasLastingCycle(members, props.atUs - lastingUs);
 		return { byNode, conclusion: { text: isProblem ? labels.deadlocked(cycle.length) : labels.recent, isProblem } };
 	},
 };
+
+function concludeWithoutCycle(members: readonly DeadlockMember[]): ServiceConclusion | undefined {
+	if (members.every(({ status }) => status !== "up")) return undefined;
+	const strandedCount = countStranded(members);
+	return { text: strandedCount > 0 ? deadlockStrings.stranded(strandedCount) : labels.none };
+}
 
 function describeMember(member: DeadlockMember, members: readonly DeadlockMember[]): Caption | null {
 	const { waitsFor, isInCycle, requestedResource, heldResources } = member;

@@ -23,7 +23,7 @@ function describeOpinion({ peerStates }: Member, members: readonly Member[]): Ca
 	return { text: suspected.length > 0 ? labels.suspects(suspected) : labels.allAlive, tone: "plain" };
 }
 
-function conclude(members: readonly Member[]): ServiceConclusion {
+function conclude(members: readonly Member[]): ServiceConclusion | undefined {
 	const texts = membershipCaptionStrings;
 	const {
 		falselyDead,
@@ -32,7 +32,9 @@ function conclude(members: readonly Member[]): ServiceConclusion {
 	} = summariseMembership(members);
 	if (falselyDead.length > 0) return { text: texts.falselyDead(falselyDead), isProblem: true };
 	if (crashed !== undefined) return { text: texts.undetected(crashed.name, crashed.observerCount) };
-	return { text: suspicions > 0 ? texts.suspicions(suspicions) : texts.calm };
+	if (suspicions > 0) return { text: texts.suspicions(suspicions) };
+	// Without a second running node, nobody could be suspected.
+	return members.filter(({ status }) => status === "up").length > 1 ? { text: texts.calm } : undefined;
 }
 
 function read(props: CaptionProps): Captions {

@@ -50,6 +50,8 @@ export interface Transaction {
 export interface CommitModel {
 	/** The coordinator first. */
 	readonly members: readonly Member[];
+	/** Those that are not up, or are cut off from the coordinator. A commit needs the vote of every member. */
+	readonly absentMembers: readonly Member[];
 	readonly protocol: string;
 	/** Latest first. */
 	readonly transactions: readonly Transaction[];
@@ -133,6 +135,9 @@ export function readCommit(props: ModelInput): CommitModel {
 	const begun = selectFacts(props, transactionBegun).at(-1);
 	return {
 		members,
+		absentMembers: members.filter(
+			({ node, status }) => status !== "up" || (coordinator?.status === "up" && isSeparated(coordinator.node, node)),
+		),
 		protocol: begun?.value.protocol ?? "",
 		transactions: transactions.sort((a, b) => b.number - a.number),
 	};

@@ -18,6 +18,10 @@ export const commitStrings = {
 		paused: (name: string) => `${name} is paused`,
 		up: (name: string) => `cut off from ${name}`,
 	},
+	/** By the status of the member. */
+	absences: { down: "is down", booting: "is starting", paused: "is paused", up: "is cut off from the coordinator" },
+	absent: (name: string, absence: string, otherCount: number) =>
+		`${name} ${absence}${otherCount === 0 ? "" : `, and ${pluralise(otherCount, "other node")} cannot take part either`}`,
 	notAtomic: (numbers: readonly number[]) =>
 		`Not atomic: some nodes committed ${numbers.map((number) => `T${number}`).join(", ")}, others aborted`,
 	allAtomic: "All transactions are atomic so far",

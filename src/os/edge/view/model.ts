@@ -68,6 +68,8 @@ export interface CacheState extends FactValue<typeof cacheStated> {
 
 export interface ServerHealth {
 	readonly server: string;
+	/** A name server takes a while to notice that it is not. */
+	readonly isUp: boolean;
 	/** Name servers that report the server as healthy or unhealthy. */
 	readonly healthy: readonly string[];
 	readonly unhealthy: readonly string[];
@@ -85,10 +87,9 @@ export function readPlayers(props: ModelInput): readonly PlayerState[] {
 		.map((state) => {
 			const player = readPlayer(state, { segments, stalls, name: props.plan.nodes[state.node]?.name ?? "" });
 			const wasWatching = ["starting", "playing", "stalled"].includes(player.phase);
-			// A crash ends the film and empties the buffer.
-			return wasWatching && !isInMemory(props, state)
-				? { ...player, phase: "stopped" as const, bufferedUs: 0 }
-				: player;
+			if (!wasWatching || (props.statusOf(state.node) === "up" && isInMemory(props, state))) return player;
+			// A pause stops the film. A crash also empties the buffer.
+			return { ...player, phase: "stopped" as const, bufferedUs: isInMemory(props, state) ? player.bufferedUs : 0 };
 		})
 		.sort((a, b) => a.node - b.node);
 }
@@ -186,6 +187,7 @@ export function readServerHealth(props: ModelInput): readonly ServerHealth[] {
 		const unhealthyReports = reportsFor(server, false);
 		return {
 			server,
+			isUp: props.statusOf(props.plan.nodes.findIndex(({ name }) => name === server)) === "up",
 			healthy: namesOf(healthyReports),
 			unhealthy: namesOf(unhealthyReports),
 			healthyEventIndexes: indexesOf(healthyReports),
@@ -203,7 +205,7 @@ export function readAudiences(props: ModelInput): readonly AudienceState[] {
 	return selectFacts(props, audienceStated).map(
 		({ node, atUs, value, index: eventIndex }): AudienceState => ({
 			...value,
-			...(isInMemory(props, { node, atUs }) ? {} : { playing: 0, stalled: 0 }),
+			...(props.statusOf(node) === "up" && isInMemory(props, { node, atUs }) ? {} : { playing: 0, stalled: 0 }),
 			name: props.plan.nodes[node]?.name ?? "",
 			eventIndex,
 		}),

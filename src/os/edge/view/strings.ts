@@ -87,6 +87,7 @@ export const streamingStrings = {
 	ratioText: (ratio: number) => `${Math.round(ratio * 100)}%`,
 	health: "Health of the servers",
 	healthy: (server: string) => `${server} is healthy`,
+	wronglyHealthy: (server: string) => `${server} is not running, but still counts as healthy`,
 	unhealthy: (server: string) => `${server} is not healthy`,
 	reportedBy: (names: string) => `reported by ${names}`,
 	audience: "Other viewers",

@@ -7,7 +7,8 @@ export const gossipStrings = {
 	modes: { push: "push", pull: "pull", "push-pull": "push and pull" } as { readonly [mode: string]: string },
 	allInformed: (count: number, round: number) =>
 		`${count === 1 ? "1 node" : `All ${count} nodes`} learned the rumour by round ${round}`,
-	someInformed: (count: number, total: number) => `${count} of ${pluralise(total, "node")} know the rumour`,
+	someInformed: (count: number, total: number) =>
+		`${count} of ${pluralise(total, "node")} ${count === 1 ? "knows" : "know"} the rumour`,
 	round: (round: number) => `round ${round}`,
 	rumoursTitle: "Rumours, latest first",
 	startedBy: "Started by",

@@ -28,7 +28,8 @@ export const clockStrings = {
 	outOfBound: "above limit",
 	unknown: "unknown",
 	allWithinBound: "Every clock was within its limit when it was last set",
-	someWithinBound: (bounded: number, total: number) => `${bounded} of ${total} clocks have a limit, and keep it`,
+	someWithinBound: (bounded: number, total: number) =>
+		`${bounded} of ${total} clocks have a limit, and were within it when they were last set`,
 	noBounds: (set: number, total: number) => `${set} of ${pluralise(total, "clock")} set, with no known limit`,
 	outOfBoundNodes: (names: readonly string[]) => `Clock error above its limit: ${names.join(", ")}`,
 	tooFarApart: ({ ahead, behind, gapUs, limitUs }: ClockGap) =>

@@ -2,6 +2,7 @@
 
 import type { FactValue } from "../../../shared/fact.ts";
 import { latestByNode, listMembers, selectFacts, selectMemoryFacts } from "../../../shared/view/members.ts";
+import { findSeparations } from "../../../shared/view/reachability.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
 import { type Content, orderAcknowledged, recordWritten, roleChanged, writeRefused } from "../fact-names.ts";
 
@@ -73,10 +74,14 @@ function readRecords(props: ModelInput): readonly PairRecord[] {
 	return records.sort((a, b) => a.number - b.number);
 }
 
-/** Null while the database runs. */
-export function findDatabaseStop(props: ModelInput): "down" | "paused" | null {
-	const status = listMembers(props, "pair-database")[0]?.status;
-	return status === "down" || status === "paused" ? status : null;
+/** `cutOff`: no active server reaches it. Null while it runs and is in reach, or no server is active. */
+export function findDatabaseStop(props: ModelInput, { servers }: PairModel): "down" | "paused" | "cutOff" | null {
+	const [database] = listMembers(props, "pair-database");
+	if (database === undefined) return null;
+	if (database.status === "down" || database.status === "paused") return database.status;
+	const isSeparated = findSeparations(props);
+	const active = servers.filter(({ role }) => role === "active");
+	return active.length > 0 && active.every(({ node }) => isSeparated(node, database.node)) ? "cutOff" : null;
 }
 
 /** Whether two orders claim the record: one overwrote the other, or an acknowledged order is missing. */

@@ -51,7 +51,8 @@ export const pairStrings = {
 	oneActive: (name: string) => `${name} is active`,
 	activePaused: (name: string) => `${name} is active, but paused`,
 	noneActive: "No server is active",
-	databaseStopped: (status: "down" | "paused") => `The database is ${status}, so no order can be stored`,
+	databaseStopped: (stop: "down" | "paused" | "cutOff") =>
+		`The database is ${stop === "cutOff" ? "cut off" : stop}, so no order can be stored`,
 	intact: (count: number) => `${pluralise(count, "record")}, none overwritten`,
 	overwrittenCount: (count: number) => `${pluralise(count, "record")} ${count === 1 ? "was" : "were"} overwritten`,
 	fenced: ({ by, token, newest, atUs }: NonNullable<PairModel["fenced"]>) =>

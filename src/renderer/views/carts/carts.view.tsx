@@ -34,12 +34,11 @@ function CartsView(props: ViewProps): ReactElement {
 	const { rows, servers, database, losses } = readCarts(props);
 	if (servers.length === 0 && rows.length === 0) return <EmptyView />;
 	const access = database === null ? null : readDatabaseAccess(props);
+	const isDatabaseStopped = access !== null && access.kind !== "serving";
 	return (
 		<div className="view">
-			<StatusLine>
-				{access !== null && access.kind !== "serving" && (
-					<Badge tone="bad" icon="warning" text={labels.databaseStopped} />
-				)}
+			<StatusLine isHeldUp={isDatabaseStopped}>
+				{isDatabaseStopped && <Badge tone="bad" icon="warning" text={labels.databaseStopped} />}
 				{rows.length === 0 ? (
 					<Badge tone="quiet" icon="empty" text={labels.noCarts} />
 				) : losses.itemCount === 0 ? (

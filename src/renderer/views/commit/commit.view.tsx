@@ -60,8 +60,9 @@ function CommitView(props: ViewProps): ReactElement {
 function StatusSummary({ model }: { readonly model: CommitModel }): ReactElement {
 	const { blockedCount, blockedUs, nonAtomic, committed, aborted } = summariseCommit(model);
 	const [coordinator] = model.members;
+	const [absent, ...otherAbsent] = model.absentMembers;
 	return (
-		<StatusLine>
+		<StatusLine isHeldUp={absent !== undefined}>
 			{nonAtomic.length > 0 && <Badge tone="bad" icon="warning" text={labels.notAtomic(nonAtomic)} />}
 			{blockedCount > 0 && coordinator !== undefined && (
 				<Badge
@@ -72,6 +73,13 @@ function StatusSummary({ model }: { readonly model: CommitModel }): ReactElement
 						formatShortDuration(blockedUs),
 						labels.blockedReasons[coordinator.status](coordinator.name),
 					)}
+				/>
+			)}
+			{blockedCount === 0 && absent !== undefined && (
+				<Badge
+					tone="warning"
+					icon="warning"
+					text={labels.absent(absent.name, labels.absences[absent.status], otherAbsent.length)}
 				/>
 			)}
 			{nonAtomic.length === 0 && blockedCount === 0 && <Badge tone="good" icon="check" text={labels.allAtomic} />}

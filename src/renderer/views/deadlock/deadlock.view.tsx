@@ -36,7 +36,7 @@ function DeadlockView(props: ViewProps): ReactElement {
 	const nameOf = (memberIndex: number): string => members[memberIndex]?.name ?? "";
 	return (
 		<div className="view">
-			<StatusLine>
+			<StatusLine isHeldUp={strandedCount > 0}>
 				{cycles.length === 0 && <Badge tone="good" icon="check" text={labels.noCycle} />}
 				{cycles.map((cycle) => (
 					<Badge key={cycle[0]} tone="bad" icon="lock" text={labels.cycle(cycle.map(nameOf))} />

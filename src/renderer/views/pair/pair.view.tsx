@@ -35,7 +35,7 @@ function PairView(props: ViewProps): ReactElement {
 	if (model.servers.every(({ role, status }) => role === "" && status === "booting")) return <EmptyView />;
 	return (
 		<div className="view pair">
-			<StatusSummary model={model} databaseStop={findDatabaseStop(props)} />
+			<StatusSummary model={model} databaseStop={findDatabaseStop(props, model)} />
 			<Section title={labels.servers}>
 				<ul className="pair-servers">
 					{model.servers.map((server) => (
@@ -58,7 +58,7 @@ function StatusSummary({ model: { servers, records, fenced }, databaseStop }: St
 	const paused = active.filter(({ status }) => status === "paused");
 	const conflicts = records.filter(isConflict).length;
 	return (
-		<StatusLine>
+		<StatusLine isHeldUp={databaseStop !== null || active.length === paused.length}>
 			{databaseStop !== null && <Badge tone="bad" icon="down" text={labels.databaseStopped(databaseStop)} />}
 			{active.length > 1 && <Badge tone="bad" icon="warning" text={labels.bothActive} />}
 			{active.length === 1 && paused.length === 0 && (

@@ -14,6 +14,7 @@ import {
 	Flame,
 	HardDrive,
 	Hourglass,
+	Info,
 	Loader,
 	Lock,
 	type LucideIcon,
@@ -68,8 +69,8 @@ export interface BadgeProps {
 }
 
 export function Badge({ tone, icon, text, hint }: BadgeProps): ReactElement {
-	const Icon = icons[icon];
 	const isMuted = useContext(MutedContext) && tone === "good";
+	const Icon = isMuted && icon === "check" ? Info : icons[icon];
 	return (
 		<span className={`view-badge tone-${isMuted ? "quiet" : tone}`} title={hint}>
 			<Icon size={16} strokeWidth={2.4} aria-hidden="true" />

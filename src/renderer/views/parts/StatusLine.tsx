@@ -2,10 +2,17 @@
 import { type ReactElement, type ReactNode, useContext } from "react";
 import { MutedContext, OutageContext } from "./outage-context.ts";
 
-export function StatusLine({ children }: { readonly children: ReactNode }): ReactElement {
+interface StatusLineProps {
+	/** The view knows that the service is held up, which the run's health shows only once work is late. */
+	readonly isHeldUp?: boolean;
+	readonly children: ReactNode;
+}
+
+export function StatusLine({ isHeldUp = false, children }: StatusLineProps): ReactElement {
+	const isMuted = useContext(OutageContext) || isHeldUp;
 	return (
 		<p className="view-verdicts" role="status">
-			<MutedContext value={useContext(OutageContext)}>{children}</MutedContext>
+			<MutedContext value={isMuted}>{children}</MutedContext>
 		</p>
 	);
 }

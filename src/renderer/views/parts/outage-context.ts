@@ -4,5 +4,5 @@ import { createContext } from "react";
 /** The panel of the view provides it from the run's health. */
 export const OutageContext = createContext(false);
 
-/** True within a view's summary line during an outage, where facts from before it must not show as green. */
+/** True within a view's summary line while the service is held up, where earlier results must not get a green tick. */
 export const MutedContext = createContext(false);

@@ -45,7 +45,7 @@ export function Player({ player }: { readonly player: PlayerState }): ReactEleme
 		phase === "stalled" || (phase === "playing" && bufferedUs < bufferMaxUs / 3 && positionUs + bufferedUs < lengthUs);
 	return (
 		<>
-			<StatusLine>
+			<StatusLine isHeldUp={badge.tone !== "good"}>
 				<FactLink sourceEvents={eventIndex} className="view-link">
 					<Badge {...badge} text={labels.phases[phase] ?? phase} />
 				</FactLink>

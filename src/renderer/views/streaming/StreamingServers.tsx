@@ -14,11 +14,15 @@ export function ServerHealthList({ servers }: { readonly servers: readonly Serve
 	return (
 		<Section title={labels.health}>
 			<ul className="streaming-names">
-				{servers.map(({ server, healthy, unhealthy, healthyEventIndexes, unhealthyEventIndexes }) => (
+				{servers.map(({ server, isUp, healthy, unhealthy, healthyEventIndexes, unhealthyEventIndexes }) => (
 					<li key={server}>
 						{healthy.length > 0 && (
 							<FactLink sourceEvents={healthyEventIndexes} className="view-link">
-								<Badge tone="good" icon="check" text={labels.healthy(server)} />
+								{isUp ? (
+									<Badge tone="good" icon="check" text={labels.healthy(server)} />
+								) : (
+									<Badge tone="warning" icon="clock" text={labels.wronglyHealthy(server)} />
+								)}
 							</FactLink>
 						)}
 						{healthy.length > 0 && <span className="soft">{labels.reportedBy(healthy.join(", "))}</span>}

@@ -53,6 +53,7 @@ interface FilmInput {
 const screens: { readonly [phase: string]: FilmModel["screen"] } = {
 	playing: "playing",
 	stalled: "stopped",
+	stopped: "stopped",
 	finished: "finished",
 };
 

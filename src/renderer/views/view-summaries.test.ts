@@ -1,0 +1,110 @@
+/** The ticks and conclusions of service views in real runs, while nodes are down, paused or cut off. */
+import { createElement, type ReactElement } from "react";
+import { renderToStaticMarkup } from "react-dom/server";
+import { expect, test, vi } from "vitest";
+import { type Props, runUntil, separate, start } from "../../../test/browser/window/view-run.ts";
+import { labPlan } from "../../../test/support/lab-run.ts";
+import { readCaptions } from "../../application/drawing/run-captions.ts";
+import { readServerHealth } from "../../os/edge/view/model.ts";
+import { captionsByName } from "../../os/profiles.ts";
+import { required } from "../../shared/errors.ts";
+import { SelectionContext } from "./parts/FactLink.tsx";
+import { OutageContext } from "./parts/outage-context.ts";
+import { viewsByName } from "./registry.ts";
+
+vi.mock("uplot", () => ({ default: {} }));
+vi.hoisted(() => vi.stubGlobal("matchMedia", () => new EventTarget()));
+
+const second = 1_000_000;
+const freePlay = (lab: string) => start(labPlan(lab, { freePlay: true }));
+const conclusionOf = (props: Props): string | undefined => readCaptions(props, captionsByName).conclusion?.text;
+
+function viewOf(name: string, props: Props): ReactElement {
+	const { Component } = required(viewsByName.get(name), name);
+	const view = createElement(Component, { ...props, command: () => {} });
+	return createElement(SelectionContext, { value: { causality: null, select: () => {} } }, view);
+}
+
+/** Each badge as "tone: text". */
+function badgesIn(markup: string): readonly string[] {
+	const badges = markup.matchAll(/class="view-badge tone-(\w+)".*?<\/svg>([^<]*)/g);
+	return [...badges].map(([, tone, text]) => `${tone}: ${text}`);
+}
+
+const allBadges = (name: string, props: Props): readonly string[] =>
+	badgesIn(renderToStaticMarkup(viewOf(name, props)));
+
+function summaryOf(view: ReactElement): readonly string[] {
+	return badgesIn(/<p class="view-verdicts".*?<\/p>/.exec(renderToStaticMarkup(view))?.[0] ?? "");
+}
+
+const summary = (name: string, props: Props): readonly string[] => summaryOf(viewOf(name, props));
+
+test("replicas are called equal only while all of them are available", () => {
+	const run = freePlay("leaderless");
+	const isTicked = (props: Props): boolean => summary("quorum-store", props).includes("good: All replicas are equal");
+	run(3 * second);
+	runUntil(run, isTicked);
+	const paused = run(1, "pause store-2 store-4");
+	expect(summary("quorum-store", paused)).toEqual(["warning: 2 keys with missing replicas"]);
+	expect(isTicked(run(1, "resume store-2 store-4"))).toBe(true);
+});
+
+test("a replica is not the same as others that are down, or never stored the key", () => {
+	const run = freePlay("leaderless");
+	run(3 * second, "crash store-2");
+	const props = run(second, "crash store-4");
+	expect(summary("quorum-store", props)[0]).toBe("warning: 2 keys with missing replicas");
+	expect(allBadges("quorum-store", props)).toContain("warning: the only one available");
+	expect(renderToStaticMarkup(viewOf("quorum-store", props))).toMatch(/Replicas of cart-1.*?1 of 3 available/);
+});
+
+test("atomic commit has no tick while a member cannot vote, and names that member", () => {
+	const run = freePlay("two-phase-commit");
+	const props = run(3 * second);
+	const muted = "quiet: All transactions are atomic so far";
+	expect(summary("commit", props)).toEqual(["good: All transactions are atomic so far"]);
+	expect(summaryOf(createElement(OutageContext, { value: true }, viewOf("commit", props)))).toEqual([muted]);
+	expect(summary("commit", run(second, separate(props, "participant-3")))).toEqual([
+		"warning: participant-3 is cut off from the coordinator",
+		muted,
+	]);
+	expect(summary("commit", run(second, "crash participant-2"))).toEqual([
+		"warning: participant-2 is down, and 1 other node cannot take part either",
+		muted,
+	]);
+});
+
+test("the absence of a deadlock is no comfort while nodes wait for a crashed one", () => {
+	const run = freePlay("deadlock");
+	run(3 * second);
+	const props = run(5 * second, "crash node-1");
+	expect(summary("deadlock", props)[0]).toBe("quiet: No deadlock");
+	expect(conclusionOf(props)).toMatch(/^\d nodes wait for a node that is not up$/);
+	expect(conclusionOf(run(1, "crash node-2 node-3 node-4 node-5"))).toBeUndefined();
+});
+
+test("failure detectors conclude nothing once all nodes are down", () => {
+	const run = freePlay("failure-detectors");
+	expect(conclusionOf(run(3 * second))).toBe("no running node is suspected");
+	expect(conclusionOf(run(1, "crash node-*"))).toBeUndefined();
+});
+
+test("the pair's records have no tick while the database is cut off", () => {
+	const run = freePlay("split-brain");
+	const props = run(3 * second);
+	expect(summary("pair", props).at(-1)).toMatch(/^good: \d+ records?, none overwritten$/);
+	const badges = summary("pair", run(1, separate(props, "database")));
+	expect(badges[0]).toBe("bad: The database is cut off, so no order can be stored");
+	expect(badges.at(-1)).toMatch(/^quiet: /);
+});
+
+test("a paused laptop plays no film, and a crashed server gets no tick from a name server that has not noticed", () => {
+	const run = freePlay("movie-night");
+	const playing = run(6 * second);
+	expect(summary("streaming", playing).slice(0, 2)).toEqual(["good: playing", "good: no stalls"]);
+	const props = run(1, "pause laptop", "crash chicago-door");
+	expect(summary("streaming", props).slice(0, 2)).toEqual(["quiet: stopped", "quiet: no stalls"]);
+	expect(readServerHealth(props).map(({ isUp }) => isUp)).toEqual([false, true]);
+	expect(allBadges("streaming", props)).toContain("warning: chicago-door is not running, but still counts as healthy");
+});
