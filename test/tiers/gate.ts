@@ -105,6 +105,9 @@ const savedWork = [
 	"test/teaching/progress/processes.slow.test.ts",
 ];
 
+/** What the product says of a run's health is true in every lab. */
+const health = ["test/simulator/health/sample.slow.test.ts"];
+
 /** The main workflows in Chromium, above all those that end in a mark or a saved file. */
 const workflows = [
 	"test/browser/e2e/assignment-cards.slow.test.ts",
@@ -123,4 +126,11 @@ const workflows = [
 	"test/browser/progress/window.slow.test.ts",
 ];
 
-export const gateFiles: readonly string[] = [...marks, ...repeatability, ...formats, ...savedWork, ...workflows];
+export const gateFiles: readonly string[] = [
+	...marks,
+	...repeatability,
+	...formats,
+	...savedWork,
+	...health,
+	...workflows,
+];
