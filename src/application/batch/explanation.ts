@@ -10,7 +10,13 @@ export interface ExplainedFault {
 	/** The lines that end it. A run without the fault lacks them too. */
 	readonly repairs: readonly string[];
 	readonly owner: CommandOwner;
+	/** The commands that a trigger or a line with a leader gave in the saved run. Unset for other faults. */
+	readonly firings?: readonly { readonly line: string; readonly command: ScheduledCommand }[];
 }
+
+/** The commands by which a fault took effect in the saved run. */
+export const effectsOf = (fault: ExplainedFault): readonly ScheduledCommand[] =>
+	(fault.firings ?? [fault]).flatMap(({ command }) => command ?? []);
 
 /** What became of a failure in another run. */
 export type Outcome =

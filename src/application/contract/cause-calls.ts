@@ -9,7 +9,10 @@ const sentence = text(65_536);
 
 /** A command by its time and its canonical line; see `givesCommand`. */
 const timedCommand = z.strictObject({ atUs: timeUs, line: sentence });
-const faults = list(timedCommand.extend({ owner: z.enum(commandOwners) }), listedMax);
+/** `firings` are the commands that a trigger or a line with a leader gave in this run. */
+const faultCommand = timedCommand.extend({ firings: list(timedCommand, listedMax).optional() });
+export type FaultCommand = Infer<typeof faultCommand>;
+const faults = list(faultCommand.extend({ owner: z.enum(commandOwners) }), listedMax);
 
 /** What is wrong at the displayed time. */
 const symptoms = z.strictObject({
@@ -66,7 +69,7 @@ export const causeCalls = {
 	 * `runs.fork`, it ends the recording of a live run.
 	 */
 	"causes.branchWithout": {
-		request: z.strictObject({ runId, fault: timedCommand }),
+		request: z.strictObject({ runId, fault: faultCommand }),
 		reply: z.strictObject({ run: runView }),
 	},
 } as const;

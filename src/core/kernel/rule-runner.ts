@@ -40,6 +40,8 @@ export interface Firing {
 	readonly rule: Rule;
 	readonly atUs: number;
 	readonly commands: readonly Command[];
+	/** None of its commands was possible, as when there is no leader. */
+	readonly isRefused: boolean;
 }
 
 export class RuleRunner {
@@ -167,9 +169,10 @@ export class RuleRunner {
 
 	#fire(rule: GivenRule, atUs: number): void {
 		const commands = this.#resolve(rule);
-		if (typeof commands === "string")
+		if (typeof commands === "string") {
+			this.onFiring?.({ rule, atUs, commands: [], isRefused: true });
 			this.log({ atUs, line: formatRule({ ...rule, timing: null }, this.#plan), origin: "rule" }, commands);
-		else {
+		} else {
 			const isSkipped = (command: Command): boolean =>
 				remainingLine(this.#derivedLine(command, atUs), this.#skipped, this.#plan) === null;
 			this.#applyDerived(
@@ -214,7 +217,7 @@ export class RuleRunner {
 	}
 
 	#applyDerived(commands: readonly Command[], rule: GivenRule, atUs: number): void {
-		this.onFiring?.({ rule, atUs, commands });
+		this.onFiring?.({ rule, atUs, commands, isRefused: false });
 		for (const command of commands) this.#apply(command, this.#derivedLine(command, atUs), rule);
 	}
 

@@ -1,5 +1,6 @@
 /** Decides which commands a run must lack to be without some of its faults. The kernel only sees the result. Pure. */
 
+import type { FaultCommand } from "../../application/contract/cause-calls.ts";
 import type { RecordedCommand } from "../../core/kernel.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { formatCommand } from "../../shared/command/command-format.ts";
@@ -88,7 +89,7 @@ export interface Omission {
  * @param fault a line of the run, or a command that a line gave
  * @returns null if the run has no such fault. It never has a hidden one.
  */
-export function omitFault(run: RunCommands, fault: ScheduledCommand, services: ServiceRegistry): Omission | null {
+export function omitFault(run: RunCommands, fault: FaultCommand, services: ServiceRegistry): Omission | null {
 	const { plan } = run;
 	const { all, commandsOf } = faultsOf(wholeStory(run), plan, services);
 	const exact = all.find(({ command }) => command.atUs === fault.atUs && command.line === fault.line);
@@ -96,8 +97,11 @@ export function omitFault(run: RunCommands, fault: ScheduledCommand, services: S
 	if (source === undefined) return null;
 	const { timing } = parseRule(source.command.line, plan);
 	const isOneOfMany = exact === undefined && timing !== null && timing.kind !== "when";
-	const firing = isOneOfMany ? plainCommand({ ...parseRule(fault.line, plan), durationUs: null }, plan) : null;
-	const omitted = firing === null ? commandsOf([source]) : [{ atUs: fault.atUs, line: formatCommand(firing, plan) }];
+	const firings = (isOneOfMany ? (fault.firings ?? [fault]) : []).flatMap(({ atUs, line }) => {
+		const firing = plainCommand({ ...parseRule(line, plan), durationUs: null }, plan);
+		return firing === null ? [] : { atUs, line: formatCommand(firing, plan) };
+	});
+	const omitted = firings.length === 0 ? commandsOf([source]) : firings;
 	const forkUs = Math.min(...omitted.map(({ atUs }) => atUs));
 	const skipped = omitted.filter((command) => !isTyped(command));
 	const kept = run.commands

@@ -25,7 +25,18 @@ import { formatDurationUs } from "../../shared/units.ts";
 export interface StoryCommand extends ScheduledCommand {
 	/** The line of the plan's story whose rule gave this command. Unset for such a line itself. */
 	readonly source?: ScheduledCommand;
+	/** What this rule did in the saved run. Unset for a plain command, and if that is not known. */
+	readonly firings?: readonly RuleFiring[];
 }
+
+interface RuleFiring {
+	readonly atUs: number;
+	/** Empty if it was refused. */
+	readonly lines: readonly string[];
+}
+
+export const firedCommandsOf = (firings: readonly RuleFiring[]): readonly ScheduledCommand[] =>
+	firings.flatMap(({ atUs, lines }) => lines.map((line) => ({ atUs, line })));
 
 export interface ScenarioFault {
 	readonly command: StoryCommand;
@@ -42,6 +53,7 @@ interface OpenFault {
 	vertices: readonly number[];
 	/** The lines of `resetsOf` that have not been given yet. */
 	resets: readonly string[];
+	readonly fromUs: number;
 	/** When it ends by itself. */
 	readonly endUs: number;
 }
@@ -50,6 +62,11 @@ type AskTemplate = Extract<CommandTemplate, { readonly kind: "ask" }>;
 type FaultRequest = NonNullable<ServiceDefinition["faultRequests"]>[number];
 
 const repairKinds: ReadonlySet<CommandKind | null> = new Set([...commandKinds.map(repairKindOf), "healAll" as const]);
+
+/** Whether the state of the run decides the command: its leader, or the value that it takes from a fact. */
+export const hasDynamicTemplate = ({ template }: Rule): boolean =>
+	targetsOf(template).some(({ standing }) => standing !== null) ||
+	(template.kind === "setLink" && template.source !== undefined);
 
 /** Whether the times or the targets of the rule's commands are known only from a run. */
 const isDynamic = ({ startUs, timing, template }: Rule): boolean =>
@@ -141,23 +158,30 @@ export function scenarioFaults(
 		const rule = parseRule(command.line, plan);
 		const singleLines = rule.durationUs === null ? singleCommands(rule, plan).map(format) : [];
 		open = open.filter(({ vertices, endUs }) => vertices.length > 0 && command.atUs < endUs);
+		const active = open.filter(({ fromUs }) => fromUs <= command.atUs);
 		let isRepair = false;
-		for (const fault of rule.timing === null ? open : []) {
+		for (const fault of rule.timing === null ? active : []) {
 			if (!applyRepair(fault, rule, singleLines)) continue;
 			isRepair = true;
-			fault.repairs.push(command);
+			if (!fault.repairs.includes(command)) fault.repairs.push(command);
 		}
 		if (isRepair || !isFault(rule, plan, services)) continue;
 		const repairs: ScheduledCommand[] = [];
-		faults.push({ command, repairs, ...(repeatsOpenFault(rule, open, plan) && { isRepeat: true }) });
-		if (repairKinds.has(rule.template.kind) || (rule.durationUs !== null && isDynamic(rule))) continue;
-		open.push({
-			rule,
-			repairs,
-			endUs: command.atUs + (rule.durationUs ?? Number.POSITIVE_INFINITY),
-			vertices: verticesOf(targetsOf(rule.template)),
-			resets: resetsOf(rule, plan, services).map(format),
-		});
+		faults.push({ command, repairs, ...(repeatsOpenFault(rule, active, plan) && { isRepeat: true }) });
+		if (repairKinds.has(rule.template.kind)) continue;
+		// The repairs of a rule are those of the commands that it gave.
+		for (const { atUs, line } of command.firings === undefined ? [command] : firedCommandsOf(command.firings)) {
+			const given = parseRule(line, plan);
+			if (given.durationUs !== null && isDynamic(given)) continue;
+			open.push({
+				rule: given,
+				repairs,
+				fromUs: atUs,
+				endUs: atUs + (given.durationUs ?? Number.POSITIVE_INFINITY),
+				vertices: verticesOf(targetsOf(given.template)),
+				resets: resetsOf(given, plan, services).map(format),
+			});
+		}
 	}
 	return faults;
 }
@@ -214,7 +238,8 @@ export class FiredCommands {
 	readonly #plan: Plan;
 	/** By the rule's canonical text. */
 	readonly #dynamicLines: ReadonlyMap<ScheduledCommand, string>;
-	readonly #fired: StoryCommand[] = [];
+	readonly #firings: (RuleFiring & { readonly source: ScheduledCommand })[] = [];
+	#commandCount = 0;
 
 	constructor(plan: Plan, services: ServiceRegistry) {
 		this.#plan = plan;
@@ -230,21 +255,38 @@ export class FiredCommands {
 		return formatRule({ ...rule, startUs: null }, this.#plan);
 	}
 
-	add({ rule, atUs, commands }: Firing): void {
-		if (this.#fired.length > firedCommandsMax) return;
+	add({ rule, atUs, commands, isRefused }: Firing): void {
+		const isSkipped = commands.length === 0 && !isRefused;
+		if (isSkipped || this.#commandCount > firedCommandsMax) return;
 		const ruleText = this.#textOf(rule);
 		// A story can give the same rule at several times.
 		const [source] = [...this.#dynamicLines].findLast(([line, text]) => text === ruleText && line.atUs <= atUs) ?? [];
 		if (source === undefined) return;
 		const duration = rule.durationUs === null ? "" : ` for ${formatDurationUs(rule.durationUs)}`;
-		for (const command of commands)
-			this.#fired.push({ atUs, line: formatCommand(command, this.#plan) + duration, source });
+		const lines = commands.map((command) => formatCommand(command, this.#plan) + duration);
+		this.#firings.push({ atUs, lines, source });
+		this.#commandCount += Math.max(1, lines.length);
+	}
+
+	get #isUsable(): boolean {
+		return this.#dynamicLines.size > 0 && this.#commandCount <= firedCommandsMax;
 	}
 
 	/** The story with these commands in place of their rules; null if it has no such rule, or they fired too often. */
 	story(): readonly StoryCommand[] | null {
-		if (this.#dynamicLines.size === 0 || this.#fired.length > firedCommandsMax) return null;
+		if (!this.#isUsable) return null;
 		const fixed = this.#plan.story.filter((command) => !this.#dynamicLines.has(command));
-		return [...fixed, ...this.#fired].sort((a, b) => a.atUs - b.atUs);
+		const fired = this.#firings.flatMap(({ atUs, lines, source }) => lines.map((line) => ({ atUs, line, source })));
+		return [...fixed, ...fired].sort((a, b) => a.atUs - b.atUs);
+	}
+
+	/** The story with the `firings` of each rule; null as for `story`. */
+	storyWithFirings(): readonly StoryCommand[] | null {
+		if (!this.#isUsable) return null;
+		return this.#plan.story.map((command) => {
+			if (!this.#dynamicLines.has(command)) return command;
+			const own = this.#firings.filter(({ source }) => source === command);
+			return { ...command, firings: own.map(({ atUs, lines }) => ({ atUs, lines })) };
+		});
 	}
 }

@@ -11,6 +11,8 @@ import {
 } from "../../application/batch/explanation.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import type { ServiceTables } from "../context.ts";
+import { wholeStory } from "../faults/omitted-faults.ts";
+import { withSingleRepetitions } from "../faults/single-repetitions.ts";
 import { timeToleranceRatio } from "../shrink/trials.ts";
 import { type TrackedFailure, trackFailures } from "./failures.ts";
 import { FaultExperiment, type FaultResult, type Laboratory } from "./fault-experiment.ts";
@@ -35,8 +37,8 @@ const causesShownMax = 4;
 
 interface Pass {
 	readonly original: ObservedRun;
-	/** The faults that the rules gave in the original run; null if there are no rules. */
-	readonly fired: Suspects | null;
+	readonly lines: Suspects;
+	readonly repetitions: Suspects;
 	readonly causesMax: number;
 }
 
@@ -117,9 +119,9 @@ export class Explainer implements Laboratory {
 		if (original.repetition?.isExact !== true) return "notRepeated";
 		this.#original = original;
 		const { firedStory } = original.repetition;
-		// The commands of a rule can follow from a hidden fault.
-		const fired =
-			firedStory === null || this.#hasHiddenFaults ? null : suspectsOf(this.#services, this.#saved, firedStory);
+		const story = firedStory ?? wholeStory(this.#saved);
+		const lines = suspectsOf(this.#services, this.#saved, story);
+		const repetitions = suspectsOf(this.#services, this.#saved, withSingleRepetitions(story, this.#saved.plan));
 		const { tracked: failures, omittedOutageCount } = trackFailures(original, this.toleranceUs, this.#saved.focus);
 		this.#omittedOutageCount = omittedOutageCount;
 		for (const tracked of failures) this.#answers.set(tracked, {});
@@ -129,7 +131,7 @@ export class Explainer implements Laboratory {
 			this.#answers.set(tracked, { remedies: remediesOf(yield* this.#curesAmong(this.#changesOf("single"), tracked)) });
 		// Each failure gets one cause before any gets a second, in case the limit on runs is reached.
 		for (const causesMax of [1, causesShownMax])
-			for (const tracked of failures) yield* this.#explain(tracked, { original, fired, causesMax });
+			for (const tracked of failures) yield* this.#explain(tracked, { original, lines, repetitions, causesMax });
 		return null;
 	}
 
@@ -197,8 +199,8 @@ export class Explainer implements Laboratory {
 		return other.result === "passed" ? { kind: "cured", decidedUs: run.untilUs } : { kind: "later", atUs: other.atUs };
 	}
 
-	*#explain(tracked: TrackedFailure, { original, fired, causesMax }: Pass): Trials<void> {
-		const suspects = fired !== null && (yield* this.#canUseFired(tracked, fired)) ? fired : this.#suspects;
+	*#explain(tracked: TrackedFailure, { original, lines, repetitions, causesMax }: Pass): Trials<void> {
+		const suspects = (yield* this.#canUseFired(tracked, repetitions)) ? repetitions : lines;
 		const { findings, contrast } = yield* new FaultExperiment(tracked, suspects, this).run(causesMax);
 		const publish = (cures: readonly LabChange[], chain: FaultResult["contrast"]): void => {
 			const contrastName = contrastNameOf(contrast, cures);

@@ -7,6 +7,7 @@ import {
 	type ExplainedFailure,
 	type ExplainedFault,
 	type Explanation,
+	effectsOf,
 	type Obstacle,
 	type Step,
 } from "../../application/batch/explanation.ts";
@@ -46,8 +47,19 @@ export const obstacleTexts: { readonly [obstacle in Obstacle]: string } = {
 	processes: "The run used real processes, which cannot be run again in the same way.",
 };
 
-function faultText({ line, repairs, owner }: ExplainedFault): string {
-	return `${[line, ...repairs].map(readableLine).join(", ")} (${owner})`;
+function firingsRemark({ firings }: ExplainedFault): string {
+	if (firings === undefined) return "";
+	const [first, ...others] = firings;
+	if (first === undefined) return "; it did nothing in this run";
+	const more = others.length === 0 ? "" : ` and ${pluralise(others.length, "more command")}`;
+	return `; in this run, that was “${readableLine(first.line)}”${more}`;
+}
+
+function faultText(fault: ExplainedFault): string {
+	const { line, command, firings, repairs } = fault;
+	// A lab gives a trigger without a time.
+	const written = firings !== undefined && command?.atUs === 0 ? line.slice(line.indexOf(" ") + 1) : line;
+	return `${[written, ...repairs].map(readableLine).join(", ")} (${fault.owner}${firingsRemark(fault)})`;
 }
 
 type Faults = readonly ExplainedFault[];
@@ -187,7 +199,7 @@ function notNeededParagraphs(failure: ExplainedFailure): readonly Paragraph[] {
 	const named = [...worsening.map(({ fault }) => fault), ...second];
 	// Nobody suspects a fault that came after the outage.
 	const endUs = failure.outage?.endUs ?? Number.POSITIVE_INFINITY;
-	const others = notNeeded.filter((fault) => !includes(named, fault) && (fault.command?.atUs ?? 0) < endUs);
+	const others = notNeeded.filter((fault) => !includes(named, fault) && (effectsOf(fault)[0]?.atUs ?? 0) < endUs);
 	if (others.length === 0) return worse;
 	// A run can have many outages, and each would list nearly all faults again.
 	if (failure.check === null && others.length > 2)

@@ -58,7 +58,7 @@ export interface ObservedRun {
 	readonly occurrences: readonly Occurrence[];
 	readonly faults: readonly FaultPeriod[];
 	readonly measurements?: Measurements;
-	/** Only for the repetition of the saved run. See `FiredCommands.story`. */
+	/** Only for the repetition of the saved run. See `FiredCommands.storyWithFirings`. */
 	readonly repetition?: { readonly isExact: boolean; readonly firedStory: readonly StoryCommand[] | null };
 }
 
@@ -132,7 +132,7 @@ export function* observedRun(services: ServiceTables, input: RunInput): RunSeque
 		isStoppedEarly,
 		outages: account?.health.outagesUntil(reachedUs) ?? [],
 		...(account !== null && recorder !== null ? detailsOf(account, recorder, untilUs) : noDetails),
-		...(saved !== undefined && { repetition: { isExact, firedStory: fired.story() } }),
+		...(saved !== undefined && { repetition: { isExact, firedStory: fired.storyWithFirings() } }),
 	};
 }
 

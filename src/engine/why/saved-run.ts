@@ -1,6 +1,6 @@
 /** The run to explain, and the other runs that can be made from it. Pure. */
 
-import type { ExplainedFault } from "../../application/batch/explanation.ts";
+import { type ExplainedFault, effectsOf } from "../../application/batch/explanation.ts";
 import type { Symptoms } from "../../application/contract/cause-calls.ts";
 import type { RecordedCommand } from "../../core/kernel.ts";
 import { programErrorsCheck } from "../../shared/check/check.ts";
@@ -12,6 +12,7 @@ import type { Plan, ScheduledCommand } from "../../shared/plan/plan.ts";
 import type { ServiceTables } from "../context.ts";
 import { isTyped, splitSharedRestarts, wholeStory } from "../faults/omitted-faults.ts";
 import {
+	firedCommandsOf,
 	isHarmless,
 	type ScenarioFault,
 	type StoryCommand,
@@ -123,7 +124,7 @@ export function lengthened(services: ServiceTables, input: RunInput, saved: Save
 /** A fault that a trial can leave out. */
 export interface Suspect {
 	readonly fault: ExplainedFault;
-	/** The earliest time at which it can have an effect. */
+	/** When it first took effect in the saved run; infinite for a rule that never did. */
 	readonly atUs: number;
 	/** Null for the hidden faults, which are kept or left out together. */
 	readonly commands: ScenarioFault | null;
@@ -135,10 +136,11 @@ export interface Suspects {
 	trialWith(kept: readonly Suspect[]): Trial;
 }
 
-/** @param firedStory replaces the saved story */
-export function suspectsOf(services: ServiceTables, saved: SavedRun, firedStory?: readonly StoryCommand[]): Suspects {
+/** @param whole the saved story, which may have its firings and single repetitions */
+export function suspectsOf(services: ServiceTables, saved: SavedRun, whole = wholeStory(saved)): Suspects {
 	const { plan } = saved;
-	const story = splitSharedRestarts(firedStory ?? wholeStory(saved), plan, services.registry);
+	const story = splitSharedRestarts(whole, plan, services.registry);
+	const isSavedStory = whole.every(({ source }) => source === undefined);
 	const faults = scenarioFaults(story, plan, services.registry).filter((fault) => !isHarmless(fault, plan));
 	const hasHappened = ({ atUs }: ScheduledCommand): boolean => atUs < saved.untilUs;
 	const lineOf = ({ atUs, line }: ScheduledCommand): string =>
@@ -148,25 +150,26 @@ export function suspectsOf(services: ServiceTables, saved: SavedRun, firedStory?
 		.map((commands): Suspect => {
 			const { command, repairs } = commands;
 			const owner = ownerOf({ origin: "lab", ...(command.source ?? command) }, plan) ?? "scenario";
-			return {
-				fault: {
-					line: lineOf(command),
-					command: { atUs: command.atUs, line: command.line },
-					repairs: repairs.filter(hasHappened).map(lineOf),
-					owner,
-				},
-				atUs: command.atUs,
-				commands,
+			// The commands of a rule can give a hidden fault away.
+			const firings = plan.hiddenFaults === undefined ? command.firings : undefined;
+			const fault: ExplainedFault = {
+				line: lineOf(command),
+				command: { atUs: command.atUs, line: command.line },
+				repairs: repairs.filter(hasHappened).map(lineOf),
+				owner,
+				...(firings && { firings: firedCommandsOf(firings).map((fired) => ({ line: lineOf(fired), command: fired })) }),
 			};
+			return { fault, atUs: effectsOf(fault)[0]?.atUs ?? Number.POSITIVE_INFINITY, commands };
 		});
 	if (plan.hiddenFaults !== undefined) {
 		const line = plan.hiddenFaults.length === 1 ? "a hidden fault" : "hidden faults";
 		all.push({ fault: { line, command: null, repairs: [], owner: "scenario" }, atUs: 0, commands: null });
 	}
 	return {
-		all,
+		// Two rules without an effect have no difference in time, and keep their order.
+		all: all.toSorted((a, b) => (a.atUs === b.atUs ? 0 : a.atUs - b.atUs)),
 		trialWith(kept) {
-			if (firedStory === undefined && kept.length === all.length) return savedTrial;
+			if (isSavedStory && kept.length === all.length) return savedTrial;
 			return {
 				kind: "faults",
 				story: storyWith(story, { all: faults, kept: kept.flatMap(({ commands }) => commands ?? []) }),

@@ -2,7 +2,7 @@
  * The chain from a cause to its failure: what the system did, what users saw, and why that outlasted the repair. Each
  * step is something that the failing run has, and a run without the cause lacks. Pure.
  */
-import type { ExplainedFault, Step } from "../../application/batch/explanation.ts";
+import { type ExplainedFault, effectsOf, type Step } from "../../application/batch/explanation.ts";
 import { givesCommand } from "../../shared/command/command-source.ts";
 import type { FaultPeriod } from "../../shared/overview/health.ts";
 import { describeLosses, lossesOf } from "../../shared/overview/outage-list.ts";
@@ -64,9 +64,9 @@ function relatedOutage(comparison: Comparison, fromUs: number): TrackedFailure |
 	);
 }
 
-function periodsOf({ command }: ExplainedFault, { failing, plan }: Comparison): readonly FaultPeriod[] {
+function periodsOf(fault: ExplainedFault, { failing, plan }: Comparison): readonly FaultPeriod[] {
 	return failing.faults.filter(
-		(period) => command !== null && period.line !== "" && givesCommand(command, period, plan),
+		(period) => period.line !== "" && effectsOf(fault).some((command) => givesCommand(command, period, plan)),
 	);
 }
 
@@ -202,7 +202,7 @@ export function stepsWithoutContrast({ tracked, failing }: Pick<Comparison, "tra
 export function stepsToFailure(comparison: Comparison): readonly Step[] {
 	const { tracked, faults } = comparison;
 	const { check, isTimeExact } = tracked.failure;
-	const fromUs = faults[0]?.command?.atUs ?? 0;
+	const fromUs = faults.flatMap(effectsOf)[0]?.atUs ?? 0;
 	const outage = relatedOutage(comparison, fromUs);
 	const course = courseOf(comparison, fromUs, outage);
 	const period = { ...comparison, fromUs, failedUs: course.failedUs };

@@ -5,7 +5,7 @@
 
 import type { SweepSpec } from "../../application/batch/sweep-spec.ts";
 import type { CallName, CallReply, CallRequest } from "../../application/contract/calls.ts";
-import type { CausesView } from "../../application/contract/cause-calls.ts";
+import type { CausesView, FaultCommand } from "../../application/contract/cause-calls.ts";
 import type { CouplingReport } from "../../application/contract/coupling.ts";
 import type { TaskSource } from "../../application/design-task/derive-task.ts";
 import type { NoteChange, RecordedCommand, SessionBranch, SessionHeader } from "../../application/session/session.ts";
@@ -15,7 +15,7 @@ import type { SearchSetup } from "../../engine/search/search-setup.ts";
 import type { SweepSetup } from "../../engine/sweep/sweep-setup.ts";
 import type { SavedRun } from "../../engine/why/saved-run.ts";
 import type { SerialisedError } from "../../shared/errors.ts";
-import type { Plan, ScheduledCommand } from "../../shared/plan/plan.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import type { SearchSpec } from "../../shared/search/search-spec.ts";
 import type { AssignedLesson, LessonQuestions } from "../assignment/new-assignment.ts";
 import type { SavedBatch } from "../batch/saved-batch.ts";
@@ -145,7 +145,7 @@ interface OtherQueries {
 	readonly changeNote: { readonly params: { readonly path: string; readonly note: NoteChange }; readonly result: null };
 	readonly prepareFork: { readonly params: { readonly options: BranchOptions }; readonly result: RunTask };
 	readonly omitFault: {
-		readonly params: { readonly path: string; readonly branch: number; readonly fault: ScheduledCommand };
+		readonly params: { readonly path: string; readonly branch: number; readonly fault: FaultCommand };
 		readonly result: Omission | null;
 	};
 	readonly prepareRerun: {

@@ -1,7 +1,7 @@
 /** Starts, opens, closes and swaps the second run of a side-by-side comparison, and finishes both. No rendering. */
 
+import type { FaultCommand } from "../../application/contract/cause-calls.ts";
 import { type ErrorCode, QuorateError } from "../../shared/errors.ts";
-import type { ScheduledCommand } from "../../shared/plan/plan.ts";
 import { attemptToContinue } from "../features/explore/state/outdated-session.ts";
 import { canAdvance, canBeResumed, commandDestination } from "../features/explore/state/run-commands.ts";
 import { RunComparison } from "../features/explore/state/run-comparison.ts";
@@ -108,17 +108,18 @@ export class ComparisonController {
 	 * Shows the current run beside a new branch that lacks one fault, and runs that as far as the current one.
 	 * @param name of the fault within a sentence, such as "the partition"
 	 */
-	async openWithout(fault: ScheduledCommand, name: string): Promise<void> {
+	async openWithout(fault: FaultCommand, name: string): Promise<void> {
 		const start = (current: RunController): Promise<Recording | undefined> => this.#branchWithout(current, fault, name);
 		// Further actions need not wait for the new branch to catch up.
 		await (await this.#app.actions.addForRun(start, `without ${fault.atUs} ${fault.line}`))?.done;
 	}
 
-	async #branchWithout(current: RunController, fault: ScheduledCommand, name: string): Promise<Recording | undefined> {
+	async #branchWithout(current: RunController, fault: FaultCommand, name: string): Promise<Recording | undefined> {
 		const app = this.#app;
 		const wasLive = canAdvance(current.state.run);
 		current.busyIndicator.setOperation("forking");
-		const request = { runId: current.id, fault: { atUs: fault.atUs, line: fault.line } };
+		const { atUs, line, firings } = fault;
+		const request = { runId: current.id, fault: { atUs, line, ...(firings && { firings }) } };
 		const reply = await attemptToContinue(app, current.state.run, app.client.call("causes.branchWithout", request));
 		const isShown = reply !== undefined && (await this.#showBeside(current, reply.run, labels.withAndWithout(name)));
 		current.busyIndicator.setOperation(null);

@@ -1,14 +1,10 @@
 /** Each kind of answer of `quorate why`, on a run whose cause is known. */
-import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { answerOf } from "../../../src/application/batch/explanation.ts";
 import { explanationHeading } from "../../../src/engine/why/explanation-text.ts";
 import { sample } from "../../support/depth.ts";
 import { labText } from "../../support/lab-run.ts";
-import { briefly, explain, explainSaved, saveRun, wordsOf } from "./explain-inline.ts";
-
-const incident = (name: string): string =>
-	readFileSync(new URL(`../../fixtures/incidents/${name}.yaml`, import.meta.url), "utf8");
+import { briefly, explain, explainSaved, incident, saveRun, wordsOf } from "./explain-inline.ts";
 
 /** `spare` takes no part in the pings. */
 const pingLab = (expression = "errors of ping == 0", loss = 0): string => `

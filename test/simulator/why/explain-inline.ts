@@ -1,5 +1,6 @@
 /** Explains a run on the test's own thread, without a session file. */
 
+import { readFileSync } from "node:fs";
 import type { ExplainedFailure, ExplainedFault, Explanation } from "../../../src/application/batch/explanation.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
@@ -13,6 +14,9 @@ import { registry, serviceTables } from "../../../src/os/registry.ts";
 import { parseScheduled } from "../../../src/shared/command/command-grammar.ts";
 import type { LabOverrides } from "../../../src/shared/lab/compile.ts";
 import { labPlan } from "../../support/lab-run.ts";
+
+export const incident = (name: string): string =>
+	readFileSync(new URL(`../../fixtures/incidents/${name}.yaml`, import.meta.url), "utf8");
 
 interface RunOptions extends LabOverrides {
 	readonly seed?: number;

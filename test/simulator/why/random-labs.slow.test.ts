@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import type { ExplainedFailure, ExplainedFault } from "../../../src/application/batch/explanation.ts";
 import { CheckSet } from "../../../src/core/checks/check-set.ts";
 import { registry } from "../../../src/os/registry.ts";
+import { parseScheduled } from "../../../src/shared/command/command-grammar.ts";
 import { decodeRecord, kindId } from "../../../src/shared/events/event-record.ts";
 import { seedCount } from "../../support/depth.ts";
 import { labPlan, runPlan } from "../../support/lab-run.ts";
@@ -21,6 +22,7 @@ const systems = {
 		],
 		server: "{ service: store }",
 		links: "[[front, s*], s*]",
+		chosen: "leader of s*",
 	},
 	balancer: {
 		span: "visit",
@@ -30,11 +32,14 @@ const systems = {
 		],
 		server: "{ service: web-server }",
 		links: "[front, [users, s*]]",
+		chosen: "s1",
 	},
 };
 
 interface Lab {
 	readonly span: string;
+	/** The leader, if the system has one. */
+	readonly chosen: string;
 	readonly text: string;
 }
 
@@ -47,6 +52,7 @@ interface LabOptions {
 
 const labOf = ({ system, count, latencyMs, errorsMax }: LabOptions): Lab => ({
 	span: system.span,
+	chosen: system.chosen,
 	text: `
 id: random
 title: Random
@@ -70,7 +76,13 @@ const randomLab = fc
 const randomFault = fc.record({
 	tenths: fc.integer({ min: 10, max: 50 }),
 	lengthMs: fc.integer({ min: 500, max: 4_000 }),
-	node: fc.constantFrom("s1", "s2", "s3"),
+	node: fc.constantFrom("s1", "s2", "s3", "CHOSEN", "CHOSEN"),
+	trigger: fc.constantFrom(
+		...["", "", "", "", ""],
+		"when errors of SPAN >= 1 then ",
+		"when count nodeCrashed >= 1 wait 300ms then ",
+		"when count nodePaused >= 1 then ",
+	),
 	commands: fc.constantFrom(
 		["crash N", "restart N"],
 		["pause N", "resume N"],
@@ -86,10 +98,14 @@ const randomCommands = fc
 	.map((faults) => {
 		const story: string[] = [];
 		const typed: string[] = [];
-		for (const { tenths, lengthMs, node, commands, hasOwnRepair, isTyped } of faults) {
+		for (const { tenths, lengthMs, node, trigger, commands, hasOwnRepair, isTyped } of faults) {
 			const [fault, repair] = commands.map((command) => command.replace("N", node));
-			const begin = `${tenths * 100}ms ${fault}`;
-			const lines = hasOwnRepair ? [begin, `${tenths * 100 + lengthMs}.5ms ${repair}`] : [`${begin} for ${lengthMs}ms`];
+			// A trigger is armed before the other faults.
+			const begin = `${tenths * (trigger === "" ? 100 : 10)}ms ${trigger}${fault}`;
+			const lines =
+				hasOwnRepair && node !== "CHOSEN"
+					? [begin, `${tenths * 100 + lengthMs}.5ms ${repair}`]
+					: [`${begin} for ${lengthMs}ms`];
 			(isTyped ? typed : story).push(...lines);
 		}
 		return { story, typed };
@@ -108,9 +124,20 @@ interface PlainRun {
 const never = Number.POSITIVE_INFINITY;
 const faultKinds = ["nodeCrashed", "nodePaused", "linkCut", "nodeSlowed"] as const;
 
-function rerun({ text, span }: Lab, seed: number, kept: Faults): PlainRun {
-	const story = [...new Set(kept.flatMap(({ line, repairs }) => [line, ...repairs]))];
-	const plan = labPlan("random", { story }, text);
+const withScenario = (text: string, lines: readonly string[]): string => `${text}scenario: ${JSON.stringify(lines)}\n`;
+
+/** Deletes the lines of the faults that are not kept. An answer spells times differently than the lab. */
+function remainingLines(lab: Lab, lines: readonly string[], { all, kept }: { all: Faults; kept: Faults }): string[] {
+	const plan = labPlan("random", {}, lab.text);
+	const keyOf = (line: string): string => JSON.stringify(parseScheduled(line, plan));
+	const keysOf = (faults: Faults): string[] => faults.flatMap(({ line, repairs }) => [line, ...repairs].map(keyOf));
+	expect(lines.map(keyOf)).toEqual(expect.arrayContaining(keysOf(all)));
+	const deleted = new Set(keysOf(all)).difference(new Set(keysOf(kept)));
+	return lines.filter((line) => !deleted.has(keyOf(line)));
+}
+
+function rerun({ text, span }: Lab, seed: number, lines: readonly string[]): PlainRun {
+	const plan = labPlan("random", {}, withScenario(text, lines));
 	const checks = new CheckSet(plan, registry);
 	const errorTimesUs: number[] = [];
 	const faults: PlainRun["faults"][number][] = [];
@@ -179,16 +206,21 @@ function expectRemainder(failure: ExplainedFailure, runWith: (faults: Faults) =>
 
 /** @returns the kinds of answer that it has seen */
 function verifyAnswers(lab: Lab, commands: { story: string[]; typed: string[] }, seed: number): readonly string[] {
-	const runWith = (faults: Faults): PlainRun => rerun(lab, seed, faults);
-	const { failures, obstacle } = explain(lab.text, { seed, ...commands });
+	const [story = [], typed = []] = [commands.story, commands.typed].map((lines) =>
+		lines.map((line) => line.replace("CHOSEN", lab.chosen).replace("SPAN", lab.span)),
+	);
+	const lines = [...story, ...typed];
+	const { failures, obstacle } = explain(withScenario(lab.text, story), { seed, typed });
 	expect(obstacle).toBeNull();
-	const original = runWith([...commands.story, ...commands.typed].map((line) => ({ line, repairs: [] })));
+	const original = rerun(lab, seed, lines);
 	expect(failures.find(({ check }) => check === "served")?.atUs ?? never).toBe(original.failedUs);
 	// An outage without an amount has no errors to count.
 	return failures
 		.filter(({ amount }) => amount !== "")
 		.flatMap((failure) => {
 			const { check, causes, notNeeded, failsWithoutFaults, withoutCauses, steps } = failure;
+			const all = [...causes.flat(), ...notNeeded];
+			const runWith = (kept: Faults): PlainRun => rerun(lab, seed, remainingLines(lab, lines, { all, kept }));
 			const judge = check === null ? outageJudge(original, failure) : checkJudge(original);
 			expect(judge(runWith([]))).not.toBe(!failsWithoutFaults);
 			expect(causes.length === 0).toBe(failsWithoutFaults);
@@ -199,6 +231,7 @@ function verifyAnswers(lab: Lab, commands: { story: string[]; typed: string[] },
 			return [
 				check === null ? "outage" : "check",
 				...causes.map((cause) => (cause.length > 1 ? "joint cause" : "single cause")),
+				...causes.flat().flatMap(({ line }) => / (when|leader of) /.exec(line)?.[1] ?? []),
 				...(causes.length > 1 ? ["alternatives"] : []),
 				...(withoutCauses === null ? [] : [withoutCauses.kind]),
 			];
@@ -212,7 +245,7 @@ test("the named faults give a failure of about that size, in time or sooner, and
 	});
 	fc.assert(property, { seed: 1, numRuns: seedCount(30, 500), endOnFailure: true, unbiased: true });
 	const kinds = ["alternatives", "check", "joint cause", "outage", "single cause", "cured", "later", "milder"];
-	expect([...seen]).toEqual(expect.arrayContaining(kinds));
+	expect([...seen]).toEqual(expect.arrayContaining([...kinds, "when", "leader of"]));
 });
 
 test("errors with a short pause between them are one outage, whose causes have no fault to spare", () => {

@@ -50,7 +50,9 @@ export function shownRunOf(
 
 function toView({ failures, runCount, obstacle }: Explanation): CausesView {
 	const describe = (faults: readonly ExplainedFault[]): FailureCauses["notNeeded"] =>
-		faults.flatMap(({ command, owner }) => (command === null ? [] : { ...command, owner }));
+		faults.flatMap(({ command, owner, firings }) =>
+			command === null ? [] : { ...command, owner, ...(firings && { firings: firings.map((one) => one.command) }) },
+		);
 	const answered = failures.filter((failure) => failure.obstacle === null);
 	return {
 		failures: answered.map((failure) => ({

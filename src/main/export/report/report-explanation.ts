@@ -30,6 +30,7 @@ function withReportTimes(failure: ExplainedFailure): ExplainedFailure {
 		...fault,
 		line: withReportTime(fault.line),
 		repairs: fault.repairs.map(withReportTime),
+		...(fault.firings && { firings: fault.firings.map((one) => ({ ...one, line: withReportTime(one.line) })) }),
 	});
 	return {
 		...failure,

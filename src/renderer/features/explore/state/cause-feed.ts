@@ -126,7 +126,7 @@ export class CauseFeed {
 		const { store } = this.#dependencies;
 		const timesUs = failures.flatMap(({ atUs, causes, steps }) => [
 			atUs,
-			...[...causes.flat(), ...steps].map((link) => link.atUs),
+			...[...causes.flat().flatMap((fault) => fault.firings ?? [fault]), ...steps].map((link) => link.atUs),
 		]);
 		const answer = held ?? { status, failures, atUs: shownUs(store.get()), fromUs: Math.min(...timesUs) };
 		move();

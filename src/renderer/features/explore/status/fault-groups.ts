@@ -51,7 +51,9 @@ export type TestedFault = FailureCauses["notNeeded"][number];
 /** What a fault of an explanation has done. A rule can have several periods, and an `ask` has none. */
 export function periodsOf(fault: TestedFault, periods: readonly FaultPeriod[], plan: Plan): readonly FaultPeriod[] {
 	return periods.filter(
-		(period) => period.line !== "" && period.atUs >= fault.atUs && givesCommand(fault, period, plan),
+		(period) =>
+			period.line !== "" &&
+			(fault.firings ?? [fault]).some((command) => period.atUs >= command.atUs && givesCommand(command, period, plan)),
 	);
 }
 
@@ -66,5 +68,5 @@ export function resolveFault(fault: TestedFault, periods: readonly FaultPeriod[]
 	const [first, ...others] = periodsOf(fault, periods, plan);
 	const period = others.length === 0 ? (first ?? null) : null;
 	const name = period?.name ?? quoted(readableLine(withDisplayWords(fault.line, plan)));
-	return { ...fault, atUs: period?.atUs ?? fault.atUs, period, name };
+	return { ...fault, atUs: first?.atUs ?? fault.atUs, period, name };
 }

@@ -37,6 +37,7 @@ export const overviewStrings = {
 			enoughAlone: "It is enough by itself.",
 			enoughTogether: "It causes the failure only together with other faults.",
 			ended: (fault: string) => `${fault} was over`,
+			byRule: (line: string) => `this came from the command “${line}”`,
 			afterRepair: (clause: string) => `after the repair, ${clause}`,
 			chain: "How it happened",
 			backTo: (time: string) => `Back to ${time}`,

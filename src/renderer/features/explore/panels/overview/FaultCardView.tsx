@@ -62,7 +62,7 @@ export function FaultCardView({ card, kind }: FaultCardProps): ReactElement {
 					type="button"
 					className="overview-link fault-without"
 					aria-description={title}
-					onClick={() => void app.beside.openWithout({ atUs: command.atUs, line: command.line }, command.name)}
+					onClick={() => void app.beside.openWithout(command, command.name)}
 				>
 					<GitCompareArrows aria-hidden="true" /> {labels.runWithout}
 				</button>

@@ -1,6 +1,6 @@
 /** Sorts the faults at the displayed time into the Overview's sections: needed, broken now, and not needed. Pure. */
 import { readableLine } from "../../../../../application/batch/cause-text.ts";
-import type { FailureCauses } from "../../../../../application/contract/cause-calls.ts";
+import type { FailureCauses, FaultCommand } from "../../../../../application/contract/cause-calls.ts";
 import { isInvariantCheck } from "../../../../../shared/check/check.ts";
 import type { CommandOwner } from "../../../../../shared/command/command-owners.ts";
 import { withDisplayWords } from "../../../../../shared/command/command-verbs.ts";
@@ -10,7 +10,7 @@ import { checkLabel } from "../../../../../shared/overview/failure-text.ts";
 import type { FaultPeriod } from "../../../../../shared/overview/health.ts";
 import type { TurningPoint } from "../../../../../shared/overview/turning-point.ts";
 import { quoted } from "../../../../../shared/overview/turning-point-text.ts";
-import type { Plan, ScheduledCommand } from "../../../../../shared/plan/plan.ts";
+import type { Plan } from "../../../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../../../shared/plan/plan-index.ts";
 import { strings } from "../../../../strings.ts";
 import {
@@ -45,7 +45,7 @@ export interface FaultCard {
 	readonly index: number | null;
 	readonly owner: CommandOwner | null;
 	/** For the run without it; null if no command gave it. */
-	readonly command: (ScheduledCommand & { readonly name: string }) | null;
+	readonly command: (FaultCommand & { readonly name: string }) | null;
 	/** Empty if it has ended. */
 	readonly active: readonly ActiveFault[];
 	readonly effects: readonly Effect[];
@@ -133,13 +133,25 @@ function toBlamedCard(fault: TestedFault, groups: readonly FaultGroup[], input: 
 	const { period, atUs, line, name, owner } = resolveFault(fault, input.periods, input.plan);
 	const ownPeriods = periodsOf(fault, input.periods, input.plan);
 	const active = groups.flatMap((group) => (ownPeriods.some((own) => own === group.period) ? group.active : []));
-	const command = { atUs: fault.atUs, line, name };
+	const command = { atUs: fault.atUs, line, name, ...(fault.firings && { firings: fault.firings }) };
+	const ruleText = readableLine(withDisplayWords(line, input.plan));
 	if (period === null) {
-		const title = readableLine(withDisplayWords(line, input.plan));
-		return { key: `${atUs} ${line}`, title, atUs, index: null, owner, command, active, effects: [], verdict: "" };
+		return {
+			key: `${atUs} ${line}`,
+			title: ruleText,
+			atUs,
+			index: null,
+			owner,
+			command,
+			active,
+			effects: [],
+			verdict: "",
+		};
 	}
 	const card = toCard({ period, active }, input);
-	return { ...card, owner, command, effects: [...card.effects, ...repairEffects(period, input)] };
+	const origin =
+		fault.firings === undefined ? [] : [{ atUs, text: labels.byRule(ruleText), nodes: nodesOf(period, input) }];
+	return { ...card, owner, command, effects: [...origin, ...card.effects, ...repairEffects(period, input)] };
 }
 
 const subjectOf = (failures: readonly FailureCauses[]): string =>
@@ -223,8 +235,8 @@ function neededSection(
 	const first = failures[0] as FailureCauses;
 	const faults = new Map(first.causes.flat().map((fault) => [faultKey(fault), fault]));
 	const cards = [...faults.values()]
-		.sort((a, b) => a.atUs - b.atUs)
-		.map((fault) => ({ ...toBlamedCard(fault, groups, input), verdict: verdictOf(fault, first) }));
+		.map((fault) => ({ ...toBlamedCard(fault, groups, input), verdict: verdictOf(fault, first) }))
+		.sort((a, b) => (a.atUs ?? 0) - (b.atUs ?? 0));
 	const chain = chainOf(failures, cards, input);
 	const isInChain = ({ atUs, text }: Effect): boolean => chain.some((link) => link.atUs === atUs && link.text === text);
 	const isOneCause = first.causes.length === 1;
