@@ -79,6 +79,7 @@ const descriptor: ServiceDescriptor<ServiceProfiles, ServiceDefinition> = {
 		stamper: {
 			definition: stamper,
 			narrator: { silentBecause: "has no clients" },
+			work: { noneBecause: "its checks judge it" },
 			unsafeSettings: [{ key: "source", safeValue: ({ source }) => (source === "memory" ? "clock" : null) }],
 			protectiveSettings: [],
 			quantities: [],

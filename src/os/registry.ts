@@ -1,7 +1,6 @@
 /** The tables that are derived from the services' descriptors. Entry points pass them to the lower layers. */
 
 import type { RegisteredService, ServiceDefinition } from "../core/node-api.ts";
-import type { Narrators } from "../shared/overview/narration.ts";
 import { mergeRoleFacts, NodeRoleResolver } from "../shared/projection/node-roles.ts";
 import type { ServiceDescriptor } from "../shared/service/descriptor.ts";
 import type { ServiceProfile, ServiceProfiles } from "../shared/service/profile.ts";
@@ -26,8 +25,6 @@ export const serviceTables = deriveServiceTables(descriptors);
 
 /** All services, by the name that labs use. */
 export const registry: ReadonlyMap<string, RegisteredService & ServiceProfile> = serviceTables.registry;
-
-export const narrators: Narrators = serviceTables.narrators;
 
 /** The same as the window has from `profiles.ts`, which a run must not load because of the captions. */
 export const serviceProfiles: readonly (ServiceProfile & { readonly name: string })[] = descriptors.flatMap(

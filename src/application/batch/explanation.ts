@@ -70,7 +70,13 @@ export interface Failure {
 	/** Null for an outage. */
 	readonly check: string | null;
 	/** The period of an outage, as the time bar shows it; of several, if they follow each other closely. */
-	readonly outage?: { readonly fromUs: number; readonly endUs: number | null; readonly count: number };
+	readonly outage?: {
+		readonly fromUs: number;
+		readonly endUs: number | null;
+		readonly count: number;
+		/** It is no outage: the service had a reason not to serve, but no work failed or was late. */
+		readonly isHarmless?: boolean;
+	};
 	/** The check's sentence, or what users lost. */
 	readonly title: string;
 	/** For an outage, when the log first showed it. */

@@ -1,8 +1,9 @@
 /** The schema of the account of a run; see overview/turning-point.ts and overview/health.ts. Pure. */
+
 import { commandOwners } from "../../shared/command/command-owners.ts";
 import { count, index, list, nodeIndex, text, timeUs, z } from "../../shared/encoding/schema.ts";
 import { effectsMax } from "../../shared/overview/fault-periods.ts";
-import { troubleKinds } from "../../shared/overview/health.ts";
+import { outageStates, stepsMax } from "../../shared/overview/health.ts";
 import { turningPointTones } from "../../shared/overview/turning-point.ts";
 import { nodesMax } from "./views.ts";
 
@@ -31,18 +32,15 @@ const turningPointList = list(
 
 const period = z.strictObject({ fromUs: timeUs, endUs: timeUs.nullable() });
 
-const trouble = period.extend({
-	kind: z.enum(troubleKinds),
-	id: sentence,
-	noticedUs: timeUs,
-	text: sentence,
-	isShortage: z.boolean().optional(),
-});
+const reason = period.extend({ id: sentence, text: sentence, pastText: sentence, isShortage: z.boolean().optional() });
 
 const outage = period.extend({
 	noticedUs: timeUs,
+	state: z.enum(outageStates),
+	hasServed: z.boolean(),
+	lastBadUs: timeUs,
+	counts: sentence,
 	text: sentence,
-	losses: z.strictObject({ text: sentence, firstUs: timeUs, lastUs: timeUs }).nullable(),
 });
 
 const faultPeriod = z.strictObject({
@@ -60,11 +58,20 @@ const faultPeriod = z.strictObject({
 	servedUs: timeUs.nullable(),
 });
 
-const requestTotal = z.strictObject({
+const workRow = z.strictObject({
 	noun: z.strictObject({ one: sentence, many: sentence }),
-	successCount: count,
-	errorCount: count,
-	firstSuccessUs: timeUs.nullable(),
+	key: sentence.nullable(),
+	label: sentence,
+	text: sentence,
+	servedCount: count,
+	lateCount: count,
+	failedCount: count,
+	waitingCount: count,
+	overdueCount: count,
+	voidCount: count,
+	served: list(count, stepsMax),
+	failed: list(count, stepsMax),
+	waiting: list(count, stepsMax),
 });
 
 export const accountReply = z.strictObject({
@@ -73,11 +80,12 @@ export const accountReply = z.strictObject({
 	health: z.strictObject({
 		eventCount: count,
 		outages: list(outage, periodsMax),
-		troubles: list(trouble, periodsMax),
+		reasons: list(reason, periodsMax),
 		start: z.strictObject({ text: sentence, endUs: timeUs.nullable() }).nullable(),
 		lulls: list(period.extend({ lastSuccessUs: timeUs, noun: sentence }), periodsMax),
 		faults: list(faultPeriod, periodsMax),
-		requests: list(requestTotal, periodsMax),
+		work: z.strictObject({ stepUs: timeUs, rows: list(workRow, periodsMax) }),
+		lastServedUs: timeUs.nullable(),
 		checkFailures: list(z.strictObject({ id: sentence, atUs: timeUs }), 65_536),
 		unhandled: sentence.optional(),
 	}),

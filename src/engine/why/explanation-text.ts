@@ -30,8 +30,9 @@ export interface ExplanationBlock {
 }
 
 export function explanationHeading({ failures }: Explanation): string {
-	return failures.some(({ check }) => check !== null)
-		? "Why did it fail?"
+	if (failures.some(({ check }) => check !== null)) return "Why did it fail?";
+	return failures.length > 0 && failures.every(({ outage }) => outage?.isHarmless)
+		? "No check failed, and there was no outage. What interrupted the service?"
 		: "No check failed. Why was there an outage?";
 }
 
@@ -104,7 +105,8 @@ const checkName = ({ title }: ExplainedFailure): string => `the ${checkLabel({ s
 /** Names a failure only if its incident has others. */
 function subjectOf(failure: ExplainedFailure, incident: Failures): string {
 	if (failure.outage === undefined) return incident.length === 1 ? "the check" : checkName(failure);
-	return incident.length === 1 ? "the outage" : `the outage from ${formatAccountTime(failure.outage.fromUs)}`;
+	const name = failure.outage.isHarmless ? "the interruption" : "the outage";
+	return incident.length === 1 ? name : `${name} from ${formatAccountTime(failure.outage.fromUs)}`;
 }
 
 function curedText(cured: Failures, incident: Failures): string {
@@ -233,6 +235,8 @@ function chainParagraphs({ steps, amount }: ExplainedFailure): readonly Paragrap
 
 function headingOf(failure: ExplainedFailure): string {
 	const { outage, title, happened, atUs, isTimeExact } = failure;
+	if (outage?.isHarmless)
+		return `${capitalise(outagePeriodText(outage))}, ${title}, but no work failed or was overdue.`;
 	if (outage !== undefined)
 		return `${outage.count === 1 ? "Outage" : `${outage.count} outages`} ${outagePeriodText(outage)}: ${title}.`;
 	const verdict = `${capitalise(checkName(failure))} failed ${isTimeExact ? "at" : "by"} ${formatAccountTime(atUs)}.`;

@@ -1,31 +1,29 @@
 /** The failures of a run, and whether another run has the same one. Pure. */
+
 import type { Failure, Outcome } from "../../application/batch/explanation.ts";
-import { worstTroubleAt } from "../../shared/overview/health.ts";
-import {
-	describeLosses,
-	describeOutage,
-	lossesOf,
-	type RecordedOutage,
-	type RecordedTrouble,
-} from "../../shared/overview/outage-list.ts";
+import type { Reason } from "../../shared/overview/health.ts";
+import { isActiveAt } from "../../shared/overview/health.ts";
+import { reasonsOutside } from "../../shared/overview/outage-list.ts";
 import { isFaultOrRepair } from "../../shared/overview/phases.ts";
 import { formatAccountDuration } from "../../shared/time-text.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import type { CheckQuestion, Excess, ObservedCheck } from "./check-watch.ts";
+import type { Harm, ObservedOutage } from "./harm.ts";
+import { describeHarms, harmsWithin, lastUsOf, sizeUsOf } from "./harm.ts";
 import type { ObservedRun } from "./observed-run.ts";
 import type { Focus } from "./saved-run.ts";
 
 export interface TrackedFailure {
 	readonly failure: Failure;
 	readonly severity: number;
-	/** The last loss of an outage, its end if it has none, or the time at which a check failed. */
+	/** The last time at which work failed or waited, or the time at which a check failed. */
 	readonly lastUs: number;
 	/** A later fault cannot be part of its cause. */
 	readonly causedByUs: number;
 	/** What had happened when it began. */
 	readonly onset: string;
-	/** Empty for a check. */
-	readonly troubles: readonly RecordedTrouble[];
+	/** Empty unless it is an outage. */
+	readonly harms: readonly Harm[];
 	/** See `ObservedCheck`. */
 	readonly isAnchored: boolean;
 	/** For an outage, the time until which another run has to go. */
@@ -40,11 +38,6 @@ const sizeRatioMin = 0.5;
 
 /** A smaller difference between two runs is mostly a shift of the timing. */
 export const differenceRatioMin = 0.25;
-
-interface Period {
-	readonly fromUs: number;
-	readonly endUs: number;
-}
 
 const excessBy = ({ excesses }: ObservedCheck, untilUs: number): Excess | undefined =>
 	excesses.findLast(({ atUs }) => atUs <= untilUs);
@@ -64,7 +57,7 @@ function trackCheck(original: ObservedCheck, { faults }: ObservedRun, toleranceU
 		lastUs: atUs,
 		causedByUs: atUs,
 		onset,
-		troubles: [],
+		harms: [],
 		isAnchored,
 		question: { check: check as string, knownByUs: original.knownUs + toleranceUs, sizeMin, sizeByUs },
 		isSimilarIn(run) {
@@ -86,7 +79,7 @@ function trackCheck(original: ObservedCheck, { faults }: ObservedRun, toleranceU
 }
 
 /** Outages that follow each other closely, with no fault or repair since the first began. They get one answer. */
-interface Incident extends RecordedOutage {
+interface Incident extends ObservedOutage {
 	readonly count: number;
 }
 
@@ -100,122 +93,113 @@ function listIncidents({ outages, occurrences }: ObservedRun, toleranceUs: numbe
 			outage.fromUs - (last.endUs ?? outage.fromUs) <= toleranceUs &&
 			!changes.some(({ atUs }) => atUs > last.noticedUs && atUs <= outage.noticedUs);
 		if (isSame) {
-			const troubles = last.troubles.concat(outage.troubles);
-			incidents[incidents.length - 1] = { ...last, endUs: outage.endUs, troubles, count: last.count + 1 };
+			const harms = last.harms.concat(outage.harms);
+			incidents[incidents.length - 1] = { ...last, endUs: outage.endUs, harms, count: last.count + 1 };
 		} else incidents.push({ ...outage, count: 1 });
 	}
 	return incidents;
 }
 
-function describeIncident(
-	{ fromUs, endUs, count, troubles }: Incident,
-	atUs: number,
-	amount: string,
-): Pick<TrackedFailure, "failure" | "onset" | "troubles" | "isAnchored"> {
-	const title = describeOutage(troubles);
+/** The time of the last fault or repair up to a time; 0 if there is none. */
+const lastChangeUs = ({ occurrences }: ObservedRun, untilUs: number): number =>
+	occurrences.findLast((occurrence) => isFaultOrRepair(occurrence) && occurrence.atUs <= untilUs)?.atUs ?? 0;
+
+/**
+ * Another run has the same outage if about as much of the same work fails or waits, at about that time or sooner.
+ * @param shownUs the displayed time; work that suffers then counts from the last fault or repair before it
+ */
+function trackIncident(incident: Incident, original: ObservedRun, toleranceUs: number, shownUs = 0): TrackedFailure {
+	const { fromUs, noticedUs, endUs, count, harms } = incident;
+	const lastUs = lastUsOf(harms);
+	// The neighbouring outages must not pass for this one.
+	const previousUs = original.outages.findLast((other) => other.fromUs < fromUs)?.endUs ?? Number.NEGATIVE_INFINITY;
+	const nextUs = original.outages.find((other) => other.fromUs > lastUs)?.fromUs ?? Number.POSITIVE_INFINITY;
+	const changeUs = shownUs <= lastUs ? lastChangeUs(original, shownUs) : 0;
+	const window = {
+		fromUs: changeUs > noticedUs ? changeUs : (previousUs + fromUs) / 2,
+		toUs: Math.min(lastUs + toleranceUs, (lastUs + nextUs) / 2),
+	};
+	const own = harmsWithin(harms, window);
+	const nouns = new Set(own.map(({ noun }) => noun.many));
+	const severity = sizeUsOf(own);
+	const atUs = Math.max(noticedUs, changeUs);
+	const title = count === 1 ? incident.text : describeHarms(harms);
 	const outage = { fromUs, endUs, count };
-	const failure = { check: null, outage, title, atUs, isTimeExact: true, happened: title, observed: "", amount };
-	return { failure, onset: title, troubles, isAnchored: false };
-}
-
-const troublesOf = ({ outages }: ObservedRun): readonly RecordedTrouble[] =>
-	outages.flatMap(({ troubles }) => troubles);
-
-/** Ascending. */
-const timesOf = (losses: ReturnType<typeof lossesOf>): readonly number[] =>
-	losses.flatMap(({ lossesUs }) => lossesUs).sort((a, b) => a - b);
-
-/** Another run has the same outage if its users lose about as much of the same, at about that time or sooner. */
-function trackLosses(incident: Incident, original: ObservedRun, toleranceUs: number): TrackedFailure {
-	const own = lossesOf(incident.troubles);
-	const ids = new Set(own.map(({ loss }) => loss.id));
-	const lossesIn = (run: ObservedRun): ReturnType<typeof lossesOf> =>
-		lossesOf(troublesOf(run)).filter(({ loss }) => ids.has(loss.id));
-	const timesUs = timesOf(own);
-	const atUs = timesUs[0] as number;
-	const lastUs = timesUs.at(-1) as number;
-	// The losses of the neighbouring outages must not pass for this one.
-	const allUs = timesOf(lossesIn(original));
-	const previousUs = allUs.findLast((us) => us < atUs) ?? Number.NEGATIVE_INFINITY;
-	const nextUs = allUs.find((us) => us > lastUs) ?? Number.POSITIVE_INFINITY;
-	const fromUs = (previousUs + atUs) / 2;
-	const toUs = Math.min(lastUs + toleranceUs, (lastUs + nextUs) / 2);
+	const amount = describeHarms(own);
 	return {
-		...describeIncident(incident, atUs, describeLosses(own)),
+		failure: { check: null, outage, title, atUs, isTimeExact: true, happened: title, observed: "", amount },
+		onset: title,
+		harms,
+		isAnchored: false,
 		causedByUs: lastUs,
-		question: { untilUs: toUs },
-		severity: timesUs.length,
+		question: { untilUs: window.toUs },
+		severity,
 		lastUs,
 		outcomeIn(run) {
 			if (run === null) return { kind: "undecided" };
-			const losses = lossesIn(run).map((group) => ({
-				...group,
-				lossesUs: group.lossesUs.filter((us) => us >= fromUs && us <= toUs),
-			}));
-			const lossesUs = timesOf(losses);
-			const latestUs = lossesUs.at(-1);
-			if (latestUs === undefined) return { kind: "cured" };
-			const amount = describeLosses(losses);
-			if (lossesUs.length < timesUs.length * sizeRatioMin) return { kind: "milder", amount };
-			return { kind: "same", amount, severity: lossesUs.length, isSooner: latestUs < atUs - toleranceUs };
+			const alike = run.outages.flatMap((other) => other.harms).filter(({ noun }) => nouns.has(noun.many));
+			const found = harmsWithin(alike, window);
+			if (found.length === 0) return { kind: "cured" };
+			const size = { amount: describeHarms(found), severity: sizeUsOf(found) };
+			if (size.severity < severity * sizeRatioMin) return { kind: "milder", amount: size.amount };
+			return { kind: "same", ...size, isSooner: lastUsOf(found) < atUs - toleranceUs };
 		},
 	};
 }
 
 const outagesMax = 12;
-/** The length of a shorter outage, such as an election, is mostly chance. */
+/** The length of a shorter period, such as an election, is mostly chance. */
 const briefUs = usPerSecond;
 
-/** The periods of one trouble, with adjacent ones joined. One that has no end lasts until `untilUs`. */
-function periodsOf(run: ObservedRun, id: string): readonly Period[] {
-	const periods: Period[] = [];
-	for (const { fromUs, endUs } of troublesOf(run).filter((trouble) => trouble.id === id)) {
-		const adjacent = periods.at(-1)?.endUs === fromUs ? periods.pop() : undefined;
-		periods.push({ fromUs: adjacent?.fromUs ?? fromUs, endUs: endUs ?? run.untilUs });
+/** Groups of reasons that overlap or touch, in order of time. */
+function joinReasons(reasons: readonly Reason[]): readonly (readonly Reason[])[] {
+	const groups: Reason[][] = [];
+	for (const reason of reasons.toSorted((a, b) => a.fromUs - b.fromUs)) {
+		const last = groups.at(-1);
+		if (last?.some(({ endUs }) => endUs === null || endUs >= reason.fromUs)) last.push(reason);
+		else groups.push([reason]);
 	}
-	return periods;
+	return groups.filter((group) => group.some(({ isShortage }) => !isShortage));
 }
 
 /**
- * A trouble without losses: a service is unavailable, or requests only wait. Another run has the same one if it has
- * this trouble for most of its time. So an ordinary election does not pass for a lost majority.
- * @param shownUs the displayed time; the trouble then counts from the last fault or repair before it
+ * A time in which a service could not serve, such as one without a leader, although no work suffered. Another run has
+ * the same one if it has this reason for most of that time. A shortage is compared first: otherwise an ordinary election
+ * would pass for a lost majority, and a crash that cost the majority would be excused.
+ * @param shownUs see `trackIncident`
  */
-function trackStall(incident: Incident, trouble: RecordedTrouble, original: ObservedRun, shownUs = 0): TrackedFailure {
-	const { id, fromUs, noticedUs } = trouble;
-	const period = periodsOf(original, id).findLast((other) => other.fromUs <= fromUs) ?? { fromUs, endUs: fromUs };
-	const { endUs } = period;
-	const changes = original.occurrences.filter(isFaultOrRepair);
-	const changeUs = changes.findLast(({ atUs }) => atUs <= shownUs && atUs < endUs)?.atUs ?? 0;
-	const atUs = Math.max(noticedUs, changeUs);
-	const isBrief = endUs < original.untilUs && endUs - period.fromUs < briefUs;
+function trackReason(group: readonly Reason[], original: ObservedRun, shownUs = 0): TrackedFailure {
+	const first = group.find(({ isShortage }) => !isShortage) as Reason;
+	const endUsOf = (reason: Reason, run = original): number => reason.endUs ?? run.untilUs;
+	const { id } = group.find((reason) => reason.isShortage && endUsOf(reason) > shownUs) ?? first;
+	const compared = group.filter((reason) => reason.id === id);
+	const fromUs = (compared[0] as Reason).fromUs;
+	const lastUs = endUsOf(compared.at(-1) as Reason);
+	const atUs = Math.max(fromUs, lastChangeUs(original, Math.min(shownUs, lastUs - 1)));
+	const isBrief = lastUs < original.untilUs && lastUs - fromUs < briefUs;
+	const endUs = group.some((reason) => reason.endUs === null) ? null : Math.max(...group.map((one) => endUsOf(one)));
+	const outage = { fromUs: first.fromUs, endUs, count: 1, isHarmless: true };
+	const title = first.pastText;
 	return {
-		...describeIncident(incident, atUs, ""),
+		failure: { check: null, outage, title, atUs, isTimeExact: true, happened: title, observed: "", amount: "" },
+		onset: title,
+		harms: [],
+		isAnchored: false,
 		causedByUs: atUs,
-		// A wait shows only some time after it has begun.
-		question: { untilUs: endUs + (noticedUs - fromUs) },
+		question: { untilUs: lastUs },
 		severity: 0,
-		lastUs: endUs,
+		lastUs,
 		outcomeIn(run) {
 			if (run === null) return { kind: "undecided" };
-			const sharedUs = periodsOf(run, id)
-				.map((other) => Math.max(0, Math.min(other.endUs, endUs) - Math.max(other.fromUs, atUs)))
+			const sharedUs = run.reasons
+				.filter((other) => other.id === id)
+				.map((other) => Math.max(0, Math.min(endUsOf(other, run), lastUs) - Math.max(other.fromUs, atUs)))
 				.reduce((sum, us) => sum + us, 0);
-			const isSame = isBrief ? sharedUs > 0 : 2 * sharedUs > endUs - atUs;
+			const isSame = isBrief ? sharedUs > 0 : 2 * sharedUs > lastUs - atUs;
 			if (isSame) return { kind: "same", amount: "", severity: 0, isSooner: false };
 			return sharedUs === 0 ? { kind: "cured" } : { kind: "milder", amount: formatAccountDuration(sharedUs) };
 		},
 	};
-}
-
-/**
- * An outage is compared by its losses, or else by its first trouble. A shortage comes before that: otherwise an ordinary
- * election would pass for a lost majority that was soon repaired, and a crash that cost the majority would be excused.
- */
-function trackIncident(incident: Incident, run: ObservedRun, toleranceUs: number): TrackedFailure {
-	if (lossesOf(incident.troubles).length > 0) return trackLosses(incident, run, toleranceUs);
-	const first = incident.troubles.reduce((a, b) => (b.noticedUs < a.noticedUs ? b : a));
-	return trackStall(incident, incident.troubles.find(({ isShortage }) => isShortage) ?? first, run);
 }
 
 /** In order of time. */
@@ -223,16 +207,16 @@ export function trackOutages(run: ObservedRun, toleranceUs: number): readonly Tr
 	return listIncidents(run, toleranceUs).map((incident) => trackIncident(incident, run, toleranceUs));
 }
 
-/** The outage that a user sees, compared by the trouble that the status sentence names. */
+/** The outage that a user sees, or else the reason that the status sentence names. */
 function trackShownOutage(run: ObservedRun, toleranceUs: number, focus: Focus): readonly TrackedFailure[] {
-	const { outageSinceUs } = focus;
-	if (outageSinceUs === null) return [];
+	const { outageSinceUs: sinceUs, atUs } = focus;
+	if (sinceUs === null) return [];
 	// The experiments run further than the window has, which can move the beginning back.
-	const incident = listIncidents(run, toleranceUs).findLast(({ fromUs }) => fromUs <= outageSinceUs);
-	if (incident === undefined) return [];
-	const shown = worstTroubleAt(incident.troubles, focus.atUs);
-	if (shown === undefined || shown.kind === "losses") return [trackIncident(incident, run, toleranceUs)];
-	return [trackStall(incident, shown, run, focus.atUs)];
+	const incident = listIncidents(run, toleranceUs).findLast(({ fromUs }) => fromUs <= sinceUs);
+	const group = joinReasons(run.reasons).find((reasons) => reasons.some((reason) => isActiveAt(reason, sinceUs)));
+	const isOver = incident === undefined || (incident.endUs !== null && incident.endUs < sinceUs);
+	if (isOver && group !== undefined) return [trackReason(group, run, atUs)];
+	return incident === undefined ? [] : [trackIncident(incident, run, toleranceUs, atUs)];
 }
 
 /** The failed checks and then the first outages, each in order of time. With a focus, its outage comes first. */
@@ -250,11 +234,12 @@ export function trackFailures(
 		return { tracked: [...trackShownOutage(run, toleranceUs, focus), ...shown], omittedOutageCount: 0 };
 	}
 	const incidents = listIncidents(run, toleranceUs);
+	const outages = incidents.slice(0, outagesMax).map((incident) => trackIncident(incident, run, toleranceUs));
+	// Outages come first if there is not room for all.
+	const reasons = joinReasons(reasonsOutside(run.reasons, run.outages)).slice(0, outagesMax - outages.length);
+	const periods = [...outages, ...reasons.map((group) => trackReason(group, run))];
 	return {
-		tracked: [
-			...checks,
-			...incidents.slice(0, outagesMax).map((incident) => trackIncident(incident, run, toleranceUs)),
-		],
+		tracked: [...checks, ...periods.sort((a, b) => a.failure.atUs - b.failure.atUs)],
 		omittedOutageCount: Math.max(0, incidents.length - outagesMax),
 	};
 }

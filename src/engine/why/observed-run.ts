@@ -2,9 +2,8 @@
 
 import { CheckSet } from "../../core/checks/check-set.ts";
 import type { Kernel, RecordedCommand } from "../../core/kernel.ts";
-import type { FaultPeriod } from "../../shared/overview/health.ts";
+import type { FaultPeriod, Reason, WorkTotal } from "../../shared/overview/health.ts";
 import { toOccurrence } from "../../shared/overview/occurrence-list.ts";
-import type { RecordedOutage } from "../../shared/overview/outage-list.ts";
 import type { Occurrence } from "../../shared/overview/turning-point.ts";
 import { TurningPointFold } from "../../shared/overview/turning-point-fold.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
@@ -13,6 +12,8 @@ import { FiredCommands, type StoryCommand } from "../faults/scenario-faults.ts";
 import type { RunLimits, RunSequence } from "../run/headless-run.ts";
 import { defaultChecks } from "../search/search-setup.ts";
 import { type CheckQuestion, CheckWatch, type ObservedCheck } from "./check-watch.ts";
+import type { ObservedOutage } from "./harm.ts";
+import { observeOutages } from "./harm.ts";
 import { type Measurements, QuantityRecorder } from "./quantity-recorder.ts";
 
 /**
@@ -53,8 +54,10 @@ export interface ObservedRun {
 	readonly checks: readonly ObservedCheck[];
 	readonly untilUs: number;
 	readonly isStoppedEarly: boolean;
-	readonly outages: readonly RecordedOutage[];
-	/** Only a measured run has these three. */
+	readonly outages: readonly ObservedOutage[];
+	readonly reasons: readonly Reason[];
+	/** Only a measured run has these four. */
+	readonly work: readonly WorkTotal[];
 	readonly occurrences: readonly Occurrence[];
 	readonly faults: readonly FaultPeriod[];
 	readonly measurements?: Measurements;
@@ -95,7 +98,7 @@ export function* observedRun(services: ServiceTables, input: RunInput): RunSeque
 	const watches = watchChecks(services, input);
 	const folds = watches.map(({ fold }) => fold);
 	const needsOutages = purpose === undefined || (purpose.outagesUntilUs !== null && purpose.depth !== "longer");
-	const account = needsOutages ? new TurningPointFold(plan, services.narrators) : null;
+	const account = needsOutages ? new TurningPointFold(plan, services) : null;
 	const recorder = purpose === undefined ? new QuantityRecorder(services, plan, stepUs, input.commandsUs ?? []) : null;
 	const observers = [new CheckSet(plan, services.registry, folds), account, recorder].filter(
 		(observer) => observer !== null,
@@ -130,20 +133,25 @@ export function* observedRun(services: ServiceTables, input: RunInput): RunSeque
 		checks: watches.map((watch) => watch.finish(reachedUs, isStoppedEarly)),
 		untilUs: reachedUs,
 		isStoppedEarly,
-		outages: account?.health.outagesUntil(reachedUs) ?? [],
+		outages: account === null ? [] : observeOutages(account.health, reachedUs),
+		reasons: account?.health.reasonsUntil(reachedUs) ?? [],
 		...(account !== null && recorder !== null ? detailsOf(account, recorder, untilUs) : noDetails),
 		...(saved !== undefined && { repetition: { isExact, firedStory: fired.storyWithFirings() } }),
 	};
 }
 
-type Details = Pick<ObservedRun, "occurrences" | "faults" | "measurements">;
+type Details = Pick<ObservedRun, "work" | "occurrences" | "faults" | "measurements">;
 
-const noDetails: Details = { occurrences: [], faults: [] };
+const noDetails: Details = { work: [], occurrences: [], faults: [] };
 
 function detailsOf(account: TurningPointFold, { measurements }: QuantityRecorder, endUs: number): Details {
 	const end = { index: Number.MAX_SAFE_INTEGER, atUs: endUs, node: -1, name: "" };
 	return {
-		occurrences: [...account.occurrences, ...account.totals.map((telling) => toOccurrence(telling, end))],
+		work: account.health.totalsAt(endUs),
+		occurrences: [
+			...account.occurrencesUntil(endUs),
+			...account.totalsAt(endUs).map((telling) => toOccurrence(telling, end)),
+		],
 		faults: account.health.faults.items,
 		measurements,
 	};
@@ -155,6 +163,7 @@ export const notRepeated: ObservedRun = {
 	untilUs: 0,
 	isStoppedEarly: false,
 	outages: [],
+	reasons: [],
 	...noDetails,
 	repetition: { isExact: false, firedStory: null },
 };

@@ -5,7 +5,6 @@
 import { type ExplainedFault, effectsOf, type Step } from "../../application/batch/explanation.ts";
 import { givesCommand } from "../../shared/command/command-source.ts";
 import type { FaultPeriod } from "../../shared/overview/health.ts";
-import { describeLosses, lossesOf } from "../../shared/overview/outage-list.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { planIndexOf } from "../../shared/plan/plan-index.ts";
 import type { Quantity } from "../../shared/service/quantity.ts";
@@ -18,6 +17,7 @@ import {
 	quantityDifferences,
 } from "./differences.ts";
 import { type TrackedFailure, trackOutages } from "./failures.ts";
+import { describeHarms, harmsWithin, lastUsOf } from "./harm.ts";
 import type { ObservedRun } from "./observed-run.ts";
 import { invariantSteps, problemSteps, turningPointSteps } from "./turning-point-steps.ts";
 
@@ -173,18 +173,16 @@ function measuredSteps(comparison: Comparison, course: Course, isUnrecovered: bo
 	];
 }
 
-function outageStep({ failure, troubles }: TrackedFailure, { shownUs }: Comparison, fromUs: number): Step {
-	const losses = lossesOf(troubles);
-	const timesUs = losses.flatMap(({ lossesUs }) => lossesUs.filter((us) => us <= shownUs));
+function outageStep({ failure, harms }: TrackedFailure, { shownUs }: Comparison, fromUs: number): Step {
+	const shown = harmsWithin(harms, { fromUs: 0, toUs: shownUs });
+	const units = shown.flatMap((harm) => harm.units);
 	// The experiments compare a displayed outage from the last fault or repair on, but users saw it before.
-	const noticedUs = troubles.map((trouble) => trouble.noticedUs).filter((us) => us >= fromUs);
-	const atUs = noticedUs.reduce((a, b) => Math.min(a, b), failure.atUs);
+	const atUs = units.reduce((us, { noticedUs }) => (noticedUs >= fromUs ? Math.min(us, noticedUs) : us), failure.atUs);
 	const step = { kind: "symptom", atUs, nodes: [], index: null } as const;
-	if (timesUs.length === 0) return { ...step, text: failure.title };
-	const firstUs = timesUs.reduce((a, b) => Math.min(a, b));
-	const last = formatAccountTime(timesUs.reduce((a, b) => Math.max(a, b)));
-	const ending = last === formatAccountTime(firstUs) ? "" : `, the last at ${last}`;
-	return { ...step, atUs: firstUs, text: describeLosses(losses, shownUs) + ending };
+	if (units.length === 0) return { ...step, text: failure.title };
+	const last = formatAccountTime(lastUsOf(shown));
+	const hasLastTime = units.every(({ hasFailed }) => hasFailed) && last !== formatAccountTime(atUs);
+	return { ...step, text: describeHarms(shown) + (hasLastTime ? `, the last at ${last}` : "") };
 }
 
 function checkSteps({ failure: { check, atUs }, onset }: TrackedFailure): readonly Step[] {
@@ -206,7 +204,9 @@ export function stepsToFailure(comparison: Comparison): readonly Step[] {
 	const outage = relatedOutage(comparison, fromUs);
 	const course = courseOf(comparison, fromUs, outage);
 	const period = { ...comparison, fromUs, failedUs: course.failedUs };
-	const firstLossesUs = lossesOf(outage?.troubles ?? []).map(({ lossesUs }) => lossesUs[0] as number);
+	const firstLossesUs = (outage?.harms ?? []).map(({ units }) =>
+		units.reduce((us, { hasFailed, endUs }) => (hasFailed ? Math.min(us, endUs) : us), Number.POSITIVE_INFINITY),
+	);
 	const faultsUs = faults.flatMap((fault) => periodsOf(fault, comparison)).map((one) => one.atUs);
 	const points = turningPointSteps(period, { firstLossesUs, faultsUs, keeps: check === null ? "first" : "last" });
 	const isUnrecovered = outage === undefined ? !isTimeExact : outage.failure.outage?.endUs === null;

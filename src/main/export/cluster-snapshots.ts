@@ -13,7 +13,7 @@ import { describeScene, type TopologyScene } from "../../application/drawing/top
 import type { PictureSentence, TopologyMessage } from "../../application/drawing/topology/topology-svg.ts";
 import { ClockHistory } from "../../core/clock-history.ts";
 import { captionsByName } from "../../os/profiles.ts";
-import { narrators, roleResolver, serviceProfiles } from "../../os/registry.ts";
+import { roleResolver, serviceProfiles, serviceTables } from "../../os/registry.ts";
 import { readUs, recordAtWord, recordKindWord } from "../../shared/events/event-record.ts";
 import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
 import { isActiveAt } from "../../shared/overview/health.ts";
@@ -61,7 +61,7 @@ export function* snapshotsAt(
 	const projection = new Projection(plan, serviceProfiles);
 	const tracker = new FlightTracker(plan);
 	const facts = new LatestFacts();
-	const account = new TurningPointFold(plan, narrators);
+	const account = new TurningPointFold(plan, serviceTables);
 	const roleFactNames = new Set(roleResolver.factNameIndexes(plan));
 	const captionNames = new Set(captionFactNames(plan, captionsByName));
 	const hasFacts = header.detail !== "summary";

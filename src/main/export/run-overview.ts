@@ -3,14 +3,18 @@
 import type { RecordedCheckResult } from "../../application/session/session.ts";
 import { registry, serviceProfiles } from "../../os/registry.ts";
 import { checkDescription } from "../../shared/check/check.ts";
+import { capitalise } from "../../shared/check/check-sentence.ts";
 import { type CheckStatus, checkStatusOf, readStoredResult } from "../../shared/check/result.ts";
 import { type ActiveFault, listActiveFaults } from "../../shared/overview/active-faults.ts";
 import { failureSentence, failureText, readFailedResult } from "../../shared/overview/failure-text.ts";
-import type { Outage } from "../../shared/overview/health.ts";
-import { outagePeriodText } from "../../shared/overview/outage-list.ts";
+import type { Outage, Period, Reason, WorkRow } from "../../shared/overview/health.ts";
+import { outagePeriodText, reasonsOutside } from "../../shared/overview/outage-list.ts";
 import type { TurningPoint } from "../../shared/overview/turning-point.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
+import { pluralise } from "../../shared/plural.ts";
 import { Projection } from "../../shared/projection/projection.ts";
+import { formatAccountTime } from "../../shared/time-text.ts";
+import { formatThousands } from "../../shared/units.ts";
 import { RunAccount } from "../run/run-account.ts";
 import { rangeEndUs } from "./drawings.ts";
 import type { ExportFilter, ExportSource } from "./source.ts";
@@ -26,6 +30,10 @@ export interface RunOverview {
 	readonly turningPoints: readonly TurningPoint[];
 	/** Those that overlap the range. Null if the session lacks the events that show them. */
 	readonly outages: readonly Outage[] | null;
+	/** Those in the range that overlap no outage. */
+	readonly harmlessReasons: readonly Reason[];
+	/** From the start of the run to `atUs`. */
+	readonly work: readonly WorkRow[];
 	/** In force at `atUs`. */
 	readonly faults: readonly ActiveFault[];
 	/** For the whole branch, whatever the range. */
@@ -65,24 +73,54 @@ export function* readRunOverview(
 	}
 	const head = source.head(branch);
 	const { finished } = head;
-	const { outages } = account.healthAt({ atUs, reachedUs: atUs });
+	const { outages, reasons, work } = account.healthAt({ atUs, reachedUs: atUs });
+	const hasDetail = source.header.detail !== "summary";
+	const isInRange = ({ endUs }: Period): boolean => hasDetail && (endUs ?? atUs) >= fromUs;
 	return {
 		atUs,
 		turningPoints: account.turningPointsAt(atUs, fromUs, head),
-		outages: source.header.detail === "summary" ? null : outages.filter(({ endUs }) => (endUs ?? atUs) >= fromUs),
+		outages: hasDetail ? outages.filter(isInRange) : null,
+		harmlessReasons: reasonsOutside(reasons, outages).filter((reason) => isInRange(reason) && !reason.isShortage),
+		work: hasDetail ? work.rows : [],
 		faults: listActiveFaults(projection.snapshot(), plan),
 		checks: checkResults.map((check) => summariseCheck(check, plan, finished)),
 	};
 }
 
-/** Lines such as "Outage from 4.0 s to 9.0 s: 45 visits failed." */
-export function outageLines({ outages }: RunOverview): readonly string[] {
-	return (outages ?? []).map((outage) => `Outage ${outagePeriodText(outage)}: ${outage.text}.`);
+/** Lines such as "Outage from 4.0 s to 9.0 s: 45 of 120 visits failed." */
+function outageLines(outages: readonly Outage[], work: readonly WorkRow[]): readonly string[] {
+	if (outages.length > 0) return outages.map((outage) => `Outage ${outagePeriodText(outage)}: ${outage.text}.`);
+	const hasServed = work.some(({ servedCount }) => servedCount > 0);
+	return [hasServed ? "There was no outage." : "No work was measured, so Quorate cannot tell."];
 }
 
-/** What to say if `outageLines` has none. */
-export function noOutageText({ outages }: RunOverview): string {
-	return outages === null ? "This session was saved with too little detail to show outages." : "There was no outage.";
+/**
+ * The answer to "Were users affected?": the outages, and then the measurement of the whole run.
+ * @param periodsMax further outages and reasons are only counted
+ */
+export function userLines(
+	{ outages, harmlessReasons, work, atUs }: RunOverview,
+	periodsMax: number,
+): readonly string[] {
+	if (outages === null) return ["This session was saved with too little detail to show outages."];
+	const first = (lines: readonly string[], noun: string): readonly string[] =>
+		lines.length <= periodsMax
+			? lines
+			: [...lines.slice(0, periodsMax), `and ${pluralise(lines.length - periodsMax, noun)}`];
+	const reasonLines = harmlessReasons.map(
+		(reason) => `${capitalise(outagePeriodText(reason))}, ${reason.pastText}, but no work failed or was overdue.`,
+	);
+	return [
+		...first(outageLines(outages, work), "more outage"),
+		...first(reasonLines, "more such period"),
+		...work.map((row) => `By ${formatAccountTime(atUs)}, ${row.text}${unservedText(row)}.`),
+	];
+}
+
+function unservedText({ failedCount, overdueCount }: WorkRow): string {
+	return overdueCount === 0
+		? ""
+		: ` (${formatThousands(failedCount)} failed, ${formatThousands(overdueCount)} still waiting)`;
 }
 
 /** The fault with its detour, as one line. */

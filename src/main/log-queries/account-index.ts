@@ -12,7 +12,7 @@ import {
 } from "../../application/contract/turning-point-views.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { oneLine } from "../../shared/events/preview.ts";
-import type { Health } from "../../shared/overview/health.ts";
+import { type Health, unknownHealth } from "../../shared/overview/health.ts";
 import type { TurningPoint } from "../../shared/overview/turning-point.ts";
 import { mostImportant } from "../../shared/overview/turning-point-selection.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
@@ -39,20 +39,15 @@ function nearest<Period extends { readonly endUs: number | null }>(
 }
 
 function boundedHealth(health: Health, atUs: number): Health {
-	const troubles = nearest(health.troubles, atUs, ({ fromUs }) => fromUs);
 	const outages = nearest(health.outages, atUs, ({ fromUs }) => fromUs);
 	const faults = nearest(health.faults, atUs, (fault) => fault.atUs);
 	return {
 		...health,
 		...(health.unhandled !== undefined && { unhandled: shorten(health.unhandled) }),
-		outages: outages.map(({ text, losses, ...outage }) => ({
-			...outage,
-			text: shorten(text),
-			losses: losses && { ...losses, text: shorten(losses.text) },
-		})),
+		outages: outages.map((outage) => ({ ...outage, text: shorten(outage.text), counts: shorten(outage.counts) })),
 		start: health.start && { ...health.start, text: shorten(health.start.text) },
 		lulls: nearest(health.lulls, atUs, ({ fromUs }) => fromUs),
-		troubles: troubles.map((trouble) => ({ ...trouble, id: shorten(trouble.id), text: shorten(trouble.text) })),
+		reasons: nearest(health.reasons, atUs, ({ fromUs }) => fromUs),
 		faults: faults.map((fault) => ({
 			...fault,
 			line: shorten(fault.line),
@@ -100,8 +95,9 @@ export class AccountIndex {
 			return false;
 		});
 		const read = account.healthAt({ atUs: toUs, reachedUs: head.untilUs });
-		// Without its facts, a service would seem never to have started.
-		const health = session.header.detail === "summary" ? { ...read, outages: [], troubles: [], start: null } : read;
+		// Without its facts, a service would seem never to have started, and its work never to end.
+		const { outages, reasons, start, work } = unknownHealth;
+		const health = session.header.detail === "summary" ? { ...read, outages, reasons, start, work } : read;
 		return {
 			health: boundedHealth({ ...health, eventCount: this.#nextIndex }, Math.min(toUs, head.untilUs)),
 			points: bounded(account.turningPointsAt(toUs, fromUs, head)),

@@ -17,13 +17,14 @@ const cachedBranchesMax = 500;
 const titleCharsMax = 120;
 
 function outcomeOf({ head, forkUs }: SessionBranch, health: Health): BranchSummary["outcome"] {
-	const { outages, checkFailures, faults, requests, start } = health;
+	const { outages, checkFailures, faults, work, start } = health;
 	if (head.untilUs <= forkUs) return "unknown";
 	if (outages.some(({ endUs }) => endUs === null)) return "outage";
 	const hasFailedAtEnd = head.verdicts.some((verdict) => readStoredResult(verdict, head.finished) === "failed");
 	if (hasFailedAtEnd || checkFailures.length > 0) return "checkFailed";
-	const isUntested = requests.length > 0 && faults.some(({ endUs, servedUs }) => endUs === null && servedUs === null);
-	if (isUntested || start?.endUs === null) return "unknown";
+	const isUntested = faults.some(({ endUs, servedUs }) => endUs === null && servedUs === null);
+	const hasServed = work.rows.some(({ servedCount }) => servedCount > 0);
+	if (!hasServed || isUntested || start?.endUs === null) return "unknown";
 	return outages.some(({ endUs }) => endUs !== null && endUs > forkUs) ? "recovered" : "works";
 }
 

@@ -6,7 +6,7 @@
 import type { SessionHead } from "../../application/session/session.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
-import { narrators } from "../../os/registry.ts";
+import { serviceTables } from "../../os/registry.ts";
 import type { Health } from "../../shared/overview/health.ts";
 import { toOccurrence } from "../../shared/overview/occurrence-list.ts";
 import type { Occurrence, TurningPoint } from "../../shared/overview/turning-point.ts";
@@ -24,7 +24,7 @@ export class RunAccount implements EventObserver {
 	readonly #violations: CheckViolations;
 
 	constructor(plan: Plan, services: ServiceRegistry) {
-		this.#fold = new TurningPointFold(plan, narrators);
+		this.#fold = new TurningPointFold(plan, serviceTables);
 		this.#violations = new CheckViolations(plan, services);
 		this.kindIds = new Set([...this.#fold.kindIds, ...this.#violations.kindIds]);
 	}
@@ -42,7 +42,8 @@ export class RunAccount implements EventObserver {
 	turningPointsAt(atUs: number, fromUs = 0, head?: RunEnd): readonly TurningPoint[] {
 		const violations = this.#violations.occurrences(Math.min(atUs, head?.untilUs ?? 0));
 		const closing = head?.finished === true && atUs >= head.untilUs ? this.#closingOccurrences(head) : [];
-		return turningPointsAt([...this.#fold.occurrences, ...violations, ...closing], atUs, fromUs);
+		const occurrences = this.#fold.occurrencesUntil(head?.untilUs ?? atUs);
+		return turningPointsAt([...occurrences, ...violations, ...closing], atUs, fromUs);
 	}
 
 	/**
@@ -56,7 +57,7 @@ export class RunAccount implements EventObserver {
 	/** The end of a run is no event, so they refer to the last one. */
 	#closingOccurrences({ eventCount, untilUs, verdicts }: RunEnd): readonly Occurrence[] {
 		const end = { index: Math.max(0, eventCount - 1), atUs: untilUs, node: -1, name: "" };
-		const tellings = [...this.#fold.totals, ...this.#violations.failuresAtEnd(verdicts, untilUs)];
+		const tellings = [...this.#fold.totalsAt(untilUs), ...this.#violations.failuresAtEnd(verdicts, untilUs)];
 		return tellings.map((telling) => toOccurrence(telling, end));
 	}
 }

@@ -1,7 +1,9 @@
 /** Describes `balancer` to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { choice } from "../common/unsafe-values.ts";
+import { servesOthers } from "../common/work.ts";
 import { balancerDefinition } from "./balancer.ts";
 import { balancerNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
@@ -12,6 +14,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		balancer: {
 			definition: balancerDefinition,
 			narrator: balancerNarrator,
+			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [
 				{ key: "retries", safeValue: ({ retries }) => (retries === 0 ? 2 : null) },

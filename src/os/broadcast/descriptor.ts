@@ -1,4 +1,5 @@
 /** Describes `broadcast` to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { anyFault, clockFaults, stalls } from "../common/fault-groups.ts";
@@ -6,6 +7,7 @@ import { broadcastDefinition } from "./broadcast.ts";
 import { messageDelivered } from "./fact-names.ts";
 import { broadcastNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { broadcastWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
@@ -13,6 +15,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		broadcast: {
 			definition: broadcastDefinition,
 			narrator: broadcastNarrator,
+			work: broadcastWork,
 			unsafeSettings: [
 				{
 					key: "order",

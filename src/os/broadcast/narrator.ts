@@ -23,10 +23,6 @@ export const broadcastNarrator: Narrator = {
 			predicate: "had not been delivered everywhere",
 			subjectNoun: "messages",
 			label: "messages undelivered",
-			overdue: {
-				text: "messages are not yet delivered everywhere",
-				pastText: "messages took unusually long to reach every node",
-			},
 		});
 		run.onFact(messagePosted, ({ key, text: content, members }, source) => {
 			const text = quoted(content, 40);

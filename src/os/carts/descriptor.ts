@@ -1,13 +1,16 @@
 /** Describes `cart-server` and `shoppers` to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { memoryLosses, storeDisksSurvive } from "../common/fault-groups.ts";
 import { requestBacklog, storeRetries } from "../common/quantities.ts";
 import { choice } from "../common/unsafe-values.ts";
+import { servesOthers } from "../common/work.ts";
 import { cartServerDefinition } from "./cart-server.ts";
 import { shoppersNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { shoppersDefinition } from "./shoppers.ts";
+import { shoppersWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
@@ -15,6 +18,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"cart-server": {
 			definition: cartServerDefinition,
 			narrator: { silentBecause: "the narrator of the shoppers reads its facts" },
+			work: servesOthers,
 			unsafeSettings: [
 				{
 					...choice("carts", { unsafe: "memory", safe: "database" }),
@@ -29,6 +33,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		shoppers: {
 			definition: shoppersDefinition,
 			narrator: shoppersNarrator,
+			work: shoppersWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [{ signal: { kind: "timers", name: "carts.retry" }, verb: "sent", unit: ["retry", "retries"] }],

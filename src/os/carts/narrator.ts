@@ -1,13 +1,11 @@
 /** Tells when shoppers find items missing from their carts, and when all have finished. Pure. */
 
 import type { Narration, Narrator } from "../../shared/overview/narration.ts";
-import type { LossKind } from "../../shared/overview/outage-list.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { tellProblemAtEnd } from "../common/period-narration.ts";
-import { narrateRequests } from "../common/request-narration.ts";
 import { cartAnswered, cartShelf } from "./fact-names.ts";
-import { addSpan, checkSpan, lostMeasure, paidMeasure } from "./shoppers.ts";
+import { lostMeasure, paidMeasure } from "./shoppers.ts";
 
 /** The latest answer about a cart. */
 interface Answer {
@@ -15,11 +13,6 @@ interface Answer {
 	readonly server: number;
 	readonly lost: readonly string[];
 }
-
-const itemLoss: LossKind = {
-	id: "missing items",
-	text: ["item went missing from a cart", "items went missing from carts"],
-};
 
 function narrateLostItems(run: Narration): void {
 	const answers = new RecentMap<string, Answer>();
@@ -54,10 +47,8 @@ function narrateLostItems(run: Narration): void {
 		const known = new Set(before?.lost);
 		const missing = lost.filter((item) => !known.has(item));
 		missingCount += lost.length - (before?.lost.length ?? 0);
-		if (missing.length === 0) run.countProgress(itemLoss);
 		if (before === undefined || missing.length === 0) return;
 		lossCount += missing.length;
-		for (const _item of missing) run.countLoss(itemLoss);
 		const isInMemory = serversWithMemory.has(before.server);
 		const move = server === before.server ? "" : `, and this request went to ${by}`;
 		run.tell({
@@ -76,7 +67,6 @@ function narrateLostItems(run: Narration): void {
 export const shoppersNarrator: Narrator = {
 	start(run) {
 		narrateLostItems(run);
-		narrateRequests(run, { spans: [addSpan, checkSpan], noun: ["cart request", "cart requests"] });
 		const finishedCounts = new Map<number, number>();
 		run.onMeasured(paidMeasure, (count, { node }) => finishedCounts.set(node, count));
 		run.onMeasured(lostMeasure, (lostCount, { node }) =>

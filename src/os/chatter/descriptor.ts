@@ -10,6 +10,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		chatter: {
 			definition: chatter,
 			narrator: { silentBecause: "does random things to test the kernel" },
+			work: { noneBecause: "does random things to test the kernel" },
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],

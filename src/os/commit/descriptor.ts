@@ -1,4 +1,5 @@
 /** Describes `commit` to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { anyFault, disksSurvive, lateMessages, losses } from "../common/fault-groups.ts";
@@ -7,6 +8,7 @@ import { commitDefinition } from "./commit.ts";
 import { transactionVoted } from "./fact-names.ts";
 import { commitNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { commitWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
@@ -14,6 +16,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		commit: {
 			definition: commitDefinition,
 			narrator: commitNarrator,
+			work: commitWork,
 			unsafeSettings: [
 				mistake,
 				{

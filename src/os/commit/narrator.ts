@@ -1,15 +1,12 @@
 /** Tells the outcomes of transactions, and when participants are in doubt or blocked. Pure. */
 
-import { required } from "../../shared/errors.ts";
 import type { FactValue } from "../../shared/fact.ts";
 import type { Narration, Narrator, Source, Telling } from "../../shared/overview/narration.ts";
-import type { LossKind } from "../../shared/overview/outage-list.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { who } from "../../shared/overview/turning-point.ts";
 import { formatAccountDuration } from "../../shared/time-text.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { PendingWork } from "../common/period-narration.ts";
-import { watchCentralNode } from "../common/service-watches.ts";
 import { stateMessage } from "./coordinator.ts";
 import { transactionBegun, transactionDecided, transactionVoted } from "./fact-names.ts";
 
@@ -17,7 +14,6 @@ type Decision = FactValue<typeof transactionDecided>;
 
 interface Transaction {
 	readonly coordinator: number;
-	readonly begunUs: number;
 	/** Participants that voted yes and do not know the outcome, with the time of their vote. */
 	readonly doubtsSinceUs: Map<number, number>;
 	/** How often each of them has asked the coordinator for the outcome. */
@@ -30,22 +26,13 @@ interface Transaction {
 	decision: { readonly outcome: Decision["outcome"]; readonly name: string; readonly node: number } | null;
 	hasCoordinatorCrashed: boolean;
 	isSplit: boolean;
-	/** Whether its outcome has begun, continued or ended an outage. */
-	isCounted: boolean;
 }
 
 const pastTense = { commit: "committed", abort: "aborted" } as const;
-const transactionNoun = { one: "transaction", many: "transactions" };
-const abortLoss: LossKind = {
-	id: "aborts",
-	text: ["transaction was aborted although nobody voted no", "transactions were aborted although nobody voted no"],
-};
-const blockLoss: LossKind = { id: "blocks", text: ["transaction was blocked", "transactions were blocked"] };
 
 class CommitNarration {
 	readonly #run: Narration;
 	readonly #transactions = new RecentMap<number, Transaction>();
-	readonly #blocked = new RecentMap<number, true>();
 	readonly #doubts: PendingWork;
 
 	constructor(run: Narration) {
@@ -54,17 +41,12 @@ class CommitNarration {
 			predicate: "still had a participant in doubt",
 			subjectNoun: "transactions",
 			label: "still in doubt",
-			overdue: {
-				text: "participants wait for the outcome of a transaction",
-				pastText: "participants waited for the outcome of a transaction",
-			},
 		});
 	}
 
-	onBegun(id: number, { node, atUs }: Source): void {
+	onBegun(id: number, { node }: Source): void {
 		this.#transactions.set(id, {
 			coordinator: node,
-			begunUs: atUs,
 			doubtsSinceUs: new Map(),
 			askCounts: new Map(),
 			told: new Set(),
@@ -72,7 +54,6 @@ class CommitNarration {
 			decision: null,
 			hasCoordinatorCrashed: false,
 			isSplit: false,
-			isCounted: false,
 		});
 	}
 
@@ -104,14 +85,9 @@ class CommitNarration {
 				label: "commit and abort",
 			});
 		}
-		this.#countOutcome(transaction, source);
 		const sinceUs = transaction.doubtsSinceUs.get(source.node);
 		transaction.doubtsSinceUs.delete(source.node);
-		if (transaction.doubtsSinceUs.size === 0) {
-			this.#doubts.end(id);
-			this.#blocked.delete(id);
-		}
-		if (this.#blocked.size === 0) this.#run.countProgress(blockLoss);
+		if (transaction.doubtsSinceUs.size === 0) this.#doubts.end(id);
 		if (sinceUs === undefined || !transaction.told.has(source.node)) return;
 		this.#run.tell({
 			topic: "ends of doubt",
@@ -121,16 +97,6 @@ class CommitNarration {
 			label: `${who}: ${outcome}`,
 			togetherUs: usPerSecond,
 		});
-	}
-
-	#countOutcome(transaction: Transaction, { node }: Source): void {
-		// A participant that has not voted may be about to vote no.
-		if (transaction.isCounted || (node !== transaction.coordinator && !transaction.doubtsSinceUs.has(node))) return;
-		transaction.isCounted = true;
-		const isOk = transaction.decision?.outcome === "commit" || transaction.noVoter !== null;
-		this.#run.countRequest(transactionNoun, { isOk, startedUs: transaction.begunUs });
-		if (isOk) this.#run.countProgress(abortLoss);
-		else this.#run.countLoss(abortLoss, transaction.begunUs);
 	}
 
 	onCrash({ node }: Source): void {
@@ -161,8 +127,6 @@ class CommitNarration {
 		transaction.askCounts.set(node, askCount);
 		if (askCount !== 2) return;
 		transaction.told.add(node);
-		if (!this.#blocked.has(id)) this.#run.countLoss(blockLoss);
-		this.#blocked.set(id, true);
 		this.#run.tell({
 			topic: "blocked participants",
 			tone: "problem",
@@ -209,11 +173,6 @@ function outcomeTelling(id: number, outcome: Decision["outcome"], transaction: T
 
 export const commitNarrator: Narrator = {
 	start(run) {
-		const members = run.nodesOf("commit");
-		const node = required(members[0], "the coordinator");
-		// In a scenario, the transactions may be over.
-		if (run.plan.freePlay !== undefined)
-			watchCentralNode(run, { node, members, consequence: (verb) => `no transaction ${verb} start` });
 		const narration = new CommitNarration(run);
 		run.onFact(transactionBegun, ({ transaction }, source) => narration.onBegun(transaction, source));
 		run.onFact(transactionVoted, ({ transaction, yes }, source) => narration.onVoted(transaction, yes, source));

@@ -2,7 +2,6 @@
 import type { Narration, Source, Telling } from "../../shared/overview/narration.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { listText } from "../../shared/overview/turning-point-text.ts";
-import type { WaitKind, WaitList } from "../../shared/overview/wait-list.ts";
 import { formatAccountTime } from "../../shared/time-text.ts";
 
 export interface ClosingProblem extends Pick<Telling, "detail" | "nodes"> {
@@ -86,18 +85,13 @@ export interface PendingWording {
 	/** For "and 12 more jobs". */
 	readonly subjectNoun: string;
 	readonly label: string;
-	/** Leave it out for work that has no usual duration. */
-	readonly overdue?: WaitKind;
 }
 
 /** Work that has begun. Work that never ends has no event, so the end of the run tells of it. */
 export class PendingWork {
 	readonly #items = new RecentMap<string | number, { readonly subject: string; readonly sinceUs: number }>();
 
-	readonly #waits: WaitList | undefined;
-
-	constructor(run: Narration, { predicate, subjectNoun, label, overdue }: PendingWording) {
-		this.#waits = overdue && run.watchWaits(overdue);
+	constructor(run: Narration, { predicate, subjectNoun, label }: PendingWording) {
 		tellProblemAtEnd(run, () => {
 			const { freePlay, untilUs } = run.plan;
 			// In free play some work is always in progress. It is a problem only if it has taken as long as the whole scenario.
@@ -114,14 +108,12 @@ export class PendingWork {
 	/** Work that is already pending keeps its time. */
 	begin(key: string | number, subject: string, source: Source): void {
 		if (!this.#items.has(key)) this.#items.set(key, { subject, sinceUs: source.atUs });
-		this.#waits?.begin(key, source.node);
 	}
 
 	/** @returns when it began, if it was pending */
 	end(key: string | number): number | undefined {
 		const item = this.#items.get(key);
 		this.#items.delete(key);
-		this.#waits?.end(key);
 		return item?.sinceUs;
 	}
 }

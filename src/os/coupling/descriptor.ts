@@ -1,13 +1,16 @@
 /** Describes this folder's services to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { FaultModel, ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { anyFault, crashes, running } from "../common/fault-groups.ts";
 import { choice, switchedOff } from "../common/unsafe-values.ts";
+import { servesOthers } from "../common/work.ts";
 import { boxDefinition } from "./box.ts";
 import { partDone, partUnanswered, workDone } from "./fact-names.ts";
 import { leadDefinition } from "./lead.ts";
 import { couplingNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { couplingWork } from "./work.ts";
 import { workerDefinition } from "./worker.ts";
 
 const workersCrash: FaultModel = {
@@ -21,6 +24,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"coupling-box": {
 			definition: boxDefinition,
 			narrator: couplingNarrator,
+			work: couplingWork,
 			unsafeSettings: [{ ...switchedOff("atomics"), givesUp: ["coupling.rightAnswer"] }],
 			protectiveSettings: [],
 			quantities: [
@@ -36,6 +40,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"coupling-lead": {
 			definition: leadDefinition,
 			narrator: couplingNarrator,
+			work: couplingWork,
 			unsafeSettings: [
 				{
 					...choice("steps", { unsafe: "counted-each-time", safe: "counted-once" }),
@@ -63,6 +68,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"coupling-worker": {
 			definition: workerDefinition,
 			narrator: { silentBecause: "the lead tells of its parts" },
+			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [

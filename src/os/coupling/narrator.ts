@@ -17,9 +17,6 @@ export const couplingNarrator: Narrator = {
 			predicate: "had not finished",
 			subjectNoun: "computations",
 			label: "work unfinished",
-			...(isFreePlay && {
-				overdue: { text: "a computation is stuck", pastText: "a computation was stuck", isBulk: true },
-			}),
 		});
 		run.onFact(workDone, ({ work }, { node }) => {
 			pending.end(`${node} ${work}`);

@@ -1,16 +1,18 @@
 /** Describes `crowd` to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { crowdDefinition } from "./crowd.ts";
-import { crowdNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { crowdWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
 	services: {
 		crowd: {
 			definition: crowdDefinition,
-			narrator: crowdNarrator,
+			narrator: { silentBecause: "its work tells how its requests fare" },
+			work: crowdWork,
 			unsafeSettings: [],
 			protectiveSettings: [
 				// Retries hide a short fault, but can also keep a server overloaded.

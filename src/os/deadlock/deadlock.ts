@@ -42,7 +42,7 @@ const holdTimer = "deadlock.hold";
 const backoffTimer = "deadlock.backoff";
 const patienceAlarm = "deadlock.patience";
 /** A task, from its first request to its end. */
-const workSpan = "deadlock.work";
+export const workSpan = "deadlock.work";
 /** Number of members in a detected cycle. */
 const cycleMeasure = "deadlock.ring";
 /** Number of probes that a member has sent, published for each cycle that it detects. */

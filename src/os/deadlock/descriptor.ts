@@ -1,4 +1,5 @@
 /** Describes `deadlock` to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { reliableFifoLinks } from "../common/fault-groups.ts";
@@ -6,6 +7,7 @@ import { choice } from "../common/unsafe-values.ts";
 import { deadlockDefinition } from "./deadlock.ts";
 import { deadlockNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { deadlockWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
@@ -13,6 +15,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		deadlock: {
 			definition: deadlockDefinition,
 			narrator: deadlockNarrator,
+			work: deadlockWork,
 			unsafeSettings: [
 				{ ...choice("detector", { unsafe: "off", safe: "probes" }), givesUp: ["deadlock.noneLeft"] },
 				{ ...choice("detector", { unsafe: "timeout", safe: "probes" }), givesUp: ["deadlock.noneImagined"] },

@@ -5,7 +5,6 @@ import { who } from "../../shared/overview/turning-point.ts";
 import { listText } from "../../shared/overview/turning-point-text.ts";
 import { narrateRecoveries } from "../common/group/recovery-narration.ts";
 import { PendingWork } from "../common/period-narration.ts";
-import { watchPeers } from "../common/service-watches.ts";
 import { releaseMessage, serviceName } from "./deadlock.ts";
 import { deadlockFound, resourceHeld, resourceWanted } from "./fact-names.ts";
 import { WaitForGraph } from "./invariants.ts";
@@ -83,10 +82,6 @@ function narrateWaits(run: Narration): void {
 		predicate: "still waited for a resource",
 		subjectNoun: "nodes",
 		label: "still waiting",
-		overdue: {
-			text: "nodes wait unusually long for a resource",
-			pastText: "nodes waited unusually long for a resource",
-		},
 	});
 	run.onFact(resourceWanted, ({ resource }, source) => {
 		pending.end(source.node);
@@ -97,7 +92,6 @@ function narrateWaits(run: Narration): void {
 
 export const deadlockNarrator: Narrator = {
 	start(run) {
-		watchPeers(run, serviceName);
 		narrateWaits(run);
 		narrateRecoveries(run, serviceName);
 		const narration = new DeadlockNarration(run);

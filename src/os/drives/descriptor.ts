@@ -1,12 +1,15 @@
 /** Describes `drives` and `drives-coordinator` to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { disksSurvive } from "../common/fault-groups.ts";
 import { switchedOff } from "../common/unsafe-values.ts";
+import { servesOthers } from "../common/work.ts";
 import { coordinatorDefinition } from "./coordinator.ts";
 import { driveNodeDefinition } from "./drive-node.ts";
 import { drivesNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { drivesWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
@@ -14,6 +17,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		drives: {
 			definition: driveNodeDefinition,
 			narrator: { silentBecause: "the coordinator tells of the stripes, and failed drives are faults" },
+			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],
@@ -21,6 +25,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"drives-coordinator": {
 			definition: coordinatorDefinition,
 			narrator: drivesNarrator,
+			work: drivesWork,
 			unsafeSettings: [switchedOff("repair")],
 			protectiveSettings: [],
 			quantities: [

@@ -6,7 +6,6 @@ import { who } from "../../shared/overview/turning-point.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { Period } from "../common/period-narration.ts";
-import { watchCentralNode } from "../common/service-watches.ts";
 import { stateSampled, stripesFound, stripesLost, stripesPlaced } from "./fact-names.ts";
 
 /** A sample is worth telling if this share of the stripes is incomplete; single drives fail all the time. */
@@ -84,11 +83,5 @@ export const drivesNarrator: Narrator = {
 			}),
 		);
 		narrateShortages(run);
-		for (const node of run.nodesOf("drives-coordinator"))
-			watchCentralNode(run, {
-				node,
-				members: run.nodesOf("drives"),
-				consequence: (verb) => `no data ${verb} be repaired`,
-			});
 	},
 };

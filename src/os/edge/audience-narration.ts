@@ -1,7 +1,6 @@
 /** Tells when the viewers of an audience stall, continue or give up. An audience reports once a second. Pure. */
 import type { FactValue } from "../../shared/fact.ts";
 import type { Narration, Source } from "../../shared/overview/narration.ts";
-import type { LossKind } from "../../shared/overview/outage-list.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { Period, tellProblemAtEnd } from "../common/period-narration.ts";
@@ -10,16 +9,6 @@ import { audienceStated } from "./fact-names.ts";
 type Audience = FactValue<typeof audienceStated>;
 
 const initialState: Audience = { viewers: 0, playing: 0, stalled: 0, finished: 0, failed: 0, stalls: 0 };
-/** More than a real audience reports at once. A session file can claim any number. */
-const lossesPerReportMax = 10_000;
-
-/** Players and audiences share them, so that a count covers all viewers. */
-export const stallLoss: LossKind = {
-	id: "stalls",
-	text: ["stall interrupted the film", "stalls interrupted the film"],
-	isPerNode: true,
-};
-export const giveUpLoss: LossKind = { id: "give-ups", text: ["viewer gave up", "viewers gave up"], isPerNode: true };
 
 class AudienceNarration {
 	readonly #run: Narration;
@@ -70,12 +59,8 @@ class AudienceNarration {
 	}
 
 	#tellGiveUps(before: Audience): void {
-		const { failed, viewers, playing } = this.#state;
-		if (failed <= before.failed) {
-			if (playing > 0) this.#run.countProgress(giveUpLoss);
-			return;
-		}
-		this.#countLosses(giveUpLoss, failed - before.failed);
+		const { failed, viewers } = this.#state;
+		if (failed <= before.failed) return;
 		const isAll = failed === viewers;
 		this.#run.tell({
 			topic: isAll ? "audiences that gave up" : "times when viewers gave up",
@@ -91,12 +76,10 @@ class AudienceNarration {
 		const { stalled, stalls, failed } = this.#state;
 		const name = this.#name;
 		if (!this.#stalls.isOpen) this.#stateBeforeStalls = before;
-		this.#countLosses(stallLoss, stalls - before.stalls);
 		if (stalled > 0) {
 			this.#stalls.update({ count: stalled, text: `${this.#share(stalled)} viewers` }, source);
 			return;
 		}
-		this.#run.countProgress(stallLoss);
 		const stallCount = pluralise(stalls - this.#stateBeforeStalls.stalls, "stall");
 		const detail = `, after ${stallCount}`;
 		if (!this.#stalls.isOpen && stalls > before.stalls) {
@@ -122,10 +105,6 @@ class AudienceNarration {
 				detail,
 				label: "stalls over",
 			});
-	}
-
-	#countLosses(kind: LossKind, count: number): void {
-		for (let loss = 0; loss < Math.min(count, lossesPerReportMax); loss++) this.#run.countLoss(kind);
 	}
 
 	#share(count: number): string {

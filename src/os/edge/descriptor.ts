@@ -1,10 +1,12 @@
 /** Describes this folder's services to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import type { Quantity } from "../../shared/service/quantity.ts";
 import { anyFault } from "../common/fault-groups.ts";
 import { requestBacklog } from "../common/quantities.ts";
 import { choice, switchedOff } from "../common/unsafe-values.ts";
+import { servesOthers } from "../common/work.ts";
 import { audienceDefinition } from "./audience.ts";
 import { edgeDefinition } from "./edge-server.ts";
 import { nameServiceDefinition } from "./name-service.ts";
@@ -12,6 +14,7 @@ import { edgeNarrator } from "./narrator.ts";
 import { originDefinition } from "./origin.ts";
 import { playerDefinition } from "./player.ts";
 import { profiles } from "./profile.ts";
+import { viewerWork } from "./work.ts";
 
 const downloadRetries: Quantity = {
 	signal: { kind: "timers", name: "player.again" },
@@ -26,6 +29,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		audience: {
 			definition: audienceDefinition,
 			narrator: edgeNarrator,
+			work: viewerWork,
 			unsafeSettings: [],
 			protectiveSettings: [switchedOff("failover"), switchedOff("adapt")],
 			quantities: [downloadRetries],
@@ -33,6 +37,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		edge: {
 			definition: edgeDefinition,
 			narrator: edgeNarrator,
+			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [switchedOff("coalesce"), choice("serveStale", { unsafe: "off", safe: "on-error" })],
 			quantities: [
@@ -54,6 +59,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"name-service": {
 			definition: nameServiceDefinition,
 			narrator: edgeNarrator,
+			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [switchedOff("healthChecks")],
 			quantities: [],
@@ -61,6 +67,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		origin: {
 			definition: originDefinition,
 			narrator: { silentBecause: "only answers requests; its clients tell how they fare" },
+			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [requestBacklog],
@@ -68,6 +75,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		player: {
 			definition: playerDefinition,
 			narrator: edgeNarrator,
+			work: viewerWork,
 			unsafeSettings: [],
 			protectiveSettings: [switchedOff("failover"), switchedOff("adapt")],
 			quantities: [downloadRetries],

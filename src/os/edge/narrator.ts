@@ -9,9 +9,8 @@ import { pluralise } from "../../shared/plural.ts";
 import { formatAccountDuration } from "../../shared/time-text.ts";
 import { formatThousands, usPerSecond } from "../../shared/units.ts";
 import { PendingWork } from "../common/period-narration.ts";
-import { giveUpLoss, narrateAudiences, stallLoss } from "./audience-narration.ts";
+import { narrateAudiences } from "./audience-narration.ts";
 import { cacheStated, playerStated, segmentLoaded, serverChecked } from "./fact-names.ts";
-import { segmentSpan } from "./playback.ts";
 
 type Playback = FactValue<typeof playerStated>;
 
@@ -56,7 +55,6 @@ function narratePlayers(run: Narration): void {
 		predicate: "still waited for the film",
 		subjectNoun: "players",
 		label: "no picture",
-		overdue: { text: "a player waits for the film", pastText: "a player waited for the film", isBulk: true },
 	});
 	run.onEvent("nodeCrashed", (_event, { node }) => waits.end(node));
 	run.onFact(playerStated, (playback, source) => {
@@ -66,10 +64,6 @@ function narratePlayers(run: Narration): void {
 		playbacks.set(node, playback);
 		const phaseBefore = before?.play === playback.play ? before.phase : undefined;
 		if (phaseBefore === phase) return;
-		if (phase === "stalled") run.countLoss(stallLoss);
-		if (phase === "failed") run.countLoss(giveUpLoss);
-		if (phase === "playing") run.countProgress(giveUpLoss);
-		if (phase !== "stalled") run.countProgress(stallLoss);
 		waits.end(node);
 		if (phase === "starting" || phase === "stalled") waits.begin(node, name, source);
 		const telling = phaseTelling(playback, phaseBefore);
@@ -77,10 +71,7 @@ function narratePlayers(run: Narration): void {
 	});
 }
 
-const downloadNoun = { one: "segment download", many: "segment downloads" };
-
 function narrateSegments(run: Narration): void {
-	run.onSpan(segmentSpan, (span) => run.countRequest(downloadNoun, span));
 	const segments = new Map<number, FactValue<typeof segmentLoaded>>();
 	run.onFact(segmentLoaded, (segment, { node }) => {
 		const before = segments.get(node);

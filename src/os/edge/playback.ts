@@ -21,7 +21,7 @@ const startTimer = "player.start";
 const playTimer = "player.playOut";
 const retryTimer = "player.again";
 /** From the command to the first segment, including the name resolution. */
-const playSpan = "player.play";
+export const playSpan = "player.play";
 /** One segment, with all tries. */
 export const segmentSpan = "player.segment";
 

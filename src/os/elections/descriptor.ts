@@ -1,4 +1,5 @@
 /** Describes `elections` to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { FaultModel, ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { crashes } from "../common/fault-groups.ts";
@@ -7,6 +8,7 @@ import { electionsDefinition } from "./elections.ts";
 import { electionWon } from "./fact-names.ts";
 import { electionsNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { electionsWork } from "./work.ts";
 
 const timelyAnswers: FaultModel = { tolerates: [...crashes, "wipe", "clock"] };
 
@@ -16,6 +18,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		elections: {
 			definition: electionsDefinition,
 			narrator: electionsNarrator,
+			work: electionsWork,
 			unsafeSettings: [mistake],
 			protectiveSettings: [],
 			quantities: [

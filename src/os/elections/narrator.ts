@@ -16,10 +16,10 @@ export const electionsNarrator: Narrator = {
 			[...leaders].flatMap(([node, leader]) =>
 				node === leader && run.faults.on(node, "paused") === null ? [run.nameOf(node)] : [],
 			);
-		run.watchService(() => {
+		run.watchReason(() => {
 			const { length } = leaderNames();
 			if (length === 1) return null;
-			if (length === 0) return { text: "no leader", pastText: "there was no leader" };
+			if (length === 0) return { text: "there is no leader", pastText: "there was no leader" };
 			return {
 				text: `${length} nodes consider themselves the leader`,
 				pastText: `${length} nodes considered themselves the leader`,
@@ -48,13 +48,13 @@ export const electionsNarrator: Narrator = {
 				isStatus: true,
 			});
 			leaders.set(node, node);
-			run.checkServices();
+			run.checkReasons();
 		});
 		run.onFact(electionSettled, ({ leader: name }, { node }) => {
 			const leader = run.nodeOf(name);
 			if (leader < 0 || leaders.get(node) === leader) return;
 			leaders.set(node, leader);
-			run.checkServices();
+			run.checkReasons();
 			if (leader === node) return;
 			run.tell({
 				topic: "acceptances of a leader",

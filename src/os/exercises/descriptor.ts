@@ -1,8 +1,11 @@
 /** Describes this folder's services to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { FaultModel, ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { anyFault, clockFaults, crashes, losses, networkFaults } from "../common/fault-groups.ts";
+import { servesOthers } from "../common/work.ts";
 import { maelstromNarrator } from "../maelstrom/narrator.ts";
+import { workloadWork } from "../maelstrom/work.ts";
 import { backendDefinition, visitorDefinition } from "./balancing.ts";
 import { balancingJudgeDefinition } from "./balancing-judge.ts";
 import { bankDefinition } from "./bank.ts";
@@ -16,6 +19,7 @@ import { plainValuesDefinition } from "./plain-values.ts";
 import { profiles } from "./profile.ts";
 import { registerJudgeDefinition } from "./register-judge.ts";
 import { registerProbeDefinition } from "./register-probe.ts";
+import { leaderWork, paymentWork, timestampWork, visitWork } from "./work.ts";
 
 const exerciseFaults: FaultModel = { tolerates: [...crashes, ...networkFaults] };
 
@@ -29,6 +33,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"exercise-backend": {
 			definition: backendDefinition,
 			narrator: { silentBecause: "only answers requests; its clients tell how they fare" },
+			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],
@@ -36,6 +41,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"exercise-balancing-judge": {
 			definition: balancingJudgeDefinition,
 			narrator: exercisesNarrator,
+			work: visitWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],
@@ -43,6 +49,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"exercise-bank": {
 			definition: bankDefinition,
 			narrator: { silentBecause: "only answers requests; its clients tell how they fare" },
+			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],
@@ -50,6 +57,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"exercise-broadcast-judge": {
 			definition: broadcastJudgeDefinition,
 			narrator: maelstromNarrator,
+			work: workloadWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],
@@ -57,6 +65,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"exercise-customer": {
 			definition: payerDefinition,
 			narrator: exercisesNarrator,
+			work: paymentWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],
@@ -64,6 +73,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"exercise-election-judge": {
 			definition: electionJudgeDefinition,
 			narrator: exercisesNarrator,
+			work: leaderWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],
@@ -71,6 +81,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"exercise-lamport-judge": {
 			definition: lamportJudgeDefinition,
 			narrator: exercisesNarrator,
+			work: timestampWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],
@@ -78,6 +89,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"exercise-leader-judge": {
 			definition: leadershipJudgeDefinition,
 			narrator: exercisesNarrator,
+			work: leaderWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],
@@ -85,6 +97,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"exercise-plain-values": {
 			definition: plainValuesDefinition,
 			narrator: { silentBecause: "only has an invariant" },
+			work: { noneBecause: "only has an invariant" },
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],
@@ -92,6 +105,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"exercise-register-judge": {
 			definition: registerJudgeDefinition,
 			narrator: maelstromNarrator,
+			work: workloadWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],
@@ -99,6 +113,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"exercise-register-probe": {
 			definition: registerProbeDefinition,
 			narrator: exercisesNarrator,
+			work: { noneBecause: "expects its requests to fail" },
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],
@@ -106,6 +121,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"exercise-visitor": {
 			definition: visitorDefinition,
 			narrator: exercisesNarrator,
+			work: visitWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],

@@ -1,9 +1,7 @@
 /** Tells what the judges of the exercises observe. Pure. */
 
 import type { Narration, Narrator } from "../../shared/overview/narration.ts";
-import type { LossKind } from "../../shared/overview/outage-list.ts";
 import { who } from "../../shared/overview/turning-point.ts";
-import { RequestNarration } from "../common/request-narration.ts";
 import {
 	eventStamped,
 	leadershipClaimed,
@@ -11,10 +9,7 @@ import {
 	paymentAbandoned,
 	paymentAnswered,
 	stampMissed,
-	visitEnded,
 } from "./fact-names.ts";
-
-const paymentLoss: LossKind = { id: "payments", text: ["payment failed", "payments failed"] };
 
 function narrateLeaders(run: Narration): void {
 	const terms = new Map<number, number>();
@@ -34,20 +29,6 @@ function narrateLeaders(run: Narration): void {
 			isStatus: true,
 		});
 	});
-}
-
-function narrateVisits(run: Narration): void {
-	const requests = new RequestNarration(run, {
-		spans: [visitEnded],
-		noun: ["request", "requests"],
-		reasonOf: (span) => `a request ${String(span.attributes().problem)}`,
-	});
-	run.onFact(visitEnded, ({ problem, ageUs }, source) =>
-		requests.onFinished(
-			{ isOk: problem === "", startedUs: source.atUs - ageUs, attributes: () => ({ problem }) },
-			source,
-		),
-	);
 }
 
 function narrateTimestamps(run: Narration): void {
@@ -78,12 +59,10 @@ export const exercisesNarrator: Narrator = {
 			});
 		};
 		narrateLeaders(run);
-		narrateVisits(run);
 		narrateTimestamps(run);
 		run.onFact(paymentAnswered, ({ customer, receipt, isRepeat }) => {
 			if (isRepeat) return;
 			const hasReceipt = receipt !== "null";
-			if (hasReceipt) run.countProgress(paymentLoss);
 			const answer = hasReceipt ? "a receipt" : "an answer without a receipt";
 			run.tell({
 				topic: hasReceipt ? "receipts" : "answers without a receipt",
@@ -93,10 +72,7 @@ export const exercisesNarrator: Narrator = {
 				commonText: `a customer got ${answer}`,
 			});
 		});
-		run.onFact(paymentAbandoned, ({ problem }) => {
-			run.countLoss(paymentLoss);
-			tellProblem("a payment", problem);
-		});
+		run.onFact(paymentAbandoned, ({ problem }) => tellProblem("a payment", problem));
 		run.onFact(stampMissed, ({ node, sender }) =>
 			// The fact's own text assumes that the node was running, which only the invariant knows.
 			tellProblem(

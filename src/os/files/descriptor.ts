@@ -1,14 +1,17 @@
 /** Describes this folder's services to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { memoryLosses, storeDisksSurvive } from "../common/fault-groups.ts";
 import { replicaTimeouts, storeRetries } from "../common/quantities.ts";
 import { switchedOff } from "../common/unsafe-values.ts";
+import { servesOthers } from "../common/work.ts";
 import { blocksDefinition } from "./blocks/block-server.ts";
 import { filesNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { stewardDefinition } from "./steward/steward.ts";
 import { filesUserDefinition } from "./user.ts";
+import { filesUserWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
@@ -16,6 +19,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"files-blocks": {
 			definition: blocksDefinition,
 			narrator: filesNarrator,
+			work: servesOthers,
 			unsafeSettings: [
 				{ ...switchedOff("sync"), givesUp: ["files.acknowledgedStands", "files.noneLost"], under: memoryLosses },
 				{ ...switchedOff("checksums"), givesUp: ["files.rightBytes"] },
@@ -28,6 +32,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"files-steward": {
 			definition: stewardDefinition,
 			narrator: filesNarrator,
+			work: servesOthers,
 			unsafeSettings: [
 				{ ...switchedOff("checksums"), givesUp: ["files.rightBytes"] },
 				{ ...switchedOff("repairs"), givesUp: ["files.noneLost"] },
@@ -51,6 +56,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"files-user": {
 			definition: filesUserDefinition,
 			narrator: filesNarrator,
+			work: filesUserWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [storeRetries, replicaTimeouts],

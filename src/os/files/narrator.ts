@@ -1,16 +1,12 @@
-/** Tells when files lack replicas, have them again or are lost, as the stewards see it, and how users fare. Pure. */
+/** Tells when files lack replicas, have them again or are lost, as the stewards see it, and which are unreadable. Pure. */
 
 import type { FactValue } from "../../shared/fact.ts";
 import type { Narration, Narrator, Telling } from "../../shared/overview/narration.ts";
-import type { LossKind } from "../../shared/overview/outage-list.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { who } from "../../shared/overview/turning-point.ts";
-import { pluralise } from "../../shared/plural.ts";
 import { usPerSecond } from "../../shared/units.ts";
-import { RequestNarration } from "../common/request-narration.ts";
 import { checkpointFolder } from "../jobs/checkpoints.ts";
 import { blocksServiceName, stewardServiceName } from "./blocks/block-server.ts";
-import { isOrdinaryError } from "./client/refusal.ts";
 import { blockStated } from "./fact-names.ts";
 import { FileLossNarration } from "./loss-narration.ts";
 
@@ -71,33 +67,14 @@ function narrateFileHealth(run: Narration, files: FileLossNarration): void {
 	});
 }
 
-const unreadableLoss: LossKind = {
-	id: "unreadable files",
-	text: ["request for an unreadable file failed", "requests for unreadable files failed"],
-};
-
-/** A file that cannot be read is told by its name, and not as an outage of the whole service. */
-function narrateFileRequests(run: Narration, files: FileLossNarration): void {
+/** A file that cannot be read is told by its name. */
+function narrateUnreadableFiles(run: Narration, files: FileLossNarration): void {
 	// The shell tells the outcome of its own commands.
 	const users = new Set(run.nodesOf("files-user"));
 	if (users.size === 0) return;
 	const spans = ["files.save", "files.open"];
 	/** By client and path. */
 	const unreadable = new RecentMap<string, true>();
-	const counts = { unreadable: 0, ordinary: 0 };
-	const requests = new RequestNarration(run, {
-		spans,
-		noun: ["file request", "file requests"],
-		isBulk: true,
-		reasonOf: (span) => `it had asked for ${String(span.attributes().path)}`,
-		totalDetail: () =>
-			[
-				counts.unreadable === 0 ? "" : `; ${pluralise(counts.unreadable, "was", "were")} for unreadable files`,
-				counts.ordinary === 0
-					? ""
-					: `; ${pluralise(counts.ordinary, "was an ordinary refusal", "were ordinary refusals")}, such as “not found”`,
-			].join(""),
-	});
 	for (const name of spans)
 		run.onSpan(name, (span, source) => {
 			if (!users.has(source.node)) return;
@@ -108,20 +85,14 @@ function narrateFileRequests(run: Narration, files: FileLossNarration): void {
 				error === "lost" ||
 				(error === "notFound" && files.mustExist(subject, span.startedUs)) ||
 				(error === "unavailable" && name === "files.open" && files.isOutOfReach(subject, source.node));
-			if (isUnreadable || isOrdinaryError(error)) {
-				counts[isUnreadable ? "unreadable" : "ordinary"]++;
-				requests.countIsolatedError(span);
-			} else requests.onFinished(span, source);
 			if (isUnreadable) {
 				unreadable.set(key, true);
-				run.countLoss(unreadableLoss);
 				run.tell({
 					topic: "requests for unreadable files",
 					tone: "problem",
 					text: `${source.name} could not open ${subject}`,
 				});
 			} else if (span.isOk && unreadable.delete(key)) {
-				if (unreadable.size === 0) run.countProgress(unreadableLoss);
 				const isOpen = name === "files.open";
 				run.tell({
 					topic: "files in use again",
@@ -138,7 +109,7 @@ function narrateFileRequests(run: Narration, files: FileLossNarration): void {
 export const filesNarrator: Narrator = {
 	start(run) {
 		const files = new FileLossNarration(run);
-		narrateFileRequests(run, files);
+		narrateUnreadableFiles(run, files);
 		narrateFileHealth(run, files);
 		let steward = -1;
 		run.onLogEntry(stewardServiceName, ({ code }, { node }) => {

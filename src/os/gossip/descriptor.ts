@@ -1,10 +1,12 @@
 /** Describes `gossip` to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { anyFault, crashes, diskFaults, running } from "../common/fault-groups.ts";
 import { gossipDefinition } from "./gossip.ts";
 import { gossipNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { gossipWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
@@ -12,6 +14,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		gossip: {
 			definition: gossipDefinition,
 			narrator: gossipNarrator,
+			work: gossipWork,
 			unsafeSettings: [
 				{ key: "interest", meaning: "members never stop", safeValue: ({ interest }) => (interest === 0 ? null : 0) },
 			],

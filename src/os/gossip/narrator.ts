@@ -5,27 +5,17 @@ import { who } from "../../shared/overview/turning-point.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { tellProblemAtEnd } from "../common/period-narration.ts";
-import { watchPeers } from "../common/service-watches.ts";
 import { rumourKnown, rumourLearned, rumourStarted } from "./fact-names.ts";
 import { serviceName } from "./gossip.ts";
 import { SpreadTracker } from "./spread-tracker.ts";
 
-const overdueClause = {
-	text: "a rumour has not reached every running node",
-	pastText: "a rumour did not reach every running node in time",
-};
-
 function narrateEndlessRumours(run: Narration): void {
 	const members = run.nodesOf(serviceName);
 	const tracker = new SpreadTracker(members.map(run.nameOf));
-	let nowUs = 0;
-	run.watchService(() => (tracker.findOverdue(nowUs) === undefined ? null : overdueClause));
 	run.onEvent("nodeBooted", (_event, { node, name }) => members.includes(node) && tracker.onBoot(name));
 	run.onEvent("nodeCrashed", (_event, { name }) => tracker.onCrash(name));
 	run.onFact(rumourKnown, (fact, { name, atUs }) => {
-		nowUs = atUs;
 		const spread = tracker.onFact(name, fact, atUs);
-		run.checkServices();
 		if (spread === undefined || "gone" in fact) return;
 		if (name === spread.origin) {
 			const text = `${who} started a rumour`;
@@ -46,7 +36,6 @@ function narrateEndlessRumours(run: Narration): void {
 
 export const gossipNarrator: Narrator = {
 	start(run) {
-		watchPeers(run, serviceName);
 		if (run.plan.names.includes(rumourKnown)) narrateEndlessRumours(run);
 		const members = run.nodesOf(serviceName);
 		/** A crash makes a node forget the rumour. */

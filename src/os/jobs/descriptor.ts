@@ -1,4 +1,5 @@
 /** Describes `jobs` to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { storeDisksSurvive } from "../common/fault-groups.ts";
@@ -7,6 +8,7 @@ import { switchedOff } from "../common/unsafe-values.ts";
 import { jobTakenOver } from "./fact-names.ts";
 import { jobsNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { jobsWork } from "./work.ts";
 import { jobsDefinition } from "./worker.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
@@ -15,6 +17,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		jobs: {
 			definition: jobsDefinition,
 			narrator: jobsNarrator,
+			work: jobsWork,
 			unsafeSettings: [
 				{ ...switchedOff("fencing"), givesUp: ["jobs.effectsOnce"] },
 				{ ...switchedOff("atomicEffects"), givesUp: ["jobs.effectsOnce"] },

@@ -6,11 +6,9 @@ import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { quoted } from "../../shared/overview/turning-point-text.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { PendingWork } from "../common/period-narration.ts";
-import { effectApplied, jobRecorded, jobTakenOver } from "./fact-names.ts";
+import { jobRecorded, jobTakenOver } from "./fact-names.ts";
 
 type Job = FactValue<typeof jobRecorded>;
-
-const stepNoun = { one: "job step", many: "job steps" };
 
 function changeTelling(job: Job, before: Job | undefined, { name }: Source): Omit<Telling, "topic"> | null {
 	const title = `job ${job.id}`;
@@ -68,9 +66,6 @@ export const jobsNarrator: Narrator = {
 			const telling = changeTelling(job, before, source);
 			if (telling !== null) run.tell({ topic: "changes of jobs", ...telling });
 		});
-		// A job takes so long that the cluster would seem idle between two answers.
-		if (run.plan.freePlay !== undefined)
-			run.onFact(effectApplied, (_effect, { atUs }) => run.countRequest(stepNoun, { isOk: true, startedUs: atUs }));
 		run.onFact(jobTakenOver, ({ key, from, to, step }, { node }) => {
 			const title = `job ${key.split(".", 1)[0]}`;
 			run.tell({

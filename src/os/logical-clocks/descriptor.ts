@@ -1,4 +1,5 @@
 /** Describes `logical-clocks` to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { anyFault } from "../common/fault-groups.ts";
@@ -6,6 +7,7 @@ import { choice } from "../common/unsafe-values.ts";
 import { logicalClocksDefinition } from "./logical-clocks.ts";
 import { logicalClocksNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { logicalClocksWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
@@ -13,6 +15,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"logical-clocks": {
 			definition: logicalClocksDefinition,
 			narrator: logicalClocksNarrator,
+			work: logicalClocksWork,
 			unsafeSettings: [
 				{
 					...choice("stamp", { unsafe: "wall", safe: "hybrid" }),

@@ -21,7 +21,7 @@ import { bodyOfWrite, compareStamps, readWrite, stampOf, type Write, writeShape 
 import { causalOrder, VectorClock } from "./vector.ts";
 
 const serviceName = "logical-clocks";
-const noteMessage = "clock.note";
+export const noteMessage = "clock.note";
 const startTimer = "clock.start";
 const periodTimer = "clock.period";
 /** By how much a message seems to come from the future, according to the wall clocks of sender and receiver. */

@@ -1,7 +1,9 @@
 /** Describes this folder's services to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { FaultModel, ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { clockFaults, crashes, losses, stalls } from "../common/fault-groups.ts";
+import { servesOthers } from "../common/work.ts";
 import {
 	linKvDefinition,
 	linTsoDefinition,
@@ -12,6 +14,7 @@ import {
 import { maelstromNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { historyMeter } from "./statistics.ts";
+import { workloadWork } from "./work.ts";
 
 const maelstromFaults: FaultModel = { tolerates: [...crashes, ...losses, ...stalls, "delay", ...clockFaults] };
 
@@ -21,6 +24,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"lin-kv": {
 			definition: linKvDefinition,
 			narrator: { silentBecause: "only answers requests; its clients tell how they fare" },
+			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],
@@ -28,6 +32,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"lin-tso": {
 			definition: linTsoDefinition,
 			narrator: { silentBecause: "only answers requests; its clients tell how they fare" },
+			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],
@@ -35,6 +40,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"lww-kv": {
 			definition: lwwKvDefinition,
 			narrator: { silentBecause: "only answers requests; its clients tell how they fare" },
+			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],
@@ -42,6 +48,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"maelstrom-client": {
 			definition: maelstromClientDefinition,
 			narrator: maelstromNarrator,
+			work: workloadWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [
@@ -56,6 +63,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"seq-kv": {
 			definition: seqKvDefinition,
 			narrator: { silentBecause: "only answers requests; its clients tell how they fare" },
+			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],

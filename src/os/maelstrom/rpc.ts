@@ -17,6 +17,7 @@ export const errorCodes = {
 	malformedRequest: 12,
 	keyDoesNotExist: 20,
 	preconditionFailed: 22,
+	txnConflict: 30,
 } as const;
 
 /**

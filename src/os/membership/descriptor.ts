@@ -1,4 +1,5 @@
 /** Describes `membership` to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { anyFault, crashes, diskFaults } from "../common/fault-groups.ts";
@@ -8,6 +9,7 @@ import { opinionChanged } from "./fact-names.ts";
 import { membershipDefinition } from "./membership.ts";
 import { membershipNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { membershipWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
@@ -15,6 +17,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		membership: {
 			definition: membershipDefinition,
 			narrator: membershipNarrator,
+			work: membershipWork,
 			unsafeSettings: [mistake],
 			protectiveSettings: [{ key: "detector", safeValue: ({ detector }) => (detector !== "swim" ? "swim" : null) }],
 			quantities: [

@@ -6,7 +6,6 @@ import { who } from "../../shared/overview/turning-point.ts";
 import { listText } from "../../shared/overview/turning-point-text.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { tellProblemAtEnd } from "../common/period-narration.ts";
-import { watchPeers } from "../common/service-watches.ts";
 import { opinionChanged } from "./fact-names.ts";
 import { serviceName } from "./membership.ts";
 
@@ -58,7 +57,6 @@ function narrateFirstContacts(run: Narration): void {
 
 export const membershipNarrator: Narrator = {
 	start(run) {
-		watchPeers(run, serviceName);
 		narrateFirstContacts(run);
 		/** For each observer, the members that it does not consider alive. */
 		const doubts = new Map<number, Map<number, State>>();

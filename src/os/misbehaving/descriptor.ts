@@ -10,6 +10,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		misbehaving: {
 			definition: misbehaving,
 			narrator: { silentBecause: "only crashes, which the account lists like any crash" },
+			work: { noneBecause: "only crashes" },
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],

@@ -1,4 +1,5 @@
 /** Describes `mutual-exclusion` to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { anyFault, reliableFifoLinks } from "../common/fault-groups.ts";
@@ -7,6 +8,7 @@ import { sectionEntered } from "./fact-names.ts";
 import { mutualExclusionDefinition } from "./mutual-exclusion.ts";
 import { mutualExclusionNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { mutualExclusionWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
@@ -14,6 +16,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"mutual-exclusion": {
 			definition: mutualExclusionDefinition,
 			narrator: mutualExclusionNarrator,
+			work: mutualExclusionWork,
 			unsafeSettings: [mistake],
 			protectiveSettings: [],
 			quantities: [

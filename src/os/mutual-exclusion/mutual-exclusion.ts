@@ -36,7 +36,7 @@ const startTimer = "mutex.start";
 const thinkTimer = "mutex.think";
 const holdTimer = "mutex.hold";
 /** From the request to the entry. */
-const waitSpan = "mutex.wait";
+export const waitSpan = "mutex.wait";
 /** Number of messages for an entry. */
 const messagesMeasure = "mutex.messages";
 

@@ -6,11 +6,8 @@ import { listText } from "../../shared/overview/turning-point-text.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { narrateRecoveries } from "../common/group/recovery-narration.ts";
 import { PendingWork } from "../common/period-narration.ts";
-import { watchPeers } from "../common/service-watches.ts";
 import { entryWanted, sectionEntered, sectionLeft } from "./fact-names.ts";
 import { serviceName } from "./mutual-exclusion.ts";
-
-const requestNoun = { one: "request for the lock", many: "requests for the lock" };
 
 /** Under contention this is routine, so only the latest time is shown. If no entry follows it, the nodes are stuck. */
 function narrateStandstills(run: Narration): void {
@@ -36,22 +33,14 @@ function narrateWaits(run: Narration): void {
 		predicate: "still waited for the critical section",
 		subjectNoun: "nodes",
 		label: "still waiting",
-		overdue: {
-			text: "nodes wait unusually long for the critical section",
-			pastText: "nodes waited unusually long for the critical section",
-		},
 	});
 	run.onFact(entryWanted, (_request, source) => pending.begin(source.node, source.name, source));
-	run.onFact(sectionEntered, (_nothing, { node }) => {
-		const startedUs = pending.end(node);
-		if (startedUs !== undefined) run.countRequest(requestNoun, { isOk: true, startedUs });
-	});
+	run.onFact(sectionEntered, (_nothing, { node }) => pending.end(node));
 	run.onEvent("nodeCrashed", (_event, { node }) => pending.end(node));
 }
 
 export const mutualExclusionNarrator: Narrator = {
 	start(run) {
-		watchPeers(run, serviceName);
 		narrateStandstills(run);
 		narrateWaits(run);
 		narrateRecoveries(run, serviceName);

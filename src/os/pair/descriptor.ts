@@ -1,8 +1,10 @@
 /** Describes this folder's services to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { FaultModel, ServiceDescriptor, UnsafeSetting } from "../../shared/service/descriptor.ts";
 import { anyFault, lateMessages, losses, memoryLosses, running } from "../common/fault-groups.ts";
 import { choice, minority, mistake } from "../common/unsafe-values.ts";
+import { servesOthers } from "../common/work.ts";
 import { voteMessage, writeMessage } from "./contract.ts";
 import { customerDefinition } from "./customer.ts";
 import { databaseDefinition } from "./database.ts";
@@ -12,6 +14,7 @@ import { bmcDefinition, powerSupplyDefinition, powerSwitchDefinition } from "./p
 import { profiles } from "./profile.ts";
 import { pairDefinition } from "./server.ts";
 import { witnessDefinition } from "./witness.ts";
+import { customerWork } from "./work.ts";
 
 const pairFaults: FaultModel = { ...anyFault, exceptAt: { nodes: running("pair-database"), kinds: ["wipe"] } };
 
@@ -26,6 +29,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		bmc: {
 			definition: bmcDefinition,
 			narrator: { silentBecause: "only cuts power, which the crash of the node tells" },
+			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],
@@ -33,6 +37,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		pair: {
 			definition: pairDefinition,
 			narrator: pairNarrator,
+			work: servesOthers,
 			unsafeSettings: [minority("votes")],
 			protectiveSettings: [choice("guard", { unsafe: "none", safe: "quorum" })],
 			quantities: [
@@ -47,6 +52,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"pair-customer": {
 			definition: customerDefinition,
 			narrator: pairNarrator,
+			work: customerWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],
@@ -54,6 +60,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"pair-database": {
 			definition: databaseDefinition,
 			narrator: { silentBecause: "the narrator of the pair reads its facts" },
+			work: servesOthers,
 			// Only the database can refuse a write that a former leader has sent or is about to send.
 			unsafeSettings: [
 				{ ...tokensIgnored, under: lateMessages },
@@ -68,6 +75,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"pair-witness": {
 			definition: witnessDefinition,
 			narrator: { silentBecause: "publishes nothing; its votes show in the takeovers" },
+			work: servesOthers,
 			unsafeSettings: [
 				{ ...mistake, givesUp: ["pair.noLostOrder", "pair.oneLeader", "pair.oneWriter"], under: memoryLosses },
 			],
@@ -77,6 +85,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"power-supply": {
 			definition: powerSupplyDefinition,
 			narrator: { silentBecause: "only cuts power, which the crash of the node tells" },
+			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],
@@ -84,6 +93,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"power-switch": {
 			definition: powerSwitchDefinition,
 			narrator: { silentBecause: "only cuts power, which the crash of the node tells" },
+			work: servesOthers,
 			unsafeSettings: [
 				{
 					...choice("noAnswer", { unsafe: "off", safe: "unknown" }),

@@ -5,9 +5,7 @@ import type { Narration, Narrator, Source } from "../../shared/overview/narratio
 import { who } from "../../shared/overview/turning-point.ts";
 import { listText } from "../../shared/overview/turning-point-text.ts";
 import { tellProblemAtEnd } from "../common/period-narration.ts";
-import { narrateRequests } from "../common/request-narration.ts";
 import { pairService, witnessService } from "./contract.ts";
-import { orderSpan } from "./customer.ts";
 import { recordWritten, roleChanged, writeRefused } from "./fact-names.ts";
 import { takeOverSpan } from "./server.ts";
 import { isUnlinked, narrateMissingParts } from "./wiring-narration.ts";
@@ -28,8 +26,8 @@ class PairNarration {
 		for (const kind of repairKinds) run.onEvent(kind, () => this.#refused.clear());
 		const countActive = (): number => [...this.#active].filter((node) => run.faults.on(node, "paused") === null).length;
 		// With fencing, two active servers still serve their customers.
-		run.watchService(() =>
-			countActive() === 0 ? { text: "no active server", pastText: "no server was active" } : null,
+		run.watchReason(() =>
+			countActive() === 0 ? { text: "no server is active", pastText: "no server was active" } : null,
 		);
 		tellProblemAtEnd(run, () => {
 			const length = countActive();
@@ -54,7 +52,7 @@ class PairNarration {
 			isStatus: true,
 		});
 		this.#active.add(node);
-		this.#run.checkServices();
+		this.#run.checkReasons();
 		this.#refused.delete(node);
 		this.#lastActive = node;
 		if (this.#active.has(peer) && !isPeerAsleep) this.#tellSplitBrain(name, peer);
@@ -62,7 +60,7 @@ class PairNarration {
 
 	onInactive({ node }: Source): void {
 		this.#active.delete(node);
-		this.#run.checkServices();
+		this.#run.checkReasons();
 	}
 
 	onTakeoverFailed({ node }: Source): void {
@@ -166,6 +164,5 @@ export const pairNarrator: Narrator = {
 				nodes: [node, run.nodeOf(by)],
 			}),
 		);
-		narrateRequests(run, { spans: [orderSpan], noun: ["order", "orders"] });
 	},
 };

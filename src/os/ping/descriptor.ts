@@ -1,9 +1,11 @@
 /** Describes `echo` and `ping` to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
-import { pingNarrator } from "./narrator.ts";
+import { servesOthers } from "../common/work.ts";
 import { echoDefinition, pingDefinition } from "./ping.ts";
 import { profiles } from "./profile.ts";
+import { pingWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
@@ -11,6 +13,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		echo: {
 			definition: echoDefinition,
 			narrator: { silentBecause: "only answers requests; its clients tell how they fare" },
+			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [
@@ -24,7 +27,8 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		},
 		ping: {
 			definition: pingDefinition,
-			narrator: pingNarrator,
+			narrator: { silentBecause: "its work tells how its requests fare" },
+			work: pingWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [

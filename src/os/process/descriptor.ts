@@ -10,6 +10,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		process: {
 			definition: processDefinition,
 			narrator: { silentBecause: "plays back a real process; the clients of the workload tell how it fares" },
+			work: { noneBecause: "only its workload knows what a process owes" },
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],

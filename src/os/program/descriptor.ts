@@ -12,6 +12,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		program: {
 			definition: programDefinition,
 			narrator: programNarrator,
+			work: { noneBecause: "only its judge or its workload knows what a program owes" },
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [{ signal: { kind: "logLines" }, verb: "logged", unit: ["line", "lines"] }],

@@ -1,14 +1,17 @@
 /** Describes `quorum-client` and `quorum-store` to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ConfigMap } from "../../shared/lab/settings.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { anyFault, crashes, diskFaults, lateMessages, losses, memoryLosses } from "../common/fault-groups.ts";
 import { choice, switchedOff } from "../common/unsafe-values.ts";
+import { servesOthers } from "../common/work.ts";
 import { quorumClientDefinition } from "./client.ts";
 import { quorumStoreNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { quorumStoreDefinition } from "./quorum-store.ts";
 import { registerClientDefinition } from "./register-client.ts";
+import { quorumClientWork, registerClientWork } from "./work.ts";
 
 /** Reads and writes overlap if R + W > N. */
 function overlappingReadQuorum({ read, write, replicas }: ConfigMap): number | null {
@@ -24,6 +27,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"quorum-client": {
 			definition: quorumClientDefinition,
 			narrator: quorumStoreNarrator,
+			work: quorumClientWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],
@@ -31,6 +35,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"quorum-store": {
 			definition: quorumStoreDefinition,
 			narrator: quorumStoreNarrator,
+			work: servesOthers,
 			unsafeSettings: [
 				{ ...switchedOff("sync"), givesUp: quorumWrites, under: memoryLosses },
 				{ ...choice("versions", { unsafe: "clock", safe: "vector" }), givesUp: quorumWrites },
@@ -60,6 +65,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"register-client": {
 			definition: registerClientDefinition,
 			narrator: { silentBecause: "its check tells which answers conflict" },
+			work: registerClientWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],

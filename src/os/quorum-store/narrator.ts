@@ -1,10 +1,8 @@
-/** Tells of concurrent versions, hints and dropped items, and how the clients fare. Pure. */
+/** Tells of concurrent versions, hints and dropped items. Pure. */
 import type { Narration, Narrator } from "../../shared/overview/narration.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { who } from "../../shared/overview/turning-point.ts";
 import { pluralise } from "../../shared/plural.ts";
-import { narrateRequests } from "../common/request-narration.ts";
-import { addSpan, readSpan } from "./client.ts";
 import { hintStored, itemsDropped, keysLoaded, versionsStored } from "./fact-names.ts";
 
 function narrateVersions(run: Narration): void {
@@ -114,6 +112,5 @@ export const quorumStoreNarrator: Narrator = {
 		narrateLostKeys(run);
 		narrateDroppedItems(run);
 		narrateHints(run);
-		narrateRequests(run, { spans: [addSpan, readSpan], noun: ["request", "requests"] });
 	},
 };

@@ -15,7 +15,7 @@ import { reconcile } from "./versions.ts";
 const serviceName = "register-client";
 const invariantName = "history.linearizable";
 const thinkTimer = "register-client.think";
-const requestSpan = "register-client.request";
+export const requestSpan = "register-client.request";
 const key = "x";
 /** Enough to reach the third server of a cluster before the timeout. */
 const raftTries = 4;

@@ -3,7 +3,7 @@
 import { decodeOrNull } from "../../shared/events/preview.ts";
 import type { FactValue } from "../../shared/fact.ts";
 import type { Narration, Narrator, Source } from "../../shared/overview/narration.ts";
-import type { Clause } from "../../shared/overview/outage-list.ts";
+import type { Clause } from "../../shared/overview/reason-list.ts";
 import { who } from "../../shared/overview/turning-point.ts";
 import { listText } from "../../shared/overview/turning-point-text.ts";
 import { planIndexOf } from "../../shared/plan/plan-index.ts";
@@ -40,15 +40,15 @@ class RaftNarration {
 		);
 		// Only the load generator uses the store directly.
 		const isDatabase = run.nodesOf("store-load").length === 0;
-		run.watchService(() => {
+		run.watchReason(() => {
 			const leaders = this.#leaders;
 			if (leaders.some(([node, { quorum }]) => this.#reachOf(node) >= quorum)) return null;
 			const lack = leaders[0] === undefined ? "no leader" : `no leader with a ${this.#quorumWord(leaders[0][0])}`;
 			return isDatabase
 				? { text: `the database has ${lack}`, pastText: `the database had ${lack}` }
-				: { text: lack, pastText: `there was ${lack}` };
+				: { text: `there is ${lack}`, pastText: `there was ${lack}` };
 		});
-		run.watchService(() => this.#describeShortage(isDatabase));
+		run.watchReason(() => this.#describeShortage(isDatabase));
 	}
 
 	/** Null while some server has enough voters in reach to win an election. */
@@ -100,7 +100,7 @@ class RaftNarration {
 	onState(state: ServerState, { node }: Source): void {
 		const before = this.#states.get(node);
 		this.#states.set(node, state);
-		if (before?.role !== state.role || before.quorum !== state.quorum) this.#run.checkServices();
+		if (before?.role !== state.role || before.quorum !== state.quorum) this.#run.checkReasons();
 		if (before?.role === "leader" && state.role !== "leader") this.#tellStepDown(node, before, state);
 		if (state.role === "candidate" || state.role === "preCandidate") this.#tellIfStranded(node, state);
 		if (state.role !== "follower" || state.leader === null) return;

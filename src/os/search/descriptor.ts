@@ -1,12 +1,15 @@
 /** Describes `search` and `search-server` to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { anyFault } from "../common/fault-groups.ts";
 import { responseTime } from "../common/quantities.ts";
 import { choice } from "../common/unsafe-values.ts";
+import { servesOthers } from "../common/work.ts";
 import { searchNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { searchDefinition, searchServerDefinition } from "./search.ts";
+import { searchWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
@@ -14,6 +17,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		search: {
 			definition: searchDefinition,
 			narrator: searchNarrator,
+			work: searchWork,
 			unsafeSettings: [],
 			protectiveSettings: [choice("repeatAfter", { unsafe: "off", safe: "p95" })],
 			quantities: [
@@ -23,6 +27,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"search-server": {
 			definition: searchServerDefinition,
 			narrator: { silentBecause: "only answers requests; its clients tell how they fare" },
+			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [

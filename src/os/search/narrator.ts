@@ -4,9 +4,7 @@ import { listText } from "../../shared/overview/turning-point-text.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { formatAccountDuration } from "../../shared/time-text.ts";
 import { formatThousands } from "../../shared/units.ts";
-import { narrateRequests } from "../common/request-narration.ts";
 import { queriesCounted, queryAnswered } from "./fact-names.ts";
-import { querySpan } from "./front.ts";
 
 /** The counts that a node publishes start again when it restarts, so they are not the total. */
 function narrateTotal(run: Narration): void {
@@ -43,7 +41,6 @@ function narrateTotal(run: Narration): void {
 
 export const searchNarrator: Narrator = {
 	start(run) {
-		narrateRequests(run, { spans: [querySpan], noun: ["query", "queries"] });
 		run.onFact(queryAnswered, ({ isSlow, durationUs, late }) => {
 			if (!isSlow) return;
 			run.tell({

@@ -1,10 +1,12 @@
 /** Describes `shell` to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { replicaTimeouts, storeRetries } from "../common/quantities.ts";
 import { shellNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { shellDefinition } from "./shell.ts";
+import { shellWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
@@ -12,6 +14,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		shell: {
 			definition: shellDefinition,
 			narrator: shellNarrator,
+			work: shellWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [storeRetries, replicaTimeouts],

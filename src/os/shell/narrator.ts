@@ -7,7 +7,6 @@ import { quoted } from "../../shared/overview/turning-point-text.ts";
 import { formatAccountDuration } from "../../shared/time-text.ts";
 import { PendingWork } from "../common/period-narration.ts";
 import { lineTyped } from "./fact-names.ts";
-import { countFailedCommands } from "./outage-narration.ts";
 
 const answerCharsMax = 200;
 
@@ -17,7 +16,6 @@ const joinHeadings = (answer: string): string => answer.replaceAll(/:\n */g, ": 
 export const shellNarrator: Narrator = {
 	isTellingAnswers: true,
 	start(run) {
-		countFailedCommands(run);
 		const pending = new PendingWork(run, {
 			predicate: "had got no answer",
 			subjectNoun: "commands",

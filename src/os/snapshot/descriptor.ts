@@ -1,4 +1,5 @@
 /** Describes `snapshot` to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { reliableFifoLinks } from "../common/fault-groups.ts";
@@ -7,6 +8,7 @@ import { partFinished } from "./fact-names.ts";
 import { snapshotNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { snapshotDefinition } from "./snapshot.ts";
+import { snapshotWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
@@ -14,6 +16,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		snapshot: {
 			definition: snapshotDefinition,
 			narrator: snapshotNarrator,
+			work: snapshotWork,
 			unsafeSettings: [mistake],
 			protectiveSettings: [],
 			quantities: [

@@ -1,12 +1,10 @@
 /** Tells when a snapshot starts, and what it has counted when it is complete. Pure. */
 
-import { required } from "../../shared/errors.ts";
 import type { Narrator } from "../../shared/overview/narration.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { who } from "../../shared/overview/turning-point.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { PendingWork } from "../common/period-narration.ts";
-import { watchCentralNode } from "../common/service-watches.ts";
 import { partFinished, snapshotBegun } from "./fact-names.ts";
 
 interface Tally {
@@ -15,21 +13,13 @@ interface Tally {
 	inTransit: number;
 }
 
-const snapshotNoun = { one: "snapshot", many: "snapshots" };
-
 export const snapshotNarrator: Narrator = {
 	start(run) {
-		const isFreePlay = run.plan.freePlay !== undefined;
-		const members = run.nodesOf("snapshot");
-		const node = required(members[0], "the first branch");
-		if (isFreePlay) watchCentralNode(run, { node, members, consequence: (verb) => `no snapshot ${verb} be taken` });
-		let previousSum: number | undefined;
 		const tallies = new RecentMap<number, Tally>();
 		const pending = new PendingWork(run, {
 			predicate: "had not finished",
 			subjectNoun: "snapshots",
 			label: "snapshot unfinished",
-			overdue: { text: "a snapshot is overdue", pastText: "a snapshot was overdue" },
 		});
 		run.onFact(snapshotBegun, ({ snapshot }, source) => {
 			pending.begin(snapshot, `snapshot ${snapshot}`, source);
@@ -51,11 +41,7 @@ export const snapshotNarrator: Narrator = {
 			tally.inTransit += underway;
 			if (++tally.parts !== members) return;
 			const sum = tally.balance + tally.inTransit;
-			const startedUs = pending.end(snapshot);
-			// Money that a fault has destroyed stays missing, so snapshots work again once they agree on the new total.
-			const isOk = sum === total || (isFreePlay && sum === previousSum);
-			previousSum = sum;
-			if (startedUs !== undefined) run.countRequest(snapshotNoun, { isOk, startedUs });
+			pending.end(snapshot);
 			for (const earlier of tallies.keys()) {
 				if (earlier >= snapshot || pending.end(earlier) === undefined) continue;
 				const text = `snapshot ${earlier} never finished`;

@@ -41,7 +41,7 @@ const snapshotTimer = "snapshot.period";
 /** The total of a finished snapshot, at the first member. */
 const totalMeasure = "snapshot.total";
 /** From the first recorded state to the last report, at the first member. */
-const snapshotSpan = "snapshot";
+export const snapshotSpan = "snapshot";
 
 /** All members start at the same time; none sends before all can receive. */
 const startUs = 10_000;

@@ -1,15 +1,17 @@
 /** Describes `store` and `store-load` to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { disksSurvive, memoryLosses } from "../common/fault-groups.ts";
 import { factsWhere, storeRetries } from "../common/quantities.ts";
 import { choice, minority, switchedOff } from "../common/unsafe-values.ts";
+import { servesOthers } from "../common/work.ts";
 import { serverState } from "../raft/fact-names.ts";
 import { raftNarrator } from "../raft/narrator.ts";
 import { storeLoadDefinition } from "./load-generator.ts";
-import { storeLoadNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { storeDefinition } from "./store.ts";
+import { storeLoadWork } from "./work.ts";
 
 const electionsStarted = factsWhere(
 	serverState,
@@ -22,6 +24,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		store: {
 			definition: storeDefinition,
 			narrator: raftNarrator,
+			work: servesOthers,
 			unsafeSettings: [
 				{ ...switchedOff("sync"), under: memoryLosses },
 				minority("quorum"),
@@ -47,7 +50,8 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		},
 		"store-load": {
 			definition: storeLoadDefinition,
-			narrator: storeLoadNarrator,
+			narrator: { silentBecause: "its work tells how its requests fare" },
+			work: storeLoadWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [storeRetries],

@@ -1,12 +1,15 @@
 /** Describes `ticket-client` and `ticket-server` to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { anyFault, memoryLosses } from "../common/fault-groups.ts";
 import { choice } from "../common/unsafe-values.ts";
+import { servesOthers } from "../common/work.ts";
 import { ticketGiven } from "./fact-names.ts";
 import { ticketsNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { ticketClientDefinition, ticketServerDefinition } from "./tickets.ts";
+import { ticketsWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
@@ -14,6 +17,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"ticket-client": {
 			definition: ticketClientDefinition,
 			narrator: ticketsNarrator,
+			work: ticketsWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],
@@ -21,6 +25,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"ticket-server": {
 			definition: ticketServerDefinition,
 			narrator: ticketsNarrator,
+			work: servesOthers,
 			unsafeSettings: [
 				{ ...choice("storage", { unsafe: "memory", safe: "disk" }), givesUp: ["tickets.unique"], under: memoryLosses },
 			],

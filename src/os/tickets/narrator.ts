@@ -1,13 +1,10 @@
-/** Tells how the clients fare, and where the server continues after a restart. Pure. */
+/** Tells where the server continues after a restart. Pure. */
 import type { Narrator } from "../../shared/overview/narration.ts";
 import { who } from "../../shared/overview/turning-point.ts";
-import { narrateRequests } from "../common/request-narration.ts";
-import { ticketSpan } from "./client.ts";
 import { ticketGiven } from "./fact-names.ts";
 
 export const ticketsNarrator: Narrator = {
 	start(run) {
-		narrateRequests(run, { spans: [ticketSpan], noun: ["ticket request", "ticket requests"] });
 		const lastTickets = new Map<number, string>();
 		const crashed = new Set<number>();
 		run.onEvent("nodeCrashed", (_event, { node }) => crashed.add(node));

@@ -1,4 +1,5 @@
 /** Describes `time-sync` to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { crashes, diskFaults, networkFaults } from "../common/fault-groups.ts";
@@ -7,6 +8,7 @@ import { clockSet } from "./fact-names.ts";
 import { timeSyncNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { timeSyncDefinition } from "./time-sync.ts";
+import { timeSyncWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
@@ -14,6 +16,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"time-sync": {
 			definition: timeSyncDefinition,
 			narrator: timeSyncNarrator,
+			work: timeSyncWork,
 			unsafeSettings: [mistake],
 			protectiveSettings: [],
 			quantities: [

@@ -1,11 +1,8 @@
 /** Tells by how much the members correct their clocks. Pure. */
 
-import { required } from "../../shared/errors.ts";
 import type { Narrator } from "../../shared/overview/narration.ts";
 import { who } from "../../shared/overview/turning-point.ts";
 import { formatAccountDuration } from "../../shared/time-text.ts";
-import { watchCentralNode } from "../common/service-watches.ts";
-import { timeSyncService } from "./config.ts";
 import { clockSet } from "./fact-names.ts";
 
 /** A correction of this many times the lab's limit stands out from the routine ones. */
@@ -13,13 +10,6 @@ const largeCorrectionFactor = 2;
 
 export const timeSyncNarrator: Narrator = {
 	start(run) {
-		const members = run.nodesOf(timeSyncService);
-		watchCentralNode(run, {
-			node: required(members[0], "the time server"),
-			members,
-			consequence: (verb) => `no clock ${verb} be set`,
-			resumesWith: clockSet,
-		});
 		const correctionsUs = new Map<number, number>();
 		run.onEvent("nodeCrashed", (_event, { node }) => correctionsUs.delete(node));
 		run.onFact(clockSet, ({ correctionUs, boundUs, limitUs }, { node }) => {

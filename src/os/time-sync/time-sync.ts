@@ -35,7 +35,7 @@ import { timeInvariants } from "./invariants.ts";
 const askMessage = "time.ask";
 const adjustMessage = "time.adjust";
 const periodTimer = "time.period";
-const roundTripMeasure = "time.roundTripUs";
+export const roundTripMeasure = "time.roundTripUs";
 /** A member's own limit for its error. */
 const boundMeasure = "time.boundUs";
 

@@ -1,8 +1,10 @@
 /** Describes `web-server` to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { requestMessage } from "../common/http/contract.ts";
 import { requestBacklog, responseTime } from "../common/quantities.ts";
+import { servesOthers } from "../common/work.ts";
 import { profiles } from "./profile.ts";
 import { webServerDefinition } from "./web-server.ts";
 
@@ -14,6 +16,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"web-server": {
 			definition: webServerDefinition,
 			narrator: { silentBecause: "only answers requests; its clients tell how they fare" },
+			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [
 				// A short queue sheds load, instead of working for clients that have given up.

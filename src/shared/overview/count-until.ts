@@ -1,9 +1,16 @@
-/** The number of times up to and including `atUs`. Pure. @param timesUs ascending */
-export function countUntil(timesUs: readonly number[], atUs: number): number {
-	let [low, high] = [0, timesUs.length];
+/**
+ * The number of items up to and including `atUs`. Pure.
+ * @param items in order of their time
+ */
+export function countUntil<Item>(
+	items: readonly Item[],
+	atUs: number,
+	timeOf: (item: Item) => number = Number,
+): number {
+	let [low, high] = [0, items.length];
 	while (low < high) {
 		const middle = (low + high) >>> 1;
-		if ((timesUs[middle] as number) <= atUs) low = middle + 1;
+		if (timeOf(items[middle] as Item) <= atUs) low = middle + 1;
 		else high = middle;
 	}
 	return low;

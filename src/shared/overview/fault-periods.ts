@@ -10,7 +10,7 @@ import type { DecodedEvent } from "../events/event-record.ts";
 import { decodeOrNull } from "../events/preview.ts";
 import { pluralise } from "../plural.ts";
 import { countUntil } from "./count-until.ts";
-import type { FaultPeriod, Period, Trouble } from "./health.ts";
+import type { FaultPeriod } from "./health.ts";
 import type { Source, Telling } from "./narration.ts";
 import { who } from "./turning-point.ts";
 import { listText } from "./turning-point-text.ts";
@@ -25,6 +25,12 @@ export interface FaultOrigin {
 
 /** `linkName` tells the faults of different links apart. */
 export type FaultTelling = Telling & Pick<Recount, "title"> & { readonly linkName?: string };
+
+interface TroubleStart {
+	/** The beginning of a unit of work that failed or was late. */
+	readonly fromUs: number;
+	readonly noticedUs: number;
+}
 
 interface TrackedFault {
 	readonly source: Source;
@@ -42,6 +48,8 @@ interface TrackedFault {
 /** Bounds the memory, because a session file can claim any number. */
 const faultsMax = 20_000;
 export const effectsMax = 4;
+/** Bounds the time of a query. */
+const repairsSearchedMax = 64;
 /** A request that began at most this long before a fault was simply in transit. */
 const inTransitUsMax = 250_000;
 
@@ -116,19 +124,16 @@ export class FaultPeriods {
 	/** For each fault, its time, and the time since which a request can have been waiting without any trouble. */
 	readonly #timesUs: number[] = [];
 	readonly #calmSinceUs: number[] = [];
-	#latestRepairUs = Number.NEGATIVE_INFINITY;
+	/** In log order. `faultUs` is the time of the fault that it ended, or 0 if it left no fault. */
+	readonly #repairs: { readonly atUs: number; readonly faultUs: number }[] = [];
 
-	/** Infinite if there is none, like the next two. */
+	/** Infinite if there is none. */
 	get firstFaultUs(): number {
 		return this.#timesUs[0] ?? Number.POSITIVE_INFINITY;
 	}
 
-	get latestFaultUs(): number {
-		return this.#timesUs.at(-1) ?? Number.NEGATIVE_INFINITY;
-	}
-
-	get latestRepairUs(): number {
-		return this.#latestRepairUs;
+	get isAnyActive(): boolean {
+		return this.#open.size > 0;
 	}
 
 	/** In log order. */
@@ -145,7 +150,7 @@ export class FaultPeriods {
 			this.#open.delete(slot);
 			fault.openCount--;
 			fault.endUs = event.atUs;
-			this.#latestRepairUs = event.atUs;
+			this.#repairs.push({ atUs: event.atUs, faultUs: this.isAnyActive ? fault.source.atUs : 0 });
 		}
 	}
 
@@ -169,14 +174,20 @@ export class FaultPeriods {
 		}
 	}
 
-	isAnyDuring({ fromUs, endUs }: Period): boolean {
-		return this.#faults.some(
-			(fault) => (endUs === null || fault.source.atUs < endUs) && (fault.openCount > 0 || fault.endUs >= fromUs),
-		);
+	/** Whether a fault began in this period, both ends included. */
+	hasBegunBetween(fromUs: number, toUs: number): boolean {
+		return countUntil(this.#timesUs, toUs) > countUntil(this.#timesUs, fromUs - 1);
+	}
+
+	/** The first repair from `fromUs` on that can have ended a trouble, because its fault was earlier. Infinite if none. */
+	repairUsAfter({ fromUs, noticedUs }: TroubleStart): number {
+		const first = countUntil(this.#repairs, fromUs - 1, ({ atUs }) => atUs);
+		const repair = this.#repairs.slice(first, first + repairsSearchedMax).find(({ faultUs }) => faultUs <= noticedUs);
+		return repair?.atUs ?? Number.POSITIVE_INFINITY;
 	}
 
 	/** When a trouble began. If a fault hit a request in transit, that is the time of the fault, not of the request. */
-	onsetOf({ fromUs, noticedUs }: Pick<Trouble, "fromUs" | "noticedUs">): number {
+	onsetOf({ fromUs, noticedUs }: TroubleStart): number {
 		const next = countUntil(this.#timesUs, fromUs - 1);
 		const faultUs = this.#timesUs[next];
 		if (faultUs === undefined || faultUs > noticedUs) return fromUs;
@@ -199,7 +210,7 @@ export class FaultPeriods {
 
 	#add(fault: TrackedFault): void {
 		const { atUs } = fault.source;
-		const calmSinceUs = this.#open.size === 0 ? this.#latestRepairUs : atUs;
+		const calmSinceUs = this.isAnyActive ? atUs : (this.#repairs.at(-1)?.atUs ?? Number.NEGATIVE_INFINITY);
 		this.#calmSinceUs.push(Math.min(calmSinceUs, atUs - inTransitUsMax));
 		this.#timesUs.push(atUs);
 		this.#faults.push(fault);

@@ -1,98 +1,107 @@
-/** Collects what the narrators report about the health of a run (health.ts). Pure. */
+/** Collects the work, the faults and the reasons of a run, and reads its health (health.ts) from them. Pure. */
 import { FaultPeriods } from "./fault-periods.ts";
-import type { Health, Outage, RequestTotal, Trouble } from "./health.ts";
-import { LossList } from "./loss-list.ts";
-import { ObstacleList } from "./obstacle-list.ts";
-import {
-	describeLosses,
-	describeOutage,
-	joinTroubles,
-	lossesOf,
-	type RecordedOutage,
-	type RecordedTrouble,
-} from "./outage-list.ts";
-import { RequestTally } from "./request-tally.ts";
-import { type WaitKind, WaitList } from "./wait-list.ts";
+import { type Health, isActiveAt, type Outage, type Reason, type WorkTotal } from "./health.ts";
+import type { Source } from "./narration.ts";
+import { describeCounts, describeReasons, type RecordedOutage, withUnits } from "./outage-list.ts";
+import { ReasonList } from "./reason-list.ts";
+import { groupByNoun, totalOf } from "./work-counts.ts";
+import { type Unit, WorkLedger } from "./work-ledger.ts";
+import { storiesOf } from "./work-narration.ts";
+import { workRowsAt } from "./work-rows.ts";
+import { joinTroubles, noticedUsOf, stateAt, troublesUntil } from "./work-rule.ts";
 
-const never = Number.POSITIVE_INFINITY;
-
-function toOutage({ troubles, ...period }: RecordedOutage, atUs: number): Outage {
-	const losses = lossesOf(troubles);
-	const firstLossUs = losses.reduce((us, { lossesUs }) => Math.min(us, lossesUs[0] as number), never);
-	const lastLossUs = losses.reduce((us, { lossesUs }) => Math.max(us, lossesUs.at(-1) as number), 0);
-	// The window can reach a loss before it has asked again.
-	const text = describeLosses(losses, Math.max(atUs, firstLossUs));
-	return {
-		...period,
-		text: describeOutage(troubles),
-		losses: losses.length === 0 ? null : { text, firstUs: firstLossUs, lastUs: lastLossUs },
-	};
-}
-
-function toTrouble(trouble: RecordedTrouble): Trouble {
-	const { kind, id, fromUs, noticedUs, endUs, isShortage } = trouble;
-	const text = trouble.kind === "losses" ? "" : trouble.text;
-	return { kind, id, fromUs, noticedUs, endUs, text, ...(isShortage && { isShortage }) };
+/** What the rule has found up to a time. */
+interface Judgement {
+	readonly reachedUs: number;
+	/** The event that had been handled last. */
+	readonly source: Source;
+	readonly outages: readonly RecordedOutage[];
 }
 
 export class HealthFold {
 	readonly faults = new FaultPeriods();
-	readonly losses = new LossList(this.faults);
-	readonly obstacles = new ObstacleList();
+	readonly reasons = new ReasonList();
+	readonly work: WorkLedger;
 	/** The first message that its node had no handler for. */
 	unhandled: { readonly atUs: number; readonly text: string } | undefined;
-	readonly #requests = new RequestTally();
-	readonly #waitLists: WaitList[] = [];
+	readonly #source: () => Source;
+	readonly #nameOf: (node: number) => string;
+	#cached: Judgement | null = null;
 
-	/** @param noun the same object for all requests of a kind */
-	countRequest(noun: RequestTotal["noun"], request: { isOk: boolean; startedUs: number; atUs: number }): void {
-		this.#requests.add(noun, request);
-		if (request.isOk) this.faults.onServed(request);
+	/** @param source the event that is being handled */
+	constructor(source: () => Source, nameOf: (node: number) => string) {
+		this.#source = source;
+		this.#nameOf = nameOf;
+		this.work = new WorkLedger(this.faults, source);
 	}
 
-	addWaitList(kind: WaitKind, nowUs: () => number): WaitList {
-		const list = new WaitList(kind, nowUs, this.faults);
-		this.#waitLists.push(list);
-		return list;
-	}
-
-	/**
-	 * Later events can move the beginning of the last outage back, because only its end shows that a wait was in vain.
-	 * @param reachedUs the time up to which the log has been fed
-	 */
+	/** @param reachedUs the time up to which the log has been fed, as for all these methods */
 	outagesUntil(reachedUs: number): readonly RecordedOutage[] {
-		const suffered = [this.losses, ...this.#waitLists]
-			.flatMap((list) => list.troublesUntil(reachedUs))
-			.map((trouble) => ({ ...trouble, fromUs: this.faults.onsetOf(trouble) }));
-		const firstTroubleUs = suffered.reduce((us, { noticedUs }) => Math.min(us, noticedUs), never);
-		const obstacles = this.obstacles.troublesUntil(reachedUs, {
-			firstFaultUs: this.faults.firstFaultUs,
-			firstTroubleUs,
-		});
-		return joinTroubles([...obstacles, ...suffered]);
+		const source = this.#source();
+		if (this.#cached?.reachedUs !== reachedUs || this.#cached.source !== source) {
+			const periods = joinTroubles(troublesUntil(this.work, this.faults, reachedUs));
+			this.#cached = { reachedUs, source, outages: withUnits(periods, this.work.units) };
+		}
+		return this.#cached.outages;
 	}
 
-	/**
-	 * @param atUs the time of the counts
-	 * @param reachedUs the time up to which the log has been fed
-	 */
-	at({
-		atUs,
-		reachedUs,
-	}: {
-		readonly atUs: number;
-		readonly reachedUs: number;
-	}): Omit<Health, "eventCount" | "checkFailures"> {
+	reasonsUntil(reachedUs: number): readonly Reason[] {
+		const firstTroubleUs = this.outagesUntil(reachedUs)[0]?.noticedUs ?? Number.POSITIVE_INFINITY;
+		return this.reasons.until(reachedUs, { firstFaultUs: this.faults.firstFaultUs, firstTroubleUs });
+	}
+
+	storiesUntil(reachedUs: number): ReturnType<typeof storiesOf> {
+		const troubles = this.outagesUntil(reachedUs).flatMap((outage) => outage.troubles);
+		return storiesOf(this.work.units, troubles, this.#nameOf);
+	}
+
+	/** One for each kind of work that has begun. */
+	totalsAt(atUs: number): readonly WorkTotal[] {
+		return [...groupByNoun(this.work.units).values()].map((units) => totalOf((units[0] as Unit).kind, units, atUs));
+	}
+
+	/** @param atUs the time of the counts and of the state */
+	at(times: { readonly atUs: number; readonly reachedUs: number }): Omit<Health, "eventCount" | "checkFailures"> {
+		const { reachedUs } = times;
+		const atUs = Math.min(times.atUs, reachedUs);
 		const outages = this.outagesUntil(reachedUs);
+		const reasons = this.reasonsUntil(reachedUs);
+		const latest = outages.findLast(({ noticedUs }) => noticedUs <= atUs);
+		const troubled = (latest?.badUnits ?? []).filter((unit) => noticedUsOf(unit) <= atUs);
 		const unhandled = this.unhandled !== undefined && this.unhandled.atUs <= atUs && { unhandled: this.unhandled.text };
 		return {
-			outages: outages.map((outage) => toOutage(outage, atUs)),
-			troubles: outages.flatMap(({ troubles }) => troubles.map(toTrouble)),
-			start: this.obstacles.start,
-			lulls: this.#requests.lullsUntil(reachedUs),
+			outages: outages.map((outage) => this.describe(outage, reasons, atUs)),
+			reasons,
+			start: this.reasons.start,
+			lulls: this.work.lulls.until(reachedUs),
 			faults: this.faults.items,
-			requests: this.#requests.totalsAt(atUs),
+			work: workRowsAt(this.work.units, troubled, atUs),
+			lastServedUs: this.work.lastSuccessUsBy(atUs),
 			...unhandled,
+		};
+	}
+
+	/** @param askedUs the time of the counts and of the state */
+	describe(outage: RecordedOutage, reasons: readonly Reason[], askedUs: number): Outage {
+		const { fromUs, noticedUs, endUs, badUnits, otherUnits } = outage;
+		// A playing window can reach a later outage before it has asked again.
+		const atUs = askedUs < fromUs ? noticedUs : askedUs;
+		const hasServed = otherUnits.some((unit) => unit.outcome === "served" && unit.endUs <= atUs);
+		const usualState = hasServed ? "partlyWorking" : "notWorking";
+		const counts = describeCounts(outage, atUs, this.#nameOf);
+		const why = describeReasons(reasons, outage, atUs);
+		const lastBadUs = badUnits
+			.filter((unit) => noticedUsOf(unit) <= Math.max(atUs, noticedUs))
+			.reduce((us, unit) => Math.max(us, Math.min(unit.endUs, atUs)), fromUs);
+		return {
+			fromUs,
+			noticedUs,
+			endUs,
+			state: isActiveAt(outage, askedUs) ? stateAt(this.work, outage, Math.max(atUs, noticedUs)) : usualState,
+			hasServed,
+			lastBadUs,
+			counts,
+			text: why === "" ? counts : `${why}, and ${counts}`,
 		};
 	}
 }

@@ -5,44 +5,43 @@
  */
 import type { CommandOwner } from "../command/command-owners.ts";
 
-/**
- * The worst first.
- * - `unavailable`: the service cannot serve, like Raft without a leader.
- * - `losses`: users did not get what they asked for, and have not been served since.
- * - `overdue`: work waits far longer than usual.
- */
-export const troubleKinds = ["unavailable", "losses", "overdue"] as const;
-
 export interface Period {
 	readonly fromUs: number;
 	/** Exclusive. Null if it lasts to the end of the log. */
 	readonly endUs: number | null;
 }
 
-/** One symptom of an outage. It begins with the wait that later failed or became overdue. */
-export interface Trouble extends Period {
-	readonly kind: (typeof troubleKinds)[number];
-	/** The same for the same trouble in all runs of a lab. */
-	readonly id: string;
-	/** When the log first showed it: the first loss, or the time at which a wait became overdue. */
-	readonly noticedUs: number;
-	/** A clause in the present tense: "no leader". Empty for losses, which their outage counts. */
-	readonly text: string;
-	/**
-	 * It says why another trouble cannot end without a repair, like a lost majority during a time without a leader. It
-	 * supplements that trouble, and does not describe the outage.
-	 */
-	readonly isShortage?: boolean | undefined;
+export interface Noun {
+	readonly one: string;
+	readonly many: string;
 }
 
-/** A period in which users made no progress; see outage-list.ts. */
+/** A period in which some work failed or was late; see work-rule.ts. */
 export interface Outage extends Period {
-	/** The earliest of its troubles. */
+	/** When the log first showed it: the first failure, or the time at which a wait became overdue. */
 	readonly noticedUs: number;
-	/** A clause about all of it, in the past tense: "there was no leader and 6 requests failed". */
+	readonly state: (typeof outageStates)[number];
+	/** Whether any work that began during it was served in time. */
+	readonly hasServed: boolean;
+	/** The latest time at which a unit failed or was overdue. */
+	readonly lastBadUs: number;
+	/** The measurement, as a clause: "0 of 12 requests for cart-1 were served". */
+	readonly counts: string;
+	/** The measurement with its reasons: "there was no leader, and 6 of 40 requests failed". */
 	readonly text: string;
-	/** Null if users only waited. `text` is a clause: "45 visits failed". */
-	readonly losses: { readonly text: string; readonly firstUs: number; readonly lastUs: number } | null;
+}
+
+export const outageStates = ["partlyWorking", "notWorking"] as const;
+
+/** Why a service cannot serve. It is shown beside the measurement, and begins and ends no outage. */
+export interface Reason extends Period {
+	/** The same for the same reason in all runs of a lab. */
+	readonly id: string;
+	/** A clause: "there is no leader". */
+	readonly text: string;
+	readonly pastText: string;
+	/** It says why another reason cannot end without a repair, like a lost majority during a time without a leader. */
+	readonly isShortage?: boolean | undefined;
 }
 
 /** A period in which the latest success is too old to show that the cluster works. */
@@ -74,16 +73,41 @@ export interface FaultPeriod {
 	readonly slots: readonly string[];
 	/** What it did by itself, as clauses. */
 	readonly effects: readonly string[];
-	/** When the first request that began after it succeeded; null if none has. */
+	/** When the first unit of work that began after it was served; null if none was. */
 	readonly servedUs: number | null;
 }
 
-export interface RequestTotal {
-	readonly noun: { readonly one: string; readonly many: string };
-	readonly successCount: number;
-	readonly errorCount: number;
-	/** Null if no request has succeeded in the whole log. */
-	readonly firstSuccessUs: number | null;
+/** Units of work from the start of the run. */
+export interface WorkCounts {
+	readonly servedCount: number;
+	/** Those of `servedCount` that were late. */
+	readonly lateCount: number;
+	readonly failedCount: number;
+	readonly waitingCount: number;
+	/** Those of `waitingCount` that are late. */
+	readonly overdueCount: number;
+	readonly voidCount: number;
+}
+
+export interface WorkTotal extends WorkCounts {
+	readonly noun: Noun;
+	/** A clause: "118 of 120 requests were served". */
+	readonly text: string;
+}
+
+/** The length of the series of a `WorkRow`. */
+export const stepsMax = 60;
+
+/** All work of one kind, or the part of it that has a troubled key. */
+export interface WorkRow extends WorkTotal {
+	/** Null in the row of the whole kind. */
+	readonly key: string | null;
+	/** "requests", "requests for cart-1" */
+	readonly label: string;
+	/** By step from time 0: the units that ended in it, and those that waited at its end. */
+	readonly served: readonly number[];
+	readonly failed: readonly number[];
+	readonly waiting: readonly number[];
 }
 
 /** A check whose failure has an exact time. */
@@ -97,14 +121,16 @@ export interface Health {
 	readonly eventCount: number;
 	/** Disjoint, and in order of their beginning, like all these lists. */
 	readonly outages: readonly Outage[];
-	/** Those of all outages. */
-	readonly troubles: readonly Trouble[];
+	/** These can overlap. */
+	readonly reasons: readonly Reason[];
 	/** The time before the services first served, with a clause about what they lacked; null if they served at once. */
 	readonly start: { readonly text: string; readonly endUs: number | null } | null;
 	readonly lulls: readonly Lull[];
 	readonly faults: readonly FaultPeriod[];
-	/** Only the kinds of request that were made. */
-	readonly requests: readonly RequestTotal[];
+	/** Only the kinds of work that have begun, each followed by its troubled keys. */
+	readonly work: { readonly stepUs: number; readonly rows: readonly WorkRow[] };
+	/** When work was last served; null if none was. */
+	readonly lastServedUs: number | null;
 	readonly checkFailures: readonly CheckFailure[];
 	/** A clause about the first message that its node had no handler for: "no service on db-1 answers http.request". */
 	readonly unhandled?: string | undefined;
@@ -113,25 +139,15 @@ export interface Health {
 export const unknownHealth: Health = {
 	eventCount: 0,
 	outages: [],
-	troubles: [],
+	reasons: [],
 	start: null,
 	lulls: [],
 	faults: [],
-	requests: [],
+	work: { stepUs: 1, rows: [] },
+	lastServedUs: null,
 	checkFailures: [],
 };
 
 export function isActiveAt({ fromUs, endUs }: Period, atUs: number): boolean {
 	return fromUs <= atUs && (endUs === null || atUs < endUs);
-}
-
-/** The worst of the troubles that are active at a time. One that has shown itself comes before one that will. */
-export function worstTroubleAt<Given extends Omit<Trouble, "text">>(
-	troubles: readonly Given[],
-	atUs: number,
-): Given | undefined {
-	const rankOf = ({ kind, noticedUs }: Given): number =>
-		troubleKinds.indexOf(kind) + (noticedUs > atUs ? troubleKinds.length : 0);
-	const active = troubles.filter((trouble) => isActiveAt(trouble, atUs) && !trouble.isShortage);
-	return active.sort((a, b) => rankOf(a) - rankOf(b))[0];
 }

@@ -10,11 +10,10 @@ import type { EventKind } from "../events/event-schema.ts";
 import type { LogEntry } from "../events/recorded-texts.ts";
 import type { ValidatedFactName } from "../fact.ts";
 import type { Plan } from "../plan/plan.ts";
-import type { RequestTotal } from "./health.ts";
-import type { Clause, LossKind } from "./outage-list.ts";
 import type { Reachability } from "./reachability.ts";
+import type { Clause } from "./reason-list.ts";
 import type { Importance, TurningPointTone } from "./turning-point.ts";
-import type { WaitKind, WaitList } from "./wait-list.ts";
+import type { WorkDeclaration } from "./work.ts";
 
 /** The event that is being handled. */
 export interface Source {
@@ -27,6 +26,8 @@ export interface Source {
 }
 
 export interface FinishedSpan {
+	/** Unique among the open spans of all nodes. */
+	readonly id: number;
 	readonly isOk: boolean;
 	readonly startedUs: number;
 	/** Decodes the attributes, which are not validated. */
@@ -72,7 +73,8 @@ export interface Telling {
 	readonly isRecurring?: boolean;
 }
 
-export interface Narration {
+/** The log, as narrators and declarations of work read it. */
+export interface RunEvents {
 	readonly plan: Plan;
 	/** The stopped nodes and the state of the network at the event that is being handled. */
 	readonly faults: Reachability;
@@ -81,13 +83,13 @@ export interface Narration {
 	nameOf(node: number): string;
 	/** The nodes that run a service, ascending. */
 	nodesOf(service: string): readonly number[];
-	/** Whose `ask` last gave the node this line; null if none did. */
-	ownerOfAsk(node: number, line: string): CommandOwner | null;
 	/** Malformed facts are skipped. */
 	onFact<Value extends PlainValue>(
 		name: ValidatedFactName<Value>,
 		handle: (value: Value, source: Source) => void,
 	): void;
+	/** See `FinishedSpan.id`. */
+	onSpanStart(name: string, handle: (id: number, source: Source) => void): void;
 	onSpan(name: string, handle: (span: FinishedSpan, source: Source) => void): void;
 	onMeasured(name: string, handle: (value: number, source: Source) => void): void;
 	onSent(name: string, handle: (message: SentMessage, source: Source) => void): void;
@@ -97,29 +99,20 @@ export interface Narration {
 	onLogEntry(service: string, handle: (entry: LogEntry, source: Source) => void): void;
 	/** Decodes every event of the kind, so use it for rare kinds only. */
 	onEvent(kind: EventKind, handle: (event: DecodedEvent, source: Source) => void): void;
+	/** Every fault and repair, and each node's first boot. `faults` is up to date by then. */
+	onFault(handle: (source: Source) => void): void;
+}
+
+export interface Narration extends RunEvents {
+	/** Whose `ask` last gave the node this line; null if none did. */
+	ownerOfAsk(node: number, line: string): CommandOwner | null;
 	/**
-	 * Counts one thing that users did not get, such as a failed request. The outage lasts until `countProgress`.
-	 * @param startedUs when the user began to wait for it; default: now
+	 * Reports why the service cannot serve. `describe` gives the reason, or null, and must change nothing. It is called
+	 * after each fault and repair, and by `checkReasons`. Only the work decides whether there is an outage.
 	 */
-	countLoss(kind: LossKind, startedUs?: number): void;
-	/** Says that users got a thing of this kind. */
-	countProgress(kind: LossKind): void;
-	/**
-	 * Counts a finished request. A recent success is the evidence that the cluster works.
-	 * @param noun the same object for all requests of a kind
-	 */
-	countRequest(noun: RequestTotal["noun"], span: Pick<FinishedSpan, "isOk" | "startedUs">): void;
-	/** Reports when spans of this name are overdue. */
-	watchSpans(name: string, kind: WaitKind): void;
-	/** Reports when the work in the list is overdue. */
-	watchWaits(kind: WaitKind): WaitList;
-	/**
-	 * Reports when the service cannot serve. `describe` gives the reason as a clause, or null, and must change nothing. It
-	 * is called after each fault and repair, and by `checkServices`.
-	 */
-	watchService(describe: () => Clause | null): void;
-	/** Call it when a state that `watchService` reads has changed. */
-	checkServices(): void;
+	watchReason(describe: () => Clause | null): void;
+	/** Call it when a state that `watchReason` reads has changed. */
+	checkReasons(): void;
 	/** Says what the fault that is being handled did by itself, as a clause. */
 	addFaultEffect(text: string): void;
 	tell(telling: Telling): void;
@@ -139,5 +132,8 @@ export interface Narrator {
 	start(run: Narration): void;
 }
 
-/** By the name of the service. */
-export type Narrators = ReadonlyMap<string, Narrator>;
+/** What the account of a run needs to know of the services, by their names. */
+export interface AccountTables {
+	readonly narrators: ReadonlyMap<string, Narrator>;
+	readonly work: ReadonlyMap<string, WorkDeclaration>;
+}

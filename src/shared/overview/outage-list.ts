@@ -1,105 +1,108 @@
-/**
- * The one definition of an outage: a period in which some users make no progress, because they get errors, wait far
- * longer than usual, or their service cannot serve. Troubles that overlap or touch are one outage. Pure.
- */
+/** The outages of a run with the work that they cover, and their words. work-rule.ts decides when they are. Pure. */
 import { joinWithAnd } from "../command/wording.ts";
-import { groupBy } from "../group-by.ts";
-import { pluralise } from "../plural.ts";
 import { formatAccountDuration, formatAccountTime } from "../time-text.ts";
 import { countUntil } from "./count-until.ts";
-import type { Outage, Trouble } from "./health.ts";
+import type { Period, Reason } from "./health.ts";
+import { theService } from "./work.ts";
+import { countUnits, groupByNoun, outageCountText } from "./work-counts.ts";
+import type { Unit } from "./work-ledger.ts";
+import { keyScope } from "./work-rows.ts";
+import { type JoinedTroubles, noticedUsOf } from "./work-rule.ts";
 
-/** What users did not get, in words that follow a count: "visit failed", "visits failed". */
-export interface LossKind {
-	/** The same in all runs of a lab. */
-	readonly id: string;
-	readonly text: readonly [one: string, many: string];
-	/** Each node is a user, and the progress of one says nothing about another. */
-	readonly isPerNode?: true;
+export interface RecordedOutage extends JoinedTroubles {
+	/** Those that failed or were late. */
+	readonly badUnits: readonly Unit[];
+	/** The others that began during it, without those that ended it or outlasted it. */
+	readonly otherUnits: readonly Unit[];
 }
 
-/** A state in both tenses: "no leader" for the status sentence, and "there was no leader". */
-export interface Clause extends Pick<Trouble, "isShortage"> {
-	readonly text: string;
-	readonly pastText: string;
-}
+/** More kinds of work would make a sentence unreadable, and so would more keys or askers. */
+const clausesMax = 2;
+const scopeNamesMax = 2;
+/** A reason that begins or ends within this time of its outage counts as lasting as long. */
+const slackUs = 300_000;
 
-type Losses = { readonly kind: "losses"; readonly loss: LossKind; readonly lossesUs: readonly number[] };
-
-/** `lossesUs` is ascending and never empty. */
-export type RecordedTrouble = Omit<Trouble, "kind" | "text"> &
-	(Losses | (Clause & { readonly kind: "unavailable" | "overdue" }));
-
-export interface RecordedOutage extends Pick<Outage, "fromUs" | "noticedUs" | "endUs"> {
-	/** In order of their beginning. Never empty. */
-	readonly troubles: readonly RecordedTrouble[];
-}
-
-/** More symptoms would make a sentence unreadable. */
-const clausesMax = 3;
-
-/** @returns disjoint outages, in order of time */
-export function joinTroubles(troubles: readonly RecordedTrouble[]): readonly RecordedOutage[] {
-	const outages: { fromUs: number; noticedUs: number; endUs: number | null; troubles: RecordedTrouble[] }[] = [];
-	for (const trouble of troubles.toSorted((a, b) => a.fromUs - b.fromUs)) {
-		const { fromUs, noticedUs, endUs } = trouble;
-		const last = outages.at(-1);
-		if (last === undefined || (last.endUs !== null && last.endUs < fromUs)) {
-			outages.push({ fromUs, noticedUs, endUs, troubles: [trouble] });
-			continue;
-		}
-		last.noticedUs = Math.min(last.noticedUs, noticedUs);
-		last.endUs = last.endUs === null || endUs === null ? null : Math.max(last.endUs, endUs);
-		last.troubles.push(trouble);
+/** @param periods disjoint, in order of time */
+export function withUnits(periods: readonly JoinedTroubles[], units: readonly Unit[]): readonly RecordedOutage[] {
+	const outages = periods.map((period) => ({
+		...period,
+		badUnits: period.troubles.flatMap((trouble) => trouble.units),
+		otherUnits: [] as Unit[],
+	}));
+	if (outages.length === 0) return outages;
+	const bad = new Set(outages.flatMap(({ badUnits }) => badUnits));
+	for (const unit of units) {
+		const outage = outages[countUntil(outages, unit.beganUs, ({ fromUs }) => fromUs) - 1];
+		const isWithin = outage !== undefined && (outage.endUs === null || unit.endUs < outage.endUs);
+		if (isWithin && !bad.has(unit)) outage.otherUnits.push(unit);
 	}
 	return outages;
 }
 
-export function lossesOf(troubles: readonly RecordedTrouble[]): readonly Losses[] {
-	return troubles.flatMap((trouble) => (trouble.kind === "losses" ? [trouble] : []));
+/** The words of a part of the work, and its units. */
+type Scope = readonly [text: string, units: readonly Unit[]];
+
+/** The smallest part of the work that has all the bad units: that of some keys, that of some askers, or all of it. */
+function narrowestScope(bad: readonly Unit[], all: readonly Unit[], nameOf: (node: number) => string): Scope {
+	const { kind } = bad[0] as Unit;
+	const keys = new Set(bad.map(({ key }) => key));
+	const askers = new Set(bad.map(({ asker }) => asker));
+	const scopes: Scope[] = [["", all]];
+	if (keys.size <= scopeNamesMax && !keys.has(""))
+		scopes.push([keyScope(kind, [...keys].sort()), all.filter(({ key }) => keys.has(key))]);
+	if (askers.size <= scopeNamesMax && !askers.has(theService)) {
+		const names = [...askers].sort((a, b) => a - b).map(nameOf);
+		scopes.push([` ${kind.askerWord ?? "from"} ${joinWithAnd(names)}`, all.filter(({ asker }) => askers.has(asker))]);
+	}
+	return scopes.reduce((best, scope) => (scope[1].length < best[1].length ? scope : best));
 }
 
-/** One clause for each kind of loss, which counts those of all users: "45 visits failed". */
-function lossClauses(losses: readonly Losses[], atUs: number): readonly string[] {
-	return groupBy(losses, ({ loss }) => loss.id).flatMap((group) => {
-		const count = group.reduce((sum, { lossesUs }) => sum + countUntil(lossesUs, atUs), 0);
-		return count === 0 ? [] : [pluralise(count, ...(group[0] as Losses).loss.text)];
+/** The measurement of one or more outages as of a time: "0 of 12 requests for cart-1 were served". */
+export function describeCounts(
+	{ badUnits, otherUnits, noticedUs }: Pick<RecordedOutage, "badUnits" | "otherUnits" | "noticedUs">,
+	atUs: number,
+	nameOf: (node: number) => string,
+): string {
+	const noticed = badUnits.filter((unit) => noticedUsOf(unit) <= Math.max(atUs, noticedUs));
+	const begun = groupByNoun([...badUnits, ...otherUnits].filter(({ beganUs }) => beganUs <= atUs));
+	const groups = [...groupByNoun(noticed)].sort(([, a], [, b]) => b.length - a.length).slice(0, clausesMax);
+	const clauses = groups.map(([noun, bad]) => {
+		const { kind } = bad[0] as Unit;
+		const [scope, units] = narrowestScope(bad, begun.get(noun) ?? [], nameOf);
+		const counts = outageCountText(kind, countUnits(units, atUs), scope);
+		const isIdle = counts === "" || bad.every(({ isDemand }) => isDemand);
+		return isIdle ? `no new ${kind.noun.one}${scope} was started` : counts;
+	});
+	return clauses.join(", and ");
+}
+
+/** The reasons during a period, as far as they are known at a time: "there was no leader for 250 ms". */
+export function describeReasons(reasons: readonly Reason[], { fromUs, endUs }: Period, atUs: number): string {
+	const untilUs = Math.min(endUs ?? atUs, atUs);
+	const during = reasons.filter(
+		(reason) => !reason.isShortage && reason.fromUs <= untilUs && (reason.endUs ?? untilUs + 1) > fromUs,
+	);
+	const clauses = [...Map.groupBy(during, ({ id }) => id).values()].map((periods) => {
+		const durationUs = periods.reduce(
+			(sumUs, period) => sumUs + Math.min(period.endUs ?? untilUs, untilUs) - Math.max(period.fromUs, fromUs),
+			0,
+		);
+		const extent = untilUs - fromUs - durationUs > slackUs ? ` for ${formatAccountDuration(durationUs)}` : "";
+		return `${(periods[0] as Reason).pastText}${extent}`;
+	});
+	return joinWithAnd(clauses.slice(0, clausesMax));
+}
+
+/** The reasons during which no work failed or was late. */
+export function reasonsOutside(reasons: readonly Reason[], outages: readonly Period[]): readonly Reason[] {
+	return reasons.filter(({ fromUs, endUs }) => {
+		const last = outages[countUntil(outages, (endUs ?? Number.POSITIVE_INFINITY) - 1, (outage) => outage.fromUs) - 1];
+		return last === undefined || (last.endUs !== null && last.endUs <= fromUs);
 	});
 }
 
-/** Empty if there is no loss up to `atUs`. */
-export function describeLosses(losses: readonly Losses[], atUs = Number.POSITIVE_INFINITY): string {
-	const clauses = lossClauses(losses, atUs);
-	return clauses.length === 0 ? "" : joinWithAnd(clauses.slice(0, clausesMax));
-}
-
-/** A state that begins or ends within this time of its outage counts as lasting as long. */
-export const outageSlackUs = 300_000;
-
-/** Empty if the state lasted for the whole outage. Users can wait before it begins, and after it has ended. */
-function extentOf(state: readonly RecordedTrouble[], troubles: readonly RecordedTrouble[]): string {
-	const fromUs = troubles.reduce((earliestUs, trouble) => Math.min(earliestUs, trouble.fromUs), Infinity);
-	const open = state.find(({ endUs }) => endUs === null);
-	if (open !== undefined) return open.fromUs - fromUs > outageSlackUs ? ` ${outagePeriodText(open)}` : "";
-	const endUs = troubles.reduce((latestUs, trouble) => Math.max(latestUs, trouble.endUs ?? Infinity), 0);
-	const durationUs = state.reduce((sumUs, trouble) => sumUs + (trouble.endUs as number) - trouble.fromUs, 0);
-	return endUs - fromUs - durationUs > outageSlackUs ? ` for ${formatAccountDuration(durationUs)}` : "";
-}
-
-/** In the past tense: "there was no leader and 6 requests failed". Waiting is named only if nothing else happened. */
-export function describeOutage(troubles: readonly RecordedTrouble[]): string {
-	const statesOf = (kind: Trouble["kind"]): readonly string[] =>
-		groupBy(troubles, ({ id }) => id).flatMap((state) => {
-			const [first] = state;
-			if (first?.kind !== kind || first.kind === "losses" || first.isShortage) return [];
-			return kind === "unavailable" ? first.pastText + extentOf(state, troubles) : first.pastText;
-		});
-	const clauses = [...statesOf("unavailable"), ...lossClauses(lossesOf(troubles), Number.POSITIVE_INFINITY)];
-	return joinWithAnd((clauses.length > 0 ? clauses : statesOf("overdue")).slice(0, clausesMax));
-}
-
 /** "from 4.0 s to 9.0 s", as `quorate why`, the summary and the report write it. */
-export function outagePeriodText({ fromUs, endUs }: Pick<Outage, "fromUs" | "endUs">): string {
+export function outagePeriodText({ fromUs, endUs }: Period): string {
 	const from = formatAccountTime(fromUs);
 	if (endUs === null) return `from ${from} on`;
 	return from === formatAccountTime(endUs) ? `at ${from}` : `from ${from} to ${formatAccountTime(endUs)}`;

@@ -1,6 +1,7 @@
 /**
  * Collects the occurrences of a run from its log, by passing each event to the narrators that subscribed to it. Other
- * events cost a few array accesses. Deterministic and bounded; later events never change an occurrence. Pure.
+ * events cost a few array accesses. Deterministic and bounded. Later events never change what a narrator has told,
+ * but can change the rule's judgement of the latest work. Pure.
  */
 
 import type { PlainValue } from "../codec.ts";
@@ -28,11 +29,10 @@ import { CommandNarration } from "./command-narration.ts";
 import { narrateDetours } from "./detour-narration.ts";
 import { narrateFaults } from "./fault-narration.ts";
 import { HealthFold } from "./health-fold.ts";
-import type { FinishedSpan, Narration, Narrators, Source, Telling } from "./narration.ts";
+import type { AccountTables, FinishedSpan, Narration, Source, Telling } from "./narration.ts";
 import { OccurrenceList } from "./occurrence-list.ts";
 import { Reachability } from "./reachability.ts";
 import { type Occurrence, who } from "./turning-point.ts";
-import type { WaitKind } from "./wait-list.ts";
 
 type Handler = (words: Int32Array, start: number, source: Source) => void;
 
@@ -53,8 +53,11 @@ const logLevelOffset = offsetOf("logLine", "level");
 const measuredValueOffset = offsetOf("measured", "value");
 const logLineCharsMax = 1_000;
 
-function readSpan(words: Int32Array, start: number): FinishedSpan {
+const noServices: AccountTables = { narrators: new Map(), work: new Map() };
+
+function readSpan(words: Int32Array, start: number, id: number): FinishedSpan {
 	return {
+		id,
 		isOk: spanStatuses[words[start + spanStatusOffset] as number] === "ok",
 		startedUs: readUs(words, start + spanStartOffset),
 		attributes() {
@@ -67,7 +70,7 @@ function readSpan(words: Int32Array, start: number): FinishedSpan {
 export class TurningPointFold {
 	/** The event kinds that it reads. */
 	readonly kindIds = new Set<number>();
-	readonly health = new HealthFold();
+	readonly health: HealthFold;
 	readonly #plan: Plan;
 	readonly #commands: CommandNarration;
 	readonly #list = new OccurrenceList();
@@ -76,9 +79,10 @@ export class TurningPointFold {
 	readonly #endTellings: (() => readonly Telling[])[] = [];
 	#source: Source = { index: 0, atUs: 0, node: -1, name: "" };
 
-	constructor(plan: Plan, narrators: Narrators = new Map()) {
+	constructor(plan: Plan, { narrators, work }: AccountTables = noServices) {
 		this.#plan = plan;
 		const run = this.#createNarration();
+		this.health = new HealthFold(() => this.#source, run.nameOf);
 		const active = [...narrators].filter(([service]) => run.nodesOf(service).length > 0);
 		const selfAnsweringNodes = new Set(
 			active.flatMap(([service, { isTellingAnswers }]) => (isTellingAnswers ? run.nodesOf(service) : [])),
@@ -88,20 +92,29 @@ export class TurningPointFold {
 		narrateDetours(run);
 		this.#narrateUnhandled(run);
 		for (const narrator of new Set(active.map(([, narrator]) => narrator))) narrator.start(run);
-		this.#subscriptionOf("nodeCrashed").all.push((_words, _start, source) => this.health.losses.onCrash(source));
-		// Last, so that the narrators have seen the fault.
-		for (const kind of faultEvents.keys()) this.#subscriptionOf(kind as EventKind).all.push(run.checkServices);
-		run.checkServices();
+		const ledger = this.health.work;
+		run.onEvent("nodeCrashed", (_event, { node }) => ledger.onCrash(node));
+		const declarations = [...work].flatMap(([service, declare]) => (run.nodesOf(service).length > 0 ? [declare] : []));
+		for (const declare of new Set(declarations)) declare(run, (kind) => ledger.openBook(kind));
+		// Last, so that the narrators and the declarations have seen the fault.
+		run.onFault(() => ledger.afterFault());
+		run.onFault(run.checkReasons);
+		run.checkReasons();
 	}
 
-	/** In log order. Ask once all events of the last time have been fed. */
-	get occurrences(): readonly Occurrence[] {
-		return this.#list.items;
+	/**
+	 * In log order. Ask once all events of the last time have been fed.
+	 * @param reachedUs the time up to which the log has been fed
+	 */
+	occurrencesUntil(reachedUs: number): readonly Occurrence[] {
+		const ofWork = this.health.storiesUntil(reachedUs).flatMap(({ occurrences }) => occurrences);
+		return [...this.#list.items, ...ofWork].sort((a, b) => a.index - b.index);
 	}
 
 	/** The totals of the events so far, which close the account if the run ends here. */
-	get totals(): readonly Telling[] {
-		return this.#endTellings.flatMap((tellings) => tellings());
+	totalsAt(reachedUs: number): readonly Telling[] {
+		const ofWork = this.health.storiesUntil(reachedUs).flatMap((story) => story.totalsAt(reachedUs));
+		return [...this.#endTellings.flatMap((tellings) => tellings()), ...ofWork];
 	}
 
 	/** Accepts any event. Events must come in log order. */
@@ -141,19 +154,6 @@ export class TurningPointFold {
 		if (value >= 0) this.#subscribe(kind, { offset: offsetOf(kind, "name"), value }, handler);
 	}
 
-	#watchSpans(name: string, kind: WaitKind): void {
-		const waits = this.health.addWaitList(kind, () => this.#source.atUs);
-		const keyOf = (sequence: number | undefined, { node }: Source): number =>
-			spanKey({ sequence: sequence as number, node }, this.#plan.nodes.length);
-		this.#subscribeByName("spanStarted", name, (words, start, source) =>
-			waits.begin(keyOf(words[start + startedSequenceOffset], source), source.node),
-		);
-		this.#subscribeByName("spanFinished", name, (words, start, source) =>
-			waits.end(keyOf(words[start + finishedSequenceOffset], source)),
-		);
-		this.#subscriptionOf("nodeCrashed").all.push((_words, _start, source) => waits.endAllOf(source.node));
-	}
-
 	/** Tells the first message of each name that a node has no handler for. */
 	#narrateUnhandled(run: Narration): void {
 		const told = new Set<string>();
@@ -190,6 +190,8 @@ export class TurningPointFold {
 			};
 			for (const value of nodesOf(service)) this.#subscribe("logLine", { offset: recordNodeWord, value }, handler);
 		};
+		const spanId = (sequence: number | undefined, { node }: Source): number =>
+			spanKey({ sequence: sequence as number, node }, plan.nodes.length);
 		return {
 			plan,
 			faults: new Reachability(plan),
@@ -205,8 +207,14 @@ export class TurningPointFold {
 					const value = decodeOrNull(bodyOf(words, start));
 					if (!isMalformedFact(name, value)) handle(value as Parameters<typeof handle>[0], source);
 				}),
+			onSpanStart: (name, handle) =>
+				this.#subscribeByName("spanStarted", name, (words, start, source) =>
+					handle(spanId(words[start + startedSequenceOffset], source), source),
+				),
 			onSpan: (name, handle) =>
-				this.#subscribeByName("spanFinished", name, (words, start, source) => handle(readSpan(words, start), source)),
+				this.#subscribeByName("spanFinished", name, (words, start, source) =>
+					handle(readSpan(words, start, spanId(words[start + finishedSequenceOffset], source)), source),
+				),
 			onMeasured: (name, handle) =>
 				this.#subscribeByName("measured", name, (words, start, source) =>
 					handle(readUs(words, start + measuredValueOffset), source),
@@ -227,14 +235,12 @@ export class TurningPointFold {
 					if (typeof event !== "string") handle(event, source);
 				});
 			},
-			countLoss: (kind, startedUs) => this.health.losses.addLoss(kind, this.#source, startedUs),
-			countProgress: (kind) => this.health.losses.addProgress(kind, this.#source),
-			countRequest: (noun, { isOk, startedUs }) =>
-				this.health.countRequest(noun, { isOk, startedUs, atUs: this.#source.atUs }),
-			watchSpans: (name, kind) => this.#watchSpans(name, kind),
-			watchWaits: (kind) => this.health.addWaitList(kind, () => this.#source.atUs),
-			watchService: (describe) => this.health.obstacles.watch(describe),
-			checkServices: () => this.health.obstacles.check(this.#source.atUs),
+			onFault: (handle) => {
+				for (const kind of faultEvents.keys())
+					this.#subscriptionOf(kind as EventKind).all.push((_words, _start, source) => handle(source));
+			},
+			watchReason: (describe) => this.health.reasons.watch(describe),
+			checkReasons: () => this.health.reasons.check(this.#source.atUs),
 			addFaultEffect: (text) => this.health.faults.addEffect(text, this.#source),
 			tellAfterInstant: (tellings) => this.#list.defer(tellings, this.#source),
 			tellAtEnd: (tellings) => void this.#endTellings.push(tellings),

@@ -1,4 +1,4 @@
-/** The work of one kind that is waiting, and when it is overdue. Labels and the run's health share this rule. Pure. */
+/** The work of one kind that is waiting, and when it is overdue. Labels and the run's health share the limit. Pure. */
 import { usPerSecond } from "../units.ts";
 
 /** Work is overdue after this multiple of the mean wait. */
@@ -6,37 +6,35 @@ const meanMultiple = 5;
 /** Bounds the memory, because a session file can claim any number. */
 const entriesMax = 100_000;
 
-export type WaitKey = string | number;
+type WaitKey = string | number;
 
-export interface Wait {
+interface Wait {
 	readonly node: number;
 	readonly fromUs: number;
 	/** It is overdue after this time. */
 	readonly dueUs: number;
 }
 
+/**
+ * How long work may wait before it is overdue.
+ * @param timely the work of its kind that was in time
+ */
+export function lateAfterUs(timely: { readonly count: number; readonly totalUs: number }, patienceUs: number): number {
+	return Math.max(patienceUs, Math.round((meanMultiple * timely.totalUs) / Math.max(1, timely.count)));
+}
+
 export class PendingWaits {
-	readonly #limitUsMin: number;
 	#waits = new Map<WaitKey, Wait>();
 	/** Of the work that was in time, so that an outage does not raise the limit. */
 	#totalUs = 0;
 	#count = 0;
 
-	/** @param limitUsMin shorter waits are never overdue */
-	constructor(limitUsMin = usPerSecond) {
-		this.#limitUsMin = limitUsMin;
-	}
-
 	get all(): Iterable<Wait> {
 		return this.#waits.values();
 	}
 
-	get(key: WaitKey): Wait | undefined {
-		return this.#waits.get(key);
-	}
-
 	clone(): PendingWaits {
-		const copy = new PendingWaits(this.#limitUsMin);
+		const copy = new PendingWaits();
 		copy.#waits = new Map(this.#waits);
 		copy.#totalUs = this.#totalUs;
 		copy.#count = this.#count;
@@ -46,19 +44,17 @@ export class PendingWaits {
 	/** Work that is already pending keeps its time. */
 	begin(key: WaitKey, node: number, atUs: number): void {
 		if (this.#waits.has(key) || this.#waits.size === entriesMax) return;
-		const limitUs = Math.round((meanMultiple * this.#totalUs) / Math.max(1, this.#count));
-		this.#waits.set(key, { node, fromUs: atUs, dueUs: atUs + Math.max(this.#limitUsMin, limitUs) });
+		const limitUs = lateAfterUs({ count: this.#count, totalUs: this.#totalUs }, usPerSecond);
+		this.#waits.set(key, { node, fromUs: atUs, dueUs: atUs + limitUs });
 	}
 
-	/** @returns the wait if it was overdue */
-	end(key: WaitKey, atUs: number): Wait | undefined {
+	end(key: WaitKey, atUs: number): void {
 		const wait = this.#waits.get(key);
-		if (wait === undefined) return undefined;
+		if (wait === undefined) return;
 		this.#waits.delete(key);
-		if (atUs > wait.dueUs) return wait;
+		if (atUs > wait.dueUs) return;
 		this.#totalUs += atUs - wait.fromUs;
 		this.#count++;
-		return undefined;
 	}
 
 	keysOf(node: number): readonly WaitKey[] {

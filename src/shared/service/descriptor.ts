@@ -5,6 +5,7 @@
 
 import type { ConfigMap } from "../lab/settings.ts";
 import type { Narrator } from "../overview/narration.ts";
+import type { WorkDeclaration } from "../overview/work.ts";
 import type { NodePlan, Plan } from "../plan/plan.ts";
 import type { FaultKind } from "../search/fault-kinds.ts";
 import type { HistoryMeter } from "./history-meter.ts";
@@ -49,6 +50,8 @@ export interface DescribedService<Definition> {
 	readonly definition: Definition;
 	/** Several services can share a narrator. A service without one gives the reason. */
 	readonly narrator: Narrator | { readonly silentBecause: string };
+	/** The useful work that its nodes ask for, by which a run's health is judged. Several services can share one. */
+	readonly work: WorkDeclaration | { readonly noneBecause: string };
 	readonly unsafeSettings: readonly UnsafeSetting[];
 	/** Those on which no guarantee depends, such as Raft's pre-vote. They are tried if no unsafe one is to blame. */
 	readonly protectiveSettings: readonly ProtectiveSetting[];

@@ -1,18 +1,17 @@
 /** The lookup tables that are derived from a list of descriptors. Pure. */
 import { required } from "../errors.ts";
-import type { Narrator, Narrators } from "../overview/narration.ts";
+import type { AccountTables, Narrator } from "../overview/narration.ts";
 import type { FaultModel, ProtectiveSetting, ServiceDescriptor, UnsafeSetting } from "./descriptor.ts";
 import type { HistoryMeter } from "./history-meter.ts";
 import type { ServiceProfile, ServiceProfiles } from "./profile.ts";
 import type { Quantity } from "./quantity.ts";
 
 /** `Definition` is the kernel's `ServiceDefinition`, which this layer cannot import. */
-export interface TablesOf<Definition> {
+export interface TablesOf<Definition> extends AccountTables {
 	/** All services, by the name that labs use. */
 	readonly registry: ReadonlyMap<string, Definition & ServiceProfile>;
 	/** In the order of the registry. */
 	readonly profiles: readonly (ServiceProfile & { readonly name: string })[];
-	readonly narrators: Narrators;
 	/** By the name of the service. */
 	readonly unsafeSettings: ReadonlyMap<string, readonly UnsafeSetting[]>;
 	/** By the name of the service. */
@@ -42,6 +41,7 @@ export function deriveServiceTables<Definition>(
 		narrators: new Map(
 			services.flatMap(({ name, narrator }): [string, Narrator][] => ("start" in narrator ? [[name, narrator]] : [])),
 		),
+		work: new Map(services.flatMap(({ name, work }) => (typeof work === "function" ? [[name, work] as const] : []))),
 		unsafeSettings: new Map(services.map((service) => [service.name, service.unsafeSettings])),
 		protectiveSettings: new Map(services.map((service) => [service.name, service.protectiveSettings])),
 		quantities: new Map(services.map((service) => [service.name, service.quantities])),

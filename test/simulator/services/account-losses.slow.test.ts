@@ -1,6 +1,6 @@
 /** What the account says that users lost, and the outages that it counts. */
 import { describe, expect, test } from "vitest";
-import { narrators } from "../../../src/os/registry.ts";
+import { serviceTables } from "../../../src/os/registry.ts";
 import { type DecodedEvent, decodeRecord, kindId, recordKindWord } from "../../../src/shared/events/event-record.ts";
 import { decodeOrNull } from "../../../src/shared/events/preview.ts";
 import { describeLosses, lossesOf } from "../../../src/shared/overview/outage-list.ts";
@@ -20,7 +20,7 @@ interface NarratedRun {
 }
 
 function narrate(plan: Plan, untilUs = plan.untilUs): NarratedRun {
-	const fold = new TurningPointFold(plan, narrators);
+	const fold = new TurningPointFold(plan, serviceTables);
 	const errors: { name: string | undefined; attributes: object }[] = [];
 	const onEvent = (words: Int32Array, start: number): void => {
 		if (words[start + recordKindWord] !== kindId("spanFinished")) return;

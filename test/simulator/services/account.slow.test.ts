@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from "vitest";
 import { RunAccount } from "../../../src/main/run/run-account.ts";
-import { narrators } from "../../../src/os/registry.ts";
+import { serviceTables } from "../../../src/os/registry.ts";
 import {
 	type DecodedEvent,
 	decodeRecord,
@@ -49,7 +49,7 @@ class RecordedRun {
 		if (cluster === undefined) throw new Error(`no cluster for ${service}`);
 		this.plan = cluster.plan;
 		this.createAccount = () => new RunAccount(cluster.plan, cluster.registry);
-		const fold = new TurningPointFold(this.plan, narrators);
+		const fold = new TurningPointFold(this.plan, serviceTables);
 		const onEvent = (words: Int32Array, start: number): void => {
 			this.records.push(words.slice(start, start + (words[start + recordLengthWord] as number)));
 		};

@@ -1,7 +1,7 @@
 /** The wording of small runs. account.slow.test.ts compares the claims with the log under random faults. */
 import { expect, test } from "vitest";
 import { pingSpan } from "../../../src/os/ping/ping.ts";
-import { narrators, registry } from "../../../src/os/registry.ts";
+import { registry, serviceTables } from "../../../src/os/registry.ts";
 import { type DecodedEvent, decodeRecord } from "../../../src/shared/events/event-record.ts";
 import { TurningPointFold } from "../../../src/shared/overview/turning-point-fold.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
@@ -169,7 +169,7 @@ test("malformed facts, spans and faults crash no narrator", () => {
 			log.add("linkChanged", { atUs: 1 }, { link: node }, body);
 			log.add("linkCut", { atUs: 1 }, { link: node });
 		}
-	const fold = new TurningPointFold(plan, narrators);
+	const fold = new TurningPointFold(plan, serviceTables);
 	log.feed(fold);
 	expect(fold.occurrences.length).toBeGreaterThan(0);
 });

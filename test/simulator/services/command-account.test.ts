@@ -1,7 +1,7 @@
 /** What the account says about commands: whose they are, and whether they changed anything. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { narrators, registry } from "../../../src/os/registry.ts";
+import { registry, serviceTables } from "../../../src/os/registry.ts";
 import { listActiveFaults } from "../../../src/shared/overview/active-faults.ts";
 import { TurningPointFold } from "../../../src/shared/overview/turning-point-fold.ts";
 import { turningPointsAt } from "../../../src/shared/overview/turning-point-selection.ts";
@@ -91,7 +91,7 @@ describe("a command that changes nothing", () => {
 
 describe("the owner of a command", () => {
 	function ownedLines(plan: Plan): readonly string[] {
-		const fold = new TurningPointFold(plan, narrators);
+		const fold = new TurningPointFold(plan, serviceTables);
 		runPlan(plan, 1, { observers: [fold] });
 		return turningPointsAt(fold.occurrences, plan.untilUs).map(turningPointText);
 	}

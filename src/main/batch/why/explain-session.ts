@@ -6,7 +6,7 @@ import { Explainer } from "../../../engine/why/explainer.ts";
 import { unlessInvalid } from "../../../engine/why/lab-changes.ts";
 import type { SavedRun } from "../../../engine/why/saved-run.ts";
 import { defaultRunsMax } from "../../../engine/why/saved-run.ts";
-import { narrators, serviceTables } from "../../../os/registry.ts";
+import { serviceTables } from "../../../os/registry.ts";
 import { checkDescription } from "../../../shared/check/check.ts";
 import { readStoredResult } from "../../../shared/check/result.ts";
 import { TurningPointFold } from "../../../shared/overview/turning-point-fold.ts";
@@ -123,9 +123,10 @@ export async function explainSession(
 function mayHaveFailure(session: Session, branch: number): boolean {
 	const isComplete = session.head(branch).finished && session.header.detail !== "summary";
 	if (!isComplete || failedCheckIds(session, branch).length > 0) return true;
-	const account = new TurningPointFold(session.plan, narrators);
+	const account = new TurningPointFold(session.plan, serviceTables);
 	for (const { words, start, index } of session.events({ branch })) account.onEvent(words, start, index);
-	return account.health.outagesUntil(session.head(branch).untilUs).length > 0;
+	const { untilUs } = session.head(branch);
+	return account.health.outagesUntil(untilUs).length > 0 || account.health.reasonsUntil(untilUs).length > 0;
 }
 
 /** For a summary or a report. @returns null if nothing failed, or if the file is damaged and may lack commands */

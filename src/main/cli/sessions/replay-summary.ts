@@ -1,11 +1,11 @@
 /** `quorate replay --summary`: prints the account that the window's Overview shows. */
+
 import { checkStatusLabels } from "../../../shared/check/result.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { turningPointText } from "../../../shared/overview/turning-point-text.ts";
-import { pluralise } from "../../../shared/plural.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
 import { readCheckResults } from "../../export/report/report-data.ts";
-import { faultLine, noOutageText, outageLines, type RunOverview, readRunOverview } from "../../export/run-overview.ts";
+import { faultLine, type RunOverview, readRunOverview, userLines } from "../../export/run-overview.ts";
 import type { Session } from "../../session-store/reader.ts";
 import { checkStatusStyles, checkStatusWidth } from "../check-status-style.ts";
 import { printable } from "../format.ts";
@@ -28,13 +28,6 @@ function turningPointLines({ turningPoints }: RunOverview): readonly string[] {
 	);
 }
 
-function firstOutageLines(overview: RunOverview): readonly string[] {
-	const all = outageLines(overview);
-	const lines = all.slice(0, outagesMax).map(printable);
-	const omittedCount = all.length - lines.length;
-	return omittedCount === 0 ? lines : [...lines, `and ${pluralise(omittedCount, "more outage")}`];
-}
-
 /** @throws QuorateError `usage` if the selection has nodes or kinds */
 export function printSummary(session: Session, branch: number, selection: EventSelection, terminal: Terminal): void {
 	if (selection.nodes !== undefined || selection.kinds !== undefined)
@@ -48,11 +41,11 @@ export function printSummary(session: Session, branch: number, selection: EventS
 		const label = terminal.style(checkStatusLabels[status].padEnd(checkStatusWidth), ...checkStatusStyles[status]);
 		return `${label}  ${printable(description)}`;
 	});
-	const part = (heading: string, lines: readonly string[], emptyText: string): string =>
+	const part = (heading: string, lines: readonly string[], emptyText = ""): string =>
 		[terminal.style(heading, "bold"), ...(lines.length === 0 ? [emptyText] : lines)].join("\n  ");
 	const parts = [
 		part("What happened?", turningPointLines(overview), "There were no turning points."),
-		part("Were users affected?", firstOutageLines(overview), noOutageText(overview)),
+		part("Were users affected?", userLines(overview, outagesMax).map(printable)),
 		part(
 			`What is broken at ${formatAccountTime(overview.atUs)}?`,
 			overview.faults.map(faultLine).map(printable),

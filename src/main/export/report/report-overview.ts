@@ -1,10 +1,14 @@
 /** The same account as the window's Overview. */
+
 import { checkStatusLabels } from "../../../shared/check/result.ts";
 import type { TurningPoint } from "../../../shared/overview/turning-point.ts";
 import { turningPointText } from "../../../shared/overview/turning-point-text.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
-import { faultLine, noOutageText, outageLines, type RunOverview } from "../run-overview.ts";
+import { faultLine, type RunOverview, userLines } from "../run-overview.ts";
 import { htmlElement, rowsMax, section, text } from "./report-html.ts";
+
+/** Leaves rows for the totals that follow them. */
+const outagesMax = Math.floor(rowsMax / 3);
 
 /** @param items already escaped */
 function list(items: readonly string[], emptyText: string, className = ""): string {
@@ -37,7 +41,7 @@ export function overviewSection(overview: RunOverview): string {
 		htmlElement("h3", "What happened?"),
 		list(overview.turningPoints.map(turningPointItem), "There were no turning points.", "account"),
 		htmlElement("h3", "Were users affected?"),
-		list(outageLines(overview).map(text), noOutageText(overview)),
+		list(userLines(overview, outagesMax).map(text), ""),
 		htmlElement("h3", `What is broken at ${formatAccountTime(overview.atUs)}?`),
 		list(overview.faults.map(faultLine).map(text), "No faults are active."),
 		htmlElement("h3", "Does it still work?"),

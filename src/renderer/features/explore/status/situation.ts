@@ -9,9 +9,8 @@ import {
 	isActiveAt,
 	type Lull,
 	type Outage,
-	type RequestTotal,
-	type Trouble,
-	worstTroubleAt,
+	type Reason,
+	type WorkTotal,
 } from "../../../../shared/overview/health.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { ServiceConclusion } from "../../../../shared/view/view.ts";
@@ -39,35 +38,30 @@ export interface FailedCheck {
 }
 
 export type Verdict =
-	| { readonly kind: "checking" | "unreadable" | "newFault" | "running" }
+	| { readonly kind: "checking" | "unreadable" | "newFault" }
+	/** No work has been served. `total` is null if none has begun. */
+	| { readonly kind: "running"; readonly total: WorkTotal | null }
 	/** `obstacle` is what the service still lacks. */
 	| { readonly kind: "starting"; readonly obstacle: string | null }
-	| {
-			readonly kind: "outage";
-			readonly outage: Outage;
-			/** The worst one at `atUs`, the displayed time. The contract's limit can have dropped it. */
-			readonly trouble: Trouble | undefined;
-			readonly atUs: number;
-			readonly shortage: Trouble | undefined;
-			/** When a service that was unavailable in this outage last became available. */
-			readonly availableUs: number | undefined;
-	  }
-	/** Only the service's view knows it, so there is no time. */
-	| { readonly kind: "problem"; readonly text: string }
+	/** `atUs` is the displayed time. */
+	| { readonly kind: "outage"; readonly outage: Outage; readonly atUs: number }
 	/** `hasRecovered`: the outage or the fault in which it failed is over, and requests succeed. */
 	| { readonly kind: "checkFailed"; readonly check: FailedCheck; readonly hasRecovered?: boolean }
-	| { readonly kind: "untested"; readonly noun: string }
+	/** No work has been served since the latest fault, or since the service has had a reason not to serve. */
+	| { readonly kind: "untested"; readonly total: WorkTotal }
 	/** With a `lull`, nothing is wrong, but there is no recent evidence either. */
 	| { readonly kind: "recovered"; readonly outage: Outage; readonly lull: Lull | null }
-	| {
-			readonly kind: "working";
-			readonly conclusion: string | null;
-			readonly total: RequestTotal | null;
-			readonly lull: Lull | null;
-	  };
+	| { readonly kind: "working"; readonly total: WorkTotal; readonly lull: Lull | null };
 
 export interface Situation {
+	/** Only the work and the checks decide it. */
 	readonly verdict: Verdict;
+	/** Why the service cannot serve at the displayed time; null if it has no reason. */
+	readonly reason: Reason | null;
+	/** Clauses about what is wrong with the service, to stand beside the measurement. */
+	readonly concerns: readonly string[];
+	/** What the service's view concludes, unless that is a concern. */
+	readonly conclusion: string | null;
 	/** In order of time. */
 	readonly failedChecks: readonly FailedCheck[];
 	/** Null before the end of the run. `passed` needs at least one check, and none that failed or is undecided. */
@@ -89,24 +83,22 @@ function failedChecksOf({ plan, snapshot, health }: SituationInput): readonly Fa
 		.sort((a, b) => (a.atUs ?? Number.MAX_SAFE_INTEGER) - (b.atUs ?? Number.MAX_SAFE_INTEGER));
 }
 
-function outageVerdict(outage: Outage, { troubles }: Health, atUs: number): Verdict {
-	const shortage = troubles.find((trouble) => trouble.isShortage && isActiveAt(trouble, atUs));
-	const endsUs = troubles
-		.flatMap(({ kind, endUs }) => (kind === "unavailable" ? (endUs ?? []) : []))
-		.filter((endUs) => outage.fromUs < endUs && endUs <= atUs);
-	const availableUs = endsUs.length === 0 ? undefined : Math.max(...endsUs);
-	return { kind: "outage", outage, trouble: worstTroubleAt(troubles, atUs), atUs, shortage, availableUs };
-}
-
 /** Null if nothing is known to be wrong. */
-function findProblem({ health, conclusion }: SituationInput, atUs: number, check?: FailedCheck): Verdict | null {
+function findProblem({ health }: SituationInput, atUs: number, check?: FailedCheck): Verdict | null {
 	const outage = health.outages.find((candidate) => isActiveAt(candidate, atUs));
-	if (outage !== undefined) return outageVerdict(outage, health, atUs);
+	if (outage !== undefined) return { kind: "outage", outage, atUs };
 	if (check !== undefined) return { kind: "checkFailed", check };
 	const { start } = health;
-	if (start !== null && isActiveAt({ fromUs: 0, ...start }, atUs)) return { kind: "starting", obstacle: start.text };
-	const text = conclusion?.isProblem === true ? conclusion.text : health.unhandled;
-	return text === undefined ? null : { kind: "problem", text };
+	return start !== null && isActiveAt({ fromUs: 0, ...start }, atUs)
+		? { kind: "starting", obstacle: start.text }
+		: null;
+}
+
+/** A shortage comes last, because it explains another reason. */
+function reasonsAt({ reasons }: Health, atUs: number): readonly Reason[] {
+	const active = reasons.filter((reason) => isActiveAt(reason, atUs));
+	const own = active.find(({ isShortage }) => !isShortage);
+	return own === undefined ? [] : [own, ...active.filter(({ isShortage }) => isShortage).slice(0, 1)];
 }
 
 /** In free play, the user waits for the outcome of a repair. Whether they made one within a period. */
@@ -115,24 +107,17 @@ function isRepairedWithin({ plan, health }: SituationInput, fromUs: number, toUs
 	return health.faults.some(({ atUs, endUs }) => endUs !== null && endUs > atUs && fromUs <= endUs && endUs <= toUs);
 }
 
-/** "Working" needs evidence that is recent, and newer than the active faults. */
-function weighEvidence(input: SituationInput, atUs: number, groups: readonly FaultGroup[]): Verdict {
-	const { health, conclusion } = input;
-	const total = health.requests.find(({ firstSuccessUs }) => firstSuccessUs !== null && firstSuccessUs <= atUs) ?? null;
+/** "Working" needs served work that is recent, and newer than the active faults and reasons. */
+function weighEvidence({ health }: SituationInput, atUs: number, groups: readonly FaultGroup[]): Verdict {
+	const [total = null] = health.work.rows.toSorted((a, b) => b.servedCount - a.servedCount);
+	const { lastServedUs } = health;
+	if (total === null || lastServedUs === null) return { kind: "running", total };
 	const isUntested = groups.some(({ period }) => period !== null && (period.servedUs ?? Infinity) > atUs);
-	if (total !== null && isUntested) return { kind: "untested", noun: total.noun.one };
+	if (isUntested || reasonsAt(health, atUs).some(({ fromUs }) => fromUs > lastServedUs))
+		return { kind: "untested", total };
 	const lull = health.lulls.find((candidate) => isActiveAt(candidate, atUs)) ?? null;
 	const outage = health.outages.findLast(({ fromUs }) => fromUs <= atUs);
-	const hasEvidence = total !== null || conclusion !== undefined;
-	if (outage !== undefined) {
-		const hasLaterFault = groups.some(({ period }) => period !== null && period.atUs >= (outage.endUs ?? atUs));
-		// After an ordinary election, the new leader is the news.
-		const isNews = conclusion === undefined && (hasEvidence || !hasLaterFault);
-		const wasRepaired = !hasLaterFault && isRepairedWithin(input, outage.fromUs, outage.endUs ?? atUs);
-		if (outage.losses !== null || isNews || wasRepaired) return { kind: "recovered", outage, lull };
-	}
-	if (!hasEvidence) return { kind: "running" };
-	return { kind: "working", conclusion: conclusion?.text ?? null, total, lull };
+	return outage === undefined ? { kind: "working", total, lull } : { kind: "recovered", outage, lull };
 }
 
 function verdictOf(input: SituationInput, groups: readonly FaultGroup[], check?: FailedCheck): Verdict {
@@ -171,8 +156,15 @@ export function assessSituation(input: SituationInput): Situation {
 	const faults = snapshot === null ? [] : activeFaultsOf(snapshot.view, plan).filter(({ kind }) => kind !== "restart");
 	const groups = groupFaults(faults, health.faults, snapshot?.view.virtualUs ?? 0);
 	const failedChecks = failedChecksOf(input);
+	const { conclusion } = input;
+	const reasons = snapshot === null || input.account !== "current" ? [] : reasonsAt(health, snapshot.view.virtualUs);
+	// The view mostly words the same reason in another way.
+	const other = conclusion?.isProblem === true ? conclusion.text : health.unhandled;
 	return {
 		verdict: verdictOf(input, groups, failedChecks[0]),
+		reason: reasons[0] ?? null,
+		concerns: reasons.length > 0 || other === undefined ? reasons.map(({ text }) => text) : [other],
+		conclusion: conclusion?.isProblem === true ? null : (conclusion?.text ?? null),
 		failedChecks,
 		ending: endingOf(input),
 		faultCount: singleFaults(faults).length,
@@ -181,8 +173,9 @@ export function assessSituation(input: SituationInput): Situation {
 }
 
 /** What there is to explain; null if there is nothing. */
-export function symptomsOf({ verdict, failedChecks }: Situation): Symptoms | null {
-	const outage = "outage" in verdict ? verdict.outage : null;
+export function symptomsOf({ verdict, failedChecks, reason }: Situation): Symptoms | null {
+	const shownReason = verdict.kind === "untested" || verdict.kind === "running" ? reason : null;
+	const outage = "outage" in verdict ? verdict.outage : shownReason;
 	if (outage === null && failedChecks.length === 0) return null;
 	return {
 		checks: failedChecks.map(({ id }) => id),

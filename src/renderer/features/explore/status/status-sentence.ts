@@ -5,12 +5,10 @@ import { capitalise } from "../../../../shared/check/check-sentence.ts";
 import { joinWithAnd } from "../../../../shared/command/wording.ts";
 import { groupBy } from "../../../../shared/group-by.ts";
 import { jointName } from "../../../../shared/overview/fault-periods.ts";
-import type { FaultPeriod, Health, Lull, RequestTotal } from "../../../../shared/overview/health.ts";
-import { outageSlackUs } from "../../../../shared/overview/outage-list.ts";
+import type { FaultPeriod, Health, Lull } from "../../../../shared/overview/health.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
-import { pluralise } from "../../../../shared/plural.ts";
 import { formatAccountTime, formatStopwatch } from "../../../../shared/time-text.ts";
-import { formatThousands, usPerSecond } from "../../../../shared/units.ts";
+import { usPerSecond } from "../../../../shared/units.ts";
 import { strings } from "../../../strings.ts";
 import type { CauseState } from "../state/cause-feed.ts";
 import { type BlamedFault, resolveFault } from "./fault-groups.ts";
@@ -21,7 +19,7 @@ const { headlines } = labels;
 /** More faults are only counted. */
 const namesMax = 3;
 const remarkCharsMax = 90;
-/** An older loss gets its time, so that it is not taken for the present. */
+/** An older failure gets its time, so that it is not taken for the present. */
 const recentUs = 2 * usPerSecond;
 const clockTimeUsMin = 60 * usPerSecond;
 
@@ -121,15 +119,12 @@ function toSentence(
 	return { tone, headline, text, announcement: clause === "" ? headline : `${headline}, ${clause}` };
 }
 
-/**
- * A wait alone does not suggest a failed check, and no outage suggests a broken invariant. At the end of the run, the
- * checks are the result.
- */
-function failedCheckRemarks({ failedChecks, ending }: Situation, isOnlyWaiting: boolean): readonly string[] {
+/** No outage suggests a broken invariant. At the end of the run, the checks are the result. */
+function failedCheckRemarks({ failedChecks, ending }: Situation): readonly string[] {
 	const [check] = failedChecks;
 	if (check === undefined) return [];
 	if (ending !== null) return [labels.endedWithFailure(check.happened)];
-	const unexpected = isOnlyWaiting ? check : failedChecks.find(({ isInvariant }) => isInvariant);
+	const unexpected = failedChecks.find(({ isInvariant }) => isInvariant);
 	return unexpected === undefined ? [] : [labels.checkAlsoFailed(unexpected.happened)];
 }
 
@@ -148,36 +143,30 @@ function headlineTime(atUs: number, plan: Plan): string {
 	return `${time} (${formatStopwatch(atUs).main.replace(/\.\d+$/, "")})`;
 }
 
+/** A clause as a sentence. The name of a node keeps its case. */
+function toRemark(clause: string, { nodes }: Plan): string {
+	return `${nodes.some(({ name }) => clause.startsWith(name)) ? clause : capitalise(clause)}.`;
+}
+
+const concernRemarks = ({ concerns }: Situation, { plan }: CauseInput): readonly string[] =>
+	concerns.map((concern) => toRemark(concern, plan));
+
 function outageSentence(
-	{ outage, trouble, atUs, shortage, availableUs }: Extract<Verdict, { kind: "outage" }>,
+	{ outage, atUs }: Extract<Verdict, { kind: "outage" }>,
 	situation: Situation,
 	causes: CauseInput,
 ): StatusSentence {
-	const { losses, fromUs, noticedUs } = outage;
-	const cause = reasonFor(null, causes, activeFaultRemarks(situation), Math.max(noticedUs, trouble?.noticedUs ?? 0));
-	const hasLosses = losses !== null && losses.firstUs <= atUs;
-	const isOnlyWaiting = !hasLosses && trouble?.kind !== "unavailable";
-	const remarks = [...cause.remarks, ...failedCheckRemarks(situation, isOnlyWaiting)];
-	if (shortage !== undefined) remarks.push(`${capitalise(shortage.text)}.`);
-	const reason = { ...cause, remarks };
-	const since = (word: string): string => headlines.since(word, headlineTime(fromUs, causes.plan));
-	if (trouble?.kind === "unavailable") {
-		// The outage is dated from the first wait in vain, which can be earlier.
-		const isLater = trouble.fromUs - fromUs > outageSlackUs;
-		const finding = isLater ? labels.atPresent(trouble.text) : trouble.text;
-		return toSentence("bad", since(headlines.unavailable), finding, reason);
-	}
-	if (hasLosses) {
-		const isOld = atUs - losses.lastUs > recentUs && losses.lastUs > losses.firstUs;
-		const finding = isOld ? labels.lastLossAt(losses.text, formatAccountTime(losses.lastUs)) : losses.text;
-		return toSentence("bad", since(headlines.losses), finding, reason);
-	}
-	// A failed check is worse than a wait.
-	const tone = situation.failedChecks.length > 0 ? "bad" : "warning";
-	const waiting = trouble?.kind === "overdue" ? trouble.text : labels.waiting;
-	const finding =
-		availableUs === undefined ? waiting : labels.waitingAfterRecovery(waiting, formatAccountTime(availableUs));
-	return toSentence(tone, since(headlines.overdue), finding, reason);
+	const { state, hasServed, fromUs, noticedUs, lastBadUs, counts } = outage;
+	const cause = reasonFor(null, causes, activeFaultRemarks(situation), noticedUs);
+	const age =
+		atUs - lastBadUs > recentUs && lastBadUs > noticedUs ? [labels.lastFailure(formatAccountTime(lastBadUs))] : [];
+	const remarks = [...concernRemarks(situation, causes), ...cause.remarks, ...age, ...failedCheckRemarks(situation)];
+	const time = headlineTime(fromUs, causes.plan);
+	const tone = state === "notWorking" || situation.failedChecks.length > 0 ? "bad" : "warning";
+	// The state can have changed during the outage, but the counts cover all of it.
+	if (state === "notWorking" && !hasServed)
+		return toSentence(tone, headlines.since(headlines.notWorking, time), counts, { ...cause, remarks });
+	return toSentence(tone, headlines[state], labels.countsSince(counts, time), { ...cause, remarks });
 }
 
 function checkSentence(
@@ -185,16 +174,15 @@ function checkSentence(
 	situation: Situation,
 	causes: CauseInput,
 ): StatusSentence {
-	const reason = reasonFor(check.id, causes, activeFaultRemarks(situation));
+	const cause = reasonFor(check.id, causes, activeFaultRemarks(situation));
+	const remarks = situation.reason === null ? cause.remarks : [...concernRemarks(situation, causes), ...cause.remarks];
 	const count = situation.failedChecks.length;
 	const failed = hasRecovered ? headlines.recoveredAfterChecks(count) : headlines.checksFailed(count);
 	const headline = check.atUs === null ? failed : headlines.firstAt(failed, count, formatAccountTime(check.atUs));
-	return toSentence(hasRecovered ? "warning" : "bad", headline, `${check.happened} (${check.label})`, reason);
-}
-
-function totalText({ noun, successCount, errorCount }: RequestTotal): string {
-	const successes = pluralise(Math.max(1, successCount), noun.one, noun.many);
-	return errorCount === 0 ? labels.served(successes) : labels.servedWithErrors(successes, formatThousands(errorCount));
+	return toSentence(hasRecovered ? "warning" : "bad", headline, `${check.happened} (${check.label})`, {
+		...cause,
+		remarks,
+	});
 }
 
 const lullRemarks = (lull: Lull | null): readonly string[] =>
@@ -209,49 +197,77 @@ function recoverySentence(
 	const time = faultCount === 0 && outage.endUs !== null ? headlineTime(outage.endUs, causes.plan) : null;
 	const word = headlines.recovered;
 	const headline = time === null ? word(faultCount) : headlines.since(word(0), time);
-	const finding = labels.lostEarlier(outage.losses?.text ?? outage.text);
+	const finding = labels.lostEarlier(outage.counts);
 	const sentence = toSentence("good", headline, finding, reasonFor(null, causes, []));
 	if (lull === null) return { ...sentence, announcement: word(0) };
 	const idle = { ...sentence, ...idleHeading(situation) };
 	return time === null || ending !== null ? idle : { ...idle, headline: headlines.recoveredAt(time) };
 }
 
-export function describeSituation(situation: Situation, causes: CauseInput): StatusSentence {
-	const { verdict, faultCount } = situation;
+/** For a run in which nothing shows whether it works. A reason is the news then, and can have a cause. */
+function unprovenSentence(
+	heading: Pick<StatusSentence, "tone" | "headline">,
+	finding: string,
+	situation: Situation,
+	causes: CauseInput,
+): StatusSentence {
+	const { reason, concerns } = situation;
 	const remarks = activeFaultRemarks(situation);
+	if (reason === null)
+		return withConcerns(toSentence(heading.tone, heading.headline, finding, { remarks }), situation, causes);
+	const cause = reasonFor(null, causes, remarks, reason.fromUs);
+	const others = [...concerns.slice(1), finding].map((clause) => toRemark(clause, causes.plan));
+	return toSentence("warning", heading.headline, reason.text, { ...cause, remarks: [...others, ...cause.remarks] });
+}
+
+/** A concern changes the colour, but not the verdict. */
+function withConcerns(sentence: StatusSentence, situation: Situation, causes: CauseInput): StatusSentence {
+	const remarks = concernRemarks(situation, causes);
+	if (remarks.length === 0) return sentence;
+	const announcement = [`${sentence.announcement}.`, ...remarks].join(" ");
+	return { ...sentence, tone: "warning", text: [sentence.text, ...remarks].join(" "), announcement };
+}
+
+function workingSentence(
+	{ total, lull }: Extract<Verdict, { kind: "working" }>,
+	situation: Situation,
+	{ plan }: CauseInput,
+): StatusSentence {
+	const { conclusion, faultCount } = situation;
+	const remarks = [...(conclusion === null ? [] : [toRemark(conclusion, plan)]), ...lullRemarks(lull)];
+	const sentence = toSentence("good", headlines.working(faultCount), total.text, { remarks });
+	return { ...sentence, ...(lull === null ? { announcement: headlines.working(0) } : idleHeading(situation)) };
+}
+
+export function describeSituation(situation: Situation, causes: CauseInput): StatusSentence {
+	const { verdict } = situation;
 	switch (verdict.kind) {
 		case "checking":
 			return toSentence("quiet", headlines.checking, "");
 		case "unreadable":
 			return toSentence("warning", headlines.unknown, labels.unreadable);
-		case "starting":
-			return toSentence(
-				"quiet",
-				headlines.starting,
-				verdict.obstacle === null ? labels.booting : labels.notYet(verdict.obstacle),
-				{ remarks },
-			);
+		case "starting": {
+			const finding = verdict.obstacle === null ? labels.booting : labels.notYet(verdict.obstacle);
+			return toSentence("quiet", headlines.starting, finding, { remarks: activeFaultRemarks(situation) });
+		}
 		case "newFault":
 			return toSentence("quiet", headlines.unknown, labels.newFault);
-		case "untested":
-			return toSentence("quiet", headlines.unknown, labels.noSuccessSinceFault(verdict.noun), { remarks });
+		case "untested": {
+			const { one } = verdict.total.noun;
+			const finding = situation.reason === null ? labels.noSuccessSinceFault(one) : labels.noFailureYet(one);
+			return unprovenSentence({ tone: "quiet", headline: headlines.unknown }, finding, situation, causes);
+		}
+		case "running": {
+			const finding = verdict.total === null ? labels.nothingMeasured : labels.soFar(verdict.total.text);
+			return unprovenSentence(idleHeading(situation), finding, situation, causes);
+		}
 		case "outage":
 			return outageSentence(verdict, situation, causes);
-		case "problem":
-			return toSentence("warning", headlines.problem, verdict.text, { remarks });
 		case "checkFailed":
 			return checkSentence(verdict, situation, causes);
-		case "running": {
-			const finding = faultCount === 0 ? labels.nothingBroken : labels.noErrorSeen;
-			return { ...idleHeading(situation), text: `${finding}.` };
-		}
 		case "recovered":
-			return recoverySentence(verdict, situation, causes);
-		case "working": {
-			const { conclusion, total, lull } = verdict;
-			const finding = conclusion ?? (total === null ? "" : totalText(total));
-			const sentence = toSentence("good", headlines.working(faultCount), finding, { remarks: lullRemarks(lull) });
-			return { ...sentence, ...(lull === null ? { announcement: headlines.working(0) } : idleHeading(situation)) };
-		}
+			return withConcerns(recoverySentence(verdict, situation, causes), situation, causes);
+		case "working":
+			return withConcerns(workingSentence(verdict, situation, causes), situation, causes);
 	}
 }

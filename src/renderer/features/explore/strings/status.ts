@@ -1,4 +1,4 @@
-/** UI strings for the status sentence. Its clauses about troubles and faults come from the account of the run. */
+/** UI strings for the status sentence. Its clauses about work and faults come from the account of the run. */
 import { pluralise } from "../../../../shared/plural.ts";
 
 const withFaults = (word: string, faultCount: number): string =>
@@ -16,10 +16,8 @@ export const statusStrings = {
 		recoveredAt: (time: string) => `Recovered at ${time}`,
 		working: (faultCount: number) => withFaults("Working", faultCount),
 		recovered: (faultCount: number) => withFaults("Working again", faultCount),
-		unavailable: "Not working",
-		problem: "Problem",
-		losses: "Errors",
-		overdue: "Waiting",
+		partlyWorking: "Partly working",
+		notWorking: "Not working",
 		since: (headline: string, time: string) => `${headline} since ${time}`,
 		checksFailed: (count: number) => (count === 1 ? "Check failed" : `${count} checks failed`),
 		recoveredAfterChecks: (count: number) => `Works again, but ${count === 1 ? "a check" : `${count} checks`} failed`,
@@ -31,18 +29,15 @@ export const statusStrings = {
 	notYet: (clause: string) => `${clause} yet`,
 	noSuccessSinceFault: (noun: string) => `no new ${noun} has succeeded since the last fault`,
 	newFault: "a fault has just happened",
-	nothingBroken: "nothing is broken",
-	noErrorSeen: "no error has been seen",
-	served: (successes: string) => `${successes} succeeded without an error`,
-	servedWithErrors: (successes: string, errors: string) => `${successes} succeeded, and ${errors} failed`,
-	waiting: "a request gets no answer",
-	atPresent: (state: string) => `${state} at present`,
-	waitingAfterRecovery: (waiting: string, time: string) => `the service came back at ${time}, but ${waiting}`,
+	noFailureYet: (noun: string) => `no ${noun} is overdue yet`,
+	nothingMeasured: "no work has been measured",
+	soFar: (counts: string) => `so far, ${counts}`,
+	countsSince: (counts: string, time: string) => `since ${time}, ${counts}`,
 	checkAlsoFailed: (happened: string) => `A check has failed: ${happened}.`,
 	endedWithFailure: (happened: string) => `The run has ended, and a check failed: ${happened}.`,
 	lastSuccess: (noun: string, time: string) => `The last successful ${noun} was at ${time}.`,
-	lastLossAt: (losses: string, time: string) => `${losses}, the last at ${time}`,
-	lostEarlier: (losses: string) => `earlier, ${losses}`,
+	lastFailure: (time: string) => `The last failure was at ${time}.`,
+	lostEarlier: (counts: string) => `earlier, ${counts}`,
 	manyActiveFaults: (count: number) => `${pluralise(count, "fault is", "faults are")} active.`,
 	moreActiveFaults: (count: number) => `${pluralise(count, "more fault is", "more faults are")} active.`,
 	because: (names: string) => `because of ${names}`,

@@ -1,0 +1,12 @@
+/** The work of a broadcast group: the delivery of each message to each running node, by its sender. Pure. */
+
+import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import { Deliveries, deliveryWording } from "../common/work.ts";
+import { messageDelivered, messagePosted } from "./fact-names.ts";
+
+export const broadcastWork: WorkDeclaration = (run, openBook) => {
+	const book = openBook({ ...deliveryWording, noun: { one: "delivery", many: "deliveries" } });
+	const deliveries = new Deliveries(run, book, "broadcast");
+	run.onFact(messagePosted, ({ key }, { node, name }) => deliveries.begin(key, node, name));
+	run.onFact(messageDelivered, ({ key }, { node }) => deliveries.arrive(key, node));
+};

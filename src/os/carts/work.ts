@@ -1,0 +1,14 @@
+/** The work of shoppers: each request, by its cart. Whether the answer has all items is left to the checks. Pure. */
+
+import type { FinishedSpan } from "../../shared/overview/narration.ts";
+import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import { declareSpans } from "../common/work.ts";
+import { addSpan, checkSpan } from "./shoppers.ts";
+
+export const shoppersWork: WorkDeclaration = (run, openBook) => {
+	const book = openBook({ noun: { one: "cart request", many: "cart requests" }, story: {} });
+	const cartOf = (span: FinishedSpan): string => String(span.attributes().cart);
+	for (const name of [addSpan, checkSpan]) declareSpans(run, book, name, (span) => ({ key: cartOf(span) }));
+	// A shopper leaves after looking at the cart.
+	run.onSpan(checkSpan, (span) => book.retire(cartOf(span)));
+};

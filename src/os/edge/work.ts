@@ -1,0 +1,15 @@
+/** The work of players and audiences: the start of each film, and the download of each further segment. Pure. */
+
+import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import { bulk, declareSpans } from "../common/work.ts";
+import { playerStated } from "./fact-names.ts";
+import { playSpan, segmentSpan } from "./playback.ts";
+
+export const viewerWork: WorkDeclaration = (run, openBook) => {
+	const book = openBook({ noun: { one: "download", many: "downloads" }, ...bulk });
+	const stopped = new Set<number>();
+	run.onFact(playerStated, ({ phase }, { node }) => (phase === "stopped" ? stopped.add(node) : stopped.delete(node)));
+	// The download of a film that the user has stopped ends with an error.
+	for (const name of [playSpan, segmentSpan])
+		declareSpans(run, book, name, ({ isOk }, { node }) => (!isOk && stopped.has(node) ? { outcome: "void" } : {}));
+};

@@ -1,0 +1,86 @@
+/** The work of a shell: each command that needs another node, by its file. Pure. */
+
+import type { RunEvents } from "../../shared/overview/narration.ts";
+import { RecentMap } from "../../shared/overview/recent-map.ts";
+import type { WorkBook, WorkDeclaration } from "../../shared/overview/work.ts";
+import { bulk } from "../common/work.ts";
+import { isOrdinaryError } from "../files/client/refusal.ts";
+import { jobRecorded } from "../jobs/fact-names.ts";
+import { plainWordsOf } from "./command-line.ts";
+import { lineTyped } from "./fact-names.ts";
+
+/** The requests that commands send. */
+const requestSpans = [
+	"store.session",
+	"store.write",
+	"store.query",
+	"files.save",
+	"files.open",
+	"files.list",
+	"files.remove",
+	"files.whereis",
+];
+/** A film is the work of its player. */
+const ignoredWords = new Set(["date", "history", "help", "play", "stop"]);
+const fileWords = new Set(["save", "open", "rm", "whereis"]);
+
+/** The steps of a job are the work of the job service, so a `run` command waits only before and after them. */
+function declareJobResults(run: RunEvents, commands: WorkBook, results: WorkBook): (line: TypedLine) => void {
+	/** By line, the jobs whose results users wait for. The job is null until it has been submitted. */
+	const lines = new RecentMap<string, { readonly node: number; job: string | null }>();
+	run.onEvent("nodeCrashed", (_event, { node }) => {
+		for (const [id, line] of lines) if (line.node === node) lines.delete(id);
+	});
+	run.onFact(jobRecorded, ({ id: job, state }, { node }) => {
+		for (const [id, line] of lines) {
+			if (line.job === job && state === "done") results.begin(id, { asker: line.node });
+			if (line.job !== null || line.node !== node || state !== "queued") continue;
+			line.job = job;
+			return commands.end(id, "served");
+		}
+	});
+	return ({ id, node, isAnswered, ok }) => {
+		if (!isAnswered) lines.set(id, { node, job: null });
+		else if (lines.delete(id)) results.end(id, ok ? "served" : "failed");
+	};
+}
+
+interface TypedLine {
+	readonly id: string;
+	readonly node: number;
+	readonly isAnswered: boolean;
+	readonly ok: boolean;
+}
+
+/**
+ * A mistake of the user is void. An answer has no error code, so a command has failed if its request has just failed,
+ * if it reads a name that was stored, or if it has waited for the shop.
+ */
+export const shellWork: WorkDeclaration = (run, openBook) => {
+	const commands = openBook({ noun: { one: "command", many: "commands" }, ...bulk });
+	const success = { one: "reached its user", many: "reached their users" };
+	const results = openBook({ noun: { one: "job result", many: "job results" }, success, ...bulk });
+	const onRun = declareJobResults(run, commands, results);
+	const failureTimesUs = new Map<number, number>();
+	/** The reads that must succeed, such as "open photo.jpg". */
+	const owedReads = new RecentMap<string, true>();
+	for (const name of requestSpans)
+		run.onSpan(name, ({ isOk, attributes }, { node, atUs }) => {
+			if (isOk) return;
+			const { error } = attributes();
+			if (error !== "refused" && !isOrdinaryError(error)) failureTimesUs.set(node, atUs);
+		});
+	run.onFact(lineTyped, ({ key, line, answer, ok, span, tookUs = 0 }, { node, atUs }) => {
+		const [word = "", name] = plainWordsOf(line);
+		if (span === 0 || ignoredWords.has(word)) return;
+		const id = `${node} ${key}`;
+		if (word === "run") onRun({ id, node, isAnswered: answer !== null, ok });
+		if (answer === null) return commands.begin(id, { key: fileWords.has(word) ? name : undefined });
+		if (word === "rm") owedReads.delete(`open ${name}`);
+		if (ok && word === "save") owedReads.set(`open ${name}`, true);
+		if (ok && word === "put") owedReads.set(`get ${name}`, true);
+		const hasFailed =
+			(tookUs > 0 && word === "cart") || failureTimesUs.get(node) === atUs || owedReads.has(`${word} ${name}`);
+		commands.end(id, ok ? "served" : hasFailed ? "failed" : "void");
+	});
+};

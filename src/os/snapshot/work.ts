@@ -1,0 +1,26 @@
+/** The work of a bank: each snapshot, until its first branch has all parts. The checks judge its total. Pure. */
+
+import { required } from "../../shared/errors.ts";
+import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import { configOf, declareOwnAsker, declareSpans } from "../common/work.ts";
+import { readSnapshotConfig } from "./config.ts";
+import { snapshotBegun } from "./fact-names.ts";
+import { snapshotSpan } from "./snapshot.ts";
+
+export const snapshotWork: WorkDeclaration = (run, openBook) => {
+	const book = openBook({
+		noun: { one: "snapshot", many: "snapshots" },
+		success: { one: "was completed", many: "were completed" },
+		failure: "never finished",
+		hasOwnAskers: true,
+		canBeLost: true,
+	});
+	declareSpans(run, book, snapshotSpan);
+	const node = required(run.nodesOf("snapshot")[0], "the first branch");
+	const { endless, snapshots } = configOf(run, { node, service: "snapshot" }, readSnapshotConfig);
+	let latest = 0;
+	run.onFact(snapshotBegun, ({ snapshot }) => {
+		latest = snapshot;
+	});
+	declareOwnAsker(run, book, node, () => endless || latest < snapshots);
+};

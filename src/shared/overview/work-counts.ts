@@ -1,0 +1,104 @@
+/** Counts units of work as of a time, and words the counts. Every output that gives such numbers uses this. Pure. */
+import { joinWithAnd } from "../command/wording.ts";
+import { pluralise } from "../plural.ts";
+import { formatThousands } from "../units.ts";
+import type { Noun, WorkCounts, WorkTotal } from "./health.ts";
+import type { WorkKind } from "./work.ts";
+import type { Unit } from "./work-ledger.ts";
+
+const defaultSuccess: Noun = { one: "was served", many: "were served" };
+
+export interface Tally extends WorkCounts {
+	/** Those of `voidCount` that had been late. */
+	readonly abandonedCount: number;
+}
+
+export function countUnits(units: readonly Unit[], atUs: number): Tally {
+	const tally = {
+		servedCount: 0,
+		lateCount: 0,
+		failedCount: 0,
+		waitingCount: 0,
+		overdueCount: 0,
+		voidCount: 0,
+		abandonedCount: 0,
+	};
+	for (const { isDemand, beganUs, dueUs, endUs, outcome } of units) {
+		if (isDemand || beganUs > atUs) continue;
+		const late = Number(dueUs < endUs && dueUs <= atUs);
+		if (endUs > atUs) {
+			tally.waitingCount++;
+			tally.overdueCount += late;
+		} else if (outcome === "served") {
+			tally.servedCount++;
+			tally.lateCount += late;
+		} else if (outcome === "failed") tally.failedCount++;
+		else {
+			tally.voidCount++;
+			tally.abandonedCount += late;
+		}
+	}
+	return tally;
+}
+
+/** Kinds with the same noun are one group. */
+export function groupByNoun(units: readonly Unit[]): ReadonlyMap<string, readonly Unit[]> {
+	return Map.groupBy(units, ({ kind }) => kind.noun.many);
+}
+
+const agree = (count: number, { one, many }: Noun): string => (count === 1 ? one : many);
+
+/** "0 of 12 requests for cart-1", or "1 request". */
+function shareText(count: number, total: number, { noun }: WorkKind, scope: string): string {
+	const whole = `${pluralise(total, noun.one, noun.many)}${scope}`;
+	return total === 1 && count === 1 ? whole : `${formatThousands(count)} of ${whole}`;
+}
+
+/** "118 of 120 requests were served". Units that may still be served in time are left out. */
+export function totalOf(kind: WorkKind, units: readonly Unit[], atUs: number, scope = ""): WorkTotal {
+	const { abandonedCount: _abandonedCount, ...counts } = countUnits(units, atUs);
+	const { servedCount, failedCount, overdueCount } = counts;
+	const { noun, success = defaultSuccess, voidText } = kind;
+	const voidCount = voidText === undefined ? 0 : counts.voidCount;
+	const total = servedCount + failedCount + overdueCount + voidCount;
+	const voids = voidCount === 0 ? "" : ` (${formatThousands(voidCount)} ${voidText})`;
+	const text =
+		total === 0
+			? `no ${noun.one}${scope} ${success.one}`
+			: `${shareText(servedCount, total, kind, scope)} ${agree(Math.min(total, servedCount || total), success)}`;
+	return { noun, ...counts, text: text + voids };
+}
+
+/** The parts of a tally that were not served in time, each with its predicate. */
+function badParts(tally: Tally, { failure = "failed" }: WorkKind, waitingCount: number): readonly [number, string][] {
+	const { failedCount, lateCount, abandonedCount } = tally;
+	const parts: [number, string][] = [
+		[failedCount, failure],
+		[waitingCount, agree(waitingCount, { one: "is still waiting", many: "are still waiting" })],
+		[lateCount, "took unusually long"],
+		[abandonedCount, "waited in vain"],
+	];
+	return parts.filter(([count]) => count > 0);
+}
+
+/**
+ * The measurement of an outage: "0 of 12 requests for cart-1 were served", or "45 of 120 visits failed". Empty if no
+ * unit had begun.
+ * @param scope follows the noun, with its leading space
+ */
+export function outageCountText(kind: WorkKind, tally: Tally, scope: string): string {
+	const { servedCount, failedCount, waitingCount, overdueCount, abandonedCount } = tally;
+	const total =
+		servedCount + failedCount + waitingCount + (kind.voidText === undefined ? abandonedCount : tally.voidCount);
+	const clauseOf = ([count, predicate]: readonly [number, string]): string => `${formatThousands(count)} ${predicate}`;
+	if (servedCount === 0 && total > 1) {
+		const parts = badParts(tally, kind, waitingCount);
+		const details = failedCount === total || parts.length === 0 ? "" : ` (${parts.map(clauseOf).join(", ")})`;
+		return `${shareText(0, total, kind, scope)} ${(kind.success ?? defaultSuccess).many}${details}`;
+	}
+	// Units that are merely in transit are named only as long as nothing else has shown the outage.
+	const noticed = badParts(tally, kind, overdueCount);
+	const [first, ...others] = noticed.length > 0 ? noticed : badParts(tally, kind, waitingCount);
+	if (first === undefined) return "";
+	return joinWithAnd([`${shareText(first[0], total, kind, scope)} ${first[1]}`, ...others.map(clauseOf)]);
+}
