@@ -27,7 +27,7 @@ import { broadcastInvariants, keyOf } from "./invariants.ts";
 import { Outbox } from "./outbox.ts";
 
 const serviceName = "broadcast";
-const message = "broadcast.message";
+export const broadcastMessage = "broadcast.message";
 const startTimer = "broadcast.start";
 const periodTimer = "broadcast.period";
 /** Body: the number of the receiver's messages that the sender has delivered. */
@@ -89,7 +89,7 @@ class BroadcastMember {
 	resend({ from, body: count, copy }: Message<number>): void {
 		if (copy > 0 || this.#outbox === null) return;
 		for (const { vector, text } of this.#outbox.missing({ count, ageUsMin: statusPeriodUs }))
-			this.#ctx.send(from, message, [vector, text]);
+			this.#ctx.send(from, broadcastMessage, [vector, text]);
 	}
 
 	#post(text: string): void {
@@ -103,7 +103,7 @@ class BroadcastMember {
 		for (const [member, name] of names.entries()) {
 			if (member === me) continue;
 			this.#sent++;
-			this.#ctx.send(name, message, [vector, text]);
+			this.#ctx.send(name, broadcastMessage, [vector, text]);
 		}
 	}
 
@@ -166,7 +166,7 @@ function readBroadcast(sender: number, body: PlainValue, members: number): Broad
 }
 
 const bodies: MessageShapes = {
-	[message]: { body: { parts: ["vector", "text"] } },
+	[broadcastMessage]: { body: { parts: ["vector", "text"] } },
 	[statusMessage]: { body: "delivered" },
 };
 
@@ -174,7 +174,7 @@ export const broadcastDefinition: ServiceDefinition = {
 	name: serviceName,
 	version: 2,
 	names: [
-		message,
+		broadcastMessage,
 		startTimer,
 		periodTimer,
 		heldBackMeasure,
@@ -197,7 +197,7 @@ export const broadcastDefinition: ServiceDefinition = {
 		return {
 			boot: () => member.run(),
 			on: {
-				[message]: (received: Message) => member.receive(received),
+				[broadcastMessage]: (received: Message) => member.receive(received),
 				...(config.resend && { [statusMessage]: (status: Message<number>) => member.resend(status) }),
 			},
 			ask: (line) => member.ask(line),

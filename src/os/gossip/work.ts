@@ -3,7 +3,8 @@
 import { required } from "../../shared/errors.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
 import type { WorkDeclaration, WorkOutcome } from "../../shared/overview/work.ts";
-import { configOf, Deliveries, deliveryWording } from "../common/work.ts";
+import { Deliveries, deliveryWording } from "../common/group/deliveries.ts";
+import { configOf } from "../common/work.ts";
 import { readGossipConfig } from "./config.ts";
 import { rumourKnown, rumourLearned, rumourStarted } from "./fact-names.ts";
 import { serviceName } from "./gossip.ts";

@@ -23,27 +23,29 @@ export const membershipWork: WorkDeclaration = (run, openBook) => {
 	const book = openBook({
 		noun: { one: "opinion", many: "opinions" },
 		success: { one: "became right", many: "became right" },
+		overdue: { one: "is still wrong", many: "are still wrong" },
+		late: "stayed wrong for too long",
 		keyWord: "about",
 		askerWord: "of",
 		patienceUs: patienceUsOf(config, members.length),
 		isLasting: true,
 	});
-	/** By observer and subject. There is none before the first news. */
+	/** By observer and subject. A member assumes that the others are alive. */
 	const opinions = new Map<number, Map<number, Opinion["state"]>>();
 	const review = (asker: number, subject: number, isNew = false): void => {
 		if (asker === subject || !isRunning(run, asker)) return;
 		const id = asker * run.plan.nodes.length + subject;
-		const state = opinions.get(asker)?.get(subject);
-		const isRight = state !== undefined && (state === "alive") === isRunning(run, subject);
+		const state = opinions.get(asker)?.get(subject) ?? "alive";
+		const isRight = (state === "alive") === isRunning(run, subject);
 		if (!isRight || isNew) book.begin(id, { asker, key: run.nameOf(subject) });
 		if (isRight) book.end(id, "served");
 	};
 	closeWhenPaused(run, book);
 	declarePeerDemand(run, book, serviceName);
 	run.onEvent("nodeCrashed", (_event, { node }) => opinions.delete(node));
-	run.onFact(opinionChanged, ({ key, state, life }, { node }) => {
+	run.onFact(opinionChanged, ({ key, state }, { node }) => {
 		const subject = run.nodeOf(key);
-		if (!members.includes(subject) || (life === 0 && state === "alive")) return;
+		if (!members.includes(subject)) return;
 		opinions.set(node, (opinions.get(node) ?? new Map<number, Opinion["state"]>()).set(subject, state));
 		review(node, subject);
 	});
@@ -52,7 +54,7 @@ export const membershipWork: WorkDeclaration = (run, openBook) => {
 			if (!members.includes(node)) return;
 			for (const other of members) {
 				review(node, other, true);
-				if (opinions.has(other)) review(other, node);
+				review(other, node);
 			}
 		});
 };

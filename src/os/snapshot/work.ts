@@ -13,10 +13,16 @@ export const snapshotWork: WorkDeclaration = (run, openBook) => {
 		success: { one: "was completed", many: "were completed" },
 		failure: "never finished",
 		hasOwnAskers: true,
-		canBeLost: true,
 	});
-	declareSpans(run, book, snapshotSpan);
 	const node = required(run.nodesOf("snapshot")[0], "the first branch");
+	declareSpans(run, book, snapshotSpan);
+	// Markers arrive in order, so a snapshot that a later one has overtaken has lost a message.
+	const open = new Set<number>();
+	run.onSpanStart(snapshotSpan, (id) => open.add(id));
+	run.onEvent("nodeCrashed", (_event, source) => source.node === node && open.clear());
+	run.onSpan(snapshotSpan, ({ id }) => {
+		for (const earlier of open) if (earlier <= id && open.delete(earlier)) book.end(earlier, "failed");
+	});
 	const { endless, snapshots } = configOf(run, { node, service: "snapshot" }, readSnapshotConfig);
 	let latest = 0;
 	run.onFact(snapshotBegun, ({ snapshot }) => {

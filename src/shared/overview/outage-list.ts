@@ -70,8 +70,9 @@ export function describeCounts(
 		const { kind } = bad[0] as Unit;
 		const [scope, units] = narrowestScope(bad, begun.get(noun) ?? [], nameOf);
 		const counts = outageCountText(kind, countUnits(units, atUs), scope);
-		const isIdle = counts === "" || bad.every(({ isDemand }) => isDemand);
-		return isIdle ? `no new ${kind.noun.one}${scope} was started` : counts;
+		if (counts !== "" && bad.some(({ isDemand }) => !isDemand)) return counts;
+		const isDeserted = bad.every(({ isDemand, asker }) => isDemand && asker === theService);
+		return isDeserted ? "no node was running to do the work" : `no new ${kind.noun.one}${scope} was started`;
 	});
 	return clauses.join(", and ");
 }

@@ -7,8 +7,10 @@ import type { WorkKind } from "./work.ts";
 import type { Unit } from "./work-ledger.ts";
 
 const defaultSuccess: Noun = { one: "was served", many: "were served" };
+const defaultOverdue: Noun = { one: "is overdue", many: "are overdue" };
+const stillWaiting: Noun = { one: "is still waiting", many: "are still waiting" };
 
-export interface Tally extends WorkCounts {
+interface Tally extends WorkCounts {
 	/** Those of `voidCount` that had been late. */
 	readonly abandonedCount: number;
 }
@@ -69,13 +71,18 @@ export function totalOf(kind: WorkKind, units: readonly Unit[], atUs: number, sc
 	return { noun, ...counts, text: text + voids };
 }
 
-/** The parts of a tally that were not served in time, each with its predicate. */
-function badParts(tally: Tally, { failure = "failed" }: WorkKind, waitingCount: number): readonly [number, string][] {
-	const { failedCount, lateCount, abandonedCount } = tally;
-	const parts: [number, string][] = [
+/** A number of units, and what is said of them. */
+type Part = readonly [count: number, predicate: string];
+
+const waitingPart = (count: number, words = stillWaiting): Part => [count, agree(count, words)];
+
+/** The parts of a tally that were not served in time. */
+function badParts({ failedCount, lateCount, abandonedCount }: Tally, kind: WorkKind, waiting: Part): readonly Part[] {
+	const { failure = "failed", late = "took unusually long" } = kind;
+	const parts: readonly Part[] = [
 		[failedCount, failure],
-		[waitingCount, agree(waitingCount, { one: "is still waiting", many: "are still waiting" })],
-		[lateCount, "took unusually long"],
+		waiting,
+		[lateCount, late],
 		[abandonedCount, "waited in vain"],
 	];
 	return parts.filter(([count]) => count > 0);
@@ -90,15 +97,16 @@ export function outageCountText(kind: WorkKind, tally: Tally, scope: string): st
 	const { servedCount, failedCount, waitingCount, overdueCount, abandonedCount } = tally;
 	const total =
 		servedCount + failedCount + waitingCount + (kind.voidText === undefined ? abandonedCount : tally.voidCount);
-	const clauseOf = ([count, predicate]: readonly [number, string]): string => `${formatThousands(count)} ${predicate}`;
+	const clauseOf = ([count, predicate]: Part): string => `${formatThousands(count)} ${predicate}`;
 	if (servedCount === 0 && total > 1) {
-		const parts = badParts(tally, kind, waitingCount);
+		const parts = badParts(tally, kind, waitingPart(waitingCount, kind.overdue));
 		const details = failedCount === total || parts.length === 0 ? "" : ` (${parts.map(clauseOf).join(", ")})`;
 		return `${shareText(0, total, kind, scope)} ${(kind.success ?? defaultSuccess).many}${details}`;
 	}
 	// Units that are merely in transit are named only as long as nothing else has shown the outage.
-	const noticed = badParts(tally, kind, overdueCount);
-	const [first, ...others] = noticed.length > 0 ? noticed : badParts(tally, kind, waitingCount);
+	const noticed = badParts(tally, kind, waitingPart(overdueCount, kind.overdue ?? defaultOverdue));
+	const [first, ...others] =
+		noticed.length > 0 ? noticed : badParts(tally, kind, waitingPart(waitingCount, kind.overdue));
 	if (first === undefined) return "";
 	return joinWithAnd([`${shareText(first[0], total, kind, scope)} ${first[1]}`, ...others.map(clauseOf)]);
 }

@@ -181,15 +181,12 @@ class Book implements WorkBook {
 	}
 
 	#onServed(unit: Unit): void {
-		const { asker, key, beganUs, endUs } = unit;
+		const { beganUs, endUs } = unit;
 		this.#context.ledger.addSuccess(unit);
 		if (endUs <= unit.dueUs) {
 			this.#timely.count++;
 			this.#timely.totalUs += endUs - beganUs;
 		}
-		const isOvertaken = (other: Unit): boolean =>
-			other.asker === asker && other.key === key && other.beganUs < beganUs && other.dueUs < endUs;
-		if (this.kind.canBeLost) this.#endWhere(isOvertaken, "failed");
 	}
 
 	#answerDemands({ asker, beganUs }: Unit): void {

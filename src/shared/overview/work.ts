@@ -18,6 +18,10 @@ export interface WorkKind {
 	readonly success?: Noun;
 	/** Default: "failed". */
 	readonly failure?: string;
+	/** For a late unit that still waits. Default: "is overdue", "are overdue". */
+	readonly overdue?: Noun;
+	/** For a unit that was served late. Default: "took unusually long". */
+	readonly late?: string;
 	/** Give it if users see the void units as an outcome, so that totals include them: "got a no vote". */
 	readonly voidText?: string;
 	/** Between the noun and a key. Default: "for". */
@@ -28,8 +32,6 @@ export interface WorkKind {
 	readonly patienceUs?: number;
 	/** Its duration depends on its size, like that of saving a file, so only the time since a fault can make it late. */
 	readonly isBulk?: true;
-	/** No event reports a loss, so a late unit has failed once a later one of its stream is served. */
-	readonly canBeLost?: true;
 	/** A served unit stays true until its stream has another, like knowing the leader. */
 	readonly isLasting?: true;
 	/** Its askers are part of the service. Their crash does not end the need for their work. */

@@ -158,8 +158,7 @@ function outageSentence(
 ): StatusSentence {
 	const { state, hasServed, fromUs, noticedUs, lastBadUs, counts } = outage;
 	const cause = reasonFor(null, causes, activeFaultRemarks(situation), noticedUs);
-	const age =
-		atUs - lastBadUs > recentUs && lastBadUs > noticedUs ? [labels.lastFailure(formatAccountTime(lastBadUs))] : [];
+	const age = atUs - lastBadUs > recentUs ? [labels.lastFailure(formatAccountTime(lastBadUs))] : [];
 	const remarks = [...concernRemarks(situation, causes), ...cause.remarks, ...age, ...failedCheckRemarks(situation)];
 	const time = headlineTime(fromUs, causes.plan);
 	const tone = state === "notWorking" || situation.failedChecks.length > 0 ? "bad" : "warning";
