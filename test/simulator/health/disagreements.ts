@@ -54,12 +54,36 @@ export interface Expectation {
 interface Comparison extends Expectation, Claim {
 	/** Those that began by `reachedUs`, as of that time. */
 	readonly units: Units;
+	/** As of the end of the run. */
+	readonly laterUnits: Units;
 	/** The one at `atUs`. */
 	readonly outage: Outage | undefined;
 }
 
 /** @returns the claim and the count, if they contradict each other */
 type Rule = (comparison: Comparison) => string | undefined;
+
+/** It is not a matter of choice what one of these is, or whether it was served. */
+const requestKinds = new Set([
+	"carts.add",
+	"carts.look",
+	"computation",
+	"deadlock.work",
+	"mutex.wait",
+	"open",
+	"pair-customer.order",
+	"ping",
+	"query",
+	"quorum-client.add",
+	"quorum-client.look",
+	"register-client.request",
+	"request",
+	"save",
+	"store-load.request",
+	"ticket",
+	"transaction",
+	"visit",
+]);
 
 const never = Number.POSITIVE_INFINITY;
 const seconds = (us: number | null): string => (us === null ? "the end" : `${(us / usPerSecond).toFixed(3)} s`);
@@ -84,7 +108,7 @@ const isMaybeTroubled = (unit: Unit, { limits, reachedUs }: Comparison): boolean
 const isRepairedIn = ({ fault }: Expectation, fromUs: number, toUs: number): boolean =>
 	fault === undefined || (fault?.repairUs != null && fromUs <= fault.repairUs && fault.repairUs <= toUs);
 
-const servedIn = ({ units }: Comparison, fromUs: number, toUs: number): Units =>
+const servedIn = (units: Units, fromUs: number, toUs: number): Units =>
 	units.filter(({ outcome, endUs }) => outcome === "served" && endUs !== null && fromUs < endUs && endUs <= toUs);
 
 /** A timeout reports a loss late. So the outage need only meet some time of the failed unit. */
@@ -152,9 +176,43 @@ const outageOutlastsTrouble: Rule = (comparison) => {
 	const isTroubled = units.some(
 		(unit) => overlaps(unit, fromUs, outage.endUs ?? never) && isMaybeTroubled(unit, comparison),
 	);
-	const { length } = servedIn(comparison, fromUs, atUs);
-	if (isTroubled || length === 0) return undefined;
+	const { length } = servedIn(units, fromUs, atUs);
+	// Only the next request of an asker can show that its failure is over.
+	const finished = units.filter(({ outcome, endUs }) => outcome !== "void" && (endUs ?? never) <= atUs);
+	const isUntested = [...Map.groupBy(finished, ({ asker }) => asker).values()].some(
+		(own) => own.at(-1)?.outcome === "failed",
+	);
+	if (isTroubled || isUntested || length === 0) return undefined;
 	return `${describeOutage(outage)} (${outage.text}), but all ${length} units since ${seconds(fromUs)} were served in time`;
+};
+
+const notWorkingWhileServing: Rule = (comparison) => {
+	const { outage, atUs, limits, fault, laterUnits } = comparison;
+	if (outage?.state !== "notWorking") return undefined;
+	// Work that began before the outage showed itself may only be draining.
+	const isFresh = ({ beganUs }: Unit): boolean => beganUs > Math.max(outage.noticedUs, fault?.atUs ?? 0);
+	const before = servedIn(comparison.units, atUs - limits.lagUs, atUs).filter(isFresh);
+	const after = servedIn(laterUnits, atUs, atUs + limits.lagUs);
+	const continued = before.findLast((unit) => after.some((next) => streamOf(next) === streamOf(unit)));
+	if (continued === undefined || isRepairedIn(comparison, continued.beganUs, atUs + limits.lagUs)) return undefined;
+	return `not working (${outage.counts}), but ${before.length} units were served before and ${after.length} after, such as ${describeUnit(continued)}`;
+};
+
+const partlyWorkingWithoutServing: Rule = ({ units, outage, atUs, limits }) => {
+	const fromUs = atUs - limits.lagUs;
+	if (outage?.state !== "partlyWorking" || servedIn(units, fromUs, atUs).length > 0) return undefined;
+	return `partly working (${outage.counts}), but nothing was served since ${seconds(fromUs)}`;
+};
+
+const wrongTotals: Rule = ({ units, health, atUs }) => {
+	if (!units.every(({ kind }) => requestKinds.has(kind))) return undefined;
+	const rows = health.work.rows.filter(({ key }) => key === null);
+	const sum = (field: "servedCount" | "failedCount"): number => rows.reduce((total, row) => total + row[field], 0);
+	const count = (outcome: Unit["outcome"]): number =>
+		units.filter((unit) => unit.outcome === outcome && (unit.endUs ?? never) <= atUs).length;
+	const claimed = `${sum("servedCount")} served and ${sum("failedCount")} failed`;
+	const counted = `${count("served")} served and ${count("failed")} failed`;
+	return claimed === counted ? undefined : `${claimed}, but the count is ${counted}`;
 };
 
 /** These read only the list of outages, which is the same in all claims that know equally much of the run. */
@@ -169,6 +227,9 @@ const momentRules: { readonly [name: string]: Rule } = {
 	missedWait,
 	recoveryWithoutSuccess,
 	outageOutlastsTrouble,
+	notWorkingWhileServing,
+	partlyWorkingWithoutServing,
+	wrongTotals,
 };
 
 function unitsAsOf(units: Units, reachedUs: number): Units {
@@ -184,7 +245,7 @@ export function findDisagreements({ units, claims }: ObservedCase, expectation: 
 		const { atUs, reachedUs, health } = claim;
 		const isLive = atUs === reachedUs;
 		const outage = health.outages.find(({ fromUs, endUs }) => fromUs <= atUs && atUs < (endUs ?? never));
-		const comparison = { ...claim, ...expectation, outage, units: unitsAsOf(units, reachedUs) };
+		const comparison = { ...claim, ...expectation, outage, units: unitsAsOf(units, reachedUs), laterUnits: units };
 		for (const [rule, compare] of Object.entries(isLive ? { ...listRules, ...momentRules } : momentRules)) {
 			const text = found.has(rule) ? undefined : compare(comparison);
 			if (text !== undefined) found.set(rule, { rule, atUs, isLive, text });

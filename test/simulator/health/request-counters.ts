@@ -2,12 +2,12 @@
 
 import { transactionBegun, transactionDecided, transactionVoted } from "../../../src/os/commit/fact-names.ts";
 import { workBegun, workDone } from "../../../src/os/coupling/fact-names.ts";
-import { jobRecorded } from "../../../src/os/jobs/fact-names.ts";
+import { answerReceived, jobRecorded } from "../../../src/os/jobs/fact-names.ts";
 import { readSent } from "../../../src/os/quorum-store/fact-names.ts";
 import { lineTyped } from "../../../src/os/shell/fact-names.ts";
 import { requestSent } from "../../../src/os/store/fact-names.ts";
 import type { ListedEvent } from "../../support/event-list.ts";
-import type { Counter, Outcome, Unit, WorkLedger } from "./work-ledger.ts";
+import type { Counter, Outcome, Unit } from "./work-ledger.ts";
 
 const attributeOf = ({ body }: ListedEvent, name: string): string =>
 	String((body as { readonly [name: string]: unknown } | null)?.[name] ?? "");
@@ -57,20 +57,17 @@ export const countCartRequests = countSpans(["quorum-client.add", "quorum-client
 	keyFact: [readSent, "about"],
 });
 
-/** Users do not stop wanting work because the part of the service that starts it has stopped. */
-function countUnmetDemand(ledger: WorkLedger, starters: readonly string[], kind: string): void {
-	const demands = new Map<string, Unit>();
-	ledger.onNodeState((node, state) => {
-		if (!starters.includes(node)) return;
-		if (state === "running") ledger.end(demands.get(node), "void");
-		else if (demands.get(node)?.outcome !== "waiting")
-			demands.set(node, ledger.begin({ kind, asker: "users", key: node }));
-	});
+/** The spans of nodes that work for each other. */
+export function countMemberSpans(name: string): Counter {
+	return (ledger, nodes) => {
+		countSpans([name])(ledger, nodes);
+		ledger.countDemand(name, nodes);
+	};
 }
 
 export const countQueries: Counter = (ledger, nodes) => {
-	countSpans(["query"])(ledger, nodes);
-	countUnmetDemand(ledger, nodes, "query");
+	countMemberSpans("query")(ledger, nodes);
+	ledger.setCrashOutcome("query", "failed");
 };
 
 /** A lost marker is not sent again. So a snapshot has failed when a later one finishes. */
@@ -86,7 +83,8 @@ export const countSnapshots: Counter = (ledger, nodes) => {
 		ledger.end(finished, "served");
 		for (const unit of open.values()) if (unit.beganUs < finished.beganUs) ledger.end(unit, "failed");
 	});
-	countUnmetDemand(ledger, nodes.slice(0, 1), "snapshot");
+	ledger.setCrashOutcome("snapshot", "failed");
+	ledger.countDemand("snapshot", nodes.slice(0, 1));
 };
 
 export const countComputations: Counter = (ledger, nodes) => {
@@ -95,7 +93,8 @@ export const countComputations: Counter = (ledger, nodes) => {
 		if (nodes.includes(node)) current.set(node, ledger.begin({ kind: "computation", asker: node }));
 	});
 	ledger.onFact(workDone, (_, node) => ledger.end(current.get(node), "served"));
-	countUnmetDemand(ledger, nodes, "computation");
+	ledger.setCrashOutcome("computation", "failed");
+	for (const node of nodes) ledger.countDemand("computation", [node]);
 };
 
 export const countTransactions: Counter = (ledger, nodes) => {
@@ -112,7 +111,9 @@ export const countTransactions: Counter = (ledger, nodes) => {
 		const aborted = vetoed.has(transaction) ? "void" : "failed";
 		ledger.end(units.get(transaction), outcome === "commit" ? "served" : aborted);
 	});
-	countUnmetDemand(ledger, nodes.slice(0, 1), "transaction");
+	// The coordinator decides an open transaction when it restarts.
+	ledger.setCrashOutcome("transaction", "waiting");
+	ledger.countDemand("transaction", nodes.slice(0, 1));
 };
 
 /** The shell answers these by itself. `run` is counted as its submission and the steps of its job. */
@@ -143,15 +144,28 @@ export const countCommands: Counter = (ledger, nodes) => {
 	countSpans(["jobs.submit"])(ledger, nodes);
 };
 
-/** The next step of each job that is not over. */
+/** The next step of each job that is not over, and then its answer, for which the user's `run` waits. */
 export const countJobSteps: Counter = (ledger) => {
 	const jobs = new Map<string, { readonly done: number; readonly step: Unit | undefined }>();
+	const answers = new Map<string, Unit>();
+	const runs = new Map<string, string>();
+	ledger.onFact(lineTyped, ({ key, line, answer }, node) => {
+		if (line.startsWith("run ") && answer === null) runs.set(node, key);
+		else if (runs.get(node) === key) {
+			runs.delete(node);
+			ledger.end(answers.get(node), "failed");
+		}
+	});
+	ledger.onFact(answerReceived, (_, node) => ledger.end(answers.get(node), "served"));
+	ledger.on("nodeCrashed", ({ node }) => runs.delete(node));
 	ledger.onFact(jobRecorded, ({ id, state, done }) => {
 		const known = jobs.get(id);
 		const isOver = state !== "queued" && state !== "running";
 		const hasAdvanced = known === undefined || done > known.done;
 		if (!hasAdvanced && !isOver) return;
 		ledger.end(known?.step, hasAdvanced ? "served" : "void");
+		if (state === "done" && hasAdvanced)
+			for (const asker of runs.keys()) answers.set(asker, ledger.begin({ kind: "answer", asker }));
 		jobs.set(id, { done, step: isOver ? undefined : ledger.begin({ kind: "step", asker: "users", key: id }) });
 	});
 };

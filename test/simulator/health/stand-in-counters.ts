@@ -22,6 +22,7 @@ class Spread {
 		this.#ledger = ledger;
 		this.#nodes = nodes;
 		this.#kind = kind;
+		ledger.countDemand(kind, nodes);
 		ledger.onNodeState((node, state) => {
 			for (const [id, { holders, waits }] of this.#items) {
 				if (state === "down" && !isDurable) holders.delete(node);
@@ -75,7 +76,7 @@ export const countDeliveries: Counter = (ledger, nodes) => {
 };
 
 /** A write is sent to each member once. */
-export const countNotes: Counter = (ledger) => {
+export const countNotes: Counter = (ledger, nodes) => {
 	const units = new Map<string, Unit>();
 	ledger.on("messageSent", ({ node, fields }) => {
 		const asker = String(fields.to);
@@ -84,6 +85,7 @@ export const countNotes: Counter = (ledger) => {
 	});
 	ledger.on("messageDelivered", ({ fields }) => ledger.end(units.get(`${fields.from} ${fields.sequence}`), "served"));
 	ledger.on("messageDropped", ({ node, fields }) => ledger.end(units.get(`${node} ${fields.sequence}`), "failed"));
+	ledger.countDemand("note", nodes);
 };
 
 /** Each client waits for the server's next answer or correction. */
@@ -130,6 +132,7 @@ class Beliefs {
 /** Each node follows a running leader, and waits for no election. */
 export const countLeaderKnowledge: Counter = (ledger, nodes) => {
 	const beliefs = new Beliefs(ledger);
+	ledger.countDemand("leader", nodes);
 	const leaders = new Map<string, string>();
 	const review = (): void => {
 		for (const asker of nodes)
@@ -151,6 +154,7 @@ export const countLeaderKnowledge: Counter = (ledger, nodes) => {
 /** A running node is considered alive, and a crashed one dead. No opinion of a paused node is wrong. */
 export const countOpinions: Counter = (ledger, nodes) => {
 	const beliefs = new Beliefs(ledger);
+	ledger.countDemand("opinion", nodes);
 	const opinions = new Map<string, string>();
 	const review = (asker: string, key: string): void => {
 		const state = ledger.stateOf(key);

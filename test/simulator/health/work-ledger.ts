@@ -41,6 +41,7 @@ export class WorkLedger {
 	readonly #listeners = new Map<number, Listener[]>();
 	readonly #states = new Map<string, NodeState>();
 	readonly #stateListeners: ((node: string, state: NodeState) => void)[] = [];
+	readonly #crashOutcomes = new Map<string, Unit["outcome"]>();
 	#nowUs = 0;
 
 	/** Create it before the kernel's first event. */
@@ -70,7 +71,12 @@ export class WorkLedger {
 		});
 	}
 
-	/** After a crash, the node's waiting units are already void. */
+	/** What becomes of a waiting unit of this kind when its asker crashes. By default it is void. */
+	setCrashOutcome(kind: string, outcome: Unit["outcome"]): void {
+		this.#crashOutcomes.set(kind, outcome);
+	}
+
+	/** After a crash, the node's waiting units already have their outcome. */
 	onNodeState(listener: (node: string, state: NodeState) => void): void {
 		this.#stateListeners.push(listener);
 	}
@@ -100,10 +106,21 @@ export class WorkLedger {
 		this.end(this.begin(name, ageUs), outcome);
 	}
 
+	/** Users do not stop wanting work because all nodes that could start it have stopped. */
+	countDemand(kind: string, starters: readonly string[]): void {
+		let demand: Unit | undefined;
+		this.onNodeState((changed) => {
+			if (!starters.includes(changed)) return;
+			if (starters.some((node) => this.stateOf(node) === "running")) this.end(demand, "void");
+			else if (demand?.outcome !== "waiting") demand = this.begin({ kind, asker: "users" });
+		});
+	}
+
 	#setState(node: string, state: NodeState): void {
 		this.#states.set(node, state);
 		for (const unit of [...this.#waiting].filter(({ asker }) => asker === node)) {
-			if (state === "down") this.end(unit, "void");
+			const crashOutcome = this.#crashOutcomes.get(unit.kind) ?? "void";
+			if (state === "down" && crashOutcome !== "waiting") this.end(unit, crashOutcome);
 			if (state === "paused") unit.wasPaused = true;
 		}
 		for (const listener of this.#stateListeners) listener(node, state);
