@@ -1,4 +1,5 @@
 /** The parts of a descriptor that the type checker cannot compare with the service's definition. */
+import type { WorkDeclaration } from "../shared/overview/work.ts";
 import { describe, expect, test } from "vitest";
 import { tinyPlan } from "../../test/support/tiny-plan.ts";
 import type { Narration } from "../shared/overview/narration.ts";
@@ -24,18 +25,20 @@ test("every invariant has one fault model", () => {
 	expect(modelled.sort()).toEqual([...new Set(invariants)].sort());
 });
 
-test.each([...narrators])(
-	"the narrator of %s subscribes only to names that a service declares",
-	(service, narrator) => {
+test.each([...registry.keys()])(
+	"the narrator and the work of %s read only names that a service declares",
+	(service) => {
 		const declared = new Set([...registry.values()].flatMap(({ names }) => names));
 		const subscribed: string[] = [];
 		const record = (name: string): void => void subscribed.push(name);
-		const start = (run: Narration): void =>
-			narrator.start({ ...run, onFact: record, onSpan: record, onMeasured: record, onSent: record });
-		new TurningPointFold(
-			tinyPlan({ nodes: { a: { services: [service] } } }, registry),
-			new Map([[service, { start }]]),
-		);
+		const recorders = { onFact: record, onSpanStart: record, onSpan: record, onMeasured: record, onSent: record };
+		const start = (run: Narration): void => serviceTables.narrators.get(service)?.start({ ...run, ...recorders });
+		const declare: WorkDeclaration = (run, openBook) =>
+			serviceTables.work.get(service)?.({ ...run, ...recorders }, openBook);
+		new TurningPointFold(tinyPlan({ nodes: { a: { services: [service] } } }, registry), {
+			narrators: new Map([[service, { start }]]),
+			work: new Map([[service, declare]]),
+		});
 		expect(subscribed.filter((name) => !declared.has(name))).toEqual([]);
 	},
 );

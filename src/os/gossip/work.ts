@@ -20,6 +20,7 @@ export const gossipWork: WorkDeclaration = (run, openBook) => {
 	const deliveries = new Deliveries(run, book, serviceName);
 	run.onFact(rumourStarted, (_members, source) => deliveries.begin(singleRumour, source.node));
 	run.onFact(rumourLearned, (_round, source) => deliveries.arrive(singleRumour, source.node));
+	if (!run.plan.names.includes(rumourKnown)) return;
 
 	/** By rumour of endless gossip, the nodes that know it. */
 	const knowers = new RecentMap<string, Set<number>>();

@@ -186,7 +186,14 @@ class Book implements WorkBook {
 		if (endUs <= unit.dueUs) {
 			this.#timely.count++;
 			this.#timely.totalUs += endUs - beganUs;
+			if (this.#timely.count === sampleCountMin) this.#shortenInitialPatience(endUs);
 		}
+	}
+
+	/** The usual duration is known now. No unit becomes late in the past. */
+	#shortenInitialPatience(atUs: number): void {
+		for (const unit of this.waiting.filter(({ dueUs }) => Number.isFinite(dueUs)))
+			unit.dueUs = Math.min(unit.dueUs, Math.max(atUs, unit.beganUs + this.#limitUs));
 	}
 
 	#answerDemands({ asker, beganUs }: Unit): void {

@@ -49,7 +49,10 @@ class Story {
 
 	get occurrences(): readonly Occurrence[] {
 		const periods = this.#periods.slice(0, topicOccurrencesMax);
-		return [...this.#firstSuccess(), ...periods.flatMap((period) => [this.#beginning(period), ...this.#end(period)])];
+		return [
+			...this.#firstSuccess(),
+			...periods.flatMap((period) => [this.#beginning(period), ...this.#spread(period), ...this.#end(period)]),
+		];
 	}
 
 	/** A request that succeeded can still have done harm, so the total claims only what the clients saw. */
@@ -107,6 +110,22 @@ class Story {
 		const text = firstText ?? `${many} began to fail`;
 		const detail = firstText === undefined ? `, first at ${source.name}${reason}` : reason;
 		return toOccurrence({ ...common, importance: "major", text, detail, label: `first failed ${one}` }, source);
+	}
+
+	/** A client that has stopped after an error keeps a period open, which must not hide the later errors of others. */
+	#spread({ failures }: FailingPeriod): readonly Occurrence[] {
+		const { many } = this.#kind.noun;
+		const askers = new Set<number>();
+		return failures.flatMap((unit, position) => {
+			const isNews = !askers.has(unit.asker) && unit.endUs - (failures[position - 1] ?? unit).endUs >= usPerSecond;
+			askers.add(unit.asker);
+			if (!isNews) return [];
+			const source = this.#sourceOf(unit);
+			const text = `${many} began to fail at ${source.name} too`;
+			return [
+				toOccurrence({ topic: `periods of failing ${many}`, tone: "problem", text, label: "more errors" }, source),
+			];
+		});
 	}
 
 	#end(period: FailingPeriod): readonly Occurrence[] {

@@ -82,7 +82,7 @@ test.each([
 	const healthAt = (seconds: number): Omit<Health, "eventCount"> =>
 		account.healthAt({ atUs: seconds * usPerSecond, reachedUs: plan.untilUs });
 	const successesAt = (seconds: number): number =>
-		healthAt(seconds).requests.reduce((sum, { successCount }) => sum + successCount, 0);
+		healthAt(seconds).work.rows.reduce((sum, { servedCount }) => sum + servedCount, 0);
 	const { outages } = healthAt(36);
 	expect(outages).not.toEqual([]);
 	expect(outages.filter(({ endUs }) => endUs === null)).toEqual([]);

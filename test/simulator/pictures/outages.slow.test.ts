@@ -1,4 +1,4 @@
-/** Every output tells of the same outages, and they are those that the kernel's events and its services show. */
+/** Every output tells of the same outages, with the same counts. test/simulator/health checks that they are true. */
 import { readFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { RunAccount } from "../../../src/main/run/run-account.ts";
@@ -14,7 +14,6 @@ import { runCli } from "../../support/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { type LabCase, observeLab } from "./lab-truth.ts";
 import { parseMarkup, textOf } from "./markup.ts";
-import { OutageTruth } from "./outage-truth.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());
@@ -35,26 +34,27 @@ function outageCase(
 
 /** Looks back at the whole run, as a replay does. @returns the outages that the time bar draws */
 function checkWindow(labCase: OutageCase): readonly Outage[] {
-	let observers: { readonly truth: OutageTruth; readonly account: RunAccount } | undefined;
-	const moments = [];
-	for (const moment of observeLab(labCase, (kernel) => {
-		observers = { truth: new OutageTruth(kernel), account: new RunAccount(kernel.plan, registry) };
-		kernel.log.observe(observers.account);
-	})) {
-		observers?.truth.observe(moment);
-		moments.push(moment);
-	}
-	const { truth, account } = required(observers, "the observers");
+	let observer: RunAccount | undefined;
+	const observed = observeLab(labCase, (kernel) => {
+		observer = new RunAccount(kernel.plan, registry);
+		kernel.log.observe(observer);
+	});
+	const moments = [...observed];
+	const account = required(observer, "the account");
 	const reachedUs = labCase.untilSeconds * usPerSecond;
 	for (const { plan, atUs, window } of moments) {
 		const health = { ...account.healthAt({ atUs, reachedUs }), eventCount: Number.MAX_SAFE_INTEGER };
 		const snapshot = { view: window.view, checks: [] };
 		const situation = assessSituation({ plan, snapshot, health, account: "current", conclusion: undefined });
-		const { headline } = describeSituation(situation, { plan, periods: health.faults, status: "idle", failures: [] });
+		const { headline, text } = describeSituation(situation, {
+			plan,
+			periods: health.faults,
+			status: "idle",
+			failures: [],
+		});
 		const outage = health.outages.find((candidate) => isActiveAt(candidate, atUs));
 		const context = `“${headline}” at ${atUs} µs`;
-		expect(["either", outage === undefined ? "none" : "outage"], context).toContain(truth.verdictAt(atUs, reachedUs));
-		const since = /^(?:Not working|Errors|Waiting) since (.*)/.exec(headline)?.[1];
+		const since = /^(?:Not|Partly) working:? since (\S+ s)/.exec(`${headline}: ${text}`)?.[1];
 		expect(since, context).toBe(outage && formatAccountTime(outage.fromUs));
 	}
 	return account.healthAt({ atUs: reachedUs, reachedUs }).outages;
@@ -63,16 +63,19 @@ function checkWindow(labCase: OutageCase): readonly Outage[] {
 const periodsIn = (text: string): readonly string[] =>
 	[...text.matchAll(/Outage ((?:from|at) [^:]+):/g)].map(([, period]) => period ?? "");
 
+const lineOf = (outage: Outage): string => `Outage ${outagePeriodText(outage)}: ${outage.text}.`;
+
 test.each([
 	outageCase("ping", 3, 0, [1, "clock server-1 +1s"]),
 	outageCase("ping", 5, 1, [1.2, "crash server-1 for 1s"]),
 	outageCase("tickets", 8, 2, [2, "cut client-1 server for 1s"]),
 	outageCase("split-brain/no-faults", 14, 1, [2, "crash database for 8s"]),
 	outageCase("leader-election/no-faults", 5, 1, [2, "crash server-1 server-2 server-3 for 1500ms"]),
-	outageCase("clock-sync", 6, 1, [3, "crash server"]),
+	outageCase("clock-sync", 12, 1, [3, "crash server"]),
 ])("$title with $faults has $outageCount outages in the window, the summary, the report and why", async (labCase) => {
 	const { lab, variant, untilSeconds, faults, outageCount } = labCase;
-	const periods = checkWindow(labCase).map(outagePeriodText);
+	const outages = checkWindow(labCase);
+	const periods = outages.map(outagePeriodText);
 	expect(periods).toHaveLength(outageCount);
 
 	const session = folder.file(`${lab}-${untilSeconds}.quorate`);
@@ -81,10 +84,12 @@ test.each([
 	await runCli(["run", lab, ...(variant === undefined ? [] : ["--variant", variant]), ...commands, ...options]);
 	const summary = await runCli(["replay", session, "--summary", "--no-why"]);
 	expect(periodsIn(summary.out)).toEqual(periods);
+	for (const outage of outages) expect(summary.out).toContain(lineOf(outage));
 
 	const report = `${session}.html`;
 	await runCli(["export", session, "--format", "html", "--no-why", "--out", report]);
 	const html = readFileSync(report, "utf8");
+	for (const outage of outages) expect(html).toContain(lineOf(outage));
 	const periodsOf = (markup: string): readonly string[] => periodsIn(textOf(parseMarkup(markup, "text/html")));
 	expect(periodsOf(html.replace(/<svg .*?<\/svg>/gs, ""))).toEqual(periods);
 	// A drawing of the cluster knows only its own time, but the timeline marks every outage with its end.

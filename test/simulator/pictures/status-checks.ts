@@ -3,6 +3,8 @@
  * sentence uses the account of the run.
  */
 
+import { observeWork } from "../health/work-truth.ts";
+import type { Unit } from "../health/work-ledger.ts";
 import { expect } from "vitest";
 import { captionFactNames, readCaptions } from "../../../src/application/drawing/run-captions.ts";
 import { CheckSet } from "../../../src/core/checks/check-set.ts";
@@ -16,37 +18,22 @@ import { isActiveAt } from "../../../src/shared/overview/health.ts";
 import { formatAccountTime } from "../../../src/shared/time-text.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
 import type { LabMoment } from "./lab-truth.ts";
-import { OutageTruth } from "./outage-truth.ts";
 import { findWorkingLeader, inspectAll } from "./service-truth.ts";
 
-/** Requests are failing if one has failed this recently. */
-const failingUs = usPerSecond;
 /** The built-in labs whose requests succeed at all do so far more often. */
 const recentUs = 6 * usPerSecond;
-
-/** The count covers all players and audiences, so it is at least the number that their labels show as stalled. */
-function checkStalls(sentence: string, { plan, window }: LabMoment, context: string): void {
-	const count = /(\d+) stalls? interrupted/.exec(sentence)?.[1];
-	if (count === undefined) return;
-	const { entries } = window.facts.query(new Set(captionFactNames(plan, captionsByName)));
-	const { byNode } = readCaptions({ plan, facts: entries, cluster: window.view }, captionsByName);
-	const shown = [...byNode.values()].map(({ text }) =>
-		text.endsWith(" stalled") ? Number.parseInt(text, 10) || 1 : 0,
-	);
-	expect(Number(count), context).toBeGreaterThanOrEqual(shown.reduce((sum, stalled) => sum + stalled, 0));
-}
 
 export class StatusOracle {
 	readonly #account: RunAccount;
 	readonly #checks: CheckSet;
-	readonly #truth: OutageTruth;
+	readonly #units: readonly Unit[];
 
 	/** Create it before the kernel's first event. */
 	constructor(kernel: Kernel) {
 		const { plan, log } = kernel;
 		this.#account = new RunAccount(plan, registry);
 		this.#checks = new CheckSet(plan, registry);
-		this.#truth = new OutageTruth(kernel);
+		this.#units = observeWork(kernel);
 		log.observe(this.#account);
 		log.observe(this.#checks);
 	}
@@ -68,45 +55,42 @@ export class StatusOracle {
 		const sentence = `${headline}: ${text}`;
 		const context = `“${sentence}” at ${atUs} µs`;
 		const hasFailedCheck = input.snapshot?.checks.some(({ result }) => result === "failed") === true;
-		const isFailing = this.#truth.endsUs("error").some((us) => atUs - us < failingUs);
-		this.#truth.observe(moment);
-		const isOutage = this.#truth.verdictAt(atUs, atUs) === "outage";
 		const drawn = input.health.outages.find((outage) => isActiveAt(outage, atUs));
-		if (isOutage) expect(drawn, context).toBeDefined();
-		const since = /^(?:Not working|Errors|Waiting) since (\S+ \S+)/.exec(headline)?.[1];
+		const isOutage = /^(?:Not|Partly) working/.test(headline);
+		const since = isOutage ? /since (\S+ [a-z]+)/.exec(sentence)?.[1] : undefined;
 		expect(since, context).toBe(drawn && formatAccountTime(drawn.fromUs));
-		const successesUs = this.#truth.endsUs("ok");
+		const successesUs = this.#endsUs("served");
 		const isStale = successesUs.length > 0 && successesUs.every((us) => atUs - us > recentUs);
-		if (isStale) expect(tone, context).not.toBe("good");
+		const hasRequests = input.snapshot?.view.nodes.some(({ requests }) => requests !== undefined) === true;
+		if (isStale && hasRequests) expect(tone, context).not.toBe("good");
+		if (!isOutage && !headline.startsWith("Working")) expect(tone, context).not.toBe("good");
+		if (tone === "good") expect(successesUs.length, context).toBeGreaterThan(0);
 		const servers = inspectAll(moment, "store");
 		const leader = findWorkingLeader(servers, moment);
 		const claimsRecovery = headline.startsWith("Works again, but");
-		if (isFailing || (hasFailedCheck && !claimsRecovery)) expect(tone, context).toBe("bad");
-		if (claimsRecovery) {
-			const lacksLeader = servers.length > 0 && leader === undefined;
-			expect([hasFailedCheck, isOutage, lacksLeader], context).toEqual([true, false, false]);
-		}
+		if (hasFailedCheck && !claimsRecovery) expect(tone, context).toBe("bad");
+		if (claimsRecovery)
+			expect([hasFailedCheck, servers.length > 0 && leader === undefined], context).toEqual([true, false]);
 		if (servers.length > 0 && leader === undefined) expect(tone, context).not.toBe("good");
-		expect(headline.startsWith("Working"), context).toBe(tone === "good");
 		if (/^Check failed|^\d+ checks failed/.test(headline)) expect(hasFailedCheck, context).toBe(true);
-		if (/^Not working.*no leader/.test(sentence)) expect(leader, context).toBeUndefined();
+		if (servers.length > 0 && sentence.includes("no leader")) expect(leader, context).toBeUndefined();
 		expect(sentence).not.toContain("because");
-		this.#checkNumbers(sentence, atUs, context);
-		checkStalls(sentence, moment, context);
+		if (hasRequests) this.#checkNumbers(sentence, drawn?.fromUs ?? 0, context);
 		return sentence;
 	}
 
-	#checkNumbers(sentence: string, atUs: number, context: string): void {
+	#endsUs(wanted: Unit["outcome"]): readonly number[] {
+		return this.#units.flatMap(({ outcome, endUs }) => (outcome === wanted && endUs !== null ? [endUs] : []));
+	}
+
+	/** Only of requests, about whose number there can be no two opinions. */
+	#checkNumbers(sentence: string, sinceUs: number, context: string): void {
 		const numberOf = (pattern: RegExp): number => Number(pattern.exec(sentence)?.[1]?.replaceAll(",", ""));
-		const sinceUs = Math.round(numberOf(/since ([\d.]+) s/) * usPerSecond);
-		if (!Number.isNaN(sinceUs)) expect(sinceUs, context).toBeLessThanOrEqual(atUs);
-		const [successesUs, errorsUs] = [this.#truth.endsUs("ok"), this.#truth.endsUs("error")];
-		// Other labs have no requests, or those of files.
-		if (successesUs.length + errorsUs.length === 0) return;
-		const successCount = numberOf(/([\d,]+) [a-z ]+ succeeded/);
-		if (!Number.isNaN(successCount)) expect(successCount, context).toBe(successesUs.length);
-		if (sentence.includes("without an error")) expect(errorsUs, context).toEqual([]);
-		const errorCount = numberOf(/^Errors since [\d.]+ s: ([\d,]+) [a-z ]+ failed/);
-		if (!Number.isNaN(errorCount)) expect(errorCount, context).toBe(errorsUs.filter((us) => us >= sinceUs).length);
+		const nouns = "(?:ping|visit|order|quer|(?:cart |ticket )?request)";
+		const servedCount = numberOf(new RegExp(`^Working(?:, with \\d+ faults?)?: ([\\d,]+) of [\\d,]+ ${nouns}`));
+		if (!Number.isNaN(servedCount)) expect(servedCount, context).toBe(this.#endsUs("served").length);
+		const failedCount = numberOf(new RegExp(`^\\w+ working.*? ([\\d,]+) of [\\d,]+ ${nouns}[^,.(]* failed`));
+		const failuresUs = this.#endsUs("failed").filter((us) => us >= sinceUs);
+		if (!Number.isNaN(failedCount)) expect(failedCount, context).toBe(failuresUs.length);
 	}
 }

@@ -1,4 +1,8 @@
 /** The status sentence and the Overview's faults, for short runs of real labs and given answers of `quorate why`. */
+import { registry } from "../../../src/os/registry.ts";
+import { RunAccount } from "../../../src/main/run/run-account.ts";
+import { runPlan } from "../../support/lab-run.ts";
+import { labPlan } from "../../support/lab-run.ts";
 import { expect, test, vi } from "vitest";
 import type { Step } from "../../../src/application/batch/explanation.ts";
 import type { FailureCauses } from "../../../src/application/contract/cause-calls.ts";
@@ -78,38 +82,40 @@ const leaderless = inputAt(
 	...[cut, crashes, crash].map(({ atUs, line }) => [atUs / 1_000_000, line] as const),
 );
 
-test("Raft without a leader is not working before any request has failed, and nothing is blamed untested", () => {
-	expect(sentenceOf(leaderless)).toMatch(
-		/^Not working since [\d.]+ s: no leader\. server-3, server-4 and server-5 are down\. The link between server-1 and server-2 is cut\. A leader needs 3 of the 5 servers\.$/,
+test("a missing leader is news before any request is late, but no outage, and nothing is blamed untested", () => {
+	expect(sentenceOf(leaderless)).toBe(
+		"Not known yet: there is no leader. A leader needs 3 of the 5 servers. No request is overdue yet. server-3, server-4 and server-5 are down. The link between server-1 and server-2 is cut.",
 	);
 });
 
 test("the sentence blames only the needed faults", () => {
 	expect(sentenceOf(leaderless, answer({ causes: [[crashes, crash]], notNeeded: [cut] }))).toBe(
-		"Not working since 2.0 s: no leader, because of the crashes of server-4, server-5 and server-3. A leader needs 3 of the 5 servers.",
+		"Not known yet: there is no leader, because of the crashes of server-4, server-5 and server-3. A leader needs 3 of the 5 servers. No request is overdue yet.",
 	);
 	expect(sentenceOf(leaderless, answer({ causes: [[cut], [crash]] }))).toContain(
 		"because of the cut link (server-1 – server-2) or the crash of server-3 (each is enough).",
 	);
 });
 
-test("a fault after the beginning of an outage does not move that beginning", () => {
+test("a fault after the loss of the leader is blamed only for the present", () => {
 	const later = fault(2.2, "crash server-2");
 	const faults = [crashes, crash, later].map(({ atUs, line }) => [atUs / 1_000_000, line] as const);
 	const input = inputAt("leader-election", 2.5, ...faults);
 	const withLater = answer({ causes: [[crashes, later]] });
 	expect(sentenceOf(input, withLater)).not.toContain("because");
 	expect(sentenceWhile("done", input, withLater)).toBe(
-		"Not working since 2.0 s: no leader, now because of the crashes of server-4, server-5 and server-2. A leader needs 3 of the 5 servers.",
+		"Not known yet: there is no leader, now because of the crashes of server-4, server-5 and server-2. A leader needs 3 of the 5 servers. No request is overdue yet.",
 	);
 	const withBoth = answer({ causes: [...withLater.causes, [crashes, crash]] });
 	expect(sentenceOf(input, withBoth)).toContain(
-		"2.0 s: no leader, because of the crashes of server-4, server-5 and server-3, among",
+		"there is no leader, because of the crashes of server-4, server-5 and server-3, among",
 	);
 });
 
 test("after a repair, the sentence reports the recovery together with the failed check", () => {
-	expect(sentenceOf(inputAt("ping", 3, [0.6, "crash server-1"]))).toMatch(/^Errors since/);
+	expect(sentenceOf(inputAt("ping", 3, [0.6, "crash server-1"]))).toMatch(
+		/^Not working since 1.0 s: 0 of 2 pings were answered/,
+	);
 	expect(sentenceOf(inputAt("ping", 9, [0.6, "crash server-1 for 1s"]))).toMatch(
 		/^Works again, but a check failed at [\d.]+ s: 1 ping failed \(check “No ping fails”\)\.$/,
 	);
@@ -118,9 +124,9 @@ test("after a repair, the sentence reports the recovery together with the failed
 test("in free play, an outage that a repair has ended stays in the sentence, unlike an ordinary election", () => {
 	const labCase = { title: "", lab: "leader-election", variant: undefined, freePlay: true, labels: [] };
 	const sentenceAfter = (line: string): string =>
-		sentenceOf(inputOf({ ...labCase, untilSeconds: 14, faults: [[3, line]] }));
+		sentenceOf(inputOf({ ...labCase, untilSeconds: 17, faults: [[6, line]] }));
 	expect(sentenceAfter("crash server-1 server-2 server-3 for 3s")).toMatch(/^Working again since .*: earlier, /);
-	expect(sentenceAfter("crash server-3 for 7s")).toMatch(/^Working: server-\d/);
+	expect(sentenceAfter("crash server-3 for 7s")).toMatch(/^Working: (\d+) of \1 requests were served\. server-\d/);
 });
 
 test("after a minute of free play, the headline also gives the time as the clock shows it", () => {
@@ -129,22 +135,48 @@ test("after a minute of free play, the headline also gives the time as the clock
 	expect(sentenceOf(input)).toMatch(/ since 6[123]\.\d+ s \(01:0[123]\): /);
 });
 
-test("a wait that outlasts an election says that the service is back", () => {
-	const labCase = { title: "", lab: "leader-election", variant: undefined, freePlay: true, labels: [] };
-	const faults: LabCase["faults"] = [
-		[2, "partition {clients-1} {server-* clients-2}"],
-		[4, "crash server-* for 200ms"],
-	];
-	const sentence = sentenceOf(inputOf({ ...labCase, untilSeconds: 8, faults }));
-	expect(sentence).toMatch(/^Waiting since [\d.]+ s: the service came back at [56]\.\d+ s, but /);
-	expect(sentence).not.toContain("needs");
+test("one cart without a quorum is a partial outage, and the sentence counts the requests for that cart", () => {
+	const labCase = { title: "", lab: "leaderless", variant: undefined, freePlay: true, labels: [] };
+	expect(sentenceOf(inputOf({ ...labCase, untilSeconds: 12, faults: [[1, "crash store-2 store-4"]] }))).toMatch(
+		/^Partly working: since [\d.]+ s, 0 of \d+ requests for cart-1 were served/,
+	);
+});
+
+test("a view's problem stands beside the measurement, and does not replace it", () => {
+	const input = { ...inputAt("ping", 2.5), conclusion: { text: "both servers are active", isProblem: true } };
+	const causes = { plan: input.plan, periods: [], status: "idle", failures: [] } as const;
+	expect(describeSituation(assessSituation(input), causes)).toMatchObject({
+		tone: "warning",
+		headline: "Working",
+		text: "3 of 3 pings were answered. Both servers are active.",
+	});
+});
+
+test("without served work nothing is claimed, whatever the view concludes", () => {
+	const input = inputAt("ping", 2.5);
+	const health = { ...input.health, work: unknownHealth.work, lastServedUs: null };
+	expect(sentenceOf({ ...input, health, conclusion: { text: "all is well" } })).toBe(
+		"Running: no work has been measured.",
+	);
+});
+
+test("a run whose only units are void is never called working", () => {
+	const plan = labPlan("two-phase-commit", { variant: "no-faults", parameters: { yesRatio: "0" } });
+	const account = new RunAccount(plan, registry);
+	const atUs = 1_500_000;
+	runPlan(plan, 1, { untilUs: atUs, observers: [account] });
+	const input = inputAt("two-phase-commit", 0.5);
+	const health = { ...input.health, ...account.healthAt({ atUs, reachedUs: atUs }) };
+	expect(sentenceOf({ ...input, health })).toMatch(/^Running: so far, 0 of (\d) transactions committed \(\1 got a no vote\)\.$/);
 });
 
 test("old errors are not shown as the present while all clients are served", () => {
 	const input = inputAt("leader-election", 10, [1, "crash server-1 server-2 server-3 for 7s"]);
 	expect(sentenceOf(input)).toMatch(/^Works again, but 2 checks failed/);
 	const withoutChecks = { ...input, snapshot: { ...input.snapshot!, checks: [] } };
-	expect(sentenceOf(withoutChecks)).toMatch(/^Working again since 8[\d.]* s: earlier, 6 requests failed\.$/);
+	expect(sentenceOf(withoutChecks)).toMatch(
+		/^Working again since 8[\d.]* s: earlier, 6 of 16 requests failed and 6 took/,
+	);
 });
 
 test("the cause of a failed check is not given as the cause of the outage", () => {
@@ -153,14 +185,14 @@ test("the cause of a failed check is not given as the cause of the outage", () =
 
 test("without a fault to blame, the sentence names the setting, or says that Quorate cannot tell", () => {
 	expect(sentenceOf(leaderless, answer({ failsWithoutFaults: true, settings: ["sync: on"] }))).toMatch(
-		/no leader\. It happens without any fault\. In this run, the setting “sync: on” prevents it\. /,
+		/yet\. It happens without any fault\. In this run, the setting “sync: on” prevents it\.$/,
 	);
-	expect(sentenceOf(leaderless, answer({}))).toMatch(/no leader\. Quorate cannot tell why\. /);
+	expect(sentenceOf(leaderless, answer({}))).toMatch(/yet\. Quorate cannot tell why\.$/);
 });
 
 test("an account that lags behind the drawing never gives “Working”", () => {
 	const healthy = inputAt("ping", 0.5);
-	expect(sentenceOf(healthy)).toMatch(/^Working: 1 ping succeeded without an error\.$/);
+	expect(sentenceOf(healthy)).toMatch(/^Working: 1 ping was answered\.$/);
 	expect(sentenceOf({ ...healthy, account: "behind" })).toBe("Checking…: ");
 	expect(sentenceOf({ ...healthy, account: "failed" })).toMatch(/^Not known yet/);
 	expect(sentenceOf({ ...healthy, snapshot: null, health: unknownHealth })).toBe("Checking…: ");
@@ -176,14 +208,14 @@ test("after a fault, “Working” needs a new request that has succeeded", () =
 });
 
 test("a dead time server is an outage, although no request fails", () => {
-	expect(sentenceOf(inputAt("clock-sync", 3, [2, "crash server"]))).toBe(
-		"Not working since 2.0 s: no clock can be set. server is down.",
+	expect(sentenceOf(inputAt("clock-sync", 6, [2.5, "crash server"]))).toMatch(
+		/^Not working since 3[\d.]* s: 0 of 3 synchronisations succeeded \(3 are still waiting\)\. server is down\.$/,
 	);
 });
 
 test("an outage without errors is remembered too", () => {
-	expect(sentenceOf(inputAt("clock-sync", 5, [2, "crash server for 1s"]))).toMatch(
-		/^Working again since 4[\d.]* s: earlier, no clock could be set\.$/,
+	expect(sentenceOf(inputAt("clock-sync", 9, [2.5, "crash server for 4s"]))).toMatch(
+		/^Working again since 7[\d.]* s: earlier, 3 of 3 synchronisations took unusually long\.$/,
 	);
 });
 
@@ -196,13 +228,15 @@ function atEnd({ plan, snapshot, ...input }: SituationInput, result: "passed" | 
 
 test("a finished run is not “Running”, and keeps its recovery", () => {
 	const input = inputAt("two-phase-commit", 20, [5, "crash participant-2 for 5s"]);
-	expect(sentenceOf(input)).toMatch(/^Recovered at 10[\d.]* s: earlier, 14 transactions/);
-	expect(sentenceOf(atEnd(input, "passed"))).toMatch(/^Finished, and all checks passed: earlier, 14 transactions/);
+	expect(sentenceOf(input)).toMatch(/^Recovered at 10[\d.]* s: earlier, 0 of 21 transactions committed/);
+	expect(sentenceOf(atEnd(input, "passed"))).toMatch(
+		/^Finished, and all checks passed: earlier, 0 of 21 transactions committed/,
+	);
 });
 
 test("a wait does not hide the end of the run or a failed check", () => {
 	const input = inputAt("mutual-exclusion", 10, [1.38, "crash node-2"], [4.485, "restart node-2"]);
-	expect(sentenceOf(atEnd(input, "failed"))).toMatch(/^Waiting since .* The run has ended, and a check failed: /);
+	expect(sentenceOf(atEnd(input, "failed"))).toMatch(/^Not working since .* The run has ended, and a check failed: /);
 });
 
 test("“Working” needs a recent success", () => {
@@ -315,7 +349,7 @@ test("lines that were given in advance for one instant are separate faults", () 
 });
 
 test("an outage hides neither a broken invariant nor its chain", () => {
-	const input = inputAt("clock-sync", 3, [2, "crash server"]);
+	const input = inputAt("clock-sync", 9, [2, "crash server"]);
 	const { view, checks } = required(input.snapshot, "a snapshot");
 	const failed = checks.slice(0, 1).map((check) => ({ ...check, result: "failed" as const }));
 	expect(sentenceOf({ ...input, snapshot: { view, checks: failed } })).toMatch(/^Not working .* A check has failed: /);

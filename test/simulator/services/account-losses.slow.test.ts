@@ -3,7 +3,6 @@ import { describe, expect, test } from "vitest";
 import { serviceTables } from "../../../src/os/registry.ts";
 import { type DecodedEvent, decodeRecord, kindId, recordKindWord } from "../../../src/shared/events/event-record.ts";
 import { decodeOrNull } from "../../../src/shared/events/preview.ts";
-import { describeLosses, lossesOf } from "../../../src/shared/overview/outage-list.ts";
 import { who } from "../../../src/shared/overview/turning-point.ts";
 import { TurningPointFold } from "../../../src/shared/overview/turning-point-fold.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
@@ -13,7 +12,7 @@ import { workloadPlan } from "../../support/workload-plans.ts";
 interface NarratedRun {
 	/** One line for each occurrence and total: "SECONDS TONE SENTENCE". */
 	readonly account: string;
-	/** The losses of each outage that has any. */
+	/** The measurement of each outage. */
 	readonly outages: readonly string[];
 	/** The attributes of the spans with this name that failed. */
 	errorsOf(span: string): readonly { readonly error?: string; readonly type?: string }[];
@@ -29,12 +28,15 @@ function narrate(plan: Plan, untilUs = plan.untilUs): NarratedRun {
 			errors.push({ name: plan.names[Number(fields.name)], attributes: decodeOrNull(body) as object });
 	};
 	runPlan(plan, 1, { untilUs, observers: [fold, { onEvent }] });
-	const lines = fold.occurrences.map(
-		({ atUs, tone, text, subject, detail }) => `${atUs / 1e6} ${tone} ${text.replace(who, subject)}${detail}`,
-	);
+	const lines = fold
+		.occurrencesUntil(untilUs)
+		.map(({ atUs, tone, text, subject, detail }) => `${atUs / 1e6} ${tone} ${text.replace(who, subject)}${detail}`);
 	return {
-		account: [...lines, ...fold.totals.map(({ tone, text, detail = "" }) => `end ${tone} ${text}${detail}`)].join("\n"),
-		outages: fold.health.outagesUntil(untilUs).flatMap(({ troubles }) => describeLosses(lossesOf(troubles)) || []),
+		account: [
+			...lines,
+			...fold.totalsAt(untilUs).map(({ tone, text, detail = "" }) => `end ${tone} ${text}${detail}`),
+		].join("\n"),
+		outages: fold.health.at({ atUs: untilUs, reachedUs: untilUs }).outages.map(({ counts }) => counts),
 		errorsOf: (span) => errors.filter(({ name }) => name === span).map(({ attributes }) => attributes),
 	};
 }

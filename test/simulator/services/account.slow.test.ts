@@ -54,7 +54,7 @@ class RecordedRun {
 			this.records.push(words.slice(start, start + (words[start + recordLengthWord] as number)));
 		};
 		runUnderFaults({ cluster, seed, observers: [fold, { onEvent }] });
-		this.occurrences = fold.occurrences;
+		this.occurrences = fold.occurrencesUntil(this.plan.untilUs);
 	}
 
 	event(index: number): DecodedEvent {

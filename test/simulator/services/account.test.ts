@@ -171,7 +171,7 @@ test("malformed facts, spans and faults crash no narrator", () => {
 		}
 	const fold = new TurningPointFold(plan, serviceTables);
 	log.feed(fold);
-	expect(fold.occurrences.length).toBeGreaterThan(0);
+	expect(fold.occurrencesUntil(plan.untilUs).length).toBeGreaterThan(0);
 });
 
 test("two of five servers are a quorum if the lab says so, but no majority", () => {

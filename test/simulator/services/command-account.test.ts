@@ -79,7 +79,9 @@ describe("a command that changes nothing", () => {
 			const fold = new TurningPointFold(run.kernel.plan);
 			run.kernel.log.observe(fold);
 			const observed = run.observe();
-			const unchanged = fold.occurrences.filter(({ topic }) => topic === "commands without effect");
+			const unchanged = fold
+				.occurrencesUntil(run.kernel.plan.untilUs)
+				.filter(({ topic }) => topic === "commands without effect");
 			const effective = lines.filter((_, turn) => !unchanged.some(({ atUs }) => atUs === (turn + 2) * 1_000));
 			omittedCount += lines.length - effective.length;
 			expect(startProbedRun(...effective).observe()).toEqual(observed);
@@ -93,7 +95,7 @@ describe("the owner of a command", () => {
 	function ownedLines(plan: Plan): readonly string[] {
 		const fold = new TurningPointFold(plan, serviceTables);
 		runPlan(plan, 1, { observers: [fold] });
-		return turningPointsAt(fold.occurrences, plan.untilUs).map(turningPointText);
+		return turningPointsAt(fold.occurrencesUntil(plan.untilUs), plan.untilUs).map(turningPointText);
 	}
 
 	test("is also that of its repetitions and endings", () => {

@@ -115,7 +115,8 @@ function toSentence(
 	finding: string,
 	{ clause = "", remarks = [] }: Partial<Reason> = {},
 ): StatusSentence {
-	const text = finding === "" ? "" : [`${finding}${clause === "" ? "" : `, ${clause}`}.`, ...remarks].join(" ");
+	const text =
+		finding === "" ? "" : [`${finding}${clause === "" ? "" : `, ${clause}`}.`, ...new Set(remarks)].join(" ");
 	return { tone, headline, text, announcement: clause === "" ? headline : `${headline}, ${clause}` };
 }
 
