@@ -26,7 +26,8 @@ const runtimeModules = /[\\/](src[\\/](core|shared|application|main)|node_module
 const programModules =
 	/[\\/](src[\\/]main[\\/]sandbox[\\/]|sandbox-part\.ts|process-memories\.ts|src[\\/]shared[\\/]program[\\/](?!program\.ts))/;
 
-const descriptorModules = /[\\/]src[\\/]os[\\/].*\b((descriptor|profile|narrator|captions)\.ts$|view[\\/])/;
+const descriptorModules =
+	/[\\/]src[\\/]os[\\/]([^\\/]+[\\/]work\.ts$|.*\b((descriptor|profile|narrator|captions)\.ts$|view[\\/]))/;
 
 interface ServiceModule {
 	/** File name of the part, without extension. */

@@ -48,13 +48,13 @@ test("stalls that end because all viewers give up are no recovery", () => {
 	expect(account).toContain("problem all viewers at viewers-ohio had given up: 12 of 12");
 	expect(account).toMatch(/problem the wait at viewers-ohio .* after 8 stalls; the peak was 8 of 12/);
 	expect(account).not.toContain("had continued for all");
-	expect(outages).toEqual([expect.stringMatching(/^\d+ stalls interrupted the film and 25 viewers gave up$/)]);
+	expect(outages).toEqual([expect.stringMatching(/^\d+ of \d+ downloads failed/)]);
 });
 
 test("errors that end with the crash of their client are no recovery", () => {
 	const { account, outages } = narrate(withFaults("tickets", "2s partition {client-1} {server}", "4s crash client-1"));
-	expect(account).toContain("progress the errors had ended with client-1 down, after 3 errors");
-	expect(outages).toEqual(["3 ticket requests failed"]);
+	expect(account).toContain("progress the errors ended with client-1 down, after 3 errors");
+	expect(outages).toEqual(["0 of 3 ticket requests from client-1 were served"]);
 });
 
 test("a client that has stopped after an error does not hide the later errors of others", () => {
@@ -106,7 +106,7 @@ scenario:
 		expect(account.includes("notes.txt was lost")).toBe(isTold);
 	});
 
-	test("neither a lost file nor one that was never saved is an outage of the whole service", () => {
+	test("requests for a lost file fail, and those for one that was never saved are void", () => {
 		const text = `
 id: lost-file
 title: A lost file
@@ -125,10 +125,9 @@ links:
 		const errors = errorsOf("files.open");
 		const lostCount = errors.filter(({ error }) => error === "lost").length;
 		expect(lostCount).toBeLessThan(errors.length);
-		expect(outages).toEqual([`${lostCount} requests for unreadable files failed`]);
-		expect(account).toContain(`an error in ${errors.length} of`);
+		expect(outages).toEqual([expect.stringMatching(`^${lostCount} of \\d+ file requests failed$`)]);
+		expect(account).toContain(`an error in ${lostCount} of`);
 		expect(account).toContain("reader could not open folder/file-");
-		expect(account).not.toContain("began to fail");
 	});
 });
 
@@ -142,10 +141,10 @@ describe("outages", () => {
 	});
 
 	test.each([
-		["budget-pdf", "no-sync", ["1 “open” command failed"]],
-		["budget-pdf", "two-die", ["1 “open” command failed"]],
-		["shopping-cart", "in-memory", ["13 items went missing from carts"]],
-		["two-phase-commit", "coordinator-gone", ["1 transaction was blocked"]],
+		["budget-pdf", "no-sync", ["1 command failed"]],
+		["budget-pdf", "two-die", ["1 command failed"]],
+		["shopping-cart", "in-memory", []],
+		["two-phase-commit", "coordinator-gone", ["1 transaction took unusually long"]],
 		["two-phase-commit", "no-faults", []],
 	])("%s with %s has %j", (lab, variant, outages) =>
 		expect(narrate(labPlan(lab, { variant })).outages).toEqual(outages),

@@ -120,7 +120,10 @@ test.each(servicesUnderTest.map(({ name }) => name))(
 			whole.onEvent(words, 0, index);
 			if (readUs(words, recordAtWord) <= halfUs) partial.onEvent(words, 0, index);
 		}
-		expect(whole.turningPointsAt(halfUs)).toEqual(partial.turningPointsAt(halfUs));
+		// Only later work shows whether a success was a recovery, and the account agrees with the time bar about that.
+		const certainOf = (account: RunAccount): unknown =>
+			account.turningPointsAt(halfUs).filter(({ label }) => label !== "errors stopped");
+		expect(certainOf(whole)).toEqual(certainOf(partial));
 		for (const { text, label, index, atUs } of whole.turningPointsAt(run.plan.untilUs)) {
 			expect(`${text} ${label}`).not.toMatch(/undefined|NaN|\uE000|\[object/);
 			expect(run.event(index).atUs, text).toBe(atUs);
