@@ -1,9 +1,10 @@
 /** The parts of a descriptor that the type checker cannot compare with the service's definition. */
-import type { WorkDeclaration } from "../shared/overview/work.ts";
+
 import { describe, expect, test } from "vitest";
 import { tinyPlan } from "../../test/support/tiny-plan.ts";
 import type { Narration } from "../shared/overview/narration.ts";
 import { TurningPointFold } from "../shared/overview/turning-point-fold.ts";
+import type { WorkDeclaration } from "../shared/overview/work.ts";
 import { serviceProfiles as windowProfiles } from "./profiles.ts";
 import { descriptors, serviceProfiles, serviceTables } from "./registry.ts";
 
@@ -77,6 +78,13 @@ describe.each([...registry.values()])("the profile of $name", (service) => {
 				.filter((name) => !faultModels.has(name)),
 		];
 		expect(unknown).toEqual([]);
+	});
+
+	test("says which of its settings are workload if it makes requests, and names only its own", () => {
+		const { workloadSettings, settings = [], category } = service;
+		if (category !== "internal" && spans.some(({ isRequest }) => isRequest)) expect(workloadSettings).toBeDefined();
+		if (typeof workloadSettings === "object")
+			expect(settings.map(({ key }) => key)).toEqual(expect.arrayContaining([...workloadSettings]));
 	});
 
 	test("shares no request span with another service", () => {

@@ -34,12 +34,40 @@ export type Outcome =
 	/** The check was not decided, or the run went over a limit. */
 	| { readonly kind: "undecided" };
 
+export interface WorkOutcomes {
+	readonly served: number;
+	/** Those of `served` that came late. */
+	readonly late: number;
+	/** Failed, or still waiting and late. */
+	readonly unserved: number;
+	/** Neither served nor failed, like a transaction that got a no vote. */
+	readonly void: number;
+}
+
+/** One kind of work in the run with a change, and in the saved run. */
+export interface ComparedWork extends WorkOutcomes {
+	readonly noun: { readonly one: string; readonly many: string };
+	/** It stands for a state, such as knowing the leader, so less of it is no loss. */
+	readonly isLasting: boolean;
+	readonly original: WorkOutcomes;
+}
+
+/** What is worse with a change than in the saved run. */
+export interface Price {
+	/** Follows "but": "18 of 79 writes are not served (instead of none)". Empty if nothing is worse. */
+	readonly text: string;
+	/** The ids of the checks that fail only with the change. */
+	readonly failedChecks: readonly string[];
+	readonly work: readonly ComparedWork[];
+}
+
 /** A change to the lab that prevents the failure. */
 export interface Remedy {
 	/** Short: `sync: on`. */
 	readonly setting: string;
 	/** Begins a sentence: "With sync: on in the service store". */
 	readonly condition: string;
+	readonly price: Price;
 }
 
 /**
@@ -127,6 +155,7 @@ export const noFaultFindings: FaultFindings = {
 };
 
 export interface ExplainedFailure extends Failure, FaultFindings {
+	/** The cheapest first. */
 	readonly remedies: readonly Remedy[];
 	/** What the run without the causes, or with the first remedy, lacks. In order of time. */
 	readonly steps: readonly Step[];

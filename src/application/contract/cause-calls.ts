@@ -43,8 +43,10 @@ const failureCauses = z.strictObject({
 	causes: list(faults, listedMax),
 	notNeeded: faults,
 	failsWithoutFaults: z.boolean(),
-	/** Changes to the lab that each prevent the failure, such as `sync: on`. */
+	/** Changes to the lab that each prevent the failure, such as `sync: on`. The cheapest is first. */
 	settings: list(sentence, listedMax),
+	/** Of the first setting, if it has one; see `Price.text`. */
+	price: sentence.optional(),
 	/** The chain from the causes to the failure; see `Step`. */
 	steps: list(step, listedMax),
 });

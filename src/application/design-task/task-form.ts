@@ -7,6 +7,7 @@ import { mergeMeasures, type ServiceSpan } from "../../shared/check/service-meas
 import { joinWithAnd } from "../../shared/command/wording.ts";
 import { isTimeless } from "../../shared/lab/free-play-section.ts";
 import { namesNodes } from "../../shared/lab/service-calls.ts";
+import { clientRoles } from "../../shared/plan/client-roles.ts";
 import { GrammarError } from "../../shared/text/scanner.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import { freeName } from "../lab-editor/edits/free-name.ts";
@@ -52,7 +53,6 @@ export interface TaskForm extends Record<"title" | "goal" | "budget" | "servedPe
 export const ticked = <Item extends Tick>(ticks: readonly Item[]): readonly Item[] =>
 	ticks.filter(({ isTicked }) => isTicked);
 
-const clientRoles = ["client", "laptop"];
 const placeholders = ["machine", "region", "link"];
 const defaultGoal = "Change the design so that its users are still served after each fault. Stay within the budget.";
 

@@ -11,6 +11,7 @@ import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { LabOverrides } from "../../shared/lab/compile.ts";
 import { invariantCheck } from "../../shared/lab/invariant-names.ts";
+import { clientRoles } from "../../shared/plan/client-roles.ts";
 import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
 import type { FaultKind } from "../../shared/search/fault-kinds.ts";
 import { isTest, type SearchSpec } from "../../shared/search/search-spec.ts";
@@ -61,7 +62,6 @@ export interface SearchSetup extends SeedSetup {
 }
 
 /** These nodes produce the load and report the results, so a crash there would only blind the checks. */
-const clientRoles = ["client", "laptop"];
 
 export function labOverridesOf({
 	variant,

@@ -7,16 +7,15 @@ import {
 	noFaultFindings,
 	type Obstacle,
 	type Outcome,
-	type Remedy,
 } from "../../application/batch/explanation.ts";
-import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
+import { required } from "../../shared/errors.ts";
 import type { ServiceTables } from "../context.ts";
 import { wholeStory } from "../faults/omitted-faults.ts";
 import { withSingleRepetitions } from "../faults/single-repetitions.ts";
 import { timeToleranceRatio } from "../shrink/trials.ts";
+import { type Cure, CureSearch } from "./cure-search.ts";
 import { type TrackedFailure, trackFailures } from "./failures.ts";
 import { FaultExperiment, type FaultResult, type Laboratory } from "./fault-experiment.ts";
-import { type LabChange, labChanges } from "./lab-changes.ts";
 import type { Depth, ObservedRun, Questions, RunInput } from "./observed-run.ts";
 import {
 	labEndUs,
@@ -36,14 +35,10 @@ const firedFaultsMax = 40;
 const causesShownMax = 4;
 
 interface Pass {
-	readonly original: ObservedRun;
 	readonly lines: Suspects;
 	readonly repetitions: Suspects;
 	readonly causesMax: number;
 }
-
-const remediesOf = (cures: readonly LabChange[]): readonly Remedy[] =>
-	cures.map(({ setting, condition }) => ({ setting, condition }));
 
 function questionsOf(failures: readonly TrackedFailure[]): Questions {
 	const questions = failures.map(({ question }) => question);
@@ -54,9 +49,6 @@ function questionsOf(failures: readonly TrackedFailure[]): Questions {
 	};
 }
 
-const failedIds = ({ checks }: ObservedRun): readonly (string | null)[] =>
-	checks.filter(({ result }) => result === "failed").map(({ check }) => check);
-
 /** What a check has found, and what led to it, can name the node or the time of a hidden fault. */
 function withoutDetails(failure: ExplainedFailure): ExplainedFailure {
 	const withoutCauses = failure.withoutCauses?.kind === "milder" ? null : failure.withoutCauses;
@@ -64,14 +56,9 @@ function withoutDetails(failure: ExplainedFailure): ExplainedFailure {
 	return { ...failure, ...findings, happened: "", observed: "", amount: "", steps: [] };
 }
 
-function contrastNameOf(contrast: FaultResult["contrast"], [cure]: readonly LabChange[]): string {
+function contrastNameOf(contrast: FaultResult["contrast"], cure: Cure | undefined): string {
 	if (contrast !== null) return contrast.faults.length === 1 ? "without the fault" : "without the faults";
-	return cure?.kind === "combined" ? "without the changes" : `with “${cure?.setting}”`;
-}
-
-/** A lab may set its limit close to its usual value, so even a small gain counts if the change restores the lab. */
-function passesByLuck({ isReverting = false }: LabChange, tracked: TrackedFailure, run: ObservedRun | null): boolean {
-	return !isReverting && tracked.isSimilarIn?.(run) === true;
+	return cure?.change.kind === "combined" ? "without the changes" : `with “${cure?.change.setting}”`;
 }
 
 export class Explainer implements Laboratory {
@@ -79,13 +66,14 @@ export class Explainer implements Laboratory {
 	readonly toleranceUs: number;
 	readonly #services: ServiceTables;
 	readonly #saved: SavedRun;
-	readonly #changes: readonly LabChange[];
+	readonly #cures: CureSearch;
 	readonly #suspects: Suspects;
 	#questions: Questions = { checks: [], outagesUntilUs: null };
 	#original: ObservedRun | null = null;
 	#omittedOutageCount = 0;
 	/** What is known so far about each failure. */
 	readonly #answers = new Map<TrackedFailure, Partial<ExplainedFailure>>();
+	readonly #faultResults = new Map<TrackedFailure, FaultResult>();
 
 	constructor(services: ServiceTables, saved: SavedRun) {
 		this.#services = services;
@@ -93,7 +81,7 @@ export class Explainer implements Laboratory {
 		// Free play can last for hours, but its events are no slower for that.
 		const scaleUs = Math.min(saved.untilUs, saved.plan.freePlay?.scenarioUs ?? saved.untilUs);
 		this.toleranceUs = Math.ceil(scaleUs * timeToleranceRatio);
-		this.#changes = labChanges(services, saved.plan, saved.labText);
+		this.#cures = new CureSearch(services, saved, this);
 		this.#suspects = suspectsOf(services, saved);
 	}
 
@@ -102,7 +90,7 @@ export class Explainer implements Laboratory {
 	}
 
 	inputOf({ trial, depth }: Job): RunInput {
-		const input = runInputOf(trial, this.#saved, this.#changes);
+		const input = runInputOf(trial, this.#saved, this.#cures.changes);
 		if (depth === "measured") return input;
 		const purpose = { ...this.#questions, depth, savedUntilUs: this.#saved.untilUs };
 		return { ...(depth === "longer" ? lengthened(this.#services, input, this.#saved) : input), purpose };
@@ -110,9 +98,9 @@ export class Explainer implements Laboratory {
 
 	/** @returns null if all failures were examined */
 	*experiments(): Trials<Obstacle | null> {
-		// Every failure needs these runs, so they start beside the repetition, which may make them unnecessary.
-		const faultless = this.#suspects.all.length === 1 ? [this.#suspects.trialWith([])] : [];
-		const opening = [savedTrial, ...this.#trialsOf(this.#changesOf("single")), ...faultless];
+		// The first cause needs these runs, so they start beside the repetition, which may make them unnecessary.
+		const hasFaults = this.#suspects.all.length > 0;
+		const opening = [savedTrial, ...(hasFaults ? [this.#suspects.trialWith([])] : this.#cures.singleTrials)];
 		yield* this.runs.first(opening, "measured", (run) => run === null || this.#leavesNothingToExplain(run));
 		const original = yield* this.runs.one(savedTrial, "measured");
 		if (original === null) return "tooLarge";
@@ -126,12 +114,14 @@ export class Explainer implements Laboratory {
 		this.#omittedOutageCount = omittedOutageCount;
 		for (const tracked of failures) this.#answers.set(tracked, {});
 		this.#questions = questionsOf(failures);
-		if (failures.length > 0) yield* this.runs.all(opening, "measured");
-		for (const tracked of failures)
-			this.#answers.set(tracked, { remedies: remediesOf(yield* this.#curesAmong(this.#changesOf("single"), tracked)) });
 		// Each failure gets one cause before any gets a second, in case the limit on runs is reached.
 		for (const causesMax of [1, causesShownMax])
-			for (const tracked of failures) yield* this.#explain(tracked, { original, lines, repetitions, causesMax });
+			for (const tracked of failures) yield* this.#explain(tracked, { lines, repetitions, causesMax });
+		// Another value could be the answer to a question about a hidden fault.
+		if (this.#saved.omitsOtherValues === true || this.#hasHiddenFaults) return null;
+		const harmful = failures.filter(({ failure }) => failure.outage?.isHarmless !== true);
+		if (harmful.length > 0) yield* this.#cures.tryOtherValues(harmful);
+		for (const tracked of harmful) this.#publish(tracked);
 		return null;
 	}
 
@@ -151,7 +141,8 @@ export class Explainer implements Laboratory {
 	result(obstacle: Obstacle | null): Explanation {
 		const failures: ExplainedFailure[] = [];
 		for (const [tracked, answer] of this.#answers) {
-			const explained = { ...tracked.failure, ...noFaultFindings, remedies: [], steps: [], obstacle, ...answer };
+			const remedies = this.#cures.curesOf(tracked).map(({ remedy }) => remedy);
+			const explained = { ...tracked.failure, ...noFaultFindings, remedies, steps: [], obstacle, ...answer };
 			const isCovered =
 				explained.check === null && failures.some((other) => this.#covers(other, explained, tracked.lastUs));
 			if (!isCovered || this.#saved.focus !== undefined) failures.push(explained);
@@ -178,17 +169,9 @@ export class Explainer implements Laboratory {
 	/** An outage needs no answer of its own if a check failed during it, for the same reason. */
 	#covers(other: ExplainedFailure, outage: ExplainedFailure, outageEndUs: number): boolean {
 		const reasonOf = (failure: ExplainedFailure): string =>
-			JSON.stringify(failure.causes.length > 0 ? blamedFaults(failure) : failure.remedies);
+			JSON.stringify(failure.causes.length > 0 ? blamedFaults(failure) : (failure.remedies[0]?.setting ?? ""));
 		const isDuring = other.atUs >= outage.atUs - this.toleranceUs && other.atUs <= outageEndUs + this.toleranceUs;
 		return other.check !== null && isDuring && reasonOf(other) === reasonOf(outage);
-	}
-
-	#changesOf(wanted: LabChange["kind"]): readonly LabChange[] {
-		return this.#changes.filter(({ kind }) => kind === wanted);
-	}
-
-	#trialsOf(changes: readonly LabChange[]): readonly Trial[] {
-		return changes.map((change) => ({ kind: "change", index: this.#changes.indexOf(change) }));
 	}
 
 	/** The check did not fail within the saved run's time, so any failure is a later one. */
@@ -199,65 +182,40 @@ export class Explainer implements Laboratory {
 		return other.result === "passed" ? { kind: "cured", decidedUs: run.untilUs } : { kind: "later", atUs: other.atUs };
 	}
 
-	*#explain(tracked: TrackedFailure, { original, lines, repetitions, causesMax }: Pass): Trials<void> {
+	*#explain(tracked: TrackedFailure, { lines, repetitions, causesMax }: Pass): Trials<void> {
 		const suspects = (yield* this.#canUseFired(tracked, repetitions)) ? repetitions : lines;
-		const { findings, contrast } = yield* new FaultExperiment(tracked, suspects, this).run(causesMax);
-		const publish = (cures: readonly LabChange[], chain: FaultResult["contrast"]): void => {
-			const contrastName = contrastNameOf(contrast, cures);
-			const { plan, focus, untilUs } = this.#saved;
-			const common = {
-				plan,
-				tracked,
-				failing: original,
-				toleranceUs: this.toleranceUs,
-				shownUs: focus?.atUs ?? untilUs,
-			};
-			const steps = chain?.run
-				? stepsToFailure({
-						...common,
-						quantities: this.#services.allQuantities,
-						contrast: chain.run,
-						reduced: chain.reducedRun,
-						faults: chain.faults,
-						contrastName,
-					})
-				: stepsWithoutContrast(common);
-			this.#answers.set(tracked, { ...findings, remedies: remediesOf(cures), steps, obstacle: null });
-		};
-		let cures = yield* this.#curesAmong(this.#changesOf("single"), tracked);
+		const experiment = new FaultExperiment(tracked, suspects, this);
+		if (causesMax === 1) this.#answers.set(tracked, yield* experiment.firstCause());
+		const result = yield* experiment.run(causesMax);
+		this.#faultResults.set(tracked, result);
+		const hasCause = result.contrast !== null;
+		if (hasCause) this.#publish(tracked);
+		yield* this.#cures.trySingleChanges(tracked);
 		// A blamed fault is an answer already, so the other failures get theirs before the search for a cure goes on.
-		if (contrast !== null) publish(cures, contrast);
-		if (contrast !== null && causesMax === 1) return;
-		if (cures.length === 0) cures = yield* this.#combinedCure(tracked, contrast !== null);
-		if (cures.length === 0) cures = yield* this.#protectiveCures(tracked, original);
-		const [cured] = contrast === null ? yield* this.runs.all(this.#trialsOf(cures.slice(0, 1)), "measured") : [];
-		publish(cures, contrast ?? { faults: [], run: cured ?? null, reducedRun: null });
+		if (hasCause && causesMax === 1) return;
+		yield* this.#cures.tryLargerChanges(tracked, hasCause);
+		if (!hasCause) this.#publish(tracked);
 	}
 
-	*#curesAmong(changes: readonly LabChange[], tracked: TrackedFailure): Trials<readonly LabChange[]> {
-		const outcomes = yield* this.outcomes(tracked, this.#trialsOf(changes), "result");
-		const passing = changes.filter((_, index) => outcomes[index]?.kind === "cured");
-		const runs = yield* this.runs.all(this.#trialsOf(passing), "result");
-		return passing.filter((change, index) => !passesByLuck(change, tracked, runs[index] ?? null));
-	}
-
-	/** The first that helps, if any. Once faults are blamed, a change that replaces the scenario would say nothing new. */
-	*#combinedCure(tracked: TrackedFailure, hasCause: boolean): Trials<readonly LabChange[]> {
-		const story = canonicalJson(this.#saved.plan.story);
-		const changes = this.#changesOf("combined").filter(({ plan }) => !hasCause || canonicalJson(plan.story) === story);
-		const isCured = (run: ObservedRun | null): boolean => tracked.outcomeIn(run).kind === "cured";
-		const found = yield* this.runs.first(this.#trialsOf(changes), hasCause ? "result" : "measured", isCured);
-		return found === null ? [] : yield* this.#curesAmong([changes[found.index] as LabChange], tracked);
-	}
-
-	/** A protection that makes another check fail is no cure. */
-	*#protectiveCures(tracked: TrackedFailure, original: ObservedRun): Trials<readonly LabChange[]> {
-		const helpful = yield* this.#curesAmong(this.#changesOf("protective"), tracked);
-		const runs = yield* this.runs.all(this.#trialsOf(helpful), "measured");
-		const failed = failedIds(original);
-		const isHarmless = (run: ObservedRun | null = null): boolean =>
-			run !== null && failedIds(run).every((id) => failed.includes(id));
-		return helpful.filter((_, index) => isHarmless(runs[index]));
+	/** Completes an answer with its chain. Without a cause, that compares the run with the one of the cheapest cure. */
+	#publish(tracked: TrackedFailure): void {
+		const { findings, contrast } = required(this.#faultResults.get(tracked), "the faults of a failure");
+		const [cure] = this.#cures.curesOf(tracked);
+		const { faults, run, reducedRun } = contrast ?? { faults: [], run: cure?.run ?? null, reducedRun: null };
+		const { plan, focus, untilUs } = this.#saved;
+		const failing = required(this.#original, "the repetition");
+		const common = { plan, tracked, failing, toleranceUs: this.toleranceUs, shownUs: focus?.atUs ?? untilUs };
+		const steps = run
+			? stepsToFailure({
+					...common,
+					quantities: this.#services.allQuantities,
+					contrast: run,
+					reduced: reducedRun,
+					faults,
+					contrastName: contrastNameOf(contrast, cure),
+				})
+			: stepsWithoutContrast(common);
+		this.#answers.set(tracked, { ...findings, steps, obstacle: null });
 	}
 
 	/** Whether the commands that the rules gave can stand in for the rules. */

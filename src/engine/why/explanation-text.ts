@@ -9,6 +9,7 @@ import {
 	type Explanation,
 	effectsOf,
 	type Obstacle,
+	type Remedy,
 	type Step,
 } from "../../application/batch/explanation.ts";
 import { capitalise } from "../../shared/check/check-sentence.ts";
@@ -17,6 +18,7 @@ import { checkLabel } from "../../shared/overview/failure-text.ts";
 import { outagePeriodText } from "../../shared/overview/outage-list.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { formatAccountTime } from "../../shared/time-text.ts";
+import { comparePrices } from "./cure-price.ts";
 
 export interface Paragraph {
 	readonly text: string;
@@ -40,7 +42,7 @@ const notNeededShownMax = 6;
 
 export const obstacleTexts: { readonly [obstacle in Obstacle]: string } = {
 	runLimit:
-		"The limit on runs was reached, so causes may be missing. To allow more, use quorate why with --runs on the installed Quorate's command line.",
+		"The limit on runs was reached, so causes or cures may be missing. To allow more, use quorate why with --runs on the installed Quorate's command line.",
 	cancelled: "The experiments were cancelled.",
 	notRepeated:
 		"This version does not repeat the saved run. To make a new session, use quorate run --again with --save on the installed Quorate's command line.",
@@ -102,11 +104,17 @@ type Failures = readonly ExplainedFailure[];
 
 const checkName = ({ title }: ExplainedFailure): string => `the ${checkLabel({ shows: title, expression: title })}`;
 
+const periodNoun = ({ outage }: ExplainedFailure): string => (outage?.isHarmless ? "the interruption" : "the outage");
+
+function fullName(failure: ExplainedFailure): string {
+	const { outage } = failure;
+	return outage === undefined ? checkName(failure) : `${periodNoun(failure)} from ${formatAccountTime(outage.fromUs)}`;
+}
+
 /** Names a failure only if its incident has others. */
 function subjectOf(failure: ExplainedFailure, incident: Failures): string {
 	if (failure.outage === undefined) return incident.length === 1 ? "the check" : checkName(failure);
-	const name = failure.outage.isHarmless ? "the interruption" : "the outage";
-	return incident.length === 1 ? name : `${name} from ${formatAccountTime(failure.outage.fromUs)}`;
+	return incident.length === 1 ? periodNoun(failure) : fullName(failure);
 }
 
 function curedText(cured: Failures, incident: Failures): string {
@@ -165,12 +173,14 @@ function withoutEachParagraphs(failure: ExplainedFailure, incident: Failures): r
 	});
 }
 
+function remedyText({ condition, price }: Remedy, incident: Failures): string {
+	const cured = incident.filter(({ remedies }) => remedies.some((remedy) => remedy.condition === condition));
+	return `${condition}, ${curedText(cured, incident)}${price.text === "" ? "" : `, but ${price.text}`}.`;
+}
+
 function remedyParagraphs(incident: Failures): readonly Paragraph[] {
-	const conditions = new Set(incident.flatMap(({ remedies }) => remedies.map(({ condition }) => condition)));
-	return [...conditions].map((condition) => {
-		const cured = incident.filter(({ remedies }) => remedies.some((remedy) => remedy.condition === condition));
-		return { text: `${condition}, ${curedText(cured, incident)}.` };
-	});
+	const remedies = incident.flatMap((failure) => failure.remedies).sort((a, b) => comparePrices(a.price, b.price));
+	return [...new Set(remedies.map((remedy) => remedyText(remedy, incident)))].map((text) => ({ text }));
 }
 
 function noCauseText(failure: ExplainedFailure): string {
@@ -266,17 +276,31 @@ function toBlock(incident: Failures): ExplanationBlock {
 	};
 }
 
-/** Failures with the same faults to blame are one incident. So are those without any, if the same settings help. */
+/** Failures with the same faults to blame are one incident. So are those without any, if they have the same best cure. */
 function incidentKey(failure: ExplainedFailure): string {
 	const { failsWithoutFaults, remedies, obstacle, undecidedWithout } = failure;
 	const causes = blamedFaults(failure).map((cause) => cause.map(({ line }) => line).join("\n"));
 	return JSON.stringify(
-		causes.length > 0 ? causes.sort() : { failsWithoutFaults, remedies, obstacle, undecidedWithout },
+		causes.length > 0 ? causes.sort() : { failsWithoutFaults, cure: remedies[0]?.setting, obstacle, undecidedWithout },
 	);
 }
 
 export function explanationBlocks({ failures }: Explanation): readonly ExplanationBlock[] {
 	return [...Map.groupBy(failures, incidentKey).values()].map(toBlock);
+}
+
+/** A line for each cause so far, or for the best cure if no fault is to blame. Failures can share a `key`. */
+export function earlyFindings({ failures }: Explanation): readonly { readonly key: string; readonly text: string }[] {
+	return failures.flatMap((failure) => {
+		const { outage, failsWithoutFaults, remedies } = failure;
+		const subject = outage === undefined ? `the failure of ${fullName(failure)}` : fullName(failure);
+		const [remedy] = failsWithoutFaults ? remedies : [];
+		if (remedy !== undefined) return { key: remedy.setting, text: `Found a cure for ${subject}: ${remedy.setting}` };
+		return blamedFaults(failure).map((cause) => {
+			const key = joinWithAnd(cause.map(faultText));
+			return { key, text: `Found a cause of ${subject}: ${key}` };
+		});
+	});
 }
 
 /** The sentences below the blocks: how the answers were found, and what is missing. */

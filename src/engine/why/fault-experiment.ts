@@ -49,6 +49,17 @@ export class FaultExperiment {
 		this.#laboratory = laboratory;
 	}
 
+	/** The first runs of `run`, which name one cause but measure nothing. */
+	*firstCause(): Trials<Pick<FaultFindings, "causes" | "failsWithoutFaults" | "undecidedWithout">> {
+		const first = yield* this.#firstSet();
+		const undecided = yield* this.#undecidedWithout([first]);
+		return {
+			causes: first.length > undecided.length ? [describe(first)] : [],
+			failsWithoutFaults: first.length === 0,
+			undecidedWithout: describe(undecided),
+		};
+	}
+
 	/** @param causesMax with 1, it also leaves out the details that a further cause would make useless */
 	*run(causesMax: number): Trials<FaultResult> {
 		const { all, trialWith } = this.#suspects;
@@ -112,22 +123,29 @@ export class FaultExperiment {
 		return (yield* this.#firstFailing([fewest])) === 0 ? fewest : null;
 	}
 
+	/** A repeat did nothing in the saved run, but would stand in for the fault that it repeats. */
+	get #effective(): Faults {
+		return this.#suspects.all.filter(({ commands }) => commands?.isRepeat !== true);
+	}
+
+	*#firstSet(): Trials<Faults> {
+		// A history that is judged at the end can depend on faults after its conflict.
+		return (yield* this.#minimiseEarlier(this.#effective)) ?? (yield* this.#minimise(this.#suspects.all));
+	}
+
 	/**
 	 * A further set must lack one fault of each known set, so these combinations are left out in turn.
 	 * @source Reiter: A Theory of Diagnosis from First Principles (Artificial Intelligence 1987), the hitting set tree
 	 */
 	*#smallestSets(causesMax: number): Trials<readonly Faults[]> {
 		const { all, trialWith } = this.#suspects;
-		// A repeat did nothing in the saved run, but would stand in for the fault that it repeats.
-		const effective = all.filter(({ commands }) => commands?.isRepeat !== true);
-		// A history that is judged at the end can depend on faults after its conflict.
-		const first = (yield* this.#minimiseEarlier(effective)) ?? (yield* this.#minimise(all));
+		const first = yield* this.#firstSet();
 		// The chain needs this run in any case, and it also answers the first question about a further cause.
 		if (first.length > 0) yield* this.#laboratory.runs.one(trialWith(without(all, first)), "measured");
 		const sets = [first];
 		let exclusions: readonly Faults[] = first.slice(0, exclusionsMax).map((fault) => [fault]);
 		while (exclusions.length > 0 && sets.length < causesMax) {
-			const lists = exclusions.map((excluded) => without(effective, excluded));
+			const lists = exclusions.map((excluded) => without(this.#effective, excluded));
 			const index = yield* this.#firstFailing(lists);
 			if (index < 0) break;
 			const found = yield* this.#minimiseEarlier(lists[index] as Faults);

@@ -15,19 +15,19 @@ import type { ServiceTables } from "../context.ts";
 import { compileLabText, recoverOverrides } from "../run/recover-overrides.ts";
 import { configWithDefaults, findUnsafeSettings, findUnusedProtections } from "../services/unsafe-settings.ts";
 
-export interface LabChange extends Remedy {
+export interface LabChange extends Omit<Remedy, "price"> {
 	readonly plan: Plan;
 	/**
-	 * The kinds are tried in this order, each only if none of the kind before helps. `single` undoes one unsafe setting,
-	 * parameter or change of the variant, `combined` several, and `protective` adds a protection.
+	 * The kinds are tried in this order. `single` undoes one unsafe setting, parameter or change of the variant,
+	 * `combined` several, and `protective` adds a protection. For `otherValue`, see other-values.ts.
 	 */
-	readonly kind: "single" | "combined" | "protective";
+	readonly kind: "single" | "combined" | "protective" | "otherValue";
 	/** It restores something that the variant or a parameter has changed. */
 	readonly isReverting?: boolean;
 }
 
 /** A new value for one setting on one node. Undefined stands for a computed default. */
-interface SettingEdit {
+export interface SettingEdit {
 	readonly target: ServicePlan;
 	readonly key: string;
 	readonly value: PlainValue | undefined;
@@ -47,7 +47,7 @@ export function unlessInvalid<Result>(compile: () => Result): Result | null {
 const isSame = (a: PlainValue | undefined, b: PlainValue | undefined): boolean =>
 	canonicalJson(a ?? null) === canonicalJson(b ?? null);
 
-function settingText({ key, value = "default" }: Omit<SettingEdit, "target">): string {
+export function settingText({ key, value = "default" }: Omit<SettingEdit, "target">): string {
 	return `${key}: ${typeof value === "string" ? value : canonicalJson(value)}`;
 }
 
@@ -65,7 +65,7 @@ function applyEdits(service: ServicePlan, edits: readonly SettingEdit[]): Servic
 	return { ...service, config };
 }
 
-function settingChange(plan: Plan, edits: readonly SettingEdit[]): LabChange {
+export function settingChange(plan: Plan, edits: readonly SettingEdit[]): LabChange {
 	const settings = [...new Set(edits.map(settingText))];
 	const serviceNames = [...new Set(edits.map(({ target }) => target.service))];
 	const nodes = plan.nodes.map((node) => ({ ...node, services: node.services.map((one) => applyEdits(one, edits)) }));
@@ -83,16 +83,16 @@ function settingChanges(plan: Plan, edits: readonly SettingEdit[]): readonly Lab
 	return groups.map((group) => settingChange(plan, group));
 }
 
-/** The edits that give the services of `plan` the settings that they have in `base`. */
-function revertingEdits(
+/** The edits that give the services of `plan` the settings that they have in `goal`. */
+export function editsTowards(
 	services: ServiceTables,
-	{ plan, base }: { readonly plan: Plan; readonly base: Plan },
+	{ plan, goal }: { readonly plan: Plan; readonly goal: Plan },
 ): readonly SettingEdit[] {
 	return plan.nodes.flatMap(({ services: targets }, node) =>
 		targets.flatMap((target) => {
-			const original = base.nodes[node]?.services.find(({ service }) => service === target.service);
-			if (original === undefined) return [];
-			const values = configWithDefaults(services, original);
+			const other = goal.nodes[node]?.services.find(({ service }) => service === target.service);
+			if (other === undefined) return [];
+			const values = configWithDefaults(services, other);
 			return Object.entries(configWithDefaults(services, target))
 				.filter(([key, value]) => !isSame(value, values[key]))
 				.map(([key]) => ({ target, key, value: values[key] }));
@@ -120,7 +120,7 @@ function* revertingChanges(services: ServiceTables, plan: Plan, labText: string)
 	const parameters = Object.fromEntries(changedDefaults.map(([key]) => [key, String(plan.parameters[key])]));
 	const base = hasVariant ? compile({ variant: "", parameters }) : null;
 	if (base !== null) {
-		yield* settingChanges(plan, revertingEdits(services, { plan, base }));
+		yield* settingChanges(plan, editsTowards(services, { plan, goal: base }));
 		const condition = "Without the variant's changes to the links";
 		yield { setting: "links: default", condition, plan: { ...plan, links: base.links }, kind: "single" };
 	}
@@ -131,7 +131,7 @@ function* revertingChanges(services: ServiceTables, plan: Plan, labText: string)
 }
 
 /** A server that stops for want of a database is not overloaded any more, but that is no cure. */
-function needsMissingService(
+export function needsMissingService(
 	services: ServiceTables,
 	{ target, key, value = null }: SettingEdit,
 	{ nodes }: Plan,
@@ -146,6 +146,9 @@ function protectiveChanges(plan: Plan, edits: readonly SettingEdit[]): readonly 
 	const groups = [...Map.groupBy(edits, settingText).values()];
 	return groups.map((group) => ({ ...settingChange(plan, group), kind: "protective" }));
 }
+
+/** Equal for plans that give the same run and the same verdicts. */
+export const identityOf = (plan: Plan): string => runIdentity(plan) + JSON.stringify(plan.checks);
 
 /** Safe settings come first. Each change gives another run than the plan and the earlier changes. */
 export function labChanges(services: ServiceTables, plan: Plan, labText: string): readonly LabChange[] {
@@ -167,7 +170,6 @@ export function labChanges(services: ServiceTables, plan: Plan, labText: string)
 			isReverting: reverting.some(({ setting }) => setting === change.setting),
 		}),
 	);
-	const identityOf = (changed: Plan): string => runIdentity(changed) + JSON.stringify(changed.checks);
 	const seen = new Set([identityOf(plan)]);
 	return changes.filter((change) => {
 		const keys = [identityOf(change.plan), change.setting];

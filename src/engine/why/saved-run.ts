@@ -3,7 +3,6 @@
 import { type ExplainedFault, effectsOf } from "../../application/batch/explanation.ts";
 import type { Symptoms } from "../../application/contract/cause-calls.ts";
 import type { RecordedCommand } from "../../core/kernel.ts";
-import { programErrorsCheck } from "../../shared/check/check.ts";
 import { scenarioLine } from "../../shared/command/command-grammar.ts";
 import { ownerOf } from "../../shared/command/command-owners.ts";
 import { withDisplayWords } from "../../shared/command/command-verbs.ts";
@@ -41,6 +40,8 @@ export interface SavedRun {
 	readonly digest: string;
 	/** Default: all failures are explained. */
 	readonly focus?: Focus;
+	/** No other values of parameters and open settings are tried as cures. */
+	readonly omitsOtherValues?: boolean;
 }
 
 export type Trial =
@@ -66,10 +67,8 @@ export function defaultRunsMax(eventCount: number): number {
 export function runInputOf(trial: Trial, saved: SavedRun, changes: readonly LabChange[]): RunInput {
 	const { plan, seed, commands, untilUs, eventCount, digest } = saved;
 	const limits = { eventsMax: Math.max(eventLimitMin, eventCount * eventGrowthMax) };
-	// A changed setting can stop a service, which would otherwise pass for a cure.
-	const checkIds = saved.focus && [...saved.focus.checks, programErrorsCheck.id];
 	const commandsUs = [...plan.story, ...commands].map(({ atUs }) => atUs).sort((a, b) => a - b);
-	const common = { seed, untilUs, limits, checkIds, commandsUs };
+	const common = { seed, untilUs, limits, commandsUs };
 	// The watchdog's commands refer to handlers of the saved run, so only that run gets them.
 	switch (trial.kind) {
 		case "saved":
@@ -81,6 +80,8 @@ export function runInputOf(trial: Trial, saved: SavedRun, changes: readonly LabC
 			const story = trial.story.filter((command) => !isTyped(command));
 			return {
 				...common,
+				// Only the price of a cure needs all checks.
+				checkIds: saved.focus?.checks,
 				plan: { ...(trial.hasHiddenFaults ? plan : withoutHidden), story },
 				commands: trial.story.filter(isTyped),
 			};

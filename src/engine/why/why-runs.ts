@@ -21,6 +21,11 @@ export class WhyRuns {
 		return this.#cache.size;
 	}
 
+	/** Whether the trial has been run, however far. */
+	has(trial: Trial): boolean {
+		return depths.some((depth) => this.#cache.get({ trial, depth }) !== undefined);
+	}
+
 	first(
 		trials: readonly Trial[],
 		depth: Depth,

@@ -6,6 +6,7 @@ export const profiles = {
 	broadcast: {
 		title: "Ordered broadcast",
 		category: "groups",
+		workloadSettings: ["posts", "period", "answerRatio"],
 		keywords: ["multicast", "FIFO", "vector clocks", "group communication"],
 		summary:
 			"Nodes broadcast messages to a group. They are delivered in causal order, in the order of each sender, or as they arrive.",

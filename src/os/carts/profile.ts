@@ -17,6 +17,7 @@ export const profiles = {
 	"cart-server": {
 		title: "Cart server",
 		category: "web",
+		workloadSettings: ["work"],
 		keywords: ["session state", "stateless", "sticky sessions", "shopping"],
 		summary: "A shop's web server that stores carts in its own memory or in the shared database.",
 		measures: {},
@@ -26,6 +27,7 @@ export const profiles = {
 	shoppers: {
 		title: "Shoppers",
 		category: "web",
+		workloadSettings: "all",
 		keywords: ["client", "session state", "shopping cart"],
 		summary: "Simulates many shoppers. Each one fills a cart and then checks that all items are still in it.",
 		measures: {

@@ -6,6 +6,7 @@ export const profiles = {
 	commit: {
 		title: "Atomic commit",
 		category: "coordination",
+		workloadSettings: ["transactions", "period", "yesRatio"],
 		keywords: ["2PC", "3PC", "distributed transaction"],
 		summary:
 			"Transactions that all nodes commit or all abort. Uses two-phase commit, three-phase commit or Paxos Commit.",

@@ -23,6 +23,7 @@ export const profiles = {
 	"coupling-box": {
 		title: "Shared-memory computer",
 		category: "computing",
+		workloadSettings: ["increments", "items", "order", "parts", "partWork", "access", "atomic"],
 		keywords: ["multiprocessor", "tightly coupled", "race condition"],
 		summary:
 			"One node whose threads share memory. They compute a counter, a sum and a matrix product, with or without atomic operations.",
@@ -38,6 +39,7 @@ export const profiles = {
 	"coupling-lead": {
 		title: "Computation lead",
 		category: "computing",
+		workloadSettings: ["increments", "items", "order", "parts", "partWork"],
 		keywords: ["master-worker", "loosely coupled", "message passing"],
 		summary:
 			"Distributes a computation to nodes without shared memory. If a worker crashes, other workers do its parts.",

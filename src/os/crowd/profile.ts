@@ -6,6 +6,7 @@ export const profiles = {
 	crowd: {
 		title: "Visitors",
 		category: "web",
+		workloadSettings: "all",
 		keywords: ["client", "users", "load generator", "traffic", "workload"],
 		summary: "Simulates up to a million visitors. Each one sends a request and waits for the answer.",
 		measures: {

@@ -6,6 +6,7 @@ export const profiles = {
 	deadlock: {
 		title: "Deadlock detection",
 		category: "coordination",
+		workloadSettings: ["rounds", "resources", "think", "hold"],
 		keywords: ["Chandy-Misra-Haas", "wait-for graph"],
 		summary: "Nodes lock each other's resources, get into deadlocks, and detect them with edge chasing.",
 		measures: {

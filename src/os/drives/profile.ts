@@ -19,6 +19,7 @@ export const profiles = {
 	drives: {
 		title: "Drive shelf",
 		category: "storage",
+		workloadSettings: ["unitGigabytes", "megabytesPerByte"],
 		keywords: ["disks", "RAID", "durability"],
 		summary:
 			"A node with many drives that store units of data. It reports failed drives and restores units when the coordinator asks for them.",
@@ -30,6 +31,7 @@ export const profiles = {
 	"drives-coordinator": {
 		title: "Drive coordinator",
 		category: "storage",
+		workloadSettings: ["unitsPerDrive", "sample"],
 		keywords: ["disks", "copysets", "placement", "durability", "repair"],
 		summary: "Places data on many drives. When a drive fails, it has the lost units restored on other drives.",
 		measures: {

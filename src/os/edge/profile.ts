@@ -72,6 +72,7 @@ export const profiles = {
 	audience: {
 		title: "Viewers",
 		category: "delivery",
+		workloadSettings: "all",
 		keywords: ["client", "CDN", "video", "streaming", "workload"],
 		summary: "Simulates many viewers. Each one watches a film to its end.",
 		measures: {
@@ -84,6 +85,7 @@ export const profiles = {
 	edge: {
 		title: "Edge cache",
 		category: "delivery",
+		workloadSettings: ["work"],
 		keywords: ["CDN", "proxy", "request coalescing"],
 		summary:
 			"Caches what viewers request. If something is missing, it sends one request to the origin for all waiting viewers.",
@@ -105,6 +107,7 @@ export const profiles = {
 	origin: {
 		title: "Origin server",
 		category: "delivery",
+		workloadSettings: ["films", "filmSeconds", "kilobitsPerSecond", "work", "changeEvery"],
 		keywords: ["CDN", "video", "streaming"],
 		summary: "Stores all films on its drive and sends them segment by segment.",
 		measures: {},
@@ -114,6 +117,7 @@ export const profiles = {
 	player: {
 		title: "Video player",
 		category: "delivery",
+		workloadSettings: "all",
 		keywords: ["client", "CDN", "streaming", "adaptive bitrate"],
 		summary: "Plays films. It finds a server by name and loads the film before it is needed.",
 		measures: {

@@ -41,6 +41,7 @@ export const profiles = {
 	"files-blocks": {
 		title: "Block server",
 		category: "storage",
+		workloadSettings: ["rot", "work"],
 		keywords: ["data node", "chunk server", "GFS", "HDFS", "file system"],
 		summary:
 			"Stores blocks of files on the drives of its node, with checksums, and forwards written data to the next node.",
@@ -78,6 +79,7 @@ export const profiles = {
 	"files-user": {
 		title: "File system users",
 		category: "storage",
+		workloadSettings: "all",
 		keywords: ["client", "workload", "GFS", "HDFS"],
 		summary: "Simulates users who save, open and delete files.",
 		measures: {

@@ -18,6 +18,7 @@ export const profiles = {
 	gossip: {
 		title: "Gossip",
 		category: "groups",
+		workloadSettings: ["rounds"],
 		keywords: ["epidemic", "rumor", "anti-entropy", "dissemination"],
 		summary: "Spreads a rumour with calls between random nodes: push, pull, or both.",
 		measures: {

@@ -6,6 +6,7 @@ export const profiles = {
 	"logical-clocks": {
 		title: "Logical clocks",
 		category: "time",
+		workloadSettings: ["writes", "period"],
 		keywords: ["vector clocks", "happened-before", "causality", "timestamps", "last write wins"],
 		summary:
 			"A shared note that each node can overwrite. A wall clock, a Lamport clock or a hybrid clock decides which write is the last.",

@@ -48,6 +48,7 @@ export const profiles = {
 	"maelstrom-client": {
 		title: "Maelstrom client",
 		category: "programs",
+		workloadSettings: "all",
 		keywords: ["Jepsen", "Gossip Glomers"],
 		summary: "Sends the requests of a Maelstrom workload to programs, and checks their replies.",
 		measures: {

@@ -6,6 +6,7 @@ export const profiles = {
 	"mutual-exclusion": {
 		title: "Mutual exclusion",
 		category: "coordination",
+		workloadSettings: ["entries", "think", "hold"],
 		keywords: ["mutex", "distributed lock", "Ricart-Agrawala", "Maekawa", "token ring"],
 		summary:
 			"Allows one node at a time in the critical section. Uses a coordinator, a token, the consent of all nodes, or a quorum.",

@@ -85,6 +85,7 @@ export const profiles = {
 	pair: {
 		title: "Failover server",
 		category: "failover",
+		workloadSettings: ["work"],
 		keywords: ["primary-backup", "active-passive", "standby", "high availability", "split-brain", "fencing"],
 		summary: "Two servers, one of them active. They exchange heartbeats, and a guard can prevent that both are active.",
 		measures: {
@@ -110,6 +111,7 @@ export const profiles = {
 	"pair-customer": {
 		title: "Customer of a pair",
 		category: "failover",
+		workloadSettings: "all",
 		keywords: ["client", "workload"],
 		summary: "A customer of the pair: sends orders and records the answers.",
 		measures: {

@@ -23,6 +23,7 @@ export const profiles = {
 	ping: {
 		title: "Ping",
 		category: "groups",
+		workloadSettings: "all",
 		keywords: ["monitor", "RTT", "latency"],
 		summary: "Measures the round-trip time to other nodes, and answers their pings.",
 		measures: { spans: [{ name: "ping", one: "ping", many: "pings", canFail: true, isRequest: true }] },

@@ -29,6 +29,7 @@ export const profiles = {
 	"quorum-client": {
 		title: "Quorum store client",
 		category: "replication",
+		workloadSettings: "all",
 		keywords: ["Dynamo", "workload"],
 		summary: "Shoppers that add items to carts in the quorum store, and record which ones were acknowledged.",
 		measures: {

@@ -17,6 +17,7 @@ export const profiles = {
 	search: {
 		title: "Search front end",
 		category: "web",
+		workloadSettings: ["period", "queries", "timeout", "slowFrom"],
 		keywords: ["fan-out", "scatter-gather", "tail latency", "hedged requests", "sharding"],
 		summary: "Answers queries about an index that is spread over many servers.",
 		measures: { spans: [{ name: "query", one: "query", many: "queries", canFail: true, isRequest: true }] },
@@ -29,6 +30,7 @@ export const profiles = {
 	"search-server": {
 		title: "Search index server",
 		category: "web",
+		workloadSettings: "all",
 		keywords: ["shard", "straggler", "tail latency"],
 		summary: "Has a part of an index, and answers a few requests late.",
 		measures: {},

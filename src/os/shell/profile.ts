@@ -16,6 +16,7 @@ export const profiles = {
 	shell: {
 		title: "Shell",
 		category: "computing",
+		workloadSettings: "all",
 		keywords: ["terminal", "transparency", "single system image"],
 		summary: "A command line for users on a laptop. They need to know no other node.",
 		measures: {

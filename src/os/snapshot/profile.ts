@@ -6,6 +6,7 @@ export const profiles = {
 	snapshot: {
 		title: "Global snapshot",
 		category: "time",
+		workloadSettings: ["balance", "transfers", "transferPeriod", "snapshots", "snapshotPeriod"],
 		keywords: ["Chandy-Lamport", "consistent cut", "global state", "markers"],
 		summary: "Bank branches transfer money to each other. Snapshots record the total while transfers continue.",
 		measures: { spans: [{ name: "snapshot", one: "snapshot", many: "snapshots", canFail: false, isRequest: false }] },

@@ -28,6 +28,7 @@ export const profiles = {
 	store: {
 		title: "Raft server",
 		category: "replication",
+		workloadSettings: ["work"],
 		keywords: [
 			"database",
 			"consensus",
@@ -58,6 +59,7 @@ export const profiles = {
 	"store-load": {
 		title: "Raft client",
 		category: "replication",
+		workloadSettings: "all",
 		keywords: ["database", "load generator", "workload", "linearizability"],
 		summary: "Clients that write, read and swap keys of the store, and record the answers.",
 		measures: {

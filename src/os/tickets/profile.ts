@@ -16,6 +16,7 @@ export const profiles = {
 	"ticket-client": {
 		title: "Ticket client",
 		category: "coordination",
+		workloadSettings: "all",
 		keywords: ["sequencer", "unique ids"],
 		summary: "Takes a ticket every period.",
 		measures: {

@@ -20,6 +20,7 @@ export const profiles = {
 	"time-sync": {
 		title: "Clock synchronisation",
 		category: "time",
+		workloadSettings: ["limit", "settle"],
 		keywords: ["synchronization", "skew", "drift"],
 		summary:
 			"Synchronises clocks with a server (Cristian's algorithm or NTP), or with the mean of all clocks (Berkeley algorithm).",

@@ -6,6 +6,7 @@ export const profiles = {
 	"web-server": {
 		title: "Web server",
 		category: "web",
+		workloadSettings: ["meanWork", "shape", "healthWork"],
 		keywords: ["backend", "HTTP", "queueing"],
 		summary:
 			"Answers requests, a few at a time. Each one needs CPU time. Requests that do not fit in the queue are refused.",

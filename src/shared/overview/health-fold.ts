@@ -57,7 +57,10 @@ export class HealthFold {
 
 	/** One for each kind of work that has begun. */
 	totalsAt(atUs: number): readonly WorkTotal[] {
-		return [...groupByNoun(this.work.units).values()].map((units) => totalOf((units[0] as Unit).kind, units, atUs));
+		return [...groupByNoun(this.work.units).values()].map((units) => {
+			const { kind } = units[0] as Unit;
+			return { ...totalOf(kind, units, atUs), ...(kind.isLasting && { isLasting: true }) };
+		});
 	}
 
 	/** @param atUs the time of the counts and of the state */

@@ -93,6 +93,8 @@ export interface WorkTotal extends WorkCounts {
 	readonly noun: Noun;
 	/** A clause: "118 of 120 requests were served". */
 	readonly text: string;
+	/** See `WorkKind`. Only in the totals of a whole run. */
+	readonly isLasting?: true;
 }
 
 /** The length of the series of a `WorkRow`. */

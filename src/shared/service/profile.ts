@@ -30,6 +30,11 @@ export interface ServiceProfile {
 	readonly recipe: Recipe | null;
 	/** The editor fills it in with a server that the client can reach. */
 	readonly serverSetting?: ServerSetting;
+	/**
+	 * The settings that describe the demand, the hardware or a simulated fault rather than the design, so that
+	 * `quorate why` offers no other value of them as a cure. A client has `all`.
+	 */
+	readonly workloadSettings?: "all" | readonly string[];
 	/** The facts that mark nodes as leaders or as suspected, or that correct their clocks. */
 	readonly roleFacts?: Partial<RoleFacts>;
 	/** The folder in src/renderer/views whose view a lab with this service shows. */

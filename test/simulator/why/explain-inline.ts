@@ -7,7 +7,7 @@ import { Kernel } from "../../../src/core/kernel.ts";
 import { executeInline } from "../../../src/engine/run/headless-run.ts";
 import { Explainer } from "../../../src/engine/why/explainer.ts";
 import { explanationBlocks } from "../../../src/engine/why/explanation-text.ts";
-import { type ObservedRun, observedRun } from "../../../src/engine/why/observed-run.ts";
+import { type ObservedRun, observedRun, type RunInput } from "../../../src/engine/why/observed-run.ts";
 import type { SavedRun } from "../../../src/engine/why/saved-run.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { registry, serviceTables } from "../../../src/os/registry.ts";
@@ -22,9 +22,12 @@ interface RunOptions extends LabOverrides {
 	readonly seed?: number;
 	/** Commands with their times, as if typed during the run. */
 	readonly typed?: readonly string[];
+	/** Off by default, because it takes up to 12 more runs. */
+	readonly triesOtherValues?: boolean;
 }
 
-export function saveRun(labText: string, { seed = 1, typed = [], ...overrides }: RunOptions = {}): SavedRun {
+export function saveRun(labText: string, options: RunOptions = {}): SavedRun {
+	const { seed = 1, typed = [], triesOtherValues = false, ...overrides } = options;
 	const plan = labPlan("lab", overrides, labText);
 	const commands = typed.map((line) => ({ ...parseScheduled(line, plan), origin: "user" as const }));
 	const kernel = new Kernel({ plan, seed, commands, executor: new InlineExecutor(registry) });
@@ -38,19 +41,19 @@ export function saveRun(labText: string, { seed = 1, typed = [], ...overrides }:
 		untilUs: plan.untilUs,
 		eventCount: kernel.log.eventCount,
 		digest: kernel.log.digest(),
+		omitsOtherValues: !triesOtherValues,
 	};
 }
 
-export function explainSaved(saved: SavedRun, onRun?: (run: ObservedRun) => void): Explanation {
+export function explainSaved(saved: SavedRun, onRun?: (run: ObservedRun, input: RunInput) => void): Explanation {
 	const explainer = new Explainer(serviceTables, saved);
 	const experiments = explainer.experiments();
 	let step = experiments.next();
 	while (step.done !== true) {
-		const runs = step.value.trials
-			.slice(0, 1)
-			.map((job) => executeInline(engineContext, observedRun(serviceTables, explainer.inputOf(job))));
-		for (const run of runs) if (run !== null) onRun?.(run);
-		step = experiments.next(runs);
+		const input = explainer.inputOf(step.value.trials[0]!);
+		const run = executeInline(engineContext, observedRun(serviceTables, input));
+		if (run !== null) onRun?.(run, input);
+		step = experiments.next([run]);
 	}
 	return explainer.result(step.value);
 }

@@ -2,7 +2,10 @@
 import { describe, expect, test } from "vitest";
 import type { ExplainedFault } from "../../../src/application/batch/explanation.ts";
 import { omitFault } from "../../../src/engine/faults/omitted-faults.ts";
+import type { ObservedRun } from "../../../src/engine/why/observed-run.ts";
+import { toCausesView } from "../../../src/main/batch/why/shown-failures.ts";
 import { registry } from "../../../src/os/registry.ts";
+import { listFaultSections } from "../../../src/renderer/features/explore/panels/overview/fault-sections.ts";
 import { briefly, explain, explainSaved, incident, saveRun, wordsOf } from "./explain-inline.ts";
 
 const watchdog = incident("watchdog");
@@ -27,6 +30,20 @@ describe("a trigger", () => {
 			"\nwhen errors of visit >= 1 then crash web for 5s (scenario; in this run, that was “2.301s crash web for 5s”)",
 		);
 		expect(Math.min(...failure.steps.map(({ atUs }) => atUs))).toBeGreaterThanOrEqual(2_000_000);
+	});
+
+	test("has its own card in the window, although another line gave the same command", () => {
+		const saved = saveRun(watchdog, { story: ["9s crash web"] });
+		const runs: ObservedRun[] = [];
+		const explanation = explainSaved(saved, (run) => runs.push(run));
+		const failures = toCausesView(explanation, saved).failures.slice(0, 1);
+		const input = { plan: saved.plan, atUs: 9_500_000, faults: [], periods: runs[0]!.faults, points: [], failures };
+		const [slowdown, crash] = listFaultSections(input)[0]!.cards;
+		expect([slowdown?.atUs, crash?.atUs, crash?.title]).toEqual([2_000_000, 2_301_000, "web crashed"]);
+		expect(crash?.effects[0]?.text).toContain("“when errors of visit >= 1 then crash web for 5s”");
+		expect(omitFault(saved, crash!.command!, registry)?.commands).toEqual([
+			{ atUs: 0, line: 'skip 0us "when errors of visit >= 1 then crash web for 5s"' },
+		]);
 	});
 
 	test("does not take over the repair of a fault that came before it fired", () => {

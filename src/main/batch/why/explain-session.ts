@@ -1,6 +1,7 @@
 /** Explains a branch of a session on a pool, within a limit on runs. The calling thread simulates nothing. */
 
 import { type Explanation, noFaultFindings, type Obstacle } from "../../../application/batch/explanation.ts";
+import { lessonTitleFile } from "../../../application/session/session.ts";
 import { toHex } from "../../../core/digest.ts";
 import { Explainer } from "../../../engine/why/explainer.ts";
 import { unlessInvalid } from "../../../engine/why/lab-changes.ts";
@@ -21,6 +22,8 @@ export interface ExplainOptions {
 	readonly pool?: BatchPool;
 	/** Default: fewer for a long run. */
 	readonly runsMax?: number | undefined;
+	/** See `SavedRun`. Only for a session. */
+	readonly omitsOtherValues?: boolean;
 	readonly signal?: AbortSignal;
 	onProgress?(runCount: number, runsMax: number): void;
 	/** Gets the answers so far, as if the experiments were cancelled now. */
@@ -75,8 +78,8 @@ async function runExperiments(
 	const experiments = explainer.experiments();
 	let step = experiments.next();
 	while (step.done !== true) {
-		onProgress?.(explainer.runCount, runsMax);
 		onPartial?.(explainer.result("cancelled"));
+		onProgress?.(explainer.runCount, runsMax);
 		const trials = step.value.trials.slice(0, runsMax - explainer.runCount);
 		if (trials.length === 0) return "runLimit";
 		const runs = await runUntilWanted({ ...step.value, trials }, options, (job, cancelFlag) =>
@@ -114,7 +117,9 @@ export async function explainSession(
 		await options.pool?.close();
 		return unexplained(session, branch, hasProcesses ? "processes" : "notRepeated");
 	}
-	const explanation = await explainRun(savedRunOf(session, branch), options);
+	// Finding the right value is often a lesson's task.
+	const omitsOtherValues = options.omitsOtherValues === true || session.labFilePaths().includes(lessonTitleFile);
+	const explanation = await explainRun({ ...savedRunOf(session, branch), omitsOtherValues }, options);
 	if (explanation.obstacle === null || explanation.failures.length > 0) return explanation;
 	return { ...unexplained(session, branch, explanation.obstacle), runCount: explanation.runCount };
 }

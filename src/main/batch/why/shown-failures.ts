@@ -1,7 +1,12 @@
 /** `quorate why` for the window: explains what is wrong at one time of a run, which may still be going on. */
 
 import { availableParallelism, getPriority, setPriority } from "node:os";
-import { blamedFaults, type ExplainedFault, type Explanation } from "../../../application/batch/explanation.ts";
+import {
+	blamedFaults,
+	type ExplainedFault,
+	type Explanation,
+	type Remedy,
+} from "../../../application/batch/explanation.ts";
 import type { CausesView, FailureCauses, Symptoms } from "../../../application/contract/cause-calls.ts";
 import { lessonTitleFile } from "../../../application/session/session.ts";
 import { toHex } from "../../../core/digest.ts";
@@ -9,6 +14,7 @@ import type { SavedRun } from "../../../engine/why/saved-run.ts";
 import { experimentEndUs } from "../../../engine/why/saved-run.ts";
 import { registry, serviceTables } from "../../../os/registry.ts";
 import { runsProcess } from "../../../shared/projection/program-nodes.ts";
+import { formatAccountTime } from "../../../shared/time-text.ts";
 import { changedPartNames } from "../../run/parts.ts";
 import type { OpenLog } from "../../session-store/log-location.ts";
 import { BatchPool } from "../batch-pool.ts";
@@ -48,7 +54,13 @@ export function shownRunOf(
 	};
 }
 
-function toView({ failures, runCount, obstacle }: Explanation): CausesView {
+/** The counts are those at the end of the experiments, which is not the displayed time. */
+function priceView([cheapest]: readonly Remedy[], untilUs: number): Pick<FailureCauses, "price"> {
+	const text = cheapest?.price.text ?? "";
+	return text === "" ? {} : { price: `by ${formatAccountTime(untilUs)}, ${text}` };
+}
+
+export function toCausesView({ failures, runCount, obstacle }: Explanation, { untilUs }: SavedRun): CausesView {
 	const describe = (faults: readonly ExplainedFault[]): FailureCauses["notNeeded"] =>
 		faults.flatMap(({ command, owner, firings }) =>
 			command === null ? [] : { ...command, owner, ...(firings && { firings: firings.map((one) => one.command) }) },
@@ -63,6 +75,7 @@ function toView({ failures, runCount, obstacle }: Explanation): CausesView {
 			notNeeded: describe(failure.notNeeded),
 			failsWithoutFaults: failure.failsWithoutFaults,
 			settings: failure.remedies.map(({ setting }) => setting),
+			...priceView(failure.remedies, untilUs),
 			steps: failure.steps.map((step) => ({ ...step, nodes: [...step.nodes] })),
 		})),
 		runCount,
@@ -78,7 +91,7 @@ export async function explainShownRun(saved: SavedRun, onProgress: (found: Cause
 	const cores = availableParallelism() - (hasThreadPriority ? 0 : 1);
 	const explanation = await explainRun(saved, {
 		pool: new BatchPool({ threads: Math.max(1, Math.min(threadsMax, cores)) }),
-		onPartial: (partial) => onProgress({ ...toView(partial), obstacle: null }),
+		onPartial: (partial) => onProgress({ ...toCausesView(partial, saved), obstacle: null }),
 	});
-	return toView(explanation);
+	return toCausesView(explanation, saved);
 }

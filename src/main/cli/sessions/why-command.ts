@@ -19,6 +19,7 @@ import { parseBranch, withSession } from "./sessions.ts";
 interface WhyFlags extends PoolFlags {
 	readonly branch?: string;
 	readonly runs?: string;
+	readonly otherValues: boolean;
 	readonly json?: boolean;
 }
 
@@ -29,6 +30,7 @@ export function addWhyCommand(context: CommandContext): void {
 		.description("find out why a saved run failed, by running it again with fewer faults")
 		.option("--branch <n>", "branch (default: 0, the main branch)")
 		.option("--runs <n>", "limit on the number of runs (default: 200, fewer for a long run)")
+		.option("--no-other-values", "do not try other values of the parameters as cures, which saves up to 12 runs")
 		.option("--json", "print the result as JSON");
 	addLimitOptions(command, "run").action(async (file: string, flags: WhyFlags) =>
 		context.finish(await whyCommand(file, flags, context)),
@@ -47,6 +49,12 @@ function failureObject(failure: ExplainedFailure, { nodes }: Plan): object {
 		causes: causes.map(linesOf),
 		notNeeded: linesOf(notNeeded),
 		settings: failure.remedies.map(({ setting }) => setting),
+		cures: failure.remedies.map(({ setting, price: { text, failedChecks, work } }) => ({
+			setting,
+			price: text,
+			failedChecks,
+			work: work.map(({ noun, isLasting: _, ...counts }) => ({ kind: noun.many, ...counts })),
+		})),
 		answer: answerOf(failure),
 		title,
 		failsWithoutFaults: failure.failsWithoutFaults,
@@ -88,7 +96,12 @@ function whyCommand(path: string, flags: WhyFlags, { terminal, standbyPool }: Co
 		if (untilUs < session.plan.untilUs && !isEndless(session.plan))
 			terminal.note(`This run stopped early, at ${formatAccountTime(untilUs)}. Only the time until then is examined.`);
 		const { explanation, isCancelled } = await withExperimentProgress(terminal, (options) =>
-			explainSession(session, branch, { ...options, pool: standbyPool.take(limits), runsMax }),
+			explainSession(session, branch, {
+				...options,
+				pool: standbyPool.take(limits),
+				runsMax,
+				omitsOtherValues: !flags.otherValues,
+			}),
 		);
 		const { failures, runCount: runs, omittedOutageCount: omittedOutages, obstacle } = explanation;
 		if (obstacle === "processes")

@@ -62,12 +62,12 @@ const lastResort = (unhandled: Health["unhandled"]): string =>
 
 /** Why a failure has no fault to blame. */
 export function remarksWithoutCause(
-	{ failsWithoutFaults, settings: [setting] }: FailureCauses,
+	{ failsWithoutFaults, settings: [setting], price }: FailureCauses,
 	unhandled: Health["unhandled"],
 ): readonly string[] {
 	// The Overview then lists the run's problems, which often say why.
 	if (failsWithoutFaults && setting === undefined && unhandled === undefined) return [labels.withoutFaults];
-	const answer = setting === undefined ? lastResort(unhandled) : labels.setting(setting);
+	const answer = setting === undefined ? lastResort(unhandled) : labels.setting(setting, price);
 	return failsWithoutFaults ? [labels.withoutFaults, answer] : [answer];
 }
 

@@ -46,7 +46,8 @@ export const statusStrings = {
 	eachEnough: (names: readonly string[]) => `${names.join(" or ")} (each is enough)`,
 	amongOthers: (names: string) => `${names}, among other causes`,
 	withoutFaults: "It happens without any fault.",
-	setting: (setting: string) => `In this run, the setting “${setting}” prevents it.`,
+	setting: (setting: string, price?: string) =>
+		`In this run, the setting “${setting}” prevents it${price === undefined ? "" : `, but ${price}`}.`,
 	unhandled: (clause: string) => `${clause.charAt(0).toUpperCase()}${clause.slice(1)}.`,
 	cannotTell: "Quorate cannot tell why.",
 } as const;

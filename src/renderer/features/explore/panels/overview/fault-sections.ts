@@ -258,7 +258,7 @@ function neededSection(
 		}),
 		chain: isOneCause ? [] : chain,
 		// Without a cause, the note names the setting.
-		cure: setting === undefined || cards.length === 0 ? "" : strings.runStatus.setting(setting),
+		cure: setting === undefined || cards.length === 0 ? "" : strings.runStatus.setting(setting, first.price),
 	};
 }
 

@@ -1,0 +1,104 @@
+/** What a change that prevents a failure costs: the checks that it makes fail, and the work that it loses. Pure. */
+
+import type { ComparedWork, Price, WorkOutcomes } from "../../application/batch/explanation.ts";
+import { joinWithAnd } from "../../shared/command/wording.ts";
+import { checkLabel } from "../../shared/overview/failure-text.ts";
+import type { WorkTotal } from "../../shared/overview/health.ts";
+import { pluralise } from "../../shared/plural.ts";
+import { formatThousands } from "../../shared/units.ts";
+import type { ObservedRun } from "./observed-run.ts";
+
+/** Clients that wait for each answer ask a little more or less often after any change. */
+const shortfallRatioMin = 0.1;
+
+const noWork: WorkOutcomes = { served: 0, late: 0, unserved: 0, void: 0 };
+
+/** Work that has only just begun at the end of the run proves nothing. */
+const countsOf = ({ servedCount, lateCount, failedCount, overdueCount, voidCount }: WorkTotal): WorkOutcomes => ({
+	served: servedCount,
+	late: lateCount,
+	unserved: failedCount + overdueCount,
+	void: voidCount,
+});
+
+function compareWork(run: ObservedRun, original: ObservedRun): readonly ComparedWork[] {
+	const kinds = new Map([...original.work, ...run.work].map((total) => [total.noun.many, total]));
+	const countsIn = ({ work }: ObservedRun, many: string): WorkOutcomes =>
+		work.filter(({ noun }) => noun.many === many).map(countsOf)[0] ?? noWork;
+	return [...kinds].map(([many, { noun, isLasting = false }]) => ({
+		noun,
+		isLasting,
+		...countsIn(run, many),
+		original: countsIn(original, many),
+	}));
+}
+
+const askedOf = ({ served, unserved }: WorkOutcomes): number => served + unserved;
+
+/** By how much the share of such work has grown; 0 unless its count has grown too. */
+function growthRatio(work: ComparedWork, count: "late" | "unserved"): number {
+	if (work[count] <= work.original[count]) return 0;
+	return Math.max(0, work[count] / askedOf(work) - work.original[count] / Math.max(1, askedOf(work.original)));
+}
+
+function shortfallRatio(work: ComparedWork): number {
+	const { original, isLasting } = work;
+	if (isLasting || work.served >= original.served) return 0;
+	const ratio = 1 - (work.served + work.void) / (original.served + original.void);
+	return ratio >= shortfallRatioMin ? ratio : 0;
+}
+
+/** Clients that wait for an error also ask less often, which is no second loss. */
+const lossRatio = (work: ComparedWork): number => growthRatio(work, "unserved") || shortfallRatio(work);
+
+const verbFor = (count: number): string => (count === 1 ? "is" : "are");
+
+/** Only the most serious loss of this kind of work. */
+function lossClause(work: ComparedWork): string | null {
+	const { noun, served, original } = work;
+	const shareText = (count: "late" | "unserved", outcome: string): string => {
+		const asked = pluralise(askedOf(work), noun.one, noun.many);
+		const before = `${formatThousands(original[count])} of ${formatThousands(askedOf(original))}`;
+		return `${formatThousands(work[count])} of ${asked} ${verbFor(work[count])} ${outcome} (instead of ${before})`;
+	};
+	if (growthRatio(work, "unserved") > 0) return shareText("unserved", "not served");
+	if (shortfallRatio(work) === 0) return growthRatio(work, "late") > 0 ? shareText("late", "served late") : null;
+	const count = pluralise(served, noun.one, noun.many);
+	return `only ${count} ${verbFor(served)} served (instead of ${formatThousands(original.served)})`;
+}
+
+const failedChecksOf = ({ checks }: ObservedRun): ObservedRun["checks"] =>
+	checks.filter(({ result }) => result === "failed");
+
+/** @param runs both are measured */
+export function priceOf({ run, original }: { readonly run: ObservedRun; readonly original: ObservedRun }): Price {
+	const failedBefore = new Set(failedChecksOf(original).map(({ check }) => check));
+	const broken = failedChecksOf(run).filter(({ check }) => !failedBefore.has(check));
+	const work = compareWork(run, original);
+	const clauses = [
+		...broken.map(({ title }) => `the ${checkLabel({ shows: title, expression: title })} fails`),
+		...work.flatMap((kind) => lossClause(kind) ?? []),
+	];
+	return {
+		text: clauses.length === 0 ? "" : joinWithAnd(clauses),
+		failedChecks: broken.flatMap(({ check }) => check ?? []),
+		work,
+	};
+}
+
+/** Whether the run serves nothing at all, or nothing of a kind that the original served. */
+export function servesNothing({ work }: Price): boolean {
+	const isStarved = work.some(({ served, original }) => served === 0 && original.served > 0);
+	return isStarved || (work.some(({ unserved }) => unserved > 0) && work.every(({ served }) => served === 0));
+}
+
+/** The cheaper first. A failed check costs more than any lost work, and that more than any late work. */
+export function comparePrices(a: Price, b: Price): number {
+	const difference = (cost: (work: ComparedWork) => number): number =>
+		Math.max(0, ...a.work.map(cost)) - Math.max(0, ...b.work.map(cost));
+	return (
+		a.failedChecks.length - b.failedChecks.length ||
+		difference(lossRatio) ||
+		difference((work) => growthRatio(work, "late"))
+	);
+}

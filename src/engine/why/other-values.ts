@@ -1,0 +1,164 @@
+/** Other values for a lab's parameters, or a design task's open settings, that change only how a service works. Pure. */
+
+import type { PlainValue } from "../../shared/codec.ts";
+import { type DesignTask, isOpenSetting, readTask } from "../../shared/design/task.ts";
+import { describeLab } from "../../shared/lab/compile.ts";
+import type { ParameterFile } from "../../shared/lab/schema.ts";
+import { appliesTo } from "../../shared/lab/service-needs.ts";
+import type { SettingType } from "../../shared/lab/settings.ts";
+import { clientRoles } from "../../shared/plan/client-roles.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import { type ProgramConfig, programService } from "../../shared/program/program.ts";
+import { formatDurationUs, tryParseDurationUs } from "../../shared/units.ts";
+import type { ServiceTables } from "../context.ts";
+import { compileLabText, recoverOverrides } from "../run/recover-overrides.ts";
+import { configWithDefaults, findUnsafeSettings } from "../services/unsafe-settings.ts";
+import {
+	editsTowards,
+	identityOf,
+	type LabChange,
+	needsMissingService,
+	type SettingEdit,
+	settingChange,
+	settingText,
+	unlessInvalid,
+} from "./lab-changes.ts";
+
+/** The changes of one parameter or setting, the most promising first. Each is compiled only when it is asked for. */
+export type ValueSeries = Iterator<LabChange, void>;
+
+/** Above this, one more or less mostly shifts the timing, so half and double come first. */
+const smallCountMax = 8;
+
+interface Range {
+	readonly from: number;
+	readonly to: number;
+}
+
+function nearbyNumbers(value: number, { from, to }: Range, scaled = [value * 2, value / 2]): readonly number[] {
+	return [...new Set(scaled.map((other) => Math.min(to, Math.max(from, other))))].filter((other) => other !== value);
+}
+
+function nearbyIntegers(value: number, range: Range): readonly number[] {
+	const steps = [value + 1, value - 1];
+	const factors = [value * 2, Math.floor(value / 2)];
+	return nearbyNumbers(value, range, value <= smallCountMax ? [...steps, ...factors] : [...factors, ...steps]);
+}
+
+/** @returns none if the value is no quantity or choice, as with `off` or a computed default */
+function nearbyValues(type: SettingType, value: PlainValue | undefined): readonly (string | number)[] {
+	if (type.kind === "choice") return type.choices.filter((choice) => choice !== String(value));
+	if (type.kind === "integer" && typeof value === "number") return nearbyIntegers(value, type);
+	if (type.kind === "number" && typeof value === "number") return nearbyNumbers(value, type);
+	const us = typeof value === "string" ? tryParseDurationUs(value) : undefined;
+	if (type.kind !== "duration" || us === undefined) return [];
+	const range = {
+		from: tryParseDurationUs(type.from) ?? 0,
+		to: tryParseDurationUs(type.to ?? "") ?? Number.POSITIVE_INFINITY,
+	};
+	return nearbyNumbers(us, range, [us * 2, Math.floor(us / 2)]).map((other) => formatDurationUs(other));
+}
+
+function typeOf(parameter: ParameterFile): SettingType {
+	switch (parameter.type) {
+		case "boolean":
+			return { kind: "choice", choices: ["true", "false"] };
+		case "choice":
+			return { kind: "choice", choices: parameter.choices };
+		case "duration":
+			return { kind: "duration", from: parameter.min, to: parameter.max };
+		default:
+			return { kind: parameter.type, from: parameter.min, to: parameter.max };
+	}
+}
+
+function isWorkload({ registry }: ServiceTables, { target, key }: SettingEdit, { nodes }: Plan): boolean {
+	if (target.service === programService) {
+		const isClient = nodes.some(({ role, services }) => services.includes(target) && clientRoles.includes(role));
+		return isClient || (target.config as Partial<ProgramConfig>).isJudge === true;
+	}
+	const { category, workloadSettings = [] } = registry.get(target.service) ?? {};
+	return category === "internal" || workloadSettings === "all" || workloadSettings.includes(key) || key === "endless";
+}
+
+/** A setting of one algorithm does nothing for another. */
+function hasEffect(services: ServiceTables, { target, key }: SettingEdit): boolean {
+	const setting = services.registry.get(target.service)?.settings?.find((candidate) => candidate.key === key);
+	return appliesTo(setting ?? {}, configWithDefaults(services, target));
+}
+
+function withoutConfigs(plan: Plan): Plan {
+	const nodes = plan.nodes.map((node) => ({
+		...node,
+		services: node.services.map(({ service }) => ({ service, config: null })),
+	}));
+	return { ...plan, nodes };
+}
+
+/** @returns null if the plans also differ in their nodes, links, scenario, checks or workload */
+function serviceEdits(
+	services: ServiceTables,
+	plans: { readonly plan: Plan; readonly goal: Plan },
+): readonly SettingEdit[] | null {
+	const { plan, goal } = plans;
+	if (identityOf(withoutConfigs(plan)) !== identityOf(withoutConfigs(goal))) return null;
+	const edits = editsTowards(services, plans);
+	return edits.some((edit) => isWorkload(services, edit, plan)) ? null : edits;
+}
+
+/** @param changes of one parameter or setting */
+function* worthwhile(services: ServiceTables, plan: Plan, changes: Iterable<LabChange>): ValueSeries {
+	for (const change of changes) {
+		const edits = serviceEdits(services, { plan, goal: change.plan });
+		// A parameter that sets something else does so with all its values.
+		if (edits === null) return;
+		// Another deliberate mistake can pass the check of this one.
+		const isUnsafe = findUnsafeSettings(services, change.plan).some((use) =>
+			edits.some(({ target, key }) => use.key === key && use.target.service === target.service),
+		);
+		if (isUnsafe || edits.some((edit) => needsMissingService(services, edit, plan))) continue;
+		if (edits.some((edit) => hasEffect(services, edit))) yield change;
+	}
+}
+
+function parameterChanges(services: ServiceTables, plan: Plan, labText: string): readonly Iterable<LabChange>[] {
+	const { parameters } = describeLab(labText);
+	if (parameters.length === 0) return [];
+	const overrides = recoverOverrides(services, plan, labText);
+	return parameters.map(function* (parameter): Generator<LabChange> {
+		const { name: key, title } = parameter;
+		for (const value of nearbyValues(typeOf(parameter), plan.parameters[key])) {
+			const values = { ...overrides.parameters, [key]: String(value) };
+			const changed = unlessInvalid(() => compileLabText(services, labText, { ...overrides, parameters: values }));
+			const setting = settingText({ key, value });
+			const condition = `With the parameter “${setting}” (${title})`;
+			if (changed !== null) yield { setting, condition, plan: changed, kind: "otherValue" };
+		}
+	});
+}
+
+/** Each setting is changed on all nodes of its service. */
+function openSettingChanges(services: ServiceTables, plan: Plan, task: DesignTask): readonly Iterable<LabChange>[] {
+	const instances = plan.nodes.flatMap((node) => node.services);
+	return [...Map.groupBy(instances, ({ service }) => service)].flatMap(([service, targets]) =>
+		(services.registry.get(service)?.settings ?? [])
+			.filter(({ key }) => isOpenSetting(task, { service, key }))
+			.map(({ key, type }) => {
+				const values = targets.flatMap((target) => nearbyValues(type, configWithDefaults(services, target)[key]));
+				return [...new Set(values)].map((value): LabChange => {
+					const edits = targets.map((target) => ({ target, key, value }));
+					return { ...settingChange(plan, edits), kind: "otherValue" };
+				});
+			}),
+	);
+}
+
+/** A design task fixes its parameters. */
+export function otherValues(services: ServiceTables, plan: Plan, labText: string): readonly ValueSeries[] {
+	const task = unlessInvalid(() => readTask(labText));
+	const all =
+		task === null
+			? (unlessInvalid(() => parameterChanges(services, plan, labText)) ?? [])
+			: openSettingChanges(services, plan, task);
+	return all.map((changes) => worthwhile(services, plan, changes));
+}
