@@ -33,3 +33,12 @@ test("nothing is written to a pipe or a log file", () => {
 	progress.end();
 	expect(written).toEqual([]);
 });
+
+test("findings stay above the line on a terminal, and are erased with all their rows", () => {
+	const { progress, written } = createProgress(true);
+	progress.showFinding("short");
+	progress.showFinding("long".repeat(30));
+	progress.end();
+	expect(written[0]).toBe("\r\u001b[Kshort\n");
+	expect(written.at(-1)).toBe("\u001b[3A\u001b[J");
+});

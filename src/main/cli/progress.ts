@@ -1,5 +1,5 @@
 /**
- * A self-overwriting progress bar with a count ("3 of 10 ...") and the time left. Prints nothing unless stdout is a
+ * A self-overwriting progress bar with a count ("3 of 10 ...") and the time left. It is drawn only if stdout is a
  * terminal.
  */
 
@@ -19,6 +19,8 @@ export class Progress {
 	/** The first report. Work done before it was resumed, and says nothing about the speed. */
 	#start: { readonly atMs: number; readonly done: number } | null = null;
 	#isShown = false;
+	/** The rows that the findings take up above the line. */
+	#findingRows = 0;
 	#drawnMs = Number.NEGATIVE_INFINITY;
 
 	constructor(terminal: Terminal, label: string) {
@@ -47,9 +49,21 @@ export class Progress {
 		this.#terminal.write(`\r${line.slice(0, this.#terminal.columns - 1)}\u001b[K`);
 	}
 
-	/** Erases the line. */
+	/** A part of the result that will follow. On a terminal it stays until `end`; otherwise it goes to stderr. */
+	showFinding(line: string): void {
+		if (!this.#terminal.isInteractive) {
+			this.#terminal.note(line);
+			return;
+		}
+		this.#terminal.write(`\r\u001b[K${line}\n`);
+		this.#findingRows += Math.ceil(line.length / this.#terminal.columns);
+	}
+
+	/** Erases the line and the findings. */
 	end(): void {
 		if (this.#isShown) this.#terminal.write("\r\u001b[K");
+		if (this.#findingRows > 0) this.#terminal.write(`\u001b[${this.#findingRows}A\u001b[J`);
+		this.#findingRows = 0;
 		this.#isShown = false;
 		this.#start = null;
 	}

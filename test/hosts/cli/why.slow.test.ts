@@ -1,5 +1,6 @@
 /** `quorate why` on session files, and the same answer in the summary and the report. */
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { lessonTitleFile } from "../../../src/application/session/session.ts";
 import { explainSession } from "../../../src/main/batch/why/explain-session.ts";
 import { parseLastJson, record, runCli } from "../../support/command-line.ts";
 import { withSession } from "../../support/export-helpers.ts";
@@ -21,9 +22,29 @@ test("the JSON names the cause and the setting, with any number of threads", asy
 		causes: [[expect.stringMatching(/crash server$/)]],
 		notNeeded: ["9s pause client-1"],
 		settings: ["storage: disk"],
+		cures: [{ setting: "storage: disk", failedChecks: [], work: [{ kind: "ticket requests" }] }],
 		answer: "faults",
 	});
 	expect(await whyJson(path, "--threads", "3")).toEqual(result);
+});
+
+test("each cause is announced once, before the answer, and stays out of the standard output", async () => {
+	const { out, err } = await runCli(["why", path]);
+	expect(err).toMatch(/^Found a cause of the failure of the check “.+”: 4s crash server, 5s restart server/);
+	expect(err.match(/crash server/g)).toHaveLength(1);
+	expect(out).not.toContain("Found a cause");
+	expect(await runCli(["why", path, "--threads", "1"])).toMatchObject({ out, err });
+});
+
+test("other values are tried unless they are turned off, or the session is a lesson's", async () => {
+	const failover = folder.file("failover.quorate");
+	await record(failover, ["test/fixtures/incidents/hasty-failover.yaml"]);
+	expect((await whyJson(failover)).failures[0]).toMatchObject({ settings: ["timeout: 800ms"] });
+	expect((await whyJson(failover, "--no-other-values")).failures[0]).toMatchObject({ settings: [] });
+	await withSession(failover, async (session) => {
+		vi.spyOn(session, "labFilePaths").mockReturnValue([...session.labFilePaths(), lessonTitleFile]);
+		expect((await explainSession(session, 0)).failures[0]).toMatchObject({ remedies: [] });
+	});
 });
 
 test("the summary and the top of the report have the same answer, unless it is turned off", async () => {
@@ -67,7 +88,7 @@ test.each(["tickets", "resources/labs/tickets/lab.yaml"])(
 test("at its limit on runs, it reports only what it has shown", async () => {
 	const result = await whyJson(path, "--runs", "3");
 	expect(result).toMatchObject({ runs: 3, obstacle: "runLimit" });
-	expect(result.failures[0]).toMatchObject({ causes: [], notNeeded: [], settings: ["storage: disk"] });
+	expect(result.failures[0]).toMatchObject({ causes: [["4s crash server"]], notNeeded: [], steps: [], settings: [] });
 });
 
 test("cancelling stops the experiments, and keeps the failures", () =>

@@ -1,22 +1,34 @@
 /** Runs and prints an explanation in the terminal, for `why`, `replay --summary` and `export`. */
 import type { Explanation } from "../../../application/batch/explanation.ts";
-import { explanationBlocks, explanationHeading, explanationNotes } from "../../../engine/why/explanation-text.ts";
+import {
+	earlyFindings,
+	explanationBlocks,
+	explanationHeading,
+	explanationNotes,
+} from "../../../engine/why/explanation-text.ts";
 import type { ExplainOptions } from "../../batch/why/explain-session.ts";
 import { printable } from "../format.ts";
 import { withInterruptSignal } from "../interrupts.ts";
 import { Progress } from "../progress.ts";
 import type { Terminal } from "../terminal.ts";
 
-/** Shows the progress of the experiments, and lets Ctrl-C cancel them. */
+/** Shows the progress of the experiments and each cause as soon as it is known, and lets Ctrl-C cancel them. */
 export function withExperimentProgress<Result>(
 	terminal: Terminal,
-	explain: (options: Pick<ExplainOptions, "signal" | "onProgress">) => Promise<Result>,
+	explain: (options: Pick<ExplainOptions, "signal" | "onProgress" | "onPartial">) => Promise<Result>,
 ): Promise<{ readonly explanation: Result; readonly isCancelled: boolean }> {
 	const progress = new Progress(terminal, "runs");
 	const onProgress = (runCount: number, runsMax: number): void =>
 		progress.showText(`Looking for the cause: ${runCount} of at most ${runsMax} runs done`);
+	const announced = new Set<string>();
+	const onPartial = (partial: Explanation): void => {
+		for (const { key, text } of earlyFindings(partial)) {
+			if (!announced.has(key)) progress.showFinding(printable(text));
+			announced.add(key);
+		}
+	};
 	return withInterruptSignal(terminal, async (signal) => {
-		const explanation = await explain({ signal, onProgress }).finally(() => progress.end());
+		const explanation = await explain({ signal, onProgress, onPartial }).finally(() => progress.end());
 		return { explanation, isCancelled: signal.aborted };
 	});
 }

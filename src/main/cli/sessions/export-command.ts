@@ -134,7 +134,7 @@ function checkReplay(plan: Plan, terminal: Terminal): void {
 }
 
 async function explain(session: Session, branch: number, terminal: Terminal): Promise<Explanation | null> {
-	const { explanation, isCancelled } = await withExperimentProgress(terminal, (options) =>
+	const { explanation, isCancelled } = await withExperimentProgress(terminal, ({ onPartial: _, ...options }) =>
 		explainFailures(session, branch, options),
 	);
 	if (isCancelled) throw new ExportAborted();
