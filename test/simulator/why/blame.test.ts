@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { explanationBlocks } from "../../../src/engine/why/explanation-text.ts";
 import type { ObservedRun } from "../../../src/engine/why/observed-run.ts";
 import { labText } from "../../support/lab-run.ts";
-import { briefly, explain, explainSaved, saveRun, wordsOf } from "./explain-inline.ts";
+import { briefly, explain, explainSaved, incident, saveRun, wordsOf } from "./explain-inline.ts";
 
 test("a fault that only postpones a failure is not needed", () => {
 	const { failures } = explain(labText("tickets"), { variant: "in-memory", typed: ["4s pause client-* for 3s"] });
@@ -25,6 +25,15 @@ test("a fault that causes one error is not enough for a check that fails by thir
 	const story = ["1.9s cut client-1 server-1 for 100ms", "1.95s crash server-1 for 3s"];
 	const { failures } = explain(labText("ping"), { story, parameters: { period: "100ms" } });
 	expect(briefly(failures.find(({ amount }) => amount.endsWith("errors"))!).causes).toEqual([[story[1]]]);
+});
+
+test("a harmless pause is not needed for an outage, although one order fails only with it", () => {
+	const { failures } = explain(incident("failover-under-load").replace(/checks:.*/s, ""));
+	expect(failures.length).toBeGreaterThan(0);
+	for (const failure of failures) {
+		expect(briefly(failure).causes.flat()).toContain("5s slow db-1 20000x for 3s");
+		expect(briefly(failure).notNeeded).toContain("2s pause app-3 for 300ms");
+	}
 });
 
 test("an experiment that ends before its check is decided goes on, but without the lab's later faults", () => {

@@ -113,7 +113,15 @@ const randomCommands = fc
 
 type Faults = readonly Pick<ExplainedFault, "line" | "repairs">[];
 
+interface Request {
+	readonly beganUs: number;
+	/** The end of the run, if it still waits. */
+	readonly endUs: number;
+	readonly hasFailed: boolean;
+}
+
 interface PlainRun {
+	readonly requests: readonly Request[];
 	/** Infinite if the check passes. */
 	readonly failedUs: number;
 	readonly errorTimesUs: readonly number[];
@@ -141,22 +149,29 @@ function rerun({ text, span }: Lab, seed: number, lines: readonly string[]): Pla
 	const checks = new CheckSet(plan, registry);
 	const errorTimesUs: number[] = [];
 	const faults: PlainRun["faults"][number][] = [];
+	const requests = new Map<string, Request>();
 	const targets = new Set<string>();
 	const onEvent = (words: Int32Array, start: number): void => {
 		const event = decodeRecord(words, start);
 		if (typeof event === "string") return;
 		const { kind, node, atUs, fields } = event;
-		if (kind === "spanFinished") {
-			if (fields.status !== "ok" && plan.names[Number(fields.name)] === span) errorTimesUs.push(atUs);
+		if (kind === "spanStarted" || kind === "spanFinished") {
+			if (plan.names[Number(fields.name)] !== span) return;
+			const id = `${node} ${fields.spanSequence}`;
+			const hasFailed = kind === "spanFinished" && fields.status !== "ok";
+			const beganUs = requests.get(id)?.beganUs ?? atUs;
+			requests.set(id, { beganUs, endUs: kind === "spanStarted" ? durationUs : atUs, hasFailed });
+			if (hasFailed) errorTimesUs.push(atUs);
 		} else if (faultKinds.some((fault) => fault === kind) && fields.factorMilli !== 1_000) {
 			const target = `${kind} ${node} ${fields.link}`;
 			faults.push({ atUs, isNew: !targets.has(target) });
 			targets.add(target);
 		}
 	};
-	const kindIds = new Set([kindId("spanFinished"), ...faultKinds.map(kindId)]);
+	const kindIds = new Set([kindId("spanStarted"), kindId("spanFinished"), ...faultKinds.map(kindId)]);
 	runPlan(plan, seed, { observers: [checks, { kindIds, onEvent }] });
-	return { failedUs: checks.verdicts(durationUs)[0]?.evidence[0]?.atUs ?? never, errorTimesUs, faults };
+	const failedUs = checks.verdicts(durationUs)[0]?.evidence[0]?.atUs ?? never;
+	return { failedUs, requests: [...requests.values()], errorTimesUs, faults };
 }
 
 /** Whether a run has the failure; null if that depends on a detail that the manual leaves open. */
@@ -179,13 +194,31 @@ function checkJudge(original: PlainRun): Judge {
 	};
 }
 
-/** At least half as many requests fail, at about that time or sooner, and nearer to this outage than to another. */
-function outageJudge({ errorTimesUs }: PlainRun, { atUs, outage }: ExplainedFailure): Judge {
-	const own = errorTimesUs.filter((us) => us >= atUs && us <= (outage?.endUs ?? never));
-	const lastUs = own.at(-1) as number;
-	const fromUs = (atUs + (errorTimesUs.findLast((us) => us < atUs) ?? -never)) / 2;
-	const toUs = Math.min(lastUs + toleranceUs, (lastUs + (errorTimesUs.find((us) => us > lastUs) ?? never)) / 2);
-	return (run) => 2 * run.errorTimesUs.filter((us) => us >= fromUs && us <= toUs).length >= own.length;
+/** A shorter wait is never late, and a failed request weighs at least as much. */
+const secondUs = 1_000_000;
+const mayBeBad = ({ beganUs, endUs, hasFailed }: Request): boolean => hasFailed || endUs - beganUs >= secondUs;
+
+/** The failed requests, which certainly count. */
+const sizeUsMin = ({ errorTimesUs }: PlainRun, fromUs: number, toUs: number): number =>
+	secondUs * errorTimesUs.filter((us) => us >= fromUs && us <= toUs).length;
+
+/** The whole wait of all requests that may have been late. */
+const sizeUsMax = ({ requests }: PlainRun, fromUs: number, toUs: number): number =>
+	requests
+		.filter((request) => mayBeBad(request) && request.endUs >= fromUs && request.beganUs <= toUs)
+		.reduce((sumUs, { beganUs, endUs }) => sumUs + Math.max(secondUs, endUs - beganUs), 0);
+
+/** At least half as much work fails or waits, at about that time or sooner, and nearer to this outage than to another. */
+function outageJudge(original: PlainRun, { outage }: ExplainedFailure): Judge {
+	const { errorTimesUs } = original;
+	const [fromUs, endUs] = [outage!.fromUs, outage!.endUs ?? durationUs];
+	const lastErrorUs = errorTimesUs.findLast((us) => us <= endUs) ?? 0;
+	const earliestUs = (fromUs + (errorTimesUs.findLast((us) => us < fromUs) ?? -never)) / 2;
+	const latestUs = Math.min(endUs + toleranceUs, (endUs + (errorTimesUs.find((us) => us > endUs) ?? never)) / 2);
+	return (run) => {
+		if (2 * sizeUsMax(run, earliestUs, latestUs) < Math.max(secondUs, sizeUsMin(original, fromUs, endUs))) return false;
+		return 2 * sizeUsMin(run, fromUs, lastErrorUs) >= sizeUsMax(original, fromUs, endUs) ? true : null;
+	};
 }
 
 function expectMinimal(cause: Faults, fails: (faults: Faults) => boolean | null): void {
@@ -214,7 +247,7 @@ function verifyAnswers(lab: Lab, commands: { story: string[]; typed: string[] },
 	expect(obstacle).toBeNull();
 	const original = rerun(lab, seed, lines);
 	expect(failures.find(({ check }) => check === "served")?.atUs ?? never).toBe(original.failedUs);
-	// An outage without an amount has no errors to count.
+	// A time without a leader has no amount, and no work to count.
 	return failures
 		.filter(({ amount }) => amount !== "")
 		.flatMap((failure) => {

@@ -1,4 +1,4 @@
-/** The outage that the window asks about, for each kind of trouble. */
+/** The outage that the window asks about, whether its work waits or fails. */
 
 import { expect, test } from "vitest";
 import { executeInline } from "../../../src/engine/run/headless-run.ts";
@@ -6,7 +6,6 @@ import { observedRun } from "../../../src/engine/why/observed-run.ts";
 import { runInputOf, savedTrial } from "../../../src/engine/why/saved-run.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
-import { type Trouble, worstTroubleAt } from "../../../src/shared/overview/health.ts";
 import { labText } from "../../support/lab-run.ts";
 import { briefly, explainSaved, saveRun } from "./explain-inline.ts";
 
@@ -14,12 +13,12 @@ const untilUs = 9_000_000;
 const isolation = "2s partition {clients-1} {server-1 server-2 server-3 server-4 server-5}";
 const harmless = "1s cut server-4 server-5";
 
-test.each<[claim: string, kind: Trouble["kind"], typed: string[], cause: string[]]>([
-	["requests that only wait", "overdue", [harmless, isolation], [isolation]],
-	["requests that fail", "losses", [harmless, isolation], [isolation]],
+test.each<[claim: string, atUs: number, typed: string[], cause: string[]]>([
+	["requests that only wait", 4_000_000, [harmless, isolation], [isolation]],
+	["requests that fail", 8_000_000, [harmless, isolation], [isolation]],
 	[
 		"no leader, after the fault that began the outage was repaired",
-		"unavailable",
+		8_000_000,
 		[
 			"2s crash server-1 server-2 server-3",
 			"4s partition {server-1 server-2} {server-3 server-4} {server-5}",
@@ -27,19 +26,17 @@ test.each<[claim: string, kind: Trouble["kind"], typed: string[], cause: string[
 		],
 		["4s partition {server-1 server-2} {server-3 server-4} {server-5}"],
 	],
-])("only the fault that is needed now is blamed for %s", (_, kind, typed, cause) => {
+])("only the fault that is needed now is blamed for %s", (_, atUs, typed, cause) => {
 	const options = { variant: "no-faults", parameters: { think: "500ms" }, untilUs, typed };
 	const saved = saveRun(labText("leader-election"), options);
 	const outages =
 		executeInline(engineContext, observedRun(serviceTables, runInputOf(savedTrial, saved, [])))?.outages ?? [];
-	const { fromUs: outageSinceUs, troubles } = outages.at(-1)!;
-	const atUs = kind === "overdue" ? 4_000_000 : 8_000_000;
-	expect(worstTroubleAt(troubles, atUs)?.kind).toBe(kind);
+	const outageSinceUs = outages.at(-1)!.fromUs;
 	const { failures } = explainSaved({ ...saved, focus: { checks: [], outageSinceUs, atUs, untilUs } });
 	expect(failures.map(briefly)).toMatchObject([{ check: null, causes: [cause] }]);
 });
 
-test("the command line explains an outage in which no request fails", () => {
+test("the command line explains a time without a leader in which no request has failed yet", () => {
 	const typed = ["1s cut server-4 server-5", "2s crash server-1 server-2 server-3"];
 	const saved = saveRun(labText("leader-election"), { variant: "no-faults", untilUs: 2_900_000, typed });
 	const { failures } = explainSaved(saved);
