@@ -7,7 +7,7 @@ export interface BenchOptions {
 	readonly baseline: string | null;
 	/** Limits the parts that go through all labs. */
 	readonly labs: readonly string[] | undefined;
-	/** Shortens the parts that time `quorate test`, to see that they work. Their figures then mean nothing. */
+	/** Shortens `why` and the parts that time `quorate test`, to see that they work. Their figures then mean nothing. */
 	readonly isSmall: boolean;
 }
 

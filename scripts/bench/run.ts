@@ -102,6 +102,7 @@ const onlyWhenNamed: ReadonlySet<string> = new Set([
 const selfComparing: ReadonlySet<string> = new Set([
 	"command-line",
 	"search",
+	"why",
 	"simulators",
 	"failing-go",
 	"failing-exercise",
