@@ -177,11 +177,13 @@ function outageStep({ failure, harms }: TrackedFailure, { shownUs }: Comparison,
 	const shown = harmsWithin(harms, { fromUs: 0, toUs: shownUs });
 	const units = shown.flatMap((harm) => harm.units);
 	// The experiments compare a displayed outage from the last fault or repair on, but users saw it before.
-	const atUs = units.reduce((us, { noticedUs }) => (noticedUs >= fromUs ? Math.min(us, noticedUs) : us), failure.atUs);
+	const haveAllFailed = units.length > 0 && units.every(({ hasFailed }) => hasFailed);
+	const timesUs = units.map(({ noticedUs, endUs }) => (haveAllFailed ? endUs : noticedUs)).filter((us) => us >= fromUs);
+	const atUs = timesUs.length === 0 ? failure.atUs : timesUs.reduce((a, b) => Math.min(a, b));
 	const step = { kind: "symptom", atUs, nodes: [], index: null } as const;
 	if (units.length === 0) return { ...step, text: failure.title };
 	const last = formatAccountTime(lastUsOf(shown));
-	const hasLastTime = units.every(({ hasFailed }) => hasFailed) && last !== formatAccountTime(atUs);
+	const hasLastTime = haveAllFailed && last !== formatAccountTime(atUs);
 	return { ...step, text: describeHarms(shown) + (hasLastTime ? `, the last at ${last}` : "") };
 }
 

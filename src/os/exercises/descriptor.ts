@@ -19,7 +19,7 @@ import { plainValuesDefinition } from "./plain-values.ts";
 import { profiles } from "./profile.ts";
 import { registerJudgeDefinition } from "./register-judge.ts";
 import { registerProbeDefinition } from "./register-probe.ts";
-import { leaderWork, paymentWork, timestampWork, visitWork } from "./work.ts";
+import { leaderWork, paymentWork, probeWork, timestampWork, visitWork } from "./work.ts";
 
 const exerciseFaults: FaultModel = { tolerates: [...crashes, ...networkFaults] };
 
@@ -113,7 +113,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 		"exercise-register-probe": {
 			definition: registerProbeDefinition,
 			narrator: exercisesNarrator,
-			work: { noneBecause: "expects its requests to fail" },
+			work: probeWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
 			quantities: [],

@@ -7,6 +7,7 @@ import type { Payment } from "./fact-names.ts";
 import {
 	eventStamped,
 	leadersPolled,
+	minorityProbed,
 	paymentAbandoned,
 	paymentAnswered,
 	paymentOrdered,
@@ -20,6 +21,12 @@ export const visitWork: WorkDeclaration = (run, openBook) => {
 	run.onFact(visitEnded, ({ problem, ageUs }) =>
 		book.record(problem === "" ? "served" : "failed", { tookUs: ageUs, reason: `a request ${problem}` }),
 	);
+};
+
+/** Each probe writes a value and reads it back. */
+export const probeWork: WorkDeclaration = (run, openBook) => {
+	const book = openBook({ noun: { one: "probe", many: "probes" }, success: { one: "succeeded", many: "succeeded" } });
+	run.onFact(minorityProbed, ({ problem }) => book.record(problem === "" ? "served" : "failed"));
 };
 
 export const paymentWork: WorkDeclaration = (run, openBook) => {

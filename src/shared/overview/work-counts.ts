@@ -83,7 +83,7 @@ function badParts({ failedCount, lateCount, abandonedCount }: Tally, kind: WorkK
 		[failedCount, failure],
 		waiting,
 		[lateCount, late],
-		[abandonedCount, "waited in vain"],
+		[kind.voidText === undefined ? abandonedCount : 0, "waited in vain"],
 	];
 	return parts.filter(([count]) => count > 0);
 }
@@ -94,19 +94,21 @@ function badParts({ failedCount, lateCount, abandonedCount }: Tally, kind: WorkK
  * @param scope follows the noun, with its leading space
  */
 export function outageCountText(kind: WorkKind, tally: Tally, scope: string): string {
-	const { servedCount, failedCount, waitingCount, overdueCount, abandonedCount } = tally;
-	const total =
-		servedCount + failedCount + waitingCount + (kind.voidText === undefined ? abandonedCount : tally.voidCount);
+	const { servedCount, failedCount, waitingCount, overdueCount, abandonedCount, voidCount } = tally;
+	const { voidText } = kind;
+	const total = servedCount + failedCount + waitingCount + (voidText === undefined ? abandonedCount : voidCount);
 	const clauseOf = ([count, predicate]: Part): string => `${formatThousands(count)} ${predicate}`;
 	if (servedCount === 0 && total > 1) {
-		const parts = badParts(tally, kind, waitingPart(waitingCount, kind.overdue));
-		const details = failedCount === total || parts.length === 0 ? "" : ` (${parts.map(clauseOf).join(", ")})`;
+		const voids: readonly Part[] = voidText === undefined || voidCount === 0 ? [] : [[voidCount, voidText]];
+		const parts = [...badParts(tally, kind, waitingPart(waitingCount, kind.overdue)), ...voids];
+		const details = failedCount === total ? "" : ` (${parts.map(clauseOf).join(", ")})`;
 		return `${shareText(0, total, kind, scope)} ${(kind.success ?? defaultSuccess).many}${details}`;
 	}
 	// Units that are merely in transit are named only as long as nothing else has shown the outage.
 	const noticed = badParts(tally, kind, waitingPart(overdueCount, kind.overdue ?? defaultOverdue));
 	const [first, ...others] =
 		noticed.length > 0 ? noticed : badParts(tally, kind, waitingPart(waitingCount, kind.overdue));
-	if (first === undefined) return "";
+	if (first === undefined)
+		return abandonedCount === 0 ? "" : `${shareText(abandonedCount, total, kind, scope)} waited in vain`;
 	return joinWithAnd([`${shareText(first[0], total, kind, scope)} ${first[1]}`, ...others.map(clauseOf)]);
 }

@@ -20,7 +20,7 @@ const { headlines } = labels;
 const namesMax = 3;
 const remarkCharsMax = 90;
 /** An older failure gets its time, so that it is not taken for the present. */
-const recentUs = 2 * usPerSecond;
+const recentUs = 5 * usPerSecond;
 const clockTimeUsMin = 60 * usPerSecond;
 
 export interface StatusSentence {
