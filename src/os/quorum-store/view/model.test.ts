@@ -41,3 +41,10 @@ test("a majority of replicas that lack an item is behind", () => {
 	const [cart] = readQuorum(propsFor([...facts, stale])).keys;
 	expect(cart?.replicas.map(({ standing }) => standing)).toEqual(["complete", "behind", "behind"]);
 });
+
+test("a replica does not lack an item that a later version took out of the cart", () => {
+	const holds = (node: string, held: typeof milk) => [node, "quorum.holds", { key: "cart", versions: [held] }] as const;
+	const tea = version("ann", ["tea"], { ann: 2 });
+	const [cart] = readQuorum(propsFor([holds("a", tea), holds("b", tea), holds("c", milk)])).keys;
+	expect(cart?.replicas.map(({ missingCount }) => missingCount)).toEqual([0, 0, 1]);
+});

@@ -5,7 +5,15 @@ import type { Plan } from "../../../shared/plan/plan.ts";
 import { isInMemory, isWipedSince, listMembers, selectFacts } from "../../../shared/view/members.ts";
 import { readNumber } from "../../../shared/view/values.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
-import { hintStored, itemAdded, itemsDropped, quorumDefaults, type Version, versionsStored } from "../fact-names.ts";
+import {
+	hintStored,
+	itemAdded,
+	itemsDropped,
+	quorumDefaults,
+	type Vector,
+	type Version,
+	versionsStored,
+} from "../fact-names.ts";
 
 export const quorumFacts: readonly string[] = [versionsStored, hintStored, itemsDropped, itemAdded];
 
@@ -16,6 +24,7 @@ export interface VersionView {
 	readonly items: readonly string[];
 	/** Version vector as sorted "writer: count" pairs. */
 	readonly vector: string;
+	readonly counts: Vector;
 }
 
 export interface Replica {
@@ -23,7 +32,7 @@ export interface Replica {
 	readonly name: string;
 	readonly status: ReturnType<ViewProps["statusOf"]>;
 	readonly versions: readonly VersionView[];
-	/** Number of items that only other replicas of this key have. */
+	/** Number of items that it lacks, of the versions that no replica has replaced. */
 	readonly missingCount: number;
 	/**
 	 * `behind`: it lacks items. `alone`: no other replica is available. `same`: all replicas have its versions.
@@ -75,8 +84,8 @@ type Dropped = Omit<Loss, "wasAcknowledged" | "eventIndexes"> & { readonly event
 type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf" | "cluster">;
 
 function describeVersion({ by: writer, items, vector }: Version): VersionView {
-	const counts = Object.entries(vector).map(([name, count]) => `${name}: ${count}`);
-	return { writer, items, vector: counts.sort().join(", ") };
+	const pairs = Object.entries(vector).map(([name, count]) => `${name}: ${count}`);
+	return { writer, items, vector: pairs.sort().join(", "), counts: vector };
 }
 
 const fingerprint = (versions: readonly VersionView[]): string => versions.map(({ vector }) => vector).join("; ");
@@ -131,9 +140,18 @@ export function readQuorum(props: ModelInput): QuorumModel {
 	return { replicaCount, keys, hints, losses: findLosses(keys, dropped, added) };
 }
 
+/** Whether the writer of one version had seen all of another. */
+function replaces(newer: VersionView, older: VersionView): boolean {
+	const hasSeenAll = Object.entries(older.counts).every(([writer, count]) => (newer.counts[writer] ?? 0) >= count);
+	return hasSeenAll && newer.vector !== older.vector;
+}
+
 function compareReplicas(key: string, stored: readonly StoredReplica[]): KeyReplicas {
 	const areEqual = new Set(stored.map(({ versions }) => fingerprint(versions))).size === 1;
-	const allItems = new Set(stored.flatMap(({ versions }) => versions.flatMap(({ items }) => items)));
+	const allVersions = stored.flatMap(({ versions }) => versions);
+	// A shopper can take an item out of the cart, and then only outdated replicas have it.
+	const latestVersions = allVersions.filter((version) => !allVersions.some((other) => replaces(other, version)));
+	const allItems = new Set(latestVersions.flatMap(({ items }) => items));
 	const available = stored.filter(isAvailable);
 	const standingOf = (replica: StoredReplica, missingCount: number): Replica["standing"] => {
 		if (missingCount > 0) return "behind";
@@ -144,7 +162,8 @@ function compareReplicas(key: string, stored: readonly StoredReplica[]): KeyRepl
 	const replicas = stored
 		.toSorted((a, b) => a.node - b.node)
 		.map((replica): Replica => {
-			const missingCount = allItems.size - new Set(replica.versions.flatMap(({ items }) => items)).size;
+			const ownItems = new Set(replica.versions.flatMap(({ items }) => items));
+			const missingCount = [...allItems].filter((item) => !ownItems.has(item)).length;
 			return { ...replica, missingCount, standing: standingOf(replica, missingCount) };
 		});
 	return { key, replicas, availableCount: available.length, areEqual };
