@@ -1,4 +1,4 @@
-/** Lets the parts of a view know that the run has an outage at the displayed time. */
+/** Lets the parts of a view know that the run has an outage, or a reason for one, at the displayed time. */
 import { createContext } from "react";
 
 /** The panel of the view provides it from the run's health. */

@@ -1,9 +1,11 @@
 /** Renders a service view with the facts at the displayed time, for the side panel, a comparison or a lesson. */
 
 import { type ReactElement, useEffect, useMemo, useState } from "react";
+import { isActiveAt } from "../../../../shared/overview/health.ts";
 import { type FactEntry, queryEntriesMax } from "../../../../shared/projection/latest-facts.ts";
 import type { ViewProps } from "../../../../shared/view/view.ts";
 import { useRun, useRunState } from "../../../parts/context.ts";
+import { useStore } from "../../../state/store.ts";
 import { ConeLine } from "../../../views/parts/ConeLine.tsx";
 import { LoadingContext } from "../../../views/parts/EmptyView.tsx";
 import { type EventSelection, SelectionContext } from "../../../views/parts/FactLink.tsx";
@@ -15,6 +17,7 @@ import { isSameRequest, LatestFactsFeed, type LatestFactsRequest } from "../stat
 import type { RunController } from "../state/run-controller.ts";
 import { isPlaying, type RunState, shownUs } from "../state/run-state.ts";
 import { Throttle } from "../state/throttle.ts";
+import { accountFeedOf } from "../state/turning-point-feed.ts";
 import { useIsInOutage } from "../status/use-is-in-outage.ts";
 
 /** Faster updates would make numbers unreadable. */
@@ -41,6 +44,9 @@ export function ServiceViewHost({ view }: { readonly view: ServiceView }): React
 	const nodes = state.shown?.view.nodes;
 	const causality = useRunState(({ causality: value }) => value);
 	const isInOutage = useIsInOutage(run);
+	const hasReason = useStore(accountFeedOf(run), ({ health }) => health.reasons).some((reason) =>
+		isActiveAt(reason, shownUs(state)),
+	);
 	const { Component } = view;
 	// Opening the inspector would replace the view, and with it the highlights.
 	const selection = useMemo<EventSelection>(
@@ -56,7 +62,7 @@ export function ServiceViewHost({ view }: { readonly view: ServiceView }): React
 			<div className="view-body" aria-busy={isStale}>
 				<MalformedFacts facts={facts} nameOf={callbacks.nameOf} />
 				<LoadingContext value={isLoading ? Math.min(readUs, shownUs(state)) : null}>
-					<OutageContext value={isInOutage}>
+					<OutageContext value={isInOutage || hasReason}>
 						<Component
 							plan={plan}
 							atUs={Math.floor(shownUs(state))}

@@ -119,6 +119,8 @@ export const labStrings = {
 		marksOmitted: (count: number) =>
 			`${pluralise(count, "older fault or command", "older faults and commands")} not marked here`,
 		mark: (time: string, text: string, isPlanned: boolean) => `${time}: ${text}${isPlanned ? " (planned)" : ""}`,
+		period: (from: string, to: string | null, text: string) =>
+			to === null ? `since ${from}: ${text}` : `${from} to ${to}: ${text}`,
 		moreMarks: (count: number) => `and ${count} more`,
 		nextFault: (text: string) => `Planned next, at ${text}`,
 		runningTo: (time: string) => `Running to ${time}`,

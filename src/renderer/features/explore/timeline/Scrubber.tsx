@@ -10,13 +10,14 @@ import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { horizonUs, listedUs } from "../state/run-state.ts";
 import { accountFeedOf } from "../state/turning-point-feed.ts";
-import { describeMarks, snapSliderMove } from "./scrubber-model.ts";
+import { describeMarks, describePeriods, snapSliderMove } from "./scrubber-model.ts";
 import { ScrubberPainter } from "./scrubber-painter.ts";
 import "./scrubber-bar.css";
 
 const labels = strings.transport;
 const stepCount = 2_000;
 const snapPx = 5;
+const wholeRun = { fromUs: 0, toUs: Infinity };
 
 export function Scrubber(): ReactElement {
 	const run = useRun();
@@ -32,6 +33,8 @@ export function Scrubber(): ReactElement {
 		const next = showsPlanned ? plannedFaults.filter(({ atUs }) => atUs === plannedFaults[0]?.atUs) : [];
 		return describeMarks(next).join(", ");
 	});
+	const periods = useStore(accountFeedOf(run), ({ health }) => describePeriods(health, wholeRun).join("; "));
+	const description = [nextFault === "" ? "" : labels.nextFault(nextFault), periods].filter((text) => text !== "");
 	const [hoverText, setHoverText] = useState("");
 	/** Set while a pointer holds the thumb. A run cannot be taken back, so it goes to `aheadUs` only on release. */
 	const drag = useRef<{ aheadUs: number | null } | null>(null);
@@ -96,7 +99,7 @@ export function Scrubber(): ReactElement {
 				step={stepUs}
 				value={aheadUs ?? us}
 				aria-label={labels.scrubber}
-				aria-description={nextFault === "" ? undefined : labels.nextFault(nextFault)}
+				aria-description={description.length === 0 ? undefined : description.join("; ")}
 				title={hoverText === "" ? omittedText : hoverText}
 				aria-valuetext={formatStopwatch(aheadUs ?? us).main}
 				onChange={(event) => onChange(Number(event.target.value))}
@@ -106,9 +109,7 @@ export function Scrubber(): ReactElement {
 				}}
 				onPointerUp={endDrag}
 				onPointerCancel={endDrag}
-				onPointerMove={({ nativeEvent }) =>
-					setHoverText(describeMarks(painter.current?.marksAt(nativeEvent) ?? []).join("\n"))
-				}
+				onPointerMove={({ nativeEvent }) => setHoverText(painter.current?.describeAt(nativeEvent).join("\n") ?? "")}
 			/>
 		</div>
 	);

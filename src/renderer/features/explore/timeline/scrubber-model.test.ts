@@ -1,8 +1,15 @@
 import { expect, test } from "vitest";
-import type { FaultPeriod } from "../../../../shared/overview/health.ts";
+import type { FaultPeriod, Outage, Reason } from "../../../../shared/overview/health.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { RunState } from "../state/run-state.ts";
-import { describeMarks, listBarMarks, listBarSpans, snapSliderMove } from "./scrubber-model.ts";
+import {
+	describeMarks,
+	describePeriods,
+	listBarMarks,
+	listBarReasons,
+	listBarSpans,
+	snapSliderMove,
+} from "./scrubber-model.ts";
 
 test("the slider snaps to the present and to the end, but a key can leave the present", () => {
 	const run = { virtualUs: 1_234, untilUs: 9_990 };
@@ -62,5 +69,32 @@ test("a planned fault lasts until the planned repair of its own node, and an act
 		["scenario", 2, 4, true],
 		["user", 1, 5, true],
 		["user", 1, null, false],
+	]);
+});
+
+const noLeader: Reason = {
+	fromUs: 2_000_000,
+	endUs: 5_000_000,
+	text: "there is no leader",
+	pastText: "there was no leader",
+};
+
+test("a shortage gets a band only where no other reason covers it", () => {
+	const covered = { ...noLeader, fromUs: 3_000_000, isShortage: true };
+	const lasting = { ...covered, endUs: null };
+	expect(listBarReasons([noLeader, covered, lasting])).toEqual([noLeader, lasting]);
+});
+
+test("outages and reasons are described where they touch a time range", () => {
+	const health = {
+		outages: [{ fromUs: 2_500_000, endUs: 6_000_000 } as Outage],
+		reasons: [noLeader, { ...noLeader, fromUs: 8_000_000, endUs: null }],
+	};
+	const describeAt = (atUs: number) => describePeriods(health, { fromUs: atUs, toUs: atUs });
+	expect([1_000_000, 3_000_000, 5_000_000, 9_000_000].map(describeAt)).toEqual([
+		[],
+		["2.0 s to 5.0 s: there was no leader", "2.5 s to 6.0 s: outage"],
+		["2.5 s to 6.0 s: outage"],
+		["since 8.0 s: there is no leader"],
 	]);
 });

@@ -3,10 +3,16 @@
 import type { CommandOwner } from "../../../../shared/command/command-owners.ts";
 import { nodeSlot } from "../../../../shared/command/fault-slots.ts";
 import { commandKindsByEvent } from "../../../../shared/overview/fault-periods.ts";
-import type { FaultPeriod } from "../../../../shared/overview/health.ts";
+import {
+	type FaultPeriod,
+	type Health,
+	isActiveAt,
+	type Period,
+	type Reason,
+} from "../../../../shared/overview/health.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
-import { formatShortDuration } from "../../../../shared/time-text.ts";
+import { formatAccountTime, formatShortDuration } from "../../../../shared/time-text.ts";
 import { toBarMarks } from "../../../parts/fault-marks.ts";
 import {
 	type BarMark,
@@ -67,6 +73,34 @@ export function describeMarks(marks: readonly BarMark[]): readonly string[] {
 		.slice(0, linesMax)
 		.map(({ atUs, text, isPlanned = false }) => labels.mark(formatShortDuration(atUs), text, isPlanned));
 	return lines.length > linesMax ? [...texts, labels.moreMarks(lines.length - linesMax)] : texts;
+}
+
+/** A shortage says why another reason lasts, and is left out while the band of that one covers it. */
+export function listBarReasons(reasons: readonly Reason[]): readonly Reason[] {
+	const covers = (other: Reason, { fromUs, endUs }: Period): boolean =>
+		other.isShortage !== true && isActiveAt(other, fromUs) && (other.endUs ?? Infinity) >= (endUs ?? Infinity);
+	return reasons.filter((reason) => reason.isShortage !== true || !reasons.some((other) => covers(other, reason)));
+}
+
+/** Lines such as "2.0 s to 2.3 s: there was no leader", for the latest outages and reasons that touch a time range. */
+export function describePeriods(
+	{ outages, reasons }: Pick<Health, "outages" | "reasons">,
+	range: { readonly fromUs: number; readonly toUs: number },
+): readonly string[] {
+	const periods = [
+		...outages.map((outage) => ({ ...outage, text: strings.overview.outage })),
+		...listBarReasons(reasons).map((reason) => ({
+			...reason,
+			text: reason.endUs === null ? reason.text : reason.pastText,
+		})),
+	];
+	return periods
+		.filter(({ fromUs, endUs }) => fromUs <= range.toUs && (endUs === null || endUs > range.fromUs))
+		.sort((a, b) => a.fromUs - b.fromUs)
+		.slice(-linesMax)
+		.map(({ fromUs, endUs, text }) =>
+			labels.period(formatAccountTime(fromUs), endUs === null ? null : formatAccountTime(endUs), text),
+		);
 }
 
 /** How long a fault lasts. */

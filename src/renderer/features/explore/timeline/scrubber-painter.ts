@@ -1,6 +1,6 @@
 /**
- * Paints the scrubber: elapsed and recorded ranges, outages, the lab's and the user's faults, and the time cursor.
- * Repaints once something has moved by half a pixel.
+ * Paints the scrubber: elapsed and recorded ranges, outages and reasons, the lab's and the user's faults, and the time
+ * cursor. Repaints once something has moved by half a pixel.
  */
 
 import { computeTicks, xOf } from "../../../../application/drawing/time-scale.ts";
@@ -15,7 +15,14 @@ import { strings } from "../../../strings.ts";
 import { keepIfEqual } from "../state/marks-feed.ts";
 import { horizonUs, type RunState, shownUs } from "../state/run-state.ts";
 import type { Account } from "../state/turning-point-feed.ts";
-import { type BarSpan, listBarMarks, listBarSpans } from "./scrubber-model.ts";
+import {
+	type BarSpan,
+	describeMarks,
+	describePeriods,
+	listBarMarks,
+	listBarReasons,
+	listBarSpans,
+} from "./scrubber-model.ts";
 import {
 	bandHeightPx,
 	bandY,
@@ -27,6 +34,7 @@ import {
 	paintGoal,
 	paintOutage,
 	paintPin,
+	paintReason,
 	paintRepair,
 	type Row,
 	rowOf,
@@ -40,7 +48,7 @@ const rightPx = 11;
 const labelGapPx = 10;
 const plannedLabelFont = `450 13px ${sansFont}`;
 const tickFont = `450 13px ${sansFont}`;
-const outageWidthPxMin = 3;
+const periodWidthPxMin = 3;
 /** The cursor, the tick label that it hides, and the word of an outage that has just become long enough for it. */
 const cursorReachPx = 80;
 /** A pointer this close to a mark describes it. */
@@ -54,6 +62,12 @@ interface PaintInputs {
 
 const isSameList = (a: readonly unknown[], b: readonly unknown[]): boolean =>
 	a.length === b.length && a.every((item, index) => Object.is(item, b[index]));
+
+/** Without their texts, whose changing counts need no repainting. */
+interface BarPeriods {
+	readonly outages: readonly Period[];
+	readonly reasons: readonly Period[];
+}
 
 interface MarkLayout {
 	readonly key: readonly unknown[];
@@ -71,7 +85,7 @@ export class ScrubberPainter implements Drawing {
 	#size = { width: 0, height: 0, scale: 1 };
 	#painted: PaintInputs = { xs: [], rest: [] };
 	#layout: MarkLayout | null = null;
-	#listedOutages: { readonly source: unknown; readonly periods: readonly Period[] } | null = null;
+	#listedPeriods: (BarPeriods & { readonly source: unknown }) | null = null;
 	/** The time ahead at which the user holds the thumb. */
 	#previewUs: number | null = null;
 
@@ -100,15 +114,18 @@ export class ScrubberPainter implements Drawing {
 		this.#previewUs = atUs;
 	}
 
-	/** The marks near a pointer, and those of the label that it is over. */
-	marksAt({ clientX, clientY }: Pick<MouseEvent, "clientX" | "clientY">): readonly BarMark[] {
+	/** Lines about the marks and periods near a pointer, and the marks of the label that it is over. */
+	describeAt({ clientX, clientY }: Pick<MouseEvent, "clientX" | "clientY">): readonly string[] {
 		const box = this.#canvas.getBoundingClientRect();
 		const atUs = (((clientX - box.x) * this.#size.width) / box.width - leftPx) * this.usPerPx;
 		const row = this.#hasOwners && clientY - box.y > box.height / 2 ? userRow : labRow;
 		const { marks, labels } = this.#markLayout;
 		const label = labels.get(row)?.find(({ fromUs, toUs }) => fromUs <= atUs && atUs <= toUs);
 		const times = new Set(label?.markers.map((marker) => marker.atUs));
-		return marks.filter((mark) => times.has(mark.atUs) || Math.abs(mark.atUs - atUs) <= hoverReachPx * this.usPerPx);
+		const reachUs = hoverReachPx * this.usPerPx;
+		const lines = describeMarks(marks.filter((mark) => times.has(mark.atUs) || Math.abs(mark.atUs - atUs) <= reachUs));
+		if (atUs - reachUs > this.#store.get().run.virtualUs) return lines;
+		return [...lines, ...describePeriods(this.#account.get().health, { fromUs: atUs - reachUs, toUs: atUs + reachUs })];
 	}
 
 	update(): boolean {
@@ -129,7 +146,8 @@ export class ScrubberPainter implements Drawing {
 				horizonUs(state),
 				forkUs,
 				this.#markLayout,
-				this.#outages,
+				this.#periods.outages,
+				this.#periods.reasons,
 				this.#previewUs ?? state.runAhead,
 				state.divergence,
 				this.#size,
@@ -252,10 +270,11 @@ export class ScrubberPainter implements Drawing {
 	#drawBand(context: CanvasRenderingContext2D, palette: Palette): void {
 		const state = this.#store.get();
 		const { virtualUs } = state.run;
-		const outages = this.#outages.map(({ fromUs, endUs }) => {
+		const toColumns = ({ fromUs, endUs }: Period): { readonly fromX: number; readonly toX: number } => {
 			const fromX = this.#xAt(fromUs);
-			return { fromX, toX: Math.max(fromX + outageWidthPxMin, this.#xAt(endUs ?? virtualUs)) };
-		});
+			return { fromX, toX: Math.max(fromX + periodWidthPxMin, this.#xAt(endUs ?? virtualUs)) };
+		};
+		const outages = this.#periods.outages.map(toColumns);
 		const [startX, endX, cursorX] = [this.#xAt(0), this.#xAt(horizonUs(state)), this.#xAt(shownUs(state))];
 		const covers = [...outages, { fromX: cursorX - cursorRadiusPx, toX: cursorX + cursorRadiusPx }];
 		const ticks = computeTicks(this.#scale, 80).flatMap(({ xPx, label }) => {
@@ -281,15 +300,20 @@ export class ScrubberPainter implements Drawing {
 		drawPart(startX, this.#xAt(virtualUs), palette.soft, palette.paper);
 		drawPart(startX, cursorX, palette.ink, palette.paper);
 		for (const { fromX, toX } of outages) paintOutage(context, fromX, toX, palette);
+		for (const { fromX, toX } of this.#periods.reasons.map(toColumns)) paintReason(context, fromX, toX, palette);
 	}
 
-	/** Without their texts, whose changing counts need no repainting. */
-	get #outages(): readonly Period[] {
-		const { outages } = this.#account.get().health;
-		if (this.#listedOutages?.source !== outages) {
-			const periods = outages.map(({ fromUs, endUs }) => ({ fromUs, endUs }));
-			this.#listedOutages = { source: outages, periods: keepIfEqual(this.#listedOutages?.periods ?? [], periods) };
+	get #periods(): BarPeriods {
+		const { health } = this.#account.get();
+		if (this.#listedPeriods?.source !== health) {
+			const { outages = [], reasons = [] } = this.#listedPeriods ?? {};
+			const withoutText = ({ fromUs, endUs }: Period): Period => ({ fromUs, endUs });
+			this.#listedPeriods = {
+				source: health,
+				outages: keepIfEqual(outages, health.outages.map(withoutText)),
+				reasons: keepIfEqual(reasons, listBarReasons(health.reasons).map(withoutText)),
+			};
 		}
-		return this.#listedOutages.periods;
+		return this.#listedPeriods;
 	}
 }

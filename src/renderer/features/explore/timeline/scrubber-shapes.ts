@@ -19,6 +19,8 @@ export const rowOf = (owner: BarMark["owner"]): Row => (owner === "user" ? userR
 
 export const bandY = 23;
 export const bandHeightPx = 18;
+const reasonY = bandY + bandHeightPx - 2;
+const reasonHeightPx = 4;
 export const trackY = bandY + bandHeightPx / 2;
 export const labelFont = `650 13px ${sansFont}`;
 export const cursorRadiusPx = 10;
@@ -33,6 +35,14 @@ export function paintOutage(context: CanvasRenderingContext2D, fromX: number, to
 	context.font = labelFont;
 	context.textAlign = "left";
 	if (toX - fromX > wordPx + 8) context.fillText(word, fromX + 4, trackY + 4);
+}
+
+/** A thin strip along the lower edge of the band. Its border sets it off from the band and from an outage. */
+export function paintReason(context: CanvasRenderingContext2D, fromX: number, toX: number, palette: Palette): void {
+	context.fillStyle = palette.paper;
+	context.fillRect(fromX - 1, reasonY - 1, toX - fromX + 2, reasonHeightPx + 2);
+	context.fillStyle = palette.warning;
+	context.fillRect(fromX, reasonY, toX - fromX, reasonHeightPx);
 }
 
 export function paintFork(context: CanvasRenderingContext2D, x: number, colour: string): void {
