@@ -9,6 +9,7 @@ export interface DeclaredRun {
 	/** The id of a bundled lab, or of one in the library. */
 	readonly lab: string;
 	readonly variant?: string;
+	readonly freePlay?: boolean;
 	/** Default: the seed that the window proposes. */
 	readonly seed?: number;
 	/** Values as typed, such as `servers: "7"`. */
@@ -43,10 +44,10 @@ async function advance(client: LabClient, runId: string, untilUs: number): Promi
  * @throws if a command is rejected, or if the run ends before the declared time
  */
 export async function startDeclaredRun(client: LabClient, declared: DeclaredRun): Promise<string> {
-	const { lab, variant = null, seed = defaultSeed, parameters = {}, commands = [], time } = declared;
+	const { lab, variant = null, freePlay = false, seed = defaultSeed, parameters = {}, commands = [], time } = declared;
 	const summary = (await client.call("labs.list", {})).labs.find(({ id }) => id === lab);
 	if (summary === undefined) throw new Error(`no lab has the id ${lab}`);
-	const request = { ...defaultRunRequest(summary), variant, seed, parameters, startPaused: true };
+	const request = { ...defaultRunRequest(summary), variant, freePlay, seed, parameters, startPaused: true };
 	const { id: runId, session } = (await client.call("runs.start", request)).run;
 	let nowUs = 0;
 	const advanceTo = async (text: string): Promise<void> => {

@@ -77,6 +77,22 @@ test("an outage of Raft names the faults that were needed, and runs without one 
 	await driver.runUntil("2600ms");
 });
 
+test("the Overview counts the work up to the displayed time, and the time bar names a reason", async () => {
+	const { page } = driver;
+	const chart = (name: RegExp): Locator => page.getByRole("region", { name: "Work so far" }).getByRole("img", { name });
+	const slider = page.getByRole("slider", { name: "Time in the run" });
+	await openRun({ lab: "leader-election", freePlay: true, commands: ["4s crash server-*"], time: "8s" });
+	await driver.showPanel("Overview");
+	await chart(/^requests: [1-9]\d* served between .* waiting \(\d+ overdue\)/).waitFor();
+	await expect
+		.poll(() => slider.getAttribute("aria-description"), eventually)
+		.toContain("since 4.0 s: there is no leader");
+	expect(await driver.axe()).toEqual([]);
+
+	await page.locator(".fault-origin").first().click();
+	await chart(/^requests: [1-9]\d* served [^;]*; 0 failed; \d+ waiting$/).waitFor();
+});
+
 test("the lab's planned faults can be skipped", async () => {
 	const { page } = driver;
 	await openRun({ lab: "tickets" });
@@ -84,7 +100,7 @@ test("the lab's planned faults can be skipped", async () => {
 	await driver.button("Skip these faults").click();
 	await page.locator(".overview-planned").waitFor({ state: "detached" });
 	await driver.runUntil("4500ms");
-	await status(/^Working: [\d,]+ ticket requests succeeded without an error/).waitFor();
+	await status(/^Working: ([\d,]+) of \1 ticket requests were served/).waitFor();
 });
 
 test("a link of the chain goes to its time, and the chain stays until the user goes back", async () => {
@@ -98,7 +114,7 @@ test("a link of the chain goes to its time, and the chain stays until the user g
 	await link.click();
 	await driver.clock.filter({ hasText: "00:04.0" }).waitFor();
 	await expect.poll(() => link.getAttribute("aria-current"), eventually).toBe("true");
-	await status(/^(?!Errors)/).waitFor();
+	await status(/^(?!.*\d failed)/).waitFor();
 	await symptom.waitFor();
 	expect(await driver.axe()).toEqual([]);
 

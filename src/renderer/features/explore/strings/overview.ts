@@ -73,6 +73,20 @@ export const overviewStrings = {
 			inspect: "Inspect event",
 			toLive: "Back to live",
 		},
+		work: {
+			heading: "Work so far",
+			series: { served: "served", failed: "failed", waiting: "waiting" },
+			ofKey: (key: string) => `for ${key}`,
+			description: (label: string, parts: readonly string[]) => `${label}: ${parts.join("; ")}`,
+			since: (from: string) => ` since ${from}`,
+			between: (from: string, to: string) => ` between ${from} and ${to}`,
+			served: (count: number, period: string, lateCount: number) =>
+				`${formatThousands(count)} served${period}${lateCount === 0 ? "" : ` (${formatThousands(lateCount)} late)`}`,
+			failed: (count: number, period: string) => `${formatThousands(count)} failed${period}`,
+			waiting: (count: number, overdueCount: number) =>
+				`${formatThousands(count)} waiting${overdueCount === 0 ? "" : ` (${formatThousands(overdueCount)} overdue)`}`,
+			notCounted: (count: number) => `${formatThousands(count)} not counted`,
+		},
 		planned: { byLab: "Planned by the lab", byAnyone: "Planned", skip: "Skip these faults" },
 		links: {
 			guide: "Guide:",

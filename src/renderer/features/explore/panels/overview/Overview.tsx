@@ -1,4 +1,4 @@
-/** The Overview panel: the faults with their effects, the events so far, and the faults that are planned. */
+/** The Overview panel: the faults with their effects, the events so far, the planned faults and the work served. */
 import { BookOpen, ChevronDown, ChevronRight, CircleDashed, List } from "lucide-react";
 import { type ReactElement, useState } from "react";
 import { useRun } from "../../../../parts/context.ts";
@@ -11,6 +11,7 @@ import { BackToFailure, CauseSearch, Faults } from "./Faults.tsx";
 import { listFaultSections } from "./fault-sections.ts";
 import { PlannedFaults } from "./PlannedFaults.tsx";
 import { TurningPoints } from "./TurningPoints.tsx";
+import { Work } from "./Work.tsx";
 import "./overview.css";
 
 const labels = strings.overview;
@@ -59,6 +60,7 @@ export function Overview(): ReactElement {
 			{heldUs === undefined ? <CauseSearch /> : <BackToFailure atUs={heldUs} />}
 			{showsEvents && <TurningPoints onVisit={() => setKeepsEvents(true)} />}
 			{showsEvents && <PlannedFaults />}
+			<Work />
 			<div className="overview-foot">
 				{foldsEvents ? (
 					<button type="button" aria-expanded={showsEvents} onClick={() => setKeepsEvents(!keepsEvents)}>

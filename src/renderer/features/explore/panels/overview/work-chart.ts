@@ -1,0 +1,57 @@
+/**
+ * The small chart of a row of work, as SVG paths and in words. Served work lies above the axis, and failed and waiting
+ * work below it, so that no colour is needed to tell them apart. Pure.
+ */
+import type { WorkRow } from "../../../../../shared/overview/health.ts";
+import { formatAccountTime } from "../../../../../shared/time-text.ts";
+import { strings } from "../../../../strings.ts";
+
+const labels = strings.overview.work;
+
+/** One unit of x is a step. The axis is at y = 0, and the highest bar reaches this far from it. */
+export const chartReach = 10;
+/** One failure among thousands of successes must still show. */
+const barHeightMin = 2.5;
+const barWidth = 0.8;
+
+export type WorkSeries = "served" | "failed" | "waiting";
+
+export const workSeries: readonly WorkSeries[] = ["served", "failed", "waiting"];
+
+/** All three have one scale. */
+export function chartPaths(row: Pick<WorkRow, WorkSeries>): { readonly [series in WorkSeries]: string } {
+	const countMax = Math.max(...row.served, ...row.failed, ...row.waiting);
+	const heightOf = (count: number): number =>
+		count === 0 ? 0 : Math.max(barHeightMin, Math.round((100 * chartReach * count) / countMax) / 100);
+	const bars = (counts: readonly number[], direction: 1 | -1): string =>
+		counts
+			.map((count, step) => (count === 0 ? "" : `M${step} 0v${direction * heightOf(count)}h${barWidth}V0z`))
+			.join("");
+	// A level rather than events, so it is one outline.
+	const outline = row.waiting.map((count, step) => `V${heightOf(count)}H${step + 1}`).join("");
+	return {
+		served: bars(row.served, -1),
+		failed: bars(row.failed, 1),
+		waiting: row.waiting.some((count) => count > 0) ? `M0 0${outline}V0` : "",
+	};
+}
+
+/** The counts of a row, and when its work was served and failed. */
+export function describeWork(row: WorkRow, stepUs: number): string {
+	const periodOf = (counts: readonly number[]): string => {
+		const first = counts.findIndex((count) => count > 0);
+		if (first < 0) return "";
+		const last = counts.findLastIndex((count) => count > 0);
+		const from = formatAccountTime(first * stepUs);
+		// The last step is not over yet.
+		return last === counts.length - 1
+			? labels.since(from)
+			: labels.between(from, formatAccountTime((last + 1) * stepUs));
+	};
+	return labels.description(row.label, [
+		labels.served(row.servedCount, periodOf(row.served), row.lateCount),
+		labels.failed(row.failedCount, periodOf(row.failed)),
+		labels.waiting(row.waitingCount, row.overdueCount),
+		...(row.voidCount > 0 ? [labels.notCounted(row.voidCount)] : []),
+	]);
+}
