@@ -44,7 +44,7 @@ test("the causes of an outage are found", async () => {
 	await driver.command("partition {server-1 server-2} {server-3 server-4 server-5 clients-1 clients-2}");
 	await driver.runUntil("2s");
 	await driver.command("crash server-3");
-	await driver.runUntil("2500ms");
+	await driver.runUntil("3500ms");
 	await page.getByRole("heading", { name: "Both faults were needed for the outage" }).waitFor();
 });
 

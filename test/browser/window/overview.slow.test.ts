@@ -54,9 +54,13 @@ test("an outage of Raft names the faults that were needed, and runs without one 
 	await driver.command("crash server-3");
 	await driver.runUntil("2500ms");
 
+	// No request is late yet, so the missing leader is only a reason.
 	await status(
-		/^Not working since 2\.0 s: no leader, because of the partition and the crash of server-3\. A leader needs 3 of/,
+		/there is no leader, because of the partition and the crash of server-3\. A leader needs 3 of/,
 	).waitFor();
+	await page.getByRole("heading", { name: "Both faults were needed for the problem" }).waitFor();
+	await driver.runUntil("3500ms");
+	await status(/^Not working since [12]\.\d+ s: .*because of the partition and the crash of server-3/).waitFor();
 	await page.getByRole("heading", { name: "Both faults were needed for the outage" }).waitFor();
 	await card(/was cut/)
 		.getByText("The run fails without it too.")
@@ -74,7 +78,7 @@ test("an outage of Raft names the faults that were needed, and runs without one 
 	await driver.button("Close comparison").click();
 	await page.getByText(/^Ready to continue/).waitFor();
 	await page.locator(".planned-fault").first().waitFor();
-	await driver.runUntil("2600ms");
+	await driver.runUntil("3600ms");
 });
 
 test("the Overview counts the work up to the displayed time, and the time bar names a reason", async () => {

@@ -23,7 +23,7 @@ export const overviewStrings = {
 		faults: {
 			label: "Faults",
 			broken: "Broken now",
-			subjects: { outage: "the outage", check: "the failed check" },
+			subjects: { outage: "the outage", reason: "the problem", check: "the failed check" },
 			needed: (count: number, subject: string) =>
 				`${count === 1 ? "This fault was" : count === 2 ? "Both faults were" : `All ${count} faults were`} needed for ${subject}`,
 			enough: (count: number, subject: string) =>

@@ -1,6 +1,7 @@
 /** The Overview panel: the faults with their effects, the events so far, the planned faults and the work served. */
 import { BookOpen, ChevronDown, ChevronRight, CircleDashed, List } from "lucide-react";
 import { type ReactElement, useState } from "react";
+import { isActiveAt } from "../../../../../shared/overview/health.ts";
 import { useRun } from "../../../../parts/context.ts";
 import { useDerived, useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
@@ -21,6 +22,7 @@ export function Overview(): ReactElement {
 	const run = useRun();
 	const { plan } = run;
 	const periods = useStore(accountFeedOf(run), ({ health }) => health.faults);
+	const outages = useStore(accountFeedOf(run), ({ health }) => health.outages);
 	const unhandled = useStore(accountFeedOf(run), ({ health }) => health.unhandled);
 	const points = useStore(accountFeedOf(run), (account) => account.points);
 	const failures = useStore(run.causes.store, (state) => (state.held ?? state).failures);
@@ -42,6 +44,7 @@ export function Overview(): ReactElement {
 						points,
 						failures,
 						isSearching,
+						isWithoutOutage: !outages.some((outage) => isActiveAt(outage, heldUs ?? view.virtualUs)),
 					}),
 	);
 	// A chain needs the room, but must not take away a list that the user is reading.

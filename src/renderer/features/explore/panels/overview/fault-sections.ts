@@ -78,6 +78,8 @@ export interface SectionInput {
 	readonly failures: readonly FailureCauses[];
 	/** Further causes may follow, so no fault is known to be needed yet. */
 	readonly isSearching?: boolean;
+	/** The run has no outage at `explainedUs`, so a failure without a check is a reason, such as a missing leader. */
+	readonly isWithoutOutage?: boolean;
 }
 
 /** A node's name keeps its spelling. */
@@ -154,8 +156,10 @@ function toBlamedCard(fault: TestedFault, groups: readonly FaultGroup[], input: 
 	return { ...card, owner, command, effects: [...origin, ...card.effects, ...repairEffects(period, input)] };
 }
 
-const subjectOf = (failures: readonly FailureCauses[]): string =>
-	labels.subjects[failures.some(({ check }) => check === null) ? "outage" : "check"];
+function subjectOf(failures: readonly FailureCauses[], { isWithoutOutage }: SectionInput): string {
+	if (failures.every(({ check }) => check !== null)) return labels.subjects.check;
+	return isWithoutOutage ? labels.subjects.reason : labels.subjects.outage;
+}
 
 const faultKey = ({ atUs, line }: TestedFault): string => `${atUs} ${line}`;
 
@@ -248,7 +252,7 @@ function neededSection(
 	const [setting] = first.settings;
 	return {
 		kind: "needed",
-		heading: neededHeading(first, subjectOf(failures), input),
+		heading: neededHeading(first, subjectOf(failures, input), input),
 		note: neededNote(failures, input),
 		folded: [],
 		cards: cards.map((card) => {
@@ -292,7 +296,7 @@ export function listFaultSections(input: SectionInput): readonly FaultSection[] 
 		},
 		{
 			kind: "notNeeded",
-			heading: labels.notNeeded(subjectOf(failures)),
+			heading: labels.notNeeded(subjectOf(failures, input)),
 			note: "",
 			folded: [],
 			cards: others.filter(isExcused).map((group) => ({ ...toCard(group, input), verdict: labels.failsWithout })),
