@@ -76,7 +76,6 @@ export const overviewStrings = {
 		work: {
 			heading: "Work so far",
 			series: { served: "served", failed: "failed", waiting: "waiting" },
-			ofKey: (key: string) => `for ${key}`,
 			description: (label: string, parts: readonly string[]) => `${label}: ${parts.join("; ")}`,
 			since: (from: string) => ` since ${from}`,
 			between: (from: string, to: string) => ` between ${from} and ${to}`,

@@ -56,7 +56,7 @@ function Row({ row, stepUs }: { readonly row: WorkRow; readonly stepUs: number }
 	return (
 		<li className={row.key === null ? undefined : "is-key"} title={description}>
 			<span className="work-label" aria-hidden="true">
-				{row.key === null ? row.label : labels.ofKey(row.key)}
+				{row.key ?? row.label}
 			</span>
 			<svg
 				className="work-chart"
