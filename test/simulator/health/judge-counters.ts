@@ -53,18 +53,18 @@ export const countStamps: Counter = (ledger) => {
 	});
 };
 
-/** A poll is served if a node answers as the leader. Before the first leader, the cluster is still starting. */
+/** An election is no failure. So a judge waits from a poll without a leader until a node answers as one. */
 export const countPolls: Counter = (ledger) => {
-	let hasStarted = false;
-	const add = (asker: string, hasLeader: boolean, ageUs: number): void => {
-		hasStarted ||= hasLeader;
-		if (hasStarted) ledger.add({ kind: "poll", asker }, hasLeader ? "served" : "failed", ageUs);
+	let wait: Unit | undefined;
+	const poll = (asker: string, hasLeader: boolean): void => {
+		if (wait?.outcome !== "waiting") wait = ledger.begin({ kind: "poll", asker });
+		if (hasLeader) ledger.end(wait, "served");
 	};
-	ledger.onFact(pollAnswered, ({ answers, ageUs }, asker) => {
+	ledger.onFact(pollAnswered, ({ answers }, asker) => {
 		const hasLeader = answers.some(({ term }) => term !== null);
-		add(asker, hasLeader, ageUs);
+		poll(asker, hasLeader);
 	});
-	ledger.onFact(leadersPolled, ({ leaders, ageUs }, asker) => add(asker, leaders.length > 0, ageUs));
+	ledger.onFact(leadersPolled, ({ leaders }, asker) => poll(asker, leaders.length > 0));
 };
 
 export const countProbes: Counter = (ledger) => {
