@@ -6,6 +6,7 @@ import { checkLabel } from "../../shared/overview/failure-text.ts";
 import type { WorkTotal } from "../../shared/overview/health.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { formatThousands } from "../../shared/units.ts";
+import { differenceRatioMin } from "./failures.ts";
 import type { ObservedRun } from "./observed-run.ts";
 
 /** Clients that wait for each answer ask a little more or less often after any change. */
@@ -35,9 +36,9 @@ function compareWork(run: ObservedRun, original: ObservedRun): readonly Compared
 
 const askedOf = ({ served, unserved }: WorkOutcomes): number => served + unserved;
 
-/** By how much the share of such work has grown; 0 unless its count has grown too. */
+/** By how much the share of such work has grown; 0 unless its count has grown clearly. */
 function growthRatio(work: ComparedWork, count: "late" | "unserved"): number {
-	if (work[count] <= work.original[count]) return 0;
+	if (work[count] <= work.original[count] * (1 + differenceRatioMin)) return 0;
 	return Math.max(0, work[count] / askedOf(work) - work.original[count] / Math.max(1, askedOf(work.original)));
 }
 

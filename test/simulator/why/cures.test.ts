@@ -61,6 +61,13 @@ test("a value that makes another check fail is no cure", () => {
 	]);
 });
 
+test("a few more failed requests than before are a shift of the timing, and no price", () => {
+	const { remedies } = explain(labText("leaderless"), { variant: "last-writer-wins" }).failures[0]!;
+	const [work] = remedies[0]!.price.work;
+	expect(work!.unserved).toBeGreaterThan(work!.original.unserved);
+	expect(remedies).toMatchObject([{ setting: "versions: vector", price: { text: "" } }]);
+});
+
 test("a timeout that is too short is doubled, in one further run", () => {
 	const { failures, runCount } = explain(hastyFailover, { triesOtherValues });
 	expect(failures[0]!.remedies).toMatchObject([{ setting: "timeout: 800ms", price: { text: "" } }]);
