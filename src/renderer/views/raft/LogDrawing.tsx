@@ -65,7 +65,7 @@ function MajorityBadge({ model }: { readonly model: LogModel }): ReactElement {
 	if (!hasMajority) return <Badge tone="bad" icon="warning" text={labels.noMajority(running)} />;
 	if (!hasQuorum) return <Badge tone="bad" icon="warning" text={labels.noQuorum(running)} />;
 	if (leaderObstacle !== null)
-		return <Badge tone="warning" icon="warning" text={labels.leaderObstacles[leaderObstacle](running)} />;
+		return <Badge tone="warning" icon="warning" text={labels.leaderObstacles[leaderObstacle]} />;
 	return <Badge tone="good" icon="check" text={labels.majority(running)} />;
 }
 

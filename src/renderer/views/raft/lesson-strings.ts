@@ -17,10 +17,7 @@ export const lessonLogStrings = {
 	majority: (running: string) => `${running}: a majority`,
 	noMajority: (running: string) => `${running}: no majority`,
 	noQuorum: (running: string) => `${running}, but too few votes in reach`,
-	leaderObstacles: {
-		paused: (running: string) => `${running}, but the leader is paused`,
-		noMajority: (running: string) => `${running}, but the leader reaches no majority`,
-	},
+	leaderObstacles: { paused: "The leader is paused", noMajority: "The leader reaches no majority" },
 	failed: (count: number) => `${pluralise(count, "order")} failed`,
 	endsEarlier: (index: number, term: number | undefined) =>
 		`The log ends with entry ${index}${term === undefined ? "" : ` of term ${term}`}.`,
