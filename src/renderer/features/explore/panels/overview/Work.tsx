@@ -13,14 +13,16 @@ import "./work.css";
 const labels = strings.overview.work;
 /** With more rows, each has only one line, so that the causes keep their room. */
 const tallRowsMax = 2;
+const denseStepsPerBar = 4;
 /** Leaves room for the outline of the highest bar. */
 const viewReach = chartReach + 1;
 
 export function Work(): ReactElement | null {
 	const { rows, stepUs } = useStore(accountFeedOf(useRun()), ({ health }) => health.work);
 	if (rows.length === 0) return null;
+	const isDense = rows.length > tallRowsMax;
 	return (
-		<Scroll label={labels.heading} className={`overview-work scroll ${rows.length > tallRowsMax ? "is-dense" : ""}`}>
+		<Scroll label={labels.heading} className={`overview-work scroll ${isDense ? "is-dense" : ""}`}>
 			<header>
 				<h2>{labels.heading}</h2>
 				{workSeries.map((series) => (
@@ -29,7 +31,7 @@ export function Work(): ReactElement | null {
 			</header>
 			<ul>
 				{rows.map((row) => (
-					<Row key={row.label} row={row} stepUs={stepUs} />
+					<Row key={row.label} row={row} stepUs={stepUs} stepsPerBar={isDense ? denseStepsPerBar : 1} />
 				))}
 			</ul>
 		</Scroll>
@@ -49,10 +51,16 @@ function Key({ series }: { readonly series: WorkSeries }): ReactElement {
 	);
 }
 
+interface RowProps {
+	readonly row: WorkRow;
+	readonly stepUs: number;
+	readonly stepsPerBar: number;
+}
+
 /** The chart always has room for all steps, so that its bars stay in place while the run plays. */
-function Row({ row, stepUs }: { readonly row: WorkRow; readonly stepUs: number }): ReactElement {
+function Row({ row, stepUs, stepsPerBar }: RowProps): ReactElement {
 	const description = describeWork(row, stepUs);
-	const paths = chartPaths(row);
+	const paths = chartPaths(row, stepsPerBar);
 	return (
 		<li className={row.key === null ? undefined : "is-key"} title={description}>
 			<span className="work-label" aria-hidden="true">

@@ -18,21 +18,36 @@ export type WorkSeries = "served" | "failed" | "waiting";
 
 export const workSeries: readonly WorkSeries[] = ["served", "failed", "waiting"];
 
-/** All three have one scale. */
-export function chartPaths(row: Pick<WorkRow, WorkSeries>): { readonly [series in WorkSeries]: string } {
-	const countMax = Math.max(...row.served, ...row.failed, ...row.waiting);
+/**
+ * All three have one scale.
+ * @param stepsPerBar more than 1 for a chart that is too narrow for a bar in each step
+ */
+export function chartPaths(
+	row: Pick<WorkRow, WorkSeries>,
+	stepsPerBar: number,
+): { readonly [series in WorkSeries]: string } {
+	const byBar = (counts: readonly number[]): readonly (readonly number[])[] => [
+		...Map.groupBy(counts, (_, step) => Math.floor(step / stepsPerBar)).values(),
+	];
+	const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
+	const served = byBar(row.served).map(sum);
+	const failed = byBar(row.failed).map(sum);
+	// A level rather than events, so it is not added up, and is drawn as one outline.
+	const waiting = byBar(row.waiting).map((counts) => counts.at(-1) as number);
+	const countMax = Math.max(...served, ...failed, ...waiting);
 	const heightOf = (count: number): number =>
 		count === 0 ? 0 : Math.max(barHeightMin, Math.round((100 * chartReach * count) / countMax) / 100);
 	const bars = (counts: readonly number[], direction: 1 | -1): string =>
 		counts
-			.map((count, step) => (count === 0 ? "" : `M${step} 0v${direction * heightOf(count)}h${barWidth}V0z`))
+			.map((count, bar) =>
+				count === 0 ? "" : `M${bar * stepsPerBar} 0v${direction * heightOf(count)}h${barWidth * stepsPerBar}V0z`,
+			)
 			.join("");
-	// A level rather than events, so it is one outline.
-	const outline = row.waiting.map((count, step) => `V${heightOf(count)}H${step + 1}`).join("");
+	const outline = waiting.map((count, bar) => `V${heightOf(count)}H${(bar + 1) * stepsPerBar}`).join("");
 	return {
-		served: bars(row.served, -1),
-		failed: bars(row.failed, 1),
-		waiting: row.waiting.some((count) => count > 0) ? `M0 0${outline}V0` : "",
+		served: bars(served, -1),
+		failed: bars(failed, 1),
+		waiting: waiting.some((count) => count > 0) ? `M0 0${outline}V0` : "",
 	};
 }
 
