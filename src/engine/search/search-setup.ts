@@ -61,8 +61,6 @@ export interface SearchSetup extends SeedSetup {
 	readonly shorten?: (failedUs: number) => SearchSetup | null;
 }
 
-/** These nodes produce the load and report the results, so a crash there would only blind the checks. */
-
 export function labOverridesOf({
 	variant,
 	settings,
@@ -193,6 +191,7 @@ function parseNodes(text: string, plan: Plan): readonly number[] {
 function selectNodes(plan: Plan, targets: readonly string[], spared: readonly string[]): readonly string[] {
 	const named = new Set(targets.flatMap((text) => parseNodes(text, plan)));
 	const selected = plan.nodes.filter(({ name, role }, node) =>
+		// Clients produce the load and report the results, so a crash there would only blind the checks.
 		targets.length > 0 ? named.has(node) : !clientRoles.includes(role) && !spared.includes(name),
 	);
 	return (selected.length > 0 ? selected : plan.nodes).map(({ name }) => name);

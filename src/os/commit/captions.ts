@@ -1,7 +1,7 @@
 /** Captions for atomic commit: each node's state in the latest transaction. Pure. */
 
 import { formatCoarseTime } from "../../shared/time-text.ts";
-import { atLeast, bad, captionEach, plain } from "../../shared/view/captions.ts";
+import { bad, captionEach, plain } from "../../shared/view/captions.ts";
 import type { Caption, CaptionProps, CaptionSource, Captions, ServiceConclusion } from "../../shared/view/view.ts";
 import { lessonCommitStrings as labels } from "./view/lesson-strings.ts";
 import { type CommitCell, type CommitModel, commitFacts, readCommit, summariseCommit } from "./view/model.ts";
@@ -49,15 +49,15 @@ function participantCaption(cell: CommitCell | undefined, item: string): Caption
 	}
 }
 
-function conclude(model: CommitModel, props: CaptionProps): ServiceConclusion | undefined {
+function conclude(model: CommitModel): ServiceConclusion | undefined {
 	const texts = commitCaptionStrings;
-	const { blockedCount, nonAtomic, committed, aborted } = summariseCommit(model);
+	const { blockedCount, nonAtomic } = summariseCommit(model);
 	if (nonAtomic.length > 0) return { text: texts.notAtomic(nonAtomic.length), isProblem: true };
 	if (blockedCount > 0) return { text: texts.blocked(blockedCount), isProblem: true };
 	const [coordinator] = model.members;
 	if (coordinator?.status === "down" || coordinator?.status === "paused")
 		return { text: texts.stopped(coordinator.name, coordinator.status), isProblem: true };
-	return committed + aborted === 0 ? undefined : { text: atLeast(props, texts.outcomes(committed, aborted)) };
+	return undefined;
 }
 
 /** Each node's latest transaction, unless an earlier one blocks it. */
@@ -71,7 +71,7 @@ function read(props: CaptionProps): Captions {
 		const state = latest?.cells[index]?.state;
 		return latest && state ? plain(describeState(latest.number, commitStrings.states[state])) : null;
 	});
-	return { byNode, conclusion: conclude(model, props) };
+	return { byNode, conclusion: conclude(model) };
 }
 
 export const captions: CaptionSource = {

@@ -2,7 +2,7 @@
 
 import type { CaptionProps, CaptionSource, ServiceConclusion } from "../../shared/view/view.ts";
 import { captionContenders, isBlocked } from "./view/lesson-captions.ts";
-import { type Contender, computeMessageCost, mutexFacts, readContenders } from "./view/model.ts";
+import { type Contender, mutexFacts, readContenders } from "./view/model.ts";
 import { mutexCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -18,9 +18,8 @@ export const captions: CaptionSource = {
 	},
 };
 
-function conclude(contenders: readonly Contender[], props: CaptionProps): ServiceConclusion {
+function conclude(contenders: readonly Contender[], props: CaptionProps): ServiceConclusion | undefined {
 	const insideCount = contenders.filter(({ state }) => state === "inside").length;
 	if (insideCount > 1) return { text: labels.violated(insideCount), isProblem: true };
-	if (isBlocked(contenders, props.atUs)) return { text: labels.blocked, isProblem: true };
-	return { text: labels.entries(computeMessageCost(props, contenders).entryCount) };
+	return isBlocked(contenders, props.atUs) ? { text: labels.blocked, isProblem: true } : undefined;
 }

@@ -51,8 +51,8 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			quantities: [
 				{
 					signal: { kind: "failedSpans", name: "quorum.serve" },
-					verb: "could not gather a quorum for",
-					unit: ["request", "requests"],
+					verb: "could not gather a quorum in",
+					unit: ["attempt", "attempts"],
 				},
 				{
 					signal: { kind: "spanDuration", name: "quorum.serve" },

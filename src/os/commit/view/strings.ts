@@ -1,7 +1,6 @@
 /** UI strings for the atomic commit view. */
 
 import { pluralise } from "../../../shared/plural.ts";
-import { formatThousands } from "../../../shared/units.ts";
 
 export const commitStrings = {
 	title: "Commit",
@@ -52,6 +51,4 @@ export const commitCaptionStrings = {
 	blocked: (count: number) => `${pluralise(count, "vote is", "votes are")} blocked`,
 	stopped: (name: string, status: "down" | "paused") => `${name} is ${status}`,
 	notAtomic: (count: number) => `${pluralise(count, "transaction is", "transactions are")} not atomic`,
-	outcomes: (committed: number, aborted: number) =>
-		`${pluralise(committed, "transaction")} committed, ${formatThousands(aborted)} aborted`,
 } as const;

@@ -43,5 +43,4 @@ export const mutexCaptionStrings = {
 	inside: "in critical section",
 	blocked: "every node waits for the critical section",
 	violated: (count: number) => `${count} nodes are in the critical section`,
-	entries: (count: number) => `the critical section was used ${pluralise(count, "time")}`,
 } as const;

@@ -217,7 +217,10 @@ function unprovenSentence(
 		return withConcerns(toSentence(heading.tone, heading.headline, finding, { remarks }), situation, causes);
 	const cause = reasonFor(null, causes, remarks, reason.fromUs);
 	const others = [...concerns.slice(1), finding].map((clause) => toRemark(clause, causes.plan));
-	return toSentence("warning", heading.headline, reason.text, { ...cause, remarks: [...others, ...cause.remarks] });
+	const { headline } = heading;
+	const sentence = toSentence("warning", headline, reason.text, { ...cause, remarks: [...others, ...cause.remarks] });
+	// The faults cause the reason, and not the lack of evidence.
+	return { ...sentence, announcement: toSentence("warning", `${headline}: ${reason.text}`, "", cause).announcement };
 }
 
 /** A concern changes the colour, but not the verdict. */
