@@ -235,9 +235,11 @@ export function trackFailures(
 	}
 	const incidents = listIncidents(run, toleranceUs);
 	const outages = incidents.slice(0, outagesMax).map((incident) => trackIncident(incident, run, toleranceUs));
-	// Outages come first if there is not room for all.
-	const reasons = joinReasons(reasonsOutside(run.reasons, run.outages)).slice(0, outagesMax - outages.length);
-	const periods = [...outages, ...reasons.map((group) => trackReason(group, run))];
+	const reasons = joinReasons(reasonsOutside(run.reasons, run.outages)).map((group) => trackReason(group, run));
+	// Those with no fault or repair between them have one answer. Outages come first if there is not room for all.
+	const phases = Map.groupBy(reasons, ({ failure }) => lastChangeUs(run, failure.atUs));
+	const firstReasons = [...phases.values()].flatMap((phase) => phase.slice(0, 1));
+	const periods = [...outages, ...firstReasons].slice(0, outagesMax);
 	return {
 		tracked: [...checks, ...periods.sort((a, b) => a.failure.atUs - b.failure.atUs)],
 		omittedOutageCount: Math.max(0, incidents.length - outagesMax),

@@ -115,6 +115,11 @@ describe("a stream that fails again", () => {
 		expect(script.outages(21.5)).toEqual(["from 1.0 s to 12.1 s: 2 of 11 requests failed"]);
 	});
 
+	test("needs no streak if its units were only late", () => {
+		const script = new Script().units("sss", 1).unit("served", [4, 6]).units("s", 7).unit("served", [8, 10]);
+		expect(script.outages(20)).toEqual(["from 4.0 s to 10.0 s: 2 of 3 requests took unusually long"]);
+	});
+
 	test("after ten units has another outage", () => {
 		expect(new Script().units(`F${"s".repeat(10)}Fs`, 1).outages(20)).toHaveLength(2);
 	});

@@ -13,7 +13,6 @@ import type { Plan } from "../plan/plan.ts";
 import type { Reachability } from "./reachability.ts";
 import type { Clause } from "./reason-list.ts";
 import type { Importance, TurningPointTone } from "./turning-point.ts";
-import type { WorkDeclaration } from "./work.ts";
 
 /** The event that is being handled. */
 export interface Source {
@@ -130,10 +129,4 @@ export interface Narrator {
 	/** It tells what its nodes answer to `ask`, so their answers are not quoted as well. */
 	readonly isTellingAnswers?: true;
 	start(run: Narration): void;
-}
-
-/** What the account of a run needs to know of the services, by their names. */
-export interface AccountTables {
-	readonly narrators: ReadonlyMap<string, Narrator>;
-	readonly work: ReadonlyMap<string, WorkDeclaration>;
 }

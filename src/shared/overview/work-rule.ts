@@ -3,8 +3,8 @@
  * if it failed or was late. Pure.
  *
  * - A stream is troubled from the beginning of a bad unit to its end and, after a failure, until a later unit is served.
- * - If it has another bad unit within ten units or a second, and no new fault explains that, it had not recovered. It
- *   then needs ten successes in a row, and a second without a bad unit.
+ * - If it has another bad unit within ten units or a second, and no new fault explains that, it had not recovered.
+ *   If that unit failed, the stream needs ten successes in a row, and a second without a bad unit.
  * - After a repair, the first success of an asker ends its earlier failures, for all keys.
  * - An outage lasts while any stream is troubled. It is partial while other work is served.
  */
@@ -51,10 +51,11 @@ class Episode {
 	noticedUs = Number.POSITIVE_INFINITY;
 	/** The latest end of a bad unit. */
 	lastEnd: Instant = { endUs: -1, endIndex: -1 };
-	/** Successes came between its bad units. */
+	/** One of its units failed after a success. */
 	isFlapping = false;
 	successCount = 0;
 	firstSuccess: Unit | null = null;
+	#hadSuccess = false;
 
 	get latest(): Unit {
 		return this.units.at(-1) as Unit;
@@ -64,7 +65,8 @@ class Episode {
 		this.units.push(unit);
 		this.noticedUs = Math.min(this.noticedUs, noticedUsOf(unit));
 		if (unit.endUs >= this.lastEnd.endUs) this.lastEnd = unit;
-		this.isFlapping ||= this.successCount > 0;
+		this.#hadSuccess ||= this.successCount > 0;
+		this.isFlapping ||= this.#hadSuccess && unit.outcome === "failed";
 		this.successCount = 0;
 		this.firstSuccess = null;
 	}

@@ -3,7 +3,7 @@
  * as served, failed or void. A declaration reads units from the log and judges nothing; see work-rule.ts. Pure.
  */
 import type { Noun } from "./health.ts";
-import type { RunEvents } from "./narration.ts";
+import type { Narrator, RunEvents } from "./narration.ts";
 
 /** `void` proves nothing: an abort after a no vote, a user's mistake, a crashed asker. */
 export type WorkOutcome = "served" | "failed" | "void";
@@ -82,3 +82,9 @@ export interface WorkBook {
 
 /** It is started once if the lab has any of the services that name it in their descriptors. */
 export type WorkDeclaration = (run: RunEvents, openBook: (kind: WorkKind) => WorkBook) => void;
+
+/** What the account of a run needs to know of the services, by their names. */
+export interface AccountTables {
+	readonly narrators: ReadonlyMap<string, Narrator>;
+	readonly work: ReadonlyMap<string, WorkDeclaration>;
+}

@@ -1,6 +1,7 @@
 /** The lookup tables that are derived from a list of descriptors. Pure. */
 import { required } from "../errors.ts";
-import type { AccountTables, Narrator } from "../overview/narration.ts";
+import type { Narrator } from "../overview/narration.ts";
+import type { AccountTables } from "../overview/work.ts";
 import type { FaultModel, ProtectiveSetting, ServiceDescriptor, UnsafeSetting } from "./descriptor.ts";
 import type { HistoryMeter } from "./history-meter.ts";
 import type { ServiceProfile, ServiceProfiles } from "./profile.ts";
