@@ -73,6 +73,7 @@ test("a planned fault lasts until the planned repair of its own node, and an act
 });
 
 const noLeader: Reason = {
+	id: "leader",
 	fromUs: 2_000_000,
 	endUs: 5_000_000,
 	text: "there is no leader",
