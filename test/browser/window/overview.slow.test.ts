@@ -46,7 +46,7 @@ test("a run opens with the Overview, which repairs faults in the present and in 
 
 test("an outage of Raft names the faults that were needed, and runs without one of them", async () => {
 	const { page } = driver;
-	await openRun({ lab: "leader-election", time: "1s" });
+	await openRun({ lab: "leader-election", parameters: { think: "200ms" }, time: "1s" });
 	await status(/^Working/).waitFor();
 	await driver.command("cut server-1 server-2");
 	await driver.command("partition {server-1 server-2} {server-3 server-4 server-5 clients-1 clients-2}");
