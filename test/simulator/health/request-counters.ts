@@ -100,14 +100,17 @@ export const countComputations: Counter = (ledger, nodes) => {
 export const countTransactions: Counter = (ledger, nodes) => {
 	const units = new Map<number, Unit>();
 	const vetoed = new Set<number>();
+	const prepared = new Set<string>();
 	ledger.onFact(transactionBegun, ({ transaction }, node) => {
 		units.set(transaction, ledger.begin({ kind: "transaction", asker: node }));
 	});
-	ledger.onFact(transactionVoted, ({ transaction, yes }) => {
-		if (!yes) vetoed.add(transaction);
+	ledger.onFact(transactionVoted, ({ transaction, yes }, node) => {
+		if (yes) prepared.add(`${node} ${transaction}`);
+		else vetoed.add(transaction);
 	});
 	ledger.onFact(transactionDecided, ({ transaction, outcome }, node) => {
-		if (node !== nodes[0]) return;
+		// A crash can swallow the coordinator's fact, but those that voted yes still learn its decision.
+		if (node !== nodes[0] && !prepared.has(`${node} ${transaction}`)) return;
 		const aborted = vetoed.has(transaction) ? "void" : "failed";
 		ledger.end(units.get(transaction), outcome === "commit" ? "served" : aborted);
 	});
@@ -119,10 +122,14 @@ export const countTransactions: Counter = (ledger, nodes) => {
 /** The shell answers these by itself. `run` is counted as its submission and the steps of its job. */
 const uncountedWords = ["date", "history", "help", "run"];
 
-/** A command that ends badly is the user's mistake if the cluster was not asked, or answered that it is one. */
+/**
+ * A command that ends badly is the user's mistake if the cluster was not asked, or answered that it is one. But it is no
+ * mistake to open a file that was saved.
+ */
 export const countCommands: Counter = (ledger, nodes) => {
 	const commands = new Map<string, { readonly unit: Unit; readonly parts: Outcome[] }>();
 	const parents = new Map<string, string>();
+	const saved = new Set<string>();
 	ledger.onFact(lineTyped, ({ line, answer, ok, span, tookUs }, node) => {
 		const [word = "", key = ""] = line.trim().split(/\s+/);
 		if (span === 0 || uncountedWords.includes(word)) return;
@@ -132,7 +139,9 @@ export const countCommands: Counter = (ledger, nodes) => {
 		}
 		const { unit, parts = [] } = commands.get(`${node} ${span}`) ?? {};
 		const isMistake = tookUs === 0 || (parts.length > 0 && !parts.includes("failed"));
-		const refused = isMistake ? "void" : "failed";
+		const refused = isMistake && !(word === "open" && saved.has(key)) ? "void" : "failed";
+		if (ok && word === "save") saved.add(key);
+		if (word === "rm") saved.delete(key);
 		ledger.end(unit, ok ? "served" : refused);
 	});
 	ledger.on("spanStarted", ({ node, fields }) => {
