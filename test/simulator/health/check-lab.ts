@@ -19,7 +19,9 @@ export function reportDisagreements(cases: readonly MatrixCase[]): string {
 	if (!usual.units.some(({ outcome }) => outcome === "served")) throw new Error(`${first.lab} serves no work`);
 	const limits = new Limits(usual.units);
 
-	const failures = selected.flatMap((one) => {
+	// Every case would repeat what is false without a fault.
+	const isFalseAnyway = findDisagreements(usual, { limits, fault: null }).length > 0;
+	const failures = (isFalseAnyway ? [faultlessCase(first.lab, first.seed)] : selected).flatMap((one) => {
 		const observed = one.fault === null ? usual : observeCase(plan, one);
 		const lines = findDisagreements(observed, { limits, fault: one.fault }).map(describeDisagreement);
 		return lines.length === 0 ? [] : [{ one, lines }];

@@ -4,11 +4,17 @@ import { expect, test } from "vitest";
 import { firstSeeds, isDeep } from "../../support/depth.ts";
 import { labIds } from "../../support/lab-run.ts";
 import { reportDisagreements } from "./check-lab.ts";
-import { casesOf } from "./matrix-cases.ts";
+import { casesOf, faultlessCase } from "./matrix-cases.ts";
 
 const runs = labIds.flatMap((lab) => firstSeeds(1, 1).map((seed) => [lab, seed] as const));
 
 test.each(runs)("%s has a true account under each fault, with seed %i", { timeout: 900_000 }, (lab, seed) => {
 	const report = reportDisagreements(casesOf(lab, isDeep ? "all" : "roles", seed));
 	expect(report === "", report).toBe(true);
+});
+
+// Whether ordinary slowness looks like an outage depends on the seed more than anything else does.
+test.each(labIds)("%s has no outage in free play without a fault", { timeout: 120_000 }, (lab) => {
+	const reports = firstSeeds(4, 20).map((seed) => reportDisagreements([faultlessCase(lab, seed)]));
+	expect(reports.filter((report) => report !== "")).toEqual([]);
 });

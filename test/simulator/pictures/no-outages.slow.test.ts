@@ -3,12 +3,15 @@ import { expect, test } from "vitest";
 import { serviceTables } from "../../../src/os/registry.ts";
 import { outagePeriodText } from "../../../src/shared/overview/outage-list.ts";
 import { TurningPointFold } from "../../../src/shared/overview/turning-point-fold.ts";
+import { firstSeeds } from "../../support/depth.ts";
 import { labIds, labPlan, reducedParameters, runPlan, variantsOf } from "../../support/lab-run.ts";
 
-test.each(labIds)("%s has no outage without faults", { timeout: 120_000 }, (lab) => {
+const runs = labIds.flatMap((lab) => firstSeeds(2, 5).map((seed) => [lab, seed] as const));
+
+test.each(runs)("%s has no outage without faults, with seed %i", { timeout: 120_000 }, (lab, seed) => {
 	const plan = labPlan(lab, { parameters: reducedParameters[lab] ?? {}, ...overridesOf(lab) });
 	const fold = new TurningPointFold(plan, serviceTables);
-	runPlan(plan, 42, { observers: [fold] });
+	runPlan(plan, seed, { observers: [fold] });
 	const { outages } = fold.health.at({ atUs: plan.untilUs, reachedUs: plan.untilUs });
 	expect(outages.map((outage) => `${outagePeriodText(outage)}: ${outage.text}`)).toEqual([]);
 });
