@@ -90,6 +90,7 @@ const longFiles = [
 	"go-guide",
 	"lessons-by-keyboard",
 	"long-run",
+	"matrix",
 	"package",
 	"run-screen",
 	"search",
