@@ -8,7 +8,7 @@ import type { WorkDeclaration } from "../shared/overview/work.ts";
 import { serviceProfiles as windowProfiles } from "./profiles.ts";
 import { descriptors, serviceProfiles, serviceTables } from "./registry.ts";
 
-const { faultModels, narrators, registry } = serviceTables;
+const { faultModels, registry } = serviceTables;
 const services = descriptors.flatMap((descriptor) => Object.entries(descriptor.services));
 
 test("every service is described once, under the name of its definition", () => {

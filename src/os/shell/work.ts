@@ -25,7 +25,7 @@ const ignoredWords = new Set(["date", "history", "help", "play", "stop"]);
 const fileWords = new Set(["save", "open", "rm", "whereis"]);
 
 /** The steps of a job are the work of the job service, so a `run` command waits only before and after them. */
-function declareJobResults(run: RunEvents, commands: WorkBook, results: WorkBook): (line: TypedLine) => void {
+function declareRunCommands(run: RunEvents, submissions: WorkBook, results: WorkBook): (line: TypedLine) => void {
 	/** By line, the jobs whose results users wait for. The job is null until it has been submitted. */
 	const lines = new RecentMap<string, { readonly node: number; job: string | null }>();
 	run.onEvent("nodeCrashed", (_event, { node }) => {
@@ -36,7 +36,7 @@ function declareJobResults(run: RunEvents, commands: WorkBook, results: WorkBook
 			if (line.job === job && state === "done") results.begin(id, { asker: line.node });
 			if (line.job !== null || line.node !== node || state !== "queued") continue;
 			line.job = job;
-			return commands.end(id, "served");
+			return submissions.end(id, "served");
 		}
 	});
 	return ({ id, node, isAnswered, ok }) => {
@@ -60,7 +60,12 @@ export const shellWork: WorkDeclaration = (run, openBook) => {
 	const commands = openBook({ noun: { one: "command", many: "commands" }, ...bulk });
 	const success = { one: "reached its user", many: "reached their users" };
 	const results = openBook({ noun: { one: "job result", many: "job results" }, success, ...bulk });
-	const onRun = declareJobResults(run, commands, results);
+	const submissions = openBook({
+		noun: { one: "job submission", many: "job submissions" },
+		success: { one: "was accepted", many: "were accepted" },
+		...bulk,
+	});
+	const onRun = declareRunCommands(run, submissions, results);
 	const failureTimesUs = new Map<number, number>();
 	/** The reads that must succeed, such as "open photo.jpg". */
 	const owedReads = new RecentMap<string, true>();
@@ -75,12 +80,13 @@ export const shellWork: WorkDeclaration = (run, openBook) => {
 		if (span === 0 || ignoredWords.has(word)) return;
 		const id = `${node} ${key}`;
 		if (word === "run") onRun({ id, node, isAnswered: answer !== null, ok });
-		if (answer === null) return commands.begin(id, { key: fileWords.has(word) ? name : undefined });
+		const book = word === "run" ? submissions : commands;
+		if (answer === null) return book.begin(id, { key: fileWords.has(word) ? name : undefined });
 		if (word === "rm") owedReads.delete(`open ${name}`);
 		if (ok && word === "save") owedReads.set(`open ${name}`, true);
 		if (ok && word === "put") owedReads.set(`get ${name}`, true);
 		const hasFailed =
 			(tookUs > 0 && word === "cart") || failureTimesUs.get(node) === atUs || owedReads.has(`${word} ${name}`);
-		commands.end(id, ok ? "served" : hasFailed ? "failed" : "void");
+		book.end(id, ok ? "served" : hasFailed ? "failed" : "void");
 	});
 };

@@ -30,10 +30,10 @@ import { narrateDetours } from "./detour-narration.ts";
 import { narrateFaults } from "./fault-narration.ts";
 import { HealthFold } from "./health-fold.ts";
 import type { FinishedSpan, Narration, Source, Telling } from "./narration.ts";
-import type { AccountTables } from "./work.ts";
 import { OccurrenceList } from "./occurrence-list.ts";
 import { Reachability } from "./reachability.ts";
 import { type Occurrence, who } from "./turning-point.ts";
+import type { AccountTables } from "./work.ts";
 
 type Handler = (words: Int32Array, start: number, source: Source) => void;
 

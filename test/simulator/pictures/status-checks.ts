@@ -3,8 +3,6 @@
  * sentence uses the account of the run.
  */
 
-import { observeWork } from "../health/work-truth.ts";
-import type { Unit } from "../health/work-ledger.ts";
 import { expect } from "vitest";
 import { captionFactNames, readCaptions } from "../../../src/application/drawing/run-captions.ts";
 import { CheckSet } from "../../../src/core/checks/check-set.ts";
@@ -17,6 +15,8 @@ import { describeSituation } from "../../../src/renderer/features/explore/status
 import { isActiveAt } from "../../../src/shared/overview/health.ts";
 import { formatAccountTime } from "../../../src/shared/time-text.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
+import type { Unit } from "../health/work-ledger.ts";
+import { observeWork } from "../health/work-truth.ts";
 import type { LabMoment } from "./lab-truth.ts";
 import { findWorkingLeader, inspectAll } from "./service-truth.ts";
 

@@ -1,11 +1,10 @@
 /** The status sentence and the Overview's faults, for short runs of real labs and given answers of `quorate why`. */
-import { registry } from "../../../src/os/registry.ts";
-import { RunAccount } from "../../../src/main/run/run-account.ts";
-import { runPlan } from "../../support/lab-run.ts";
-import { labPlan } from "../../support/lab-run.ts";
+
 import { expect, test, vi } from "vitest";
 import type { Step } from "../../../src/application/batch/explanation.ts";
 import type { FailureCauses } from "../../../src/application/contract/cause-calls.ts";
+import { RunAccount } from "../../../src/main/run/run-account.ts";
+import { registry } from "../../../src/os/registry.ts";
 import { listFaultSections } from "../../../src/renderer/features/explore/panels/overview/fault-sections.ts";
 import { activeFaultsOf } from "../../../src/renderer/features/explore/status/fault-groups.ts";
 import { assessSituation, type SituationInput } from "../../../src/renderer/features/explore/status/situation.ts";
@@ -13,6 +12,7 @@ import { describeSituation } from "../../../src/renderer/features/explore/status
 import { required } from "../../../src/shared/errors.ts";
 import { unknownHealth } from "../../../src/shared/overview/health.ts";
 import type { TurningPoint } from "../../../src/shared/overview/turning-point.ts";
+import { labPlan, runPlan } from "../../support/lab-run.ts";
 import { type LabCase, observeLab } from "./lab-truth.ts";
 import { StatusOracle } from "./status-checks.ts";
 
@@ -167,7 +167,9 @@ test("a run whose only units are void is never called working", () => {
 	runPlan(plan, 1, { untilUs: atUs, observers: [account] });
 	const input = inputAt("two-phase-commit", 0.5);
 	const health = { ...input.health, ...account.healthAt({ atUs, reachedUs: atUs }) };
-	expect(sentenceOf({ ...input, health })).toMatch(/^Running: so far, 0 of (\d) transactions committed \(\1 got a no vote\)\.$/);
+	expect(sentenceOf({ ...input, health })).toMatch(
+		/^Running: so far, 0 of (\d) transactions committed \(\1 got a no vote\)\.$/,
+	);
 });
 
 test("old errors are not shown as the present while all clients are served", () => {
