@@ -33,6 +33,7 @@ export class BusyWindow {
 	#latestBusyStep = -1;
 	/** CPU time of the final steps in the window that ends at `#nextStep`. */
 	#sumUs = 0;
+	#latestLogIndex = 0;
 
 	constructor(stepUs: number, cores: number) {
 		this.#stepUs = stepUs;
@@ -46,6 +47,7 @@ export class BusyWindow {
 		copy.#nextStep = this.#nextStep;
 		copy.#latestBusyStep = this.#latestBusyStep;
 		copy.#sumUs = this.#sumUs;
+		copy.#latestLogIndex = this.#latestLogIndex;
 		return copy;
 	}
 
@@ -65,6 +67,7 @@ export class BusyWindow {
 			this.#busyUs[slot] = (this.#busyUs[slot] as number) + toUs - fromUs;
 		}
 		this.#logIndexes[lastStep & ringMask] = logIndex;
+		this.#latestLogIndex = logIndex;
 		if (lastStep > this.#latestBusyStep) this.#latestBusyStep = lastStep;
 		this.#finalise(firstOpenStep, sink);
 	}
@@ -97,15 +100,15 @@ export class BusyWindow {
 	}
 
 	/**
-	 * Log index of the last computation that finished in the window ending at `lastStep`, or -1. Valid only during
-	 * `onWindow`.
+	 * Log index of the last computation that finished in the window ending at `lastStep`, or else of the latest one,
+	 * which outlasted it. Valid only during `onWindow`.
 	 */
 	findLastLogIndex(lastStep: number): number {
 		for (let step = Math.min(lastStep, this.#latestBusyStep); step > lastStep - windowSteps && step >= 0; step--) {
 			const logIndex = this.#logIndexes[step & ringMask] as number;
 			if (logIndex >= 0) return logIndex;
 		}
-		return -1;
+		return this.#latestLogIndex;
 	}
 
 	/** Emits the windows that end by `endUs` and are not final yet, without changing state. */

@@ -385,6 +385,13 @@ describe("utilisation", () => {
 		expect(evaluate("maxUtilisation >= 1", log).ok).toBe(true);
 	});
 
+	test("a window within one long computation has that computation as its evidence", () => {
+		const log = new LogBuilder();
+		const index = addComputation(log, 0, 3.5 * second);
+		const { evidence } = evaluate("maxUtilisation <= 0.8", log);
+		expect(evidence.map((window) => window.index)).toEqual([index, index, index]);
+	});
+
 	test("evidence windows of one server do not overlap", () => {
 		const log = new LogBuilder();
 		for (let i = 0; i < 300; i++) addComputation(log, i * 10_000, (i + 1) * 10_000);
