@@ -38,8 +38,10 @@ export interface WorkOutcomes {
 	readonly served: number;
 	/** Those of `served` that came late. */
 	readonly late: number;
-	/** Failed, or still waiting and late. */
+	/** Failed, or late and never served. */
 	readonly unserved: number;
+	/** Those of `unserved` that did not fail. */
+	readonly unanswered: number;
 	/** Neither served nor failed, like a transaction that got a no vote. */
 	readonly void: number;
 }

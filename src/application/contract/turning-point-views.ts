@@ -69,6 +69,7 @@ const workRow = z.strictObject({
 	waitingCount: count,
 	overdueCount: count,
 	voidCount: count,
+	abandonedCount: count,
 	served: list(count, stepsMax),
 	failed: list(count, stepsMax),
 	waiting: list(count, stepsMax),

@@ -12,15 +12,20 @@ import type { ObservedRun } from "./observed-run.ts";
 /** Clients that wait for each answer ask a little more or less often after any change. */
 const shortfallRatioMin = 0.1;
 
-const noWork: WorkOutcomes = { served: 0, late: 0, unserved: 0, void: 0 };
+const noWork: WorkOutcomes = { served: 0, late: 0, unserved: 0, unanswered: 0, void: 0 };
 
 /** Work that has only just begun at the end of the run proves nothing. */
-const countsOf = ({ servedCount, lateCount, failedCount, overdueCount, voidCount }: WorkTotal): WorkOutcomes => ({
-	served: servedCount,
-	late: lateCount,
-	unserved: failedCount + overdueCount,
-	void: voidCount,
-});
+function countsOf(total: WorkTotal): WorkOutcomes {
+	const { servedCount, lateCount, failedCount, overdueCount, voidCount, abandonedCount } = total;
+	const unanswered = overdueCount + abandonedCount;
+	return {
+		served: servedCount,
+		late: lateCount,
+		unserved: failedCount + unanswered,
+		unanswered,
+		void: voidCount - abandonedCount,
+	};
+}
 
 function compareWork(run: ObservedRun, original: ObservedRun): readonly ComparedWork[] {
 	const kinds = new Map([...original.work, ...run.work].map((total) => [total.noun.many, total]));
@@ -34,10 +39,12 @@ function compareWork(run: ObservedRun, original: ObservedRun): readonly Compared
 	}));
 }
 
+type Loss = "late" | "unserved" | "unanswered";
+
 const askedOf = ({ served, unserved }: WorkOutcomes): number => served + unserved;
 
 /** By how much the share of such work has grown; 0 unless its count has grown clearly. */
-function growthRatio(work: ComparedWork, count: "late" | "unserved"): number {
+function growthRatio(work: ComparedWork, count: Loss): number {
 	if (work[count] <= work.original[count] * (1 + differenceRatioMin)) return 0;
 	return Math.max(0, work[count] / askedOf(work) - work.original[count] / Math.max(1, askedOf(work.original)));
 }
@@ -50,19 +57,22 @@ function shortfallRatio(work: ComparedWork): number {
 }
 
 /** Clients that wait for an error also ask less often, which is no second loss. */
-const lossRatio = (work: ComparedWork): number => growthRatio(work, "unserved") || shortfallRatio(work);
+const lossRatio = (work: ComparedWork): number =>
+	growthRatio(work, "unserved") || growthRatio(work, "unanswered") || shortfallRatio(work);
 
 const verbFor = (count: number): string => (count === 1 ? "is" : "are");
 
 /** Only the most serious loss of this kind of work. */
 function lossClause(work: ComparedWork): string | null {
 	const { noun, served, original } = work;
-	const shareText = (count: "late" | "unserved", outcome: string): string => {
+	const shareText = (count: Loss, outcome: string): string => {
 		const asked = pluralise(askedOf(work), noun.one, noun.many);
 		const before = `${formatThousands(original[count])} of ${formatThousands(askedOf(original))}`;
 		return `${formatThousands(work[count])} of ${asked} ${verbFor(work[count])} ${outcome} (instead of ${before})`;
 	};
 	if (growthRatio(work, "unserved") > 0) return shareText("unserved", "not served");
+	// A check that counts errors also passes if the same requests wait for ever.
+	if (growthRatio(work, "unanswered") > 0) return shareText("unanswered", "left waiting");
 	if (shortfallRatio(work) === 0) return growthRatio(work, "late") > 0 ? shareText("late", "served late") : null;
 	const count = pluralise(served, noun.one, noun.many);
 	return `only ${count} ${verbFor(served)} served (instead of ${formatThousands(original.served)})`;

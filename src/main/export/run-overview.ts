@@ -117,10 +117,12 @@ export function userLines(
 	];
 }
 
-function unservedText({ failedCount, overdueCount }: WorkRow): string {
-	return overdueCount === 0
-		? ""
-		: ` (${formatThousands(failedCount)} failed, ${formatThousands(overdueCount)} still waiting)`;
+/** Empty if all work that was not served has failed. */
+function unservedText({ failedCount, overdueCount, abandonedCount }: WorkRow): string {
+	if (overdueCount + abandonedCount === 0) return "";
+	const counts = { failed: failedCount, "still waiting": overdueCount, "waited in vain": abandonedCount };
+	const parts = Object.entries(counts).filter(([, count]) => count > 0);
+	return ` (${parts.map(([outcome, count]) => `${formatThousands(count)} ${outcome}`).join(", ")})`;
 }
 
 /** The fault with its detour, as one line. */

@@ -87,6 +87,8 @@ export interface WorkCounts {
 	/** Those of `waitingCount` that are late. */
 	readonly overdueCount: number;
 	readonly voidCount: number;
+	/** Those of `voidCount` that had been late, as when their user crashed while waiting. */
+	readonly abandonedCount: number;
 }
 
 export interface WorkTotal extends WorkCounts {

@@ -10,12 +10,7 @@ const defaultSuccess: Noun = { one: "was served", many: "were served" };
 const defaultOverdue: Noun = { one: "is overdue", many: "are overdue" };
 const stillWaiting: Noun = { one: "is still waiting", many: "are still waiting" };
 
-interface Tally extends WorkCounts {
-	/** Those of `voidCount` that had been late. */
-	readonly abandonedCount: number;
-}
-
-export function countUnits(units: readonly Unit[], atUs: number): Tally {
+export function countUnits(units: readonly Unit[], atUs: number): WorkCounts {
 	const tally = {
 		servedCount: 0,
 		lateCount: 0,
@@ -58,11 +53,11 @@ function shareText(count: number, total: number, { noun }: WorkKind, scope: stri
 
 /** "118 of 120 requests were served". Units that may still be served in time are left out. */
 export function totalOf(kind: WorkKind, units: readonly Unit[], atUs: number, scope = ""): WorkTotal {
-	const { abandonedCount: _abandonedCount, ...counts } = countUnits(units, atUs);
+	const counts = countUnits(units, atUs);
 	const { servedCount, failedCount, overdueCount } = counts;
 	const { noun, success = defaultSuccess, voidText } = kind;
 	const voidCount = voidText === undefined ? 0 : counts.voidCount;
-	const total = servedCount + failedCount + overdueCount + voidCount;
+	const total = servedCount + failedCount + overdueCount + Math.max(voidCount, counts.abandonedCount);
 	const voids = voidCount === 0 ? "" : ` (${formatThousands(voidCount)} ${voidText})`;
 	const text =
 		total === 0
@@ -77,7 +72,11 @@ type Part = readonly [count: number, predicate: string];
 const waitingPart = (count: number, words = stillWaiting): Part => [count, agree(count, words)];
 
 /** The parts of a tally that were not served in time. */
-function badParts({ failedCount, lateCount, abandonedCount }: Tally, kind: WorkKind, waiting: Part): readonly Part[] {
+function badParts(
+	{ failedCount, lateCount, abandonedCount }: WorkCounts,
+	kind: WorkKind,
+	waiting: Part,
+): readonly Part[] {
 	const { failure = "failed", late = "took unusually long" } = kind;
 	const parts: readonly Part[] = [
 		[failedCount, failure],
@@ -93,7 +92,7 @@ function badParts({ failedCount, lateCount, abandonedCount }: Tally, kind: WorkK
  * unit had begun.
  * @param scope follows the noun, with its leading space
  */
-export function outageCountText(kind: WorkKind, tally: Tally, scope: string): string {
+export function outageCountText(kind: WorkKind, tally: WorkCounts, scope: string): string {
 	const { servedCount, failedCount, waitingCount, overdueCount, abandonedCount, voidCount } = tally;
 	const { voidText } = kind;
 	const total = servedCount + failedCount + waitingCount + (voidText === undefined ? abandonedCount : voidCount);

@@ -13,6 +13,7 @@ const row: WorkRow = {
 	waitingCount: 0,
 	overdueCount: 0,
 	voidCount: 0,
+	abandonedCount: 0,
 	served: [1_000, 0, 500],
 	failed: [0, 1, 0],
 	waiting: [0, 500, 0],
