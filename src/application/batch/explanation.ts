@@ -25,7 +25,7 @@ export type Outcome =
 	 * has none.
 	 */
 	| { readonly kind: "same"; readonly amount: string; readonly severity: number; readonly isSooner: boolean }
-	/** Less than half the size. */
+	/** Less than half the size, or an outage that lacks a large part. */
 	| { readonly kind: "milder"; readonly amount: string }
 	/** The check fails much later, which is a second failure. */
 	| { readonly kind: "later"; readonly atUs: number }

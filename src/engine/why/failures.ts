@@ -9,7 +9,7 @@ import { formatAccountDuration } from "../../shared/time-text.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import type { CheckQuestion, Excess, ObservedCheck } from "./check-watch.ts";
 import type { Harm, ObservedOutage } from "./harm.ts";
-import { describeHarms, harmsWithin, lastUsOf, sizeUsOf } from "./harm.ts";
+import { describeHarms, harmsWithin, hasSameParts, lastUsOf, sizeUsOf, type Window } from "./harm.ts";
 import type { ObservedRun } from "./observed-run.ts";
 import type { Focus } from "./saved-run.ts";
 
@@ -104,6 +104,17 @@ function listIncidents({ outages, occurrences }: ObservedRun, toleranceUs: numbe
 const lastChangeUs = ({ occurrences }: ObservedRun, untilUs: number): number =>
 	occurrences.findLast((occurrence) => isFaultOrRepair(occurrence) && occurrence.atUs <= untilUs)?.atUs ?? 0;
 
+/** More faults during one outage are a series, whose single members explain little. */
+const phasesMax = 8;
+
+/** Divides a period at each fault that came after the outage had shown itself, because that can make it another one. */
+function phasesOf({ fromUs, toUs }: Window, { faults }: ObservedRun, noticedUs: number): readonly Window[] {
+	const laterUs = faults.map(({ atUs }) => atUs).filter((us) => us > Math.max(fromUs, noticedUs) && us < toUs);
+	const startsUs = [fromUs, ...new Set(laterUs)];
+	if (startsUs.length > phasesMax) return [{ fromUs, toUs }];
+	return startsUs.map((startUs, index) => ({ fromUs: startUs, toUs: startsUs[index + 1] ?? toUs }));
+}
+
 /**
  * Another run has the same outage if about as much of the same work fails or waits, at about that time or sooner.
  * @param shownUs the displayed time; work that suffers then counts from the last fault or repair before it
@@ -120,6 +131,7 @@ function trackIncident(incident: Incident, original: ObservedRun, toleranceUs: n
 		toUs: Math.min(lastUs + toleranceUs, (lastUs + nextUs) / 2),
 	};
 	const own = harmsWithin(harms, window);
+	const phases = phasesOf(window, original, noticedUs);
 	const nouns = new Set(own.map(({ noun }) => noun.many));
 	const severity = sizeUsOf(own);
 	const atUs = Math.max(noticedUs, changeUs);
@@ -141,7 +153,9 @@ function trackIncident(incident: Incident, original: ObservedRun, toleranceUs: n
 			const found = harmsWithin(alike, window);
 			if (found.length === 0) return { kind: "cured" };
 			const size = { amount: describeHarms(found), severity: sizeUsOf(found) };
-			if (size.severity < severity * sizeRatioMin) return { kind: "milder", amount: size.amount };
+			const isSame =
+				size.severity >= severity * sizeRatioMin && hasSameParts({ own, other: found }, phases, sizeRatioMin);
+			if (!isSame) return { kind: "milder", amount: size.amount };
 			return { kind: "same", ...size, isSooner: lastUsOf(found) < atUs - toleranceUs };
 		},
 	};

@@ -12,6 +12,7 @@ import { usPerSecond } from "../../shared/units.ts";
 
 /** A unit of work that failed or was late. */
 interface BadUnit {
+	readonly asker: number;
 	readonly beganUs: number;
 	readonly noticedUs: number;
 	/** The end of the run, if it still waited. */
@@ -40,6 +41,7 @@ export function observeOutages(health: HealthFold, reachedUs: number): readonly 
 		const harms = [...groupByNoun(badUnits).values()].map((group): Harm => {
 			const { noun, failure = "failed" } = (group[0] as Unit).kind;
 			const units = group.map((unit) => ({
+				asker: unit.asker,
 				beganUs: Math.max(fromUs, unit.beganUs),
 				noticedUs: noticedUsOf(unit),
 				endUs: Math.min(unit.endUs, reachedUs),
@@ -52,7 +54,7 @@ export function observeOutages(health: HealthFold, reachedUs: number): readonly 
 	});
 }
 
-interface Window {
+export interface Window {
 	readonly fromUs: number;
 	readonly toUs: number;
 }
@@ -76,10 +78,53 @@ export function harmsWithin(harms: readonly Harm[], { fromUs, toUs }: Window): r
 /** So that a quick refusal has a weight beside a long wait. */
 const unitWeightUsMin = usPerSecond;
 
+const weightUsOf = ({ beganUs, endUs }: BadUnit): number => Math.max(unitWeightUsMin, endUs - beganUs);
+
 /** The time that units waited in vain. Whether a long wait ends with an error is often chance, and makes no difference. */
 export function sizeUsOf(harms: readonly Harm[]): number {
 	const units = harms.flatMap((harm) => harm.units);
-	return units.reduce((sumUs, { beganUs, endUs }) => sumUs + Math.max(unitWeightUsMin, endUs - beganUs), 0);
+	return units.reduce((sumUs, unit) => sumUs + weightUsOf(unit), 0);
+}
+
+/** A smaller part of an outage can be there or not by chance. */
+const partSizeUsMin = 3 * usPerSecond;
+/** The share of an outage's large parts that another run must have. */
+const reproducedRatioMin = 0.75;
+
+/** For each kind of work, the size of the harm to each asker, the largest first. A demand is a kind of its own. */
+function sizesByKind(harms: readonly Harm[]): ReadonlyMap<string, readonly number[]> {
+	const units = harms.flatMap(({ noun, units }) =>
+		units.map((unit) => ({ kind: `${noun.many} ${unit.isDemand}`, unit })),
+	);
+	const sizesOf = (group: typeof units): readonly number[] =>
+		[...Map.groupBy(group, ({ unit }) => unit.asker).values()]
+			.map((own) => own.reduce((sumUs, { unit }) => sumUs + weightUsOf(unit), 0))
+			.sort((a, b) => b - a);
+	return new Map([...Map.groupBy(units, ({ kind }) => kind)].map(([kind, group]) => [kind, sizesOf(group)]));
+}
+
+/**
+ * Whether another run has the large parts of an outage, each with at least `sizeRatioMin` of its size. A part is what
+ * one asker suffered of one kind of work in one phase. Askers are matched by rank, because timing decides who suffers most.
+ * Without this, a fault that stops half of the users would explain an outage of all.
+ */
+export function hasSameParts(
+	{ own, other }: { readonly own: readonly Harm[]; readonly other: readonly Harm[] },
+	phases: readonly Window[],
+	sizeRatioMin: number,
+): boolean {
+	let totalUs = 0;
+	let reproducedUs = 0;
+	for (const phase of phases) {
+		const otherSizes = sizesByKind(harmsWithin(other, phase));
+		for (const [kind, sizesUs] of sizesByKind(harmsWithin(own, phase))) {
+			for (const [rank, sizeUs] of sizesUs.filter((us) => us >= partSizeUsMin).entries()) {
+				totalUs += sizeUs;
+				if ((otherSizes.get(kind)?.[rank] ?? 0) >= sizeUs * sizeRatioMin) reproducedUs += sizeUs;
+			}
+		}
+	}
+	return reproducedUs >= totalUs * reproducedRatioMin;
 }
 
 export function lastUsOf(harms: readonly Harm[]): number {

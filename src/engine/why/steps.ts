@@ -174,7 +174,7 @@ function measuredSteps(comparison: Comparison, course: Course, isUnrecovered: bo
 }
 
 function outageStep({ failure, harms }: TrackedFailure, { shownUs }: Comparison, fromUs: number): Step {
-	const shown = harmsWithin(harms, { fromUs: 0, toUs: shownUs });
+	const shown = harmsWithin(harms, { fromUs, toUs: shownUs });
 	const units = shown.flatMap((harm) => harm.units);
 	// The experiments compare a displayed outage from the last fault or repair on, but users saw it before.
 	const haveAllFailed = units.length > 0 && units.every(({ hasFailed }) => hasFailed);
