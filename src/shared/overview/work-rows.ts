@@ -53,14 +53,15 @@ interface Steps {
 	readonly stepUs: number;
 }
 
-/** @param troubled the bad units whose keys get rows, unless these are many, or all that there are */
+/** @param troubled the bad units whose keys get rows, unless these are many, or there is only one key */
 export function workRowsAt(units: readonly Unit[], troubled: readonly Unit[], atUs: number): Health["work"] {
 	const steps = { atUs, stepUs: stepUsFor(atUs) };
 	const troubledByNoun = groupByNoun(troubled);
 	const begun = groupByNoun(units.filter(({ isDemand, beganUs }) => !isDemand && beganUs <= atUs));
 	const rows = [...begun].flatMap(([noun, all]) => {
 		const keys = new Set((troubledByNoun.get(noun) ?? []).flatMap(({ key }) => (key === "" ? [] : [key])));
-		const isTelling = keys.size > 0 && keys.size <= keyRowsMax && all.some(({ key }) => key !== "" && !keys.has(key));
+		const hasSeveral = keys.size > 1 || all.some(({ key }) => key !== "" && !keys.has(key));
+		const isTelling = hasSeveral && keys.size <= keyRowsMax;
 		const keyRows = (isTelling ? [...keys].sort() : []).map((key) => {
 			const own = all.filter((unit) => unit.key === key);
 			return rowOf(own, key, steps);

@@ -46,7 +46,7 @@ test("the account tells it once, and the status sentence gives it instead of an 
 	expect(healthAt(0).unhandled).toBeUndefined();
 	const health = healthAt(plan.untilUs);
 	const situation = assessSituation({ plan, snapshot: null, health, account: "current", conclusion: undefined });
-	const verdict = { kind: "outage", outage: health.outages[0]!, atUs: plan.untilUs } as const;
+	const verdict = { kind: "outage", outage: health.outages[0]!, lastServedUs: null, isUntested: false } as const;
 	const causes = { plan, periods: [], status: "done", failures: [], unhandled: health.unhandled } as const;
 	expect(describeSituation({ ...situation, verdict }, causes).text).toMatch(
 		/^0 of \d+ visits were served \([^)]+\)\. No service on db answers http\.request\.$/,

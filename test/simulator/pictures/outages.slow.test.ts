@@ -54,7 +54,9 @@ function checkWindow(labCase: OutageCase): readonly Outage[] {
 		});
 		const outage = health.outages.find((candidate) => isActiveAt(candidate, atUs));
 		const context = `“${headline}” at ${atUs} µs`;
-		const since = /^(?:Not|Partly) working:? since (\S+ s)/.exec(`${headline}: ${text}`)?.[1];
+		const since = /^(?:Not working|Partly working|Outage).*?(?:since|began at) (\S+ s)/.exec(
+			`${headline}: ${text}`,
+		)?.[1];
 		expect(since, context).toBe(outage && formatAccountTime(outage.fromUs));
 	}
 	return account.healthAt({ atUs: reachedUs, reachedUs }).outages;

@@ -56,8 +56,8 @@ export class StatusOracle {
 		const context = `“${sentence}” at ${atUs} µs`;
 		const hasFailedCheck = input.snapshot?.checks.some(({ result }) => result === "failed") === true;
 		const drawn = input.health.outages.find((outage) => isActiveAt(outage, atUs));
-		const isOutage = /^(?:Not|Partly) working/.test(headline);
-		const since = isOutage ? /since (\S+ [a-z]+)/.exec(sentence)?.[1] : undefined;
+		const isOutage = /^(?:Not working|Partly working|Outage)/.test(headline);
+		const since = isOutage ? /(?:since|began at) (\S+ [a-z]+)/.exec(sentence)?.[1] : undefined;
 		expect(since, context).toBe(drawn && formatAccountTime(drawn.fromUs));
 		const successesUs = this.#endsUs("served");
 		const isStale = successesUs.length > 0 && successesUs.every((us) => atUs - us > recentUs);

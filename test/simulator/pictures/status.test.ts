@@ -142,6 +142,34 @@ test("one cart without a quorum is a partial outage, and the sentence counts the
 	);
 });
 
+test("after a second fault, an outage is not called partial because of work that was served before it", () => {
+	const labCase = { title: "", lab: "leader-election", variant: undefined, freePlay: true, labels: [] };
+	const faults: LabCase["faults"] = [
+		[5, "partition {clients-1} {server-* clients-2}"],
+		[18, "crash server-*"],
+	];
+	const sentenceAt = (untilSeconds: number): string => sentenceOf(inputOf({ ...labCase, untilSeconds, faults }));
+	expect(sentenceAt(17.9)).toMatch(/^Partly working: since /);
+	expect(sentenceAt(18.5)).toMatch(
+		/^Outage since .* Nothing has been served since the last fault\. There is no leader/,
+	);
+	expect(sentenceAt(25)).toMatch(/^Not working: in the outage that began at .* Nothing has been served since 1[5-8]/);
+});
+
+test("the count of a check is not charged to its first cause once another fault has come", () => {
+	const first = fault(0.6, "crash server-1 for 1s");
+	const causes = answer({ check: "no-errors", atUs: 1_500_000, causes: [[first]] });
+	const sentenceWith = (...later: LabCase["faults"]): string => {
+		const input = inputAt("ping", 9, [0.6, first.line], ...later);
+		const failed = input.snapshot?.checks.find(({ result }) => result === "failed");
+		return sentenceOf(input, { ...causes, check: failed?.id ?? "" });
+	};
+	expect(sentenceWith()).toMatch(/1 ping failed \(.*\), because of the crash/);
+	expect(sentenceWith([3.6, "cut client-1 server-1 for 2s"])).toMatch(
+		/3 pings failed \(.*\), at first because of the crash/,
+	);
+});
+
 test("a view's problem stands beside the measurement, and does not replace it", () => {
 	const input = { ...inputAt("ping", 2.5), conclusion: { text: "both servers are active", isProblem: true } };
 	const causes = { plan: input.plan, periods: [], status: "idle", failures: [] } as const;
@@ -156,7 +184,7 @@ test("without served work nothing is claimed, whatever the view concludes", () =
 	const input = inputAt("ping", 2.5);
 	const health = { ...input.health, work: unknownHealth.work, lastServedUs: null };
 	expect(sentenceOf({ ...input, health, conclusion: { text: "all is well" } })).toBe(
-		"Running: no work has been measured.",
+		"Running: no work has been measured so far.",
 	);
 });
 

@@ -41,6 +41,6 @@ export const mutexStrings = {
 /** The labels of nodes on the run screen, and the conclusion for the status sentence. */
 export const mutexCaptionStrings = {
 	inside: "in critical section",
-	blocked: "every node waits for the critical section",
+	blocked: "every running node waits for the critical section",
 	violated: (count: number) => `${count} nodes are in the critical section`,
 } as const;

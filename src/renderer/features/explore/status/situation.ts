@@ -43,8 +43,13 @@ export type Verdict =
 	| { readonly kind: "running"; readonly total: WorkTotal | null }
 	/** `obstacle` is what the service still lacks. */
 	| { readonly kind: "starting"; readonly obstacle: string | null }
-	/** `atUs` is the displayed time. */
-	| { readonly kind: "outage"; readonly outage: Outage; readonly atUs: number }
+	| {
+			readonly kind: "outage";
+			readonly outage: Outage;
+			readonly lastServedUs: number | null;
+			/** No work has been served since the latest fault. */
+			readonly isUntested: boolean;
+	  }
 	/** `hasRecovered`: the outage or the fault in which it failed is over, and requests succeed. */
 	| { readonly kind: "checkFailed"; readonly check: FailedCheck; readonly hasRecovered?: boolean }
 	/** No work has been served since the latest fault, or since the service has had a reason not to serve. */
@@ -54,6 +59,8 @@ export type Verdict =
 	| { readonly kind: "working"; readonly total: WorkTotal; readonly lull: Lull | null };
 
 export interface Situation {
+	/** The displayed time. */
+	readonly atUs: number;
 	/** Only the work and the checks decide it. */
 	readonly verdict: Verdict;
 	/** Why the service cannot serve at the displayed time; null if it has no reason. */
@@ -83,10 +90,19 @@ function failedChecksOf({ plan, snapshot, health }: SituationInput): readonly Fa
 		.sort((a, b) => (a.atUs ?? Number.MAX_SAFE_INTEGER) - (b.atUs ?? Number.MAX_SAFE_INTEGER));
 }
 
+const isUntestedAt = (groups: readonly FaultGroup[], atUs: number): boolean =>
+	groups.some(({ period }) => period !== null && (period.servedUs ?? Infinity) > atUs);
+
 /** Null if nothing is known to be wrong. */
-function findProblem({ health }: SituationInput, atUs: number, check?: FailedCheck): Verdict | null {
+function findProblem(
+	{ health }: SituationInput,
+	atUs: number,
+	groups: readonly FaultGroup[],
+	check?: FailedCheck,
+): Verdict | null {
 	const outage = health.outages.find((candidate) => isActiveAt(candidate, atUs));
-	if (outage !== undefined) return { kind: "outage", outage, atUs };
+	if (outage !== undefined)
+		return { kind: "outage", outage, lastServedUs: health.lastServedUs, isUntested: isUntestedAt(groups, atUs) };
 	if (check !== undefined) return { kind: "checkFailed", check };
 	const { start } = health;
 	return start !== null && isActiveAt({ fromUs: 0, ...start }, atUs)
@@ -112,8 +128,7 @@ function weighEvidence({ health }: SituationInput, atUs: number, groups: readonl
 	const [total = null] = health.work.rows.toSorted((a, b) => b.servedCount - a.servedCount);
 	const { lastServedUs } = health;
 	if (total === null || lastServedUs === null) return { kind: "running", total };
-	const isUntested = groups.some(({ period }) => period !== null && (period.servedUs ?? Infinity) > atUs);
-	if (isUntested || reasonsAt(health, atUs).some(({ fromUs }) => fromUs > lastServedUs))
+	if (isUntestedAt(groups, atUs) || reasonsAt(health, atUs).some(({ fromUs }) => fromUs > lastServedUs))
 		return { kind: "untested", total };
 	const lull = health.lulls.find((candidate) => isActiveAt(candidate, atUs)) ?? null;
 	const outage = health.outages.findLast(({ fromUs }) => fromUs <= atUs);
@@ -128,15 +143,15 @@ function verdictOf(input: SituationInput, groups: readonly FaultGroup[], check?:
 	if (snapshot.view.events === 0) return { kind: "starting", obstacle: null };
 	if (account === "behind") return { kind: "checking" };
 	const { virtualUs, events } = snapshot.view;
-	const problem = findProblem(input, virtualUs, check);
+	const problem = findProblem(input, virtualUs, groups, check);
 	if (problem?.kind === "checkFailed") {
-		const { kind } = verdictOf(input, groups);
+		const apart = verdictOf(input, groups);
 		const failedUs = problem.check.atUs ?? virtualUs;
 		const wasInOutage = health.outages.some(
 			({ fromUs, endUs }) => fromUs <= failedUs && failedUs <= (endUs ?? failedUs),
 		);
 		const isOver = wasInOutage || (groups.length === 0 && isRepairedWithin(input, failedUs, virtualUs));
-		return { ...problem, hasRecovered: isOver && (kind === "recovered" || kind === "working") };
+		return { ...problem, hasRecovered: isOver && "lull" in apart && apart.lull === null };
 	}
 	if (problem !== null) return problem;
 	const isUnread = ({ period, active }: FaultGroup): boolean => period === null && active[0]?.repair !== null;
@@ -154,13 +169,15 @@ export function assessSituation(input: SituationInput): Situation {
 	const { snapshot, plan, health } = input;
 	// A node that is starting again has been repaired.
 	const faults = snapshot === null ? [] : activeFaultsOf(snapshot.view, plan).filter(({ kind }) => kind !== "restart");
-	const groups = groupFaults(faults, health.faults, snapshot?.view.virtualUs ?? 0);
+	const atUs = snapshot?.view.virtualUs ?? 0;
+	const groups = groupFaults(faults, health.faults, atUs);
 	const failedChecks = failedChecksOf(input);
 	const { conclusion } = input;
-	const reasons = snapshot === null || input.account !== "current" ? [] : reasonsAt(health, snapshot.view.virtualUs);
+	const reasons = snapshot === null || input.account !== "current" ? [] : reasonsAt(health, atUs);
 	// The view mostly words the same reason in another way.
 	const other = conclusion?.isProblem === true ? conclusion.text : health.unhandled;
 	return {
+		atUs,
 		verdict: verdictOf(input, groups, failedChecks[0]),
 		reason: reasons[0] ?? null,
 		concerns: reasons.length > 0 || other === undefined ? reasons.map(({ text }) => text) : [other],

@@ -5,7 +5,7 @@ import { capitalise } from "../../../../shared/check/check-sentence.ts";
 import { joinWithAnd } from "../../../../shared/command/wording.ts";
 import { groupBy } from "../../../../shared/group-by.ts";
 import { jointName } from "../../../../shared/overview/fault-periods.ts";
-import type { FaultPeriod, Health, Lull } from "../../../../shared/overview/health.ts";
+import type { FaultPeriod, Health, Lull, WorkTotal } from "../../../../shared/overview/health.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { formatAccountTime, formatStopwatch } from "../../../../shared/time-text.ts";
 import { usPerSecond } from "../../../../shared/units.ts";
@@ -87,9 +87,14 @@ function activeFaultRemarks({ faultCount, faultSentences }: Situation): readonly
 /**
  * @param check null for the outage
  * @param untested the remarks for as long as there is no answer
- * @param sinceUs when the failure began; later faults can only have kept it going
+ * @param times `sinceUs` is when the failure began; later faults can only have kept it going
  */
-function reasonFor(check: string | null, input: CauseInput, untested: readonly string[], sinceUs = Infinity): Reason {
+function reasonFor(
+	check: string | null,
+	input: CauseInput,
+	untested: readonly string[],
+	{ sinceUs = Infinity, shownUs = 0 } = {},
+): Reason {
 	const failure = input.failures.find((candidate) => candidate.check === check);
 	const hasLastResort = input.status === "done" || input.unhandled !== undefined;
 	if (failure === undefined)
@@ -106,7 +111,10 @@ function reasonFor(check: string | null, input: CauseInput, untested: readonly s
 	const isEachEnough = alternatives.length === 2 && causes.every((cause) => cause.length === 1);
 	const firstNames = causes.length === 1 ? namesOf(first) : labels.amongOthers(namesOf(first));
 	const names = isEachEnough ? labels.eachEnough(alternatives) : firstNames;
-	return { clause: isLater ? labels.nowBecause(names) : labels.because(names), remarks: [] };
+	if (isLater) return { clause: labels.nowBecause(names), remarks: [] };
+	// The count of a check goes on growing, perhaps because of a later fault.
+	const hasLaterFault = check !== null && input.periods.some(({ atUs }) => atUs > failure.atUs && atUs <= shownUs);
+	return { clause: hasLaterFault ? labels.firstBecause(names) : labels.because(names), remarks: [] };
 }
 
 function toSentence(
@@ -153,20 +161,30 @@ const concernRemarks = ({ concerns }: Situation, { plan }: CauseInput): readonly
 	concerns.map((concern) => toRemark(concern, plan));
 
 function outageSentence(
-	{ outage, atUs }: Extract<Verdict, { kind: "outage" }>,
+	{ outage, lastServedUs, isUntested }: Extract<Verdict, { kind: "outage" }>,
 	situation: Situation,
 	causes: CauseInput,
 ): StatusSentence {
+	const { atUs } = situation;
 	const { state, hasServed, fromUs, noticedUs, lastBadUs, counts } = outage;
-	const cause = reasonFor(null, causes, activeFaultRemarks(situation), noticedUs);
+	const cause = reasonFor(null, causes, activeFaultRemarks(situation), { sinceUs: noticedUs });
 	const age = atUs - lastBadUs > recentUs ? [labels.lastFailure(formatAccountTime(lastBadUs))] : [];
 	const remarks = [...concernRemarks(situation, causes), ...cause.remarks, ...age, ...failedCheckRemarks(situation)];
 	const time = headlineTime(fromUs, causes.plan);
 	const tone = state === "notWorking" || situation.failedChecks.length > 0 ? "bad" : "warning";
-	// The state can have changed during the outage, but the counts cover all of it.
-	if (state === "notWorking" && !hasServed)
-		return toSentence(tone, headlines.since(headlines.notWorking, time), counts, { ...cause, remarks });
-	return toSentence(tone, headlines[state], labels.countsSince(counts, time), { ...cause, remarks });
+	const sentence = (headline: string, finding: string, ...first: readonly string[]): StatusSentence =>
+		toSentence(tone, headline, finding, { ...cause, remarks: [...first, ...remarks] });
+	// The work that was served before the latest fault says nothing about the present.
+	if (state === "partlyWorking" && isUntested)
+		return sentence(headlines.since(headlines.outage, time), counts, labels.nothingSinceFault);
+	if (state === "partlyWorking") return sentence(headlines.partlyWorking, labels.countsSince(counts, time));
+	if (!hasServed || lastServedUs === null) return sentence(headlines.since(headlines.notWorking, time), counts);
+	// The counts cover the whole outage, which began as a partial one.
+	return sentence(
+		headlines.notWorking,
+		labels.countsOfOutage(counts, time),
+		labels.lastServed(formatAccountTime(lastServedUs)),
+	);
 }
 
 function checkSentence(
@@ -174,7 +192,7 @@ function checkSentence(
 	situation: Situation,
 	causes: CauseInput,
 ): StatusSentence {
-	const cause = reasonFor(check.id, causes, activeFaultRemarks(situation));
+	const cause = reasonFor(check.id, causes, activeFaultRemarks(situation), { shownUs: situation.atUs });
 	const remarks = situation.reason === null ? cause.remarks : [...concernRemarks(situation, causes), ...cause.remarks];
 	const count = situation.failedChecks.length;
 	const failed = hasRecovered ? headlines.recoveredAfterChecks(count) : headlines.checksFailed(count);
@@ -215,7 +233,7 @@ function unprovenSentence(
 	const remarks = activeFaultRemarks(situation);
 	if (reason === null)
 		return withConcerns(toSentence(heading.tone, heading.headline, finding, { remarks }), situation, causes);
-	const cause = reasonFor(null, causes, remarks, reason.fromUs);
+	const cause = reasonFor(null, causes, remarks, { sinceUs: reason.fromUs });
 	const others = [...concerns.slice(1), finding].map((clause) => toRemark(clause, causes.plan));
 	const { headline } = heading;
 	const sentence = toSentence("warning", headline, reason.text, { ...cause, remarks: [...others, ...cause.remarks] });
@@ -229,6 +247,10 @@ function withConcerns(sentence: StatusSentence, situation: Situation, causes: Ca
 	if (remarks.length === 0) return sentence;
 	const announcement = [`${sentence.announcement}.`, ...remarks].join(" ");
 	return { ...sentence, tone: "warning", text: [sentence.text, ...remarks].join(" "), announcement };
+}
+
+function unservedText({ noun, text, failedCount, voidCount }: WorkTotal): string {
+	return failedCount + voidCount === 0 ? labels.firstWaiting(noun.one) : labels.soFar(text);
 }
 
 function workingSentence(
@@ -261,7 +283,7 @@ export function describeSituation(situation: Situation, causes: CauseInput): Sta
 			return unprovenSentence({ tone: "quiet", headline: headlines.unknown }, finding, situation, causes);
 		}
 		case "running": {
-			const finding = verdict.total === null ? labels.nothingMeasured : labels.soFar(verdict.total.text);
+			const finding = verdict.total === null ? labels.nothingMeasured : unservedText(verdict.total);
 			return unprovenSentence(idleHeading(situation), finding, situation, causes);
 		}
 		case "outage":
