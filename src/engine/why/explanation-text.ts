@@ -136,7 +136,7 @@ function remainderParagraphs(failure: ExplainedFailure, without: string, inciden
 		case "milder":
 			return [
 				{
-					text: `${without}, ${subject} ${check === null ? "is much smaller" : "fails by much less"}: ${outcome.amount}.`,
+					text: `${without}, ${subject} ${check === null ? "is smaller" : "fails by much less"}: ${outcome.amount}.`,
 				},
 			];
 		case "later": {
@@ -169,7 +169,7 @@ function withoutEachParagraphs(failure: ExplainedFailure, incident: Failures): r
 		const rest = `With the rest of this cause, but without “${readableLine(fault.line)}”`;
 		if (outcome.kind === "later")
 			return { text: `${rest}, ${subject} fails only at ${formatAccountTime(outcome.atUs)}.` };
-		return { text: `${rest}, the failure is much smaller: ${outcome.amount}.` };
+		return { text: `${rest}, the failure is smaller: ${outcome.amount}.` };
 	});
 }
 

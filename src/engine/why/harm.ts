@@ -91,16 +91,24 @@ const partSizeUsMin = 3 * usPerSecond;
 /** The share of an outage's large parts that another run must have. */
 const reproducedRatioMin = 0.75;
 
-/** For each kind of work, the size of the harm to each asker, the largest first. A demand is a kind of its own. */
-function sizesByKind(harms: readonly Harm[]): ReadonlyMap<string, readonly number[]> {
+/** With fewer units, their number depends on whether a client gives up or goes on waiting. */
+const comparedCountMin = 10;
+
+interface Part {
+	readonly sizeUs: number;
+	readonly count: number;
+}
+
+/** For each kind of work, the harm to each asker, the largest first. A demand is a kind of its own. */
+function partsByKind(harms: readonly Harm[]): ReadonlyMap<string, readonly Part[]> {
 	const units = harms.flatMap(({ noun, units }) =>
 		units.map((unit) => ({ kind: `${noun.many} ${unit.isDemand}`, unit })),
 	);
-	const sizesOf = (group: typeof units): readonly number[] =>
+	const partsOf = (group: typeof units): readonly Part[] =>
 		[...Map.groupBy(group, ({ unit }) => unit.asker).values()]
-			.map((own) => own.reduce((sumUs, { unit }) => sumUs + weightUsOf(unit), 0))
-			.sort((a, b) => b - a);
-	return new Map([...Map.groupBy(units, ({ kind }) => kind)].map(([kind, group]) => [kind, sizesOf(group)]));
+			.map((own) => ({ sizeUs: own.reduce((sumUs, { unit }) => sumUs + weightUsOf(unit), 0), count: own.length }))
+			.sort((a, b) => b.sizeUs - a.sizeUs);
+	return new Map([...Map.groupBy(units, ({ kind }) => kind)].map(([kind, group]) => [kind, partsOf(group)]));
 }
 
 /**
@@ -116,11 +124,13 @@ export function hasSameParts(
 	let totalUs = 0;
 	let reproducedUs = 0;
 	for (const phase of phases) {
-		const otherSizes = sizesByKind(harmsWithin(other, phase));
-		for (const [kind, sizesUs] of sizesByKind(harmsWithin(own, phase))) {
-			for (const [rank, sizeUs] of sizesUs.filter((us) => us >= partSizeUsMin).entries()) {
+		const otherParts = partsByKind(harmsWithin(other, phase));
+		for (const [kind, parts] of partsByKind(harmsWithin(own, phase))) {
+			for (const [rank, { sizeUs, count }] of parts.filter((part) => part.sizeUs >= partSizeUsMin).entries()) {
+				const found = otherParts.get(kind)?.[rank] ?? { sizeUs: 0, count: 0 };
+				const hasCount = count < comparedCountMin || found.count >= count * sizeRatioMin;
 				totalUs += sizeUs;
-				if ((otherSizes.get(kind)?.[rank] ?? 0) >= sizeUs * sizeRatioMin) reproducedUs += sizeUs;
+				if (hasCount && found.sizeUs >= sizeUs * sizeRatioMin) reproducedUs += sizeUs;
 			}
 		}
 	}

@@ -151,7 +151,7 @@ test("after a second fault, an outage is not called partial because of work that
 	const sentenceAt = (untilSeconds: number): string => sentenceOf(inputOf({ ...labCase, untilSeconds, faults }));
 	expect(sentenceAt(17.9)).toMatch(/^Partly working: since /);
 	expect(sentenceAt(18.5)).toMatch(
-		/^Outage since .* Nothing has been served since the last fault\. There is no leader/,
+		/^Outage since .* No new work has been served since the last fault\. There is no leader/,
 	);
 	expect(sentenceAt(25)).toMatch(/^Not working: in the outage that began at .* Nothing has been served since 1[5-8]/);
 });

@@ -18,7 +18,7 @@ test("a fault that causes one abort is not enough for ten", () => {
 	const explanation = explain(labText("two-phase-commit"), { seed: 42, untilUs: 6_000_000, typed });
 	const aborts = explanation.failures.find(({ amount }) => amount.startsWith("10 transactions"));
 	expect(aborts).toMatchObject({ causes: [[{ line: typed[0] }]], withoutCauses: { kind: "milder" } });
-	expect(wordsOf(explanation)).toContain("Without it, the outage is much smaller: 1 transaction");
+	expect(wordsOf(explanation)).toContain("Without it, the outage is smaller: 1 transaction");
 });
 
 test("a fault that causes one error is not enough for a check that fails by thirty", () => {
@@ -64,4 +64,27 @@ test("an experiment stops as soon as its answer is known", () => {
 	const stopped = runs.filter(({ isStoppedEarly }) => isStoppedEarly);
 	expect(new Set(stopped.map(({ checks }) => checks[0]?.result))).toEqual(new Set(["passed", "failed"]));
 	expect(Math.max(...stopped.map(({ untilUs }) => untilUs))).toBeLessThan(10_000_000);
+});
+
+test("a partition that stops one of two clients does not explain the outage after all servers have crashed", () => {
+	const typed = ["5s partition {clients-1} {server-* clients-2}", "18s crash server-*"];
+	const saved = saveRun(labText("leader-election"), { freePlay: true, seed: 42, untilUs: 26_000_000, typed });
+	const focus = { checks: [], outageSinceUs: 8_000_000, atUs: 25_000_000, untilUs: 26_000_000 };
+	const { causes } = briefly(explainSaved({ ...saved, focus }).failures[0]!);
+	expect(causes).toEqual([[expect.stringMatching(/^18s crash/)]]);
+});
+
+test("lost messages do not explain the errors that a later crash of all servers has added", () => {
+	const typed = ["3s set link crowd balancer loss 0.2", "9s crash web-*", "13s restart web-3", "13s heal all"];
+	const saved = saveRun(labText("front-door"), { freePlay: true, seed: 42, untilUs: 19_000_000, typed });
+	const focus = { checks: [], outageSinceUs: 4_000_000, atUs: 18_000_000, untilUs: 19_000_000 };
+	const { causes } = briefly(explainSaved({ ...saved, focus }).failures[0]!);
+	expect(causes.map((cause) => cause.join())).toEqual([expect.stringContaining("9s crash")]);
+});
+
+test("a setting that only turns errors into waits has that as its price", () => {
+	const typed = ["7s cut crowd balancer", "12s crash crowd"];
+	const { failures } = explain(labText("front-door"), { freePlay: true, seed: 42, untilUs: 14_000_000, typed });
+	const retries = failures.flatMap(({ remedies }) => remedies).find(({ setting }) => setting.startsWith("retries"));
+	expect(retries?.price.text).toMatch(/^\d+ of \d+ visits are left waiting/);
 });

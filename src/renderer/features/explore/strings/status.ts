@@ -36,7 +36,7 @@ export const statusStrings = {
 	countsSince: (counts: string, time: string) => `since ${time}, ${counts}`,
 	countsOfOutage: (counts: string, time: string) => `in the outage that began at ${time}, ${counts}`,
 	firstWaiting: (noun: string) => `the first ${noun} is still waiting`,
-	nothingSinceFault: "Nothing has been served since the last fault.",
+	nothingSinceFault: "No new work has been served since the last fault.",
 	lastServed: (time: string) => `Nothing has been served since ${time}.`,
 	checkAlsoFailed: (happened: string) => `A check has failed: ${happened}.`,
 	endedWithFailure: (happened: string) => `The run has ended, and a check failed: ${happened}.`,
