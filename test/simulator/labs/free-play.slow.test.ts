@@ -40,11 +40,13 @@ describe.each(labIds)("%s", (lab) => {
 		const deliveries = new LateDeliveries(lateUs);
 		const { failed } = runPlan(plan, seed, { observers: [account, malformedFacts, deliveries] });
 		const successesAt = (atUs: number): number =>
-			account.healthAt({ atUs, reachedUs: untilUs }).requests.reduce((sum, { successCount }) => sum + successCount, 0);
-		const { outages, requests } = account.healthAt({ atUs: untilUs, reachedUs: untilUs });
+			account.healthAt({ atUs, reachedUs: untilUs }).work.rows.reduce((sum, { servedCount }) => sum + servedCount, 0);
+		const { outages } = account.healthAt({ atUs: untilUs, reachedUs: untilUs });
 		expect({ failed, outages, malformed: malformedFacts.found }).toEqual({ failed: [], outages: [], malformed: {} });
 		expect(deliveries.count).toBeGreaterThan(0);
-		if (requests.length > 0) expect(successesAt(untilUs)).toBeGreaterThan(successesAt(lateUs));
+		// Knowing the leader or the members is a state, which needs no new work.
+		const isLasting = ["elections", "failure-detectors"].includes(lab);
+		expect(successesAt(untilUs)).toBeGreaterThan(isLasting ? 0 : successesAt(lateUs));
 	});
 
 	test("has a button, and compiles with every variant that changes the cluster", () => {

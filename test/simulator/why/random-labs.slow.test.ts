@@ -208,16 +208,24 @@ const sizeUsMax = ({ requests }: PlainRun, fromUs: number, toUs: number): number
 		.filter((request) => mayBeBad(request) && request.endUs >= fromUs && request.beganUs <= toUs)
 		.reduce((sumUs, { beganUs, endUs }) => sumUs + Math.max(secondUs, endUs - beganUs), 0);
 
-/** At least half as much work fails or waits, at about that time or sooner, and nearer to this outage than to another. */
+/**
+ * At least half as much work fails or waits, at about that time or sooner, and nearer to this outage than to another.
+ * That must also hold for what follows each later fault.
+ */
 function outageJudge(original: PlainRun, { outage }: ExplainedFailure): Judge {
 	const { errorTimesUs } = original;
 	const [fromUs, endUs] = [outage!.fromUs, outage!.endUs ?? durationUs];
 	const lastErrorUs = errorTimesUs.findLast((us) => us <= endUs) ?? 0;
 	const earliestUs = (fromUs + (errorTimesUs.findLast((us) => us < fromUs) ?? -never)) / 2;
+	const startsUs = [fromUs, ...original.faults.map(({ atUs }) => atUs).filter((us) => us > fromUs && us < endUs)];
 	const latestUs = Math.min(endUs + toleranceUs, (endUs + (errorTimesUs.find((us) => us > endUs) ?? never)) / 2);
 	return (run) => {
 		if (2 * sizeUsMax(run, earliestUs, latestUs) < Math.max(secondUs, sizeUsMin(original, fromUs, endUs))) return false;
-		return 2 * sizeUsMin(run, fromUs, lastErrorUs) >= sizeUsMax(original, fromUs, endUs) ? true : null;
+		const hasPhase = (startUs: number, index: number): boolean => {
+			const nextUs = startsUs[index + 1];
+			return 2 * sizeUsMin(run, startUs, nextUs ?? lastErrorUs) >= sizeUsMax(original, startUs, nextUs ?? endUs);
+		};
+		return startsUs.every(hasPhase) ? true : null;
 	};
 }
 
