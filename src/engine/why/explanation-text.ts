@@ -298,7 +298,7 @@ export function earlyFindings({ failures }: Explanation): readonly { readonly ke
 		if (remedy !== undefined) return { key: remedy.setting, text: `Found a cure for ${subject}: ${remedy.setting}` };
 		return blamedFaults(failure).map((cause) => {
 			const key = joinWithAnd(cause.map(faultText));
-			return { key, text: `Found a cause of ${subject}: ${key}` };
+			return { key, text: `Found a possible cause of ${subject}: ${key}` };
 		});
 	});
 }

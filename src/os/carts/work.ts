@@ -6,7 +6,7 @@ import { declareSpans } from "../common/work.ts";
 import { addSpan, checkSpan } from "./shoppers.ts";
 
 export const shoppersWork: WorkDeclaration = (run, openBook) => {
-	const book = openBook({ noun: { one: "cart request", many: "cart requests" }, story: {} });
+	const book = openBook({ noun: { one: "cart request", many: "cart requests" }, keyWord: "for cart", story: {} });
 	const cartOf = (span: FinishedSpan): string => String(span.attributes().cart);
 	for (const name of [addSpan, checkSpan]) declareSpans(run, book, name, (span) => ({ key: cartOf(span) }));
 	// A shopper leaves after looking at the cart.

@@ -18,8 +18,15 @@ export const gossipWork: WorkDeclaration = (run, openBook) => {
 	const noun = { one: "rumour delivery", many: "rumour deliveries" };
 	const book = openBook({ ...deliveryWording, noun, patienceUs: spreadRoundsMax * roundUs });
 	const deliveries = new Deliveries(run, book, serviceName);
+	/** A node that was stopped when the rumour started has no unit yet. */
+	const learn = (rumour: string, learner: number): void => {
+		deliveries.expect(rumour, learner);
+		deliveries.arrive(rumour, learner);
+	};
 	run.onFact(rumourStarted, (_members, source) => deliveries.begin(singleRumour, source.node));
-	run.onFact(rumourLearned, (_round, source) => deliveries.arrive(singleRumour, source.node));
+	run.onFact(rumourLearned, (round, source) =>
+		round > 0 ? learn(singleRumour, source.node) : deliveries.arrive(singleRumour, source.node),
+	);
 	if (!run.plan.names.includes(rumourKnown)) return;
 
 	/** By rumour of endless gossip, the nodes that know it. */
@@ -33,8 +40,8 @@ export const gossipWork: WorkDeclaration = (run, openBook) => {
 	run.onFact(rumourKnown, (fact, source) => {
 		if ("gone" in fact) return forget(fact.key, source.node, "failed");
 		if (!knowers.has(fact.key) && source.name === fact.origin) deliveries.begin(fact.key, source.node);
+		else learn(fact.key, source.node);
 		knowers.set(fact.key, (knowers.get(fact.key) ?? new Set<number>()).add(source.node));
-		deliveries.arrive(fact.key, source.node);
 	});
 	// A rumour that has crashed with the only nodes that knew it is like the request of a crashed user.
 	run.onEvent("nodeCrashed", (_event, source) => {

@@ -221,7 +221,9 @@ describe("the state", () => {
 
 test("all counts are those of the displayed time", () => {
 	const script = new Script().units("ssFFFs", 1).unit("served", [3.5, 4.4], { asker: 1 });
-	expect(script.outages(20, 4.2)).toEqual(["from 3.0 s to 6.1 s: 0 of 2 requests from client-0 were served"]);
+	expect(script.outages(20, 4.2)).toEqual([
+		"from 3.0 s to 6.1 s: 0 of 3 requests were served (2 failed, 1 is still waiting)",
+	]);
 	const { rows, stepUs } = script.health(20, 4.2).work;
 	expect(rows).toMatchObject([
 		{ servedCount: 2, failedCount: 2, waitingCount: 1, text: "2 of 4 requests were served" },
@@ -230,6 +232,11 @@ test("all counts are those of the displayed time", () => {
 		series.flatMap((count, step) => (count > 0 ? [step * stepUs] : []));
 	expect(stepsOf(rows[0]?.failed)).toEqual([3.1, 4.1].map(toUs));
 	expect(rows[0]?.waiting.at(-1)).toBe(1);
+});
+
+test("before an outage has shown itself, all units that wait are counted", () => {
+	const script = new Script().units("sss", 1).unit("served", [4, 6]).unit("served", [4.2, 4.9], { asker: 1 });
+	expect(script.outages(20, 4.5)).toEqual(["from 4.0 s to 6.0 s: 0 of 2 requests were served (2 are still waiting)"]);
 });
 
 describe("a reason", () => {

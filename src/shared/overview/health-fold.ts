@@ -69,8 +69,8 @@ export class HealthFold {
 		const atUs = Math.min(times.atUs, reachedUs);
 		const outages = this.outagesUntil(reachedUs);
 		const reasons = this.reasonsUntil(reachedUs);
-		const latest = outages.findLast(({ noticedUs }) => noticedUs <= atUs);
-		const troubled = (latest?.badUnits ?? []).filter((unit) => noticedUsOf(unit) <= atUs);
+		const active = outages.find((outage) => isActiveAt(outage, atUs));
+		const troubled = (active?.badUnits ?? []).filter((unit) => noticedUsOf(unit) <= atUs);
 		const unhandled = this.unhandled !== undefined && this.unhandled.atUs <= atUs && { unhandled: this.unhandled.text };
 		return {
 			outages: outages.map((outage) => this.describe(outage, reasons, atUs)),
@@ -89,7 +89,8 @@ export class HealthFold {
 		const { fromUs, noticedUs, endUs, badUnits, otherUnits } = outage;
 		// A playing window can reach a later outage before it has asked again.
 		const atUs = askedUs < fromUs ? noticedUs : askedUs;
-		const hasServed = otherUnits.some((unit) => unit.outcome === "served" && unit.endUs <= atUs);
+		const lastUs = endUs === null ? atUs : Math.min(atUs, endUs - 1);
+		const hasServed = otherUnits.some((unit) => unit.outcome === "served" && unit.endUs <= lastUs);
 		const usualState = hasServed ? "partlyWorking" : "notWorking";
 		const counts = describeCounts(outage, atUs, this.#nameOf);
 		const why = describeReasons(reasons, outage, atUs);

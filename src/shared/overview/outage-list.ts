@@ -12,7 +12,7 @@ import { type JoinedTroubles, noticedUsOf } from "./work-rule.ts";
 export interface RecordedOutage extends JoinedTroubles {
 	/** Those that failed or were late. */
 	readonly badUnits: readonly Unit[];
-	/** The others that began during it, without those that ended it or outlasted it. */
+	/** The others that began during it. */
 	readonly otherUnits: readonly Unit[];
 }
 
@@ -33,7 +33,7 @@ export function withUnits(periods: readonly JoinedTroubles[], units: readonly Un
 	const bad = new Set(outages.flatMap(({ badUnits }) => badUnits));
 	for (const unit of units) {
 		const outage = outages[countUntil(outages, unit.beganUs, ({ fromUs }) => fromUs) - 1];
-		const isWithin = outage !== undefined && (outage.endUs === null || unit.endUs < outage.endUs);
+		const isWithin = outage !== undefined && (outage.endUs === null || unit.beganUs < outage.endUs);
 		if (isWithin && !bad.has(unit)) outage.otherUnits.push(unit);
 	}
 	return outages;
@@ -57,18 +57,23 @@ function narrowestScope(bad: readonly Unit[], all: readonly Unit[], nameOf: (nod
 	return scopes.reduce((best, scope) => (scope[1].length < best[1].length ? scope : best));
 }
 
-/** The measurement of one or more outages as of a time: "0 of 12 requests for cart-1 were served". */
+/** The measurement of an outage as of a time: "0 of 12 requests for cart-1 were served". */
 export function describeCounts(
-	{ badUnits, otherUnits, noticedUs }: Pick<RecordedOutage, "badUnits" | "otherUnits" | "noticedUs">,
+	{ badUnits, otherUnits, noticedUs, endUs }: RecordedOutage,
 	atUs: number,
 	nameOf: (node: number) => string,
 ): string {
 	const noticed = badUnits.filter((unit) => noticedUsOf(unit) <= Math.max(atUs, noticedUs));
-	const begun = groupByNoun([...badUnits, ...otherUnits].filter(({ beganUs }) => beganUs <= atUs));
+	// The units that ended an outage, or outlasted it, are no part of its result.
+	const others = endUs !== null && endUs <= atUs ? otherUnits.filter((unit) => unit.endUs < endUs) : otherUnits;
+	const begun = groupByNoun([...badUnits, ...others].filter(({ beganUs }) => beganUs <= atUs));
 	const groups = [...groupByNoun(noticed)].sort(([, a], [, b]) => b.length - a.length).slice(0, clausesMax);
 	const clauses = groups.map(([noun, bad]) => {
 		const { kind } = bad[0] as Unit;
-		const [scope, units] = narrowestScope(bad, begun.get(noun) ?? [], nameOf);
+		const all = begun.get(noun) ?? [];
+		// While nothing is served, the other units that wait belong to the picture.
+		const isAnyServed = all.some((unit) => unit.outcome === "served" && unit.endUs <= atUs);
+		const [scope, units] = isAnyServed ? narrowestScope(bad, all, nameOf) : ["", all];
 		const counts = outageCountText(kind, countUnits(units, atUs), scope);
 		if (counts !== "" && bad.some(({ isDemand }) => !isDemand)) return counts;
 		const isDeserted = bad.every(({ isDemand, asker }) => isDemand && asker === theService);

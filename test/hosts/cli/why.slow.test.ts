@@ -30,9 +30,9 @@ test("the JSON names the cause and the setting, with any number of threads", asy
 
 test("each cause is announced once, before the answer, and stays out of the standard output", async () => {
 	const { out, err } = await runCli(["why", path]);
-	expect(err).toMatch(/^Found a cause of the failure of the check “.+”: 4s crash server, 5s restart server/);
+	expect(err).toMatch(/^Found a possible cause of the failure of the check “.+”: 4s crash server, 5s restart server/);
 	expect(err.match(/crash server/g)).toHaveLength(1);
-	expect(out).not.toContain("Found a cause");
+	expect(out).not.toContain("Found a possible cause");
 	expect(await runCli(["why", path, "--threads", "1"])).toMatchObject({ out, err });
 });
 

@@ -151,7 +151,7 @@ test("after a second fault, an outage is not called partial because of work that
 	const sentenceAt = (untilSeconds: number): string => sentenceOf(inputOf({ ...labCase, untilSeconds, faults }));
 	expect(sentenceAt(17.9)).toMatch(/^Partly working: since /);
 	expect(sentenceAt(18.5)).toMatch(
-		/^Outage since .* No new work has been served since the last fault\. There is no leader/,
+		/^Outage since .* No work that began after the last fault has been served\. There is no leader/,
 	);
 	expect(sentenceAt(25)).toMatch(/^Not working: in the outage that began at .* Nothing has been served since 1[5-8]/);
 });
@@ -232,7 +232,7 @@ test("an account that lags behind the drawing never gives “Working”", () => 
 
 test("after a fault, “Working” needs a new request that has succeeded", () => {
 	expect(sentenceOf(inputAt("ping", 0.7, [0.6, "pause client-1"]))).toBe(
-		"Not known yet: no new ping has succeeded since the last fault. client-1 is paused.",
+		"Not known yet: no ping that began after the last fault has succeeded yet. client-1 is paused.",
 	);
 	expect(sentenceOf(inputAt("ping", 1.5, [0.6, "clock server-1 +1s"]))).toMatch(/^Working, with 1 fault: /);
 });

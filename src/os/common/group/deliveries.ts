@@ -30,7 +30,11 @@ export class Deliveries {
 	begin(item: string, origin: number, key?: string): void {
 		this.#latestItem = item;
 		for (const asker of this.#members)
-			if (asker !== origin && isRunning(this.#run, asker)) this.#book.begin(`${asker} ${item}`, { asker, key });
+			if (asker !== origin && isRunning(this.#run, asker)) this.expect(item, asker, key);
+	}
+
+	expect(item: string, asker: number, key?: string): void {
+		this.#book.begin(`${asker} ${item}`, { asker, key });
 	}
 
 	arrive(item: string, node: number): void {

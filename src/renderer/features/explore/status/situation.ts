@@ -50,8 +50,16 @@ export type Verdict =
 			/** No work has been served since the latest fault. */
 			readonly isUntested: boolean;
 	  }
-	/** `hasRecovered`: the outage or the fault in which it failed is over, and requests succeed. */
-	| { readonly kind: "checkFailed"; readonly check: FailedCheck; readonly hasRecovered?: boolean }
+	/**
+	 * `hasRecovered`: the outage or the fault in which it failed is over, and `isServing`, which says that
+	 * work is served and that the service reports no problem.
+	 */
+	| {
+			readonly kind: "checkFailed";
+			readonly check: FailedCheck;
+			readonly hasRecovered?: boolean;
+			readonly isServing?: boolean;
+	  }
 	/** No work has been served since the latest fault, or since the service has had a reason not to serve. */
 	| { readonly kind: "untested"; readonly total: WorkTotal }
 	/** With a `lull`, nothing is wrong, but there is no recent evidence either. */
@@ -151,7 +159,8 @@ function verdictOf(input: SituationInput, groups: readonly FaultGroup[], check?:
 			({ fromUs, endUs }) => fromUs <= failedUs && failedUs <= (endUs ?? failedUs),
 		);
 		const isOver = wasInOutage || (groups.length === 0 && isRepairedWithin(input, failedUs, virtualUs));
-		return { ...problem, hasRecovered: isOver && "lull" in apart && apart.lull === null };
+		const isServing = "lull" in apart && apart.lull === null && input.conclusion?.isProblem !== true;
+		return { ...problem, isServing, hasRecovered: isOver && isServing };
 	}
 	if (problem !== null) return problem;
 	const isUnread = ({ period, active }: FaultGroup): boolean => period === null && active[0]?.repair !== null;

@@ -188,12 +188,18 @@ function outageSentence(
 }
 
 function checkSentence(
-	{ check, hasRecovered = false }: Extract<Verdict, { kind: "checkFailed" }>,
+	{ check, hasRecovered = false, isServing = false }: Extract<Verdict, { kind: "checkFailed" }>,
 	situation: Situation,
 	causes: CauseInput,
 ): StatusSentence {
 	const cause = reasonFor(check.id, causes, activeFaultRemarks(situation), { shownUs: situation.atUs });
-	const remarks = situation.reason === null ? cause.remarks : [...concernRemarks(situation, causes), ...cause.remarks];
+	// The view's problem is mostly that of the check.
+	const reasons = situation.reason === null ? [] : concernRemarks(situation, causes);
+	const remarks = [
+		...(isServing && !hasRecovered && situation.ending === null ? [labels.isServing] : []),
+		...reasons,
+		...cause.remarks,
+	];
 	const count = situation.failedChecks.length;
 	const failed = hasRecovered ? headlines.recoveredAfterChecks(count) : headlines.checksFailed(count);
 	const headline = check.atUs === null ? failed : headlines.firstAt(failed, count, formatAccountTime(check.atUs));
