@@ -169,7 +169,9 @@ export function readRun({ words, start }: RingReceiver): { readonly endUs: numbe
 }
 
 export function encodeInspect(sender: RingSender): void {
-	sender.words[sender.open(1)] = messageTags.inspect;
+	// `open` can replace `words`, so it comes first.
+	const start = sender.open(1);
+	sender.words[start] = messageTags.inspect;
 	sender.close();
 }
 
