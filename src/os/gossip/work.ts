@@ -16,7 +16,8 @@ export const gossipWork: WorkDeclaration = (run, openBook) => {
 	const node = required(run.nodesOf(serviceName)[0], "the first member");
 	const { roundUs } = configOf(run, { node, service: serviceName }, readGossipConfig);
 	const noun = { one: "rumour delivery", many: "rumour deliveries" };
-	const book = openBook({ ...deliveryWording, noun, patienceUs: spreadRoundsMax * roundUs });
+	const voidText = "ended with a crash or a pause";
+	const book = openBook({ ...deliveryWording, noun, voidText, patienceUs: spreadRoundsMax * roundUs });
 	const deliveries = new Deliveries(run, book, serviceName);
 	/** A node that was stopped when the rumour started has no unit yet. */
 	const learn = (rumour: string, learner: number): void => {
