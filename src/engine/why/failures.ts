@@ -178,8 +178,8 @@ function joinReasons(reasons: readonly Reason[]): readonly (readonly Reason[])[]
 
 /**
  * A time in which a service could not serve, such as one without a leader, although no work suffered. Another run has
- * the same one if it has this reason for most of that time. A shortage is compared first: otherwise an ordinary election
- * would pass for a lost majority, and a crash that cost the majority would be excused.
+ * the same one if it has this reason for most of that time. A shortage is compared first: otherwise an ordinary
+ * election would pass for a lost majority, and a crash that cost the majority would be excused.
  * @param shownUs see `trackIncident`
  */
 function trackReason(group: readonly Reason[], original: ObservedRun, shownUs = 0): TrackedFailure {

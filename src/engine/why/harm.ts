@@ -113,8 +113,8 @@ function partsByKind(harms: readonly Harm[]): ReadonlyMap<string, readonly Part[
 
 /**
  * Whether another run has the large parts of an outage, each with at least `sizeRatioMin` of its size. A part is what
- * one asker suffered of one kind of work in one phase. Askers are matched by rank, because timing decides who suffers most.
- * Without this, a fault that stops half of the users would explain an outage of all.
+ * one asker suffered of one kind of work in one phase. Askers are matched by rank, because timing decides who suffers
+ * most. Without this, a fault that stops half of the users would explain an outage of all.
  */
 export function hasSameParts(
 	{ own, other }: { readonly own: readonly Harm[]; readonly other: readonly Harm[] },

@@ -2,7 +2,7 @@
  * The one rule that judges work, for all services. A stream is the units of one asker, kind and key, and a unit is bad
  * if it failed or was late. Pure.
  *
- * - A stream is troubled from the beginning of a bad unit to its end and, after a failure, until a later unit is served.
+ * - A stream is troubled from the beginning of a bad unit to its end and, after a failure, until a later one is served.
  * - If it has another bad unit within ten units or a second, and no new fault explains that, it had not recovered.
  *   If that unit failed, the stream needs ten successes in a row, and a second without a bad unit.
  * - After a repair, the first success of an asker ends its earlier failures, for all keys.
