@@ -265,7 +265,7 @@ export const inspectionStrings = {
 		outcomes: {
 			works: "works at its end",
 			recovered: "works again at its end",
-			outage: "does not work at its end",
+			outage: "has an outage at its end",
 			checkFailed: "a check fails by its end",
 		},
 		forkedFrom: branchOriginLabel,

@@ -23,6 +23,9 @@ export function Overview(): ReactElement {
 	const { plan } = run;
 	const periods = useStore(accountFeedOf(run), ({ health }) => health.faults);
 	const outages = useStore(accountFeedOf(run), ({ health }) => health.outages);
+	const reasons = useStore(accountFeedOf(run), ({ health }) => health.reasons);
+	const hasOnlyReason = (atUs: number): boolean =>
+		reasons.some((reason) => isActiveAt(reason, atUs)) && !outages.some((outage) => isActiveAt(outage, atUs));
 	const unhandled = useStore(accountFeedOf(run), ({ health }) => health.unhandled);
 	const points = useStore(accountFeedOf(run), (account) => account.points);
 	const failures = useStore(run.causes.store, (state) => (state.held ?? state).failures);
@@ -44,7 +47,7 @@ export function Overview(): ReactElement {
 						points,
 						failures,
 						isSearching,
-						isWithoutOutage: !outages.some((outage) => isActiveAt(outage, heldUs ?? view.virtualUs)),
+						isWithoutOutage: hasOnlyReason(heldUs ?? view.virtualUs),
 					}),
 	);
 	// A chain needs the room, but must not take away a list that the user is reading.

@@ -78,7 +78,7 @@ export interface SectionInput {
 	readonly failures: readonly FailureCauses[];
 	/** Further causes may follow, so no fault is known to be needed yet. */
 	readonly isSearching?: boolean;
-	/** The run has no outage at `explainedUs`, so a failure without a check is a reason, such as a missing leader. */
+	/** The run has a reason at `explainedUs`, such as a missing leader, but no outage. */
 	readonly isWithoutOutage?: boolean;
 }
 
