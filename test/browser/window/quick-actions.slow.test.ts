@@ -75,7 +75,8 @@ test("a second Undo during the first undoes the command before, and Redo returns
 	expect(current(app).state.run).toMatchObject({ branch: 2, mode: "paused", virtualUs: 1_000_000 });
 	expect(await linesOf(current(app))).toEqual([]);
 
-	await runTo(app, 1_500_000);
+	// A branch is said to work only once it has served a request.
+	await runTo(app, 2_900_000);
 	await current(app).panels.nameBranches({ hasOutcomes: true });
 	expect([1, 2].map((branch) => nameBranch(branch, current(app).state.branchSummaries))).toEqual([
 		"without the cut link",
@@ -87,7 +88,7 @@ test("a second Undo during the first undoes the command before, and Redo returns
 	await current(app).command("crash server-4 server-5");
 	await runTo(app, 9_000_000);
 	await current(app).panels.nameBranches({ hasOutcomes: true });
-	expect(nameBranch(0, current(app).state.branchSummaries)).toMatch(/^main branch: does not work/);
+	expect(nameBranch(0, current(app).state.branchSummaries)).toMatch(/^main branch: has an outage/);
 	expect(current(app).state.run.session).toMatch(/^[A-Z].*, free play \d{4}-/);
 	expect(errorsOf(app)).toEqual([]);
 	app.leaveRun();
