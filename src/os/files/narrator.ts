@@ -67,7 +67,7 @@ function narrateFileHealth(run: Narration, files: FileLossNarration): void {
 	});
 }
 
-/** A file that cannot be read is told by its name. */
+/** Reports by name each file that a user cannot read. */
 function narrateUnreadableFiles(run: Narration, files: FileLossNarration): void {
 	// The shell tells the outcome of its own commands.
 	const users = new Set(run.nodesOf("files-user"));

@@ -124,7 +124,7 @@ export interface Narration extends RunEvents {
 	tellAtEnd(tellings: () => readonly Telling[]): void;
 }
 
-/** It is started once if the lab has any of the services that name it in their descriptors. */
+/** Turns the events of a run into sentences. Started once per run, even if several services share it. */
 export interface Narrator {
 	/** It tells what its nodes answer to `ask`, so their answers are not quoted as well. */
 	readonly isTellingAnswers?: true;

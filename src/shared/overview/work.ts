@@ -80,7 +80,7 @@ export interface WorkBook {
 	excuseDemand(asker: number): void;
 }
 
-/** It is started once if the lab has any of the services that name it in their descriptors. */
+/** Subscribes to the events of a run. Called once per run, even if several services share the declaration. */
 export type WorkDeclaration = (run: RunEvents, openBook: (kind: WorkKind) => WorkBook) => void;
 
 /** What the account of a run needs to know of the services, by their names. */
