@@ -17,8 +17,10 @@ test("an action works from the palette, is no fault, and is refused with a reaso
 	expect(await page.locator(".status-sentence").innerText()).not.toContain("fault");
 	expect(Number(await page.getByRole("slider", { name: "Time in the run" }).getAttribute("max"))).toBeLessThan(600e6);
 	await driver.command("crash clients-*");
-	await page.getByText(/^Pauses after 10.min/).waitFor();
 	await expect.poll(() => driver.button("Write a value").getAttribute("aria-disabled"), eventually).toBe("true");
+	expect(await page.getByText(/^Try this: Crash the leader/).count()).toBe(1);
+	await driver.button("Dismiss the suggestion").click();
+	await page.getByText(/^Pauses after 10.min/).waitFor();
 	await driver.button("Write a value").press("Enter");
 	await page.getByText("“Write a value” needs a node that is running.").waitFor();
 });

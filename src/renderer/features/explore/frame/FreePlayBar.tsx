@@ -1,14 +1,12 @@
 /** The bar of a run in free play: a first experiment, the lab's own actions and the way to its scenario. */
-import { Clapperboard, Infinity as Endless, Play, Zap } from "lucide-react";
+import { Clapperboard, Infinity as Endless, Play, X, Zap } from "lucide-react";
 import type { MouseEvent, ReactElement } from "react";
 import { type FreePlayAction, type FreePlayPlan, isEndless } from "../../../../shared/plan/free-play.ts";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
 import { Markdown } from "../../../parts/Markdown.tsx";
-import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { canPlayFreely, performLabAction } from "../actions/free-play-actions.ts";
 import { resolveLabAction } from "../actions/lab-actions.ts";
-import { accountFeedOf, hasFaults } from "../state/turning-point-feed.ts";
 
 const labels = strings.freePlay;
 
@@ -51,11 +49,11 @@ export function FreePlayButton(): ReactElement | null {
 	);
 }
 
+/** Most experiments have several steps, so the suggestion stays until the user dismisses it. */
 function Advice({ freePlay: { experiment, pauseAfterUs } }: { readonly freePlay: FreePlayPlan }): ReactElement {
 	const run = useRun();
-	// It has several steps, so it stays after the user's first action.
 	const lessonExperiment = useRunState((state) => state.lessonExperiment);
-	const hasExperimented = useStore(accountFeedOf(run), hasFaults);
+	const isDismissed = useRunState((state) => state.isExperimentDismissed);
 	const isUnattended = useRunState(
 		(state) => state.run.mode === "paused" && state.unattendedUs === state.run.virtualUs,
 	);
@@ -68,16 +66,29 @@ function Advice({ freePlay: { experiment, pauseAfterUs } }: { readonly freePlay:
 						<Play aria-hidden="true" /> {labels.keepRunning}
 					</button>
 				</>
-			) : lessonExperiment !== null ? (
-				<div className="free-play-lesson">
-					<Markdown text={`**${labels.tryThis}** ${lessonExperiment}`} headingLevel={3} code={(name) => name} />
-				</div>
-			) : hasExperimented ? (
+			) : isDismissed ? (
 				<p className="soft">{isEndless(run.plan) ? labels.limit(pauseAfterUs) : labels.about}</p>
 			) : (
-				<p>
-					<strong>{labels.tryThis}</strong> {experiment}
-				</p>
+				<>
+					{lessonExperiment === null ? (
+						<p>
+							<strong>{labels.tryThis}</strong> {experiment}
+						</p>
+					) : (
+						<div className="free-play-lesson">
+							<Markdown text={`**${labels.tryThis}** ${lessonExperiment}`} headingLevel={3} code={(name) => name} />
+						</div>
+					)}
+					<button
+						type="button"
+						className="button quiet icon"
+						aria-label={labels.dismiss}
+						title={labels.dismiss}
+						onClick={() => run.panels.dismissExperiment()}
+					>
+						<X aria-hidden="true" />
+					</button>
+				</>
 			)}
 		</div>
 	);

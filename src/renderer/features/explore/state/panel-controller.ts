@@ -91,6 +91,10 @@ export class PanelController {
 		this.#store.set({ lessonExperiment: markdown });
 	}
 
+	dismissExperiment(): void {
+		this.#store.set({ isExperimentDismissed: true });
+	}
+
 	setSideWide(isSideWide: boolean): void {
 		this.#store.set({ isSideWide });
 	}

@@ -142,6 +142,7 @@ export interface RunState {
 	readonly serviceView: string;
 	/** Markdown. A lesson's experiment, which replaces the lab's own in free play. */
 	readonly lessonExperiment: string | null;
+	readonly isExperimentDismissed: boolean;
 	/** The active tab of the side panel. */
 	readonly side: SidePanelTab;
 	readonly isSideWide: boolean;
@@ -211,6 +212,7 @@ export function initialRunState(run: RunView, plan: Plan): RunState {
 		isDrawerFull: false,
 		serviceView: "",
 		lessonExperiment: null,
+		isExperimentDismissed: false,
 		side: plan.freePlay === undefined ? "overview" : "service",
 		isSideWide: false,
 		timeBase: "true",

@@ -13,6 +13,7 @@ export const freePlayStrings = {
 	mode: "Kind of run",
 	onlyScenario: "This variant changes only the scenario, so it makes no difference in free play.",
 	tryThis: "Try this:",
+	dismiss: "Dismiss the suggestion",
 	limit: (us: number) => `Pauses after ${formatShortDuration(us)} of simulation time without an action.`,
 	paused: (us: number) => `Paused, because you have done nothing for ${formatShortDuration(us)} of simulation time.`,
 	keepRunning: "Keep running",
