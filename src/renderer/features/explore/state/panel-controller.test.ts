@@ -69,6 +69,16 @@ test("a new branch keeps the drawer, and another lab opens with the drawer close
 	expect(otherLab.store.get()).toMatchObject({ stage: "topology", below: null, isDrawerFull: false });
 });
 
+test("a new branch keeps the suggestion, or its dismissal, and another lab shows its own", () => {
+	const previous = setUp();
+	previous.panels.showLessonExperiment("Crash the server.");
+	previous.panels.dismissExperiment();
+	const [branch, otherLab] = [setUp(), setUp("gossip")];
+	for (const { panels } of [branch, otherLab]) panels.adopt(previous.store.get());
+	expect(branch.store.get()).toMatchObject({ lessonExperiment: "Crash the server.", isExperimentDismissed: true });
+	expect(otherLab.store.get()).not.toHaveProperty("lessonExperiment");
+});
+
 test("branches and notes are loaded when their panels open", () => {
 	const { loaded, panels } = setUp();
 	panels.setStage("topology");

@@ -77,7 +77,9 @@ export class PanelController {
 	/** Keeps the arrangement of the screen when another run replaces the displayed one. */
 	adopt(previous: RunState): void {
 		const { stage, below, isDrawerFull, drawerRatio, isSideWide, serviceView, timeBase, side } = previous;
-		if (previous.plan.labId === this.#store.get().plan.labId) this.#store.set({ stage, below, isDrawerFull });
+		const { lessonExperiment, isExperimentDismissed } = previous;
+		if (previous.plan.labId === this.#store.get().plan.labId)
+			this.#store.set({ stage, below, isDrawerFull, lessonExperiment, isExperimentDismissed });
 		this.#store.set({ drawerRatio, isSideWide, serviceView, timeBase });
 		this.setSide(side === "inspect" ? "overview" : side);
 	}
@@ -88,7 +90,7 @@ export class PanelController {
 	}
 
 	showLessonExperiment(markdown: string): void {
-		this.#store.set({ lessonExperiment: markdown });
+		this.#store.set({ lessonExperiment: markdown, isExperimentDismissed: false });
 	}
 
 	dismissExperiment(): void {
