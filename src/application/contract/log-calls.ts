@@ -221,8 +221,8 @@ export const logCalls = {
 	},
 	"log.traces": {
 		/**
-		 * Selects requests that started in the range. `order` sorts them or restricts them to failed ones. Events after
-		 * `asOfUs` are ignored.
+		 * Selects requests that ended in the range or still waited at its end. `order` sorts them or restricts them to
+		 * failed ones. Events after `asOfUs` are ignored.
 		 */
 		request: z.strictObject({
 			runId,

@@ -60,7 +60,7 @@ import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 import { lastEventUs, type StateIndex } from "./state-index.ts";
 import { readRequests } from "./steps/traffic.ts";
 import { describeSession, summariseSession } from "./summaries.ts";
-import { SpanFold, TraceFold } from "./traces.ts";
+import { SpanFold } from "./traces.ts";
 import { verifySession } from "./verify-job.ts";
 import { computeXray } from "./xray.ts";
 
@@ -170,9 +170,8 @@ export class LogReader {
 		}),
 		"log.traces": async ({ location, request }, hooks) => {
 			requireValidRange(request);
-			const fold = new TraceFold(request);
-			await scanInSlices(this.#scanContext(location, hooks), { fromUs: request.fromUs }, (event) => fold.apply(event));
-			return fold.result();
+			const { traces } = this.#logs.indexesFor(location, this.#logs.open(location));
+			return traces.query(this.#scanContext(location, hooks), request);
 		},
 		"log.spans": async ({ location, request }, hooks) => {
 			const fold = new SpanFold(request);

@@ -12,6 +12,7 @@ import { AccountIndex } from "./account-index.ts";
 import { DensityIndex } from "./density.ts";
 import { StateIndex } from "./state-index.ts";
 import { ProgramSteps } from "./steps/program-steps.ts";
+import { TraceIndex } from "./traces.ts";
 
 interface OpenFile {
 	readonly path: string;
@@ -23,6 +24,7 @@ interface LogIndexes {
 	readonly key: string;
 	readonly account: AccountIndex;
 	readonly density: DensityIndex;
+	readonly traces: TraceIndex;
 	readonly stateIndex: StateIndex;
 	readonly programSteps: ProgramSteps;
 }
@@ -71,6 +73,7 @@ export class OpenLogs {
 			key,
 			account: new AccountIndex(log.session.plan, this.#registry),
 			density: new DensityIndex(log.session.plan),
+			traces: new TraceIndex(),
 			stateIndex: new StateIndex(log, this.#registry),
 			programSteps: new ProgramSteps(log.session.plan, this.#registry),
 		};

@@ -5,7 +5,7 @@ import { required } from "../../shared/errors.ts";
 import { kindId, offsetOf, readUs, recordNodeWord } from "../../shared/events/event-record.ts";
 import { spanStatuses } from "../../shared/events/event-schema.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
-import { SpanFold, TraceFold } from "./traces.ts";
+import { SpanFold, TraceFold, TraceIndex } from "./traces.ts";
 
 const second = 1_000_000;
 
@@ -33,12 +33,12 @@ describe("traces in a time range", () => {
 		}
 	}
 	const rootsInRange = [...roots.values()].filter(
-		({ startedUs }) => startedUs >= range.fromUs && startedUs <= range.toUs,
+		({ startedUs, finishedUs }) => startedUs <= range.toUs && (finishedUs < 0 || finishedUs >= range.fromUs),
 	);
 
 	function query(order: CallRequest<"log.traces">["order"], limit: number): CallReply<"log.traces"> {
 		const fold = new TraceFold({ ...range, order, limit });
-		for (const event of log.events) if (log.atUs(event.index) >= range.fromUs && fold.apply(event)) break;
+		for (const event of log.events) if (fold.apply(event)) break;
 		return fold.result();
 	}
 
@@ -81,13 +81,53 @@ describe("traces in a time range", () => {
 		expect(failed.length).toBeGreaterThan(0);
 		const { traces, count } = query("failed", 500);
 		expect(count).toBe(failed.length);
-		expect(traces.map(({ startedUs }) => startedUs)).toEqual(
+		expect(traces.map(({ finishedUs }) => finishedUs)).toEqual(
 			failed
-				.map(({ startedUs }) => startedUs)
+				.map(({ finishedUs }) => finishedUs)
 				.sort((a, b) => b - a)
 				.slice(0, 500),
 		);
 		expect(new Set(traces.map(({ status }) => status))).toEqual(new Set(["error"]));
+	});
+});
+
+describe("requests that take longer than the period", () => {
+	const story = ["3s crash balancer", "6s crash crowd"];
+	const log = new MemoryLog("front-door", { untilUs: 8 * second, story });
+	const context = { log: () => log.open(), sliceEvents: 5_000, yieldControl: () => Promise.resolve() };
+	const index = new TraceIndex();
+	const query = (order: CallRequest<"log.traces">["order"], toUs: number): Promise<CallReply<"log.traces">> =>
+		index.query(context, { fromUs: toUs - second / 2, toUs, asOfUs: toUs, order, limit: 500 });
+
+	test("are listed while they wait", async () => {
+		const [slowest] = (await query("slowest", 4.5 * second)).traces;
+		expect(slowest?.status).toBe("open");
+		expect(slowest?.startedUs).toBeLessThanOrEqual(3 * second);
+	});
+
+	test("are listed as failed in the period of their failure", async () => {
+		const { traces } = await query("failed", 5.5 * second);
+		expect(traces.length).toBeGreaterThan(100);
+		for (const { startedUs, finishedUs } of traces) {
+			expect(finishedUs - startedUs).toBe(2 * second);
+			expect(finishedUs).toBeGreaterThanOrEqual(5 * second);
+		}
+	});
+
+	test("do not wait beyond the crash of their client", async () => {
+		expect((await query("slowest", 6.2 * second)).traces[0]?.status).toBe("open");
+		expect((await query("latest", 7 * second)).count).toBe(0);
+	});
+
+	test("are found from a checkpoint as from the start of the log, also after rewinding", async () => {
+		for (const toUs of [6 * second, 4 * second, 2.5 * second]) {
+			const fold = new TraceFold({ fromUs: toUs - second / 2, toUs, asOfUs: toUs, order: "slowest", limit: 500 });
+			log.events.some((event) => fold.apply(event));
+			expect(await query("slowest", toUs)).toEqual(fold.result());
+		}
+		log.readCount = 0;
+		await query("latest", 6 * second);
+		expect(log.readCount).toBeLessThan(log.events.length * 0.75);
 	});
 });
 

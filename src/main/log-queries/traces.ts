@@ -9,6 +9,7 @@ import { decodeOrNull } from "../../shared/events/preview.ts";
 import { atUsOf, idOf, kindOf, nodeOf } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
 import { identifySend } from "./messages.ts";
+import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 
 type Span = Infer<typeof spanView>;
 type Trace = Infer<typeof traceSummary>;
@@ -24,6 +25,7 @@ const spansMax = 2_000;
 const messagesMax = 2_000;
 /** Limit of traces tracked per query. */
 const tracesMax = 20_000;
+const checkpointEvents = 10_000;
 const readWord = ({ words, start }: StoredEvent, offset: number): number => words[start + offset] as number;
 const keyOf = (node: number, sequence: number): string => `${node}:${sequence}`;
 const readSpanStatus = (event: StoredEvent): Span["status"] =>
@@ -43,76 +45,133 @@ const durationUs = ({ startedUs, finishedUs }: Trace): number =>
 	finishedUs < 0 ? Number.MAX_SAFE_INTEGER - startedUs : finishedUs - startedUs;
 const comparators: { readonly [order in TraceOrder]: (a: Trace, b: Trace) => number } = {
 	latest: byLatestStart,
-	failed: byLatestStart,
+	failed: (a, b) => b.finishedUs - a.finishedUs || byLatestStart(a, b),
 	slowest: (a, b) => durationUs(b) - durationUs(a) || byLatestStart(a, b),
 };
 
-/** Collects the traces whose root span starts in the range. Expects the events from the start of the range. */
+/** Follows traces from the start of their root span to its end. The id of a trace is that of its root span. */
+class OpenTraces {
+	readonly #traces: Map<string, Trace>;
+
+	constructor(traces: readonly Trace[]) {
+		this.#traces = new Map(traces.map((trace) => [keyOf(trace.traceNode, trace.traceSequence), trace]));
+	}
+
+	get size(): number {
+		return this.#traces.size;
+	}
+
+	get all(): readonly Trace[] {
+		return [...this.#traces.values()];
+	}
+
+	/** @returns false if the span begins a trace for which there is no room */
+	start(event: StoredEvent, admitsNew: boolean): boolean {
+		const traceNode = readWord(event, startedOffsets.traceNode);
+		const traceSequence = readWord(event, startedOffsets.traceSequence);
+		const key = keyOf(traceNode, traceSequence);
+		const existing = this.#traces.get(key);
+		if (existing !== undefined) this.#traces.set(key, { ...existing, spans: existing.spans + 1 });
+		if (!admitsNew || readWord(event, startedOffsets.parentSequence) !== 0) return true;
+		if (this.#traces.size >= tracesMax) return false;
+		const root = { traceNode, traceSequence, name: readWord(event, startedOffsets.name), startedUs: atUsOf(event) };
+		this.#traces.set(key, { ...root, finishedUs: -1, status: "open", spans: 1 });
+		return true;
+	}
+
+	/** @returns the traces that the event ends. Those of a node that crashes end without ever finishing. */
+	end(event: StoredEvent): readonly Trace[] {
+		const kind = kindOf(event);
+		if (kind === idOf.nodeCrashed) {
+			const abandoned = this.all.filter(({ traceNode }) => traceNode === nodeOf(event));
+			for (const { traceNode, traceSequence } of abandoned) this.#traces.delete(keyOf(traceNode, traceSequence));
+			return abandoned;
+		}
+		if (kind !== idOf.spanFinished) return [];
+		const key = keyOf(nodeOf(event), readWord(event, finishedOffsets.spanSequence));
+		const trace = this.#traces.get(key);
+		this.#traces.delete(key);
+		return trace === undefined ? [] : [{ ...trace, finishedUs: atUsOf(event), status: readSpanStatus(event) }];
+	}
+}
+
+/** Collects the traces that are open at some time in the range: they end in it, or still wait at its end. */
 export class TraceFold {
 	readonly #request: TraceRequest;
-	readonly #traces = new Map<string, Trace>();
-	/** Maps each open root span to its trace key. */
-	readonly #roots = new Map<string, string>();
+	readonly #open: OpenTraces;
+	readonly #ended: Trace[] = [];
 	#truncated = false;
 	#scannedCount = 0;
 
-	constructor(request: TraceRequest) {
+	/** @param open the traces that are open before the first event, which must not be later than the range's start */
+	constructor(request: TraceRequest, open: readonly Trace[] = []) {
 		this.#request = request;
+		this.#open = new OpenTraces(open);
 	}
 
 	/** @returns true when the scan can stop */
 	apply(event: StoredEvent): boolean {
-		if (++this.#scannedCount > scanEventsMax || isAfter(event, this.#request.asOfUs)) return true;
-		const kind = kindOf(event);
-		if (kind === idOf.spanStarted) this.#onSpanStarted(event);
-		else if (kind === idOf.spanFinished) this.#onSpanFinished(event);
-		return atUsOf(event) > this.#request.toUs && this.#roots.size === 0;
+		const { fromUs, toUs, asOfUs } = this.#request;
+		const atUs = atUsOf(event);
+		if (isAfter(event, asOfUs)) return true;
+		if (atUs >= fromUs && (++this.#scannedCount > scanEventsMax || this.#ended.length >= tracesMax)) {
+			this.#truncated = true;
+			return true;
+		}
+		if (kindOf(event) === idOf.spanStarted && !this.#open.start(event, atUs <= toUs)) this.#truncated = true;
+		const ended = this.#open.end(event);
+		if (atUs >= fromUs) this.#ended.push(...ended);
+		return atUs > toUs && this.#open.size === 0;
 	}
 
 	result(): CallReply<"log.traces"> {
 		const { order, limit } = this.#request;
-		const matching = [...this.#traces.values()].filter(({ status }) => order !== "failed" || status === "error");
+		const matching = [...this.#ended, ...this.#open.all].filter(
+			({ status }) => order !== "failed" || status === "error",
+		);
 		return {
 			traces: matching.sort(comparators[order]).slice(0, limit),
 			count: matching.length,
 			truncated: this.#truncated,
 		};
 	}
+}
 
-	#onSpanStarted(event: StoredEvent): void {
-		const traceNode = readWord(event, startedOffsets.traceNode);
-		const traceSequence = readWord(event, startedOffsets.traceSequence);
-		const key = keyOf(traceNode, traceSequence);
-		const existing = this.#traces.get(key);
-		if (existing !== undefined) {
-			this.#traces.set(key, { ...existing, spans: existing.spans + 1 });
-			return;
-		}
-		if (atUsOf(event) > this.#request.toUs || readWord(event, startedOffsets.parentSequence) !== 0) return;
-		if (this.#traces.size >= tracesMax) {
-			this.#truncated = true;
-			return;
-		}
-		this.#roots.set(keyOf(nodeOf(event), readWord(event, startedOffsets.spanSequence)), key);
-		const name = readWord(event, startedOffsets.name);
-		this.#traces.set(key, {
-			traceNode,
-			traceSequence,
-			name,
-			startedUs: atUsOf(event),
-			finishedUs: -1,
-			status: "open",
-			spans: 1,
+/** The traces that are open before an event. */
+interface Checkpoint {
+	readonly index: number;
+	readonly atUs: number;
+	readonly open: readonly Trace[];
+}
+
+/**
+ * Answers `log.traces`. A request can wait for the whole run, so the log is read once for checkpoints of the open
+ * traces, and a query scans only from the last one before its range.
+ */
+export class TraceIndex {
+	readonly #checkpoints: Checkpoint[] = [];
+	readonly #open = new OpenTraces([]);
+	#nextIndex = 0;
+
+	async query(context: ScanContext, request: TraceRequest): Promise<CallReply<"log.traces">> {
+		await scanInSlices(context, { fromIndex: this.#nextIndex }, (event) => {
+			if (atUsOf(event) >= request.fromUs) return true;
+			// An interleaved query may have read further.
+			if (event.index >= this.#nextIndex) this.#add(event);
+			return false;
 		});
+		const checkpoint = this.#checkpoints.findLast(({ atUs }) => atUs < request.fromUs);
+		const fold = new TraceFold(request, checkpoint?.open);
+		await scanInSlices(context, { fromIndex: checkpoint?.index ?? 0 }, (event) => fold.apply(event));
+		return fold.result();
 	}
 
-	#onSpanFinished(event: StoredEvent): void {
-		const root = keyOf(nodeOf(event), readWord(event, finishedOffsets.spanSequence));
-		const key = this.#roots.get(root);
-		const trace = key === undefined ? undefined : this.#traces.get(key);
-		if (key !== undefined && trace !== undefined)
-			this.#traces.set(key, { ...trace, finishedUs: atUsOf(event), status: readSpanStatus(event) });
-		this.#roots.delete(root);
+	#add(event: StoredEvent): void {
+		if (event.index >= (this.#checkpoints.at(-1)?.index ?? 0) + checkpointEvents)
+			this.#checkpoints.push({ index: event.index, atUs: atUsOf(event), open: this.#open.all });
+		if (kindOf(event) === idOf.spanStarted) this.#open.start(event, true);
+		else this.#open.end(event);
+		this.#nextIndex = event.index + 1;
 	}
 }
 

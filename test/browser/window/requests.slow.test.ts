@@ -21,7 +21,7 @@ beforeEach(async () => {
 
 test("the latest requests are listed, and selecting one shows its waterfall", async () => {
 	await summary()
-		.filter({ hasText: /^[\d,]{3,} requests started in the 2 s before this time\. The list shows 200\.$/ })
+		.filter({ hasText: /^[\d,]{3,} requests in the 2 s before this time\. The list shows 200\.$/ })
 		.waitFor();
 	const finishedRow = rows().filter({ hasText: " ms" }).first();
 	const durationText = (await finishedRow.locator(".number").textContent()) ?? "nothing";
@@ -52,7 +52,7 @@ test("requests can be sorted by duration or filtered to show only failures", asy
 	await expect.poll(isSorted, eventually).toBe(true);
 	await driver.button("Failed").click();
 	await summary()
-		.filter({ hasText: /^\d+ failed requests? started in the 2 s before this time/ })
+		.filter({ hasText: /^\d+ requests? failed in the 2 s before this time/ })
 		.waitFor();
 	const errorIcons = driver.page.locator(".request svg[aria-label=error]");
 	await expect

@@ -114,7 +114,7 @@ export function Requests(): ReactElement {
 
 function formatRequestCount({ order, traces, count }: TraceList): string {
 	if (count === 0) return order === "failed" ? labels.noneFailed : labels.none;
-	return (order === "failed" ? labels.failed : labels.startedCount)(count, traces.length, windowText);
+	return (order === "failed" ? labels.failed : labels.count)(count, traces.length, windowText);
 }
 
 function Waterfall({ spans, messages, asOfUs }: TraceDetail): ReactElement {

@@ -298,10 +298,10 @@ export const inspectionStrings = {
 		list: "Requests in this period",
 		order: "Sort by",
 		orders: { latest: "Latest", slowest: "Slowest", failed: "Failed" },
-		startedCount: (count: number, shown: number, span: string) =>
-			`${pluralise(count, "request")} started in the ${span} before this time${shown < count ? `. The list shows ${shown}` : ""}.`,
+		count: (count: number, shown: number, span: string) =>
+			`${pluralise(count, "request")} in the ${span} before this time${shown < count ? `. The list shows ${shown}` : ""}.`,
 		failed: (count: number, shown: number, span: string) =>
-			`${pluralise(count, "failed request")} started in the ${span} before this time${shown < count ? `. The list shows ${shown}` : ""}.`,
+			`${pluralise(count, "request")} failed in the ${span} before this time${shown < count ? `. The list shows ${shown}` : ""}.`,
 		none: "No requests in this period",
 		noneFailed: "No failed requests in this period",
 		pick: "Select a request to see its steps.",
