@@ -407,7 +407,7 @@ export const calls = {
 			search: text(1_000).nullable(),
 			/** Leaves the causes of failures out of a report, which saves running the lab again. */
 			omitsCauses: z.boolean().optional(),
-			/** Options for drawings: the time of the topology (null: the end) and the vertex positions in the window. */
+			/** Options for drawings: the time of the topology or of a replay (null: the end), and the vertex positions. */
 			drawing: z
 				.strictObject({
 					atUs: timeUs.nullable(),

@@ -20,6 +20,7 @@ const runMegabytesMax = 50;
 
 interface ReplayOptions {
 	readonly branch: number;
+	/** The time to open at; by default, the end of the branch. */
 	readonly atUs?: number | undefined;
 	readonly hasNotes: boolean;
 }
@@ -39,14 +40,11 @@ async function copyRunAlone({ path, run }: Session, folder: string, hasNotes: bo
 }
 
 /** @throws QuorateError `session-damaged`; `usage` if the run is too large; `not-here` without the page */
-export async function makeReplay(session: Session, { branch, atUs = 0, hasNotes }: ReplayOptions): Promise<Uint8Array> {
+export async function makeReplay(session: Session, { branch, atUs, hasNotes }: ReplayOptions): Promise<Uint8Array> {
 	if (session.damage !== null) throw new QuorateError("session-damaged", "A damaged session cannot become a replay");
 	const page = readBarePage();
-	const position = {
-		fingerprint: fingerprintOf(session.header),
-		branch,
-		atUs: Math.min(atUs, session.head(branch).untilUs),
-	};
+	const { untilUs } = session.head(branch);
+	const position = { fingerprint: fingerprintOf(session.header), branch, atUs: Math.min(atUs ?? untilUs, untilUs) };
 	const folder = mkdtempSync(join(tmpdir(), "quorate-replay-"));
 	try {
 		const path = await copyRunAlone(session, folder, hasNotes);

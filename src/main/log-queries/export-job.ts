@@ -35,7 +35,8 @@ export async function exportLog(
 ): Promise<{ readonly bytes: number }> {
 	const { format, fromUs, toUs, kinds, nodes, drawing } = request;
 	if (format === "replay") {
-		const page = await makeReplay(log.session, { branch: log.branch, hasNotes: request.hasNotes === true });
+		const atUs = drawing?.atUs ?? undefined;
+		const page = await makeReplay(log.session, { branch: log.branch, atUs, hasNotes: request.hasNotes === true });
 		return { bytes: await writeOutputFile(target, (sink) => sink.write(page), { mode: 0o600 }) };
 	}
 	const search = parseOptionalSearch(request.search, log);

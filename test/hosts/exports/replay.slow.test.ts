@@ -55,6 +55,16 @@ test.each([false, true])("a replay has one verifiable run, and no names or answe
 	expect(await runCli(["verify", copy])).toMatchObject({ code: 0 });
 });
 
+test("a replay opens at the given time, and by default at the end", async () => {
+	const session = openSession(handIn);
+	const openedUs = async (atUs?: number): Promise<number> =>
+		JSON.parse(String(payloadOf(await makeReplay(session, { branch: 0, atUs, hasNotes: false }))[2])).atUs;
+	const { untilUs } = session.head(0);
+	expect(untilUs).toBeGreaterThan(1);
+	expect([await openedUs(), await openedUs(0), await openedUs(1)]).toEqual([untilUs, 0, 1]);
+	session.close();
+});
+
 test("the export names what the page lacks, and rejects filters", async () => {
 	expect(await exportReplay(other, "--to", "1ms")).toMatchObject({
 		code: 2,

@@ -68,7 +68,7 @@ export function addExportCommand({ program, terminal, finish }: CommandContext):
 		.option("--search <line>", "only events that match, such as 'node=web-3 kind=message text~/503/'")
 		.option(
 			"--at <time>",
-			"time to draw in svg-topology and html (default: the end), to mark in svg-timeline, or to open a replay at",
+			"time to draw in svg-topology and html or to open a replay at (default: the end), or to mark in svg-timeline",
 		)
 		.option("--theme <name>", "colours of drawings: light or dark (default: light)")
 		.option(

@@ -11,7 +11,7 @@ import { useSolverLock } from "../../../parts/SolverGate.tsx";
 import { strings } from "../../../strings.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { timelineRegistry } from "../timeline/timeline-registry.ts";
-import { buildExportRequest } from "./export-request.ts";
+import { buildExportRequest, buildReplayRequest } from "./export-request.ts";
 import { storedBytesMax, svgToPng, svgUrl } from "./png.ts";
 import { fullScope, type Scope, visibleScope } from "./scope.ts";
 import { type PictureFormat, pictureFormats, usePicture } from "./use-picture.ts";
@@ -58,7 +58,7 @@ async function exportReplay(app: AppController, run: RunController, hasNotes: bo
 	if (await app.storedRuns.isBlockedByLesson(run.state.run)) return;
 	const lock = await app.findSolverLock(run.plan.labId);
 	if (lock !== null) return app.notify("warning", strings.solvers.off(lock), { advice: labels.replay.hasSolvers });
-	await app.jobs.export({ runId: run.id, format: "replay", ...fullScope, kinds: null, drawing: null, hasNotes });
+	await app.jobs.export(buildReplayRequest(run, hasNotes));
 }
 
 function scopeText(scope: Scope, run: RunController): string {
