@@ -4,9 +4,9 @@
  */
 import type { CallRequest } from "../../../application/contract/calls.ts";
 import { externalCommands } from "../../run/external-commands.ts";
+import { type ReplayOptions, StateReplay } from "../../run/state-replay.ts";
 import type { ScanContext } from "../sliced-scan.ts";
 import { type FieldsChanged, StateChanges } from "./state-changes.ts";
-import { type ReplayOptions, StateReplay } from "./state-replay.ts";
 import { countUpTo, type StepIndex, type StepSpan } from "./step-index.ts";
 
 export type ChangeRequest = Omit<CallRequest<"log.stepChange">, "runId">;

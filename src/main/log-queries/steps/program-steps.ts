@@ -10,12 +10,12 @@ import { QuorateError } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { runsModule, runsOnlyModules, runsProcess } from "../../../shared/projection/program-nodes.ts";
 import { externalCommands } from "../../run/external-commands.ts";
+import { historyCharsMaxDefault, type NodeState, StateHistory } from "../../run/state-history.ts";
+import { StateReplay } from "../../run/state-replay.ts";
 import { atUsOf, nodeOf, type OpenLog } from "../../session-store/log-location.ts";
 import { eventAt } from "../causality.ts";
 import type { ScanContext } from "../sliced-scan.ts";
 import { type ChangeRequest, ChangeSearch } from "./change-search.ts";
-import { historyCharsMaxDefault, type NodeState, StateHistory } from "./state-history.ts";
-import { StateReplay } from "./state-replay.ts";
 import { readStep } from "./step-details.ts";
 import { countUpTo, type LogPoint, StepIndex, type StepSpan } from "./step-index.ts";
 

@@ -1,7 +1,7 @@
 /** Which fields of a program's state changed at which event. Keeps only each node's latest state. Pure. */
 import type { PlainValue } from "../../../shared/codec.ts";
 import { hasFields } from "../../../shared/events/program-messages.ts";
-import type { NodeState, StateRecorder } from "./state-history.ts";
+import type { NodeState, StateRecorder } from "../../run/state-history.ts";
 import type { LogPoint } from "./step-index.ts";
 
 export interface FieldsChanged extends LogPoint {

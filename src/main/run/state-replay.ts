@@ -2,10 +2,10 @@
  * Repeats a recorded branch inline and inspects its programs after each handler, because their states are not in the
  * log. Every repeated event is compared with the recorded one, so a state is never shown for a run that has diverged.
  */
-import { InlineExecutor } from "../../../core/inline-executor.ts";
-import { Kernel, type RecordedCommand } from "../../../core/kernel.ts";
-import type { ServiceRegistry } from "../../../core/node-api.ts";
-import type { PlainValue } from "../../../shared/codec.ts";
+import { InlineExecutor } from "../../core/inline-executor.ts";
+import { Kernel, type RecordedCommand } from "../../core/kernel.ts";
+import type { ServiceRegistry } from "../../core/node-api.ts";
+import type { PlainValue } from "../../shared/codec.ts";
 import {
 	RecordBuffer,
 	readUs,
@@ -13,14 +13,14 @@ import {
 	recordKindWord,
 	recordLengthWord,
 	recordNodeWord,
-} from "../../../shared/events/event-record.ts";
-import { programService } from "../../../shared/program/program.ts";
-import { externalCommands } from "../../run/external-commands.ts";
-import { atUsOf, idOf, type OpenLog } from "../../session-store/log-location.ts";
-import type { StoredEvent } from "../../session-store/reader.ts";
-import { toBoundedJson } from "./bounded-json.ts";
+} from "../../shared/events/event-record.ts";
+import { programService } from "../../shared/program/program.ts";
+import { toBoundedJson } from "../log-queries/steps/bounded-json.ts";
+import { type LogPoint, stepKindIds } from "../log-queries/steps/step-index.ts";
+import { atUsOf, idOf, type OpenLog } from "../session-store/log-location.ts";
+import type { StoredEvent } from "../session-store/reader.ts";
+import { externalCommands } from "./external-commands.ts";
 import type { NodeState, StateRecorder } from "./state-history.ts";
-import { type LogPoint, stepKindIds } from "./step-index.ts";
 
 /** Work per slice: some tens of milliseconds. */
 const windowsPerSlice = 64;
