@@ -119,6 +119,8 @@ export interface WindowResult {
 export interface PendingTimer {
 	/** Index into the plan's names. */
 	readonly name: number;
+	/** Simulation time at which the timer was set, or at which its period began. */
+	readonly startUs: number;
 	/** Simulation time at which the timer fires, at the clock's current drift. */
 	readonly dueUs: number;
 }

@@ -213,7 +213,7 @@ export class NodeRuntime {
 		pending.sort((a, b) => a.atUs - b.atUs || a.sequence - b.sequence);
 		const timers = pending
 			.slice(0, inspectedTimersMax)
-			.map(({ nameIndex, atUs }) => ({ name: nameIndex, dueUs: Math.min(usMax, atUs) }));
+			.map(({ nameIndex, startUs, atUs }) => ({ name: nameIndex, startUs, dueUs: Math.min(usMax, atUs) }));
 		return { timers, timersOmitted: pending.length - timers.length };
 	}
 

@@ -10,6 +10,7 @@ function createEvent(atUs: number, rank: number, sequence: number, tieBreaker = 
 		tieBreaker,
 		sequence,
 		deadlineMonoUs: -1,
+		startUs: -1,
 		nameIndex: -1,
 		trace: noTrace,
 		target: { onDue: () => undefined },

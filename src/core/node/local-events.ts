@@ -30,6 +30,7 @@ export interface LocalEventOptions {
 	readonly tieBreaker: number;
 	readonly sequence: number;
 	readonly deadlineMonoUs: number;
+	readonly startUs: number;
 	readonly nameIndex: number;
 	readonly trace: TraceContext;
 	readonly target: LocalEventTarget;
@@ -44,6 +45,8 @@ export class LocalEvent {
 	readonly sequence: number;
 	/** A timer's deadline on the monotonic clock; -1 for other events. */
 	readonly deadlineMonoUs: number;
+	/** The simulation time at which a timer was set; -1 for other events. */
+	readonly startUs: number;
 	/** A timer's name index; -1 for other events. */
 	readonly nameIndex: number;
 	trace: TraceContext;
@@ -60,6 +63,7 @@ export class LocalEvent {
 		this.tieBreaker = event.tieBreaker;
 		this.sequence = event.sequence;
 		this.deadlineMonoUs = event.deadlineMonoUs;
+		this.startUs = event.startUs;
 		this.nameIndex = event.nameIndex;
 		this.trace = event.trace;
 		this.target = event.target;

@@ -96,7 +96,7 @@ export class Machine {
 		return this.philox.w0;
 	}
 
-	/** Schedules an event that is not a timer, so its `deadlineMonoUs` and `nameIndex` are -1. */
+	/** Schedules an event that is not a timer, so its `deadlineMonoUs`, `startUs` and `nameIndex` are -1. */
 	schedule(event: {
 		readonly atUs: number;
 		readonly rank: number;
@@ -111,6 +111,7 @@ export class Machine {
 			tieBreaker: this.drawTieBreaker(sequence, rank),
 			sequence,
 			deadlineMonoUs: -1,
+			startUs: -1,
 			nameIndex: -1,
 			trace,
 			target,
@@ -149,6 +150,7 @@ export class Machine {
 			tieBreaker: this.drawTieBreaker(sequence, eventRanks.timer),
 			sequence,
 			deadlineMonoUs,
+			startUs: this.nowUs(),
 			nameIndex,
 			trace: this.tasks.trace,
 			target,

@@ -377,7 +377,7 @@ export class LabService {
 					onProgress: (found) => connection.push("causes", { runId: request.runId, atUs: request.atUs, found }),
 				}),
 
-			"nodes.inspect": (request) => this.#runs.inspect(request),
+			"nodes.inspect": (request, _, signal) => this.#runs.inspect(request, signal),
 
 			"jobs.verify": async ({ session, branch }) => {
 				await this.#runs.flush(session);

@@ -34,6 +34,7 @@ import { FileSummaries } from "../run/file-summaries.ts";
 import { resolveLabName } from "../run/lab-catalog.ts";
 import { listLessons, readLesson } from "../run/lesson-catalog.ts";
 import { defaultTask, prepareLab } from "../run/options.ts";
+import type { PastNodes, RerunSource } from "../run/past-nodes.ts";
 import { prepareFork, requireReproducible } from "../run/session-fork.ts";
 import { prepareRerun } from "../run/session-rerun.ts";
 import { copySession } from "../session-store/copy.ts";
@@ -165,6 +166,8 @@ export class LogReader {
 			this.#logs
 				.indexesFor(location, this.#logs.open(location))
 				.programSteps.findChange(this.#scanContext(location, hooks), request),
+		"log.node": ({ location, request }, hooks) =>
+			this.#pastNodes(location).contentsAt(this.#rerunSource(location, hooks), request),
 		"log.requests": async ({ location, request }, hooks) => ({
 			requests: await readRequests(this.#scanContext(location, hooks), request),
 		}),
@@ -369,6 +372,14 @@ export class LogReader {
 
 	#scanContext(location: LogLocation, { yieldControl }: QueryHooks): ScanContext {
 		return { log: () => this.#logs.open(location), sliceEvents: this.#sliceEvents, yieldControl };
+	}
+
+	#pastNodes(location: LogLocation): PastNodes {
+		return this.#logs.indexesFor(location, this.#logs.open(location)).pastNodes;
+	}
+
+	#rerunSource(location: LogLocation, hooks: QueryHooks): RerunSource {
+		return { ...this.#scanContext(location, hooks), flushedUs: location.flushedUs };
 	}
 
 	/** Advances the state index to `atUs`, in slices. */

@@ -6,6 +6,7 @@
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { completePlan } from "../run/complete-plan.ts";
+import { PastNodes } from "../run/past-nodes.ts";
 import { fingerprintOf, type LogLocation, type OpenLog } from "../session-store/log-location.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
 import { AccountIndex } from "./account-index.ts";
@@ -27,6 +28,7 @@ interface LogIndexes {
 	readonly traces: TraceIndex;
 	readonly stateIndex: StateIndex;
 	readonly programSteps: ProgramSteps;
+	readonly pastNodes: PastNodes;
 }
 
 const filesMax = 6;
@@ -76,16 +78,17 @@ export class OpenLogs {
 			traces: new TraceIndex(),
 			stateIndex: new StateIndex(log, this.#registry),
 			programSteps: new ProgramSteps(log.session.plan, this.#registry),
+			pastNodes: new PastNodes(this.#registry),
 		};
 		this.#indexes = [indexes, ...this.#indexes.filter((candidate) => candidate !== indexes)];
-		for (const evicted of this.#indexes.splice(indexedLogsMax)) evicted.programSteps.close();
+		for (const evicted of this.#indexes.splice(indexedLogsMax)) closeReruns(evicted);
 		return indexes;
 	}
 
 	forget(path: string): void {
 		for (const file of this.#files) if (file.path === path) file.session.close();
 		this.#files = this.#files.filter((file) => file.path !== path);
-		for (const { key, programSteps } of this.#indexes) if (key.endsWith(` ${path}`)) programSteps.close();
+		for (const indexes of this.#indexes) if (indexes.key.endsWith(` ${path}`)) closeReruns(indexes);
 		this.#indexes = this.#indexes.filter(({ key }) => !key.endsWith(` ${path}`));
 	}
 
@@ -123,6 +126,11 @@ export class OpenLogs {
 		file.session.close();
 		file.session = session;
 	}
+}
+
+function closeReruns({ programSteps, pastNodes }: LogIndexes): void {
+	programSteps.close();
+	pastNodes.close();
 }
 
 function isUpToDate({ session, branch, eventCount }: OpenLog, { committedEvents, isFinished }: LogLocation): boolean {

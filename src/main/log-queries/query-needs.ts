@@ -27,6 +27,7 @@ export const queryNeeds: { readonly [Name in QueryName]: TaskDeclaration<QueryPa
 	"log.facts": withFiles,
 	"log.head": withFiles,
 	"log.messages": withFiles,
+	"log.node": withFiles,
 	"log.requests": withFiles,
 	"log.series": withFiles,
 	"log.spans": withFiles,

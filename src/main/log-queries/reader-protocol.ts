@@ -26,7 +26,7 @@ import type { ExecutorOverrides, LabOptions } from "../run/options.ts";
 import type { BranchOptions } from "../run/session-fork.ts";
 import type { Rerun } from "../run/session-rerun.ts";
 import type { LogLocation } from "../session-store/log-location.ts";
-import type { RunTask } from "../simulation/cluster-protocol.ts";
+import type { NodeContents, RunTask } from "../simulation/cluster-protocol.ts";
 import type { ProgressListener } from "../threads/worker-protocol.ts";
 import type { StoredLab, UserLabResult } from "./labs.ts";
 import type { PreparedTask } from "./prepare-task.ts";
@@ -118,6 +118,11 @@ interface OtherQueries {
 	readonly "log.compare": {
 		readonly params: { readonly location: LogLocation; readonly other: LogLocation };
 		readonly result: CallReply<"log.compare">;
+	};
+	/** A node at a past time; null if the rerun cannot show it. */
+	readonly "log.node": {
+		readonly params: { readonly location: LogLocation; readonly request: { node: number; atUs: number } };
+		readonly result: NodeContents | null;
 	};
 	readonly open: { readonly params: { readonly location: LogLocation }; readonly result: OpenedBranch };
 	/** Summary of a file for the session library. */

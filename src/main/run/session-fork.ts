@@ -41,9 +41,7 @@ export interface BranchOptions {
 	readonly speed: Speed;
 }
 
-/**
- * Caches successful checks: every inspection of a node's past prepares a branch, and must not re-run the whole session.
- */
+/** Caches successful checks, so that not every new branch re-runs the whole session. */
 const reproducibleCache = new LRUCache<string, true>({ max: 100 });
 
 /**

@@ -1,5 +1,5 @@
-/** The states of program nodes over some periods of a run. Memory is bounded by dropping the oldest periods. Pure. */
-import type { LogPoint } from "../log-queries/steps/step-index.ts";
+/** The states of nodes over some periods of a run. Memory is bounded by dropping the oldest periods. Pure. */
+import type { LogPoint } from "../session-store/log-location.ts";
 
 /** JSON text; null while the node is down. */
 export type NodeState = string | null;

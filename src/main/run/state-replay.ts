@@ -1,11 +1,12 @@
 /**
- * Repeats a recorded branch inline and inspects its programs after each handler, because their states are not in the
+ * Repeats a recorded branch inline and inspects its nodes after each handler, because their states are not in the
  * log. Every repeated event is compared with the recorded one, so a state is never shown for a run that has diverged.
  */
+import type { NodeInspection } from "../../core/executor.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../core/kernel.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
-import type { PlainValue } from "../../shared/codec.ts";
+import { QuorateError } from "../../shared/errors.ts";
 import {
 	RecordBuffer,
 	readUs,
@@ -14,11 +15,12 @@ import {
 	recordLengthWord,
 	recordNodeWord,
 } from "../../shared/events/event-record.ts";
-import { programService } from "../../shared/program/program.ts";
-import { toBoundedJson } from "../log-queries/steps/bounded-json.ts";
-import { type LogPoint, stepKindIds } from "../log-queries/steps/step-index.ts";
-import { atUsOf, idOf, type OpenLog } from "../session-store/log-location.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import { serviceNamesOf } from "../../shared/projection/program-nodes.ts";
+import { atUsOf, idOf, type LogPoint, type OpenLog } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
+import type { NodeContents } from "../simulation/cluster-protocol.ts";
+import { inspectNodeContents } from "../simulation/live-state.ts";
 import { externalCommands } from "./external-commands.ts";
 import type { NodeState, StateRecorder } from "./state-history.ts";
 
@@ -30,9 +32,17 @@ const inspectionMsPerSlice = 50;
 /** Comparing reads whole blocks, so it waits for this many events. */
 const comparedEventsMin = 4_096;
 
+/** The part of a node's state that a replay records. */
+export interface ReplaySubject {
+	/** The kinds of the events to which a change is attributed. Includes `nodeCrashed`. */
+	readonly kindIds: ReadonlySet<number>;
+	read(executor: InlineExecutor, node: number): NodeState;
+}
+
 export interface ReplayOptions<History extends StateRecorder> {
 	readonly registry: ServiceRegistry;
 	readonly nodes: readonly number[];
+	readonly subject: ReplaySubject;
 	readonly history: History;
 	/** Real time. It affects which states are recorded, never their values. */
 	readonly nowMs: () => number;
@@ -47,9 +57,20 @@ export interface ReplayTarget {
 	readonly toUs: number;
 }
 
+/** Whether a handler of the plan may never return. No watchdog guards a replay. */
+export function mayHang(plan: Plan, registry: ServiceRegistry): boolean {
+	return serviceNamesOf(plan).some((name) => registry.get(name)?.needsOwnThread === true);
+}
+
+/** Includes failed assertions: a plan from another version can lack services or names that this one relies on. */
+export const isReplayFailure = (error: unknown): boolean =>
+	error instanceof QuorateError && !error.code.startsWith("session-");
+
 export class StateReplay<History extends StateRecorder> {
 	readonly history: History;
 	readonly #nodes: ReadonlySet<number>;
+	readonly #subject: ReplaySubject;
+	readonly #executor: InlineExecutor;
 	readonly #kernel: Kernel;
 	readonly #nowMs: () => number;
 	#sliceInspections = { count: 0, durationMs: 0 };
@@ -65,13 +86,15 @@ export class StateReplay<History extends StateRecorder> {
 	#repeatedStarts: number[] = [];
 	#divergedUs = Number.POSITIVE_INFINITY;
 
-	constructor({ session, branch }: OpenLog, { registry, nodes, history, nowMs }: ReplayOptions<History>) {
+	constructor({ session, branch }: OpenLog, { registry, nodes, subject, history, nowMs }: ReplayOptions<History>) {
 		const commands = externalCommands(session, branch);
 		const executor = new InlineExecutor(registry, {
 			onHandlerStart: (node, _step, atUs) => this.#onHandlerStart(node, atUs),
 		});
 		this.history = history;
 		this.#nodes = new Set(nodes);
+		this.#subject = subject;
+		this.#executor = executor;
 		this.#nowMs = nowMs;
 		this.#commandCount = commands.length;
 		this.#kernel = new Kernel({ plan: session.plan, seed: session.header.seed, executor, commands });
@@ -86,6 +109,11 @@ export class StateReplay<History extends StateRecorder> {
 
 	hasDivergedBy(atUs: number): boolean {
 		return atUs >= this.#divergedUs;
+	}
+
+	/** Whether an event after this time may have run. */
+	hasPassed(atUs: number): boolean {
+		return this.#reachedUs > (this.#isRecording ? atUs : atUs + 1);
 	}
 
 	/** Whether the states at this time are recorded or still ahead. */
@@ -113,6 +141,20 @@ export class StateReplay<History extends StateRecorder> {
 		const isReached = this.#reachedUs > toUs;
 		if (isReached || this.#repeatedStarts.length >= comparedEventsMin) this.#compare(log);
 		return isReached;
+	}
+
+	/** Moves the nodes' clocks to a time before which all events have run. */
+	advanceClockTo(atUs: number): void {
+		this.#kernel.advance({ untilUs: Math.min(atUs, this.#reachedUs) });
+	}
+
+	/** The present state of every node; null for one that is down. */
+	inspectNodes(): readonly (NodeInspection | null)[] {
+		return this.#kernel.plan.nodes.map((_, node) => this.#kernel.inspectNode(node));
+	}
+
+	contentsOf(node: number): NodeContents {
+		return inspectNodeContents(this.#kernel, this.#executor, node);
 	}
 
 	close(): void {
@@ -163,17 +205,17 @@ export class StateReplay<History extends StateRecorder> {
 
 	#inspect(node: number): NodeState {
 		const startMs = this.#nowMs();
-		const services = this.#kernel.inspect(node);
+		const state = this.#subject.read(this.#executor, node);
 		this.#sliceInspections.count++;
 		this.#sliceInspections.durationMs += this.#nowMs() - startMs;
-		return services === null ? null : toBoundedJson((services[programService] ?? {}) as PlainValue);
+		return state;
 	}
 
 	#onEvent(words: Int32Array, start: number, index: number): void {
 		this.#repeatedStarts.push(this.#repeated.append(words, start, words[start + recordLengthWord] as number));
 		const node = words[start + recordNodeWord] as number;
 		const kind = words[start + recordKindWord] as number;
-		if (!this.#isRecording || !this.#nodes.has(node) || !stepKindIds.has(kind)) return;
+		if (!this.#isRecording || !this.#nodes.has(node) || !this.#subject.kindIds.has(kind)) return;
 		const point = { atUs: readUs(words, start + recordAtWord), index };
 		this.#latestEvents.set(node, point);
 		if (kind === idOf.nodeCrashed) this.history.add(node, point, null);

@@ -35,6 +35,13 @@ export interface OpenLog {
 	readonly eventCount: number;
 }
 
+/** A point in a log: after all events up to a time, or only those up to one event at that time. */
+export interface LogPoint {
+	readonly atUs: number;
+	/** Infinity for all events at the time. */
+	readonly index: number;
+}
+
 /** Numeric id of each event kind. */
 export const idOf = Object.fromEntries(Object.entries(eventSchema).map(([kind, { id }]) => [kind, id])) as {
 	readonly [Kind in EventKind]: number;

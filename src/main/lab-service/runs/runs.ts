@@ -6,13 +6,14 @@
 import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
 import type { NoteChange } from "../../../application/session/session.ts";
 import { QuorateError } from "../../../shared/errors.ts";
+import { formatDurationUs } from "../../../shared/units.ts";
 import type { StoredLab } from "../../log-queries/labs.ts";
 import { fingerprintOf, type LogLocation } from "../../session-store/log-location.ts";
+import { toInspectReply } from "./inspect-reply.ts";
 import { LiveRenames } from "./live-renames.ts";
 import type { LiveRun } from "./live-run.ts";
-import { PastNodeState } from "./past-node-state.ts";
 import type { RunsDependencies } from "./run-dependencies.ts";
-import { isActive, type RunEntry, requireLive } from "./run-entry.ts";
+import { isActive, type RunEntry, requireLive, toRunView } from "./run-entry.ts";
 import { forkRun, forkWithoutFault } from "./run-forks.ts";
 import { RunLauncher } from "./run-launcher.ts";
 import { RunRegistry, sessionStartingError } from "./run-registry.ts";
@@ -31,13 +32,11 @@ export class Runs {
 	readonly #dependencies: RunsDependencies;
 	readonly #registry: RunRegistry;
 	readonly #context: RunContext;
-	readonly #nodeStates: PastNodeState;
 	readonly #renames: LiveRenames;
 
 	constructor(dependencies: RunsDependencies) {
 		this.#dependencies = dependencies;
 		const { isWatched, listener } = dependencies;
-		this.#nodeStates = new PastNodeState(dependencies);
 		this.#renames = new LiveRenames({ readers: [dependencies.reader, dependencies.fileReader] });
 		this.#registry = new RunRegistry({
 			library: dependencies.library,
@@ -71,7 +70,7 @@ export class Runs {
 	} {
 		const pendingRequests = this.all.reduce((sum, { live }) => sum + (live?.pendingRequestCount ?? 0), 0);
 		return {
-			pending: pendingRequests + this.#registry.starting + this.#nodeStates.count,
+			pending: pendingRequests + this.#registry.starting,
 			live: this.all.filter(isActive).length,
 			known: Math.max(this.all.length, this.#context.launcher.fileWatches.size),
 			lruSize: this.#registry.limit.lruSize,
@@ -224,8 +223,24 @@ export class Runs {
 	}
 
 	/** A node's current or past state. */
-	inspect({ runId, ...request }: CallRequest<"nodes.inspect">): Promise<CallReply<"nodes.inspect">> {
-		return this.#nodeStates.inspect(this.get(runId), request);
+	async inspect(
+		{ runId, node, atUs }: CallRequest<"nodes.inspect">,
+		signal: AbortSignal,
+	): Promise<CallReply<"nodes.inspect">> {
+		const entry = this.get(runId);
+		if (node >= entry.plan.nodes.length) throw new QuorateError("usage", `Node not found: ${node}`);
+		if (atUs === null) return toInspectReply(await requireLive(entry).inspect(node), entry.plan);
+		const location = await this.locateLog(runId);
+		const reachedUs = Math.max(toRunView(entry).virtualUs, location.flushedUs ?? 0);
+		if (atUs > reachedUs) throw new QuorateError("usage", `The run has only reached ${formatDurationUs(reachedUs)}`);
+		const contents = await this.#dependencies.reader.query(
+			"log.node",
+			{ location, request: { node, atUs } },
+			{ signal },
+		);
+		if (contents === null)
+			throw new QuorateError("session-outdated", "This run cannot be repeated, so a node's past state is unknown");
+		return toInspectReply(contents, entry.plan);
 	}
 
 	/** Facts published up to `atUs`; null means the latest. */

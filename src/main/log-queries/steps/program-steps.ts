@@ -6,18 +6,27 @@
 import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
 import type { EventPlace, StepReply } from "../../../application/contract/step-views.ts";
 import type { ServiceRegistry } from "../../../core/node-api.ts";
+import type { PlainValue } from "../../../shared/codec.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
+import { programService } from "../../../shared/program/program.ts";
 import { runsModule, runsOnlyModules, runsProcess } from "../../../shared/projection/program-nodes.ts";
 import { externalCommands } from "../../run/external-commands.ts";
 import { historyCharsMaxDefault, type NodeState, StateHistory } from "../../run/state-history.ts";
-import { StateReplay } from "../../run/state-replay.ts";
-import { atUsOf, nodeOf, type OpenLog } from "../../session-store/log-location.ts";
+import {
+	isReplayFailure,
+	mayHang,
+	type ReplayOptions,
+	type ReplaySubject,
+	StateReplay,
+} from "../../run/state-replay.ts";
+import { atUsOf, type LogPoint, nodeOf, type OpenLog } from "../../session-store/log-location.ts";
 import { eventAt } from "../causality.ts";
 import type { ScanContext } from "../sliced-scan.ts";
+import { toBoundedJson } from "./bounded-json.ts";
 import { type ChangeRequest, ChangeSearch } from "./change-search.ts";
 import { readStep } from "./step-details.ts";
-import { countUpTo, type LogPoint, StepIndex, type StepSpan } from "./step-index.ts";
+import { countUpTo, StepIndex, type StepSpan, stepKindIds } from "./step-index.ts";
 
 export type StepRequest = Omit<CallRequest<"log.step">, "runId">;
 
@@ -51,9 +60,14 @@ const placeOf = (step: StepSpan | undefined): EventPlace | null =>
 	step === undefined ? null : { index: step.index, atUs: step.atUs };
 
 const isCancellation = (error: unknown): boolean => error instanceof QuorateError && error.code === "cancelled";
-/** Includes failed assertions: a plan from another version can lack services or names that this one relies on. */
-const isReplayFailure = (error: unknown): boolean =>
-	error instanceof QuorateError && !error.code.startsWith("session-");
+
+const programStates: ReplaySubject = {
+	kindIds: stepKindIds,
+	read(executor, node) {
+		const services = executor.inspect(node)?.services;
+		return services === undefined ? null : toBoundedJson((services[programService] ?? {}) as PlainValue);
+	},
+};
 
 export class ProgramSteps {
 	readonly #plan: Plan;
@@ -139,8 +153,12 @@ export class ProgramSteps {
 		this.#idleSearch = null;
 		if (idle?.catchUp(context) === true) return idle;
 		idle?.close();
-		const options = { registry: this.#registry, nodes: this.#inspectedNodes, nowMs: this.#options.nowMs };
-		return new ChangeSearch(context, this.#index, options);
+		return new ChangeSearch(context, this.#index, this.#replayOptions());
+	}
+
+	#replayOptions(): Omit<ReplayOptions<StateHistory>, "history"> {
+		const { nowMs } = this.#options;
+		return { registry: this.#registry, nodes: this.#inspectedNodes, subject: programStates, nowMs };
 	}
 
 	/** An event inside a step stands for the whole step. */
@@ -156,11 +174,7 @@ export class ProgramSteps {
 	#findReplayProblem(): StepReply["stateProblem"] {
 		if (this.#plan.nodes.some(runsProcess)) return "process";
 		if (runsOnlyModules(this.#plan)) return "wasm";
-		// No watchdog guards a replay on this thread.
-		const mayHang = this.#plan.nodes.some(({ services }) =>
-			services.some(({ service }) => this.#registry.get(service)?.needsOwnThread === true),
-		);
-		return mayHang ? "mayHang" : null;
+		return mayHang(this.#plan, this.#registry) ? "mayHang" : null;
 	}
 
 	async #readStates(context: ScanContext, step: StepSpan | undefined, point: LogPoint): Promise<States> {
@@ -217,13 +231,7 @@ export class ProgramSteps {
 		)
 			return idle;
 		idle?.close();
-		const { historyCharsMax, nowMs } = this.#options;
-		return new StateReplay(log, {
-			registry: this.#registry,
-			nodes: this.#inspectedNodes,
-			history: new StateHistory(historyCharsMax),
-			nowMs,
-		});
+		return new StateReplay(log, { ...this.#replayOptions(), history: new StateHistory(this.#options.historyCharsMax) });
 	}
 
 	#giveBack(replay: StateReplay<StateHistory>): void {

@@ -2,7 +2,7 @@
 import type { PlainValue } from "../../../shared/codec.ts";
 import { hasFields } from "../../../shared/events/program-messages.ts";
 import type { NodeState, StateRecorder } from "../../run/state-history.ts";
-import type { LogPoint } from "./step-index.ts";
+import type { LogPoint } from "../../session-store/log-location.ts";
 
 export interface FieldsChanged extends LogPoint {
 	readonly node: number;

@@ -7,7 +7,7 @@ import { crashReasons, type EventKind } from "../../../shared/events/event-schem
 import type { NodePlan, Plan } from "../../../shared/plan/plan.ts";
 import { MessageTypes } from "../../../shared/projection/message-types.ts";
 import { programNodesOf, runsProcess } from "../../../shared/projection/program-nodes.ts";
-import { atUsOf, idOf, kindOf, nodeOf, type OpenLog } from "../../session-store/log-location.ts";
+import { atUsOf, idOf, kindOf, type LogPoint, nodeOf, type OpenLog } from "../../session-store/log-location.ts";
 import type { StoredEvent } from "../../session-store/reader.ts";
 import { readWord } from "../message-keys.ts";
 
@@ -17,13 +17,6 @@ export interface StepSpan {
 	/** Indexes of its first and last event. Events of other nodes can lie between them. */
 	readonly index: number;
 	lastIndex: number;
-}
-
-/** A point in a log: after all events up to a time, or only those up to one event at that time. */
-export interface LogPoint {
-	readonly atUs: number;
-	/** Infinity for all events at the time. */
-	readonly index: number;
 }
 
 /** Each field that is set narrows the steps. */

@@ -1,0 +1,148 @@
+/**
+ * The nodes of a recorded branch at past times: their memory, disks and timers, which the log does not hold. One rerun
+ * serves all questions. A later time continues it, and an earlier one starts it again.
+ */
+import type { NodeInspection } from "../../core/executor.ts";
+import type { ServiceRegistry } from "../../core/node-api.ts";
+import { runsProcess } from "../../shared/projection/program-nodes.ts";
+import { idOf, type OpenLog } from "../session-store/log-location.ts";
+import type { NodeContents } from "../simulation/cluster-protocol.ts";
+import { externalCommands } from "./external-commands.ts";
+import { changedPartNames } from "./parts.ts";
+import { historyCharsMaxDefault, StateHistory } from "./state-history.ts";
+import { isReplayFailure, mayHang, StateReplay } from "./state-replay.ts";
+
+export interface RerunSource {
+	/** The current log. Invalid after `yieldControl`. */
+	log(): OpenLog;
+	/** Called between slices of work. @throws QuorateError `cancelled` */
+	yieldControl?(): Promise<void>;
+	/** See `LogLocation.flushedUs`. */
+	readonly flushedUs?: number | undefined;
+}
+
+/** Yields after each slice. */
+type Work<Result> = Generator<void, Result | null>;
+
+/** Timers change in handlers, and with these events. */
+const timerKindIds: ReadonlySet<number> = new Set([idOf.nodeCrashed, idOf.clockDriftChanged]);
+
+/**
+ * Every answer is null if the branch cannot be rerun, or if the rerun differs from the log by that time. Otherwise it
+ * includes all events at `atUs`. A time after the end of the log stands for the end.
+ */
+export class PastNodes {
+	readonly #registry: ServiceRegistry;
+	/** The next slice of each open question, oldest first. */
+	readonly #questions: (() => void)[] = [];
+	#replay: StateReplay<StateHistory> | null = null;
+	#isClosed = false;
+
+	constructor(registry: ServiceRegistry) {
+		this.#registry = registry;
+	}
+
+	/** @returns by node, with null for a node that is down. Null also if another version recorded the branch. */
+	async inspectNodesAt(source: RerunSource, atUs: number): Promise<readonly (NodeInspection | null)[] | null> {
+		if (this.#isOutdated(source)) return null;
+		// Services may return their own objects, which change when the rerun continues.
+		const read = (replay: StateReplay<StateHistory>): readonly (NodeInspection | null)[] =>
+			structuredClone(replay.inspectNodes());
+		return this.#answer(source, this.#readAt(source, atUs, read));
+	}
+
+	/** Also for a branch of another version, as far as its events are still the same. */
+	async contentsAt(source: RerunSource, { node, atUs }: { node: number; atUs: number }): Promise<NodeContents | null> {
+		if (mayHang(source.log().session.plan, this.#registry) && this.#isOutdated(source)) return null;
+		const read = (replay: StateReplay<StateHistory>): NodeContents => structuredClone(replay.contentsOf(node));
+		return this.#answer(source, this.#readAt(source, atUs, read));
+	}
+
+	/** Releases the programs' sandboxes, once the open questions are answered. */
+	close(): void {
+		this.#isClosed = true;
+		if (this.#questions.length === 0) this.#dropReplay();
+	}
+
+	#isOutdated({ log }: RerunSource): boolean {
+		return changedPartNames(log().session, this.#registry).length > 0;
+	}
+
+	/**
+	 * Questions take turns at the rerun. Each caller works on the oldest one instead of waiting for it, because the
+	 * reader's scheduler may not resume that question's caller first.
+	 */
+	async #answer<Result>(source: RerunSource, work: Work<Result>): Promise<Result | null> {
+		if (source.log().session.plan.nodes.some(runsProcess)) return null;
+		const outcomes: ({ readonly result: Result | null } | { readonly error: unknown })[] = [];
+		const runSlice = (): void => {
+			try {
+				const { done, value } = work.next();
+				if (done === true) outcomes.push({ result: value });
+			} catch (error) {
+				this.#dropReplay();
+				outcomes.push(isReplayFailure(error) ? { result: null } : { error });
+			}
+			if (outcomes.length > 0) this.#questions.shift();
+		};
+		this.#questions.push(runSlice);
+		try {
+			for (;;) {
+				if (outcomes.length === 0) this.#questions[0]?.();
+				const [outcome] = outcomes;
+				if (outcome === undefined) await source.yieldControl?.();
+				else if ("error" in outcome) throw outcome.error;
+				else return outcome.result;
+			}
+		} finally {
+			if (outcomes.length === 0) this.#questions.splice(this.#questions.indexOf(runSlice), 1);
+			if (this.#isClosed) this.close();
+		}
+	}
+
+	*#readAt<Result>(
+		source: RerunSource,
+		atUs: number,
+		read: (replay: StateReplay<StateHistory>) => Result,
+	): Work<Result> {
+		const { toUs, clockUs } = this.#clampToLog(source, atUs);
+		const replay = this.#replayBefore(source.log(), toUs);
+		while (!replay.advance(source.log(), { fromUs: toUs, toUs })) yield;
+		if (replay.hasDivergedBy(toUs)) return null;
+		replay.advanceClockTo(clockUs);
+		return read(replay);
+	}
+
+	/**
+	 * A run stops before the events at its end time. No watchdog guards the rerun, so it must not run a handler that may
+	 * hang there. Earlier handlers that hung are skipped, because the watchdog's halts are recorded commands.
+	 * @returns the time of the last events to apply, and the time that the clocks show
+	 */
+	#clampToLog({ log, flushedUs = 0 }: RerunSource, atUs: number): { toUs: number; clockUs: number } {
+		const { session, branch } = log();
+		const { untilUs, finished } = session.head(branch);
+		const endUs = Math.max(untilUs, flushedUs);
+		const lastUs = finished || mayHang(session.plan, this.#registry) ? endUs - 1 : endUs;
+		return { toUs: Math.min(atUs, lastUs), clockUs: Math.min(atUs, endUs) };
+	}
+
+	/** A rerun that has applied no event after `atUs`. */
+	#replayBefore(log: OpenLog, atUs: number): StateReplay<StateHistory> {
+		const kept = this.#replay;
+		if (kept?.adoptCommands(externalCommands(log.session, log.branch)) === true && !kept.hasPassed(atUs)) return kept;
+		this.#dropReplay();
+		this.#replay = new StateReplay(log, {
+			registry: this.#registry,
+			nodes: [],
+			history: new StateHistory(historyCharsMaxDefault),
+			subject: { kindIds: timerKindIds, read: () => null },
+			nowMs: () => performance.now(),
+		});
+		return this.#replay;
+	}
+
+	#dropReplay(): void {
+		this.#replay?.close();
+		this.#replay = null;
+	}
+}
