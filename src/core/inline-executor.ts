@@ -6,7 +6,15 @@
 import { assert, fail } from "../shared/errors.ts";
 import type { RecordBuffer } from "../shared/events/event-record.ts";
 import type { Plan } from "../shared/plan/plan.ts";
-import type { BootInput, Delivery, Executor, NodeControl, NodeInspection, WindowResult } from "./executor.ts";
+import type {
+	BootInput,
+	Delivery,
+	Executor,
+	NodeControl,
+	NodeInspection,
+	PendingTimer,
+	WindowResult,
+} from "./executor.ts";
 import type { ServiceRegistry } from "./node-api.ts";
 import { NodeRuntime } from "./node-runtime.ts";
 import type { SandboxEngines } from "./sandbox/sandbox-engine.ts";
@@ -88,6 +96,11 @@ export class InlineExecutor implements Executor {
 
 	inspect(node: number): NodeInspection | null {
 		return this.#runtimes[node]?.inspect() ?? null;
+	}
+
+	/** Cheaper than `inspect`, which also asks the services. Empty for a node that is down. */
+	timers(node: number, isWanted: (name: number) => boolean): readonly PendingTimer[] {
+		return this.#runtimes[node]?.inspectTimers(isWanted).timers ?? [];
 	}
 
 	close(): void {

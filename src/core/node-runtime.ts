@@ -200,7 +200,7 @@ export class NodeRuntime {
 	inspect(): NodeInspection {
 		const services: { [service: string]: Inspection } = {};
 		for (const { name, service } of this.#services) services[name] = service.inspect?.() ?? {};
-		return { services, ...this.#inspectTimers() };
+		return { services, ...this.inspectTimers() };
 	}
 
 	/** Releases what the garbage collector cannot reuse. Call it when the node stops. */
@@ -208,8 +208,11 @@ export class NodeRuntime {
 		for (const sandbox of this.#machine.sandboxes.splice(0)) sandbox.close();
 	}
 
-	#inspectTimers(): Pick<NodeInspection, "timers" | "timersOmitted"> {
-		const pending = this.#machine.events.pending().filter(({ deadlineMonoUs }) => deadlineMonoUs >= 0);
+	/** @param isWanted selects timers by the index of their name */
+	inspectTimers(isWanted?: (name: number) => boolean): Pick<NodeInspection, "timers" | "timersOmitted"> {
+		const pending = this.#machine.events
+			.pending()
+			.filter(({ deadlineMonoUs, nameIndex }) => deadlineMonoUs >= 0 && (isWanted?.(nameIndex) ?? true));
 		pending.sort((a, b) => a.atUs - b.atUs || a.sequence - b.sequence);
 		const timers = pending
 			.slice(0, inspectedTimersMax)

@@ -182,6 +182,19 @@ export const logCalls = {
 		reply: z.strictObject({ atUs: timeUs, entries: list(factEntryView, queryEntriesMax), omitted: count }),
 	},
 	/**
+	 * Each node's most telling timer after all events up to `atUs`; null means the latest. The past needs a rerun, so a
+	 * run that cannot be repeated or that another version recorded has none.
+	 */
+	"log.timers": {
+		request: z.strictObject({ runId, atUs: timeUs.nullable() }),
+		reply: z.strictObject({
+			timers: list(
+				z.strictObject({ node: nodeIndex, label: text(64), leaderLabel: text(64), startUs: timeUs, dueUs: timeUs }),
+				nodesMax,
+			),
+		}),
+	},
+	/**
 	 * The latest step of a program at `atUs`, on `node` or on any node, and the states of all programs. If `index` names
 	 * an event at that time, later events at the same time are ignored. The first call for a time repeats the run up to
 	 * it. With `messageType`, only the steps that receive or send such a message count.

@@ -46,7 +46,7 @@ export class LocalEvent {
 	/** A timer's deadline on the monotonic clock; -1 for other events. */
 	readonly deadlineMonoUs: number;
 	/** The simulation time at which a timer was set; -1 for other events. */
-	readonly startUs: number;
+	startUs: number;
 	/** A timer's name index; -1 for other events. */
 	readonly nameIndex: number;
 	trace: TraceContext;

@@ -103,8 +103,11 @@ export class ResettableAlarm implements Alarm, LocalEventTarget {
 	}
 
 	set(delayUs: number): void {
+		const previous = this.#event;
 		this.stop();
 		this.#event = withoutTrace(this.#machine, () => this.#machine.scheduleTimer(delayUs, this.#nameIndex, this));
+		// A service that keeps its own deadline, as Raft does, sets the alarm again without starting a new wait.
+		if (previous?.deadlineMonoUs === this.#event.deadlineMonoUs) this.#event.startUs = previous.startUs;
 	}
 
 	stop(): void {

@@ -168,6 +168,10 @@ export class LogReader {
 				.programSteps.findChange(this.#scanContext(location, hooks), request),
 		"log.node": ({ location, request }, hooks) =>
 			this.#pastNodes(location).contentsAt(this.#rerunSource(location, hooks), request),
+		"log.timers": async ({ location, request: { atUs } }, hooks) => {
+			const source = this.#rerunSource(location, hooks);
+			return { timers: (await this.#pastNodes(location).timersAt(source, atUs ?? Number.POSITIVE_INFINITY)) ?? [] };
+		},
 		"log.requests": async ({ location, request }, hooks) => ({
 			requests: await readRequests(this.#scanContext(location, hooks), request),
 		}),

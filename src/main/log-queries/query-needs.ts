@@ -33,6 +33,7 @@ export const queryNeeds: { readonly [Name in QueryName]: TaskDeclaration<QueryPa
 	"log.spans": withFiles,
 	"log.step": withFiles,
 	"log.stepChange": withFiles,
+	"log.timers": withFiles,
 	"log.traces": withFiles,
 	"log.turningPoints": withFiles,
 	"log.view": withFiles,

@@ -2,13 +2,16 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { labPlan } from "../../../test/support/lab-run.ts";
 import { ProgramRecording } from "../../../test/support/program-session.ts";
 import { TempFolder } from "../../../test/support/temp-folder.ts";
+import { registryOf, service, tinyPlan } from "../../../test/support/tiny-plan.ts";
 import type { NodeInspection } from "../../core/executor.ts";
 import type { ServiceDefinition, ServiceRegistry } from "../../core/node-api.ts";
-import { registry } from "../../os/registry.ts";
+import { registry, serviceProfiles } from "../../os/registry.ts";
 import { QuorateError, required } from "../../shared/errors.ts";
+import { decodeRecord } from "../../shared/events/event-record.ts";
 import { OpenLogs } from "../log-queries/open-logs.ts";
 import type { LogLocation } from "../session-store/log-location.ts";
 import { PastNodes, type RerunSource } from "./past-nodes.ts";
+import { type ShownTimer, selectTimer, timerNamesOf } from "./shown-timers.ts";
 
 let folder: TempFolder;
 let logs: OpenLogs;
@@ -80,6 +83,7 @@ test("a rerun that differs from the log gives no state", async () => {
 	const source = sourceOf(record(raftLab, 1_000_000).finish());
 	const past = new PastNodes(withRaft(() => ({ start: () => ({}) })));
 	expect(await past.inspectNodesAt(source, 900_000)).toBeNull();
+	expect(await past.timersAt(source, 900_000)).toBeNull();
 	expect(await past.contentsAt(source, { node: 0, atUs: 900_000 })).toBeNull();
 });
 
@@ -87,5 +91,90 @@ test("a recording of another version can be inspected while its events match, bu
 	const source = sourceOf(record(raftLab, 1_000_000).finish());
 	const past = new PastNodes(withRaft(() => ({ version: 1_000, versionIn: () => 1_000 })));
 	expect(await past.inspectNodesAt(source, 900_000)).toBeNull();
+	expect(await past.timersAt(source, 900_000)).toBeNull();
 	expect(await past.contentsAt(source, { node: 0, atUs: 900_000 })).toMatchObject({ atUs: 900_000 });
+});
+
+const shownLive = ({ kernel }: ProgramRecording): readonly ShownTimer[] =>
+	[...timerNamesOf(kernel.plan)].flatMap(
+		([node, names]) => selectTimer(node, names, kernel.inspectNode(node)?.timers ?? []) ?? [],
+	);
+
+test("rewinding shows the timers of the live run from one rerun, also after crashes, pauses and drift", async () => {
+	const recording = record(raftLab, 4_000_000);
+	recording.kernel.command("crash server-2 for 1s", 1_000_000);
+	recording.kernel.command("pause server-3 for 1s", 1_500_000);
+	recording.kernel.command("drift server-* 50000ppm", 3_000_000);
+	const timesUs = Array.from({ length: 40 }, (_, step) => step * 100_000);
+	const live = timesUs.map((atUs) => {
+		recording.advance(atUs + 1);
+		return shownLive(recording);
+	});
+	const source = sourceOf(recording.finish());
+	const { past, rerunCount } = countingReruns();
+	const rewound = [];
+	for (const atUs of timesUs.toReversed()) rewound.unshift(await past.timersAt(source, atUs));
+	expect(rewound).toEqual(live);
+	expect(new Set(live.map((timers) => timers.length))).toEqual(new Set([0, 4, 5]));
+	expect(rerunCount()).toBe(1);
+});
+
+test("a command at the time that was last shown changes the timers of that time", async () => {
+	const recording = record(raftLab, 3_000_000);
+	const past = new PastNodes(registry);
+	const nodesAt = async (location: LogLocation): Promise<readonly number[] | undefined> =>
+		(await past.timersAt({ ...sourceOf(location), flushedUs: 1_000_000 }, 1_000_000))?.map(({ node }) => node);
+	expect(await nodesAt(recording.advance(1_000_000))).toEqual([0, 1, 2, 3, 4]);
+	recording.kernel.command("crash server-2");
+	expect(await nodesAt(recording.finish())).toEqual([0, 2, 3, 4]);
+});
+
+test.each([raftLab, "split-brain", "failure-detectors", "ping"])(
+	"in %s, a shown timer began in a handler of its node, and the log has its firing if it ran out",
+	async (lab) => {
+		const recording = record(lab, 3_000_000);
+		const [[crashed = 0] = []] = timerNamesOf(recording.kernel.plan);
+		recording.kernel.command(`crash ${recording.kernel.plan.nodes[crashed]?.name}`, 2_000_000);
+		const source = sourceOf(recording.finish());
+		const events = Array.from(source.log().session.events({ branch: 0 }), ({ words, start }) =>
+			decodeRecord(words, start),
+		).filter((event) => typeof event !== "string");
+		const activity = new Set(events.map(({ node, atUs }) => `${node} ${atUs}`));
+		const firings = new Set(
+			events.flatMap(({ kind, node, atUs }) => (kind === "timerFired" ? [`${node} ${atUs}`] : [])),
+		);
+		const past = new PastNodes(registry);
+		let firedCount = 0;
+		for (let atUs = 2_900_000; atUs > 0; atUs -= 190_000) {
+			for (const timer of required(await past.timersAt(source, atUs), "the timers")) {
+				const { node, startUs, dueUs } = timer;
+				expect([startUs <= atUs, atUs < dueUs, activity.has(`${node} ${startUs}`)]).toEqual([true, true, true]);
+				const last = (await past.timersAt(source, dueUs - 1))?.find((other) => other.node === node);
+				if (dueUs >= 3_000_000 || last?.dueUs !== dueUs || (node === crashed && dueUs === 2_000_000)) continue;
+				expect(firings).toContain(`${node} ${dueUs}`);
+				expect(last).toEqual(timer);
+				firedCount++;
+			}
+		}
+		expect(firedCount).toBeGreaterThan(0);
+	},
+);
+
+test("the rerun stops before the events at which a run that may hang was ended", async () => {
+	let handlerCount = 0;
+	const hanging = service("hanging", ["hanging.timer"], (ctx) => ({
+		boot: () => void ctx.after(1_000, "hanging.timer", () => void handlerCount++),
+	}));
+	const services = registryOf({ ...hanging, needsOwnThread: true });
+	const plan = tinyPlan({ nodes: { a: { services: ["hanging"] } } }, services);
+	const location = new ProgramRecording(folder.file("run.quorate"), plan, "full", services).advance(1_000);
+	const nodes = await new PastNodes(services).inspectNodesAt({ ...sourceOf(location), flushedUs: 1_000 }, 5_000);
+	expect([nodes?.[0]?.timers, handlerCount]).toMatchObject([[{ startUs: 0, dueUs: 1_000 }], 0]);
+});
+
+test("profiles name only timers that their service has", () => {
+	const unknown = serviceProfiles.flatMap(({ name, timers = [] }) =>
+		timers.filter((timer) => registry.get(name)?.names.includes(timer.name) !== true),
+	);
+	expect(unknown).toEqual([]);
 });

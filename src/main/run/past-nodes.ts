@@ -1,16 +1,19 @@
 /**
  * The nodes of a recorded branch at past times: their memory, disks and timers, which the log does not hold. One rerun
- * serves all questions. A later time continues it, and an earlier one starts it again.
+ * serves all questions. A later time continues it, and an earlier one starts it again. The shown timers are
+ * recorded on the way, so that rewinding rarely needs that.
  */
 import type { NodeInspection } from "../../core/executor.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
+import { required } from "../../shared/errors.ts";
 import { runsProcess } from "../../shared/projection/program-nodes.ts";
 import { idOf, type OpenLog } from "../session-store/log-location.ts";
 import type { NodeContents } from "../simulation/cluster-protocol.ts";
 import { externalCommands } from "./external-commands.ts";
 import { changedPartNames } from "./parts.ts";
+import { type ShownTimer, selectTimer, type TimerNames, timerNamesOf } from "./shown-timers.ts";
 import { historyCharsMaxDefault, StateHistory } from "./state-history.ts";
-import { isReplayFailure, mayHang, StateReplay } from "./state-replay.ts";
+import { isReplayFailure, mayHang, type ReplaySubject, type ReplayTarget, StateReplay } from "./state-replay.ts";
 
 export interface RerunSource {
 	/** The current log. Invalid after `yieldControl`. */
@@ -24,8 +27,21 @@ export interface RerunSource {
 /** Yields after each slice. */
 type Work<Result> = Generator<void, Result | null>;
 
-/** Timers change in handlers, and with these events. */
-const timerKindIds: ReadonlySet<number> = new Set([idOf.nodeCrashed, idOf.clockDriftChanged]);
+/** Timers are recorded for about this many events before the requested time, because recording is slower than skipping. */
+const lookBackEvents = 50_000;
+
+/** Records each node's `ShownTimer` as JSON. */
+function shownTimers(namesByNode: ReadonlyMap<number, TimerNames>): ReplaySubject {
+	return {
+		kindIds: new Set([idOf.nodeCrashed, idOf.clockDriftChanged]),
+		read(executor, node) {
+			const names = required(namesByNode.get(node), "the timer names of a recorded node");
+			const pending = executor.timers(node, (name) => names.has(name));
+			const timer = selectTimer(node, names, pending);
+			return timer === null ? null : JSON.stringify(timer);
+		},
+	};
+}
 
 /**
  * Every answer is null if the branch cannot be rerun, or if the rerun differs from the log by that time. Otherwise it
@@ -36,6 +52,11 @@ export class PastNodes {
 	/** The next slice of each open question, oldest first. */
 	readonly #questions: (() => void)[] = [];
 	#replay: StateReplay<StateHistory> | null = null;
+	/** Outlives the rerun that recorded it. */
+	#timers = new StateHistory(historyCharsMaxDefault);
+	/** A rerun has matched the log up to and including this time. */
+	#checkedUs = -1;
+	#commandCount = 0;
 	#isClosed = false;
 
 	constructor(registry: ServiceRegistry) {
@@ -56,6 +77,11 @@ export class PastNodes {
 		if (mayHang(source.log().session.plan, this.#registry) && this.#isOutdated(source)) return null;
 		const read = (replay: StateReplay<StateHistory>): NodeContents => structuredClone(replay.contentsOf(node));
 		return this.#answer(source, this.#readAt(source, atUs, read));
+	}
+
+	/** The timers that the drawing shows. Null also if another version recorded the branch. */
+	async timersAt(source: RerunSource, atUs: number): Promise<readonly ShownTimer[] | null> {
+		return this.#isOutdated(source) ? null : this.#answer(source, this.#readTimersAt(source, atUs));
 	}
 
 	/** Releases the programs' sandboxes, once the open questions are answered. */
@@ -106,11 +132,35 @@ export class PastNodes {
 		read: (replay: StateReplay<StateHistory>) => Result,
 	): Work<Result> {
 		const { toUs, clockUs } = this.#clampToLog(source, atUs);
-		const replay = this.#replayBefore(source.log(), toUs);
-		while (!replay.advance(source.log(), { fromUs: toUs, toUs })) yield;
-		if (replay.hasDivergedBy(toUs)) return null;
+		this.#resetAfterCommand(source.log());
+		const replay = yield* this.#rerun(source, { fromUs: toUs, toUs });
+		if (replay === null) return null;
 		replay.advanceClockTo(clockUs);
 		return read(replay);
+	}
+
+	*#readTimersAt(source: RerunSource, atUs: number): Work<readonly ShownTimer[]> {
+		const { toUs } = this.#clampToLog(source, atUs);
+		const { session, branch, eventCount } = source.log();
+		const nodes = [...timerNamesOf(session.plan).keys()];
+		this.#resetAfterCommand(source.log());
+		if (toUs > this.#checkedUs || !this.#timers.covers(toUs)) {
+			const lookBackUs = Math.floor((session.head(branch).untilUs * lookBackEvents) / Math.max(1, eventCount));
+			if ((yield* this.#rerun(source, { fromUs: toUs - lookBackUs, toUs })) === null) return null;
+		}
+		const states = nodes.map((node) => this.#timers.stateAt(node, { atUs: toUs, index: Number.POSITIVE_INFINITY }));
+		return states.flatMap((state) => (state === null ? [] : [JSON.parse(state) as ShownTimer]));
+	}
+
+	/** @returns the rerun after all events up to `toUs` */
+	*#rerun(source: RerunSource, target: ReplayTarget): Work<StateReplay<StateHistory>> {
+		if (this.#replay?.hasPassed(target.toUs) === true) this.#dropReplay();
+		this.#replay ??= this.#startReplay(source.log());
+		const replay = this.#replay;
+		while (!replay.advance(source.log(), target)) yield;
+		if (replay.hasDivergedBy(target.toUs)) return null;
+		this.#checkedUs = Math.max(this.#checkedUs, target.toUs);
+		return replay;
 	}
 
 	/**
@@ -126,19 +176,25 @@ export class PastNodes {
 		return { toUs: Math.min(atUs, lastUs), clockUs: Math.min(atUs, endUs) };
 	}
 
-	/** A rerun that has applied no event after `atUs`. */
-	#replayBefore(log: OpenLog, atUs: number): StateReplay<StateHistory> {
-		const kept = this.#replay;
-		if (kept?.adoptCommands(externalCommands(log.session, log.branch)) === true && !kept.hasPassed(atUs)) return kept;
+	/** A live run's new command may precede events that the rerun has applied or recorded. */
+	#resetAfterCommand({ session, branch }: OpenLog): void {
+		const commandCount = externalCommands(session, branch).length;
+		if (commandCount === this.#commandCount) return;
+		this.#commandCount = commandCount;
 		this.#dropReplay();
-		this.#replay = new StateReplay(log, {
+		this.#timers = new StateHistory(historyCharsMaxDefault);
+		this.#checkedUs = -1;
+	}
+
+	#startReplay(log: OpenLog): StateReplay<StateHistory> {
+		const namesByNode = timerNamesOf(log.session.plan);
+		return new StateReplay(log, {
 			registry: this.#registry,
-			nodes: [],
-			history: new StateHistory(historyCharsMaxDefault),
-			subject: { kindIds: timerKindIds, read: () => null },
+			nodes: [...namesByNode.keys()],
+			subject: shownTimers(namesByNode),
+			history: this.#timers,
 			nowMs: () => performance.now(),
 		});
-		return this.#replay;
 	}
 
 	#dropReplay(): void {

@@ -80,6 +80,8 @@ export class StateReplay<History extends StateRecorder> {
 	#isRecording = false;
 	/** The latest handler, until its node has been inspected. */
 	#uninspected: { readonly node: number; readonly atUs: number } | null = null;
+	/** The nodes whose timers a command has just moved, outside any handler. */
+	readonly #retimed = new Set<number>();
 	readonly #latestEvents = new Map<number, LogPoint>();
 	/** Repeated events that have not been compared yet. */
 	readonly #repeated = new RecordBuffer();
@@ -183,6 +185,8 @@ export class StateReplay<History extends StateRecorder> {
 			const atUs = Math.max(this.#reachedUs, Math.min(kernel.nextUs, untilUs - 1));
 			const hasRun = kernel.step(atUs + 1);
 			this.#recordHandler();
+			for (const node of this.#retimed) this.history.add(node, { atUs, index: -1 }, this.#inspect(node));
+			this.#retimed.clear();
 			this.#isRecording = hasRun && kernel.nextUs <= atUs;
 			this.#reachedUs = this.#isRecording ? atUs : atUs + 1;
 			this.history.extendTo(this.#reachedUs);
@@ -219,6 +223,7 @@ export class StateReplay<History extends StateRecorder> {
 		const point = { atUs: readUs(words, start + recordAtWord), index };
 		this.#latestEvents.set(node, point);
 		if (kind === idOf.nodeCrashed) this.history.add(node, point, null);
+		if (kind === idOf.clockDriftChanged) this.#retimed.add(node);
 	}
 
 	/** Also detects recorded events that the replay should have produced by now. */

@@ -57,6 +57,7 @@ export const profiles = {
 			],
 		},
 		recipe: webTier,
+		timers: [{ name: "balancer.health", label: "health check" }],
 		view: null,
 	},
 } satisfies ServiceProfiles;

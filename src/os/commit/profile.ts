@@ -25,6 +25,7 @@ export const profiles = {
 			"commit.allDecide": "a participant voted yes and never learned the decision",
 		},
 		recipe: fourPeers("commit", [holds("atomic", "commit.atomic"), holds("all-decide", "commit.allDecide")]),
+		timers: [{ name: "commit.prepare", label: "vote timeout" }],
 		view: "commit",
 	},
 } satisfies ServiceProfiles;

@@ -19,6 +19,7 @@ export const profiles = {
 			"deadlock.probesAsInTheBook": "a deadlock was found with an unexpected number of probes",
 		},
 		recipe: fourPeers("deadlock", [holds("no-deadlock-left", "deadlock.noneLeft")]),
+		timers: [{ name: "deadlock.patience", label: "deadlock check" }],
 		view: "deadlock",
 	},
 } satisfies ServiceProfiles;

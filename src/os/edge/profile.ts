@@ -102,6 +102,7 @@ export const profiles = {
 		summary: "Resolves a name to the nearest available servers. Each answer says how long it is valid.",
 		measures: {},
 		recipe: cdn,
+		timers: [{ name: "names.health", label: "health check" }],
 		view: "streaming",
 	},
 	origin: {

@@ -19,6 +19,7 @@ export const profiles = {
 		},
 		recipe: fourPeers("elections", [holds("one-winner", "election.oneLeaderARound")]),
 		roleFacts: { elected: [electionWon] },
+		timers: [{ name: "election.wait", label: "election timeout" }],
 		view: "elections",
 	},
 } satisfies ServiceProfiles;

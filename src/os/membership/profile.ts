@@ -26,6 +26,11 @@ export const profiles = {
 			holds("agreement", "membership.agreement"),
 		]),
 		roleFacts: { opinions: [opinionChanged] },
+		timers: [
+			{ name: "membership.suspicion", label: "suspicion timeout" },
+			{ name: "membership.silence", label: "heartbeat timeout" },
+			{ name: "membership.period", label: "next ping" },
+		],
 		view: "membership",
 	},
 } satisfies ServiceProfiles;

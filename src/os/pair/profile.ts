@@ -106,6 +106,12 @@ export const profiles = {
 		},
 		recipe: failoverPair,
 		roleFacts: { roles: [roleChanged] },
+		timers: [
+			{ name: "pair.silence", label: "heartbeat timeout" },
+			{ name: "pair.leaseEnd", label: "lease ends" },
+			{ name: "pair.majority", label: "quorum timeout" },
+			{ name: "pair.heartbeatPeriod", label: "heartbeat" },
+		],
 		view: "pair",
 	},
 	"pair-customer": {

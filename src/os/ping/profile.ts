@@ -28,6 +28,10 @@ export const profiles = {
 		summary: "Measures the round-trip time to other nodes, and answers their pings.",
 		measures: { spans: [{ name: "ping", one: "ping", many: "pings", canFail: true, isRequest: true }] },
 		recipe,
+		timers: [
+			{ name: "ping.echo", label: "timeout" },
+			{ name: "ping.period", label: "next ping" },
+		],
 		view: null,
 	},
 } satisfies ServiceProfiles;

@@ -12,6 +12,10 @@ export const profiles = {
 			"program.judge": "the lab's judge did not pass the run",
 		},
 		recipe: null,
+		timers: [
+			{ name: "program.timeout", label: "timeout" },
+			{ name: "program.timer", label: "timer" },
+		],
 		view: null,
 	},
 } satisfies ServiceProfiles;

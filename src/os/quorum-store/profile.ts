@@ -63,6 +63,11 @@ export const profiles = {
 			"quorum.converges": "the replicas of a key still differed at the end",
 		},
 		recipe: quorumStore,
+		timers: [
+			{ name: "quorum.fetch", label: "replica timeout" },
+			{ name: "quorum.store", label: "replica timeout" },
+			{ name: "quorum.antiEntropy", label: "anti-entropy" },
+		],
 		view: "quorum-store",
 	},
 	"register-client": {

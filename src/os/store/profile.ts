@@ -54,6 +54,7 @@ export const profiles = {
 		},
 		recipe: raftCluster,
 		roleFacts: { elected: [leaderElected], roles: [serverState] },
+		timers: [{ name: "raft.clock", label: "election timeout", leaderLabel: "heartbeat" }],
 		view: "raft",
 	},
 	"store-load": {

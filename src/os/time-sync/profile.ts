@@ -31,6 +31,7 @@ export const profiles = {
 		},
 		recipe,
 		roleFacts: { clockCorrections: [clockSet] },
+		timers: [{ name: "time.period", label: "synchronisation" }],
 		view: "clocks",
 	},
 } satisfies ServiceProfiles;

@@ -21,6 +21,9 @@ const runsProgram = ({ services }: NodePlan): boolean =>
 		({ service, config }) => service === programService && (config as Partial<ProgramConfig> | null)?.isJudge !== true,
 	);
 
+export const runsJudge = (node: NodePlan): boolean =>
+	!runsProgram(node) && node.services.some(({ service }) => service === programService);
+
 /** Reading a key that has no value is routine for a program, although the drive logs it as a failure. */
 export function isMissingProgramValue({ kind, node, fields }: DecodedEvent, { nodes }: Pick<Plan, "nodes">): boolean {
 	return (

@@ -14,6 +14,15 @@ export interface ServerSetting {
 	readonly services: readonly string[];
 }
 
+/** A timer that teaches something. The drawing shows it as "election timeout in 80 ms". */
+export interface TimerName {
+	/** As the service passes it to `ctx`. The timeout of a call has the name of its message. */
+	readonly name: string;
+	readonly label: string;
+	/** If the same timer does something else in a leader. */
+	readonly leaderLabel?: string;
+}
+
 export interface ServiceProfile {
 	/** The name by which users know the service, such as "Raft server". */
 	readonly title: string;
@@ -37,6 +46,8 @@ export interface ServiceProfile {
 	readonly workloadSettings?: "all" | readonly string[];
 	/** The facts that mark nodes as leaders or as suspected, or that correct their clocks. */
 	readonly roleFacts?: Partial<RoleFacts>;
+	/** The most telling first: a node shows the first one that is running. */
+	readonly timers?: readonly TimerName[];
 	/** The folder in src/renderer/views whose view a lab with this service shows. */
 	readonly view: string | null;
 }

@@ -30,6 +30,7 @@ export function logCalls(runs: Runs, reader: ReaderClient): CallHandlers<CallNam
 		"log.messages": (request, _, signal) => queryLog("log.messages", request, { signal }),
 		"log.view": (request, _, signal) => queryLog("log.view", request, { signal }),
 		"log.facts": (request, _, signal) => runs.facts(request, signal),
+		"log.timers": (request, _, signal) => runs.timers(request, signal),
 		"log.step": (request, _, signal) => queryLog("log.step", request, { signal }),
 		"log.stepChange": (request, _, signal) => queryLog("log.stepChange", request, { signal }),
 		"log.requests": (request, _, signal) => queryLog("log.requests", request, { signal }),

@@ -8,6 +8,7 @@ import type { NoteChange } from "../../../application/session/session.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { formatDurationUs } from "../../../shared/units.ts";
 import type { StoredLab } from "../../log-queries/labs.ts";
+import { selectTimer, timerNamesOf } from "../../run/shown-timers.ts";
 import { fingerprintOf, type LogLocation } from "../../session-store/log-location.ts";
 import { toInspectReply } from "./inspect-reply.ts";
 import { LiveRenames } from "./live-renames.ts";
@@ -255,6 +256,26 @@ export class Runs {
 			}
 		}
 		return this.#dependencies.reader.query("log.facts", { location: await this.locateLog(runId), request }, { signal });
+	}
+
+	/** The present of a live run needs no rerun. */
+	async timers(
+		{ runId, ...request }: CallRequest<"log.timers">,
+		signal: AbortSignal,
+	): Promise<CallReply<"log.timers">> {
+		const { live, plan } = this.get(runId);
+		const timedNodes = [...timerNamesOf(plan)];
+		if (timedNodes.length === 0) return { timers: [] };
+		if (request.atUs !== null || live === null || live.isOver)
+			return this.#dependencies.reader.query(
+				"log.timers",
+				{ location: await this.locateLog(runId), request },
+				{ signal },
+			);
+		const timers = await Promise.all(
+			timedNodes.map(async ([node, names]) => selectTimer(node, names, (await live.inspect(node)).timers)),
+		);
+		return { timers: timers.filter((timer) => timer !== null) };
 	}
 
 	/** Stops every run and closes its recording. */

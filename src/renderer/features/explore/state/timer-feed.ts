@@ -1,46 +1,31 @@
-/**
- * Fetches each node's next timer while a live run is paused or plays in slow motion. The log has no pending timers, so
- * there are none for the past. No rendering.
- */
+/** Fetches the nodes' timers at the displayed time, while the run is paused or plays in slow motion. No rendering. */
+import type { CallReply } from "../../../../application/contract/calls.ts";
 import type { LabClient } from "../../../../application/contract/client.ts";
 import { ignoreEndedRun } from "../../../state/ignore-rejection.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import { Store } from "../../../state/store.ts";
-import { strings } from "../../../strings.ts";
-import { canAdvance } from "./run-commands.ts";
 import { isSlowMotion, type RunState } from "./run-state.ts";
 
-/** Each node is asked on its own, and a larger drawing has no room for the dials. */
-const nodesMax = 10;
 const cooldownMsMin = 120;
 
-export interface NextTimer {
-	readonly node: number;
-	readonly name: string;
-	readonly dueUs: number;
-	/** The longest time that a timer of this name had left. All dials share it, so the emptiest one fires first. */
-	readonly fullUs: number;
-}
+export type NextTimer = CallReply<"log.timers">["timers"][number];
 
 const noTimers: readonly NextTimer[] = [];
 
-function showsTimers(state: RunState): boolean {
-	const { run, cursorUs, plan } = state;
-	const isAtPresent = canAdvance(run) && cursorUs === null && run.events > 0;
-	return isAtPresent && run.isScratch !== true && plan.nodes.length <= nodesMax && isSlowMotion(state);
+/** Changes whenever the timers may have changed; null while none are shown. */
+function positionOf(state: RunState): string | null {
+	const { run, cursorUs } = state;
+	if (run.events === 0 || run.isScratch === true || !isSlowMotion(state)) return null;
+	return cursorUs === null ? `event ${run.events}` : `time ${Math.floor(cursorUs)}`;
 }
 
 export class TimerFeed {
+	/** At most one for each node. They lag behind a moving time bar; `timerTag` leaves out those that no longer apply. */
 	readonly store = new Store<{ readonly timers: readonly NextTimer[] }>({ timers: noTimers });
 	readonly #client: Pick<LabClient, "call">;
 	readonly #runStore: Store<RunState>;
-	readonly #fullUsByName = new Map<string, number>();
-	/** The only timers to show; if empty, any. */
-	readonly #names: ReadonlySet<string>;
 
 	constructor({ client, store }: { readonly client: Pick<LabClient, "call">; readonly store: Store<RunState> }) {
-		const { names } = store.get().plan;
-		this.#names = new Set(names.filter((name) => strings.freePlay.mainTimers.has(name)));
 		this.#client = client;
 		this.#runStore = store;
 	}
@@ -50,17 +35,19 @@ export class TimerFeed {
 		const requests = new LatestRequest({
 			run: (_, signal) => this.#fetch(signal),
 			fail: ignoreEndedRun,
-			cooldownMs: (durationMs) => Math.max(cooldownMsMin, durationMs),
+			cooldownMs: () => cooldownMsMin,
 		});
-		let requestedEvents = -1;
+		let requested: string | null = null;
 		const refresh = (): void => {
-			const state = this.#runStore.get();
-			// Timers change only in a handler, and every handler has an event.
-			const events = showsTimers(state) ? state.run.events : -1;
-			if (events === requestedEvents) return;
-			requestedEvents = events;
-			if (events < 0) this.store.set({ timers: noTimers });
-			else requests.request();
+			const position = positionOf(this.#runStore.get());
+			if (position === requested) return;
+			requested = position;
+			if (position !== null) {
+				requests.request();
+				return;
+			}
+			requests.abort();
+			this.store.set({ timers: noTimers });
 		};
 		const unsubscribe = this.#runStore.subscribe(refresh);
 		refresh();
@@ -71,24 +58,10 @@ export class TimerFeed {
 	}
 
 	async #fetch(signal: AbortSignal): Promise<void> {
-		const { run, plan } = this.#runStore.get();
-		const readNext = async (node: number) => {
-			const request = { runId: run.id, node, atUs: null };
-			const { timers, atUs } = await this.#client.call("nodes.inspect", request, { signal });
-			const timer = timers?.find(({ name }) => this.#names.size === 0 || this.#names.has(name));
-			return timer === undefined ? [] : [{ ...timer, node, atUs }];
-		};
-		// A client's timers only pace its work.
-		const servers = plan.nodes.flatMap(({ role }, node) => (role === "client" ? [] : [node]));
-		const next = (await Promise.all(servers.map(readNext))).flat();
-		for (const { name, dueUs, atUs } of next)
-			this.#fullUsByName.set(name, Math.max(dueUs - atUs, this.#fullUsByName.get(name) ?? 1));
-		const timers = next.map(({ node, name, dueUs }) => ({
-			node,
-			name,
-			dueUs,
-			fullUs: this.#fullUsByName.get(name) ?? 1,
-		}));
-		if (showsTimers(this.#runStore.get())) this.store.set({ timers });
+		const state = this.#runStore.get();
+		if (positionOf(state) === null) return;
+		const atUs = state.cursorUs === null ? null : Math.floor(state.cursorUs);
+		const { timers } = await this.#client.call("log.timers", { runId: state.run.id, atUs }, { signal });
+		if (!signal.aborted) this.store.set({ timers: timers.length === 0 ? noTimers : timers });
 	}
 }

@@ -26,8 +26,6 @@ export const freePlayStrings = {
 	batchesUseScenario: "These runs play the lab's scenario, because free play has no end.",
 	previousSaved: "Your previous run is saved in your list of sessions.",
 	replyTo: (name: string) => `${name} reply`,
-	/** Labels of the timers that drive a protocol, where its other timers would distract. */
-	mainTimers: new Map([["raft.clock", { leader: "heartbeat", others: "timeout" }]]),
 	/** Labels of the messages whose names do not explain them. */
 	messages: new Map([["pre-vote", "pre-vote: could I win?"]]),
 	timerLeft: (name: string, leftUs: number) => `${name} in ${formatShortDuration(leftUs)}`,

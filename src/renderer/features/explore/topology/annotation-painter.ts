@@ -13,14 +13,13 @@ import { strings } from "../../../strings.ts";
 import { isPlaying, type RunState } from "../state/run-state.ts";
 import type { NextTimer } from "../state/timer-feed.ts";
 import type { TopologyGraph } from "./graph.ts";
-import { placeLabels, shortName, timerLabel } from "./message-labels.ts";
+import { placeLabels, shortName } from "./message-labels.ts";
+import { timerTag } from "./timer-tag.ts";
 
 const fontPx = 12;
 const paddingPx = 4;
 /** A label that is gone sooner would only flicker. */
 const readingMsMin = 250;
-/** A timer that seems due may have been reset since it was fetched, so its dial never rings. */
-const timerRatioMin = 0.01;
 /** In a lower drawing, such as one above the timeline, there is room only for the dials. */
 const timerTextHeightPxMin = 420;
 
@@ -79,12 +78,9 @@ function paintLabels(surface: CanvasSurface, backdrop: Backdrop, { state, messag
 export function paintAnnotations(context: CanvasRenderingContext2D, annotations: Annotations): void {
 	const { state, timers, atUs, size } = annotations;
 	const hasTexts = !isPlaying(state) && size.height >= timerTextHeightPxMin;
-	const tags = timers.map(({ node, name, dueUs, fullUs }) => {
-		const leftUs = Math.max(0, dueUs - atUs);
-		const text = timerLabel(name, state.nodeRoles.leaders.has(node));
-		const label = hasTexts ? strings.freePlay.timerLeft(text, leftUs) : "";
-		return { node, label, timerRatio: Math.min(1, Math.max(timerRatioMin, leftUs / fullUs)) };
-	});
+	const tags = timers
+		.flatMap((timer) => timerTag(timer, state, atUs) ?? [])
+		.map((tag) => (hasTexts ? tag : { ...tag, label: "" }));
 	const surface = new CanvasSurface(context, measureTextWidth);
 	const backdrop = backdropOf(annotations);
 	paintWalkthrough({ surface, palette: readPalette() }, backdrop, { arrows: [], tags });

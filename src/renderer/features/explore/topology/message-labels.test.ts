@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { overlapArea } from "../../../../application/drawing/boxes.ts";
-import { placeLabels, shortName, timerLabel } from "./message-labels.ts";
+import { placeLabels, shortName } from "./message-labels.ts";
 
 test("a label is the message's name in words, without its service", () => {
 	expect(["raft.voteReply", "broadcast_ok"].map(shortName)).toEqual(["vote reply", "broadcast_ok"]);
@@ -17,10 +17,6 @@ test("on a crowded link, labels cover neither each other nor a node, and the old
 		for (const other of boxes.slice(0, index)) expect(overlapArea(box, other)).toBe(0);
 });
 
-test("a Raft leader's timer sends a heartbeat, and that of any other server is a timeout", () => {
-	expect([timerLabel("raft.clock", true), timerLabel("raft.clock", false)]).toEqual(["heartbeat", "timeout"]);
-	expect([timerLabel("gossip.nextRound", true), shortName("raft.preVoteReply")]).toEqual([
-		"next round",
-		"pre-vote reply",
-	]);
+test("a message is labelled with the words of its name, without its service", () => {
+	expect(["gossip.nextRound", "raft.preVoteReply"].map(shortName)).toEqual(["next round", "pre-vote reply"]);
 });

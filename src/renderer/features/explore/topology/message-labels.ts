@@ -2,7 +2,6 @@
 
 import { type Box, boxAround, overlapArea } from "../../../../application/drawing/boxes.ts";
 import type { Point } from "../../../../application/drawing/message-path.ts";
-import { strings } from "../../../strings.ts";
 
 const labelHeightPx = 17;
 const labelsMax = 16;
@@ -19,11 +18,6 @@ export interface LabelledPoint {
 export function shortName(name: string): string {
 	const withoutService = name.slice(name.indexOf(".") + 1);
 	return withoutService.replace(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`).replace(/^pre /, "pre-");
-}
-
-/** One timer can do different things in a leader and in the other nodes. */
-export function timerLabel(name: string, isLeader: boolean): string {
-	return strings.freePlay.mainTimers.get(name)?.[isLeader ? "leader" : "others"] ?? shortName(name);
 }
 
 /**

@@ -1,0 +1,20 @@
+/** Turns a node's timer into a dial with a label. Pure. */
+import type { Tag } from "../../../../application/drawing/topology/walkthrough-layout.ts";
+import { strings } from "../../../strings.ts";
+import { isPlaying, type RunState } from "../state/run-state.ts";
+import type { NextTimer } from "../state/timer-feed.ts";
+
+/** A timer that seems due may have been reset since it was fetched, so its dial never rings. */
+const timerRatioMin = 0.01;
+
+/**
+ * @returns null if the timer is not running at `atUs`: it was fetched for another time, or its node is paused and has
+ * missed it. During play, it stays until the next one has been fetched.
+ */
+export function timerTag({ node, startUs, dueUs, ...labels }: NextTimer, state: RunState, atUs: number): Tag | null {
+	if (atUs < startUs || (atUs > dueUs && !isPlaying(state))) return null;
+	const leftUs = Math.max(0, dueUs - atUs);
+	const name = state.nodeRoles.leaders.has(node) ? labels.leaderLabel : labels.label;
+	const timerRatio = Math.max(timerRatioMin, leftUs / Math.max(1, dueUs - startUs));
+	return { node, label: strings.freePlay.timerLeft(name, leftUs), timerRatio };
+}
