@@ -20,6 +20,7 @@ const sharedLevels: Levels = [
 	["command"],
 	["lab", "projection"],
 	["design", "overview", "view"],
+	["story"],
 	["service"],
 ];
 
@@ -34,7 +35,7 @@ const applicationLevels: Levels = [
 const engineLevels: Levels = [
 	["context.ts"],
 	["faults", "run", "services"],
-	["design-test", "lesson", "shrink", "sweep"],
+	["design-test", "lesson", "shrink", "story", "sweep"],
 	["search"],
 	["program-test", "why"],
 ];

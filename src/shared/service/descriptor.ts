@@ -8,6 +8,7 @@ import type { Narrator } from "../overview/narration.ts";
 import type { WorkDeclaration } from "../overview/work.ts";
 import type { NodePlan, Plan } from "../plan/plan.ts";
 import type { FaultKind } from "../search/fault-kinds.ts";
+import type { Storyteller } from "../story/storyteller.ts";
 import type { HistoryMeter } from "./history-meter.ts";
 import type { ServiceProfiles } from "./profile.ts";
 import type { Quantity } from "./quantity.ts";
@@ -65,6 +66,8 @@ export interface ServiceDescriptor<Profiles extends ServiceProfiles, Definition>
 	readonly services: { readonly [name in keyof Profiles]: DescribedService<Definition> };
 	/** By the name of the invariant, as "Guarantees" and "Limits" in docs/reference/os state them. */
 	readonly faultModels: { readonly [invariant: string]: FaultModel };
+	/** Without one, the story of a failure says only what the path shows. */
+	readonly storyteller?: Storyteller;
 	/** Only the folder with the workloads' clients has one. */
 	readonly historyMeter?: HistoryMeter;
 }

@@ -2,6 +2,7 @@
 import { required } from "../errors.ts";
 import type { Narrator } from "../overview/narration.ts";
 import type { AccountTables } from "../overview/work.ts";
+import type { Storyteller } from "../story/storyteller.ts";
 import type { FaultModel, ProtectiveSetting, ServiceDescriptor, UnsafeSetting } from "./descriptor.ts";
 import type { HistoryMeter } from "./history-meter.ts";
 import type { ServiceProfile, ServiceProfiles } from "./profile.ts";
@@ -23,6 +24,8 @@ export interface TablesOf<Definition> extends AccountTables {
 	readonly allQuantities: readonly Quantity[];
 	/** By the name of the invariant. */
 	readonly faultModels: ReadonlyMap<string, FaultModel>;
+	/** By the names of the services and of the invariants of its folder. */
+	readonly storytellers: ReadonlyMap<string, Storyteller>;
 	readonly historyMeter: HistoryMeter | undefined;
 }
 
@@ -48,6 +51,13 @@ export function deriveServiceTables<Definition>(
 		quantities: new Map(services.map((service) => [service.name, service.quantities])),
 		allQuantities: [...new Set(services.flatMap((service) => service.quantities))],
 		faultModels: new Map(descriptors.flatMap((descriptor) => Object.entries(descriptor.faultModels))),
+		storytellers: new Map(
+			descriptors.flatMap(({ storyteller, services, faultModels }) =>
+				storyteller === undefined
+					? []
+					: Object.keys({ ...services, ...faultModels }).map((name) => [name, storyteller]),
+			),
+		),
 		historyMeter: descriptors.find(({ historyMeter }) => historyMeter !== undefined)?.historyMeter,
 	};
 }

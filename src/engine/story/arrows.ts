@@ -1,0 +1,105 @@
+/** Numbers the arrows of a story within its limits, and gives each sentence the numbers of its arrows. Pure. */
+import { oneLine } from "../../shared/events/preview.ts";
+import { type Story, type StoryArrow, storyLimits } from "../../shared/story/story.ts";
+import type { LoggedMessage } from "../../shared/story/story-log.ts";
+import type { Wait } from "../../shared/story/storyteller.ts";
+import { type Exchange, fateOf, isRefusal, isTroubled, labelOf, type Stage } from "./exchanges.ts";
+import type { Leg } from "./path-sentences.ts";
+
+export interface Part extends Leg {
+	readonly waits: readonly Wait[];
+	readonly strand: 0 | 1;
+}
+
+/** A numbered arrow with its direct reply. */
+interface Item {
+	readonly part: Part;
+	readonly arrows: readonly StoryArrow[];
+	/** Items with the lowest are left out first. */
+	readonly weight: number;
+}
+
+type NodeOf = (name: string) => number;
+
+function itemsOf(part: Part, stage: Stage, nodeOf: NodeOf): readonly Item[] {
+	const { strand, text, exchanges, waits } = part;
+	const toArrow = (message: LoggedMessage, count: number): StoryArrow => {
+		const fate = fateOf(message, stage);
+		return {
+			number: null,
+			kind: isRefusal(message, stage) ? "refusal" : message.isReply ? "reply" : "message",
+			strand,
+			from: nodeOf(message.from),
+			to: nodeOf(message.to),
+			label: oneLine(labelOf(message, stage), storyLimits.labelChars),
+			count,
+			index: message.index,
+			sentUs: message.atUs,
+			endUs: fate === "delivered" || fate === "lost" ? message.endUs : null,
+			fate,
+			loss: fate === "lost" ? message.loss : null,
+		};
+	};
+	const toItem = (exchange: Exchange, position: number): Item => {
+		const { message, reply, count } = exchange;
+		const isLeading = text !== null && position === 0;
+		const weight = [isLeading, isLeading, text !== null, isTroubled(exchange)].filter(Boolean).length;
+		return { part, weight, arrows: [toArrow(message, count), ...(reply === null ? [] : [toArrow(reply, count)])] };
+	};
+	const waitItem = ({ from, to, label, sinceUs }: Wait): Item => {
+		const ends = { from: nodeOf(from), to: nodeOf(to), sentUs: sinceUs, endUs: sinceUs };
+		const words = { kind: "wait", label: oneLine(label, storyLimits.labelChars) } as const;
+		const arrow = { number: null, strand, count: 1, index: null, fate: "delivered", loss: null } as const;
+		return { part, weight: 3, arrows: [{ ...arrow, ...ends, ...words }] };
+	};
+	return [...exchanges.map(toItem), ...waits.map(waitItem)];
+}
+
+const headOf = ({ arrows }: Item): StoryArrow => arrows[0] as StoryArrow;
+
+const bySending = (a: StoryArrow, b: StoryArrow): number => a.sentUs - b.sentUs || (a.index ?? 0) - (b.index ?? 0);
+
+function withinLimits(all: readonly Item[]): readonly Item[] {
+	const kept = new Set<Item>();
+	let arrowCount = 0;
+	for (const item of all.toSorted((a, b) => b.weight - a.weight)) {
+		if (kept.size === storyLimits.numberedArrows || arrowCount + item.arrows.length > storyLimits.arrows) continue;
+		kept.add(item);
+		arrowCount += item.arrows.length;
+	}
+	return [...kept].sort((a, b) => bySending(headOf(a), headOf(b)));
+}
+
+export function numberArrows(
+	parts: readonly Part[],
+	stage: Stage,
+	nodeOf: NodeOf,
+): Pick<Story, "arrows" | "sentences"> {
+	const isDrawable = ({ from, to }: StoryArrow): boolean => from >= 0 && to >= 0 && from !== to;
+	const all = parts.flatMap((part) => itemsOf(part, stage, nodeOf)).filter((item) => isDrawable(headOf(item)));
+	const numberBySend = new Map<string, number>();
+	const items = withinLimits(all).map((item): Item => {
+		const head = headOf(item);
+		const send = `${head.from} ${head.sentUs} ${parts.indexOf(item.part)}`;
+		const number = numberBySend.get(send) ?? numberBySend.size + 1;
+		numberBySend.set(send, number);
+		return { ...item, arrows: [{ ...head, number }, ...item.arrows.slice(1)] };
+	});
+	const sentences = parts.flatMap((part) => {
+		if (part.text === null) return [];
+		const heads = items.filter((item) => item.part === part).map(headOf);
+		return {
+			text: oneLine(part.text, storyLimits.sentenceChars),
+			numbers: [...new Set(heads.flatMap(({ number }) => number ?? []))],
+			strand: part.strand,
+			isRefusal: heads.at(-1)?.kind === "refusal",
+		};
+	});
+	const last = Number.MAX_SAFE_INTEGER;
+	return {
+		arrows: items.flatMap(({ arrows }) => arrows).sort(bySending),
+		sentences: sentences
+			.sort((a, b) => (a.numbers[0] ?? last) - (b.numbers[0] ?? last))
+			.slice(0, storyLimits.sentences),
+	};
+}

@@ -1,0 +1,159 @@
+/** Reduces the messages of a request to the few that a lecturer would draw. Pure. */
+import { isReplyType } from "../../shared/events/program-messages.ts";
+import type { LoggedMessage, StoryLog } from "../../shared/story/story-log.ts";
+import type { MessageWords } from "../../shared/story/storyteller.ts";
+
+/** The log and the words of a story, as of its time. */
+export interface Stage {
+	readonly log: StoryLog;
+	/** Messages that are sent later are left out. */
+	readonly sentByUs: number;
+	/** The time of the drawing. */
+	readonly atUs: number;
+	/** Null for a bare acknowledgement. */
+	wordsOf(message: LoggedMessage): MessageWords | null;
+	/** These nodes give a reason, so an arrow to one of them stands for its equals. */
+	readonly speakers: readonly string[];
+}
+
+/** What became of a message, and of its answer. `passedOn`: its answer is drawn later, with a number of its own. */
+export type Outcome =
+	| "down"
+	| "partition"
+	| "unreachable"
+	| "lost"
+	| "held"
+	| "paused"
+	| "inTransit"
+	| "crashed"
+	| "unanswered"
+	| "answerLost"
+	| "answered"
+	| "passedOn"
+	| "arrived";
+
+/** A message with its direct reply, which stands for all that are equal to it. */
+export interface Exchange {
+	readonly message: LoggedMessage;
+	readonly reply: LoggedMessage | null;
+	readonly outcome: Outcome;
+	/** Of all the messages that it stands for, its own first. */
+	readonly receivers: readonly string[];
+	readonly count: number;
+}
+
+/** More simultaneous messages are drawn as one arrow for each outcome. */
+const fanOutMax = 4;
+
+const untroubled: ReadonlySet<Outcome> = new Set(["inTransit", "answered", "passedOn", "arrived"]);
+export const isTroubled = ({ outcome }: Exchange): boolean => !untroubled.has(outcome);
+
+/** "vote reply" for `raft.voteReply`. */
+export function defaultWords({ name, isReply }: LoggedMessage): MessageWords {
+	if (isReplyType(name)) return { label: name, isRefusal: name === "error" };
+	const label = name.slice(name.indexOf(".") + 1).replace(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
+	return { label: isReply ? "answer" : label };
+}
+
+export const labelOf = (message: LoggedMessage, stage: Stage): string =>
+	(stage.wordsOf(message) ?? defaultWords(message)).label;
+
+export const isRefusal = (message: LoggedMessage | null, stage: Stage): boolean =>
+	message !== null && stage.wordsOf(message)?.isRefusal === true;
+
+export function fateOf(message: LoggedMessage, { log, atUs }: Stage): LoggedMessage["fate"] {
+	if (message.endUs !== null && message.endUs <= atUs) return message.fate;
+	return log.obstacleOf(message, atUs) === "clogged" ? "held" : "inTransit";
+}
+
+function deliveryOutcome(message: LoggedMessage, stage: Stage): Outcome | null {
+	const fate = fateOf(message, stage);
+	if (fate === "delivered") return null;
+	if (fate === "inTransit") return stage.log.stopOf(message.to, stage.atUs) === "paused" ? "paused" : "inTransit";
+	if (fate === "held") return "held";
+	if (message.loss === "nodeDown") return "down";
+	if (message.loss === "partition") return "partition";
+	return message.loss === "cut" || message.loss === "noRoute" ? "unreachable" : "lost";
+}
+
+function outcomeOf(message: LoggedMessage, reply: LoggedMessage | null, stage: Stage): Outcome {
+	const undelivered = deliveryOutcome(message, stage);
+	if (undelivered !== null) return undelivered;
+	if (reply !== null) return fateOf(reply, stage) === "lost" ? "answerLost" : "answered";
+	if (!message.expectsReply) return "arrived";
+	if (message.reply !== null && message.reply.atUs <= stage.sentByUs) return "passedOn";
+	const stop = stage.log.stopOf(message.to, stage.atUs);
+	return stop === null ? "unanswered" : stop === "down" ? "crashed" : "paused";
+}
+
+/** Joins those with the same key. One whose receiver gives a reason stands for the others, and otherwise the first. */
+function joinBy(exchanges: readonly Exchange[], stage: Stage, keyOf: (exchange: Exchange) => unknown): Exchange[] {
+	return [...Map.groupBy(exchanges, keyOf).values()].map((group) => {
+		const chosen = group.find(({ message }) => stage.speakers.includes(message.to)) ?? (group[0] as Exchange);
+		const receivers = new Set([chosen, ...group].flatMap((exchange) => exchange.receivers));
+		return { ...chosen, receivers: [...receivers], count: group.reduce((sum, { count }) => sum + count, 0) };
+	});
+}
+
+/** What an exchange has in common with its equals to other receivers. */
+function kindOf({ message, reply, outcome }: Exchange, stage: Stage): string {
+	const answer = reply === null ? "" : labelOf(reply, stage);
+	return JSON.stringify([message.from, message.isReply, labelOf(message, stage), outcome, answer]);
+}
+
+/**
+ * A reply goes with its call, unless its sender has first sent other messages of the list.
+ * @param listedElsewhere replies that another passage draws
+ * @returns in order of their sending
+ */
+export function toExchanges(
+	listed: readonly LoggedMessage[],
+	stage: Stage,
+	listedElsewhere: ReadonlySet<LoggedMessage> = new Set(),
+): readonly Exchange[] {
+	const isDrawn = (message: LoggedMessage): boolean =>
+		message.from !== message.to &&
+		message.atUs <= stage.sentByUs &&
+		(stage.wordsOf(message) !== null || fateOf(message, stage) === "lost");
+	const messages = new Set(listed.filter(isDrawn));
+	const sentBy = Map.groupBy(
+		[...messages].filter(({ isReply }) => !isReply),
+		({ from }) => from,
+	);
+	const directReplyOf = ({ reply, to, index }: LoggedMessage): LoggedMessage | null => {
+		if (reply === null || !isDrawn(reply) || listedElsewhere.has(reply)) return null;
+		const isNested = sentBy.get(to)?.some((other) => other.index > index && other.index < reply.index) ?? false;
+		// A nested reply follows its call in the list, so the loop below reaches it.
+		if (isNested) messages.add(reply);
+		return isNested ? null : reply;
+	};
+	const all: Exchange[] = [];
+	const attached = new Set<LoggedMessage | null>();
+	for (const message of messages) {
+		const reply = directReplyOf(message);
+		attached.add(reply);
+		all.push({ message, reply, outcome: outcomeOf(message, reply, stage), receivers: [message.to], count: 1 });
+	}
+	const single = all.filter(({ message }) => !attached.has(message)).sort((a, b) => a.message.index - b.message.index);
+	return joinEquals(single, stage).sort((a, b) => a.message.index - b.message.index);
+}
+
+function joinEquals(exchanges: readonly Exchange[], stage: Stage): Exchange[] {
+	const wayOf = ({ message }: Exchange): string => JSON.stringify([message.from, message.to, labelOf(message, stage)]);
+	// A repeat that is still under way adds nothing to an earlier try whose end is known.
+	const isOpen = ({ outcome }: Exchange): boolean => outcome === "inTransit" || outcome === "unanswered";
+	const settledWays = new Set(exchanges.filter((exchange) => !isOpen(exchange)).map(wayOf));
+	const informative = exchanges.filter(
+		(exchange) => exchange.outcome !== "inTransit" || !settledWays.has(wayOf(exchange)),
+	);
+	const distinct = joinBy(informative, stage, (exchange) => `${wayOf(exchange)} ${kindOf(exchange, stage)}`);
+	const sendOf = ({ message }: Exchange): string => `${message.from} ${message.atUs}`;
+	const sends = Map.groupBy(distinct, sendOf);
+	const kinds = Map.groupBy(distinct, (exchange) => kindOf(exchange, stage));
+	return joinBy(distinct, stage, (exchange) => {
+		const kind = kindOf(exchange, stage);
+		const width = sends.get(sendOf(exchange))?.length ?? 0;
+		const isWide = width > fanOutMax || (kinds.get(kind)?.length ?? 0) > fanOutMax;
+		return isWide || (width === 1 && isRefusal(exchange.reply, stage)) ? kind : exchange;
+	});
+}

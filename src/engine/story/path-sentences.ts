@@ -1,0 +1,180 @@
+/** Says what the path of a request shows, for any service. Pure. */
+import { joinWithAnd } from "../../shared/command/wording.ts";
+import { pluralise } from "../../shared/plural.ts";
+import type { NodeReason } from "../../shared/story/storyteller.ts";
+import { formatAccountDuration } from "../../shared/time-text.ts";
+import { usPerSecond } from "../../shared/units.ts";
+import { type Exchange, isRefusal, isTroubled, labelOf, type Stage } from "./exchanges.ts";
+
+/** Exchanges with the sentence about them. Without one, they are only drawn. */
+export interface Leg {
+	readonly text: string | null;
+	readonly exchanges: readonly Exchange[];
+}
+
+const namesMax = 3;
+/** A shorter wait for the processor is no overload. */
+const queueingUsMin = 50_000;
+
+const receiversOf = (exchanges: readonly Exchange[]): readonly string[] => [
+	...new Set(exchanges.flatMap(({ receivers }) => receivers)),
+];
+
+const nodesText = (names: readonly string[]): string =>
+	names.length > namesMax ? pluralise(names.length, "node") : joinWithAnd(names);
+
+/** Follows the receivers of equal exchanges; empty if there is nothing to say. */
+function outcomeClause(exchanges: readonly Exchange[], stage: Stage): string {
+	const { outcome, reply } = exchanges[0] as Exchange;
+	const agree = (one: string, many: string): string => (receiversOf(exchanges).length === 1 ? one : many);
+	switch (outcome) {
+		case "down":
+			return agree("which is down", "which are down");
+		case "paused":
+			return agree("which is paused", "which are paused");
+		case "partition":
+			return `which ${agree("is", "are")} on the other side of the partition`;
+		case "unreachable":
+			return "which it cannot reach";
+		case "lost":
+			return agree("but the message is lost", "but the messages are lost");
+		case "held":
+			return agree("but a link holds the message", "but a link holds the messages");
+		case "inTransit":
+			return agree("but the message has not arrived yet", "but the messages have not arrived yet");
+		case "crashed":
+			return agree("which crashes before it answers", "which crash before they answer");
+		case "unanswered":
+			return agree("which has not answered", "which have not answered");
+		case "answerLost":
+			return agree("but the answer is lost", "but their answers are lost");
+		case "answered":
+			return reply === null || labelOf(reply, stage) === "answer"
+				? agree("which answers", "which answer")
+				: `which ${agree("answers", "answer")} “${labelOf(reply, stage)}”`;
+		case "passedOn":
+		case "arrived":
+			return "";
+	}
+}
+
+function byOutcome(exchanges: readonly Exchange[], stage: Stage): readonly (readonly Exchange[])[] {
+	const keyOf = ({ outcome, reply }: Exchange): string => `${outcome} ${reply === null ? "" : labelOf(reply, stage)}`;
+	return [...Map.groupBy(exchanges, keyOf).values()];
+}
+
+/** @param exchanges with the same sender and label */
+function describe(exchanges: readonly Exchange[], stage: Stage): string {
+	const { message } = exchanges[0] as Exchange;
+	const label = labelOf(message, stage);
+	const reply = label === "answer" ? "its answer" : `the answer “${label}”`;
+	const phrase = stage.wordsOf(message)?.phrase ?? (message.isReply ? reply : `“${label}”`);
+	const targets = byOutcome(exchanges, stage).map((group) => {
+		const receivers = receiversOf(group);
+		const count = group.reduce((sum, exchange) => sum + exchange.count, 0);
+		const times = receivers.length === 1 && count > 1 ? (count === 2 ? " twice" : ` ${count} times`) : "";
+		return [`${times} to ${nodesText(receivers)}`, outcomeClause(group, stage)].filter(Boolean).join(", ");
+	});
+	const last = targets.length > 1 ? `, and${targets.pop()}` : "";
+	return `${message.from} sends ${phrase}${targets.join(",")}${last}.`;
+}
+
+/** The last trouble that no later one explains: a server that waits for its database is not to blame. */
+function deepestTrouble(exchanges: readonly Exchange[]): Exchange | undefined {
+	const troubled = exchanges.filter(isTroubled);
+	const isExplained = ({ message, outcome }: Exchange): boolean =>
+		outcome === "unanswered" && exchanges.some((other) => other.message.from === message.to && !other.message.isReply);
+	const certain = troubled.filter(({ outcome }) => outcome !== "unanswered");
+	return certain.at(-1) ?? troubled.findLast((exchange) => !isExplained(exchange)) ?? troubled.at(-1);
+}
+
+/** Divides a path by sender and message, and gives a sentence to the most telling parts. */
+export function toLegs(exchanges: readonly Exchange[], stage: Stage, sentencesMax: number): readonly Leg[] {
+	const keyOf = ({ message }: Exchange): string => `${message.from} ${message.isReply} ${labelOf(message, stage)}`;
+	const groups = [...Map.groupBy(exchanges, keyOf).values()];
+	const trouble = deepestTrouble(exchanges);
+	const ranked = new Set([
+		...groups.filter((group) => trouble !== undefined && group.includes(trouble)),
+		...groups.slice(0, 1),
+		...groups.filter((group) => group.some(isTroubled)),
+		...groups.slice(-1),
+		...groups,
+	]);
+	const told = new Set([...ranked].slice(0, sentencesMax));
+	return groups.map((group) => ({ exchanges: group, text: told.has(group) ? describe(group, stage) : null }));
+}
+
+/** The longest wait for the node's processor in the last second, if it shows an overload. */
+function queueingUsAt(node: string, { log, atUs }: Stage): number | null {
+	const waitsUs = log
+		.events({ fromUs: atUs - usPerSecond, toUs: atUs }, "computeFinished")
+		.filter((event) => event.node === node)
+		.map(({ fields }) => Number(fields.startedUs) - Number(fields.askedUs));
+	const longestUs = waitsUs.reduce((a, b) => Math.max(a, b), 0);
+	return longestUs >= queueingUsMin ? longestUs : null;
+}
+
+/** One request cannot show an overload, so this counts all of them. */
+function loadSentence(node: string, { log, atUs }: Stage): string {
+	const fromUs = Math.max(0, atUs - usPerSecond);
+	const messages = log.messages({ fromUs, toUs: atUs });
+	const askedCount = messages.filter(({ to, expectsReply }) => to === node && expectsReply).length;
+	const answerCount = messages.filter(({ from, isReply }) => from === node && isReply).length;
+	const period = fromUs === 0 ? "So far" : "In the last second";
+	return `${period}, ${node} was sent ${pluralise(askedCount, "request")} and gave ${pluralise(answerCount, "answer")}.`;
+}
+
+export interface GeneralReason {
+	readonly reason: NodeReason;
+	readonly measurement?: string;
+}
+
+function slowReason({ message }: Exchange, stage: Stage): GeneralReason {
+	const { to: node, reply } = message;
+	const queueingUs = queueingUsAt(node, stage);
+	if (queueingUs !== null) {
+		const detail = `work waits up to ${formatAccountDuration(queueingUs)} for its processor.`;
+		const reason = { code: "path.overloaded", node, headline: `${node} is overloaded:`, detail };
+		return { reason, measurement: loadSentence(node, stage) };
+	}
+	const duration = formatAccountDuration(heldUs(message, stage));
+	const isAnswered = reply !== null && reply.atUs <= stage.sentByUs;
+	const headline = isAnswered ? `${node} takes ${duration} to answer.` : `${node} has not answered for ${duration}.`;
+	return { reason: { code: "path.slow", node, headline, detail: "" } };
+}
+
+/** From the arrival of a call to its reply, or to the story's time. */
+function heldUs({ endUs, reply }: Exchange["message"], { sentByUs, atUs }: Stage): number {
+	return (reply !== null && reply.atUs <= sentByUs ? reply.atUs : atUs) - (endUs ?? atUs);
+}
+
+/** The call that took most of the request's time, without those that only waited for it. */
+function slowestCall(exchanges: readonly Exchange[], stage: Stage, waitedUs: number): Exchange | undefined {
+	const isSlow = ({ message, outcome }: Exchange): boolean =>
+		message.expectsReply && ["answered", "passedOn"].includes(outcome) && 2 * heldUs(message, stage) >= waitedUs;
+	return exchanges.findLast(isSlow);
+}
+
+/**
+ * @param waitedUs how long the request has taken
+ * @returns null if the path shows nothing wrong
+ */
+export function generalReason(exchanges: readonly Exchange[], stage: Stage, waitedUs: number): GeneralReason | null {
+	const trouble = deepestTrouble(exchanges);
+	if (trouble?.outcome === "unanswered") return slowReason(trouble, stage);
+	if (trouble !== undefined) {
+		const { from, expectsReply } = trouble.message;
+		const equals = exchanges.filter(({ message, outcome }) => message.from === from && outcome === trouble.outcome);
+		const receivers = nodesText(receiversOf(equals));
+		const headline = `${from} ${expectsReply ? "gets no answer from" : "does not get through to"} ${receivers},`;
+		const detail = `${outcomeClause(equals, stage).replace(/^but /, "because ")}.`;
+		return { reason: { code: "path.noAnswer", node: from, headline, detail } };
+	}
+	const refusal = exchanges.flatMap(({ message, reply }) => [message, reply]).find((one) => isRefusal(one, stage));
+	if (refusal) {
+		const headline = `${refusal.from} answers “${labelOf(refusal, stage)}”.`;
+		return { reason: { code: "path.refused", node: refusal.from, headline, detail: "" } };
+	}
+	const slowest = slowestCall(exchanges, stage, waitedUs);
+	return slowest === undefined ? null : slowReason(slowest, stage);
+}

@@ -1,0 +1,242 @@
+/** Tells the story of a failure or of a request: chooses its messages, and asks the services for the reason. Pure. */
+import { oneLine } from "../../shared/events/preview.ts";
+import { noticedUsOf } from "../../shared/overview/work-rule.ts";
+import { type Story, type StoryReason, type StorySubject, storyLimits } from "../../shared/story/story.ts";
+import type { LoggedMessage } from "../../shared/story/story-log.ts";
+import type {
+	ClusterState,
+	MessageWords,
+	NodeReason,
+	Passage,
+	Scene,
+	StoryRequest,
+	Storyteller,
+	Tale,
+} from "../../shared/story/storyteller.ts";
+import { numberArrows, type Part } from "./arrows.ts";
+import { defaultWords, type Stage, toExchanges } from "./exchanges.ts";
+import { type GeneralReason, generalReason, toLegs } from "./path-sentences.ts";
+import { type EventSource, RecordedLog } from "./recorded-log.ts";
+import { type Choice, chooseRequest, type RunContext, type StoryQuestion, spanOfUnit } from "./request-choice.ts";
+import { pathsOf } from "./request-paths.ts";
+import type { RunReading } from "./run-reading.ts";
+
+/** Yields the times at which it needs the nodes' state, and gets null if the run cannot be repeated. */
+export type StoryTelling<Result> = Generator<number, Result, ClusterState | null>;
+
+/** The drawing waits this long at most for its last messages to arrive. */
+const settleUsMax = 250_000;
+/** A request that fails after more than this multiple of its time limit is shown while it waits, with fewer retries. */
+const patienceFactorMax = 3;
+
+function requestOf({ unit, span }: Choice, { log, untilUs }: RunContext): StoryRequest | null {
+	if (unit === null && span === null) return null;
+	const endUs = unit?.endUs ?? span?.endUs ?? Number.POSITIVE_INFINITY;
+	return {
+		noun: unit?.kind.noun.one ?? "request",
+		asker: span?.node ?? (log.nameOf(unit?.asker ?? -1) || null),
+		key: unit?.key ?? "",
+		beganUs: unit?.beganUs ?? span?.atUs ?? 0,
+		endUs: endUs <= untilUs ? endUs : null,
+		hasFailed: unit === null ? span?.status === "error" : unit.outcome === "failed",
+		span,
+	};
+}
+
+/** When the request failed or became overdue, or the failure showed; null if nothing is wrong. */
+function stuckUsOf({ unit, failedUs }: Choice, request: StoryRequest | null, untilUs: number): number | null {
+	const overdueUs = unit === null ? Number.POSITIVE_INFINITY : noticedUsOf(unit);
+	if (request?.hasFailed && request.endUs !== null) {
+		const { beganUs, endUs } = request;
+		return endUs - beganUs <= patienceFactorMax * (overdueUs - beganUs) ? endUs : overdueUs;
+	}
+	if (overdueUs <= untilUs) return overdueUs;
+	return failedUs === null || request === null ? failedUs : Math.min(request.endUs ?? failedUs, untilUs);
+}
+
+function titleOf({ unit, check, failedUs }: Choice, request: StoryRequest | null, isStuck: boolean): string {
+	const isLate = isStuck && unit !== null && Number.isFinite(noticedUsOf(unit));
+	if (request?.span && check?.invariant == null) {
+		const subject = `this ${request.noun}`;
+		if (request.hasFailed) return `Why ${subject} failed`;
+		if (isLate) return request.endUs === null ? `Why ${subject} is stuck` : `Why ${subject} had to wait`;
+	}
+	if (check !== undefined) return "Why this check failed";
+	if (failedUs !== null) return unit === null ? "Why the service is interrupted" : "Why there is an outage";
+	return request === null ? "The path of this message" : `The path of this ${request.noun}`;
+}
+
+function tellersOf(names: readonly string[], { reading }: RunContext): readonly Storyteller[] {
+	return [...new Set(names.flatMap((name) => reading.services.storytellers.get(name) ?? []))];
+}
+
+const servicesOf = (node: string, { reading, log }: RunContext): readonly string[] =>
+	reading.plan.nodes[log.nodeOf(node)]?.services.map(({ service }) => service) ?? [];
+
+/** @returns the first answer, and the latest time that it inspected */
+function* findTale(scene: Scene, context: RunContext): StoryTelling<{ tale: Tale; inspectedUs: number } | null> {
+	const { plan, path, check, request } = scene;
+	const calls = path.filter(({ isReply }) => !isReply).toReversed();
+	const nodes = [...calls.map(({ to }) => to), request?.asker ?? "", ...plan.nodes.map(({ name }) => name)];
+	const names = [check?.invariant ?? "", ...[...new Set(nodes)].flatMap((node) => servicesOf(node, context))];
+	for (const teller of tellersOf(names, context)) {
+		const telling = teller.explain?.(scene) ?? null;
+		if (telling === null) continue;
+		if ("reasons" in telling) return { tale: telling, inspectedUs: 0 };
+		let inspectedUs = 0;
+		let step = telling.next();
+		while (step.done !== true) {
+			const atUs = Math.max(0, Math.min(Math.floor(step.value), scene.untilUs));
+			inspectedUs = Math.max(inspectedUs, atUs);
+			const state = yield atUs;
+			if (state === null) return null;
+			step = telling.next(state);
+		}
+		if (step.value !== null) return { tale: step.value, inspectedUs };
+	}
+	return null;
+}
+
+function wordingOf(tellers: readonly Storyteller[]): Stage["wordsOf"] {
+	const wordings = new Map(tellers.flatMap(({ messages = {} }) => Object.entries(messages)));
+	const cache = new Map<LoggedMessage, MessageWords | null>();
+	return (message) => {
+		if (!cache.has(message)) cache.set(message, (wordings.get(message.name) ?? defaultWords)(message));
+		return cache.get(message) ?? null;
+	};
+}
+
+/** The time at which the messages so far have arrived, unless a fault or a repair comes first. */
+function settledUs(messages: readonly LoggedMessage[], sentByUs: number, { log, untilUs }: RunContext): number {
+	const limitUs = Math.min(sentByUs + settleUsMax, log.nextChangeUs(sentByUs) - 1, untilUs);
+	return messages
+		.flatMap((message) => [message, message.reply ?? []].flat())
+		.filter(({ atUs }) => atUs <= sentByUs)
+		.reduce((us, { endUs }) => (endUs !== null && endUs <= limitUs ? Math.max(us, endUs) : us), sentByUs);
+}
+
+/** Passages without a text share the sentences that the others leave. */
+function partsOf(passages: readonly Passage[], stage: Stage): readonly Part[] {
+	const untold = passages.filter(({ text }) => text === undefined);
+	let freeCount = storyLimits.sentences - (passages.length - untold.length);
+	return passages.flatMap((passage): readonly Part[] => {
+		const { text, messages = [], waits = [], strand = 0 } = passage;
+		const others = passages.filter((other) => other !== passage).flatMap((other) => other.messages ?? []);
+		const exchanges = toExchanges(messages, stage, new Set(others));
+		if (text !== undefined) return [{ text, exchanges, waits, strand }];
+		const share = Math.max(0, Math.floor(freeCount / (untold.length - untold.indexOf(passage))));
+		const legs = toLegs(exchanges, stage, share);
+		freeCount -= legs.filter((leg) => leg.text !== null).length;
+		return [...legs.map((leg) => ({ ...leg, waits: [], strand })), { text: null, exchanges: [], waits, strand }];
+	});
+}
+
+/** For a failure whose path shows nothing wrong. */
+function failureReason({ check, happened }: Choice, scene: Scene, stage: Stage): GeneralReason | null {
+	const { plan, request, path } = scene;
+	const stopped = plan.nodes.find(({ name }) => stage.log.stopOf(name, stage.atUs) !== null)?.name;
+	const node = check?.evidence?.node || (request?.asker ?? path.at(-1)?.to ?? stopped ?? plan.nodes[0]?.name);
+	if (node === undefined || happened === "") return null;
+	const stop = check === undefined ? stage.log.stopOf(node, stage.atUs) : null;
+	if (stop !== null) return { reason: { code: "path.stopped", node, headline: `${node} is ${stop}.`, detail: "" } };
+	const isName = plan.nodes.some(({ name }) => happened.startsWith(name));
+	const headline = `${isName ? happened : happened.charAt(0).toUpperCase() + happened.slice(1)}.`;
+	return { reason: { code: "path.happened", node, headline, detail: "" } };
+}
+
+function workedBefore({ unit }: Choice, context: RunContext): StorySubject | null {
+	const worked = context.reading.health.work
+		.successesOf(unit?.asker ?? -1)
+		.findLast((other) => other.kind === unit?.kind && other.endUs <= Math.min(unit.beganUs, other.dueUs));
+	const span = worked && spanOfUnit(worked, context);
+	return span ? { kind: "span", node: context.log.nodeOf(span.node), sequence: span.sequence } : null;
+}
+
+function toReason({ code, node, headline, detail }: NodeReason, isGeneral: boolean, log: RecordedLog): StoryReason {
+	const shorten = (text: string): string => oneLine(text, storyLimits.sentenceChars);
+	return { code, isGeneral, node: log.nodeOf(node), headline: shorten(headline), detail: shorten(detail) };
+}
+
+/** The drawing shows a node as it is at the story's time, so one that has restarted since needs a note. */
+function notesOf(arrows: Story["arrows"], tale: Tale | undefined, atUs: number, log: RecordedLog): Story["notes"] {
+	const restarted = arrows.filter(({ loss, to }) => loss === "nodeDown" && log.stopOf(log.nameOf(to), atUs) !== "down");
+	const notes = new Map([
+		...restarted.map(({ to }) => [to, "was down"] as const),
+		...(tale?.notes ?? []).map(({ node, text }) => [log.nodeOf(node), oneLine(text, storyLimits.labelChars)] as const),
+	]);
+	return [...notes].flatMap(([node, text]) => (node < 0 ? [] : { node, text })).slice(0, storyLimits.notes);
+}
+
+function* tellChoice(choice: Choice, context: RunContext): StoryTelling<Story> {
+	const { reading, log, untilUs } = context;
+	const { plan } = reading;
+	const request = requestOf(choice, context);
+	const stuckUs = stuckUsOf(choice, request, untilUs);
+	const tellers = tellersOf(
+		plan.nodes.flatMap(({ name }) => servicesOf(name, context)),
+		context,
+	);
+	const pathEndUs = stuckUs ?? request?.endUs ?? (choice.message?.reply ?? choice.message)?.atUs ?? untilUs;
+	const wordsOf = wordingOf(tellers);
+	const paths = pathsOf(choice, { untilUs: pathEndUs, tellers }, context);
+	const nodesOf = (service: string): readonly string[] =>
+		plan.nodes.map(({ name }) => name).filter((node) => servicesOf(node, context).includes(service));
+	const check = choice.check ?? null;
+	const scene: Scene = { plan, log, check, request, path: paths.flat(), stuckUs: pathEndUs, untilUs, nodesOf };
+	const { tale, inspectedUs = 0 } = (stuckUs === null ? null : yield* findTale(scene, context)) ?? {};
+
+	const isTelling = (message: LoggedMessage): boolean => stuckUs === null || wordsOf(message)?.isRoutine !== true;
+	const ownPath = paths.map(
+		(messages, position): Passage => ({ messages: messages.filter(isTelling), strand: position === 0 ? 0 : 1 }),
+	);
+	const told = [...(tale?.path ?? []), ...(tale?.evidence ?? [])].flatMap(({ messages = [] }) => messages);
+	const passages = [...(tale?.path ?? ownPath), ...(tale?.evidence ?? [])];
+	const sentByUs = Math.min(
+		untilUs,
+		tale?.atUs ?? told.reduce((us, { atUs }) => Math.max(us, atUs), Math.max(pathEndUs, inspectedUs)),
+	);
+	const drawn = passages.flatMap(({ messages = [] }) => messages);
+	const atUs = tale?.atUs === undefined ? settledUs(drawn, sentByUs, context) : sentByUs;
+	const ownReasons = (tale?.reasons ?? []).filter(({ node }) => log.nodeOf(node) >= 0).slice(0, storyLimits.reasons);
+	const speakers = ownReasons.map(({ node }) => node);
+	const stage: Stage = { log, sentByUs, atUs, wordsOf, speakers };
+
+	const needsReason = stuckUs !== null && ownReasons.length === 0;
+	const showsCause = needsReason && check?.invariant == null;
+	const waitedUs = sentByUs - (request?.beganUs ?? 0);
+	const ofPath = showsCause ? generalReason(toExchanges(scene.path.filter(isTelling), stage), stage, waitedUs) : null;
+	const general = ofPath ?? (needsReason ? failureReason(choice, scene, stage) : null);
+	const measurement = general?.measurement === undefined ? [] : [{ text: general.measurement }];
+	const { arrows, sentences } = numberArrows(partsOf([...passages, ...measurement], stage), stage, (name) =>
+		log.nodeOf(name),
+	);
+	const hasEnded = request !== null && request.endUs !== null;
+	return {
+		title: oneLine(tale?.title ?? titleOf(choice, request, stuckUs !== null), storyLimits.sentenceChars),
+		outcome: !request?.span ? "none" : request.hasFailed ? "failed" : hasEnded ? "served" : "waiting",
+		atUs,
+		arrows,
+		reasons: general ? [toReason(general.reason, true, log)] : ownReasons.map((one) => toReason(one, false, log)),
+		sentences,
+		notes: notesOf(arrows, tale, atUs, log),
+		worked: stuckUs === null ? null : workedBefore(choice, context),
+	};
+}
+
+/**
+ * @param reading has read the log up to `untilUs`, and knows the question's subject
+ * @returns null if the log has no such failure or request by then
+ */
+export function* tellStory(
+	question: StoryQuestion,
+	{
+		reading,
+		source,
+		untilUs,
+	}: { readonly reading: RunReading; readonly source: EventSource; readonly untilUs: number },
+): StoryTelling<Story | null> {
+	const log = new RecordedLog({ plan: reading.plan, source, untilUs, faultEvents: reading.faultEvents });
+	const context = { reading, log, untilUs };
+	const choice = chooseRequest(question, context);
+	return choice === null ? null : yield* tellChoice(choice, context);
+}
