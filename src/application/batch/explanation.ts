@@ -1,6 +1,7 @@
 /** Why a run failed, as running it again has shown. Plain data. */
 import type { CommandOwner } from "../../shared/command/command-owners.ts";
 import type { ScheduledCommand } from "../../shared/plan/plan.ts";
+import type { Story } from "../../shared/story/story.ts";
 
 export interface ExplainedFault {
 	/** As in a scenario: `6s crash web-3`. All hidden faults together have one line that names no time or node. */
@@ -161,6 +162,10 @@ export interface ExplainedFailure extends Failure, FaultFindings {
 	readonly remedies: readonly Remedy[];
 	/** What the run without the causes, or with the first remedy, lacks. In order of time. */
 	readonly steps: readonly Step[];
+	/** The time of the cause's last repair, if the failure went on well beyond it. */
+	readonly outlastedUs?: number | undefined;
+	/** Null if it is withheld, or if the recording has no messages. */
+	readonly story?: Story | null;
 	/** Set if the experiments for this failure did not finish. */
 	readonly obstacle: Obstacle | null;
 }

@@ -21,6 +21,7 @@ import { controlMarks } from "../../shared/events/control-mark.ts";
 import { kind } from "../../shared/events/event-kind.ts";
 import { coneMessageSides, coneSides } from "../../shared/projection/causal-cone.ts";
 import { queryEntriesMax } from "../../shared/projection/latest-facts.ts";
+import { story, storySubject } from "../../shared/story/story.ts";
 import { bandKinds } from "../drawing/bands.ts";
 import { eventPlace, followedRequestView, requestEvents, stepJsonCharsMax, stepReply } from "./step-views.ts";
 import { accountReply } from "./turning-point-views.ts";
@@ -252,6 +253,12 @@ export const logCalls = {
 		request: z.strictObject({ runId, traceNode: z.int(), traceSequence: z.int(), asOfUs: timeUs.optional() }),
 		/** @property messages the trace's messages, in send order */
 		reply: z.strictObject({ spans: list(spanView, 2_000), messages: list(arrowView, 2_000), truncated: z.boolean() }),
+	},
+	/** The story of a failure or of a request, from the events up to `atUs`. */
+	"log.story": {
+		request: z.strictObject({ runId, subject: storySubject, atUs: timeUs }),
+		/** @property story null if the log has no such subject, and in lessons and labs with hidden faults */
+		reply: z.strictObject({ story: story.nullable() }),
 	},
 	/** The nodes involved in a request and the work that each did for it, up to `toUs`. */
 	"log.xray": {

@@ -27,7 +27,7 @@ import {
 	suspectsOf,
 	type Trial,
 } from "./saved-run.ts";
-import { stepsToFailure, stepsWithoutContrast } from "./steps.ts";
+import { chainToFailure, stepsWithoutContrast } from "./steps.ts";
 import { type Job, type Trials, WhyRuns } from "./why-runs.ts";
 
 /** If rules gave more faults before a failure, each rule counts as one fault. */
@@ -205,8 +205,8 @@ export class Explainer implements Laboratory {
 		const { plan, focus, untilUs } = this.#saved;
 		const failing = required(this.#original, "the repetition");
 		const common = { plan, tracked, failing, toleranceUs: this.toleranceUs, shownUs: focus?.atUs ?? untilUs };
-		const steps = run
-			? stepsToFailure({
+		const chain = run
+			? chainToFailure({
 					...common,
 					quantities: this.#services.allQuantities,
 					contrast: run,
@@ -214,8 +214,8 @@ export class Explainer implements Laboratory {
 					faults,
 					contrastName: contrastNameOf(contrast, cure),
 				})
-			: stepsWithoutContrast(common);
-		this.#answers.set(tracked, { ...findings, steps, obstacle: null });
+			: { steps: stepsWithoutContrast(common) };
+		this.#answers.set(tracked, { ...findings, ...chain, obstacle: null });
 	}
 
 	/** Whether the commands that the rules gave can stand in for the rules. */

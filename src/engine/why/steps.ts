@@ -2,7 +2,12 @@
  * The chain from a cause to its failure: what the system did, what users saw, and why that outlasted the repair. Each
  * step is something that the failing run has, and a run without the cause lacks. Pure.
  */
-import { type ExplainedFault, effectsOf, type Step } from "../../application/batch/explanation.ts";
+import {
+	type ExplainedFailure,
+	type ExplainedFault,
+	effectsOf,
+	type Step,
+} from "../../application/batch/explanation.ts";
 import { givesCommand } from "../../shared/command/command-source.ts";
 import type { FaultPeriod } from "../../shared/overview/health.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
@@ -198,8 +203,8 @@ export function stepsWithoutContrast({ tracked, failing }: Pick<Comparison, "tra
 	return [...problemSteps(failing, atUs), ...checkSteps(tracked)];
 }
 
-/** In order of time. The failure itself is always among them. */
-export function stepsToFailure(comparison: Comparison): readonly Step[] {
+/** The steps are in order of time. The failure itself is always among them. */
+export function chainToFailure(comparison: Comparison): Pick<ExplainedFailure, "steps" | "outlastedUs"> {
 	const { tracked, faults } = comparison;
 	const { check, isTimeExact } = tracked.failure;
 	const fromUs = faults.flatMap(effectsOf)[0]?.atUs ?? 0;
@@ -220,5 +225,5 @@ export function stepsToFailure(comparison: Comparison): readonly Step[] {
 		...(outage === undefined ? [] : [{ ...outageStep(outage, comparison, fromUs), nodes: symptomNodes }]),
 		...checkSteps(tracked),
 	];
-	return steps.toSorted((a, b) => a.atUs - b.atUs);
+	return { steps: steps.toSorted((a, b) => a.atUs - b.atUs), outlastedUs: course.repairedUs ?? undefined };
 }

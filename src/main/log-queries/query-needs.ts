@@ -34,6 +34,7 @@ export const queryNeeds: { readonly [Name in QueryName]: TaskDeclaration<QueryPa
 	"log.step": withFiles,
 	"log.stepChange": withFiles,
 	"log.timers": withFiles,
+	"log.story": withFiles,
 	"log.traces": withFiles,
 	"log.turningPoints": withFiles,
 	"log.view": withFiles,

@@ -16,6 +16,7 @@ import { externalCommands } from "../../run/external-commands.ts";
 import type { Session } from "../../session-store/reader.ts";
 import { BatchPool } from "../batch-pool.ts";
 import { runUntilWanted } from "../search-pool.ts";
+import { withStories } from "./failure-stories.ts";
 
 export interface ExplainOptions {
 	/** Is closed afterwards. Default: a new one. */
@@ -120,8 +121,13 @@ export async function explainSession(
 	// Finding the right value is often a lesson's task.
 	const omitsOtherValues = options.omitsOtherValues === true || session.labFilePaths().includes(lessonTitleFile);
 	const explanation = await explainRun({ ...savedRunOf(session, branch), omitsOtherValues }, options);
-	if (explanation.obstacle === null || explanation.failures.length > 0) return explanation;
-	return { ...unexplained(session, branch, explanation.obstacle), runCount: explanation.runCount };
+	const { obstacle, failures, runCount } = explanation;
+	const hasAnswers = obstacle === null || failures.length > 0;
+	return withStories(
+		hasAnswers ? explanation : { ...unexplained(session, branch, obstacle), runCount },
+		session,
+		branch,
+	);
 }
 
 /** False if the file itself shows that there is nothing to explain, which saves repeating the run. */

@@ -8,7 +8,6 @@ import {
 	type Remedy,
 } from "../../../application/batch/explanation.ts";
 import type { CausesView, FailureCauses, Symptoms } from "../../../application/contract/cause-calls.ts";
-import { lessonTitleFile } from "../../../application/session/session.ts";
 import { toHex } from "../../../core/digest.ts";
 import type { SavedRun } from "../../../engine/why/saved-run.ts";
 import { experimentEndUs } from "../../../engine/why/saved-run.ts";
@@ -16,6 +15,7 @@ import { registry, serviceTables } from "../../../os/registry.ts";
 import { runsProcess } from "../../../shared/projection/program-nodes.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
 import { changedPartNames } from "../../run/parts.ts";
+import { areAnswersWithheld } from "../../run/stories.ts";
 import type { OpenLog } from "../../session-store/log-location.ts";
 import { BatchPool } from "../batch-pool.ts";
 import { explainRun, savedRunOf } from "./explain-session.ts";
@@ -36,7 +36,7 @@ export function shownRunOf(
 ): SavedRun | NonNullable<CausesView["obstacle"]> {
 	const { plan } = session;
 	if (plan.nodes.some(runsProcess)) return "processes";
-	if (plan.hiddenFaults !== undefined || session.labFilePaths().includes(lessonTitleFile)) return "withheld";
+	if (areAnswersWithheld(session)) return "withheld";
 	if (session.damage !== null || session.unknownFields.length > 0) return "notRepeated";
 	const saved = savedRunOf(session, branch);
 	const untilUs = experimentEndUs(serviceTables, saved, atUs, session.head(branch).finished);

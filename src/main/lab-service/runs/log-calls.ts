@@ -36,6 +36,8 @@ export function logCalls(runs: Runs, reader: ReaderClient): CallHandlers<CallNam
 		"log.requests": (request, _, signal) => queryLog("log.requests", request, { signal }),
 		"log.traces": (request, _, signal) => queryLog("log.traces", request, { signal }),
 		"log.spans": (request, _, signal) => queryLog("log.spans", request, { signal }),
+		"log.story": async (request, _, signal) =>
+			runs.get(request.runId).scratch === undefined ? queryLog("log.story", request, { signal }) : { story: null },
 		"log.xray": (request, _, signal) => queryLog("log.xray", request, { signal }),
 		"log.series": (request, _, signal) => queryLog("log.series", request, { signal }),
 		"log.clocks": (request, _, signal) => queryLog("log.clocks", request, { signal }),
