@@ -4,7 +4,7 @@ import { pluralise } from "../../shared/plural.ts";
 import { isPeak, type Quantity } from "../../shared/service/quantity.ts";
 import { formatAccountDuration, formatAccountTime } from "../../shared/time-text.ts";
 import { formatThousands } from "../../shared/units.ts";
-import type { Measurements, MessageFate, Sample } from "./quantity-recorder.ts";
+import type { Measurements, Sample } from "./quantity-recorder.ts";
 
 export interface MeasuredPair {
 	/** In the order of the measured series. */
@@ -178,23 +178,4 @@ function differencesIn(
 	const gapMin = quantity.signal.kind === "logLines" ? 1 : 2;
 	const counts = pairs.flatMap((pair) => countDifference(pair) ?? []).filter(({ gap }) => gap >= gapMin);
 	return counts.sort((a, b) => b.gap - a.gap).slice(0, patternsShownMax);
-}
-
-const fateWordings: { readonly [fate in MessageFate]: Wording } = {
-	lost: { verb: "missed", unit: ["message", "messages"] },
-	undelivered: { verb: "missed", unit: ["message", "messages"] },
-	held: { verb: "sent", unit: ["message that a link held back", "messages that a link held back"] },
-};
-
-export function messageDifferences(
-	{ failing, contrast, ...names }: MeasuredPair,
-	period: ComparedPeriod,
-	fate: MessageFate,
-): readonly Difference[] {
-	const own = within(failing.messages[fate], period);
-	const other = within(contrast.messages[fate], period);
-	// Random losses hit other nodes in each run.
-	if (sum(own.map(({ value }) => value)) < countRatioMin * sum(other.map(({ value }) => value))) return [];
-	const difference = countDifference({ own, other, wording: fateWordings[fate], period, ...names });
-	return difference === null ? [] : [difference];
 }

@@ -17,6 +17,7 @@ import { joinWithAnd } from "../../shared/command/wording.ts";
 import { checkLabel } from "../../shared/overview/failure-text.ts";
 import { outagePeriodText } from "../../shared/overview/outage-list.ts";
 import { pluralise } from "../../shared/plural.ts";
+import type { Story } from "../../shared/story/story.ts";
 import { formatAccountTime } from "../../shared/time-text.ts";
 import { comparePrices } from "./cure-price.ts";
 
@@ -28,7 +29,12 @@ export interface Paragraph {
 /** The failures of one incident, with their one answer. */
 export interface ExplanationBlock {
 	readonly failures: readonly { readonly heading: string; readonly detail: string }[];
+	/** Those of its failures that give different reasons. */
+	readonly stories: readonly Story[];
+	/** The causes and the cures. */
 	readonly paragraphs: readonly Paragraph[];
+	/** The chain of its first failure. */
+	readonly measurements: readonly Paragraph[];
 }
 
 export function explanationHeading({ failures }: Explanation): string {
@@ -39,6 +45,7 @@ export function explanationHeading({ failures }: Explanation): string {
 }
 
 const notNeededShownMax = 6;
+const storiesShownMax = 3;
 
 export const obstacleTexts: { readonly [obstacle in Obstacle]: string } = {
 	runLimit:
@@ -226,7 +233,7 @@ function notNeededParagraphs(failure: ExplainedFailure): readonly Paragraph[] {
 	return [...worse, { text: `Not needed${amountWithoutOthers === "" || named.length > 0 ? "" : comparison}:`, items }];
 }
 
-/** The chain is that of the first failure. A measurement mostly repeats what users saw, and is then left out. */
+/** The result of a check mostly repeats what users saw, and is then left out. */
 function chainParagraphs({ steps, amount }: ExplainedFailure): readonly Paragraph[] {
 	const section = (kind: Step["kind"], text: string): readonly Paragraph[] => {
 		const items = steps
@@ -253,17 +260,21 @@ function headingOf(failure: ExplainedFailure): string {
 	return happened === "" ? verdict : `${capitalise(happened)}. ${verdict}`;
 }
 
+function distinctStories(incident: Failures): readonly Story[] {
+	const stories = incident.flatMap(({ story }) => story ?? []);
+	const byReason = Map.groupBy(stories, ({ reasons }) => reasons[0]?.code);
+	return [...byReason.values()].flatMap((group) => group.slice(0, 1)).slice(0, storiesShownMax);
+}
+
 function toBlock(incident: Failures): ExplanationBlock {
 	const earliest = incident[0] as ExplainedFailure;
 	const first = { ...earliest, causes: blamedFaults(earliest) };
-	const chain = chainParagraphs(first);
 	const remedies = remedyParagraphs(incident);
 	const answer =
 		first.causes.length === 0
-			? [{ text: noCauseText(first) }, ...remedies, ...chain]
+			? [{ text: noCauseText(first) }, ...remedies]
 			: [
 					...causeParagraphs(first),
-					...chain,
 					...withoutCausesParagraphs(first.causes, incident),
 					...withoutEachParagraphs(earliest, incident),
 					...remedies,
@@ -272,7 +283,9 @@ function toBlock(incident: Failures): ExplanationBlock {
 	return {
 		// The heading has the amount of a measurement already.
 		failures: incident.map((one) => ({ heading: headingOf(one), detail: one.amount === "" ? one.observed : "" })),
+		stories: distinctStories(incident),
 		paragraphs: paragraphs.filter(({ text }) => text !== ""),
+		measurements: chainParagraphs(first),
 	};
 }
 

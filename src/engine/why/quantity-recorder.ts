@@ -1,4 +1,4 @@
-/** Measures, in one run, the quantities that the services' descriptors name, and the lost messages. Pure. */
+/** Measures, in one run, the quantities that the services' descriptors name, and the final losses. Pure. */
 
 import type { EventObserver } from "../../core/log-sink.ts";
 import type { PlainValue } from "../../shared/codec.ts";
@@ -11,7 +11,7 @@ import {
 	recordKindWord,
 	recordNodeWord,
 } from "../../shared/events/event-record.ts";
-import { dropReasons, type EventKind, spanStatuses } from "../../shared/events/event-schema.ts";
+import { type EventKind, spanStatuses } from "../../shared/events/event-schema.ts";
 import { decodeOrNull } from "../../shared/events/preview.ts";
 import { programMessageIndex } from "../../shared/events/program-messages.ts";
 import { isMalformedFact } from "../../shared/fact.ts";
@@ -40,9 +40,6 @@ export interface FinalLoss {
 	readonly isFromProgram: boolean;
 }
 
-/** `held` counts by sender. `lost` in the network, and `undelivered` to a node that is down, count by receiver. */
-export type MessageFate = "lost" | "held" | "undelivered";
-
 export interface Measurements {
 	/** The samples of all runs of one explanation have the same step. */
 	readonly stepUs: number;
@@ -50,7 +47,6 @@ export interface Measurements {
 	readonly commandsUs: readonly number[];
 	/** For each of the services' `allQuantities`, the samples by the pattern of a log line. Other signals have the pattern "". */
 	readonly series: readonly ReadonlyMap<string, readonly Sample[]>[];
-	readonly messages: { readonly [fate in MessageFate]: readonly Sample[] };
 	readonly finalLosses: readonly FinalLoss[];
 }
 
@@ -89,7 +85,6 @@ const offsets = {
 		name: offsetOf("messageDropped", "name"),
 		to: offsetOf("messageDropped", "to"),
 		sequence: offsetOf("messageDropped", "sequence"),
-		reason: offsetOf("messageDropped", "reason"),
 	},
 } as const;
 
@@ -141,7 +136,6 @@ export class QuantityRecorder implements EventObserver {
 	/** By event kind id. */
 	readonly #readers: (Read[] | undefined)[] = [];
 	readonly #series: readonly Map<string, Series>[];
-	readonly #messages: { readonly [fate in MessageFate]: Series };
 	readonly #finalLosses = new Map<number, FinalLoss>();
 	readonly #clock: Clock;
 
@@ -151,9 +145,7 @@ export class QuantityRecorder implements EventObserver {
 		this.#stepUs = stepUs;
 		this.#commandsUs = commandsUs;
 		this.#clock = { plan, atUs: 0, stepStartUs: 0 };
-		const counts = (): Series => new Series(this.#clock, false);
-		this.#messages = { lost: counts(), held: counts(), undelivered: counts() };
-		this.#watchMessages();
+		this.#watchFinalLosses();
 		for (const [index, quantity] of allQuantities.entries()) {
 			const isMeasured = plan.nodes.map(({ services }) =>
 				services.some(({ service }) => quantities.get(service)?.includes(quantity)),
@@ -163,12 +155,10 @@ export class QuantityRecorder implements EventObserver {
 	}
 
 	get measurements(): Measurements {
-		const { lost, held, undelivered } = this.#messages;
 		return {
 			stepUs: this.#stepUs,
 			commandsUs: this.#commandsUs,
 			series: this.#series.map((own) => new Map([...own].map(([pattern, { samples }]) => [pattern, samples]))),
-			messages: { lost: lost.samples, held: held.samples, undelivered: undelivered.samples },
 			finalLosses: [...this.#finalLosses.values()].slice(0, finalLossesMax),
 		};
 	}
@@ -314,7 +304,7 @@ export class QuantityRecorder implements EventObserver {
 		});
 	}
 
-	#watchMessages(): void {
+	#watchFinalLosses(): void {
 		const { sent, dropped } = offsets;
 		const { nodes, names } = this.#plan;
 		const programMessage = programMessageIndex(this.#plan);
@@ -326,14 +316,10 @@ export class QuantityRecorder implements EventObserver {
 			latestSequences.set(route, words[start + sent.sequence]);
 			if (this.#finalLosses.size > 0) this.#finalLosses.delete(route);
 		});
-		this.#on("messageHeld", (_words, _start, from) => this.#messages.held.add(from, 1));
 		this.#on("messageDropped", (words, start, from) => {
 			const nameIndex = words[start + dropped.name] as number;
 			const to = words[start + dropped.to] as number;
 			const name = nameIndex === programMessage ? "message" : `“${names[nameIndex]}”`;
-			const describe = (): string => `${nameIndex === programMessage ? "one" : name} from ${this.#nameOf(from)}`;
-			const fate = dropReasons[words[start + dropped.reason] as number] === "nodeDown" ? "undelivered" : "lost";
-			this.#messages[fate].add(to, 1, describe);
 			const route = routeOf(nameIndex, from, to);
 			if (latestSequences.get(route) === words[start + dropped.sequence])
 				this.#finalLosses.set(route, {

@@ -14,13 +14,7 @@ import type { Plan } from "../../shared/plan/plan.ts";
 import { planIndexOf } from "../../shared/plan/plan-index.ts";
 import type { Quantity } from "../../shared/service/quantity.ts";
 import { formatAccountTime } from "../../shared/time-text.ts";
-import {
-	type ComparedPeriod,
-	type Difference,
-	type MeasuredPair,
-	messageDifferences,
-	quantityDifferences,
-} from "./differences.ts";
+import { type ComparedPeriod, type Difference, type MeasuredPair, quantityDifferences } from "./differences.ts";
 import { type TrackedFailure, trackOutages } from "./failures.ts";
 import { describeHarms, harmsWithin, lastUsOf } from "./harm.ts";
 import type { ObservedRun } from "./observed-run.ts";
@@ -165,10 +159,7 @@ function measuredSteps(comparison: Comparison, course: Course, isUnrecovered: bo
 		...quantityDifferences(pair, whole, isDuration),
 		...shortfalls,
 	].slice(0, quantityStepsMax);
-	// That a node misses messages while it is down is obvious, and told only if little else is.
-	const fates = ["lost", "held", ...(reactions.length < 2 ? (["undelivered"] as const) : [])] as const;
-	const messages = fates.flatMap((fate) => messageDifferences(pair, during, fate));
-	const steps = [...messages, ...reactions].map((one) => toStep("reaction", one, fromUs, plan));
+	const steps = reactions.map((one) => toStep("reaction", one, fromUs, plan));
 	if (repairedUs === null) return steps;
 	const efforts = quantityDifferences(pair, { fromUs: during.endUs, endUs: whole.endUs }, isEffort);
 	return [
@@ -203,8 +194,26 @@ export function stepsWithoutContrast({ tracked, failing }: Pick<Comparison, "tra
 	return [...problemSteps(failing, atUs), ...checkSteps(tracked)];
 }
 
+/** What a later fault does belongs to another failure. */
+function beforeNextFault(comparison: Comparison): Comparison {
+	const { tracked, failing, shownUs } = comparison;
+	const { check, atUs } = tracked.failure;
+	const next = check === null ? undefined : failing.faults.find((fault) => fault.atUs > atUs);
+	return next === undefined ? comparison : { ...comparison, shownUs: Math.min(shownUs, next.atUs - 1) };
+}
+
+/** Unlike `Course.repairedUs`, it is also known if some of the faults stay. */
+function outlastedRepairUs(comparison: Comparison): number | undefined {
+	const { faults, tracked, toleranceUs } = comparison;
+	const periods = faults.flatMap((fault) => periodsOf(fault, comparison));
+	const repairsUs = periods.flatMap(({ atUs, endUs }) => (endUs === null || endUs === atUs ? [] : [endUs]));
+	const lastUs = Math.max(...repairsUs, ...periods.map(({ atUs }) => atUs));
+	return repairsUs.includes(lastUs) && tracked.lastUs > lastUs + toleranceUs ? lastUs : undefined;
+}
+
 /** The steps are in order of time. The failure itself is always among them. */
-export function chainToFailure(comparison: Comparison): Pick<ExplainedFailure, "steps" | "outlastedUs"> {
+export function chainToFailure(whole: Comparison): Pick<ExplainedFailure, "steps" | "outlastedUs"> {
+	const comparison = beforeNextFault(whole);
 	const { tracked, faults } = comparison;
 	const { check, isTimeExact } = tracked.failure;
 	const fromUs = faults.flatMap(effectsOf)[0]?.atUs ?? 0;
@@ -221,9 +230,9 @@ export function chainToFailure(comparison: Comparison): Pick<ExplainedFailure, "
 	const steps: readonly Step[] = [
 		...measuredSteps(comparison, course, isUnrecovered),
 		...points,
-		...invariantSteps(period),
+		...invariantSteps(period, comparison.shownUs),
 		...(outage === undefined ? [] : [{ ...outageStep(outage, comparison, fromUs), nodes: symptomNodes }]),
 		...checkSteps(tracked),
 	];
-	return { steps: steps.toSorted((a, b) => a.atUs - b.atUs), outlastedUs: course.repairedUs ?? undefined };
+	return { steps: steps.toSorted((a, b) => a.atUs - b.atUs), outlastedUs: outlastedRepairUs(comparison) };
 }

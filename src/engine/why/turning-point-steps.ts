@@ -100,11 +100,12 @@ export function problemSteps({ occurrences }: ObservedRun, untilUs: number): rea
 }
 
 /** An invariant that is judged only at the end has no time, so it may have been violated before the failure. */
-export function invariantSteps({ failing, contrast, failedUs, toleranceUs }: ComparedRuns): readonly Step[] {
+export function invariantSteps(runs: ComparedRuns, shownUs: number): readonly Step[] {
+	const { failing, contrast, failedUs, toleranceUs } = runs;
+	const lastUs = Math.min(failedUs + toleranceUs, Math.max(failedUs, shownUs));
 	return failing.checks
 		.filter(
-			({ isAdded, result, atUs, isTimeExact }) =>
-				isAdded && result === "failed" && (!isTimeExact || atUs <= failedUs + toleranceUs),
+			({ isAdded, result, atUs, isTimeExact }) => isAdded && result === "failed" && (!isTimeExact || atUs <= lastUs),
 		)
 		.filter(({ check }) => !contrast.checks.some((other) => other.check === check && other.result === "failed"))
 		.sort((a, b) => a.atUs - b.atUs)

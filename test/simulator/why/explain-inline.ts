@@ -72,6 +72,6 @@ export function briefly({ check, causes, notNeeded, remedies }: ExplainedFailure
 }
 
 export function wordsOf(explanation: Explanation): string {
-	const paragraphs = explanationBlocks(explanation).flatMap((block) => block.paragraphs);
+	const paragraphs = explanationBlocks(explanation).flatMap((block) => [...block.paragraphs, ...block.measurements]);
 	return paragraphs.flatMap(({ text, items = [] }) => [text, ...items]).join("\n");
 }

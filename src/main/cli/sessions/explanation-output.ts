@@ -5,7 +5,10 @@ import {
 	explanationBlocks,
 	explanationHeading,
 	explanationNotes,
+	type Paragraph,
 } from "../../../engine/why/explanation-text.ts";
+import { reasonText, type Story } from "../../../shared/story/story.ts";
+import { formatAccountTime } from "../../../shared/time-text.ts";
 import type { ExplainOptions } from "../../batch/why/explain-session.ts";
 import { printable } from "../format.ts";
 import { withInterruptSignal } from "../interrupts.ts";
@@ -33,18 +36,31 @@ export function withExperimentProgress<Result>(
 	});
 }
 
+function storyParagraph({ title, atUs, sentences, reasons }: Story): Paragraph {
+	return {
+		text: `${title} (at ${formatAccountTime(atUs)}):`,
+		items: [...sentences.map(({ text }) => text), ...reasons.map(reasonText)],
+	};
+}
+
+function printParagraphs(paragraphs: readonly Paragraph[], indent: string, terminal: Terminal): void {
+	for (const { text, items = [] } of paragraphs) {
+		terminal.line(`${indent}${printable(text)}`);
+		for (const item of items) terminal.line(`${indent}  ${printable(item)}`);
+	}
+}
+
 export function printExplanation(explanation: Explanation, terminal: Terminal): void {
 	const blocks = explanationBlocks(explanation);
 	if (blocks.length > 0) terminal.line(terminal.style(explanationHeading(explanation), "bold"));
-	for (const { failures, paragraphs } of blocks) {
+	for (const { failures, stories, paragraphs, measurements } of blocks) {
 		for (const { heading, detail } of failures) {
 			terminal.line(`  ${terminal.style(printable(heading), "red")}`);
 			if (detail !== "") terminal.line(terminal.style(`    Found: ${printable(detail)}`, "dim"));
 		}
-		for (const { text, items = [] } of paragraphs) {
-			terminal.line(`    ${printable(text)}`);
-			for (const item of items) terminal.line(`      ${printable(item)}`);
-		}
+		printParagraphs([...stories.map(storyParagraph), ...paragraphs], "    ", terminal);
+		if (measurements.length > 0) terminal.line("    Measurements:");
+		printParagraphs(measurements, "      ", terminal);
 		terminal.line();
 	}
 	for (const note of explanationNotes(explanation)) terminal.line(blocks.length > 0 ? `  ${note}` : note);

@@ -6,6 +6,7 @@ import { obstacleTexts } from "../../../engine/why/explanation-text.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { isEndless } from "../../../shared/plan/free-play.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
+import { reasonText, type Story } from "../../../shared/story/story.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
 import { explainSession } from "../../batch/why/explain-session.ts";
 import type { CommandContext } from "../command-context.ts";
@@ -38,6 +39,21 @@ export function addWhyCommand(context: CommandContext): void {
 }
 
 const linesOf = (faults: readonly ExplainedFault[]): readonly string[] => faults.map(({ line }) => line);
+
+function storyObject({ title, atUs, arrows, reasons, sentences }: Story, nodes: Plan["nodes"]): object {
+	return {
+		title,
+		atUs,
+		arrows: arrows.map((arrow) => ({ ...arrow, from: nodes[arrow.from]?.name, to: nodes[arrow.to]?.name })),
+		reasons: reasons.map((reason) => ({
+			node: nodes[reason.node]?.name,
+			text: reasonText(reason),
+			code: reason.code,
+			isGeneral: reason.isGeneral,
+		})),
+		sentences: sentences.map(({ text, numbers }) => ({ text, numbers })),
+	};
+}
 
 /** The fields are documented: add, but never change or remove. */
 function failureObject(failure: ExplainedFailure, { nodes }: Plan): object {
@@ -74,6 +90,7 @@ function failureObject(failure: ExplainedFailure, { nodes }: Plan): object {
 		secondFailure:
 			withoutCauses?.kind === "later" ? { atUs: withoutCauses.atUs, cause: secondCause && linesOf(secondCause) } : null,
 		faults: [...new Set([...causes.flat(), ...undecidedWithout, ...notNeeded])],
+		story: failure.story ? storyObject(failure.story, nodes) : null,
 	};
 }
 

@@ -18,11 +18,11 @@ function paragraphHtml({ text: sentence, items = [] }: Paragraph): string {
 	return htmlElement("p", text(sentence)) + (rows.length === 0 ? "" : htmlElement("ul", rows.join("\n")));
 }
 
-function blockHtml({ failures, paragraphs }: ExplanationBlock): string {
+function blockHtml({ failures, paragraphs, measurements }: ExplanationBlock): string {
 	const headings = failures.map(
 		({ heading, detail }) => htmlElement("h3", text(heading)) + (detail === "" ? "" : note(`Found: ${detail}`)),
 	);
-	return htmlElement("div", [...headings, ...paragraphs.map(paragraphHtml)].join("\n"), "why");
+	return htmlElement("div", [...headings, ...[...paragraphs, ...measurements].map(paragraphHtml)].join("\n"), "why");
 }
 
 function withReportTimes(failure: ExplainedFailure): ExplainedFailure {
