@@ -23,11 +23,11 @@ type NodeOf = (name: string) => number;
 
 function itemsOf(part: Part, stage: Stage, nodeOf: NodeOf): readonly Item[] {
 	const { strand, text, exchanges, waits } = part;
-	const toArrow = (message: LoggedMessage, count: number): StoryArrow => {
+	const toArrow = (message: LoggedMessage, count: number, isReply = message.isReply): StoryArrow => {
 		const fate = fateOf(message, stage);
 		return {
 			number: null,
-			kind: isRefusal(message, stage) ? "refusal" : message.isReply ? "reply" : "message",
+			kind: isRefusal(message, stage) ? "refusal" : isReply ? "reply" : "message",
 			strand,
 			from: nodeOf(message.from),
 			to: nodeOf(message.to),
@@ -44,7 +44,11 @@ function itemsOf(part: Part, stage: Stage, nodeOf: NodeOf): readonly Item[] {
 		const { message, reply, count } = exchange;
 		const isLeading = text !== null && position === 0;
 		const weight = [isLeading, isLeading, text !== null, isTroubled(exchange)].filter(Boolean).length;
-		return { part, weight, arrows: [toArrow(message, count), ...(reply === null ? [] : [toArrow(reply, count)])] };
+		return {
+			part,
+			weight,
+			arrows: [toArrow(message, count), ...(reply === null ? [] : [toArrow(reply, count, true)])],
+		};
 	};
 	const waitItem = ({ from, to, label, sinceUs }: Wait): Item => {
 		const ends = { from: nodeOf(from), to: nodeOf(to), sentUs: sinceUs, endUs: sinceUs };

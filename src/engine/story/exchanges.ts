@@ -44,6 +44,8 @@ export interface Exchange {
 
 /** More simultaneous messages are drawn as one arrow for each outcome. */
 const fanOutMax = 4;
+/** Bounds the work for a request that keeps many nodes busy for long. */
+const messagesMax = 2_000;
 
 const untroubled: ReadonlySet<Outcome> = new Set(["inTransit", "answered", "passedOn", "arrived"]);
 export const isTroubled = ({ outcome }: Exchange): boolean => !untroubled.has(outcome);
@@ -101,6 +103,23 @@ function kindOf({ message, reply, outcome }: Exchange, stage: Stage): string {
 	return JSON.stringify([message.from, message.isReply, labelOf(message, stage), outcome, answer]);
 }
 
+const bySending = (a: Exchange, b: Exchange): number => a.message.index - b.message.index;
+
+/**
+ * Many protocols answer with a message of another name, such as a vote, which the log does not mark as a reply.
+ * @param next what the receiver sent later
+ */
+function answerAmong(
+	next: readonly LoggedMessage[],
+	{ from, name, fate, endUs, isReply }: LoggedMessage,
+	taken: ReadonlySet<LoggedMessage | null>,
+): LoggedMessage | null {
+	if (isReply || fate !== "delivered") return null;
+	const answer = next.find((other) => other.atUs >= (endUs ?? 0) && !taken.has(other));
+	const isToOthersToo = next.some((other) => other.atUs === answer?.atUs && other.to !== from);
+	return answer === undefined || isToOthersToo || answer.name === name || answer.expectsReply ? null : answer;
+}
+
 /**
  * A reply goes with its call, unless its sender has first sent other messages of the list.
  * @param listedElsewhere replies that another passage draws
@@ -115,27 +134,31 @@ export function toExchanges(
 		message.from !== message.to &&
 		message.atUs <= stage.sentByUs &&
 		(stage.wordsOf(message) !== null || fateOf(message, stage) === "lost");
-	const messages = new Set(listed.filter(isDrawn));
+	const drawn = listed.filter(isDrawn).slice(0, messagesMax);
+	const messages = new Set(drawn.sort((a, b) => a.index - b.index));
 	const sentBy = Map.groupBy(
 		[...messages].filter(({ isReply }) => !isReply),
 		({ from }) => from,
 	);
-	const directReplyOf = ({ reply, to, index }: LoggedMessage): LoggedMessage | null => {
+	const attached = new Set<LoggedMessage | null>();
+	const directReplyOf = (message: LoggedMessage): LoggedMessage | null => {
+		const next = sentBy.get(message.to)?.filter(({ index }) => index > message.index) ?? [];
+		if (!message.expectsReply) return attached.has(message) ? null : answerAmong(next, message, attached);
+		const { reply } = message;
 		if (reply === null || !isDrawn(reply) || listedElsewhere.has(reply)) return null;
-		const isNested = sentBy.get(to)?.some((other) => other.index > index && other.index < reply.index) ?? false;
-		// A nested reply follows its call in the list, so the loop below reaches it.
+		const isNested = next.some(({ index }) => index < reply.index);
+		// A set is iterated in order of insertion, so the loop below reaches it.
 		if (isNested) messages.add(reply);
 		return isNested ? null : reply;
 	};
 	const all: Exchange[] = [];
-	const attached = new Set<LoggedMessage | null>();
 	for (const message of messages) {
 		const reply = directReplyOf(message);
 		attached.add(reply);
 		all.push({ message, reply, outcome: outcomeOf(message, reply, stage), receivers: [message.to], count: 1 });
 	}
-	const single = all.filter(({ message }) => !attached.has(message)).sort((a, b) => a.message.index - b.message.index);
-	return joinEquals(single, stage).sort((a, b) => a.message.index - b.message.index);
+	const single = all.filter(({ message }) => !attached.has(message)).sort(bySending);
+	return joinEquals(single, stage).sort(bySending);
 }
 
 function joinEquals(exchanges: readonly Exchange[], stage: Stage): Exchange[] {

@@ -13,8 +13,11 @@ export interface Leg {
 }
 
 const namesMax = 3;
+const clausesMax = 3;
 /** A shorter wait for the processor is no overload. */
 const queueingUsMin = 50_000;
+/** A shorter wait explains no failure. */
+const slowUsMin = 20_000;
 
 const receiversOf = (exchanges: readonly Exchange[]): readonly string[] => [
 	...new Set(exchanges.flatMap(({ receivers }) => receivers)),
@@ -69,12 +72,19 @@ function describe(exchanges: readonly Exchange[], stage: Stage): string {
 	const label = labelOf(message, stage);
 	const reply = label === "answer" ? "its answer" : `the answer “${label}”`;
 	const phrase = stage.wordsOf(message)?.phrase ?? (message.isReply ? reply : `“${label}”`);
-	const targets = byOutcome(exchanges, stage).map((group) => {
-		const receivers = receiversOf(group);
-		const count = group.reduce((sum, exchange) => sum + exchange.count, 0);
-		const times = receivers.length === 1 && count > 1 ? (count === 2 ? " twice" : ` ${count} times`) : "";
-		return [`${times} to ${nodesText(receivers)}`, outcomeClause(group, stage)].filter(Boolean).join(", ");
-	});
+	// Of several tries at one receiver, the last one says most.
+	const latest = exchanges.filter((one) => exchanges.findLast(({ message }) => message.to === one.message.to) === one);
+	const groups = byOutcome(latest, stage);
+	const told = groups.toSorted((a, b) => Number(b.some(isTroubled)) - Number(a.some(isTroubled))).slice(0, clausesMax);
+	const targets = groups
+		.filter((group) => told.includes(group))
+		.map((group) => {
+			const receivers = receiversOf(group);
+			const { count } = group[0] as Exchange;
+			const isRepeated = exchanges.length === 1 && receivers.length === 1 && count > 1;
+			const times = isRepeated ? (count === 2 ? " twice" : ` ${count} times`) : "";
+			return [`${times} to ${nodesText(receivers)}`, outcomeClause(group, stage)].filter(Boolean).join(", ");
+		});
 	const last = targets.length > 1 ? `, and${targets.pop()}` : "";
 	return `${message.from} sends ${phrase}${targets.join(",")}${last}.`;
 }
@@ -148,11 +158,24 @@ function heldUs({ endUs, reply }: Exchange["message"], { sentByUs, atUs }: Stage
 	return (reply !== null && reply.atUs <= sentByUs ? reply.atUs : atUs) - (endUs ?? atUs);
 }
 
-/** The call that took most of the request's time, without those that only waited for it. */
+/** The innermost call that took at least half of the request's time. */
 function slowestCall(exchanges: readonly Exchange[], stage: Stage, waitedUs: number): Exchange | undefined {
 	const isSlow = ({ message, outcome }: Exchange): boolean =>
-		message.expectsReply && ["answered", "passedOn"].includes(outcome) && 2 * heldUs(message, stage) >= waitedUs;
+		message.expectsReply &&
+		["answered", "passedOn", "unanswered"].includes(outcome) &&
+		2 * heldUs(message, stage) >= waitedUs;
 	return exchanges.findLast(isSlow);
+}
+
+/** The message that was longest in transit, if its way there and back took at least half of the request's time. */
+function latencyReason(exchanges: readonly Exchange[], { atUs }: Stage, waitedUs: number): GeneralReason | null {
+	const transitUs = ({ atUs: sentUs, endUs }: Exchange["message"]): number => Math.min(endUs ?? atUs, atUs) - sentUs;
+	const messages = exchanges.flatMap(({ message, reply }) => (reply === null ? [message] : [message, reply]));
+	const [slowest] = messages.sort((a, b) => transitUs(b) - transitUs(a));
+	if (slowest === undefined || 4 * transitUs(slowest) < waitedUs) return null;
+	const { from, to } = slowest;
+	const detail = `a message from ${from} to ${to} is in transit for ${formatAccountDuration(transitUs(slowest))}.`;
+	return { reason: { code: "path.latency", node: from, headline: "The network is slow:", detail } };
 }
 
 /**
@@ -161,20 +184,23 @@ function slowestCall(exchanges: readonly Exchange[], stage: Stage, waitedUs: num
  */
 export function generalReason(exchanges: readonly Exchange[], stage: Stage, waitedUs: number): GeneralReason | null {
 	const trouble = deepestTrouble(exchanges);
-	if (trouble?.outcome === "unanswered") return slowReason(trouble, stage);
-	if (trouble !== undefined) {
+	if (trouble !== undefined && trouble.outcome !== "unanswered") {
 		const { from, expectsReply } = trouble.message;
 		const equals = exchanges.filter(({ message, outcome }) => message.from === from && outcome === trouble.outcome);
 		const receivers = nodesText(receiversOf(equals));
-		const headline = `${from} ${expectsReply ? "gets no answer from" : "does not get through to"} ${receivers},`;
+		const isAnswerDue = expectsReply || trouble.outcome === "answerLost";
+		const headline = `${from} ${isAnswerDue ? "gets no answer from" : "does not get through to"} ${receivers},`;
 		const detail = `${outcomeClause(equals, stage).replace(/^but /, "because ")}.`;
 		return { reason: { code: "path.noAnswer", node: from, headline, detail } };
 	}
+	const slowest = slowestCall(exchanges, stage, waitedUs);
+	if (slowest !== undefined && heldUs(slowest.message, stage) >= slowUsMin) return slowReason(slowest, stage);
 	const refusal = exchanges.flatMap(({ message, reply }) => [message, reply]).find((one) => isRefusal(one, stage));
 	if (refusal) {
 		const headline = `${refusal.from} answers “${labelOf(refusal, stage)}”.`;
 		return { reason: { code: "path.refused", node: refusal.from, headline, detail: "" } };
 	}
-	const slowest = slowestCall(exchanges, stage, waitedUs);
-	return slowest === undefined ? null : slowReason(slowest, stage);
+	// Each of several tries can have waited for less than half of the time.
+	if (trouble !== undefined && heldUs(trouble.message, stage) >= slowUsMin) return slowReason(trouble, stage);
+	return waitedUs >= slowUsMin ? latencyReason(exchanges, stage, waitedUs) : null;
 }

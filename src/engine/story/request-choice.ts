@@ -38,13 +38,15 @@ export interface Choice extends Followed {
 	readonly failedUs: number | null;
 	/** What went wrong, as a clause, for a failure whose path shows nothing. */
 	readonly happened: string;
-	readonly check?: FailedCheck & { readonly verdict: CheckVerdict };
+	readonly check?: FailedCheck & { readonly verdict: CheckVerdict; readonly measuresRequests: boolean };
 }
 
 const nothing: Followed = { unit: null, span: null };
 /** How far back the start of a span is sought. Most are found in the first range. */
 const lookBackUs = [1, 10, 100, 1_000].map((seconds) => seconds * usPerSecond);
 const ancestorsMax = 32;
+/** What is slow or lost on the path of a request explains the failure of such a check. */
+const requestSubjects = ["errors", "deadline", "percentile", "mean", "throughput", "utilisation", "dropped"];
 
 const at = (atUs: number) => ({ fromUs: atUs, toUs: atUs });
 
@@ -188,6 +190,7 @@ function chooseForCheck(id: string, context: RunContext): Choice | null {
 			subject: name,
 			evidence: first === undefined ? null : { index: first.index, atUs: first.atUs, node },
 			verdict,
+			measuresRequests: requestSubjects.includes(subject.kind),
 		},
 	};
 	if (citationsOf(verdict).requests.length > 0) return { ...failure, ...nothing };

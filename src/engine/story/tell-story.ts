@@ -1,4 +1,5 @@
 /** Tells the story of a failure or of a request: chooses its messages, and asks the services for the reason. Pure. */
+import { capitalise } from "../../shared/check/check-sentence.ts";
 import { oneLine } from "../../shared/events/preview.ts";
 import { noticedUsOf } from "../../shared/overview/work-rule.ts";
 import { type Story, type StoryReason, type StorySubject, storyLimits } from "../../shared/story/story.ts";
@@ -13,6 +14,7 @@ import type {
 	Storyteller,
 	Tale,
 } from "../../shared/story/storyteller.ts";
+import { formatAccountDuration } from "../../shared/time-text.ts";
 import { numberArrows, type Part } from "./arrows.ts";
 import { defaultWords, type Stage, toExchanges } from "./exchanges.ts";
 import { type GeneralReason, generalReason, toLegs } from "./path-sentences.ts";
@@ -54,12 +56,15 @@ function stuckUsOf({ unit, failedUs }: Choice, request: StoryRequest | null, unt
 	return failedUs === null || request === null ? failedUs : Math.min(request.endUs ?? failedUs, untilUs);
 }
 
-function titleOf({ unit, check, failedUs }: Choice, request: StoryRequest | null, isStuck: boolean): string {
-	const isLate = isStuck && unit !== null && Number.isFinite(noticedUsOf(unit));
+const isLate = ({ unit }: Choice): boolean => unit !== null && unit.dueUs < unit.endUs;
+
+function titleOf(choice: Choice, request: StoryRequest | null, isStuck: boolean): string {
+	const { unit, check, failedUs } = choice;
 	if (request?.span && check?.invariant == null) {
 		const subject = `this ${request.noun}`;
 		if (request.hasFailed) return `Why ${subject} failed`;
-		if (isLate) return request.endUs === null ? `Why ${subject} is stuck` : `Why ${subject} had to wait`;
+		if (isStuck && isLate(choice))
+			return request.endUs === null ? `Why ${subject} is stuck` : `Why ${subject} had to wait`;
 	}
 	if (check !== undefined) return "Why this check failed";
 	if (failedUs !== null) return unit === null ? "Why the service is interrupted" : "Why there is an outage";
@@ -131,17 +136,26 @@ function partsOf(passages: readonly Passage[], stage: Stage): readonly Part[] {
 	});
 }
 
+/** What the request's asker knows. */
+function requestClause({ unit }: Choice, { noun, beganUs, endUs, hasFailed }: StoryRequest, atUs: number): string {
+	if (!hasFailed || endUs === null || endUs > atUs)
+		return `this ${noun} has waited for ${formatAccountDuration(atUs - beganUs)}`;
+	return unit?.ending?.reason === undefined ? `this ${noun} failed` : `this ${noun} failed: ${unit.ending.reason}`;
+}
+
 /** For a failure whose path shows nothing wrong. */
-function failureReason({ check, happened }: Choice, scene: Scene, stage: Stage): GeneralReason | null {
-	const { plan, request, path } = scene;
-	const stopped = plan.nodes.find(({ name }) => stage.log.stopOf(name, stage.atUs) !== null)?.name;
+function failureReason(choice: Choice, { plan, request, path }: Scene, { log, atUs }: Stage): GeneralReason | null {
+	const { check } = choice;
+	const stopped = plan.nodes.find(({ name }) => log.stopOf(name, atUs) !== null)?.name;
 	const node = check?.evidence?.node || (request?.asker ?? path.at(-1)?.to ?? stopped ?? plan.nodes[0]?.name);
-	if (node === undefined || happened === "") return null;
-	const stop = check === undefined ? stage.log.stopOf(node, stage.atUs) : null;
+	if (node === undefined) return null;
+	const stop = check === undefined ? log.stopOf(node, atUs) : null;
 	if (stop !== null) return { reason: { code: "path.stopped", node, headline: `${node} is ${stop}.`, detail: "" } };
-	const isName = plan.nodes.some(({ name }) => happened.startsWith(name));
-	const headline = `${isName ? happened : happened.charAt(0).toUpperCase() + happened.slice(1)}.`;
-	return { reason: { code: "path.happened", node, headline, detail: "" } };
+	const clause = check === undefined && request?.span ? requestClause(choice, request, atUs) : choice.happened;
+	// The name of a node or of a file keeps its case.
+	const [word = ""] = clause.split(" ", 1);
+	const isName = !/^[a-z]+$/.test(word) || plan.nodes.some(({ name }) => name === word);
+	return { reason: { code: "path.happened", node, headline: `${isName ? clause : capitalise(clause)}.`, detail: "" } };
 }
 
 function workedBefore({ unit }: Choice, context: RunContext): StorySubject | null {
@@ -202,7 +216,8 @@ function* tellChoice(choice: Choice, context: RunContext): StoryTelling<Story> {
 	const stage: Stage = { log, sentByUs, atUs, wordsOf, speakers };
 
 	const needsReason = stuckUs !== null && ownReasons.length === 0;
-	const showsCause = needsReason && check?.invariant == null;
+	const isBad = request?.hasFailed === true || isLate(choice);
+	const showsCause = needsReason && check?.invariant == null && (isBad || check?.measuresRequests === true);
 	const waitedUs = sentByUs - (request?.beganUs ?? 0);
 	const ofPath = showsCause ? generalReason(toExchanges(scene.path.filter(isTelling), stage), stage, waitedUs) : null;
 	const general = ofPath ?? (needsReason ? failureReason(choice, scene, stage) : null);
