@@ -123,11 +123,8 @@ export async function explainSession(
 	const explanation = await explainRun({ ...savedRunOf(session, branch), omitsOtherValues }, options);
 	const { obstacle, failures, runCount } = explanation;
 	const hasAnswers = obstacle === null || failures.length > 0;
-	return withStories(
-		hasAnswers ? explanation : { ...unexplained(session, branch, obstacle), runCount },
-		session,
-		branch,
-	);
+	const answers = hasAnswers ? explanation : { ...unexplained(session, branch, obstacle), runCount };
+	return withStories(answers, { ...options, session, branch });
 }
 
 /** False if the file itself shows that there is nothing to explain, which saves repeating the run. */

@@ -1,4 +1,5 @@
 /** Adds its story to each failure that `quorate why` has explained. */
+import { setImmediate } from "node:timers/promises";
 import {
 	blamedFaults,
 	type ExplainedFailure,
@@ -19,21 +20,29 @@ function questionOf(failure: ExplainedFailure): StoryQuestion {
 	return { subject: { kind: "outage", fromUs: outage.fromUs }, sinceUs: outlastedUs ?? Math.max(0, ...faultsUs) };
 }
 
-export async function withStories(explanation: Explanation, session: Session, branch: number): Promise<Explanation> {
-	if (explanation.failures.length === 0 || explanation.obstacle === "cancelled") return explanation;
+/** If it is cancelled, it returns the explanation as it is. */
+export async function withStories(
+	explanation: Explanation,
+	{ session, branch, signal }: { readonly session: Session; readonly branch: number; readonly signal?: AbortSignal },
+): Promise<Explanation> {
+	const { failures } = explanation;
+	if (failures.length === 0) return explanation;
 	const { eventCount, untilUs } = session.head(branch);
+	const yieldControl = async (): Promise<void> => {
+		await setImmediate();
+		signal?.throwIfAborted();
+	};
+	const recording = { log: () => ({ session, branch, eventCount }), yieldControl };
 	const pastNodes = new PastNodes(registry);
 	try {
-		const questions = explanation.failures.map(questionOf);
-		const stories = await readStories(
-			{ log: () => ({ session, branch, eventCount }) },
-			{ questions, untilUs, pastNodes },
-		);
-		const failures = explanation.failures.map((failure, position) => ({
-			...failure,
-			story: stories[position] ?? null,
-		}));
-		return { ...explanation, failures };
+		const stories = await readStories(recording, { questions: failures.map(questionOf), untilUs, pastNodes });
+		return {
+			...explanation,
+			failures: failures.map((one, position) => ({ ...one, story: stories[position] ?? null })),
+		};
+	} catch (error) {
+		if (signal?.aborted === true && error === signal.reason) return explanation;
+		throw error;
 	} finally {
 		pastNodes.close();
 	}
