@@ -41,7 +41,7 @@ export const isRunning = (run: RunEvents, node: number): boolean => run.faults.o
 
 /** The settings of a service on a node. A session of another version can have invalid ones, and gets the defaults. */
 export function configOf<Config>(
-	run: RunEvents,
+	run: Pick<RunEvents, "plan">,
 	{ node, service }: { readonly node: number; readonly service: string },
 	read: (given: PlainValue) => Config,
 ): Config {
