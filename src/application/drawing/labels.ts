@@ -32,6 +32,7 @@ export const drawingLabels = {
 	reply: "reply",
 	lost: "lost",
 	held: "held",
+	fates: { lost: "lost", held: "held", inTransit: "in transit" },
 	copy: "duplicate",
 	queue: (count: number) => `queue ${count}`,
 	suspectedBy: (who: string | number, isDead = false) => `${isDead ? "considered dead" : "suspected"} by ${who}`,

@@ -47,14 +47,15 @@ export function detourPaths({ routeOf }: TopologyLayout, { detours }: TopologySc
 
 export function paintLinks(painter: Painter, scene: TopologyScene): void {
 	const { surface, palette, layout } = painter;
-	const lines = linkLines(layout, scene);
+	const hasFault = (line: LinkLine): boolean => line.strands.some(({ state }) => state !== "up" && state !== "blocked");
+	const lines = linkLines(layout, scene).filter((line) => !scene.isQuiet || hasFault(line));
 	const detours = detourPaths(layout, scene);
 	if (detours.length > 0) paintDetourBand(surface, detours, palette);
 	// In a mesh, healthy and blocked links would cover the others.
 	const standsOut = (line: LinkLine): number =>
 		Number(!["up", "blocked"].includes(worstState(line)) || line.isSelected === true);
 	for (const line of lines.toSorted((a, b) => standsOut(a) - standsOut(b))) paintLine(painter, line);
-	for (const { trunk } of sharedLines(layout, scene))
+	for (const { trunk } of scene.isQuiet ? [] : sharedLines(layout, scene))
 		surface.circle(trunk[1].x, trunk[1].y, portRadiusPx, { fill: palette.faint });
 	for (const points of detours) paintArrow(surface, points, arrowRatios.detour, palette.message);
 	for (const { state, at, isSmall } of placeLinkMarks(layout, lines))

@@ -7,7 +7,7 @@ import { paintBeads } from "./bead-painter.ts";
 import { paintGroup, paintGroupFrame } from "./group-painter.ts";
 import { displayName, notePx } from "./item-sizes.ts";
 import { paintLinks } from "./link-painter.ts";
-import { type Painter, paintNode } from "./node-painter.ts";
+import { dimOpacity, type Painter, paintNode } from "./node-painter.ts";
 import { paintNodeSymbol } from "./node-symbol.ts";
 import { paintBoundary, paintFloor } from "./partition-painter.ts";
 import type { PlacedItem } from "./placement.ts";
@@ -37,7 +37,7 @@ export function paintTopology(painter: Painter, scene: TopologyScene): void {
 	const { surface, palette, layout } = painter;
 	for (const region of layout.regions)
 		surface.rect(areaOf(region, 9), { fill: palette.surface, stroke: palette.line, widthPx: 1.5 });
-	for (const { x, y, radius } of layout.discs)
+	for (const { x, y, radius } of scene.isQuiet ? [] : layout.discs)
 		surface.circle(x, y, radius, { fill: palette.surface, stroke: palette.line, widthPx: 1.5 });
 	for (const outline of layout.boundary?.corridors.flatMap(({ outlines }) => outlines) ?? [])
 		paintFloor(surface, outline, palette);
@@ -48,9 +48,12 @@ export function paintTopology(painter: Painter, scene: TopologyScene): void {
 	for (const item of layout.items) {
 		const vertex = layout.vertices[item.vertices[0]];
 		const look = scene.nodes[item.vertices[0]];
-		if (item.kind === "switch") paintSwitch(painter, item);
+		if (item.kind === "switch") surface.faded(scene.isQuiet ? dimOpacity : 1, () => paintSwitch(painter, item));
 		else if (item.kind !== "node") paintGroup(painter, item, scene);
-		else if (vertex !== undefined && look !== undefined && !item.isBead) paintNode(painter, vertex, look);
+		else if (vertex === undefined || look === undefined || item.isBead) continue;
+		else if (scene.isQuiet && look.isDimmed)
+			surface.faded(dimOpacity, () => paintNode(painter, vertex, { ...look, isDimmed: false }));
+		else paintNode(painter, vertex, look);
 	}
 	paintBeads(painter, scene);
 }

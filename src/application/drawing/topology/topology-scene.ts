@@ -95,6 +95,8 @@ export interface TopologyScene {
 	readonly partition: ProjectionSnapshot["partition"];
 	/** Painted under a drawing whose nodes are too small for captions. */
 	readonly legend?: readonly LegendEntry[] | undefined;
+	/** Under a story: only links with a fault of their own are drawn, and the names of dimmed nodes fade too. */
+	readonly isQuiet?: boolean;
 }
 
 export interface SceneSource {

@@ -27,6 +27,16 @@ export interface Arrow {
 	/** It told its receiver nothing new. */
 	readonly isWasted?: boolean;
 	readonly isCutOff?: boolean;
+	/** Where a message that did not arrive was stopped, if that is known. The arrow is drawn all the way there. */
+	readonly endsAt?: Box | undefined;
+}
+
+/** How arrows keep apart. */
+export interface Routing {
+	/** The bends to try, the preferred first. @param count of the earlier arrows with the same sender and receiver */
+	bendsPx(arrow: Arrow, count: number): readonly number[];
+	/** An arrow avoids running closer than this to an earlier one. */
+	readonly clearancePx: number;
 }
 
 /** A label at a node. */
@@ -69,6 +79,10 @@ const curveSteps = 24;
 /** Each arrow bends to its right, so a reply does not cover its request. */
 const bendStepPx = 16;
 const bendFactors = [1, 2, 3.5, 5, 7, -2, -3.5, -5, -7];
+const lessonRouting: Routing = {
+	bendsPx: (_, count) => bendFactors.map((factor) => bendStepPx * (factor + Math.sign(factor) * count)),
+	clearancePx: 0,
+};
 /** Leaves room for the rings around a node. */
 const nodeGapPx = 9;
 const drawnRatios: { readonly [state in Arrow["state"]]: number } = { inTransit: 0.6, lost: 0.8, delivered: 1 };
@@ -137,9 +151,15 @@ function drawnPart(path: readonly Point[], { state, isCutOff }: Arrow, walls: re
 	return path.slice(0, atWall < 0 ? Math.round(curveSteps * ratio) + 1 : Math.max(2, atWall - 1));
 }
 
-function placeArrows({ size, nodes, obstacles, walls }: Backdrop, arrows: readonly Arrow[]): readonly PlacedArrow[] {
+/** Leaves out the arrows of nodes that are not drawn. */
+export function placeArrows<Given extends Arrow>(
+	{ size, nodes, obstacles, walls }: Backdrop,
+	arrows: readonly Given[],
+	{ bendsPx, clearancePx }: Routing = lessonRouting,
+): readonly (Given & PlacedArrow)[] {
 	const { width, height } = size;
 	const countsByPair = new Map<string, number>();
+	const taken: Point[] = [];
 	return arrows.flatMap((arrow) => {
 		const from = nodes.get(arrow.from);
 		const to = nodes.get(arrow.to);
@@ -152,17 +172,20 @@ function placeArrows({ size, nodes, obstacles, walls }: Backdrop, arrows: readon
 			symbols.filter((box) => polylineCrosses(path, inflate(box, nodeGapPx))).length * 3 +
 			obstacles.filter((box) => polylineCrosses(path, box)).length * 0.7 +
 			path.filter((point) => obstacles.some((box) => contains(box, point))).length * 0.2 +
+			path.filter((point) => taken.some((other) => distance(point, other) < clearancePx)).length * 0.15 +
 			path.filter(({ x, y }) => x < 0 || y < 0 || x > width || y > height).length * 4;
-		const options = bendFactors.map((factor, rank) => ({
+		const options = bendsPx(arrow, count).map((bendPx, rank) => ({
 			rank,
-			path: curve(from, to, bendStepPx * (factor + Math.sign(factor) * count)),
+			path: curve(from, arrow.endsAt ?? to, bendPx),
 		}));
 		const path = from === to ? loop(from) : cheapest(options, ({ path, rank }) => costOf(path) + rank * 0.3).path;
-		return [{ ...arrow, points: drawnPart(path, arrow, walls) }];
+		const points = arrow.endsAt === undefined ? drawnPart(path, arrow, walls) : path;
+		if (clearancePx > 0) taken.push(...points);
+		return [{ ...arrow, points }];
 	});
 }
 
-function keepInside(box: Box, { width, height }: Size): Box {
+export function keepInside(box: Box, { width, height }: Size): Box {
 	const shiftX = Math.max(0, 2 - box.left) + Math.min(0, width - 2 - box.right);
 	const shiftY = Math.max(0, 2 - box.top) + Math.min(0, height - 2 - box.bottom);
 	return { left: box.left + shiftX, right: box.right + shiftX, top: box.top + shiftY, bottom: box.bottom + shiftY };
@@ -188,13 +211,13 @@ function centresAround(node: Box, { width, height }: Size): readonly Point[] {
 	return [...inRow(top - height / 2), ...beside, ...inRow(bottom + height / 2)];
 }
 
-function gridOver({ width, height }: Size): readonly Point[] {
+export function gridOver({ width, height }: Size): readonly Point[] {
 	const steps = (lengthPx: number): readonly number[] =>
 		Array.from({ length: Math.ceil(lengthPx / gridStepPx) }, (_, step) => step * gridStepPx);
 	return steps(width).flatMap((x) => steps(height).map((y) => ({ x, y })));
 }
 
-const nearestIn = ({ left, top, right, bottom }: Box, { x, y }: Point): Point => ({
+export const nearestIn = ({ left, top, right, bottom }: Box, { x, y }: Point): Point => ({
 	x: Math.min(right, Math.max(left, x)),
 	y: Math.min(bottom, Math.max(top, y)),
 });
@@ -208,7 +231,7 @@ function hides(box: Box, { points }: PlacedArrow): boolean {
 const isTimer = (owner: PlacedArrow | Tag): boolean => "timerRatio" in owner && owner.timerRatio !== null;
 
 /** Breaks a long label at the space that is nearest to its middle, preferably after a comma, and not inside a list. */
-function wrapLabel(label: string): readonly string[] {
+export function wrapLabel(label: string): readonly string[] {
 	const spaces = [...label.matchAll(/ (?![^[]*\])/g)].map(({ index }) => index);
 	if (label.length <= lineCharsMax || spaces.length === 0) return [label];
 	const at = cheapest(

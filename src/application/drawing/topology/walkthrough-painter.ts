@@ -39,9 +39,13 @@ function colourOf({ state, isReply, isWasted }: Arrow, palette: DrawingPalette):
 
 const isChange = ({ timerRatio }: Tag): boolean => timerRatio === null;
 
-function paintArrow(surface: Surface, arrow: PlacedArrow, palette: DrawingPalette): void {
+export function paintArrow(
+	surface: Surface,
+	arrow: PlacedArrow,
+	palette: DrawingPalette,
+	{ stroke = colourOf(arrow, palette), isDashed = arrow.state === "inTransit" } = {},
+): void {
 	const { points, state, isEarlier } = arrow;
-	const stroke = colourOf(arrow, palette);
 	const widthPx = isEarlier ? 2 : 3;
 	const tip = points.at(-1) as Point;
 	const tail = points.at(-2) as Point;
@@ -53,17 +57,17 @@ function paintArrow(surface: Surface, arrow: PlacedArrow, palette: DrawingPalett
 		surface.lines([shaft.flatMap(({ x, y }) => [x, y])], {
 			stroke,
 			widthPx,
-			...(state === "inTransit" && { dash: [7, 5] }),
+			...(isDashed && { dash: [7, 5] }),
 			...(arrow.isWasted && { dash: [2, 4], widthPx: 2 }),
 		});
 		const head = [tip.x, tip.y, base.x - along.y / 2, base.y + along.x / 2, base.x + along.y / 2, base.y - along.x / 2];
-		if (state === "lost") surface.lines(crossStrokes(tip.x, tip.y, 7), { stroke, widthPx });
+		if (state === "lost") surface.lines(crossStrokes(tip.x, tip.y, 7), { stroke: palette.bad, widthPx });
 		else surface.lines([head], { fill: stroke }, true);
 	});
 }
 
 /** A dial that empties. Once it is empty, it has rays like a ringing alarm clock. */
-function paintTimer(
+export function paintTimer(
 	surface: Surface,
 	{ x, y, radius }: Point & { readonly radius: number },
 	leftRatio: number,

@@ -1,0 +1,172 @@
+/** Paints a story on its cluster, on any surface: numbered arrows, their labels, and the reasons in bubbles. Pure. */
+import type { Story } from "../../../shared/story/story.ts";
+import { areaOf, type Box, boxAround, centreOf, inflate } from "../boxes.ts";
+import { distance, type Point } from "../message-path.ts";
+import type { DrawingPalette } from "../palette.ts";
+import type { Surface } from "../surface.ts";
+import { estimateWidth, notePx } from "./item-sizes.ts";
+import { markSizePx, placeLinkMarks } from "./link-annotations.ts";
+import { linkLines, worstState } from "./link-lines.ts";
+import type { Painter } from "./node-painter.ts";
+import {
+	type Bubble,
+	bubbleEm,
+	type DrawnArrow,
+	layOutStory,
+	type StoryBackdrop,
+	type StoryLayout,
+	type StoryText,
+} from "./story-layout.ts";
+import { quietScene, storyTags, symbolBoxOf, toldArrows } from "./story-scene.ts";
+import { paintTopology } from "./topology-painter.ts";
+import type { TopologyScene } from "./topology-scene.ts";
+import { dialWidthEm, labelLineEm, nearestIn, type Tag } from "./walkthrough-layout.ts";
+import { paintArrow, paintTimer } from "./walkthrough-painter.ts";
+
+export interface StoryPicture {
+	readonly story: Story;
+	/** While stepping: the last number that is drawn. The bubbles come only with the whole story. */
+	readonly untilNumber?: number | null;
+	readonly timers?: readonly Tag[];
+}
+
+const labelPxMin = 13.5;
+const bubbleTint = 0.18;
+const tailHalfWidthPx = 11;
+/** A text that is farther than this from its arrow or node is joined to it by a line. */
+const joinedPxMin = 19;
+
+/** The room of each text of the cluster. The layout reserves much more, for captions that a story hides. */
+function textBoxesOf(painter: Painter, scene: TopologyScene): readonly Box[] {
+	const boxes: Box[] = [];
+	const ignore = (): void => {};
+	const pass = (_: unknown, draw: () => void): void => draw();
+	const surface: Surface = {
+		...{ rect: ignore, bars: ignore, circle: ignore, lines: ignore, path: ignore },
+		...{ clipped: pass, faded: pass, withTitle: pass },
+		widthOf: (text, { sizePx }) => estimateWidth(text, sizePx),
+		text: (text, { x, y, sizePx, anchor = "start" }) => {
+			const width = estimateWidth(text, sizePx);
+			const centreX = x + { start: width / 2, middle: 0, end: -width / 2 }[anchor];
+			boxes.push(boxAround({ x: centreX, y: y - sizePx * 0.35 }, { width, height: sizePx * 1.1 }));
+		},
+	};
+	paintTopology({ ...painter, surface }, scene);
+	return boxes;
+}
+
+function backdropOf(painter: Painter, quiet: TopologyScene): StoryBackdrop {
+	const { layout } = painter;
+	const { size, vertices, items, boundary, style } = layout;
+	const faulty = linkLines(layout, quiet).filter((line) => !["up", "blocked"].includes(worstState(line)));
+	const markSize = { width: markSizePx(layout) * 2, height: markSizePx(layout) * 2 };
+	const marks = placeLinkMarks(layout, faulty).map(({ at }) => boxAround(at, markSize));
+	const switches = items.filter(({ kind }) => kind === "switch").map(({ body }) => body);
+	return {
+		size,
+		nodes: new Map(quiet.nodes.flatMap((_, node) => (vertices[node] ? [[node, symbolBoxOf(vertices[node])]] : []))),
+		obstacles: [...textBoxesOf(painter, quiet), ...marks, ...switches, ...(boundary ? [boundary.label] : [])],
+		groups: items.filter((item) => item.vertices.length > 1).map(({ body }) => body),
+		walls: boundary?.enclosures.map(({ outline }) => outline) ?? [],
+		lines: [...faulty, ...(boundary?.wallLines ?? [])].map(({ points }) => points),
+		fontPx: Math.max(labelPxMin, notePx(style)),
+	};
+}
+
+/** Two requests differ in colour, and so their replies cannot. */
+function colourOf({ kind, strand }: DrawnArrow, { arrows }: StoryLayout, palette: DrawingPalette): string {
+	if (kind === "refusal") return palette.bad;
+	if (strand === 1) return palette.accent;
+	return kind === "reply" && arrows.every((arrow) => arrow.strand === 0) ? palette.reply : palette.message;
+}
+
+function paintJoin(surface: Surface, { box, target }: StoryText<unknown>, stroke: string, gapPxMin: number): void {
+	const from = nearestIn(box, target);
+	if (distance(from, target) > gapPxMin)
+		surface.lines([[from.x, from.y, target.x, target.y]], { stroke, widthPx: 1.2, dash: [2, 2] });
+}
+
+function paintLines(
+	surface: Surface,
+	{ box, lines }: Pick<Bubble, "box" | "lines">,
+	sizePx: number,
+	fill: string,
+): void {
+	const { x, y } = centreOf(box);
+	for (const [row, line] of lines.entries()) {
+		const baseline = y + sizePx * (0.35 + (row - (lines.length - 1) / 2) * labelLineEm);
+		surface.text(line, { x, y: baseline, sizePx, weight: 600, anchor: "middle", fill });
+	}
+}
+
+/** From the side of the bubble that faces the node, just inside its border. */
+function tailOf({ box, target, fontPx }: Bubble): readonly number[] {
+	const edge = nearestIn(inflate(box, -1.5), target);
+	const middle = nearestIn(inflate(box, -fontPx * bubbleEm.padding - tailHalfWidthPx / 2), target);
+	const isUpright = Math.abs(target.y - edge.y) >= Math.abs(target.x - edge.x);
+	const corner = (offsetPx: number): Point =>
+		isUpright ? { x: middle.x + offsetPx, y: edge.y } : { x: edge.x, y: middle.y + offsetPx };
+	return [corner(-tailHalfWidthPx), target, corner(tailHalfWidthPx)].flatMap(({ x, y }) => [x, y]);
+}
+
+function paintBubble({ surface, palette }: Painter, bubble: Bubble): void {
+	const { box, lines, fontPx, headlineCount } = bubble;
+	const styles = [
+		{ fill: palette.raised },
+		{ fill: palette.select, fillOpacity: bubbleTint, stroke: palette.select, widthPx: 2 },
+	];
+	for (const style of styles) surface.rect(areaOf(box, fontPx * 0.55), style);
+	for (const style of styles) surface.lines([tailOf(bubble)], style);
+	for (const [row, line] of lines.entries())
+		surface.text(line, {
+			x: box.left + fontPx * bubbleEm.padding,
+			y: centreOf(box).y + fontPx * (0.35 + (row - (lines.length - 1) / 2) * bubbleEm.line),
+			sizePx: fontPx,
+			weight: row < headlineCount ? 700 : 400,
+			fill: palette.ink,
+		});
+}
+
+function paintTag({ surface, palette }: Painter, tag: StoryText<Tag>, fontPx: number): void {
+	const { box, lines, owner } = tag;
+	const colour = owner.timerRatio === null ? palette.soft : palette.warning;
+	const dialPx = owner.timerRatio === null ? 0 : fontPx * dialWidthEm;
+	paintJoin(surface, tag, colour, joinedPxMin);
+	if (owner.timerRatio !== null)
+		paintTimer(surface, { x: box.left + dialPx / 2, y: centreOf(box).y, radius: fontPx / 2 }, owner.timerRatio, colour);
+	paintLines(surface, { lines, box: { ...box, left: box.left + dialPx * 0.8 } }, fontPx, colour);
+}
+
+/**
+ * Paints the cluster too, in the place of `paintTopology`. The label of a partition is the caller's.
+ * @param scene the cluster as it is drawn without a story
+ * @returns the places of the whole story, also while only a part of it is drawn
+ */
+export function paintStory(painter: Painter, scene: TopologyScene, picture: StoryPicture): StoryLayout {
+	const { surface, palette, layout } = painter;
+	const { story, untilNumber = null, timers = [] } = picture;
+	const quiet = quietScene(layout, scene, story);
+	const backdrop = backdropOf(painter, quiet);
+	const { fontPx } = backdrop;
+	const tags = [...storyTags(layout, quiet, story), ...timers];
+	const placed = layOutStory(backdrop, { arrows: toldArrows(layout, quiet, story), reasons: story.reasons, tags });
+	const isShown = ({ step }: DrawnArrow): boolean => untilNumber === null || step <= untilNumber;
+	paintTopology(painter, quiet);
+	for (const arrow of placed.arrows.filter(isShown))
+		paintArrow(surface, arrow, palette, { stroke: colourOf(arrow, placed, palette), isDashed: arrow.kind === "wait" });
+	for (const label of placed.labels.filter(({ owner }) => isShown(owner))) {
+		const colour = colourOf(label.owner, placed, palette);
+		paintJoin(surface, label, colour, joinedPxMin);
+		paintLines(surface, label, fontPx, colour);
+	}
+	for (const badge of placed.badges.filter(({ owner }) => isShown(owner))) {
+		const { x, y } = centreOf(badge.box);
+		const fill = colourOf(badge.owner, placed, palette);
+		paintJoin(surface, badge, fill, 0);
+		surface.circle(x, y, badge.box.right - x, { fill, stroke: palette.paper, widthPx: 1.5 });
+		paintLines(surface, badge, fontPx, palette.raised);
+	}
+	for (const tag of placed.tags) paintTag(painter, tag, fontPx);
+	if (untilNumber === null) for (const bubble of placed.bubbles) paintBubble(painter, bubble);
+	return placed;
+}
