@@ -134,7 +134,7 @@ test("a fault without which the check is undecided is neither blamed nor excused
 	expect(alone).toMatchObject({ causes: [], notNeeded: [], undecidedWithout: [{ line: "1s crash spare" }] });
 	expect(answerOf(alone!)).toBe("cannotTell");
 	const words = wordsOf(explain(pingLab(expression), { story: ["1s crash spare", "5s crash server"] }));
-	expect(words).toMatch(/^Cause: 5s crash server \(user\)\.\n.*\nWithout it, the check passes\./s);
+	expect(words).toMatch(/^Cause: 5s crash server \(user\)\.\nWithout it, the check passes\./s);
 	expect(words).toContain("cannot tell whether it is to blame:\n1s crash spare");
 });
 
