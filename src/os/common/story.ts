@@ -1,7 +1,8 @@
 /** Pieces that the storytellers of several services share. Pure. */
 import { asMap, type PlainMap, type PlainValue } from "../../shared/encoding/plain-value.ts";
-import type { TimeRange } from "../../shared/story/story-log.ts";
-import type { ClusterState, Scene } from "../../shared/story/storyteller.ts";
+import type { ValidatedFactName } from "../../shared/fact.ts";
+import type { LoggedFact, LoggedMessage, TimeRange } from "../../shared/story/story-log.ts";
+import type { ClusterState, NodeReason, Scene } from "../../shared/story/storyteller.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { configOf } from "./work.ts";
 
@@ -34,4 +35,30 @@ export function silenceClause(
 	if (stop !== null) return `${to} is ${stop}`;
 	if (log.obstacleOf({ from, to }, atUs) !== null) return `${from} cannot reach ${to}`;
 	return log.obstacleOf({ from: to, to: from }, atUs) === null ? null : `${to} cannot reach ${from}`;
+}
+
+/** @param lengthUs default: from the start of the run */
+export const upTo = (toUs: number, lengthUs = toUs): TimeRange => ({ fromUs: toUs - lengthUs, toUs });
+
+export const fieldsOf = (message: LoggedMessage | null): PlainMap => asMap(message?.body());
+
+export const reasonAt = (node: string, code: string, headline: string, detail: string): NodeReason => ({
+	code,
+	node,
+	headline,
+	detail,
+});
+
+/** The fact that violated the check, if it has this name. */
+export function evidenceFact<Value extends PlainValue>(
+	{ log, check }: Scene,
+	name: ValidatedFactName<Value>,
+): LoggedFact<Value> | undefined {
+	return log.facts(upTo(check?.evidence?.atUs ?? 0, 0), name).find(({ index }) => index === check?.evidence?.index);
+}
+
+/** Follows the names of nodes that cannot answer: "which are down". */
+export function whichClause({ log }: Scene, nodes: readonly string[], atUs: number): string {
+	const [stop, ...others] = new Set(nodes.map((node) => log.stopOf(node, atUs)));
+	return `which ${nodes.length === 1 ? "is" : "are"} ${stop && others.length === 0 ? stop : "out of reach"}`;
 }
