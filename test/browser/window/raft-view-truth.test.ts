@@ -5,7 +5,7 @@ import { findLeader, readServerRows } from "../../../src/os/store/view/model.ts"
 import { explainVacancy } from "../../../src/os/store/view/no-leader.ts";
 import { buildLogModel } from "../../../src/renderer/views/raft/drawing-model.ts";
 import { labPlan } from "../../support/lab-run.ts";
-import { type Props, type Run, restart, runUntil, start } from "./view-run.ts";
+import { type Props, type Run, restart, runUntil, separate, start } from "./view-run.ts";
 
 const leaderOf = (props: Props): string | undefined => findLeader(readServerRows(props))?.name;
 
@@ -87,6 +87,16 @@ test("the only server that reaches a majority cannot win with an old log", () =>
 			"server-4 and server-5 have newer logs and refuse.",
 	);
 	expect(leaderOf(run(1_000_000, "heal all"))).toMatch(/server-[45]/);
+});
+
+test("a crashed leader no longer counts as the former one once it has had a successor", () => {
+	const run = startLed();
+	const led = run(2_000_000, "crash server-1");
+	const successor = leaderOf(led);
+	const follower = successor === "server-2" ? "server-3" : "server-2";
+	const stuck = run(5_000_000, separate(led, successor, follower));
+	expect(readServerRows(stuck).map(({ leader }) => leader)).toEqual(["server-1", "", "", "", ""]);
+	expect(readServerRows(stuck).filter(({ wasLeader }) => wasLeader)).toEqual([]);
 });
 
 test("after the leader's crash the servers wait for a timeout, then hold an election that one of them wins", () => {

@@ -15,6 +15,7 @@ import {
 	entriesAppended,
 	entriesCommitted,
 	followersProgress,
+	leaderElected,
 	leaderSilent,
 	logRecovered,
 	serverState,
@@ -25,6 +26,7 @@ import { findNoVoteReason, isDegraded, type NoVoteReason } from "./voters.ts";
 export const raftFacts = [
 	serverState,
 	followersProgress,
+	leaderElected,
 	leaderSilent,
 	logRecovered,
 	entriesAppended,
@@ -113,12 +115,14 @@ export function readServerRows(props: ModelInput): readonly ServerRow[] {
 		0,
 		...[...serverFacts.values()].map(({ state }) => (state?.value.leader == null ? 0 : state.value.term)),
 	);
+	// No server's state names a later leader once that one has stepped down, and its followers are candidates.
+	const latestLeader = selectFacts(props, leaderElected).at(-1)?.node;
 	const rows = [...serverFacts].map(([node, facts]): ServerRow => {
 		const row = buildRow(props, node, facts);
 		return {
 			...row,
 			isOldLeader: row.role === "leader" && row.term < latestLedTerm,
-			wasLeader: row.role === "" && facts.state?.value.role === "leader" && row.term === latestLedTerm,
+			wasLeader: row.role === "" && facts.state?.value.role === "leader" && node === latestLeader,
 			reachedNodes: upNodes.filter((other) => !isSeparated(node, other)),
 			isDegraded: isDegraded(props, node, nodes),
 		};
