@@ -3,7 +3,7 @@
  * folder's `captions.ts` exports both.
  */
 // biome-ignore-all lint/performance/noReExportAll: each module is one entry of the list
-export * as balancer from "./balancer/profile.ts";
+export * as balancer from "./balancer/captions.ts";
 export * as broadcast from "./broadcast/captions.ts";
 export * as carts from "./carts/captions.ts";
 export * as chatter from "./chatter/profile.ts";

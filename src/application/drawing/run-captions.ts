@@ -5,12 +5,11 @@ import type { Plan } from "../../shared/plan/plan.ts";
 import type { FactEntry } from "../../shared/projection/latest-facts.ts";
 import { captionEach } from "../../shared/view/captions.ts";
 import { selectForPlan } from "../../shared/view/select-for-plan.ts";
-import { leadershipCaptionStrings } from "../../shared/view/strings.ts";
 import type { Caption, CaptionProps, CaptionSource, Captions } from "../../shared/view/view.ts";
 import { drawingLabels } from "./labels.ts";
 import type { NodeLook, TopologyScene } from "./topology/topology-scene.ts";
 
-export type RunCaptions = Pick<Captions, "byNode" | "formerLeaders" | "fill" | "conclusion">;
+export type RunCaptions = Pick<Captions, "byNode" | "whileStopped" | "linkNames" | "fill" | "conclusion">;
 
 type CaptionsByName = ReadonlyMap<string, CaptionSource>;
 
@@ -51,20 +50,20 @@ export function readCaptions({ plan, facts, cluster }: CaptionedState, sources: 
 			const candidates = all.flatMap(({ byNode }) => byNode.get(node) ?? []);
 			return candidates.find(isAlarming) ?? candidates[0] ?? null;
 		}),
-		formerLeaders: all.flatMap(({ formerLeaders = [] }) => formerLeaders),
+		whileStopped: new Map(all.toReversed().flatMap(({ whileStopped = [] }) => [...whileStopped])),
+		linkNames: new Map(all.flatMap(({ linkNames = [] }) => [...linkNames])),
 		fill: all[0]?.fill,
 		conclusion: conclusions.find(({ isProblem }) => isProblem) ?? all[0]?.conclusion,
 	};
 }
 
 /** While a run plays, the captions can be a little older than the scene, so a node's state decides whether one applies. */
-function captionOf({ state }: NodeLook, node: number, { byNode, formerLeaders }: RunCaptions): NodeLook["caption"] {
-	if (state === "down" && formerLeaders?.includes(node))
-		return { text: leadershipCaptionStrings.formerLeader, tone: "bad" };
-	const caption = byNode.get(node);
-	if (caption === undefined || state === "down" || state === "booting" || state === "paused") return undefined;
+function captionOf({ state }: NodeLook, node: number, { byNode, whileStopped }: RunCaptions): NodeLook["caption"] {
+	const isStopped = state === "down" || state === "booting" || state === "paused";
+	const caption = (isStopped ? whileStopped : byNode)?.get(node);
+	if (caption === undefined) return undefined;
 	// A caption replaces the word for the state, which must not hide a fault.
-	const text = state === "slow" ? `${drawingLabels.nodeStates.slow}, ${caption.text}` : caption.text;
+	const text = isStopped || state === "slow" ? `${drawingLabels.nodeStates[state]}, ${caption.text}` : caption.text;
 	return { text, tone: caption.tone === "plain" ? "soft" : caption.tone };
 }
 
@@ -75,5 +74,8 @@ export function captionScene(scene: TopologyScene, captions: RunCaptions): Topol
 		caption: captionOf(look, node, captions),
 		isFilled: look.state === "down" ? undefined : fill?.nodes.includes(node),
 	}));
-	return { ...scene, nodes, legend: fill?.legend };
+	const links = scene.links.map((look, link) =>
+		look.state === "up" ? { ...look, text: captions.linkNames?.get(link) ?? look.text } : look,
+	);
+	return { ...scene, nodes, links, legend: fill?.legend };
 }

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { factTableBuilder } from "../../../test/support/fact-table.ts";
 import type { Captions } from "../../shared/view/view.ts";
-import { readForLesson } from "./captions.ts";
-import { leaderFollowed } from "./fact-names.ts";
+import { captions, readForLesson } from "./captions.ts";
+import { electionWon, leaderFollowed } from "./fact-names.ts";
 
 const textsOf = ({ byNode }: Captions): readonly string[] =>
 	[...byNode.values()].map(({ text, tone }) => `${text} ${tone}`);
@@ -26,4 +26,18 @@ test("each node names its leader, and two leaders are marked as wrong", () => {
 	);
 	expect(textsOf(twoLeaders)).toEqual(["“I am the leader” bad", "“I am the leader” bad"]);
 	expect([...(twoLeaders.leaders ?? [])]).toEqual([1, 2]);
+});
+
+test("the latest winner was the leader, unless it had accepted another leader before its crash", () => {
+	const propsFor = factTableBuilder({ "node-1": ["elections"], "node-2": ["elections"] });
+	const formerLeadersIfFollowing = (leader: string): readonly number[] => {
+		const props = propsFor([
+			["node-2", electionWon, 1],
+			["node-2", leaderFollowed, { round: 1, isElecting: false, leader: "node-2" }],
+			["node-1", electionWon, 2],
+			["node-1", leaderFollowed, { round: 2, isElecting: false, leader }],
+		]);
+		return [...(captions.read({ ...props, statusOf: () => "down" }).whileStopped?.keys() ?? [])];
+	};
+	expect([formerLeadersIfFollowing("node-1"), formerLeadersIfFollowing("node-2")]).toEqual([[0], []]);
 });

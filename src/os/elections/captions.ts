@@ -1,11 +1,11 @@
 /** Captions for elections: the leader that each node follows. Pure. */
 
-import { captionEach, plain, warning } from "../../shared/view/captions.ts";
+import { bad, captionEach, plain, warning } from "../../shared/view/captions.ts";
 import { selectFacts } from "../../shared/view/members.ts";
 import { findSeparations } from "../../shared/view/reachability.ts";
 import { leadershipCaptionStrings } from "../../shared/view/strings.ts";
 import type { Caption, CaptionProps, CaptionSource, Captions, ServiceConclusion } from "../../shared/view/view.ts";
-import { electionWon } from "./fact-names.ts";
+import { electionWon, leaderFollowed } from "./fact-names.ts";
 import { lessonElectionStrings as labels } from "./view/lesson-strings.ts";
 import { type ElectionMember, electionFacts, readElectionMembers } from "./view/model.ts";
 
@@ -40,6 +40,15 @@ function conclude(leaders: readonly ElectionMember[], props: CaptionProps): Serv
 	return hasHadLeader ? { text: texts.noLeader, isProblem: true } : { text: texts.firstElection };
 }
 
+/** The latest winner, if it is down and had not accepted another leader, as after a partition. */
+function findFormerLeader(props: CaptionProps): readonly { readonly node: number }[] {
+	const winner = selectFacts(props, electionWon).at(-1)?.node;
+	return selectFacts(props, leaderFollowed).filter(
+		({ node, value }) =>
+			node === winner && props.statusOf(node) === "down" && value.leader === props.plan.nodes[node]?.name,
+	);
+}
+
 function read(props: CaptionProps): Captions {
 	const members = readElectionMembers(props).filter(({ status, eventIndex }) => status === "up" && eventIndex >= 0);
 	const leaders = members.filter(({ isLeader }) => isLeader);
@@ -50,9 +59,9 @@ function read(props: CaptionProps): Captions {
 		const hasLeader = leaders.some((other) => other.name === leader && !isSeparated(node, other.node));
 		return hasLeader ? plain(labels.follows(leader)) : warning(labels.follows(leader));
 	});
-	const winner = selectFacts(props, electionWon).at(-1)?.node;
-	const formerLeaders = winner !== undefined && leaders.length === 0 ? [winner] : [];
-	return { byNode, formerLeaders, conclusion: conclude(leaders, props) };
+	const former = leaders.length === 0 ? findFormerLeader(props) : [];
+	const whileStopped = captionEach(former, () => bad(leadershipCaptionStrings.formerLeader));
+	return { byNode, whileStopped, conclusion: conclude(leaders, props) };
 }
 
 export const captions: CaptionSource = {

@@ -1,5 +1,6 @@
-/** Captions for the failover pair: each server's role. Pure. */
+/** Captions for the failover pair: each server's role, and the link between them. Pure. */
 
+import { planIndexOf } from "../../shared/plan/plan-index.ts";
 import { bad, captionEach, good, plain } from "../../shared/view/captions.ts";
 import { findSeparations } from "../../shared/view/reachability.ts";
 import type { CaptionProps, CaptionSource, ServiceConclusion } from "../../shared/view/view.ts";
@@ -25,7 +26,10 @@ export const captions: CaptionSource = {
 			if (role !== "active") return plain(text);
 			return activeCount > 1 ? bad(text) : good(text);
 		});
-		return { byNode, conclusion: conclude(servers, props) };
+		const [first, second] = servers;
+		const link = first && second && planIndexOf(props.plan).linkBetween(first.node, second.node);
+		const linkNames = new Map(link === undefined ? [] : [[link, labels.heartbeats]]);
+		return { byNode, linkNames, conclusion: conclude(servers, props) };
 	},
 };
 

@@ -16,7 +16,7 @@ const leaderLabels = leadershipCaptionStrings;
 
 export const captions: CaptionSource = {
 	services: ["store"],
-	factNames: [...raftFacts, leaderElected],
+	factNames: raftFacts,
 	read(props) {
 		const rows = readServerRows(props);
 		const leadership = explainLeadership(rows);
@@ -29,7 +29,9 @@ export const captions: CaptionSource = {
 		}
 		return {
 			byNode: captionEach(rows, (row) => describeServer(row, leadership)),
-			formerLeaders: rows.flatMap(({ node, wasLeader }) => (wasLeader ? [node] : [])),
+			whileStopped: captionEach(rows, ({ wasLeader, status }) =>
+				wasLeader && status === "down" ? bad(leaderLabels.formerLeader) : null,
+			),
 			conclusion: conclude(rows, leadership),
 		};
 	},

@@ -77,6 +77,12 @@ export function ratePeriodAt(virtualUs: number): { readonly fromUs: number; read
 /** `draining`: a web server asks for no new requests. `drained`: and no balancer waits for its answer any more. */
 export type DrainState = "draining" | "drained";
 
+/** What a balancer believes about one of its servers. It does not use one that is `draining`, whatever its health. */
+export interface ServerBelief {
+	readonly server: number;
+	readonly state: "up" | "down" | "draining";
+}
+
 /** A client's requests. The rates cover `ratePeriodAt(virtualUs)`. */
 export interface ClientRequests {
 	readonly waiting: number;
@@ -103,6 +109,8 @@ export interface NodeView extends NodeRates {
 	/** None of its services can answer with an error. */
 	readonly ignoresErrorRate?: true;
 	readonly drain?: DrainState;
+	/** Of a balancer, from its first verdict on a server until it crashes. */
+	readonly beliefs?: readonly ServerBelief[];
 	/** Absent until the node makes a request as a client. */
 	readonly requests?: ClientRequests;
 	readonly messagesIn: number;

@@ -25,6 +25,7 @@ import {
 	type ProjectionSnapshot,
 } from "../events/snapshot.ts";
 import type { Plan } from "../plan/plan.ts";
+import { BalancerBeliefs } from "./balancer-beliefs.ts";
 import { ClientRequestFold } from "./client-requests.ts";
 import { DrainStates } from "./drain-states.ts";
 import { eventText } from "./event-text.ts";
@@ -84,6 +85,7 @@ export class Projection {
 	#nodeFaults = new Map<number, NodeFaults>();
 	#hardware: HardwareChanges;
 	#drains: DrainStates;
+	#beliefs: BalancerBeliefs;
 	#ignoringErrorRate = new Set<number>();
 	readonly #crashes: Float64Array;
 	readonly #messagesIn: Float64Array;
@@ -106,6 +108,7 @@ export class Projection {
 		this.#factorMilli = new Int32Array(nodeCount).fill(1_000);
 		this.#hardware = new HardwareChanges(plan);
 		this.#drains = new DrainStates(plan);
+		this.#beliefs = new BalancerBeliefs(plan);
 		this.#crashes = new Float64Array(nodeCount);
 		this.#messagesIn = new Float64Array(nodeCount);
 		this.#messagesOut = new Float64Array(nodeCount);
@@ -134,6 +137,7 @@ export class Projection {
 		copy.#hardware = this.#hardware.clone();
 		copy.#ignoringErrorRate = new Set(this.#ignoringErrorRate);
 		copy.#drains = this.#drains.clone();
+		copy.#beliefs = this.#beliefs.clone();
 		copy.#crashes.set(this.#crashes);
 		copy.#messagesIn.set(this.#messagesIn);
 		copy.#messagesOut.set(this.#messagesOut);
@@ -202,6 +206,7 @@ export class Projection {
 				if (this.#nodeFaults.has(node) && decodeOrNull(bodyOf(words, start)) === ignoredErrorRateText)
 					this.#ignoringErrorRate.add(node);
 				this.#drains.onLogLine(words, start, node);
+				this.#beliefs.onLogLine(words, start, node);
 				return;
 			case kindIds.measured:
 				this.#hardware.onMeasured(words, start, node);
@@ -245,6 +250,7 @@ export class Projection {
 		const faults = this.#nodeFaults.get(node);
 		const hardware = this.#hardware.of(node);
 		const drain = this.#drains.of(node);
+		const beliefs = this.#beliefs.of(node);
 		const requests = this.#requests.of(node, this.#virtualUs);
 		return {
 			name,
@@ -257,6 +263,7 @@ export class Projection {
 			...(hardware === undefined ? {} : { hardware }),
 			...(this.#ignoringErrorRate.has(node) ? { ignoresErrorRate: true } : {}),
 			...(drain === undefined ? {} : { drain }),
+			...(beliefs === undefined ? {} : { beliefs }),
 			...(requests === undefined ? {} : { requests }),
 			...this.#rates.of(node, status),
 			messagesIn: this.#messagesIn[node] as number,
@@ -306,6 +313,7 @@ export class Projection {
 			case kindIds.nodeCrashed:
 				this.#rates.onLifecycle(node, "crashed", atUs);
 				this.#drains.onCrash(node);
+				this.#beliefs.onCrash(node);
 				this.#requests.onCrash(node, atUs);
 				this.#hardware.onCrash(node);
 				this.#status[node] = statusDown;

@@ -2,7 +2,7 @@
 import type { Plan } from "../plan/plan.ts";
 
 /** Services that others are built on or operated with. Each is a lab's subject only without the ones before it. */
-const supportingServices = ["files-blocks", "shell", "store", "store-load"];
+const supportingServices = ["files-blocks", "shell", "store", "store-load", "balancer"];
 
 /** Those for services that run on at least one node of the plan, the lab's own subject first. */
 export function selectForPlan<Item extends { readonly services: readonly string[] }>(

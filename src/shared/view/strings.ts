@@ -11,7 +11,7 @@ export const clientsCaptionStrings = {
 /** The captions and conclusions of every service that has a leader. */
 export const leadershipCaptionStrings = {
 	leader: "leader",
-	formerLeader: "down, was the leader",
+	formerLeader: "was the leader",
 	leads: (name: string) => `${name} is the leader`,
 	severalLeaders: (count: number) => `${count} nodes act as the leader`,
 	noLeader: "no leader",

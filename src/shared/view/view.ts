@@ -57,8 +57,10 @@ export interface Captions {
 	readonly hidesSkew?: boolean;
 	/** What the bar above a website counts, if "Visitors" is the wrong word. */
 	readonly visitorsTitle?: string;
-	/** Nodes that were the leader when they crashed, and have no successor yet. */
-	readonly formerLeaders?: readonly number[];
+	/** What follows the state of a node that is not up, as in "down, was the leader". */
+	readonly whileStopped?: ReadonlyMap<number, Caption>;
+	/** What a link is for, by link index. Replaces its latency while it is unchanged. */
+	readonly linkNames?: ReadonlyMap<number, string>;
 	/** For nodes that are too small for a caption: the ones drawn solid, and what that means. */
 	readonly fill?: { readonly nodes: readonly number[]; readonly legend: readonly LegendEntry[] } | undefined;
 	readonly conclusion?: ServiceConclusion | undefined;

@@ -16,6 +16,11 @@ const labelCharsMax = 22;
 /** A Raft server publishes its role once its log is synced. */
 const recoveryUs = 20_000;
 
+const stoppedLabels = new Map<string | undefined, RegExp>([
+	["down", /^(down, (was the leader|believed up|believed down))?$/],
+	["paused", /^(paused, believed (up|down))?$/],
+]);
+
 const sizeOf = (value: unknown): number => Object.keys(value as object).length;
 const numberIn = (label: string): number => Number(/\d[\d,]*/.exec(label)?.[0].replaceAll(",", ""));
 const exactly = (text: unknown): RegExp => new RegExp(`^${text}$`);
@@ -121,6 +126,28 @@ function checkMarks({ nodes }: TopologyScene, moment: LabMoment): void {
 	}
 }
 
+/** A label about a balancer's belief agrees with its memory, and a server that it has judged has one in `front-door`. */
+function checkBeliefs(labels: readonly string[], moment: LabMoment): void {
+	const { plan, kernel, atUs, window } = moment;
+	const balancers = inspectAll(moment, "balancer").map(({ node, state }) => ({
+		node,
+		servers: state.servers as Record<string, { readonly state: string }>,
+	}));
+	for (const [node, { name }] of plan.nodes.entries()) {
+		const states = balancers.flatMap(({ servers }) => servers[name]?.state ?? []);
+		const judged = [...new Set(states.filter((state) => state !== "unknown"))];
+		const belief = /believed (\w+)$/.exec(labels[node] ?? "")?.[1];
+		const hasOwnWord = kernel.nodes[node]?.status === "booting" || window.view.nodes[node]?.drain !== undefined;
+		const isRequired = plan.labId === "front-door" && !hasOwnWord && judged.includes("up");
+		if (belief !== undefined || isRequired) expect([belief], `${name} at ${atUs} us`).toEqual(judged);
+	}
+	for (const { node, servers } of balancers) {
+		const count = /^believes (\w+)/.exec(labels[node] ?? "")?.[1];
+		const upCount = Object.values(servers).filter(({ state }) => state === "up").length;
+		if (count !== undefined) expect(count, `at ${atUs} us`).toBe(upCount === 0 ? "none" : String(upCount));
+	}
+}
+
 /** @returns the labels that the scene has */
 export function checkLabels(moment: LabMoment): readonly string[] {
 	const { plan, kernel, atUs, window } = moment;
@@ -136,7 +163,7 @@ export function checkLabels(moment: LabMoment): readonly string[] {
 	for (const [node, label] of labels.entries()) {
 		const status = kernel.nodes[node]?.status;
 		expect(label.length, `${contextOf(node)}: ${label}`).toBeLessThanOrEqual(labelCharsMax);
-		if (status !== "up") expect(label, contextOf(node)).toMatch(status === "down" ? /^(down, was the leader)?$/ : /^$/);
+		if (status !== "up") expect(label, contextOf(node)).toMatch(stoppedLabels.get(status) ?? /^$/);
 		checkRequests(label, node, moment, contextOf(node));
 	}
 	for (const [service, truth] of Object.entries(truths)) {
@@ -146,6 +173,7 @@ export function checkLabels(moment: LabMoment): readonly string[] {
 	}
 	for (const { node, state } of inspectAll(moment, "gossip"))
 		expect(scene.nodes[node]?.isFilled, contextOf(node)).toBe(state.knows);
+	checkBeliefs(labels, moment);
 	checkConclusion(captions.conclusion, moment, `at ${atUs} us`);
 	return labels;
 }

@@ -74,4 +74,5 @@ export const pairCaptionStrings = {
 	active: (name: string) => `${name} is active`,
 	bothActive: "both servers are active",
 	noneActive: "no server is active",
+	heartbeats: "heartbeats",
 } as const;

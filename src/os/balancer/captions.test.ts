@@ -1,0 +1,23 @@
+import { expect, test } from "vitest";
+import { start } from "../../../test/browser/window/view-run.ts";
+import { labPlan } from "../../../test/support/lab-run.ts";
+import { captionScene, readCaptions } from "../../application/drawing/run-captions.ts";
+import { describeScene } from "../../application/drawing/topology/topology-scene.ts";
+import { noNodeRoles } from "../../shared/projection/node-roles.ts";
+import { captionsByName } from "../profiles.ts";
+
+test("a crashed server is believed up until its health checks fail, and a cut off one is believed down", () => {
+	const run = start(labPlan("front-door", { freePlay: true }));
+	const labelsAfter = (durationUs: number, ...lines: readonly string[]): readonly string[] => {
+		const props = run(durationUs, ...lines);
+		const scene = describeScene({ plan: props.plan, view: props.cluster, nodeRoles: noNodeRoles, skewsUs: [] });
+		const { nodes } = captionScene(scene, readCaptions(props, captionsByName));
+		return nodes.slice(1, 5).map(({ caption }) => caption?.text ?? "");
+	};
+	const [up, down] = ["believed up", "believed down"];
+	expect(labelsAfter(1_000_000)).toEqual(["believes 5 are up", up, up, up]);
+	const faults = ["crash web-1", "cut balancer web-2"];
+	expect(labelsAfter(100_000, ...faults)).toEqual(["believes 5 are up", `down, ${up}`, up, up]);
+	expect(labelsAfter(2_000_000)).toEqual(["believes 3 are up", `down, ${down}`, down, up]);
+	expect(labelsAfter(1, "crash balancer")).toEqual(["", "", "", ""]);
+});
