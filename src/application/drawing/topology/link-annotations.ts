@@ -3,7 +3,7 @@ import { type Box, boxAround, inflate, overlapArea, polylineCrosses } from "../b
 import { distance, type Point, pointAlong } from "../message-path.ts";
 import { cornersOf } from "../polygons.ts";
 import { estimateWidth, notePx } from "./item-sizes.ts";
-import { type LinkLine, worstState } from "./link-lines.ts";
+import { type LinkLine, type Strand, worstState } from "./link-lines.ts";
 import { linkIcons } from "./link-symbols.ts";
 import { letterRadiusPx } from "./partition-boundary.ts";
 import { messageSizePx } from "./small-symbols.ts";
@@ -88,8 +88,8 @@ export interface LinkLabel {
 
 /**
  * Places labels where they touch no node, label or other link, those of changed links first. A label without such a
- * place is omitted. It stands beside its link, clear of passing messages; that of a changed link may also cover its own
- * line, be smaller, or show only the loss.
+ * place is omitted. It stands beside its link, clear of passing messages; that of a changed link that is not cut may also
+ * cover its own line, be smaller, or show only the loss.
  */
 export function placeLinkLabels(layout: TopologyLayout, lines: readonly LinkLine[]): readonly LinkLabel[] {
 	const markSize = { width: markSizePx(layout) * 2, height: markSizePx(layout) * 2 };
@@ -120,12 +120,36 @@ export function placeLinkLabels(layout: TopologyLayout, lines: readonly LinkLine
 		for (const text of texts) {
 			const own = { ...line, text };
 			const beside = findSpot(own, messageSizePx(layout.style) + 4) ?? findSpot(own, 7);
+			const mayCoverLine = state !== "up" && state !== "cut";
 			const box =
-				beside ?? (state === "up" ? undefined : (findSpot(own, undefined) ?? findSpot(own, undefined, smallLabelPx)));
+				beside ?? (!mayCoverLine ? undefined : (findSpot(own, undefined) ?? findSpot(own, undefined, smallLabelPx)));
 			if (box === undefined) continue;
 			taken.push(box);
 			return [{ box, text, state }];
 		}
 		return [];
 	});
+}
+
+/** In a larger mesh, no label could avoid them all. */
+const avoidedStrandsMax = 24;
+/** Small boxes, this far apart, stand for a line. */
+const keepClear = { stepPx: 12, size: { width: 9, height: 9 } };
+
+/** What a label over the drawing must not cover: the links' own labels and marks, and the links that are cut. */
+export function linkObstacles(layout: TopologyLayout, lines: readonly LinkLine[]): readonly Box[] {
+	const edges = lines.filter(({ kind }) => kind === "edge");
+	const markSize = { width: markSizePx(layout) * 2, height: markSizePx(layout) * 2 };
+	const cutStrands = edges.flatMap(({ strands }) =>
+		strands.filter(({ state }) => state === "cut" || state === "blocked"),
+	);
+	const boxesAlong = ({ points }: Strand): readonly Box[] => {
+		const length = Math.ceil(distance(points[0] as Point, points.at(-1) as Point) / keepClear.stepPx);
+		return Array.from({ length }, (_, step) => boxAround(pointAlong(points, step / length), keepClear.size));
+	};
+	return [
+		...placeLinkLabels(layout, edges).map(({ box }) => box),
+		...placeLinkMarks(layout, edges).map(({ at }) => boxAround(at, markSize)),
+		...cutStrands.slice(0, avoidedStrandsMax).flatMap(boxesAlong),
+	];
 }

@@ -1,7 +1,7 @@
 /** The boundary of a partition: its walls, and free spots on them for letters, lost messages and its label. Pure. */
 
 import { groupBy } from "../../../shared/group-by.ts";
-import { type Box, boxAround, centreOf, overlapArea, polylineCrosses, type Size } from "../boxes.ts";
+import { type Box, boxAround, centreOf, inflate, overlapArea, polylineCrosses, type Size } from "../boxes.ts";
 import { distance, offsetFromLine, type Point, pointAlong } from "../message-path.ts";
 import { shapeForRole } from "../node-state.ts";
 import { closed, cornersOf } from "../polygons.ts";
@@ -57,6 +57,8 @@ const spotsPerWall = 32;
 const labelShifts = [0, 0.5, 0.85, 2, 4];
 /** Covering a node is worse than leaving the wall, which is worse than covering a link. */
 const costs = { overlapPerPx2: 1, shift: 12, link: 1 };
+/** How far the symbol of a message reaches beside its link. */
+const messageRoomPx = 10;
 const beadCorners = circlePoints(12);
 
 function occupantOf(vertex: number, { x, y, radius, label, item }: Vertex, group: number): Occupant {
@@ -108,6 +110,14 @@ function facingSpots(wall: Wall, occupants: readonly Occupant[]): readonly Spot[
 function boxesAlong({ path }: Corridor): readonly Box[] {
 	return Array.from({ length: spotsPerWall }, (_, step) =>
 		boxAround(pointAlong(path, step / spotsPerWall), letterSize),
+	);
+}
+
+function isClear(box: Box, taken: readonly Box[], { size, edges }: Drawing): boolean {
+	return (
+		Math.min(box.left, box.top, size.width - box.right, size.height - box.bottom) >= 0 &&
+		taken.every((other) => overlapArea(box, other) === 0) &&
+		!edges.some(({ points }) => polylineCrosses(points, inflate(box, messageRoomPx)))
 	);
 }
 
@@ -165,7 +175,9 @@ export function describeBoundary(drawing: Drawing, groupOf: readonly number[]): 
 	const crosses = walls.map((wall) =>
 		take(walls.length > searchedWallsMax ? spotsOn(wall, letterSize) : facingSpots(wall, occupants)),
 	);
-	const label = bestSpot(labelSpots, taken, drawing);
+	// The label would hide the messages on a link, or that the link is cut.
+	const clearSpots = labelSpots.filter(({ box }) => isClear(box, taken, drawing));
+	const label = bestSpot(clearSpots.length > 0 ? clearSpots : labelSpots, taken, drawing);
 	taken.push(label);
 	const enclosures = walls.map((wall, index) => ({
 		...wall,

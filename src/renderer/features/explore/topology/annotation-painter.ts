@@ -30,7 +30,7 @@ export interface Annotations {
 	readonly messages: readonly MessageMark<FlightView>[];
 	readonly size: Size;
 	readonly symbolPx: number;
-	/** The labels of links, in the layout's coordinates. */
+	/** The labels and marks of links, and the cut links, in the layout's coordinates. */
 	readonly linkLabels: readonly Box[];
 	readonly timers: readonly NextTimer[];
 	readonly atUs: number;
@@ -54,9 +54,13 @@ function backdropOf({ graph, size, linkLabels }: Annotations): Backdrop {
 	return { size, nodes, obstacles: [...labels, ...linkLabels].map(toStage), walls: [], fontPx };
 }
 
-function paintLabels(surface: CanvasSurface, backdrop: Backdrop, { state, messages, symbolPx }: Annotations): void {
+const symbolBoxesOf = ({ messages, symbolPx }: Annotations): readonly Box[] =>
+	messages.map(({ at }) => boxAround(at, { width: symbolPx * 2, height: symbolPx * 2 }));
+
+function paintLabels(surface: CanvasSurface, backdrop: Backdrop, annotations: Annotations): void {
+	const { state, messages, symbolPx } = annotations;
 	const nodeBoxes = [...backdrop.nodes.values(), ...backdrop.obstacles];
-	const symbolBoxes = messages.map(({ at }) => boxAround(at, { width: symbolPx * 2, height: symbolPx * 2 }));
+	const symbolBoxes = symbolBoxesOf(annotations);
 	const readable = messages
 		.filter(({ flight }) => isReadable(flight, state))
 		.toSorted((a, b) => a.flight.enteredUs - b.flight.enteredUs)
@@ -83,7 +87,10 @@ export function paintAnnotations(context: CanvasRenderingContext2D, annotations:
 		.map((tag) => (hasTexts ? tag : { ...tag, label: "" }));
 	const surface = new CanvasSurface(context, measureTextWidth);
 	const backdrop = backdropOf(annotations);
-	paintWalkthrough({ surface, palette: readPalette() }, backdrop, { arrows: [], tags });
-	const tagBoxes = layOutWalkthrough(backdrop, { arrows: [], tags }).labels.map(({ box }) => box);
+	// A tag that avoided moving messages would jump about.
+	const stillMessages = isPlaying(state) ? [] : symbolBoxesOf(annotations);
+	const tagBackdrop = { ...backdrop, obstacles: [...backdrop.obstacles, ...stillMessages] };
+	paintWalkthrough({ surface, palette: readPalette() }, tagBackdrop, { arrows: [], tags });
+	const tagBoxes = layOutWalkthrough(tagBackdrop, { arrows: [], tags }).labels.map(({ box }) => box);
 	paintLabels(surface, { ...backdrop, obstacles: [...backdrop.obstacles, ...tagBoxes] }, annotations);
 }

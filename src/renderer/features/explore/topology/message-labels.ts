@@ -1,4 +1,4 @@
-/** Chooses and places the labels of messages in transit, so that none covers another or a node. Pure. */
+/** Chooses and places the labels of messages in transit, so that none covers another or an obstacle. Pure. */
 
 import { type Box, boxAround, overlapArea } from "../../../../application/drawing/boxes.ts";
 import type { Point } from "../../../../application/drawing/message-path.ts";
@@ -39,7 +39,11 @@ export function placeLabels(
 			{ x: 0, y: side * (gapPx + labelHeightPx / 2) },
 			{ x: -side * (gapPx + widthPx / 2), y: 0 },
 		]);
-		const box = offsets
+		// Beside a slanting link that is cut, only the corners are free.
+		const corners = [-1, 1].flatMap((x) =>
+			[-1, 1].map((y) => ({ x: (x * (gapPx + widthPx)) / 2, y: y * (gapPx + labelHeightPx / 2) })),
+		);
+		const box = [...offsets, ...corners]
 			.map(({ x, y }) => boxAround({ x: at.x + x, y: at.y + y }, { width: widthPx, height: labelHeightPx }))
 			.find(isFree);
 		if (box !== undefined) placed.push({ text, box });

@@ -4,7 +4,7 @@ import type { Box } from "../../../../application/drawing/boxes.ts";
 import { isTooFastToFollow } from "../../../../application/drawing/fast-flights.ts";
 import { InFlightPositions, isCopy } from "../../../../application/drawing/flights.ts";
 import type { Point } from "../../../../application/drawing/message-path.ts";
-import { placeLinkLabels } from "../../../../application/drawing/topology/link-annotations.ts";
+import { linkObstacles } from "../../../../application/drawing/topology/link-annotations.ts";
 import { linkLines, linkPaths } from "../../../../application/drawing/topology/link-lines.ts";
 import { type MessageMark, placeMessages } from "../../../../application/drawing/topology/message-marks.ts";
 import { messageSizePx } from "../../../../application/drawing/topology/small-symbols.ts";
@@ -129,10 +129,8 @@ export class MessageLayer {
 
 	#linkLabels(): readonly Box[] {
 		const { layout } = this.#graph;
-		if (this.#labelInputs.hasChanged(layout, this.scene) && this.scene !== null) {
-			const edges = linkLines(layout, this.scene).filter(({ kind }) => kind === "edge");
-			this.#labelBoxes = placeLinkLabels(layout, edges).map(({ box }) => box);
-		}
+		if (this.#labelInputs.hasChanged(layout, this.scene) && this.scene !== null)
+			this.#labelBoxes = linkObstacles(layout, linkLines(layout, this.scene));
 		return this.#labelBoxes;
 	}
 
