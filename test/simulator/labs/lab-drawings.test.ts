@@ -5,18 +5,21 @@ import { describe, expect, test } from "vitest";
 import { type Box, boundingBox, boxAround, overlapArea, type Size } from "../../../src/application/drawing/boxes.ts";
 import { distance, interpolate, type Point, pointAlong } from "../../../src/application/drawing/message-path.ts";
 import { stateWidthEm } from "../../../src/application/drawing/topology/item-sizes.ts";
-import { placeLinkLabels } from "../../../src/application/drawing/topology/link-annotations.ts";
+import { linkObstacles, placeLinkLabels } from "../../../src/application/drawing/topology/link-annotations.ts";
 import { linkTexts } from "../../../src/application/drawing/topology/link-labels.ts";
-import { edgeLines } from "../../../src/application/drawing/topology/link-lines.ts";
+import { edgeLines, linkLines } from "../../../src/application/drawing/topology/link-lines.ts";
 import { layOutTopology, type TopologyLayout } from "../../../src/application/drawing/topology/topology-layout.ts";
 import { namedNodesMax } from "../../../src/application/drawing/topology/topology-model.ts";
+import { describeStartingScene } from "../../../src/application/drawing/topology/topology-scene.ts";
 import { layOutForExport } from "../../../src/application/drawing/topology/topology-svg.ts";
 import type { Outline } from "../../../src/application/lab-editor/model.ts";
 import { readOutline } from "../../../src/application/lab-editor/outline.ts";
 import { buildScene } from "../../../src/renderer/features/editor/plan-scene.ts";
 import { hitTest } from "../../../src/renderer/features/explore/topology/hit-testing.ts";
+import { placeLabels } from "../../../src/renderer/features/explore/topology/message-labels.ts";
 import { layOutLesson } from "../../../src/renderer/views/drawing/lesson-layout.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
+import { findUnusedNodes } from "../../../src/shared/plan/unused-nodes.ts";
 import { sample, seedCount } from "../../support/depth.ts";
 import { labIds, labPlan, labText } from "../../support/lab-run.ts";
 import { centresOf, layoutProblems, runsThrough, wallProblems } from "../../support/topology-geometry.ts";
@@ -159,7 +162,8 @@ describe.each([...labIds.map((lab) => [lab, {}] as const), ...sample(largerLabs,
 			expect([layoutProblems(inLesson), inLesson.size]).toEqual([[], lessonCanvas]);
 			const exported = layOutForExport(plan);
 			expect(layoutProblems(exported)).toEqual([]);
-			expect(exported.vertices.filter((vertex) => vertex === undefined || vertex.item.kind === "summary")).toEqual([]);
+			const isOmitted = (vertex: number): boolean => (exported.vertices[vertex]?.item.kind ?? "summary") === "summary";
+			expect([...exported.vertices.keys()].filter(isOmitted)).toEqual([...findUnusedNodes(plan)]);
 		});
 	},
 );
@@ -224,4 +228,52 @@ test.each(labIds)("the editor shows %s as a run does, on a plan of any size", (l
 		const nodes = namedNodesOf(run).filter((node) => points[node] !== undefined);
 		expectSameArrangement(run, nodes, points);
 	}
+});
+
+test.each(["none", "quorum", "lease", "stonith"])(
+	"split-brain with the guard %s is clear without unused nodes",
+	(guard) => {
+		const plan = labPlan("split-brain", { parameters: { guard } });
+		const hidden = findUnusedNodes(plan);
+		for (const size of canvases) {
+			const layout = layOutTopology({
+				plan,
+				size,
+				hidden,
+				hasLoad: true,
+				noteWidthEm: stateWidthEm,
+				sharesLines: true,
+			});
+			expect(layoutProblems(layout), size.name).toEqual([]);
+			if (guard === "none") expect(layout.edges.filter(({ points }) => points.length > 2).length, size.name).toBe(0);
+		}
+	},
+);
+
+test("the label of a partition covers no link of the Raft lab", () => {
+	const plan = labPlan("leader-election");
+	const servers = [...plan.nodes.keys()].filter((node) => plan.nodes[node]?.name.startsWith("server"));
+	for (const size of canvases.slice(0, 2)) {
+		const whole = layOutRun(plan, size);
+		for (const [index, server] of servers.entries()) {
+			const pair = [server, servers.at(index - 1) as number];
+			const { boundary, edges } = whole.withPartition([pair, servers.filter((node) => !pair.includes(node))]);
+			const covered = edges.filter(({ points }) => runsThrough(points, boundary?.label as Box));
+			expect(covered.length, `${size.name}: ${pair}`).toBe(0);
+		}
+	}
+});
+
+test("no label of a message covers a cut link or its mark", () => {
+	const plan = labPlan("leader-election");
+	const layout = layOutRun(plan, canvases[0] as Size);
+	const scene = describeStartingScene(plan, "up");
+	const cut = { state: "cut", forward: "cut", backward: "cut", text: "" } as const;
+	const lines = linkLines(layout, { ...scene, links: scene.links.with(0, cut).with(1, cut) });
+	const messages = [0.2, 0.5, 0.8].flatMap((ratio) =>
+		[0, 1].map((link) => ({ text: `${link}`, at: pointAlong(layout.routeOf(link), ratio), widthPx: 70 })),
+	);
+	const labels = placeLabels(messages, linkObstacles(layout, lines), 12);
+	expect(labels.length).toBeGreaterThan(2);
+	expect(labels.filter(({ box }) => [0, 1].some((link) => runsThrough(layout.routeOf(link), box)))).toEqual([]);
 });

@@ -3,6 +3,7 @@
  * Pure.
  */
 import type { Plan } from "../../../shared/plan/plan.ts";
+import { findUnusedNodes } from "../../../shared/plan/unused-nodes.ts";
 import { type FlightInfo, InFlightPositions } from "../flights.ts";
 import { drawingLabels } from "../labels.ts";
 import type { Point } from "../message-path.ts";
@@ -62,6 +63,7 @@ export function layOutForExport(plan: Plan, positions: ReadonlyMap<number, Point
 		hasLoad: true,
 		sharesLines: true,
 		noteWidthEm: stateWidthEm,
+		hidden: findUnusedNodes(plan),
 		expanded: new Set(plan.nodes.keys()),
 		pinned: fromSavedPositions(positions),
 	});

@@ -13,6 +13,7 @@ export const clusterStrings = {
 		zoomIn: "Zoom in",
 		zoomOut: "Zoom out",
 		layOut: "Arrange nodes",
+		showUnused: "Show unused nodes",
 		expandGroups: "Expand groups",
 		collapseGroups: "Collapse groups",
 		legend: "Legend",

@@ -37,7 +37,12 @@ import { savedView, saveView } from "./view-cache.ts";
 import { WallLabel } from "./WallLabel.tsx";
 import "./topology.css";
 
-const emptyOverlay: Overlay = { legend: { notable: [], ordinary: [] }, healAt: null, groups: "none" };
+const emptyOverlay: Overlay = {
+	legend: { notable: [], ordinary: [] },
+	healAt: null,
+	groups: "none",
+	hasHiddenNodes: false,
+};
 
 export function Topology(): ReactElement {
 	const app = useApp();

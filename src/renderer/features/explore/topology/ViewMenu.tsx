@@ -1,6 +1,8 @@
 /** The menu in the corner of the topology: the legend, zoom and arrangement. */
 import { Scan } from "lucide-react";
 import { type ReactElement, useState } from "react";
+import { toggleExpanded } from "../../../../application/drawing/topology/topology-model.ts";
+import { findUnusedNodes } from "../../../../shared/plan/unused-nodes.ts";
 import { Menu, MenuItem, MenuLine } from "../../../parts/Menu.tsx";
 import { strings } from "../../../strings.ts";
 import { zoomStepRatio } from "./keyboard-input.ts";
@@ -15,9 +17,10 @@ interface ViewMenuProps {
 	readonly overlay: Overlay;
 }
 
-export function ViewMenu({ view, overlay: { legend, groups } }: ViewMenuProps): ReactElement {
+export function ViewMenu({ view, overlay: { legend, groups, hasHiddenNodes } }: ViewMenuProps): ReactElement {
 	const { graph, run, container } = view;
 	const [hasLegend, setHasLegend] = useState(false);
+	const unusedNodes = [...findUnusedNodes(run.plan)];
 	const closeLegend = (): void => {
 		setHasLegend(false);
 		container.focus();
@@ -32,6 +35,13 @@ export function ViewMenu({ view, overlay: { legend, groups } }: ViewMenuProps): 
 			{hasLegend && <Legend legend={legend} onClose={closeLegend} />}
 			<Menu button={button} label={labels.view} className="button quiet topology-view-button" side="top">
 				<MenuItem label={labels.showLegend} isOn={hasLegend} onSelect={() => setHasLegend(!hasLegend)} />
+				{unusedNodes.length > 0 && (
+					<MenuItem
+						label={labels.showUnused}
+						isOn={!hasHiddenNodes}
+						onSelect={() => graph.expand(toggleExpanded(graph.view.expanded, unusedNodes))}
+					/>
+				)}
 				<MenuLine />
 				<MenuItem label={labels.zoomIn} shortcut="+" onSelect={() => graph.zoomBy(zoomStepRatio)} />
 				<MenuItem label={labels.zoomOut} shortcut="-" onSelect={() => graph.zoomBy(1 / zoomStepRatio)} />

@@ -19,6 +19,7 @@ import {
 } from "../../../../application/drawing/topology/topology-layout.ts";
 import type { TopologyScene } from "../../../../application/drawing/topology/topology-scene.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
+import { findUnusedNodes } from "../../../../shared/plan/unused-nodes.ts";
 import { createCytoscape } from "../../../drawing/cytoscape.ts";
 import { textScale } from "../../../state/text-size.ts";
 import type { Hit } from "./hit-testing.ts";
@@ -184,7 +185,7 @@ export class TopologyGraph {
 		this.#layout = { ...this.#layout, sharedEdges };
 	}
 
-	/** @param expanded the members of the groups to expand */
+	/** @param expanded the members of the groups to expand, and the unused nodes to show */
 	expand(expanded: ReadonlySet<number>): void {
 		this.#expanded = expanded;
 		this.#layout = this.#layOut();
@@ -224,7 +225,8 @@ export class TopologyGraph {
 		const scale = Math.max(1, textScale());
 		const size = { width: this.#stage.width / scale, height: this.#stage.height / scale };
 		const options = { expanded: this.#expanded, hasLoad: true, noteWidthEm: stateWidthEm, sharesLines: true };
-		return layOutTopology({ plan, size, ...options })
+		const hidden = new Set([...findUnusedNodes(plan)].filter((node) => !this.#expanded.has(node)));
+		return layOutTopology({ plan, size, hidden, ...options })
 			.withPinned(fromSavedPositions(this.#positions))
 			.withPartition(this.#partition);
 	}

@@ -49,12 +49,21 @@ function moveTo(view: TopologyView, target: DrawnTarget): void {
 	aimAt(view, target);
 }
 
+/** False for a hidden node and its links. */
+function isDrawn({ run, graph }: TopologyView, target: DrawnTarget): boolean {
+	const { vertices } = graph.layout;
+	const link = target.kind === "link" ? run.plan.links[target.link] : undefined;
+	if (link !== undefined) return vertices[link.a] !== undefined && vertices[link.b] !== undefined;
+	return target.kind !== "node" || vertices[target.node] !== undefined;
+}
+
 /** Steps through all targets of the armed tool, beginning at the selection. */
 export function stepAim(view: TopologyView, step: TargetStep["step"]): void {
 	const { app, run } = view;
 	const { tool } = run.selection;
 	const targets = targetsOf(tool, toolContextOf(run.state), run.state.shown?.flights ?? []);
-	const target = stepTarget(targets, { from: currentAim(view) ?? selectedTarget(view), step }, run.plan);
+	const drawn = targets.filter((target) => isDrawn(view, target));
+	const target = stepTarget(drawn, { from: currentAim(view) ?? selectedTarget(view), step }, run.plan);
 	if (target !== undefined) {
 		moveTo(view, target);
 		return;

@@ -19,6 +19,7 @@ export interface Overlay {
 	readonly healAt: Point | null;
 	/** Whether there are groups of nodes, and whether any is expanded. */
 	readonly groups: "none" | "collapsed" | "expanded";
+	readonly hasHiddenNodes: boolean;
 }
 
 export interface SceneOptions {
@@ -107,6 +108,7 @@ export class Scene implements Drawing {
 			legend: legendOf({ layout, scene, messages: [...this.#messageStyles.values()], isConeNarrowed }),
 			healAt: layout.boundary === undefined ? null : this.#graph.toStage(centreOf(layout.boundary.label)),
 			groups: hasKind("grid") ? "expanded" : hasKind("summary") ? "collapsed" : "none",
+			hasHiddenNodes: layout.vertices.includes(undefined),
 		};
 		const key = JSON.stringify(overlay);
 		if (key !== this.#overlayKey) this.#options.onOverlayChanged(overlay);

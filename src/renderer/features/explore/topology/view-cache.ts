@@ -13,7 +13,7 @@ export interface Viewport {
 
 export interface SavedView {
 	readonly viewport: Viewport;
-	/** The members of the expanded groups. */
+	/** The members of the expanded groups, and the unused nodes that are shown. */
 	readonly expanded: ReadonlySet<number>;
 }
 
