@@ -20,6 +20,8 @@ export interface ToldRunOptions {
 	/** As in a scenario: `3s crash web-1`. */
 	readonly commands?: readonly string[];
 	readonly untilUs?: number;
+	/** Advances the first run to its end, so that another test can observe it too. */
+	readonly drive?: (kernel: Kernel) => void;
 }
 
 const atUsOf = ({ words }: RecordedEvent): number => readUs(words, recordAtWord);
@@ -30,9 +32,11 @@ export class ToldRun {
 	/** By log index. Each record starts at word 0. */
 	readonly events: RecordedEvent[] = [];
 	readonly failedChecks: readonly string[];
+	readonly verdicts: ReturnType<CheckSet["verdicts"]>;
 	readonly #options: ToldRunOptions;
 	#rerun: { readonly kernel: Kernel; atUs: number } | null = null;
-	#reading: RunReading | null = null;
+	/** For outages, by the displayed time. */
+	readonly #readings = new Map<number, RunReading>();
 
 	constructor(plan: Plan, options: ToldRunOptions = {}) {
 		this.plan = plan;
@@ -47,21 +51,29 @@ export class ToldRun {
 				this.events.push({ index, words: words.slice(start, start + length), start: 0 });
 			},
 		});
-		kernel.advance({ untilUs: this.untilUs });
+		if (options.drive === undefined) kernel.advance({ untilUs: this.untilUs });
+		else options.drive(kernel);
 		kernel.close();
-		this.failedChecks = checks.verdicts(this.untilUs).flatMap(({ id, result }) => (result === "failed" ? [id] : []));
+		this.verdicts = checks.verdicts(this.untilUs);
+		this.failedChecks = this.verdicts.flatMap(({ id, result }) => (result === "failed" ? [id] : []));
 	}
 
 	/** The beginning of each outage. */
 	get outagesUs(): readonly number[] {
-		this.#reading ??= this.#read([], this.untilUs);
-		return this.#reading.health.outagesUntil(this.untilUs).map(({ fromUs }) => fromUs);
+		return this.outagesAt(this.untilUs).map(({ fromUs }) => fromUs);
+	}
+
+	/** The outages as a live run knows them at that time. */
+	outagesAt(untilUs: number): ReturnType<RunReading["health"]["outagesUntil"]> {
+		const reading = this.#readings.get(untilUs) ?? this.#read([], untilUs);
+		this.#readings.set(untilUs, reading);
+		return reading.health.outagesUntil(untilUs);
 	}
 
 	/** @param untilUs the displayed time */
 	tell(question: StoryQuestion, untilUs = this.untilUs): Story | null {
-		const isKnown = question.subject.kind === "outage" && untilUs === this.untilUs;
-		const reading = (isKnown ? this.#reading : null) ?? this.#read([question], untilUs);
+		const known = question.subject.kind === "outage" ? this.#readings.get(untilUs) : undefined;
+		const reading = known ?? this.#read([question], untilUs);
 		const telling = tellStory(question, { reading, source: (range) => this.#eventsIn(range), untilUs });
 		let step = telling.next();
 		while (step.done !== true) step = telling.next(this.stateAt(step.value));

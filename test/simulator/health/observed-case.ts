@@ -28,14 +28,23 @@ export interface ObservedCase {
 /** A prime, so that the times of the claims fall into different phases of the services' periods. */
 const claimCount = 41;
 
-/** @throws Error if the fault is refused, because the case would then test nothing */
-export function observeCase(plan: Plan, { seed, fault, untilUs }: Omit<MatrixCase, "lab">): ObservedCase {
-	const kernel = new Kernel({ plan, seed, executor: new InlineExecutor(registry) });
+export function observeCase(plan: Plan, one: Omit<MatrixCase, "lab">): ObservedCase {
+	const kernel = new Kernel({ plan, seed: one.seed, executor: new InlineExecutor(registry) });
+	if (one.fault !== null) kernel.command(commandOf(one.fault), one.fault.atUs);
+	const observed = observeKernel(kernel, one);
+	kernel.close();
+	return observed;
+}
+
+/**
+ * @param kernel has the case's fault among its commands, and has not advanced yet
+ * @throws Error if the fault is refused, because the case would then test nothing
+ */
+export function observeKernel(kernel: Kernel, { fault, untilUs }: Omit<MatrixCase, "lab">): ObservedCase {
 	const units = observeWork(kernel);
-	const account = new RunAccount(plan, registry);
+	const account = new RunAccount(kernel.plan, registry);
 	kernel.log.observe(account);
 	if (fault !== null) {
-		kernel.command(commandOf(fault), fault.atUs);
 		kernel.log.observe({
 			onEvent(words, start) {
 				const isRefusal = words[start + recordKindWord] === kindId("commandRefused");
@@ -54,7 +63,6 @@ export function observeCase(plan: Plan, { seed, fault, untilUs }: Omit<MatrixCas
 		kernel.advance({ untilUs: atUs + 1 });
 		return claim(atUs, atUs);
 	});
-	kernel.close();
 	const replayed = timesUs.slice(0, -1).map((atUs) => claim(atUs, untilUs));
 	return { units, claims: [...live, ...replayed], finalClaim: claim(untilUs, untilUs) };
 }

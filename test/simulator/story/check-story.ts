@@ -1,0 +1,54 @@
+/** Compares one story with its run: its form, its arrows, its sentences and its reasons. */
+import type { CheckVerdict } from "../../../src/core/checks/check-fold.ts";
+import { reasonText, type Story, type StoryReason, story as schema } from "../../../src/shared/story/story.ts";
+import { checkArrows } from "./arrow-checks.ts";
+import { oracles } from "./oracles/all-oracles.ts";
+import { consult, falseClaims, type Told } from "./oracles/oracle.ts";
+import { phraseClaims } from "./phrase-checks.ts";
+import type { RunTruth } from "./run-truth.ts";
+
+/** What is left of a value that was missing when a sentence was built. */
+const brokenText = /\b(undefined|null|NaN|Infinity)\b|\[object| [,.]( |$)| {2}|^ |^$/;
+
+function checkReason(reason: StoryReason, told: Told): readonly string[] {
+	const text = reasonText(reason);
+	const subject = `${reason.code} “${text}”`;
+	const oracle = oracles[reason.code];
+	const claims = oracle && consult(oracle, text, told);
+	return falseClaims(subject, {
+		"its code has an oracle in test/simulator/story/oracles": oracle !== undefined,
+		"its oracle knows this wording": claims !== null,
+		"only the reasons of the path are general": reason.isGeneral === reason.code.startsWith("path."),
+		"it is a whole sentence": !brokenText.test(text) && /\.”?$/.test(text),
+		...claims,
+		...phraseClaims(text, told.node, { fromUs: told.atUs, toUs: told.atUs }, told.truth),
+	});
+}
+
+/** @returns one line for each false claim */
+export function checkStory(story: Story, verdict: CheckVerdict | null, truth: RunTruth): readonly string[] {
+	const parsed = schema.safeParse(story);
+	if (!parsed.success) return [`the schema rejects the story: ${parsed.error.message}`];
+	const { atUs, arrows, reasons, sentences, notes } = story;
+	const fromUs = arrows[0]?.sentUs ?? atUs;
+	const indexes = new Set(arrows.map(({ index }) => index));
+	const drawn = arrows.length === 0 ? [] : truth.messages.filter(({ index }) => indexes.has(index));
+	const speaker = reasons[0] === undefined ? null : truth.nameOf(reasons[0].node);
+	return [
+		...checkArrows(story, truth),
+		...reasons.flatMap((reason) =>
+			checkReason(reason, { truth, story, atUs, fromUs, drawn, verdict, node: truth.nameOf(reason.node) }),
+		),
+		...sentences.flatMap(({ text, numbers }) => {
+			const sinceUs = arrows.find(({ number }) => number === numbers[0])?.sentUs ?? fromUs;
+			return falseClaims(`“${text}”`, {
+				"it is a whole sentence": !brokenText.test(text) && /\.”?$/.test(text),
+				...phraseClaims(text, speaker, { fromUs: sinceUs, toUs: atUs }, truth),
+			});
+		}),
+		...notes.flatMap(({ node, text }) => {
+			const phrase = `${truth.nameOf(node)} ${/^(down|paused)$/.test(text) ? "is " : ""}${text}`;
+			return falseClaims(`the note “${phrase}”`, phraseClaims(phrase, speaker, { fromUs: atUs, toUs: atUs }, truth));
+		}),
+	];
+}
