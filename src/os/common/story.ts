@@ -1,4 +1,5 @@
 /** Pieces that the storytellers of several services share. Pure. */
+import { joinWithAnd } from "../../shared/command/wording.ts";
 import { asMap, type PlainMap, type PlainValue } from "../../shared/encoding/plain-value.ts";
 import type { ValidatedFactName } from "../../shared/fact.ts";
 import type { LoggedFact, LoggedMessage, TimeRange } from "../../shared/story/story-log.ts";
@@ -61,4 +62,20 @@ export function evidenceFact<Value extends PlainValue>(
 export function whichClause({ log }: Scene, nodes: readonly string[], atUs: number): string {
 	const [stop, ...others] = new Set(nodes.map((node) => log.stopOf(node, atUs)));
 	return `which ${nodes.length === 1 ? "is" : "are"} ${stop && others.length === 0 ? stop : "out of reach"}`;
+}
+
+export const hasArrived = (message: LoggedMessage | null, byUs: number): boolean =>
+	message?.fate === "delivered" && message.endUs !== null && message.endUs <= byUs;
+
+const namedServersMax = 3;
+
+/** "web-1 and web-2", or "5 servers". */
+export const serversText = (names: readonly string[]): string =>
+	names.length > namedServersMax ? `${names.length} servers` : joinWithAnd(names);
+
+/** Whether these nodes and the links between them have the same faults at both ends of the range. */
+export function haveSameFaults({ log }: Scene, nodes: readonly string[], { fromUs, toUs }: TimeRange): boolean {
+	const faultsAt = (atUs: number): string =>
+		nodes.map((from) => [log.stopOf(from, atUs), ...nodes.map((to) => log.obstacleOf({ from, to }, atUs))]).join();
+	return faultsAt(fromUs) === faultsAt(toUs);
 }
