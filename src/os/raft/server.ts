@@ -396,6 +396,7 @@ export class RaftServer {
 			lastIndex: log.lastIndex,
 			snapshotIndex: log.snapshotIndex,
 			members,
+			quorum: raft.quorum,
 			hasLostDisk: raft.hasLostDisk,
 			sessions: this.#machine.size,
 			followers: raft.progress().map(({ node, match, next }) => ({ node, match, next })),

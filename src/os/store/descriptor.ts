@@ -11,6 +11,7 @@ import { raftNarrator } from "../raft/narrator.ts";
 import { storeLoadDefinition } from "./load-generator.ts";
 import { profiles } from "./profile.ts";
 import { storeDefinition } from "./store.ts";
+import { storeStoryteller } from "./story.ts";
 import { storeLoadWork } from "./work.ts";
 
 const electionsStarted = factsWhere(
@@ -20,6 +21,7 @@ const electionsStarted = factsWhere(
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
+	storyteller: storeStoryteller,
 	services: {
 		store: {
 			definition: storeDefinition,

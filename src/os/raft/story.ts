@@ -1,0 +1,238 @@
+import { is, matchesSchema, type SchemaType } from "../../shared/encoding/value-schema.ts";
+import { pluralise } from "../../shared/plural.ts";
+import type { LoggedMessage } from "../../shared/story/story-log.ts";
+import type {
+	ClusterState,
+	MessageWording,
+	NodeReason,
+	Passage,
+	Scene,
+	Tale,
+	Telling,
+} from "../../shared/story/storyteller.ts";
+import { usPerSecond } from "../../shared/units.ts";
+import {
+	fieldsOf,
+	hasArrived,
+	haveSameFaults,
+	inspected,
+	listIn,
+	reasonAt,
+	secondsBefore,
+	serversText,
+	silenceClause,
+} from "../common/story.ts";
+
+const serverSchema = {
+	role: is.string,
+	term: is.number,
+	leader: is.nullable(is.string),
+	quorum: is.number,
+	hasLostDisk: is.boolean,
+	members: { voters: is.list(is.string) },
+};
+type Server = SchemaType<typeof serverSchema> & { readonly name: string };
+
+/** How far back the latest election or heartbeat is sought. */
+const recentSeconds = 5;
+
+const isGranted = (answer: LoggedMessage): boolean => fieldsOf(answer).granted === true;
+const voteRequest: MessageWording = () => ({ label: "vote for me?", phrase: "a request for a vote" });
+const voteAnswer: MessageWording = (answer) =>
+	isGranted(answer) ? { label: "yes" } : { label: "no", isRefusal: true };
+
+export const raftWords: { readonly [name: string]: MessageWording } = {
+	"raft.preVote": voteRequest,
+	"raft.vote": voteRequest,
+	"raft.preVoteReply": voteAnswer,
+	"raft.voteReply": voteAnswer,
+	"raft.append": (message) =>
+		listIn(fieldsOf(message).entries).length === 0
+			? { label: "heartbeat", phrase: "a heartbeat", isRoutine: true }
+			: { label: "new entry", phrase: "a new log entry", isRoutine: true },
+	"raft.appendReply": (message) => ({ label: fieldsOf(message).ok === true ? "OK" : "no match", isRoutine: true }),
+	"raft.snapshot": () => ({ label: "snapshot", phrase: "a snapshot", isRoutine: true }),
+	"raft.snapshotReply": () => ({ label: "OK", isRoutine: true }),
+	"raft.timeoutNow": () => ({ label: "take over" }),
+};
+
+/** Those that are up and have read their disks. */
+export function raftServers({ nodesOf }: Scene, state: ClusterState): readonly Server[] {
+	return nodesOf("store").flatMap((name) => {
+		const server = inspected(state, name, "store");
+		return matchesSchema(serverSchema, server) ? { ...server, name } : [];
+	});
+}
+
+/** The requests for votes that a candidate sent at one time, and the answers that reached it. */
+interface Round {
+	readonly candidate: string;
+	readonly atUs: number;
+	/** Infinite if a message is in transit at the end of the log. */
+	readonly endUs: number;
+	/** Including its own. */
+	readonly voteCount: number;
+	readonly passage: Passage;
+}
+
+/** The last round that the candidate began by that time. */
+export function latestRound({ log, untilUs }: Scene, candidate: string, byUs: number): Round | null {
+	const range = { ...secondsBefore(byUs, recentSeconds), toUs: byUs + usPerSecond };
+	const own = ["raft.preVote", "raft.vote"]
+		.flatMap((name) => log.messages(range, name))
+		.filter(({ from }) => from === candidate)
+		.sort((a, b) => a.index - b.index);
+	const last = own.findLast(({ atUs }) => atUs <= byUs);
+	if (last === undefined) return null;
+	const { atUs, name } = last;
+	const requests = own.filter((request) => request.atUs === atUs);
+	const toUs = own.find((request) => request.atUs > atUs)?.atUs ?? Math.min(untilUs, range.toUs);
+	const replies = log.messages({ fromUs: atUs, toUs }, `${name}Reply`).filter(({ to }) => to === candidate);
+	const answers = requests.flatMap((request) => {
+		const isAnswer = (reply: LoggedMessage): boolean => reply.from === request.to && hasArrived(request, reply.atUs);
+		return (log.stopOf(request.to, atUs) === null && replies.find(isAnswer)) || [];
+	});
+	const heard = answers.filter((answer) => hasArrived(answer, toUs));
+	const granters = heard.filter(isGranted).map(({ from }) => from);
+	const refusers = heard.filter((answer) => !isGranted(answer)).map(({ from }) => from);
+	const messages = [...requests, ...answers];
+	const moving = messages.filter(
+		(one) => log.stopOf(one.to, atUs) !== "paused" && log.obstacleOf(one, atUs) !== "clogged",
+	);
+	const endUs = Math.max(atUs, ...moving.map((message) => message.endUs ?? Number.POSITIVE_INFINITY));
+	const says = (names: readonly string[], word: string): readonly string[] =>
+		names.length === 0 ? [] : [`${serversText(names)} ${names.length === 1 ? "says" : "say"} ${word}`];
+	const said = [...says(granters, "yes"), ...says(refusers, "no")].join(", but ");
+	const only = refusers.length === 0 && heard.length < requests.length ? "only " : "";
+	const text = `${candidate} asks for votes, and ${said === "" ? "no answer arrives" : only + said}.`;
+	return { candidate, atUs, endUs, voteCount: 1 + granters.length, passage: { text, messages } };
+}
+
+const lostVote = (name: string): NodeReason =>
+	reasonAt(name, "raft.lostDisk", `${name} has no vote,`, "because its disk was wiped.");
+
+/** A tale's part that is about the group. Its evidence is one passage at most. */
+type GroupTale = Tale & { readonly atUs: number };
+
+interface Moment {
+	readonly scene: Scene;
+	readonly atUs: number;
+	readonly servers: readonly Server[];
+}
+
+/** The voters with which a server can exchange messages, including itself. */
+function reachOf({ scene, atUs, servers }: Moment, { name: from, members }: Server): readonly Server[] {
+	return servers.filter(
+		({ name: to, hasLostDisk }) =>
+			members.voters.includes(to) && !hasLostDisk && (to === from || silenceClause(scene, { from, to }, atUs) === null),
+	);
+}
+
+function wipedOf({ servers }: Moment): Pick<Tale, "reasons" | "notes"> {
+	const wiped = servers.filter(({ name, hasLostDisk, members }) => hasLostDisk && members.voters.includes(name));
+	return {
+		reasons: wiped.slice(0, 1).map(({ name }) => lostVote(name)),
+		notes: wiped.map(({ name }) => ({ node: name, text: "disk wiped" })),
+	};
+}
+
+function cannotCommit(moment: Moment, leader: Server): GroupTale {
+	const { scene, atUs } = moment;
+	const { name, quorum } = leader;
+	const sent = scene.log
+		.messages(secondsBefore(atUs, 1), "raft.append")
+		.filter((one) => one.from === name && (one.endUs === null ? one.fate === "held" : one.endUs <= atUs));
+	const latest = [...Map.groupBy(sent, ({ to }) => to).values()].flatMap((all) => all.slice(-1));
+	const reach = reachOf(moment, leader).length;
+	const detail = `it needs ${quorum} servers, and reaches only ${reach === 1 ? "itself" : `${reach}, counting itself`}.`;
+	const { reasons, notes = [] } = wipedOf(moment);
+	return {
+		reasons: [reasonAt(name, "raft.cannotCommit", `${name} cannot commit:`, detail), ...reasons],
+		evidence: [{ text: `${name} is the leader, but too few followers can confirm what it sends.`, messages: latest }],
+		notes,
+		atUs,
+	};
+}
+
+export function* lostElection(moment: Moment, candidates: readonly Server[]): Telling<GroupTale | null> {
+	const { scene, servers } = moment;
+	for (const { name, quorum } of candidates) {
+		const round = latestRound(scene, name, moment.atUs);
+		if (round === null || round.voteCount >= quorum || round.endUs > scene.untilUs) continue;
+		const atUs = Math.max(moment.atUs, round.endUs);
+		if (!haveSameFaults(scene, scene.nodesOf("store"), { fromUs: round.atUs, toUs: atUs })) continue;
+		const later = atUs === moment.atUs ? servers : raftServers(scene, yield atUs);
+		if (later.find((server) => server.name === name)?.leader !== null) continue;
+		const detail = `it has ${pluralise(round.voteCount, "vote")} and needs ${quorum}.`;
+		const { reasons, notes = [] } = wipedOf(moment);
+		return {
+			reasons: [reasonAt(name, "raft.tooFewVotes", `${name} cannot be leader:`, detail), ...reasons],
+			evidence: [round.passage],
+			notes,
+			atUs,
+		};
+	}
+	return null;
+}
+
+/** For a server that has not lost an election under the present faults. */
+function waitingReason(moment: Moment, server: Server): NodeReason | null {
+	const { scene, atUs, servers } = moment;
+	const { name: node, leader, quorum, members, role } = server;
+	const running = servers.filter(({ name }) => members.voters.includes(name) && scene.log.stopOf(name, atUs) === null);
+	if (running.length < quorum) {
+		const detail = `an election needs ${quorum} servers, and only ${running.length} ${running.length === 1 ? "is" : "are"} running.`;
+		return reasonAt(node, "raft.tooFewRunning", `${node} cannot get a leader:`, detail);
+	}
+	if (server.hasLostDisk) return lostVote(node);
+	if (leader === null) {
+		const detail = role === "follower" ? "it waits for its election timeout." : "its election is not over yet.";
+		return reasonAt(node, "raft.noLeaderYet", `${node} knows no leader:`, detail);
+	}
+	const silence = silenceClause(scene, { from: leader, to: node }, atUs);
+	const stop = scene.log.stopOf(leader, atUs);
+	if (stop === null && silence === null) return null;
+	const detail = `${stop === null ? silence : `${leader} is ${stop}`}, but its election timeout has not run out.`;
+	return reasonAt(node, "raft.awaitsTimeout", `${node} still follows ${leader}:`, detail);
+}
+
+/**
+ * @param client null if no request is known
+ * @param asked the servers that its request has reached, the latest first
+ * @returns null if a leader could serve the client at that time
+ */
+export function* whyNoService(
+	scene: Scene,
+	{ atUs, client, asked }: { readonly atUs: number; readonly client: string | null; readonly asked: readonly string[] },
+): Telling<GroupTale | null> {
+	const moment = { scene, atUs, servers: raftServers(scene, yield atUs) };
+	const running = moment.servers.filter(({ name }) => scene.log.stopOf(name, atUs) === null);
+	if (client !== null && scene.nodesOf("store").every((name) => scene.log.stopOf(name, atUs) !== null)) {
+		const detail = "because no server of the store is running.";
+		return {
+			reasons: [reasonAt(client, "raft.noneRunning", `${client} gets no answer,`, detail)],
+			atUs,
+		};
+	}
+	const reached = asked.flatMap((name) => running.find((server) => server.name === name) ?? []);
+	const leaders = running.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term);
+	const working = leaders.find((leader) => reachOf(moment, leader).length >= leader.quorum);
+	const way = working && client !== null ? silenceClause(scene, { from: client, to: working.name }, atUs) : null;
+	if (working !== undefined && way === null) return null;
+	const concerned = [...new Set([...reached, ...(working === undefined ? running : [])])];
+	const stranded = concerned.find((server) => server !== working && leaders.includes(server));
+	if (stranded !== undefined && reachOf(moment, stranded).length < stranded.quorum)
+		return cannotCommit(moment, stranded);
+	const election = yield* lostElection(
+		moment,
+		concerned.filter(({ leader, hasLostDisk }) => leader === null && !hasLostDisk),
+	);
+	if (working === undefined || client === null) {
+		const reason = concerned.map((server) => waitingReason(moment, server)).find((one) => one !== null);
+		return election ?? (reason ? { reasons: [reason], atUs } : null);
+	}
+	const headline = `${client} gets no answer from the leader, ${working.name}:`;
+	const cutOff = reasonAt(client, "raft.leaderOutOfReach", headline, "the network separates them.");
+	const notes = [{ node: working.name, text: "leader" }];
+	return { atUs, ...election, reasons: [...(election?.reasons.slice(0, 1) ?? []), cutOff], notes };
+}
