@@ -7,9 +7,11 @@ import { servesOthers } from "../common/work.ts";
 import { balancerDefinition } from "./balancer.ts";
 import { balancerNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { balancerStoryteller } from "./story.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
+	storyteller: balancerStoryteller,
 	services: {
 		balancer: {
 			definition: balancerDefinition,

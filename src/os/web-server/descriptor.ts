@@ -6,12 +6,14 @@ import { requestMessage } from "../common/http/contract.ts";
 import { requestBacklog, responseTime } from "../common/quantities.ts";
 import { servesOthers } from "../common/work.ts";
 import { profiles } from "./profile.ts";
+import { webServerStoryteller } from "./story.ts";
 import { webServerDefinition } from "./web-server.ts";
 
 const shortQueueLimit = 10;
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
+	storyteller: webServerStoryteller,
 	services: {
 		"web-server": {
 			definition: webServerDefinition,
