@@ -13,6 +13,7 @@ import { pairNarrator } from "./narrator.ts";
 import { bmcDefinition, powerSupplyDefinition, powerSwitchDefinition } from "./power.ts";
 import { profiles } from "./profile.ts";
 import { pairDefinition } from "./server.ts";
+import { pairStoryteller } from "./story.ts";
 import { witnessDefinition } from "./witness.ts";
 import { customerWork } from "./work.ts";
 
@@ -25,6 +26,7 @@ const tokensIgnored: UnsafeSetting = {
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
+	storyteller: pairStoryteller,
 	services: {
 		bmc: {
 			definition: bmcDefinition,

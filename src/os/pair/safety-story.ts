@@ -1,0 +1,141 @@
+import type { LoggedFact, LoggedMessage } from "../../shared/story/story-log.ts";
+import type { NodeReason, Passage, Scene, Tale, Telling } from "../../shared/story/storyteller.ts";
+import { formatAccountDuration } from "../../shared/time-text.ts";
+import { fieldsOf, hasArrived, inspected, reasonAt, secondsBefore } from "../common/story.ts";
+import { databaseService, heartbeatMessage, orderMessage, pairService, voteMessage, writeMessage } from "./contract.ts";
+import { type Content, recordWritten } from "./fact-names.ts";
+
+/** How long before the violation the first of the two requests is sought. */
+const historySeconds = 30;
+
+type Written = LoggedFact<Content & { readonly key: string }>;
+
+/** The order as it reached the server, and the server's write. */
+function messagesOf({ log }: Scene, { value: { order, by }, atUs }: Written): readonly LoggedMessage[] {
+	const range = secondsBefore(atUs, historySeconds);
+	const write = log
+		.messages(range, writeMessage)
+		.findLast((one) => one.from === by && hasArrived(one, atUs) && fieldsOf(one).order === order);
+	const call = log
+		.messages(range, orderMessage)
+		.findLast((one) => one.to === by && hasArrived(one, write?.atUs ?? atUs) && one.body() === order);
+	return [call ?? [], write ?? []].flat();
+}
+
+/** Why the server with the older token still wrote. */
+function* whyStillWriting(
+	scene: Scene,
+	{ old, recent }: { old: Written; recent: Written },
+	atUs: number,
+): Telling<{ reason: NodeReason; evidence?: Passage } | null> {
+	const { log } = scene;
+	const [node, other] = [old.value.by, recent.value.by];
+	const sentUs = messagesOf(scene, old).at(-1)?.atUs ?? old.atUs;
+	if (log.stopOf(node, recent.atUs) === "paused") {
+		const detail = `and did not notice that ${other} took over.`;
+		return { reason: reasonAt(node, "pair.wasPaused", `${node} was paused,`, detail) };
+	}
+	if (sentUs < recent.atUs && log.obstacleOf({ from: node, to: old.node }, recent.atUs) === "clogged") {
+		const detail = `a link held it for ${formatAccountDuration(old.atUs - sentUs)}, and ${other} took over.`;
+		return { reason: reasonAt(node, "pair.lateWrite", `${node}'s write arrives late:`, detail) };
+	}
+	const state = yield atUs;
+	const isActive = (name: string): boolean => inspected(state, name, pairService).role === "active";
+	if (!isActive(node) || !isActive(other) || log.obstacleOf({ from: other, to: node }, atUs) === null) return null;
+	const lost = log
+		.messages(secondsBefore(atUs, 1), heartbeatMessage)
+		.findLast(({ from, fate, endUs }) => from === other && fate === "lost" && (endUs ?? atUs) <= atUs);
+	const detail = `and ${other}'s heartbeats do not reach ${node}.`;
+	return {
+		reason: reasonAt(node, "pair.bothActive", "Both servers are active,", detail),
+		...(lost && {
+			evidence: { text: `A heartbeat would tell ${node} to step down, but it is lost.`, messages: [lost] },
+		}),
+	};
+}
+
+function* explainTwoWrites(scene: Scene, [first, second]: readonly [Written, Written], atUs: number): Telling<Tale> {
+	const { node, value } = second;
+	const isOverwrite = scene.check?.invariant === "pair.noLostOrder";
+	const [old, recent] = value.token < first.value.token ? [second, first] : [first, second];
+	const cause = value.by === first.value.by ? null : yield* whyStillWriting(scene, { old, recent }, atUs);
+	const isIgnored = inspected(yield atUs, node, databaseService).tokens === "ignored";
+	const passageOf = (written: Written, strand: 0 | 1): Passage => {
+		const { by, key, token } = written.value;
+		const messages = messagesOf(scene, written);
+		const order = messages[0]?.name === orderMessage ? `${messages[0].from}'s order` : "an order";
+		return { text: `${by} writes ${order} to ${key}, with token ${token}.`, messages, strand };
+	};
+	const subject = node === "database" ? "The database" : node;
+	const tokens =
+		value.token === first.value.token
+			? `both have token ${value.token}.`
+			: `it ignores that token ${value.token} is older than token ${first.value.token}.`;
+	const reason = isOverwrite
+		? {
+				code: "pair.overwritten",
+				headline: `${subject} overwrites an order:`,
+				detail: `two orders were both given ${value.key}${isIgnored ? ", and it ignores fencing tokens" : ""}.`,
+			}
+		: { code: "pair.twoWriters", headline: `${subject} accepts both writers:`, detail: tokens };
+	return {
+		reasons: [{ ...reason, node }, ...(cause ? [cause.reason] : [])],
+		path: [passageOf(first, 0), passageOf(second, 1), ...(cause?.evidence ? [cause.evidence] : [])],
+		atUs,
+	};
+}
+
+function explainDoubleVote({ log }: Scene, atUs: number): Tale | null {
+	const granted = log
+		.messages(secondsBefore(atUs, historySeconds), voteMessage)
+		.filter(({ reply }) => hasArrived(reply, atUs) && fieldsOf(reply).granted === true);
+	const second = granted.at(-1);
+	const first = granted.find(
+		(one) => one.to === second?.to && one.from !== second.from && one.body() === second.body(),
+	);
+	if (first === undefined || second === undefined) return null;
+	const { to: node } = second;
+	if (!log.events({ fromUs: first.atUs, toUs: second.atUs }, "nodeCrashed").some((crash) => crash.node === node))
+		return null;
+	const term = `term ${Number(second.body())}`;
+	return {
+		reasons: [
+			reasonAt(node, "pair.votedTwice", `${node} votes twice in ${term}:`, "it forgot its first vote when it crashed."),
+		],
+		path: [
+			{ text: `${first.from} gets the vote of ${node} for ${term}.`, messages: [first] },
+			{
+				text: `After ${node} has restarted, ${second.from} gets its vote for the same term.`,
+				messages: [second],
+				strand: 1,
+			},
+		],
+		atUs,
+	};
+}
+
+export function explainViolation(scene: Scene): Telling<Tale> | Tale | null {
+	const { invariant, evidence } = scene.check ?? {};
+	if (!evidence || !invariant?.startsWith("pair.")) return null;
+	const { atUs, index } = evidence;
+	if (invariant === "pair.oneLeader") return explainDoubleVote(scene, atUs);
+	if (scene.log.events(secondsBefore(atUs, 0), "diskWiped").some((wipe) => wipe.index === index)) {
+		const { node } = evidence;
+		const detail = "its disk was wiped, and there is no other copy.";
+		return {
+			reasons: [reasonAt(node, "pair.wiped", `${node} has lost confirmed orders:`, detail)],
+			path: [],
+		};
+	}
+	const writes = scene.log
+		.facts(secondsBefore(atUs, historySeconds), recordWritten)
+		.filter((fact) => fact.index <= index);
+	const isOverwrite = invariant === "pair.noLostOrder";
+	const second = writes.findLast(({ value }) => !isOverwrite || value.was !== null);
+	const first = writes.findLast(({ value: { key, order, by, token } }) =>
+		isOverwrite
+			? key === second?.value.key && order === second.value.was?.order
+			: by !== second?.value.by && token >= (second?.value.token ?? 0),
+	);
+	return first && second ? explainTwoWrites(scene, [first, second], atUs) : null;
+}
