@@ -66,7 +66,7 @@ export interface DatabaseCartsOptions {
 	readonly patienceUs: number;
 }
 
-const keyOf = (cart: string): string => `cart/${cart}`;
+export const cartKeyOf = (cart: string): string => `cart/${cart}`;
 /** Maximum number of repetitions after conflicts. */
 const roundsMax = 30;
 
@@ -83,7 +83,7 @@ export class DatabaseCarts implements CartStorage {
 	}
 
 	*change(cart: string, change: Change): Task<CartResult> {
-		const key = keyOf(cart);
+		const key = cartKeyOf(cart);
 		for (let round = 0; round < roundsMax; round++) {
 			const found = yield* this.#store.get(key);
 			if (!found.ok) return refusal(found);
@@ -100,7 +100,7 @@ export class DatabaseCarts implements CartStorage {
 	}
 
 	*delete(cart: string): Task<CartResult> {
-		const deleted = yield* this.#store.delete(keyOf(cart));
+		const deleted = yield* this.#store.delete(cartKeyOf(cart));
 		return deleted.ok ? { ok: true, items: noItems } : refusal(deleted);
 	}
 

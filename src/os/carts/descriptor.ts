@@ -10,10 +10,12 @@ import { cartServerDefinition } from "./cart-server.ts";
 import { shoppersNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { shoppersDefinition } from "./shoppers.ts";
+import { cartsStoryteller } from "./story.ts";
 import { shoppersWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
+	storyteller: cartsStoryteller,
 	services: {
 		"cart-server": {
 			definition: cartServerDefinition,
