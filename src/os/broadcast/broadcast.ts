@@ -31,7 +31,7 @@ export const broadcastMessage = "broadcast.message";
 const startTimer = "broadcast.start";
 const periodTimer = "broadcast.period";
 /** Body: the number of the receiver's messages that the sender has delivered. */
-const statusMessage = "broadcast.status";
+export const statusMessage = "broadcast.status";
 const statusTimer = "broadcast.statusPeriod";
 /** Number of messages held back, after each arrival. */
 export const heldBackMeasure = "broadcast.heldBack";

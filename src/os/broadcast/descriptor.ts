@@ -7,10 +7,12 @@ import { broadcastDefinition } from "./broadcast.ts";
 import { messageDelivered } from "./fact-names.ts";
 import { broadcastNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { broadcastStoryteller } from "./story.ts";
 import { broadcastWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
+	storyteller: broadcastStoryteller,
 	services: {
 		broadcast: {
 			definition: broadcastDefinition,

@@ -10,6 +10,7 @@ import { partDone, partUnanswered, workDone } from "./fact-names.ts";
 import { leadDefinition } from "./lead.ts";
 import { couplingNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { couplingStoryteller } from "./story.ts";
 import { couplingWork } from "./work.ts";
 import { workerDefinition } from "./worker.ts";
 
@@ -20,6 +21,7 @@ const workersCrash: FaultModel = {
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
+	storyteller: couplingStoryteller,
 	services: {
 		"coupling-box": {
 			definition: boxDefinition,

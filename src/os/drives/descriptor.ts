@@ -9,10 +9,12 @@ import { coordinatorDefinition } from "./coordinator.ts";
 import { driveNodeDefinition } from "./drive-node.ts";
 import { drivesNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { drivesStoryteller } from "./story.ts";
 import { drivesWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
+	storyteller: drivesStoryteller,
 	services: {
 		drives: {
 			definition: driveNodeDefinition,

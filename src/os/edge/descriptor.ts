@@ -14,6 +14,7 @@ import { edgeNarrator } from "./narrator.ts";
 import { originDefinition } from "./origin.ts";
 import { playerDefinition } from "./player.ts";
 import { profiles } from "./profile.ts";
+import { edgeStoryteller } from "./story.ts";
 import { viewerWork } from "./work.ts";
 
 const downloadRetries: Quantity = {
@@ -25,6 +26,7 @@ const downloadRetries: Quantity = {
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
+	storyteller: edgeStoryteller,
 	services: {
 		audience: {
 			definition: audienceDefinition,

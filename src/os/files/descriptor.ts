@@ -10,11 +10,13 @@ import { blocksDefinition } from "./blocks/block-server.ts";
 import { filesNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { stewardDefinition } from "./steward/steward.ts";
+import { filesStoryteller } from "./story.ts";
 import { filesUserDefinition } from "./user.ts";
 import { filesUserWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
+	storyteller: filesStoryteller,
 	services: {
 		"files-blocks": {
 			definition: blocksDefinition,

@@ -6,10 +6,12 @@ import { anyFault, crashes, diskFaults, running } from "../common/fault-groups.t
 import { gossipDefinition } from "./gossip.ts";
 import { gossipNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { gossipStoryteller } from "./story.ts";
 import { gossipWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
+	storyteller: gossipStoryteller,
 	services: {
 		gossip: {
 			definition: gossipDefinition,

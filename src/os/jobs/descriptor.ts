@@ -8,11 +8,13 @@ import { switchedOff } from "../common/unsafe-values.ts";
 import { jobTakenOver } from "./fact-names.ts";
 import { jobsNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { jobsStoryteller } from "./story.ts";
 import { jobsWork } from "./work.ts";
 import { jobsDefinition } from "./worker.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
+	storyteller: jobsStoryteller,
 	services: {
 		jobs: {
 			definition: jobsDefinition,

@@ -7,10 +7,12 @@ import { choice } from "../common/unsafe-values.ts";
 import { logicalClocksDefinition } from "./logical-clocks.ts";
 import { logicalClocksNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { logicalClocksStoryteller } from "./story.ts";
 import { logicalClocksWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
+	storyteller: logicalClocksStoryteller,
 	services: {
 		"logical-clocks": {
 			definition: logicalClocksDefinition,

@@ -27,7 +27,7 @@ const periodTimer = "clock.period";
 /** By how much a message seems to come from the future, according to the wall clocks of sender and receiver. */
 export const fromFutureMeasure = "clock.fromFutureUs";
 /** By how much the hybrid time is ahead of the node's own wall clock. */
-const hybridAheadMeasure = "clock.hybridAheadUs";
+export const hybridAheadMeasure = "clock.hybridAheadUs";
 /** Number of writes that were discarded because of a later timestamp. */
 const discardedMeasure = "clock.discarded";
 

@@ -5,10 +5,12 @@ import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { servesOthers } from "../common/work.ts";
 import { echoDefinition, pingDefinition } from "./ping.ts";
 import { profiles } from "./profile.ts";
+import { pingStoryteller } from "./story.ts";
 import { pingWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
+	storyteller: pingStoryteller,
 	services: {
 		echo: {
 			definition: echoDefinition,

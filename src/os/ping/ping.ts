@@ -12,7 +12,7 @@ import { offerActions } from "../common/actions.ts";
 import { endlessConfig } from "../common/config/endless.ts";
 import { type PingConfig, pingSettings, readEchoConfig, readPingConfig } from "./config.ts";
 
-const echoMessage = "ping.echo";
+export const echoMessage = "ping.echo";
 const periodTimer = "ping.period";
 export const pingSpan = "ping";
 const rttMeasure = "ping.rttUs";

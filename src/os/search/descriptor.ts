@@ -9,10 +9,12 @@ import { servesOthers } from "../common/work.ts";
 import { searchNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { searchDefinition, searchServerDefinition } from "./search.ts";
+import { searchStoryteller } from "./story.ts";
 import { searchWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
+	storyteller: searchStoryteller,
 	services: {
 		search: {
 			definition: searchDefinition,

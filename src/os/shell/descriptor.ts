@@ -6,10 +6,12 @@ import { replicaTimeouts, storeRetries } from "../common/quantities.ts";
 import { shellNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { shellDefinition } from "./shell.ts";
+import { shellStoryteller } from "./story.ts";
 import { shellWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
+	storyteller: shellStoryteller,
 	services: {
 		shell: {
 			definition: shellDefinition,

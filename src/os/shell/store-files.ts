@@ -5,7 +5,7 @@ import type { SaveOptions } from "../files/contract.ts";
 import type { StoreClient, StoreResult } from "../store/client.ts";
 import type { FileContent, FileInfo, FileResult, FileService, SavedInfo } from "./file-service.ts";
 
-const contentPrefix = "file/";
+export const contentPrefix = "file/";
 const infoPrefix = "info/";
 const listMax = 200;
 

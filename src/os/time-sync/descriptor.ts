@@ -7,11 +7,13 @@ import { mistake } from "../common/unsafe-values.ts";
 import { clockSet } from "./fact-names.ts";
 import { timeSyncNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { timeSyncStoryteller } from "./story.ts";
 import { timeSyncDefinition } from "./time-sync.ts";
 import { timeSyncWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
+	storyteller: timeSyncStoryteller,
 	services: {
 		"time-sync": {
 			definition: timeSyncDefinition,

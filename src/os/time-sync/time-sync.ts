@@ -32,8 +32,8 @@ import {
 import { clockSet, timeServed } from "./fact-names.ts";
 import { timeInvariants } from "./invariants.ts";
 
-const askMessage = "time.ask";
-const adjustMessage = "time.adjust";
+export const askMessage = "time.ask";
+export const adjustMessage = "time.adjust";
 const periodTimer = "time.period";
 export const roundTripMeasure = "time.roundTripUs";
 /** A member's own limit for its error. */

@@ -1,0 +1,26 @@
+/** A short run of a lab whose story gives one reason. */
+import { reasonText } from "../../../src/shared/story/story.ts";
+import { parseDurationUs } from "../../../src/shared/units.ts";
+import { labPlan, reducedParameters } from "../../support/lab-run.ts";
+import { ToldRun } from "../../support/told-run.ts";
+
+export interface ReasonCase {
+	readonly code: string;
+	readonly lab: string;
+	readonly variant?: string;
+	readonly commands?: readonly string[];
+	readonly until: string;
+	/** Default: the story is that of the first outage. */
+	readonly check?: string;
+	readonly text: string;
+}
+
+/** @returns the sentence of the case's code, or else the codes that the story has */
+export function toldReason({ code, lab, variant, commands = [], until, check }: ReasonCase): string {
+	const plan = labPlan(lab, { parameters: reducedParameters[lab] ?? {}, ...(variant !== undefined && { variant }) });
+	const run = new ToldRun(plan, { seed: 42, commands, untilUs: parseDurationUs(until) });
+	const { reasons } = check === undefined ? run.outageStory() : run.checkStory(check);
+	run.close();
+	const reason = reasons.find((one) => one.code === code);
+	return reason === undefined ? reasons.map((one) => one.code).join() : reasonText(reason);
+}
