@@ -72,6 +72,17 @@ export function clipText(text: string, size: number, widthPx: number): string {
 	return characters.length <= lengthMax ? text : `${characters.slice(0, lengthMax - 1).join("")}…`;
 }
 
+/** Breaks the text at spaces into rows that fit `widthPx`. */
+export function wrapText(text: string, size: number, widthPx: number): readonly string[] {
+	const rows: string[] = [];
+	for (const word of text.split(" ")) {
+		const longer = `${rows.at(-1)} ${word}`;
+		if (rows.length > 0 && textWidth(longer, size) <= widthPx) rows[rows.length - 1] = longer;
+		else rows.push(word);
+	}
+	return rows;
+}
+
 /** Path data of a polyline. */
 export function polylinePath(points: readonly { readonly x: number; readonly y: number }[]): string {
 	return `M${points.map(({ x, y }) => `${svgNumber(x)} ${svgNumber(y)}`).join("L")}`;

@@ -9,6 +9,7 @@ import type { TimelineTimeBase } from "../../application/drawing/timeline/timeli
 import { layOutForExport, topologySvg } from "../../application/drawing/topology/topology-svg.ts";
 import { type ExportMetadata, serialiseMetadataAscii } from "../../application/session/export-metadata.ts";
 import { branchLabel } from "../../shared/projection/common-labels.ts";
+import type { Story } from "../../shared/story/story.ts";
 import { formatAccountTime, formatTimeRange } from "../../shared/time-text.ts";
 import { snapshotAt } from "./cluster-snapshots.ts";
 import { buildMetadata, describeOmissions } from "./metadata.ts";
@@ -20,6 +21,8 @@ export interface DrawingOptions {
 	 * Topology: the time to draw, by default the end of the exported range. Timeline: the time to mark, by default none.
 	 */
 	readonly atUs?: number;
+	/** Topology: drawn at its own time, instead of the messages in flight. */
+	readonly story?: Story | undefined;
 	readonly theme?: DrawingTheme;
 	/** Node positions from the window. */
 	readonly positions?: ReadonlyMap<number, Point>;
@@ -54,7 +57,8 @@ function embedMetadata(svg: string, metadata: ExportMetadata): string {
 }
 
 export function* topologyFile(source: ExportSource, filter: ExportFilter, options: DrawingOptions): Generator<string> {
-	const atUs = options.atUs ?? rangeEndUs(source, filter);
+	const { story } = options;
+	const atUs = story?.atUs ?? options.atUs ?? rangeEndUs(source, filter);
 	const snapshot = yield* snapshotAt(source, { branch: filter.branch ?? 0, atUs });
 	const layout = layOutForExport(source.plan, options.positions);
 	const heading = buildHeading(source, drawingLabels.at(formatAccountTime(atUs)), filter.branch ?? 0);
@@ -62,6 +66,7 @@ export function* topologyFile(source: ExportSource, filter: ExportFilter, option
 		...snapshot,
 		plan: source.plan,
 		layout,
+		told: story && { story },
 		heading,
 		palette: palettes[options.theme ?? "light"],
 	});

@@ -1,22 +1,26 @@
 /**
- * Renders the cluster at one point in time as an SVG document, with a heading, the messages in flight and a legend.
- * Pure.
+ * Renders the cluster at one point in time as an SVG document: a heading, and either the messages in flight with a
+ * legend, or a story with its sentences. Pure.
  */
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { findUnusedNodes } from "../../../shared/plan/unused-nodes.ts";
+import { reasonText } from "../../../shared/story/story.ts";
 import { type FlightInfo, InFlightPositions } from "../flights.ts";
 import { drawingLabels } from "../labels.ts";
 import type { Point } from "../message-path.ts";
 import type { DrawingPalette } from "../palette.ts";
-import { element, type Heading, headingPx, headingSvg, svgDocument } from "../svg.ts";
+import { element, type Heading, headingPx, headingSvg, svgDocument, wrapText } from "../svg.ts";
 import { SvgSurface } from "../svg-surface.ts";
 import { stateWidthEm } from "./item-sizes.ts";
 import { type LegendEntry, legendOf } from "./legend.ts";
 import { commonLinkLabel } from "./link-labels.ts";
 import { linkPaths } from "./link-lines.ts";
 import { placeMessages } from "./message-marks.ts";
+import type { Painter } from "./node-painter.ts";
 import { paintBoundaryLabel } from "./partition-painter.ts";
 import { messageSizePx, paintMessage } from "./small-symbols.ts";
+import { paintStoryCaption } from "./story-caption.ts";
+import { paintStory, type StoryPicture } from "./story-painter.ts";
 import { fromSavedPositions, layOutTopology, type TopologyLayout } from "./topology-layout.ts";
 import { paintTopology } from "./topology-painter.ts";
 import { describeScene, describeStartingScene, type SceneSource, type TopologyScene } from "./topology-scene.ts";
@@ -33,6 +37,8 @@ export interface TopologySvgInput extends SceneSource {
 	/** Replaces the scene that the source describes, e.g. to add captions. */
 	readonly scene?: TopologyScene;
 	readonly flights: readonly TopologyMessage[];
+	/** Replaces the messages in flight. An inline drawing leaves the story's sentences to its page. */
+	readonly told?: StoryPicture | undefined;
 	readonly heading: Heading;
 	/** Says below the heading whether the cluster works. */
 	readonly sentence?: PictureSentence | undefined;
@@ -70,7 +76,7 @@ export function layOutForExport(plan: Plan, positions: ReadonlyMap<number, Point
 }
 
 /** Accessible description of the drawing. */
-function describe({ plan, heading, sentence }: TopologySvgInput, scene: TopologyScene): string {
+function describe({ plan, heading, sentence, told }: TopologySvgInput, scene: TopologyScene): string {
 	const nodes = scene.nodes.map(({ name, state }) => `${name} ${drawingLabels.nodeStates[state]}`);
 	const links = scene.links.flatMap(({ state }, link) =>
 		state === "up"
@@ -79,9 +85,11 @@ function describe({ plan, heading, sentence }: TopologySvgInput, scene: Topology
 	);
 	const groups = scene.partition?.map((members) => members.map((node) => plan.nodes[node]?.name).join(" "));
 	const partition = groups === undefined ? "" : drawingLabels.partitionGroups(groups);
+	const { title = "", sentences = [], reasons = [] } = told?.story ?? {};
+	const texts = [sentence?.text ?? "", title, ...sentences.map(({ text }) => text), ...reasons.map(reasonText)];
 	return [
 		heading.details.join(", "),
-		sentence?.text.replace(/\.$/, "") ?? "",
+		...texts.map((text) => text.replace(/\.$/, "")),
 		nodes.join(", "),
 		partition,
 		links.join(", "),
@@ -117,20 +125,10 @@ function legendSvg(
 	return { markup: parts.join(""), bottom: y + legend.rowPx / 2 };
 }
 
-function wrapSentence(surface: SvgSurface, text: string, widthPx: number): readonly string[] {
-	const rows: string[] = [];
-	for (const word of text.split(" ")) {
-		const longer = `${rows.at(-1)} ${word}`;
-		if (rows.length > 0 && surface.widthOf(longer, sentenceFont) <= widthPx) rows[rows.length - 1] = longer;
-		else rows.push(word);
-	}
-	return rows;
-}
-
 /** @returns the lower edge of the sentence, or of the heading if there is none */
 function paintSentence(surface: SvgSurface, { sentence, palette }: TopologySvgInput, widthPx: number): number {
 	if (sentence === undefined) return headingPx;
-	const rows = wrapSentence(surface, sentence.text, widthPx - legend.marginPx * 2);
+	const rows = wrapText(sentence.text, sentenceFont.sizePx, widthPx - legend.marginPx * 2);
 	for (const [index, row] of rows.entries()) {
 		const y = headingPx + sentenceFont.sizePx + index * sentenceRowPx;
 		surface.text(row, { ...sentenceFont, x: legend.marginPx, y, fill: palette[sentence.tone] });
@@ -164,27 +162,56 @@ export function planSvg(
 	);
 }
 
+/** @returns the legend of what it has painted */
+function paintCluster(painter: Painter, scene: TopologyScene, input: TopologySvgInput): readonly LegendEntry[] {
+	const { surface, palette, layout } = painter;
+	const { plan, view, flights, told } = input;
+	if (told === undefined) paintTopology(painter, scene);
+	else paintStory(painter, scene, told);
+	paintBoundaryLabel(painter);
+	if (told !== undefined) return [];
+	const messages = placeMessages(flights.slice(0, flightsDrawnMax), {
+		layout,
+		nodes: view.nodes,
+		positions: new InFlightPositions(plan),
+		pathOf: linkPaths(layout, scene),
+		timeOf: () => view.virtualUs,
+	});
+	for (const { at, style } of messages)
+		paintMessage(surface, style, { ...at, sizePx: messageSizePx(layout.style) }, palette);
+	const { notable, ordinary } = legendOf({ layout, scene, messages: messages.map(({ style }) => style) });
+	return [...notable, ...ordinary];
+}
+
+/** A rule, and below it the legend or the story's sentences. */
+function footSvg(
+	entries: readonly LegendEntry[],
+	input: TopologySvgInput,
+	{ ruleY, widthPx }: { readonly ruleY: number; readonly widthPx: number },
+): { readonly markup: string; readonly bottom: number } {
+	const { told, palette, isInline, id = "topology" } = input;
+	if (told !== undefined && isInline === true) return { markup: "", bottom: ruleY };
+	const surface = new SvgSurface(id);
+	const area = { left: legend.marginPx, top: ruleY + legend.paddingPx, right: widthPx - legend.marginPx };
+	surface.lines([[area.left, ruleY, area.right, ruleY]], { stroke: palette.line });
+	if (told === undefined) {
+		const { markup, bottom } = legendSvg(entries, input, { top: area.top, widthPx });
+		return { markup: `${surface.take()}\n${markup}`, bottom: bottom + legend.paddingPx };
+	}
+	const bottom = paintStoryCaption({ surface, palette }, told.story, area);
+	return { markup: surface.take(), bottom: bottom + marginPx };
+}
+
 /** @returns a document, or with `isInline` an element for a page */
 export function topologySvg(input: TopologySvgInput): string {
-	const { plan, view, flights, heading, palette, isInline, id = "topology" } = input;
+	const { view, heading, palette, isInline, id = "topology" } = input;
 	const layout = { ...input.layout.withPartition(view.partition), spreadClient: undefined };
 	const widthPx = Math.max(widthPxMin, layout.size.width) + marginPx * 2;
 	const surface = new SvgSurface(id);
 	const topPx = paintSentence(surface, input, widthPx);
 	const sentenceMarkup = surface.take();
 	const scene = input.scene ?? describeScene(input);
-	const positions = new InFlightPositions(plan);
-	paintTopology({ surface, palette, layout }, scene);
-	paintBoundaryLabel({ surface, palette, layout });
-	const messages = placeMessages(flights.slice(0, flightsDrawnMax), {
-		layout,
-		nodes: view.nodes,
-		positions,
-		pathOf: linkPaths(layout, scene),
-		timeOf: () => view.virtualUs,
-	});
-	for (const { at, style } of messages)
-		paintMessage(surface, style, { ...at, sizePx: messageSizePx(layout.style) }, palette);
+	const entries = paintCluster({ surface, palette, layout }, scene, input);
 	const drawing = element(
 		"g",
 		{
@@ -194,11 +221,8 @@ export function topologySvg(input: TopologySvgInput): string {
 		surface.take(),
 	);
 	const ruleY = Math.round(topPx + layout.size.height + marginPx * 2);
-	surface.lines([[legend.marginPx, ruleY, widthPx - legend.marginPx, ruleY]], { stroke: palette.line });
-	const { notable, ordinary } = legendOf({ layout, scene, messages: messages.map(({ style }) => style) });
-	const { markup, bottom } = legendSvg([...notable, ...ordinary], input, { top: ruleY + legend.paddingPx, widthPx });
-	const heightPx = bottom + legend.paddingPx;
-	const content = [headingSvg(heading, palette, widthPx), sentenceMarkup, drawing, surface.take(), markup].join("\n");
+	const { markup, bottom: heightPx } = footSvg(entries, input, { ruleY, widthPx });
+	const content = [headingSvg(heading, palette, widthPx), sentenceMarkup, drawing, markup].join("\n");
 	return svgDocument(
 		{ widthPx, heightPx, title: heading.title, description: describe(input, scene), background: palette.paper, id },
 		content,

@@ -11,7 +11,7 @@ import { QuorateError } from "../../../shared/errors.ts";
 import { isSearchError, parseSearch } from "../../../shared/events/search-query.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { parseDurationUs } from "../../../shared/units.ts";
-import { explainFailures } from "../../batch/why/explain-session.ts";
+import { type ExplainOptions, explainFailures } from "../../batch/why/explain-session.ts";
 import { type DrawingOptions, type ExportSource, exportSession } from "../../export/export.ts";
 import { progressSource } from "../../export/progress-source.ts";
 import { makeReplay } from "../../export/replay.ts";
@@ -28,6 +28,7 @@ import { rejectBinaryOnTerminal, requireNoOverwrite } from "../output-file.ts";
 import { collect, parseChoice } from "../run-flags.ts";
 import type { Terminal } from "../terminal.ts";
 import { withExperimentProgress } from "./explanation-output.ts";
+import { findStory } from "./export-story.ts";
 import { forEachSession } from "./session-batch.ts";
 import { type FilterFlags, parseBranch, parseFilterFlags, type ReadFlags } from "./sessions.ts";
 
@@ -39,6 +40,7 @@ interface ExportFlags extends FilterFlags, ReadFlags {
 	readonly at?: string;
 	readonly theme?: string;
 	readonly order?: string;
+	readonly story?: boolean;
 	readonly why: boolean;
 	readonly notes?: boolean;
 }
@@ -70,6 +72,7 @@ export function addExportCommand({ program, terminal, finish }: CommandContext):
 			"--at <time>",
 			"time to draw in svg-topology and html or to open a replay at (default: the end), or to mark in svg-timeline",
 		)
+		.option("--story", "svg-topology: draw why the run failed, for the first failure or the one nearest to --at")
 		.option("--theme <name>", "colours of drawings: light or dark (default: light)")
 		.option(
 			"--order <name>",
@@ -88,6 +91,7 @@ async function exportCommand(paths: readonly string[], flags: ExportFlags, termi
 	const format = parseChoice("format", flags.format, exportChoices);
 	const drawing = parseDrawingOptions(flags);
 	if (format === "replay") rejectFilters(flags);
+	const hasStory = format === "svg-topology" && flags.story === true;
 	const usedPaths = new Set<string>();
 	return forEachSession(paths, flags, terminal, async (session, batchItem) => {
 		const branch = parseBranch(session, flags.branch);
@@ -101,7 +105,10 @@ async function exportCommand(paths: readonly string[], flags: ExportFlags, termi
 			if (format === "replay")
 				return sink.write(await makeReplay(session, { branch, atUs: drawing.atUs, hasNotes: flags.notes === true }));
 			const explanation = format === "html" && flags.why ? await explain(session, branch, terminal) : null;
-			await exportSession(source, format, sink, { filter, drawing, explanation });
+			// A drawing names no cure, so it needs no runs with other values.
+			const explainFaults = () => explain(session, branch, terminal, { omitsOtherValues: true });
+			const story = hasStory ? await findStory(session, { atUs: drawing.atUs, explain: explainFaults }) : undefined;
+			await exportSession(source, format, sink, { filter, drawing: { ...drawing, story }, explanation });
 		};
 		const fileOptions = { force: flags.force === true, session, branch, format, terminal, write };
 		if (batchItem !== null) {
@@ -133,9 +140,14 @@ function checkReplay(plan: Plan, terminal: Terminal): void {
 	if (warning !== null) terminal.note(warning);
 }
 
-async function explain(session: Session, branch: number, terminal: Terminal): Promise<Explanation | null> {
+async function explain(
+	session: Session,
+	branch: number,
+	terminal: Terminal,
+	limits: Pick<ExplainOptions, "omitsOtherValues"> = {},
+): Promise<Explanation | null> {
 	const { explanation, isCancelled } = await withExperimentProgress(terminal, ({ onPartial: _, ...options }) =>
-		explainFailures(session, branch, options),
+		explainFailures(session, branch, { ...options, ...limits }),
 	);
 	if (isCancelled) throw new ExportAborted();
 	return explanation;
