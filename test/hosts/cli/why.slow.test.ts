@@ -1,5 +1,6 @@
 /** `quorate why` on session files, and the same answer in the summary and the report. */
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { escapeXml } from "../../../src/application/drawing/svg.ts";
 import { lessonTitleFile } from "../../../src/application/session/session.ts";
 import { explainSession } from "../../../src/main/batch/why/explain-session.ts";
 import { parseLastJson, record, runCli } from "../../support/command-line.ts";
@@ -56,10 +57,20 @@ test("the summary and the top of the report have the same answer, unless it is t
 	const [, failures, explanation = ""] =
 		/<main>(.*?)<\/section>(.*?)<\/section>/s.exec((await runCli(report)).out) ?? [];
 	expect(failures).toContain("What failed");
-	const words = (text: string): string => text.replaceAll(/<[^>]+>|&#?\w+;|\W/g, "");
+	// Only the report has a picture, and the numbers of its arrows.
+	const words = (text: string): string => text.replaceAll(/<svg.*?<\/svg>|<b class.*?<\/b>|<[^>]+>|&#?\w+;|\W/gs, "");
 	// The command line writes a fault as a line of a scenario, and the report like its other times.
 	expect(words(explanation)).toBe(words(out.replaceAll(/\b(\d+)s (crash|restart|pause) /g, "$1.0 s: $2 ")));
 	for (const args of [summary, report]) expect((await runCli([...args, "--no-why"])).out).not.toContain("Cause:");
+});
+
+test("the exported cluster tells the same story, but only on request", async () => {
+	const { failures } = await whyJson(path);
+	const { title, reasons } = (failures[0] as { story: { title: string; reasons: { text: string }[] } }).story;
+	const cluster = ["export", path, "--format", "svg-topology"];
+	const { out } = await runCli([...cluster, "--story"]);
+	for (const words of [title, reasons[0]!.text]) expect(out).toContain(escapeXml(words));
+	expect((await runCli(cluster)).out).not.toContain(title);
 });
 
 test("a failed branch ends with the command that explains it, including its typed commands", async () => {

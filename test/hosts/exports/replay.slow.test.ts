@@ -9,13 +9,16 @@ import { compile } from "../../../src/engine/run/lab-text.ts";
 import { makeReplay } from "../../../src/main/export/replay.ts";
 import { labIds, readLab } from "../../../src/main/run/lab-catalog.ts";
 import { shippedLessons } from "../../../src/main/run/lesson-catalog.ts";
+import { newSession } from "../../../src/main/run/options.ts";
 import { planNeeds } from "../../../src/main/run/plan-needs.ts";
+import { areAnswersWithheld } from "../../../src/main/run/stories.ts";
 import { openSession } from "../../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../../src/main/session-store/writer.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { buildPageFirst } from "../../browser/one-file/page-fixture.ts";
 import { record, runCli } from "../../support/command-line.ts";
 import { CourseAuthor, quizLesson } from "../../support/course.ts";
+import { withSession } from "../../support/export-helpers.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();
@@ -85,6 +88,16 @@ test("a run with a hidden fault is refused", async () => {
 	await record(session, ["ping", "--at", "100ms to 200ms crash one of server-*"]);
 	expect(await exportReplay(session)).toMatchObject({ code: 2, err: expect.stringContaining("hidden fault") });
 	expect(existsSync(`${session}.html`)).toBe(false);
+});
+
+test("the replay of a lesson's session withholds causes and stories, as the session does", async () => {
+	const [lesson, copy] = [folder.file("lesson.quorate"), folder.file("lesson-copy.quorate")];
+	const { plan, labText } = await withSession(handIn, async (session) => session);
+	const options = { plan, labText, seed: 1, detail: "full", executor: "inline", createdMs: 0 } as const;
+	SessionWriter.create(lesson, newSession({ ...options, lessonTitle: "Lost messages" })).close();
+	const page = await withSession(lesson, (session) => makeReplay(session, { branch: 0, hasNotes: false }));
+	writeFileSync(copy, payloadOf(page)[1] as Buffer);
+	expect(await withSession(copy, async (session) => areAnswersWithheld(session))).toBe(true);
 });
 
 test("a course page warns of each item that it cannot run, and turns answers off on request", async () => {

@@ -23,12 +23,15 @@ test("a fault and its repair have the times that the report's other sections giv
 		steps: [],
 		obstacle: null,
 	};
-	const html = explanationSection({
-		failures: [failure],
-		omittedOutageCount: 0,
-		undecidedCheckCount: 0,
-		runCount: 3,
-		obstacle: null,
-	});
+	const html = explanationSection(
+		{
+			failures: [failure],
+			omittedOutageCount: 0,
+			undecidedCheckCount: 0,
+			runCount: 3,
+			obstacle: null,
+		},
+		new Map(),
+	);
 	expect(html).toContain("Cause: 1.339 s: crash a, 30.0 min: restart a (user).");
 });

@@ -1,6 +1,7 @@
 /** The first section of the report of a failed run: the answer of `quorate why`. */
 
 import type { ExplainedFailure, ExplainedFault, Explanation } from "../../../application/batch/explanation.ts";
+import { badgeOf } from "../../../application/drawing/topology/story-caption.ts";
 import {
 	type ExplanationBlock,
 	explanationBlocks,
@@ -9,7 +10,11 @@ import {
 	type Paragraph,
 } from "../../../engine/why/explanation-text.ts";
 import { withReportTime } from "../../../shared/command/line-display.ts";
+import { reasonText, type Story, type StorySentence } from "../../../shared/story/story.ts";
+import { formatAccountTime } from "../../../shared/time-text.ts";
 import { htmlElement, section, text } from "./report-html.ts";
+
+type StoryFigures = ReadonlyMap<Story, string>;
 
 const note = (sentence: string): string => htmlElement("p", text(sentence), "shows");
 
@@ -18,11 +23,33 @@ function paragraphHtml({ text: sentence, items = [] }: Paragraph): string {
 	return htmlElement("p", text(sentence)) + (rows.length === 0 ? "" : htmlElement("ul", rows.join("\n")));
 }
 
-function blockHtml({ failures, paragraphs, measurements }: ExplanationBlock): string {
+function sentenceHtml(sentence: StorySentence): string {
+	const { label, colour } = badgeOf(sentence);
+	const badge = label === "" ? "" : `${htmlElement("b", label, `badge ${colour}`)} `;
+	return htmlElement("p", badge + text(sentence.text));
+}
+
+function storyHtml(story: Story, figure: string | undefined): string {
+	const { title, atUs, sentences, reasons } = story;
+	const heading = htmlElement("h4", text(`${title} (at ${formatAccountTime(atUs)})`));
+	// The numbers refer to the arrows of the picture.
+	const told = figure === undefined ? sentences.map((sentence) => ({ ...sentence, numbers: [] })) : sentences;
+	const because = reasons.map((reason) => htmlElement("p", text(reasonText(reason)), "reason"));
+	return htmlElement("div", [heading, figure ?? "", ...told.map(sentenceHtml), ...because].join("\n"), "together");
+}
+
+function blockHtml({ failures, stories, paragraphs, measurements }: ExplanationBlock, figures: StoryFigures): string {
 	const headings = failures.map(
 		({ heading, detail }) => htmlElement("h3", text(heading)) + (detail === "" ? "" : note(`Found: ${detail}`)),
 	);
-	return htmlElement("div", [...headings, ...[...paragraphs, ...measurements].map(paragraphHtml)].join("\n"), "why");
+	const folded = [htmlElement("summary", "Measurements"), ...measurements.map(paragraphHtml)];
+	const parts = [
+		...headings,
+		...stories.map((story) => storyHtml(story, figures.get(story))),
+		...paragraphs.map(paragraphHtml),
+		measurements.length === 0 ? "" : htmlElement("details", folded.join("\n")),
+	];
+	return htmlElement("div", parts.join("\n"), "why");
 }
 
 function withReportTimes(failure: ExplainedFailure): ExplainedFailure {
@@ -43,11 +70,11 @@ function withReportTimes(failure: ExplainedFailure): ExplainedFailure {
 	};
 }
 
-export function explanationSection(given: Explanation): string {
+export function explanationSection(given: Explanation, figures: StoryFigures): string {
 	const explanation = { ...given, failures: given.failures.map(withReportTimes) };
 	return section(
 		explanationHeading(explanation),
-		...explanationBlocks(explanation).map(blockHtml),
+		...explanationBlocks(explanation).map((block) => blockHtml(block, figures)),
 		...explanationNotes(explanation).map(note),
 	);
 }

@@ -5,12 +5,15 @@ import { pagePalette } from "../../../application/drawing/palette.ts";
 import { timelineSvg } from "../../../application/drawing/timeline/timeline-svg.ts";
 import { layOutForExport, topologySvg } from "../../../application/drawing/topology/topology-svg.ts";
 import { pluraliseUngrouped } from "../../../shared/plural.ts";
+import type { Story } from "../../../shared/story/story.ts";
 import { formatAccountTime, formatShortDuration, formatTimeRange } from "../../../shared/time-text.ts";
+import { type ClusterSnapshot, snapshotsAt } from "../cluster-snapshots.ts";
 import { buildHeading, type DrawingOptions, filteredNodes } from "../drawings.ts";
 import { computeSeries } from "../series.ts";
 import type { TimelineData } from "../timeline-data.ts";
 import type { ReportData } from "./report-data.ts";
 import { captioned, figure, htmlElement, section, text } from "./report-html.ts";
+import { drawingsMax } from "./report-key-times.ts";
 import { hasMessageEvents } from "./report-statistics.ts";
 
 const chartPoints = 120;
@@ -46,6 +49,39 @@ function timelineFigure(data: ReportData, timeline: TimelineData, id: string): s
 export function drawingSections(data: ReportData, options: DrawingOptions): string {
 	const { overview, focus } = data;
 	return [snapshotFigures(data, options), timelinesSection(data, overview, focus)].join("\n");
+}
+
+/**
+ * Draws the first stories. Yields periodically to allow cancellation.
+ * @returns the figure of each story that has one
+ */
+export function* storyFigures(
+	{ source, branch: { branch } }: ReportData,
+	stories: readonly Story[],
+	{ positions }: DrawingOptions,
+): Generator<"", ReadonlyMap<Story, string>> {
+	const { plan } = source;
+	const drawn = stories.slice(0, drawingsMax(plan.nodes.length)).sort((a, b) => a.atUs - b.atUs);
+	if (drawn.length === 0) return new Map();
+	const snapshots = yield* snapshotsAt(source, { branch, timesUs: drawn.map(({ atUs }) => atUs) });
+	const layout = layOutForExport(plan, positions);
+	return new Map(
+		drawn.map((story, i) => {
+			const svg = topologySvg({
+				...(snapshots[i] as ClusterSnapshot),
+				plan,
+				layout,
+				told: { story },
+				// The failure's heading is just above.
+				sentence: undefined,
+				heading: buildHeading(source, drawingLabels.at(formatAccountTime(story.atUs))),
+				palette: pagePalette,
+				isInline: true,
+				id: `story-${i + 1}`,
+			});
+			return [story, htmlElement("figure", svg)];
+		}),
+	);
 }
 
 /** Topology drawings before, at and after the faults. */

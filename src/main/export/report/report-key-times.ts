@@ -30,10 +30,12 @@ export interface KeyTimeInput {
 	readonly options: Pick<DrawingOptions, "atUs">;
 }
 
-const faultDrawingsMax = 6;
-/** Above this size, drawings take so much space that only two faults are drawn. */
+/** Above this size, drawings take much more space. */
 const largeClusterNodes = 60;
 const descriptionCharsMax = 300;
+
+/** How many faults are drawn, and how many stories. */
+export const drawingsMax = (nodeCount: number): number => (nodeCount > largeClusterNodes ? 2 : 6);
 
 /**
  * Selects the time before the first fault, the faults in range up to a limit, the first check violation, the time that
@@ -52,7 +54,7 @@ export function selectKeyTimes({ history, violations, nodeCount, filter, endUs, 
 		title: i === 0 ? "First fault" : `Fault ${i + 1}`,
 	}));
 	const faults = numberedFaults.filter(({ atUs }) => isInRange(atUs));
-	const drawnFaults = faults.slice(0, nodeCount > largeClusterNodes ? 2 : faultDrawingsMax);
+	const drawnFaults = faults.slice(0, drawingsMax(nodeCount));
 	const [firstFault] = faults;
 	const [violation] = violations;
 	const candidates: readonly (KeyTime | null)[] = [

@@ -55,6 +55,14 @@ td.instant{white-space:nowrap}
 .why .shows{margin:0 0 .5rem}
 .why ul{margin:.2rem 0 0;padding-left:1.2rem}
 .why li{white-space:pre-wrap}
+.why h4{font-size:1.1rem;margin:.8rem 0 0}
+.why figure{margin:.5rem 0 .7rem;max-width:52rem}
+.why .reason{width:fit-content;padding:.4rem .8rem;border:2px solid var(--select);border-radius:8px;background:var(--warning-wash);font-weight:600}
+.why details{margin-top:.6rem}
+.why summary{color:var(--soft);font-weight:600;cursor:pointer}
+.badge{display:inline-block;min-width:1.5em;margin-right:.2rem;padding:0 .4em;border-radius:.75em;text-align:center;color:var(--raised);background:var(--message);print-color-adjust:exact}
+.badge.accent{background:var(--accent)}
+.badge.bad{background:var(--bad)}
 .shows{color:var(--soft)}
 figure{margin:1.1rem 0 1.6rem;break-inside:avoid}
 figure svg{display:block;width:100%;height:auto;border:1px solid var(--line);border-radius:8px}
@@ -103,6 +111,9 @@ figure svg{max-height:95mm;background:var(--paper)}
 .moments figure svg{max-height:none}
 .moments.one figure svg{max-height:110mm}
 .wide{overflow:visible}
+.why h3,.why .shows,.why summary{break-after:avoid}
+.why summary{display:block}
+.why details::details-content{content-visibility:visible}
 footer{padding-top:1rem;padding-bottom:0;break-before:avoid}
 }
 `;

@@ -10,6 +10,7 @@ import type { Explanation } from "../../../application/batch/explanation.ts";
 import { serialiseMetadataAscii } from "../../../application/session/export-metadata.ts";
 import type { RecordedCheckResult } from "../../../application/session/session.ts";
 import { toHex } from "../../../core/digest.ts";
+import { explanationBlocks } from "../../../engine/why/explanation-text.ts";
 import { checkDescription } from "../../../shared/check/check.ts";
 import { capitalise } from "../../../shared/check/check-sentence.ts";
 import { checkStatusLabels, readStoredFinding, readStoredResult } from "../../../shared/check/result.ts";
@@ -31,7 +32,7 @@ import { anomalyFigure } from "./report-anomaly.ts";
 import { callHistoryFigure } from "./report-call-history.ts";
 import { evidenceOf, findViolations, type PinnedNote, type ReportData, readReportData } from "./report-data.ts";
 import { explanationSection } from "./report-explanation.ts";
-import { chartsSection, drawingSections } from "./report-figures.ts";
+import { chartsSection, drawingSections, storyFigures } from "./report-figures.ts";
 import { checkSummaryLines, resultMarks, summaryTiles } from "./report-headline.ts";
 import { htmlElement, section, table, text, timeCell } from "./report-html.ts";
 import { overviewSection } from "./report-overview.ts";
@@ -304,7 +305,10 @@ ${summaryTiles(data)}
 <main>
 `;
 	yield failuresSection(data);
-	if (explanation !== null) yield explanationSection(explanation);
+	if (explanation !== null) {
+		const stories = explanationBlocks(explanation).flatMap((block) => block.stories);
+		yield explanationSection(explanation, yield* storyFigures(data, stories, options));
+	}
 	yield overviewSection(data.runOverview);
 	yield answersSection(data);
 	yield otherChecksSection(data);

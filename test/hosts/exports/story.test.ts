@@ -1,0 +1,182 @@
+/** The story of a failure in the exported cluster and in the report. */
+import { HtmlValidate } from "html-validate";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import {
+	type ExplainedFailure,
+	type Explanation,
+	noFaultFindings,
+} from "../../../src/application/batch/explanation.ts";
+import { palettes } from "../../../src/application/drawing/palette.ts";
+import { badgeOf } from "../../../src/application/drawing/topology/story-caption.ts";
+import { lessonTitleFile } from "../../../src/application/session/session.ts";
+import { withStories } from "../../../src/main/batch/why/failure-stories.ts";
+import { findStory } from "../../../src/main/cli/sessions/export-story.ts";
+import { openSession, type Session } from "../../../src/main/session-store/reader.ts";
+import { reasonText, type Story } from "../../../src/shared/story/story.ts";
+import { descendants, parseMarkup, textOf } from "../../simulator/pictures/markup.ts";
+import { record, runCli } from "../../support/command-line.ts";
+import { exportText, withSession } from "../../support/export-helpers.ts";
+import { TempFolder } from "../../support/temp-folder.ts";
+
+const folder = new TempFolder();
+const crashes = ["web-1", "web-2", "web-3", "web-4", "web-5"].flatMap((node) => ["--at", `500ms crash ${node}`]);
+let session: Session;
+let story: Story;
+
+function outageOf(fromUs: number, endUs: number | null, told?: Story): ExplainedFailure {
+	const unknown = { happened: "", observed: "", amount: "", remedies: [], obstacle: null };
+	return {
+		...noFaultFindings,
+		...unknown,
+		check: null,
+		outage: { fromUs, endUs, count: 1 },
+		title: "visits failed",
+		atUs: fromUs,
+		isTimeExact: true,
+		causes: [[{ line: `${fromUs}us crash web-1`, command: null, repairs: [], owner: "user" }]],
+		steps: [{ kind: "symptom", atUs: fromUs, text: "the queue grew", nodes: [], index: null }],
+		...(told && { story: told }),
+	};
+}
+
+function explanationOf(...failures: readonly ExplainedFailure[]): Explanation {
+	return { failures, omittedOutageCount: 0, undecidedCheckCount: 0, runCount: 1, obstacle: null };
+}
+
+beforeAll(async () => {
+	const path = folder.file("outage.quorate");
+	await record(path, ["front-door", "--until", "2s", "--set", "ratePerSecond=20", ...crashes]);
+	session = openSession(path);
+	story = (await withStories(explanationOf(outageOf(1_000_000, null)), { session, branch: 0 })).failures[0]!.story!;
+});
+afterAll(() => {
+	session.close();
+	folder.remove();
+});
+
+const drawnTexts = (svg: Parameters<typeof descendants>[0]): readonly string[] => descendants(svg, "text").map(textOf);
+
+function expectPicture(svg: Parameters<typeof descendants>[0], told: Story): void {
+	const texts = drawnTexts(svg);
+	expect(Math.min(told.arrows.length, told.reasons.length, told.sentences.length)).toBeGreaterThan(0);
+	for (const { number, label } of told.arrows) {
+		if (number !== null) expect(texts).toContain(String(number));
+		expect(texts.join(" ")).toContain(label);
+	}
+	for (const reason of told.reasons) expect(texts.join(" ")).toContain(reasonText(reason));
+	// The cluster is that of the story's time, and the description serves those who cannot see it.
+	const description = textOf(descendants(svg, "desc")[0]!);
+	for (const part of ["web-1 down", ...told.reasons.map(reasonText)]) expect(description).toContain(part);
+}
+
+async function reportOf(...failures: readonly ExplainedFailure[]) {
+	const html = await exportText(session, "html", { explanation: explanationOf(...failures) });
+	const blocks = descendants(parseMarkup(html, "text/html"), "div").filter(
+		(div) => div.getAttribute("class") === "why",
+	);
+	return { html, blocks };
+}
+
+test("the cluster has the story's picture, title and sentences, in the place of messages and legend", async () => {
+	const markup = await exportText(session, "svg-topology", { drawing: { story, atUs: 0, theme: "dark" } });
+	const svg = parseMarkup(markup, "image/svg+xml");
+	expectPicture(svg, story);
+	expect(drawnTexts(svg).join(" ")).toContain(
+		[story.title, ...story.sentences.flatMap((sentence) => [badgeOf(sentence).label, sentence.text])].join(" "),
+	);
+	expect(markup).not.toContain(palettes.light.message);
+	const plain = drawnTexts(parseMarkup(await exportText(session, "svg-topology"), "image/svg+xml"));
+	expect([plain.includes("link"), drawnTexts(svg).includes("link")]).toEqual([true, false]);
+	expect(plain).not.toContain(story.title);
+});
+
+test.each([
+	[[], ""],
+	[[3], "3"],
+	[[2, 3, 4], "2–4"],
+	[[1, 3], "1, 3"],
+])("a sentence about the arrows %j has the badge “%s”", (numbers, label) => {
+	expect(badgeOf({ text: "", numbers, strand: 0, isRefusal: false }).label).toBe(label);
+});
+
+describe("the report", () => {
+	test("begins an incident with its story, and folds the measurements", async () => {
+		const { html, blocks } = await reportOf(outageOf(1_000_000, null, story));
+		const [block] = blocks;
+		expectPicture(descendants(block!, "svg")[0]!, story);
+		expect(textOf(descendants(block!, "h4")[0]!)).toContain(story.title);
+		const told = [
+			...story.sentences.map((sentence) => `${badgeOf(sentence).label} ${sentence.text}`),
+			...story.reasons.map(reasonText),
+		];
+		const paragraphs = descendants(block!, "p").map(textOf);
+		expect(paragraphs.slice(0, told.length + 1)).toEqual([...told, expect.stringMatching(/^Cause: /)]);
+		expect(textOf(descendants(block!, "details")[0]!)).toMatch(/^Measurements.*the queue grew/s);
+		expect((await new HtmlValidate({ extends: ["html-validate:standard"] }).validateString(html)).results).toEqual([]);
+	});
+
+	test("draws six of many stories, each at its own time, and tells the others without numbers", async () => {
+		const failures = [1, 2, 3, 4, 5, 6, 7].map((second) =>
+			outageOf(second * 1_000_000, second * 1_000_000 + 1, { ...story, atUs: second === 2 ? 0 : story.atUs }),
+		);
+		const { blocks } = await reportOf(...failures);
+		const states = blocks.map((block) =>
+			descendants(block, "desc").map((desc) => /web-1 (up|down)/.exec(textOf(desc))?.[1]),
+		);
+		expect(states).toEqual([["down"], ["up"], ["down"], ["down"], ["down"], ["down"], []]);
+		expect(descendants(blocks[6]!, "p").map(textOf)).toContain(story.sentences[0]!.text);
+	});
+});
+
+test("a program's words stay text in the cluster and in the report", async () => {
+	const words = "</text><script>a&b</script>";
+	const marked: Story = {
+		...story,
+		title: words,
+		arrows: story.arrows.map((arrow) => ({ ...arrow, label: words })),
+		reasons: story.reasons.map((reason) => ({ ...reason, headline: words, detail: "" })),
+		sentences: story.sentences.map((sentence) => ({ ...sentence, text: words })),
+	};
+	const svg = await exportText(session, "svg-topology", { drawing: { story: marked } });
+	const { html, blocks } = await reportOf(outageOf(1_000_000, null, marked));
+	expect(svg + html).not.toContain("<script");
+	expect(drawnTexts(parseMarkup(svg, "image/svg+xml"))).toContain(words);
+	expect(descendants(blocks[0]!, "p").map(textOf)).toContain(words);
+});
+
+describe("--story", () => {
+	test.each([
+		[undefined, "first"],
+		[4_900_000, "first"],
+		[5_999_000, "second"],
+		[20_000_000, "last"],
+	])("with --at %s takes the %s failure", async (atUs, title) => {
+		const explanation = explanationOf(
+			outageOf(1_000_000, 5_000_000, { ...story, title: "first" }),
+			outageOf(6_000_000, 7_000_000, { ...story, title: "second" }),
+			outageOf(8_000_000, null, { ...story, title: "last" }),
+		);
+		expect((await findStory(session, { atUs, explain: async () => explanation })).title).toBe(title);
+	});
+
+	test.each([
+		["no failure", [], /no failed check and no outage/],
+		["a hidden fault", ["--at", "100ms to 200ms crash one of server-*"], /hidden fault/],
+		["too little detail", ["--detail", "summary"], /without its messages/],
+	])("is refused for a run with %s", async (name, flags, message) => {
+		const path = folder.file(`${name}.quorate`);
+		await record(path, ["ping", ...flags]);
+		const result = await runCli(["export", path, "--format", "svg-topology", "--story"]);
+		expect(result).toMatchObject({ code: 2, out: "", err: expect.stringMatching(message) });
+	});
+});
+
+test("a lesson's session has no story in the cluster or in the report", async () => {
+	await withSession(session.path, async (lesson) => {
+		vi.spyOn(lesson, "labFilePaths").mockReturnValue([lessonTitleFile]);
+		const explanation = await withStories(explanationOf(outageOf(1_000_000, null)), { session: lesson, branch: 0 });
+		await expect(findStory(lesson, { atUs: undefined, explain: async () => explanation })).rejects.toThrow(/lesson/);
+		const html = await exportText(lesson, "html", { explanation });
+		for (const words of [story.title, story.reasons[0]!.headline]) expect(html).not.toContain(words);
+	});
+});
