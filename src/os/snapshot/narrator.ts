@@ -53,7 +53,8 @@ export const snapshotNarrator: Narrator = {
 					commonText: "a snapshot never finished",
 				});
 			}
-			const verdict = sum === total ? "the right total" : "a wrong total";
+			// After a crash or a lost transfer, a correct snapshot has another total too.
+			const verdict = sum === total ? "the right total" : "a total that differs from the opening total";
 			const parts = `${formatThousands(tally.balance)} in accounts and ${formatThousands(tally.inTransit)} in transit`;
 			run.tell({
 				topic: "complete snapshots",

@@ -11,7 +11,7 @@ export const profiles = {
 		summary: "Bank branches transfer money to each other. Snapshots record the total while transfers continue.",
 		measures: { spans: [{ name: "snapshot", one: "snapshot", many: "snapshots", canFail: false, isRequest: false }] },
 		violations: {
-			"snapshot.totalConstant": "a snapshot showed the wrong total",
+			"snapshot.totalConstant": "a snapshot differed from the opening total",
 			"snapshot.allFinish": { one: "a snapshot never finished", many: "snapshots never finished" },
 			"snapshot.markersAsInTheBook": "a snapshot used an unexpected number of markers",
 		},

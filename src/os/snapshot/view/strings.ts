@@ -8,7 +8,7 @@ export const snapshotStrings = {
 	unknownInFlight: "After a crash or a lost message, the money in transit is unknown.",
 	allCorrect: (count: number) =>
 		count === 1 ? "The snapshot has the correct total" : `All ${count} snapshots have the correct total`,
-	someWrong: (numbers: readonly number[]) => `Wrong total: snapshot ${numbers.join(", ")}`,
+	someWrong: (numbers: readonly number[]) => `Different total: snapshot ${numbers.join(", ")}`,
 	noSnapshots: "No finished snapshots yet",
 	accounts: "Accounts and money in transit",
 	inAccounts: "in accounts",
@@ -26,6 +26,6 @@ export const snapshotStrings = {
 
 /** The labels of nodes on the run screen, and the conclusion for the status sentence. */
 export const snapshotCaptionStrings = {
-	wrong: (count: number) => `${pluralise(count, "snapshot has", "snapshots have")} a wrong total`,
+	wrong: (count: number) => `${pluralise(count, "snapshot differs", "snapshots differ")} from the opening total`,
 	right: (count: number) => `${pluralise(count, "snapshot has", "snapshots have")} the correct total`,
 } as const;
