@@ -3,7 +3,7 @@ import { joinWithAnd } from "../../shared/command/wording.ts";
 import { asMap, type PlainMap, type PlainValue } from "../../shared/encoding/plain-value.ts";
 import type { ValidatedFactName } from "../../shared/fact.ts";
 import type { LoggedFact, LoggedMessage, TimeRange } from "../../shared/story/story-log.ts";
-import type { ClusterState, NodeReason, Scene } from "../../shared/story/storyteller.ts";
+import type { ClusterState, NodeReason, Scene, Tale } from "../../shared/story/storyteller.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { configOf } from "./work.ts";
 
@@ -78,4 +78,14 @@ export function haveSameFaults({ log }: Scene, nodes: readonly string[], { fromU
 	const faultsAt = (atUs: number): string =>
 		nodes.map((from) => [log.stopOf(from, atUs), ...nodes.map((to) => log.obstacleOf({ from, to }, atUs))]).join();
 	return faultsAt(fromUs) === faultsAt(toUs);
+}
+
+/** @param task what only this node does: "starts transactions" */
+export function tellStoppedServer(
+	{ log, stuckUs }: Scene,
+	{ code, node, task }: { readonly code: string; readonly node: string; readonly task: string },
+): Tale | null {
+	const stop = log.stopOf(node, stuckUs);
+	if (stop === null) return null;
+	return { reasons: [{ code, node, headline: `Only ${node} ${task},`, detail: `and it is ${stop}.` }], path: [] };
 }

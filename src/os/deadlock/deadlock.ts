@@ -30,11 +30,11 @@ import { deadlockInvariants } from "./invariants.ts";
 import { Lock } from "./lock-table.ts";
 
 export const serviceName = "deadlock";
-const requestMessage = "deadlock.request";
-const grantMessage = "deadlock.grant";
-const holderMessage = "deadlock.holder";
+export const requestMessage = "deadlock.request";
+export const grantMessage = "deadlock.grant";
+export const holderMessage = "deadlock.holder";
 export const releaseMessage = "deadlock.release";
-const probeMessage = "deadlock.probe";
+export const probeMessage = "deadlock.probe";
 const messageNames = [requestMessage, grantMessage, holderMessage, releaseMessage, probeMessage] as const;
 const startTimer = "deadlock.start";
 const thinkTimer = "deadlock.think";
@@ -277,6 +277,7 @@ class Worker {
 			waitsFor: this.#waiting === null ? null : this.#group.nameOf(this.#waiting.resource),
 			resourceHeldBy: this.#lock.holder === null ? null : this.#group.nameOf(this.#lock.holder),
 			resourceWaitedForBy: this.#lock.waiting.map((member) => this.#group.nameOf(member)),
+			...this.recovery?.inspect(),
 			...this.#tally,
 			longestRing: this.#longestCycle,
 			probesExpected: "one for each member of the cycle",

@@ -7,6 +7,7 @@ import { choice } from "../common/unsafe-values.ts";
 import { deadlockDefinition } from "./deadlock.ts";
 import { deadlockNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { deadlockStoryteller } from "./story.ts";
 import { deadlockWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
@@ -37,6 +38,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			],
 		},
 	},
+	storyteller: deadlockStoryteller,
 	faultModels: {
 		"deadlock.noneImagined": reliableFifoLinks,
 		"deadlock.noneLeft": reliableFifoLinks,

@@ -8,6 +8,7 @@ import { sectionEntered } from "./fact-names.ts";
 import { mutualExclusionDefinition } from "./mutual-exclusion.ts";
 import { mutualExclusionNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { mutualExclusionStoryteller } from "./story.ts";
 import { mutualExclusionWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
@@ -31,6 +32,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			],
 		},
 	},
+	storyteller: mutualExclusionStoryteller,
 	faultModels: {
 		"mutex.everyoneEnters": reliableFifoLinks,
 		"mutex.messagesAsInTheBook": reliableFifoLinks,

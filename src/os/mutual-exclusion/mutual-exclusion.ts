@@ -212,6 +212,7 @@ class MutexMember {
 			messagesOfLastEntry: this.#messagesOfLast,
 			messagesExpected: formula,
 			...this.#core.inspect(),
+			...this.recovery?.inspect(),
 		};
 	}
 }

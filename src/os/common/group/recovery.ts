@@ -52,6 +52,10 @@ export class Recovery {
 		return this.#awaited.size === 0;
 	}
 
+	inspect(): { readonly recoveryWaitsFor?: readonly string[] } {
+		return this.isReady ? {} : { recoveryWaitsFor: [...this.#awaited] };
+	}
+
 	get on(): NonNullable<Service["on"]> {
 		const answer = (message: Message<Status>): void => {
 			if (message.copy > 0 || this.#port.isBusy()) return;
