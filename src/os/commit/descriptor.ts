@@ -8,6 +8,7 @@ import { commitDefinition } from "./commit.ts";
 import { transactionVoted } from "./fact-names.ts";
 import { commitNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { commitStoryteller } from "./story.ts";
 import { commitWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
@@ -48,6 +49,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			],
 		},
 	},
+	storyteller: commitStoryteller,
 	faultModels: {
 		"commit.allDecide": disksSurvive,
 		"commit.atomic": anyFault,

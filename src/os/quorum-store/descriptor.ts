@@ -11,6 +11,7 @@ import { quorumStoreNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { quorumStoreDefinition } from "./quorum-store.ts";
 import { registerClientDefinition } from "./register-client.ts";
+import { quorumStoryteller } from "./story.ts";
 import { quorumClientWork, registerClientWork } from "./work.ts";
 
 /** Reads and writes overlap if R + W > N. */
@@ -71,6 +72,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			quantities: [],
 		},
 	},
+	storyteller: quorumStoryteller,
 	faultModels: {
 		// The quorum store does not promise it.
 		"history.linearizable": { tolerates: [] },

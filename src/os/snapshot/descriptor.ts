@@ -8,6 +8,7 @@ import { partFinished } from "./fact-names.ts";
 import { snapshotNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { snapshotDefinition } from "./snapshot.ts";
+import { snapshotStoryteller } from "./story.ts";
 import { snapshotWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
@@ -29,6 +30,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			],
 		},
 	},
+	storyteller: snapshotStoryteller,
 	faultModels: {
 		"snapshot.allFinish": reliableFifoLinks,
 		"snapshot.markersAsInTheBook": reliableFifoLinks,

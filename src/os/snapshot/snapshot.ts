@@ -30,11 +30,11 @@ import { readSnapshotConfig, type SnapshotConfig, snapshotSettings } from "./con
 import { accountChanged, partFinished, snapshotBegun } from "./fact-names.ts";
 import { snapshotInvariants } from "./invariants.ts";
 
-const serviceName = "snapshot";
-const transferMessage = "snapshot.transfer";
-const markerMessage = "snapshot.marker";
+export const serviceName = "snapshot";
+export const transferMessage = "snapshot.transfer";
+export const markerMessage = "snapshot.marker";
 /** A member's part, sent to the first member. */
-const reportMessage = "snapshot.report";
+export const reportMessage = "snapshot.report";
 const startTimer = "snapshot.start";
 const transferTimer = "snapshot.transfers";
 const snapshotTimer = "snapshot.period";
