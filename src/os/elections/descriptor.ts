@@ -8,6 +8,7 @@ import { electionsDefinition } from "./elections.ts";
 import { electionWon } from "./fact-names.ts";
 import { electionsNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { electionsStoryteller } from "./story.ts";
 import { electionsWork } from "./work.ts";
 
 const timelyAnswers: FaultModel = { tolerates: [...crashes, "wipe", "clock"] };
@@ -31,6 +32,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			],
 		},
 	},
+	storyteller: electionsStoryteller,
 	faultModels: {
 		"election.messagesAsInTheBook": timelyAnswers,
 		"election.oneLeaderARound": timelyAnswers,

@@ -31,9 +31,9 @@ import { electionInvariants } from "./invariants.ts";
 import { joinsRoundsWhileAsking, roundToContinueFrom } from "./restart-rules.ts";
 import { RingElection } from "./ring-election.ts";
 
-const serviceName = "elections";
-const messageName = (kind: ElectionMessageKind): string => `election.${kind}`;
-const aliveMessage = "election.alive";
+export const serviceName = "elections";
+export const messageName = (kind: ElectionMessageKind): string => `election.${kind}`;
+export const aliveMessage = "election.alive";
 const roundMessage = "election.round";
 /** Body of `roundMessage` that asks only members that have finished their start. */
 const witnessesOnly = "running";

@@ -4,9 +4,11 @@ import type { WorkDeclaration } from "../../shared/overview/work.ts";
 import { closeWhenPaused, declarePeerDemand, isRunning } from "../common/work.ts";
 import { leaderFollowed } from "./fact-names.ts";
 
+export const searchNoun = { one: "search for a leader", many: "searches for a leader" };
+
 export const electionsWork: WorkDeclaration = (run, openBook) => {
 	const book = openBook({
-		noun: { one: "search for a leader", many: "searches for a leader" },
+		noun: searchNoun,
 		success: { one: "succeeded", many: "succeeded" },
 		askerWord: "by",
 		isLasting: true,

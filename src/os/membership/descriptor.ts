@@ -9,6 +9,7 @@ import { opinionChanged } from "./fact-names.ts";
 import { membershipDefinition } from "./membership.ts";
 import { membershipNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { membershipStoryteller } from "./story.ts";
 import { membershipWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
@@ -35,6 +36,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			],
 		},
 	},
+	storyteller: membershipStoryteller,
 	faultModels: {
 		"membership.agreement": anyFault,
 		"membership.noFalseDeath": { tolerates: [...crashes, ...diskFaults, "duplicate", "clock"] },

@@ -8,6 +8,7 @@ import { servesOthers } from "../common/work.ts";
 import { ticketGiven } from "./fact-names.ts";
 import { ticketsNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { ticketsStoryteller } from "./story.ts";
 import { ticketClientDefinition, ticketServerDefinition } from "./tickets.ts";
 import { ticketsWork } from "./work.ts";
 
@@ -40,6 +41,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			],
 		},
 	},
+	storyteller: ticketsStoryteller,
 	faultModels: {
 		"tickets.unique": anyFault,
 	},
