@@ -297,6 +297,8 @@ export const lineView = z.strictObject({
 	atUs: timeUs,
 	tone: z.enum(["fault", "warning", "note"]),
 	isAnswer: z.literal(true).optional(),
+	/** Of an answer: the node that was asked, and when. */
+	ask: z.strictObject({ node: count, fromUs: timeUs }).optional(),
 	text: text(4_096),
 });
 

@@ -169,6 +169,8 @@ export interface EventLine {
 	readonly tone: "fault" | "warning" | "note";
 	/** A node answers a request of the user. */
 	readonly isAnswer?: true;
+	/** Of an answer: the node that was asked, and when. */
+	readonly ask?: { readonly node: number; readonly fromUs: number };
 	readonly text: string;
 }
 

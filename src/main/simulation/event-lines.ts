@@ -65,8 +65,8 @@ export class EventLines implements EventObserver {
 	#lines: EventLine[] = [];
 	#omitted = 0;
 	#isUserCommand = false;
-	/** The numbers of the user's requests that have no answer yet. */
-	readonly #userRequests = new Set<unknown>();
+	/** The user's requests that have no answer yet, by their numbers. */
+	readonly #userRequests = new Map<unknown, EventLine["ask"]>();
 
 	/** @param from events before this index or time were already reported or are only replayed */
 	constructor(plan: Plan, from: { readonly index: number; readonly atUs: number }) {
@@ -83,18 +83,22 @@ export class EventLines implements EventObserver {
 		if (typeof event === "string") return;
 		this.#detours.apply(event, index);
 		const describe = this.#settings.apply(event) ? eventText : unchangedEventText;
-		const isAnswer = this.#answersUser(event);
+		const ask = this.#answeredAsk(event);
+		const isAnswer = ask !== undefined;
 		const tone = classifyTone(event, this.#plan);
 		if (tone === undefined || isMissingProgramValue(event, this.#plan)) return;
 		const format = isAnswer && this.#plan.freePlay !== undefined ? answerText : describe;
-		this.#add({ index, atUs, tone, ...(isAnswer && { isAnswer }) }, () => format(event, this.#plan));
+		this.#add({ index, atUs, tone, ...(isAnswer && { isAnswer, ask }) }, () => format(event, this.#plan));
 	}
 
-	/** Call it for every event. */
-	#answersUser({ kind, fields }: DecodedEvent): boolean {
+	/** The user's request that the event answers. Call it for every event. */
+	#answeredAsk({ kind, fields, node, atUs }: DecodedEvent): EventLine["ask"] {
 		if (kind === "commandApplied") this.#isUserCommand = fields.origin === "user";
-		if (kind === "asked" && this.#isUserCommand) this.#userRequests.add(fields.askSequence);
-		return kind === "answered" && this.#userRequests.delete(fields.askSequence);
+		if (kind === "asked" && this.#isUserCommand) this.#userRequests.set(fields.askSequence, { node, fromUs: atUs });
+		if (kind !== "answered") return undefined;
+		const ask = this.#userRequests.get(fields.askSequence);
+		this.#userRequests.delete(fields.askSequence);
+		return ask;
 	}
 
 	#add(line: Omit<EventLine, "text">, format: () => string): void {

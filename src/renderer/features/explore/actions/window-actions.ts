@@ -123,6 +123,7 @@ const runHandlers: { readonly [id in RunActionId]: RunHandler } = {
 	previousMessage: selectMessage(-1),
 	nextMessage: selectMessage(1),
 	clearSelection: (run) => {
+		run.story.close();
 		run.selection.pick([]);
 		void run.selection.select(null);
 	},

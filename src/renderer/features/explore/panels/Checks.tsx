@@ -5,6 +5,7 @@ import { checkDescription } from "../../../../shared/check/check.ts";
 import { formatAccountTime } from "../../../../shared/time-text.ts";
 import { useRun, useRunState } from "../../../parts/context.ts";
 import { Scroll } from "../../../parts/Scroll.tsx";
+import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { isAtEnd } from "../state/run-state.ts";
 import { CheckAnomaly } from "./CheckAnomaly.tsx";
@@ -24,6 +25,7 @@ function scrollIntoView(item: HTMLLIElement | null): void {
 export function Checks({ focus }: { readonly focus?: string | undefined }): ReactElement {
 	const run = useRun();
 	const checks = useRunState((state) => state.listed?.checks);
+	const failures = useStore(run.story.store, (state) => state.failures);
 	const hasEnded = useRunState(isAtEnd);
 	if (checks === undefined || checks.length === 0) return <p className="empty">{labels.none}</p>;
 	const focusId = focus ?? checks.find((check) => checkBadge(check, hasEnded).status === "failed")?.id;
@@ -46,6 +48,16 @@ export function Checks({ focus }: { readonly focus?: string | undefined }): Reac
 									{checkDescription(check.id, run.plan.checks)}
 								</button>
 							</h3>
+							{failures.some(({ subject }) => subject.kind === "check" && subject.check === check.id) && (
+								<button
+									type="button"
+									className="button check-why"
+									aria-description={checkDescription(check.id, run.plan.checks)}
+									onClick={() => void run.story.show({ kind: "check", check: check.id })}
+								>
+									{strings.overview.story.show}
+								</button>
+							)}
 							<CheckFinding check={check} status={status} />
 							<CheckHistory check={check} />
 							<CheckAnomaly check={check} />

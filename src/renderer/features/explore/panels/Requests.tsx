@@ -67,6 +67,10 @@ export function Requests(): ReactElement {
 			);
 		return () => abortController.abort();
 	}, [run, endUs, selected]);
+	const select = (trace: TraceSummary): void => {
+		setSelected(trace);
+		void run.story.follow({ kind: "span", node: trace.traceNode, sequence: trace.traceSequence });
+	};
 	return (
 		<section className="requests" aria-label={labels.label}>
 			<div className="request-side">
@@ -87,7 +91,7 @@ export function Requests(): ReactElement {
 							selected?.traceNode === trace.traceNode && selected.traceSequence === trace.traceSequence;
 						return (
 							<li key={`${trace.traceNode} ${trace.traceSequence}`}>
-								<button type="button" className="request" aria-pressed={isSelected} onClick={() => setSelected(trace)}>
+								<button type="button" className="request" aria-pressed={isSelected} onClick={() => select(trace)}>
 									<Icon
 										size={16}
 										className={

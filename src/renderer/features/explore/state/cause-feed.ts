@@ -90,24 +90,47 @@ export class CauseFeed {
 	/** Of the search that is under way. */
 	#runningKey: string | null = null;
 	#delay: ReturnType<typeof setTimeout> | undefined;
+	/** While a story moves the clock: the run as the user left it. */
+	#pinned: RunState | null = null;
 
 	constructor(dependencies: CauseFeedDependencies) {
 		const { store } = dependencies;
 		this.#dependencies = dependencies;
 		let seen = store.get();
 		this.#unsubscribe = store.subscribe(() => {
+			if (this.#pinned !== null) return;
 			const state = store.get();
 			this.#releaseOutside(shownUs(state));
 			if (state.marks === seen.marks && state.cursorUs === seen.cursorUs && isPlaying(state) === isPlaying(seen))
 				return;
 			seen = state;
-			this.explain(this.#question?.symptoms ?? null);
+			this.#ask(this.#question?.symptoms ?? null);
 		});
+	}
+
+	get #state(): RunState {
+		return this.#pinned ?? this.#dependencies.store.get();
+	}
+
+	/** Keeps the present question, and the search for its answer, wherever the clock goes until `unpin`. */
+	pin(): void {
+		const state = this.#state;
+		this.#pinned = { ...state, cursorUs: shownUs(state), isReplaying: false };
+		this.store.set({ held: null });
+		this.#ask(this.#question?.symptoms ?? null);
+	}
+
+	unpin(): void {
+		this.#pinned = null;
 	}
 
 	/** Says what is wrong at the displayed time; null if nothing is. The same symptoms again cost nothing. */
 	explain(symptoms: Symptoms | null): void {
-		const state = this.#dependencies.store.get();
+		if (this.#pinned === null) this.#ask(symptoms);
+	}
+
+	#ask(symptoms: Symptoms | null): void {
+		const state = this.#state;
 		const hasSymptoms = symptoms !== null && (symptoms.checks.length > 0 || symptoms.outageSinceUs !== null);
 		const question = hasSymptoms ? questionOf(symptoms, state) : null;
 		const isNew = question?.key !== this.#question?.key;
@@ -128,7 +151,7 @@ export class CauseFeed {
 			atUs,
 			...[...causes.flat().flatMap((fault) => fault.firings ?? [fault]), ...steps].map((link) => link.atUs),
 		]);
-		const answer = held ?? { status, failures, atUs: shownUs(store.get()), fromUs: Math.min(...timesUs) };
+		const answer = held ?? { status, failures, atUs: shownUs(this.#state), fromUs: Math.min(...timesUs) };
 		move();
 		this.store.set({ held: answer });
 		this.#releaseOutside(shownUs(store.get()));
@@ -172,7 +195,7 @@ export class CauseFeed {
 		const { client, store } = this.#dependencies;
 		const question = this.#question;
 		if (question === null || (this.#answers.get(question.key)?.status ?? "running") !== "running") return;
-		const request = { runId: store.get().run.id, atUs: Math.round(shownUs(store.get())), symptoms: question.symptoms };
+		const request = { runId: store.get().run.id, atUs: Math.round(shownUs(this.#state)), symptoms: question.symptoms };
 		const unsubscribe = client.on("causes", ({ runId, atUs, found }) => {
 			if (runId === request.runId && atUs === request.atUs) this.#update(question, found);
 		});

@@ -29,6 +29,8 @@ export interface RunCommandsDependencies {
 	readonly host: RunHost;
 	readonly store: Store<RunState>;
 	readonly busyIndicator: BusyIndicator;
+	/** Returns from a story, whose time the user has not chosen. */
+	closeStory(): void;
 	stopReplay(): void;
 	/** Like `RunController.seek`, for an action whose turn it is. */
 	seekNow(atUs: number): void;
@@ -89,7 +91,8 @@ export class RunCommands {
 	 * Applies a command at the displayed time, or at the time that the run is on its way to; see `commandDestination`.
 	 */
 	async submit(line: string): Promise<CommandResult> {
-		const { host, inTurn } = this.#dependencies;
+		const { host, inTurn, closeStory } = this.#dependencies;
+		closeStory();
 		if (host.repeatWith !== undefined)
 			return { isAccepted: true, rejection: await host.repeatWith({ atUs: Math.round(shownUs(this.#state)), line }) };
 		// While the run is being replaced, the user cannot see that the first click has worked.

@@ -33,7 +33,9 @@ import { RunNotes } from "./run-notes.ts";
 import { RunSelection } from "./run-selection.ts";
 import { initialRunState, type Point, type RunState, shownUs } from "./run-state.ts";
 import { SnapshotFeed } from "./snapshot-feed.ts";
+import { StoryController } from "./story-controller.ts";
 import type { Throttle } from "./throttle.ts";
+import { accountFeedOf } from "./turning-point-feed.ts";
 import { TurningPointStepper } from "./turning-point-stepper.ts";
 
 const linesMax = 500;
@@ -65,6 +67,7 @@ export class RunController {
 	readonly notes: RunNotes;
 	readonly panels: PanelController;
 	readonly selection: RunSelection;
+	readonly story: StoryController;
 	/** The nodes that run users' programs. */
 	readonly programNodes: readonly number[];
 	readonly programSteps: ProgramStepFeed = new ProgramStepFeed(this);
@@ -108,12 +111,19 @@ export class RunController {
 			fail: (error) => this.fail(error),
 		});
 		this.arrangement = new LayoutController(host.client, plan, this.store);
-		this.causes = new CauseFeed({
-			client: host.client,
-			store: this.store,
-			isTurnedOff: async () => (await host.findSolverLock?.(plan.labId)) != null,
-			fail: (error) => this.fail(error),
+		const isTurnedOff = async (): Promise<boolean> => (await host.findSolverLock?.(plan.labId)) != null;
+		const fail = (error: unknown): void => this.fail(error);
+		this.causes = new CauseFeed({ client: host.client, store: this.store, isTurnedOff, fail });
+		const hasStories = run.isScratch !== true && run.detail !== "summary" && plan.hiddenFaults === undefined;
+		this.story = new StoryController({
+			run: this,
+			account: () => accountFeedOf(this).get(),
+			isPlaying: () => this.#isPlaying,
+			// A comparison has no panel for a story.
+			isAllowed: async () => hasStories && this.sharedRange === null && (await this.#attempt(isTurnedOff())) === false,
+			onMissing: () => host.notify("note", strings.overview.story.missing, { runId: run.id }),
 		});
+		this.selection.tools.subscribe(() => this.selection.tool.kind !== "select" && this.story.close());
 		this.#snapshots = new SnapshotFeed(this);
 		this.#marksThrottle = createMarksFeed(this, this.#lifetime.signal);
 		this.#playback = new Playback(this.store, {
@@ -133,6 +143,7 @@ export class RunController {
 			host,
 			store: this.store,
 			busyIndicator: this.busyIndicator,
+			closeStory: () => this.story.close(),
 			stopReplay: () => this.#playback.stop(),
 			seekNow: (atUs) => this.#seek(atUs),
 			inTurn: (action, key) => this.#inTurn((run) => action(run.commands), key),
@@ -224,7 +235,11 @@ export class RunController {
 		this.store.set({ lines: [...this.state.lines, ...lines].slice(-linesMax) });
 		// The buttons of free play have no other place for their answers.
 		const answer = this.plan.freePlay && lines.findLast(({ isAnswer }) => isAnswer);
-		if (answer !== undefined) this.#host.notify("note", answer.text, { runId: this.id });
+		if (answer !== undefined) void this.#announceAnswer(answer);
+	}
+
+	async #announceAnswer({ text, ask }: LineView): Promise<void> {
+		this.#host.notify("note", text, { runId: this.id, action: ask && (await this.story.actionFor(ask)) });
 	}
 
 	/** Progress of the first read of a log. An aborted read sends no final update, hence the timeout. */
@@ -324,6 +339,7 @@ export class RunController {
 	// --- time
 
 	async #play(): Promise<void> {
+		this.story.close({ resumes: false });
 		const { cursorUs, run } = this.state;
 		if (cursorUs === null) {
 			if (this.#mode === "paused") await this.#setMode("running");

@@ -4,6 +4,7 @@ import { type CSSProperties, type ReactElement, useEffect } from "react";
 import { useApp, useRun } from "../../../parts/context.ts";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
+import { StoryButton } from "./StoryButton.tsx";
 import { symptomsOf } from "./situation.ts";
 import type { StatusSentence } from "./status-sentence.ts";
 import { useStatusSentence } from "./use-status-sentence.ts";
@@ -33,6 +34,7 @@ export function StatusLine(): ReactElement {
 					<strong>{text === "" ? headline : `${headline}:`}</strong> {text}
 				</p>
 			</div>
+			{run.sharedRange === null && <StoryButton situation={situation} />}
 			<p className="hidden-visually" aria-live="polite">
 				{announcement}
 			</p>

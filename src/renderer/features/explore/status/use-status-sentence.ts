@@ -20,8 +20,10 @@ export function useStatusSentence(run: RunController): {
 		(snapshot) => assessSituation({ plan, snapshot, health, conclusion, account: accountStanding(account, run.state) }),
 	);
 	const causes = useStore(run.causes.store, (state) => state);
+	// During a story, the causes are those of the time that the user has left.
+	const isAway = useStore(run.story.store, ({ origin }) => origin !== null);
 	const sentence = describeSituation(situation, {
-		...causes,
+		...(isAway ? { status: "unavailable", failures: [] } : causes),
 		plan,
 		periods: health.faults,
 		unhandled: health.unhandled,

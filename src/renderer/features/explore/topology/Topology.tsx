@@ -82,12 +82,12 @@ export function Topology(): ReactElement {
 		setView(mounted);
 		const unregisterLayout = layoutRegistry.register(run.id, () => topology.layout);
 		const unregisterDrawing = frameScheduler.register(painter);
-		const unsubscribes = [run.store, run.programSteps.store, captionFeedOf(run)].map((store) =>
+		const unsubscribes = [run.store, run.story.store, run.programSteps.store, captionFeedOf(run)].map((store) =>
 			store.subscribe(frameScheduler.wake),
 		);
 		const timerFeed = new TimerFeed(run);
 		timerFeed.store.subscribe(() => {
-			painter.messages.timers = timerFeed.store.get().timers;
+			painter.setTimers(timerFeed.store.get().timers);
 			frameScheduler.wake();
 		});
 		// The half-sized drawings of a comparison have no room for the timers.

@@ -1,6 +1,7 @@
 /** Paints the nodes and links. That is expensive, so it is repeated only when their appearance has changed. */
 
 import { captionScene } from "../../../../application/drawing/run-captions.ts";
+import { paintStory, type StoryPicture } from "../../../../application/drawing/topology/story-painter.ts";
 import { paintTopology } from "../../../../application/drawing/topology/topology-painter.ts";
 import {
 	describeScene,
@@ -9,6 +10,7 @@ import {
 	type TopologyScene,
 } from "../../../../application/drawing/topology/topology-scene.ts";
 import type { ConeSide } from "../../../../shared/projection/causal-cone.ts";
+import { noNodeRoles } from "../../../../shared/projection/node-roles.ts";
 import { type CanvasSize, measureTextWidth, prepareCanvas } from "../../../drawing/canvas.ts";
 import { CanvasSurface } from "../../../drawing/canvas-surface.ts";
 import { ChangeDetector } from "../../../drawing/change-detector.ts";
@@ -17,13 +19,16 @@ import { captionFeedOf } from "../../../views/caption-feed.ts";
 import { spellingOf, stateCaption } from "../state/program-state-text.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isLoadKnown, isStarting, shownUs } from "../state/run-state.ts";
+import type { NextTimer } from "../state/timer-feed.ts";
 import type { TopologyGraph } from "./graph.ts";
+import { timerTag } from "./timer-tag.ts";
 
 const coneEmphasis = (side: ConeSide | "dim" | null | undefined): Emphasis =>
 	side === "dim" ? { isDimmed: true } : { cone: side ?? undefined };
 
 /** Equal keys need no repaint. */
-const appearanceKey = (scene: TopologyScene | null): string => JSON.stringify(scene) + readPalette().paper;
+const appearanceKey = (scene: TopologyScene | null, picture: StoryPicture | null): string =>
+	JSON.stringify([scene, picture]) + readPalette().paper;
 
 export class ClusterLayer {
 	readonly #run: RunController;
@@ -34,6 +39,7 @@ export class ClusterLayer {
 	#painted: { readonly graphVersion: number; readonly appearance: string; isOutdated: boolean } | null = null;
 	/** The scene on the canvas; null before the first paint. */
 	scene: TopologyScene | null = null;
+	timers: readonly NextTimer[] = [];
 
 	constructor(run: RunController, graph: TopologyGraph, canvas: HTMLCanvasElement) {
 		this.#run = run;
@@ -48,28 +54,49 @@ export class ClusterLayer {
 		const { shown, selection, picked, causality, nodeRoles } = this.#run.state;
 		const steps = this.#run.programSteps.store.get();
 		const captions = captionFeedOf(this.#run).get();
+		const { open } = this.#run.story.store.get();
+		const story = open === null ? [null, null] : [open, this.timers];
 		// Comparing inputs is cheap. Most new snapshots still look the same, which only the description shows.
-		if (this.#inputs.hasChanged(shown, selection, picked, causality, nodeRoles, steps, captions, readPalette()))
-			painted.isOutdated ||= appearanceKey(describeCluster(this.#run)) !== painted.appearance;
+		if (
+			this.#inputs.hasChanged(shown, selection, picked, causality, nodeRoles, steps, captions, readPalette(), ...story)
+		)
+			painted.isOutdated ||= appearanceKey(describeCluster(this.#run), this.#picture()) !== painted.appearance;
 		return painted.isOutdated ? "soon" : false;
 	}
 
 	paint(size: CanvasSize): void {
 		const scene = describeCluster(this.#run);
+		const picture = this.#picture();
 		this.scene = scene;
-		this.#painted = { graphVersion: this.#graph.version, appearance: appearanceKey(scene), isOutdated: false };
+		this.#painted = { graphVersion: this.#graph.version, appearance: appearanceKey(scene, picture), isOutdated: false };
 		const context = prepareCanvas(this.#canvas, size);
 		if (context === null || scene === null) return;
 		const { core, layout } = this.#graph;
 		context.translate(core.pan().x, core.pan().y);
 		context.scale(core.zoom(), core.zoom());
-		paintTopology({ surface: new CanvasSurface(context, measureTextWidth), palette: readPalette(), layout }, scene);
+		const painter = { surface: new CanvasSurface(context, measureTextWidth), palette: readPalette(), layout };
+		if (picture === null) paintTopology(painter, scene);
+		else paintStory(painter, scene, picture);
+	}
+
+	/** The open story, with the timers of the nodes that give its reasons. */
+	#picture(): StoryPicture | null {
+		const { state } = this.#run;
+		const { open } = this.#run.story.store.get();
+		if (open === null) return null;
+		const { story, snapshot, untilNumber } = open;
+		const reasons = snapshot === null && untilNumber === null ? story.reasons : [];
+		const own = this.timers.filter((timer) => reasons.some(({ node }) => node === timer.node));
+		return { story, untilNumber, timers: own.flatMap((timer) => timerTag(timer, state, story.atUs) ?? []) };
 	}
 }
 
 /** The cluster at the displayed time, with the selection, its causal cone, and the states of services and programs. */
 function describeCluster(run: RunController): TopologyScene | null {
-	const { shown, selection, picked, causality, detail, nodeRoles } = run.state;
+	const { selection, picked, causality, detail } = run.state;
+	const snapshot = run.story.store.get().open?.snapshot ?? null;
+	const shown = snapshot ?? run.state.shown;
+	const nodeRoles = snapshot === null ? run.state.nodeRoles : noNodeRoles;
 	if (shown === null) return isStarting(run.state) ? describeStartingScene(run.plan) : null;
 	const scene = describeScene({
 		plan: run.plan,

@@ -92,9 +92,9 @@ export class MessageLayer {
 		const scene = isPlaying(state) ? null : this.scene;
 		const { version } = this.#graph;
 		// The workbench's drawing has the programs' states in that room.
-		const isAnnotated = isSlowMotion(state) && state.run.isScratch !== true;
+		const isAnnotated = !this.#isQuiet && isSlowMotion(state) && state.run.isScratch !== true;
 		const inputs = [flights, state.selection, state.causality, movingUs, version, palette, scene, timers, isAnnotated];
-		if (!this.#inputs.hasChanged(...inputs)) return;
+		if (!this.#inputs.hasChanged(...inputs, this.#isQuiet)) return;
 		const context = prepareCanvas(this.#canvas, size);
 		if (context === null) return;
 		const sizePx = this.#symbolPx;
@@ -122,6 +122,11 @@ export class MessageLayer {
 		return best;
 	}
 
+	/** A story hides all messages but the selected one. */
+	get #isQuiet(): boolean {
+		return this.#run.story.store.get().open !== null;
+	}
+
 	get #symbolPx(): number {
 		const zoomedPx = Math.round(messageSizePx(this.#graph.layout.style) * this.#graph.core.zoom());
 		return Math.max(symbolPxMin, Math.min(symbolPxMax, zoomedPx));
@@ -147,7 +152,8 @@ export class MessageLayer {
 		if (state.shown === null) return [];
 		const snapshotUs = state.shown.view.virtualUs;
 		const occupied = new Set<string>();
-		const marks = placeMessages(state.shown.flights, {
+		const { flights } = state.shown;
+		const marks = placeMessages(this.#isQuiet ? flights.filter((flight) => isSelected(flight, state)) : flights, {
 			layout: this.#graph.layout,
 			nodes: state.shown.view.nodes,
 			positions: this.#flights,

@@ -8,6 +8,7 @@ import { ChangeDetector } from "../../../drawing/change-detector.ts";
 import type { Drawing } from "../../../drawing/frame-scheduler.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isPlaying } from "../state/run-state.ts";
+import type { NextTimer } from "../state/timer-feed.ts";
 import { ClusterLayer } from "./cluster-layer.ts";
 import type { TopologyGraph } from "./graph.ts";
 import { MessageLayer } from "./message-layer.ts";
@@ -51,6 +52,11 @@ export class Scene implements Drawing {
 		this.messages = new MessageLayer(run, graph, options.messageLayer);
 	}
 
+	setTimers(timers: readonly NextTimer[]): void {
+		this.messages.timers = timers;
+		this.#cluster.timers = timers;
+	}
+
 	/** As last painted. */
 	lookOf(node: number): NodeLook | undefined {
 		return this.#cluster.scene?.nodes[node];
@@ -64,7 +70,8 @@ export class Scene implements Drawing {
 
 	update(nowMs: number): boolean {
 		const { state } = this.#run;
-		this.#graph.showPartition(state.shown?.view.partition ?? null);
+		const shown = this.#run.story.store.get().open?.snapshot ?? state.shown;
+		this.#graph.showPartition(shown?.view.partition ?? null);
 		this.#paintMessages(nowMs);
 		return this.#snapshot.hasChanged(state.shown) && isPlaying(state);
 	}

@@ -11,6 +11,7 @@ import type { Effect, FaultCard, FaultSection } from "./fault-sections.ts";
 import { goTo, goToStep } from "./go-to.ts";
 import { OwnerBadge } from "./OwnerBadge.tsx";
 import { Sentence } from "./Sentence.tsx";
+import { useOwnState } from "./use-fault-sections.ts";
 
 const labels = strings.overview.faults;
 /** Rows in one list. Repairs make room for the others. */
@@ -18,20 +19,26 @@ export const rowsMax = 100;
 
 /** Nothing can follow the end of a run, not even a branch. */
 export function useCanRepair(): boolean {
-	return useRunState((state) => shownUs(state) < state.run.untilUs);
+	return useOwnState((state) => shownUs(state) < state.run.untilUs);
 }
 
 interface FaultCardProps {
 	readonly card: FaultCard;
 	readonly kind: FaultSection["kind"];
+	/** Beside a story, which tells the effects. */
+	readonly isBrief: boolean;
 }
 
-export function FaultCardView({ card, kind }: FaultCardProps): ReactElement {
+export function FaultCardView({ card, kind, isBrief }: FaultCardProps): ReactElement {
 	const run = useRun();
 	const app = useApp();
 	const canOmit = useRunState(canOmitFaults) && run.plan.hiddenFaults === undefined;
 	const { title, atUs, index, owner, command, active, effects, verdict } = card;
 	const [only] = active.length === 1 ? active : [];
+	const runWithout = (fault: NonNullable<FaultCard["command"]>): void => {
+		run.story.close({ resumes: false });
+		void app.beside.openWithout(fault, fault.name);
+	};
 	return (
 		<li className={`fault-card is-${kind}`}>
 			<div className="fault-row">
@@ -42,7 +49,7 @@ export function FaultCardView({ card, kind }: FaultCardProps): ReactElement {
 						title={strings.overview.account.goTo}
 						onClick={() => run.causes.holdDuring(() => goTo(run, { atUs, index }))}
 					>
-						<OwnerBadge owner={owner} /> <span className="overview-time">{formatAccountTime(atUs)}</span>
+						{!isBrief && <OwnerBadge owner={owner} />} <span className="overview-time">{formatAccountTime(atUs)}</span>
 					</button>
 				)}
 				<h3>
@@ -56,15 +63,15 @@ export function FaultCardView({ card, kind }: FaultCardProps): ReactElement {
 				only.members.length > 0 && <FaultRows faults={active} hasRepairs={false} />
 			)}
 			{verdict !== "" && <p className="fault-verdict">{verdict}</p>}
-			<Effects effects={effects} />
+			{!isBrief && <Effects effects={effects} />}
 			{command !== null && canOmit && kind !== "notNeeded" && (
 				<button
 					type="button"
 					className="overview-link fault-without"
 					aria-description={title}
-					onClick={() => void app.beside.openWithout(command, command.name)}
+					onClick={() => runWithout(command)}
 				>
-					<GitCompareArrows aria-hidden="true" /> {labels.runWithout}
+					<GitCompareArrows aria-hidden="true" /> {isBrief ? labels.runWithoutIt : labels.runWithout}
 				</button>
 			)}
 		</li>

@@ -1,33 +1,46 @@
 /** The faults at the displayed time, sorted by what the search for the cause has shown so far. */
-import { ArrowDown, ArrowUp } from "lucide-react";
+import { ArrowDown, ArrowUp, ChevronDown, ChevronRight } from "lucide-react";
 import { Fragment, type ReactElement, type ReactNode } from "react";
 import { formatAccountTime } from "../../../../../shared/time-text.ts";
-import { useRun, useRunState } from "../../../../parts/context.ts";
+import { useRun } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";
 import { useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
 import { commandDestination } from "../../state/run-commands.ts";
 import { Effects, FaultCardView, FaultRows, rowsMax, useCanRepair } from "./FaultCardView.tsx";
 import type { FaultSection } from "./fault-sections.ts";
+import { useOwnState } from "./use-fault-sections.ts";
 import { useHiddenRows } from "./use-hidden-rows.ts";
 
 const labels = strings.overview.faults;
 
 interface FaultsProps {
 	readonly sections: readonly FaultSection[];
+	readonly showsMeasurements: boolean;
+	onToggleMeasurements(): void;
+	/** Stands above the faults, which are then brief. */
+	readonly story?: ReactNode;
 	/** Scrolls together with the faults. */
 	readonly children: ReactNode;
 }
 
-export function Faults({ sections, children }: FaultsProps): ReactElement {
+export function Faults({
+	sections,
+	showsMeasurements,
+	onToggleMeasurements,
+	story,
+	children,
+}: FaultsProps): ReactElement {
+	const Chevron = showsMeasurements ? ChevronDown : ChevronRight;
 	const canRepair = useCanRepair();
-	const startsBranch = useRunState((state) => commandDestination(state) === "branch");
+	const startsBranch = useOwnState((state) => commandDestination(state) === "branch");
 	const active = sections.flatMap(({ cards, folded }) => [...folded, ...cards.flatMap((card) => card.active)]);
 	const { scrollerRef, aboveCount, belowCount, showMore } = useHiddenRows(".fault-card");
 	const Arrow = belowCount > 0 ? ArrowDown : ArrowUp;
 	return (
 		<div className="overview-part overview-faults">
 			<Scroll label={labels.label} ref={scrollerRef}>
+				{story}
 				{sections.map(({ kind, heading, note, folded, cards: own, chain, cure }) => (
 					<Fragment key={`${kind} ${kind === "needed" ? own.map(({ key }) => key).join() : ""}`}>
 						<h2>{heading}</h2>
@@ -35,17 +48,24 @@ export function Faults({ sections, children }: FaultsProps): ReactElement {
 						<FaultRows faults={folded} />
 						<ul>
 							{own.slice(0, rowsMax).map((card) => (
-								<FaultCardView key={card.key} card={card} kind={kind} />
+								<FaultCardView key={card.key} card={card} kind={kind} isBrief={story !== undefined} />
 							))}
 							{own.length > rowsMax && <li className="overview-note">{labels.more(own.length - rowsMax)}</li>}
 						</ul>
+						{cure !== "" && <p className="overview-text">{cure}</p>}
 						{chain.length > 0 && (
 							<section className="fault-chain">
-								<h3>{labels.chain}</h3>
-								<Effects effects={chain} />
+								<button
+									type="button"
+									className="fault-fold"
+									aria-expanded={showsMeasurements}
+									onClick={onToggleMeasurements}
+								>
+									<Chevron aria-hidden="true" /> {labels.measurements}
+								</button>
+								{showsMeasurements && <Effects effects={chain} />}
 							</section>
 						)}
-						{cure !== "" && <p className="overview-text">{cure}</p>}
 					</Fragment>
 				))}
 				{children}

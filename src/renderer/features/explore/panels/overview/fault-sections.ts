@@ -31,8 +31,6 @@ export interface Effect {
 	readonly text: string;
 	/** Those that it is about. */
 	readonly nodes: readonly number[];
-	/** Log index, if it is one event. */
-	readonly index?: number | null;
 	/** It is what users saw, or a failed check. */
 	readonly isFailure?: boolean;
 }
@@ -60,7 +58,7 @@ export interface FaultSection {
 	/** Like faults that have several cards, or none. */
 	readonly folded: readonly ActiveFault[];
 	readonly cards: readonly FaultCard[];
-	/** The links that belong to no single card, because several causes suffice, or no fault is to blame. */
+	/** The measurements. The experiments do not show which of the faults caused each. */
 	readonly chain: readonly Effect[];
 	/** A sentence about a setting that prevents the failure; can be empty. */
 	readonly cure: string;
@@ -183,12 +181,6 @@ function neededNote(failures: readonly FailureCauses[], input: SectionInput): st
 	].join(" ");
 }
 
-/** Faults that the user gives while the run is paused have one time, and only the log has their order. */
-function precedes(card: FaultCard, { atUs, index = null }: Effect): boolean {
-	if (card.atUs !== atUs) return (card.atUs ?? 0) < (atUs ?? 0);
-	return index === null || card.index === null || card.index <= index;
-}
-
 /**
  * One incident has one chain: that of its first failure, and the failures of its other checks. But a broken invariant
  * needs more explaining than an outage, which then keeps only what users saw.
@@ -204,19 +196,23 @@ function chainOf(
 	const invariant = failures.find(({ check }) => isInvariantCheck(check, input.plan.checks));
 	const hasOutage = failures[0]?.check === null;
 	const chainPosition = hasOutage && invariant !== undefined ? failures.indexOf(invariant) : 0;
-	const effects = failures.flatMap(({ steps, title }, position) =>
+	const told = failures.flatMap(({ steps, title }, position) =>
 		steps
 			.filter(({ kind }) => position === chainPosition || kind === "check" || (position === 0 && kind === "symptom"))
-			.map(({ kind, atUs, text, nodes, index }): Effect => {
-				const label = checkLabel({ shows: title, expression: title });
-				const worded = kind === "check" ? `${text} (${label})` : kind === "aftermath" ? labels.afterRepair(text) : text;
-				const shownUs = kind === "aftermath" ? Math.max(atUs, repairedUs) : atUs;
-				return { atUs: shownUs, text: worded, nodes, index, isFailure: kind === "check" || kind === "symptom" };
-			}),
+			.map((step) => ({ ...step, title })),
 	);
-	// An outage and an invariant can have the same symptoms.
-	const distinct = new Map(effects.map((effect) => [`${effect.atUs} ${effect.text}`, effect]));
-	return inOrder([...distinct.values()]).filter(({ atUs }) => (atUs ?? 0) <= (input.explainedUs ?? input.atUs));
+	// An outage and its checks can report the same failed requests, and a card has its fault's own effects.
+	const known = new Set(cards.flatMap(({ effects }) => effects.map(({ atUs, text }) => `${atUs} ${text}`)));
+	const effects = told.flatMap(({ kind, atUs, text, nodes, title }): readonly Effect[] => {
+		const isFailure = kind === "check" || kind === "symptom";
+		const key = isFailure ? text : `${atUs} ${text}`;
+		if (known.has(key)) return [];
+		known.add(key);
+		const label = checkLabel({ shows: title, expression: title });
+		const worded = kind === "check" ? `${text} (${label})` : kind === "aftermath" ? labels.afterRepair(text) : text;
+		return [{ atUs: kind === "aftermath" ? Math.max(atUs, repairedUs) : atUs, text: worded, nodes, isFailure }];
+	});
+	return inOrder(effects).filter(({ atUs }) => (atUs ?? 0) <= (input.explainedUs ?? input.atUs));
 }
 
 /** Those about the displayed time come last. */
@@ -226,6 +222,8 @@ function inOrder(effects: readonly Effect[]): readonly Effect[] {
 }
 
 function verdictOf(fault: TestedFault, { causes }: FailureCauses): string {
+	// The heading says it.
+	if (causes.length === 1) return "";
 	const isAlone = causes.some((cause) => cause.length === 1 && faultKey(cause[0] as TestedFault) === faultKey(fault));
 	return isAlone ? labels.enoughAlone : labels.enoughTogether;
 }
@@ -241,26 +239,14 @@ function neededSection(
 	const cards = [...faults.values()]
 		.map((fault) => ({ ...toBlamedCard(fault, groups, input), verdict: verdictOf(fault, first) }))
 		.sort((a, b) => (a.atUs ?? 0) - (b.atUs ?? 0));
-	const chain = chainOf(failures, cards, input);
-	const isInChain = ({ atUs, text }: Effect): boolean => chain.some((link) => link.atUs === atUs && link.text === text);
-	const isOneCause = first.causes.length === 1;
-	// The faults of one cause act together, so a link goes under the latest one before it.
-	const linksByCard = Map.groupBy(
-		isOneCause ? chain : [],
-		(effect) => cards.findLast((card) => precedes(card, effect)) ?? cards[0],
-	);
 	const [setting] = first.settings;
 	return {
 		kind: "needed",
 		heading: neededHeading(first, subjectOf(failures, input), input),
 		note: neededNote(failures, input),
 		folded: [],
-		cards: cards.map((card) => {
-			const links = linksByCard.get(card) ?? [];
-			const own = card.effects.filter((effect) => !isInChain(effect));
-			return { ...card, effects: inOrder([...own, ...links]), verdict: links.length > 0 ? "" : card.verdict };
-		}),
-		chain: isOneCause ? [] : chain,
+		cards: cards.map((card) => ({ ...card, effects: inOrder(card.effects) })),
+		chain: chainOf(failures, cards, input),
 		// Without a cause, the note names the setting.
 		cure: setting === undefined || cards.length === 0 ? "" : strings.runStatus.setting(setting, first.price),
 	};

@@ -1,0 +1,60 @@
+/** The Overview's faults at the user's own time. A story moves the clock, but its faults and repairs stay there. */
+import { isActiveAt } from "../../../../../shared/overview/health.ts";
+import type { StorySubject } from "../../../../../shared/story/story.ts";
+import { useRun, useRunState } from "../../../../parts/context.ts";
+import { useDerived, useStore } from "../../../../state/store.ts";
+import type { RunState } from "../../state/run-state.ts";
+import { type Account, accountFeedOf } from "../../state/turning-point-feed.ts";
+import { activeFaultsOf } from "../../status/fault-groups.ts";
+import { type FaultSection, listFaultSections } from "./fault-sections.ts";
+
+/** Like `useRunState`, for the time at which a command would be given. */
+export function useOwnState<Part>(select: (state: RunState) => Part): Part {
+	const origin = useStore(useRun().story.store, (state) => state.origin);
+	return useRunState((state) => select(origin?.state ?? state));
+}
+
+function useOwnAccount<Part>(select: (account: Account) => Part): Part {
+	const run = useRun();
+	const origin = useStore(run.story.store, (state) => state.origin);
+	return useStore(accountFeedOf(run), (account) => select(origin?.account ?? account));
+}
+
+/** @param subject leaves only the faults that this failure needed */
+export function useFaultSections(subject: StorySubject | undefined): readonly FaultSection[] {
+	const run = useRun();
+	const { plan } = run;
+	const origin = useStore(run.story.store, (state) => state.origin);
+	const periods = useOwnAccount(({ health }) => health.faults);
+	const outages = useOwnAccount(({ health }) => health.outages);
+	const reasons = useOwnAccount(({ health }) => health.reasons);
+	const unhandled = useOwnAccount(({ health }) => health.unhandled);
+	const points = useOwnAccount((account) => account.points);
+	const hasOnlyReason = (atUs: number): boolean =>
+		reasons.some((reason) => isActiveAt(reason, atUs)) && !outages.some((outage) => isActiveAt(outage, atUs));
+	const failures = useStore(run.causes.store, (state) => (state.held ?? state).failures);
+	const isSearching = useStore(run.causes.store, (state) => (state.held ?? state).status !== "done");
+	const heldUs = useStore(run.causes.store, ({ held }) => held?.atUs);
+	const isMeant = ({ check }: (typeof failures)[number]): boolean =>
+		subject === undefined || (subject.kind === "check" ? check === subject.check : subject.kind === "outage" && !check);
+	const sections = useDerived(
+		run.store,
+		(state) => (origin?.state ?? state).listed?.view,
+		(view) =>
+			view === undefined
+				? []
+				: listFaultSections({
+						plan,
+						atUs: view.virtualUs,
+						explainedUs: heldUs ?? view.virtualUs,
+						faults: activeFaultsOf(view, plan),
+						periods,
+						unhandled,
+						points,
+						failures: failures.filter(isMeant),
+						isSearching,
+						isWithoutOutage: hasOnlyReason(heldUs ?? view.virtualUs),
+					}),
+	);
+	return subject === undefined ? sections : sections.filter(({ kind }) => kind === "needed");
+}

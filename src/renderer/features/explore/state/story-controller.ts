@@ -1,0 +1,214 @@
+/**
+ * The story that the window shows: of a failure, or of any request. `show` pauses the run and moves the clock to the
+ * story, until `close` returns. `follow` only draws it, and leaves the clock alone. No rendering.
+ */
+import { stepsOfArrows } from "../../../../application/drawing/topology/story-scene.ts";
+import type { Story, StorySubject } from "../../../../shared/story/story.ts";
+import type { LineView, StateSnapshot } from "../../../state/contract-types.ts";
+import { LatestRequest } from "../../../state/latest-request.ts";
+import type { Notice } from "../../../state/notices.ts";
+import { Store } from "../../../state/store.ts";
+import { strings } from "../../../strings.ts";
+import type { RunController } from "./run-controller.ts";
+import { type RunState, type Selection, shownUs } from "./run-state.ts";
+import type { Account } from "./turning-point-feed.ts";
+
+/** Each refresh of a request that is still under way reads the log again. */
+const refreshMs = 700;
+
+export interface Failure {
+	readonly subject: StorySubject;
+	readonly label: string;
+}
+
+export interface OpenStory {
+	readonly subject: StorySubject;
+	readonly story: Story;
+	/** The cluster at the story's time, if the clock is elsewhere. */
+	readonly snapshot: StateSnapshot | null;
+	/** While stepping: the last number that is drawn. */
+	readonly untilNumber: number | null;
+}
+
+/** What the window showed before a story moved the clock. */
+export interface Origin {
+	readonly state: RunState;
+	readonly account: Account;
+	readonly wasPlaying: boolean;
+}
+
+export interface StoryState {
+	/** Those at the user's own time that have a story, the main one first. */
+	readonly failures: readonly Failure[];
+	readonly open: OpenStory | null;
+	/** Set from the moment that the user asks, so before `open`. */
+	readonly origin: Origin | null;
+}
+
+export interface StoryDependencies {
+	readonly run: Pick<RunController, "store" | "queryLog" | "pause" | "play" | "showRecorded" | "showPresent"> & {
+		readonly causes: Pick<RunController["causes"], "pin" | "unpin">;
+		readonly panels: Pick<RunController["panels"], "setSide" | "setDrawerFull">;
+		readonly selection: Pick<RunController["selection"], "pick">;
+	};
+	account(): Account;
+	isPlaying(): boolean;
+	/** Whether the run can have stories at all. */
+	isAllowed(): Promise<boolean>;
+	onMissing(): void;
+}
+
+const isFailure = ({ kind }: StorySubject): boolean => kind === "outage" || kind === "check";
+
+const isUnderWay = ({ outcome, arrows }: Story): boolean =>
+	outcome === "waiting" || arrows.some(({ fate }) => fate === "inTransit");
+
+/** The step after `untilNumber`, with the time by which its arrows have ended; null if it is the whole story. */
+function nextStep(story: Story, untilNumber: number | null): { readonly number: number; readonly atUs: number } | null {
+	const steps = stepsOfArrows(story);
+	const number = Math.min(...steps.filter((step) => step > (untilNumber ?? 0)));
+	if (!Number.isFinite(number)) return null;
+	const drawn = story.arrows.filter((_, position) => (steps[position] as number) <= number);
+	return { number, atUs: Math.min(story.atUs, Math.max(...drawn.map(({ sentUs, endUs }) => endUs ?? sentUs))) };
+}
+
+export class StoryController {
+	readonly store = new Store<StoryState>({ failures: [], open: null, origin: null });
+	readonly #dependencies: StoryDependencies;
+	readonly #refreshes = new LatestRequest({
+		run: async () => {
+			if (this.#subject !== null && this.store.get().origin === null) await this.#load(this.#subject);
+		},
+		cooldownMs: () => refreshMs,
+	});
+	#loading = new AbortController();
+	/** The latest that was asked for; null after closing. */
+	#subject: StorySubject | null = null;
+	#offered: readonly Failure[] = [];
+	/** Any other move of the clock is the user's. */
+	#cursorUs: number | null = null;
+	#selection: Selection = null;
+	/** The end of the log when the open story was read. */
+	#readUs = 0;
+
+	constructor(dependencies: StoryDependencies) {
+		this.#dependencies = dependencies;
+		dependencies.run.store.subscribe(() => this.#onRunChanged());
+	}
+
+	get #state(): RunState {
+		return this.#dependencies.run.store.get();
+	}
+
+	/** Says what is wrong at the displayed time. An open story keeps the failures of its origin. */
+	async offer(failures: readonly Failure[]): Promise<void> {
+		this.#offered = failures;
+		const isAllowed = failures.length > 0 && (await this.#dependencies.isAllowed());
+		if (this.#offered === failures && this.store.get().origin === null)
+			this.store.set({ failures: isAllowed ? failures : [] });
+	}
+
+	/** Pauses, goes to the story's time and shows its panel. */
+	async show(subject: StorySubject): Promise<void> {
+		await this.#depart();
+		if (this.store.get().origin !== null) await this.#load(subject);
+	}
+
+	/** A notice's button that follows the user's own request; undefined where there are no stories. */
+	async actionFor(ask: NonNullable<LineView["ask"]>): Promise<Notice["action"]> {
+		const perform = (): void => void this.show({ kind: "ask", ...ask });
+		return (await this.#dependencies.isAllowed()) ? { label: strings.overview.story.follow, perform } : undefined;
+	}
+
+	/** Draws a request, while the run goes on as it is. */
+	async follow(subject: StorySubject): Promise<void> {
+		await this.#load(subject);
+	}
+
+	/** Draws the next number. After the last comes the whole story with its bubbles, and then the first again. */
+	async step(): Promise<void> {
+		await this.#depart();
+		const { open, origin } = this.store.get();
+		if (open === null || origin === null) return;
+		const next = nextStep(open.story, open.untilNumber);
+		this.#moveTo(next?.atUs ?? open.story.atUs);
+		this.store.set({ open: { ...open, snapshot: null, untilNumber: next?.number ?? null } });
+	}
+
+	/** Returns to the time and the panel that the user has left. @param resumes plays again, if the run was playing */
+	close({ resumes = true } = {}): void {
+		const { origin } = this.store.get();
+		const { run } = this.#dependencies;
+		if (origin !== null) this.#moveTo(origin.state.cursorUs);
+		this.#drop();
+		if (origin === null) return;
+		if (this.#state.side === "overview") run.panels.setSide(origin.state.side);
+		if (resumes && origin.wasPlaying) void run.play();
+	}
+
+	async #depart(): Promise<void> {
+		const { run, account, isPlaying } = this.#dependencies;
+		if (this.store.get().origin !== null) return;
+		// An armed tool would end the story at once.
+		run.selection.pick([]);
+		this.store.set({ origin: { state: this.#state, account: account(), wasPlaying: isPlaying() } });
+		run.causes.pin();
+		await run.pause();
+	}
+
+	#moveTo(cursorUs: number | null): void {
+		const { run } = this.#dependencies;
+		this.#cursorUs = cursorUs;
+		if (cursorUs === null) run.showPresent();
+		else run.showRecorded(cursorUs);
+	}
+
+	#drop(): void {
+		this.#loading.abort();
+		this.#subject = null;
+		this.#dependencies.run.causes.unpin();
+		this.store.set({ open: null, origin: null });
+	}
+
+	async #load(subject: StorySubject): Promise<void> {
+		const { run, isAllowed, onMissing } = this.#dependencies;
+		this.#loading.abort();
+		this.#loading = new AbortController();
+		this.#subject = subject;
+		const { signal } = this.#loading;
+		const { origin } = this.store.get();
+		this.#readUs = this.#state.run.virtualUs;
+		// A failure is explained as the user saw it, and a request as far as it is known.
+		const atUs = isFailure(subject) ? Math.round(shownUs(origin?.state ?? this.#state)) : this.#readUs;
+		const reply = (await isAllowed()) ? await run.queryLog("log.story", { subject, atUs }, signal) : undefined;
+		const story = reply?.story ?? null;
+		const snapshot = story && origin === null ? await run.queryLog("log.view", { atUs: story.atUs }, signal) : null;
+		if (signal.aborted) return;
+		if (story === null || snapshot === undefined) {
+			if (origin !== null && reply !== undefined) onMissing();
+			if (origin === null || this.store.get().open === null) this.close();
+			return;
+		}
+		if (origin !== null) {
+			this.#moveTo(story.atUs);
+			run.panels.setSide("overview");
+			run.panels.setDrawerFull(false);
+		}
+		this.store.set({ open: { subject, story, snapshot, untilNumber: null } });
+	}
+
+	#onRunChanged(): void {
+		const { cursorUs, isReplaying, selection, run } = this.#state;
+		const { open, origin } = this.store.get();
+		const isMoved = cursorUs !== this.#cursorUs && !isReplaying;
+		const [previous, isSelected] = [this.#selection, selection !== this.#selection];
+		this.#cursorUs = cursorUs;
+		this.#selection = selection;
+		if (isMoved || (isSelected && previous?.kind === "message" && origin === null)) this.#drop();
+		else if (open !== null && origin === null && isUnderWay(open.story) && run.virtualUs !== this.#readUs)
+			this.#refreshes.request();
+		if (isMoved && origin !== null) void this.offer(this.#offered);
+		if (isSelected && selection?.kind === "message")
+			void this.follow({ kind: "message", from: selection.flight.from, sequence: selection.flight.sequence });
+	}
+}
