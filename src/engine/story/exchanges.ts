@@ -1,5 +1,6 @@
 /** Reduces the messages of a request to the few that a lecturer would draw. Pure. */
-import { isReplyType } from "../../shared/events/program-messages.ts";
+import { oneLine } from "../../shared/events/preview.ts";
+import { hasFields } from "../../shared/events/program-messages.ts";
 import type { LoggedMessage, StoryLog } from "../../shared/story/story-log.ts";
 import type { MessageWords } from "../../shared/story/storyteller.ts";
 
@@ -44,15 +45,21 @@ export interface Exchange {
 
 /** More simultaneous messages are drawn as one arrow for each outcome. */
 const fanOutMax = 4;
+const valueCharsMax = 12;
 /** Bounds the work for a request that keeps many nodes busy for long. */
 const messagesMax = 2_000;
 
 const untroubled: ReadonlySet<Outcome> = new Set(["inTransit", "answered", "passedOn", "arrived"]);
 export const isTroubled = ({ outcome }: Exchange): boolean => !untroubled.has(outcome);
 
-/** "vote reply" for `raft.voteReply`. */
-export function defaultWords({ name, isReply }: LoggedMessage): MessageWords {
-	if (isReplyType(name)) return { label: name, isRefusal: name === "error" };
+/** "vote reply" for `raft.voteReply`, and "read_ok 5" for a program's message with that value. */
+export function defaultWords({ name, isReply, body }: LoggedMessage): MessageWords {
+	if (!name.includes(".")) {
+		const fields = body();
+		const value = hasFields(fields) ? fields[name === "error" ? "code" : "value"] : undefined;
+		const isShown = typeof value === "number" || typeof value === "string";
+		return { label: isShown ? `${name} ${oneLine(String(value), valueCharsMax)}` : name, isRefusal: name === "error" };
+	}
 	const label = name.slice(name.indexOf(".") + 1).replace(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
 	return { label: isReply ? "answer" : label };
 }

@@ -4,7 +4,7 @@ import { pluralise } from "../../shared/plural.ts";
 import type { NodeReason } from "../../shared/story/storyteller.ts";
 import { formatAccountDuration } from "../../shared/time-text.ts";
 import { usPerSecond } from "../../shared/units.ts";
-import { type Exchange, isRefusal, isTroubled, labelOf, type Stage } from "./exchanges.ts";
+import { type Exchange, fateOf, isRefusal, isTroubled, labelOf, type Stage } from "./exchanges.ts";
 
 /** Exchanges with the sentence about them. Without one, they are only drawn. */
 export interface Leg {
@@ -28,17 +28,23 @@ const nodesText = (names: readonly string[]): string =>
 
 /** Follows the receivers of equal exchanges; empty if there is nothing to say. */
 function outcomeClause(exchanges: readonly Exchange[], stage: Stage): string {
-	const { outcome, reply } = exchanges[0] as Exchange;
-	const agree = (one: string, many: string): string => (receiversOf(exchanges).length === 1 ? one : many);
+	const { outcome, reply, message } = exchanges[0] as Exchange;
+	const { log, atUs } = stage;
+	const receivers = receiversOf(exchanges);
+	const agree = (one: string, many: string): string => (receivers.length === 1 ? one : many);
+	// The drawing shows the faults of the story's time, and this one may be over by then.
+	const isBlocked = receivers.every((to) => log.obstacleOf({ from: message.from, to }, atUs) !== null);
+	const isDown = receivers.every((to) => log.stopOf(to, atUs) === "down");
+	const be = (isStill: boolean): string => (isStill ? agree("is", "are") : agree("was", "were"));
 	switch (outcome) {
 		case "down":
-			return agree("which is down", "which are down");
+			return `which ${be(isDown)} down`;
 		case "paused":
-			return agree("which is paused", "which are paused");
+			return `which ${be(true)} paused`;
 		case "partition":
-			return `which ${agree("is", "are")} on the other side of the partition`;
+			return `which ${be(isBlocked)} on the other side of the partition`;
 		case "unreachable":
-			return "which it cannot reach";
+			return isBlocked ? "which it cannot reach" : "which it could not reach";
 		case "lost":
 			return agree("but the message is lost", "but the messages are lost");
 		case "held":
@@ -48,7 +54,7 @@ function outcomeClause(exchanges: readonly Exchange[], stage: Stage): string {
 		case "crashed":
 			return agree("which crashes before it answers", "which crash before they answer");
 		case "unanswered":
-			return agree("which has not answered", "which have not answered");
+			return heldUs(message, stage) < slowUsMin ? "" : `which ${agree("has", "have")} not answered`;
 		case "answerLost":
 			return agree("but the answer is lost", "but their answers are lost");
 		case "answered":
@@ -76,13 +82,13 @@ function describe(exchanges: readonly Exchange[], stage: Stage): string {
 	const latest = exchanges.filter((one) => exchanges.findLast(({ message }) => message.to === one.message.to) === one);
 	const groups = byOutcome(latest, stage);
 	const told = groups.toSorted((a, b) => Number(b.some(isTroubled)) - Number(a.some(isTroubled))).slice(0, clausesMax);
+	const count = exchanges.reduce((sum, exchange) => sum + exchange.count, 0);
+	const isRepeated = receiversOf(exchanges).length === 1 && count > 1;
+	const times = isRepeated ? (count === 2 ? " twice" : ` ${count} times`) : "";
 	const targets = groups
 		.filter((group) => told.includes(group))
 		.map((group) => {
 			const receivers = receiversOf(group);
-			const { count } = group[0] as Exchange;
-			const isRepeated = exchanges.length === 1 && receivers.length === 1 && count > 1;
-			const times = isRepeated ? (count === 2 ? " twice" : ` ${count} times`) : "";
 			return [`${times} to ${nodesText(receivers)}`, outcomeClause(group, stage)].filter(Boolean).join(", ");
 		});
 	const last = targets.length > 1 ? `, and${targets.pop()}` : "";
@@ -96,6 +102,19 @@ function deepestTrouble(exchanges: readonly Exchange[]): Exchange | undefined {
 		outcome === "unanswered" && exchanges.some((other) => other.message.from === message.to && !other.message.isReply);
 	const certain = troubled.filter(({ outcome }) => outcome !== "unanswered");
 	return certain.at(-1) ?? troubled.findLast((exchange) => !isExplained(exchange)) ?? troubled.at(-1);
+}
+
+/** For one of two requests: what its asker sends and the answer that it gets in the end, and then any trouble. */
+export function toSummary(exchanges: readonly Exchange[], stage: Stage, sentencesMax: number): readonly Leg[] {
+	const [first] = exchanges;
+	if (first === undefined) return [];
+	const { reply } = first.message;
+	const isAnswered = first.outcome === "passedOn" && reply !== null && fateOf(reply, stage) === "delivered";
+	const text = describe([isAnswered ? { ...first, reply, outcome: "answered" } : first], stage);
+	const isLoss = (exchange: Exchange): boolean => isTroubled(exchange) && exchange.outcome !== "unanswered";
+	const [leg] = toLegs(exchanges.slice(1).filter(isLoss), stage, sentencesMax - 1).filter((one) => one.text !== null);
+	const summary = { text, exchanges: exchanges.filter((exchange) => !leg?.exchanges.includes(exchange)) };
+	return leg === undefined ? [summary] : [summary, leg];
 }
 
 /** Divides a path by sender and message, and gives a sentence to the most telling parts. */

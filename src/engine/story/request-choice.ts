@@ -45,6 +45,8 @@ const nothing: Followed = { unit: null, span: null };
 /** How far back the start of a span is sought. Most are found in the first range. */
 const lookBackUs = [1, 10, 100, 1_000].map((seconds) => seconds * usPerSecond);
 const ancestorsMax = 32;
+/** A longer description of a violation does not fit a bubble. The check shows it. */
+const observedCharsMax = 160;
 /** What is slow or lost on the path of a request explains the failure of such a check. */
 const requestSubjects = ["errors", "deadline", "percentile", "mean", "throughput", "utilisation", "dropped"];
 
@@ -182,9 +184,10 @@ function chooseForCheck(id: string, context: RunContext): Choice | null {
 	const node = first === undefined ? "" : log.nameOf(log.eventAt(first.index)?.node ?? -1);
 	const failedUs = Math.min(untilUs, locateViolation(verdict)?.atUs ?? untilUs);
 	const isInvariant = subject.kind === "invariant";
+	const isBrief = verdict.observed !== "" && verdict.observed.length <= observedCharsMax;
 	const failure = {
 		failedUs,
-		happened: isInvariant ? verdict.observed : failureOnsetText(verdict, plan, services.profiles),
+		happened: isInvariant && isBrief ? verdict.observed : failureOnsetText(verdict, plan, services.profiles),
 		check: {
 			invariant: isInvariant ? name : null,
 			subject: name,

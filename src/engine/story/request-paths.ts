@@ -2,6 +2,7 @@
 import { type CitedRequest, citationsOf } from "../../shared/check/violation.ts";
 import { programMessageIndex } from "../../shared/events/program-messages.ts";
 import { followRequests } from "../../shared/overview/followed-request.ts";
+import type { Unit } from "../../shared/overview/work-ledger.ts";
 import { ProgramTraffic } from "../../shared/projection/program-traffic.ts";
 import type { LoggedMessage, LoggedSpan } from "../../shared/story/story-log.ts";
 import type { Storyteller } from "../../shared/story/storyteller.ts";
@@ -49,18 +50,34 @@ function citedPath(cited: CitedRequest, options: PathOptions, context: RunContex
 	return span === undefined ? [] : spanPath(span, options, context);
 }
 
+/** A judge's work can lack a span, or be no request at all. Then the programs' latest lost message stands for it. */
+function judgedPath({ asker, beganUs }: Unit, untilUs: number, context: RunContext): readonly LoggedMessage[] {
+	const { log } = context;
+	const client = log.nameOf(asker);
+	const request = client === "" ? [] : programPath({ client, calledUs: beganUs }, untilUs, context);
+	if (request.length > 0) return request;
+	const messages = log
+		.messages({ fromUs: beganUs, toUs: untilUs })
+		.filter(({ from, to }) => ![from, to].includes(client));
+	const lost = messages.findLast(({ fate, isReply, endUs }) => fate === "lost" && !isReply && (endUs ?? 0) <= untilUs);
+	return messages.filter(({ from, atUs }) => from === lost?.from && atUs === lost.atUs);
+}
+
 /** One path, or two for a safety failure. None of them is empty. */
 export function pathsOf(
 	choice: Choice,
 	options: PathOptions,
 	context: RunContext,
 ): readonly (readonly LoggedMessage[])[] {
-	const { span, message, check } = choice;
+	const { unit, span, message, check } = choice;
 	if (span !== null) return [spanPath(span, options, context)].filter(({ length }) => length > 0);
 	if (message !== undefined) return [[message.call ?? message]];
+	if (unit !== null && hasPrograms(context))
+		return [judgedPath(unit, options.untilUs, context)].filter(({ length }) => length > 0);
 	const cited = check === undefined ? [] : citationsOf(check.verdict).requests;
 	const paths = cited.map((one) => citedPath(one, options, context)).filter(({ length }) => length > 0);
 	const startOf = ([first]: readonly LoggedMessage[]): number => first?.index ?? 0;
 	const [earlier = [], later = []] = paths.sort((a, b) => startOf(a) - startOf(b)).slice(-2);
-	return [earlier, later.filter((one) => !earlier.includes(one))].filter(({ length }) => length > 0);
+	// The path of a request includes its repeats.
+	return [earlier.filter((one) => !later.includes(one)), later].filter(({ length }) => length > 0);
 }

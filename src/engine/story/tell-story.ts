@@ -17,7 +17,7 @@ import type {
 import { formatAccountDuration } from "../../shared/time-text.ts";
 import { numberArrows, type Part } from "./arrows.ts";
 import { defaultWords, type Stage, toExchanges } from "./exchanges.ts";
-import { type GeneralReason, generalReason, toLegs } from "./path-sentences.ts";
+import { type GeneralReason, generalReason, toLegs, toSummary } from "./path-sentences.ts";
 import { type EventSource, RecordedLog } from "./recorded-log.ts";
 import { type Choice, chooseRequest, type RunContext, type StoryQuestion, spanOfUnit } from "./request-choice.ts";
 import { pathsOf } from "./request-paths.ts";
@@ -123,14 +123,16 @@ function settledUs(messages: readonly LoggedMessage[], sentByUs: number, { log, 
 /** Passages without a text share the sentences that the others leave. */
 function partsOf(passages: readonly Passage[], stage: Stage): readonly Part[] {
 	const untold = passages.filter(({ text }) => text === undefined);
+	const isPair = untold.some(({ strand }) => strand === 1);
 	let freeCount = storyLimits.sentences - (passages.length - untold.length);
 	return passages.flatMap((passage): readonly Part[] => {
 		const { text, messages = [], waits = [], strand = 0 } = passage;
 		const others = passages.filter((other) => other !== passage).flatMap((other) => other.messages ?? []);
 		const exchanges = toExchanges(messages, stage, new Set(others));
 		if (text !== undefined) return [{ text, exchanges, waits, strand }];
-		const share = Math.max(0, Math.floor(freeCount / (untold.length - untold.indexOf(passage))));
-		const legs = toLegs(exchanges, stage, share);
+		const laterCount = untold.length - untold.indexOf(passage) - 1;
+		const share = Math.max(0, freeCount - laterCount, Math.min(1, freeCount));
+		const legs = isPair && share > 0 ? toSummary(exchanges, stage, share) : toLegs(exchanges, stage, share);
 		freeCount -= legs.filter((leg) => leg.text !== null).length;
 		return [...legs.map((leg) => ({ ...leg, waits: [], strand })), { text: null, exchanges: [], waits, strand }];
 	});
@@ -143,11 +145,20 @@ function requestClause({ unit }: Choice, { noun, beganUs, endUs, hasFailed }: St
 	return unit?.ending?.reason === undefined ? `this ${noun} failed` : `this ${noun} failed: ${unit.ending.reason}`;
 }
 
+/** The last node that two requests both reach. */
+function meetingNode([earlier = [], later = []]: readonly (readonly LoggedMessage[])[]): string | undefined {
+	const hasArrived = ({ fate, isReply }: LoggedMessage): boolean => fate === "delivered" && !isReply;
+	const reached = new Set(earlier.filter(hasArrived).map(({ to }) => to));
+	return later.findLast((message) => hasArrived(message) && reached.has(message.to))?.to;
+}
+
 /** For a failure whose path shows nothing wrong. */
-function failureReason(choice: Choice, { plan, request, path }: Scene, { log, atUs }: Stage): GeneralReason | null {
+function failureReason(choice: Choice, scene: Scene, { log, atUs }: Stage, meeting?: string): GeneralReason | null {
+	const { plan, request, path } = scene;
 	const { check } = choice;
 	const stopped = plan.nodes.find(({ name }) => log.stopOf(name, atUs) !== null)?.name;
-	const node = check?.evidence?.node || (request?.asker ?? path.at(-1)?.to ?? stopped ?? plan.nodes[0]?.name);
+	const node =
+		(meeting ?? check?.evidence?.node) || (request?.asker ?? path.at(-1)?.to ?? stopped ?? plan.nodes[0]?.name);
 	if (node === undefined) return null;
 	const stop = check === undefined ? log.stopOf(node, atUs) : null;
 	if (stop !== null) return { reason: { code: "path.stopped", node, headline: `${node} is ${stop}.`, detail: "" } };
@@ -220,7 +231,7 @@ function* tellChoice(choice: Choice, context: RunContext): StoryTelling<Story> {
 	const showsCause = needsReason && check?.invariant == null && (isBad || check?.measuresRequests === true);
 	const waitedUs = sentByUs - (request?.beganUs ?? 0);
 	const ofPath = showsCause ? generalReason(toExchanges(scene.path.filter(isTelling), stage), stage, waitedUs) : null;
-	const general = ofPath ?? (needsReason ? failureReason(choice, scene, stage) : null);
+	const general = ofPath ?? (needsReason ? failureReason(choice, scene, stage, meetingNode(paths)) : null);
 	const measurement = general?.measurement === undefined ? [] : [{ text: general.measurement }];
 	const { arrows, sentences } = numberArrows(partsOf([...passages, ...measurement], stage), stage, (name) =>
 		log.nodeOf(name),

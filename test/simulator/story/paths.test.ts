@@ -1,0 +1,86 @@
+/** What a story says from the path alone, as it does for users' programs and for services without a storyteller. */
+import { describe, expect, test } from "vitest";
+import { reasonText, type StorySubject } from "../../../src/shared/story/story.ts";
+import { labPlan } from "../../support/lab-run.ts";
+import { storyLines, ToldRun } from "../../support/told-run.ts";
+
+const pingLab = (latency = "5ms"): string => `
+id: pings
+title: Pings
+shows: A client pings a server.
+duration: 6s
+nodes:
+  - { name: client, services: [{ service: ping, config: { peer: server, period: 100ms, timeout: 500ms } }] }
+  - { name: server, services: [{ service: echo }] }
+links: [{ between: [client, server], latency: ${latency} }]
+checks: [{ id: quick, expression: p100 of ping < 100ms, shows: Every ping is quick. }]
+`;
+const pings = (...commands: readonly string[]): ToldRun => new ToldRun(labPlan("pings", {}, pingLab()), { commands });
+
+describe("the general reason", () => {
+	test.each([
+		["2s crash server", "client gets no answer from server, which is down."],
+		["2s crash server for 200ms", "client gets no answer from server, which was down."],
+		["2s pause server", "client gets no answer from server, which is paused."],
+		["2s cut client server", "client gets no answer from server, which it cannot reach."],
+		["2s cut server -> client", "client gets no answer from server, because the answer is lost."],
+		["2s hold client server", "client gets no answer from server, because a link holds the message."],
+		[
+			"2s partition {client} {server}",
+			"client gets no answer from server, which is on the other side of the partition.",
+		],
+	])("after “%s” is “%s”", (command, expected) => {
+		const { reasons } = pings(command).outageStory();
+		expect(reasons.map(reasonText)).toEqual([expected]);
+		expect(reasons[0]).toMatchObject({ isGeneral: true, node: 0 });
+	});
+
+	test("blames the network for a slow request that no node held up", () => {
+		const { reasons } = new ToldRun(labPlan("pings", {}, pingLab("80ms"))).checkStory("quick");
+		expect(reasonText(reasons[0]!)).toMatch(/^The network is slow: a message .* is in transit for 80 ms\.$/);
+	});
+});
+
+test("an outage that is asked about at a time tells of the faults of that time", () => {
+	const run = pings("1s crash server", "3s cut client server", "3100ms restart server");
+	const subject = { kind: "outage", fromUs: run.outagesUs[0]! } as const;
+	const reasonAt = (atUs: number): string => reasonText(run.tell({ subject }, atUs)!.reasons[0]!);
+	expect([2_500_000, 4_500_000].map(reasonAt)).toEqual([
+		expect.stringContaining("which is down"),
+		expect.stringContaining("which it cannot reach"),
+	]);
+	expect(run.tell({ subject }, 2_500_000)!.atUs).toBeLessThanOrEqual(2_500_000);
+});
+
+test("a failure leads to a request that worked, which its span and each of its messages give alike", () => {
+	const run = pings("2s crash server");
+	const worked = run.tell({ subject: run.outageStory().worked! })!;
+	expect(worked).toMatchObject({ outcome: "served", reasons: [], worked: null });
+	expect(worked.arrows.map(({ from, kind, fate }) => [from, kind, fate])).toEqual([
+		[0, "message", "delivered"],
+		[1, "reply", "delivered"],
+	]);
+	expect(worked.atUs).toBeLessThan(2_000_000);
+	const first = (subject: StorySubject) => run.tell({ subject });
+	const ofSpan = first({ kind: "span", node: 0, sequence: 1 });
+	expect(ofSpan?.arrows).toHaveLength(2);
+	for (const from of [0, 1]) expect(first({ kind: "message", from, sequence: 1 })).toEqual(ofSpan);
+});
+
+test("a check that has not failed, and a request that does not exist, have no story", () => {
+	const run = pings();
+	expect(run.tell({ subject: { kind: "check", check: "quick" } })).toBeNull();
+	expect(run.tell({ subject: { kind: "check", check: "unknown" } })).toBeNull();
+	expect(run.tell({ subject: { kind: "span", node: 1, sequence: 9_999 } })).toBeNull();
+	expect(run.tell({ subject: { kind: "outage", fromUs: 1_000_000 } })).toBeNull();
+});
+
+test("a lab's action is followed from its ask", () => {
+	const plan = labPlan("leader-election", { freePlay: true });
+	const run = new ToldRun(plan, { commands: ['2s ask clients-1 "write"'], untilUs: 3_000_000 });
+	const node = plan.nodes.findIndex(({ name }) => name === "clients-1");
+	const story = run.tell({ subject: { kind: "ask", node, fromUs: 2_000_000 } })!;
+	expect(story, storyLines(story, plan).join("\n")).toMatchObject({ outcome: "served", reasons: [] });
+	expect(story.arrows[0]).toMatchObject({ from: node, sentUs: 2_000_000, number: 1 });
+	expect(story.arrows.findLast(({ to }) => to === node)).toMatchObject({ kind: "reply", fate: "delivered" });
+});
