@@ -3,7 +3,7 @@ import { oneLine } from "../../shared/events/preview.ts";
 import { type Story, type StoryArrow, storyLimits } from "../../shared/story/story.ts";
 import type { LoggedMessage } from "../../shared/story/story-log.ts";
 import type { Wait } from "../../shared/story/storyteller.ts";
-import { type Exchange, fateOf, isRefusal, isTroubled, labelOf, type Stage } from "./exchanges.ts";
+import { type Exchange, fateOf, isRefusal, isRoutine, isTroubled, labelOf, type Stage } from "./exchanges.ts";
 import type { Leg } from "./path-sentences.ts";
 
 export interface Part extends Leg {
@@ -43,18 +43,15 @@ function itemsOf(part: Part, stage: Stage, nodeOf: NodeOf): readonly Item[] {
 	const toItem = (exchange: Exchange, position: number): Item => {
 		const { message, reply, count } = exchange;
 		const isLeading = text !== null && position === 0;
-		const weight = [isLeading, isLeading, text !== null, isTroubled(exchange)].filter(Boolean).length;
-		return {
-			part,
-			weight,
-			arrows: [toArrow(message, count), ...(reply === null ? [] : [toArrow(reply, count, true)])],
-		};
+		const merits = [isLeading, isLeading, text !== null, isTroubled(exchange), !isRoutine(exchange, stage)];
+		const arrows = [toArrow(message, count), ...(reply === null ? [] : [toArrow(reply, count, true)])];
+		return { part, arrows, weight: merits.filter(Boolean).length };
 	};
 	const waitItem = ({ from, to, label, sinceUs }: Wait): Item => {
 		const ends = { from: nodeOf(from), to: nodeOf(to), sentUs: sinceUs, endUs: sinceUs };
 		const words = { kind: "wait", label: oneLine(label, storyLimits.labelChars) } as const;
 		const arrow = { number: null, strand, count: 1, index: null, fate: "delivered", loss: null } as const;
-		return { part, weight: 3, arrows: [{ ...arrow, ...ends, ...words }] };
+		return { part, weight: 4, arrows: [{ ...arrow, ...ends, ...words }] };
 	};
 	return [...exchanges.map(toItem), ...waits.map(waitItem)];
 }

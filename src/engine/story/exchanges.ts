@@ -70,6 +70,8 @@ export const labelOf = (message: LoggedMessage, stage: Stage): string =>
 export const isRefusal = (message: LoggedMessage | null, stage: Stage): boolean =>
 	message !== null && stage.wordsOf(message)?.isRefusal === true;
 
+export const isRoutine = ({ message }: Exchange, stage: Stage): boolean => stage.wordsOf(message)?.isRoutine === true;
+
 export function fateOf(message: LoggedMessage, { log, atUs }: Stage): LoggedMessage["fate"] {
 	if (message.endUs !== null && message.endUs <= atUs) return message.fate;
 	return log.obstacleOf(message, atUs) === "clogged" ? "held" : "inTransit";

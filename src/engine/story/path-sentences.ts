@@ -4,7 +4,7 @@ import { pluralise } from "../../shared/plural.ts";
 import type { NodeReason } from "../../shared/story/storyteller.ts";
 import { formatAccountDuration } from "../../shared/time-text.ts";
 import { usPerSecond } from "../../shared/units.ts";
-import { type Exchange, fateOf, isRefusal, isTroubled, labelOf, type Stage } from "./exchanges.ts";
+import { type Exchange, fateOf, isRefusal, isRoutine, isTroubled, labelOf, type Stage } from "./exchanges.ts";
 
 /** Exchanges with the sentence about them. Without one, they are only drawn. */
 export interface Leg {
@@ -126,7 +126,8 @@ export function toLegs(exchanges: readonly Exchange[], stage: Stage, sentencesMa
 		...groups.filter((group) => trouble !== undefined && group.includes(trouble)),
 		...groups.slice(0, 1),
 		...groups.filter((group) => group.some(isTroubled)),
-		...groups.slice(-1),
+		...groups.filter(([first]) => first?.message.isReply).slice(-1),
+		...groups.filter((group) => !group.some((exchange) => isRoutine(exchange, stage))),
 		...groups,
 	]);
 	const told = new Set([...ranked].slice(0, sentencesMax));

@@ -35,7 +35,12 @@ interface PathOptions {
 
 function spanPath(span: LoggedSpan, { untilUs, tellers }: PathOptions, context: RunContext): readonly LoggedMessage[] {
 	const { log } = context;
-	const traced = log.pathOf(span, untilUs);
+	const range = { fromUs: span.atUs, toUs: untilUs };
+	const setUps = tellers
+		.flatMap(({ setUpSpan }) => (setUpSpan === undefined ? [] : log.spans(range, setUpSpan)))
+		.filter(({ parentId, status, endUs }) => parentId === span.id && status === "ok" && (endUs ?? 0) <= untilUs);
+	const preparing = new Set(setUps.flatMap((setUp) => log.pathOf(setUp)));
+	const traced = log.pathOf(span, untilUs).filter((message) => !preparing.has(message));
 	const [first] = traced;
 	const cited = first && { client: first.from, calledUs: first.atUs, server: first.to };
 	const linked = cited !== undefined && hasPrograms(context) ? programPath(cited, untilUs, context) : [];

@@ -2,7 +2,13 @@
 import { capitalise } from "../../shared/check/check-sentence.ts";
 import { oneLine } from "../../shared/events/preview.ts";
 import { noticedUsOf } from "../../shared/overview/work-rule.ts";
-import { type Story, type StoryReason, type StorySubject, storyLimits } from "../../shared/story/story.ts";
+import {
+	type Story,
+	type StoryReason,
+	type StorySentence,
+	type StorySubject,
+	storyLimits,
+} from "../../shared/story/story.ts";
 import type { LoggedMessage } from "../../shared/story/story-log.ts";
 import type {
 	ClusterState,
@@ -30,6 +36,8 @@ export type StoryTelling<Result> = Generator<number, Result, ClusterState | null
 const settleUsMax = 250_000;
 /** A request that fails after more than this multiple of its time limit is shown while it waits, with fewer retries. */
 const patienceFactorMax = 3;
+
+const withoutMessages: StorySentence = { text: "No message is sent for it.", numbers: [], strand: 0, isRefusal: false };
 
 function requestOf({ unit, span }: Choice, { log, untilUs }: RunContext): StoryRequest | null {
 	if (unit === null && span === null) return null;
@@ -201,7 +209,7 @@ function* tellChoice(choice: Choice, context: RunContext): StoryTelling<Story> {
 		plan.nodes.flatMap(({ name }) => servicesOf(name, context)),
 		context,
 	);
-	const pathEndUs = stuckUs ?? request?.endUs ?? (choice.message?.reply ?? choice.message)?.atUs ?? untilUs;
+	const pathEndUs = stuckUs ?? request?.endUs ?? (choice.message?.reply ?? choice.message)?.endUs ?? untilUs;
 	const wordsOf = wordingOf(tellers);
 	const paths = pathsOf(choice, { untilUs: pathEndUs, tellers }, context);
 	const nodesOf = (service: string): readonly string[] =>
@@ -243,7 +251,7 @@ function* tellChoice(choice: Choice, context: RunContext): StoryTelling<Story> {
 		atUs,
 		arrows,
 		reasons: general ? [toReason(general.reason, true, log)] : ownReasons.map((one) => toReason(one, false, log)),
-		sentences,
+		sentences: stuckUs === null && arrows.length === 0 ? [withoutMessages] : sentences,
 		notes: notesOf(arrows, tale, atUs, log),
 		worked: stuckUs === null ? null : workedBefore(choice, context),
 	};

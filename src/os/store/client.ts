@@ -23,7 +23,7 @@ import {
 } from "./contract.ts";
 
 const backoffTimer = "store.backoff";
-const openSpan = "store.session";
+export const openSpan = "store.session";
 const writeSpan = "store.write";
 const readSpan = "store.query";
 

@@ -12,6 +12,7 @@ import type {
 } from "../../shared/story/storyteller.ts";
 import { fieldsOf, hasArrived, listIn, reasonAt } from "../common/story.ts";
 import { lostElection, raftServers, raftWords, whyNoService } from "../raft/story.ts";
+import { openSpan } from "./client.ts";
 import { openMessage, readMessage, runMessage } from "./contract.ts";
 import { brokenRule, explainRaftViolation, explainStaleAnswer } from "./safety-story.ts";
 
@@ -145,6 +146,7 @@ export const storeStoryteller: Storyteller = {
 		if (check === null && request === null) return whyNoService(scene, { atUs: stuckUs, client: null, asked: [] });
 		return explainStuckRequest(scene);
 	},
+	setUpSpan: openSpan,
 	untraced: (span: LoggedSpan, log) =>
 		log.pathOf(span).flatMap((call) => (call.name === runMessage && !call.isReply ? replicationOf(call, log) : [])),
 };

@@ -120,6 +120,8 @@ export interface Storyteller {
 	 * on the path from its far end back, then the rest. So it must check that the failure is its own.
 	 */
 	explain?(scene: Scene): Telling<Tale | null> | Tale | null;
+	/** The name of a span that prepares a request, like opening a session. Once it has worked, it is not drawn. */
+	readonly setUpSpan?: string;
 	/** The messages that served a request but carry no trace, such as the replication of a write. */
 	untraced?(request: LoggedSpan, log: StoryLog): readonly LoggedMessage[];
 }
