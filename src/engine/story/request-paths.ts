@@ -38,7 +38,7 @@ function spanPath(span: LoggedSpan, { untilUs, tellers }: PathOptions, context: 
 	const range = { fromUs: span.atUs, toUs: untilUs };
 	const setUps = tellers
 		.flatMap(({ setUpSpan }) => (setUpSpan === undefined ? [] : log.spans(range, setUpSpan)))
-		.filter(({ parentId, status, endUs }) => parentId === span.id && status === "ok" && (endUs ?? 0) <= untilUs);
+		.filter(({ status, endUs }) => status === "ok" && (endUs ?? 0) <= untilUs);
 	const preparing = new Set(setUps.flatMap((setUp) => log.pathOf(setUp)));
 	const traced = log.pathOf(span, untilUs).filter((message) => !preparing.has(message));
 	const [first] = traced;
