@@ -95,13 +95,20 @@ function describe(exchanges: readonly Exchange[], stage: Stage): string {
 	return `${message.from} sends ${phrase}${targets.join(",")}${last}.`;
 }
 
-/** The last trouble that no later one explains: a server that waits for its database is not to blame. */
-function deepestTrouble(exchanges: readonly Exchange[]): Exchange | undefined {
+/** From the message to the next one of its sender, or to the story's time. */
+function delayUs({ message }: Exchange, exchanges: readonly Exchange[], { sentByUs }: Stage): number {
+	const next = exchanges.find((other) => other.message.from === message.from && other.message.atUs > message.atUs);
+	return (next?.message.atUs ?? sentByUs) - message.atUs;
+}
+
+/** The loss that held its sender up longest, or else the innermost wait: a server that waits is not to blame. */
+function mainTrouble(exchanges: readonly Exchange[], stage: Stage): Exchange | undefined {
 	const troubled = exchanges.filter(isTroubled);
 	const isExplained = ({ message, outcome }: Exchange): boolean =>
 		outcome === "unanswered" && exchanges.some((other) => other.message.from === message.to && !other.message.isReply);
 	const certain = troubled.filter(({ outcome }) => outcome !== "unanswered");
-	return certain.at(-1) ?? troubled.findLast((exchange) => !isExplained(exchange)) ?? troubled.at(-1);
+	const byDelay = certain.toSorted((a, b) => delayUs(a, exchanges, stage) - delayUs(b, exchanges, stage));
+	return byDelay.at(-1) ?? troubled.findLast((exchange) => !isExplained(exchange)) ?? troubled.at(-1);
 }
 
 /** For one of two requests: what its asker sends and the answer that it gets in the end, and then any trouble. */
@@ -121,7 +128,7 @@ export function toSummary(exchanges: readonly Exchange[], stage: Stage, sentence
 export function toLegs(exchanges: readonly Exchange[], stage: Stage, sentencesMax: number): readonly Leg[] {
 	const keyOf = ({ message }: Exchange): string => `${message.from} ${message.isReply} ${labelOf(message, stage)}`;
 	const groups = [...Map.groupBy(exchanges, keyOf).values()];
-	const trouble = deepestTrouble(exchanges);
+	const trouble = mainTrouble(exchanges, stage);
 	const ranked = new Set([
 		...groups.filter((group) => trouble !== undefined && group.includes(trouble)),
 		...groups.slice(0, 1),
@@ -203,7 +210,7 @@ function latencyReason(exchanges: readonly Exchange[], { atUs }: Stage, waitedUs
  * @returns null if the path shows nothing wrong
  */
 export function generalReason(exchanges: readonly Exchange[], stage: Stage, waitedUs: number): GeneralReason | null {
-	const trouble = deepestTrouble(exchanges);
+	const trouble = mainTrouble(exchanges, stage);
 	if (trouble !== undefined && trouble.outcome !== "unanswered") {
 		const { from, expectsReply } = trouble.message;
 		const equals = exchanges.filter(({ message, outcome }) => message.from === from && outcome === trouble.outcome);
