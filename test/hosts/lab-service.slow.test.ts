@@ -226,6 +226,13 @@ describe("a run in the lab service", () => {
 		expect(early.timers?.every(({ name, dueUs }) => name !== "" && dueUs >= 500_000)).toBe(true);
 		expect([early.inbox, early.inboxOmitted, early.thread]).toEqual([[], 0, null]);
 	});
+
+	test("inspects the past of a run in which a handler hung", async () => {
+		const run = await runToEnd(client, "misbehaving", { parameters: { habit: "loop" } });
+		const isRunningAt = async (atUs: number): Promise<boolean> =>
+			(await client.call("nodes.inspect", { runId: run.id, node: 2, atUs })).services !== null;
+		expect(await Promise.all([2_000_000, 4_000_000, 9_000_000].map(isRunningAt))).toEqual([true, false, true]);
+	});
 });
 
 describe("the library", () => {

@@ -243,3 +243,19 @@ test("lanes are reordered and zoomed by keyboard, and every view highlights the 
 	await driver.keyboard.press("Escape");
 	await expect.poll(readHighlights, eventually).toEqual({ topology: [false, false], timeline: [false, false] });
 });
+
+test("Raft's timers have their textbook names, and rewinding shows them as they were", async () => {
+	const readTimers = async (): Promise<readonly string[]> =>
+		textsOf(await animatedLayer())
+			.join(" ")
+			.match(/(election timeout|heartbeat) in [\d.]+/g) ?? [];
+	const readNames = async () => (await readTimers()).map((text) => text.replace(/ in .*/, "")).sort();
+	const names = [...Array.from({ length: 4 }, () => "election timeout"), "heartbeat"];
+	await openRun({ lab: "leader-election", time: "1500ms" });
+	await expect.poll(readNames, eventually).toEqual(names);
+	const live = await readTimers();
+	await driver.runUntil("2s");
+	await expect.poll(readTimers, eventually).not.toEqual(live);
+	await driver.page.getByLabel("Time in the run").fill("1500000");
+	await expect.poll(readTimers, eventually).toEqual(live);
+});
