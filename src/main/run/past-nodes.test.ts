@@ -129,11 +129,11 @@ test("a command at the time that was last shown changes the timers of that time"
 	expect(await nodesAt(recording.finish())).toEqual([0, 2, 3, 4]);
 });
 
-test.each([raftLab, "split-brain", "failure-detectors", "ping"])(
+test.each([raftLab, "split-brain", "two-phase-commit", "ping"])(
 	"in %s, a shown timer began in a handler of its node, and the log has its firing if it ran out",
 	async (lab) => {
 		const recording = record(lab, 3_000_000);
-		const [[crashed = 0] = []] = timerNamesOf(recording.kernel.plan);
+		const crashed = Math.max(...timerNamesOf(recording.kernel.plan).keys());
 		recording.kernel.command(`crash ${recording.kernel.plan.nodes[crashed]?.name}`, 2_000_000);
 		const source = sourceOf(recording.finish());
 		const events = Array.from(source.log().session.events({ branch: 0 }), ({ words, start }) =>

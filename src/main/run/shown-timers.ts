@@ -1,5 +1,6 @@
 /** Selects the timer that the drawing shows at each node, from those that the services' profiles name. Pure. */
 import type { CallReply } from "../../application/contract/calls.ts";
+import { namedNodesMax } from "../../application/drawing/topology/topology-model.ts";
 import type { PendingTimer } from "../../core/executor.ts";
 import { serviceProfiles } from "../../os/registry.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
@@ -14,7 +15,7 @@ export type TimerNames = ReadonlyMap<number, TimerName>;
 /** The drawing has no room for more dials. */
 const timedNodesMax = 10;
 
-/** By node, for the nodes that can show a timer. Empty if there are too many. */
+/** By node, for the nodes that can show a timer. Empty if there are too many, or if the drawing groups its nodes. */
 export function timerNamesOf({ nodes, names }: Plan): ReadonlyMap<number, TimerNames> {
 	const timersByService = new Map(serviceProfiles.map(({ name, timers = [] }) => [name, timers]));
 	const timed = nodes.flatMap((plan, node): (readonly [number, TimerNames])[] => {
@@ -22,7 +23,7 @@ export function timerNamesOf({ nodes, names }: Plan): ReadonlyMap<number, TimerN
 		const timers = runsJudge(plan) ? [] : plan.services.flatMap(({ service }) => timersByService.get(service) ?? []);
 		return timers.length === 0 ? [] : [[node, new Map(timers.map((timer) => [names.indexOf(timer.name), timer]))]];
 	});
-	return new Map(timed.length <= timedNodesMax ? timed : []);
+	return new Map(timed.length <= timedNodesMax && nodes.length <= namedNodesMax ? timed : []);
 }
 
 /** @param pending earliest first */

@@ -47,7 +47,6 @@ export const profiles = {
 			"Stores blocks of files on the drives of its node, with checksums, and forwards written data to the next node.",
 		measures: {},
 		recipe: fileSystem,
-		timers: [{ name: "files.beatTimer", label: "heartbeat" }],
 		view: "files",
 	},
 	"files-steward": {

@@ -30,7 +30,6 @@ export const profiles = {
 			"gossip.everyoneLearns": { one: "a member never learned the rumour", many: "members never learned the rumour" },
 		},
 		recipe: gossipGroup,
-		timers: [{ name: "gossip.round", label: "next round" }],
 		view: "gossip",
 	},
 } satisfies ServiceProfiles;

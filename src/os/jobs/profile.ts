@@ -25,7 +25,6 @@ export const profiles = {
 			"jobs.rightAnswer": "a user got a wrong answer from a job",
 		},
 		recipe,
-		timers: [{ name: "jobs.beat", label: "heartbeat" }],
 		view: "jobs",
 	},
 } satisfies ServiceProfiles;

@@ -29,7 +29,6 @@ export const profiles = {
 		timers: [
 			{ name: "membership.suspicion", label: "suspicion timeout" },
 			{ name: "membership.silence", label: "heartbeat timeout" },
-			{ name: "membership.period", label: "next ping" },
 		],
 		view: "membership",
 	},

@@ -66,7 +66,6 @@ export const profiles = {
 		timers: [
 			{ name: "quorum.fetch", label: "replica timeout" },
 			{ name: "quorum.store", label: "replica timeout" },
-			{ name: "quorum.antiEntropy", label: "anti-entropy" },
 		],
 		view: "quorum-store",
 	},

@@ -31,7 +31,6 @@ export const profiles = {
 		},
 		recipe,
 		roleFacts: { clockCorrections: [clockSet] },
-		timers: [{ name: "time.period", label: "synchronisation" }],
 		view: "clocks",
 	},
 } satisfies ServiceProfiles;
