@@ -129,12 +129,18 @@ test("a command at the time that was last shown changes the timers of that time"
 	expect(await nodesAt(recording.finish())).toEqual([0, 2, 3, 4]);
 });
 
-test.each([raftLab, "split-brain", "two-phase-commit", "ping"])(
+test.each([
+	[raftLab, "server-5"],
+	["split-brain", "server-1"],
+	["two-phase-commit", "participant-3"],
+	["ping", "server-1"],
+])(
 	"in %s, a shown timer began in a handler of its node, and the log has its firing if it ran out",
-	async (lab) => {
+	async (lab, crashedName) => {
 		const recording = record(lab, 3_000_000);
-		const crashed = Math.max(...timerNamesOf(recording.kernel.plan).keys());
-		recording.kernel.command(`crash ${recording.kernel.plan.nodes[crashed]?.name}`, 2_000_000);
+		const crashUs = 500_000;
+		const crashed = recording.kernel.plan.nodes.findIndex(({ name }) => name === crashedName);
+		recording.kernel.command(`crash ${crashedName}`, crashUs);
 		const source = sourceOf(recording.finish());
 		const events = Array.from(source.log().session.events({ branch: 0 }), ({ words, start }) =>
 			decodeRecord(words, start),
@@ -145,12 +151,12 @@ test.each([raftLab, "split-brain", "two-phase-commit", "ping"])(
 		);
 		const past = new PastNodes(registry);
 		let firedCount = 0;
-		for (let atUs = 2_900_000; atUs > 0; atUs -= 190_000) {
+		for (let atUs = 2_900_000; atUs > 0; atUs -= 70_000) {
 			for (const timer of required(await past.timersAt(source, atUs), "the timers")) {
 				const { node, startUs, dueUs } = timer;
 				expect([startUs <= atUs, atUs < dueUs, activity.has(`${node} ${startUs}`)]).toEqual([true, true, true]);
 				const last = (await past.timersAt(source, dueUs - 1))?.find((other) => other.node === node);
-				if (dueUs >= 3_000_000 || last?.dueUs !== dueUs || (node === crashed && dueUs === 2_000_000)) continue;
+				if (dueUs >= 3_000_000 || last?.dueUs !== dueUs || (node === crashed && dueUs === crashUs)) continue;
 				expect(firings).toContain(`${node} ${dueUs}`);
 				expect(last).toEqual(timer);
 				firedCount++;
