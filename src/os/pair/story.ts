@@ -208,7 +208,7 @@ function* explainOutage(scene: Scene): Telling<Tale | null> {
 	// If a server is active again by now, an earlier try shows why the order was late.
 	const failed = orders.filter(({ reply }) => !agrees(reply?.body())).toReversed();
 	const endsUs = failed.map(({ reply, endUs }) => Math.min(scene.stuckUs, reply?.endUs ?? endUs ?? scene.stuckUs));
-	for (const atUs of new Set([scene.stuckUs, ...endsUs.slice(0, 2)])) {
+	for (const atUs of new Set([scene.stuckUs, ...endsUs.slice(0, 2), ...endsUs.slice(-1)])) {
 		const tale = yield* explainAt(scene, atUs);
 		if (tale !== null) return tale;
 	}

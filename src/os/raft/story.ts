@@ -192,8 +192,8 @@ function waitingReason(moment: Moment, server: Server): NodeReason | null {
 	const silence = silenceClause(scene, { from: leader, to: node }, atUs);
 	const stop = scene.log.stopOf(leader, atUs);
 	if (stop === null && silence === null) return null;
-	const detail = `${stop === null ? silence : `${leader} is ${stop}`}, but its election timeout has not run out.`;
-	return reasonAt(node, "raft.awaitsTimeout", `${node} still follows ${leader}:`, detail);
+	const headline = `${node} still follows ${leader}, although ${stop === null ? silence : `${leader} is ${stop}`}:`;
+	return reasonAt(node, "raft.awaitsTimeout", headline, `${node}'s election timeout has not run out.`);
 }
 
 /**

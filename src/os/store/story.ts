@@ -35,7 +35,8 @@ const storeWords: MessageWording = (message) => {
 		return { label: typeof leader === "string" ? `ask ${leader}` : "no leader", isRefusal: true };
 	if (isSessionLost(message)) return { label: "unknown session", isRefusal: true };
 	if (kind === "read") return { label: "value" };
-	if (kind === "opened" || kind === "ran") return { label: asMap(result).held === false ? "not changed" : "done" };
+	if (kind === "opened") return { label: "session" };
+	if (kind === "ran") return { label: asMap(result).held === false ? "not changed" : "done" };
 	return { label: kind === "unknown" ? "not sure" : "refused", isRefusal: true };
 };
 
@@ -56,9 +57,8 @@ function pathTo(
 	scene: Scene,
 ): readonly Passage[] {
 	const { log } = scene;
-	const sent = calls.filter(
-		(call) => call.atUs <= atUs && log.stopOf(call.to, call.atUs) === log.stopOf(call.to, atUs),
-	);
+	const isOutdated = ({ to, loss }: LoggedMessage): boolean => loss === "nodeDown" && log.stopOf(to, atUs) !== "down";
+	const sent = calls.filter((call) => call.atUs <= atUs && !isOutdated(call));
 	const settled = sent.filter(({ reply, fate }) => (reply === null ? fate !== "inTransit" : hasArrived(reply, atUs)));
 	const last = settled.findLast(({ to }) => to === speaker) ?? settled.at(-1) ?? sent.at(-1);
 	if (last === undefined) return [];
