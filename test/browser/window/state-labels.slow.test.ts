@@ -24,3 +24,19 @@ test("Raft's servers show their roles, then the votes in reach, and no votes aft
 	await expect.poll(() => countLabels("can get 2 votes"), eventually).toBe(0);
 	expect(await countLabels("3 requests wait")).toBe(0);
 });
+
+test("the balancer's belief about a crashed server follows the displayed time", async () => {
+	await openRun({ lab: "front-door", commands: ["500ms crash web-3"], time: "1500ms" });
+	await expect.poll(() => countLabels("down, believed down"), eventually).toBe(1);
+	expect(await countLabels("believes 4 are up")).toBe(1);
+	await driver.page.getByRole("slider", { name: "Time in the run" }).fill("520000");
+	await expect.poll(() => countLabels("down, believed up"), eventually).toBe(1);
+});
+
+test("split-brain draws its unused nodes only on request", async () => {
+	await openRun({ lab: "split-brain", time: "1s" });
+	await expect.poll(() => countLabels("heartbeats"), eventually).toBe(1);
+	expect(await countLabels("witness")).toBe(0);
+	await driver.chooseMenuItem("View", "Show unused nodes");
+	await expect.poll(() => countLabels("witness"), eventually).toBe(1);
+});
