@@ -54,7 +54,8 @@ test("the replay of a live run explains and branches in a sandboxed frame, and s
 	// The first tab still holds the storage, so a replay that used it would wait.
 	const replay = await open(html);
 	await replay.page.getByText("Replay", { exact: true }).waitFor();
-	await driver.clock.filter({ hasText: /3\.000/ }).waitFor();
+	// The recording of a live run ends with its last event.
+	await driver.clock.filter({ hasText: /2\.500/ }).waitFor();
 	await replay.page.keyboard.press("Home");
 	await driver.command("crash client-1");
 	await replay.page
