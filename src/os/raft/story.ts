@@ -216,9 +216,10 @@ export function* whyNoService(
 	}
 	const reached = asked.flatMap((name) => running.find((server) => server.name === name) ?? []);
 	const leaders = running.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term);
-	const working = leaders.find((leader) => reachOf(moment, leader).length >= leader.quorum);
-	const way = working && client !== null ? silenceClause(scene, { from: client, to: working.name }, atUs) : null;
-	if (working !== undefined && way === null) return null;
+	const able = leaders.filter((leader) => reachOf(moment, leader).length >= leader.quorum);
+	if (able.some(({ name: to }) => client === null || silenceClause(scene, { from: client, to }, atUs) === null))
+		return null;
+	const [working] = able;
 	const concerned = [...new Set([...reached, ...(working === undefined ? running : [])])];
 	const stranded = concerned.find((server) => server !== working && leaders.includes(server));
 	if (stranded !== undefined && reachOf(moment, stranded).length < stranded.quorum)
