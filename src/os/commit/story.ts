@@ -13,6 +13,7 @@ import type {
 } from "../../shared/story/storyteller.ts";
 import {
 	evidenceFact,
+	hasArrived,
 	inspected,
 	listIn,
 	reasonAt,
@@ -29,9 +30,6 @@ import { acceptedMessage, ballotMessage, proposeMessage, voteMessage } from "./p
 
 const service = "commit";
 const lookBackSeconds = 60;
-
-const hasArrived = (message: LoggedMessage | null, byUs: number): boolean =>
-	message?.fate === "delivered" && (message.endUs ?? 0) <= byUs;
 
 /** What the log has about one transaction by a time. */
 class Transaction {
