@@ -15,11 +15,14 @@ import {
 	silenceClause,
 	upTo,
 } from "../common/story.ts";
+import { whyNoService } from "../raft/story.ts";
 import { runMessage } from "../store/contract.ts";
 import { readWorkerConfig } from "./config.ts";
 import { newMessage, statusMessage, workerServiceName } from "./contract.ts";
 import { effectApplied, jobRecorded, jobTakenOver } from "./fact-names.ts";
 import { isOver, type JobRecord } from "./records.ts";
+
+const title = "Why this job is stuck";
 
 /** A node publishes a change when the store has confirmed it. */
 const writesOf = ({ node, atUs }: LoggedFact<unknown>, { log }: Scene): readonly LoggedMessage[] =>
@@ -69,6 +72,9 @@ function* whyNotTakenOver(owner: string, atUs: number, scene: Scene): Telling<re
 function* explainStandstill(record: LoggedFact<JobRecord>, atUs: number, scene: Scene): Telling<Tale | null> {
 	const { log } = scene;
 	const { id, owner, done, steps, moves } = record.value;
+	const outage = yield* whyNoService(scene, { atUs, client: null, asked: [] });
+	const needs = { text: `Job ${id} must record each step in the database.` };
+	if (outage !== null) return { ...outage, title, path: [needs] };
 	if (owner === null) return null;
 	const stop = log.stopOf(owner, atUs);
 	const takeover = log.facts(upTo(record.atUs, 0), jobTakenOver).find(({ value }) => value.key === `${id}.${moves}`);
@@ -78,7 +84,7 @@ function* explainStandstill(record: LoggedFact<JobRecord>, atUs: number, scene: 
 			: `${owner} takes job ${id} over from ${takeover.value.from}, with ${done} of ${steps} steps done.`;
 	const headline = `Job ${id} stands still:`;
 	const tale = (...reasons: NodeReason[]): Tale => ({
-		title: "Why this job is stuck",
+		title,
 		reasons,
 		path: [{ text, messages: writesOf(record, scene) }],
 		atUs,

@@ -97,6 +97,14 @@ const cases: readonly ReasonCase[] = [
 		text: "Job 1 stands still: machine-1 cannot reach the database to record a step.",
 	},
 	{
+		code: "raft.tooFewVotes",
+		lab: "server-on-fire",
+		variant: "no-faults",
+		commands: ["4s crash db-1 db-2"],
+		until: "9s",
+		text: "db-3 cannot be leader: it has 1 vote and needs 2.",
+	},
+	{
 		code: "jobs.recomputes",
 		lab: "server-on-fire",
 		variant: "two-writes",
