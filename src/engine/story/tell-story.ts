@@ -200,7 +200,7 @@ function notesOf(arrows: Story["arrows"], tale: Tale | undefined, atUs: number, 
 	return [...notes].flatMap(([node, text]) => (node < 0 ? [] : { node, text })).slice(0, storyLimits.notes);
 }
 
-function* tellChoice(choice: Choice, context: RunContext): StoryTelling<Story> {
+function* tellChoice(choice: Choice, context: RunContext, isOutdated: boolean): StoryTelling<Story> {
 	const { reading, log, untilUs } = context;
 	const { plan } = reading;
 	const request = requestOf(choice, context);
@@ -216,7 +216,7 @@ function* tellChoice(choice: Choice, context: RunContext): StoryTelling<Story> {
 		plan.nodes.map(({ name }) => name).filter((node) => servicesOf(node, context).includes(service));
 	const check = choice.check ?? null;
 	const scene: Scene = { plan, log, check, request, path: paths.flat(), stuckUs: pathEndUs, untilUs, nodesOf };
-	const { tale, inspectedUs = 0 } = (stuckUs === null ? null : yield* findTale(scene, context)) ?? {};
+	const { tale, inspectedUs = 0 } = (stuckUs === null || isOutdated ? null : yield* findTale(scene, context)) ?? {};
 
 	const isTelling = (message: LoggedMessage): boolean => stuckUs === null || wordsOf(message)?.isRoutine !== true;
 	const ownPath = paths.map(
@@ -257,20 +257,20 @@ function* tellChoice(choice: Choice, context: RunContext): StoryTelling<Story> {
 	};
 }
 
-/**
- * @param reading has read the log up to `untilUs`, and knows the question's subject
- * @returns null if the log has no such failure or request by then
- */
-export function* tellStory(
-	question: StoryQuestion,
-	{
-		reading,
-		source,
-		untilUs,
-	}: { readonly reading: RunReading; readonly source: EventSource; readonly untilUs: number },
-): StoryTelling<Story | null> {
+export interface Recording {
+	/** It has read the log up to `untilUs`, and knows the question's subject. */
+	readonly reading: RunReading;
+	readonly source: EventSource;
+	readonly untilUs: number;
+	/** Another version recorded it, whose services may have had other reasons. */
+	readonly isOutdated?: boolean;
+}
+
+/** @returns null if the log has no such failure or request by `untilUs` */
+export function* tellStory(question: StoryQuestion, recording: Recording): StoryTelling<Story | null> {
+	const { reading, source, untilUs, isOutdated = false } = recording;
 	const log = new RecordedLog({ plan: reading.plan, source, untilUs, faultEvents: reading.faultEvents });
 	const context = { reading, log, untilUs };
 	const choice = chooseRequest(question, context);
-	return choice === null ? null : yield* tellChoice(choice, context);
+	return choice === null ? null : yield* tellChoice(choice, context, isOutdated);
 }

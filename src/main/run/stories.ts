@@ -4,10 +4,11 @@ import type { EventSource } from "../../engine/story/recorded-log.ts";
 import type { StoryQuestion } from "../../engine/story/request-choice.ts";
 import { RunReading } from "../../engine/story/run-reading.ts";
 import { tellStory } from "../../engine/story/tell-story.ts";
-import { serviceTables } from "../../os/registry.ts";
+import { registry, serviceTables } from "../../os/registry.ts";
 import type { Story } from "../../shared/story/story.ts";
 import type { ClusterState } from "../../shared/story/storyteller.ts";
 import type { Session } from "../session-store/reader.ts";
+import { changedPartNames } from "./parts.ts";
 import type { PastNodes, RerunSource } from "./past-nodes.ts";
 
 /** A slice takes some tens of milliseconds. */
@@ -45,9 +46,10 @@ export async function readStories(
 		const entries = plan.nodes.flatMap(({ name }, node) => (nodes?.[node] ? [[name, nodes[node].services]] : []));
 		return nodes && (new Map(entries as [string, object][]) as ClusterState);
 	};
+	const isOutdated = changedPartNames(recording.log().session, registry).length > 0;
 	const stories: (Story | null)[] = [];
 	for (const question of questions) {
-		const telling = tellStory(question, { reading, source, untilUs });
+		const telling = tellStory(question, { reading, source, untilUs, isOutdated });
 		let step = telling.next();
 		while (step.done !== true) step = telling.next(await stateAt(step.value));
 		stories.push(step.value);

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { escapeXml } from "../../../src/application/drawing/svg.ts";
 import { lessonTitleFile } from "../../../src/application/session/session.ts";
 import { explainSession } from "../../../src/main/batch/why/explain-session.ts";
+import { registry } from "../../../src/os/registry.ts";
 import { parseLastJson, record, runCli } from "../../support/command-line.ts";
 import { withSession } from "../../support/export-helpers.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
@@ -28,6 +29,41 @@ test("the JSON names the cause and the setting, with any number of threads", asy
 	});
 	expect(await whyJson(path, "--threads", "3")).toEqual(result);
 });
+
+test("the answer begins with the story, and the JSON has its arrows", async () => {
+	type Told = { sentences: { text: string }[]; reasons: { text: string }[]; arrows: { strand: number }[] };
+	const { story } = (await whyJson(path)).failures[0] as { story: Told };
+	expect(story.arrows[0]).toMatchObject({ number: 1, from: expect.stringMatching(/^client-/), to: "server" });
+	expect(new Set(story.arrows.map(({ strand }) => strand))).toEqual(new Set([0, 1]));
+	expect(story.reasons).toMatchObject([{ node: "server", text: expect.stringContaining("only in memory") }]);
+	const lines = [...story.sentences, ...story.reasons].map(({ text }) => `      ${text}\n`).join("");
+	const [beforeCause] = (await runCli(["why", path])).out.split("Cause:");
+	expect(beforeCause).toContain(lines);
+});
+
+test("an outage that outlasts its repair is told as it is afterwards", async () => {
+	const wiped = folder.file("wiped.quorate");
+	const commands = ["2s crash server-1", "2s crash server-2", "2s crash server-3", "2100ms wipe server-1"];
+	const repairs = ["2100ms wipe server-2", "2100ms wipe server-3", ...[1, 2, 3].map((n) => `4s restart server-${n}`)];
+	const options = [...commands, ...repairs].flatMap((line) => ["--at", line]);
+	await record(wiped, ["leader-election", "--free-play", "--until", "9s", ...options]);
+	const { failures } = await whyJson(wiped, "--no-other-values");
+	const { story } = failures.at(-1) as { story: { atUs: number; reasons: { text: string }[] } };
+	expect(story.atUs).toBeGreaterThan(4_000_000);
+	expect(story.reasons.map(({ text }) => text).join(" ")).toContain("no vote");
+});
+
+test("a lesson's session has no story, and one of another version has no service's reason", () =>
+	withSession(path, async (session) => {
+		const storyOf = async () => (await explainSession(session, 0, { runsMax: 1 })).failures[0]?.story;
+		const services = registry as Map<string, NonNullable<ReturnType<typeof registry.get>>>;
+		const server = services.get("ticket-server")!;
+		services.set("ticket-server", { ...server, version: 99 });
+		const outdated = await storyOf().finally(() => services.set("ticket-server", server));
+		expect(outdated).toMatchObject({ arrows: [{ number: 1 }, { kind: "reply" }], reasons: [{ isGeneral: true }] });
+		vi.spyOn(session, "labFilePaths").mockReturnValue([...session.labFilePaths(), lessonTitleFile]);
+		expect(await storyOf()).toBeNull();
+	}));
 
 test("each cause is announced once, before the answer, and stays out of the standard output", async () => {
 	const { out, err } = await runCli(["why", path]);

@@ -4,7 +4,7 @@ import type { ExplainedFailure, Step } from "../../../src/application/batch/expl
 import { decodeRecord, kindId } from "../../../src/shared/events/event-record.ts";
 import { attachFiles } from "../../../src/shared/program/attached-files.ts";
 import { labPlan, labText, runPlan } from "../../support/lab-run.ts";
-import { briefly, explain } from "./explain-inline.ts";
+import { briefly, explain, incident } from "./explain-inline.ts";
 
 const textsOf = ({ steps }: ExplainedFailure, wanted: Step["kind"]): string =>
 	steps.flatMap(({ kind, text }) => (kind === wanted ? [text] : [])).join("\n");
@@ -131,4 +131,12 @@ test("a periodic message that is no longer due is not told as never sent again",
 	const typed = ["2s partition {node-1 node-2} {node-3 node-4 node-5} for 1500ms"];
 	const failure = explain(labText("elections"), { typed, untilUs: 3_900_000 }).failures[0]!;
 	expect(textsOf(failure, "aftermath")).not.toContain("did not send");
+});
+
+test("the chain of a check ends before a later fault, whose outage is another failure", () => {
+	const failure = explain(incident("lock-with-lease")).failures.find(({ check }) => check === "kept")!;
+	const secondPauseUs = 10_000_000;
+	expect(failure.atUs).toBeLessThan(secondPauseUs);
+	expect(failure.steps.length).toBeGreaterThan(1);
+	expect(failure.steps.filter(({ atUs }) => atUs >= secondPauseUs)).toEqual([]);
 });
