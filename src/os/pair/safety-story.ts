@@ -1,3 +1,4 @@
+/** The two requests behind a violated invariant of the pair. Pure. */
 import type { LoggedFact, LoggedMessage } from "../../shared/story/story-log.ts";
 import type { NodeReason, Passage, Scene, Tale, Telling } from "../../shared/story/storyteller.ts";
 import { formatAccountDuration } from "../../shared/time-text.ts";

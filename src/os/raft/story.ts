@@ -1,3 +1,4 @@
+/** Why a Raft group cannot serve a request, and the words for its messages. Pure. */
 import { is, matchesSchema, type SchemaType } from "../../shared/encoding/value-schema.ts";
 import { pluralise } from "../../shared/plural.ts";
 import type { LoggedMessage } from "../../shared/story/story-log.ts";
@@ -181,7 +182,8 @@ function waitingReason(moment: Moment, server: Server): NodeReason | null {
 	const { name: node, leader, quorum, members, role } = server;
 	const running = servers.filter(({ name }) => members.voters.includes(name) && scene.log.stopOf(name, atUs) === null);
 	if (running.length < quorum) {
-		const detail = `an election needs ${quorum} servers, and only ${running.length} ${running.length === 1 ? "is" : "are"} running.`;
+		const few = running.length === 0 ? "none of its voters is" : `only ${pluralise(running.length, "is", "are")}`;
+		const detail = `an election needs ${pluralise(quorum, "server")}, and ${few} running.`;
 		return reasonAt(node, "raft.tooFewRunning", `${node} cannot get a leader:`, detail);
 	}
 	if (server.hasLostDisk) return lostVote(node);
@@ -222,7 +224,7 @@ export function* whyNoService(
 	const [working] = able;
 	const concerned = [...new Set([...reached, ...(working === undefined ? running : [])])];
 	const stranded = concerned.find((server) => server !== working && leaders.includes(server));
-	if (stranded !== undefined && reachOf(moment, stranded).length < stranded.quorum)
+	if (stranded?.members.voters.includes(stranded.name) && reachOf(moment, stranded).length < stranded.quorum)
 		return cannotCommit(moment, stranded);
 	const election = yield* lostElection(
 		moment,
