@@ -2,7 +2,7 @@
 import { groupBy } from "../../../shared/group-by.ts";
 import type { StoryReason } from "../../../shared/story/story.ts";
 import { type Box, boxAround, centreOf, inflate, overlapArea, polylineCrosses, type Size } from "../boxes.ts";
-import { distance, offsetFromLine, type Point, pointAlong } from "../message-path.ts";
+import { distance, interpolate, offsetFromLine, type Point, pointAlong } from "../message-path.ts";
 import { estimateWidth } from "./item-sizes.ts";
 import type { ToldArrow } from "./story-scene.ts";
 import {
@@ -66,12 +66,16 @@ const regularWidthRatio = 0.93;
 /** The forms of a bubble, the preferred first. Its font is given in multiples of that of the labels. */
 const bubbleForms = [1.15, 1, 0.88].flatMap((fontRatio) => [19, 14, 10, 27].map((widthEm) => ({ fontRatio, widthEm })));
 const tailPx = 24;
+/** The window has its controls in the lower corners. */
+const bottomMarginPx = 10;
+/** A pointer may touch its own target. */
+const pointerGapPx = 3;
 const bendStepPx = 20;
 const bendFactors = [1, 2, 3, 4.5, 6, -1.5, -3, -4.5, -6];
 const ratiosAlong = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82];
 const tipSize: Size = { width: 16, height: 16 };
 /** In pixels of distance from the best place. */
-const costs = { covering: 2_000, coveredPx2: 2, line: 70, lineUnderBubble: 500, tailOverText: 90, ratio: 3, form: 14 };
+const costs = { covering: 2_000, coveredPx2: 2, line: 70, lineUnderBubble: 500, tailOverText: 300, ratio: 3, form: 14 };
 
 /** An arrow that is alone between its nodes is straight. The others bend to their right, each more than the last. */
 function routingOf(arrows: readonly ToldArrow[]): Routing {
@@ -98,7 +102,7 @@ class Board {
 
 	constructor({ size, nodes, obstacles, groups, lines }: StoryBackdrop, arrows: readonly DrawnArrow[]) {
 		const tips = arrows.map(({ points }) => boxAround(points.at(-1) as Point, tipSize));
-		this.#size = size;
+		this.#size = { ...size, height: size.height - bottomMarginPx };
 		this.#taken = [...[...nodes.values()].map((box) => inflate(box, 4)), ...obstacles, ...groups, ...tips];
 		this.#lines = [...lines, ...arrows.map(({ points }) => points)];
 	}
@@ -124,10 +128,9 @@ class Board {
 			const coveredPx2 = this.#taken.reduce((sum, other) => sum + overlapArea(inflate(box, 1), other), 0);
 			let cost = given.cost + (coveredPx2 > 0 ? costs.covering + coveredPx2 * costs.coveredPx2 : 0);
 			if (cost >= best.cost) continue;
-			const pointer = [nearestIn(box, target), target];
-			const isInTheWay = (other: Box): boolean =>
-				distance(nearestIn(other, target), target) > 0 && polylineCrosses(pointer, other);
-			cost += this.#taken.filter(isInTheWay).length * costs.tailOverText;
+			const base = nearestIn(box, target);
+			const pointer = [base, interpolate(target, base, pointerGapPx / Math.max(pointerGapPx, distance(base, target)))];
+			cost += this.#taken.filter((other) => polylineCrosses(pointer, other)).length * costs.tailOverText;
 			cost += this.#lines.filter((line) => line !== ownLine && polylineCrosses(line, box)).length * lineCost;
 			if (cost < best.cost) best = { candidate, cost };
 		}
@@ -230,7 +233,7 @@ export function layOutStory(backdrop: StoryBackdrop, parts: StoryParts): StoryLa
 	const tags = parts.tags.flatMap((owner) => {
 		const node = nodes.get(owner.node);
 		if (node === undefined) return [];
-		const lines = wrapLabel(owner.label);
+		const lines = owner.timerRatio === null ? wrapLabel(owner.label) : [owner.label];
 		const { width, height } = textSize(lines, fontPx);
 		const size = { width: width + (owner.timerRatio === null ? 0 : fontPx * dialWidthEm), height };
 		return [{ ...board.take(board.around(node, size, 0), costs.line), owner, lines }];

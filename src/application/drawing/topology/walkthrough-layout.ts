@@ -85,6 +85,7 @@ const lessonRouting: Routing = {
 };
 /** Leaves room for the rings around a node. */
 const nodeGapPx = 9;
+const wallGapPx = 12;
 const drawnRatios: { readonly [state in Arrow["state"]]: number } = { inTransit: 0.6, lost: 0.8, delivered: 1 };
 /** The scissors of a cut link are near its middle. */
 const cutOffRatio = 0.33;
@@ -148,7 +149,12 @@ function drawnPart(path: readonly Point[], { state, isCutOff }: Arrow, walls: re
 		walls.some((wall) => isInside(wall, point) !== isInside(wall, path[0] as Point));
 	const atWall = state === "lost" ? path.findIndex(isBeyondWall) : -1;
 	const ratio = isCutOff ? cutOffRatio : drawnRatios[state];
-	return path.slice(0, atWall < 0 ? Math.round(curveSteps * ratio) + 1 : Math.max(2, atWall - 1));
+	if (atWall < 0) return path.slice(0, Math.round(curveSteps * ratio) + 1);
+	const [before, beyond] = [path[atWall - 1] as Point, path[atWall] as Point];
+	const wall = sample(before, interpolate(before, beyond, 0.5), beyond, [0, 1]).find(isBeyondWall) ?? beyond;
+	const clear = path.slice(0, atWall).filter((point) => distance(point, wall) > wallGapPx + 1);
+	const last = clear.at(-1);
+	return last === undefined ? path.slice(0, 2) : [...clear, interpolate(wall, last, wallGapPx / distance(wall, last))];
 }
 
 /** Leaves out the arrows of nodes that are not drawn. */
