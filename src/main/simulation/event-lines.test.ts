@@ -31,8 +31,8 @@ test("only the answers to the user's own requests are marked", () => {
 	kernel.command('ask a "typed"', 1_000);
 	kernel.command('ask a "A whole sentence."', 1_500);
 	kernel.advance({ untilUs: 2_000 });
-	expect(lines.take().lines.flatMap(({ isAnswer, text }) => (isAnswer ? text : []))).toEqual([
-		"a answered: typed.",
-		"A whole sentence.",
+	expect(lines.take().lines.filter(({ isAnswer }) => isAnswer)).toMatchObject([
+		{ text: "a answered: typed.", ask: { node: 0, fromUs: 1_000 } },
+		{ text: "A whole sentence.", ask: { node: 0, fromUs: 1_500 } },
 	]);
 });

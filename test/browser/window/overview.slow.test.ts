@@ -107,22 +107,71 @@ test("the lab's planned faults can be skipped", async () => {
 	await status(/^Working: ([\d,]+) of \1 ticket requests were served/).waitFor();
 });
 
-test("a link of the chain goes to its time, and the chain stays until the user goes back", async () => {
+test("a measurement goes to its time, and the measurements stay until the user goes back", async () => {
 	const { page } = driver;
 	await driver.start("tickets", "Start paused");
 	await driver.runUntil("4900ms");
-	const symptom = page.locator(".fault-effect", { hasText: /\d ticket requests failed/ });
-	const link = page.locator(".fault-effect", { hasText: /server missed \d+ messages/ });
-	await symptom.waitFor();
+	await driver.button("Measurements").first().click();
+	const symptom = page.locator(".fault-chain .fault-effect", { hasText: /\d ticket requests failed/ });
 
-	await link.click();
-	await driver.clock.filter({ hasText: "00:04.0" }).waitFor();
-	await expect.poll(() => link.getAttribute("aria-current"), eventually).toBe("true");
-	await status(/^(?!.*\d failed)/).waitFor();
-	await symptom.waitFor();
+	await symptom.click();
+	await driver.clock.filter({ hasNotText: "00:04.900" }).waitFor();
+	await expect.poll(() => symptom.getAttribute("aria-current"), eventually).toBe("true");
 	expect(await driver.axe()).toEqual([]);
 
 	await driver.button("Back to 4.9 s").click();
 	await driver.clock.filter({ hasText: "00:04.900" }).waitFor();
 	await symptom.waitFor();
+});
+
+test("Show why goes to the story and steps through it, and its Repair acts on the present", async () => {
+	const { page } = driver;
+	const title = (name: RegExp): Locator => page.locator(".story").getByRole("heading", { name });
+	await openRun({ lab: "front-door", freePlay: true, commands: ["5s crash web-2 web-3 web-4"], time: "8s" });
+	await driver.button("Show why").click();
+	await title(/^Why this visit failed/).waitFor();
+	await driver.clock.filter({ hasText: /00:0[56]\./ }).waitFor();
+	await card(/crashed/).waitFor();
+	expect(await driver.axe()).toEqual([]);
+
+	// Nothing has failed yet at the first arrow, but the cause stays.
+	await driver.button("Step through").click();
+	await page.locator('.story [aria-current="step"]').waitFor();
+	await page.getByRole("button", { name: /^Checks: .*OK so far/ }).waitFor();
+	await card(/crashed/).waitFor();
+	await driver.button("Follow one that worked").click();
+	await title(/^How/).waitFor();
+	await driver.keyboard.press("Escape");
+	await driver.clock.filter({ hasText: "00:08.000" }).waitFor();
+
+	await driver.showPanel("Checks");
+	await page.locator(".check").getByRole("button", { name: "Show why" }).first().click();
+	await page
+		.locator(".has-story")
+		.getByRole("button", { name: /^Repair/ })
+		.first()
+		.click();
+	await page.locator(".notice", { hasText: /restart/i }).waitFor();
+	await driver.clock.filter({ hasText: "00:08.000" }).waitFor();
+	await page.locator(".branch-menu", { hasText: "main branch" }).waitFor();
+});
+
+test("a row of Requests is drawn without moving the clock, and the lab's own action can be followed", async () => {
+	const { page } = driver;
+	await openRun({ lab: "leader-election", freePlay: true, time: "4s" });
+	await driver.showPanel("Overview");
+	await driver.button("Requests").click();
+	await page.locator(".request").last().click();
+	await page.locator(".story").waitFor();
+	await page.locator(".waterfall").waitFor();
+	expect(await driver.clock.textContent()).toContain("00:04.000");
+	await driver.button("Hide the path").click();
+	await page.locator(".story").waitFor({ state: "detached" });
+
+	await driver.button("Write a value").click();
+	await driver.button("Play").click();
+	await page.locator(".notice").getByRole("button", { name: "Follow" }).click();
+	await page.locator(".story").getByRole("heading", { name: /^How/ }).waitFor();
+	await driver.button("Back to live").click();
+	await driver.button("Pause").waitFor();
 });

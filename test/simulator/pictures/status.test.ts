@@ -52,13 +52,14 @@ function sectionsOf(
 	const { view } = required(snapshot, "a snapshot");
 	const faults = activeFaultsOf(view, plan);
 	return listFaultSections({ plan, atUs: view.virtualUs, faults, periods: health.faults, points, failures }).map(
-		({ heading, cards }) => [
+		({ heading, cards, chain }) => [
 			heading,
 			...cards.map(({ owner, title, active, effects }) => [
 				`${owner}: ${title}`,
 				active.map(({ repair }) => repair?.line).join(),
 				...effects.map(({ text }) => text),
 			]),
+			...chain.map(({ text }) => text),
 		],
 	);
 }
@@ -285,30 +286,26 @@ test("until the causes are known, all faults are “Broken now”, with only wha
 	]);
 });
 
-test("an effect goes under the latest needed fault before it, and a later one is not shown", () => {
+test("a measurement is filed under no fault, and a later one is not shown", () => {
 	const steps = [1.5, 2.2, 9].map((seconds) => stepAt(seconds, `step at ${seconds}`));
 	expect(sectionsOf(leaderless, answer({ causes: [[crash, crashes]], notNeeded: [cut], steps }))).toEqual([
 		[
 			"Both faults were needed for the outage",
-			["user: server-4 and server-5 crashed", "restart server-4,restart server-5", "step at 1.5"],
-			["user: server-3 crashed", "restart server-3", "server-3 was the leader", "step at 2.2"],
+			["user: server-4 and server-5 crashed", "restart server-4,restart server-5"],
+			["user: server-3 crashed", "restart server-3", "server-3 was the leader"],
+			"step at 1.5",
+			"step at 2.2",
 		],
 		["Not needed for the outage", ["user: The link between server-1 and server-2 was cut", "heal server-1 server-2"]],
 	]);
 });
 
-test("of two faults at one time, an effect goes under the one that precedes it in the log", () => {
-	const { plan, snapshot, health } = inputAt("leader-election", 2.5, [2, "crash server-4 server-5"], [2, crash.line]);
-	const step = { ...stepAt(2, "a step"), index: health.faults[0]!.index + 1 };
-	const [needed] = listFaultSections({
-		plan,
-		atUs: 2_400_000,
-		faults: activeFaultsOf(snapshot!.view, plan),
-		periods: health.faults,
-		points: [],
-		failures: [answer({ causes: [[fault(2, "crash server-4 server-5"), crash]], steps: [step] })],
-	});
-	expect(needed?.cards.map(({ effects }) => effects.some(({ text }) => text === step.text))).toEqual([true, false]);
+test("failed requests that an outage and its checks all report are one line", () => {
+	const causes = [[crash]];
+	const outage = answer({ causes, steps: [stepAt(2.1, "1 visit failed", "symptom")] });
+	const checks = ["a", "b"].map((check) => answer({ check, causes, steps: [stepAt(2.2, "1 visit failed", "check")] }));
+	const [needed] = sectionsOf(leaderless, outage, ...checks) as unknown[][];
+	expect(needed?.slice(2)).toEqual(["1 visit failed"]);
 });
 
 test("a symptom of both an outage and an invariant is in the chain once", () => {
@@ -346,13 +343,14 @@ test("a needed fault keeps its card after its end, and an untested one stays “
 	expect(sectionsOf({ ...input, points: [repair] }, failure)).toEqual([
 		[
 			"This fault was needed for the failed check",
-			["user: server-1 crashed", "", "1 ping failed (check “A rule”)", "server-1 restarted"],
+			["user: server-1 crashed", "", "server-1 restarted"],
+			"1 ping failed (check “A rule”)",
 		],
 		["Broken now", ["user: client-1 was paused", "resume client-1"]],
 	]);
 });
 
-test("a card tells its own effect once, and the aftermath below the restart", () => {
+test("a card tells its repair, and a reaction and the aftermath are measurements", () => {
 	const input = inputAt("two-phase-commit", 1.9, [1.17, "crash coordinator"], [1.5, "restart coordinator"]);
 	const lostWrites = "coordinator lost writes that were not yet synced";
 	const steps = [stepAt(1.17, lostWrites), stepAt(1.5, "it went on", "aftermath")];
@@ -364,7 +362,7 @@ test("a card tells its own effect once, and the aftermath below the restart", ()
 	} as unknown as TurningPoint;
 	const failure = answer({ causes: [[fault(1.17, "crash coordinator")]], steps });
 	expect(sectionsOf({ ...input, points: [restart] }, failure)).toMatchObject([
-		[expect.any(String), [expect.any(String), "", lostWrites, "coordinator restarted", "after the repair, it went on"]],
+		[expect.any(String), [expect.any(String), "", "coordinator restarted"], lostWrites, "after the repair, it went on"],
 	]);
 });
 
@@ -387,6 +385,6 @@ test("an outage hides neither a broken invariant nor its chain", () => {
 	const outage = answer({ causes, steps: [stepAt(2.1, "a retry"), stepAt(2.2, "an error", "symptom")] });
 	const violation = answer({ check: "bound-kept", causes, steps: [stepAt(2.3, "a wrong answer")] });
 	expect(sectionsOf(input, outage, violation)).toMatchObject([
-		[expect.any(String), [expect.any(String), "restart server", "an error", "a wrong answer"]],
+		[expect.any(String), [expect.any(String), "restart server"], "an error", "a wrong answer"],
 	]);
 });

@@ -67,6 +67,22 @@ test("an answer is held while the user visits its links, although nothing has fa
 	expect(feed.store.get().held).toBeNull();
 });
 
+test("a pinned question keeps its search and its answer while a story moves the clock", async () => {
+	const { calls, feed, store } = setUp("running");
+	feed.explain(symptoms);
+	feed.pin();
+	await vi.advanceTimersByTimeAsync(0);
+	store.set({ cursorUs: 1 });
+	feed.explain(null);
+	calls[0]?.resolve(answer);
+	await vi.advanceTimersByTimeAsync(0);
+	expect(feed.store.get()).toMatchObject({ status: "done", failures: [check, outage] });
+	expect(calls).toHaveLength(1);
+	feed.unpin();
+	feed.explain(null);
+	expect(feed.store.get().failures).toEqual([]);
+});
+
 test("a paused run asks again at another time of its outage, and keeps the earlier answer meanwhile", async () => {
 	const { calls, feed, store } = setUp("paused");
 	feed.explain(symptoms);

@@ -1,5 +1,4 @@
 /** The button beside the status sentence that shows why, and then returns. It also reads the story aloud. */
-import { MessageSquareText, Undo2 } from "lucide-react";
 import { type ReactElement, useEffect } from "react";
 import { reasonText } from "../../../../shared/story/story.ts";
 import { formatAccountTime } from "../../../../shared/time-text.ts";
@@ -52,7 +51,6 @@ export function StoryButton({ situation }: { readonly situation: Situation }): R
 		<>
 			{(isOpen || first !== undefined) && (
 				<button type="button" className="button status-why" aria-busy={isOpen && open === null} onClick={onClick}>
-					{isOpen ? <Undo2 aria-hidden="true" /> : <MessageSquareText aria-hidden="true" />}
 					{isOpen ? backLabel(origin) : labels.show}
 				</button>
 			)}

@@ -20,9 +20,9 @@ export function useStatusSentence(run: RunController): {
 		(snapshot) => assessSituation({ plan, snapshot, health, conclusion, account: accountStanding(account, run.state) }),
 	);
 	const causes = useStore(run.causes.store, (state) => state);
-	// During a story, the causes are those of the time that the user has left.
+	// During a story, the causes are those of the time that the user has left, and the picture names the faults.
 	const isAway = useStore(run.story.store, ({ origin }) => origin !== null);
-	const sentence = describeSituation(situation, {
+	const sentence = describeSituation(isAway ? { ...situation, faultSentences: [] } : situation, {
 		...(isAway ? { status: "unavailable", failures: [] } : causes),
 		plan,
 		periods: health.faults,

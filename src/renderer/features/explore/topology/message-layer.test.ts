@@ -76,7 +76,8 @@ function playMessage(crossingUs: number): {
 	};
 	const model = { floorUs: crossingUs };
 	const linkedPlan = { ...plan, nodes: [{}, {}], links: [{ a: 0, b: 1, forward: model, backward: model }] };
-	const layer = new module.MessageLayer({ plan: linkedPlan, state }, graph, canvas);
+	const story = { store: { get: () => ({ open: null }) } };
+	const layer = new module.MessageLayer({ plan: linkedPlan, state, story }, graph, canvas);
 	const positions = [1_000, 1_016, 1_033].map((nowMs) => {
 		layer.paintIfChanged(nowMs, { width: 0, height: 0 });
 		return layer.drawn[0]?.at.x;

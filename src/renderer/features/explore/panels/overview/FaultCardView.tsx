@@ -27,18 +27,33 @@ interface FaultCardProps {
 	readonly kind: FaultSection["kind"];
 	/** Beside a story, which tells the effects. */
 	readonly isBrief: boolean;
+	/** Brief cards then take one line each, so that the cure stays in view. */
+	readonly isOneOfSeveral: boolean;
 }
 
-export function FaultCardView({ card, kind, isBrief }: FaultCardProps): ReactElement {
+export function FaultCardView({ card, kind, isBrief, isOneOfSeveral }: FaultCardProps): ReactElement {
 	const run = useRun();
 	const app = useApp();
 	const canOmit = useRunState(canOmitFaults) && run.plan.hiddenFaults === undefined;
 	const { title, atUs, index, owner, command, active, effects, verdict } = card;
 	const [only] = active.length === 1 ? active : [];
-	const runWithout = (fault: NonNullable<FaultCard["command"]>): void => {
-		run.story.close({ resumes: false });
-		void app.beside.openWithout(fault, fault.name);
-	};
+	const isOneLine = isBrief && isOneOfSeveral;
+	const withoutLabel = isBrief ? labels.runWithoutIt : labels.runWithout;
+	const without = command !== null && canOmit && kind !== "notNeeded" && (
+		<button
+			type="button"
+			className={isOneLine ? "button" : "overview-link fault-without"}
+			title={isOneLine ? withoutLabel : undefined}
+			aria-label={withoutLabel}
+			aria-description={title}
+			onClick={() => {
+				run.story.close({ resumes: false });
+				void app.beside.openWithout(command, command.name);
+			}}
+		>
+			<GitCompareArrows aria-hidden="true" /> {!isOneLine && withoutLabel}
+		</button>
+	);
 	return (
 		<li className={`fault-card is-${kind}`}>
 			<div className="fault-row">
@@ -56,24 +71,16 @@ export function FaultCardView({ card, kind, isBrief }: FaultCardProps): ReactEle
 					<Sentence text={title} />
 				</h3>
 				{only !== undefined && <RepairButton fault={only} />}
+				{isOneLine && without}
 			</div>
 			{only === undefined ? (
 				<FaultRows faults={active} />
 			) : (
 				only.members.length > 0 && <FaultRows faults={active} hasRepairs={false} />
 			)}
-			{verdict !== "" && <p className="fault-verdict">{verdict}</p>}
+			{verdict !== "" && !isBrief && <p className="fault-verdict">{verdict}</p>}
 			{!isBrief && <Effects effects={effects} />}
-			{command !== null && canOmit && kind !== "notNeeded" && (
-				<button
-					type="button"
-					className="overview-link fault-without"
-					aria-description={title}
-					onClick={() => runWithout(command)}
-				>
-					<GitCompareArrows aria-hidden="true" /> {isBrief ? labels.runWithoutIt : labels.runWithout}
-				</button>
-			)}
+			{!isOneLine && without}
 		</li>
 	);
 }
