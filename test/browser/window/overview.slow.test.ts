@@ -140,7 +140,7 @@ test("Show why goes to the story and steps through it, and its Repair acts on th
 	await page.getByRole("button", { name: /^Checks: .*OK so far/ }).waitFor();
 	await card(/crashed/).waitFor();
 	await driver.button("Follow one that worked").click();
-	await title(/^How/).waitFor();
+	await title(/^The path of/).waitFor();
 	await driver.keyboard.press("Escape");
 	await driver.clock.filter({ hasText: "00:08.000" }).waitFor();
 
@@ -171,7 +171,10 @@ test("a row of Requests is drawn without moving the clock, and the lab's own act
 	await driver.button("Write a value").click();
 	await driver.button("Play").click();
 	await page.locator(".notice").getByRole("button", { name: "Follow" }).click();
-	await page.locator(".story").getByRole("heading", { name: /^How/ }).waitFor();
+	await page
+		.locator(".story")
+		.getByRole("heading", { name: /^The path of/ })
+		.waitFor();
 	await driver.button("Back to live").click();
 	await driver.button("Pause").waitFor();
 });

@@ -21,6 +21,7 @@ const icons = {
 	collapse: "M20 10h-6V4M14 10l6-6M4 14h6v6M10 14l-6 6",
 };
 const numberedCellRadiusMin = 11;
+const quietTileOpacity = 0.25;
 /** The worst first. */
 const notableStates: readonly NodeState[] = [
 	"down",
@@ -169,6 +170,7 @@ export function paintGroup(painter: Painter, item: PlacedItem, scene: TopologySc
 		const look = scene.nodes[node];
 		if (vertex === undefined || look === undefined) continue;
 		if (item.kind === "grid") paintNode(painter, vertex, look, paintMemberLabel);
-		else paintCell(painter, vertex, look);
+		else if (!scene.isQuiet || !look.isDimmed) paintCell(painter, vertex, look);
+		else painter.surface.faded(quietTileOpacity, () => paintTile(painter, vertex, look));
 	}
 }

@@ -75,7 +75,16 @@ const bendFactors = [1, 2, 3, 4.5, 6, -1.5, -3, -4.5, -6];
 const ratiosAlong = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82];
 const tipSize: Size = { width: 16, height: 16 };
 /** In pixels of distance from the best place. */
-const costs = { covering: 2_000, coveredPx2: 2, line: 70, lineUnderBubble: 500, tailOverText: 300, ratio: 3, form: 14 };
+const costs = {
+	covering: 2_000,
+	coveredPx2: 2,
+	away: 70,
+	line: 200,
+	lineUnderBubble: 500,
+	tailOverText: 300,
+	ratio: 3,
+	form: 14,
+};
 
 /** An arrow that is alone between its nodes is straight. The others bend to their right, each more than the last. */
 function routingOf(arrows: readonly ToldArrow[]): Routing {
@@ -98,7 +107,7 @@ interface Candidate extends Spot {
 class Board {
 	readonly #size: Size;
 	readonly #taken: Box[];
-	readonly #lines: readonly (readonly Point[])[];
+	readonly #lines: (readonly Point[])[];
 
 	constructor({ size, nodes, obstacles, groups, lines }: StoryBackdrop, arrows: readonly DrawnArrow[]) {
 		const tips = arrows.map(({ points }) => boxAround(points.at(-1) as Point, tipSize));
@@ -134,7 +143,9 @@ class Board {
 			cost += this.#lines.filter((line) => line !== ownLine && polylineCrosses(line, box)).length * lineCost;
 			if (cost < best.cost) best = { candidate, cost };
 		}
-		this.#taken.push(best.candidate.box);
+		const { box, target } = best.candidate;
+		this.#taken.push(box);
+		this.#lines.push([nearestIn(box, target), target]);
 		return best.candidate;
 	}
 }
@@ -157,7 +168,7 @@ function along({ points }: DrawnArrow, size: Size, gapPx?: number): readonly Can
 /** For a text that has no room beside its arrow. A line then joins them. */
 function awayFrom(board: Board, { points }: DrawnArrow, size: Size): readonly Candidate[] {
 	const middle = boxAround(pointAlong(points, 0.5), { width: 0, height: 0 });
-	return board.around(middle, size, 0).map((candidate) => ({ ...candidate, cost: candidate.cost * 2 + costs.line }));
+	return board.around(middle, size, 0).map((candidate) => ({ ...candidate, cost: candidate.cost * 2 + costs.away }));
 }
 
 const textSize = (lines: readonly string[], fontPx: number): Size => ({
@@ -214,7 +225,7 @@ export function layOutStory(backdrop: StoryBackdrop, parts: StoryParts): StoryLa
 		.filter(({ number }) => number !== null)
 		.map((owner) => {
 			const candidates = [...along(owner, badgeSize), ...awayFrom(board, owner, badgeSize)];
-			return { ...board.take(candidates, costs.line / 2, owner.points), owner, lines: [String(owner.number)] };
+			return { ...board.take(candidates, costs.away / 2, owner.points), owner, lines: [String(owner.number)] };
 		});
 	const labels = labelGroups(arrows).map((group) => {
 		const first = group[0] as DrawnArrow;
@@ -233,10 +244,13 @@ export function layOutStory(backdrop: StoryBackdrop, parts: StoryParts): StoryLa
 	const tags = parts.tags.flatMap((owner) => {
 		const node = nodes.get(owner.node);
 		if (node === undefined) return [];
-		const lines = owner.timerRatio === null ? wrapLabel(owner.label) : [owner.label];
-		const { width, height } = textSize(lines, fontPx);
-		const size = { width: width + (owner.timerRatio === null ? 0 : fontPx * dialWidthEm), height };
-		return [{ ...board.take(board.around(node, size, 0), costs.line), owner, lines }];
+		const dialPx = owner.timerRatio === null ? 0 : fontPx * dialWidthEm;
+		const candidates = [[owner.label], wrapLabel(owner.label)].flatMap((lines, rank) => {
+			const { width, height } = textSize(lines, fontPx);
+			const spots = board.around(node, { width: width + dialPx, height }, 0);
+			return spots.map((spot) => ({ ...spot, lines, cost: spot.cost + rank * costs.form }));
+		});
+		return [{ ...board.take(candidates, costs.line), owner }];
 	});
 	return { arrows, badges, labels, bubbles, tags };
 }

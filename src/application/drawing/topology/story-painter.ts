@@ -62,9 +62,16 @@ function backdropOf(painter: Painter, quiet: TopologyScene): StoryBackdrop {
 	const markSize = { width: markSizePx(layout) * 2, height: markSizePx(layout) * 2 };
 	const marks = placeLinkMarks(layout, faulty).map(({ at }) => boxAround(at, markSize));
 	const switches = items.filter(({ kind }) => kind === "switch").map(({ body }) => body);
+	// Arrows may cross the faded tiles of a collapsed group.
+	const symbols = quiet.nodes.flatMap(({ isDimmed }, node) => {
+		const vertex = vertices[node];
+		return vertex === undefined || (isDimmed && vertex.item.kind === "summary")
+			? []
+			: [[node, symbolBoxOf(vertex)] as const];
+	});
 	return {
 		size,
-		nodes: new Map(quiet.nodes.flatMap((_, node) => (vertices[node] ? [[node, symbolBoxOf(vertices[node])]] : []))),
+		nodes: new Map(symbols),
 		obstacles: [...textBoxesOf(painter, quiet), ...marks, ...switches, ...(boundary ? [boundary.label] : [])],
 		groups: items.filter((item) => item.vertices.length > 1).map(({ body }) => body),
 		walls: boundary?.enclosures.map(({ outline }) => outline) ?? [],

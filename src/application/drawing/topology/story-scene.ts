@@ -50,11 +50,12 @@ export function quietScene(layout: TopologyLayout, scene: TopologyScene, story: 
 		const quiet = { name, role, state, leaderTitle, skew, loadRatio: null, queueLength: 0, suspicionCount: 0 };
 		const text = story.notes.find((note) => note.node === node)?.text;
 		const hasCaption = text !== undefined && fitsAsCaption(layout, node, quiet, text);
-		const isHealthy = state === "up" || state === "leader";
+		// The solid tiles of a collapsed group would hide the arrows, and its header counts the faults.
+		const mayFade = state === "up" || state === "leader" || layout.vertices[node]?.item.kind === "summary";
 		return {
 			...quiet,
 			isSelected,
-			isDimmed: isHealthy && !isSelected && !actors.has(node) && text === undefined,
+			isDimmed: mayFade && !isSelected && !actors.has(node) && text === undefined,
 			caption: hasCaption ? { text, tone: "soft" } : undefined,
 		};
 	});
