@@ -1,14 +1,27 @@
 /** Compares one story with its run: its form, its arrows, its sentences and its reasons. */
 import type { CheckVerdict } from "../../../src/core/checks/check-fold.ts";
-import { reasonText, type Story, type StoryReason, story as schema } from "../../../src/shared/story/story.ts";
+import {
+	reasonText,
+	type Story,
+	type StoryReason,
+	story as schema,
+	storyLimits,
+} from "../../../src/shared/story/story.ts";
+import { storyLines, type ToldRun } from "../../support/told-run.ts";
 import { checkArrows } from "./arrow-checks.ts";
 import { oracles } from "./oracles/all-oracles.ts";
 import { consult, falseClaims, type Told } from "./oracles/oracle.ts";
 import { phraseClaims } from "./phrase-checks.ts";
-import type { RunTruth } from "./run-truth.ts";
+import { RunTruth } from "./run-truth.ts";
 
 /** What is left of a value that was missing when a sentence was built. */
 const brokenText = /\b(undefined|null|NaN|Infinity)\b|\[object| [,.]( |$)| {2}|^ |^$/;
+
+/** "1 servers", "only 0" */
+const wrongCount =
+	/(?<![\w.,-])1 (?!is\b|was\b|has\b|ms\b)[a-z]+s\b(?<!(?:[Jj]ob|[Ss]tep|Snapshot|round) 1 \w+)|only 0\b/;
+
+const isWhole = (text: string): boolean => !brokenText.test(text) && !wrongCount.test(text) && /\.”?$/.test(text);
 
 function checkReason(reason: StoryReason, told: Told): readonly string[] {
 	const text = reasonText(reason);
@@ -19,7 +32,7 @@ function checkReason(reason: StoryReason, told: Told): readonly string[] {
 		"its code has an oracle in test/simulator/story/oracles": oracle !== undefined,
 		"its oracle knows this wording": claims !== null,
 		"only the reasons of the path are general": reason.isGeneral === reason.code.startsWith("path."),
-		"it is a whole sentence": !brokenText.test(text) && /\.”?$/.test(text),
+		"it is a whole sentence": isWhole(text),
 		...claims,
 		...phraseClaims(text, told.node, { fromUs: told.atUs, toUs: told.atUs }, told.truth),
 	});
@@ -36,13 +49,17 @@ export function checkStory(story: Story, verdict: CheckVerdict | null, truth: Ru
 	const speaker = reasons[0] === undefined ? null : truth.nameOf(reasons[0].node);
 	return [
 		...checkArrows(story, truth),
+		...falseClaims("the story", {
+			"it has at most three sentences":
+				sentences.flatMap(({ text }) => text.split(/\. /)).length <= storyLimits.sentences,
+		}),
 		...reasons.flatMap((reason) =>
 			checkReason(reason, { truth, story, atUs, fromUs, drawn, verdict, node: truth.nameOf(reason.node) }),
 		),
 		...sentences.flatMap(({ text, numbers }) => {
 			const sinceUs = arrows.find(({ number }) => number === numbers[0])?.sentUs ?? fromUs;
 			return falseClaims(`“${text}”`, {
-				"it is a whole sentence": !brokenText.test(text) && /\.”?$/.test(text),
+				"it is a whole sentence": isWhole(text),
 				...phraseClaims(text, speaker, { fromUs: sinceUs, toUs: atUs }, truth),
 			});
 		}),
@@ -51,4 +68,15 @@ export function checkStory(story: Story, verdict: CheckVerdict | null, truth: Ru
 			return falseClaims(`the note “${phrase}”`, phraseClaims(phrase, speaker, { fromUs: atUs, toUs: atUs }, truth));
 		}),
 	];
+}
+
+/**
+ * The story of a check, or else of the first outage.
+ * @throws Error if it is false
+ */
+export function trueStoryOf(run: ToldRun, check?: string): Story {
+	const story = check === undefined ? run.outageStory() : run.checkStory(check);
+	const problems = checkStory(story, run.verdicts.find(({ id }) => id === check) ?? null, new RunTruth(run));
+	if (problems.length > 0) throw new Error([...problems, ...storyLines(story, run.plan)].join("\n"));
+	return story;
 }

@@ -4,6 +4,7 @@ import { reasonText } from "../../../src/shared/story/story.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
 import { labPlan } from "../../support/lab-run.ts";
 import { ToldRun } from "../../support/told-run.ts";
+import { trueStoryOf } from "./check-story.ts";
 
 interface Case {
 	readonly lab: string;
@@ -279,7 +280,7 @@ test.each(cases)(
 	(code, { lab, variant, parameters = {}, commands = [], seconds, check }, sentence) => {
 		const plan = labPlan(lab, { parameters, ...(variant === undefined ? { freePlay: true } : { variant }) });
 		const run = new ToldRun(plan, { seed: 42, commands, untilUs: seconds * usPerSecond });
-		const { reasons } = check === undefined ? run.outageStory() : run.checkStory(check);
+		const { reasons } = trueStoryOf(run, check);
 		run.close();
 		expect(reasons.filter((reason) => reason.code === code).map(reasonText)).toEqual([sentence]);
 	},

@@ -1,4 +1,5 @@
 /** Checks the phrases that any sentence can contain, such as "web-1 is down", against the run. */
+import { isLost } from "./oracles/history.ts";
 import { type Claims, isAmong, namesOf, numberOf } from "./oracles/oracle.ts";
 import type { RunTruth } from "./run-truth.ts";
 
@@ -10,7 +11,7 @@ export interface Moment {
 
 function listPattern({ names }: RunTruth): string {
 	const name = String.raw`(?:the )?(?<![\w-])(?:${names.join("|")})(?![\w'-])`;
-	return String.raw`(\d+ nodes|${name}(?:(?:, ${name})* and ${name})?)`;
+	return String.raw`(\d+ (?:nodes|servers)|${name}(?:(?:, ${name})* and ${name})?)`;
 }
 
 /** @param speaker the node that "it" refers to, if the sentence names none before */
@@ -25,9 +26,11 @@ export function phraseClaims(text: string, speaker: string | null, moment: Momen
 		claims[`“${phrase}” is true`] = isAmong(nodes, fitting);
 	};
 
-	for (const [phrase = "", nodes = "", verb, status] of find(`${list}(?:, which)? (is|are|was|were) (down|paused)`)) {
+	for (const [phrase = "", nodes = "", verb, status] of find(
+		`${list}(?:, which)? (is|are|was|were) (down|paused|up|running)\\b`,
+	)) {
 		const timesUs = verb === "is" || verb === "are" ? times : truth.changesIn(0, moment.toUs);
-		require(phrase, nodes, (node, atUs) => truth.statusOf(node, atUs) === status, timesUs);
+		require(phrase, nodes, (node, atUs) => truth.statusOf(node, atUs) === status?.replace("running", "up"), timesUs);
 	}
 	for (const [phrase = "", from = subject, nodes = ""] of find(`(?:${list}|\\bit) cannot reach ${list}`)) {
 		// "It" is the subject of the sentence, or the node with the bubble.
@@ -41,11 +44,15 @@ export function phraseClaims(text: string, speaker: string | null, moment: Momen
 		require(phrase, nodes, (node, atUs) => viewers.some((viewer) => truth.isPartitioned([viewer, node], atUs)));
 	}
 	for (const [, from = "", times = "once", nodes = ""] of find(
-		String.raw`^${list} sends [^,:]*?(?: (twice|\d+) ?(?:times)?)? to ${list}`,
+		String.raw`^${list} sends (?!(?:${truth.names.join("|")}) )[^,:]*?(?: (twice|\d+) ?(?:times)?)? to ${list}`,
 	)) {
 		const sent = truth.messages.filter((one) => namesOf(from).includes(one.from) && one.atUs <= moment.toUs);
 		const receivers = [...Map.groupBy(sent, ({ to }) => to)].filter(([, all]) => all.length >= numberOf(times));
 		claims[`${from} has sent to ${nodes}`] = isAmong(nodes, new Map(receivers).keys());
 	}
+	for (const [phrase = "", from, to] of find(`(?:a message|the one) from ${list} to ${list} was lost`))
+		claims[`“${phrase}” is true`] = truth.messages.some(
+			(one) => one.from === from && one.to === to && isLost(one, moment.toUs),
+		);
 	return claims;
 }

@@ -3,6 +3,7 @@ import { reasonText } from "../../../src/shared/story/story.ts";
 import { parseDurationUs } from "../../../src/shared/units.ts";
 import { labPlan, reducedParameters } from "../../support/lab-run.ts";
 import { ToldRun } from "../../support/told-run.ts";
+import { trueStoryOf } from "./check-story.ts";
 
 export interface ReasonCase {
 	readonly code: string;
@@ -19,7 +20,7 @@ export interface ReasonCase {
 export function toldReason({ code, lab, variant, commands = [], until, check }: ReasonCase): string {
 	const plan = labPlan(lab, { parameters: reducedParameters[lab] ?? {}, ...(variant !== undefined && { variant }) });
 	const run = new ToldRun(plan, { seed: 42, commands, untilUs: parseDurationUs(until) });
-	const { reasons } = check === undefined ? run.outageStory() : run.checkStory(check);
+	const { reasons } = trueStoryOf(run, check);
 	run.close();
 	const reason = reasons.find((one) => one.code === code);
 	return reason === undefined ? reasons.map((one) => one.code).join() : reasonText(reason);

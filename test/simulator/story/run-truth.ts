@@ -3,6 +3,7 @@ import { decode, type PlainValue } from "../../../src/shared/codec.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { decodeRecord, kindId, recordKindWord } from "../../../src/shared/events/event-record.ts";
 import type { EventKind } from "../../../src/shared/events/event-schema.ts";
+import type { FactValue } from "../../../src/shared/fact.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { type ListedEvent, toListedEvent } from "../../support/event-list.ts";
 import type { ToldRun } from "../../support/told-run.ts";
@@ -11,6 +12,8 @@ export interface TrueEvent extends ListedEvent {
 	readonly index: number;
 }
 
+export type TrueFact<Name extends string> = Omit<TrueEvent, "body"> & { readonly body: FactValue<Name> };
+
 export interface TrueMessage {
 	readonly index: number;
 	readonly atUs: number;
@@ -18,6 +21,8 @@ export interface TrueMessage {
 	readonly to: string;
 	readonly name: string;
 	readonly sequence: number;
+	/** Equal for the messages of one trace. */
+	readonly trace: string;
 	readonly body: PlainValue;
 	readonly expectsReply: boolean;
 	/** The message that it answers. */
@@ -88,9 +93,9 @@ export class RunTruth {
 	}
 
 	/** Those up to a time, with their values. */
-	facts<Value>(name: string, untilUs: number): readonly (TrueEvent & { readonly body: Value })[] {
+	facts<Name extends string>(name: Name, untilUs: number): readonly TrueFact<Name>[] {
 		const facts = this.events("factStated").filter(({ fields, atUs }) => fields.name === name && atUs <= untilUs);
-		return facts as (TrueEvent & { readonly body: Value })[];
+		return facts as unknown as TrueFact<Name>[];
 	}
 
 	get messages(): readonly TrueMessage[] {
@@ -163,6 +168,7 @@ export class RunTruth {
 				to: String(fields.to),
 				name: String(fields.name),
 				sequence: Number(fields.sequence),
+				trace: `${fields.traceNode} ${fields.traceSequence}`,
 				expectsReply: fields.expects === "reply",
 				call,
 				replies: [],

@@ -7,12 +7,23 @@ import { reportFalseStories, scenarioCases } from "./story-cases.ts";
 const seed = 42;
 
 /** Each run of these labs takes many seconds, so only the deep tier has their other variants. */
-const sampleByLab: { readonly [lab: string]: readonly string[] } = {};
+const sampleByLab: { readonly [lab: string]: readonly string[] } = {
+	"fifty-servers": ["no-reserve"],
+	"front-door": ["no-health-checks", "no-retries", "no-admission", "no-slow-start"],
+	"leader-election": ["no-sync", "no-pre-vote", "stale-reads"],
+	"server-on-fire": ["dies-with-it", "two-writes"],
+	"ten-thousand-drives": ["one-copy"],
+	"three-copies": ["one-copy", "no-sync"],
+};
 
 describe.each(labIds)("%s", (lab) => {
 	const cases = scenarioCases(lab, seed).filter(({ title }) => isDeep || (sampleByLab[lab]?.includes(title) ?? true));
-	test.for(cases.map((one) => [one.title, one] as const))("%s has true stories", { timeout: 300_000 }, ([title, one]) => {
-		const report = reportFalseStories(one, `npm run test:deep -- story/scenarios -t "^${lab} ${title} "`).join("\n");
-		expect(report === "", report).toBe(true);
-	});
+	test.for(cases.map((one) => [one.title, one] as const))(
+		"%s has true stories",
+		{ timeout: 300_000 },
+		([title, one]) => {
+			const report = reportFalseStories(one, `npm run test:deep -- story/scenarios -t "^${lab} ${title} "`).join("\n");
+			expect(report === "", report).toBe(true);
+		},
+	);
 });

@@ -4,6 +4,7 @@ import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
 import { labPlan } from "../../support/lab-run.ts";
 import { storyLines, ToldRun } from "../../support/told-run.ts";
+import { trueStoryOf } from "./check-story.ts";
 
 interface Case {
 	readonly plan: () => Plan;
@@ -15,7 +16,7 @@ interface Case {
 
 function linesOf({ plan, seconds, commands = [], check }: Case): readonly string[] {
 	const run = new ToldRun(plan(), { seed: 42, commands, untilUs: seconds * usPerSecond });
-	const story = check === undefined ? run.outageStory() : run.checkStory(check);
+	const story = trueStoryOf(run, check);
 	run.close();
 	return storyLines(story, run.plan);
 }

@@ -1,5 +1,25 @@
 /** The oracle of every reason, by its code. A reason without one fails the tests. */
+import { commitOracles } from "./commit.ts";
+import { deliveryOracles } from "./delivery.ts";
+import { groupOracles } from "./groups.ts";
+import { lockOracles } from "./locks.ts";
 import type { Oracles } from "./oracle.ts";
+import { pairOracles } from "./pair.ts";
 import { pathOracles } from "./path.ts";
+import { raftOracles } from "./raft.ts";
+import { replicaOracles } from "./replicas.ts";
+import { storageOracles } from "./storage.ts";
+import { webOracles } from "./web.ts";
 
-export const oracles: Oracles = { ...pathOracles };
+export const oracles: Oracles = {
+	...pathOracles,
+	...webOracles,
+	...raftOracles,
+	...pairOracles,
+	...commitOracles,
+	...lockOracles,
+	...groupOracles,
+	...replicaOracles,
+	...storageOracles,
+	...deliveryOracles,
+};

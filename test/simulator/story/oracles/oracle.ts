@@ -34,10 +34,12 @@ const name = String.raw`(?:the )?[\w-]+`;
 
 /** Each captures one part. Parentheses in a pattern capture too, and `(?:…)` does not. */
 const placeholders: { readonly [placeholder: string]: string } = {
-	NODES: String.raw`\d+ [a-z]+|${name}(?:(?:, ${name})* and ${name})?`,
+	NODES: String.raw`\d+ [a-z]+|${name}(?:(?:, ${name})* and (?:\d+ more [a-z]+|${name}))?`,
 	NODE: name,
 	NUMBER: String.raw`[−-]?\d[\d,]*(?:\.\d+)?|no|none|one|two|three|four|five|once|twice|both`,
 	DURATION: String.raw`\d[\d,]*(?:\.\d+)? (?:µs|ms|s|min|h|days)`,
+	/** The phrase checks decide whether it is true. */
+	SILENCE: `${name} (?:is down|is paused|cannot reach ${name})|a message from ${name} to ${name} was lost`,
 	TEXT: ".+?",
 };
 
@@ -46,7 +48,7 @@ export function consult(oracle: Oracle, sentence: string, told: Told): Claims | 
 	for (const [pattern, judge] of Object.entries(oracle)) {
 		const source = pattern
 			.replaceAll(".", "\\.")
-			.replace(/NODES|NODE|NUMBER|DURATION|TEXT/g, (placeholder) => `(${placeholders[placeholder]})`);
+			.replace(/NODES|NODE|NUMBER|DURATION|SILENCE|TEXT/g, (placeholder) => `(${placeholders[placeholder]})`);
 		const match = new RegExp(`^${source}$`).exec(sentence);
 		if (match !== null) return judge(told, ...match.slice(1).map((part = "") => part.replace(/^the /, "")));
 	}
@@ -85,20 +87,23 @@ export function isDuration(text: string, us: number): boolean {
 	return Math.abs(durationUsOf(text) - us) <= lastDigitUs;
 }
 
-export const namesOf = (list: string): readonly string[] =>
-	list.split(/, | and /).map((one) => one.replace(/^the /, ""));
+const itemsIn = (list: string): readonly string[] => list.split(/, | and /).map((one) => one.replace(/^the /, ""));
+
+/** Without those that the list only counts, as in "a, b and 3 more nodes". */
+export const namesOf = (list: string): readonly string[] => itemsIn(list).filter((one) => !/^\d/.test(one));
+
+const sizeOf = (list: string): number => itemsIn(list).reduce((size, one) => size + (Number.parseInt(one, 10) || 1), 0);
 
 /** Whether a list such as "a and b", or a count such as "4 nodes", fits the nodes of which it is true. */
 export function isAmong(list: string, nodes: Iterable<string>): boolean {
 	const known = new Set(nodes);
-	return /^\d/.test(list) ? Number.parseInt(list, 10) <= known.size : namesOf(list).every((one) => known.has(one));
+	return sizeOf(list) <= known.size && namesOf(list).every((one) => known.has(one));
 }
 
 /** As `isAmong`, and it leaves none out. */
 export function isExactly(list: string, nodes: Iterable<string>): boolean {
 	const known = new Set(nodes);
-	const count = /^\d/.test(list) ? Number.parseInt(list, 10) : namesOf(list).length;
-	return count === known.size && isAmong(list, known);
+	return sizeOf(list) === known.size && isAmong(list, known);
 }
 
 /** The claim that a printed number is the true one. */

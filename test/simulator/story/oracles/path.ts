@@ -1,10 +1,8 @@
 /** The oracles of the general reasons, which say what a request's path shows. */
 import { usPerSecond } from "../../../../src/shared/units.ts";
 import { arrivalUs, isAnswered, type TrueMessage } from "../run-truth.ts";
+import { isLost } from "./history.ts";
 import { type Claims, counts, isAmong, isDuration, type Oracles, speaks, type Told } from "./oracle.ts";
-
-const isLost = ({ drops, deliveries }: TrueMessage, atUs: number): boolean =>
-	deliveries.length === 0 && drops.some((drop) => drop.atUs <= atUs);
 
 /** The phrases about stopped and unreachable nodes are checked in every sentence. */
 function fitsCause(message: TrueMessage, cause: string, { truth, atUs }: Told): boolean {
