@@ -105,7 +105,7 @@ const savedWork = [
 	"test/teaching/progress/processes.slow.test.ts",
 ];
 
-/** What the product says of a run's health is true in every lab. */
+/** In every lab, what the product says of a run's health is true, and so are the stories of its failures. */
 const health = ["test/simulator/health/sample.slow.test.ts"];
 
 /** The main workflows in Chromium, above all those that end in a mark or a saved file. */

@@ -2,10 +2,10 @@
 
 import { expect, test } from "vitest";
 import { labIds } from "../../support/lab-run.ts";
-import { reportDisagreements } from "./check-lab.ts";
+import { reportAccountsAndStories } from "../story/story-cases.ts";
 import { casesOf } from "./matrix-cases.ts";
 
-test.each(labIds)("%s has a true account under each kind of fault", (lab) => {
-	const report = reportDisagreements(casesOf(lab, "sample"));
+test.each(labIds)("%s has a true account and true stories under each kind of fault", (lab) => {
+	const report = reportAccountsAndStories(casesOf(lab, "sample"), `npm run test:slow -- health/sample -t "^${lab} "`);
 	expect(report === "", report).toBe(true);
 });
