@@ -70,4 +70,7 @@ test("the solvers are off in an explored run, after a reload, and in another run
 	await driver.chooseMenuItem("Menu", "Export…");
 	await page.getByLabel("HTML report").waitFor();
 	await expect.poll(() => page.getByLabel("Explain failures").count(), eventually).toBe(0);
+	await page.locator("input[name=format][value=svg-topology]").check();
+	await page.locator("img.export-preview").waitFor();
+	expect(await page.getByLabel("Show why it failed").count()).toBe(0);
 });

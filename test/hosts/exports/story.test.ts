@@ -94,7 +94,7 @@ test.each([
 	[[], ""],
 	[[3], "3"],
 	[[2, 3, 4], "2–4"],
-	[[1, 3], "1, 3"],
+	[[1, 3], "1,3"],
 ])("a sentence about the arrows %j has the badge “%s”", (numbers, label) => {
 	expect(badgeOf({ text: "", numbers, strand: 0, isRefusal: false }).label).toBe(label);
 });

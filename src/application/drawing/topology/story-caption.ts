@@ -17,7 +17,7 @@ export function badgeOf({ numbers, isRefusal, strand }: StorySentence): {
 } {
 	const [first = 0] = numbers;
 	const isRange = numbers.length > 1 && numbers.every((number, position) => number === first + position);
-	const label = isRange ? `${first}–${numbers.at(-1)}` : numbers.join(", ");
+	const label = isRange ? `${first}–${numbers.at(-1)}` : numbers.join(",");
 	if (isRefusal) return { label, colour: "bad" };
 	return { label, colour: strand === 1 ? "accent" : "message" };
 }

@@ -14,7 +14,7 @@ import { timelineRegistry } from "../timeline/timeline-registry.ts";
 import { buildExportRequest, buildReplayRequest } from "./export-request.ts";
 import { storedBytesMax, svgToPng, svgUrl } from "./png.ts";
 import { fullScope, type Scope, visibleScope } from "./scope.ts";
-import { type PictureFormat, pictureFormats, usePicture } from "./use-picture.ts";
+import { type PictureFormat, pictureFormats, usePicture, useStoryChoice } from "./use-picture.ts";
 
 const labels = strings.export;
 const nameCharsMax = 200;
@@ -159,7 +159,12 @@ export function ExportDialog(): ReactElement {
 	// Pictures are light whatever the window's theme, because they go into documents and onto paper.
 	const [theme, setTheme] = useState<DrawingTheme>("light");
 	const visiblePart = useMemo(() => visibleScope(run), [run]);
-	const svg = usePicture({ format: isPicture(choice) ? choice : null, isVisibleOnly, theme });
+	const offeredStory = useStoryChoice();
+	const isStoryShown = offeredStory !== null && "story" in offeredStory;
+	const [hasStory, setHasStory] = useState(isStoryShown);
+	const storyChoice = hasStory ? offeredStory : null;
+	const isCluster = choice === "png-topology" || choice === "svg-topology";
+	const svg = usePicture({ format: isPicture(choice) ? choice : null, isVisibleOnly, theme, storyChoice });
 	// The search does not filter the pictures that the window draws.
 	const search = isDrawnByWindow(choice, run, true) ? null : visiblePart.search;
 	const isWaitingForPicture = isDrawnByWindow(choice, run, isVisibleOnly) && typeof svg !== "string";
@@ -229,7 +234,14 @@ export function ExportDialog(): ReactElement {
 							onChange={(isDark) => setTheme(isDark ? "dark" : "light")}
 						/>
 					)}
-					{choice !== "png-topology" && choice !== "svg-topology" && choice !== "replay" && (
+					{isCluster && offeredStory !== null && (
+						<Checkbox
+							label={isStoryShown ? labels.shownStory : labels.failureStory}
+							isChecked={hasStory}
+							onChange={setHasStory}
+						/>
+					)}
+					{!isCluster && choice !== "replay" && (
 						<ScopeChoice
 							label={scopeText({ ...visiblePart, search }, run)}
 							isChecked={isVisibleOnly}

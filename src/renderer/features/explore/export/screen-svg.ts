@@ -3,11 +3,13 @@
  * report. Loads its own data, so the view need not be open.
  */
 
+import type { CallReply } from "../../../../application/contract/calls.ts";
 import { drawingLabels } from "../../../../application/drawing/labels.ts";
 import { type DrawingTheme, palettes } from "../../../../application/drawing/palette.ts";
 import { captionFactNames, captionScene, readCaptions } from "../../../../application/drawing/run-captions.ts";
 import { type Heading, runModeLabels, withMetadata } from "../../../../application/drawing/svg.ts";
 import { timelineSvg, timelineWidthPx } from "../../../../application/drawing/timeline/timeline-svg.ts";
+import type { StoryPicture } from "../../../../application/drawing/topology/story-painter.ts";
 import { describeScene } from "../../../../application/drawing/topology/topology-scene.ts";
 import {
 	layOutForExport,
@@ -19,14 +21,17 @@ import {
 	type ExportScope,
 	serialiseMetadataAscii,
 } from "../../../../application/session/export-metadata.ts";
-import { captionsByName } from "../../../../os/profiles.ts";
+import { captionsByName, roleResolver } from "../../../../os/profiles.ts";
 import { branchLabel } from "../../../../shared/projection/common-labels.ts";
 import { formatAccountTime, formatTimeRange } from "../../../../shared/time-text.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isLoadKnown, type RunState, shownUs } from "../state/run-state.ts";
+import type { Failure, OpenStory } from "../state/story-controller.ts";
 import { TimelineLoader } from "../timeline/timeline-loader.ts";
 import { timelineRegistry } from "../timeline/timeline-registry.ts";
 import { layoutRegistry } from "../topology/layout-registry.ts";
+
+type FactEntries = CallReply<"log.facts">["entries"];
 
 interface PictureOptions {
 	readonly isVisibleOnly: boolean;
@@ -63,28 +68,46 @@ async function withExportMetadata(
 	return withMetadata(svg, serialiseMetadataAscii(buildExportMetadata(plan, facts, scope)));
 }
 
+/** The story on the screen, or else the failure whose story "Show why" would open. */
+export type StoryChoice = OpenStory | Failure;
+
 interface ClusterMoment extends Pick<PictureOptions, "theme"> {
 	/** Null if it is not loaded yet. */
 	readonly shown: RunState["shown"];
 	readonly sentence: PictureSentence;
+	readonly storyChoice: StoryChoice | null;
 }
 
-/** The cluster as the screen shows it. @throws QuorateError if the log cannot be read */
+async function loadStory(run: RunController, choice: StoryChoice, atUs: number): Promise<StoryPicture | undefined> {
+	if ("story" in choice) return choice;
+	const { story } = await run.client.call("log.story", { runId: run.id, subject: choice.subject, atUs });
+	return story === null ? undefined : { story };
+}
+
+async function loadFacts(run: RunController, names: readonly number[], atUs: number): Promise<FactEntries> {
+	if (names.length === 0) return [];
+	return (await run.client.call("log.facts", { runId: run.id, atUs, names: [...names] })).entries;
+}
+
+/** The cluster as the screen shows it, or with a story. @throws QuorateError if the log cannot be read */
 export async function renderTopologySvg(
 	run: RunController,
 	format: "png-topology" | "svg-topology",
-	{ theme, shown: loaded, sentence }: ClusterMoment,
+	{ theme, shown: loaded, sentence, storyChoice }: ClusterMoment,
 ): Promise<string> {
-	const { nodeRoles, positions } = run.state;
-	const layout = layoutRegistry.read(run.id) ?? layOutForExport(run.plan, positions);
-	const shown = loaded ?? (await run.client.call("log.view", { runId: run.id, atUs: Math.floor(shownUs(run.state)) }));
-	const { plan } = run;
+	const { plan, state } = run;
+	const layout = layoutRegistry.read(run.id) ?? layOutForExport(plan, state.positions);
+	const screenUs = loaded?.view.virtualUs ?? Math.floor(shownUs(state));
+	const told = storyChoice === null ? undefined : await loadStory(run, storyChoice, screenUs);
+	// While the user steps through a story, the clock is at the latest arrow.
+	const atUs = told === undefined || told.untilNumber != null ? screenUs : told.story.atUs;
+	const isScreenTime = atUs === screenUs;
+	const shown = (isScreenTime ? loaded : null) ?? (await run.client.call("log.view", { runId: run.id, atUs }));
 	const { view, flights, clocks } = shown;
-	const names = [...captionFactNames(plan, captionsByName)];
-	const facts =
-		names.length === 0
-			? []
-			: (await run.client.call("log.facts", { runId: run.id, atUs: view.virtualUs, names })).entries;
+	const facts = await loadFacts(run, captionFactNames(plan, captionsByName), view.virtualUs);
+	const nodeRoles = isScreenTime
+		? state.nodeRoles
+		: roleResolver.resolve(plan, await loadFacts(run, roleResolver.factNameIndexes(plan), atUs), view.nodes);
 	const source = {
 		plan,
 		view,
@@ -97,7 +120,8 @@ export async function renderTopologySvg(
 		scene: captionScene(describeScene(source), readCaptions({ plan, facts, cluster: view }, captionsByName)),
 		layout,
 		flights,
-		sentence,
+		told,
+		sentence: isScreenTime ? sentence : undefined,
 		heading: buildHeading(run, drawingLabels.at(formatAccountTime(shown.view.virtualUs))),
 		palette: palettes[theme],
 	});

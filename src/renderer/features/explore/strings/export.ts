@@ -25,6 +25,8 @@ export const exportStrings = {
 		someNodes: (count: number, of: number) => `${count} of ${of} nodes`,
 		searchFilter: (search: string) => `events that match “${search}”`,
 		dark: "Dark background",
+		failureStory: "Show why it failed",
+		shownStory: "Show the numbered arrows and their explanation",
 		preview: "Preview of the picture",
 		drawing: "Drawing the picture…",
 		previewFailed: "The picture could not be drawn.",

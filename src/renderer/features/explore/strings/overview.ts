@@ -59,10 +59,6 @@ export const overviewStrings = {
 			next: "Next step",
 			worked: "Follow one that worked",
 			drawnAt: (time: string) => `The drawing shows the cluster at ${time}.`,
-			numbers: (numbers: readonly number[]) => {
-				const isRange = numbers.length > 1 && numbers.every((number, position) => number - position === numbers[0]);
-				return isRange ? `${numbers[0]}–${numbers.at(-1)}` : numbers.join(",");
-			},
 			failures: "Failures",
 			otherFailures: "Other failures",
 			outage: (time: string) => `The outage from ${time}`,

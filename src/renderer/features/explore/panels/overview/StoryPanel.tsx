@@ -1,6 +1,7 @@
 /** The text beside a story: its title, its numbered sentences, and the ways to go on from it. */
 import { StepForward } from "lucide-react";
 import { type ReactElement, useEffect, useRef } from "react";
+import { badgeOf } from "../../../../../application/drawing/topology/story-caption.ts";
 import { reasonText, type StorySentence } from "../../../../../shared/story/story.ts";
 import { formatAccountTime } from "../../../../../shared/time-text.ts";
 import { useRun } from "../../../../parts/context.ts";
@@ -56,12 +57,13 @@ interface LineProps {
 	readonly untilNumber: number | null;
 }
 
-function Line({ sentence: { text, numbers, strand, isRefusal }, untilNumber }: LineProps): ReactElement {
+function Line({ sentence, untilNumber }: LineProps): ReactElement {
+	const { text, numbers, strand, isRefusal } = sentence;
 	const isAhead = untilNumber !== null && (numbers[0] ?? Number.POSITIVE_INFINITY) > untilNumber;
 	const colour = isRefusal ? "is-refusal" : strand === 1 ? "is-second" : "";
 	return (
 		<li className={isAhead ? "is-ahead" : undefined} aria-current={numbers.includes(untilNumber ?? 0) && "step"}>
-			<span className={`story-number ${colour}`}>{labels.numbers(numbers)}</span> <Sentence text={text} />
+			<span className={`story-number ${colour}`}>{badgeOf(sentence).label}</span> <Sentence text={text} />
 		</li>
 	);
 }
