@@ -124,11 +124,14 @@ function paintBubble({ surface, palette }: Painter, bubble: Bubble): void {
 	];
 	for (const style of styles) surface.rect(areaOf(box, fontPx * 0.55), style);
 	for (const style of styles) surface.lines([tailOf(bubble)], style);
+	// A file may be shown with a wider font than the layout assumes.
+	const widestPx = Math.max(...lines.map((line) => surface.widthOf(line, { sizePx: fontPx })));
+	const sizePx = fontPx * Math.min(1, (box.right - box.left - fontPx * bubbleEm.padding * 2) / widestPx);
 	for (const [row, line] of lines.entries())
 		surface.text(line, {
 			x: box.left + fontPx * bubbleEm.padding,
 			y: centreOf(box).y + fontPx * (0.35 + (row - (lines.length - 1) / 2) * bubbleEm.line),
-			sizePx: fontPx,
+			sizePx,
 			weight: row < headlineCount ? 700 : 400,
 			fill: palette.ink,
 		});
