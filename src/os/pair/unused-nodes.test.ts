@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { start } from "../../../test/browser/window/view-run.ts";
 import { labPlan } from "../../../test/support/lab-run.ts";
+import { findUnusedNodes } from "../../application/drawing/topology/unused-nodes.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
-import { findUnusedNodes } from "../../shared/plan/unused-nodes.ts";
 import { captions } from "./captions.ts";
 
 const unusedNames = (plan: Plan): readonly string[] =>

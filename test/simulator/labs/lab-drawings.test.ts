@@ -12,6 +12,7 @@ import { layOutTopology, type TopologyLayout } from "../../../src/application/dr
 import { namedNodesMax } from "../../../src/application/drawing/topology/topology-model.ts";
 import { describeStartingScene } from "../../../src/application/drawing/topology/topology-scene.ts";
 import { layOutForExport } from "../../../src/application/drawing/topology/topology-svg.ts";
+import { findUnusedNodes } from "../../../src/application/drawing/topology/unused-nodes.ts";
 import type { Outline } from "../../../src/application/lab-editor/model.ts";
 import { readOutline } from "../../../src/application/lab-editor/outline.ts";
 import { buildScene } from "../../../src/renderer/features/editor/plan-scene.ts";
@@ -19,7 +20,6 @@ import { hitTest } from "../../../src/renderer/features/explore/topology/hit-tes
 import { placeLabels } from "../../../src/renderer/features/explore/topology/message-labels.ts";
 import { layOutLesson } from "../../../src/renderer/views/drawing/lesson-layout.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
-import { findUnusedNodes } from "../../../src/shared/plan/unused-nodes.ts";
 import { sample, seedCount } from "../../support/depth.ts";
 import { labIds, labPlan, labText } from "../../support/lab-run.ts";
 import { centresOf, layoutProblems, runsThrough, wallProblems } from "../../support/topology-geometry.ts";

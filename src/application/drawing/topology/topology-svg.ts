@@ -3,7 +3,6 @@
  * legend, or a story with its sentences. Pure.
  */
 import type { Plan } from "../../../shared/plan/plan.ts";
-import { findUnusedNodes } from "../../../shared/plan/unused-nodes.ts";
 import { reasonText } from "../../../shared/story/story.ts";
 import { type FlightInfo, InFlightPositions } from "../flights.ts";
 import { drawingLabels } from "../labels.ts";
@@ -24,6 +23,7 @@ import { paintStory, type StoryPicture } from "./story-painter.ts";
 import { fromSavedPositions, layOutTopology, type TopologyLayout } from "./topology-layout.ts";
 import { paintTopology } from "./topology-painter.ts";
 import { describeScene, describeStartingScene, type SceneSource, type TopologyScene } from "./topology-scene.ts";
+import { findUnusedNodes } from "./unused-nodes.ts";
 
 export type TopologyMessage = FlightInfo;
 

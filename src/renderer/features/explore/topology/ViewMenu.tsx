@@ -2,7 +2,7 @@
 import { Scan } from "lucide-react";
 import { type ReactElement, useState } from "react";
 import { toggleExpanded } from "../../../../application/drawing/topology/topology-model.ts";
-import { findUnusedNodes } from "../../../../shared/plan/unused-nodes.ts";
+import { findUnusedNodes } from "../../../../application/drawing/topology/unused-nodes.ts";
 import { Menu, MenuItem, MenuLine } from "../../../parts/Menu.tsx";
 import { strings } from "../../../strings.ts";
 import { zoomStepRatio } from "./keyboard-input.ts";

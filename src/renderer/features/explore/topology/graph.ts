@@ -18,8 +18,8 @@ import {
 	toUnit,
 } from "../../../../application/drawing/topology/topology-layout.ts";
 import type { TopologyScene } from "../../../../application/drawing/topology/topology-scene.ts";
+import { findUnusedNodes } from "../../../../application/drawing/topology/unused-nodes.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
-import { findUnusedNodes } from "../../../../shared/plan/unused-nodes.ts";
 import { createCytoscape } from "../../../drawing/cytoscape.ts";
 import { textScale } from "../../../state/text-size.ts";
 import type { Hit } from "./hit-testing.ts";

@@ -2,8 +2,9 @@
  * Finds the nodes that a lab has only for another setting: the helpers of a failover pair that its guard never asks.
  * src/os/pair/unused-nodes.test.ts compares it with the runs. Pure.
  */
-import { asMap } from "../encoding/plain-value.ts";
-import type { Plan } from "./plan.ts";
+import { writtenWords } from "../../../shared/command/written-line.ts";
+import { asMap } from "../../../shared/encoding/plain-value.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
 
 const guardsByHelper: ReadonlyMap<string, readonly string[]> = new Map([
 	["pair-witness", ["quorum", "lease"]],
@@ -16,7 +17,7 @@ export function findUnusedNodes({ nodes, story }: Pick<Plan, "nodes" | "story">)
 	const server = nodes.flatMap(({ services }) => services).find(({ service }) => service === "pair");
 	if (server === undefined) return new Set();
 	const guard = String(asMap(server.config).guard);
-	const named = new Set(story.flatMap(({ line }) => line.split(/[\s{}]+/)));
+	const named = new Set(story.flatMap(({ line }) => writtenWords(line)));
 	const isIdle = ({ service }: { readonly service: string }): boolean =>
 		guardsByHelper.get(service)?.includes(guard) === false;
 	return new Set(
