@@ -2,6 +2,7 @@
  * The story that the window shows: of a failure, or of any request. `show` pauses the run and moves the clock to the
  * story, until `close` returns. `follow` only draws it, and leaves the clock alone. No rendering.
  */
+import type { CallReply, CallRequest } from "../../../../application/contract/calls.ts";
 import { stepsOfArrows } from "../../../../application/drawing/topology/story-scene.ts";
 import type { Story, StorySubject } from "../../../../shared/story/story.ts";
 import type { LineView, StateSnapshot } from "../../../state/contract-types.ts";
@@ -9,7 +10,9 @@ import { LatestRequest } from "../../../state/latest-request.ts";
 import type { Notice } from "../../../state/notices.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
-import type { RunController } from "./run-controller.ts";
+import type { CauseFeed } from "./cause-feed.ts";
+import type { PanelController } from "./panel-controller.ts";
+import type { RunSelection } from "./run-selection.ts";
 import { type RunState, type Selection, shownUs } from "./run-state.ts";
 import type { Account } from "./turning-point-feed.ts";
 
@@ -45,12 +48,25 @@ export interface StoryState {
 	readonly origin: Origin | null;
 }
 
+/** The part of `RunController` that a story uses. */
+interface StoryRun {
+	readonly store: Store<RunState>;
+	readonly causes: Pick<CauseFeed, "pin" | "unpin">;
+	readonly panels: Pick<PanelController, "setSide" | "setDrawerFull">;
+	readonly selection: Pick<RunSelection, "pick">;
+	pause(): Promise<void>;
+	play(): Promise<void>;
+	showPresent(): void;
+	showRecorded(atUs: number): void;
+	queryLog<Name extends "log.story" | "log.view">(
+		name: Name,
+		request: Omit<CallRequest<Name>, "runId">,
+		signal: AbortSignal,
+	): Promise<CallReply<Name> | undefined>;
+}
+
 export interface StoryDependencies {
-	readonly run: Pick<RunController, "store" | "queryLog" | "pause" | "play" | "showRecorded" | "showPresent"> & {
-		readonly causes: Pick<RunController["causes"], "pin" | "unpin">;
-		readonly panels: Pick<RunController["panels"], "setSide" | "setDrawerFull">;
-		readonly selection: Pick<RunController["selection"], "pick">;
-	};
+	readonly run: StoryRun;
 	account(): Account;
 	isPlaying(): boolean;
 	/** Whether the run can have stories at all. */
