@@ -8,7 +8,7 @@ const seed = 42;
 
 /** Each run of these labs takes many seconds, so only the deep tier has their other variants. */
 const sampleByLab: { readonly [lab: string]: readonly string[] } = {
-	"fifty-servers": ["no-reserve"],
+	"fifty-servers": [],
 	"front-door": ["no-health-checks", "no-retries", "no-admission", "no-slow-start"],
 	"leader-election": ["no-sync", "no-pre-vote", "stale-reads"],
 	"server-on-fire": ["dies-with-it", "two-writes"],
@@ -16,7 +16,7 @@ const sampleByLab: { readonly [lab: string]: readonly string[] } = {
 	"three-copies": ["one-copy", "no-sync"],
 };
 
-describe.each(labIds)("%s", (lab) => {
+describe.each(labIds.filter((lab) => isDeep || sampleByLab[lab]?.length !== 0))("%s", (lab) => {
 	const cases = scenarioCases(lab, seed).filter(({ title }) => isDeep || (sampleByLab[lab]?.includes(title) ?? true));
 	test.for(cases.map((one) => [one.title, one] as const))(
 		"%s has true stories",

@@ -12,6 +12,7 @@ function fitsCause(message: TrueMessage, cause: string, { truth, atUs }: Told): 
 				back.from === message.to && back.to === message.from && back.atUs >= arrivalUs(message) && isLost(back, atUs),
 		);
 	if (/^because the messages? (is|are) lost/.test(cause)) return isLost(message, atUs);
+	if (/^which (was|were) down$/.test(cause)) return message.drops.some(({ fields }) => fields.reason === "nodeDown");
 	if (cause.startsWith("because a link holds")) return arrivalUs(message) > atUs && !truth.hasRoute(message, atUs);
 	if (/^which crash(es)? before/.test(cause))
 		return truth
