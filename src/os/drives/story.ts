@@ -3,7 +3,7 @@ import { pluralise } from "../../shared/plural.ts";
 import type { Storyteller } from "../../shared/story/storyteller.ts";
 import { reasonAt, settingsOf, upTo } from "../common/story.ts";
 import { readCoordinatorConfig } from "./config.ts";
-import { stripesLost } from "./fact-names.ts";
+import { stripesFound, stripesLost } from "./fact-names.ts";
 import { noDataLost } from "./invariants.ts";
 import { coordinatorService, measures, messages } from "./protocol.ts";
 
@@ -22,10 +22,14 @@ export const drivesStoryteller: Storyteller = {
 		if (!isReport && check?.subject !== noDataLost && check?.subject !== measures.lost) return null;
 		const loss = log.facts(upTo(stuckUs), stripesLost).at(-1);
 		if (loss === undefined) return null;
-		const { node, atUs, value } = loss;
+		const { node, value } = loss;
+		// An outage begins with the first report after the loss, and its story must not be drawn before that.
+		const atUs = check === null ? stuckUs : loss.atUs;
+		const found = log.facts({ fromUs: loss.atUs, toUs: atUs }, stripesFound).at(-1);
+		const { total } = found !== undefined && found.index > loss.index ? found.value : value;
 		const { code, repair } = settingsOf(scene, { node, service: coordinatorService }, readCoordinatorConfig);
 		const isCoded = code.needed > 1;
-		const headline = `${node} counts ${pluralise(value.total, "stripe")} as lost:`;
+		const headline = `${node} counts ${pluralise(total, "stripe")} as lost:`;
 		const detail = isCoded
 			? `it knows of too few shards, and needs ${code.needed}.`
 			: "it knows of no replica that is left.";
