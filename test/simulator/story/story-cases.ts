@@ -27,11 +27,15 @@ export const faultCase = (plan: Plan, one: MatrixCase): StoryCase => ({
 	isFollowed: one.fault === null,
 });
 
+/** Their programs hang or exhaust memory, which would stop a run in this thread. */
+const needsWatchdog: ReadonlySet<string> = new Set(["misbehaving loops", "misbehaving allocates"]);
+
 /** The lab's scenario and each variant, which have the failed checks and the safety failures. */
 export function scenarioCases(lab: string, seed: number): readonly StoryCase[] {
 	const parameters = reducedParameters[lab] ?? {};
 	const settings = Object.entries(parameters).map(([name, value]) => ` --set ${name}=${value}`);
-	return [undefined, ...variantsOf(lab).map(({ id }) => id)].map((variant) => ({
+	const variants = variantsOf(lab).flatMap(({ id }) => (needsWatchdog.has(`${lab} ${id}`) ? [] : id));
+	return [undefined, ...variants].map((variant) => ({
 		title: variant ?? "scenario",
 		plan: labPlan(lab, { parameters, ...(variant && { variant }) }),
 		seed,

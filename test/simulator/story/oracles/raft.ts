@@ -105,7 +105,11 @@ export const raftOracles: Oracles = {
 		}),
 	},
 	"raft.tooFewRunning": {
-		"NODE cannot get a leader: an election needs NUMBER servers?, and none of its voters is running.": (told, node, quorum) => ({
+		"NODE cannot get a leader: an election needs NUMBER servers?, and none of its voters is running.": (
+			told,
+			node,
+			quorum,
+		) => ({
 			...speaks(told, node),
 			...needs(told, quorum),
 			"no voter runs": serversOf(told).every((server) => !isUp(told, server)),

@@ -1,5 +1,5 @@
 /** The oracles of the file system, the drives, the jobs and the shell's files. */
-import { stripesLost, stripesPlaced } from "../../../../src/os/drives/fact-names.ts";
+import { stripesFound, stripesLost, stripesPlaced } from "../../../../src/os/drives/fact-names.ts";
 import {
 	blockStated,
 	changeEnded,
@@ -50,6 +50,9 @@ const healthOf = (told: Told) =>
 	[...new Map(facts(told, blockStated).map(({ body }) => [body.key, body])).values()].flatMap((block) =>
 		"gone" in block ? [] : block,
 	);
+
+const lostStripesOf = (told: Told): number =>
+	[...facts(told, stripesLost), ...facts(told, stripesFound)].sort((a, b) => a.index - b.index).at(-1)?.body.total ?? 0;
 
 const jobOf = (told: Told, id: string) => facts(told, jobRecorded).findLast(({ body }) => body.id === id)?.body;
 
@@ -154,7 +157,7 @@ export const storageOracles: Oracles = {
 		"NODE counts NUMBER stripes? as lost: (?:it knows of no replica that is left|it knows of too few shards, and needs NUMBER).":
 			(told, node, total, needed) => ({
 				...speaks(told, node),
-				...counts("the number of lost stripes", total, facts(told, stripesLost, node).at(-1)?.body.total ?? 0),
+				...counts("the number of lost stripes", total, lostStripesOf(told)),
 				...counts("the number of needed units", needed || "1", facts(told, stripesPlaced).at(-1)?.body.needed ?? 0),
 			}),
 	},
