@@ -23,7 +23,8 @@ type NodeOf = (name: string) => number;
 
 function itemsOf(part: Part, stage: Stage, nodeOf: NodeOf): readonly Item[] {
 	const { strand, text, exchanges, waits } = part;
-	const toArrow = (message: LoggedMessage, count: number, isReply = message.isReply): StoryArrow => {
+	const toArrow = (message: LoggedMessage, { count, receivers, reply }: Exchange): StoryArrow => {
+		const isReply = message.isReply || message === reply;
 		const fate = fateOf(message, stage);
 		return {
 			number: null,
@@ -33,6 +34,7 @@ function itemsOf(part: Part, stage: Stage, nodeOf: NodeOf): readonly Item[] {
 			to: nodeOf(message.to),
 			label: oneLine(labelOf(message, stage), storyLimits.labelChars),
 			count,
+			peerCount: receivers.length,
 			index: message.index,
 			sentUs: message.atUs,
 			endUs: fate === "delivered" || fate === "lost" ? message.endUs : null,
@@ -41,17 +43,17 @@ function itemsOf(part: Part, stage: Stage, nodeOf: NodeOf): readonly Item[] {
 		};
 	};
 	const toItem = (exchange: Exchange, position: number): Item => {
-		const { message, reply, count } = exchange;
+		const { message, reply } = exchange;
 		const isLeading = text !== null && position === 0;
 		const merits = [isLeading, isLeading, text !== null, isTroubled(exchange), !isRoutine(exchange, stage)];
-		const arrows = [toArrow(message, count), ...(reply === null ? [] : [toArrow(reply, count, true)])];
+		const arrows = (reply === null ? [message] : [message, reply]).map((one) => toArrow(one, exchange));
 		return { part, arrows, weight: merits.filter(Boolean).length };
 	};
 	const waitItem = ({ from, to, label, sinceUs }: Wait): Item => {
 		const ends = { from: nodeOf(from), to: nodeOf(to), sentUs: sinceUs, endUs: sinceUs };
 		const words = { kind: "wait", label: oneLine(label, storyLimits.labelChars) } as const;
-		const arrow = { number: null, strand, count: 1, index: null, fate: "delivered", loss: null } as const;
-		return { part, weight: 4, arrows: [{ ...arrow, ...ends, ...words }] };
+		const arrow = { number: null, strand, index: null, fate: "delivered", loss: null } as const;
+		return { part, weight: 4, arrows: [{ ...arrow, ...ends, ...words, count: 1, peerCount: 1 }] };
 	};
 	return [...exchanges.map(toItem), ...waits.map(waitItem)];
 }

@@ -33,6 +33,8 @@ const storyArrow = z.strictObject({
 	label,
 	/** It stands for this many equal messages with the same fate: repeats, or a wide fan-out. */
 	count,
+	/** More than 1 if those messages go to several nodes, or their replies come from several. */
+	peerCount: count,
 	/** Log index of its send event; null for a wait. */
 	index: index.nullable(),
 	sentUs: timeUs,

@@ -84,3 +84,16 @@ test("a step draws the numbers so far in their final places, and no bubble", () 
 	const [headline] = whole!.placed.bubbles[0]!.lines;
 	expect([whole, step].map((drawn) => drawn!.markup.includes(headline!))).toEqual([true, false]);
 });
+
+test("an arrow between close neighbours is long enough to be seen", () => {
+	const run = new ToldRun(labPlan("server-on-fire", { variant: "dies-with-it" }), { seed: 42, untilUs: 8_000_000 });
+	const { placed } = drawStory(run, { story: run.outageStory() }, wide);
+	expect(placed.arrows.length).toBeGreaterThan(0);
+	for (const { points } of placed.arrows) expect(distance(points[0]!, points[12]!)).toBeGreaterThan(20);
+});
+
+test("an arrow that stands for a wide fan-out counts its nodes, not repeats", () => {
+	const [run, story] = tell("mutual-exclusion", 5, ["3s crash node-2"]);
+	const labels = drawStory(run, { story }, wide).placed.arrows.map(({ label }) => label);
+	expect(labels).toContain("may I enter? (5 nodes)");
+});

@@ -90,6 +90,7 @@ const costs = {
 function routingOf(arrows: readonly ToldArrow[]): Routing {
 	return {
 		clearancePx: 10,
+		lengthPxMin: 60,
 		bendsPx: ({ from, to }, count) => {
 			const between = arrows.filter((arrow) => [from, to].every((node) => arrow.from === node || arrow.to === node));
 			const bendsPx = bendFactors.map((factor) => bendStepPx * (factor + Math.sign(factor) * count * 1.5));

@@ -1,4 +1,5 @@
 /** Turns a story and its cluster into a quiet scene, and into the arrows and tags that are drawn over it. Pure. */
+import { pluralise } from "../../../shared/plural.ts";
 import type { Story, StoryArrow } from "../../../shared/story/story.ts";
 import { type Box, boxAround } from "../boxes.ts";
 import { drawingLabels } from "../labels.ts";
@@ -94,8 +95,9 @@ const stopsAtLink = ({ fate, loss }: StoryArrow): boolean => fate === "held" || 
 
 /** Says what became of a message, unless the place of its cross does. */
 function labelOf(arrow: StoryArrow): string {
-	const { label, count, fate, loss } = arrow;
-	const counted = count > 1 ? `${label} ×${count}`.trim() : label;
+	const { label, count, peerCount, fate, loss } = arrow;
+	const repeated = count > 1 ? `${label} ×${count}`.trim() : label;
+	const counted = peerCount > 1 ? `${label} (${pluralise(peerCount, "node")})` : repeated;
 	const isExplained = fate === "lost" && (stopsAtLink(arrow) || loss === "nodeDown" || loss === "partition");
 	if (fate === "delivered" || isExplained) return counted;
 	return `${counted} (${drawingLabels.fates[fate]})`.trim();

@@ -37,6 +37,8 @@ export interface Routing {
 	bendsPx(arrow: Arrow, count: number): readonly number[];
 	/** An arrow avoids running closer than this to an earlier one. */
 	readonly clearancePx: number;
+	/** An arrow between close neighbours bends until it is about this long. */
+	readonly lengthPxMin: number;
 }
 
 /** A label at a node. */
@@ -82,6 +84,7 @@ const bendFactors = [1, 2, 3.5, 5, 7, -2, -3.5, -5, -7];
 const lessonRouting: Routing = {
 	bendsPx: (_, count) => bendFactors.map((factor) => bendStepPx * (factor + Math.sign(factor) * count)),
 	clearancePx: 0,
+	lengthPxMin: 0,
 };
 /** Leaves room for the rings around a node. */
 const nodeGapPx = 9;
@@ -138,6 +141,9 @@ function loop(box: Box): readonly Point[] {
 	return sample(end(-1), { x, y: box.top - 3 * bendStepPx }, end(1), [0, 1]);
 }
 
+const lengthOf = (path: readonly Point[]): number =>
+	path.slice(1).reduce((sum, point, step) => sum + distance(point, path[step] as Point), 0);
+
 function cheapest<Item>(items: readonly Item[], costOf: (item: Item) => number): Item {
 	const costs = items.map(costOf);
 	return items[costs.indexOf(Math.min(...costs))] as Item;
@@ -161,7 +167,7 @@ function drawnPart(path: readonly Point[], { state, isCutOff }: Arrow, walls: re
 export function placeArrows<Given extends Arrow>(
 	{ size, nodes, obstacles, walls }: Backdrop,
 	arrows: readonly Given[],
-	{ bendsPx, clearancePx }: Routing = lessonRouting,
+	{ bendsPx, clearancePx, lengthPxMin }: Routing = lessonRouting,
 ): readonly (Given & PlacedArrow)[] {
 	const { width, height } = size;
 	const countsByPair = new Map<string, number>();
@@ -179,6 +185,7 @@ export function placeArrows<Given extends Arrow>(
 			obstacles.filter((box) => polylineCrosses(path, box)).length * 0.7 +
 			path.filter((point) => obstacles.some((box) => contains(box, point))).length * 0.2 +
 			path.filter((point) => taken.some((other) => distance(point, other) < clearancePx)).length * 0.15 +
+			Math.max(0, lengthPxMin - lengthOf(path)) * 0.1 +
 			path.filter(({ x, y }) => x < 0 || y < 0 || x > width || y > height).length * 4;
 		const options = bendsPx(arrow, count).map((bendPx, rank) => ({
 			rank,
