@@ -142,7 +142,7 @@ function* explain(scene: Scene): Telling<Tale | null> {
 
 export const mutualExclusionStoryteller: Storyteller = {
 	messages: {
-		"mutex.request": () => ({ label: "may I enter?", phrase: "a request to enter" }),
+		"mutex.request": () => ({ label: "may I enter?", phrase: "a request" }),
 		"mutex.reply": () => ({ label: "yes", phrase: "its permission" }),
 		"mutex.grant": () => ({ label: "yes", phrase: "its permission" }),
 		"mutex.release": () => ({ label: "release", phrase: "a release" }),

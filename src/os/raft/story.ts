@@ -105,7 +105,7 @@ export function latestRound({ log, untilUs }: Scene, candidate: string, byUs: nu
 		names.length === 0 ? [] : [`${serversText(names)} ${names.length === 1 ? "says" : "say"} ${word}`];
 	const said = [...says(granters, "yes"), ...says(refusers, "no")].join(", but ");
 	const only = refusers.length === 0 && heard.length < requests.length ? "only " : "";
-	const text = `${candidate} asks for votes, and ${said === "" ? "no answer arrives" : only + said}.`;
+	const text = `${candidate} votes for itself and asks the others: ${said === "" ? "no answer arrives" : only + said}.`;
 	return { candidate, atUs, endUs, voteCount: 1 + granters.length, passage: { text, messages } };
 }
 

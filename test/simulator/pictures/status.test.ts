@@ -216,7 +216,7 @@ test("the cause of a failed check is not given as the cause of the outage", () =
 
 test("without a fault to blame, the sentence names the setting, or says that Quorate cannot tell", () => {
 	expect(sentenceOf(leaderless, answer({ failsWithoutFaults: true, settings: ["sync: on"] }))).toMatch(
-		/yet\. It happens without any fault\. In this run, the setting “sync: on” prevents it\.$/,
+		/yet\. It happens without any fault\. The setting “sync: on” would prevent it in this run\.$/,
 	);
 	expect(sentenceOf(leaderless, answer({}))).toMatch(/yet\. Quorate cannot tell why\.$/);
 });
@@ -329,7 +329,7 @@ test("causes that each suffice share one chain, and no card is empty", () => {
 	});
 	expect(needed).toMatchObject({
 		chain: [{ text: "a step" }],
-		cure: "In this run, the setting “preVote: on” prevents it.",
+		cure: "The setting “preVote: on” would prevent it in this run.",
 	});
 	expect(needed?.cards.map(({ verdict }) => verdict)).toEqual(["It is enough by itself.", "It is enough by itself."]);
 });

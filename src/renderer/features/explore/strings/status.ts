@@ -54,7 +54,7 @@ export const statusStrings = {
 	amongOthers: (names: string) => `${names}, among other causes`,
 	withoutFaults: "It happens without any fault.",
 	setting: (setting: string, price?: string) =>
-		`In this run, the setting “${setting}” prevents it${price === undefined ? "" : `, but ${price}`}.`,
+		`The setting “${setting}” would prevent it in this run${price === undefined ? "" : `, but ${price}`}.`,
 	unhandled: (clause: string) => `${clause.charAt(0).toUpperCase()}${clause.slice(1)}.`,
 	cannotTell: "Quorate cannot tell why.",
 } as const;
