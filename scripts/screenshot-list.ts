@@ -14,8 +14,8 @@ export interface Scene {
 	readonly until: string;
 	/** Typed before the run plays, with their times. */
 	readonly commands?: readonly string[];
-	/** The side panel; default: the one with which the run opens. */
-	readonly panel?: string;
+	/** Presses Show why. */
+	readonly showsWhy?: boolean;
 	/** Regular expression for text that appears once the screen is complete. */
 	readonly readyText: string;
 }
@@ -54,8 +54,20 @@ export const screenshots: readonly Screenshot[] = [
 				"5s partition {server-1 server-2} {server-3 server-4 server-5 clients-1 clients-2}",
 				"8s crash server-3",
 			],
-			panel: "Overview",
+			showsWhy: true,
 			readyText: "Both faults were needed",
+		},
+	},
+	{
+		name: "show-why",
+		scene: {
+			lab: "leader-election",
+			isFreePlay: true,
+			seed: 42,
+			until: "14s",
+			commands: ["3s crash leader of server-*", "6s crash leader of server-*", "9s crash leader of server-*"],
+			showsWhy: true,
+			readyText: "were needed",
 		},
 	},
 	{ name: "start", scene: null },

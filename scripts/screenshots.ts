@@ -25,7 +25,7 @@ const triesMax = 20;
 
 async function setScene(
 	driver: WindowDriver,
-	{ lab, isFreePlay, seed, until, commands = [], panel, readyText }: Scene,
+	{ lab, isFreePlay, seed, until, commands = [], showsWhy, readyText }: Scene,
 ): Promise<void> {
 	const { page } = driver;
 	await driver.selectLab(lab);
@@ -40,7 +40,7 @@ async function setScene(
 	await driver.chooseMenuItem("Speed", "As fast as possible");
 	await driver.runUntil(until);
 	await driver.chooseMenuItem("Speed", "1×");
-	if (panel !== undefined) await driver.showPanel(panel);
+	if (showsWhy === true) await driver.button("Show why").click();
 	await page.locator(".lab").getByText(new RegExp(readyText)).first().waitFor();
 	await page.getByText("Finding the cause").waitFor({ state: "detached" });
 }

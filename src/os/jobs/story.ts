@@ -92,7 +92,8 @@ function* explainStandstill(record: LoggedFact<JobRecord>, atUs: number, scene: 
 	if (stop !== null) {
 		const reason = reasonAt(owner, "jobs.ownerStopped", headline, `it belongs to ${owner}, which is ${stop}.`);
 		const others = scene.nodesOf(workerServiceName).filter((node) => log.stopOf(node, atUs) === null);
-		const evidence = others.length === 0 ? [{ text: "No other worker is running, so none can take the job over." }] : [];
+		const evidence =
+			others.length === 0 ? [{ text: "No other worker is running, so none can take the job over." }] : [];
 		return { ...tale(reason, ...(yield* whyNotTakenOver(owner, atUs, scene))), evidence };
 	}
 	const stores = scene.nodesOf("store").filter((node) => log.stopOf(node, atUs) === null);
