@@ -1,10 +1,7 @@
-/** Says what the path of a request shows, for any service. Pure. */
+/** Describes the path of a request in sentences, for any service. Pure. */
 import { joinWithAnd } from "../../shared/command/wording.ts";
 import { pluralise } from "../../shared/plural.ts";
-import type { NodeReason } from "../../shared/story/storyteller.ts";
-import { formatAccountDuration } from "../../shared/time-text.ts";
-import { usPerSecond } from "../../shared/units.ts";
-import { type Exchange, fateOf, isRefusal, isRoutine, isTroubled, labelOf, type Stage } from "./exchanges.ts";
+import { type Exchange, fateOf, isRoutine, isTroubled, labelOf, type Stage } from "./exchanges.ts";
 
 /** Exchanges with the sentence about them. Without one, they are only drawn. */
 export interface Leg {
@@ -14,20 +11,23 @@ export interface Leg {
 
 const namesMax = 3;
 const clausesMax = 3;
-/** A shorter wait for the processor is no overload. */
-const queueingUsMin = 50_000;
 /** A shorter wait explains no failure. */
-const slowUsMin = 20_000;
+export const slowUsMin = 20_000;
 
-const receiversOf = (exchanges: readonly Exchange[]): readonly string[] => [
+export const receiversOf = (exchanges: readonly Exchange[]): readonly string[] => [
 	...new Set(exchanges.flatMap(({ receivers }) => receivers)),
 ];
 
-const nodesText = (names: readonly string[]): string =>
+export const nodesText = (names: readonly string[]): string =>
 	names.length > namesMax ? pluralise(names.length, "node") : joinWithAnd(names);
 
+/** From the arrival of a call to its reply, or to the story's time. */
+export function heldUs({ endUs, reply }: Exchange["message"], { sentByUs, atUs }: Stage): number {
+	return (reply !== null && reply.atUs <= sentByUs ? reply.atUs : atUs) - (endUs ?? atUs);
+}
+
 /** Follows the receivers of equal exchanges; empty if there is nothing to say. */
-function outcomeClause(exchanges: readonly Exchange[], stage: Stage): string {
+export function outcomeClause(exchanges: readonly Exchange[], stage: Stage): string {
 	const { outcome, reply, message } = exchanges[0] as Exchange;
 	const { log, atUs } = stage;
 	const receivers = receiversOf(exchanges);
@@ -102,7 +102,7 @@ function delayUs({ message }: Exchange, exchanges: readonly Exchange[], { sentBy
 }
 
 /** The loss that held its sender up longest, or else the innermost wait: a server that waits is not to blame. */
-function mainTrouble(exchanges: readonly Exchange[], stage: Stage): Exchange | undefined {
+export function mainTrouble(exchanges: readonly Exchange[], stage: Stage): Exchange | undefined {
 	const troubled = exchanges.filter(isTroubled);
 	const isExplained = ({ message, outcome }: Exchange): boolean =>
 		outcome === "unanswered" && exchanges.some((other) => other.message.from === message.to && !other.message.isReply);
@@ -139,95 +139,4 @@ export function toLegs(exchanges: readonly Exchange[], stage: Stage, sentencesMa
 	]);
 	const told = new Set([...ranked].slice(0, sentencesMax));
 	return groups.map((group) => ({ exchanges: group, text: told.has(group) ? describe(group, stage) : null }));
-}
-
-/** The longest wait for the node's processor in the last second, if it shows an overload. */
-function queueingUsAt(node: string, { log, atUs }: Stage): number | null {
-	const waitsUs = log
-		.events({ fromUs: atUs - usPerSecond, toUs: atUs }, "computeFinished")
-		.filter((event) => event.node === node)
-		.map(({ fields }) => Number(fields.startedUs) - Number(fields.askedUs));
-	const longestUs = waitsUs.reduce((a, b) => Math.max(a, b), 0);
-	return longestUs >= queueingUsMin ? longestUs : null;
-}
-
-/** One request cannot show an overload, so this counts all of them. */
-function loadSentence(node: string, { log, atUs }: Stage): string {
-	const fromUs = Math.max(0, atUs - usPerSecond);
-	const messages = log.messages({ fromUs, toUs: atUs });
-	const askedCount = messages.filter(({ to, expectsReply }) => to === node && expectsReply).length;
-	const answerCount = messages.filter(({ from, isReply }) => from === node && isReply).length;
-	const period = fromUs === 0 ? "So far" : "In the last second";
-	return `${period}, ${node} was sent ${pluralise(askedCount, "request")} and gave ${pluralise(answerCount, "answer")}.`;
-}
-
-export interface GeneralReason {
-	readonly reason: NodeReason;
-	readonly measurement?: string;
-}
-
-function slowReason({ message }: Exchange, stage: Stage): GeneralReason {
-	const { to: node, reply } = message;
-	const queueingUs = queueingUsAt(node, stage);
-	if (queueingUs !== null) {
-		const detail = `work waits up to ${formatAccountDuration(queueingUs)} for its processor.`;
-		const reason = { code: "path.overloaded", node, headline: `${node} is overloaded:`, detail };
-		return { reason, measurement: loadSentence(node, stage) };
-	}
-	const duration = formatAccountDuration(heldUs(message, stage));
-	const isAnswered = reply !== null && reply.atUs <= stage.sentByUs;
-	const headline = isAnswered ? `${node} takes ${duration} to answer.` : `${node} has not answered for ${duration}.`;
-	return { reason: { code: "path.slow", node, headline, detail: "" } };
-}
-
-/** From the arrival of a call to its reply, or to the story's time. */
-function heldUs({ endUs, reply }: Exchange["message"], { sentByUs, atUs }: Stage): number {
-	return (reply !== null && reply.atUs <= sentByUs ? reply.atUs : atUs) - (endUs ?? atUs);
-}
-
-/** The innermost call that took at least half of the request's time. */
-function slowestCall(exchanges: readonly Exchange[], stage: Stage, waitedUs: number): Exchange | undefined {
-	const isSlow = ({ message, outcome }: Exchange): boolean =>
-		message.expectsReply &&
-		["answered", "passedOn", "unanswered"].includes(outcome) &&
-		2 * heldUs(message, stage) >= waitedUs;
-	return exchanges.findLast(isSlow);
-}
-
-/** The message that was longest in transit, if its way there and back took at least half of the request's time. */
-function latencyReason(exchanges: readonly Exchange[], { atUs }: Stage, waitedUs: number): GeneralReason | null {
-	const transitUs = ({ atUs: sentUs, endUs }: Exchange["message"]): number => Math.min(endUs ?? atUs, atUs) - sentUs;
-	const messages = exchanges.flatMap(({ message, reply }) => (reply === null ? [message] : [message, reply]));
-	const [slowest] = messages.sort((a, b) => transitUs(b) - transitUs(a));
-	if (slowest === undefined || 4 * transitUs(slowest) < waitedUs) return null;
-	const { from, to } = slowest;
-	const detail = `a message from ${from} to ${to} is in transit for ${formatAccountDuration(transitUs(slowest))}.`;
-	return { reason: { code: "path.latency", node: from, headline: "The network is slow:", detail } };
-}
-
-/**
- * @param waitedUs how long the request has taken
- * @returns null if the path shows nothing wrong
- */
-export function generalReason(exchanges: readonly Exchange[], stage: Stage, waitedUs: number): GeneralReason | null {
-	const trouble = mainTrouble(exchanges, stage);
-	if (trouble !== undefined && trouble.outcome !== "unanswered") {
-		const { from, expectsReply } = trouble.message;
-		const equals = exchanges.filter(({ message, outcome }) => message.from === from && outcome === trouble.outcome);
-		const receivers = nodesText(receiversOf(equals));
-		const isAnswerDue = expectsReply || trouble.outcome === "answerLost";
-		const headline = `${from} ${isAnswerDue ? "gets no answer from" : "does not get through to"} ${receivers},`;
-		const detail = `${outcomeClause(equals, stage).replace(/^but /, "because ")}.`;
-		return { reason: { code: "path.noAnswer", node: from, headline, detail } };
-	}
-	const slowest = slowestCall(exchanges, stage, waitedUs);
-	if (slowest !== undefined && heldUs(slowest.message, stage) >= slowUsMin) return slowReason(slowest, stage);
-	const refusal = exchanges.flatMap(({ message, reply }) => [message, reply]).find((one) => isRefusal(one, stage));
-	if (refusal) {
-		const headline = `${refusal.from} answers “${labelOf(refusal, stage)}”.`;
-		return { reason: { code: "path.refused", node: refusal.from, headline, detail: "" } };
-	}
-	// Each of several tries can have waited for less than half of the time.
-	if (trouble !== undefined && heldUs(trouble.message, stage) >= slowUsMin) return slowReason(trouble, stage);
-	return waitedUs >= slowUsMin ? latencyReason(exchanges, stage, waitedUs) : null;
 }

@@ -50,6 +50,8 @@ const observedCharsMax = 160;
 /** What is slow or lost on the path of a request explains the failure of such a check. */
 const requestSubjects = ["errors", "deadline", "percentile", "mean", "throughput", "utilisation", "dropped"];
 
+export const isLate = ({ unit }: Choice): boolean => unit !== null && unit.dueUs < unit.endUs;
+
 const at = (atUs: number) => ({ fromUs: atUs, toUs: atUs });
 
 export function spanOfUnit({ asker, beganUs, endIndex, isDemand }: Unit, { log }: RunContext): LoggedSpan | null {

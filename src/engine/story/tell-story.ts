@@ -1,5 +1,4 @@
 /** Tells the story of a failure or of a request: chooses its messages, and asks the services for the reason. Pure. */
-import { capitalise } from "../../shared/check/check-sentence.ts";
 import { oneLine } from "../../shared/events/preview.ts";
 import { noticedUsOf } from "../../shared/overview/work-rule.ts";
 import {
@@ -20,12 +19,19 @@ import type {
 	Storyteller,
 	Tale,
 } from "../../shared/story/storyteller.ts";
-import { formatAccountDuration } from "../../shared/time-text.ts";
 import { numberArrows, type Part } from "./arrows.ts";
 import { defaultWords, type Stage, toExchanges } from "./exchanges.ts";
-import { type GeneralReason, generalReason, toLegs, toSummary } from "./path-sentences.ts";
+import { generalReasons } from "./general-reason.ts";
+import { toLegs, toSummary } from "./path-sentences.ts";
 import { type EventSource, RecordedLog } from "./recorded-log.ts";
-import { type Choice, chooseRequest, type RunContext, type StoryQuestion, spanOfUnit } from "./request-choice.ts";
+import {
+	type Choice,
+	chooseRequest,
+	isLate,
+	type RunContext,
+	type StoryQuestion,
+	spanOfUnit,
+} from "./request-choice.ts";
 import { pathsOf } from "./request-paths.ts";
 import type { RunReading } from "./run-reading.ts";
 
@@ -63,8 +69,6 @@ function stuckUsOf({ unit, failedUs }: Choice, request: StoryRequest | null, unt
 	if (overdueUs <= untilUs) return overdueUs;
 	return failedUs === null || request === null ? failedUs : Math.min(request.endUs ?? failedUs, untilUs);
 }
-
-const isLate = ({ unit }: Choice): boolean => unit !== null && unit.dueUs < unit.endUs;
 
 function titleOf(choice: Choice, request: StoryRequest | null, isStuck: boolean): string {
 	const { unit, check, failedUs } = choice;
@@ -146,37 +150,6 @@ function partsOf(passages: readonly Passage[], stage: Stage): readonly Part[] {
 	});
 }
 
-/** What the request's asker knows. */
-function requestClause({ unit }: Choice, { noun, beganUs, endUs, hasFailed }: StoryRequest, atUs: number): string {
-	if (!hasFailed || endUs === null || endUs > atUs)
-		return `this ${noun} has waited for ${formatAccountDuration(atUs - beganUs)}`;
-	return unit?.ending?.reason === undefined ? `this ${noun} failed` : `this ${noun} failed: ${unit.ending.reason}`;
-}
-
-/** The last node that two requests both reach. */
-function meetingNode([earlier = [], later = []]: readonly (readonly LoggedMessage[])[]): string | undefined {
-	const hasArrived = ({ fate, isReply }: LoggedMessage): boolean => fate === "delivered" && !isReply;
-	const reached = new Set(earlier.filter(hasArrived).map(({ to }) => to));
-	return later.findLast((message) => hasArrived(message) && reached.has(message.to))?.to;
-}
-
-/** For a failure whose path shows nothing wrong. */
-function failureReason(choice: Choice, scene: Scene, { log, atUs }: Stage, meeting?: string): GeneralReason | null {
-	const { plan, request, path } = scene;
-	const { check } = choice;
-	const stopped = plan.nodes.find(({ name }) => log.stopOf(name, atUs) !== null)?.name;
-	const node =
-		(meeting ?? check?.evidence?.node) || (request?.asker ?? path.at(-1)?.to ?? stopped ?? plan.nodes[0]?.name);
-	if (node === undefined) return null;
-	const stop = check === undefined ? log.stopOf(node, atUs) : null;
-	if (stop !== null) return { reason: { code: "path.stopped", node, headline: `${node} is ${stop}.`, detail: "" } };
-	const clause = check === undefined && request?.span ? requestClause(choice, request, atUs) : choice.happened;
-	// The name of a node or of a file keeps its case.
-	const [word = ""] = clause.split(" ", 1);
-	const isName = !/^[a-z]+$/.test(word) || plan.nodes.some(({ name }) => name === word);
-	return { reason: { code: "path.happened", node, headline: `${isName ? clause : capitalise(clause)}.`, detail: "" } };
-}
-
 function workedBefore({ unit }: Choice, context: RunContext): StorySubject | null {
 	const worked = context.reading.health.work
 		.successesOf(unit?.asker ?? -1)
@@ -234,12 +207,8 @@ function* tellChoice(choice: Choice, context: RunContext, isOutdated: boolean): 
 	const speakers = ownReasons.map(({ node }) => node);
 	const stage: Stage = { log, sentByUs, atUs, wordsOf, speakers };
 
-	const needsReason = stuckUs !== null && ownReasons.length === 0;
-	const isBad = request?.hasFailed === true || isLate(choice);
-	const showsCause = needsReason && check?.invariant == null && (isBad || check?.measuresRequests === true);
-	const waitedUs = sentByUs - (request?.beganUs ?? 0);
-	const ofPath = showsCause ? generalReason(toExchanges(scene.path.filter(isTelling), stage), stage, waitedUs) : null;
-	const general = ofPath ?? (needsReason ? failureReason(choice, scene, stage, meetingNode(paths)) : null);
+	const failure = { choice, scene, paths: ownPath.map(({ messages = [] }) => messages) };
+	const general = stuckUs !== null && ownReasons.length === 0 ? generalReasons(failure, stage, context) : null;
 	const measurement = general?.measurement === undefined ? [] : [{ text: general.measurement }];
 	const { arrows, sentences } = numberArrows(partsOf([...passages, ...measurement], stage), stage, (name) =>
 		log.nodeOf(name),
@@ -250,7 +219,7 @@ function* tellChoice(choice: Choice, context: RunContext, isOutdated: boolean): 
 		outcome: !request?.span ? "none" : request.hasFailed ? "failed" : hasEnded ? "served" : "waiting",
 		atUs,
 		arrows,
-		reasons: general ? [toReason(general.reason, true, log)] : ownReasons.map((one) => toReason(one, false, log)),
+		reasons: (general?.reasons ?? ownReasons).map((reason) => toReason(reason, general !== null, log)),
 		sentences: stuckUs === null && arrows.length === 0 ? [withoutMessages] : sentences,
 		notes: notesOf(arrows, tale, atUs, log),
 		worked: stuckUs === null ? null : workedBefore(choice, context),

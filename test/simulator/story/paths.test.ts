@@ -84,3 +84,9 @@ test("a lab's action is followed from its ask", () => {
 	expect(story.arrows[0]).toMatchObject({ from: node, sentUs: 2_000_000, number: 1 });
 	expect(story.arrows.findLast(({ to }) => to === node)).toMatchObject({ kind: "reply", fate: "delivered" });
 });
+
+test("a node that its own program has stopped says so, with the error", () => {
+	const run = new ToldRun(labPlan("misbehaving", { variant: "throws" }));
+	const { reasons } = run.checkStory(run.failedChecks[0]!);
+	expect(reasons.map(reasonText)).toEqual([expect.stringMatching(/^bad crashed because of a program error: .+\.$/)]);
+});

@@ -76,7 +76,7 @@ function crashWording(reason: string, stop: Exclude<StopReason, { code: "powerCu
 	return ["stopped because of a disk error"];
 }
 
-function crashText(reason: string, errorText: string): string {
+export function crashText(reason: string, errorText: string): string {
 	const stop = stopReasonOf(reason, errorText);
 	if (stop?.code === "powerCut") return `was switched off: power cut by ${stop.controller}`;
 	const [predicate] = crashWording(reason, stop);

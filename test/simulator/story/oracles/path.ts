@@ -97,6 +97,15 @@ export const pathOracles: Oracles = {
 			}),
 		}),
 	},
+	"path.programStopped": {
+		"NODE (?:crashed|stopped|was stopped|was switched off)TEXT.": ({ truth, node, atUs }, name) => {
+			const crash = truth.events("nodeCrashed").findLast((event) => event.node === name && event.atUs <= atUs);
+			return {
+				"the bubble is at that node": name === node,
+				"no command caused its latest crash": crash !== undefined && crash.fields.reason !== "command",
+			};
+		},
+	},
 	"path.happened": {
 		"This TEXT has waited for DURATION.": ({ truth, node, atUs }, _noun, duration) => {
 			const ended = truth.events("spanFinished").filter((end) => end.node === node && end.atUs < atUs);
