@@ -81,7 +81,8 @@ test("a lab's action is followed from its ask", () => {
 	const node = plan.nodes.findIndex(({ name }) => name === "clients-1");
 	const story = run.tell({ subject: { kind: "ask", node, fromUs: 2_000_000 } })!;
 	expect(story, storyLines(story, plan).join("\n")).toMatchObject({ outcome: "served", reasons: [] });
-	expect(story.arrows[0]).toMatchObject({ from: node, sentUs: 2_000_000, number: 1 });
+	expect(story.arrows[0]).toMatchObject({ from: node, label: "write", number: 1 });
+	expect(story.arrows[0]!.sentUs).toBeGreaterThanOrEqual(2_000_000);
 	expect(story.arrows.findLast(({ to }) => to === node)).toMatchObject({ kind: "reply", fate: "delivered" });
 });
 

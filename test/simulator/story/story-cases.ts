@@ -17,7 +17,7 @@ export interface StoryCase extends ToldRunOptions {
 	readonly isFollowed: boolean;
 }
 
-export const faultCase = (plan: Plan, one: MatrixCase): StoryCase => ({
+const faultCase = (plan: Plan, one: MatrixCase): StoryCase => ({
 	title: titleOf(one),
 	plan,
 	seed: one.seed,

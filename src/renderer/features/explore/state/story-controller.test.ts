@@ -5,7 +5,10 @@ import type { Story, StorySubject } from "../../../../shared/story/story.ts";
 interface Controller {
 	readonly state: { readonly cursorUs: number | null; readonly side: string };
 	readonly story: {
-		readonly store: { get(): { readonly open: { readonly untilNumber: number | null } | null; failures: unknown } };
+		readonly store: {
+			get(): { readonly open: { readonly untilNumber: number | null } | null; failures: unknown };
+			subscribe(listener: () => void): void;
+		};
 		offer(failures: readonly object[]): Promise<void>;
 		show(subject: StorySubject): Promise<void>;
 		step(): Promise<void>;
@@ -108,8 +111,10 @@ test("moving the clock ends the story where the user went, and a story that is c
 
 test("a selected message is drawn without a pause or another panel, until it is deselected", async () => {
 	const { actions, run } = setUp();
+	const changed = new Promise<void>((resolve) => run.story.store.subscribe(resolve));
 	run.selection.inspect({ kind: "message", flight: { from: 0, sequence: 1 } });
-	await vi.waitFor(() => expect(run.story.store.get().open).not.toBeNull());
+	await changed;
+	expect(run.story.store.get().open).not.toBeNull();
 	expect([run.state.cursorUs, run.state.side, actions]).toEqual([null, "inspect", []]);
 	run.selection.inspect(null);
 	expect(run.story.store.get().open).toBeNull();
