@@ -38,6 +38,15 @@ describe("log queries", () => {
 		expect(await queryBands(0, 4_000_000)).toEqual(["cut 500000..1500000", ...ongoing, "paused 3000000.."]);
 	});
 
+	test("tell the story of an outage at its beginning, when no request has failed yet", async () => {
+		const { id: runId } = await runToEnd(client, "ping", { untilUs: 5_000_000, story: ["2s crash server-1"] });
+		const { health } = await client.call("log.turningPoints", { runId, fromUs: 0, toUs: 5_000_000 });
+		const { fromUs, noticedUs } = health.outages[0]!;
+		expect(fromUs).toBeLessThan(noticedUs);
+		const { story } = await client.call("log.story", { runId, subject: { kind: "outage", fromUs }, atUs: fromUs });
+		expect(story).toMatchObject({ atUs: noticedUs, arrows: [{ loss: "nodeDown" }] });
+	});
+
 	test("are consistent with the event list", async () => {
 		const { id: runId, events: eventCount } = await runToEnd(client, "front-door", {
 			untilUs: 4_000_000,

@@ -37,7 +37,7 @@ import { defaultTask, prepareLab } from "../run/options.ts";
 import type { PastNodes, RerunSource } from "../run/past-nodes.ts";
 import { prepareFork, requireReproducible } from "../run/session-fork.ts";
 import { prepareRerun } from "../run/session-rerun.ts";
-import { readStories } from "../run/stories.ts";
+import { readShownStory } from "../run/stories.ts";
 import { copySession } from "../session-store/copy.ts";
 import type { LogLocation, OpenLog } from "../session-store/log-location.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
@@ -187,9 +187,8 @@ export class LogReader {
 			return fold.result();
 		},
 		"log.story": async ({ location, request: { subject, atUs } }, hooks) => {
-			const options = { questions: [{ subject }], untilUs: atUs, pastNodes: this.#pastNodes(location) };
-			const [story = null] = await readStories(this.#rerunSource(location, hooks), options);
-			return { story };
+			const options = { subject, atUs, pastNodes: this.#pastNodes(location) };
+			return { story: await readShownStory(this.#rerunSource(location, hooks), options) };
 		},
 		"log.xray": ({ location, request }, hooks) => computeXray(this.#scanContext(location, hooks), request),
 		"log.series": async ({ location, request }, hooks) => {

@@ -5,7 +5,7 @@ import type { StoryQuestion } from "../../engine/story/request-choice.ts";
 import { RunReading } from "../../engine/story/run-reading.ts";
 import { tellStory } from "../../engine/story/tell-story.ts";
 import { registry, serviceTables } from "../../os/registry.ts";
-import type { Story } from "../../shared/story/story.ts";
+import type { Story, StorySubject } from "../../shared/story/story.ts";
 import type { ClusterState } from "../../shared/story/storyteller.ts";
 import type { Session } from "../session-store/reader.ts";
 import { changedPartNames } from "./parts.ts";
@@ -55,6 +55,24 @@ export async function readStories(
 		stories.push(step.value);
 	}
 	return stories;
+}
+
+/** For the window, whose displayed time is `atUs`. */
+export async function readShownStory(
+	recording: RerunSource,
+	{
+		subject,
+		atUs,
+		pastNodes,
+	}: { readonly subject: StorySubject; readonly atUs: number; readonly pastNodes: PastNodes },
+): Promise<Story | null> {
+	const [story = null] = await readStories(recording, { questions: [{ subject }], untilUs: atUs, pastNodes });
+	if (story !== null || subject.kind !== "outage") return story;
+	// The time bar shows an outage from its beginning, but only later events show that there is one.
+	const { session, branch } = recording.log();
+	const untilUs = Math.max(session.head(branch).untilUs, recording.flushedUs ?? 0);
+	const questions = [{ subject, sinceUs: subject.fromUs }];
+	return (await readStories(recording, { questions, untilUs, pastNodes }))[0] ?? null;
 }
 
 /** @returns the index of the next event; null if there is none */
