@@ -132,8 +132,8 @@ export function toLegs(exchanges: readonly Exchange[], stage: Stage, sentencesMa
 	const ranked = new Set([
 		...groups.filter((group) => trouble !== undefined && group.includes(trouble)),
 		...groups.slice(0, 1),
-		...groups.filter((group) => group.some(isTroubled)),
 		...groups.filter(([first]) => first?.message.isReply).slice(-1),
+		...groups.filter((group) => group.some(isTroubled)),
 		...groups.filter((group) => !group.some((exchange) => isRoutine(exchange, stage))),
 		...groups,
 	]);

@@ -36,6 +36,8 @@ export interface Choice extends Followed {
 	readonly message?: LoggedMessage;
 	/** When the failure showed; null if the user follows a request. */
 	readonly failedUs: number | null;
+	/** Its request is shown at `failedUs`, long after it became overdue. */
+	readonly isToldLater?: boolean;
 	/** What went wrong, as a clause, for a failure whose path shows nothing. */
 	readonly happened: string;
 	readonly check?: FailedCheck & { readonly verdict: CheckVerdict; readonly measuresRequests: boolean };
@@ -45,6 +47,8 @@ const nothing: Followed = { unit: null, span: null };
 /** How far back the start of a span is sought. Most are found in the first range. */
 const lookBackUs = [1, 10, 100, 1_000].map((seconds) => seconds * usPerSecond);
 const ancestorsMax = 32;
+/** The time that the nodes get to react to a fault or a repair. */
+const reactionUs = usPerSecond;
 /** A longer description of a violation does not fit a bubble. The check shows it. */
 const observedCharsMax = 160;
 /** What is slow or lost on the path of a request explains the failure of such a check. */
@@ -138,14 +142,23 @@ function chooseForOutage(fromUs: number, sinceUs: number | undefined, context: R
 		const reason = reasons.find((candidate) => isActiveAt(candidate, fromUs));
 		if (reason === undefined) return null;
 		const lastUs = Math.min(untilUs, (reason.endUs ?? Number.POSITIVE_INFINITY) - 1);
-		const failedUs = Math.min(lastUs, Math.max(fromUs, sinceUs ?? changeBy(lastUs)) + usPerSecond);
+		const startUs = Math.min(lastUs, Math.max(fromUs, sinceUs ?? changeBy(lastUs)));
+		// At the end of a short interruption, the service is about to work again.
+		const failedUs = startUs + Math.min(reactionUs, Math.floor((lastUs - startUs) / 2));
 		return { ...nothing, failedUs, happened: reason.text };
 	}
-	const lastUs = outage.badUnits.reduce((us, { beganUs }) => Math.max(us, beganUs), 0);
-	const unit = firstBadUnit(outage.badUnits, sinceUs ?? changeBy(lastUs), untilUs);
-	const failedUs = unit === null ? outage.noticedUs : noticedUsOf(unit);
+	const { badUnits, endUs } = outage;
+	const latestUs = sinceUs ?? changeBy(Math.min(untilUs, endUs ?? untilUs) - reactionUs);
+	const lastBeganUs = badUnits.reduce((us, { beganUs }) => Math.max(us, beganUs), 0);
+	const first = firstBadUnit(badUnits, sinceUs ?? changeBy(lastBeganUs), untilUs);
+	// If all askers are still waiting, no request begins after the latest fault, but an earlier one shows its effect.
+	const lasting = badUnits.filter((one) => one.endUs > latestUs + reactionUs && noticedUsOf(one) < latestUs);
+	const isOutlived = first !== null && first.beganUs < latestUs && latestUs + reactionUs <= untilUs;
+	const outlasting = isOutlived ? firstBadUnit(lasting, latestUs, untilUs) : null;
+	const unit = outlasting ?? first;
+	const failedUs = outlasting ? latestUs + reactionUs : unit ? noticedUsOf(unit) : outage.noticedUs;
 	const happened = health.describe(outage, reasons, failedUs).counts;
-	return { unit, span: unit && spanOfUnit(unit, context), failedUs, happened };
+	return { unit, span: unit && spanOfUnit(unit, context), failedUs, happened, isToldLater: outlasting !== null };
 }
 
 /** For a check that measures a period: its first bad unit, or else its slowest span. */

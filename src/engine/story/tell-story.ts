@@ -60,7 +60,9 @@ function requestOf({ unit, span }: Choice, { log, untilUs }: RunContext): StoryR
 }
 
 /** When the request failed or became overdue, or the failure showed; null if nothing is wrong. */
-function stuckUsOf({ unit, failedUs }: Choice, request: StoryRequest | null, untilUs: number): number | null {
+function stuckUsOf(choice: Choice, request: StoryRequest | null, untilUs: number): number | null {
+	const { unit, failedUs, isToldLater } = choice;
+	if (isToldLater === true) return failedUs;
 	const overdueUs = unit === null ? Number.POSITIVE_INFINITY : noticedUsOf(unit);
 	if (request?.hasFailed && request.endUs !== null) {
 		const { beganUs, endUs } = request;

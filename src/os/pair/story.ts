@@ -56,7 +56,7 @@ const wording =
 	(message) => {
 		if (!message.isReply) return { label, phrase };
 		if (agrees(message.body())) return { label: yes };
-		return { label: fieldsOf(message).kind === "unknown" ? "not sure" : no, isRefusal: true };
+		return { label: fieldsOf(message).kind === "unknown" ? "result unknown" : no, isRefusal: true };
 	};
 
 interface Finding {

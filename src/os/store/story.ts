@@ -37,7 +37,7 @@ const storeWords: MessageWording = (message) => {
 	if (kind === "read") return { label: "value" };
 	if (kind === "opened") return { label: "session" };
 	if (kind === "ran") return { label: asMap(result).held === false ? "not changed" : "done" };
-	return { label: kind === "unknown" ? "not sure" : "refused", isRefusal: true };
+	return { label: kind === "unknown" ? "result unknown" : "refused", isRefusal: true };
 };
 
 const isStoreCall = ({ name, isReply }: LoggedMessage): boolean => Object.hasOwn(callWords, name) && !isReply;

@@ -91,3 +91,11 @@ test("a node that its own program has stopped says so, with the error", () => {
 	const { reasons } = run.checkStory(run.failedChecks[0]!);
 	expect(reasons.map(reasonText)).toEqual([expect.stringMatching(/^bad crashed because of a program error: .+\.$/)]);
 });
+
+test("a request that still waits after a further fault is told with that fault", () => {
+	const commands = ["3s crash server-3", "6s crash server-4", "9s crash server-1", "15500ms crash server-5"];
+	const run = new ToldRun(labPlan("leader-election", { freePlay: true }), { seed: 42, commands, untilUs: 17_000_000 });
+	const { atUs, reasons } = run.outageStory(run.outagesUs.length - 1);
+	expect(atUs).toBeGreaterThan(15_500_000);
+	expect(reasons.map(reasonText)).toEqual(["server-2 cannot be leader: it has 1 vote and needs 3."]);
+});
