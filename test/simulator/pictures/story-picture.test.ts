@@ -97,3 +97,17 @@ test("an arrow that stands for a wide fan-out counts its nodes, not repeats", ()
 	const labels = drawStory(run, { story }, wide).placed.arrows.map(({ label }) => label);
 	expect(labels).toContain("may I enter? (5 nodes)");
 });
+
+test("a note stands nearer to its own node than to any other, or is left out", () => {
+	const [run, story] = deadServers();
+	const notes = [3, 4, 5].map((node) => ({ node, text: "taken out" }));
+	const shown = [wide, { width: 600, height: 330 }].flatMap((size) => {
+		const { layout, placed } = drawStory(run, { story: { ...story, notes } }, size);
+		return placed.tags.map(({ box, owner }) => {
+			const gaps = layout.vertices.map((vertex) => distance(nearestIn(box, vertex), vertex));
+			return [gaps.indexOf(Math.min(...gaps)), owner.node];
+		});
+	});
+	expect(shown.length).toBeGreaterThan(0);
+	for (const [nearest, own] of shown) expect(nearest).toBe(own);
+});

@@ -66,6 +66,9 @@ const regularWidthRatio = 0.93;
 /** The forms of a bubble, the preferred first. Its font is given in multiples of that of the labels. */
 const bubbleForms = [1.15, 1, 0.88].flatMap((fontRatio) => [19, 14, 10, 27].map((widthEm) => ({ fontRatio, widthEm })));
 const tailPx = 24;
+/** A tag is at most this far from its node, and by the margin nearer to it than to any other. */
+const tagGapPxMax = 70;
+const tagMarginPx = 12;
 /** The window has its controls in the lower corners. */
 const bottomMarginPx = 10;
 /** A pointer may touch its own target. */
@@ -126,6 +129,10 @@ class Board {
 			const excessPx = distance(nearestIn(box, target), target) - gapPx;
 			return { box, target, cost: Math.max(excessPx, -excessPx * 4) + distance(centreOf(box), middle) * 0.1 };
 		});
+	}
+
+	isFree(box: Box): boolean {
+		return this.#taken.every((other) => overlapArea(inflate(box, 1), other) === 0);
 	}
 
 	/** Takes the cheapest place. @param ownLine may run under it */
@@ -217,6 +224,31 @@ function placeBubble(board: Board, owner: StoryReason, node: Box, labelPx: numbe
 	return { ...form, box, target };
 }
 
+function gapBetween(a: Box, b: Box): number {
+	const point = nearestIn(a, centreOf(b));
+	return distance(point, nearestIn(b, point));
+}
+
+/** A note or a timer that would stand at another node is left out. A name in a collapsed group has a pointer. */
+function placeTag(board: Board, owner: Tag, { fontPx, nodes, groups }: StoryBackdrop): StoryText<Tag> | undefined {
+	const node = nodes.get(owner.node);
+	if (node === undefined) return undefined;
+	const isInGroup = groups.some((group) => overlapArea(group, node) > 0);
+	const others = [...nodes.values()].filter((other) => other !== node);
+	const isAtNode = (box: Box): boolean =>
+		gapBetween(box, node) <= tagGapPxMax &&
+		others.every((other) => gapBetween(box, other) > gapBetween(box, node) + tagMarginPx);
+	const dialPx = owner.timerRatio === null ? 0 : fontPx * dialWidthEm;
+	const candidates = [[owner.label], wrapLabel(owner.label)].flatMap((lines, rank) => {
+		const { width, height } = textSize(lines, fontPx);
+		return board
+			.around(node, { width: width + dialPx, height }, 0)
+			.filter(({ box }) => isInGroup || (isAtNode(box) && board.isFree(box)))
+			.map((spot) => ({ ...spot, lines, cost: spot.cost + rank * costs.form }));
+	});
+	return candidates.length === 0 ? undefined : { ...board.take(candidates, costs.line), owner };
+}
+
 export function layOutStory(backdrop: StoryBackdrop, parts: StoryParts): StoryLayout {
 	const { fontPx, nodes } = backdrop;
 	const arrows = placeArrows(backdrop, parts.arrows, routingOf(parts.arrows));
@@ -242,16 +274,6 @@ export function layOutStory(backdrop: StoryBackdrop, parts: StoryParts): StoryLa
 		const node = nodes.get(reason.node);
 		return node === undefined ? [] : [placeBubble(board, reason, node, fontPx)];
 	});
-	const tags = parts.tags.flatMap((owner) => {
-		const node = nodes.get(owner.node);
-		if (node === undefined) return [];
-		const dialPx = owner.timerRatio === null ? 0 : fontPx * dialWidthEm;
-		const candidates = [[owner.label], wrapLabel(owner.label)].flatMap((lines, rank) => {
-			const { width, height } = textSize(lines, fontPx);
-			const spots = board.around(node, { width: width + dialPx, height }, 0);
-			return spots.map((spot) => ({ ...spot, lines, cost: spot.cost + rank * costs.form }));
-		});
-		return [{ ...board.take(candidates, costs.line), owner }];
-	});
+	const tags = parts.tags.flatMap((owner) => placeTag(board, owner, backdrop) ?? []);
 	return { arrows, badges, labels, bubbles, tags };
 }
