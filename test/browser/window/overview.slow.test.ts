@@ -128,7 +128,7 @@ test("Show why goes to the story and steps through it, and its Repair acts on th
 	const { page } = driver;
 	const title = (name: RegExp): Locator => page.locator(".story").getByRole("heading", { name });
 	await openRun({ lab: "front-door", freePlay: true, commands: ["5s crash web-2 web-3 web-4"], time: "8s" });
-	await driver.button("Show why").click();
+	await driver.button("Show why").dblclick();
 	await title(/^Why this visit failed/).waitFor();
 	await driver.clock.filter({ hasText: /00:0[56]\./ }).waitFor();
 	await card(/crashed/).waitFor();
@@ -143,6 +143,7 @@ test("Show why goes to the story and steps through it, and its Repair acts on th
 	await title(/^The path of/).waitFor();
 	await driver.keyboard.press("Escape");
 	await driver.clock.filter({ hasText: "00:08.000" }).waitFor();
+	await page.locator(".status-why:focus").waitFor();
 
 	await driver.showPanel("Checks");
 	await page.locator(".check").getByRole("button", { name: "Show why" }).first().click();
@@ -154,6 +155,17 @@ test("Show why goes to the story and steps through it, and its Repair acts on th
 	await page.locator(".notice", { hasText: /restart/i }).waitFor();
 	await driver.clock.filter({ hasText: "00:08.000" }).waitFor();
 	await page.locator(".branch-menu", { hasText: "main branch" }).waitFor();
+});
+
+test("a reload during a story returns to the time that the user had left", async () => {
+	const { page } = driver;
+	await openRun({ lab: "front-door", freePlay: true, commands: ["5s crash web-2 web-3 web-4"], time: "8s" });
+	await driver.button("Show why").click();
+	await driver.button("Step through").click();
+	await page.getByText("Finding the cause").waitFor({ state: "detached" });
+	await page.reload();
+	await driver.button("Show why").waitFor();
+	expect(await driver.clock.textContent()).toContain("00:08.000");
 });
 
 test("a row of Requests is drawn without moving the clock, and the lab's own action can be followed", async () => {

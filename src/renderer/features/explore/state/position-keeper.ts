@@ -3,28 +3,39 @@ import type { LabClient } from "../../../../application/contract/client.ts";
 import { ignoreEndedRun } from "../../../state/ignore-rejection.ts";
 import type { Store } from "../../../state/store.ts";
 import type { RunState } from "./run-state.ts";
+import type { StoryController } from "./story-controller.ts";
 import { Throttle } from "./throttle.ts";
 
 const intervalMs = 500;
 
+interface ShownRun {
+	readonly client: LabClient;
+	readonly store: Store<RunState>;
+	readonly story: Pick<StoryController, "store">;
+}
+
 export class PositionKeeper {
 	readonly #client: LabClient;
 	readonly #store: Store<RunState>;
+	readonly #story: ShownRun["story"];
 	readonly #throttle = new Throttle({ action: () => this.flush(), intervalMs });
-	readonly #unsubscribe: () => void;
+	readonly #subscriptions: readonly (() => void)[];
 	#savedUs: number | null | undefined;
 
-	constructor({ client, store }: { readonly client: LabClient; readonly store: Store<RunState> }) {
+	constructor({ client, store, story }: ShownRun) {
+		this.#story = story;
 		this.#client = client;
 		this.#store = store;
-		this.#unsubscribe = store.subscribe(() => {
+		const onChange = (): void => {
 			if (this.#atUs !== this.#savedUs) this.#throttle.trigger();
-		});
+		};
+		this.#subscriptions = [store.subscribe(onChange), story.store.subscribe(onChange)];
 		this.flush();
 	}
 
+	/** A story only borrows the clock. */
 	get #atUs(): number | null {
-		const { cursorUs } = this.#store.get();
+		const { cursorUs } = this.#story.store.get().origin?.state ?? this.#store.get();
 		return cursorUs === null ? null : Math.floor(cursorUs);
 	}
 
@@ -37,7 +48,7 @@ export class PositionKeeper {
 	}
 
 	close(): void {
-		this.#unsubscribe();
+		for (const unsubscribe of this.#subscriptions) unsubscribe();
 		this.#throttle.close();
 		this.flush();
 	}

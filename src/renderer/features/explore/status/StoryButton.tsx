@@ -1,8 +1,9 @@
 /** The button beside the status sentence that shows why, and then returns. It also reads the story aloud. */
-import { type ReactElement, useEffect } from "react";
+import { type MouseEvent, type ReactElement, useEffect, useRef } from "react";
 import { reasonText } from "../../../../shared/story/story.ts";
 import { formatAccountTime } from "../../../../shared/time-text.ts";
 import { useRun } from "../../../parts/context.ts";
+import { isFocusLost } from "../../../parts/focus.ts";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import type { Failure, OpenStory, Origin } from "../state/story-controller.ts";
@@ -43,14 +44,28 @@ export function StoryButton({ situation }: { readonly situation: Situation }): R
 	useEffect(() => void stories.offer(JSON.parse(offered) as readonly Failure[]), [stories, offered]);
 	const [first] = failures;
 	const isOpen = open !== null || origin !== null;
-	const onClick = (): void => {
+	const button = useRef<HTMLButtonElement>(null);
+	// The focus can be in the story's panel, which goes with it.
+	useEffect(() => {
+		if (!isOpen) return;
+		return () => void (isFocusLost() && button.current?.focus());
+	}, [isOpen]);
+	const onClick = ({ detail }: MouseEvent): void => {
+		// The second click of a double click would undo the first.
+		if (detail > 1) return;
 		if (isOpen) stories.close();
 		else if (first !== undefined) void stories.show(first.subject);
 	};
 	return (
 		<>
 			{(isOpen || first !== undefined) && (
-				<button type="button" className="button status-why" aria-busy={isOpen && open === null} onClick={onClick}>
+				<button
+					ref={button}
+					type="button"
+					className="button status-why"
+					aria-busy={isOpen && open === null}
+					onClick={onClick}
+				>
 					{isOpen ? backLabel(origin) : labels.show}
 				</button>
 			)}
