@@ -7,9 +7,11 @@ import { configOf, declareDemand } from "../common/work.ts";
 import { readCommitConfig } from "./config.ts";
 import { transactionBegun, transactionDecided, transactionVoted } from "./fact-names.ts";
 
+export const transactionNoun = { one: "transaction", many: "transactions" };
+
 export const commitWork: WorkDeclaration = (run, openBook) => {
 	const book = openBook({
-		noun: { one: "transaction", many: "transactions" },
+		noun: transactionNoun,
 		success: { one: "committed", many: "committed" },
 		failure: "aborted although nobody voted no",
 		voidText: "got a no vote",

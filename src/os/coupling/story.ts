@@ -6,6 +6,7 @@ import { readBoxConfig, readLeadConfig } from "./config.ts";
 import { partUnanswered, workBegun, workDone } from "./fact-names.ts";
 import { names } from "./invariants.ts";
 import { boxService, leadService, messages } from "./protocol.ts";
+import { computationNoun } from "./work.ts";
 
 const stepOf = (add: LoggedMessage): string => `${add.from} ${fieldsOf(add).round} ${fieldsOf(add).step}`;
 
@@ -104,6 +105,8 @@ export const couplingStoryteller: Storyteller = {
 		const invariant = scene.check?.invariant;
 		if (invariant === names.right) return explainWrongResult(scene);
 		if (invariant === names.little) return explainSilence(0, scene);
-		return invariant === names.finishes || scene.request?.noun === "computation" ? explainUnfinished(scene) : null;
+		return invariant === names.finishes || scene.request?.noun === computationNoun.one
+			? explainUnfinished(scene)
+			: null;
 	},
 };

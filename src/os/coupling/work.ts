@@ -5,9 +5,11 @@ import { bulk, declareOwnAsker } from "../common/work.ts";
 import { workBegun, workDone } from "./fact-names.ts";
 import { workNames } from "./works.ts";
 
+export const computationNoun = { one: "computation", many: "computations" };
+
 export const couplingWork: WorkDeclaration = (run, openBook) => {
 	const book = openBook({
-		noun: { one: "computation", many: "computations" },
+		noun: computationNoun,
 		success: { one: "finished", many: "finished" },
 		failure: "broke off",
 		askerWord: "on",

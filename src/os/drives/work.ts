@@ -6,11 +6,13 @@ import { readCoordinatorConfig } from "./config.ts";
 import { stateSampled } from "./fact-names.ts";
 import { coordinatorService } from "./protocol.ts";
 
+export const reportNoun = { one: "status report", many: "status reports" };
+
 export const drivesWork: WorkDeclaration = (run, openBook) => {
 	for (const asker of run.nodesOf(coordinatorService)) {
 		const { sampleUs } = configOf(run, { node: asker, service: coordinatorService }, readCoordinatorConfig);
 		const book = openBook({
-			noun: { one: "status report", many: "status reports" },
+			noun: reportNoun,
 			success: { one: "showed all data readable", many: "showed all data readable" },
 			failure: "showed lost stripes",
 			patienceUs: sampleUs,

@@ -10,12 +10,14 @@ import { rumourKnown, rumourLearned, rumourStarted } from "./fact-names.ts";
 import { serviceName } from "./gossip.ts";
 import { spreadRoundsMax } from "./spread-tracker.ts";
 
+export const rumourDeliveryNoun = { one: "rumour delivery", many: "rumour deliveries" };
+
 const singleRumour = "rumour";
 
 export const gossipWork: WorkDeclaration = (run, openBook) => {
 	const node = required(run.nodesOf(serviceName)[0], "the first member");
 	const { roundUs } = configOf(run, { node, service: serviceName }, readGossipConfig);
-	const noun = { one: "rumour delivery", many: "rumour deliveries" };
+	const noun = rumourDeliveryNoun;
 	const voidText = "ended with a crash or a pause";
 	const book = openBook({ ...deliveryWording, noun, voidText, patienceUs: spreadRoundsMax * roundUs });
 	const deliveries = new Deliveries(run, book, serviceName);

@@ -6,12 +6,14 @@ import { theService } from "../../shared/overview/work.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { jobRecorded } from "./fact-names.ts";
 
+export const stepNoun = { one: "job step", many: "job steps" };
+
 /** A step takes as long as its program needs. */
 const stepPatienceUs = 2 * usPerSecond;
 
 export const jobsWork: WorkDeclaration = (run, openBook) => {
 	const book = openBook({
-		noun: { one: "job step", many: "job steps" },
+		noun: stepNoun,
 		success: { one: "was done", many: "were done" },
 		isBulk: true,
 		patienceUs: stepPatienceUs,

@@ -8,6 +8,8 @@ import type { Opinion } from "./fact-names.ts";
 import { opinionChanged } from "./fact-names.ts";
 import { serviceName } from "./membership.ts";
 
+export const opinionNoun = { one: "opinion", many: "opinions" };
+
 /** Generous, because phi depends on the intervals that a member has seen. */
 const heartbeatPatiencePeriods = 10;
 
@@ -21,7 +23,7 @@ export const membershipWork: WorkDeclaration = (run, openBook) => {
 	const members = run.nodesOf(serviceName);
 	const config = configOf(run, { node: members[0] ?? -1, service: serviceName }, readMembershipConfig);
 	const book = openBook({
-		noun: { one: "opinion", many: "opinions" },
+		noun: opinionNoun,
 		success: { one: "became right", many: "became right" },
 		overdue: { one: "is still wrong", many: "are still wrong" },
 		late: "stayed wrong for too long",

@@ -7,9 +7,11 @@ import { readSnapshotConfig } from "./config.ts";
 import { snapshotBegun } from "./fact-names.ts";
 import { snapshotSpan } from "./snapshot.ts";
 
+export const snapshotNoun = { one: "snapshot", many: "snapshots" };
+
 export const snapshotWork: WorkDeclaration = (run, openBook) => {
 	const book = openBook({
-		noun: { one: "snapshot", many: "snapshots" },
+		noun: snapshotNoun,
 		success: { one: "was completed", many: "were completed" },
 		failure: "never finished",
 		hasOwnAskers: true,

@@ -6,6 +6,7 @@ import { hasArrived, reasonAt, settingsOf, silenceClause, upTo, whichClause } fr
 import { readTimeConfig, timeSyncService } from "./config.ts";
 import { clockSet, timeServed } from "./fact-names.ts";
 import { adjustMessage, askMessage } from "./time-sync.ts";
+import { synchronisationNoun } from "./work.ts";
 
 const lookBackPeriods = 4;
 const transitUs = ({ atUs, endUs }: LoggedMessage): number => (endUs ?? atUs) - atUs;
@@ -82,7 +83,7 @@ export const timeSyncStoryteller: Storyteller = {
 		const { check, request, stuckUs } = scene;
 		const { node = request?.asker, atUs = stuckUs } = check?.evidence ?? {};
 		if (check?.invariant === "time.skewLimited") return explainSkew(atUs, scene);
-		const isOwn = check?.invariant === "time.boundKept" || request?.noun === "synchronisation";
+		const isOwn = check?.invariant === "time.boundKept" || request?.noun === synchronisationNoun.one;
 		return isOwn && node ? explainClock(node, atUs, scene) : null;
 	},
 };

@@ -7,6 +7,8 @@ import { readTimeConfig, timeSyncService } from "./config.ts";
 import { clockSet } from "./fact-names.ts";
 import { roundTripMeasure } from "./time-sync.ts";
 
+export const synchronisationNoun = { one: "synchronisation", many: "synchronisations" };
+
 /** One lost message delays a synchronisation by a period, and does no harm. */
 const patiencePeriods = 2;
 
@@ -14,7 +16,7 @@ export const timeSyncWork: WorkDeclaration = (run, openBook) => {
 	const [server = -1, ...clients] = run.nodesOf(timeSyncService);
 	const { algorithm, periodUs, timeoutUs } = configOf(run, { node: server, service: timeSyncService }, readTimeConfig);
 	const book = openBook({
-		noun: { one: "synchronisation", many: "synchronisations" },
+		noun: synchronisationNoun,
 		success: { one: "succeeded", many: "succeeded" },
 		askerWord: "of",
 		patienceUs: patiencePeriods * periodUs + timeoutUs,
