@@ -1,6 +1,13 @@
 /** Answers the queries of a story from the events of a recorded branch. Every scan is bounded. Pure. */
 import type { PlainValue } from "../../shared/codec.ts";
-import { type DecodedEvent, decodeRecord, kindId, recordKindWord } from "../../shared/events/event-record.ts";
+import {
+	type DecodedEvent,
+	decodeRecord,
+	kindId,
+	readUs,
+	recordAtWord,
+	recordKindWord,
+} from "../../shared/events/event-record.ts";
 import type { DropReason, EventKind } from "../../shared/events/event-schema.ts";
 import { decodeOrNull } from "../../shared/events/preview.ts";
 import {
@@ -57,6 +64,8 @@ const idOf = (node: number | string | undefined, sequence: number | string | und
 	`${node}:${sequence}`;
 
 export class RecordedLog implements StoryLog {
+	/** The number of times that a limit has cut a result short. */
+	truncationCount = 0;
 	readonly #options: RecordedLogOptions;
 	readonly #nodeByName: ReadonlyMap<string, number>;
 	readonly #messages = new Map<string, Message>();
@@ -115,7 +124,7 @@ export class RecordedLog implements StoryLog {
 				span.attributes = hasFields(attributes) ? attributes : {};
 				open.delete(id);
 			}
-			if (event.kind !== "spanStarted" || event.atUs > range.toUs || found.length >= resultsMax) continue;
+			if (event.kind !== "spanStarted" || event.atUs > range.toUs || this.#isFull(found.length)) continue;
 			if (name !== undefined && eventName(event, this.#options.plan) !== name) continue;
 			const started = this.#spans.get(id) ?? this.#toSpan(event, id);
 			this.#spans.set(id, started);
@@ -132,7 +141,7 @@ export class RecordedLog implements StoryLog {
 			if (fields.name !== nameIndex) continue;
 			const value = decodeOrNull(body);
 			if (!isMalformedFact(name, value)) found.push({ index, atUs, node: this.nameOf(node), value: value as Value });
-			if (found.length >= resultsMax) break;
+			if (this.#isFull(found.length)) break;
 		}
 		return found;
 	}
@@ -141,7 +150,7 @@ export class RecordedLog implements StoryLog {
 		const found: LoggedEvent[] = [];
 		for (const { index, atUs, node, fields, body } of this.#read(range, [kind])) {
 			found.push({ index, atUs, node: this.nameOf(node), fields, body: () => decodeOrNull(body) });
-			if (found.length >= resultsMax) break;
+			if (this.#isFull(found.length)) break;
 		}
 		return found;
 	}
@@ -166,6 +175,11 @@ export class RecordedLog implements StoryLog {
 		return this.#options.faultEvents.find(({ atUs }) => atUs > afterUs)?.atUs ?? Number.POSITIVE_INFINITY;
 	}
 
+	#isFull(count: number): boolean {
+		if (count >= resultsMax) this.truncationCount++;
+		return count >= resultsMax;
+	}
+
 	#faultsAt(atUs: number): Reachability {
 		if (this.#faults?.atUs === atUs) return this.#faults.reachability;
 		const reachability = new Reachability(this.#options.plan);
@@ -183,7 +197,10 @@ export class RecordedLog implements StoryLog {
 		let budget = scannedEventsMax;
 		if (fromUs > toUs) return;
 		for (const { index, words, start } of source({ fromUs, toUs })) {
-			if (budget-- <= 0) return;
+			if (budget-- <= 0) {
+				if (readUs(words, start + recordAtWord) <= range.toUs) this.truncationCount++;
+				return;
+			}
 			if (!kindIds.has(words[start + recordKindWord] as number)) continue;
 			const event = decodeRecord(words, start);
 			if (typeof event === "string") continue;
@@ -213,7 +230,7 @@ export class RecordedLog implements StoryLog {
 			} else if (kind === "messageSent") {
 				const ids = this.#callIdsOf(event);
 				const call = calls.get(ids.answered ?? "");
-				if (call === undefined && !(isInRange && found.size < resultsMax && isWanted(event))) continue;
+				if (call === undefined && !(isInRange && isWanted(event) && !this.#isFull(found.size))) continue;
 				const id = idOf(node, fields.sequence);
 				const message = this.#messages.get(id) ?? this.#toMessage(event, ids);
 				this.#messages.set(id, message);

@@ -92,26 +92,37 @@ function tellersOf(names: readonly string[], { reading }: RunContext): readonly 
 const servicesOf = (node: string, { reading, log }: RunContext): readonly string[] =>
 	reading.plan.nodes[log.nodeOf(node)]?.services.map(({ service }) => service) ?? [];
 
-/** @returns the first answer, and the latest time that it inspected */
-function* findTale(scene: Scene, context: RunContext): StoryTelling<{ tale: Tale; inspectedUs: number } | null> {
+interface Answer {
+	readonly tale: Tale;
+	/** The latest time whose state the storyteller read. */
+	readonly inspectedUs: number;
+}
+
+function* consult(teller: Storyteller, scene: Scene): StoryTelling<Answer | null> {
+	const telling = teller.explain?.(scene) ?? null;
+	if (telling === null || "reasons" in telling) return telling && { tale: telling, inspectedUs: 0 };
+	let inspectedUs = 0;
+	let step = telling.next();
+	while (step.done !== true) {
+		const atUs = Math.max(0, Math.min(Math.floor(step.value), scene.untilUs));
+		inspectedUs = Math.max(inspectedUs, atUs);
+		const state = yield atUs;
+		if (state === null) return null;
+		step = telling.next(state);
+	}
+	return step.value && { tale: step.value, inspectedUs };
+}
+
+function* findTale(scene: Scene, context: RunContext): StoryTelling<Answer | null> {
 	const { plan, path, check, request } = scene;
 	const calls = path.filter(({ isReply }) => !isReply).toReversed();
 	const nodes = [...calls.map(({ to }) => to), request?.asker ?? "", ...plan.nodes.map(({ name }) => name)];
 	const names = [check?.invariant ?? "", ...[...new Set(nodes)].flatMap((node) => servicesOf(node, context))];
 	for (const teller of tellersOf(names, context)) {
-		const telling = teller.explain?.(scene) ?? null;
-		if (telling === null) continue;
-		if ("reasons" in telling) return { tale: telling, inspectedUs: 0 };
-		let inspectedUs = 0;
-		let step = telling.next();
-		while (step.done !== true) {
-			const atUs = Math.max(0, Math.min(Math.floor(step.value), scene.untilUs));
-			inspectedUs = Math.max(inspectedUs, atUs);
-			const state = yield atUs;
-			if (state === null) return null;
-			step = telling.next(state);
-		}
-		if (step.value !== null) return { tale: step.value, inspectedUs };
+		const { truncationCount } = context.log;
+		const answer = yield* consult(teller, scene);
+		// A reason from a part of the events could be false.
+		if (answer !== null) return context.log.truncationCount === truncationCount ? answer : null;
 	}
 	return null;
 }

@@ -1,5 +1,7 @@
 /** What a story says from the path alone, as it does for users' programs and for services without a storyteller. */
 import { describe, expect, test } from "vitest";
+import { RecordedLog } from "../../../src/engine/story/recorded-log.ts";
+import { kindId } from "../../../src/shared/events/event-record.ts";
 import { reasonText, type StorySubject } from "../../../src/shared/story/story.ts";
 import { labPlan } from "../../support/lab-run.ts";
 import { storyLines, ToldRun } from "../../support/told-run.ts";
@@ -98,4 +100,16 @@ test("a request that still waits after a further fault is told with that fault",
 	const { atUs, reasons } = run.outageStory(run.outagesUs.length - 1);
 	expect(atUs).toBeGreaterThan(15_500_000);
 	expect(reasons.map(reasonText)).toEqual(["server-2 cannot be leader: it has 1 vote and needs 3."]);
+});
+
+test("a query that reaches its limit says so, because a reason must not rest on a part of the log", () => {
+	const { plan, events, untilUs } = pings();
+	const boot = events.find(({ words }) => words[0] === kindId("nodeBooted"))!;
+	const logOf = (count: number): RecordedLog =>
+		new RecordedLog({ plan, untilUs, faultEvents: [], source: () => Array.from({ length: count }, () => boot) });
+	const truncations = [100, 60_000].map(logOf).map((log) => {
+		log.events({ fromUs: 0, toUs: untilUs }, "nodeBooted");
+		return log.truncationCount;
+	});
+	expect(truncations).toEqual([0, 1]);
 });
