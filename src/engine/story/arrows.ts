@@ -34,7 +34,10 @@ function itemsOf(part: Part, stage: Stage, nodeOf: NodeOf): readonly Item[] {
 			to: nodeOf(message.to),
 			label: oneLine(labelOf(message, stage), storyLimits.labelChars),
 			count,
-			peerCount: receivers.length,
+			peers: receivers
+				.slice(1)
+				.map(nodeOf)
+				.filter((node) => node >= 0),
 			index: message.index,
 			sentUs: message.atUs,
 			endUs: fate === "delivered" || fate === "lost" ? message.endUs : null,
@@ -53,7 +56,7 @@ function itemsOf(part: Part, stage: Stage, nodeOf: NodeOf): readonly Item[] {
 		const ends = { from: nodeOf(from), to: nodeOf(to), sentUs: sinceUs, endUs: sinceUs };
 		const words = { kind: "wait", label: oneLine(label, storyLimits.labelChars) } as const;
 		const arrow = { number: null, strand, index: null, fate: "delivered", loss: null } as const;
-		return { part, weight: 4, arrows: [{ ...arrow, ...ends, ...words, count: 1, peerCount: 1 }] };
+		return { part, weight: 4, arrows: [{ ...arrow, ...ends, ...words, count: 1, peers: [] }] };
 	};
 	return [...exchanges.map(toItem), ...waits.map(waitItem)];
 }

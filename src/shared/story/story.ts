@@ -12,6 +12,7 @@ export const storyLimits = {
 	sentences: 3,
 	reasons: 2,
 	notes: 12,
+	peers: 1_024,
 	labelChars: 40,
 	sentenceChars: 400,
 } as const;
@@ -33,8 +34,8 @@ const storyArrow = z.strictObject({
 	label,
 	/** It stands for this many equal messages with the same fate: repeats, or a wide fan-out. */
 	count,
-	/** More than 1 if those messages go to several nodes, or their replies come from several. */
-	peerCount: count,
+	/** The other nodes that those messages go to, or that their replies come from. */
+	peers: list(nodeIndex, storyLimits.peers),
 	/** Log index of its send event; null for a wait. */
 	index: index.nullable(),
 	sentUs: timeUs,

@@ -5,7 +5,7 @@ import { distance, interpolate, type Point } from "../../../src/application/draw
 import { closed } from "../../../src/application/drawing/polygons.ts";
 import { placeLinkMarks } from "../../../src/application/drawing/topology/link-annotations.ts";
 import { edgeLines } from "../../../src/application/drawing/topology/link-lines.ts";
-import { symbolBoxOf } from "../../../src/application/drawing/topology/story-scene.ts";
+import { quietScene, symbolBoxOf } from "../../../src/application/drawing/topology/story-scene.ts";
 import { nearestIn } from "../../../src/application/drawing/topology/walkthrough-layout.ts";
 import type { Story } from "../../../src/shared/story/story.ts";
 import { labPlan } from "../../support/lab-run.ts";
@@ -96,6 +96,8 @@ test("an arrow that stands for a wide fan-out counts its nodes, not repeats", ()
 	const [run, story] = tell("mutual-exclusion", 5, ["3s crash node-2"]);
 	const labels = drawStory(run, { story }, wide).placed.arrows.map(({ label }) => label);
 	expect(labels).toContain("may I enter? (5 nodes)");
+	const { layout, scene } = drawStory(run, { story }, wide);
+	expect(quietScene(layout, scene, story).nodes.filter(({ isDimmed }) => isDimmed)).toEqual([]);
 });
 
 test("a note stands nearer to its own node than to any other, or is left out", () => {

@@ -1,5 +1,4 @@
 /** Turns a story and its cluster into a quiet scene, and into the arrows and tags that are drawn over it. Pure. */
-import { pluralise } from "../../../shared/plural.ts";
 import type { Story, StoryArrow } from "../../../shared/story/story.ts";
 import { type Box, boxAround } from "../boxes.ts";
 import { drawingLabels } from "../labels.ts";
@@ -44,7 +43,7 @@ function fitsAsCaption({ vertices, style }: TopologyLayout, node: number, look: 
 
 /** The cluster with only its faults, its leaders and the story's notes. */
 export function quietScene(layout: TopologyLayout, scene: TopologyScene, story: Story): TopologyScene {
-	const actors = actorsOf(story);
+	const actors = new Set([...actorsOf(story), ...story.arrows.flatMap(({ peers }) => peers)]);
 	const nodes = scene.nodes.map((look, node): NodeLook => {
 		const { name, role, leaderTitle, skew, isSelected = false } = look;
 		const state = look.state === "suspected" || look.state === "consideredDead" ? "up" : look.state;
@@ -95,9 +94,9 @@ const stopsAtLink = ({ fate, loss }: StoryArrow): boolean => fate === "held" || 
 
 /** Says what became of a message, unless the place of its cross does. */
 function labelOf(arrow: StoryArrow): string {
-	const { label, count, peerCount, fate, loss } = arrow;
+	const { label, count, peers, fate, loss } = arrow;
 	const repeated = count > 1 ? `${label} ×${count}`.trim() : label;
-	const counted = peerCount > 1 ? `${label} (${pluralise(peerCount, "node")})` : repeated;
+	const counted = peers.length > 0 ? `${label} (${peers.length + 1} nodes)` : repeated;
 	const isExplained = fate === "lost" && (stopsAtLink(arrow) || loss === "nodeDown" || loss === "partition");
 	if (fate === "delivered" || isExplained) return counted;
 	return `${counted} (${drawingLabels.fates[fate]})`.trim();

@@ -44,7 +44,12 @@ function storyObject({ title, atUs, arrows, reasons, sentences }: Story, nodes: 
 	return {
 		title,
 		atUs,
-		arrows: arrows.map((arrow) => ({ ...arrow, from: nodes[arrow.from]?.name, to: nodes[arrow.to]?.name })),
+		arrows: arrows.map((arrow) => ({
+			...arrow,
+			from: nodes[arrow.from]?.name,
+			to: nodes[arrow.to]?.name,
+			peers: arrow.peers.map((node) => nodes[node]?.name),
+		})),
 		reasons: reasons.map((reason) => ({
 			node: nodes[reason.node]?.name,
 			text: reasonText(reason),
