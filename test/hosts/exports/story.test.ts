@@ -180,3 +180,16 @@ test("a lesson's session has no story in the cluster or in the report", async ()
 		for (const words of [story.title, story.reasons[0]!.headline]) expect(html).not.toContain(words);
 	});
 });
+
+test("a story without sentences has its reason below the title", async () => {
+	const markup = await exportText(session, "svg-topology", { drawing: { story: { ...story, sentences: [] } } });
+	const texts = drawnTexts(parseMarkup(markup, "image/svg+xml"));
+	expect(texts.join(" ")).toContain(`${story.title} ${reasonText(story.reasons[0]!)}`);
+});
+
+test("--story is refused for another format", async () => {
+	expect(await runCli(["export", folder.file("outage.quorate"), "--format", "html", "--story"])).toMatchObject({
+		code: 2,
+		err: expect.stringContaining("only for the format svg-topology"),
+	});
+});

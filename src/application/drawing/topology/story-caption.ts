@@ -1,5 +1,5 @@
-/** The words of a story below its picture in a file: the title and the numbered sentences. Pure. */
-import type { Story, StorySentence } from "../../../shared/story/story.ts";
+/** The words of a story below its picture in a file: the title, and the numbered sentences or else the reason. Pure. */
+import { reasonText, type Story, type StorySentence } from "../../../shared/story/story.ts";
 import type { DrawingColour, DrawingPalette } from "../palette.ts";
 import type { Surface } from "../surface.ts";
 import { wrapText } from "../svg.ts";
@@ -25,9 +25,11 @@ export function badgeOf({ numbers, isRefusal, strand }: StorySentence): {
 /** @returns its lower edge */
 export function paintStoryCaption(
 	{ surface, palette }: { readonly surface: Surface; readonly palette: DrawingPalette },
-	{ title, sentences }: Story,
+	{ title, sentences: told, reasons }: Story,
 	{ left, top, right }: { readonly left: number; readonly top: number; readonly right: number },
 ): number {
+	const toSentence = (text: string): StorySentence => ({ text, numbers: [], strand: 0, isRefusal: false });
+	const sentences = told.length > 0 ? told : reasons.map(reasonText).map(toSentence);
 	const baselineOf = (rowTop: number, sizePx: number): number => rowTop + rowPx / 2 + sizePx * 0.35;
 	const badgeWidthOf = (label: string): number =>
 		label === "" ? 0 : Math.max(rowPx, surface.widthOf(label, badgeFont) + gapPx);

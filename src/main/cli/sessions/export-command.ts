@@ -91,7 +91,11 @@ async function exportCommand(paths: readonly string[], flags: ExportFlags, termi
 	const format = parseChoice("format", flags.format, exportChoices);
 	const drawing = parseDrawingOptions(flags);
 	if (format === "replay") rejectFilters(flags);
-	const hasStory = format === "svg-topology" && flags.story === true;
+	const hasStory = flags.story === true;
+	if (hasStory && format !== "svg-topology")
+		throw new QuorateError("usage", "--story is only for the format svg-topology", {
+			advice: "Leave it out. A report and a replay show why a run failed without it.",
+		});
 	const usedPaths = new Set<string>();
 	return forEachSession(paths, flags, terminal, async (session, batchItem) => {
 		const branch = parseBranch(session, flags.branch);

@@ -13,7 +13,7 @@ function distanceUs({ outage, atUs: failedUs }: ExplainedFailure, atUs: number):
 }
 
 interface StorySearch {
-	/** Selects the nearest failure, because printed times are rounded. Default: the first failure. */
+	/** Selects the nearest failure, because printed times are rounded. Default: the first in which work suffered. */
 	readonly atUs: number | undefined;
 	explain(): Promise<Explanation | null>;
 }
@@ -28,7 +28,9 @@ export async function findStory(session: Session, { atUs, explain }: StorySearch
 	if (session.header.detail === "summary")
 		throw refusal("This session was saved without its messages, so it cannot show why it failed");
 	const failures = ((await explain())?.failures ?? []).filter(({ story }) => story != null);
-	if (atUs !== undefined) failures.sort((a, b) => distanceUs(a, atUs) - distanceUs(b, atUs));
+	const rankOf = (failure: ExplainedFailure): number =>
+		atUs === undefined ? Number(failure.outage?.isHarmless === true) : distanceUs(failure, atUs);
+	failures.sort((a, b) => rankOf(a) - rankOf(b));
 	const story = failures[0]?.story;
 	if (story == null) throw refusal("Quorate found no failed check and no outage to draw");
 	return story;
