@@ -157,6 +157,14 @@ test("Show why goes to the story and steps through it, and its Repair acts on th
 	await page.locator(".branch-menu", { hasText: "main branch" }).waitFor();
 });
 
+test("Show why at the very beginning of an outage names its cause", async () => {
+	await openRun({ lab: "mutual-exclusion", freePlay: true, commands: ["94ms crash node-1"], time: "6s" });
+	await driver.page.getByRole("slider", { name: "Time in the run" }).fill("209000");
+	await status(/1 lock request is still waiting/).waitFor();
+	await driver.button("Show why").click();
+	await driver.page.locator(".has-story").getByText("This fault was needed").waitFor();
+});
+
 test("a reload during a story returns to the time that the user had left", async () => {
 	const { page } = driver;
 	await openRun({ lab: "front-door", freePlay: true, commands: ["5s crash web-2 web-3 web-4"], time: "8s" });

@@ -112,10 +112,12 @@ export class CauseFeed {
 		return this.#pinned ?? this.#dependencies.store.get();
 	}
 
-	/** Keeps the present question, and the search for its answer, wherever the clock goes until `unpin`. */
-	pin(): void {
-		const state = this.#state;
-		this.#pinned = { ...state, cursorUs: shownUs(state), isReplaying: false };
+	/**
+	 * Keeps the present question, and the search for its answer, wherever the clock goes until `unpin`.
+	 * @param atUs the time that it is about; default: the displayed one
+	 */
+	pin(atUs = shownUs(this.#state)): void {
+		this.#pinned = { ...this.#state, cursorUs: atUs, isReplaying: false };
 		this.store.set({ held: null });
 		this.#ask(this.#question?.symptoms ?? null);
 	}

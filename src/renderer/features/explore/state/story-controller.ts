@@ -206,6 +206,8 @@ export class StoryController {
 			return;
 		}
 		if (origin !== null) {
+			// At the very beginning of an outage, the experiments would end before it shows.
+			if (subject.kind === "outage" && story.atUs > atUs) run.causes.pin(story.atUs);
 			this.#moveTo(story.atUs);
 			run.panels.setSide("overview");
 			run.panels.setDrawerFull(false);
