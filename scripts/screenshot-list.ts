@@ -58,18 +58,6 @@ export const screenshots: readonly Screenshot[] = [
 			readyText: "Both faults were needed",
 		},
 	},
-	{
-		name: "show-why",
-		scene: {
-			lab: "leader-election",
-			isFreePlay: true,
-			seed: 42,
-			until: "14s",
-			commands: ["3s crash leader of server-*", "6s crash leader of server-*", "9s crash leader of server-*"],
-			showsWhy: true,
-			readyText: "were needed",
-		},
-	},
 	{ name: "start", scene: null },
 ];
 
