@@ -148,7 +148,7 @@ function chooseForOutage(fromUs: number, sinceUs: number | undefined, context: R
 		return { ...nothing, failedUs, happened: reason.text };
 	}
 	const { badUnits, endUs } = outage;
-	const latestUs = sinceUs ?? changeBy(Math.min(untilUs, endUs ?? untilUs) - reactionUs);
+	const latestUs = sinceUs ?? (endUs === null ? changeBy(untilUs - reactionUs) : 0);
 	const lastBeganUs = badUnits.reduce((us, { beganUs }) => Math.max(us, beganUs), 0);
 	const first = firstBadUnit(badUnits, sinceUs ?? changeBy(lastBeganUs), untilUs);
 	// If all askers are still waiting, no request begins after the latest fault, but an earlier one shows its effect.

@@ -12,7 +12,11 @@ function fitsCause(message: TrueMessage, cause: string, { truth, atUs }: Told): 
 				back.from === message.to && back.to === message.from && back.atUs >= arrivalUs(message) && isLost(back, atUs),
 		);
 	if (/^because the messages? (is|are) lost/.test(cause)) return isLost(message, atUs);
-	if (/^which (was|were) down$/.test(cause)) return message.drops.some(({ fields }) => fields.reason === "nodeDown");
+	const wasDropped = (...reasons: readonly unknown[]): boolean =>
+		message.drops.some(({ fields }) => reasons.includes(fields.reason));
+	if (/^which (was|were) down$/.test(cause)) return wasDropped("nodeDown");
+	if (/^which (was|were) on the other side of the partition$/.test(cause)) return wasDropped("partition");
+	if (cause === "which it could not reach") return wasDropped("cut", "noRoute");
 	if (cause.startsWith("because a link holds")) return arrivalUs(message) > atUs && !truth.hasRoute(message, atUs);
 	if (/^which crash(es)? before/.test(cause))
 		return truth
