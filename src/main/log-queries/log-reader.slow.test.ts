@@ -100,7 +100,7 @@ const scanRequests = {
 	"log.facts": { atUs: null, names: [0, 1, 2] },
 	"log.requests": { requests: [{ client: "client-1", calledUs: 0 }], untilUs: null },
 	"log.traces": { ...range, order: "latest", limit: 500 },
-	"log.story": { subject: { kind: "message", from: 0, sequence: 1 }, atUs: 1_000_000 },
+	"log.story": { subject: { kind: "message", from: 0, sequence: 1 }, atUs: 1_000_000_000 },
 	"log.spans": { traceNode: 0, traceSequence: -1 },
 	"log.series": { ...range, points: 20, nodes: null },
 	"log.events": { ...pageRequest, kinds: ["nodeCrashed" as const] },

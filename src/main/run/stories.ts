@@ -12,7 +12,7 @@ import { changedPartNames } from "./parts.ts";
 import type { PastNodes, RerunSource } from "./past-nodes.ts";
 
 /** A slice takes some tens of milliseconds. */
-const sliceEvents = 32_768;
+const defaultSliceEvents = 32_768;
 
 /** Finding the reason is the task of a lesson or of a lab with hidden faults. */
 export const areAnswersWithheld = (session: Session): boolean =>
@@ -28,7 +28,7 @@ export interface StoryOptions {
 
 /** @returns one for each question; null if it is withheld, or if the log has no such failure or request */
 export async function readStories(
-	recording: RerunSource,
+	recording: RerunSource & { readonly sliceEvents?: number },
 	{ questions, untilUs, pastNodes }: StoryOptions,
 ): Promise<readonly (Story | null)[]> {
 	const { session, branch, eventCount } = recording.log();
@@ -38,8 +38,12 @@ export async function readStories(
 	const source: EventSource = (range) => recording.log().session.events({ ...range, branch, toIndex: eventCount - 1 });
 	const subjects = questions.map(({ subject }) => subject);
 	const reading = new RunReading(serviceTables, plan, subjects);
-	for (let fromIndex: number | null = 0; fromIndex !== null; await recording.yieldControl?.())
-		fromIndex = readSlice(reading, source({ fromIndex, toUs: untilUs }));
+	const { sliceEvents = defaultSliceEvents } = recording;
+	let fromIndex = readSlice(reading, source({ toUs: untilUs }), sliceEvents);
+	while (fromIndex !== null) {
+		await recording.yieldControl?.();
+		fromIndex = readSlice(reading, source({ fromIndex, toUs: untilUs }), sliceEvents);
+	}
 
 	const stateAt = async (atUs: number): Promise<ClusterState | null> => {
 		const nodes = await pastNodes.inspectNodesAt(recording, atUs);
@@ -76,8 +80,8 @@ export async function readShownStory(
 }
 
 /** @returns the index of the next event; null if there is none */
-function readSlice(reading: RunReading, events: ReturnType<EventSource>): number | null {
-	let budget = sliceEvents;
+function readSlice(reading: RunReading, events: ReturnType<EventSource>, eventsMax: number): number | null {
+	let budget = eventsMax;
 	for (const { words, start, index } of events) {
 		if (budget-- === 0) return index;
 		reading.onEvent(words, start, index);
