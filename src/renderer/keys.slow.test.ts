@@ -80,6 +80,7 @@ function press(
 		commands: spyOn(calls, {}),
 		selection: spyOn(calls, {}),
 		panels: spyOn(calls, {}),
+		story: spyOn(calls, {}),
 		turningPoints: spyOn(calls, {}),
 	};
 	const run = spyOn(calls, { state, plan, ...parts });
