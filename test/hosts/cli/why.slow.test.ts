@@ -41,7 +41,7 @@ test("the answer begins with the story, and the JSON has its arrows", async () =
 	expect(beforeCause).toContain(lines);
 });
 
-test("an outage that outlasts its repair is told as it is afterwards", async () => {
+test("the story of an outage that outlasts its repair shows the state after the repair", async () => {
 	const wiped = folder.file("wiped.quorate");
 	const commands = ["2s crash server-1", "2s crash server-2", "2s crash server-3", "2100ms wipe server-1"];
 	const repairs = ["2100ms wipe server-2", "2100ms wipe server-3", ...[1, 2, 3].map((n) => `4s restart server-${n}`)];

@@ -94,7 +94,7 @@ test("a node that its own program has stopped says so, with the error", () => {
 	expect(reasons.map(reasonText)).toEqual([expect.stringMatching(/^bad crashed because of a program error: .+\.$/)]);
 });
 
-test("a request that still waits after a further fault is told with that fault", () => {
+test("the story of a pending request includes a fault that came after it began", () => {
 	const commands = ["3s crash server-3", "6s crash server-4", "9s crash server-1", "15500ms crash server-5"];
 	const run = new ToldRun(labPlan("leader-election", { freePlay: true }), { seed: 42, commands, untilUs: 17_000_000 });
 	const { atUs, reasons } = run.outageStory(run.outagesUs.length - 1);

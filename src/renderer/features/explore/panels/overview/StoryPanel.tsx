@@ -20,7 +20,7 @@ export function StoryPanel({ open }: { readonly open: OpenStory }): ReactElement
 	const { title, sentences, reasons, arrows, worked } = story;
 	const heading = useRef<HTMLHeadingElement>(null);
 	// The button that opened the story may have gone with its panel.
-	// biome-ignore lint/correctness/useExhaustiveDependencies: it is repeated for each story
+	// biome-ignore lint/correctness/useExhaustiveDependencies: each new subject must rerun the effect
 	useEffect(() => void (isFocusLost() && heading.current?.focus()), [subject]);
 	return (
 		<section className="story" aria-label={title}>
