@@ -20,7 +20,7 @@ export interface ProgramRunOptions {
 	readonly duration?: string;
 	readonly seed?: number;
 	/** By default the latest. */
-	readonly sandboxVersion?: 2;
+	readonly sandboxVersion?: 2 | 3;
 	/** Inspects every node at this interval. */
 	readonly inspectEveryUs?: number;
 }

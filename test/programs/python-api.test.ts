@@ -257,6 +257,8 @@ describe("errors", () => {
 		["async def work(): raise ValueError('late')\nasyncio.create_task(work()) #1", "ValueError: late"],
 		["async def work(): raise ValueError('early')\nnode.spawn(work()) #1", "ValueError: early"],
 		["async def work(): await node.sleep('1ms'); 1 / 0\nnode.after('1ms', work) #1", "ZeroDivisionError"],
+		["async def work(): pass\nif work(): pass", "work(...) never ran"],
+		["asyncio.current_task().cancel()\nawait asyncio.sleep(0)", "CancelledError"],
 		["await node.send('c1', 'a')", "Use await only for"],
 		["if await node.call('c1', 'a'): pass", "Test result.ok"],
 		["(await node.call('c1', 'a', {}, '1ms')).body['x']", "test result.ok first"],

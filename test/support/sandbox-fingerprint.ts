@@ -11,10 +11,10 @@ import { sandboxLimits } from "../../src/main/sandbox/limits.ts";
 import { interpreterHash } from "../../src/main/sandbox/python/python-engine.ts";
 import * as pythonLimits from "../../src/main/sandbox/python/python-limits.ts";
 import { limitMessage } from "../../src/main/sandbox/stop-messages.ts";
-import { pythonGuestCode } from "../../src/os/program/python-guest-code.ts";
-import { guestCodeOf } from "../../src/os/program/scripts.ts";
+import { guestCodeOf, pythonGuestCodeOf } from "../../src/os/program/scripts.ts";
 import {
 	moduleSandboxVersion,
+	pythonSandboxVersion,
 	type SandboxVersion,
 	sandboxVersions,
 } from "../../src/shared/program/sandbox-version.ts";
@@ -25,20 +25,21 @@ const file = new URL("../fixtures/fixed-sandbox.json", import.meta.url);
 
 const readStored = (): { readonly [version: string]: string } => JSON.parse(readFileSync(file, "utf8"));
 
-/** Python has a hash of its own, because it joined version 3 after that version's release. */
+/** The Python of version 3 has a hash of its own, because it joined that version after its release. */
 type Version = SandboxVersion | "python";
 
+const describePython = (version: SandboxVersion): string =>
+	JSON.stringify([interpreterHash, pythonLimits, pythonGuestCodeOf(version)]);
+
 function fingerprintOf(version: Version): string {
-	if (version === "python")
-		return createHash("sha256")
-			.update(JSON.stringify([interpreterHash, pythonLimits, pythonGuestCode]))
-			.digest("hex");
+	if (version === "python") return createHash("sha256").update(describePython(pythonSandboxVersion)).digest("hex");
 	const limits = sandboxLimits[version];
 	const messages = (["fuel", "work", "memory", "stack", "output"] as const).map((reason) =>
 		limitMessage(reason, { heapBytes: limits.heapBytes, fuel: limits.callFuel }),
 	);
 	const hash = createHash("sha256").update(instrumentedQuickJs(version));
 	if (version >= moduleSandboxVersion) hash.update(describeModuleHost());
+	if (version > pythonSandboxVersion) hash.update(describePython(version));
 	return hash.update(JSON.stringify([limits, messages, prelude, guestCodeOf(version)])).digest("hex");
 }
 

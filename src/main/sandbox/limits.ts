@@ -54,13 +54,16 @@ const secondLimits: SandboxLimits = {
 	work: { ...firstLimits.work, reserveFuel: 250_000_000, fuelPerUs: 500 },
 };
 
+const thirdLimits: SandboxLimits = {
+	...secondLimits,
+	work: { ...secondLimits.work, fuelPerUs: 1_500 },
+	heapBytes: 192 * 1_048_576,
+	heapBytesPerMillionFuel: 2 * 1_048_576,
+};
+
 export const sandboxLimits: { readonly [version in SandboxVersion]: SandboxLimits } = {
 	1: firstLimits,
 	2: secondLimits,
-	3: {
-		...secondLimits,
-		work: { ...secondLimits.work, fuelPerUs: 1_500 },
-		heapBytes: 192 * 1_048_576,
-		heapBytesPerMillionFuel: 2 * 1_048_576,
-	},
+	3: thirdLimits,
+	4: thirdLimits,
 };

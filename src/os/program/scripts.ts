@@ -7,6 +7,7 @@ import type { Program, ProgramModule } from "../../shared/program/program.ts";
 import { firstSandboxVersion, type SandboxVersion } from "../../shared/program/sandbox-version.ts";
 import { isPythonPath } from "../../shared/program/source-path.ts";
 import { firstGuestCode } from "./first-guest-code.ts";
+import { firstPythonGuestCode } from "./first-python-guest-code.ts";
 import { guestCode } from "./guest-code.ts";
 import { pythonGuestCode } from "./python-guest-code.ts";
 
@@ -40,8 +41,11 @@ function javaScriptScripts(program: Program): readonly SandboxScript[] {
 	];
 }
 
-function pythonScripts({ modules }: Program): readonly SandboxScript[] {
-	return [...pythonGuestCode, ...modules.map(({ path, code }) => ({ name: path, code }))];
+export const pythonGuestCodeOf = (version: SandboxVersion): typeof pythonGuestCode =>
+	version < 4 ? firstPythonGuestCode : pythonGuestCode;
+
+function pythonScripts({ modules, sandboxVersion = firstSandboxVersion }: Program): readonly SandboxScript[] {
+	return [...pythonGuestCodeOf(sandboxVersion), ...modules.map(({ path, code }) => ({ name: path, code }))];
 }
 
 const scriptsByProgram = new WeakMap<Program, readonly SandboxScript[]>();

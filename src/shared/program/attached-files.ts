@@ -11,8 +11,9 @@ import {
 	type SandboxVersion,
 	sandboxVersionLimit,
 	sandboxVersions,
+	scriptSandboxVersion,
 } from "./sandbox-version.ts";
-import { findPathProblem, isWasmPath, programLimits } from "./source-path.ts";
+import { findPathProblem, isPythonPath, isWasmPath, programLimits } from "./source-path.ts";
 import { isWasmText } from "./wasm-text.ts";
 
 /**
@@ -44,7 +45,6 @@ const versionComment = (version: SandboxVersion): string =>
 export interface DetachedLab {
 	readonly text: string;
 	readonly files: SourceFiles;
-	/** The latest for a text without files. */
 	readonly sandboxVersion: SandboxVersion;
 }
 
@@ -68,7 +68,7 @@ function parseFiles(json: string): SourceFiles {
 /** @throws QuorateError `lab-invalid` */
 export function detachFiles(text: string): DetachedLab {
 	const index = text.lastIndexOf(separator);
-	if (index < 0) return { text, files: new Map(), sandboxVersion: latestSandboxVersion };
+	if (index < 0) return { text, files: new Map(), sandboxVersion: scriptSandboxVersion };
 	if (text.length > attachedLabCharsMax) throw tooLargeError(attachedLabCharsMax);
 	const declared = Number(/\n# sandbox version (\d{1,9})$/.exec(text.slice(0, index))?.[1] ?? firstSandboxVersion);
 	if (declared > latestSandboxVersion)
@@ -89,10 +89,17 @@ export function detachFiles(text: string): DetachedLab {
 /** The lab alone. Unlike `detachFiles`, it does not read the files. */
 export const withoutFiles = (text: string): string => text.split(separator, 1).join("");
 
-/** Adds files to a lab's text, replacing attached files with the same paths. The sandbox's version stays. */
+const hasPython = (files: SourceFiles): boolean => [...files.keys()].some(isPythonPath);
+
+/**
+ * Adds files to a lab's text, replacing attached files with the same paths. The sandbox's version stays, except that
+ * the first Python file of a current lab gets the latest.
+ */
 export function attachFiles(labText: string, added: SourceFiles): string {
 	const { text, files, sandboxVersion } = detachFiles(labText);
 	const entries = [...new Map([...files, ...added])].sort(([a], [b]) => (a < b ? -1 : 1));
 	if (entries.length === 0) return text;
-	return `${text}${versionComment(sandboxVersion)}${separator}${JSON.stringify(Object.fromEntries(entries))}\n`;
+	const isFirstPython = sandboxVersion === scriptSandboxVersion && hasPython(added) && !hasPython(files);
+	const version = isFirstPython ? latestSandboxVersion : sandboxVersion;
+	return `${text}${versionComment(version)}${separator}${JSON.stringify(Object.fromEntries(entries))}\n`;
 }

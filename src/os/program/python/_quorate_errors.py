@@ -41,6 +41,19 @@ def current_places() -> list[Place]:
     return own_places(traceback.walk_stack(sys._getframe()))
 
 
+def find_caller() -> list[Place]:
+    """The first of current_places, if any, at a fraction of the cost."""
+    frame = sys._getframe(2)
+    while frame is not None and frame.f_code.co_filename not in compiled:
+        frame = frame.f_back
+    return [] if frame is None else [(frame.f_code.co_filename, frame.f_lineno)]
+
+
+def locate_function(function: Any) -> list[Place]:
+    code = getattr(function, "__code__", None)
+    return [(code.co_filename, code.co_firstlineno)] if code is not None and code.co_filename in compiled else []
+
+
 def format_stack(places: list[Place]) -> str:
     return "\n".join(f"    at {path}:{line}" for path, line in list(dict.fromkeys(places))[:FRAMES_MAX])
 
@@ -89,6 +102,10 @@ def find_hint(error: BaseException, line: str) -> str:
     return ""
 
 
+def add_sentence(text: str, sentence: str) -> str:
+    return f"{text}{'' if text.endswith(('.', '?')) else '.'} {sentence}" if sentence else text
+
+
 def describe(error: BaseException, line: str) -> str:
     if isinstance(error, UsageError):
         return str(error)
@@ -100,20 +117,31 @@ def describe(error: BaseException, line: str) -> str:
     hint = find_hint(error, line)
     if type(error) in (NameError, AttributeError) and error.name and not hint and not text.endswith("?"):
         hint = suggest_name(error)
-    return f"{text}{'' if text.endswith(('.', '?')) else '.'} {hint}" if hint else text
+    return add_sentence(text, hint)
+
+
+def first_of_group(error: BaseException) -> BaseException:
+    return first_of_group(error.exceptions[0]) if isinstance(error, BaseExceptionGroup) else error
+
+
+def explain(error: BaseException, fallback: list[Place]) -> tuple[str, str]:
+    """The message and the stack. `fallback` locates an error that passed through no line of the program."""
+    group_places = own_places(traceback.walk_tb(error.__traceback__))
+    error = first_of_group(error)
+    places = (own_places(traceback.walk_tb(error.__traceback__)) or group_places)[::-1]
+    if isinstance(error, SyntaxError) and error.filename in compiled:
+        places.insert(0, (error.filename, error.lineno or 1))
+    places = places or fallback
+    return describe(error, linecache.getline(*places[0]) if places else ""), format_stack(places)
+
+
+def find_obstacle(error: BaseException) -> str | None:
+    error = first_of_group(error)
+    if isinstance(error, ModuleNotFoundError):
+        return "packages"
+    return error.obstacle if isinstance(error, SandboxRefusal) else None
 
 
 def report(error: BaseException, function: Any = None, sender: str = "", message_type: str = "") -> None:
-    """`function` is the program's function that failed. It locates an error without a line of the program."""
-    while isinstance(error, BaseExceptionGroup):
-        error = error.exceptions[0]
-    places = own_places(traceback.walk_tb(error.__traceback__))[::-1]
-    if isinstance(error, SyntaxError) and error.filename in compiled:
-        places.insert(0, (error.filename, error.lineno or 1))
-    if not places and hasattr(function, "__code__"):
-        places = [(function.__code__.co_filename, function.__code__.co_firstlineno)]
-    text = describe(error, linecache.getline(*places[0]) if places else "")
-    obstacle = error.obstacle if isinstance(error, SandboxRefusal) else None
-    if isinstance(error, ModuleNotFoundError):
-        obstacle = "packages"
-    emit("failed", text, format_stack(places), sender, message_type, obstacle)
+    """`function` is the program's function that failed."""
+    emit("failed", *explain(error, locate_function(function)), sender, message_type, find_obstacle(error))

@@ -39,6 +39,8 @@ handlers: dict[str, tuple[Handler, int]] = {}
 """With the number of arguments that each takes."""
 waiting: list[tuple[str, str, int | None, Body]] | None = []
 """Messages without a handler, while main is still running; None afterwards."""
+running: dict[asyncio.Task, Message] = {}
+"""The handlers that wait, oldest first. Without this, Python would free one that nothing can wake."""
 
 
 def count_arguments(handler: Handler) -> int:
@@ -101,6 +103,8 @@ async def reply_later(result: Any, handler: Handler, message: Message) -> None:
         reply(result, message)
     except (Exception, asyncio.CancelledError) as error:
         refuse(error, handler, message)
+    finally:
+        running.pop(asyncio.current_task(loop), None)
 
 
 def report_missing_handler(sender: str, message_type: str) -> None:
@@ -122,7 +126,9 @@ def receive(sender: str, message_type: str, message_id: int | None, body: Body) 
     try:
         result = handler(body) if count == 1 else handler(body, message) if count == 2 else handler()
         if isinstance(result, AWAITABLE):
-            asyncio.Task(reply_later(result, handler, message), loop=loop, eager_start=True)
+            task = asyncio.Task(reply_later(result, handler, message), loop=loop, eager_start=True)
+            if not task.done():
+                running[task] = message
         else:
             reply(result, message)
     except Exception as error:

@@ -2,18 +2,26 @@
 
 import asyncio
 import collections
+import sys
 import warnings
 from collections.abc import Callable
 from contextvars import Context
 from types import CoroutineType
 from typing import Any
 
-from _quorate_errors import current_places, format_stack, report
+from _quorate_errors import find_caller
 from _quorate_port import emit, next_id
+from _quorate_unread import handle_loop_error, note_failure, note_unawaited, report_dropped
 
 DELAY_US_MIN = 1_000
 """A timer waits at least this long, so that a loop of timers lets time pass."""
 DELAY_US_MAX = 365 * 86_400_000_000
+STEP_ROUNDS_MIN = 10
+STEP_CALLBACKS_MIN = 200
+"""A step may end once it has run this many rounds and callbacks, or a loop around sleep(0) would stop the clock."""
+QUICK_PAUSES_MAX = 100
+POLL_SECONDS = 0.01
+"""After that many pauses in a row the program is polling, and longer pauses keep its test fast."""
 
 
 class Timer(asyncio.Handle):
@@ -31,11 +39,15 @@ class Timer(asyncio.Handle):
             emit("cancel", self._id)
 
 
+class LoopTimer(Timer):
+    __slots__ = ("_when",)
+
+    def when(self) -> float:
+        return self._when
+
+
 ready: collections.deque[asyncio.Handle] = collections.deque()
 timers: dict[int, Timer] = {}
-failed_tasks: list[asyncio.Task] = []
-unawaited: list[tuple[str, str]] = []
-"""The error and the stack of each coroutine or operation that was dropped in this step without await."""
 
 
 def to_delay_us(seconds: float) -> int:
@@ -59,32 +71,6 @@ def run_next() -> None:
         ready.popleft()._run()
 
 
-def finish_step() -> None:
-    """An error that nothing has read by the end of the step stops the node."""
-    while ready:
-        run_next()
-    for task in failed_tasks:
-        if task._log_traceback:
-            report(task.exception())
-    failed_tasks.clear()
-    # These come last, because an error drops coroutines too.
-    for text, stack in unawaited:
-        emit("failed", text, stack, "", "")
-
-
-def note_failure(task: asyncio.Task) -> None:
-    # asyncio clears this flag when the task's exception is read.
-    if task._log_traceback:
-        failed_tasks.append(task)
-
-
-def note_unawaited(coroutine: CoroutineType) -> None:
-    code = coroutine.cr_code
-    places = current_places() or [(code.co_filename, code.co_firstlineno)]
-    text = f"{code.co_name}(...) never ran. Write await before it, or node.spawn(...) around it"
-    unawaited.append((text, format_stack(places)))
-
-
 class Loop(asyncio.BaseEventLoop):
     def __init__(self) -> None:
         super().__init__()
@@ -94,7 +80,9 @@ class Loop(asyncio.BaseEventLoop):
         """asyncio would close the loop, and so clear the queue that all loops share."""
 
     def call_later(self, delay: float, callback: Callable, *args: object, context: Context | None = None) -> Timer:
-        return Timer(callback, args, self, context)._start("after", to_delay_us(delay))
+        timer = LoopTimer(callback, args, self, context)
+        timer._when = self.time() + delay
+        return timer._start("after", to_delay_us(delay))
 
     def call_at(self, when: float, callback: Callable, *args: object, context: Context | None = None) -> Timer:
         return self.call_later(when - self.time(), callback, *args, context=context)
@@ -105,10 +93,29 @@ class Loop(asyncio.BaseEventLoop):
 class NodeLoop(Loop):
     """The loop of a program with `main(node)`. It always counts as running, and the service's steps drive it."""
 
+    _pause: Timer | None = None
+    _pause_count = 0
+
     def begin(self) -> None:
         self._thread_id = 1
         asyncio._set_running_loop(self)
+        sys.set_asyncgen_hooks(self._asyncgen_firstiter_hook, self._asyncgen_finalizer_hook)
         warnings._warn_unawaited_coroutine = note_unawaited
+
+    def finish_step(self) -> None:
+        """Runs the callbacks that are ready. If they keep adding more, it goes on after a pause."""
+        round_count = callback_count = 0
+        while ready and (round_count < STEP_ROUNDS_MIN or callback_count < STEP_CALLBACKS_MIN):
+            round_count += 1
+            callback_count += len(ready)
+            for _ in range(len(ready)):
+                run_next()
+        report_dropped()
+        if not ready:
+            self._pause_count = 0
+        elif self._pause is None or self._pause._id not in timers:
+            self._pause_count += 1
+            self._pause = self.call_later(POLL_SECONDS if self._pause_count > QUICK_PAUSES_MAX else 0, lambda: None)
 
     def call_soon(self, callback: Callable, *args: Any, context: Context | None = None) -> asyncio.Handle | None:
         # Most tasks end without a result or an error, and need no further turn of the loop.
@@ -120,25 +127,24 @@ class NodeLoop(Loop):
         ready.append(handle)
         return handle
 
-    def start_task(self, awaitable: Any) -> asyncio.Task:
-        """Runs the task up to its first pause. A coroutine avoids the cost of create_task's options and isfuture."""
-        if type(awaitable) is not CoroutineType:
-            return self.create_task(awaitable, eager_start=True)
-        task = asyncio.Task(awaitable, loop=self, eager_start=True)
-        task.add_done_callback(note_failure)
-        return task
-
     def create_task(self, coro: Any, **options: Any) -> asyncio.Task:
         # node.call returns a future, which users take for a coroutine.
-        coroutine = asyncio.wait_for(coro, None) if asyncio.isfuture(coro) else coro
-        task = asyncio.Task(coroutine, loop=self, **options)
+        if type(coro) is not CoroutineType and asyncio.isfuture(coro):
+            coro = asyncio.wait_for(coro, None)
+        if self._task_factory is None:
+            task = asyncio.Task(coro, loop=self, **options)
+        else:
+            task = self._task_factory(self, coro, **options)
+        task._created_at = find_caller()
         task.add_done_callback(note_failure)
-        return task
+        try:
+            return task
+        finally:
+            # The traceback of a task that fails at once keeps this frame, and the task must be freed to be reported.
+            del task
 
-    def call_exception_handler(self, context: dict[str, Any]) -> None:
-        """finish_step reports failed tasks, and it is no mistake to drop a task that waits for ever."""
-        if "handle" in context:
-            report(context["exception"])
+    def default_exception_handler(self, context: dict[str, Any]) -> None:
+        handle_loop_error(context)
 
 
 loop = NodeLoop()

@@ -1,5 +1,6 @@
 """The functions that the engine calls. They start the program and dispatch the service's events."""
 
+import asyncio
 import gc
 import random
 import sys
@@ -15,9 +16,13 @@ import quorate
 from _quorate_errors import UsageError, current_places, format_stack, report
 from _quorate_handlers import count_arguments, receive, redeliver
 from _quorate_imports import compile_program, compiled, run_entry
-from _quorate_loop import finish_step, fire, loop
+from _quorate_loop import fire, loop
 from _quorate_port import PORT, begin_step, from_json, set_mode, state
 from _quorate_shown import emit_shown_state
+from _quorate_waits import emit_waits, locate_work
+
+main_task: asyncio.Task
+"""As in asyncio.run, it stays alive even if nothing can wake it."""
 
 
 def load(sources_json: str) -> None:
@@ -29,13 +34,17 @@ def load(sources_json: str) -> None:
 
 
 async def run_main(main: Callable[[quorate.Node], object]) -> None:
-    result = main(quorate.Node())
-    if isinstance(result, CoroutineType):
-        await result
-    redeliver(True)
+    try:
+        result = main(quorate.Node())
+        if isinstance(result, CoroutineType):
+            await result
+        redeliver(True)
+    except (Exception, asyncio.CancelledError) as error:
+        report(error, main)
 
 
 def start(info: dict[str, Any]) -> None:
+    global main_task
     state.info = info
     random.seed(sum(word << 32 * position for position, word in enumerate(info["seed"])))
     main = getattr(run_entry(info["entry"]), "main", None)
@@ -48,7 +57,7 @@ def start(info: dict[str, Any]) -> None:
         raise UsageError("the program neither takes a node nor reads stdin. Start it with: def main(node):")
     set_mode("api")
     loop.begin()
-    loop.create_task(run_main(main), eager_start=True)
+    main_task = asyncio.Task(run_main(main), loop=loop, eager_start=True)
 
 
 ACTIONS: dict[str, Callable[..., None]] = {
@@ -56,8 +65,8 @@ ACTIONS: dict[str, Callable[..., None]] = {
     "message": receive,
     "result": quorate._deliver_result,
     "timer": fire,
-    "show": emit_shown_state,
 }
+QUERIES: dict[str, Callable[[], None]] = {"show": emit_shown_state, "waits": lambda: emit_waits(main_task)}
 
 
 def step(input_json: str) -> None:
@@ -65,8 +74,11 @@ def step(input_json: str) -> None:
     event = begin_step(input_json)
     kind = event.pop(0)
     try:
-        ACTIONS[kind](*event)
-        finish_step()
+        if kind in QUERIES:
+            QUERIES[kind]()
+        else:
+            ACTIONS[kind](*event)
+            loop.finish_step()
     except BaseException as error:
         report(error)
 
@@ -74,7 +86,7 @@ def step(input_json: str) -> None:
 def describe_stop(_: str) -> None:
     """Writes the stack after a limit has stopped the program. It runs on top of the abandoned frames."""
     unfinished = [(path, 1) for path, code in compiled.items() if code is None]
-    write(PORT, format_stack(unfinished or current_places()).encode())
+    write(PORT, format_stack(unfinished or current_places() or locate_work()).encode())
 
 
 sys.quorate_load, sys.quorate_step, sys.quorate_describe = load, step, describe_stop

@@ -8,8 +8,9 @@ from contextvars import Context, copy_context
 from typing import Any, NoReturn
 
 from _quorate_errors import UsageError, format_stack
-from _quorate_loop import loop, unawaited
+from _quorate_loop import loop
 from _quorate_port import emit, next_id, state
+from _quorate_unread import is_discarding, unawaited
 
 pending: dict[int, weakref.ref[PendingOperation]] = {}
 """Weak, so that a dropped operation is noticed in the same step."""
@@ -18,7 +19,7 @@ awaited: set[PendingOperation] = set()
 
 
 class PendingOperation(asyncio.Future):
-    __slots__ = ("_kind", "_place", "_step", "_is_awaited")
+    __slots__ = ("_kind", "_callee", "_place", "_step", "_is_awaited")
 
     def _mark_awaited(self) -> None:
         if self._is_awaited:
@@ -56,7 +57,7 @@ class PendingOperation(asyncio.Future):
 
     def __del__(self) -> None:
         # A program may begin several calls, and stop waiting for them once a majority has replied.
-        is_spare_call = self._kind == "call" and self._step != state.step_count
+        is_spare_call = self._kind == "call" and (self._step != state.step_count or not is_discarding(sys._getframe()))
         if not (self._is_awaited or is_spare_call or self.cancelled()):
             unawaited.append((self._describe_mistake(), format_stack([self._place])))
 
@@ -65,6 +66,7 @@ def begin(kind: str, before_id: tuple = (), after_id: tuple = ()) -> PendingOper
     """Emits an effect whose result arrives in a later step. Only a method of the API may call this."""
     operation_id, operation, caller = next_id(), PendingOperation(loop=loop), sys._getframe(2)
     operation._kind, operation._step, operation._is_awaited = kind, state.step_count, False
+    operation._callee = before_id[0] if kind == "call" else ""
     operation._place = (caller.f_code.co_filename, caller.f_lineno)
     pending[operation_id] = weakref.ref(operation)
     emit(kind, *before_id, operation_id, *after_id)

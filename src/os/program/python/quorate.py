@@ -11,7 +11,7 @@ from typing import Any
 
 import _quorate_shown
 from _quorate_arguments import INTEGER_MAX, require_json, to_address, to_body, to_duration_us, to_function, to_text
-from _quorate_errors import UsageError, quote
+from _quorate_errors import UsageError, quote, report
 from _quorate_handlers import AWAITABLE, Handler, Message, Refusal, add_handler
 from _quorate_loop import Timer, loop
 from _quorate_operations import PendingOperation, awaited, begin, pending
@@ -53,10 +53,17 @@ def _deliver_result(operation_id: int, value: Any = None) -> None:
     operation.set_result(value)
 
 
+async def _finish_action(result: Awaitable[object], action: Callable[[], object]) -> None:
+    try:
+        await result
+    except Exception as error:
+        report(error, action)
+
+
 def _run_action(action: Callable[[], object]) -> None:
     result = action()
     if isinstance(result, (CoroutineType, PendingOperation)):
-        loop.start_task(result)
+        asyncio.Task(_finish_action(result, action), loop=loop, eager_start=True)
 
 
 def _start_timer(kind: str, duration: Duration, action: Callable[[], object]) -> Timer:
@@ -123,7 +130,7 @@ class Node:
     def spawn[Value](self, coroutine: Awaitable[Value]) -> asyncio.Task[Value]:
         if not isinstance(coroutine, AWAITABLE):
             raise UsageError(f"node.spawn takes a call of an async function, such as work(), not {quote(coroutine)}")
-        return loop.start_task(coroutine)
+        return loop.create_task(coroutine, eager_start=True)
 
     def sleep(self, duration: Duration) -> Awaitable[None]:
         return begin("sleep", after_id=(to_duration_us(duration),))
