@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { asyncioFiles, asyncioImports, cpythonOutputs } from "./asyncio-programs.ts";
 import { runProgram, withNode } from "./program-run.ts";
 import { python } from "./python-run.ts";
 
@@ -94,4 +95,19 @@ test.each([
 	["import threading\ntry: threading.Thread().start()\nexcept Exception: input()", 4, "cannot start a thread"],
 ])("%s stops the node", (source, line, message) => {
 	expect(run(source).error).toMatchObject({ line, message: expect.stringContaining(message) });
+});
+
+test("asyncio.run in a Maelstrom program prints what CPython prints", () => {
+	const main = python(`
+		${asyncioImports}
+		import builtins, logging, sys, warnings
+		logging.disable(); warnings.simplefilter("ignore")
+		builtins.print = lambda *values: sys.stderr.write(" ".join(map(str, values)) + "\\n")
+		sys.stdout.write(answer(input()) + "\\n")
+		for program in ${JSON.stringify(Object.keys(cpythonOutputs))}:
+		    asyncio.run(eval(program)())
+		input()`);
+	const files = { "main.py": `from library import answer\n${main}`, "library.py": library, ...asyncioFiles };
+	const { crashes, log } = runProgram({ files, duration: "20s" });
+	expect([crashes, log()]).toEqual([[], Object.values(cpythonOutputs).flat()]);
 });
