@@ -13,6 +13,8 @@ import type { SearchSetup } from "../../engine/search/search-setup.ts";
 import { addSeed, nothingTried, sumByKind } from "../../engine/search/search-tally.ts";
 import { type CheckedRun, checkedRun, failedVerdicts, overEventLimit } from "../../engine/search/seed-search.ts";
 import { serviceTables } from "../../os/registry.ts";
+import { citationsOfDelay } from "../../shared/check/violation.ts";
+import type { WaitNote } from "../../shared/check/wait-note.ts";
 import { assert, required } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { scheduledFaultLine } from "../../shared/search/fault-kinds.ts";
@@ -21,6 +23,7 @@ import { runHeadless } from "../batch/headless-executor.ts";
 import type { SearchOutcome } from "../batch/search.ts";
 import { type SaveTarget, saveFailure } from "../batch/search-session.ts";
 import type { Interference, ProcessRecording } from "../processes/record-processes.ts";
+import { findWaits } from "../run/waits/find-waits.ts";
 import { verdictsDespite } from "./interference.ts";
 
 export interface ObservedRun {
@@ -127,6 +130,15 @@ export async function observeResult(
 	const { status, seed } = testVerdict(result, setup.spec);
 	if (status !== "overLimit" || seed === null || !includesOverLimit) return { result, run };
 	return { result, run: await observe(setup, seed, firstRunOfSeed(setup, seed), { watch }) };
+}
+
+/** Where the programs of the reported run wait when it fails. */
+export async function waitsOf({ result, run }: TestOutcome): Promise<readonly WaitNote[]> {
+	const verdict = run?.checked?.verdicts.find(({ id }) => id === result.failure?.check);
+	if (run?.checked == null || verdict === undefined) return [];
+	const start = checkedRun(serviceTables, run.setup, run.seed, replayOf(run.faults)).next();
+	assert(start.done !== true, "a checked run yields one run");
+	return findWaits({ ...start.value, endUs: run.checked.untilUs }, citationsOfDelay(verdict));
 }
 
 /** Leaves out the undecided invariants that the lab does not check. */

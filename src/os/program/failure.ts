@@ -47,7 +47,7 @@ function describeCause({ message, isTimer, isResumed }: Cause, { entry }: Progra
 }
 
 /** The distinct frames that are in the program's files, innermost first. */
-function findOwnFrames(stack: string, { modules, wasm }: Program): SourceLine[] {
+export function findOwnFrames(stack: string, { modules, wasm }: Program): SourceLine[] {
 	const frames = new Map<string, SourceLine>();
 	for (const frame of stack.split("\n")) {
 		const position = /:(\d{1,9})(?::\d+)?\)?$/.exec(frame);

@@ -61,6 +61,10 @@ export const citationsOf = (grounds: Grounds): Citations => ({
 	untilUs: grounds.evidence[0]?.atUs ?? null,
 });
 
+/** Without requests that contradict each other, because a missing reply is not what is wrong with those. */
+export const citationsOfDelay = (grounds: Grounds): Citations =>
+	conflictingCalls(grounds).length === 0 ? citationsOf(grounds) : { ...citationsOf(grounds), requests: [] };
+
 /**
  * A history is judged at the end of the run, but it went wrong with the last conflicting answer, or with the first
  * request that the violation names.

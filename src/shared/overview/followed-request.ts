@@ -143,8 +143,11 @@ function groupChains(chains: readonly (readonly Message[])[]): readonly Group[] 
 	return groups;
 }
 
-/** In order of time, and up to the violation. Leaves out the requests whose message is not in the traffic. */
-export function followRequests(traffic: ProgramTraffic, { requests, untilUs }: Citations): readonly FollowedRequest[] {
+/** The messages of each cited request, up to the violation. Leaves out the requests that are not in the traffic. */
+export function citedChains(
+	traffic: ProgramTraffic,
+	{ requests, untilUs }: Citations,
+): { readonly chains: readonly (readonly Message[])[]; readonly context: LineContext } {
 	const messages = traffic
 		.finish()
 		.filter(({ atUs, call }) => (call?.atUs ?? atUs) <= (untilUs ?? Number.POSITIVE_INFINITY));
@@ -155,8 +158,14 @@ export function followRequests(traffic: ProgramTraffic, { requests, untilUs }: C
 		newerValueOf: (read) => (programNodes.includes(read.to) ? undefined : findNewerValue(read, messages)),
 	};
 	const chains = requests.map((cited) => findCited(cited, messages, context)).filter(({ length }) => length > 0);
+	return { chains, context };
+}
+
+/** In order of time. */
+export function followRequests(traffic: ProgramTraffic, citations: Citations): readonly FollowedRequest[] {
+	const { chains, context } = citedChains(traffic, citations);
 	const heads = chains.flatMap((chain) => chain.slice(0, 1));
-	const endUs = untilUs ?? Math.max(...heads.map((request) => (answerOf(request) ?? request).atUs));
+	const endUs = citations.untilUs ?? Math.max(...heads.map((request) => (answerOf(request) ?? request).atUs));
 	const allCrashes = crashesAfter(chains.flat(), traffic).filter(({ atUs }) => atUs <= endUs);
 	const groups = groupChains(chains);
 	return groups.map((group) => {

@@ -36,12 +36,16 @@ export interface Message extends Place {
 	readonly trace: string | null;
 	readonly trigger: Trigger | undefined;
 	readonly expectsReply: boolean;
+	/** Its `msg_id`. */
+	readonly id: JsonFields[string] | undefined;
 	/** Set for a reply. */
 	readonly call: Message | undefined;
 	readonly replies: Message[];
 	readonly deliveries: Place[];
 	lossReason: string | null;
 	timeout: Place | null;
+	/** Set if a client of a workload or an exercise gave up on this request. */
+	deadlineUs: number | null;
 }
 
 export interface Crash extends Place {
@@ -51,6 +55,7 @@ export interface Crash extends Place {
 
 /** The name of the timer behind the timeout of a program's call. */
 export const timeoutTimer = "program.timeout";
+const clientTimeoutTimer = "maelstrom.timeout";
 /** Events beyond these totals are ignored, which bounds the memory. */
 const messagesMax = 100_000;
 const bodyBytesMax = 16_000_000;
@@ -79,7 +84,7 @@ export function answerOf(call: Message): (Place & { readonly reply: Message }) |
 /** The calls and timeouts of one start of a node. */
 interface Start {
 	readonly calls: Message[];
-	readonly timeouts: { readonly trigger: Trigger; readonly sequence: number }[];
+	readonly timeouts: { readonly trigger: Trigger; readonly sequence: number; readonly isClient: boolean }[];
 }
 
 /**
@@ -90,7 +95,7 @@ interface Start {
 function matchTimeouts({ calls, timeouts }: Start): void {
 	const answeredIndexes = new Map(calls.map((call) => [call, answerOf(call)?.index ?? Number.POSITIVE_INFINITY]));
 	let first = 0;
-	for (const { trigger } of timeouts.sort((a, b) => a.sequence - b.sequence)) {
+	for (const { trigger, isClient } of timeouts.sort((a, b) => a.sequence - b.sequence)) {
 		const open: Message[] = [];
 		for (let position = first; (calls[position]?.index ?? trigger.index) < trigger.index; position++) {
 			const call = calls[position] as Message;
@@ -102,8 +107,11 @@ function matchTimeouts({ calls, timeouts }: Start): void {
 			open.find(({ type }) => type === unanswered?.type) ??
 			open[0];
 		if (call === undefined) continue;
-		call.timeout = trigger;
-		trigger.subject = call;
+		if (isClient) call.deadlineUs = trigger.atUs;
+		else {
+			call.timeout = trigger;
+			trigger.subject = call;
+		}
 		first = calls.indexOf(call, first) + 1;
 	}
 }
@@ -160,9 +168,13 @@ export class ProgramTraffic {
 			const message = this.#messages.get(messageKey(Number(fields.from), Number(fields.sequence)));
 			message?.deliveries.push(trigger);
 			trigger.subject = message ?? "unknown";
-		} else if (kind === "timerFired" && this.plan.names[Number(fields.name)] === timeoutTimer)
-			this.#starts[node]?.at(-1)?.timeouts.push({ trigger, sequence: Number(fields.timerSequence) });
-		else trigger.subject = "timerOrDisk";
+		} else {
+			const timer = kind === "timerFired" ? this.plan.names[Number(fields.name)] : undefined;
+			const isClient = timer === clientTimeoutTimer;
+			if (isClient || timer === timeoutTimer)
+				this.#starts[node]?.at(-1)?.timeouts.push({ trigger, sequence: Number(fields.timerSequence), isClient });
+			if (timer !== timeoutTimer) trigger.subject = "timerOrDisk";
+		}
 	}
 
 	#onSent(event: DecodedEvent, index: number): void {
@@ -185,12 +197,14 @@ export class ProgramTraffic {
 			fields: content,
 			trace: Number(fields.traceNode) < 0 ? null : `${fields.traceNode} ${fields.traceSequence}`,
 			trigger: this.#latestTriggers.get(node),
+			id,
 			expectsReply: id != null && inReplyTo == null,
 			call: inReplyTo == null ? undefined : this.#calls.get(JSON.stringify([fields.to, inReplyTo])),
 			replies: [],
 			deliveries: [],
 			lossReason: null,
 			timeout: null,
+			deadlineUs: null,
 		};
 		this.#messages.set(messageKey(node, Number(fields.sequence)), message);
 		message.call?.replies.push(message);

@@ -16,6 +16,7 @@ import {
 	testInTurn,
 	toTestOutcome,
 	type WatchRun,
+	waitsOf,
 } from "../../maelstrom/test-run.ts";
 import { requireNewSessionPath } from "../../run/session-file.ts";
 import type { CommandContext } from "../command-context.ts";
@@ -177,6 +178,7 @@ async function reportOutcome(test: Test, { result, run }: TestOutcome, execution
 		} else if (save !== undefined && result.status === "cancelled")
 			terminal.note("Nothing was saved, because the test stopped before it had a run to report.");
 		report = { ...report, picture: await writePicture(report.anomaly, flags, terminal) };
+		if (!execution.interruption.signal.aborted) report = { ...report, waits: await waitsOf({ result, run }) };
 	} finally {
 		// A full disk must not cost the result of a long test.
 		if (!json) print(testReportLines(report, context));

@@ -8,6 +8,7 @@ import { transactionText } from "../../../application/drawing/anomaly-text.ts";
 import type { CheckVerdict } from "../../../core/checks/check-fold.ts";
 import type { NodeError, RunStatistics } from "../../../engine/search/run-summary.ts";
 import type { AnomalyExcerpt } from "../../../shared/check/anomaly-excerpt.ts";
+import { type WaitNote, waitNoteText } from "../../../shared/check/wait-note.ts";
 import { levelsBefore } from "../../../shared/design/levels.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import type { Latencies } from "../../../shared/service/history-meter.ts";
@@ -43,6 +44,8 @@ export interface TestReport extends Pick<TestVerdict, "status" | "summary" | "ex
 	readonly anomaly: AnomalyExcerpt | null;
 	/** What became of the requests that the failed check names. */
 	readonly followed: readonly string[];
+	/** Where the handler of an unanswered request waits, and the exceptions that nothing has read. */
+	readonly waits: readonly WaitNote[];
 	readonly errors: readonly NodeError[];
 	/** Another way to run the program that avoids the first error. */
 	readonly hint: string | null;
@@ -196,6 +199,8 @@ export function testReportLines(report: TestReport, context: ReportContext): rea
 		...labelled("lag", status === "failed" && report.lag !== null ? [certainFailureText] : []),
 		...labelled("requests", historyLines(checks)),
 		...labelled("followed", report.followed),
+		...labelled("waits", report.waits.filter(({ kind }) => kind !== "unread").map(waitNoteText)),
+		...labelled("unread", report.waits.filter(({ kind }) => kind === "unread").map(waitNoteText)),
 		...errorLines(errors),
 		...labelled("hint", optional(report.hint)),
 		...(isFailure

@@ -68,6 +68,7 @@ export function buildReport(
 		checks: checked === null ? [] : relevantVerdicts(setup, checked),
 		anomaly: checked?.verdicts.find(({ id }) => id === result.failure?.check)?.anomaly ?? null,
 		followed: run?.summary.followed.get(result.failure?.check ?? "") ?? [],
+		waits: [],
 		errors,
 		hint: run === null || verdict.status === "passed" ? null : (adviceOn?.(run.summary) ?? null),
 		statistics: statistics?.operations === 0 ? null : statistics,
