@@ -4,6 +4,7 @@
  */
 
 import { citedRequestsMax } from "../../shared/check/violation.ts";
+import { waitNote, waitNotesMax } from "../../shared/check/wait-note.ts";
 import {
 	branchNumber,
 	bytes,
@@ -232,6 +233,11 @@ export const logCalls = {
 	"log.requests": {
 		request: z.strictObject({ runId, requests: citedRequestViews, untilUs: timeUs.nullable() }),
 		reply: z.strictObject({ requests: list(followedRequestView, citedRequestsMax) }),
+	},
+	/** Repeats the run, to find where the handler of a request that a failed check names is waiting. */
+	"log.waits": {
+		request: z.strictObject({ runId, requests: citedRequestViews, untilUs: timeUs.nullable() }),
+		reply: z.strictObject({ notes: list(waitNote, waitNotesMax) }),
 	},
 	"log.traces": {
 		/**

@@ -34,10 +34,12 @@ import { FileSummaries } from "../run/file-summaries.ts";
 import { resolveLabName } from "../run/lab-catalog.ts";
 import { listLessons, readLesson } from "../run/lesson-catalog.ts";
 import { defaultTask, prepareLab } from "../run/options.ts";
+import { changedPartNames } from "../run/parts.ts";
 import type { PastNodes, RerunSource } from "../run/past-nodes.ts";
 import { prepareFork, requireReproducible } from "../run/session-fork.ts";
 import { prepareRerun } from "../run/session-rerun.ts";
 import { readShownStory } from "../run/stories.ts";
+import { findWaits } from "../run/waits/find-waits.ts";
 import { copySession } from "../session-store/copy.ts";
 import type { LogLocation, OpenLog } from "../session-store/log-location.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
@@ -176,6 +178,12 @@ export class LogReader {
 		"log.requests": async ({ location, request }, hooks) => ({
 			requests: await readRequests(this.#scanContext(location, hooks), request),
 		}),
+		"log.waits": async ({ location, request }, { yieldControl }) => {
+			const { session, branch } = this.#logs.open(location);
+			if (changedPartNames(session, this.#registry).length > 0) return { notes: [] };
+			const run = { plan: session.plan, seed: session.header.seed, commands: externalCommands(session, branch) };
+			return { notes: await findWaits({ ...run, endUs: session.head(branch).untilUs, yieldControl }, request) };
+		},
 		"log.traces": async ({ location, request }, hooks) => {
 			requireValidRange(request);
 			const { traces } = this.#logs.indexesFor(location, this.#logs.open(location));

@@ -38,6 +38,7 @@ export const queryNeeds: { readonly [Name in QueryName]: TaskDeclaration<QueryPa
 	"log.traces": withFiles,
 	"log.turningPoints": withFiles,
 	"log.view": withFiles,
+	"log.waits": withFiles,
 	"log.xray": withFiles,
 
 	// Sessions and batches

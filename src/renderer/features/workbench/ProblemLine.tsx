@@ -30,7 +30,9 @@ export function ProblemLine(): ReactElement {
 	const startError = useStore(workbench.runs.store, (state) => state.startError);
 	const tested = useStore(workbench.test.store, ({ test }) => (test.kind === "finished" ? test.inputs : undefined));
 	const isTested = !useIsOutdated(tested) && tested !== undefined;
-	const finished = useStore(workbench.runs.store, ({ run, outcome }) => (outcome === null ? undefined : run?.inputs));
+	const finished = useStore(workbench.runs.store, ({ run, outcome, waits }) =>
+		outcome && waits ? run?.inputs : undefined,
+	);
 	const hasRun = !useIsOutdated(finished) && finished !== undefined;
 	// Python is compiled only when a node starts, and has no warnings.
 	const isPython = useWorkbenchState(({ path }) => isPythonPath(path));

@@ -2,10 +2,12 @@
 import { Footprints } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
 import { type Citations, citationsOf } from "../../../../shared/check/violation.ts";
+import { type WaitNote, waitNoteText } from "../../../../shared/check/wait-note.ts";
 import type { FollowedRequest } from "../../../../shared/overview/followed-request.ts";
 import { useRun } from "../../../parts/context.ts";
 import type { CheckResultView } from "../../../state/contract-types.ts";
 import { strings } from "../../../strings.ts";
+import { readWaits } from "../state/check-waits.ts";
 import { useLatestCheck } from "./use-latest-check.ts";
 import "./check-history.css";
 import "./program/program.css";
@@ -30,11 +32,25 @@ function useFollowedRequests(check: CheckResultView): readonly FollowedRequest[]
 	return followed;
 }
 
+function useWaits(check: CheckResultView): readonly WaitNote[] {
+	const run = useRun();
+	const [notes, setNotes] = useState<readonly WaitNote[]>([]);
+	useEffect(() => {
+		let isCurrent = true;
+		void readWaits(run, check).then((found) => isCurrent && setNotes(found));
+		return () => {
+			isCurrent = false;
+		};
+	}, [run, check]);
+	return notes;
+}
+
 export function CheckRequests({ check }: { readonly check: CheckResultView }): ReactElement | null {
 	const run = useRun();
 	const latest = useLatestCheck(check);
 	const requests = useFollowedRequests(latest);
-	if (requests.length === 0) return null;
+	const waits = useWaits(latest);
+	if (requests.length + waits.length === 0) return null;
 	const showSteps = (request: FollowedRequest): void => {
 		run.panels.showInDrawer("steps");
 		void run.stepper.showRequest(request);
@@ -42,6 +58,13 @@ export function CheckRequests({ check }: { readonly check: CheckResultView }): R
 	return (
 		<div className="check-history">
 			{check.result !== "failed" && latest.requests !== undefined && <p>{labels.failsLater(latest.observed)}</p>}
+			{waits.length > 0 && (
+				<div className="check-request check-waits">
+					{waits.map(waitNoteText).map((text) => (
+						<p key={text}>{text}</p>
+					))}
+				</div>
+			)}
 			{requests.map((request) => (
 				<div key={request.lines[0]?.[0]?.index} className="check-request">
 					{request.lines.map((line) => (

@@ -12,7 +12,8 @@ const error = {
 	node: "n1",
 	atUs: 1_500_000,
 };
-const problemsAfter = (edited: string) => runProblems([error], { run: file(code), current: file(edited) });
+const problemsAfter = (edited: string) =>
+	runProblems({ errors: [error], waits: [] }, { run: file(code), current: file(edited) });
 
 test("a syntax error has its line, also in a file with CRLF", () => {
 	const files = file("let a;\r\nlet = = 2;\r\n");

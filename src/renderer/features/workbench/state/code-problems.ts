@@ -1,10 +1,11 @@
 /**
- * The problems that the editor marks: those of the compiler, the errors that stopped a node in the run shown, and
+ * The problems that the editor marks: those of the compiler, the errors and the waiting handler of the run shown, and
  * warnings about likely mistakes. Pure.
  */
 import { toEditorText } from "../../../../application/lab-editor/text/code-mirror-text.ts";
 import type { ProgramApi } from "../../../../application/program-check/program-api.ts";
 import { findWarnings, mainPathsOf } from "../../../../application/program-check/warnings.ts";
+import type { WaitNote } from "../../../../shared/check/wait-note.ts";
 import type { SourceFiles } from "../../../../shared/program/attached-files.ts";
 import { findProblems, type ProgramProblem } from "../../../../shared/program/bundle.ts";
 import type { Program } from "../../../../shared/program/program.ts";
@@ -88,12 +89,15 @@ function indexAfterEdit(index: number, before: readonly string[], after: readonl
  * @param texts the editable files as they were run, and as they are
  */
 export function runProblems(
-	errors: readonly NodeError[],
+	{ errors, waits }: { readonly errors: readonly NodeError[]; readonly waits: readonly WaitNote[] },
 	texts: { readonly run: SourceFiles; readonly current: SourceFiles },
 ): readonly CodeProblem[] {
-	return errors.flatMap((error): CodeProblem[] => {
-		const { path, line } = error;
-		const problem = { kind: "run", path, message: strings.workbench.nodeError(error) } as const;
+	const findings = [
+		...errors.map((error) => ({ ...error, message: strings.workbench.nodeError(error) })),
+		...waits.filter(({ kind }) => kind !== "other"),
+	];
+	return findings.flatMap(({ path, line, message }): CodeProblem[] => {
+		const problem = { kind: "run", path, message } as const;
 		const [before, after] = [texts.run.get(path), texts.current.get(path)].map((text) =>
 			text === undefined ? undefined : toEditorText(text).split("\n"),
 		);

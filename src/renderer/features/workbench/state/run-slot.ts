@@ -3,11 +3,13 @@
  * at. No rendering.
  */
 
+import type { WaitNote } from "../../../../shared/check/wait-note.ts";
 import { errorSentences, isUnloggedBug, QuorateError } from "../../../../shared/errors.ts";
 import { SerialQueue } from "../../../../shared/serial-queue.ts";
 import { initialSpeed, type Speed } from "../../../maths/speed-scale.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
+import { readWaits } from "../../explore/state/check-waits.ts";
 import type { RunHost } from "../../explore/state/run-host.ts";
 import type { RunState } from "../../explore/state/run-state.ts";
 import type { CodeSource } from "./code-source.ts";
@@ -17,6 +19,8 @@ export interface RunSlotState {
 	readonly run: WorkbenchRun | null;
 	/** Null until the run has ended. */
 	readonly outcome: RunOutcome | null;
+	/** For the outcome's violation. Null until a rerun has looked for them. */
+	readonly waits: readonly WaitNote[] | null;
 	readonly isStarting: boolean;
 	/** Why the latest run did not start. The previous one is still shown. */
 	readonly startError: string;
@@ -40,6 +44,7 @@ export class RunSlot {
 	readonly store = new Store<RunSlotState>({
 		run: null,
 		outcome: null,
+		waits: null,
 		isStarting: false,
 		startError: "",
 		runError: "",
@@ -117,7 +122,7 @@ export class RunSlot {
 		const before = previous?.controller.state;
 		if (before !== undefined) run.controller.store.set({ positions: before.positions });
 		if (before !== undefined && this.state.outcome !== null) this.#speed = before.speed;
-		this.store.set({ run, outcome: null, startError: "", runError: "" });
+		this.store.set({ run, outcome: null, waits: null, startError: "", runError: "" });
 		previous?.close();
 		const open = (ended: RunOutcome | null): void =>
 			this.state.run === run ? this.#open(run, ended, { opening, before }) : undefined;
@@ -135,6 +140,10 @@ export class RunSlot {
 		const { error, virtualUs } = controller.state.run;
 		const failure = error === null ? strings.workbench.runFailed : errorSentences(error).join(" ");
 		this.store.set({ outcome, runError: outcome === null ? failure : "" });
+		const failed = outcome?.checks.find(({ id }) => id === outcome.violation?.check);
+		void readWaits(controller, failed).then(
+			(waits) => this.state.run?.controller === controller && this.store.set({ waits }),
+		);
 		void controller.setSpeed(this.#speed ?? initialSpeed(controller.plan.untilUs));
 		if (opening === "violation" && outcome?.violation != null) {
 			this.showViolation();

@@ -298,7 +298,7 @@ export class WorkbenchController {
 	#findProblems(): readonly CodeProblem[] {
 		clearTimeout(this.#checkTimer);
 		const { texts } = this.files.state;
-		const { run, outcome } = this.runs.state;
+		const { run, outcome, waits } = this.runs.state;
 		const files = new Map([...detachFiles(this.#labText).files, ...texts]);
 		const plan = run?.controller.plan;
 		const lab = { files, programs: plan?.programs ?? [], services: plan === undefined ? [] : serviceNamesOf(plan) };
@@ -306,7 +306,7 @@ export class WorkbenchController {
 			...compileProblems(texts, lab),
 			...(run === null || outcome === null
 				? []
-				: runProblems(outcome.errors, { run: run.inputs.files, current: texts })),
+				: runProblems({ errors: outcome.errors, waits: waits ?? [] }, { run: run.inputs.files, current: texts })),
 		];
 		const canReview = run !== null && problems.every(({ kind }) => kind !== "compile");
 		const isReviewed = this.#reviewed?.texts === texts && this.#reviewed.run === run;
