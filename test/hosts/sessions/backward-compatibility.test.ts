@@ -35,6 +35,8 @@ const sampleSets = [
 	{ savedBy: "the first build with Python", folderName: "python" },
 	// `program` is in JavaScript, and has a second branch that skips its crash. `module` has format 3.
 	{ savedBy: "release 6c8c6553", folderName: "6c8c6553" },
+	// Its Python program reads one task's exception later, polls with sleep(0), and drops another exception.
+	{ savedBy: "the first build with sandbox 4", folderName: "sandbox-4" },
 ];
 
 describe.each(sampleSets)("a session of $savedBy", ({ folderName, journalSuffix = "-journal" }) => {
