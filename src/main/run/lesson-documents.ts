@@ -22,6 +22,7 @@ import { registry, serviceProfiles } from "../../os/registry.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { detachFiles } from "../../shared/program/attached-files.ts";
+import { encodeSource } from "../../shared/text/python-encoding.ts";
 import { decodeText } from "../../shared/text/text-decoding.ts";
 import { sha256Hex } from "../files/hash.ts";
 import { readBytes } from "../files/text-file.ts";
@@ -40,7 +41,7 @@ export function unpackLabFiles(labFiles: LabFiles = {}): readonly SiblingFile[] 
 	});
 	return mergeFiles(
 		[],
-		entries.map(([name, text]) => ({ name, bytes: new TextEncoder().encode(text) })),
+		entries.map(([name, text]) => ({ name, bytes: encodeSource(text, name) })),
 	);
 }
 

@@ -1,4 +1,5 @@
 /** Reads a WebAssembly module from disk, and explains files that were built for something else. */
+
 import { closeSync, openSync, readSync, statSync } from "node:fs";
 import { basename } from "node:path";
 import { LRUCache } from "lru-cache";
@@ -10,6 +11,7 @@ import {
 import type { Refusal } from "../../shared/program/resolve-import.ts";
 import { isWasmPath, programLimits, wasmBytesMax } from "../../shared/program/source-path.ts";
 import { parseWasmText, toWasmText } from "../../shared/program/wasm-text.ts";
+import { encodeSource } from "../../shared/text/python-encoding.ts";
 import { sha256Hex } from "../files/hash.ts";
 import { readBytes } from "../files/text-file.ts";
 import { packModule, unpackModule } from "../sandbox/packed-module.ts";
@@ -78,4 +80,4 @@ export function readWasmFile(path: string, fileName: string): string | Refusal {
 
 /** The content of a lab's file on disk. @throws QuorateError `lab-invalid` for a damaged module */
 export const programFileBytes = ({ path, text }: { readonly path: string; readonly text: string }): Uint8Array =>
-	isWasmPath(path) ? unpackModule(parseWasmText(text)) : Buffer.from(text);
+	isWasmPath(path) ? unpackModule(parseWasmText(text)) : encodeSource(text, path);

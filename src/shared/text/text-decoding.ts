@@ -1,5 +1,10 @@
-/** Decodes user-supplied text files, in the window and on the command line: UTF-8, UTF-16 or Windows-1252. Pure. */
+/**
+ * Decodes user-supplied text files, in the window and on the command line: UTF-8, UTF-16, Windows-1252, or the encoding
+ * that a Python file declares. Pure.
+ */
+
 import { QuorateError } from "../errors.ts";
+import { decodeSource, findDeclaredEncoding } from "./python-encoding.ts";
 
 export const textEncodings = ["utf-8", "utf-16le", "utf-16be", "windows-1252"] as const;
 export type TextEncoding = (typeof textEncodings)[number];
@@ -60,8 +65,28 @@ function decodeWindows1252(bytes: Uint8Array, fileName: string): string {
 	);
 }
 
+/** @returns undefined unless a Python file declares an encoding other than UTF-8 */
+function decodeDeclared(bytes: Uint8Array, fileName: string, hasBom: boolean): string | undefined {
+	const declared = findDeclaredEncoding(new TextDecoder("utf-8").decode(bytes), fileName);
+	if (declared === undefined) return undefined;
+	const { name, label } = declared;
+	if (label === "utf-8" && decodeStrictly(bytes, label) !== null) return undefined;
+	const refusal = (problem: string): QuorateError =>
+		new QuorateError(
+			"lab-invalid",
+			`${fileName} declares the encoding ${name}, ${problem}. Save it as UTF-8, and declare that`,
+		);
+	if (label === undefined) throw refusal("which Quorate does not know");
+	if (hasBom && label !== "utf-8") throw refusal("but it begins with the byte-order mark of UTF-8");
+	const text = decodeSource(bytes, fileName);
+	if (!text.includes("\ufffd")) return text;
+	const line = text.slice(0, text.indexOf("\ufffd")).split(/\r\n?|\n/).length;
+	throw refusal(`in which Quorate cannot read line ${line}`);
+}
+
 export interface DecodedText {
 	readonly text: string;
+	/** A Python file's own declaration overrides `utf-8`. */
 	readonly encoding: TextEncoding;
 	readonly hasBom: boolean;
 }
@@ -78,7 +103,9 @@ export function decodeTextFile(bytes: Uint8Array, fileName: string): DecodedText
 	if (signature !== undefined)
 		throw new QuorateError("lab-invalid", `${fileName} is ${signature[1]}, not a text file`, { advice });
 	const encoding = detectUnicodeEncoding(bytes);
-	const unicodeText = decodeStrictly(bytes, encoding);
+	const hasBom = /^(\u00ef\u00bb\u00bf|\u00ff\u00fe|\u00fe\u00ff)/.test(start);
+	const declaredText = encoding === "utf-8" ? decodeDeclared(bytes, fileName, hasBom) : undefined;
+	const unicodeText = declaredText ?? decodeStrictly(bytes, encoding);
 	const text = unicodeText ?? (encoding === "utf-8" && !bytes.includes(0) ? decodeWindows1252(bytes, fileName) : null);
 	if (text === null || text.includes("\0"))
 		throw new QuorateError(
@@ -86,11 +113,7 @@ export function decodeTextFile(bytes: Uint8Array, fileName: string): DecodedText
 			`${fileName} is not a text file: it contains zero bytes or invalid characters`,
 			{ advice },
 		);
-	return {
-		text,
-		encoding: unicodeText === null ? "windows-1252" : encoding,
-		hasBom: /^(\u00ef\u00bb\u00bf|\u00ff\u00fe|\u00fe\u00ff)/.test(start),
-	};
+	return { text, encoding: unicodeText === null ? "windows-1252" : encoding, hasBom };
 }
 
 export interface TextFileOptions {

@@ -18,6 +18,7 @@ import { attachFiles, detachFiles, type SourceFiles } from "../../../shared/prog
 import { languageOf } from "../../../shared/program/language.ts";
 import { folderOf, isWasmPath } from "../../../shared/program/source-path.ts";
 import type { SearchSpec } from "../../../shared/search/search-spec.ts";
+import { encodeSource } from "../../../shared/text/python-encoding.ts";
 import { editorSupportFiles } from "../../run/editor-support.ts";
 import { engineContext } from "../../run/engine-context.ts";
 import type { Exercise } from "../../run/lesson-exercise.ts";
@@ -131,7 +132,7 @@ export function starterFiles(exercise: Exercise): SourceFiles {
 function createFile(path: string, text: string): boolean {
 	try {
 		mkdirSync(dirname(path), { recursive: true });
-		writeFileSync(path, text, { flag: "wx" });
+		writeFileSync(path, encodeSource(text, path), { flag: "wx" });
 		return true;
 	} catch (error) {
 		const { code, syscall } = error as NodeJS.ErrnoException;

@@ -1,6 +1,8 @@
 /** Converts between a lab file's bytes and the editor's document, so that an unchanged text gives the same bytes. */
+
 import { type LabDocument, labCharsMax } from "../../../application/contract/editor-calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
+import { encodeSource } from "../../../shared/text/python-encoding.ts";
 import { type DecodedText, decodeTextFile, type TextEncoding } from "../../../shared/text/text-decoding.ts";
 
 /** @throws QuorateError `lab-invalid` if the text is too long to edit */
@@ -32,9 +34,9 @@ const encoders: { readonly [Encoding in TextEncoding]: (text: string) => Uint8Ar
 		new Uint8Array(text.length).map((_, index) => windows1252Bytes.get(text.charCodeAt(index)) ?? 0),
 };
 
-function readsBackAs(bytes: Uint8Array, text: string): DecodedText | null {
+function readsBackAs(bytes: Uint8Array, text: string, fileName: string): DecodedText | null {
 	try {
-		const decoded = decodeTextFile(bytes, "");
+		const decoded = decodeTextFile(bytes, fileName);
 		return decoded.text === text ? decoded : null;
 	} catch (error) {
 		if (error instanceof QuorateError) return null;
@@ -43,22 +45,21 @@ function readsBackAs(bytes: Uint8Array, text: string): DecodedText | null {
 }
 
 /**
- * Uses the document's encoding if the text reads back from it unchanged, and otherwise UTF-8.
+ * Uses the document's encoding if the text reads back from it unchanged, and otherwise that of `encodeSource`.
  * @throws QuorateError `lab-invalid` if no text file can hold the text
  */
-export function encodeLab({
-	text,
-	encoding,
-	hasBom,
-}: Pick<LabDocument, "text" | "encoding" | "hasBom">): DecodedText & { readonly bytes: Uint8Array } {
+export function encodeLab(
+	{ text, encoding, hasBom }: Pick<LabDocument, "text" | "encoding" | "hasBom">,
+	fileName = "",
+): DecodedText & { readonly bytes: Uint8Array } {
 	const attempts = [
 		() => encoders[encoding](hasBom ? `\ufeff${text}` : text),
-		() => encoders["utf-8"](text),
+		() => encodeSource(text, fileName),
 		() => encoders["utf-8"](`\ufeff${text}`),
 	];
 	for (const attempt of attempts) {
 		const bytes = attempt();
-		const decoded = readsBackAs(bytes, text);
+		const decoded = readsBackAs(bytes, text, fileName);
 		if (decoded !== null) return { ...decoded, bytes };
 	}
 	const line = text.slice(0, text.search(/[\0\p{Surrogate}]/u)).split("\n").length;

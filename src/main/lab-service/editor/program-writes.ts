@@ -1,4 +1,5 @@
 /** Writes the program files of an edited lab into its folder. The caller holds the library's write lock. */
+
 import { constants } from "node:fs";
 import { access, lstat, realpath } from "node:fs/promises";
 import { dirname, join, sep } from "node:path";
@@ -6,6 +7,7 @@ import type { ProgramFile } from "../../../application/contract/editor-calls.ts"
 import { toFileText } from "../../../application/lab-editor/text/code-mirror-text.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { isWasmPath } from "../../../shared/program/source-path.ts";
+import { tryEncodeSource } from "../../../shared/text/python-encoding.ts";
 import { decodeTextFile } from "../../../shared/text/text-decoding.ts";
 import { replaceFile } from "../../files/atomic-file.ts";
 import { makeFolder } from "../../files/durable-folder.ts";
@@ -58,7 +60,13 @@ export async function writeProgramFile(folder: string, file: ProgramFile): Promi
 	const oldBytes = await readBytesIfPresent(target, { fileName: file.path, bytesMax: sourceBytesMax });
 	const old =
 		oldBytes === null ? ({ text: "", encoding: "utf-8", hasBom: false } as const) : decodeTextFile(oldBytes, file.path);
+	const encoded = old.encoding.startsWith("utf-16") ? undefined : tryEncodeSource(file.text, file.path);
+	if (typeof encoded === "string") throw cannotSave(file.path, `${encoded}. Declare utf-8 instead`);
 	// A rename would ignore that the file is read-only.
 	await access(oldBytes === null ? dirname(target) : target, constants.W_OK);
-	return replaceFile(target, encodeLab({ ...old, text: toFileText(file.text, old.text) }).bytes, isUnchanged);
+	return replaceFile(
+		target,
+		encodeLab({ ...old, text: toFileText(file.text, old.text) }, file.path).bytes,
+		isUnchanged,
+	);
 }

@@ -3,6 +3,7 @@
  * comparison with the text of the last synchronisation decides whether the file or the log has changed, also while
  * Quorate was closed.
  */
+
 import { randomBytes } from "node:crypto";
 import { readdir, readFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
@@ -16,6 +17,7 @@ import { type Infer, z } from "../../../shared/encoding/schema.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { languageOf } from "../../../shared/program/language.ts";
 import { isPythonPath, normaliseSource } from "../../../shared/program/source-path.ts";
+import { encodeSource } from "../../../shared/text/python-encoding.ts";
 import { decodeText } from "../../../shared/text/text-decoding.ts";
 import { replaceFile } from "../../files/atomic-file.ts";
 import { makeFolder } from "../../files/durable-folder.ts";
@@ -71,9 +73,12 @@ async function readState(path: string): Promise<SyncState | null> {
 }
 
 /** @throws QuorateError `lab-invalid` if the file is too long or not text */
-async function readCode(path: string): Promise<string | null> {
+async function readCode(path: string, state: SyncState | null): Promise<string | null> {
 	const bytes = await readBytesIfPresent(path, { fileName: path, bytesMax: 4 * lessonLimits.codeChars });
 	if (bytes === null || bytes.length === 0) return null;
+	// Releases up to 0.5.0 wrote UTF-8 whatever the code declared.
+	const asUtf8 = new TextDecoder().decode(bytes);
+	if (codeDigest(asUtf8) === state?.digest) return asUtf8;
 	const code = normaliseSource(decodeText(bytes, path));
 	if (code.length > lessonLimits.codeChars)
 		throw new QuorateError(
@@ -152,7 +157,8 @@ export class CodeCopies {
 			foldLog(await this.#logs.read({ learner, work, lesson }))
 				.blocks.get(block)
 				?.codeVersions[languageOf(file)].at(-1) ?? starter;
-		return { state: await readState(path), fileCode: await readCode(path), logCode };
+		const state = await readState(path);
+		return { state, fileCode: await readCode(path, state), logCode };
 	}
 
 	/** The state is written last. After a crash before that, both sides are equal, or count as a conflict. */
@@ -166,7 +172,11 @@ export class CodeCopies {
 		};
 		if (fileCode === logCode) return finish(logCode);
 		if (fileCode === null || codeDigest(fileCode) === state?.digest) {
-			const isWritten = await replaceFile(path, logCode, async () => (await readCode(path)) === fileCode);
+			const isWritten = await replaceFile(
+				path,
+				encodeSource(logCode, path),
+				async () => (await readCode(path, state)) === fileCode,
+			);
 			return isWritten ? finish(logCode) : { path, digest: codeDigest(logCode), isConflict: false };
 		}
 		const { learner, work, lesson, block, file, starter } = request;

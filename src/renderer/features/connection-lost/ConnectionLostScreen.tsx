@@ -2,8 +2,10 @@
  * Says what is saved after the lab service has gone, and offers the rest. Must need neither the service nor a file
  * loaded on demand.
  */
+
 import { Copy, Download } from "lucide-react";
 import { type ReactElement, useId, useRef, useState } from "react";
+import { encodeSource } from "../../../shared/text/python-encoding.ts";
 import type { AppController } from "../../app/app-controller.ts";
 import { Logo } from "../../parts/Logo.tsx";
 import type { UnsavedItem } from "../../state/unsaved-work.ts";
@@ -38,7 +40,7 @@ export function ConnectionLostScreen({ app }: { readonly app: AppController }): 
 function download(text: string, path: string): void {
 	const link = document.createElement("a");
 	// Not revoked: the browser may read it long after the click, and the page has no other use left.
-	link.href = URL.createObjectURL(new Blob([text], { type: "application/octet-stream" }));
+	link.href = URL.createObjectURL(new Blob([encodeSource(text, path).slice()], { type: "application/octet-stream" }));
 	link.download = path.split("/").at(-1) ?? "";
 	link.click();
 }

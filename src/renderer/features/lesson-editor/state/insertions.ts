@@ -17,6 +17,7 @@ import {
 import { type RecordedSolution, solutionIn, withSolution } from "../../../../application/lesson-editor/solutions.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import { languageOf } from "../../../../shared/program/language.ts";
+import { encodeSource } from "../../../../shared/text/python-encoding.ts";
 import { lessonEditorStrings as labels } from "../strings.ts";
 import type { LessonEditor } from "./lesson-editor.ts";
 import { shrinkPhoto } from "./shrink-photo.ts";
@@ -116,7 +117,7 @@ function putSolutionFiles(
 		first ||= freeFileName(editor, file.replace(/^.*\./, "solution."));
 		const name = pathInLanguage(first, languageOf(file));
 		if (isEdited || !editor.state.files.some((existing) => existing.name === name))
-			editor.putFiles([{ name, bytes: new TextEncoder().encode(code) }]);
+			editor.putFiles([{ name, bytes: encodeSource(code, name) }]);
 	}
 	return first;
 }

@@ -15,6 +15,7 @@ import {
 } from "../../../../application/lesson-editor/lesson-document.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import { SerialQueue } from "../../../../shared/serial-queue.ts";
+import { decodeSource, encodeSource } from "../../../../shared/text/python-encoding.ts";
 import { decodeText } from "../../../../shared/text/text-decoding.ts";
 import { EditorDocument } from "../../../state/editor-document.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
@@ -44,7 +45,7 @@ const textsOf = ({ text, files }: LessonDocument): readonly { readonly path: str
 	{ path: lessonFileName, text },
 	...files
 		.filter(({ name }) => !isPictureName(name))
-		.map(({ name, bytes }) => ({ path: name, text: new TextDecoder().decode(bytes) })),
+		.map(({ name, bytes }) => ({ path: name, text: decodeSource(bytes, name) })),
 ];
 
 export class LessonEditor {
@@ -136,7 +137,7 @@ export class LessonEditor {
 		text.subscribe(({ docChanged }) => {
 			if (docChanged)
 				this.#change({
-					files: mergeFiles(this.state.files, [{ name, bytes: new TextEncoder().encode(text.fileText) }]),
+					files: mergeFiles(this.state.files, [{ name, bytes: encodeSource(text.fileText, name) }]),
 				});
 		});
 		this.#siblingTexts.set(name, text);
