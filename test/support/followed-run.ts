@@ -6,6 +6,7 @@ import { engineContext } from "../../src/main/run/engine-context.ts";
 import { registry } from "../../src/os/registry.ts";
 import { citationsOf } from "../../src/shared/check/violation.ts";
 import { followRequests, requestLines } from "../../src/shared/overview/followed-request.ts";
+import { explainViolation } from "../../src/shared/overview/violation-text.ts";
 import type { Plan } from "../../src/shared/plan/plan.ts";
 import { ProgramTraffic } from "../../src/shared/projection/program-traffic.ts";
 import { EventList } from "./event-list.ts";
@@ -23,6 +24,7 @@ export function followedRun(plan: Plan, seed: number) {
 	const failed = checks.verdicts(plan.untilUs).filter(({ result }) => result === "failed");
 	const failures = failed.map((verdict) => ({
 		...verdict,
+		reason: explainViolation(verdict.observed, traffic, citationsOf(verdict)),
 		lines: requestLines(followRequests(traffic, citationsOf(verdict))),
 	}));
 	return { traffic, events, failures };

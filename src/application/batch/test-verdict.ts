@@ -29,7 +29,7 @@ function failureVerdict(failure: SearchFailure): TestVerdict {
 		};
 	// An invariant describes its own violation. Other checks observe only a value.
 	const details = /^\s*holds\b/i.test(expression)
-		? [observed]
+		? [failure.reason ?? observed]
 		: [`Observed ${observed}, expected ${expression}`, evidence ?? []].flat();
 	return {
 		...failed,

@@ -231,8 +231,8 @@ export const logCalls = {
 	},
 	/** Follows the requests that a failed check names through the programs' messages. */
 	"log.requests": {
-		request: z.strictObject({ runId, requests: citedRequestViews, untilUs: timeUs.nullable() }),
-		reply: z.strictObject({ requests: list(followedRequestView, citedRequestsMax) }),
+		request: z.strictObject({ runId, requests: citedRequestViews, untilUs: timeUs.nullable(), observed: text(65_536) }),
+		reply: z.strictObject({ requests: list(followedRequestView, citedRequestsMax), reason: text(100_000) }),
 	},
 	/** Repeats the run, to find where the handler of a request that a failed check names is waiting. */
 	"log.waits": {

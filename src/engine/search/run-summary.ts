@@ -20,6 +20,7 @@ import {
 import { crashReasons, logLevels } from "../../shared/events/event-schema.ts";
 import { parseLogEntry, type SandboxObstacle } from "../../shared/events/recorded-texts.ts";
 import { followRequests, requestLines } from "../../shared/overview/followed-request.ts";
+import { explainViolation } from "../../shared/overview/violation-text.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { nameErrorSubject } from "../../shared/program/error-subject.ts";
 import { ProgramTraffic } from "../../shared/projection/program-traffic.ts";
@@ -52,6 +53,8 @@ export interface RunSummary {
 	readonly statistics: RunStatistics;
 	/** By the id of a failed check: what became of the requests that it names. */
 	readonly followed: ReadonlyMap<string, readonly string[]>;
+	/** By the id of a failed check: its `observed`, in agreement with these requests. */
+	readonly reasons: ReadonlyMap<string, string>;
 }
 
 const noHistory: HistoryStatistics = {
@@ -157,7 +160,10 @@ export class RunSummariser implements EventObserver {
 		const followed = new Map(
 			failed.map((verdict) => [verdict.id, requestLines(followRequests(this.#traffic, citationsOf(verdict)))]),
 		);
-		return { errors: this.#errors, obstacle: this.#obstacle, lastUs: this.#lastUs, statistics, followed };
+		const reasons = new Map(
+			failed.map((verdict) => [verdict.id, explainViolation(verdict.observed, this.#traffic, citationsOf(verdict))]),
+		);
+		return { errors: this.#errors, obstacle: this.#obstacle, lastUs: this.#lastUs, statistics, followed, reasons };
 	}
 
 	#parseRecords(): void {

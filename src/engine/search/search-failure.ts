@@ -191,6 +191,7 @@ export function describeFailure(
 	// A check that tolerates a few slow or failed requests can have evidence from before the faults.
 	const lastFaultUs = cause === undefined ? 0 : (listed.at(-1)?.atUs ?? 0);
 	const evidence = verdict.evidence.find(({ atUs }) => atUs >= lastFaultUs);
+	const reason = run.summary?.reasons.get(check.id) ?? verdict.observed;
 	const failure: SearchFailure = {
 		seed,
 		check: check.id,
@@ -198,6 +199,7 @@ export function describeFailure(
 		shows: check.shows,
 		expression: check.expression,
 		observed: verdict.observed,
+		...(reason !== verdict.observed && { reason }),
 		happened: failureText(verdict, plan, services.profiles),
 		...(evidence !== undefined && evidence.text !== verdict.observed && { evidence: evidence.text }),
 		atUs: evidence?.atUs ?? run.untilUs,

@@ -6,6 +6,7 @@ import type { Kernel } from "../../core/kernel.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
 import { parseScheduled } from "../../shared/command/command-grammar.ts";
 import { required } from "../../shared/errors.ts";
+import { inProgramLanguage } from "../../shared/overview/violation-text.ts";
 import type { ScheduledCommand } from "../../shared/plan/plan.ts";
 import { scheduledFaultLine, type WrittenFault } from "../../shared/search/fault-kinds.ts";
 import { isTest, type SeedResult } from "../../shared/search/search-spec.ts";
@@ -215,7 +216,10 @@ export function* runSeed(services: ServiceTables, setup: SeedSetup, seed: number
 		faults: sumByKind(applied?.counts ?? faults.map(({ kind }) => ({ kind, count: 1 }))),
 		undecidedRuns: undecidedRuns.length,
 		undecided: requiredIds.filter((id) => undecidedByRun.every((run) => run.some((verdict) => verdict.id === id))),
-		...(isTest(spec) && undecidedRuns[0] && { undecidedReasons: undecidedRuns[0].map(({ reason }) => reason) }),
+		...(isTest(spec) &&
+			undecidedRuns[0] && {
+				undecidedReasons: undecidedRuns[0].map(({ reason }) => inProgramLanguage(reason, setup.plan)),
+			}),
 		failure,
 		...(reported !== undefined && { reported }),
 	};

@@ -175,9 +175,7 @@ export class LogReader {
 			const source = this.#rerunSource(location, hooks);
 			return { timers: (await this.#pastNodes(location).timersAt(source, atUs ?? Number.POSITIVE_INFINITY)) ?? [] };
 		},
-		"log.requests": async ({ location, request }, hooks) => ({
-			requests: await readRequests(this.#scanContext(location, hooks), request),
-		}),
+		"log.requests": ({ location, request }, hooks) => readRequests(this.#scanContext(location, hooks), request),
 		"log.waits": async ({ location, request }, { yieldControl }) => {
 			const { session, branch } = this.#logs.open(location);
 			if (changedPartNames(session, this.#registry).length > 0) return { notes: [] };

@@ -254,6 +254,47 @@ export function parsePost(text: string): Post {
 	return { isAnswer: answerPrefix !== undefined, topic, ordinal };
 }
 
+/**
+ * What a judge's violation says about a request, where the log may know more. The last three stand for a body that the
+ * judge has cut.
+ */
+const judgeClaimPatterns = {
+	noReply: /got no reply/,
+	noAnswer: /had no answer(?= from)/,
+	neverGot: /(?<=^\S+ )never got/,
+	wrongType: /(?<=got the reply ).{120}…(?=, but its type)/,
+	wrongField: /(?<=got the reply ).{120}…(?=, but it must)/,
+	expectedSteps: /(?<=with the steps ).{120}…/,
+} as const;
+
+export interface JudgeClaim {
+	readonly code: keyof typeof judgeClaimPatterns;
+	readonly isLastTry: boolean;
+}
+
+/** A program's own words in a violation: the text of its error, or a JSON string, which may be cut. */
+const quotedPattern = /got (?:error -?\d+|an error) \(.*\)|"(?:[^"\\]|\\.)*?(?:"|…(?=, (?:but|which) | at |$))/;
+
+/** @param reword gets the text before the claim, and returns undefined to keep the claim */
+export function replaceJudgeClaims(
+	violation: string,
+	reword: (claim: JudgeClaim, lead: string) => string | undefined,
+): string {
+	const codes = Object.keys(judgeClaimPatterns) as JudgeClaim["code"][];
+	const claims = codes.map((code) => `(${judgeClaimPatterns[code].source})`);
+	return violation.replace(new RegExp([...claims, quotedPattern.source].join("|"), "g"), (text, ...groups) => {
+		const code = codes.find((_, position) => groups[position] !== undefined);
+		const lead = violation.slice(0, groups[codes.length]);
+		return (code && reword({ code, isLastTry: lead.includes("the last try") }, lead)) ?? text;
+	});
+}
+
+/** Replaces the constants of JSON in a violation, except in a program's own words. */
+export function replaceConstants(violation: string, spell: (constant: boolean | null) => string): string {
+	const pattern = new RegExp(`${quotedPattern.source}|\\b(null|true|false)\\b`, "g");
+	return violation.replace(pattern, (text, constant) => (constant === undefined ? text : spell(JSON.parse(constant))));
+}
+
 /** The value that a check measured. `count` is the number of samples. */
 export type Measurement =
 	| { readonly code: "number"; readonly value: number }

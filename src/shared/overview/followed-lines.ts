@@ -1,10 +1,12 @@
 /** Words how each followed message ended, in order of time, and shortens a long list to its distinct parts. Pure. */
+
 import type { PlainValue } from "../codec.ts";
-import { oneLine, preview } from "../events/preview.ts";
+import { oneLine, preview, type Spelling, wholeText } from "../events/preview.ts";
 import { pluraliseUngrouped } from "../plural.ts";
 import { dropText } from "../projection/event-text.ts";
 import { answerOf, type Crash, type Message, type Place } from "../projection/program-traffic.ts";
 import { formatDurationText, formatNearestMs } from "../time-text.ts";
+import { bodyText, valueText } from "./body-text.ts";
 
 /** A part of a line, with the event that it describes. */
 export interface Clause extends Place {
@@ -14,39 +16,54 @@ export interface Clause extends Place {
 export interface LineContext {
 	nameOf(node: number): string;
 	isProgram(node: number): boolean;
+	spellingOf(message: Message): Spelling;
 	/** For a read that a key-value service answered with an old value: the newer one. */
 	newerValueOf(read: Message): PlainValue | undefined;
 }
 
+/** `shown` has the values of the fields in all lines. */
+type Wording = LineContext & { readonly shown: readonly PlainValue[] };
+
 /** The number of lines for each request, and of messages in a line, that are kept. Notes of the omitted ones are extra. */
 export const keptMax = { lines: 7, messages: 5 } as const;
-const bodyCharsMax = 60;
+/** The error of a failed `cas` quotes two values of up to 120 characters. */
+const errorCharsMax = 280;
 
 export const byIndex = (a: Place, b: Place): number => a.index - b.index;
 
 /** A step within a computer can take less than a millisecond. */
 const timeText = (us: number): string => (us < 1_000 ? formatDurationText(us) : formatNearestMs(us));
 
-const contentText = ({ type, fields }: Message): string =>
-	Object.keys(fields).length === 0 ? type : `${type} ${preview(fields, bodyCharsMax).replace(/,[^,]*…$/, ", …")}`;
+function contentText(message: Message, { shown, spellingOf }: Wording): string {
+	const { type, fields } = message;
+	return Object.keys(fields).length === 0 ? type : `${type} ${bodyText(fields, shown, spellingOf(message))}`;
+}
 
-function replyText(reply: Message): string {
+function replyText(reply: Message, wording: Wording): string {
 	const { code = "", text = "" } = reply.fields;
-	if (reply.type !== "error") return contentText(reply);
-	return `error ${preview(code, bodyCharsMax)}${typeof text === "string" && text !== "" ? ` (${oneLine(text, bodyCharsMax)})` : ""}`;
+	if (reply.type !== "error") return contentText(reply, wording);
+	return `error ${preview(code, errorCharsMax, wording.spellingOf(reply))}${typeof text === "string" && text !== "" ? ` (${oneLine(text, errorCharsMax)})` : ""}`;
+}
+
+/** `51 ms too late (the limit is 1 s)`, if the reply came when the client had stopped waiting. */
+export function latenessText(request: Message): string | undefined {
+	const { atUs, deadlineUs } = request;
+	const answer = answerOf(request);
+	if (answer === undefined || deadlineUs === null) return undefined;
+	return `${timeText(answer.atUs - deadlineUs)} too late (the limit is ${timeText(deadlineUs - atUs)})`;
 }
 
 const lossText = (message: Message | undefined): string | null =>
 	message?.lossReason == null || message.deliveries.length > 0 ? null : `lost: ${dropText(message.lossReason)}`;
 
-function outcomeText(message: Message): string {
+function outcomeText(message: Message, wording: Wording): string {
 	const answer = answerOf(message);
 	const waitText = ({ atUs }: Place): string => `after ${timeText(atUs - message.atUs)}`;
 	const loss = lossText(message);
 	if (!message.expectsReply) return loss ?? (message.deliveries.length > 0 ? "delivered" : "in transit");
 	if (answer !== undefined)
 		return message.timeout === null
-			? `${replyText(answer.reply)} ${waitText(answer)}`
+			? [`${replyText(answer.reply, wording)} ${waitText(answer)}`, latenessText(message) ?? []].flat().join(", ")
 			: `timed out ${waitText(message.timeout)} (the reply came ${waitText(answer)})`;
 	const replyLoss = lossText(message.replies[0]);
 	const reason = loss ?? (replyLoss === null ? null : `reply ${replyLoss}`);
@@ -88,7 +105,8 @@ function groupLines(events: readonly (Message | Crash)[], { isProgram }: LineCon
 			"from" in event &&
 			Array.isArray(line) &&
 			line[0].from === event.from &&
-			contentText(line[0]) === contentText(event) &&
+			line[0].type === event.type &&
+			wholeText(line[0].fields, String) === wholeText(event.fields, String) &&
 			(isProgram(event.from) || line[0].atUs === event.atUs);
 		if (isRepeat) line.push(event);
 		else lines.push("from" in event ? [event] : event);
@@ -106,18 +124,20 @@ function crashClause({ index, atUs, node, lostWrites }: Crash, { nameOf }: LineC
 	return { index, atUs, text: `at ${timeText(atUs)}, ${nameOf(node)} crashed${loss}` };
 }
 
-function messageClauses(messages: readonly Message[], { nameOf, newerValueOf }: LineContext): readonly Clause[] {
+function messageClauses(messages: readonly Message[], wording: Wording): readonly Clause[] {
+	const { nameOf, newerValueOf, spellingOf, shown } = wording;
 	let shownUs: number | null = null;
 	return shorten(messages, keptMax.messages, outcomeKind).map((part) => {
 		if (part.length > 1) return moreClause(part);
 		const message = part[0] as Message;
 		const { index, atUs, from, to } = message;
-		const action = shownUs === null ? `, ${nameOf(from)} sent ${contentText(message)}` : "";
+		const action = shownUs === null ? `, ${nameOf(from)} sent ${contentText(message, wording)}` : "";
 		const lead = atUs === shownUs ? "" : `at ${timeText(atUs)}${action} `;
 		const newer = newerValueOf(message);
-		const staleness = newer === undefined ? "" : ` (stale: the newer value was ${preview(newer, bodyCharsMax)})`;
+		const staleness =
+			newer === undefined ? "" : ` (stale: the newer value was ${valueText(newer, shown, spellingOf(message))})`;
 		shownUs = atUs;
-		return { index, atUs, text: `${lead}to ${nameOf(to)}: ${outcomeText(message)}${staleness}` };
+		return { index, atUs, text: `${lead}to ${nameOf(to)}: ${outcomeText(message, wording)}${staleness}` };
 	});
 }
 
@@ -129,9 +149,18 @@ export function wordLines(
 ): readonly (readonly Clause[])[] {
 	const kindOf = (line: Line): string =>
 		Array.isArray(line) ? [...new Set(line.map(outcomeKind))].join() : String(line.index);
-	return shorten(groupLines(events, context), requestCount * keptMax.lines, kindOf).map((part) => {
+	const parts = shorten(groupLines(events, context), requestCount * keptMax.lines, kindOf);
+	const shown = parts
+		.flatMap(([line, ...omitted]) => (Array.isArray(line) && omitted.length === 0 ? line : []))
+		.flatMap((message) => [
+			message.fields,
+			answerOf(message)?.reply.fields ?? {},
+			[context.newerValueOf(message) ?? null],
+		])
+		.flatMap((fields) => Object.values(fields));
+	return parts.map((part) => {
 		if (part.length > 1) return [moreClause(part.flat())];
 		const line = part[0] as Line;
-		return Array.isArray(line) ? messageClauses(line, context) : [crashClause(line, context)];
+		return Array.isArray(line) ? messageClauses(line, { ...context, shown }) : [crashClause(line, context)];
 	});
 }

@@ -2,7 +2,7 @@
 import { type Citations, type CitedRequest, citedRequestsMax } from "../check/violation.ts";
 import type { PlainValue } from "../codec.ts";
 import { preview } from "../events/preview.ts";
-import { programNodesOf } from "../projection/program-nodes.ts";
+import { programNodesOf, spellingOf } from "../projection/program-nodes.ts";
 import { answerOf, type Crash, type Message, type ProgramTraffic } from "../projection/program-traffic.ts";
 import { byIndex, type Clause, keptMax, type LineContext, wordLines } from "./followed-lines.ts";
 
@@ -155,6 +155,7 @@ export function citedChains(
 	const context: LineContext = {
 		nameOf: (node) => traffic.plan.nodes[node]?.name ?? "?",
 		isProgram: (node) => programNodes.includes(node),
+		spellingOf: ({ from, to }) => spellingOf(traffic.plan.nodes[programNodes.includes(from) ? from : to]),
 		newerValueOf: (read) => (programNodes.includes(read.to) ? undefined : findNewerValue(read, messages)),
 	};
 	const chains = requests.map((cited) => findCited(cited, messages, context)).filter(({ length }) => length > 0);

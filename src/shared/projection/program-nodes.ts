@@ -1,10 +1,11 @@
 /** Finds the nodes that run users' programs. Pure. */
 
 import type { DecodedEvent } from "../events/event-record.ts";
+import type { Spelling } from "../events/preview.ts";
 import { programMessageIndex } from "../events/program-messages.ts";
 import { findProgramEntry, type NodePlan, type Plan } from "../plan/plan.ts";
 import { type ProgramConfig, programService } from "../program/program.ts";
-import { isWasmPath } from "../program/source-path.ts";
+import { isPythonPath, isWasmPath } from "../program/source-path.ts";
 
 /** The stand-in for a program that runs as a real process. */
 const processService = "process";
@@ -15,6 +16,11 @@ export const runsProcess = ({ services }: NodePlan): boolean =>
 /** A WebAssembly module has no state that Quorate can show, and no source in the lab. */
 export const runsModule = (node: NodePlan | undefined): boolean =>
 	node !== undefined && isWasmPath(findProgramEntry(node) ?? "");
+
+const pythonSpelling: Spelling = (constant) => (constant === null ? "None" : constant ? "True" : "False");
+
+export const spellingOf = (node: NodePlan | undefined): Spelling =>
+	node !== undefined && isPythonPath(findProgramEntry(node) ?? "") ? pythonSpelling : String;
 
 const runsProgram = ({ services }: NodePlan): boolean =>
 	services.some(

@@ -164,6 +164,8 @@ const searchFailure = z.strictObject({
 	shows: text(100_000),
 	expression: text(100_000),
 	observed: text(100_000),
+	/** Only in a test: `observed` as its report words it, if that differs. */
+	reason: text(100_000).optional(),
 	/** What happened, as a clause: "12 pings failed". Absent in results that earlier releases saved. */
 	happened: text(100_000).optional(),
 	/** The first event of the evidence, if it says more than `observed`. */

@@ -133,7 +133,7 @@ function historyLines(checks: readonly CheckVerdict[]): readonly string[] {
 		checks.find(({ history }) => history !== undefined)?.history?.calls.filter(({ isConflicting }) => isConflicting) ??
 		[];
 	return calls.map(({ client, label, calledUs, answeredUs }) => {
-		return `${client}: ${label}, from ${formatDurationText(calledUs)} ${answeredUs === null ? "without a reply" : `to ${formatDurationText(answeredUs)}`}`;
+		return `${client}: ${label}, from ${formatDurationText(calledUs)} ${answeredUs === null ? "without a known result" : `to ${formatDurationText(answeredUs)}`}`;
 	});
 }
 

@@ -4,6 +4,7 @@ import { type TestVerdict, testVerdict } from "../../../application/batch/test-v
 import type { SearchSetup } from "../../../engine/search/search-setup.ts";
 import { defaultConsistencyModel } from "../../../os/maelstrom/transactions/models.ts";
 import { passCaveat } from "../../../os/maelstrom/transactions/transaction-checker.ts";
+import { inProgramLanguage } from "../../../shared/overview/violation-text.ts";
 import { faultKindInfo, scheduledFaultLine } from "../../../shared/search/fault-kinds.ts";
 import type { SearchResult } from "../../../shared/search/search-spec.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
@@ -42,6 +43,7 @@ export function buildReport(
 	const { fromUs, healUs } = (run?.setup ?? setup).space;
 	const changedFlags = healUs < setup.space.healUs ? { timeLimit: String((healUs - fromUs) / usPerSecond) } : {};
 	const checked = run?.checked ?? null;
+	const anomaly = checked?.verdicts.find(({ id }) => id === result.failure?.check)?.anomaly;
 	const errors = run?.summary.errors ?? [];
 	const interference = run?.interference;
 	const statistics = run === null || checked === null ? null : run.summary.statistics;
@@ -66,7 +68,8 @@ export function buildReport(
 		cause: verdict.cause ?? null,
 		shortenedTimeLimitUs: "timeLimit" in changedFlags ? healUs - fromUs : null,
 		checks: checked === null ? [] : relevantVerdicts(setup, checked),
-		anomaly: checked?.verdicts.find(({ id }) => id === result.failure?.check)?.anomaly ?? null,
+		anomaly:
+			anomaly === undefined ? null : { ...anomaly, conclusion: inProgramLanguage(anomaly.conclusion, setup.plan) },
 		followed: run?.summary.followed.get(result.failure?.check ?? "") ?? [],
 		waits: [],
 		errors,

@@ -1,6 +1,8 @@
 /** Answers queries about calls and requests from the program messages around them. */
+
 import type { Citations } from "../../../shared/check/violation.ts";
 import { type FollowedRequest, followRequests } from "../../../shared/overview/followed-request.ts";
+import { explainViolation } from "../../../shared/overview/violation-text.ts";
 import { type Message, type Place, ProgramTraffic } from "../../../shared/projection/program-traffic.ts";
 import { type ScanContext, scanInSlices } from "../sliced-scan.ts";
 
@@ -25,9 +27,13 @@ async function readTraffic(context: ScanContext, timesUs: readonly number[]): Pr
 	return traffic;
 }
 
-export async function readRequests(context: ScanContext, citations: Citations): Promise<readonly FollowedRequest[]> {
+export async function readRequests(
+	context: ScanContext,
+	{ observed, ...citations }: Citations & { readonly observed: string },
+): Promise<{ readonly requests: readonly FollowedRequest[]; readonly reason: string }> {
 	const timesUs = citations.requests.flatMap(({ calledUs, untilUs = calledUs }) => [calledUs, untilUs]);
-	return timesUs.length === 0 ? [] : followRequests(await readTraffic(context, timesUs), citations);
+	const traffic = await readTraffic(context, timesUs);
+	return { requests: followRequests(traffic, citations), reason: explainViolation(observed, traffic, citations) };
 }
 
 export async function findTimedOutCall(context: ScanContext, { index, atUs }: Place): Promise<Message | undefined> {

@@ -1,4 +1,5 @@
 /** The transactions behind a failed check, as a picture with its sentences: in the side panel, and larger in a dialog. */
+
 import { Maximize2 } from "lucide-react";
 import { type ReactElement, useMemo, useState } from "react";
 import { layOutAnomaly } from "../../../../application/drawing/anomaly-layout.ts";
@@ -6,6 +7,7 @@ import { paintAnomaly } from "../../../../application/drawing/anomaly-paint.ts";
 import { anomalyLegend, anomalyTitle, transactionText } from "../../../../application/drawing/anomaly-text.ts";
 import { pagePalette } from "../../../../application/drawing/palette.ts";
 import type { AnomalyExcerpt, TransactionExcerpt } from "../../../../shared/check/anomaly-excerpt.ts";
+import { inProgramLanguage } from "../../../../shared/overview/violation-text.ts";
 import { Painted } from "../../../drawing/Painted.tsx";
 import { useRun, useRunState } from "../../../parts/context.ts";
 import { Dialog } from "../../../parts/Dialog.tsx";
@@ -71,7 +73,7 @@ function Sentences({ anomaly: { edges, conclusion } }: { readonly anomaly: Anoma
 					))}
 				</ol>
 			)}
-			<p>{conclusion}</p>
+			<p>{inProgramLanguage(conclusion, useRun().plan)}</p>
 		</div>
 	);
 }

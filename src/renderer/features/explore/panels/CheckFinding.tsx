@@ -1,10 +1,12 @@
 /** Shows what a check measured, or why it is undecided. */
+
 import type { ReactElement } from "react";
 import type { CheckStatus } from "../../../../shared/check/result.ts";
 import { findingText } from "../../../../shared/overview/finding-text.ts";
 import { useRun } from "../../../parts/context.ts";
 import type { CheckResultView } from "../../../state/contract-types.ts";
 import { strings } from "../../../strings.ts";
+import { CheckText } from "./CheckRequests.tsx";
 
 const labels = strings.checks;
 
@@ -21,5 +23,9 @@ export function CheckFinding({
 	// Do not repeat the evidence.
 	if (evidence[0]?.text === observed) return null;
 	const text = anomaly !== undefined && finding?.code === "anomaly" ? finding.headline : findingText(check, plan);
-	return <p className="soft">{`${labels.observed}: ${text}`}</p>;
+	return (
+		<p className="soft">
+			{labels.observed}: <CheckText check={check} text={text} />
+		</p>
+	);
 }

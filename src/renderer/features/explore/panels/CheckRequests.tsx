@@ -1,9 +1,12 @@
 /** What became of the requests that a failed check names. Each message is a link to its event. */
+
 import { Footprints } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
+import { programErrorsCheck } from "../../../../shared/check/check.ts";
 import { type Citations, citationsOf } from "../../../../shared/check/violation.ts";
 import { type WaitNote, waitNoteText } from "../../../../shared/check/wait-note.ts";
 import type { FollowedRequest } from "../../../../shared/overview/followed-request.ts";
+import { inProgramLanguage } from "../../../../shared/overview/violation-text.ts";
 import { useRun } from "../../../parts/context.ts";
 import type { CheckResultView } from "../../../state/contract-types.ts";
 import { strings } from "../../../strings.ts";
@@ -14,22 +17,36 @@ import "./program/program.css";
 
 const labels = strings.callHistory;
 
-function useFollowedRequests(check: CheckResultView): readonly FollowedRequest[] {
+interface Followed {
+	readonly requests: readonly FollowedRequest[];
+	/** The check's `observed`, in agreement with the requests. */
+	readonly reason: string;
+}
+
+function useFollowedRequests(check: CheckResultView): Followed {
 	const run = useRun();
-	const [followed, setFollowed] = useState<readonly FollowedRequest[]>([]);
+	const [followed, setFollowed] = useState<Followed>();
+	const { id, result, observed } = check;
+	const isViolation = result === "failed" && id !== programErrorsCheck.id && run.programNodes.length > 0;
 	// Each snapshot has new objects for the same requests.
 	const citedJson = JSON.stringify(citationsOf(check));
 	useEffect(() => {
 		const citations: Citations = JSON.parse(citedJson);
 		const left = new AbortController();
-		setFollowed([]);
-		if (citations.requests.length > 0 && run.programNodes.length > 0)
+		setFollowed(undefined);
+		if (isViolation && citations.requests.length > 0)
 			void run
-				.queryLog("log.requests", { ...citations, requests: [...citations.requests] }, left.signal)
-				.then((reply) => reply && setFollowed(reply.requests));
+				.queryLog("log.requests", { ...citations, requests: [...citations.requests], observed }, left.signal)
+				.then((reply) => reply && setFollowed(reply));
 		return () => left.abort();
-	}, [run, citedJson]);
-	return followed;
+	}, [run, citedJson, isViolation, observed]);
+	return followed ?? { requests: [], reason: isViolation ? inProgramLanguage(observed, run.plan) : observed };
+}
+
+/** A text about the check. If it is the violation, it is worded as in the report of a test. */
+export function CheckText({ check, text }: { readonly check: CheckResultView; readonly text: string }): string {
+	const { reason } = useFollowedRequests(check);
+	return text === check.observed ? reason : text;
 }
 
 function useWaits(check: CheckResultView): readonly WaitNote[] {
@@ -48,7 +65,7 @@ function useWaits(check: CheckResultView): readonly WaitNote[] {
 export function CheckRequests({ check }: { readonly check: CheckResultView }): ReactElement | null {
 	const run = useRun();
 	const latest = useLatestCheck(check);
-	const requests = useFollowedRequests(latest);
+	const { requests, reason } = useFollowedRequests(latest);
 	const waits = useWaits(latest);
 	if (requests.length + waits.length === 0) return null;
 	const showSteps = (request: FollowedRequest): void => {
@@ -57,7 +74,7 @@ export function CheckRequests({ check }: { readonly check: CheckResultView }): R
 	};
 	return (
 		<div className="check-history">
-			{check.result !== "failed" && latest.requests !== undefined && <p>{labels.failsLater(latest.observed)}</p>}
+			{check.result !== "failed" && latest.requests !== undefined && <p>{labels.failsLater(reason)}</p>}
 			{waits.length > 0 && (
 				<div className="check-request check-waits">
 					{waits.map(waitNoteText).map((text) => (

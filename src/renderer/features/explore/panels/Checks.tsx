@@ -12,7 +12,7 @@ import { CheckAnomaly } from "./CheckAnomaly.tsx";
 import { CheckFailure } from "./CheckFailure.tsx";
 import { CheckFinding } from "./CheckFinding.tsx";
 import { CheckHistory } from "./CheckHistory.tsx";
-import { CheckRequests } from "./CheckRequests.tsx";
+import { CheckRequests, CheckText } from "./CheckRequests.tsx";
 import { checkBadge } from "./check-badge.ts";
 
 const labels = strings.checks;
@@ -71,7 +71,7 @@ export function Checks({ focus }: { readonly focus?: string | undefined }): Reac
 									}}
 								>
 									<small className="mono">{formatAccountTime(first.atUs)}</small>
-									{first.text}
+									<CheckText check={check} text={first.text} />
 								</button>
 							)}
 							{others.length > 0 && (

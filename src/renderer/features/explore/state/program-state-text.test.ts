@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { NodePlan } from "../../../../shared/plan/plan.ts";
-import { compareStates, fieldTexts, spellingOf, stateCaption } from "./program-state-text.ts";
+import { spellingOf } from "../../../../shared/projection/program-nodes.ts";
+import { compareStates, fieldTexts, stateCaption } from "./program-state-text.ts";
 
 const compare = (before: object | null, after: object) =>
 	compareStates({ before: before === null ? null : JSON.stringify(before), after: JSON.stringify(after) });

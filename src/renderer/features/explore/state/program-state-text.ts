@@ -4,8 +4,6 @@ import { inflectNoun } from "../../../../application/lesson/noun-after-number.ts
 import type { PlainValue } from "../../../../shared/codec.ts";
 import { oneLine, preview, type Spelling } from "../../../../shared/events/preview.ts";
 import { hasFields, type JsonFields } from "../../../../shared/events/program-messages.ts";
-import { findProgramEntry, type NodePlan } from "../../../../shared/plan/plan.ts";
-import { isPythonPath } from "../../../../shared/program/source-path.ts";
 
 const valueCharsMax = 200;
 const depthMax = 4;
@@ -28,11 +26,6 @@ function parseFields(json: string | null): JsonFields {
 	const value = json === null ? null : (JSON.parse(json) as PlainValue);
 	return hasFields(value) ? value : value === null ? {} : { "": value };
 }
-
-const pythonSpelling: Spelling = (constant) => (constant === null ? "None" : constant ? "True" : "False");
-
-export const spellingOf = (node: NodePlan | undefined): Spelling =>
-	node !== undefined && isPythonPath(findProgramEntry(node) ?? "") ? pythonSpelling : String;
 
 const valueText = (value: PlainValue | undefined, spell: Spelling): string =>
 	preview(value ?? null, valueCharsMax, spell);

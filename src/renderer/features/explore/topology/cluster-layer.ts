@@ -11,12 +11,13 @@ import {
 } from "../../../../application/drawing/topology/topology-scene.ts";
 import type { ConeSide } from "../../../../shared/projection/causal-cone.ts";
 import { noNodeRoles } from "../../../../shared/projection/node-roles.ts";
+import { spellingOf } from "../../../../shared/projection/program-nodes.ts";
 import { type CanvasSize, measureTextWidth, prepareCanvas } from "../../../drawing/canvas.ts";
 import { CanvasSurface } from "../../../drawing/canvas-surface.ts";
 import { ChangeDetector } from "../../../drawing/change-detector.ts";
 import { readPalette } from "../../../state/theme.ts";
 import { captionFeedOf } from "../../../views/caption-feed.ts";
-import { spellingOf, stateCaption } from "../state/program-state-text.ts";
+import { stateCaption } from "../state/program-state-text.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isLoadKnown, isStarting, shownUs } from "../state/run-state.ts";
 import type { NextTimer } from "../state/timer-feed.ts";

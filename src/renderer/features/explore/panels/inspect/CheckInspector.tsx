@@ -12,7 +12,7 @@ import { CheckAnomaly } from "../CheckAnomaly.tsx";
 import { CheckFailure } from "../CheckFailure.tsx";
 import { CheckFinding } from "../CheckFinding.tsx";
 import { CheckHistory } from "../CheckHistory.tsx";
-import { CheckRequests } from "../CheckRequests.tsx";
+import { CheckRequests, CheckText } from "../CheckRequests.tsx";
 import { checkBadge } from "../check-badge.ts";
 import { RelatedEvents } from "./RelatedEvents.tsx";
 
@@ -66,7 +66,11 @@ export function CheckInspector({ id }: { readonly id: string }): ReactElement | 
 					<p className="soft">{labels.noEvent}</p>
 				)}
 				{first !== undefined && hasFailed && (
-					<RelatedEvents title={labels.failureCause} items={[first]} timeText={formatAccountTime} />
+					<RelatedEvents
+						title={labels.failureCause}
+						items={[{ ...first, text: <CheckText check={check} text={first.text} /> }]}
+						timeText={formatAccountTime}
+					/>
 				)}
 				{check.evidence.length > (hasFailed ? 1 : 0) && (
 					<RelatedEvents

@@ -1,5 +1,5 @@
 /** A list of related events, each a button that selects it. */
-import type { ReactElement } from "react";
+import type { ReactElement, ReactNode } from "react";
 import { formatTimestamp } from "../../../../../shared/time-text.ts";
 import { useRun } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";
@@ -7,7 +7,7 @@ import { strings } from "../../../../strings.ts";
 export interface RelatedEvent {
 	readonly index: number;
 	readonly atUs: number;
-	readonly text: string;
+	readonly text: ReactNode;
 	/** How it relates to the inspected event. */
 	readonly relation?: keyof typeof strings.inspect.relations;
 }

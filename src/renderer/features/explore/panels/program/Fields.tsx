@@ -1,8 +1,10 @@
 /** The fields of a message body or a state, as compact wrapping text. */
+
 import type { ReactElement } from "react";
+import { spellingOf } from "../../../../../shared/projection/program-nodes.ts";
 import { useRun } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";
-import { fieldTexts, spellingOf } from "../../state/program-state-text.ts";
+import { fieldTexts } from "../../state/program-state-text.ts";
 
 export const fieldsMax = 40;
 /** Set by the runtime, and so of less interest than the program's own fields. */

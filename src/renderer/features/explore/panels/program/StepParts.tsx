@@ -1,11 +1,13 @@
 /** The three parts of a step: what came in, how the state changed, and what went out. */
+
 import { CornerDownRight, CornerLeftUp, X } from "lucide-react";
 import type { ReactElement } from "react";
 import type { StepMessage, StepReply, StepView } from "../../../../../application/contract/step-views.ts";
 import { dropText } from "../../../../../shared/projection/event-text.ts";
+import { spellingOf } from "../../../../../shared/projection/program-nodes.ts";
 import { useRun } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";
-import { compareStates, type FieldChange, spellingOf } from "../../state/program-state-text.ts";
+import { compareStates, type FieldChange } from "../../state/program-state-text.ts";
 import { Fields, fieldsMax } from "./Fields.tsx";
 
 const labels = strings.programSteps;
