@@ -106,7 +106,9 @@ test("a student switches to Python, keeps the code of both languages across a re
 	await workbench.setCode(withoutRetries);
 	await select("Python");
 	await page.locator("[aria-label='Code of broadcast.py'][data-language=python]").waitFor();
-	await workbench.setCode("def main(node):");
+	await workbench.setCode("def main(node)");
+	await workbench.problem.getByText(/line 1: syntax error: a ":" is missing/).waitFor();
+	await page.keyboard.type(":");
 	await page.keyboard.press("Enter");
 	await page.keyboard.type("node.upt");
 	await page.getByRole("option", { name: /uptime_ms/ }).waitFor();

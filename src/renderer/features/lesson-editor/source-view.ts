@@ -1,9 +1,13 @@
 /** Creates the CodeMirror view of one of a lesson's files, and marks the lesson's problems. */
+
 import { markdownLanguage } from "@codemirror/lang-markdown";
 import { yaml, yamlFrontmatter } from "@codemirror/lang-yaml";
-import { setDiagnostics } from "@codemirror/lint";
-import { Prec } from "@codemirror/state";
+import { linter, setDiagnostics } from "@codemirror/lint";
+import { type Extension, Prec } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
+import { findPythonSyntaxErrors } from "../../../application/program-check/python-syntax.ts";
+import { isScriptPath } from "../../../shared/program/source-path.ts";
+import { transformModule } from "../../../shared/program/transform-module.ts";
 import { setLineMarks } from "../../parts/code/line-marks.ts";
 import { mountDocument } from "../../parts/code/mount-document.ts";
 import { textExtensions } from "../editor/text-view.ts";
@@ -35,11 +39,29 @@ function showProblems(view: EditorView, { problems, findings }: LessonEditor["st
 	view.dispatch(setDiagnostics(view.state, diagnostics), { effects: setLineMarks.of(marks) });
 }
 
+/** Waits for a pause in typing. */
+const syntaxMarks = (path: string): Extension =>
+	linter(
+		({ state: { doc } }) => {
+			const source = doc.toString();
+			const problems = isScriptPath(path)
+				? transformModule(path, source).problems
+				: findPythonSyntaxErrors({ path, source });
+			return problems.map(({ from, to, message }) => ({
+				from,
+				to: Math.min(to, doc.length),
+				message,
+				severity: "error",
+			}));
+		},
+		{ delay: 2_000 },
+	);
+
 /** @returns a function that removes the view */
 export function mountSourceView(host: HTMLElement, editor: LessonEditor, name: string): () => void {
 	const text = editor.textOf(name);
 	const isLesson = text === editor.markdown;
-	const language = isLesson ? lessonExtensions : /\.ya?ml$/.test(name) ? yaml() : [];
+	const language = isLesson ? lessonExtensions : /\.ya?ml$/.test(name) ? yaml() : syntaxMarks(name);
 	const { view, unmount } = mountDocument(host, text, [textExtensions(name), language]);
 	view.dom.addEventListener("keydown", keepCursorKeys);
 	view.dispatch({ effects: EditorView.scrollIntoView(view.state.selection.main.head, { y: "center" }) });

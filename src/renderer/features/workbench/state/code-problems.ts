@@ -2,8 +2,10 @@
  * The problems that the editor marks: those of the compiler, the errors and the waiting handler of the run shown, and
  * warnings about likely mistakes. Pure.
  */
+
 import { toEditorText } from "../../../../application/lab-editor/text/code-mirror-text.ts";
 import type { ProgramApi } from "../../../../application/program-check/program-api.ts";
+import { findPythonSyntaxErrors } from "../../../../application/program-check/python-syntax.ts";
 import { findWarnings, mainPathsOf } from "../../../../application/program-check/warnings.ts";
 import type { WaitNote } from "../../../../shared/check/wait-note.ts";
 import type { SourceFiles } from "../../../../shared/program/attached-files.ts";
@@ -33,9 +35,10 @@ export function compileProblems(
 ): readonly CodeProblem[] {
 	return [...texts].flatMap(([path, source]) => {
 		const entry = lab.programs.find(({ modules }) => modules.some((module) => module.path === path))?.entry ?? path;
-		return findProblems({ path, source, files: lab.files, entry }).map(
-			({ line, from, to, message }): CodeProblem => ({ kind: "compile", path, line, from, to, message }),
-		);
+		return [
+			...findProblems({ path, source, files: lab.files, entry }),
+			...findPythonSyntaxErrors({ path, source }),
+		].map(({ line, from, to, message }): CodeProblem => ({ kind: "compile", path, line, from, to, message }));
 	});
 }
 

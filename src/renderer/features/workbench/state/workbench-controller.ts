@@ -7,6 +7,7 @@ import type { ProgramApi } from "../../../../application/program-check/program-a
 import { scenarioLine } from "../../../../shared/command/command-grammar.ts";
 import { parseLoggedRule } from "../../../../shared/command/logged-command.ts";
 import { attachFiles, detachFiles, isSameFiles, type SourceFiles } from "../../../../shared/program/attached-files.ts";
+import { isPythonPath } from "../../../../shared/program/source-path.ts";
 import { serviceNamesOf } from "../../../../shared/projection/program-nodes.ts";
 import { initialSpeed } from "../../../maths/speed-scale.ts";
 import type { RunView } from "../../../state/contract-types.ts";
@@ -42,8 +43,9 @@ export interface WorkbenchState {
 }
 
 const labels = strings.workbench;
-/** Half-typed code is not marked. */
+/** Half-typed code is not marked. An error at the cursor needs the longer pause. */
 const checkDelayMs = 500;
+const cursorDelayMs = 1_500;
 
 export class WorkbenchController {
 	readonly store: Store<WorkbenchState>;
@@ -281,7 +283,7 @@ export class WorkbenchController {
 		this.store.set({ note: "", path: texts.has(this.state.path) ? this.state.path : firstPath });
 		this.runs.store.set({ startError: "" });
 		clearTimeout(this.#checkTimer);
-		this.#checkTimer = setTimeout(() => this.#findProblems(), checkDelayMs);
+		this.#checkTimer = setTimeout(() => this.#findProblems({ isTyping: true }), checkDelayMs);
 	}
 
 	#onSourceChange(): void {
@@ -295,19 +297,32 @@ export class WorkbenchController {
 		if (loaded.length > 0 || isLabChanged) void this.#run("violation");
 	}
 
-	#findProblems(): readonly CodeProblem[] {
+	/** A parser notices the end of a half-typed line at the next word. */
+	#isAtCursor({ kind, path, from }: CodeProblem): boolean {
+		const state = kind === "compile" && path === this.state.path ? this.files.document(path)?.state : undefined;
+		const line = state?.doc.lineAt(state.selection.main.head);
+		return line !== undefined && from >= line.from && state?.sliceDoc(line.to, Math.max(line.to, from)).trim() === "";
+	}
+
+	#findProblems({ isTyping = false } = {}): readonly CodeProblem[] {
 		clearTimeout(this.#checkTimer);
 		const { texts } = this.files.state;
 		const { run, outcome, waits } = this.runs.state;
 		const files = new Map([...detachFiles(this.#labText).files, ...texts]);
 		const plan = run?.controller.plan;
 		const lab = { files, programs: plan?.programs ?? [], services: plan === undefined ? [] : serviceNamesOf(plan) };
-		const problems = [
-			...compileProblems(texts, lab),
-			...(run === null || outcome === null
+		const errors =
+			run === null || outcome === null
 				? []
-				: runProblems({ errors: outcome.errors, waits: waits ?? [] }, { run: run.inputs.files, current: texts })),
-		];
+				: runProblems({ errors: outcome.errors, waits: waits ?? [] }, { run: run.inputs.files, current: texts });
+		// Python's own message says more than the editor's.
+		const isReported = ({ path, line }: CodeProblem): boolean =>
+			isPythonPath(path) && errors.some((error) => error.kind === "run" && error.path === path && error.line === line);
+		const problems = [...compileProblems(texts, lab).filter((problem) => !isReported(problem)), ...errors];
+		if (isTyping && problems.some((problem) => this.#isAtCursor(problem))) {
+			this.#checkTimer = setTimeout(() => this.#findProblems(), cursorDelayMs);
+			return problems;
+		}
 		const canReview = run !== null && problems.every(({ kind }) => kind !== "compile");
 		const isReviewed = this.#reviewed?.texts === texts && this.#reviewed.run === run;
 		this.#reviewed = canReview ? { texts, run } : null;
