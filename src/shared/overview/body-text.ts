@@ -3,7 +3,7 @@ import type { PlainValue } from "../codec.ts";
 import { oneLine, type Spelling, wholeText } from "../events/preview.ts";
 import type { JsonFields } from "../events/program-messages.ts";
 
-const valueCharsMax = 48;
+const valueCharsMax = 42;
 /** What is kept of a long value: its head, and the characters around a difference. */
 const keptChars = { head: 16, before: 10, after: 18 } as const;
 const fieldsMax = 12;

@@ -167,6 +167,22 @@ test("another editor's change of an imported file arrives, inside the library an
 	await untilState(code.store, ({ files }) => files.get("lib/a.js") === "\n(");
 });
 
+test("a Python file is edited and saved in the encoding that it declares, or not at all", async () => {
+	const source = createLab("latin");
+	const head = "# coding: latin2\n";
+	writeFileSync(pathOf("latin", "lab.yaml"), read("latin", "lab.yaml").replace("program.js", "program.py"));
+	writeFileSync(pathOf("latin", "program.py"), Buffer.from(`${head}a = "\xa3"\n`, "latin1"));
+	const { code, editor } = await open(source);
+	await untilState(code.store, ({ files }) => files.get("program.py") === `${head}a = "Ł"\n`);
+	const bytes = (): string => readFileSync(pathOf("latin", "program.py"), "latin1");
+	code.change("program.py", `${head}a = "Łź"\n`);
+	await editor.save();
+	expect(bytes()).toBe(`${head}a = "\xa3\xbc"\n`);
+	await code.save(new Map([["program.py", `${head}a = "Ж"\n`]]));
+	expect(code.store.get().saveError).toContain("latin2, in which Quorate cannot write “Ж”");
+	expect(bytes()).toBe(`${head}a = "\xa3\xbc"\n`);
+});
+
 test("a session keeps the code that ran, and its lab is saved with that code", async () => {
 	const first = await open(createLab("ran"));
 	first.code.change("program.js", "export default () => {};");

@@ -59,3 +59,21 @@ test("each language has its own copy for other editors, with its own support fil
 	await copies.syncAll("ada");
 	expect(workOf(computer)?.codeVersions).toEqual({ javascript: ["// mine"], python: ["# mine"] });
 });
+
+test("a copy for other editors has the encoding that the code declares, and gives the same code back", async () => {
+	const computer = computerWithAda();
+	const copies = new CodeCopies(computer.folder, {
+		read: async (key) => computer.store.read(key).log,
+		append: async (request) => computer.store.append(request),
+	});
+	const text = "# coding: iso-8859-2\ncity = 'Łódź'\n";
+	computer.append("ada", [{ kind: "code", block, text, language: "python" }]);
+	const request = { learner: "ada", work: null, lesson: "commit", block, file: "a.py", starter: "", create: true };
+	const path = (await copies.sync(request)).path ?? "";
+	expect(readFileSync(path, "latin1")).toContain("'\xa3\xf3d\xbc'");
+	await copies.syncAll("ada");
+	// As release 0.5.0 wrote it.
+	writeFileSync(path, text);
+	await copies.syncAll("ada");
+	expect(workOf(computer)?.codeVersions.python).toEqual([text]);
+});
