@@ -27,7 +27,13 @@ export const lessonKey = text(100);
 /** Names of the people who work together as one learner; empty for an anonymous learner. */
 export const people = list(text(progressLimits.nameChars).min(1), lessonLimits.people);
 
-const lessonProgress = z.strictObject({ lesson: lessonKey, step: z.int(), isDone: z.boolean() });
+/** A finished lesson whose exercise now fails its test has `isFailing` in place of `isDone`. */
+const lessonProgress = z.strictObject({
+	lesson: lessonKey,
+	step: z.int(),
+	isDone: z.boolean(),
+	isFailing: z.literal(true).optional(),
+});
 export type LessonProgress = Infer<typeof lessonProgress>;
 
 /** One student's work on an assignment. A learner can have several, because the name or number decides the seed. */

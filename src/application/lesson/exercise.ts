@@ -8,7 +8,7 @@ import { languageOf, type ProgramLanguage } from "../../shared/program/language.
 import { normaliseSource } from "../../shared/program/source-path.ts";
 import { storedLanguage } from "./action-log.ts";
 import type { BlockOf, Lesson, LessonStep } from "./lesson.ts";
-import type { BlockWork } from "./lesson-work.ts";
+import type { BlockWork, LessonWork } from "./lesson-work.ts";
 
 export type ProgramBlock = BlockOf<"program">;
 
@@ -117,4 +117,18 @@ export function codeStatus(lesson: Pick<Lesson, "labs">, block: ProgramBlock, wo
 	if (isUnchanged(lesson, program, work)) return "unchanged";
 	const test = findLastTest(program, codeOfFile(lesson, program, work), work);
 	return test === undefined ? "untested" : test.isPassed ? "passing" : "failing";
+}
+
+/**
+ * Whether some exercise's code failed its test, or was edited after a failure. Needs no lesson, so that lists can ask.
+ * A test of the starter code in another language does not count.
+ */
+export function hasFailingWork({ blocks }: LessonWork): boolean {
+	return [...blocks.values()].some(({ tests, codeVersions, language }) => {
+		const ownTests = tests.filter((test) => codeVersions[storedLanguage(test)].length > 0);
+		const latest = ownTests.findLast((test) => storedLanguage(test) === language) ?? ownTests.at(-1);
+		if (latest === undefined) return false;
+		const digest = codeDigest(codeVersions[storedLanguage(latest)].at(-1) ?? "");
+		return !(ownTests.findLast((test) => test.digest.startsWith(digest)) ?? latest).isPassed;
+	});
 }

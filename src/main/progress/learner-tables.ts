@@ -2,14 +2,17 @@
  * Reads and writes the rows of learners, works and logs, within the caller's transaction. A work is one student's
  * attempt at an assignment. Validates rows and enforces the limits.
  */
+
 import { identityOf, type Student } from "../../application/assignment/student.ts";
 import {
 	type LearnerView,
+	type LessonProgress,
 	type LogKey,
 	learnerView,
 	progressLimits,
 } from "../../application/contract/progress-calls.ts";
 import { logLimits } from "../../application/lesson/action-log.ts";
+import { hasFailingWork } from "../../application/lesson/exercise.ts";
 import { foldLog } from "../../application/lesson/lesson-work.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { Database, Row } from "../database/database.ts";
@@ -37,6 +40,19 @@ function requireAtMost(count: unknown, max: number, { of, per }: { readonly of: 
 		);
 }
 
+function readOutcome(
+	database: Database,
+	{ id, learner, work, lesson, is_done }: Row,
+): Pick<LessonProgress, "isDone" | "isFailing"> {
+	// Most logs have no failed test, and need not be parsed.
+	const failures = database.prepare(`SELECT 1 FROM entries WHERE log = ? AND action LIKE '%"isPassed":false%'`);
+	if (is_done !== 1 || failures.get(Number(id)) === undefined) return { isDone: is_done === 1 };
+	const entries = readEntries(database, { learner: String(learner), work: String(work), lesson: String(lesson) });
+	return hasFailingWork(foldLog(entries.map(({ action }) => action)))
+		? { isDone: false, isFailing: true }
+		: { isDone: true };
+}
+
 function readLearnerView(database: Database, row: Row): LearnerView {
 	const id = String(row.id);
 	const logs = Map.groupBy(
@@ -44,7 +60,7 @@ function readLearnerView(database: Database, row: Row): LearnerView {
 		({ work }) => work,
 	);
 	const lessonsOf = (work: unknown) =>
-		(logs.get(work) ?? []).map((log) => ({ lesson: log.lesson, step: log.step, isDone: log.is_done === 1 }));
+		(logs.get(work) ?? []).map((log) => ({ lesson: log.lesson, step: log.step, ...readOutcome(database, log) }));
 	const works = database
 		.prepare("SELECT * FROM works WHERE learner = ? ORDER BY work")
 		.all(id)

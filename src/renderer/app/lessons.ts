@@ -40,7 +40,8 @@ export class Lessons {
 			const { learners } = this.#app;
 			const logStore = learners.logStore({ lesson: id, assignment: null });
 			await flushJournals();
-			const isFinished = (lessonId: string): boolean => learners.progressOf(lessonId)?.isDone === true;
+			const isFinished = (lessonId: string): boolean =>
+				learners.progressOf(lessonId)?.isFailing ?? learners.progressOf(lessonId)?.isDone === true;
 			const { lesson: lastLesson = null, savedMs = 0 } = learners.current ?? {};
 			const recent =
 				lastLesson === null || Date.now() - savedMs > recentWorkMs

@@ -88,7 +88,8 @@ function AssignmentWork({ assignment, work, learner }: AssignmentWorkProps): Rea
 				<ol className="rows">
 					{assignCases(assignment, work.student).map((assigned) => {
 						const { id, title, minutes } = assigned.lesson;
-						const isDone = content?.doneLessons.has(id) === true;
+						const isFailing = content?.failingLessons.has(id) === true;
+						const isDone = content?.doneLessons.has(id) === true && !isFailing;
 						const remaining = content?.begunLessons.has(id) ? labels.lessonBegun : strings.startPage.minutes(minutes);
 						const Icon = isDone ? CircleCheck : CircleDashed;
 						return (
@@ -97,7 +98,9 @@ function AssignmentWork({ assignment, work, learner }: AssignmentWorkProps): Rea
 									<Icon aria-hidden="true" />
 									<span>
 										<strong>{title}</strong>
-										<small>{isDone ? strings.startPage.isDone : remaining}</small>
+										<small>
+											{isDone ? strings.startPage.isDone : isFailing ? strings.startPage.isFailing : remaining}
+										</small>
 									</span>
 								</button>
 							</li>

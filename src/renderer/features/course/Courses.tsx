@@ -12,7 +12,7 @@ import { LabOptionsButton } from "../../parts/LabOptionsButton.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { AssignmentCard, AssignmentCards, useListedAssignments } from "../assignments/AssignmentCards.tsx";
-import { FileProblems, LeadCard, useLessonProgress } from "../library/Lessons.tsx";
+import { FileProblems, LeadCard, openText, useLessonProgress } from "../library/Lessons.tsx";
 import { followCourse, lessonsInCourse } from "../library/state/course-path.ts";
 
 const labels = strings.course;
@@ -105,9 +105,9 @@ function MissingRow(text: { readonly title: string; readonly about: string }): R
 
 function LessonRow({ lesson, position }: { readonly lesson: LessonSummary; readonly position: number }): ReactElement {
 	const app = useApp();
-	const { id, title, minutes } = lesson;
+	const { id, title } = lesson;
 	const isDone = app.learners.progressOf(id)?.isDone === true;
-	const state = isDone ? strings.startPage.isDone : strings.startPage.minutes(minutes);
+	const state = isDone ? strings.startPage.isDone : openText(app.learners.progressOf(id), lesson);
 	return (
 		<li>
 			{isDone ? <CircleCheck className="tone-good" aria-hidden="true" /> : <BookOpen aria-hidden="true" />}

@@ -5,6 +5,7 @@
 
 import { ArrowRight, Check, Code, DraftingCompass, RotateCcw, TriangleAlert } from "lucide-react";
 import type { ReactElement } from "react";
+import type { LessonProgress } from "../../../application/contract/progress-calls.ts";
 import type { LessonSummary } from "../../../application/lesson/lesson.ts";
 import { useApp } from "../../parts/context.ts";
 import { Logo } from "../../parts/Logo.tsx";
@@ -135,6 +136,10 @@ export function Lessons(): ReactElement {
 	);
 }
 
+/** What stands beside a lesson that is not done. */
+export const openText = (progress: LessonProgress | null, { minutes }: PathLesson): string =>
+	progress?.isFailing === true ? labels.isFailing : labels.minutes(minutes);
+
 /** Exercises have no order, so they are a list rather than a path. */
 function Exercises({
 	list: { id, title, about, Icon },
@@ -166,7 +171,7 @@ function Exercises({
 							<span>
 								<strong>{exercise.title}</strong>
 								<small>
-									{isDone(exercise) ? labels.isDone : labels.minutes(exercise.minutes)}
+									{isDone(exercise) ? labels.isDone : openText(app.learners.progressOf(exercise.id), exercise)}
 									{exercise.isOwn && ` · ${strings.building.inLibrary}`}
 								</small>
 							</span>

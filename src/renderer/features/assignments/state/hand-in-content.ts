@@ -17,6 +17,7 @@ import {
 	answeredProgram,
 	type CodeStatus,
 	codeStatus,
+	hasFailingWork,
 	languageBlocks,
 	programBlocksOf,
 	starterCode,
@@ -55,6 +56,7 @@ export interface HandInContent {
 	readonly lines: readonly HandInLine[];
 	readonly begunLessons: ReadonlySet<string>;
 	readonly doneLessons: ReadonlySet<string>;
+	readonly failingLessons: ReadonlySet<string>;
 	/** False if some work could not be stored, and is therefore missing here. */
 	readonly isComplete: boolean;
 	readonly request: CallRequest<"assignments.handIn">;
@@ -134,6 +136,7 @@ export async function loadHandIn(
 		lines,
 		begunLessons: new Set(lessons.filter(({ log }) => log.length > 0).map(({ lesson }) => lesson.id)),
 		doneLessons: new Set(lessons.filter(({ log }) => foldLog(log).isDone).map(({ lesson }) => lesson.id)),
+		failingLessons: new Set(lessons.filter(({ log }) => hasFailingWork(foldLog(log))).map(({ lesson }) => lesson.id)),
 		isComplete,
 		request: { header: { assignment: assignment.id, title: assignment.title, student, work }, lessons },
 	};

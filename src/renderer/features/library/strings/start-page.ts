@@ -15,6 +15,7 @@ export const startPageStrings = {
 		designs: "Design tasks",
 		designsAbout: "Build a cluster that survives its faults.",
 		isDone: "Done",
+		isFailing: "The last test failed",
 		currentLesson: "You are here",
 		start: "Start",
 		continue: "Continue",

@@ -1,0 +1,37 @@
+/** A finished exercise is not listed as done while its code fails the test. */
+import { expect, test } from "vitest";
+import type { ActionLog } from "../../../src/application/lesson/action-log.ts";
+import { codeDigest } from "../../../src/application/lesson/exercise.ts";
+import { foldLog } from "../../../src/application/lesson/lesson-work.ts";
+import { computerWithAda } from "./fixtures.ts";
+
+const block = "counter";
+const code = (text: string): ActionLog => [{ kind: "code", block, text }];
+const tested = (text: string, isPassed: boolean): ActionLog => [
+	...code(text),
+	{ kind: "tested", block, digest: codeDigest(text), isPassed },
+];
+const done = { isDone: true };
+const failing = { isDone: false, isFailing: true };
+
+test.each<[string, ActionLog, object]>([
+	["an edit that is not tested", code("new"), done],
+	["a failed test", tested("wrong", false), failing],
+	["an edit after a failed test", [...tested("wrong", false), ...code("new")], failing],
+	["a correction that passes", [...tested("wrong", false), ...tested("new", true)], done],
+	["the return to the code that passed", [...tested("wrong", false), ...code("right")], done],
+	[
+		"a test of the starter code in another language",
+		[
+			{ kind: "language", block, language: "python" },
+			{ kind: "tested", block, digest: codeDigest("starter"), isPassed: false, language: "python" },
+		],
+		done,
+	],
+])("after %s, the list shows what is true of the code, and the lesson stays finished", (_what, actions, expected) => {
+	const computer = computerWithAda();
+	computer.append("ada", [...tested("first", false), ...tested("right", true), { kind: "finish" }]);
+	computer.append("ada", actions);
+	expect(computer.store.list()[0]?.lessons).toEqual([{ lesson: "commit", step: -1, ...expected }]);
+	expect(foldLog(computer.log("ada")).isDone).toBe(true);
+});
