@@ -34,7 +34,8 @@ export const lessonOrigin = z.strictObject({ kind: z.enum(["copy", "library", "l
 export type LessonOrigin = Infer<typeof lessonOrigin>;
 
 export const lessonProblem = z.strictObject({
-	severity: z.enum(["error", "warning"]),
+	/** `info` is a measured result, and nothing to correct. */
+	severity: z.enum(["error", "warning", "info"]),
 	line: count,
 	message: z.string(),
 });

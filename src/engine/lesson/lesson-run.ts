@@ -10,12 +10,13 @@ import { Kernel } from "../../core/kernel.ts";
 import { parseValueExpression } from "../../shared/check/value-expression.ts";
 import { canonicalLine } from "../../shared/command/command-grammar.ts";
 import { rejectSkip } from "../../shared/command/descriptors/skip.ts";
+import { QuorateError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { GrammarError } from "../../shared/text/scanner.ts";
 import { usMax } from "../../shared/units.ts";
 import type { EngineContext, ServiceTables } from "../context.ts";
 import { eventWatch } from "../run/event-watch.ts";
-import { inlineExecutor } from "../run/headless-run.ts";
+import { inlineExecutor, windowsPerSlice } from "../run/headless-run.ts";
 import { watchForFinalFailure } from "./final-failure.ts";
 
 /**
@@ -34,6 +35,8 @@ export class LessonRun {
 	 */
 	readonly #evaluators = new Map<string, ((atUs: number) => RunValue) | null>();
 	#point: RunPoint;
+	/** Advancing past this many events throws a QuorateError. */
+	eventsMax = Number.POSITIVE_INFINITY;
 
 	constructor(context: EngineContext, plan: Plan, { setup, seed }: RunPoint, expressions: Iterable<string> = []) {
 		this.#services = context.services;
@@ -131,7 +134,8 @@ export class LessonRun {
 
 	#advance(untilUs: number): void {
 		if (untilUs <= this.#point.atUs) return;
-		this.kernel.advance({ untilUs });
+		while (this.kernel.advance({ untilUs, windowsMax: windowsPerSlice }) === "windows")
+			if (this.kernel.log.eventCount > this.eventsMax) throw new QuorateError("usage", "The run has too many events");
 		this.#point = { ...this.#point, atUs: this.kernel.nowUs };
 	}
 }

@@ -67,6 +67,7 @@ function replayEvents(
 export class LessonSimulator {
 	readonly planOf: PlanCompiler;
 	readonly #context: EngineContext;
+	readonly #eventsMax: number;
 	readonly #results = new LRUCache<string, SimulationResult>(cacheLimits);
 	readonly #snapshots = new LRUCache<string, Snapshot>(cacheLimits);
 	readonly #selections = new LRUCache<string, readonly string[]>({
@@ -78,7 +79,9 @@ export class LessonSimulator {
 	/** Most recently used first. */
 	#liveRuns: readonly LessonRun[] = [];
 
-	constructor(context: EngineContext, planOf: PlanCompiler) {
+	/** @param eventsMax a query whose run has more events throws a QuorateError */
+	constructor(context: EngineContext, planOf: PlanCompiler, eventsMax = Number.POSITIVE_INFINITY) {
+		this.#eventsMax = eventsMax;
 		this.#context = context;
 		this.planOf = planOf;
 	}
@@ -199,6 +202,7 @@ export class LessonSimulator {
 		);
 		const run =
 			reusable ?? new LessonRun(this.#context, this.planOf(point.setup), point, new Set([...needed, ...watch]));
+		run.eventsMax = this.#eventsMax;
 		// A run that throws must not be used again.
 		this.#liveRuns = this.#liveRuns.filter((live) => live !== run);
 		const takeSnapshot = (): void =>

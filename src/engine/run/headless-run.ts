@@ -30,7 +30,7 @@ export interface HeadlessRun {
 }
 
 /** Windows between two checks of the event limit. */
-const windowsPerSlice = 64;
+export const windowsPerSlice = 64;
 
 /** Null if the run has more than `eventsMax` events. */
 export type RunEnd = { readonly digest: string; readonly events: number } | null;

@@ -21,12 +21,19 @@ import {
 import { findStepBoundary, placeExample } from "../../application/lesson-editor/placement.ts";
 import { withStandInSolutions } from "../../application/lesson-editor/solutions.ts";
 import { walkLesson } from "../../engine/lesson/lesson-walk.ts";
+import { surveyTries } from "../../engine/lesson/try-survey.ts";
 import { checkExercises } from "../../engine/program-test/program-tests.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { LabProblemsError } from "../../shared/lab/problems.ts";
 import { decodeText } from "../../shared/text/text-decoding.ts";
 import { engineContext } from "../run/engine-context.ts";
-import { createPlanCache, type LessonText, parseWithLabs, withLibraryLabs } from "../run/lesson-catalog.ts";
+import {
+	createPlanCache,
+	type LessonText,
+	lessonLabOf,
+	parseWithLabs,
+	withLibraryLabs,
+} from "../run/lesson-catalog.ts";
 import { copyLesson, isTrueAtPause, readDocument, readDocumentFile, unpackLabFiles } from "../run/lesson-documents.ts";
 import { attachPickedPrograms } from "../run/lesson-lab-files.ts";
 import { type TaskDeclarations, withFiles, withoutFiles } from "../threads/task-needs.ts";
@@ -94,7 +101,14 @@ function testLesson(parsed: ParsedLesson): readonly LessonProblem[] {
 		);
 		findings.push(...added.map(({ line, message }) => ({ line, message: `${message} (seed ${seed})` })));
 	}
-	return findings.map((finding) => ({ ...finding, severity: "error" }));
+	const surveys = surveyTries(engineContext, parsed, { planOf, labOf: lessonLabOf });
+	return [
+		...findings.map((finding): LessonProblem => ({ ...finding, severity: "error" })),
+		...surveys.flatMap(({ line, summary, warnings }): readonly LessonProblem[] => [
+			...warnings.map((warning): LessonProblem => ({ ...warning, severity: "warning" })),
+			{ severity: "info", line, message: summary },
+		]),
+	];
 }
 
 function writeInsertion({

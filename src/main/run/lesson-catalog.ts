@@ -19,7 +19,7 @@ import {
 import { picturesUsedBy } from "../../application/lesson/pictures.ts";
 import { requiredStepCount } from "../../application/lesson/step-count.ts";
 import { requireValidTask } from "../../engine/design-test/design-lab.ts";
-import { compile, embeddedLab } from "../../engine/run/lab-text.ts";
+import { compile, embeddedLab, type LabText } from "../../engine/run/lab-text.ts";
 import { registry, serviceProfiles, serviceTables } from "../../os/registry.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
@@ -96,9 +96,13 @@ function locateLesson(
 	return { id, path, fileName, language: language ?? defaultLanguage, library: isOwn ? library : undefined };
 }
 
+export const lessonLabOf = ({ lab, labText }: RunSetup): LabText =>
+	labText === undefined ? readLab(lab) : embeddedLab(lab, labText);
+
 /** @throws QuorateError as the lab compiler does */
-export function prepareLessonLab({ lab, labText, variant, parameters, commands, freePlay }: RunSetup): PreparedLab {
-	const source = labText === undefined ? readLab(lab) : embeddedLab(lab, labText);
+export function prepareLessonLab(setup: RunSetup): PreparedLab {
+	const { variant, parameters, commands, freePlay } = setup;
+	const source = lessonLabOf(setup);
 	const overrides = { variant: variant ?? undefined, parameters, story: commands, ...(freePlay && { freePlay }) };
 	return { lab: source, ...compile(source, registry, overrides) };
 }
@@ -111,8 +115,7 @@ export function createPlanCache(): PlanCompiler {
 		const key = JSON.stringify([lab, labText, variant, parameters, commands, freePlay]);
 		const plan = plans.get(key) ?? prepareLessonLab(setup).plan;
 		plans.set(key, plan);
-		if (setup.isDesignTask)
-			requireValidTask(serviceTables, labText === undefined ? readLab(lab) : embeddedLab(lab, labText), plan);
+		if (setup.isDesignTask) requireValidTask(serviceTables, lessonLabOf(setup), plan);
 		return plan;
 	};
 }

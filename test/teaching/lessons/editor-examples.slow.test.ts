@@ -24,7 +24,8 @@ function withExamples(original: LessonDocument, kinds: readonly ExampleKind[]): 
 
 function expectToPass(document: LessonDocument): void {
 	expect(tasks.checkDocument({ document, library }).problems).toEqual([]);
-	expect(tasks.testLesson(tasks.parseDocument({ document, library }))).toEqual([]);
+	const problems = tasks.testLesson(tasks.parseDocument({ document, library }));
+	expect(problems.filter(({ severity }) => severity !== "info")).toEqual([]);
 }
 
 test.each(sample(labIds(), ["ping", "leader-election", "ten-thousand-drives"]))(

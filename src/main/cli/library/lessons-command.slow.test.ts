@@ -35,6 +35,12 @@ test("lists the lessons", () => {
 	expect(lessons.map(({ id }) => id)).toContain("quorum");
 });
 
+test("lists the values that pass a try task", () => {
+	expect(runCommand("snapshot", { seeds: "1" }).output).toContain("  #price passes with 10 branches; fails with 2, ");
+	const { tries } = JSON.parse(runCommand("snapshot", { seeds: "1", json: true }).output);
+	expect(tries).toMatchObject([{ id: "price", values: expect.arrayContaining([{ value: 10, outcome: "solved" }]) }]);
+});
+
 test("passes a correct lesson and reports the line of a false claim", () => {
 	expect(runCommand("split-brain", { seeds: "1" })).toEqual({
 		code: exitCodes.ok,

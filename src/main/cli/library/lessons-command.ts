@@ -6,13 +6,14 @@ import { formatWarnings } from "../../../application/lesson/parse-lesson.ts";
 import { defaultLessonSeed } from "../../../application/lesson/simulation.ts";
 import { requiredStepCount } from "../../../application/lesson/step-count.ts";
 import { type Finding, walkLesson } from "../../../engine/lesson/lesson-walk.ts";
+import { surveyTries } from "../../../engine/lesson/try-survey.ts";
 import { checkExercises } from "../../../engine/program-test/program-tests.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { pluraliseUngrouped } from "../../../shared/plural.ts";
 import { languageOf } from "../../../shared/program/language.ts";
 import { requireAnswersOn } from "../../run/answer-policy.ts";
 import { engineContext } from "../../run/engine-context.ts";
-import { createPlanCache, listLessons, parseWithLabs } from "../../run/lesson-catalog.ts";
+import { createPlanCache, lessonLabOf, listLessons, parseWithLabs } from "../../run/lesson-catalog.ts";
 import type { CommandContext } from "../command-context.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
 import { type LibraryFlag, libraryOf, libraryOption } from "../library-flag.ts";
@@ -90,17 +91,25 @@ function checkLesson(name: string, { seeds: seedCount, json, ...flags }: Lessons
 	const findings: (Finding & { readonly seed?: number })[] = [...checkExercises(engineContext, parsed)];
 	for (const seed of seeds)
 		findings.push(...walkLesson(engineContext, parsed, { seed, planOf }).map((finding) => ({ ...finding, seed })));
-	const warnings = parsed.warnings.map(({ line, column, message }) => ({ line, column, message }));
+	const surveys = surveyTries(engineContext, parsed, { planOf, labOf: lessonLabOf });
+	const warnings = [
+		...parsed.warnings.map(({ line, column, message }) => ({ line, column, message })),
+		...surveys.flatMap((survey) => survey.warnings).map(({ line, message }) => ({ line, column: 1, message })),
+	];
+	const tries = surveys.map(({ id, line, values }) => ({ id, line, values }));
 	if (json === true)
-		terminal.line(JSON.stringify({ steps: steps.length, words: parsed.requiredWords, seeds, findings, warnings }));
+		terminal.line(
+			JSON.stringify({ steps: steps.length, words: parsed.requiredWords, seeds, findings, warnings, tries }),
+		);
 	else {
-		for (const warning of formatWarnings(parsed, text.fileName)) terminal.line(warning);
+		for (const warning of formatWarnings({ warnings }, text.fileName)) terminal.line(warning);
 		const verdict = warnings.length === 0 ? "PASS" : `PASS with ${pluraliseUngrouped(warnings.length, "warning")}`;
 		for (const { line, message, seed } of findings)
 			terminal.line(`${text.fileName}:${line}: ${message}${seed === undefined ? "" : ` (seed ${seed})`}`);
 		const size = `${pluraliseUngrouped(requiredStepCount(steps), "step")}, ${pluraliseUngrouped(parsed.requiredWords, "word")} before the optional part`;
 		if (findings.length === 0)
 			terminal.line(`${verdict}: ${size}; every claim is true with ${pluraliseUngrouped(seeds.length, "seed")}`);
+		for (const { summary } of surveys) terminal.line(`  ${summary}`);
 		for (const { id, file, levels } of findings.length === 0 ? programBlocksOf(steps).flatMap(languageBlocks) : []) {
 			const solution = parsed.solutions
 				.get(id)

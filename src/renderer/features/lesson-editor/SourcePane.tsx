@@ -105,7 +105,7 @@ function InsertMenu({ editor }: PaneProps): ReactElement {
 }
 
 function Problems({ editor }: PaneProps): ReactElement {
-	const { problems, findings, test, base, hasUnsavedChanges } = useStore(editor.store, (state) => state);
+	const { problems, findings, results, test, base, hasUnsavedChanges } = useStore(editor.store, (state) => state);
 	const status = hasUnsavedChanges ? "unsaved" : base === null ? "fresh" : "saved";
 	const distinct = new Map(
 		[...problems, ...findings].map((problem) => [`${problem.line} ${problem.message}`, problem]),
@@ -123,8 +123,8 @@ function Problems({ editor }: PaneProps): ReactElement {
 					? labels.testStates[test]
 					: labels.problems(distinct.size)}
 			</p>
-			{[...distinct].map(([key, { severity, line, message }]) => (
-				<button key={key} type="button" onClick={() => show(line)}>
+			{[...distinct.values(), ...results].map(({ severity, line, message }) => (
+				<button key={`${line} ${message}`} type="button" onClick={() => show(line)}>
 					<strong className={severity === "error" ? "tone-bad" : "soft"}>{labels.line(line)}</strong> {message}
 				</button>
 			))}

@@ -37,6 +37,8 @@ interface LessonEditorState extends LessonDocument {
 	readonly problems: readonly LessonProblem[];
 	/** Of the last full check. Each follows its line until that line is edited. */
 	readonly findings: readonly LessonProblem[];
+	/** What the last full check has measured. Any edit can change that. */
+	readonly results: readonly LessonProblem[];
 	readonly test: "none" | "running" | "done";
 	readonly conflict: CallReply<"lessonEditor.save"> | null;
 }
@@ -74,6 +76,7 @@ export class LessonEditor {
 			outline: null,
 			problems: [],
 			findings: [],
+			results: [],
 			test: "none",
 			conflict: null,
 		});
@@ -209,7 +212,7 @@ export class LessonEditor {
 
 	#change(changes: Partial<LessonEditorState>): void {
 		this.#tests.abort();
-		this.store.set({ ...changes, outline: null, test: "none" });
+		this.store.set({ ...changes, outline: null, results: [], test: "none" });
 		this.#keepDraft();
 		this.#checks.request();
 	}
@@ -244,7 +247,9 @@ export class LessonEditor {
 		try {
 			if (!(await this.#isValid(document))) return;
 			const { problems } = await this.host.client.call("lessonEditor.test", document, { signal });
-			if (this.isCurrent(document)) this.store.set({ findings: problems, test: "done" });
+			const results = problems.filter(({ severity }) => severity === "info");
+			const findings = problems.filter((problem) => !results.includes(problem));
+			if (this.isCurrent(document)) this.store.set({ findings, results, test: "done" });
 		} finally {
 			if (this.state.test === "running") this.store.set({ test: "none" });
 		}
