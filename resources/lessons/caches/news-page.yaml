@@ -3,13 +3,15 @@ format: 1
 id: news-page
 title: A cached news page
 shows: A cache answers quickly and spares the origin, but its copy can be out of date.
-duration: 30s
+duration: ${length}
 
 parameters:
   - { name: ttl, title: Time to live (TTL), type: duration, min: 100ms, max: 1h, default: 6s }
+  # The lesson's task uses 7400ms, which no cycle of the cache keeps in step with. With 10s, some long TTLs are lucky.
   - { name: change, title: The page changes every, type: duration, min: 1s, max: 1h, default: 10s }
   - { name: rate, title: Visitors per second, type: integer, min: 1, max: 200, default: 2 }
   - { name: coalesce, title: Request coalescing, type: choice, choices: ["on", "off"], default: "off" }
+  - { name: length, title: Length of the run, type: duration, min: 10s, max: 10min, default: 30s }
 
 nodes:
   - name: visitors

@@ -29,6 +29,23 @@ function readSavedLessons(release: string): readonly (readonly [id: string, rele
 
 const savedLessons = ["92d67826", "6c8c6553"].flatMap(readSavedLessons);
 
+test("a TTL that passed in Caches only by luck is kept, and so is the rest of the finished lesson", () => {
+	const saved = readSavedLessons("6c8c6553").find(([id]) => id === "caches")?.[2];
+	const log = actionLog
+		.parse(saved?.log)
+		.map((action) => (action.kind === "answer" && action.block === "ttl" ? { ...action, text: "10" } : action));
+	const lesson = { ...readLesson("caches").lesson, earlier: null };
+	const work = foldLog(log);
+	const progress = new LessonSimulator(engineContext, createPlanCache()).run(
+		deriveProgress({ lesson, seed: defaultLessonSeed, isAssigned: false }, work),
+		expressionsInLesson(lesson),
+	);
+	expect(work.isDone).toBe(true);
+	expect(progress.map(describeStep)).toEqual(
+		saved?.steps.map((step) => step.replace("ttl done 2 right", "ttl open 10 wrong")),
+	);
+});
+
 test.each(savedLessons)("%s keeps the step, answers and verdicts of release %s", (id, _, saved) => {
 	const lessonCase = {
 		lesson: { ...readLesson(id).lesson, earlier: null },

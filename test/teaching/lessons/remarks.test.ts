@@ -96,7 +96,7 @@ describe("on the page", () => {
 
 	test("the lesson on deadlocks suggests a shorter timeout after one that was too long", async () => {
 		await tab.practise("deadlock", 4);
-		await tab.answer({ text: "1000" });
+		await tab.answer({ text: "2000" });
 		expect(tab.lesson.state.values.remarks).toContainEqual(expect.objectContaining({ isHint: true }));
 	});
 });

@@ -18,7 +18,7 @@ export const largeService: TaskCases = {
 		},
 	},
 	caches: {
-		ttl: { solutions: [["2"], ["3"]], mistakes: [["0.5"], ["60"]] },
+		ttl: { solutions: [["2"], ["3"]], mistakes: [["0.5"], ["10"], ["60"]] },
 		outage: {
 			solutions: [
 				["crash origin", ...waits(2)],
