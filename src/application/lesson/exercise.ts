@@ -2,6 +2,7 @@
 
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
+import { isSameDesign } from "../../shared/design/same-design.ts";
 import { composeDesign, designFileName, startingDesign } from "../../shared/design/task.ts";
 import { attachFiles, detachFiles } from "../../shared/program/attached-files.ts";
 import { languageOf, type ProgramLanguage } from "../../shared/program/language.ts";
@@ -96,20 +97,31 @@ export function testDigest(lesson: Pick<Lesson, "labs">, block: ProgramBlock, co
 	return codeDigest(code) + codeDigest(labTextOf(lesson, block));
 }
 
+/** The `codeDigest` of the code, and of each other version of a design whose test also holds for it. */
+export function equivalentDigests(
+	block: Pick<ProgramBlock, "file">,
+	code: string,
+	versions: readonly string[],
+): readonly string[] {
+	return [code, ...(isDesign(block) ? versions.filter((version) => isSameDesign(version, code)) : [])].map(codeDigest);
+}
+
 function findLastTest(
 	{ file }: ProgramBlock,
 	code: string,
 	work: BlockWork | undefined,
 ): BlockWork["tests"][number] | undefined {
-	const digest = codeDigest(code);
-	return work?.tests.findLast((test) => storedLanguage(test) === languageOf(file) && test.digest.startsWith(digest));
+	const tests = work?.tests.filter((test) => storedLanguage(test) === languageOf(file)) ?? [];
+	if (tests.length === 0) return undefined;
+	const digests = equivalentDigests({ file }, code, work?.codeVersions[languageOf(file)] ?? []);
+	return tests.findLast((test) => digests.some((digest) => test.digest.startsWith(digest)));
 }
 
 /** Whether the last test of the current code is known to have used today's lab. An update can change the judge. */
 export function isTestCurrent(lesson: Pick<Lesson, "labs">, block: ProgramBlock, work: BlockWork | undefined): boolean {
 	const program = answeredProgram(lesson, block, work);
 	const code = codeOfFile(lesson, program, work);
-	return findLastTest(program, code, work)?.digest === testDigest(lesson, program, code);
+	return findLastTest(program, code, work)?.digest.endsWith(codeDigest(labTextOf(lesson, program))) === true;
 }
 
 export function codeStatus(lesson: Pick<Lesson, "labs">, block: ProgramBlock, work: BlockWork | undefined): CodeStatus {

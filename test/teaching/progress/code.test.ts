@@ -50,7 +50,10 @@ test("the latest versions keep their results, and the last one that passed outla
 	}
 	const log = entries.map(({ action }) => action);
 	const latest = Array.from({ length: 9 }, (_, age) => ({ text: String(29 - age), result: "failed" }));
-	expect(listVersions(log, "counter")).toEqual([...latest, { text: "2", result: "passed" }]);
+	expect(listVersions(log, { id: "counter", file: "counter.js" })).toEqual([
+		...latest,
+		{ text: "2", result: "passed" },
+	]);
 });
 
 test("logs with code merge to the same result in any order", () => {

@@ -6,6 +6,7 @@ import { type ActionLog, type LessonLogStore, languageField } from "../../../../
 import {
 	codeDigest,
 	currentCode,
+	equivalentDigests,
 	isDesign,
 	labTextWithCode,
 	type ProgramBlock,
@@ -46,13 +47,13 @@ export interface CodeVersion {
 }
 
 /** The distinct texts of a block with one language, newest first. */
-export function listVersions(log: ActionLog, block: string): readonly CodeVersion[] {
-	const actions = log.filter((action) => "block" in action && action.block === block).reverse();
+export function listVersions(log: ActionLog, block: Pick<ProgramBlock, "id" | "file">): readonly CodeVersion[] {
+	const actions = log.filter((action) => "block" in action && action.block === block.id).reverse();
 	const tests = actions.filter((action) => action.kind === "tested");
 	const texts = new Set(actions.flatMap((action) => (action.kind === "code" ? [action.text] : [])));
 	return [...texts].map((text) => {
-		const digest = codeDigest(text);
-		const test = tests.find((each) => each.digest.startsWith(digest));
+		const digests = equivalentDigests(block, text, [...texts]);
+		const test = tests.find((each) => digests.some((digest) => each.digest.startsWith(digest)));
 		return { text, result: test === undefined ? "unknown" : test.isPassed ? "passed" : "failed" };
 	});
 }
@@ -64,6 +65,7 @@ export class ExerciseSource implements CodeSource {
 	readonly closed: AbortSignal;
 	readonly starter: SourceFiles;
 	readonly levels: CodeSource["levels"];
+	readonly isAssigned: boolean;
 	readonly fileCharsMax = lessonLimits.codeChars;
 	readonly #lesson: LessonCase["lesson"];
 	readonly #isPreview: boolean;
@@ -74,7 +76,7 @@ export class ExerciseSource implements CodeSource {
 	#reportedProblem = "";
 
 	constructor(
-		{ lesson, seed, isPreview = false }: LessonState,
+		{ lesson, seed, isAssigned, isPreview = false }: LessonState,
 		block: ProgramBlock,
 		dependencies: ExerciseSourceDependencies,
 	) {
@@ -83,6 +85,7 @@ export class ExerciseSource implements CodeSource {
 		this.#block = block;
 		this.#dependencies = dependencies;
 		this.#starterCode = starterCode(lesson, block);
+		this.isAssigned = isAssigned;
 		this.title = lesson.title;
 		this.setup = { variant: block.variant, parameters: block.parameters, story: [], seed: block.seed ?? seed };
 		this.levels = block.levels;
@@ -107,7 +110,7 @@ export class ExerciseSource implements CodeSource {
 
 	/** The stored versions, including the current one. */
 	get versions(): readonly CodeVersion[] {
-		return listVersions(this.#dependencies.journal.stored, this.#block.id).filter(
+		return listVersions(this.#dependencies.journal.stored, this.#block).filter(
 			({ text }) => text !== this.#starterCode,
 		);
 	}
