@@ -79,9 +79,9 @@ design:
           - service: power-supply
     - id: witness
       title: Witness
-      help: Helps to decide which server is active. Link it to both, and set their guard to “quorum” or “lease”.
+      help: Link it to both servers. If their guard is “quorum”, it is one of three voters. If it is “lease”, the witness alone decides which server is active.
       max: 1
-      sole: Unless the servers can vote for each other, neither stays active without the witness.
+      sole: A lease comes only from the witness. A quorum can do without the witness, but only if the servers have a link between them.
       node: { role: witness, services: [{ service: pair-witness, config: { leader: 600ms } }] }
     - id: power
       title: Power switch
@@ -114,7 +114,9 @@ design:
     - check: no-order-lost
       text: The servers must agree on which of them is active, and a replaced server must be kept from writing. Look at their links, their guard and the database.
     - check: served
-      text: A server takes over only if its guard succeeds. It must get the witness's vote, or switch the other server off through the power switch and that server's power controller.
+      text: A server takes over only if its guard succeeds. It must get a second vote or the witness's lease, or switch the other server off through the power switch and that server's power controller.
     - check: settled
       text: Without contact, each server thinks that the other has crashed. Even with a link between them, they need a guard that asks a witness or a power switch.
+    - check: both-running
+      text: With the guard “stonith”, a server that hears no heartbeats has the other one switched off. Heartbeats need a link between the servers.
   randomDelay: 500ms
