@@ -6,7 +6,7 @@
 import { count, type Infer, index, jobId, list, runId, text, ticket, timeUs, z } from "../../shared/encoding/schema.ts";
 import { attachedSourceCharsMax } from "../../shared/program/attached-files.ts";
 import { faultKinds } from "../../shared/search/fault-kinds.ts";
-import { searchProgress, searchResult, searchSpec } from "../../shared/search/search-spec.ts";
+import { searchFailure, searchProgress, searchResult, searchSpec } from "../../shared/search/search-spec.ts";
 import { sweepLayout, sweepRow } from "../batch/sweep-row.ts";
 import { sweepSpec } from "../batch/sweep-spec.ts";
 import { jobView } from "./library-views.ts";
@@ -88,6 +88,11 @@ export const batchCalls = {
 	"tests.startDesign": {
 		request: z.strictObject({ task: labText, design: labText }),
 		reply: z.strictObject({ test: searchView }),
+	},
+	/** Sentences on the open settings with which a failed run of a design's test passes. */
+	"tests.findRemedies": {
+		request: z.strictObject({ task: labText, design: labText, seed: count, commands: searchFailure.shape.commands }),
+		reply: z.strictObject({ remedies: z.array(z.string()) }),
 	},
 	/** Like `searches.open`, but for a report that has outlived its test. The lab's scenario has the faults. */
 	"tests.open": {

@@ -11,6 +11,7 @@ import { omitFault } from "../../engine/faults/omitted-faults.ts";
 import { addedCommandLines, recoverOverrides } from "../../engine/run/recover-overrides.ts";
 import { prepareSearch } from "../../engine/search/search-setup.ts";
 import { prepareSweep } from "../../engine/sweep/sweep-setup.ts";
+import { findDesignRemedies } from "../../engine/why/design-remedies.ts";
 import { serviceTables } from "../../os/registry.ts";
 import { scenarioLine, withRestGroup } from "../../shared/command/command-grammar.ts";
 import { isSkipLine } from "../../shared/command/descriptors/skip.ts";
@@ -277,6 +278,7 @@ export class LogReader {
 		prepareSweep: ({ lab, spec }) => prepareSweep(engineContext, withSweptSettings(lab, spec), spec),
 		prepareSearch: ({ lab, spec }) => prepareSearch(engineContext, lab, spec),
 		designLab: (texts) => buildDesignLab(serviceTables, texts),
+		designRemedies: ({ lab, failedRun }) => findDesignRemedies(engineContext, lab, failedRun),
 		prepareTask,
 		savedBatch: ({ path }) => readSavedBatch(path),
 		setup: ({ plan, labText }) => {

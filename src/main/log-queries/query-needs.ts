@@ -6,6 +6,7 @@ export const queryNeeds: { readonly [Name in QueryName]: TaskDeclaration<QueryPa
 	causes: withoutFiles,
 	checkLab: ({ folder }) => (folder === undefined ? withoutFiles : withFiles),
 	coupling: withoutFiles,
+	designRemedies: withoutFiles,
 
 	designLab: briefWithoutFiles,
 	prepareSearch: briefWithoutFiles,

@@ -13,6 +13,7 @@ import type { Omission } from "../../engine/faults/omitted-faults.ts";
 import type { LabText } from "../../engine/run/lab-text.ts";
 import type { SearchSetup } from "../../engine/search/search-setup.ts";
 import type { SweepSetup } from "../../engine/sweep/sweep-setup.ts";
+import type { FailedRun } from "../../engine/why/design-remedies.ts";
 import type { SavedRun } from "../../engine/why/saved-run.ts";
 import type { SerialisedError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
@@ -109,6 +110,10 @@ interface OtherQueries {
 	readonly prepareSearch: {
 		readonly params: { readonly lab: LabText; readonly spec: SearchSpec };
 		readonly result: SearchSetup;
+	};
+	readonly designRemedies: {
+		readonly params: { readonly lab: LabText; readonly failedRun: FailedRun };
+		readonly result: readonly string[];
 	};
 	readonly designLab: {
 		readonly params: { readonly task: LabText; readonly design: string };

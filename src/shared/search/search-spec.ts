@@ -154,7 +154,7 @@ const failureCause = z.strictObject({
 	hasHiddenFault: z.boolean(),
 });
 
-const searchFailure = z.strictObject({
+export const searchFailure = z.strictObject({
 	seed: count,
 	/** The id of the failed check, or the name of an invariant. */
 	check: text(200),

@@ -4,6 +4,7 @@ import { testVerdict } from "../../../src/application/batch/test-verdict.ts";
 import { Choices } from "../../../src/engine/faults/choices.ts";
 import { findFailureInline } from "../../../src/engine/search/inline-search.ts";
 import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
+import { findDesignRemedies } from "../../../src/engine/why/design-remedies.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { lessonIds } from "../../../src/main/run/lesson-catalog.ts";
 import { designLevels, levelsBefore } from "../../../src/shared/design/levels.ts";
@@ -76,10 +77,52 @@ test.each([
 		/^Only 1 of the 3 machines that work as “Name server” is left, but a majority of 3 is 2\.$/,
 	],
 	["design-failover", "only fencing tokens", /a witness/],
+	["design-failover", "a lease from one witness", /^A lease comes only from the witness/],
 	["design-failover", "no power controller", /^A server takes over/],
 	["design-failover", "one power controller", /^A server takes over/],
 ] as const)("the report on %s with %s names only what is missing", (task, title, diagnosis) => {
 	expect(testDesign(caseOf(task, title)).design?.diagnosis).toMatch(diagnosis);
+});
+
+describe("the settings that let a design fail", () => {
+	function remediesOf(design: DesignCase): readonly string[] {
+		const { seed, commands } = testDesign(design);
+		return findDesignRemedies(engineContext, designLab(design), { seed: seed!, commands, firstSeed: 1 });
+	}
+
+	test.each([
+		[
+			"design-failover",
+			"a lease from one witness",
+			["“guard: quorum” instead of “guard: lease” on server-1 and server-2"],
+		],
+		[
+			"design-failover",
+			"a quorum without fencing tokens",
+			["“tokens: checked” instead of “tokens: ignored” on database"],
+		],
+		[
+			"design-shop",
+			"a database that nobody uses",
+			[
+				"“carts: database” instead of “carts: memory” on web-1, web-2 and web-3",
+				"“sticky: cookie” instead of “sticky: off” on balancer-1 and balancer-2",
+			],
+		],
+	] as const)("are named for %s with %s, without a promise about later runs", (task, title, changes) => {
+		expect(remediesOf(caseOf(task, title))).toEqual([
+			...changes.map((change) => `With ${change}, this run passes every check.`),
+			expect.stringContaining("Later runs may still fail"),
+		]);
+	});
+
+	test.each([
+		["design-failover", "no power controller", "no guard at all would fail an earlier run"],
+		["design-shop", "sticky sessions", "the database is missing"],
+		["design-storage", "one region", "no setting is open"],
+	] as const)("are not named for %s with %s, where %s", (task, title, _reason) => {
+		expect(remediesOf(caseOf(task, title))).toEqual([]);
+	});
 });
 
 test("the report says why a machine stopped", () => {

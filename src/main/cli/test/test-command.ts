@@ -1,5 +1,6 @@
 /** `quorate test`: tests a program with a Maelstrom workload, or against an exercise. Thread: main. */
 
+import { findDesignRemedies } from "../../../engine/why/design-remedies.ts";
 import { programErrorsCheck } from "../../../shared/check/check.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { isWasmPath } from "../../../shared/program/source-path.ts";
@@ -18,6 +19,7 @@ import {
 	type WatchRun,
 	waitsOf,
 } from "../../maelstrom/test-run.ts";
+import { engineContext } from "../../run/engine-context.ts";
 import { requireNewSessionPath } from "../../run/session-file.ts";
 import type { CommandContext } from "../command-context.ts";
 import type { ExitCode } from "../exit-codes.ts";
@@ -172,6 +174,10 @@ async function reportOutcome(test: Test, { result, run }: TestOutcome, execution
 	const context = { isProgramError: result.failure?.check === programErrorsCheck.id };
 	const print = (lines: readonly string[]): void => void terminal.line(lines.join("\n"));
 	try {
+		if (setup.design !== undefined && result.failure !== null && !execution.interruption.signal.aborted) {
+			const failedRun = { ...result.failure, firstSeed: setup.spec.firstSeed };
+			report = { ...report, remedies: findDesignRemedies(engineContext, setup.lab, failedRun) };
+		}
 		if (save !== undefined && run !== null) {
 			await saveRun({ result, run }, { path: save, replaces: force });
 			report = { ...report, saved: save };

@@ -24,6 +24,8 @@ import type { LevelReport } from "./test-levels.ts";
 /** Also the `--json` output. Its fields are documented: add, but never change or remove. */
 export interface TestReport extends Pick<TestVerdict, "status" | "summary" | "explanation" | "design"> {
 	readonly seedsTried: number;
+	/** After a design has failed: sentences on the open settings with which that run passes. */
+	readonly remedies?: readonly string[];
 	/** After a pass of transactions: what the checker cannot see in this workload, if anything. */
 	readonly caveat: string | null;
 	/** After a pass of a workload: what it could not show. */
@@ -195,6 +197,7 @@ export function testReportLines(report: TestReport, context: ReportContext): rea
 	return [
 		summary,
 		...(isProgramError && errors.length > 0 ? [] : reasonLines(report)),
+		...labelled("setting", report.remedies ?? []),
 		...labelled("note", optional(report.caveat)),
 		...labelled("lag", status === "failed" && report.lag !== null ? [certainFailureText] : []),
 		...labelled("requests", historyLines(checks)),

@@ -210,6 +210,11 @@ function testHandlers({
 			const lab = await fileReader.query("designLab", { task: unnamedLab(task), design });
 			return { test: toSearchView(await tests.startLab(lab, testSpec())) };
 		},
+		"tests.findRemedies": async ({ task, design, seed, commands }) => {
+			const failedRun = { seed, commands, firstSeed: testSpec().firstSeed };
+			const lab = await fileReader.query("designLab", { task: unnamedLab(task), design });
+			return { remedies: await fileReader.query("designRemedies", { lab, failedRun }) };
+		},
 		"tests.open": async ({ labText, seed, atUs, speed }) => {
 			const failure = { lab: unnamedLab(labText), overrides: {}, seed, speed, pauseAtUs: atUs + 1 };
 			return { run: toRunView(await runs.reproduce(failure)) };

@@ -1,5 +1,6 @@
 /** The progress of a design's test, and its report. */
 import type { ReactElement } from "react";
+import { isSameDesign } from "../../../../shared/design/same-design.ts";
 import { useApp } from "../../../parts/context.ts";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
@@ -37,7 +38,8 @@ export function DesignTest({ design }: { readonly design: DesignController }): R
 
 function Report({ design, report }: { readonly design: DesignController; readonly report: TestReport }): ReactElement {
 	const app = useApp();
-	const isOutdated = useEditingState(() => !design.editing.document.matches(designIn(report.inputs.files)));
+	const isOutdated = useEditingState(({ text }) => !isSameDesign(text, designIn(report.inputs.files)));
+	const remedies = useStore(design.store, (state) => state.remedies);
 	const { verdict } = report;
 	const level = shownLevelOf(report);
 	return (
@@ -46,6 +48,7 @@ function Report({ design, report }: { readonly design: DesignController; readonl
 			{isOutdated && <p className="tone-warning">{labels.outdated}</p>}
 			{verdict.design?.diagnosis && <p className="workbench-explanation">{verdict.design.diagnosis}</p>}
 			<p>{verdict.summary}</p>
+			{remedies.length > 0 && <p className="workbench-explanation">{remedies.join(" ")}</p>}
 			{report.result.failure !== null && (
 				<button type="button" className="button primary" onClick={() => void app.attempt(design.openFailure(report))}>
 					{testLabels.open}

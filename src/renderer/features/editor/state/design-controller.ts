@@ -16,7 +16,7 @@ import { strings } from "../../../strings.ts";
 import { seekViolationAtEnd } from "../../explore/state/first-violation.ts";
 import type { ExerciseSource } from "../../lessons/state/exercise-source.ts";
 import type { FreePlay } from "../../library/state/free-play.ts";
-import { CodeTest, type PreparedTest, type TestReport } from "../../workbench/state/code-test.ts";
+import { CodeTest, type PreparedTest, reportOf, type TestReport } from "../../workbench/state/code-test.ts";
 import { forgetStored, readTest, storeTest } from "../../workbench/state/tab-storage.ts";
 import { DesignEditing } from "./design-editing.ts";
 import { isError } from "./editing-state.ts";
@@ -36,10 +36,16 @@ export interface DesignSource {
 	readonly taskText: string;
 }
 
+interface DesignState {
+	readonly tab: DesignTab;
+	/** The settings that let the tested design fail. They arrive after the report. */
+	readonly remedies: readonly string[];
+}
+
 export const designIn = (files: SourceFiles): string => required(files.get(designFileName), "the text of a design");
 
 export class DesignController {
-	readonly store = new Store<{ readonly tab: DesignTab }>({ tab: "task" });
+	readonly store = new Store<DesignState>({ tab: "task", remedies: [] });
 	readonly editing: DesignEditing;
 	readonly test: CodeTest;
 	readonly source: ExerciseSource;
@@ -61,6 +67,7 @@ export class DesignController {
 		if (test !== null) {
 			this.test.store.set({ test });
 			this.store.set({ tab: "test" });
+			void host.attempt(this.#findRemedies(test));
 		}
 		this.#followSource();
 		this.#checks.request();
@@ -72,7 +79,7 @@ export class DesignController {
 	}
 
 	async runTest(): Promise<void> {
-		this.store.set({ tab: "test" });
+		this.store.set({ tab: "test", remedies: [] });
 		const test = await this.test.run({
 			prepare: () => this.#prepareTest(),
 			onVerdict: (report) => this.#record(report),
@@ -80,7 +87,9 @@ export class DesignController {
 		const failed = test?.levels.find(({ status }) => status !== "passed");
 		if (failed !== undefined) this.test.showLevel(failed.id);
 		const { state } = this.test;
-		if (state.kind === "finished" && !this.source.closed.aborted) storeTest(this.source.setup, state);
+		if (state.kind !== "finished" || this.source.closed.aborted) return;
+		storeTest(this.source.setup, state);
+		await this.#host.attempt(this.#findRemedies(state));
 	}
 
 	/** Shows the run that broke the tested design, which may be an earlier one. */
@@ -115,6 +124,22 @@ export class DesignController {
 	restore(design: string): Promise<void> {
 		this.editing.select(undefined);
 		return this.source.restore(design);
+	}
+
+	/** They are hints, so an assignment has none. Nor has practice while an assignment turns off this lab's solvers. */
+	async #findRemedies({ inputs, result }: TestReport): Promise<void> {
+		if (result.failure === null || this.source.isAssigned) return;
+		const host = this.#host;
+		const task = this.#taskText;
+		if ((await host.findSolverLock?.(String(readTask(task).data.id))) != null) return;
+		const { seed, commands } = result.failure;
+		const { remedies } = await host.client.call("tests.findRemedies", {
+			task,
+			design: designIn(inputs.files),
+			seed,
+			commands,
+		});
+		if (reportOf(this.test.state)?.result === result) this.store.set({ remedies });
 	}
 
 	/** The session of the earlier run stays. Live, these runs would soon reach their limit. */
