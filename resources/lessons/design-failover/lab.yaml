@@ -81,7 +81,7 @@ design:
       title: Witness
       help: Link it to both servers. If their guard is “quorum”, it is one of three voters. If it is “lease”, the witness alone decides which server is active.
       max: 1
-      sole: A lease comes only from the witness. A quorum can do without the witness, but only if the servers have a link between them.
+      sole: Without the witness, no server gets a lease, and servers that have no link to each other get no quorum.
       node: { role: witness, services: [{ service: pair-witness, config: { leader: 600ms } }] }
     - id: power
       title: Power switch

@@ -158,7 +158,7 @@ export function parseLesson({
 	};
 }
 
-export const formatWarnings = ({ warnings }: Pick<ParsedLesson, "warnings">, fileName: string): readonly string[] =>
+export const formatWarnings = ({ warnings }: ParsedLesson, fileName: string): readonly string[] =>
 	warnings.map(({ line, column, message }) => `${fileName}:${line}:${column}: warning: ${message}`);
 
 const defaultChapter = (steps: readonly LessonStep[]): string =>

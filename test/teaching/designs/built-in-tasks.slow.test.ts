@@ -77,7 +77,7 @@ test.each([
 		/^Only 1 of the 3 machines that work as “Name server” is left, but a majority of 3 is 2\.$/,
 	],
 	["design-failover", "only fencing tokens", /a witness/],
-	["design-failover", "a lease from one witness", /^A lease comes only from the witness/],
+	["design-failover", "a lease from one witness", /^Without the witness, no server gets a lease/],
 	["design-failover", "no power controller", /^A server takes over/],
 	["design-failover", "one power controller", /^A server takes over/],
 ] as const)("the report on %s with %s names only what is missing", (task, title, diagnosis) => {

@@ -92,9 +92,10 @@ function checkLesson(name: string, { seeds: seedCount, json, ...flags }: Lessons
 	for (const seed of seeds)
 		findings.push(...walkLesson(engineContext, parsed, { seed, planOf }).map((finding) => ({ ...finding, seed })));
 	const surveys = surveyTries(engineContext, parsed, { planOf, labOf: lessonLabOf });
+	const tryWarnings = surveys.flatMap((survey) => survey.warnings);
 	const warnings = [
 		...parsed.warnings.map(({ line, column, message }) => ({ line, column, message })),
-		...surveys.flatMap((survey) => survey.warnings).map(({ line, message }) => ({ line, column: 1, message })),
+		...tryWarnings.map(({ line, message }) => ({ line, column: 1, message })),
 	];
 	const tries = surveys.map(({ id, line, values }) => ({ id, line, values }));
 	if (json === true)
@@ -102,7 +103,8 @@ function checkLesson(name: string, { seeds: seedCount, json, ...flags }: Lessons
 			JSON.stringify({ steps: steps.length, words: parsed.requiredWords, seeds, findings, warnings, tries }),
 		);
 	else {
-		for (const warning of formatWarnings({ warnings }, text.fileName)) terminal.line(warning);
+		for (const warning of formatWarnings(parsed, text.fileName)) terminal.line(warning);
+		for (const { line, message } of tryWarnings) terminal.line(`${text.fileName}:${line}:1: warning: ${message}`);
 		const verdict = warnings.length === 0 ? "PASS" : `PASS with ${pluraliseUngrouped(warnings.length, "warning")}`;
 		for (const { line, message, seed } of findings)
 			terminal.line(`${text.fileName}:${line}: ${message}${seed === undefined ? "" : ` (seed ${seed})`}`);

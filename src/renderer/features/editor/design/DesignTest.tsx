@@ -48,12 +48,13 @@ function Report({ design, report }: { readonly design: DesignController; readonl
 			{isOutdated && <p className="tone-warning">{labels.outdated}</p>}
 			{verdict.design?.diagnosis && <p className="workbench-explanation">{verdict.design.diagnosis}</p>}
 			<p>{verdict.summary}</p>
-			{remedies.length > 0 && <p className="workbench-explanation">{remedies.join(" ")}</p>}
 			{report.result.failure !== null && (
 				<button type="button" className="button primary" onClick={() => void app.attempt(design.openFailure(report))}>
 					{testLabels.open}
 				</button>
 			)}
+			{/* They arrive later, and must not move the button. */}
+			{remedies.length > 0 && <p>{remedies.join(" ")}</p>}
 			{verdict.explanation !== verdict.design?.diagnosis && <p className="soft">{verdict.explanation}</p>}
 			<LevelList test={report} running={undefined} onSelect={(id) => design.test.showLevel(id)} />
 			{verdict.status !== "passed" && level !== undefined && level.summary !== verdict.summary && (
