@@ -98,12 +98,9 @@ export function testDigest(lesson: Pick<Lesson, "labs">, block: ProgramBlock, co
 }
 
 /** The `codeDigest` of the code, and of each other version of a design whose test also holds for it. */
-export function equivalentDigests(
-	block: Pick<ProgramBlock, "file">,
-	code: string,
-	versions: readonly string[],
-): readonly string[] {
-	return [code, ...(isDesign(block) ? versions.filter((version) => isSameDesign(version, code)) : [])].map(codeDigest);
+export function equivalentDigests(file: string, code: string, versions: readonly string[]): readonly string[] {
+	const equivalents = isDesign({ file }) ? versions.filter((version) => isSameDesign(version, code)) : [];
+	return [code, ...equivalents].map(codeDigest);
 }
 
 function findLastTest(
@@ -113,7 +110,7 @@ function findLastTest(
 ): BlockWork["tests"][number] | undefined {
 	const tests = work?.tests.filter((test) => storedLanguage(test) === languageOf(file)) ?? [];
 	if (tests.length === 0) return undefined;
-	const digests = equivalentDigests({ file }, code, work?.codeVersions[languageOf(file)] ?? []);
+	const digests = equivalentDigests(file, code, work?.codeVersions[languageOf(file)] ?? []);
 	return tests.findLast((test) => digests.some((digest) => test.digest.startsWith(digest)));
 }
 

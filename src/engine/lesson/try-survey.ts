@@ -7,41 +7,33 @@ import { expressionsInLesson } from "../../application/lesson/expressions.ts";
 import type { PlanCompiler, RunSetup } from "../../application/lesson/lab-validator.ts";
 import { type BlockOf, type Remark, remarksOf } from "../../application/lesson/lesson.ts";
 import type { ParsedLesson } from "../../application/lesson/parse-lesson.ts";
-import { initialRunPoint, type LessonCase, type Trial } from "../../application/lesson/progress.ts";
+import { initialRunPoint, type Trial } from "../../application/lesson/progress.ts";
 import { responsesToTrial } from "../../application/lesson/remarks.ts";
-import { defaultLessonSeed, type Simulated } from "../../application/lesson/simulation.ts";
+import { defaultLessonSeed } from "../../application/lesson/simulation.ts";
 import { tryValue } from "../../application/lesson/tasks.ts";
 import { isUnloggedBug, QuorateError, required } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
 import type { EngineContext } from "../context.ts";
 import type { LabText } from "../run/lab-text.ts";
 import { LessonSimulator } from "./lesson-simulator.ts";
-import type { Finding } from "./lesson-walk.ts";
 import { valuesToTry } from "./try-values.ts";
 
 /** The end of a parameter's range can give a run that would take hours. */
 const eventsMax = 2_000_000;
 
-interface TriedValue {
+interface Attempt {
 	readonly value: number;
 	/** `untested`: the lab refuses the value, or the run is too long. */
 	readonly outcome: Trial["outcome"] | "untested";
+	readonly responses: readonly Remark[];
 }
-
-type Attempt = TriedValue & { readonly responses: readonly Remark[] };
 
 export interface TrySurvey {
-	readonly id: string;
 	readonly line: number;
 	/** In ascending order. */
-	readonly values: readonly TriedValue[];
+	readonly attempts: readonly Attempt[];
 	readonly summary: string;
-	readonly warnings: readonly Finding[];
-}
-
-interface SurveyOptions {
-	readonly planOf: PlanCompiler;
-	readonly labOf: (setup: RunSetup) => LabText;
+	readonly warnings: readonly string[];
 }
 
 const outcomeLabels = {
@@ -51,7 +43,7 @@ const outcomeLabels = {
 	untested: "could not be run with",
 } as const;
 
-const listValues = (attempts: readonly TriedValue[], unit: string): string =>
+const listValues = (attempts: readonly Attempt[], unit: string): string =>
 	`${attempts.map(({ value }) => value).join(", ")} ${unit}`.trim();
 
 function summarise({ id, unit }: BlockOf<"try">, attempts: readonly Attempt[]): string {
@@ -68,47 +60,36 @@ function warnAbout(remark: Remark, attempts: readonly Attempt[], unit: string): 
 		({ value, outcome }) =>
 			outcome === "solved" && shown.some((other) => other.value < value) && shown.some((other) => other.value > value),
 	);
-	if (between.length === 0) return [];
 	const subject = `the ${remark.isHint ? "hint" : "remark"} "${remark.text}"`;
-	return [
-		`${subject} appears both below and above a passing value: it appears with ${listValues(shown, unit)}, and the task passes with ${listValues(between, unit)}`,
-	];
-}
-
-function* attempt(lessonCase: LessonCase, block: BlockOf<"try">, value: number): Simulated<Attempt> {
-	const trial = yield* tryValue(lessonCase, block, value);
-	if ("problem" in trial) return { value, outcome: "untested", responses: [] };
-	return { value, outcome: trial.outcome, responses: yield* responsesToTrial(block, trial) };
+	const values = `it appears with ${listValues(shown, unit)}, and the task passes with ${listValues(between, unit)}`;
+	return between.length === 0 ? [] : [`${subject} appears both below and above a passing value: ${values}`];
 }
 
 /** Uses the seed that students have in practice, which is where they see remarks. */
 export function surveyTries(
 	context: EngineContext,
 	{ lesson, lines }: ParsedLesson,
-	{ planOf, labOf }: SurveyOptions,
+	{ planOf, labOf }: { readonly planOf: PlanCompiler; readonly labOf: (setup: RunSetup) => LabText },
 ): readonly TrySurvey[] {
 	const lessonCase = { lesson, seed: defaultLessonSeed, isAssigned: false };
 	const simulator = new LessonSimulator(context, planOf, eventsMax);
+	const watch = expressionsInLesson(lesson);
+	const attempt = (block: BlockOf<"try">, value: number): Attempt => {
+		try {
+			const trial = simulator.run(tryValue(lessonCase, block, value), watch);
+			if (!("problem" in trial))
+				return { value, outcome: trial.outcome, responses: simulator.run(responsesToTrial(block, trial), watch) };
+		} catch (error) {
+			if (!(error instanceof QuorateError) || isUnloggedBug(error)) throw error;
+		}
+		return { value, outcome: "untested", responses: [] };
+	};
 	const survey = (block: BlockOf<"try">, line: number): TrySurvey => {
 		const { parameters } = describeLab(labOf(initialRunPoint(lessonCase, block).setup).text);
 		const parameter = parameters.find(({ name }) => name === block.parameter);
-		const watch = expressionsInLesson({ steps: [{ heading: "", isOptional: false, blocks: [block] }] });
-		const attempts = valuesToTry(block, required(parameter, "the parameter of a try block")).map((value): Attempt => {
-			try {
-				return simulator.run(attempt(lessonCase, block, value), watch);
-			} catch (error) {
-				if (!(error instanceof QuorateError) || isUnloggedBug(error)) throw error;
-				return { value, outcome: "untested", responses: [] };
-			}
-		});
+		const attempts = valuesToTry(block, required(parameter, "its parameter")).map((value) => attempt(block, value));
 		const warnings = remarksOf(block).flatMap((remark) => warnAbout(remark, attempts, block.unit));
-		return {
-			id: block.id,
-			line,
-			values: attempts.map(({ value, outcome }) => ({ value, outcome })),
-			summary: summarise(block, attempts),
-			warnings: warnings.map((message) => ({ line, message })),
-		};
+		return { line, attempts, summary: summarise(block, attempts), warnings };
 	};
 	return lesson.steps.flatMap(({ blocks }, step) =>
 		blocks.flatMap((block, index) => (block.kind === "try" ? survey(block, lines[step]?.[index] ?? 1) : [])),

@@ -80,7 +80,6 @@ export function findDesignRemedies(
 		const runs = getsFurther(services, { ...setup, plan: change.plan }, trial);
 		if (unlessInvalid(() => executeInline(context, runs))) sentences.push(describeChange(services, plan, change));
 	}
-	return sentences.length === 0
-		? []
-		: [...sentences, "Later runs may still fail, so change the design and test it again."];
+	if (sentences.length > 0) sentences.push("Later runs may still fail, so change the design and test it again.");
+	return sentences;
 }

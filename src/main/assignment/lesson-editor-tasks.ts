@@ -105,7 +105,7 @@ function testLesson(parsed: ParsedLesson): readonly LessonProblem[] {
 	return [
 		...findings.map((finding): LessonProblem => ({ ...finding, severity: "error" })),
 		...surveys.flatMap(({ line, summary, warnings }): readonly LessonProblem[] => [
-			...warnings.map((warning): LessonProblem => ({ ...warning, severity: "warning" })),
+			...warnings.map((message): LessonProblem => ({ severity: "warning", line, message })),
 			{ severity: "info", line, message: summary },
 		]),
 	];

@@ -1,12 +1,12 @@
 /** Decides whether a test of one design also holds for another text. Pure. */
 
-import { LRUCache } from "lru-cache";
 import { canonicalJson } from "../encoding/canonical-json.ts";
 import { withoutFiles } from "../program/attached-files.ts";
 import { designFileName, readCluster } from "./task.ts";
 
 /** A lesson compares the current design with its earlier versions after every edit. */
-const identities = new LRUCache<string, string>({ max: 32 });
+const identities = new Map<string, string>();
+const identitiesMax = 64;
 
 const withoutPosition = ({ position: _, ...rest }: { readonly position?: unknown }): object => rest;
 
@@ -29,6 +29,7 @@ function readIdentity(text: string): string {
 
 function identityOf(text: string): string {
 	const identity = identities.get(text) ?? readIdentity(text);
+	if (identities.size >= identitiesMax) identities.clear();
 	identities.set(text, identity);
 	return identity;
 }

@@ -36,7 +36,7 @@ const luckyTask = {
 test("a remark that appears on both sides of a passing value gets a warning", () => {
 	const [result] = survey(withTask({ ...luckyTask, remarks: [tooStale] }));
 	expect(result?.summary).toMatch(/^#ttl passes with 1\.5, 2, 3, 4, 10 s; fails with 0\.1, .* 3600 s$/);
-	expect(result?.warnings.map(({ message }) => message)).toEqual([
+	expect(result?.warnings).toEqual([
 		expect.stringMatching(/"Try a shorter TTL\." appears both .* with 6, 20, .*, and the task passes with 10 s$/),
 	]);
 });
@@ -68,9 +68,9 @@ const lessonsWithTries = listLessons("en")
 const cheapLessons = lessonsWithTries.filter((id) => !["fifty-servers", "film-goes-on"].includes(id));
 
 test.each(sample(lessonsWithTries, cheapLessons))("%s has no remark on both sides of a passing value", (id) => {
-	for (const { values, warnings } of survey(readLesson(id))) {
+	for (const { attempts, warnings } of survey(readLesson(id))) {
 		expect(warnings).toEqual([]);
-		expect(values.filter(({ outcome }) => outcome === "untested")).toEqual([]);
+		expect(attempts.filter(({ outcome }) => outcome === "untested")).toEqual([]);
 	}
 });
 

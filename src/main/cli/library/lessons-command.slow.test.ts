@@ -38,7 +38,7 @@ test("lists the lessons", () => {
 test("lists the values that pass a try task", () => {
 	expect(runCommand("snapshot", { seeds: "1" }).output).toContain("  #price passes with 10 branches; fails with 2, ");
 	const { tries } = JSON.parse(runCommand("snapshot", { seeds: "1", json: true }).output);
-	expect(tries).toMatchObject([{ id: "price", values: expect.arrayContaining([{ value: 10, outcome: "solved" }]) }]);
+	expect(tries).toMatchObject([{ summary: expect.stringContaining("#price passes with 10 branches") }]);
 });
 
 test("passes a correct lesson and reports the line of a false claim", () => {

@@ -92,12 +92,11 @@ function checkLesson(name: string, { seeds: seedCount, json, ...flags }: Lessons
 	for (const seed of seeds)
 		findings.push(...walkLesson(engineContext, parsed, { seed, planOf }).map((finding) => ({ ...finding, seed })));
 	const surveys = surveyTries(engineContext, parsed, { planOf, labOf: lessonLabOf });
-	const tryWarnings = surveys.flatMap((survey) => survey.warnings);
-	const warnings = [
-		...parsed.warnings.map(({ line, column, message }) => ({ line, column, message })),
-		...tryWarnings.map(({ line, message }) => ({ line, column: 1, message })),
-	];
-	const tries = surveys.map(({ id, line, values }) => ({ id, line, values }));
+	const tryWarnings = surveys.flatMap(({ line, warnings }) =>
+		warnings.map((message) => ({ line, column: 1, message })),
+	);
+	const warnings = [...parsed.warnings.map(({ line, column, message }) => ({ line, column, message })), ...tryWarnings];
+	const tries = surveys.map(({ line, summary }) => ({ line, summary }));
 	if (json === true)
 		terminal.line(
 			JSON.stringify({ steps: steps.length, words: parsed.requiredWords, seeds, findings, warnings, tries }),

@@ -36,16 +36,13 @@ export interface DesignSource {
 	readonly taskText: string;
 }
 
-interface DesignState {
-	readonly tab: DesignTab;
-	/** The settings that let the tested design fail. They arrive after the report. */
-	readonly remedies: readonly string[];
-}
-
 export const designIn = (files: SourceFiles): string => required(files.get(designFileName), "the text of a design");
 
 export class DesignController {
-	readonly store = new Store<DesignState>({ tab: "task", remedies: [] });
+	readonly store = new Store<{ readonly tab: DesignTab; readonly remedies: readonly string[] }>({
+		tab: "task",
+		remedies: [],
+	});
 	readonly editing: DesignEditing;
 	readonly test: CodeTest;
 	readonly source: ExerciseSource;
@@ -133,12 +130,8 @@ export class DesignController {
 		const task = this.#taskText;
 		if ((await host.findSolverLock?.(String(readTask(task).data.id))) != null) return;
 		const { seed, commands } = result.failure;
-		const { remedies } = await host.client.call("tests.findRemedies", {
-			task,
-			design: designIn(inputs.files),
-			seed,
-			commands,
-		});
+		const design = designIn(inputs.files);
+		const { remedies } = await host.client.call("tests.findRemedies", { task, design, seed, commands });
 		if (reportOf(this.test.state)?.result === result) this.store.set({ remedies });
 	}
 

@@ -52,7 +52,7 @@ export function listVersions(log: ActionLog, block: Pick<ProgramBlock, "id" | "f
 	const tests = actions.filter((action) => action.kind === "tested");
 	const texts = new Set(actions.flatMap((action) => (action.kind === "code" ? [action.text] : [])));
 	return [...texts].map((text) => {
-		const digests = equivalentDigests(block, text, [...texts]);
+		const digests = equivalentDigests(block.file, text, [...texts]);
 		const test = tests.find((each) => digests.some((digest) => each.digest.startsWith(digest)));
 		return { text, result: test === undefined ? "unknown" : test.isPassed ? "passed" : "failed" };
 	});
