@@ -98,6 +98,15 @@ describe("a JavaScript handler", () => {
 			});`,
 		],
 		[
+			"answers too late",
+			"at-most-once",
+			`node.on("pay", async () => {
+				await node.disk.sync();
+				await node.sleep("2s"); // handler: for a timer
+				return { receipt: null };
+			});`,
+		],
+		[
 			"has ended, although a task that it started still waits",
 			"load-balancer",
 			`node.on("request", () => {
@@ -109,7 +118,8 @@ describe("a JavaScript handler", () => {
 
 	test("is not blamed for a wrong answer of another request", async () => {
 		for (const [name, title] of [
-			["at-most-once", "does not sync"],
+			["at-most-once", "retries the bank"],
+			["at-most-once", "does not save the answer"],
 			["register", "does not write back what it reads"],
 		] as const) {
 			const outcome = await failedTest(name, mistakeOf(name, title), readKnownFailures(name)[title]);

@@ -13,30 +13,30 @@ export interface OverdueRequest {
 	readonly atUs: number;
 }
 
-/**
- * Of the cited requests and their repeats, the oldest that is still open at the violation. If a late reply is the
- * violation, or only the end of the run has shown it, the time is the client's deadline instead.
- */
+/** A reply that violates a check sooner than this is wrong, not late. */
+const lateUsMin = 1_000_000;
+
+/** The time at which a request shows the violation; null if the violation is not about waiting for an answer. */
+function timeOfInterest(request: Message, chain: readonly Message[], violationUs: number | null): number | null {
+	if (violationUs === null) return request.deadlineUs;
+	if (chain.some(({ deadlineUs }) => deadlineUs === violationUs)) return violationUs;
+	const isAnswered = chain.some(({ to, deliveries }) => to === request.from && deliveries[0]?.atUs === violationUs);
+	const isLate = isAnswered && violationUs - request.atUs >= lateUsMin;
+	return isLate ? Math.min(violationUs, request.replies[0]?.atUs ?? violationUs) : null;
+}
+
+/** The oldest such request among the cited ones and their repeats. */
 export function findOverdueRequest(traffic: ProgramTraffic, citations: Citations): OverdueRequest | null {
-	const { untilUs } = citations;
-	const requests = citedChains(traffic, citations)
-		.chains.flat()
-		.filter(({ deadlineUs }) => deadlineUs !== null);
 	const nameOf = (node: number): string => traffic.plan.nodes[node]?.name ?? "";
-	const openAt = (request: Message, atUs: number | null): readonly OverdueRequest[] => {
-		const { from, to, type, id, deadlineUs, replies, deliveries } = request;
-		const [arrival] = deliveries;
-		if (arrival === undefined || atUs === null || deadlineUs === null) return [];
-		const crash = traffic.crashes.find(({ node, index }) => node === to && index > arrival.index);
-		const hasEnded = [crash, replies[0]].some((end) => end !== undefined && end.atUs < atUs);
-		if (hasEnded || arrival.atUs >= deadlineUs || deadlineUs > atUs) return [];
-		return [{ server: nameOf(to), client: nameOf(from), type, id, arrivedUs: arrival.atUs, atUs }];
-	};
-	const isAboutLateness = ({ replies }: Message): boolean =>
-		untilUs === null || replies.some(({ deliveries }) => deliveries[0]?.atUs === untilUs);
-	const [first = null] = [
-		...requests.flatMap((request) => openAt(request, untilUs)),
-		...requests.filter(isAboutLateness).flatMap((request) => openAt(request, request.deadlineUs)),
-	];
-	return first;
+	for (const chain of citedChains(traffic, citations).chains)
+		for (const request of chain) {
+			const { from, to, type, id, deadlineUs, replies, deliveries } = request;
+			const [arrival] = deliveries;
+			if (arrival === undefined || deadlineUs === null || arrival.atUs >= deadlineUs) continue;
+			const atUs = timeOfInterest(request, chain, citations.untilUs);
+			const crash = traffic.crashes.find(({ node, index }) => node === to && index > arrival.index);
+			if (atUs === null || deadlineUs > atUs || [crash, replies[0]].some((end) => end && end.atUs < atUs)) continue;
+			return { server: nameOf(to), client: nameOf(from), type, id, arrivedUs: arrival.atUs, atUs };
+		}
+	return null;
 }
