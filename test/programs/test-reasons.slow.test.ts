@@ -37,6 +37,16 @@ test("a pass at latency 0 offers a command with a varying latency, which a corre
 	});
 });
 
+test("a request of a workload that gets no reply in time has the line of its handler's wait", async () => {
+	const source = `export default (node) => node.on("echo", async ({ echo }) => {
+		await node.sleep("1ms");
+		await node.sleep("6s");
+		return { echo };
+	});`;
+	const { out } = await runTest(source, "-w echo --node-count 1");
+	expect(out).toMatch(/waits +node\.js:3: the request “echo” from c1 waits for a timer/);
+});
+
 test("an error names the call that is not a function", async () => {
 	const source = `export default function (node) {
 		const seen = new Set();

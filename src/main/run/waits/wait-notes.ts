@@ -79,7 +79,7 @@ function describeRequest(nodes: readonly NodeWaits[], request: OverdueRequest): 
 	const waits = nodes.find(({ node }) => node === server);
 	if (waits === undefined) return [];
 	const { program, tasks } = waits;
-	const subject = `the ${type} request from ${client}`;
+	const subject = `the request “${type}” from ${client}`;
 	const delay = `${server} got it at ${formatNearestMs(arrivedUs)}, and has not answered by ${formatNearestMs(atUs)}.`;
 	const handler = tasks.find((task) => task.request?.[0] === client && task.request[2] === id);
 	if (handler === undefined)
