@@ -6,6 +6,7 @@ import { compile } from "../../src/engine/run/lab-text.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
 import { registry } from "../../src/os/registry.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
+import { nameErrorSubject } from "../../src/shared/program/error-subject.ts";
 import { followedRun } from "../support/followed-run.ts";
 import { labPlan } from "../support/lab-run.ts";
 import { type ExerciseName, exerciseLab } from "./exercises/exercise-cases.ts";
@@ -111,10 +112,18 @@ test("two long bodies are shown apart, each with the place where they differ", (
 
 describe("the report on a Python program", () => {
 	test("has Python's constants, but keeps the program's strings", () => {
-		const program = python("echo", 'return {"echo": [None, True, "null \\" true", {"false": False}]}');
+		const program = python("echo", 'return {"echo": [None, True, "\\"null", {"false": False}]}');
 		const { reason, lines } = workloadFailure("echo", "consistent", program);
-		expect(reason).toContain('returned [None,True,"null \\" true",{"false":False}]');
-		expect(lines[0]).toContain('{ echo: [None, True, "null \\" true", { false: False }] }');
+		expect(reason).toContain('returned [None,True,"\\"null",{"false":False}]');
+		expect(lines[0]).toContain('{ echo: [None, True, "\\"null", { false: False }] }');
+	});
+
+	test("has Python's constants in the message that an error was handling", () => {
+		const error = (path: string, body: string): string =>
+			`${path}:3: KeyError: 'null'\nwhile handling true from c1: ${body}`;
+		const body = '{"a":null,"null":[true,false],"b":"is true';
+		expect(nameErrorSubject(error("a.py", body), {})).toBe(error("a.py", '{"a":None,"null":[True,False],"b":"is true'));
+		expect(nameErrorSubject(error("a.js", body), {})).toBe(error("a.js", body));
 	});
 
 	test("keeps the text of the program's error", () => {

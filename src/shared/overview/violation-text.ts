@@ -47,8 +47,12 @@ export function explainViolation(observed: string, traffic: ProgramTraffic, cita
 				const lateness = request && latenessText(request);
 				return lateness && `got its reply ${lateness}`;
 			}
-			case "noAnswer":
-				return tries.some((attempt) => latenessText(attempt) !== undefined) ? "had no answer in time" : undefined;
+			case "noAnswer": {
+				const isIgnored = (attempt: Message): boolean =>
+					attempt.deadlineUs !== null &&
+					(answerOf(attempt)?.atUs ?? Number.POSITIVE_INFINITY) < (tries.at(-1)?.atUs ?? 0);
+				return tries.some(isIgnored) ? "had no answer in time" : undefined;
+			}
 			case "neverGot": {
 				const isReceipt = ({ from, to, deliveries }: Message): boolean =>
 					context.isProgram(from) && context.nameOf(to) === lead.trim() && deliveries.length > 0;

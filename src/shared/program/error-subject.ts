@@ -1,9 +1,12 @@
 /**
  * Names the call behind the engine's "not a function". The recorded error has only a line, and its text is part of the
- * digest, so the name is worked out from the program's code whenever the error is shown. Pure.
+ * digest, so the name is worked out from the program's code whenever the error is shown. Likewise, the
+ * message in a Python program's error gets Python's constants. Pure.
  */
+
 import type { Program } from "./program.ts";
 import { formatProgramError, parseProgramError } from "./program-error.ts";
+import { isPythonPath } from "./source-path.ts";
 
 export const notAFunction = "TypeError: not a function";
 
@@ -58,9 +61,19 @@ function isFunction(callee: string, code: string): boolean | undefined {
 	return member in Object.prototype || typeof Object.getOwnPropertyDescriptor(holder, member)?.value === "function";
 }
 
+/** The body can end inside a string. */
+const stringOrConstantPattern = /"(?:\\.|[^"\\])*"?|\b(null|true|false)\b/g;
+const pythonConstants: Readonly<Record<string, string>> = { null: "None", true: "True", false: "False" };
+
+const withPythonBody = (context: string): string =>
+	context.replace(/(?<= from \S+: )\{.*/, (body) =>
+		body.replace(stringOrConstantPattern, (text, constant = "") => pythonConstants[constant] ?? text),
+	);
+
 /** Returns any other error as it is. */
 export function nameErrorSubject(text: string, { programs = [] }: { readonly programs?: readonly Program[] }): string {
-	const error = text.includes(notAFunction) ? parseProgramError(text) : null;
+	const error = parseProgramError(text);
+	if (error !== null && isPythonPath(error.path)) return text.replace(error.context, withPythonBody);
 	const source = programs.flatMap(({ modules }) => modules).find(({ path }) => path === error?.path)?.code;
 	if (error?.line == null || source === undefined || !error.message.startsWith(notAFunction)) return text;
 	const code = source.replace(literalPattern, (literal) => literal.replace(/[^\n]+/g, ""));

@@ -179,7 +179,7 @@ test("a Python file is edited and saved in the encoding that it declares, or not
 	await editor.save();
 	expect(bytes()).toBe(`${head}a = "\xa3\xbc"\n`);
 	await code.save(new Map([["program.py", `${head}a = "Ж"\n`]]));
-	expect(code.store.get().saveError).toContain("latin2, in which Quorate cannot write “Ж”");
+	expect(String(failures.splice(0))).toContain("latin2, in which Quorate cannot write “Ж”");
 	expect(bytes()).toBe(`${head}a = "\xa3\xbc"\n`);
 });
 

@@ -141,7 +141,8 @@ export const broadcastPrograms: ExercisePrograms = {
 				[`node.on("broadcast", (`, `node.on("broadcast", async (`],
 				["for (const peer of node.peers) deliver", "for (const peer of node.peers) await deliver"],
 			],
-			explanation: /^the broadcast request from client to n\d at .*s got no reply\.$/,
+			explanation:
+				/^the broadcast request from client to n\d at .*s got its reply .+ too late \(the limit is 200 ms\)\.$/,
 		},
 		"passes on every copy": {
 			program: [

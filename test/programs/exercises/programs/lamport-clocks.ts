@@ -114,7 +114,7 @@ export const lamportClocksPrograms: ExercisePrograms = {
 					`if (node.id !== "n1") for (;;) { const reply = await node.call("n1", "local"); if (reply.ok) return reply.body.time; }\nconst time = clock;`,
 				],
 			],
-			explanation: /the request (local|send) to (n[23]) got no reply, although \2 was running/,
+			explanation: /the request (local|send) to (n[23]) got its reply .+ too late .+, although \2 was running/,
 		},
 	},
 	exploits: {
