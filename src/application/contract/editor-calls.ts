@@ -116,6 +116,8 @@ const serviceView = z.strictObject({
 	/** The message, fact and measurement names that checks may use. */
 	names: list(text(200), 10_000),
 	invariants: list(text(200), 1_000),
+	/** Those that judge only the end of a run. */
+	endInvariants: list(text(200), 1_000),
 	/** By invariant. */
 	invariantSentences: z.record(text(200), text(4_096)),
 });

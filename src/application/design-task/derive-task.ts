@@ -10,7 +10,7 @@ import { type LabProblem, LabProblemsError } from "../../shared/lab/problems.ts"
 import { isProgramReference } from "../../shared/lab/program-references.ts";
 import { designLimits, designSchema } from "../../shared/lab/schema.ts";
 import { namesNodes } from "../../shared/lab/service-calls.ts";
-import type { ServiceInfo } from "../../shared/lab/services.ts";
+import { endInvariantsOf, type ServiceInfo } from "../../shared/lab/services.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { ServiceProfile } from "../../shared/service/profile.ts";
 import { formatDurationText } from "../../shared/time-text.ts";
@@ -18,6 +18,7 @@ import { formatDurationUs, tryParseDurationUs } from "../../shared/units.ts";
 import { freeName } from "../lab-editor/edits/free-name.ts";
 import { findReferences } from "../lab-editor/edits/references.ts";
 import type { Vertex } from "../lab-editor/lab-graph.ts";
+import type { Catalogue } from "../lab-editor/model.ts";
 import { asMap, isSameValue, mapsAt, type RawMap, rawAt, stringsWithin } from "../lab-editor/raw-data.ts";
 import { type DividedLab, namesMachine, nodeTemplate, readModelLab, settingsOf, withoutSettings } from "./model-lab.ts";
 import type { TaskEdits } from "./task-edits.ts";
@@ -178,10 +179,15 @@ function refuseProblems(heading: string, problems: readonly LabProblem[]): void 
 	if (problems.length > 0) refuse([heading, ...new Set(problems.map(({ message }) => message))].join("\n"));
 }
 
+export type Services = readonly (ServiceInfo & ServiceProfile)[];
+
+export const catalogueOf = (services: Services): Catalogue =>
+	services.map((service) => ({ ...service, invariants: undefined, endInvariants: endInvariantsOf(service) }));
+
 /** @throws QuorateError `usage` with what the teacher should change; `lab-invalid` if the lab has errors */
 export function deriveTask(
 	{ id, labText, edits }: TaskSource,
-	services: readonly (ServiceInfo & ServiceProfile)[],
+	services: Services,
 ): DerivedTask {
 	const compile = (text: string, heading: string): Plan => {
 		try {
@@ -191,8 +197,7 @@ export function deriveTask(
 			throw error;
 		}
 	};
-	const catalogue = services.map(({ invariants: _, ...service }) => service);
-	const form = fillTaskForm(readModelLab(labText, catalogue), edits);
+	const form = fillTaskForm(readModelLab(labText, catalogueOf(services)), edits);
 	requireComplete(form);
 	const { lab } = form;
 	const title = form.title.value.trim();

@@ -2,10 +2,10 @@
  * The form with which a teacher makes a design task. Only the teacher's edits are stored, so the other fields follow the
  * lab when it changes. Pure.
  */
+import type { Check } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
 import { mergeMeasures, type ServiceSpan } from "../../shared/check/service-measures.ts";
 import { joinWithAnd } from "../../shared/command/wording.ts";
-import { isTimeless } from "../../shared/lab/free-play-section.ts";
 import { namesNodes } from "../../shared/lab/service-calls.ts";
 import { clientRoles } from "../../shared/plan/client-roles.ts";
 import { GrammarError } from "../../shared/text/scanner.ts";
@@ -96,6 +96,16 @@ function defaultStartCount(lab: ModelLab, { members }: MachineKind): number {
 	return isCluster ? Math.max(1, Math.floor(members.length / 2)) : 1;
 }
 
+/** Goals and rules about the end presume the lab's own faults: a machine that stays down never catches up. */
+function isSafetyRule({ plan, services }: ModelLab, { subject }: Check): boolean {
+	if (subject.kind !== "invariant") return subject.kind === "programErrors";
+	return !services.some(({ endInvariants }) => endInvariants?.some((name) => name === plan.names[subject.name]));
+}
+
+/** The lab cannot be expected to survive the crash of the only node with a service. */
+const isSole = ({ nodes }: ModelLab, node: Vertex): boolean =>
+	node.services.some((name) => nodes.every((other) => other === node || !other.services.includes(name)));
+
 /** Leaves out the checks that single out a machine or wait for a scripted fault. */
 function usableChecks(lab: DividedLab) {
 	return lab.description.checks.flatMap(({ id, shows, expression: written }) => {
@@ -104,7 +114,7 @@ function usableChecks(lab: DividedLab) {
 		try {
 			const check = parseCheck(expression, lab.plan);
 			const needsFault = [check.when.from, check.when.to].some((at) => at.kind === "event" && at.word !== "fact");
-			return needsFault ? [] : [{ id, label: shows, expression, isRule: isTimeless(check, lab.plan, []) }];
+			return needsFault ? [] : [{ id, label: shows, expression, isRule: isSafetyRule(lab, check) }];
 		} catch (error) {
 			if (!(error instanceof GrammarError)) throw error;
 			// The outline lacks the names that depend on a setting. The compiler decides.
@@ -142,7 +152,7 @@ export function fillTaskForm(model: ModelLab, edits: TaskEdits): TaskForm {
 		const isClient =
 			nodes.some(({ role }) => clientRoles.includes(role)) ||
 			mergeMeasures(servicesOn(model, nodes)).spans.some((span) => span.isRequest);
-		return tick("given", { id, label: id.replace("{n}", "*"), nodes }, isClient);
+		return tick("given", { id, label: id.replace("{n}", "*"), nodes }, isClient || nodes.some((node) => isSole(model, node)));
 	});
 	const lab = { ...model, machines: given.flatMap(({ nodes, isTicked }) => (isTicked ? [] : nodes)) };
 	const settings = offeredSettings(lab).map((setting) => tick("setting", setting, false));

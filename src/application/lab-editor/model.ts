@@ -31,6 +31,7 @@ export interface ServiceDescription extends Partial<ServiceProfile> {
 	/** Message, span, measurement and fact names, for completing checks. */
 	readonly names?: readonly string[] | undefined;
 	readonly invariants?: readonly string[] | undefined;
+	readonly endInvariants?: readonly string[] | undefined;
 	readonly invariantSentences?: { readonly [name: string]: string } | undefined;
 }
 

@@ -42,6 +42,9 @@ export interface ServiceInfo extends MeasuredService {
 	configure(config: PlainValue, lab?: LabContext): unknown;
 }
 
+export const endInvariantsOf = ({ invariants = [] }: ServiceInfo): string[] =>
+	invariants.filter(({ isAboutEnd }) => isAboutEnd).map(({ name }) => name);
+
 /** A variant's override of one service's config on the matching nodes. */
 type ServiceOverride = Exclude<VariantFile["services"], undefined>[number];
 

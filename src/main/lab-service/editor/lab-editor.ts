@@ -12,6 +12,7 @@ import {
 } from "../../../application/contract/editor-calls.ts";
 import { registry } from "../../../os/registry.ts";
 import { QuorateError } from "../../../shared/errors.ts";
+import { endInvariantsOf } from "../../../shared/lab/services.ts";
 import { detachFiles } from "../../../shared/program/attached-files.ts";
 import { programMessageName } from "../../../shared/program/message.ts";
 import { translateFileSystemError } from "../../files/file-errors.ts";
@@ -58,6 +59,7 @@ function describeServices(): CallReply<"editor.services">["services"] {
 		// Checks name the type in the body of such a message instead.
 		names: service.names.filter((name) => name !== programMessageName),
 		invariants: (service.invariants ?? []).map(({ name }) => name),
+		endInvariants: endInvariantsOf(service),
 		invariantSentences: Object.fromEntries((service.invariants ?? []).map(({ name, shows }) => [name, shows])),
 	}));
 }
