@@ -32,6 +32,7 @@ test("with answers off, the lab service rejects exports, keys and marking, but s
 	);
 	await expect(client.call("coursePlans.list", {})).rejects.toMatchObject(rejection);
 	await expect(client.call("marking.list", {})).rejects.toMatchObject(rejection);
+	await expect(client.call("editor.readTask", { lesson })).rejects.toMatchObject(rejection);
 	expect((await client.call("lessons.read", { lesson, language: "en" })).lesson.id).toBe(lesson);
 });
 

@@ -25,6 +25,7 @@ const marks = [
 	"test/teaching/assignments/programs.slow.test.ts",
 	"test/teaching/assignments/python.slow.test.ts",
 	"test/teaching/designs/built-in-tasks.slow.test.ts",
+	"test/teaching/lab-editor/task-defaults.slow.test.ts",
 	"test/teaching/lessons/student-model.slow.test.ts",
 	"test/teaching/marking/anonymous-classes.slow.test.ts",
 	"test/teaching/marking/deadlines.slow.test.ts",

@@ -60,8 +60,12 @@ export const pushes = {
 	causes: z.strictObject({ runId, atUs: timeUs, found: causesView }),
 	/** Progress of `assignments.make` (seeds tested) or `marking.run` (hand-ins marked). */
 	assignmentProgress: z.strictObject({ done: count, total: count }),
-	/** Progress of this window's `editor.makeTask`, in runs. */
-	taskProgress: z.strictObject({ design: z.enum(["model", "start"]), done: count, total: count }),
+	/** Progress of this window's test of a task: in runs of the model or the start, or in neighbours or faults. */
+	taskProgress: z.strictObject({
+		stage: z.enum(["model", "start", "neighbours", "faults"]),
+		done: count,
+		total: count,
+	}),
 	/** The library changed and should be listed again. */
 	library: emptyObject,
 	/** An unsolicited message for the user, such as a watchdog intervention or a full disk. */

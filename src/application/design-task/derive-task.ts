@@ -19,8 +19,16 @@ import { freeName } from "../lab-editor/edits/free-name.ts";
 import { findReferences } from "../lab-editor/edits/references.ts";
 import type { Vertex } from "../lab-editor/lab-graph.ts";
 import type { Catalogue } from "../lab-editor/model.ts";
-import { asMap, isSameValue, mapsAt, type RawMap, rawAt, stringsWithin } from "../lab-editor/raw-data.ts";
-import { type DividedLab, namesMachine, nodeTemplate, readModelLab, settingsOf, withoutSettings } from "./model-lab.ts";
+import { asMap, asText, isSameValue, mapsAt, type RawMap, rawAt, stringsWithin } from "../lab-editor/raw-data.ts";
+import {
+	type DividedLab,
+	namesMachine,
+	nodeTemplate,
+	readModelLab,
+	settingsOf,
+	withoutSettings,
+	withSetting,
+} from "./model-lab.ts";
 import type { TaskEdits } from "./task-edits.ts";
 import { taskTimes } from "./task-faults.ts";
 import { fillTaskForm, type TaskForm, ticked } from "./task-form.ts";
@@ -76,20 +84,32 @@ export function findObstacle({ lab, spans }: TaskForm): string | undefined {
 function requireComplete(form: TaskForm): void {
 	const obstacle = findObstacle(form);
 	if (obstacle !== undefined) refuse(obstacle);
-	if ([form.title, form.goal, ...form.kinds.map(({ title }) => title)].some(({ value }) => value.trim() === ""))
-		refuse("Fill in the goal and all titles.");
+	const sentences = ticked(form.faults).map(({ sentence }) => sentence);
+	if (
+		[form.title, form.goal, ...form.kinds.map(({ title }) => title), ...sentences].some(
+			({ value }) => value.trim() === "",
+		)
+	)
+		refuse("Fill in the goal, all titles, and the sentence of each fault.");
 	if (ticked(form.faults).length === 0) refuse("Select at least one fault to survive.");
 	if (form.modelCost > Number(form.budget.value))
 		refuse(`Your lab costs ${form.modelCost}, which is more than the budget. Raise the budget.`);
 }
 
+/** The model's values of the open settings would give the solution away. */
+function withStartValues({ openSettings, startValues }: TaskForm, node: RawMap): RawMap {
+	return startValues
+		.filter(({ setting, value }) => !["", asText(setting.default)].includes(value.trim()))
+		.reduce((result, open) => withSetting(result, open, asLabText(open.value)), withoutSettings(node, openSettings));
+}
+
 /** The lab's network with only these nodes, each in an entry of its own. */
-function networkOf(lab: DividedLab, nodes: readonly Vertex[], resetSettings: readonly string[]): RawMap {
+export function networkOf(lab: DividedLab, nodes: readonly Vertex[], adapt = (node: RawMap): RawMap => node): RawMap {
 	const entries = nodes.map((node) => ({
 		name: node.name,
 		...(node.region !== undefined && { region: node.region }),
 		...(node.position !== undefined && { position: node.position.map((at) => Number(at.toFixed(3))) }),
-		...withoutSettings(nodeTemplate(lab, node), resetSettings),
+		...adapt(nodeTemplate(lab, node)),
 	}));
 	const absent = lab.nodes.filter((node) => !nodes.includes(node)).map(({ name }) => name);
 	const links = lab.graph.edges
@@ -135,11 +155,14 @@ function designSection(form: TaskForm): RawMap {
 			id,
 			title: asLabText(title.value),
 			cost: Number(cost.value),
-			node: template,
+			node: withStartValues(form, template),
 		})),
 		settings: form.openSettings,
 		links: allowedLinks(form),
-		faults: ticked(form.faults).map(({ label, commands }) => ({ shows: asLabText(label), commands })),
+		faults: ticked(form.faults).map(({ sentence, commands }) => ({
+			shows: asLabText(sentence.value.trim()),
+			commands,
+		})),
 		randomDelay: formatDurationUs(taskTimes(form.lab.description.durationUs).randomDelayUs),
 	};
 	const [issue] = designSchema.safeParse(section).error?.issues ?? [];
@@ -167,7 +190,7 @@ function checksOf(
 			`The time limit must be more than 0 and less than ${formatDurationText(remainingUs)}, because the run ends then.`,
 		);
 	const served = `answered ${Number(servedPercent.value)}% of ${span?.name} within ${formatDurationUs(limitUs)} after ${formatDurationUs(fromUs)}`;
-	const servedId = freeName("users-served", (name) => checks.some(({ id }) => id === name));
+	const servedId = freeName("users-served", (name) => ticked(checks).some(({ id }) => id === name));
 	return [
 		{ id: servedId, expression: served, shows: checkSentence(served, services) },
 		...ticked(checks).map(({ id, expression, label }) => ({ id, expression, shows: label })),
@@ -188,7 +211,7 @@ export const catalogueOf = (services: Services): Catalogue =>
 export function deriveTask(
 	{ id, labText, edits }: TaskSource,
 	services: Services,
-): DerivedTask {
+): DerivedTask & { readonly form: TaskForm } {
 	const compile = (text: string, heading: string): Plan => {
 		try {
 			return compileLab({ text, fileName: "lab.yaml", services }).plan;
@@ -206,19 +229,21 @@ export function deriveTask(
 	const head = { format: 1, id, title: asLabText(title), shows: asLabText(goal), ...timing };
 	const leftOut = form.kinds.flatMap(({ members, startCount }) => members.slice(Number(startCount.value)));
 	const startNodes = lab.nodes.filter((node) => !leftOut.includes(node));
-	const model = formatLab({ ...head, ...networkOf(lab, lab.nodes, []) });
+	const model = formatLab({ ...head, ...networkOf(lab, lab.nodes) });
 	const task = formatLab({
 		...head,
-		// The model's values of the open settings would give the solution away.
-		...networkOf(lab, startNodes, form.openSettings),
+		...networkOf(lab, startNodes, (node) => withStartValues(form, node)),
 		scenario: workloadOf(lab, compile(labText, "The lab has errors.")),
 		checks: checksOf(form, services),
 		design: designSection(form),
 	});
-	const plan = compile(task, "The starting design cannot run. Start with more machines, or open fewer settings.");
+	const plan = compile(
+		task,
+		"The starting design cannot run. Start with more machines, or with other values of the settings.",
+	);
 	const unfit = "This lab does not fit the rules of a design task.";
 	refuseProblems(unfit, findTaskProblems(task, plan, services));
 	refuseProblems(unfit, reviewDesign(readTask(task), model, services).problems);
 	compile(composeDesign({ task, design: model }), unfit);
-	return { title, goal, task, model };
+	return { title, goal, task, model, form };
 }

@@ -1,6 +1,7 @@
 /** A lab as the model design of a task: without parameters, and with roles in place of the names of machines. Pure. */
 import { selectNodes } from "../../shared/check/check-nodes.ts";
 import { mergeMeasures, type ServiceSpan } from "../../shared/check/service-measures.ts";
+import type { PlainValue } from "../../shared/codec.ts";
 import { joinWithAnd } from "../../shared/command/wording.ts";
 import { formatLab, pick } from "../../shared/design/task.ts";
 import { required } from "../../shared/errors.ts";
@@ -134,6 +135,28 @@ export function nodeTemplate(lab: DividedLab, node: Vertex): RawMap {
 		const changed = widenedSettings(lab, { ...service, config }).map(({ key, roles }) => [key, roles]);
 		return { ...config, ...Object.fromEntries(changed) };
 	});
+}
+
+export interface ServiceSetting {
+	readonly serviceName: string;
+	readonly setting: Setting;
+}
+
+/** A value from its text in a form. */
+export const settingValue = ({ type }: Setting, text: string): string | number =>
+	type.kind === "choice" || text === "" || Number.isNaN(Number(text)) ? text.trim() : Number(text);
+
+export function withSetting(node: RawMap, { serviceName, setting }: ServiceSetting, text: string): RawMap {
+	return mapConfigs(node, (config, { service }) =>
+		service === serviceName ? { ...config, [setting.key]: settingValue(setting, text) } : config,
+	);
+}
+
+/** The values that these nodes have, without repetitions. Empty text stands for a computed default. */
+export function valuesOfSetting(nodes: readonly PlainValue[], { serviceName, setting }: ServiceSetting): string[] {
+	const services = nodes.flatMap((node) => asList(asMap(node).services).map(asMap));
+	const own = services.filter(({ service }) => service === serviceName);
+	return [...new Set(own.map(({ config }) => asText(asMap(config)[setting.key] ?? setting.default)))];
 }
 
 /** @param settings as `SERVICE.KEY` */

@@ -12,8 +12,16 @@ import { GrammarError } from "../../shared/text/scanner.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import { freeName } from "../lab-editor/edits/free-name.ts";
 import type { Vertex } from "../lab-editor/lab-graph.ts";
-import { isSameValue, type RawMap } from "../lab-editor/raw-data.ts";
-import { checkWithRoles, type DividedLab, type ModelLab, nodeTemplate, withoutSettings } from "./model-lab.ts";
+import { asList, asText, isSameValue, type RawMap } from "../lab-editor/raw-data.ts";
+import {
+	checkWithRoles,
+	type DividedLab,
+	type ModelLab,
+	nodeTemplate,
+	type ServiceSetting,
+	valuesOfSetting,
+	withoutSettings,
+} from "./model-lab.ts";
 import { type TaskEdits, taskLimits } from "./task-edits.ts";
 import { type OfferedFault, offeredFaults, taskTimes } from "./task-faults.ts";
 
@@ -29,6 +37,9 @@ export interface Tick {
 	readonly isTicked: boolean;
 }
 
+/** The value that students start with. Empty text stands for the service's default. */
+type StartValue = TaskField & ServiceSetting & { readonly modelValues: readonly string[] };
+
 /** Machines that differ only in name, place and open settings. */
 interface MachineKind {
 	readonly id: string;
@@ -36,14 +47,17 @@ interface MachineKind {
 	readonly members: Vertex[];
 }
 
+export type TaskFault = Tick & OfferedFault & { readonly sentence: TaskField; readonly isListed: boolean };
+
 export interface TaskForm extends Record<"title" | "goal" | "budget" | "servedPercent" | "limit", TaskField> {
 	readonly lab: DividedLab;
 	readonly given: readonly (Tick & { readonly nodes: readonly Vertex[] })[];
 	readonly kinds: readonly (MachineKind & Record<"title" | "cost" | "startCount", TaskField>)[];
 	readonly modelCost: number;
-	readonly settings: readonly (Tick & { readonly service: string })[];
+	readonly settings: readonly (Tick & { readonly title: string })[];
 	readonly openSettings: readonly string[];
-	readonly faults: readonly (Tick & OfferedFault)[];
+	readonly startValues: readonly StartValue[];
+	readonly faults: readonly TaskFault[];
 	readonly checks: readonly (Tick & { readonly expression: string })[];
 	/** The kinds of request that the given nodes make. */
 	readonly spans: readonly ServiceSpan[];
@@ -53,6 +67,7 @@ export interface TaskForm extends Record<"title" | "goal" | "budget" | "servedPe
 export const ticked = <Item extends Tick>(ticks: readonly Item[]): readonly Item[] =>
 	ticks.filter(({ isTicked }) => isTicked);
 
+const scalarKinds = ["choice", "duration", "integer", "number"];
 const placeholders = ["machine", "region", "link"];
 const defaultGoal = "Change the design so that its users are still served after each fault. Stay within the budget.";
 
@@ -123,19 +138,19 @@ function usableChecks(lab: DividedLab) {
 	});
 }
 
-/** Students start with the default of an open setting, so a required one cannot be open. */
+/** Students can start with the default of an open setting, so a required one cannot be open. */
 function offeredSettings({ services }: ModelLab) {
 	return services.flatMap(({ name, title = name, settings = [] }) =>
 		settings
 			.filter((setting) => !setting.isRequired && !namesNodes(setting) && setting.type.kind !== "serverWeights")
-			.map(({ key, label }) => ({ id: `${name}.${key}`, label, service: title })),
+			.map((setting) => ({ id: `${name}.${setting.key}`, label: setting.label, title, serviceName: name, setting })),
 	);
 }
 
 /** Those that the lab checks come first, because its workload is sure to have them. */
-function offeredSpans(lab: ModelLab, given: readonly Vertex[]): ModelLab["spans"] {
+function offeredSpans(lab: ModelLab, given: readonly Vertex[], edits: TaskEdits): ModelLab["spans"] {
 	const services = servicesOn(lab, given);
-	const words = lab.description.checks.flatMap(({ expression }) => expression.split(/\s+/));
+	const words = [edits.span, ...lab.description.checks.flatMap(({ expression }) => expression.split(/\s+/))];
 	const checked = lab.spans.filter(
 		({ name }) => words.includes(name) && services.some(({ names }) => names?.includes(name)),
 	);
@@ -152,7 +167,11 @@ export function fillTaskForm(model: ModelLab, edits: TaskEdits): TaskForm {
 		const isClient =
 			nodes.some(({ role }) => clientRoles.includes(role)) ||
 			mergeMeasures(servicesOn(model, nodes)).spans.some((span) => span.isRequest);
-		return tick("given", { id, label: id.replace("{n}", "*"), nodes }, isClient || nodes.some((node) => isSole(model, node)));
+		return tick(
+			"given",
+			{ id, label: id.replace("{n}", "*"), nodes },
+			isClient || nodes.some((node) => isSole(model, node)),
+		);
 	});
 	const lab = { ...model, machines: given.flatMap(({ nodes, isTicked }) => (isTicked ? [] : nodes)) };
 	const settings = offeredSettings(lab).map((setting) => tick("setting", setting, false));
@@ -164,11 +183,24 @@ export function fillTaskForm(model: ModelLab, edits: TaskEdits): TaskForm {
 		startCount: field(`start ${kind.id}`, defaultStartCount(lab, kind)),
 	}));
 	const modelCost = kinds.reduce((sum, { cost, members }) => sum + Number(cost.value) * members.length, 0);
-	const titles = kinds.map(({ id, title }) => ({ id, title: title.value }));
+	const titles = kinds.map(({ id, title, members }) => ({ id, title: title.value, members }));
 	const spans = offeredSpans(
 		lab,
 		ticked(given).flatMap(({ nodes }) => nodes),
+		edits,
 	);
+	const startValues = ticked(settings)
+		.filter(({ setting }) => scalarKinds.includes(setting.type.kind))
+		.map((open) => ({
+			...open,
+			...field(`value ${open.id}`, asText(open.setting.default)),
+			modelValues: valuesOfSetting(asList(lab.data.nodes), open),
+		}));
+	const faults = offeredFaults(lab, titles).map((fault) => ({
+		...tick("fault", fault, ["crash", "restart"].includes(fault.id)),
+		sentence: field(`sentence ${fault.id}`, fault.label),
+		isListed: !fault.isRare || `sentence ${fault.id}` in edits,
+	}));
 	return {
 		lab,
 		title: field("title", `Design: ${lab.description.title}`.slice(0, taskLimits.titleChars)),
@@ -179,7 +211,8 @@ export function fillTaskForm(model: ModelLab, edits: TaskEdits): TaskForm {
 		budget: field("budget", modelCost),
 		settings,
 		openSettings,
-		faults: offeredFaults(lab, titles).map((fault) => tick("fault", fault, ["crash", "restart"].includes(fault.id))),
+		startValues,
+		faults,
 		checks: usableChecks(lab).map((check) => tick("check", check, check.isRule)),
 		spans,
 		span: spans.find(({ name }) => name === edits.span) ?? spans[0],

@@ -405,6 +405,7 @@ function revealsAnswers(call: CallName): boolean {
 	return (
 		call === "lessons.export" ||
 		call === "assignments.make" ||
+		call === "editor.readTask" ||
 		call.startsWith("marking.") ||
 		call.startsWith("coursePlans.") ||
 		call.startsWith("lessonEditor.")

@@ -4,6 +4,7 @@
  */
 
 import { pageBytesMax } from "../../application/contract/views.ts";
+import { reopenTask } from "../../application/design-task/saved-task.ts";
 import { toHex } from "../../core/digest.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { buildDesignLab } from "../../engine/design-test/design-lab.ts";
@@ -280,6 +281,7 @@ export class LogReader {
 		designLab: (texts) => buildDesignLab(serviceTables, texts),
 		designRemedies: ({ lab, failedRun }) => findDesignRemedies(engineContext, lab, failedRun),
 		prepareTask,
+		reopenTask: (files) => reopenTask(files, [...serviceTables.registry.values()]),
 		savedBatch: ({ path }) => readSavedBatch(path),
 		setup: ({ plan, labText }) => {
 			const {

@@ -1,23 +1,56 @@
-/** Derives a design task from a lab, and prepares the tests of its two designs. Runs on a reader thread. */
+/** Derives a design task from a lab, and the designs to test it with. Runs on a reader thread. */
 
-import { testSpec } from "../../application/batch/test-spec.ts";
-import { type DerivedTask, deriveTask, type TaskSource } from "../../application/design-task/derive-task.ts";
+import { type DerivedTask, deriveTask, networkOf, type TaskSource } from "../../application/design-task/derive-task.ts";
+import { settingValue, withSetting } from "../../application/design-task/model-lab.ts";
+import type { TaskForm } from "../../application/design-task/task-form.ts";
+import type { RawMap } from "../../application/lab-editor/raw-data.ts";
 import { buildDesignLab } from "../../engine/design-test/design-lab.ts";
-import { prepareSearch, type SearchSetup } from "../../engine/search/search-setup.ts";
+import { nearbyValues } from "../../engine/design-test/neighbours.ts";
+import type { LabText } from "../../engine/run/lab-text.ts";
 import { registry, serviceTables } from "../../os/registry.ts";
-import { startingDesign } from "../../shared/design/task.ts";
-import { engineContext } from "../run/engine-context.ts";
+import { formatLab, pick, startingDesign } from "../../shared/design/task.ts";
 
-export interface PreparedTask {
-	readonly derived: DerivedTask;
-	readonly setups: { readonly model: SearchSetup; readonly start: SearchSetup };
+/** Differs from the model design in one thing. */
+export interface Neighbour {
+	readonly id: string;
+	readonly label: string;
+	/** A lab text, which may not compile. */
+	readonly design: string;
+	/** The field of the form that would let students start with this value. */
+	readonly start?: { readonly key: string; readonly value: string };
 }
 
-/** @throws QuorateError as `deriveTask` does */
+export interface PreparedTask extends Record<"task" | "model" | "start", LabText>, Pick<TaskForm, "faults"> {
+	readonly derived: DerivedTask;
+	readonly neighbours: readonly Neighbour[];
+}
+
+/** One machine fewer of each kind comes first, then the nearest value of each setting, then the second nearest. */
+function neighboursOf({ lab, kinds, startValues }: TaskForm): readonly Neighbour[] {
+	const designOf = (network: RawMap): string =>
+		formatLab({ ...pick(lab.data, ["id", "title", "shows", "duration"]), ...network });
+	const smaller = kinds.map(({ id, title, members }) => {
+		const nodes = lab.nodes.filter((node) => node !== members.at(-1));
+		const label = `${title.value}: ${members.length - 1} instead of ${members.length}`;
+		return { id, label, design: designOf(networkOf(lab, nodes)) };
+	});
+	const changed = startValues.flatMap((open) => {
+		const { key, setting, modelValues } = open;
+		const values = modelValues.flatMap((text) => nearbyValues(setting.type, settingValue(setting, text)));
+		return [...new Set(values.map(String))].map((value, rank) => {
+			const label = `${setting.label}: ${value} instead of ${modelValues.join(" or ")}`;
+			const design = designOf(networkOf(lab, lab.nodes, (node) => withSetting(node, open, value)));
+			return { id: `${key} ${value}`, label, design, start: { key, value }, rank };
+		});
+	});
+	return [...smaller, ...changed.sort((a, b) => a.rank - b.rank)];
+}
+
+/** @throws QuorateError as `deriveTask` and `buildDesignLab` do */
 export function prepareTask(source: TaskSource): PreparedTask {
-	const derived = deriveTask(source, [...registry.values()]);
+	const { form, ...derived } = deriveTask(source, [...registry.values()]);
 	const task = { text: derived.task, fileName: "task.yaml", guide: "" };
-	const prepare = (design: string): SearchSetup =>
-		prepareSearch(engineContext, buildDesignLab(serviceTables, { task, design }), testSpec());
-	return { derived, setups: { model: prepare(derived.model), start: prepare(startingDesign(derived.task)) } };
+	const model = buildDesignLab(serviceTables, { task, design: derived.model });
+	const start = buildDesignLab(serviceTables, { task, design: startingDesign(derived.task) });
+	return { derived, task, model, start, faults: form.faults, neighbours: neighboursOf(form) };
 }

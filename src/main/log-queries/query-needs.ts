@@ -13,6 +13,7 @@ export const queryNeeds: { readonly [Name in QueryName]: TaskDeclaration<QueryPa
 	prepareSweep: briefWithoutFiles,
 	prepareTask: briefWithoutFiles,
 	ready: briefWithoutFiles,
+	reopenTask: briefWithoutFiles,
 	setup: briefWithoutFiles,
 
 	// Logs

@@ -8,6 +8,7 @@ import type { CallName, CallReply, CallRequest } from "../../application/contrac
 import type { CausesView, FaultCommand } from "../../application/contract/cause-calls.ts";
 import type { CouplingReport } from "../../application/contract/coupling.ts";
 import type { TaskSource } from "../../application/design-task/derive-task.ts";
+import type { ReopenedTask, TaskFiles } from "../../application/design-task/saved-task.ts";
 import type { NoteChange, RecordedCommand, SessionBranch, SessionHeader } from "../../application/session/session.ts";
 import type { Omission } from "../../engine/faults/omitted-faults.ts";
 import type { LabText } from "../../engine/run/lab-text.ts";
@@ -106,6 +107,7 @@ interface OtherQueries {
 		readonly params: { readonly lab: LabText; readonly spec: SweepSpec };
 		readonly result: SweepSetup;
 	};
+	readonly reopenTask: { readonly params: TaskFiles; readonly result: ReopenedTask };
 	readonly prepareTask: { readonly params: TaskSource; readonly result: PreparedTask };
 	readonly prepareSearch: {
 		readonly params: { readonly lab: LabText; readonly spec: SearchSpec };

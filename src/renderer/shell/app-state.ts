@@ -3,6 +3,7 @@ import type { Assignment } from "../../application/assignment/assignment.ts";
 import type { CallReply } from "../../application/contract/calls.ts";
 import type { Capability } from "../../application/contract/capabilities.ts";
 import type { OwnLabView } from "../../application/contract/own-lab-calls.ts";
+import type { TaskEdits } from "../../application/design-task/task-edits.ts";
 import type { Platform } from "../../application/marking/records.ts";
 import type { RunOptions } from "../../shared/lab/run-flags.ts";
 import type { RunComparison } from "../features/explore/state/run-comparison.ts";
@@ -21,7 +22,8 @@ export type Dialog =
 	| { readonly kind: "keys" }
 	| { readonly kind: "export" | "sweep" | "search" }
 	| { readonly kind: "emptyTrash"; readonly sessions: number; readonly bytes: number }
-	| { readonly kind: "makeAssignment" | "makeTask" }
+	| { readonly kind: "makeAssignment" }
+	| { readonly kind: "makeTask"; readonly savedEdits?: TaskEdits }
 	| { readonly kind: "correctKey" }
 	| { readonly kind: "markingRules" }
 	| { readonly kind: "reconciliation" }

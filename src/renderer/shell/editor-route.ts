@@ -5,6 +5,7 @@ import { type Infer, text, z } from "../../shared/encoding/schema.ts";
 const labSource = z.union([
 	editorCalls["editor.read"].request.shape.origin,
 	z.object({ kind: z.literal("template"), template: text(64) }),
+	z.object({ kind: z.literal("task"), lesson: text(64) }),
 ]);
 export type LabSource = Infer<typeof labSource>;
 

@@ -373,7 +373,7 @@ export const freePlaySchema = fields({
 }).describe("How the lab runs without its scenario and without an end.");
 export type FreePlayFile = z.output<typeof freePlaySchema>;
 
-export const designLimits = { machines: 24, placements: 600, randomRunsDefault: 10 } as const;
+export const designLimits = { machines: 24, faults: 10, placements: 600, randomRunsDefault: 10 } as const;
 
 function listOf<Schema extends z.ZodType>(schema: Schema, countMax: number) {
 	return z.array(schema, { error: "expected a list" }).max(countMax, tooManyEntriesError(countMax));
@@ -415,7 +415,9 @@ export const designSchema = fields({
 	links: listOf(fields({ between, ...linkSettingsShape, latency: duration({ minUs: 1 }) }), 200)
 		.optional()
 		.describe("The links that students may add to their machines, with the values that these must have."),
-	faults: listOf(taskFaultSchema, 10).min(1, emptyListError).describe("The faults to survive, the easiest first."),
+	faults: listOf(taskFaultSchema, designLimits.faults)
+		.min(1, emptyListError)
+		.describe("The faults to survive, the easiest first."),
 	advice: listOf(fields({ check: id, text: sentence }), entriesMax.checks)
 		.optional()
 		.describe("A list of check and text: what the report says if that check fails, unless a whole service was lost."),

@@ -2,17 +2,20 @@
 
 import { lexer, walkTokens } from "marked";
 import { expect, test } from "vitest";
-import { deriveTask } from "../../../src/application/design-task/derive-task.ts";
+import { testSpec } from "../../../src/application/batch/test-spec.ts";
+import { catalogueOf, deriveTask } from "../../../src/application/design-task/derive-task.ts";
 import { describeWidenings, readModelLab } from "../../../src/application/design-task/model-lab.ts";
+import { reopenTask } from "../../../src/application/design-task/saved-task.ts";
 import type { TaskEdits } from "../../../src/application/design-task/task-edits.ts";
 import { fillTaskForm } from "../../../src/application/design-task/task-form.ts";
-import { taskLessonFiles } from "../../../src/application/design-task/task-lesson.ts";
+import { taskLessonFiles, updatedLessonText } from "../../../src/application/design-task/task-lesson.ts";
 import { applyEdit } from "../../../src/application/lab-editor/edits/apply-edit.ts";
 import { labTemplates } from "../../../src/application/lab-editor/palette/templates.ts";
 import { readyPartsOf } from "../../../src/application/lab-editor/recipes/ready-parts.ts";
 import { programBlocksOf } from "../../../src/application/lesson/exercise.ts";
 import { buildDesignLab } from "../../../src/engine/design-test/design-lab.ts";
 import { testInline } from "../../../src/engine/program-test/inline-test.ts";
+import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
 import { prepareTask } from "../../../src/main/log-queries/prepare-task.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { labIds, readLab } from "../../../src/main/run/lab-catalog.ts";
@@ -23,13 +26,15 @@ import { assert, required } from "../../../src/shared/errors.ts";
 import { sample } from "../../support/depth.ts";
 
 const services = [...registry.values()];
-const catalogue = services.map(({ invariants: _, ...service }) => service);
+const catalogue = catalogueOf(services);
 const template = (name: string): string =>
 	required(
 		labTemplates.find(({ id }) => id === name),
 		name,
 	).text;
-const derive = (labText: string, edits: TaskEdits = {}) => deriveTask({ id: "task", labText, edits }, services);
+/** With a balancer that students design too. */
+const derive = (labText: string, edits: TaskEdits = {}) =>
+	deriveTask({ id: "task", labText, edits: { "given balancer": false, ...edits } }, services);
 const webService = template("web-service");
 
 function labWithPart(part: string): string {
@@ -39,7 +44,7 @@ function labWithPart(part: string): string {
 }
 
 /** One built-in lab for each reason below, and some that give a task. */
-const sampledLabs = ["budget-pdf", "fifty-servers", "gossip", "ping", "front-door", "split-brain"];
+const sampledLabs = ["budget-pdf", "fifty-servers", "gossip", "misbehaving", "ping", "front-door", "split-brain"];
 
 const labs = [
 	...labTemplates.map(({ id, text }) => [id, text] as const),
@@ -68,18 +73,22 @@ const labsByReason = {
 	],
 	"a design can have at most 24": ["fifty-servers", "slowest-answer"],
 	"Give them the same settings": ["budget-pdf"],
-	"which a student could remove": ["misbehaving", "ping", "tickets"],
+	"which a student could remove": ["misbehaving"],
+	"nothing left to design": ["ping", "tickets"],
 };
 
 const everyFault = Object.fromEntries(
 	["pause", "cut", "contact", "region", "region-and-machine"].map((id) => [`fault ${id}`, true]),
 );
 
-test.each(labs)("%s gives a task whose faults can be placed, or the reason why not", (id, labText) => {
+test.each(labs)("%s gives a task that can be placed and reopened, or the reason why not", (id, labText) => {
 	const prepare = () => prepareTask({ id: "task", labText, edits: everyFault });
 	const [reason] = Object.entries(labsByReason).find(([, ids]) => ids.includes(id)) ?? [];
 	if (reason !== undefined) return expect(prepare).toThrow(reason);
-	const { model, start } = prepare().setups;
+	const prepared = prepare();
+	const model = prepareSearch(engineContext, prepared.model, testSpec());
+	const start = prepareSearch(engineContext, prepared.start, testSpec());
+	expect(() => reopenTask(prepared.derived, services)).not.toThrow();
 	// A pair needs all its machines.
 	if (labText.includes("pair-database"))
 		return expect(
@@ -109,7 +118,7 @@ test("a task has the lab's kinds, links and cost, and one machine of each kind",
 
 test("the form lists each setting that becomes a role, and the machines that this adds", () => {
 	const widenings = (text: string, edits: TaskEdits = {}) =>
-		describeWidenings(fillTaskForm(readModelLab(text, catalogue), edits).lab).join();
+		describeWidenings(fillTaskForm(readModelLab(text, catalogue), { "given balancer": false, ...edits }).lab).join();
 	expect(widenings(webService)).toMatch(/^“[^”]+” of crowd changes from balancer to role:balancer\.$/);
 	expect(widenings(webService.replace("target: balancer", "target: web-1"))).toContain(
 		"from web-1 to role:web, which adds web-2 and web-3.",
@@ -139,6 +148,69 @@ test("only the model has the teacher's value of an open setting", () => {
 	expect(model).toContain("retries: 2");
 	expect(task).not.toContain("retries: 2");
 	expect(readTask(task).rules.settings).toEqual(["balancer.retries"]);
+});
+
+test("the starting nodes and new machines have the starting value of an open setting", () => {
+	const { data } = readTask(
+		derive(webService, { "setting balancer.retries": true, "value balancer.retries": "5" }).task,
+	);
+	expect(data).toHaveProperty("nodes.1.services.0.config.retries", 5);
+	expect(data).toHaveProperty("design.parts.0.node.services.0.config.retries", 5);
+});
+
+test("by default, only safety rules count, and the only node with a service is given", () => {
+	const tickedIn = (text: string, list: "checks" | "given") =>
+		fillTaskForm(readModelLab(text, catalogue), {})[list].flatMap(({ id, isTicked }) => (isTicked ? [id] : []));
+	expect(tickedIn(readLab("leaderless").text, "checks")).toEqual(["reads-see-writes", "nothing-lost"]);
+	expect(tickedIn(webService, "given")).toEqual(["crowd", "balancer"]);
+});
+
+test("every fault that a search may try is a valid fault of a task", () => {
+	const { text } = readLab("leaderless");
+	const rare = derive(text).form.faults.filter(({ isRare }) => isRare);
+	for (let from = 0; from < rare.length; from += 8) {
+		const edits = Object.fromEntries(rare.slice(from, from + 8).map(({ key }) => [key, true]));
+		expect(() => prepareTask({ id: "task", labText: text, edits })).not.toThrow();
+	}
+});
+
+const fullEdits = {
+	title: `Shop \${name}`,
+	goal: "Stay open.\nBe cheap.",
+	"setting balancer.retries": true,
+	"value balancer.retries": "5",
+	"title web": "Web",
+	"cost web": "3",
+	"start web": "2",
+	budget: "12",
+	"fault restart": false,
+	"fault early wipe": true,
+	"sentence early wipe": "A disk is lost.",
+	"check served": true,
+	served: "99.5",
+	limit: "900ms",
+};
+
+test("a reopened task has the entries that made it", () => {
+	expect(reopenTask(derive(webService, fullEdits), services).edits).toMatchObject(fullEdits);
+});
+
+test.each([
+	["budget: 12", "budget: 12 # generous", "the comments in task.yaml"],
+	["budget: 12", "budget: 12\n  randomRuns: 3", "“randomRuns” in task.yaml"],
+	["title: Web\n", "title: Web\n      max: 5\n", "“parts” in task.yaml"],
+	["wipe <machine>", "pause <machine>", "a fault that the form does not offer"],
+])("a task in which %j became %j is not reopened", (before, after, reason) => {
+	const { task, model } = derive(webService, fullEdits);
+	expect(() => reopenTask({ task: task.replace(before, after), model }, services)).toThrow(reason);
+});
+
+test("a goal that was changed in the lesson stays, and is not overwritten from the form", () => {
+	const before = derive(webService, { goal: "Stay open." });
+	const written = taskLessonFiles(before, 1)["lesson.md"].replace("\nStay open.", "\nStay *open*.");
+	expect(updatedLessonText(written, { before, after: before }, 2)).toBe(written.replace("0 1 1 1", "0 0 1 1"));
+	const after = { ...before, goal: "Close." };
+	expect(() => updatedLessonText(written, { before, after }, 1)).toThrow("both here and in lesson.md");
 });
 
 test.each([
@@ -183,7 +255,7 @@ test("the teacher's texts stay text in the lesson and in the labs", () => {
 });
 
 test("the starting design of a failover pair works until its servers lose contact", () => {
-	const edits = { "given database": true, "setting pair.guard": true, "start witness": "0", "fault contact": true };
+	const edits = { "given witness": false, "setting pair.guard": true, "start witness": "0", "fault contact": true };
 	const { task } = derive(labWithPart("failover-pair"), edits);
 	const lab = buildDesignLab(serviceTables, {
 		task: { text: task, fileName: "task.yaml", guide: "" },

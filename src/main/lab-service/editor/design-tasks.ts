@@ -1,82 +1,100 @@
-/** Tests a design task that a teacher has made from a lab, and adds it to the library as a lesson. */
+/** Saves a design task that a teacher has made from a lab as a lesson in the library, and reads it again. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { type TestVerdict, testVerdict } from "../../../application/batch/test-verdict.ts";
 import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
-import type { Push } from "../../../application/contract/pushes.ts";
-import { taskLessonFiles } from "../../../application/design-task/task-lesson.ts";
+import type { DerivedTask } from "../../../application/design-task/derive-task.ts";
+import { refuseToReopen, type TaskFiles } from "../../../application/design-task/saved-task.ts";
+import { taskLessonFiles, updatedLessonText } from "../../../application/design-task/task-lesson.ts";
 import { freeName } from "../../../application/lab-editor/edits/free-name.ts";
+import { documentLimits, lessonFileName } from "../../../application/lesson-editor/lesson-document.ts";
+import { labId } from "../../../shared/encoding/schema.ts";
 import { QuorateError, required } from "../../../shared/errors.ts";
-import { BatchPool } from "../../batch/batch-pool.ts";
-import { findFailure } from "../../batch/search.ts";
+import { decodeText } from "../../../shared/text/text-decoding.ts";
+import { sha256Hex } from "../../files/hash.ts";
+import { readBytesIfPresent } from "../../files/text-file.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
 import { lessonIds, libraryLessonsFolder } from "../../run/lesson-catalog.ts";
-import { cancelledError } from "../../threads/worker-protocol.ts";
 import { type LabFilesDependencies, labIdFor } from "./lab-files.ts";
-import { addLesson } from "./lesson-files.ts";
+import { addLesson, updateLesson } from "./lesson-files.ts";
+import type { TaskTester } from "./task-tester.ts";
 
-type TaskRequest = CallRequest<"editor.makeTask">;
-
-interface TaskContext extends Pick<LabFilesDependencies, "library" | "lock"> {
+interface TaskStore extends Pick<LabFilesDependencies, "library" | "lock"> {
 	readonly reader: ReaderClient;
-	readonly signal: AbortSignal;
-	onProgress(progress: Push<"taskProgress">): void;
 }
 
-function adviceFor({ status, commands }: TestVerdict): string {
-	if (status === "overLimit") return "You can also shorten the lab, or lower its load.";
-	if (status === "undecided") return "Choose other requests or checks, or keep the clients busy until the lab ends.";
-	if (commands.length === 0) return "Fix the lab, leave that check out, or raise the time limit.";
-	return [
-		"If only one machine does that job, add another or make it given.",
-		"If there are enough, the clients may need retries, and a timeout below the time limit.",
-		"You can also leave that fault or check out.",
-	].join(" ");
+const folderOf = ({ library }: TaskStore, lesson: string): string => join(libraryLessonsFolder(library.folder), lesson);
+
+const versionOf = ({ task, model }: TaskFiles): string => sha256Hex(JSON.stringify([task, model]));
+
+const changedElsewhere = (): QuorateError =>
+	new QuorateError("usage", "The task's files have changed since you opened it, so nothing was saved.", {
+		advice: "Open the task again, under “Build a lab”.",
+	});
+
+async function readSavedTask(store: TaskStore, lesson: string) {
+	const versions: { [name: string]: string } = {};
+	const read = async (fileName: string): Promise<string> => {
+		const path = join(folderOf(store, lesson), fileName);
+		const bytes = await readBytesIfPresent(path, { fileName, bytesMax: documentLimits.fileBytes });
+		if (bytes === null) refuseToReopen(`its folder has no ${fileName}`);
+		versions[fileName] = sha256Hex(bytes);
+		return decodeText(bytes, fileName);
+	};
+	const files = { task: await read("task.yaml"), model: await read("model.yaml") };
+	const text = await read(lessonFileName);
+	return {
+		...(await store.reader.query("reopenTask", files)),
+		text,
+		version: versionOf(files),
+		base: { lesson, versions },
+	};
 }
 
-function modelFailure(verdict: TestVerdict): QuorateError {
-	const message = `Your lab does not pass its own task.\n${verdict.summary} ${verdict.explanation}`;
-	return new QuorateError("usage", message.trim(), { advice: adviceFor(verdict) });
+/** See `editor.readTask` in the contract. */
+export async function readDesignTask(store: TaskStore, lesson: string): Promise<CallReply<"editor.readTask">> {
+	const { labText, edits, version } = await readSavedTask(store, lesson);
+	return { labText, edits: { ...edits, lesson, version } };
+}
+
+async function updateTask(
+	{ library }: TaskStore,
+	saved: Awaited<ReturnType<typeof readSavedTask>>,
+	derived: DerivedTask,
+	startLevelCount: number,
+): Promise<string> {
+	const text = updatedLessonText(saved.text, { before: saved, after: derived }, startLevelCount);
+	const files = Object.entries({ ...taskLessonFiles(derived, startLevelCount), [lessonFileName]: text });
+	const bytes = Object.fromEntries(files.map(([name, content]) => [name, Buffer.from(content)]));
+	const { base, conflicts } = await updateLesson(library, saved.base, bytes);
+	if (conflicts.length > 0) throw changedElsewhere();
+	return base.lesson;
 }
 
 /** See `editor.makeTask` in the contract. */
 export async function makeDesignTask(
-	{ name, ifTaken, ...source }: TaskRequest,
-	context: TaskContext,
+	tester: TaskTester,
+	{ name, ifTaken, labText, edits }: CallRequest<"editor.makeTask">,
+	store: TaskStore,
 ): Promise<CallReply<"editor.makeTask">> {
-	const { library, lock, reader, signal, onProgress } = context;
-	const id = freeName(labIdFor(name), (candidate) => lessonIds().includes(candidate));
-	const { derived, setups } = await reader.query("prepareTask", { ...source, id }, { signal });
-	if (ifTaken === "ask" && existsSync(join(libraryLessonsFolder(library.folder), id)))
-		return { kind: "taken", lesson: id };
-	const pool = new BatchPool();
-	signal.addEventListener("abort", () => void pool.close());
-	const test = async (design: keyof typeof setups): Promise<TestVerdict> => {
-		const setup = setups[design];
-		onProgress({ design, done: 0, total: setup.spec.seeds });
-		const result = await findFailure(setup, {
-			pool,
-			signal,
-			onProgress: ({ phase, done, total }) => phase === "searching" && onProgress({ design, done, total }),
+	const opened = labId.safeParse(edits.lesson).data;
+	const saved = opened !== undefined && existsSync(folderOf(store, opened)) ? await readSavedTask(store, opened) : null;
+	if (saved !== null && saved.version !== edits.version) throw changedElsewhere();
+	const id = saved?.id ?? freeName(labIdFor(name), (candidate) => lessonIds().includes(candidate));
+	const prepared = await tester.prepare({ id, labText, edits });
+	if (saved === null && ifTaken === "ask" && existsSync(folderOf(store, id))) return { kind: "taken", lesson: id };
+	await tester.requirePassingModel(prepared);
+	const start = await tester.test(prepared.start, { stage: "start" });
+	if (start.status === "passed")
+		throw new QuorateError("usage", "The starting design already passes, so students would have nothing to do.", {
+			advice: "Start with fewer machines, select more faults, or open a setting and start it at a value that fails.",
 		});
-		if (signal.aborted) throw cancelledError();
-		const verdict = testVerdict(result, setup.spec);
-		if (verdict.status === "incomplete") throw new Error(`${verdict.summary} ${verdict.explanation}`);
-		return verdict;
-	};
-	try {
-		const model = await test("model");
-		if (model.status !== "passed") throw modelFailure(model);
-		const start = await test("start");
-		if (start.status === "passed")
-			throw new QuorateError("usage", "The starting design already passes, so students would have nothing to do.", {
-				advice: "Start with fewer machines, select more faults, or let students change a setting that your lab needs.",
-			});
-		const startLevelCount = required(start.design, "the levels of a tested design").levelsPassed;
-		const files = taskLessonFiles(derived, startLevelCount);
-		const lesson = await lock.run(() => addLesson(library, { id, mayReplace: ifTaken === "replace" }, files));
-		return { kind: "saved", lesson, startLevelCount };
-	} finally {
-		await pool.close();
-	}
+	const startLevelCount = required(start.design, "the levels of a tested design").levelsPassed;
+	const { derived } = prepared;
+	const lesson = await store.lock.run(() =>
+		saved === null
+			? addLesson(store.library, { id, mayReplace: ifTaken === "replace" }, taskLessonFiles(derived, startLevelCount))
+			: updateTask(store, saved, derived, startLevelCount),
+	);
+	const next = opened === undefined ? edits : { ...edits, lesson, version: versionOf(derived) };
+	return { kind: "saved", lesson, startLevelCount, edits: next };
 }

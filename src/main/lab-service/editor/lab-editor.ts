@@ -10,6 +10,7 @@ import {
 	type LabOrigin,
 	newLabDocument,
 } from "../../../application/contract/editor-calls.ts";
+import type { Push } from "../../../application/contract/pushes.ts";
 import { registry } from "../../../os/registry.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { endInvariantsOf } from "../../../shared/lab/services.ts";
@@ -21,12 +22,13 @@ import { labFile, libraryLabsFolder } from "../../run/lab-catalog.ts";
 import { libraryLessonsFolder } from "../../run/lesson-catalog.ts";
 import { programFileBytes } from "../../run/wasm-files.ts";
 import type { CallHandlers } from "../connection/call-handlers.ts";
+import type { Connection } from "../connection/connection.ts";
 import type { Library } from "../library/library.ts";
 import { WriteLock } from "../library/write-lock.ts";
 import type { ReadyThreads } from "../runs/ready-threads.ts";
 import type { Runs } from "../runs/runs.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
-import { makeDesignTask } from "./design-tasks.ts";
+import { makeDesignTask, readDesignTask } from "./design-tasks.ts";
 import { Drafts } from "./drafts.ts";
 import { FolderWatch } from "./folder-watch.ts";
 import { encodeLab, requireEditable } from "./lab-bytes.ts";
@@ -36,6 +38,8 @@ import { LessonEditor } from "./lesson-editor.ts";
 import { ModuleCache } from "./module-cache.ts";
 import type { OwnLabs } from "./own-labs.ts";
 import { type PackedFile, packFolder } from "./pack-folder.ts";
+import { findTaskFault, tryTask } from "./task-neighbours.ts";
+import { TaskTester } from "./task-tester.ts";
 
 type EditorCall = CallName & `${"editor" | "drafts" | "lessonEditor"}.${string}`;
 
@@ -102,6 +106,13 @@ export class LabEditor {
 
 	handlers(): CallHandlers<EditorCall> {
 		const { library, files, runs, reader, onChange } = this.#dependencies;
+		const taskStore = { library, reader, lock: this.#lock };
+		const withTester =
+			<Request, Reply>(work: (tester: TaskTester, request: Request) => Promise<Reply>) =>
+			(request: Request, connection: Connection, signal: AbortSignal): Promise<Reply> => {
+				const onProgress = (progress: Push<"taskProgress">): void => connection.push("taskProgress", progress);
+				return TaskTester.use({ reader, signal, onProgress }, (tester) => work(tester, request));
+			};
 		return {
 			...this.lessons.handlers(),
 			"editor.services": () => ({ services: describeServices() }),
@@ -131,14 +142,10 @@ export class LabEditor {
 			"editor.locateProgram": async ({ place, path }) => ({ path: await this.#labs.locateProgram(place, path) }),
 			"editor.trash": async ({ lab }) => ({ trashed: await this.#labs.trash(lab).finally(onChange) }),
 			"editor.restore": async ({ trashed }) => ({ lab: await this.#labs.restore(trashed).finally(onChange) }),
-			"editor.makeTask": (request, connection, signal) =>
-				makeDesignTask(request, {
-					library,
-					reader,
-					signal,
-					lock: this.#lock,
-					onProgress: (progress) => connection.push("taskProgress", progress),
-				}).finally(onChange),
+			"editor.tryTask": withTester(tryTask),
+			"editor.findTaskFault": withTester(findTaskFault),
+			"editor.readTask": ({ lesson }) => readDesignTask(taskStore, lesson).catch(rejectAsUserError),
+			"editor.makeTask": withTester((tester, request) => makeDesignTask(tester, request, taskStore).finally(onChange)),
 			"editor.scenario": async ({ runId }, _, signal) => {
 				const { plan, labText } = runs.get(runId);
 				return reader.query("scenario", { location: await runs.locateLog(runId), plan, labText }, { signal });

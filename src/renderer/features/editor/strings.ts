@@ -20,6 +20,8 @@ export const editorStrings = {
 		session: "Lab of a session",
 		openLab: "Edit a copy",
 		openSession: "Edit its lab",
+		task: "Your design task",
+		openTask: "Edit the task",
 		openFile: "Open a lab file…",
 		notALab: (file: string) => `“${file}” is not a lab file. Choose a file that ends with .yaml.`,
 		ownLabs: "Your labs",

@@ -16,6 +16,7 @@ import { strings } from "../../../strings.ts";
 import { useEditing, useEditingState } from "../context.ts";
 import { labIdOf } from "../state/editing-state.ts";
 import { TaskFields, Widenings } from "./TaskFields.tsx";
+import { type Review, TaskReview } from "./TaskReview.tsx";
 import "./make-task.css";
 
 const labels = strings.makeTask;
@@ -40,6 +41,8 @@ export function MakeTaskDialog(): ReactNode {
 	const isOpen = useStore(app.store, ({ dialog }) => dialog?.kind === "makeTask");
 	const key = useEditingState(({ outline }) => `quorate.taskEdits.${labIdOf(outline)}`);
 	const [edits, setEdits] = useState(() => readEdits(key));
+	const savedEdits = useStore(app.store, ({ dialog }) => (dialog?.kind === "makeTask" ? dialog.savedEdits : undefined));
+	useEffect(() => savedEdits && setEdits(savedEdits), [savedEdits]);
 	useEffect(() => {
 		if (Object.keys(edits).length > 0) writeStored(key, JSON.stringify(edits));
 	}, [key, edits]);
@@ -52,12 +55,12 @@ export function MakeTaskDialog(): ReactNode {
 }
 
 /** Closing the dialog cancels the test. */
-function useSaving() {
+function useTesting() {
 	const app = useApp();
 	const [phase, setPhase] = useState<Phase>({ kind: "editing" });
 	const running = useRef<AbortController>(null);
 	useEffect(() => () => running.current?.abort(), []);
-	const save = async (request: TaskRequest): Promise<void> => {
+	const run = async (work: (options: { readonly signal: AbortSignal }) => Promise<Phase>): Promise<void> => {
 		running.current = new AbortController();
 		const { signal } = running.current;
 		setPhase({ kind: "testing", text: labels.preparing });
@@ -65,7 +68,7 @@ function useSaving() {
 			setPhase({ kind: "testing", text: labels.progress(progress) }),
 		);
 		try {
-			setPhase(await app.client.call("editor.makeTask", request, { signal }));
+			setPhase(await work({ signal }));
 		} catch (error) {
 			const isRefusal = error instanceof QuorateError && error.code === "usage";
 			setPhase(isRefusal ? { kind: "refused", text: `${error.message}\n${error.advice}` } : { kind: "editing" });
@@ -74,7 +77,7 @@ function useSaving() {
 			unsubscribe();
 		}
 	};
-	return { phase, setPhase, save, cancel: () => running.current?.abort() };
+	return { phase, setPhase, run, cancel: () => running.current?.abort() };
 }
 
 const button = (label: string, onClick: () => void, className = "button"): ReactElement => (
@@ -89,26 +92,59 @@ function TaskMaker({ edits, setEdits }: { readonly edits: TaskEdits; setEdits(ed
 	const labText = useEditingState(({ text }) => text);
 	const lab = useMemo(() => readModelLab(labText, catalogue), [labText, catalogue]);
 	const form = useMemo(() => fillTaskForm(lab, edits), [lab, edits]);
-	const { phase, setPhase, save, cancel } = useSaving();
+	const { phase, setPhase, run, cancel } = useTesting();
+	const [review, setReview] = useState<Review | null>(null);
 	if (phase.kind === "saved") return <SavedTask {...phase} form={form} />;
-	const submit = (ifTaken: TaskRequest["ifTaken"]): void =>
-		void save({ name: form.title.value, labText, edits, ifTaken });
 	const edit = (changes: TaskEdits): void => {
 		setEdits({ ...edits, ...changes });
 		setPhase({ kind: "editing" });
 	};
+	const test = (changes: TaskEdits): void =>
+		void run(async (options) => {
+			const reply = await app.client.call("editor.tryTask", { labText, edits: { ...edits, ...changes } }, options);
+			setEdits(reply.edits);
+			setReview({ neighbours: reply.neighbours, searches: {} });
+			return { kind: "editing" };
+		});
+	const search = (neighbour: string): void =>
+		void run(async (options) => {
+			const reply = await app.client.call("editor.findTaskFault", { labText, edits, neighbour }, options);
+			setReview((former) => former && { ...former, searches: { ...former.searches, [neighbour]: reply } });
+			return { kind: "editing" };
+		});
+	const save = (ifTaken: TaskRequest["ifTaken"]): void =>
+		void run(async (options) => {
+			const reply = await app.client.call(
+				"editor.makeTask",
+				{ name: form.title.value, labText, edits, ifTaken },
+				options,
+			);
+			if (reply.kind === "saved") setEdits(reply.edits);
+			return reply;
+		});
+	const toForm = (): void => {
+		setReview(null);
+		setPhase({ kind: "editing" });
+	};
 	const isTesting = phase.kind === "testing";
 	const refusal = phase.kind === "refused" ? phase.text : findObstacle(form);
+	const back = review === null ? button(labels.toLab, () => app.openDialog(null)) : button(labels.toForm, toForm);
 	return (
 		<form
 			onSubmit={(event) => {
 				event.preventDefault();
-				if (!isTesting) submit("ask");
+				if (isTesting) return;
+				if (review === null) test({});
+				else save("ask");
 			}}
 		>
-			<p className="soft">{labels.intro}</p>
+			{review === null && <p className="soft">{edits.lesson ? labels.reopened(String(edits.lesson)) : labels.intro}</p>}
 			<fieldset className="make-task-columns" disabled={isTesting}>
-				<TaskFields form={form} edit={edit} />
+				{review === null ? (
+					<TaskFields form={form} edit={edit} />
+				) : (
+					<TaskReview form={form} review={review} edit={edit} search={search} retest={test} />
+				)}
 			</fieldset>
 			<div className="dialog-foot">
 				<p role="alert">{phase.kind === "taken" ? labels.taken(phase.lesson) : refusal}</p>
@@ -117,13 +153,13 @@ function TaskMaker({ edits, setEdits }: { readonly edits: TaskEdits; setEdits(ed
 						<LoaderCircle className="turning" aria-hidden="true" /> {phase.text}
 					</p>
 				)}
-				{isTesting ? button(labels.cancel, cancel) : button(labels.toLab, () => app.openDialog(null))}
-				{phase.kind === "taken" && button(labels.replace, () => submit("replace"))}
+				{isTesting ? button(labels.cancel, cancel) : back}
+				{phase.kind === "taken" && button(labels.replace, () => save("replace"))}
 				{phase.kind === "taken" ? (
-					button(labels.keepBoth, () => submit("keepBoth"), "button primary")
+					button(labels.keepBoth, () => save("keepBoth"), "button primary")
 				) : (
 					<button key="submit" type="submit" className="button primary" aria-disabled={isTesting}>
-						{labels.save}
+						{review === null ? labels.test : labels.save}
 					</button>
 				)}
 			</div>

@@ -10,19 +10,23 @@ import { strings } from "../../../strings.ts";
 
 const labels = strings.makeTask;
 
-interface FieldsProps {
+export interface FieldsProps {
 	readonly form: TaskForm;
 	edit(changes: TaskEdits): void;
 }
 
-const inputProps = ({ key, value }: TaskField, edit: FieldsProps["edit"]) => ({
+export const inputProps = ({ key, value }: TaskField, edit: FieldsProps["edit"]) => ({
 	className: "input",
 	required: true,
 	value,
 	onChange: ({ target }: ChangeEvent<{ value: string }>) => edit({ [key]: target.value }),
 });
 
-function Group(props: { readonly title: string; readonly hint?: string; readonly children: ReactNode }): ReactElement {
+export function Group(props: {
+	readonly title: string;
+	readonly hint?: string;
+	readonly children: ReactNode;
+}): ReactElement {
 	return (
 		<fieldset>
 			<legend>{props.title}</legend>
@@ -34,6 +38,7 @@ function Group(props: { readonly title: string; readonly hint?: string; readonly
 
 export function TaskFields({ form, edit }: FieldsProps): ReactElement {
 	const checkCount = form.lab.description.checks.length;
+	const listed = form.faults.filter(({ isListed }) => isListed);
 	const boxes = (ticks: readonly Tick[]): ReactNode =>
 		ticks.map(({ key, label, isTicked }) => (
 			<label key={key} className="make-task-tick">
@@ -59,10 +64,10 @@ export function TaskFields({ form, edit }: FieldsProps): ReactElement {
 			</div>
 			<div>
 				<Group title={labels.faults} hint={labels.faultsHint}>
-					{boxes(form.faults)}
+					{boxes(listed.map((fault) => ({ ...fault, label: fault.sentence.value || fault.label })))}
 				</Group>
 				<Group title={labels.levels}>
-					<small>{labels.levelList(ticked(form.faults)[0]?.label)}</small>
+					<small>{labels.levelList(ticked(form.faults)[0]?.sentence.value)}</small>
 				</Group>
 				<Served form={form} edit={edit} />
 				{checkCount > 0 && (
@@ -70,16 +75,35 @@ export function TaskFields({ form, edit }: FieldsProps): ReactElement {
 						{boxes(form.checks)}
 					</Group>
 				)}
-				<Group title={labels.settings} hint={labels.settingsHint}>
-					{[...Map.groupBy(form.settings, ({ service }) => service)].map(([service, settings]) => (
+				<Group title={labels.settings}>
+					{[...Map.groupBy(form.settings, ({ title }) => title)].map(([service, settings]) => (
 						<details key={service}>
 							<summary>{service + labels.openCount(ticked(settings).length)}</summary>
 							{boxes(settings)}
 						</details>
 					))}
 				</Group>
+				<StartValues form={form} edit={edit} />
 			</div>
 		</>
+	);
+}
+
+export function StartValues({ form, edit }: FieldsProps): ReactNode {
+	if (form.startValues.length === 0) return null;
+	return (
+		<Group title={labels.startValues} hint={labels.startValuesHint}>
+			{form.startValues.map(({ setting: { label, type }, modelValues, ...field }) => (
+				<label key={field.key} className="make-task-value">
+					{label}
+					<input {...inputProps(field, edit)} required={false} maxLength={40} list={encodeURI(field.key)} />
+					<datalist id={encodeURI(field.key)}>
+						{type.kind === "choice" && type.choices.map((choice) => <option key={choice} value={choice} />)}
+					</datalist>
+					<small className="soft">{labels.modelValue(modelValues, field.value)}</small>
+				</label>
+			))}
+		</Group>
 	);
 }
 

@@ -17,6 +17,8 @@ async function readSource(
 	source: LabSource,
 	takenTitles: readonly string[],
 ): Promise<LabDocument | undefined> {
+	if (source.kind === "task")
+		return newLabDocument((await client.call("editor.readTask", { lesson: source.lesson })).labText, "");
 	if (source.kind !== "template") return (await client.call("editor.read", { origin: source })).document;
 	const template = labTemplates.find(({ id }) => id === source.template);
 	if (template === undefined) return undefined;

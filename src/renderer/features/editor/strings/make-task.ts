@@ -1,5 +1,6 @@
 /** UI strings of the dialog that makes a design task from a lab. */
 
+import type { Push } from "../../../../application/contract/pushes.ts";
 import { joinWithAnd } from "../../../../shared/command/wording.ts";
 import { designLevels } from "../../../../shared/design/levels.ts";
 import { pluralise } from "../../../../shared/plural.ts";
@@ -21,7 +22,6 @@ export const makeTaskStrings = {
 	budget: "Budget",
 	modelCost: (cost: number) => `Your lab costs ${cost}.`,
 	settings: "Settings that students can change",
-	settingsHint: "Students start with the default value, not with yours.",
 	openCount: (count: number) => (count === 0 ? "" : ` (${count} open)`),
 	faults: "Faults to survive",
 	faultsHint: "Each is tried in every possible place. They replace the faults of your scenario.",
@@ -38,17 +38,44 @@ export const makeTaskStrings = {
 			: `This leaves out ${pluralise(count, "check")} about a particular machine or a fault of your scenario.`,
 	served: "Users must be served after a fault",
 	servedHint: ({ faultAtUs, randomDelayUs }: { faultAtUs: number; randomDelayUs: number }) =>
-		`A fault begins between ${formatDurationText(faultAtUs)} and ${formatDurationText(faultAtUs + randomDelayUs)}. Only requests that begin after that time count.`,
+		`Every fault has begun by ${formatDurationText(faultAtUs + randomDelayUs)}. Only requests that begin after that time count.`,
 	span: "Requests",
 	percentOf: "% of",
 	within: "within",
 	servedPercent: "Share that must succeed, in %",
 	limit: "Time limit for an answer",
-	save: "Test and save",
+	startValues: "Values that students start with",
+	startValuesHint: "The test replaces each value that you have not set with one that fails, if it finds one.",
+	modelValue: (values: readonly string[], start: string) =>
+		values.includes(start) ? "The same as in your lab" : `Your lab has ${joinWithAnd(values) || "the default"}.`,
+	sentence: "What students read about this fault",
+	test: "Test the task",
+	save: "Save the task",
 	cancel: "Cancel the test",
 	preparing: "Preparing the test…",
-	progress: ({ design, done, total }: { design: "model" | "start"; done: number; total: number }) =>
-		`Testing ${design === "model" ? "your lab" : "the starting design"}: ${done} of ${pluralise(total, "run")}`,
+	progress: ({ stage, done, total }: Push<"taskProgress">) =>
+		({
+			model: `Testing your lab: ${done} of ${pluralise(total, "run")}`,
+			start: `Testing the starting design: ${done} of ${pluralise(total, "run")}`,
+			neighbours: `Testing similar designs: ${done} of ${total}`,
+			faults: `Looking for a fault: ${done} of ${total}`,
+		})[stage],
+	passing: (count: number) =>
+		count === 0
+			? "Your lab passes, and none of the similar designs that were tested does."
+			: `Besides your lab, ${pluralise(count, "similar design")} got full marks.`,
+	sample: (hasPassing: boolean) =>
+		"Each design differs from your lab in one thing. This is only a sample, so others may pass too." +
+		(hasPassing ? " If you mark one as wrong, Quorate looks for a fault that breaks it." : ""),
+	outcomes: { failed: "These failed the test", invalid: "These cannot run", untested: "These were not tested" },
+	markWrong: "Mark as wrong",
+	faultFound: (evidence: string) => `Your lab survives this fault, but this design fails. ${evidence}`,
+	noFault: (count: number) =>
+		`Quorate tried ${pluralise(count, "fault")}, and found none that reliably breaks this design but not your lab. Try a stricter check or time limit.`,
+	addFault: "Add the fault",
+	toForm: "Back to the form",
+	reopened: (lesson: string) =>
+		`Saving changes the task ${lesson} in your library, and keeps your hints and questions.`,
 	taken: (lesson: string) =>
 		`Your library already has a lesson named ${lesson}. If you replace it, it moves to the library's trash folder.`,
 	replace: "Replace the lesson",

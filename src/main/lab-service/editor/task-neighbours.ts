@@ -1,0 +1,99 @@
+/** Shows a teacher which other designs pass a task, and looks for a fault that breaks one of them. */
+import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
+import type { TaskEdits } from "../../../application/design-task/task-edits.ts";
+import { ticked } from "../../../application/design-task/task-form.ts";
+import type { LabText } from "../../../engine/run/lab-text.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import { designLimits } from "../../../shared/lab/schema.ts";
+import type { Neighbour, PreparedTask } from "../../log-queries/prepare-task.ts";
+import type { TaskTester } from "./task-tester.ts";
+
+type Source = CallRequest<"editor.tryTask">;
+type Review = CallReply<"editor.tryTask">;
+
+const neighboursMax = 24;
+/** Marking uses other seeds than practice, so a fault must not tell the designs apart by luck. */
+const confirmingFirstSeeds = [1, 10_001, 20_001];
+
+function nullIfRefused(error: unknown): null {
+	if (error instanceof QuorateError && (error.code === "usage" || error.code === "lab-invalid")) return null;
+	throw error;
+}
+
+/** @returns null if the task refuses the design */
+function labOf({ context }: TaskTester, { task }: PreparedTask, design: string): Promise<LabText | null> {
+	return context.reader.query("designLab", { task, design }, { signal: context.signal }).catch(nullIfRefused);
+}
+
+/** Gives each starting value that the teacher has not set a failing value, if one fits the values before it. */
+async function withFailingStart(tester: TaskTester, source: Source, failing: readonly Neighbour[]): Promise<TaskEdits> {
+	let { edits } = source;
+	for (const { key, value } of failing.flatMap(({ start }) => start ?? [])) {
+		if (key in edits) continue;
+		const changed = { ...edits, [key]: value };
+		if ((await tester.prepare({ ...source, edits: changed }).catch(nullIfRefused)) !== null) edits = changed;
+	}
+	return edits;
+}
+
+/** See `editor.tryTask` in the contract. */
+export async function tryTask(tester: TaskTester, source: Source): Promise<Review> {
+	const prepared = await tester.prepare(source);
+	await tester.requirePassingModel(prepared);
+	const sample = prepared.neighbours.slice(0, neighboursMax);
+	const neighbours: Review["neighbours"][number][] = [];
+	for (const { id, label, design } of sample) {
+		tester.context.onProgress({ stage: "neighbours", done: neighbours.length, total: sample.length });
+		const lab = await labOf(tester, prepared, design);
+		if (lab === null) neighbours.push({ id, label, outcome: "invalid" });
+		else neighbours.push({ id, label, outcome: (await tester.test(lab)).status === "passed" ? "passed" : "failed" });
+	}
+	for (const { id, label } of prepared.neighbours.slice(neighboursMax))
+		neighbours.push({ id, label, outcome: "untested" });
+	const failing = sample.filter((_, index) => neighbours[index]?.outcome === "failed");
+	return { edits: await withFailingStart(tester, source, failing), neighbours };
+}
+
+/** @returns how the design fails, if it does so with all confirming seeds while the model passes */
+async function tellsApart(tester: TaskTester, prepared: PreparedTask, design: string): Promise<string | null> {
+	const lab = await labOf(tester, prepared, design);
+	let evidence: string | null = null;
+	for (const firstSeed of confirmingFirstSeeds) {
+		const verdict = lab && (await tester.test(lab, { firstSeed }));
+		if (verdict?.status !== "failed" || verdict.commands.length === 0) return null;
+		if ((await tester.test(prepared.model, { firstSeed })).status !== "passed") return null;
+		evidence ??= verdict.summary;
+	}
+	return evidence;
+}
+
+/** See `editor.findTaskFault` in the contract. */
+export async function findTaskFault(
+	tester: TaskTester,
+	{ labText, edits, neighbour }: CallRequest<"editor.findTaskFault">,
+): Promise<CallReply<"editor.findTaskFault">> {
+	const { faults, neighbours } = await tester.prepare({ labText, edits });
+	const design = neighbours.find(({ id }) => id === neighbour)?.design;
+	if (design === undefined) throw new QuorateError("usage", "The form has changed. Test the task again.");
+	const selected = ticked(faults);
+	if (selected.length >= designLimits.faults)
+		throw new QuorateError("usage", `A task can have at most ${designLimits.faults} faults. Leave one out first.`);
+	const withoutFaults = Object.fromEntries(selected.map(({ key }) => [key, false]));
+	const prepare = (changes: TaskEdits): Promise<PreparedTask | null> =>
+		tester.prepare({ labText, edits: { ...edits, ...changes } }).catch(nullIfRefused);
+	const candidates = faults.filter(({ isTicked }) => !isTicked);
+	let triedCount = 0;
+	for (const [done, { id, key }] of candidates.entries()) {
+		tester.context.onProgress({ stage: "faults", done, total: candidates.length });
+		// Most faults break nothing, which takes fewer runs to see without the other faults and the random runs.
+		const alone = await prepare({ ...withoutFaults, [key]: true });
+		const lab = alone && (await labOf(tester, alone, design));
+		if (lab === null) continue;
+		triedCount++;
+		if ((await tester.test(lab, { skipsRandomRuns: true })).status !== "failed") continue;
+		const extended = await prepare({ [key]: true });
+		const evidence = extended && (await tellsApart(tester, extended, design));
+		if (evidence !== null) return { triedCount, found: { fault: id, evidence } };
+	}
+	return { triedCount, found: null };
+}
