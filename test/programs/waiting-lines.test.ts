@@ -187,6 +187,16 @@ describe("a Python handler", () => {
 			    await done.wait()  # handler: for an event`,
 		],
 		[
+			"stores a coroutine and never awaits it",
+			"load-balancer",
+			`async def work(body):  # unread: work(...) was called but never awaited. So it did not run on balancer
+			    pass
+			@node.on("request")
+			def request(body):
+			    result = work(body)
+			    return {"result": 1}`,
+		],
+		[
 			"gives a wrong answer after a task has failed unread",
 			"load-balancer",
 			`tasks = []

@@ -89,7 +89,7 @@ const tracer = `{
 	};
 	host.onCall = (text) => {
 		const [name, subject, type, id] = parse(text)[2], key = subject + " " + id;
-		if (name === "waits") return emit(stringify(["waits", { tasks: listTasks(), unread: [] }]));
+		if (name === "waits") return emit(stringify(["waits", { tasks: listTasks(), unread: [], neverRan: [] }]));
 		scope = [];
 		if (name === "result" || name === "timer") endOperation(subject);
 		if (name === "message" && id !== null && !requests.has(key))

@@ -28,11 +28,11 @@ const waitingTask = z.object({
 	/** For a reply, the node that was called. */
 	detail: shortText,
 });
-const exception = z.object({ message: shortText, stack: z.string() });
+const problems = z.array(z.object({ message: shortText, stack: z.string() }));
 /** The answer to the event `waits`. A program can forge it. */
 const waitsEffect = z.tuple([
 	z.literal("waits"),
-	z.object({ tasks: z.array(waitingTask), unread: z.array(exception) }),
+	z.object({ tasks: z.array(waitingTask), unread: problems, neverRan: problems }),
 ]);
 
 export type NodeWaits = z.output<typeof waitsEffect>[1] & { readonly node: string; readonly program: Program };
@@ -106,11 +106,13 @@ export function describeWaits(
 	atUs: number,
 ): readonly WaitNote[] {
 	const nodes = answers.filter((answer) => answer !== null);
-	const unread = nodes.flatMap(({ node, program, unread }) =>
-		unread.map((error): WaitNote => {
-			const place = locate(error.message, error, program);
-			const fate = `A task of ${node} ended with this exception, and nothing had read it by ${formatNearestMs(atUs)}.`;
-			return { ...place, kind: "unread", message: `${place.message}. ${fate}` };
+	const unread = nodes.flatMap(({ node, program, unread, neverRan }) =>
+		[...unread, ...neverRan].map((problem): WaitNote => {
+			const place = locate(problem.message, problem, program);
+			const fate = unread.includes(problem)
+				? `A task of ${node} ended with this exception, and nothing had read it by ${formatNearestMs(atUs)}.`
+				: `So it did not run on ${node}. Unless it was cancelled, an await is missing.`;
+			return { ...place, kind: "unread", message: `${place.message.replace(/(?<![.?])$/, ".")} ${fate}` };
 		}),
 	);
 	const firstUnread = groupBy(unread, ({ path, line }) => `${path}:${line}`).flatMap((group) => group.slice(0, 1));

@@ -98,7 +98,7 @@ def find_hint(error: BaseException, line: str) -> str:
         case TypeError() | AttributeError() if "'NoneType'" in text and re.search(r"\.body\b", line):
             return "A call that failed has no body, so test result.ok first"
         case TypeError() if "'Result' object" in text:
-            return "The reply is in result.body, if result.ok is true"
+            return "The reply is in result.body, if result.ok is True"
     return ""
 
 

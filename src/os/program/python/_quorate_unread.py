@@ -108,5 +108,4 @@ def report_dropped() -> None:
 
 def list_unread() -> list[Problem]:
     tasks = [each() for each in filter(is_unread, list(failed_tasks.values()))]
-    exceptions = [explain_unread(task, task._exception) for task in tasks[:LISTED_MAX]]
-    return list(dict.fromkeys([*exceptions, *never_ran]))[:LISTED_MAX]
+    return [explain_unread(task, task._exception) for task in tasks[:LISTED_MAX]]

@@ -12,7 +12,7 @@ from _quorate_imports import compiled
 from _quorate_loop import ready
 from _quorate_operations import PendingOperation
 from _quorate_port import Body, emit
-from _quorate_unread import list_unread
+from _quorate_unread import Problem, list_unread, never_ran
 
 REQUESTS_MAX = 150
 OTHERS_MAX = 50
@@ -77,6 +77,10 @@ def to_entry(task: asyncio.Task, request: tuple | None) -> Body:
     return {"request": request, "stack": stack, "kind": kind, "detail": callee}
 
 
+def to_fields(problems: Iterable[Problem]) -> list[Body]:
+    return [{"message": text, "stack": stack} for text, stack in problems]
+
+
 def emit_waits(main_task: asyncio.Task) -> None:
     handled = ((task, (each.sender, each.type, each.id)) for task, each in handlers.running.items())
     # A message without a handler waits for main to add one.
@@ -84,8 +88,7 @@ def emit_waits(main_task: asyncio.Task) -> None:
     requests = [to_entry(*each) for each in itertools.islice(itertools.chain(handled, held), REQUESTS_MAX)]
     tasks = (task for task in asyncio.all_tasks() if task not in handlers.running)
     others = [to_entry(task, None) for task in itertools.islice(tasks, OTHERS_MAX)]
-    unread = [{"message": text, "stack": stack} for text, stack in list_unread()]
-    emit("waits", {"tasks": requests + others, "unread": unread})
+    emit("waits", {"tasks": requests + others, "unread": to_fields(list_unread()), "neverRan": to_fields(never_ran)})
 
 
 def locate_work() -> list[Place]:
