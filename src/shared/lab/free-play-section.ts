@@ -19,11 +19,7 @@ export function freePlaySpeed({ freePlay, head }: LabSections): FreePlayPlan["sp
 }
 
 /** Whether a check is a rule that a healthy cluster keeps at every moment, however long it runs. */
-export function isTimeless(
-	{ subject, operator, value, when }: Check,
-	plan: Plan,
-	services: readonly ServiceInfo[],
-): boolean {
+function isTimeless({ subject, operator, value, when }: Check, plan: Plan, services: readonly ServiceInfo[]): boolean {
 	const isWholeRun = when.from.kind === "at" && when.from.us === 0 && when.to.kind === "end";
 	if (!isWholeRun) return false;
 	if (subject.kind === "invariant") {
