@@ -44,8 +44,9 @@ export const makeTaskStrings = {
 	within: "within",
 	servedPercent: "Share that must succeed, in %",
 	limit: "Time limit for an answer",
-	startValues: "Values that students start with",
-	startValuesHint: "The test replaces each value that you have not set with one that fails, if it finds one.",
+	startValues: "Starting values",
+	startValuesHint:
+		"Students start with these. Where you set none, the test enters a value that fails, if it finds one.",
 	modelValue: (values: readonly string[], start: string) =>
 		values.includes(start) ? "The same as in your lab" : `Your lab has ${joinWithAnd(values) || "the default"}.`,
 	sentence: "What students read about this fault",
