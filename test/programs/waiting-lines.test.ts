@@ -107,6 +107,21 @@ describe("a JavaScript handler", () => {
 			});`,
 		],
 		[
+			"spends its time at one line, and is at another when the client gives up",
+			"load-balancer",
+			`node.on("request", async () => {
+				await node.sleep("900ms"); // handler: mostly waits for a timer
+				await node.sleep("5s");
+			});`,
+		],
+		[
+			"of a peer hangs, while the client gets its replies",
+			"leader-election",
+			`node.on("status", () => ({ leader: false }));
+			node.on("vote", () => new Promise(() => {})); // handler: the request “vote” from n
+			node.after("10ms", () => node.call(node.peers[0], "vote", {}, "100ms"));`,
+		],
+		[
 			"has ended, although a task that it started still waits",
 			"load-balancer",
 			`node.on("request", () => {

@@ -1,4 +1,4 @@
-/** Finds the unanswered request that a failed check is about, and the time at which to look at its handler. Pure. */
+/** Finds the unanswered request that a failed check is about, and the time by which it was overdue. Pure. */
 import type { Citations } from "../check/violation.ts";
 import type { Message, ProgramTraffic } from "../projection/program-traffic.ts";
 import { citedChains } from "./followed-request.ts";
@@ -25,18 +25,38 @@ function timeOfInterest(request: Message, chain: readonly Message[], violationUs
 	return isLate ? Math.min(violationUs, request.replies[0]?.atUs ?? violationUs) : null;
 }
 
+/** Null unless the request has arrived, and its server has neither replied nor crashed before `atUs`. */
+function openAt(traffic: ProgramTraffic, request: Message, atUs: number): OverdueRequest | null {
+	const { from, to, type, id, replies, deliveries } = request;
+	const [arrival] = deliveries;
+	if (arrival === undefined) return null;
+	const crash = traffic.crashes.find(({ node, index }) => node === to && index > arrival.index);
+	if ([crash, replies[0]].some((end) => end && end.atUs < atUs)) return null;
+	const nameOf = (node: number): string => traffic.plan.nodes[node]?.name ?? "";
+	return { server: nameOf(to), client: nameOf(from), type, id, arrivedUs: arrival.atUs, atUs };
+}
+
 /** The oldest such request among the cited ones and their repeats. */
 export function findOverdueRequest(traffic: ProgramTraffic, citations: Citations): OverdueRequest | null {
-	const nameOf = (node: number): string => traffic.plan.nodes[node]?.name ?? "";
 	for (const chain of citedChains(traffic, citations).chains)
 		for (const request of chain) {
-			const { from, to, type, id, deadlineUs, replies, deliveries } = request;
-			const [arrival] = deliveries;
-			if (arrival === undefined || deadlineUs === null || arrival.atUs >= deadlineUs) continue;
+			const { deadlineUs, deliveries } = request;
+			if (deadlineUs === null || (deliveries[0]?.atUs ?? deadlineUs) >= deadlineUs) continue;
 			const atUs = timeOfInterest(request, chain, citations.untilUs);
-			const crash = traffic.crashes.find(({ node, index }) => node === to && index > arrival.index);
-			if (atUs === null || deadlineUs > atUs || [crash, replies[0]].some((end) => end && end.atUs < atUs)) continue;
-			return { server: nameOf(to), client: nameOf(from), type, id, arrivedUs: arrival.atUs, atUs };
+			const open = atUs === null || deadlineUs > atUs ? null : openAt(traffic, request, atUs);
+			if (open !== null) return open;
 		}
+	return null;
+}
+
+/**
+ * The oldest call of a program that timed out, and that is still unanswered long after it arrived. A deadlock among
+ * the servers can fail a check while clients get their replies.
+ */
+export function findAbandonedCall(traffic: ProgramTraffic, atUs: number): OverdueRequest | null {
+	for (const call of traffic.finish()) {
+		const open = call.timeout === null || call.replies.length > 0 ? null : openAt(traffic, call, atUs);
+		if (open !== null && atUs - open.arrivedUs >= lateUsMin) return open;
+	}
 	return null;
 }

@@ -13,17 +13,22 @@ import {
 import type { HeadlessRun } from "../../../engine/run/headless-run.ts";
 import type { GuestInput, StartInfo } from "../../../os/program/protocol.ts";
 import type { Citations } from "../../../shared/check/violation.ts";
-import type { WaitNote } from "../../../shared/check/wait-note.ts";
-import { findOverdueRequest } from "../../../shared/overview/overdue-request.ts";
-import { isPythonPath } from "../../../shared/program/source-path.ts";
+import { type WaitNote, waitNotesMax } from "../../../shared/check/wait-note.ts";
+import {
+	findAbandonedCall,
+	findOverdueRequest,
+	type OverdueRequest,
+} from "../../../shared/overview/overdue-request.ts";
 import { runsProcess } from "../../../shared/projection/program-nodes.ts";
 import { ProgramTraffic } from "../../../shared/projection/program-traffic.ts";
 import { engineContext } from "../engine-context.ts";
 import { mayHang } from "../state-replay.ts";
 import { traceScripts } from "./traced-scripts.ts";
-import { describeWaits, type NodeWaits, peekWaits } from "./wait-notes.ts";
+import { describeRequest, describeUnread, type NodeWaits, peekWaits } from "./wait-notes.ts";
 
 const windowsPerSlice = 64;
+/** At its deadline alone, a slow handler can be at a line where it waits only briefly. */
+const sampleCount = 7;
 
 interface FailedRun extends Pick<HeadlessRun, "plan" | "seed" | "commands"> {
 	readonly endUs: number;
@@ -32,12 +37,13 @@ interface FailedRun extends Pick<HeadlessRun, "plan" | "seed" | "commands"> {
 }
 
 interface RerunOptions {
-	readonly atUs: number;
+	/** Ascending. */
+	readonly timesUs: readonly number[];
 	/** Given for the unchanged rerun. The other one traces JavaScript. */
 	readonly traffic?: ProgramTraffic;
 }
 
-type Rerun = { readonly nodes: readonly (NodeWaits | null)[]; readonly digest: string };
+type Rerun = { readonly samples: readonly (readonly NodeWaits[])[]; readonly digest: string };
 
 /** Engines that keep the running programs of the API in `running`. */
 function probingEngines(running: Map<OpenSandbox, StartInfo>, isTraced: boolean): SandboxEngines {
@@ -66,8 +72,8 @@ function probingEngines(running: Map<OpenSandbox, StartInfo>, isTraced: boolean)
 	};
 }
 
-/** Runs to `run.endUs`, and asks the programs for their waits before the events at `atUs`. */
-async function rerun(run: FailedRun, { atUs, traffic }: RerunOptions): Promise<Rerun> {
+/** Runs to `run.endUs`, and asks the programs for their waits before the events at each of the times. */
+async function rerun(run: FailedRun, { timesUs, traffic }: RerunOptions): Promise<Rerun> {
 	const { plan, seed, commands = [], endUs, yieldControl } = run;
 	const { services, sha256 } = engineContext;
 	const running = new Map<OpenSandbox, StartInfo>();
@@ -75,30 +81,43 @@ async function rerun(run: FailedRun, { atUs, traffic }: RerunOptions): Promise<R
 	try {
 		const kernel = new Kernel({ plan, seed, commands, executor, sha256 });
 		if (traffic !== undefined) kernel.log.observe(traffic);
-		while (kernel.advance({ untilUs: atUs, windowsMax: windowsPerSlice }) !== "until") await yieldControl?.();
-		const nodes = [...running].map(([sandbox, info]) => peekWaits(sandbox, info, plan.programs ?? []));
-		while (kernel.advance({ untilUs: endUs, windowsMax: windowsPerSlice }) !== "until") await yieldControl?.();
-		return { nodes, digest: kernel.log.digest() };
+		const advance = async (untilUs: number): Promise<void> => {
+			while (kernel.advance({ untilUs, windowsMax: windowsPerSlice }) !== "until") await yieldControl?.();
+		};
+		const samples: (readonly NodeWaits[])[] = [];
+		for (const atUs of timesUs) {
+			await advance(atUs);
+			samples.push([...running].flatMap(([sandbox, info]) => peekWaits(sandbox, info, plan.programs ?? []) ?? []));
+		}
+		await advance(endUs);
+		return { samples, digest: kernel.log.digest() };
 	} finally {
 		executor.close();
 	}
 }
 
+const sampleTimesUs = ({ arrivedUs, atUs }: OverdueRequest): readonly number[] =>
+	Array.from(
+		{ length: sampleCount },
+		(_, index) => arrivedUs + Math.ceil(((atUs - arrivedUs) * (index + 1)) / sampleCount),
+	);
+
 /** Empty if the run cannot be repeated. @param citations of the failed check */
 export async function findWaits(failed: FailedRun, citations: Citations): Promise<readonly WaitNote[]> {
 	const { plan } = failed;
-	const scripts = (plan.programs ?? []).filter(({ wasm }) => wasm === undefined);
-	const mayFindSomething = scripts.some(({ entry }) => isPythonPath(entry) || citations.requests.length > 0);
-	if (!mayFindSomething || plan.nodes.some(runsProcess) || mayHang(plan, engineContext.services.registry)) return [];
+	const hasScript = plan.programs?.some(({ wasm }) => wasm === undefined) === true;
+	if (!hasScript || plan.nodes.some(runsProcess) || mayHang(plan, engineContext.services.registry)) return [];
 	const violationUs = Math.min(failed.endUs, citations.untilUs ?? failed.endUs);
 	const run = { ...failed, endUs: Math.min(failed.endUs, violationUs + 1) };
 	const traffic = new ProgramTraffic(plan);
 	try {
-		const plain = await rerun(run, { atUs: violationUs, traffic });
-		const request = plain.nodes.length === 0 ? null : findOverdueRequest(traffic, citations);
-		if (request === null) return describeWaits(plain.nodes, null, violationUs);
-		const traced = await rerun(run, { atUs: request.atUs });
-		return traced.digest === plain.digest ? describeWaits(traced.nodes, request, request.atUs) : [];
+		const plain = await rerun(run, { timesUs: [violationUs], traffic });
+		const unread = describeUnread(plain.samples.flat(), violationUs);
+		const request = findOverdueRequest(traffic, citations) ?? findAbandonedCall(traffic, violationUs);
+		if (request === null) return unread.slice(0, waitNotesMax);
+		const traced = await rerun(run, { timesUs: sampleTimesUs(request) });
+		const waits = traced.digest === plain.digest ? describeRequest(traced.samples, request) : [];
+		return [...waits, ...unread].slice(0, waitNotesMax);
 	} catch (error) {
 		if (error instanceof SandboxFailure) return [];
 		throw error;

@@ -3,7 +3,7 @@ import type { Sandbox } from "../../../core/node-api.ts";
 import { tryParseJson } from "../../../os/program/effects.ts";
 import { findOwnFrames } from "../../../os/program/failure.ts";
 import type { StartInfo } from "../../../os/program/protocol.ts";
-import { type WaitNote, waitNotesMax } from "../../../shared/check/wait-note.ts";
+import type { WaitNote } from "../../../shared/check/wait-note.ts";
 import { z } from "../../../shared/encoding/schema.ts";
 import { oneLine } from "../../../shared/events/preview.ts";
 import { groupBy } from "../../../shared/group-by.ts";
@@ -74,14 +74,23 @@ function describeOthers({ node, program }: NodeWaits, tasks: readonly Task[]): r
 	return notes.filter(({ line }) => line !== null).slice(0, placesMax);
 }
 
-function describeRequest(nodes: readonly NodeWaits[], request: OverdueRequest): readonly WaitNote[] {
-	const { server, client, type, id, arrivedUs, atUs } = request;
+const findHandler = (nodes: readonly NodeWaits[], { server, client, id }: OverdueRequest): Task | undefined =>
+	nodes.find(({ node }) => node === server)?.tasks.find(({ request }) => request?.[0] === client && request[2] === id);
+
+/** @param samples taken while the request was open. The place at which most of them find its handler counts */
+export function describeRequest(
+	samples: readonly (readonly NodeWaits[])[],
+	request: OverdueRequest,
+): readonly WaitNote[] {
+	const { server, client, type, arrivedUs, atUs } = request;
+	const places = groupBy(samples.toReversed(), (nodes) => findHandler(nodes, request)?.stack ?? "");
+	const nodes = places.toSorted((a, b) => b.length - a.length)[0]?.[0] ?? [];
 	const waits = nodes.find(({ node }) => node === server);
 	if (waits === undefined) return [];
 	const { program, tasks } = waits;
 	const subject = `the request “${type}” from ${client}`;
 	const delay = `${server} got it at ${formatNearestMs(arrivedUs)}, and has not answered by ${formatNearestMs(atUs)}.`;
-	const handler = tasks.find((task) => task.request?.[0] === client && task.request[2] === id);
+	const handler = findHandler(nodes, request);
 	if (handler === undefined)
 		return [
 			{ kind: "handler", path: program.entry, line: null, message: `${subject} is still open. ${delay}` },
@@ -90,22 +99,18 @@ function describeRequest(nodes: readonly NodeWaits[], request: OverdueRequest): 
 	const alike = groupByPlace(tasks, program).find((group) => group.includes(handler)) ?? [];
 	const crowd = alike.length === 1 ? "" : ` In all, ${alike.length} of its tasks wait here.`;
 	const wait = locateWait(handler, program);
+	const verb = places.length === 1 ? "waits" : "mostly waits";
 	const others = externalKinds.includes(handler.kind) ? [] : tasks.filter((task) => !alike.includes(task));
 	const callee = nodes.find(({ node }) => node === handler.detail);
 	const calls = callee?.tasks.filter((task) => task.request?.[0] === server && task.request[2] !== null) ?? [];
 	return [
-		{ ...wait, kind: "handler", message: `${subject} waits ${wait.message}. ${delay}${crowd}` },
+		{ ...wait, kind: "handler", message: `${subject} ${verb} ${wait.message}. ${delay}${crowd}` },
 		...(callee === undefined ? describeOthers(waits, others) : describeOthers(callee, calls)),
 	];
 }
 
 /** Of the unread exceptions, only the first at each line is listed. */
-export function describeWaits(
-	answers: readonly (NodeWaits | null)[],
-	request: OverdueRequest | null,
-	atUs: number,
-): readonly WaitNote[] {
-	const nodes = answers.filter((answer) => answer !== null);
+export function describeUnread(nodes: readonly NodeWaits[], atUs: number): readonly WaitNote[] {
 	const unread = nodes.flatMap(({ node, program, unread, neverRan }) =>
 		[...unread, ...neverRan].map((problem): WaitNote => {
 			const place = locate(problem.message, problem, program);
@@ -115,6 +120,5 @@ export function describeWaits(
 			return { ...place, kind: "unread", message: `${place.message.replace(/(?<![.?])$/, ".")} ${fate}` };
 		}),
 	);
-	const firstUnread = groupBy(unread, ({ path, line }) => `${path}:${line}`).flatMap((group) => group.slice(0, 1));
-	return [...(request === null ? [] : describeRequest(nodes, request)), ...firstUnread].slice(0, waitNotesMax);
+	return groupBy(unread, ({ path, line }) => `${path}:${line}`).flatMap((group) => group.slice(0, 1));
 }
