@@ -47,7 +47,7 @@ describe("a reply after the limit is called late", () => {
 		const { observed, reason, lines } = workloadFailure("echo", "progress", slow("echo", "130ms"));
 		expect(observed).toMatch(/ got no reply$/);
 		expect(reason).toBe(observed.replace("no reply", "its reply 32 ms too late (the limit is 100 ms)"));
-		expect(lines[0]).toMatch(/: echo_ok after 132 ms, 32 ms too late \(the limit is 100 ms\)$/);
+		expect(lines[0]).toMatch(/: echo_ok after 132 ms, too late \(c1 waited only 100 ms\)$/);
 	});
 
 	test.each<[ExerciseName, string, string, RegExp]>([
@@ -105,8 +105,8 @@ test("two long bodies are shown apart, each with the place where they differ", (
 		});`);
 	const { lines } = workloadFailure("echo", "consistent", program);
 	expect(lines.slice(1).map((line) => /list: (.*) \}/.exec(line)?.[1])).toEqual([
-		"[100, 101, 102, …, 129, 777, 131, 132, …",
-		"[100, 101, 102, …, 129, 888, 131, 132, …",
+		"[100, 101, 102, …, 129, 777, 131, 132, …]",
+		"[100, 101, 102, …, 129, 888, 131, 132, …]",
 	]);
 });
 

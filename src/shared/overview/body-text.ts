@@ -27,8 +27,9 @@ function abbreviate(text: string, others: readonly string[]): string {
 		kept += `${start > end ? "…" : ""}${text.slice(start, place + keptChars.after)}`;
 		end = place + keptChars.after;
 	}
+	const closer = / ?[\]}"]$/.exec(text)?.[0] ?? "";
 	// Half a number would read as another number.
-	return `${kept}${end < text.length ? "…" : ""}`.replace(/-?[\d.]*…[\d.]*/g, "…").toWellFormed();
+	return `${kept}${end < text.length ? `…${closer}` : ""}`.replace(/-?[\d.]*…[\d.]*/g, "…").toWellFormed();
 }
 
 /** @param shown the values of all fields that the reader can compare */

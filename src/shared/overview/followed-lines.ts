@@ -32,7 +32,7 @@ const errorCharsMax = 280;
 export const byIndex = (a: Place, b: Place): number => a.index - b.index;
 
 /** A step within a computer can take less than a millisecond. */
-const timeText = (us: number): string => (us < 1_000 ? formatDurationText(us) : formatNearestMs(us));
+export const timeText = (us: number): string => (us < 1_000 ? formatDurationText(us) : formatNearestMs(us));
 
 function contentText(message: Message, { shown, spellingOf }: Wording): string {
 	const { type, fields } = message;
@@ -45,14 +45,6 @@ function replyText(reply: Message, wording: Wording): string {
 	return `error ${preview(code, errorCharsMax, wording.spellingOf(reply))}${typeof text === "string" && text !== "" ? ` (${oneLine(text, errorCharsMax)})` : ""}`;
 }
 
-/** `51 ms too late (the limit is 1 s)`, if the reply came when the client had stopped waiting. */
-export function latenessText(request: Message): string | undefined {
-	const { atUs, deadlineUs } = request;
-	const answer = answerOf(request);
-	if (answer === undefined || deadlineUs === null) return undefined;
-	return `${timeText(answer.atUs - deadlineUs)} too late (the limit is ${timeText(deadlineUs - atUs)})`;
-}
-
 const lossText = (message: Message | undefined): string | null =>
 	message?.lossReason == null || message.deliveries.length > 0 ? null : `lost: ${dropText(message.lossReason)}`;
 
@@ -61,9 +53,14 @@ function outcomeText(message: Message, wording: Wording): string {
 	const waitText = ({ atUs }: Place): string => `after ${timeText(atUs - message.atUs)}`;
 	const loss = lossText(message);
 	if (!message.expectsReply) return loss ?? (message.deliveries.length > 0 ? "delivered" : "in transit");
+	// A client that repeats its request stops waiting long before the exercise's limit.
+	const patience =
+		message.deadlineUs === null
+			? ""
+			: `, too late (${wording.nameOf(message.from)} waited only ${timeText(message.deadlineUs - message.atUs)})`;
 	if (answer !== undefined)
 		return message.timeout === null
-			? [`${replyText(answer.reply, wording)} ${waitText(answer)}`, latenessText(message) ?? []].flat().join(", ")
+			? `${replyText(answer.reply, wording)} ${waitText(answer)}${patience}`
 			: `timed out ${waitText(message.timeout)} (the reply came ${waitText(answer)})`;
 	const replyLoss = lossText(message.replies[0]);
 	const reason = loss ?? (replyLoss === null ? null : `reply ${replyLoss}`);

@@ -8,7 +8,7 @@ import { type JudgeClaim, replaceConstants, replaceJudgeClaims } from "../events
 import type { Plan } from "../plan/plan.ts";
 import { programNodesOf, runsJudge, spellingOf } from "../projection/program-nodes.ts";
 import { answerOf, type Message, type ProgramTraffic } from "../projection/program-traffic.ts";
-import { latenessText } from "./followed-lines.ts";
+import { timeText } from "./followed-lines.ts";
 import { citedChains } from "./followed-request.ts";
 
 /** A reply's type comes first, whereas a wrong field can be anywhere. */
@@ -18,6 +18,16 @@ const charsMax = { wrongType: 120, wrongField: 2_000 } as const;
 export function inProgramLanguage(text: string, plan: Plan): string {
 	const [spell = String, ...others] = new Set(programNodesOf(plan).map((node) => spellingOf(plan.nodes[node])));
 	return others.length > 0 || plan.nodes.some(runsJudge) ? text : replaceConstants(text, spell);
+}
+
+/** Undefined unless the reply came when the client had stopped waiting. */
+function describeLateReply(request: Message, { isLastTry }: JudgeClaim): string | undefined {
+	const { atUs, deadlineUs } = request;
+	const answer = answerOf(request);
+	if (answer === undefined || deadlineUs === null) return undefined;
+	// The judge itself names the limit for all tries together.
+	const limit = isLastTry ? "" : ` (the limit is ${timeText(deadlineUs - atUs)})`;
+	return `got its reply ${timeText(answer.atUs - deadlineUs)} too late${limit}`;
 }
 
 /** @param observed that of the failed check, which must not be the error of a program */
@@ -43,10 +53,8 @@ export function explainViolation(observed: string, traffic: ProgramTraffic, cita
 		const request = requestBefore(lead, claim);
 		const reply = request && answerOf(request)?.reply;
 		switch (claim.code) {
-			case "noReply": {
-				const lateness = request && latenessText(request);
-				return lateness && `got its reply ${lateness}`;
-			}
+			case "noReply":
+				return request && describeLateReply(request, claim);
 			case "noAnswer": {
 				const isIgnored = (attempt: Message): boolean =>
 					attempt.deadlineUs !== null &&
