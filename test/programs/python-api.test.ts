@@ -277,6 +277,7 @@ describe("errors", () => {
 		["a = []; a.append(a); node.disk.put('a', a)", "value contains itself"],
 		["node.on('b', print); node.on('b', print)", 'there is already a handler for "b"'],
 		["node.on('b', lambda self, body, message: 0)", "must take (body) or (body, message)"],
+		["@node.on('go')\nasync def go():\n    pass\n    return {'a': {1}}", "reply['a'] has the type set"],
 		["node.on('go', lambda: {1})", "a reply must be a dict"],
 		["node.on('go', lambda: node.error(1, 'no'))", "Write raise instead of return"],
 		["node.measure('delay', 1.5)", "Round it"],

@@ -1,5 +1,6 @@
 """Reports the errors that a program does not catch. The service stops the node at the first one."""
 
+import dis
 import linecache
 import re
 import reprlib
@@ -52,6 +53,16 @@ def find_caller() -> list[Place]:
 def locate_function(function: Any) -> list[Place]:
     code = getattr(function, "__code__", None)
     return [(code.co_filename, code.co_firstlineno)] if code is not None and code.co_filename in compiled else []
+
+
+def locate_return(function: Any) -> list[Place]:
+    """The line at which the function returned a value, if only one line can have."""
+    if not locate_function(function):
+        return []
+    code = function.__code__
+    lines = {each.positions.lineno for each in dis.get_instructions(code) if each.opname == "RETURN_VALUE"}
+    returns = [line for line in lines if re.search(r"\breturn\b", linecache.getline(code.co_filename, line or 0))]
+    return [(code.co_filename, returns[0])] if len(returns) == 1 else []
 
 
 def format_stack(places: list[Place]) -> str:
@@ -144,4 +155,6 @@ def find_obstacle(error: BaseException) -> str | None:
 
 def report(error: BaseException, function: Any = None, sender: str = "", message_type: str = "") -> None:
     """`function` is the program's function that failed."""
-    emit("failed", *explain(error, locate_function(function)), sender, message_type, find_obstacle(error))
+    # A mistake in a reply is found when the handler has returned.
+    fallback = (locate_return(function) if isinstance(error, UsageError) else []) or locate_function(function)
+    emit("failed", *explain(error, fallback), sender, message_type, find_obstacle(error))
