@@ -23,7 +23,7 @@ export const designStrings = {
 		givenAdjustable: "given, adjustable",
 		aboutGiven: "This node is given. It costs nothing and never fails, and you cannot remove it.",
 		aboutFixed: "The task fixes these settings.",
-		changeAll: (count: number) => `Change all ${count} nodes of this kind`,
+		changeAll: (count: number) => `Change ${count === 2 ? "both" : `all ${count}`} nodes of this kind`,
 		closeSettings: "Close the settings",
 		cannotStart: (missing: string) => `This machine cannot start without ${missing}.`,
 		unlinked: (node: string, others: string) => `${node} is not connected yet. You may link it to ${others}.`,
