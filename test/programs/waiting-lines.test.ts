@@ -6,6 +6,7 @@ import { prepareSearch } from "../../src/engine/search/search-setup.ts";
 import { type TestOutcome, testInTurn, waitsOf } from "../../src/main/maelstrom/test-run.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
 import { registry } from "../../src/os/registry.ts";
+import { messageWithCallers } from "../../src/shared/check/wait-note.ts";
 import type { ProgramLanguage } from "../../src/shared/program/language.ts";
 import { type ExerciseName, exerciseLab, mistakeOf } from "./exercises/exercise-cases.ts";
 import { readKnownFailures } from "./exercises/known-failures.ts";
@@ -36,7 +37,8 @@ async function expectMarkedLines(name: ExerciseName, source: string, language: P
 		return kind === undefined ? [] : [{ kind, line: index + 1, message: expect.stringContaining(part) }];
 	});
 	const notes = await waitsOf(await failedTest(name, source, { language }));
-	expect(notes.toSorted((a, b) => Number(a.line) - Number(b.line))).toMatchObject(marked);
+	const worded = notes.map((note) => ({ ...note, message: messageWithCallers(note) }));
+	expect(worded.toSorted((a, b) => Number(a.line) - Number(b.line))).toMatchObject(marked);
 }
 
 describe("a JavaScript handler", () => {
@@ -45,7 +47,7 @@ describe("a JavaScript handler", () => {
 			"sleeps in a helper, beside background work that it started",
 			"load-balancer",
 			`async function rest() {
-				await node.sleep("20s"); // handler: waits for a timer (called from line 9)
+				await node.sleep("20s"); // handler: Called from line 9.
 			}
 			const poll = async () => { for (;;) await node.sleep("300ms"); };
 			node.on("request", async () => {
@@ -181,7 +183,7 @@ describe("a Python handler", () => {
 			"load-balancer",
 			`lock = asyncio.Lock()
 			async def inner():
-			    async with lock:  # handler: for a lock (called from line 11)
+			    async with lock:  # handler: Called from line 11.
 			        pass
 			@node.on("request")
 			async def request(body):

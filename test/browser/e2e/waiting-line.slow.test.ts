@@ -40,7 +40,7 @@ test("a hung handler's line is marked in the editor and named in the report, unt
 	expect((await workbench.editor.locator(".cm-lintRange-error").allTextContents()).join("")).toContain("# waits");
 	await page
 		.locator(".check-waits")
-		.getByText("py:8: on shop, a task waits for a queue (called from line 16).")
+		.getByText("py:8: on shop, a task waits for a queue. Called from line 16.")
 		.waitFor();
 
 	await workbench.test();

@@ -202,8 +202,8 @@ export function testReportLines(report: TestReport, context: ReportContext): rea
 		...labelled("lag", status === "failed" && report.lag !== null ? [certainFailureText] : []),
 		...labelled("requests", historyLines(checks)),
 		...labelled("followed", report.followed),
-		...labelled("waits", report.waits.filter(({ kind }) => kind !== "unread").map(waitNoteText)),
 		...labelled("unread", report.waits.filter(({ kind }) => kind === "unread").map(waitNoteText)),
+		...labelled("waits", report.waits.filter(({ kind }) => kind !== "unread").map(waitNoteText)),
 		...errorLines(errors),
 		...labelled("hint", optional(report.hint)),
 		...(isFailure

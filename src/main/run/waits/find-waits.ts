@@ -29,6 +29,7 @@ import { describeRequest, describeUnread, type NodeWaits, peekWaits } from "./wa
 const windowsPerSlice = 64;
 /** At its deadline alone, a slow handler can be at a line where it waits only briefly. */
 const sampleCount = 7;
+const unreadFirstMax = waitNotesMax / 2;
 
 interface FailedRun extends Pick<HeadlessRun, "plan" | "seed" | "commands"> {
 	readonly endUs: number;
@@ -117,7 +118,8 @@ export async function findWaits(failed: FailedRun, citations: Citations): Promis
 		if (request === null) return unread.slice(0, waitNotesMax);
 		const traced = await rerun(run, { timesUs: sampleTimesUs(request) });
 		const waits = traced.digest === plain.digest ? describeRequest(traced.samples, request) : [];
-		return [...waits, ...unread].slice(0, waitNotesMax);
+		// An exception usually explains the wait.
+		return [...unread.slice(0, unreadFirstMax), ...waits].slice(0, waitNotesMax);
 	} catch (error) {
 		if (error instanceof SandboxFailure) return [];
 		throw error;

@@ -3,7 +3,7 @@ import type { Sandbox } from "../../../core/node-api.ts";
 import { tryParseJson } from "../../../os/program/effects.ts";
 import { findOwnFrames } from "../../../os/program/failure.ts";
 import type { StartInfo } from "../../../os/program/protocol.ts";
-import type { WaitNote } from "../../../shared/check/wait-note.ts";
+import { type WaitNote, waitCallersMax } from "../../../shared/check/wait-note.ts";
 import { z } from "../../../shared/encoding/schema.ts";
 import { oneLine } from "../../../shared/events/preview.ts";
 import { groupBy } from "../../../shared/group-by.ts";
@@ -16,7 +16,6 @@ const externalKinds = ["reply", "timer", "disk"];
 const localKinds = ["lock", "event", "condition", "semaphore", "barrier", "queue", "task", "future", "promise"];
 const articles: { readonly [kind: string]: string } = { disk: "the", event: "an" };
 const placesMax = 3;
-const callersMax = 3;
 const textCharsMax = 300;
 
 const shortText = z.string().transform((text) => oneLine(text, textCharsMax));
@@ -49,10 +48,7 @@ export function peekWaits(sandbox: Sandbox, info: StartInfo, programs: readonly 
 /** Puts the text at the innermost line of the stack, and adds the lines that led there. */
 function locate(text: string, { stack }: { readonly stack: string }, program: Program): Omit<WaitNote, "kind"> {
 	const [place = { path: program.entry, line: null }, ...outer] = findOwnFrames(stack, program);
-	const callers = outer
-		.slice(0, callersMax)
-		.map(({ path, line }) => `${path === place.path ? "line " : `${path}:`}${line}`);
-	return { ...place, message: callers.length === 0 ? text : `${text} (called from ${callers.join(", from ")})` };
+	return { ...place, message: text, callers: outer.slice(0, waitCallersMax) };
 }
 
 function locateWait(task: Task, program: Program): Omit<WaitNote, "kind"> {
@@ -93,11 +89,11 @@ export function describeRequest(
 	const handler = findHandler(nodes, request);
 	if (handler === undefined)
 		return [
-			{ kind: "handler", path: program.entry, line: null, message: `${subject} is still open. ${delay}` },
+			{ kind: "handler", path: program.entry, line: null, message: `${subject} is still open. ${delay}`, callers: [] },
 			...describeOthers(waits, tasks),
 		];
 	const alike = groupByPlace(tasks, program).find((group) => group.includes(handler)) ?? [];
-	const crowd = alike.length === 1 ? "" : ` In all, ${alike.length} of its tasks wait here.`;
+	const crowd = alike.length === 1 ? "" : ` In all, ${alike.length} of its tasks wait like this.`;
 	const wait = locateWait(handler, program);
 	const verb = places.length === 1 ? "waits" : "mostly waits";
 	const others = externalKinds.includes(handler.kind) ? [] : tasks.filter((task) => !alike.includes(task));

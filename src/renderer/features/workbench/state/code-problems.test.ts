@@ -36,3 +36,12 @@ test("a node's error follows its line, until that line is edited", () => {
 	expect(problemsAfter(`${code}more();\r\n`)).toMatchObject([{ line: 2 }]);
 	expect(problemsAfter(code.replace("a.b.c", "a.b?.c"))).toEqual([]);
 });
+
+test("the callers of a waiting line follow their lines too", () => {
+	const callers = [{ path: "a.js", line: 3 }];
+	const waits = [{ kind: "handler", path: "a.js", line: 2, message: "It waits.", callers }] as const;
+	const messageAfter = (edited: string) =>
+		runProblems({ errors: [], waits }, { run: file(code), current: file(edited) })[0]?.message;
+	expect(messageAfter(`// note\r\n${code}`)).toBe("It waits. Called from line 4.");
+	expect(messageAfter(code.replace("end", "stop"))).toBe("It waits.");
+});

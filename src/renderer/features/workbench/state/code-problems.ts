@@ -7,7 +7,7 @@ import { toEditorText } from "../../../../application/lab-editor/text/code-mirro
 import type { ProgramApi } from "../../../../application/program-check/program-api.ts";
 import { findPythonSyntaxErrors } from "../../../../application/program-check/python-syntax.ts";
 import { findWarnings, mainPathsOf } from "../../../../application/program-check/warnings.ts";
-import type { WaitNote } from "../../../../shared/check/wait-note.ts";
+import { messageWithCallers, type WaitNote } from "../../../../shared/check/wait-note.ts";
 import type { SourceFiles } from "../../../../shared/program/attached-files.ts";
 import { findProblems, type ProgramProblem } from "../../../../shared/program/bundle.ts";
 import type { Program } from "../../../../shared/program/program.ts";
@@ -95,15 +95,27 @@ export function runProblems(
 	{ errors, waits }: { readonly errors: readonly NodeError[]; readonly waits: readonly WaitNote[] },
 	texts: { readonly run: SourceFiles; readonly current: SourceFiles },
 ): readonly CodeProblem[] {
+	const linesOf = (path: string): readonly (readonly string[] | undefined)[] =>
+		[texts.run.get(path), texts.current.get(path)].map((text) =>
+			text === undefined ? undefined : toEditorText(text).split("\n"),
+		);
+	const moveCaller = ({ path, line }: WaitNote["callers"][number]): WaitNote["callers"] => {
+		const [before, after] = linesOf(path);
+		const index = before === undefined || after === undefined ? line - 1 : indexAfterEdit(line - 1, before, after);
+		return index === null ? [] : [{ path, line: index + 1 }];
+	};
 	const findings = [
 		...errors.map((error) => ({ ...error, message: strings.workbench.nodeError(error) })),
-		...waits.filter(({ kind }) => kind !== "other"),
+		...waits
+			.filter(({ kind }) => kind !== "other")
+			.map((note) => ({
+				...note,
+				message: messageWithCallers({ ...note, callers: note.callers.flatMap(moveCaller) }),
+			})),
 	];
 	return findings.flatMap(({ path, line, message }): CodeProblem[] => {
 		const problem = { kind: "run", path, message } as const;
-		const [before, after] = [texts.run.get(path), texts.current.get(path)].map((text) =>
-			text === undefined ? undefined : toEditorText(text).split("\n"),
-		);
+		const [before, after] = linesOf(path);
 		if (line === null || before === undefined || after === undefined) return [{ ...problem, line, from: 0, to: 0 }];
 		const index = indexAfterEdit(line - 1, before, after);
 		if (index === null) return [];
