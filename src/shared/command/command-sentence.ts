@@ -9,7 +9,17 @@ import { nodeName } from "./command-targets.ts";
 import { isRest } from "./descriptors/partition.ts";
 import { joinWithAnd } from "./wording.ts";
 
-const names = (targets: readonly Target[]): string => joinWithAnd(targets.map(formatTarget));
+const roleOf = ({ pattern, standing }: Target): string | undefined =>
+	standing === null ? /^role:(.+)/.exec(pattern)?.[1] : undefined;
+
+/** @param quantifier goes before a role, as in "each node with the role web" */
+function describeNodes(target: Target, quantifier: "each" | "a"): string {
+	const role = roleOf(target);
+	return role === undefined ? formatTarget(target) : `${quantifier} node with the role ${role}`;
+}
+
+const names = (targets: readonly Target[]): string =>
+	joinWithAnd(targets.map((target) => describeNodes(target, "each")));
 
 const groupNames = (targets: readonly Target[]): string =>
 	joinWithAnd(targets.map((target) => (isRest(target) ? "all other nodes" : formatTarget(target))));
@@ -19,9 +29,14 @@ function describeTarget(template: CommandTemplate, plan: Plan): string {
 	if ("groups" in template) return template.groups.map(groupNames).join(" from ");
 	if ("sequence" in template) return `message #${template.sequence} from ${nodeName(template.from, plan)}`;
 	if (!("isOneWay" in template)) return template.kind === "ask" ? formatTarget(template.node) : "";
-	const from = formatTarget(template.from);
-	const to = formatTarget(template.to);
-	return template.isOneWay ? `the link from ${from} to ${to}` : `the link between ${from} and ${to}`;
+	const ends = [template.from, template.to];
+	const [from, to] = ends.map((end) =>
+		end.pattern === "*" && end.standing === null ? "another node" : describeNodes(end, "a"),
+	);
+	const link = ends.some(({ vertices, standing }) => vertices.length > 1 && standing !== "leader")
+		? "each link"
+		: "the link";
+	return template.isOneWay ? `${link} from ${from} to ${to}` : `${link} between ${from} and ${to}`;
 }
 
 function describeRule({ template, durationUs }: Rule, plan: Plan): string | null {

@@ -10,6 +10,8 @@ test.each([
 	["250ms crash a b for 1s", "At 250 ms, a and b crash, and begin to restart 1 s later."],
 	["250ms crash a", "At 250 ms, a crashes and stays down."],
 	["1s cut a -> b", "At 1 s, the link from a to b is cut."],
+	["1s cut a * for 1s", "At 1 s, each link between a and another node is cut for 1 s."],
+	["1s cut a role:node", "At 1 s, each link between a and a node with the role node is cut."],
 	["1s set link a b lossRatio 0.3 for 1s", "At 1 s, the link between a and b loses 30% of its messages for 1 s."],
 	["1s set link a -> b floorUs 800ms", "At 1 s, the link from a to b gets a latency of 800 ms."],
 	["1s clock a -2s", "At 1 s, the clock of a jumps 2 s back."],
