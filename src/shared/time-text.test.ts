@@ -17,6 +17,7 @@ const day = 86_400_000_000;
 test("an axis begins with zero in its own unit", () => {
 	expect([0, 3 * day].map((us) => formatAxisTime(us, 15 * day))).toEqual(["0 days", "3 days"]);
 	expect([0, 750_000].map((us) => formatAxisTime(us, 4_000_000))).toEqual(["0 s", "0.75 s"]);
+	expect([60, 90, 180].map((s) => formatAxisTime(s * 1e6, 300e6))).toEqual(["1 min", "90 s", "3 min"]);
 });
 
 test("formatCoarseTime picks a readable unit", () => {

@@ -174,9 +174,11 @@ export function formatCoarseTime(us: number, decimalsMax: 0 | 1 | 2 = 1): string
 	return `${amount} ${name === "days" && amount === 1 ? "day" : name}`;
 }
 
-/** A tick of an axis from 0 to `lengthUs`. Zero takes the unit of the axis: `0 days`. */
+/** A tick of an axis from 0 to `lengthUs`. Zero and whole minutes take the unit of the axis: `0 days`, `1 min`. */
 export function formatAxisTime(us: number, lengthUs: number): string {
-	return us === 0 ? `0 ${unitFor(lengthUs, coarseUnits)[0]}` : formatCoarseTime(us, 2);
+	const [name, unitUs] = unitFor(lengthUs, coarseUnits);
+	const hasAxisUnit = us === 0 || (name === "min" && us % unitUs === 0);
+	return hasAxisUnit ? `${us / unitUs} ${name}` : formatCoarseTime(us, 2);
 }
 
 /** Always one decimal, so that a running time keeps its width: `5.0 s`. */
