@@ -14,7 +14,14 @@ import type { LabText } from "../run/lab-text.ts";
 import { prepareSearch, type SearchSetup } from "../search/search-setup.ts";
 import { runSeed, type Trial, trialRun } from "../search/seed-search.ts";
 import { configWithDefaults } from "../services/unsafe-settings.ts";
-import { editsTowards, identityOf, type LabChange, labChanges, settingText, unlessInvalid } from "./lab-changes.ts";
+import {
+	editsTowards,
+	identityOf,
+	type LabChange,
+	labChanges,
+	settingValueText,
+	unlessInvalid,
+} from "./lab-changes.ts";
 import { otherValues } from "./other-values.ts";
 
 const changesMax = 12;
@@ -33,11 +40,13 @@ function listChanges(services: ServiceTables, plan: Plan, labText: string): read
 	return [...new Map(changes.map((change) => [identityOf(change.plan), change])).values()].slice(0, changesMax);
 }
 
-/** Names nodes instead of services, because a student changes a setting by selecting a node. */
+/** Names nodes and labels, because a student changes a setting in the form of a node. */
 function describeChange(services: ServiceTables, plan: Plan, change: LabChange): string {
 	const byReplacement = Map.groupBy(editsTowards(services, { plan, goal: change.plan }), (edit) => {
-		const former = settingText({ ...edit, value: configWithDefaults(services, edit.target)[edit.key] });
-		return `“${settingText(edit)}” instead of “${former}”`;
+		const { settings = [] } = services.registry.get(edit.target.service) ?? {};
+		const label = settings.find(({ key }) => key === edit.key)?.label ?? edit.key;
+		const former = configWithDefaults(services, edit.target)[edit.key];
+		return `“${label}” set to ${settingValueText(edit.value)} instead of ${settingValueText(former)}`;
 	});
 	const parts = [...byReplacement].map(([replacement, edits]) => {
 		const nodes = plan.nodes.filter((node) => edits.some(({ target }) => node.services.includes(target)));

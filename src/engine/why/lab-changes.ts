@@ -47,9 +47,11 @@ export function unlessInvalid<Result>(compile: () => Result): Result | null {
 const isSame = (a: PlainValue | undefined, b: PlainValue | undefined): boolean =>
 	canonicalJson(a ?? null) === canonicalJson(b ?? null);
 
-export function settingText({ key, value = "default" }: Omit<SettingEdit, "target">): string {
-	return `${key}: ${typeof value === "string" ? value : canonicalJson(value)}`;
-}
+export const settingValueText = (value: PlainValue = "default"): string =>
+	typeof value === "string" ? value : canonicalJson(value);
+
+export const settingText = ({ key, value }: Omit<SettingEdit, "target">): string =>
+	`${key}: ${settingValueText(value)}`;
 
 const quotedSetting = (edit: SettingEdit): string =>
 	`“${settingText(edit)}”${edit.meaning === undefined ? "" : ` (${edit.meaning})`}`;

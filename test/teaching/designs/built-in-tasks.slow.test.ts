@@ -94,19 +94,19 @@ describe("the settings that let a design fail", () => {
 		[
 			"design-failover",
 			"a lease from one witness",
-			["“guard: quorum” instead of “guard: lease” on server-1 and server-2"],
+			["“Guard” set to quorum instead of lease on server-1 and server-2"],
 		],
 		[
 			"design-failover",
 			"a quorum without fencing tokens",
-			["“tokens: checked” instead of “tokens: ignored” on database"],
+			["“Fencing tokens” set to checked instead of ignored on database"],
 		],
 		[
 			"design-shop",
 			"a database that nobody uses",
 			[
-				"“carts: database” instead of “carts: memory” on web-1, web-2 and web-3",
-				"“sticky: cookie” instead of “sticky: off” on balancer-1 and balancer-2",
+				"“Carts in” set to database instead of memory on web-1, web-2 and web-3",
+				"“Sticky sessions” set to cookie instead of off on balancer-1 and balancer-2",
 			],
 		],
 	] as const)("are named for %s with %s, without a promise about later runs", (task, title, changes) => {

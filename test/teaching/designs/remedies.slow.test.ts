@@ -18,7 +18,7 @@ setUpTab((newTab) => {
 });
 
 const leaseDesign = designText(designCases.find(({ title }) => title === "a lease from one witness")!);
-const remedy = "With “guard: quorum” instead of “guard: lease” on server-1 and server-2, this run passes every check.";
+const remedy = "With “Guard” set to quorum instead of lease on server-1 and server-2, this run passes every check.";
 
 test.each([
 	{ where: "practice", isAssigned: false, lockedLab: "", first: remedy },
