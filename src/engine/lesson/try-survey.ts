@@ -62,7 +62,8 @@ function warnAbout(remark: Remark, attempts: readonly Attempt[], unit: string): 
 	);
 	const subject = `the ${remark.isHint ? "hint" : "remark"} "${remark.text}"`;
 	const values = `it appears with ${listValues(shown, unit)}, and the task passes with ${listValues(between, unit)}`;
-	return between.length === 0 ? [] : [`${subject} appears both below and above a passing value: ${values}`];
+	const advice = "If it says which way to go, limit it to one side with `answer`";
+	return between.length === 0 ? [] : [`${subject} appears both below and above a passing value: ${values}. ${advice}`];
 }
 
 /** Uses the seed that students have in practice, which is where they see remarks. */

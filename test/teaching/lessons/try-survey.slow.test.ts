@@ -37,7 +37,7 @@ test("a remark that appears on both sides of a passing value gets a warning", ()
 	const [result] = survey(withTask({ ...luckyTask, remarks: [tooStale] }));
 	expect(result?.summary).toMatch(/^#ttl passes with 1\.5, 2, 3, 4, 10 s; fails with 0\.1, .* 3600 s$/);
 	expect(result?.warnings).toEqual([
-		expect.stringMatching(/"Try a shorter TTL\." appears both .* with 6, 20, .*, and the task passes with 10 s$/),
+		expect.stringMatching(/"Try a shorter TTL\." appears both .* with 6, 20, .*, and the task passes with 10 s\. If/),
 	]);
 });
 
