@@ -3,7 +3,16 @@ import { tinyPlan } from "../../../../../test/support/tiny-plan.ts";
 import { asSentence, faultText, isRestart } from "./fault-text.ts";
 
 const idle = { services: [] };
-const plan = tinyPlan({ nodes: { a: idle, b: idle, c: idle }, links: [{ a: "a", b: "b" }] }, new Map());
+const plan = tinyPlan(
+	{
+		nodes: { a: idle, b: idle, c: idle },
+		links: [
+			{ a: "a", b: "b" },
+			{ a: "a", b: "c" },
+		],
+	},
+	new Map(),
+);
 
 test.each([
 	["1200ms partition {a} {b c} for 2s", "At 1.2 s, a partition separates a from b and c for 2 s."],
