@@ -19,6 +19,13 @@ const labels = strings.building;
 
 export function BuildScreen(): ReactElement {
 	const app = useApp();
+	const tasks = useStore(app.store, (state) => state.lessons).filter(({ isOwn, isDesign }) => isOwn && isDesign);
+	const openTask = async (lesson: string): Promise<void> => {
+		const task = await app.attempt(app.client.call("editor.readTask", { lesson }));
+		if (task === undefined) return;
+		if (await app.editors.restore({ draft: null, source: { kind: "task", lesson } }))
+			app.openDialog({ kind: "makeTask", savedEdits: task.edits });
+	};
 	return (
 		<div className="screen">
 			<TopBar back={{ label: strings.startPage.toStart, onClick: () => app.goHome() }} title={labels.title} />
@@ -30,6 +37,12 @@ export function BuildScreen(): ReactElement {
 						<OtherSources />
 					</div>
 					<div className="sessions-column">
+						<SourceList
+							label={labels.task}
+							action={labels.openTask}
+							options={app.state.areAnswersOff ? [] : tasks}
+							onOpen={(lesson) => void openTask(lesson)}
+						/>
 						<Drafts />
 						<OwnLabs />
 					</div>
@@ -76,13 +89,6 @@ function OtherSources(): ReactElement {
 	const app = useApp();
 	const labs = useStore(app.store, (state) => state.labs).filter(({ isOwn }) => !isOwn);
 	const sessions = useStore(app.store, (state) => state.sessions).filter(({ content }) => content !== null);
-	const tasks = useStore(app.store, (state) => state.lessons).filter(({ isOwn, isDesign }) => isOwn && isDesign);
-	const openTask = async (lesson: string): Promise<void> => {
-		const task = await app.attempt(app.client.call("editor.readTask", { lesson }));
-		if (task === undefined) return;
-		if (await app.editors.restore({ draft: null, source: { kind: "task", lesson } }))
-			app.openDialog({ kind: "makeTask", savedEdits: task.edits });
-	};
 	return (
 		<section className="build-others" aria-labelledby="others-title">
 			<div className="section-head">
@@ -99,12 +105,6 @@ function OtherSources(): ReactElement {
 				action={labels.openSession}
 				options={sessions.map(({ session }) => ({ id: session, title: session }))}
 				onOpen={(session) => void app.editors.openSession(session)}
-			/>
-			<SourceList
-				label={labels.task}
-				action={labels.openTask}
-				options={app.state.areAnswersOff ? [] : tasks}
-				onOpen={(lesson) => void openTask(lesson)}
 			/>
 			<OpenLabFileButton />
 		</section>
