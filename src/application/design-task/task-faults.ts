@@ -66,7 +66,7 @@ function rarePassingFaults(
 		const role = members[0]?.role;
 		// The role must select this kind alone: given nodes never fail.
 		if (members.length < 2 || lab.nodes.some((node) => node.role === role && !members.includes(node))) return [];
-		const apart = `For ${duration}, one “${title}” loses its links to the others, but keeps its remaining links`;
+		const apart = `For ${duration}, one “${title}” loses its links to every other “${title}”. Its links to clients and other kinds of node still work`;
 		return [
 			[`apart ${id}`, apart, `cut <${id}> role:${role} for ${time}`],
 			[`power ${id}`, `Every “${title}” crashes and restarts after ${duration}`, `crash role:${role} for ${time}`],
