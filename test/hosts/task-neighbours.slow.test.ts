@@ -17,7 +17,7 @@ const shortened = `${text.slice(0, text.indexOf("\nstory:")).replace("duration: 
 checks: [{ id: reads, expression: holds quorum.readsSeeWrites, shows: Reads see writes. }]
 `;
 const labText = isDeep ? text : shortened;
-const edits = { "setting quorum-store.write": true, "start store": "3" };
+const edits = { "setting quorum-store.write": true, "start store": "3", "value quorum-store.write": "" };
 const writeOne = "value quorum-store.write 1";
 
 function connect() {
@@ -29,10 +29,10 @@ function connect() {
 test("the neighbours show that W = 1 passes, and students start with a value that fails", async () => {
 	const review = await connect().call("editor.tryTask", { labText, edits });
 	expect(review.neighbours.map(({ label, outcome }) => [label, outcome])).toEqual([
-		["Quorum store server: 4 instead of 5", "passed"],
+		["Machines (store): 4 instead of 5", "passed"],
 		["Write quorum (W): 3 instead of 2", "failed"],
 		["Write quorum (W): 1 instead of 2", "passed"],
-		["Write quorum (W): 4 instead of 2", "invalid"],
+		["Write quorum (W): 4 instead of 2. “Write quorum (W)” must be no more than replicas; got 4", "invalid"],
 	]);
 	expect(review.edits).toEqual({ ...edits, "value quorum-store.write": "3" });
 });

@@ -31,7 +31,7 @@ export const ownLabCalls = {
 		request: z.strictObject({ own: ownLabId.nullable(), name: text(255), bytes: bytes(ownLabBytesMax) }),
 		reply: z.strictObject({ lab: ownLabView }),
 	},
-	/** Tests the neighbours of a lab that passes its task. The reply's edits add starting values that fail. */
+	/** Tests the neighbours of a lab that passes its task. The reply's edits fill empty starting values. */
 	"editor.tryTask": {
 		request: taskSource,
 		reply: z.strictObject({ edits: taskEdits, neighbours: z.array(neighbour) }),

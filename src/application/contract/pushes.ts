@@ -60,9 +60,9 @@ export const pushes = {
 	causes: z.strictObject({ runId, atUs: timeUs, found: causesView }),
 	/** Progress of `assignments.make` (seeds tested) or `marking.run` (hand-ins marked). */
 	assignmentProgress: z.strictObject({ done: count, total: count }),
-	/** Progress of this window's test of a task: in runs of the model or the start, or in neighbours or faults. */
+	/** Progress of this window's test of a task: in runs of the model or the start, or in neighbours, faults or tests. */
 	taskProgress: z.strictObject({
-		stage: z.enum(["model", "start", "neighbours", "faults"]),
+		stage: z.enum(["model", "start", "neighbours", "faults", "confirming"]),
 		done: count,
 		total: count,
 	}),

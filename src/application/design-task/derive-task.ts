@@ -37,6 +37,8 @@ export interface TaskSource {
 	readonly id: string;
 	readonly labText: string;
 	readonly edits: TaskEdits;
+	/** Must fit the task, in place of the model. The lines of a refusal after the first are the reasons. */
+	readonly design?: string | undefined;
 }
 
 export interface DerivedTask {
@@ -197,9 +199,13 @@ function checksOf(
 	];
 }
 
-/** Leaves out the positions, because the teacher never sees the generated files. */
-function refuseProblems(heading: string, problems: readonly LabProblem[]): void {
-	if (problems.length > 0) refuse([heading, ...new Set(problems.map(({ message }) => message))].join("\n"));
+/** Has no position, and names a setting by its label, because the teacher never sees the generated files. */
+function describeProblem({ services }: DividedLab, { message, cause }: LabProblem): string {
+	if (cause === undefined || !("key" in cause)) return message;
+	const settings = services.flatMap(({ settings = [] }) => settings).filter(({ key }) => key === cause.key);
+	const [label, otherLabel] = new Set(settings.map((setting) => setting.label));
+	if (label === undefined || otherLabel !== undefined) return message;
+	return cause.requirement === undefined ? `“${label}”: ${cause.reason}` : `“${label}” must be ${cause.requirement}`;
 }
 
 export type Services = readonly (ServiceInfo & ServiceProfile)[];
@@ -209,9 +215,16 @@ export const catalogueOf = (services: Services): Catalogue =>
 
 /** @throws QuorateError `usage` with what the teacher should change; `lab-invalid` if the lab has errors */
 export function deriveTask(
-	{ id, labText, edits }: TaskSource,
+	{ id, labText, edits, design }: TaskSource,
 	services: Services,
 ): DerivedTask & { readonly form: TaskForm } {
+	const form = fillTaskForm(readModelLab(labText, catalogueOf(services)), edits);
+	requireComplete(form);
+	const { lab } = form;
+	const refuseProblems = (heading: string, problems: readonly LabProblem[]): void => {
+		const reasons = new Set(problems.map((problem) => describeProblem(lab, problem)));
+		if (reasons.size > 0) refuse([heading, ...reasons].join("\n"));
+	};
 	const compile = (text: string, heading: string): Plan => {
 		try {
 			return compileLab({ text, fileName: "lab.yaml", services }).plan;
@@ -220,9 +233,6 @@ export function deriveTask(
 			throw error;
 		}
 	};
-	const form = fillTaskForm(readModelLab(labText, catalogueOf(services)), edits);
-	requireComplete(form);
-	const { lab } = form;
 	const title = form.title.value.trim();
 	const goal = form.goal.value.trim();
 	const timing = pick(lab.data, ["duration", "exploreRaces"]);
@@ -237,13 +247,10 @@ export function deriveTask(
 		checks: checksOf(form, services),
 		design: designSection(form),
 	});
-	const plan = compile(
-		task,
-		"The starting design cannot run. Start with more machines, or with other values of the settings.",
-	);
+	const plan = compile(task, "The starting design cannot run with these values and this number of machines.");
 	const unfit = "This lab does not fit the rules of a design task.";
 	refuseProblems(unfit, findTaskProblems(task, plan, services));
-	refuseProblems(unfit, reviewDesign(readTask(task), model, services).problems);
-	compile(composeDesign({ task, design: model }), unfit);
+	refuseProblems(unfit, reviewDesign(readTask(task), design ?? model, services).problems);
+	compile(composeDesign({ task, design: design ?? model }), unfit);
 	return { title, goal, task, model, form };
 }

@@ -37,7 +37,7 @@ export interface Tick {
 	readonly isTicked: boolean;
 }
 
-/** The value that students start with. Empty text stands for the service's default. */
+/** The value that students start with. Empty text stands for the service's default, until a test fills it. */
 type StartValue = TaskField & ServiceSetting & { readonly modelValues: readonly string[] };
 
 /** Machines that differ only in name, place and open settings. */
@@ -57,6 +57,8 @@ export interface TaskForm extends Record<"title" | "goal" | "budget" | "servedPe
 	readonly settings: readonly (Tick & { readonly title: string })[];
 	readonly openSettings: readonly string[];
 	readonly startValues: readonly StartValue[];
+	/** Some settings are open, and the lab has the default of each. */
+	readonly hasDefaults: boolean;
 	readonly faults: readonly TaskFault[];
 	readonly checks: readonly (Tick & { readonly expression: string })[];
 	/** The kinds of request that the given nodes make. */
@@ -67,6 +69,16 @@ export interface TaskForm extends Record<"title" | "goal" | "budget" | "servedPe
 export const ticked = <Item extends Tick>(ticks: readonly Item[]): readonly Item[] =>
 	ticks.filter(({ isTicked }) => isTicked);
 
+/** Changes with everything that decides whether a design passes. Wording, costs and the starting design do not. */
+export function testInputsOf(form: TaskForm): string {
+	const { id: _id, title: _title, shows: _shows, ...lab } = form.lab.data;
+	const ticks = ticked<Tick>([...form.given, ...form.settings, ...form.faults, ...form.checks]).map(({ key }) => key);
+	const inputs = [lab, ticks, form.span?.name, form.servedPercent, form.limit];
+	return JSON.stringify(inputs, (key, value) => (key === "position" ? undefined : value));
+}
+
+/** Of the similar design in which all open settings are empty. */
+export const defaultsId = "default values";
 const scalarKinds = ["choice", "duration", "integer", "number"];
 const placeholders = ["machine", "region", "link"];
 const defaultGoal = "Change the design so that its users are still served after each fault. Stay within the budget.";
@@ -193,9 +205,10 @@ export function fillTaskForm(model: ModelLab, edits: TaskEdits): TaskForm {
 		.filter(({ setting }) => scalarKinds.includes(setting.type.kind))
 		.map((open) => ({
 			...open,
-			...field(`value ${open.id}`, asText(open.setting.default)),
+			...field(`value ${open.id}`, ""),
 			modelValues: valuesOfSetting(asList(lab.data.nodes), open),
 		}));
+	const atDefault = startValues.filter((open) => open.modelValues.join() === asText(open.setting.default));
 	const faults = offeredFaults(lab, titles).map((fault) => ({
 		...tick("fault", fault, ["crash", "restart"].includes(fault.id)),
 		sentence: field(`sentence ${fault.id}`, fault.label),
@@ -212,6 +225,7 @@ export function fillTaskForm(model: ModelLab, edits: TaskEdits): TaskForm {
 		settings,
 		openSettings,
 		startValues,
+		hasDefaults: atDefault.length > 0 && atDefault.length === openSettings.length,
 		faults,
 		checks: usableChecks(lab).map((check) => tick("check", check, check.isRule)),
 		spans,

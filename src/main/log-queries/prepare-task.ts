@@ -1,8 +1,8 @@
 /** Derives a design task from a lab, and the designs to test it with. Runs on a reader thread. */
 
 import { type DerivedTask, deriveTask, networkOf, type TaskSource } from "../../application/design-task/derive-task.ts";
-import { settingValue, withSetting } from "../../application/design-task/model-lab.ts";
-import type { TaskForm } from "../../application/design-task/task-form.ts";
+import { settingValue, withoutSettings, withSetting } from "../../application/design-task/model-lab.ts";
+import { defaultsId, type TaskForm } from "../../application/design-task/task-form.ts";
 import type { RawMap } from "../../application/lab-editor/raw-data.ts";
 import { buildDesignLab } from "../../engine/design-test/design-lab.ts";
 import { nearbyValues } from "../../engine/design-test/neighbours.ts";
@@ -10,7 +10,7 @@ import type { LabText } from "../../engine/run/lab-text.ts";
 import { registry, serviceTables } from "../../os/registry.ts";
 import { formatLab, pick, startingDesign } from "../../shared/design/task.ts";
 
-/** Differs from the model design in one thing. */
+/** Differs from the model design in one thing, or in having the defaults of all open settings. */
 export interface Neighbour {
 	readonly id: string;
 	readonly label: string;
@@ -25,13 +25,13 @@ export interface PreparedTask extends Record<"task" | "model" | "start", LabText
 	readonly neighbours: readonly Neighbour[];
 }
 
-/** One machine fewer of each kind comes first, then the nearest value of each setting, then the second nearest. */
-function neighboursOf({ lab, kinds, startValues }: TaskForm): readonly Neighbour[] {
+/** The defaults come first, then one machine fewer of each kind, then the nearest values, then the second nearest. */
+function neighboursOf({ lab, kinds, startValues, openSettings, hasDefaults }: TaskForm): readonly Neighbour[] {
 	const designOf = (network: RawMap): string =>
 		formatLab({ ...pick(lab.data, ["id", "title", "shows", "duration"]), ...network });
-	const smaller = kinds.map(({ id, title, members }) => {
+	const smaller = kinds.map(({ id, members }) => {
 		const nodes = lab.nodes.filter((node) => node !== members.at(-1));
-		const label = `${title.value}: ${members.length - 1} instead of ${members.length}`;
+		const label = `Machines (${id}): ${members.length - 1} instead of ${members.length}`;
 		return { id, label, design: designOf(networkOf(lab, nodes)) };
 	});
 	const changed = startValues.flatMap((open) => {
@@ -43,7 +43,13 @@ function neighboursOf({ lab, kinds, startValues }: TaskForm): readonly Neighbour
 			return { id: `${key} ${value}`, label, design, start: { key, value }, rank };
 		});
 	});
-	return [...smaller, ...changed.sort((a, b) => a.rank - b.rank)];
+	const design = designOf(networkOf(lab, lab.nodes, (node) => withoutSettings(node, openSettings)));
+	const emptied = { id: defaultsId, label: "All open settings left empty", design };
+	return [
+		...(openSettings.length === 0 || hasDefaults ? [] : [emptied]),
+		...smaller,
+		...changed.sort((a, b) => a.rank - b.rank),
+	];
 }
 
 /** @throws QuorateError as `deriveTask` and `buildDesignLab` do */

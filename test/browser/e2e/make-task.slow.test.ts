@@ -24,6 +24,11 @@ test("a teacher's form survives a failed test and a reload, and the saved task c
 	await driver.button("Test the task").click();
 	await page.getByRole("region", { name: "2 instead of 3" }).getByRole("button", { name: "Mark as wrong" }).waitFor();
 	expect(await driver.axe()).toEqual([]);
+	await page.keyboard.press("Escape");
+	await driver.button("Make a design task…").click();
+	await driver.button("Back to the form").click();
+	await page.getByRole("dialog").getByLabel("Goal").fill("Keep the shop open.");
+	await driver.button("Show the results").click();
 	await driver.button("Save the task").click();
 	await page.getByText("Students get no points for").waitFor();
 

@@ -7,7 +7,7 @@ import { catalogueOf, deriveTask } from "../../../src/application/design-task/de
 import { describeWidenings, readModelLab } from "../../../src/application/design-task/model-lab.ts";
 import { reopenTask } from "../../../src/application/design-task/saved-task.ts";
 import type { TaskEdits } from "../../../src/application/design-task/task-edits.ts";
-import { fillTaskForm } from "../../../src/application/design-task/task-form.ts";
+import { fillTaskForm, testInputsOf } from "../../../src/application/design-task/task-form.ts";
 import { taskLessonFiles, updatedLessonText } from "../../../src/application/design-task/task-lesson.ts";
 import { applyEdit } from "../../../src/application/lab-editor/edits/apply-edit.ts";
 import { labTemplates } from "../../../src/application/lab-editor/palette/templates.ts";
@@ -174,6 +174,28 @@ test("every fault that a search may try is a valid fault of a task", () => {
 	}
 });
 
+test("the inputs of a test change with the runs, but not with wording, costs or the starting design", () => {
+	const inputs = (edits: TaskEdits, text = webService) =>
+		testInputsOf(fillTaskForm(readModelLab(text, catalogue), edits));
+	const wording = { title: "A", goal: "B", "title web": "C", "sentence crash": "D", "cost web": "2", "start web": "2" };
+	expect(inputs(wording, webService.replace(/^title: .*/m, "title: E"))).toBe(inputs({}));
+	const ticks = ["fault pause", "check served", "setting balancer.retries"].map((key) => ({ [key]: true }));
+	for (const edits of [...ticks, { "given balancer": false }, { served: "90" }, { limit: "1s" }])
+		expect(inputs(edits), JSON.stringify(edits)).not.toBe(inputs({}));
+	expect(inputs({}, webService.replace("ratePerSecond: 100", "ratePerSecond: 5"))).not.toBe(inputs({}));
+});
+
+test("the design with empty settings is a neighbour, unless it is the model", () => {
+	const edits = { "setting balancer.retries": true };
+	const labText = webService.replace("retries: 2", "retries: 3");
+	const [emptied] = prepareTask({ id: "task", labText, edits }).neighbours;
+	expect(emptied?.label).toBe("All open settings left empty");
+	expect(emptied?.design).not.toContain("retries");
+	expect(prepareTask({ id: "task", labText: webService, edits }).neighbours[0]?.id).toBe("web");
+	const tasks = [derive(webService, edits), derive(labText, edits), derive(webService)];
+	expect(tasks.map(({ form }) => form.hasDefaults)).toEqual([true, false, false]);
+});
+
 const fullEdits = {
 	title: `Shop \${name}`,
 	goal: "Stay open.\nBe cheap.",
@@ -218,7 +240,8 @@ test.each([
 	[{ goal: " " }, "Fill in the goal"],
 	[{ limit: "7s" }, "less than 7"],
 	[{ "fault crash": false, "fault restart": false }, "at least one fault"],
-	[{ "start balancer": "0" }, "Start with more machines"],
+	[{ "start balancer": "0" }, "this number of machines"],
+	[{ "setting balancer.retries": true, "value balancer.retries": "banana" }, /\n“Retries[^”]*” must be a whole number/],
 	[{ "given balancer": true, "given web-{n}": true }, "nothing left to design"],
 ])("%j is refused", (edits, reason) => {
 	expect(() => derive(webService, edits)).toThrow(reason);

@@ -25,11 +25,18 @@ function labOf({ context }: TaskTester, { task }: PreparedTask, design: string):
 	return context.reader.query("designLab", { task, design }, { signal: context.signal }).catch(nullIfRefused);
 }
 
-/** Gives each starting value that the teacher has not set a failing value, if one fits the values before it. */
+/** Adds the first reason why the task refuses the design. */
+async function withReason(tester: TaskTester, source: Source & { design: string }, label: string): Promise<string> {
+	const refusal = await tester.prepare(source).catch((error: Error) => nullIfRefused(error) ?? error.message);
+	const reason = typeof refusal === "string" ? refusal.split("\n")[1] : undefined;
+	return reason === undefined ? label : `${label}. ${reason}`;
+}
+
+/** Fills each empty starting value with a failing value, if the starting design can run with one. */
 async function withFailingStart(tester: TaskTester, source: Source, failing: readonly Neighbour[]): Promise<TaskEdits> {
 	let { edits } = source;
 	for (const { key, value } of failing.flatMap(({ start }) => start ?? [])) {
-		if (key in edits) continue;
+		if (String(edits[key] ?? "").trim() !== "") continue;
 		const changed = { ...edits, [key]: value };
 		if ((await tester.prepare({ ...source, edits: changed }).catch(nullIfRefused)) !== null) edits = changed;
 	}
@@ -45,7 +52,8 @@ export async function tryTask(tester: TaskTester, source: Source): Promise<Revie
 	for (const { id, label, design } of sample) {
 		tester.context.onProgress({ stage: "neighbours", done: neighbours.length, total: sample.length });
 		const lab = await labOf(tester, prepared, design);
-		if (lab === null) neighbours.push({ id, label, outcome: "invalid" });
+		if (lab === null)
+			neighbours.push({ id, label: await withReason(tester, { ...source, design }, label), outcome: "invalid" });
 		else neighbours.push({ id, label, outcome: (await tester.test(lab)).status === "passed" ? "passed" : "failed" });
 	}
 	for (const { id, label } of prepared.neighbours.slice(neighboursMax))
@@ -58,7 +66,8 @@ export async function tryTask(tester: TaskTester, source: Source): Promise<Revie
 async function tellsApart(tester: TaskTester, prepared: PreparedTask, design: string): Promise<string | null> {
 	const lab = await labOf(tester, prepared, design);
 	let evidence: string | null = null;
-	for (const firstSeed of confirmingFirstSeeds) {
+	for (const [done, firstSeed] of confirmingFirstSeeds.entries()) {
+		tester.context.onProgress({ stage: "confirming", done, total: confirmingFirstSeeds.length });
 		const verdict = lab && (await tester.test(lab, { firstSeed }));
 		if (verdict?.status !== "failed" || verdict.commands.length === 0) return null;
 		if ((await tester.test(prepared.model, { firstSeed })).status !== "passed") return null;

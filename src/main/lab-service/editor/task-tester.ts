@@ -52,9 +52,9 @@ export class TaskTester {
 	}
 
 	/** @throws QuorateError `usage` or `lab-invalid` if the form gives no task */
-	prepare({ id = "task", labText, edits }: Omit<TaskSource, "id"> & { readonly id?: string }): Promise<PreparedTask> {
+	prepare({ id = "task", ...source }: Omit<TaskSource, "id"> & { readonly id?: string }): Promise<PreparedTask> {
 		const { reader, signal } = this.context;
-		return reader.query("prepareTask", { id, labText, edits }, { signal });
+		return reader.query("prepareTask", { id, ...source }, { signal });
 	}
 
 	/** @throws QuorateError `cancelled` */

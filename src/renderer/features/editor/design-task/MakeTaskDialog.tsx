@@ -5,7 +5,7 @@ import type { CallReply, CallRequest } from "../../../../application/contract/ca
 import { findObstacle } from "../../../../application/design-task/derive-task.ts";
 import { readModelLab } from "../../../../application/design-task/model-lab.ts";
 import { type TaskEdits, taskEdits } from "../../../../application/design-task/task-edits.ts";
-import { fillTaskForm, type TaskForm } from "../../../../application/design-task/task-form.ts";
+import { fillTaskForm, type TaskForm, testInputsOf } from "../../../../application/design-task/task-form.ts";
 import { designLevels } from "../../../../shared/design/levels.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import { useApp } from "../../../parts/context.ts";
@@ -35,12 +35,13 @@ function readEdits(key: string): TaskEdits {
 	}
 }
 
-/** Stays mounted while the dialog is closed, so that the stored edits follow a change of the lab's id. */
+/** Stays mounted while the dialog is closed, so that the results stay, and the edits follow a change of the lab's id. */
 export function MakeTaskDialog(): ReactNode {
 	const app = useApp();
 	const isOpen = useStore(app.store, ({ dialog }) => dialog?.kind === "makeTask");
 	const key = useEditingState(({ outline }) => `quorate.taskEdits.${labIdOf(outline)}`);
 	const [edits, setEdits] = useState(() => readEdits(key));
+	const [results, setResults] = useState<Review | null>(null);
 	const savedEdits = useStore(app.store, ({ dialog }) => (dialog?.kind === "makeTask" ? dialog.savedEdits : undefined));
 	useEffect(() => savedEdits && setEdits(savedEdits), [savedEdits]);
 	useEffect(() => {
@@ -49,7 +50,7 @@ export function MakeTaskDialog(): ReactNode {
 	if (!isOpen) return null;
 	return (
 		<Dialog title={labels.heading} className="make-task" onClose={() => app.openDialog(null)}>
-			<TaskMaker edits={edits} setEdits={setEdits} />
+			<TaskMaker edits={edits} setEdits={setEdits} results={results} setResults={setResults} />
 		</Dialog>
 	);
 }
@@ -86,14 +87,24 @@ const button = (label: string, onClick: () => void, className = "button"): React
 	</button>
 );
 
-function TaskMaker({ edits, setEdits }: { readonly edits: TaskEdits; setEdits(edits: TaskEdits): void }): ReactElement {
+interface MakerProps {
+	readonly edits: TaskEdits;
+	readonly results: Review | null;
+	setEdits(edits: TaskEdits): void;
+	setResults(results: Review): void;
+}
+
+function TaskMaker({ edits, results, setEdits, setResults }: MakerProps): ReactElement {
 	const app = useApp();
 	const { catalogue } = useEditing();
 	const labText = useEditingState(({ text }) => text);
 	const lab = useMemo(() => readModelLab(labText, catalogue), [labText, catalogue]);
 	const form = useMemo(() => fillTaskForm(lab, edits), [lab, edits]);
 	const { phase, setPhase, run, cancel } = useTesting();
-	const [review, setReview] = useState<Review | null>(null);
+	const isTested = results?.inputs === testInputsOf(form);
+	const [isReviewing, setReviewing] = useState(isTested);
+	const review = isReviewing && isTested ? results : null;
+	const [marked, setMarked] = useState<string | null>(null);
 	if (phase.kind === "saved") return <SavedTask {...phase} form={form} />;
 	const edit = (changes: TaskEdits): void => {
 		setEdits({ ...edits, ...changes });
@@ -103,15 +114,17 @@ function TaskMaker({ edits, setEdits }: { readonly edits: TaskEdits; setEdits(ed
 		void run(async (options) => {
 			const reply = await app.client.call("editor.tryTask", { labText, edits: { ...edits, ...changes } }, options);
 			setEdits(reply.edits);
-			setReview({ neighbours: reply.neighbours, searches: {} });
+			setResults({ ...reply, inputs: testInputsOf(fillTaskForm(lab, reply.edits)), searches: {} });
+			setReviewing(true);
 			return { kind: "editing" };
 		});
 	const search = (neighbour: string): void =>
 		void run(async (options) => {
+			setMarked(neighbour);
 			const reply = await app.client.call("editor.findTaskFault", { labText, edits, neighbour }, options);
-			setReview((former) => former && { ...former, searches: { ...former.searches, [neighbour]: reply } });
+			if (review !== null) setResults({ ...review, searches: { ...review.searches, [neighbour]: reply } });
 			return { kind: "editing" };
-		});
+		}).finally(() => setMarked(null));
 	const save = (ifTaken: TaskRequest["ifTaken"]): void =>
 		void run(async (options) => {
 			const reply = await app.client.call(
@@ -123,9 +136,10 @@ function TaskMaker({ edits, setEdits }: { readonly edits: TaskEdits; setEdits(ed
 			return reply;
 		});
 	const toForm = (): void => {
-		setReview(null);
+		setReviewing(false);
 		setPhase({ kind: "editing" });
 	};
+	const formAction = isTested ? labels.showResults : labels.test;
 	const isTesting = phase.kind === "testing";
 	const refusal = phase.kind === "refused" ? phase.text : findObstacle(form);
 	const back = review === null ? button(labels.toLab, () => app.openDialog(null)) : button(labels.toForm, toForm);
@@ -134,8 +148,9 @@ function TaskMaker({ edits, setEdits }: { readonly edits: TaskEdits; setEdits(ed
 			onSubmit={(event) => {
 				event.preventDefault();
 				if (isTesting) return;
-				if (review === null) test({});
-				else save("ask");
+				if (review !== null) save("ask");
+				else if (isTested) setReviewing(true);
+				else test({});
 			}}
 		>
 			{review === null && <p className="soft">{edits.lesson ? labels.reopened(String(edits.lesson)) : labels.intro}</p>}
@@ -143,7 +158,7 @@ function TaskMaker({ edits, setEdits }: { readonly edits: TaskEdits; setEdits(ed
 				{review === null ? (
 					<TaskFields form={form} edit={edit} />
 				) : (
-					<TaskReview form={form} review={review} edit={edit} search={search} retest={test} />
+					<TaskReview form={form} review={review} marked={marked} edit={edit} search={search} retest={test} />
 				)}
 			</fieldset>
 			<div className="dialog-foot">
@@ -159,7 +174,7 @@ function TaskMaker({ edits, setEdits }: { readonly edits: TaskEdits; setEdits(ed
 					button(labels.keepBoth, () => save("keepBoth"), "button primary")
 				) : (
 					<button key="submit" type="submit" className="button primary" aria-disabled={isTesting}>
-						{review === null ? labels.test : labels.save}
+						{review === null ? formAction : labels.save}
 					</button>
 				)}
 			</div>

@@ -2,18 +2,23 @@
 import type { ReactElement } from "react";
 import type { CallReply } from "../../../../application/contract/calls.ts";
 import { type TaskEdits, taskLimits } from "../../../../application/design-task/task-edits.ts";
+import { defaultsId } from "../../../../application/design-task/task-form.ts";
 import { strings } from "../../../strings.ts";
 import { type FieldsProps, Group, inputProps, StartValues } from "./TaskFields.tsx";
 
 const labels = strings.makeTask;
 
 export interface Review extends Pick<CallReply<"editor.tryTask">, "neighbours"> {
+	/** The results hold while `testInputsOf` the form is this. */
+	readonly inputs: string;
 	/** By the neighbour's id. */
 	readonly searches: { readonly [id: string]: CallReply<"editor.findTaskFault"> };
 }
 
 interface ReviewProps extends FieldsProps {
 	readonly review: Review;
+	/** The neighbour for which a search is running. */
+	readonly marked: string | null;
 	search(neighbour: string): void;
 	/** Applies the changes, and tests the neighbours again. */
 	retest(changes: TaskEdits): void;
@@ -31,6 +36,11 @@ export function TaskReview(props: ReviewProps): ReactElement {
 					{labels.passing(passing.length)}
 				</h3>
 				<p className="soft">{labels.sample(passing.length > 0)}</p>
+				{(form.hasDefaults || passing.some(({ id }) => id === defaultsId)) && (
+					<p className="make-task-warning">
+						<strong>{labels.defaultsPass}</strong> {labels.defaultsAdvice}
+					</p>
+				)}
 				{passing.map(({ id, label }) => (
 					<PassingDesign key={id} {...props} id={id} label={label} />
 				))}
@@ -55,15 +65,15 @@ type NeighbourProps = ReviewProps & Record<"id" | "label", string>;
 
 const focus = (element: HTMLElement | null): void => element?.focus();
 
-function PassingDesign({ id, label, form, review, ...actions }: NeighbourProps): ReactElement {
+function PassingDesign({ id, label, form, review, marked, ...actions }: NeighbourProps): ReactElement {
 	const result = review.searches[id];
 	const fault = form.faults.find((candidate) => candidate.id === result?.found?.fault);
 	return (
 		<section className="make-task-passing" aria-label={label}>
-			<strong>{label}</strong>
+			<strong className={marked === id ? "make-task-warning" : undefined}>{label}</strong>
 			{result === undefined && (
 				<button type="button" className="button" onClick={() => actions.search(id)}>
-					{labels.markWrong}
+					{marked === id ? labels.marked : labels.markWrong}
 				</button>
 			)}
 			{fault !== undefined && (

@@ -46,11 +46,12 @@ export const makeTaskStrings = {
 	limit: "Time limit for an answer",
 	startValues: "Starting values",
 	startValuesHint:
-		"Students start with these. Where you set none, the test enters a value that fails, if it finds one.",
+		"Students start with these. “Test the task” fills an empty field with a value that fails, if the starting design can run with one. A field that stays empty has the default.",
 	modelValue: (values: readonly string[], start: string) =>
 		values.includes(start) ? "The same as in your lab" : `Your lab has ${joinWithAnd(values) || "the default"}.`,
 	sentence: "What students read about this fault",
 	test: "Test the task",
+	showResults: "Show the results",
 	save: "Save the task",
 	cancel: "Cancel the test",
 	preparing: "Preparing the test…",
@@ -60,16 +61,21 @@ export const makeTaskStrings = {
 			start: `Testing the starting design: ${done} of ${pluralise(total, "run")}`,
 			neighbours: `Testing similar designs: ${done} of ${total}`,
 			faults: `Looking for a fault: ${done} of ${total}`,
+			confirming: `A fault broke this design. Confirming the result: round ${done + 1} of ${total}`,
 		})[stage],
 	passing: (count: number) =>
 		count === 0
 			? "Your lab passes, and none of the similar designs that were tested does."
 			: `Besides your lab, ${pluralise(count, "similar design")} got full marks.`,
 	sample: (hasPassing: boolean) =>
-		"Each design differs from your lab in one thing. This is only a sample, so others may pass too." +
+		"Each design differs only a little from your lab. This is a sample, so others may pass too." +
 		(hasPassing ? " If you mark one as wrong, Quorate looks for a fault that breaks it." : ""),
 	outcomes: { failed: "These failed the test", invalid: "These cannot run", untested: "These were not tested" },
+	defaultsPass: "The default values solve this task.",
+	defaultsAdvice:
+		"With your lab's machines, students get full marks by emptying the open settings, and an empty field shows its default. Use other values in your lab, and add a fault that breaks the defaults.",
 	markWrong: "Mark as wrong",
+	marked: "Marked as wrong",
 	faultFound: (evidence: string) => `Your lab survives this fault, but this design fails. ${evidence}`,
 	noFault: (count: number) =>
 		`Quorate tried ${pluralise(count, "fault")}, and found none that reliably breaks this design but not your lab. Try a stricter check or time limit.`,
