@@ -92,13 +92,13 @@ test.each<[file: string, name: string, versionMax: number, read: (folder: TempFo
 	[
 		"plan",
 		"sandbox version",
-		3,
+		4,
 		(folder) => openSession(editedSession(folder, setJson("plan", "programs[0].sandboxVersion"))),
 	],
 	[
 		"lab with programs",
 		"sandbox version",
-		3,
+		4,
 		() => detachFiles('id: a\n# sandbox version 99\n--- # program files\n{"a.js":""}'),
 	],
 	["progress file", "progress format", 5, readNewerProgressFile],

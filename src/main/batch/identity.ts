@@ -50,8 +50,8 @@ export function identifyBatch(
 ): BatchIdentity {
 	// Checks and measures have no version of their own, so the program's version counts too.
 	const version = programVersion();
-	// Sandboxes 2 and 3 differ only in runs that reach a limit, so a batch of programs continues.
-	const lab = hashJson(labText.replace("\n# sandbox version 3\n", "\n# sandbox version 2\n"));
+	// Sandboxes 2 to 4 differ only at limits and in corners of Python's asyncio, so a batch of programs continues.
+	const lab = hashJson(labText.replace(/\n# sandbox version [34]\n/, "\n# sandbox version 2\n"));
 	return {
 		kind,
 		lab: Object.values(rewordedLabs).find(({ present }) => present === lab)?.released ?? lab,
