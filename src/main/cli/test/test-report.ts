@@ -144,7 +144,7 @@ const isOnlyOverBudget = ({ design }: TestReport): boolean => design?.levelsPass
 function reasonLines(report: TestReport): readonly string[] {
 	const { status, explanation, anomaly, checks } = report;
 	if (anomaly !== null) {
-		const finding = checks.find((check) => check.anomaly === anomaly)?.finding;
+		const finding = checks.find((check) => check.anomaly?.name === anomaly.name)?.finding;
 		return [
 			// The rest of the explanation is in the following lines.
 			...labelled("reason", [finding?.code === "anomaly" ? `${finding.headline}.` : explanation]),
