@@ -5,6 +5,7 @@ import { testInline } from "../../src/engine/program-test/inline-test.ts";
 import { compile } from "../../src/engine/run/lab-text.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
 import { registry } from "../../src/os/registry.ts";
+import { valueText } from "../../src/shared/overview/body-text.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
 import { nameErrorSubject } from "../../src/shared/program/error-subject.ts";
 import { followedRun } from "../support/followed-run.ts";
@@ -130,4 +131,9 @@ describe("the report on a Python program", () => {
 		const program = python("echo", 'raise node.error(11, "not true (null), got no reply")');
 		expect(workloadFailure("echo", "progress", program).reason).toMatch(/\(not true \(null\), got no reply\)$/);
 	});
+});
+
+test("two long runs of digits are not cut at their difference", () => {
+	const values = ["3", "4"].map((digit) => `${"1".repeat(60)}${digit}${"1".repeat(60)}`);
+	expect(values.map((value) => /[34]/.exec(valueText(value, values, String))?.[0])).toEqual(["3", "4"]);
 });

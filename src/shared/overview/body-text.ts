@@ -28,8 +28,8 @@ function abbreviate(text: string, others: readonly string[]): string {
 		end = place + keptChars.after;
 	}
 	const closer = / ?[\]}"]$/.exec(text)?.[0] ?? "";
-	// Half a number would read as another number.
-	return `${kept}${end < text.length ? `…${closer}` : ""}`.replace(/-?[\d.]*…[\d.]*/g, "…").toWellFormed();
+	// Half a number would read as another number. The bound keeps a difference inside a long run of digits.
+	return `${kept}${end < text.length ? `…${closer}` : ""}`.replace(/-?[\d.]{0,9}…[\d.]{0,9}/g, "…").toWellFormed();
 }
 
 /** @param shown the values of all fields that the reader can compare */
