@@ -15,7 +15,7 @@ import { findFailure, type SearchOptions } from "../../../src/main/batch/search.
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { readLab } from "../../../src/main/run/lab-catalog.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
-import { latestSandboxVersion } from "../../../src/shared/program/sandbox-version.ts";
+import { scriptSandboxVersion } from "../../../src/shared/program/sandbox-version.ts";
 import type { SearchSpec } from "../../../src/shared/search/search-spec.ts";
 import { exerciseLab, mistakeOf, solutionOf } from "./exercise-cases.ts";
 
@@ -100,7 +100,7 @@ test("a computer without memory for a sandbox gives no verdict", async () => {
 		throw new RangeError("could not allocate memory");
 	};
 	const open = vi
-		.spyOn(sandboxEngine(latestSandboxVersion), "open")
+		.spyOn(sandboxEngine(scriptSandboxVersion), "open")
 		.mockReturnValue({ call: fail, peek: fail, close() {} });
 	onTestFinished(() => open.mockRestore());
 	// Marking leaves a program to the teacher after this code.
