@@ -1,4 +1,4 @@
-/** Who is told which setting let a design fail: students in practice, but nobody in an assignment. */
+/** A failed design's report suggests changes to settings in practice, but not in an assignment. */
 
 import { writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
