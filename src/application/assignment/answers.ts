@@ -6,10 +6,11 @@
 import { formatDurationText } from "../../shared/time-text.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import { type ActionLog, type AnswerInput, languageField } from "../lesson/action-log.ts";
+import { resolveWork } from "../lesson/editions/resolve-work.ts";
 import { deriveProgress } from "../lesson/engine.ts";
 import { answeredProgram, codeStatus, currentCode } from "../lesson/exercise.ts";
 import { type Lesson, lessonLimits } from "../lesson/lesson.ts";
-import { type BlockWork, emptyBlockWork, foldLog } from "../lesson/lesson-work.ts";
+import { type BlockWork, emptyBlockWork } from "../lesson/lesson-work.ts";
 import { isRight } from "../lesson/marking.ts";
 import type { BlockProgress, LessonCase } from "../lesson/progress.ts";
 import { canContinueTo, fillPlaceholdersAt, type RunPoint, type Simulated } from "../lesson/simulation.ts";
@@ -66,7 +67,7 @@ function extractInput(
 
 /** One entry for each question that gives points, in the order of the lesson. */
 export function* deriveAnswers({ lesson, seed, log }: LoggedLesson): Simulated<readonly StudentAnswer[]> {
-	const work = foldLog(log);
+	const work = resolveWork(lesson, log);
 	const blocks = (yield* deriveProgress({ lesson, seed, isAssigned: true }, work)).flatMap((step) => step.blocks);
 	return questionsOf(lesson).map((question) => {
 		const progress = blocks.find(({ key }) => key === question.id);

@@ -1,7 +1,7 @@
 /**
  * Schema of the action log: the ordered record of everything a student did in one lesson. It is the stored format of
  * progress files and hand-ins (submitted assignments). Every action names its target, so it keeps its meaning when
- * another tab appends in between.
+ * another tab appends in between. Its `stamp` keeps that meaning when the lesson changes; see editions/resolve-work.ts.
  *
  * A lesson consists of steps, and a step of blocks (texts, questions, tasks, run buttons). In a task, the student
  * issues commands to a simulation run until a goal is reached. "Format 1" is the legacy progress format, which stored a
@@ -9,6 +9,7 @@
  */
 import { type Infer, list, sessionId, text, timeUs, z } from "../../shared/encoding/schema.ts";
 import { languageOf, type ProgramLanguage, programLanguages } from "../../shared/program/language.ts";
+import { asked, digests, placeStamp, stepStamp } from "./editions/history.ts";
 import { lessonLimits } from "./lesson.ts";
 
 /**
@@ -68,10 +69,16 @@ export const languageField = (file: string): { readonly language?: "python" } =>
 export const storedLanguage = ({ language }: { readonly language?: ProgramLanguage | undefined }): ProgramLanguage =>
 	language ?? "javascript";
 
+/** The question as it was asked, and the digests of the chosen options; in a vote, of all options. */
+const answerStamp = z.strictObject({ asked, options: digests }).optional();
+/** `previous` is the step that `next` completes. */
+const navigationStamp = z.strictObject({ step: stepStamp, previous: stepStamp.optional() }).optional();
+const blockFields = { block: blockKey, stamp: placeStamp.optional() };
+
 export const lessonAction = z.discriminatedUnion("kind", [
 	/** Input that is not submitted yet. A later draft or answer for the same block supersedes it. */
-	z.strictObject({ kind: z.literal("draft"), block: blockKey, ...answerInput.shape }),
-	z.strictObject({ kind: z.literal("answer"), block: blockKey, ...answerInput.shape }),
+	z.strictObject({ kind: z.literal("draft"), block: blockKey, ...answerInput.shape, stamp: answerStamp }),
+	z.strictObject({ kind: z.literal("answer"), block: blockKey, ...answerInput.shape, stamp: answerStamp }),
 	/**
 	 * The whole text of a `program` block's file. The same writer's next `code` in this language supersedes it unless it
 	 * `isKept`; versions that remain are offered to the student.
@@ -94,25 +101,29 @@ export const lessonAction = z.discriminatedUnion("kind", [
 	/** Chooses the language of a `program` block that allows two. The code in the other language stays. */
 	z.strictObject({ kind: z.literal("language"), block: blockKey, language: z.enum(programLanguages) }),
 	/** Turns a submitted or skipped answer back into a draft. */
-	z.strictObject({ kind: z.literal("reopen"), block: blockKey }),
+	z.strictObject({ kind: z.literal("reopen"), ...blockFields }),
 	/** Executes a `run`, `continue` or `compare` block, which starts or advances a run. */
-	z.strictObject({ kind: z.literal("run"), block: blockKey }),
+	z.strictObject({ kind: z.literal("run"), ...blockFields }),
 	/** Issues a command in a task. `offsetUs` is simulation time since the task began. */
-	z.strictObject({ kind: z.literal("command"), block: blockKey, line: commandLine, offsetUs: timeUs }),
+	z.strictObject({ kind: z.literal("command"), ...blockFields, line: commandLine, offsetUs: timeUs }),
 	/** Runs a task's simulation for this long, or until its goal is reached. */
-	z.strictObject({ kind: z.literal("advance"), block: blockKey, durationUs: timeUs }),
-	/** Discards the attempts at the tasks of one step. */
-	z.strictObject({ kind: z.literal("restart"), blocks: list(blockKey, lessonLimits.blocks) }),
-	z.strictObject({ kind: z.literal("skip"), block: blockKey }),
+	z.strictObject({ kind: z.literal("advance"), ...blockFields, durationUs: timeUs }),
+	/** Discards the attempts at the tasks of one step. It has a stamp for each of these without a name. */
+	z.strictObject({
+		kind: z.literal("restart"),
+		blocks: list(blockKey, lessonLimits.blocks),
+		stamp: list(placeStamp, lessonLimits.blocks).optional(),
+	}),
+	z.strictObject({ kind: z.literal("skip"), ...blockFields }),
 	/** Gives up on a block and reveals its solution. */
-	z.strictObject({ kind: z.literal("reveal"), block: blockKey }),
-	z.strictObject({ kind: z.literal("next"), to: stepIndex }),
-	z.strictObject({ kind: z.literal("back"), to: stepIndex }),
+	z.strictObject({ kind: z.literal("reveal"), ...blockFields }),
+	z.strictObject({ kind: z.literal("next"), to: stepIndex, stamp: navigationStamp }),
+	z.strictObject({ kind: z.literal("back"), to: stepIndex, stamp: navigationStamp }),
 	/** Marks the lesson's required steps as complete. A practice lesson then displays its summary. */
 	z.strictObject({ kind: z.literal("finish") }),
 	/** Begins a finished practice lesson again. It stays finished, and the code of programs stays. */
 	z.strictObject({ kind: z.literal("repeat") }),
-	z.strictObject({ kind: z.literal("vote"), block: blockKey, votes }),
+	z.strictObject({ kind: z.literal("vote"), block: blockKey, votes, stamp: answerStamp }),
 	/** Links a recorded session to this lesson. Hand-ins include the session if it has notes. */
 	z.strictObject({ kind: z.literal("attach"), session: sessionId }),
 	/** Imports a format 1 snapshot. */

@@ -14,6 +14,7 @@
 import type { AnswerInput, RecoveredRun } from "./action-log.ts";
 import { findDeadEnd } from "./dead-end.ts";
 import { earlierQuestionKey, earlierStepIndex } from "./earlier-question.ts";
+import { blockKeys } from "./editions/layout.ts";
 import { codeStatus } from "./exercise.ts";
 import type { BlockOf, Lesson, LessonBlock, LessonStep } from "./lesson.ts";
 import { type BlockWork, emptyBlockWork, type LessonWork } from "./lesson-work.ts";
@@ -56,8 +57,10 @@ function indexSteps({ earlier, steps }: Lesson): readonly IndexedStep[] {
 export function* deriveProgress(lessonCase: LessonCase, work: LessonWork): Simulated<LessonProgress> {
 	const deriver = new ProgressDeriver(lessonCase, work);
 	const progress: StepProgress[] = [];
-	for (const step of indexSteps(lessonCase.lesson)) {
-		progress.push(yield* deriver.deriveStep(step));
+	const steps = indexSteps(lessonCase.lesson);
+	const keys = blockKeys(steps);
+	for (const [position, step] of steps.entries()) {
+		progress.push(yield* deriver.deriveStep(step, keys[position] as readonly string[]));
 		if (step.index >= work.reached) break;
 	}
 	return progress;
@@ -78,7 +81,6 @@ function* rebuildRunPoint({ setup }: RunPoint, { seed, commands, atUs }: Recover
 class ProgressDeriver {
 	readonly #lessonCase: LessonCase;
 	readonly #work: LessonWork;
-	readonly #blockCountByKind = new Map<string, number>();
 	#stepIndex = 0;
 	#runPoint: RunPoint | null = null;
 	/** The end of the second run, if the previous step ended with a comparison. */
@@ -101,11 +103,10 @@ class ProgressDeriver {
 		return this.#stepIndex < this.#work.reached;
 	}
 
-	*deriveStep(step: IndexedStep): Simulated<StepProgress> {
+	*deriveStep(step: IndexedStep, keys: readonly string[]): Simulated<StepProgress> {
 		this.#stepIndex = step.index;
 		const pointBeforeStep = this.#runPoint;
 		const blocks: BlockProgress[] = [];
-		const keys = step.blocks.map((block) => this.#assignKey(block));
 		for (const [index, block] of step.blocks.entries()) {
 			const key = keys[index] as string;
 			// A walkthrough that was added to a lesson must not hide the work that follows it.
@@ -137,14 +138,6 @@ class ProgressDeriver {
 		}
 		this.#comparedPoint = blocks.at(-1)?.compared ?? null;
 		return { ...step, before: pointBeforeStep, blocks };
-	}
-
-	/** The block's key in the action log: its id, or its kind and ordinal. Keys survive edits to the lesson's texts. */
-	#assignKey(block: LessonBlock): string {
-		if ("id" in block) return block.id;
-		const ordinal = (this.#blockCountByKind.get(block.kind) ?? 0) + 1;
-		this.#blockCountByKind.set(block.kind, ordinal);
-		return `${block.kind}:${ordinal}`;
 	}
 
 	*#deriveBlock(block: LessonBlock, blockKey: string, blockWork: BlockWork): Simulated<BlockOutcome> {

@@ -10,6 +10,7 @@
 
 import { type Infer, list, text, timeUs, z } from "../../shared/encoding/schema.ts";
 import { kind } from "../../shared/events/event-kind.ts";
+import { layoutLimits, lessonHistory } from "./editions/history.ts";
 import { endsWithFullTest, level, levelLimits } from "./level.ts";
 import { option, optionLimits } from "./option.ts";
 import { picturesSchema } from "./pictures.ts";
@@ -18,9 +19,9 @@ import { walkthroughBlock } from "./walkthrough/walkthrough.ts";
 export const lessonLimits = {
 	fileChars: 65_536,
 	fileLines: 2_000,
-	steps: 40,
+	steps: layoutLimits.steps,
 	/** Per step. */
-	blocks: 40,
+	blocks: layoutLimits.blocks,
 	/** Per question. */
 	options: optionLimits.options,
 	/** Per task. */
@@ -285,6 +286,8 @@ export const lesson = z.strictObject({
 	labs: z.record(id, text(lessonLimits.labChars)).optional(),
 	/** The pictures that its texts use. An assignment stores them once for all cases instead. */
 	pictures: picturesSchema.optional(),
+	/** How work on earlier editions carries over. */
+	history: lessonHistory.optional(),
 });
 
 export type Lesson = Infer<typeof lesson>;

@@ -1,0 +1,132 @@
+/** Compares two editions of a lesson, and records in the later one how earlier work carries over. Pure. */
+import { type Infer, text, z } from "../../../shared/encoding/schema.ts";
+import { required } from "../../../shared/errors.ts";
+import { type Lesson, type LessonStep, lessonLimits } from "../lesson.ts";
+import { type LessonHistory, ownValue } from "./history.ts";
+import { digestTexts, layoutOf, namedBlocks, optionTexts, stampStep } from "./layout.ts";
+import { findStep } from "./resolve-work.ts";
+
+/** A text that may be another one in new words. Only the teacher can confirm that. */
+export const rewording = z.strictObject({
+	/** The same for the same two editions. */
+	id: text(200),
+	lesson: text(63),
+	question: text(80),
+	before: text(lessonLimits.textChars),
+	after: text(lessonLimits.textChars),
+});
+export type Rewording = Infer<typeof rewording>;
+
+export interface Editions {
+	readonly former: Lesson;
+	readonly lesson: Lesson;
+}
+
+export interface OptionChanges {
+	/** Each pairs an option that is gone with the most similar new one. `from` and `to` are their digests. */
+	readonly rewordings: readonly (Rewording & { readonly from: string; readonly to: string })[];
+	/** The texts that are left without a partner. */
+	readonly removed: readonly string[];
+	readonly added: readonly string[];
+}
+
+const letterPairs = (text: string): ReadonlySet<string> =>
+	new Set(Array.from(text, (_, index) => text.slice(index, index + 2).toLowerCase()));
+
+/** The share of pairs of letters that two texts have in common (the Sørensen-Dice coefficient). */
+function similarity(texts: { readonly before: string; readonly after: string }): number {
+	const [before, after] = [letterPairs(texts.before), letterPairs(texts.after)];
+	const commonCount = [...before].filter((pair) => after.has(pair)).length;
+	return (2 * commonCount) / Math.max(1, before.size + after.size);
+}
+
+/** The options of one question whose text is not in `other`. */
+function uniqueOptions(lesson: Lesson, other: Lesson, key: string): { text: string; digest: string }[] {
+	const [texts = [], otherTexts = []] = [lesson, other].map((each) => {
+		const block = namedBlocks(each).get(key);
+		return block === undefined ? [] : optionTexts(block);
+	});
+	const otherDigests = digestTexts(otherTexts);
+	return digestTexts(texts).flatMap((digest, index) =>
+		otherDigests.includes(digest) ? [] : { text: texts[index] as string, digest },
+	);
+}
+
+export function compareOptions({ former, lesson }: Editions, key: string): OptionChanges {
+	const removed = new Set(uniqueOptions(former, lesson, key));
+	const added = new Set(uniqueOptions(lesson, former, key));
+	const pairs = [...removed].flatMap((before) =>
+		[...added].map((after) => ({ before, after, score: similarity({ before: before.text, after: after.text }) })),
+	);
+	const rewordings: OptionChanges["rewordings"][number][] = [];
+	for (const { before, after } of pairs.toSorted((a, b) => b.score - a.score)) {
+		if (!removed.has(before) || !added.has(after)) continue;
+		removed.delete(before);
+		added.delete(after);
+		rewordings.push({
+			id: `${lesson.id}/${key}/${before.digest}/${after.digest}`,
+			lesson: lesson.id,
+			question: key,
+			before: before.text,
+			after: after.text,
+			from: before.digest,
+			to: after.digest,
+		});
+	}
+	return { rewordings, removed: [...removed].map(({ text }) => text), added: [...added].map(({ text }) => text) };
+}
+
+/** For all questions that both editions have, with the same kind. */
+export function findRewordedOptions(editions: Editions): OptionChanges["rewordings"] {
+	const formerBlocks = namedBlocks(editions.former);
+	return [...namedBlocks(editions.lesson)].flatMap(([key, { kind }]) =>
+		formerBlocks.get(key)?.kind === kind ? compareOptions(editions, key).rewordings : [],
+	);
+}
+
+type Renames = Readonly<Record<string, string>>;
+
+/** Every earlier text leads to the present one directly, so a student may skip editions. */
+function extendRenames(earlier: Renames | undefined, renames: Renames): Renames {
+	const followed = Object.entries(earlier ?? {}).map(([from, to]) => [from, ownValue(renames, to) ?? to] as const);
+	return { ...Object.fromEntries(followed), ...renames };
+}
+
+const contentsOf = ({ blocks }: LessonStep): readonly string[] =>
+	blocks.filter(({ kind }) => kind !== "show").map((block) => JSON.stringify(block));
+
+/** A step with a new heading is the same step if it has one of the former's questions, or else one of its blocks. */
+function findRenamedHeadings({ former, lesson }: Editions): Renames {
+	const [before, after] = [layoutOf(former), layoutOf(lesson)];
+	const matches = former.steps.map((_, index) => findStep(lesson, required(stampStep(before, index), "a step")));
+	const renames: Record<string, string> = {};
+	for (const [index, step] of former.steps.entries()) {
+		const isSameStep = (candidate: LessonStep, candidateIndex: number): boolean =>
+			!matches.includes(candidateIndex) && contentsOf(candidate).some((block) => contentsOf(step).includes(block));
+		matches[index] ??= lesson.steps.findIndex(isSameStep);
+		const [from, to] = [before.steps[index]?.heading, after.steps[matches[index]]?.heading];
+		if (from !== undefined && to !== undefined && from !== to) renames[from] = to;
+	}
+	return renames;
+}
+
+/**
+ * The history of the new edition. Both editions are in the original language.
+ * @param confirmed the ids of the rewordings that the teacher has confirmed
+ */
+export function continueHistory(editions: Editions, confirmed: readonly string[]): LessonHistory {
+	const { former } = editions;
+	const history = former.history ?? {};
+	const formerOptions = new Map(Object.entries(history.formerOptions ?? {}));
+	const accepted = findRewordedOptions(editions).filter(({ id }) => confirmed.includes(id));
+	for (const [key, rewordings] of Map.groupBy(accepted, ({ question }) => question)) {
+		const renames = Object.fromEntries(rewordings.map(({ from, to }) => [from, to]));
+		formerOptions.set(key, extendRenames(formerOptions.get(key), renames));
+	}
+	return {
+		...history,
+		unstamped: history.unstamped ?? layoutOf(former),
+		formerOptions: Object.fromEntries(formerOptions),
+		formerHeadings: extendRenames(history.formerHeadings, findRenamedHeadings(editions)),
+	};
+}

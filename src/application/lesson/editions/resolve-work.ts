@@ -1,0 +1,216 @@
+/**
+ * Reads an action log from any editions of a lesson as work on the present one. Stamps become today's positions, so the
+ * lesson engine knows nothing of editions. The log itself never changes, and the result does not depend on which
+ * editions the student has opened. Pure.
+ */
+import type { ActionLog, ActionOf, AnswerInput, LessonAction } from "../action-log.ts";
+import { earlierStepIndex } from "../earlier-question.ts";
+import type { Lesson } from "../lesson.ts";
+import { foldLog, type LessonWork } from "../lesson-work.ts";
+import { format1Order } from "../shuffle.ts";
+import { type Layout, type LessonHistory, ownValue, type PlaceStamp, type StepStamp } from "./history.ts";
+import { isStamped, keysOfKind, kindInKey, layoutOf, stampAction, stampStep } from "./layout.ts";
+
+/** The student's last input for a question, which no longer counts for it. */
+export interface OutdatedAnswer {
+	/** `options`: a chosen option is gone, or the items to order have changed. */
+	readonly reason: "options" | "replaced";
+	/** What the student typed, if anything. */
+	readonly text: string;
+}
+
+export interface ResolvedWork extends LessonWork {
+	/** By block key. */
+	readonly outdated: ReadonlyMap<string, OutdatedAnswer>;
+	/** The steps before `reached` that the student has never completed, because an edition added or moved them. */
+	readonly missedSteps: readonly number[];
+}
+
+/** The index of the step with one of the stamp's questions, or else with its heading. */
+export function findStep(lesson: Lesson, { heading, questions }: StepStamp): number | undefined {
+	const { steps } = layoutOf(lesson);
+	const byQuestion = questions.map((name) => steps.findIndex(({ blocks }) => blocks.includes(name)));
+	const headings = [heading, ownValue(lesson.history?.formerHeadings, heading)];
+	const byHeading = headings.map((digest) => steps.findIndex((step) => step.heading === digest));
+	// If the step's questions are now in several steps, its heading chooses among them.
+	const agreed = byHeading.filter((index) => byQuestion.includes(index));
+	return [...agreed, ...byQuestion, ...byHeading].find((index) => index >= 0);
+}
+
+/** The present position of each option; -1 for one that is gone. */
+export function findOptions(lesson: Lesson, key: string, digests: readonly string[]): readonly number[] {
+	const options = ownValue(layoutOf(lesson).questions, key)?.options ?? [];
+	const former = ownValue(lesson.history?.formerOptions, key);
+	return digests.map((digest) => options.indexOf(options.includes(digest) ? digest : (ownValue(former, digest) ?? "")));
+}
+
+type Input = ActionOf<"draft" | "answer">;
+
+class Resolver {
+	readonly outdated = new Map<string, OutdatedAnswer>();
+	readonly completedSteps = new Set<number>();
+	/** The furthest step with input, which an edition may have moved beyond the steps that were opened. */
+	workedStep = earlierStepIndex;
+	readonly #lesson: Lesson;
+	readonly #history: LessonHistory;
+	readonly #layout: Layout;
+	readonly #unstamped: Layout;
+
+	constructor(lesson: Lesson) {
+		this.#lesson = lesson;
+		this.#history = lesson.history ?? {};
+		this.#layout = layoutOf(lesson);
+		this.#unstamped = this.#history.unstamped ?? this.#layout;
+	}
+
+	resolve(stored: LessonAction): ActionLog {
+		// A log without stamps records no step as completed; all before the one that it opens are.
+		if (stored.kind === "next" && !isStamped(stored)) this.#completeUnstampedSteps(stored.to);
+		const action = isStamped(stored) ? stored : stampAction(stored, this.#unstamped, this.#history);
+		switch (action.kind) {
+			case "draft":
+			case "answer":
+				return this.#resolveInput(action);
+			case "vote":
+				return this.#resolveVote(action);
+			case "next":
+			case "back":
+				return this.#resolveNavigation(action);
+			case "run":
+			case "command":
+			case "advance":
+			case "skip":
+			case "reveal":
+			case "reopen": {
+				const block = this.#resolveKey(action.block, action.stamp);
+				if (block !== undefined && action.kind === "command") this.#noteWork(block);
+				return block === undefined ? [] : [{ ...action, block }];
+			}
+			case "restart": {
+				const stamps = [...(action.stamp ?? [])];
+				const resolveKey = (key: string): string | undefined =>
+					kindInKey(key) === null ? key : this.#resolveKey(key, stamps.shift());
+				return [{ ...action, blocks: action.blocks.flatMap((key) => resolveKey(key) ?? []) }];
+			}
+			case "repeat":
+				this.outdated.clear();
+				this.completedSteps.clear();
+				this.workedStep = earlierStepIndex;
+				return [action];
+			case "restore":
+				return [this.#resolveSnapshot(action)];
+			default:
+				return [action];
+		}
+	}
+
+	#findUnstampedStep(index: number): number | undefined {
+		const stamp = stampStep(this.#unstamped, index);
+		return stamp && findStep(this.#lesson, stamp);
+	}
+
+	#completeUnstampedSteps(endIndex: number): void {
+		for (let index = 0; index < endIndex; index++)
+			this.completedSteps.add(this.#findUnstampedStep(index) ?? earlierStepIndex);
+	}
+
+	#noteWork(key: string): void {
+		const step = this.#layout.steps.findIndex(({ blocks }) => blocks.includes(key));
+		this.workedStep = Math.max(this.workedStep, step);
+	}
+
+	#resolveKey(key: string, stamp: PlaceStamp | undefined): string | undefined {
+		if (stamp === undefined) return key;
+		const step = findStep(this.#lesson, stamp.step);
+		return step === undefined ? undefined : keysOfKind(this.#layout, step, kindInKey(key))[stamp.index];
+	}
+
+	#resolveNavigation(action: ActionOf<"next" | "back">): ActionLog {
+		if (action.stamp === undefined) return [action];
+		const previous = action.stamp.previous && findStep(this.#lesson, action.stamp.previous);
+		if (previous !== undefined) this.completedSteps.add(previous);
+		// If the step is gone, the student goes on after the one that they have completed.
+		const following = previous === undefined ? undefined : Math.min(previous + 1, this.#layout.steps.length - 1);
+		const to = findStep(this.#lesson, action.stamp.step) ?? following;
+		return to === undefined ? [] : [{ ...action, to }];
+	}
+
+	/** The present positions of the input's options, or why it does not count. */
+	#match({ block, chosen, stamp }: Input): AnswerInput["chosen"] | OutdatedAnswer["reason"] {
+		const question = ownValue(this.#layout.questions, block);
+		if (question === undefined) return chosen;
+		// The edition that its positions refer to had no such question.
+		if (stamp === undefined) return chosen.length === 0 ? chosen : "options";
+		if (stamp.asked !== question.asked) return "replaced";
+		const positions = findOptions(this.#lesson, block, stamp.options);
+		const isComplete = !question.asked.startsWith("order") || [0, question.options.length].includes(positions.length);
+		const areDistinct = new Set(positions).size === new Set(stamp.options).size;
+		return isComplete && areDistinct && !positions.includes(-1) ? positions : "options";
+	}
+
+	#resolveInput(action: Input): ActionLog {
+		const { block, text } = action;
+		const match = this.#match(action);
+		const isEmpty = action.chosen.length === 0 && text.trim() === "";
+		if (typeof match === "string" && isEmpty) return [];
+		this.#noteWork(block);
+		if (typeof match !== "string") {
+			if (!isEmpty) this.outdated.delete(block);
+			return [{ ...action, chosen: match }];
+		}
+		this.outdated.set(block, { reason: match, text });
+		// An attempt that the student had replaced must not become the answer again.
+		return [{ kind: "restart", blocks: [block] }];
+	}
+
+	#resolveVote(action: ActionOf<"vote">): readonly ActionOf<"vote">[] {
+		const question = ownValue(this.#layout.questions, action.block);
+		if (question === undefined) return [action];
+		if (action.stamp?.asked !== question.asked) return [];
+		const positions = findOptions(this.#lesson, action.block, action.stamp.options);
+		if (positions.every((position, index) => position === index)) return [action];
+		const move = (counts: readonly number[]): readonly number[] =>
+			question.options.map((_, position) => counts[positions.indexOf(position)] ?? 0);
+		return [{ ...action, votes: action.votes.map(move) }];
+	}
+
+	#resolveSnapshot(snapshot: ActionOf<"restore">): ActionOf<"restore"> {
+		this.#completeUnstampedSteps(snapshot.reached);
+		if (this.#unstamped === this.#layout) return snapshot;
+		const stamp = <Action extends LessonAction>(action: Action): Action =>
+			stampAction(action, this.#unstamped, this.#history) as Action;
+		const answers = Object.entries(snapshot.answers).flatMap(([block, answer]) => {
+			const question = ownValue(this.#unstamped.questions, block);
+			const isInitialOrder = question?.asked === "order" && answer.isGiven && answer.chosen.length === 0;
+			const chosen = isInitialOrder ? format1Order(question.options.length) : answer.chosen;
+			const [action] = this.#resolveInput(stamp({ kind: "answer", block, chosen, text: answer.text }));
+			return action?.kind === "answer" ? [[block, { ...answer, chosen: action.chosen }] as const] : [];
+		});
+		const hands = Object.entries(snapshot.hands)
+			.flatMap(([block, votes]) => this.#resolveVote(stamp({ kind: "vote", block, votes })))
+			.map(({ block, votes }) => [block, votes] as const);
+		const moveStep = (index: number): number =>
+			index >= this.#unstamped.steps.length
+				? this.#layout.steps.length
+				: (this.#findUnstampedStep(index) ?? earlierStepIndex);
+		return {
+			...snapshot,
+			step: moveStep(snapshot.step),
+			reached: moveStep(snapshot.reached),
+			answers: Object.fromEntries(answers),
+			hands: Object.fromEntries(hands),
+		};
+	}
+}
+
+export function resolveWork(lesson: Lesson, log: ActionLog): ResolvedWork {
+	if (lesson.history === undefined && !log.some(isStamped))
+		return { ...foldLog(log), outdated: new Map(), missedSteps: [] };
+	const resolver = new Resolver(lesson);
+	const work = foldLog(log.flatMap((action) => resolver.resolve(action)));
+	const reached = resolver.workedStep > 0 ? Math.max(work.reached, resolver.workedStep) : work.reached;
+	const missedSteps = [...lesson.steps.keys()].filter(
+		(index) => index < reached && !resolver.completedSteps.has(index),
+	);
+	return { ...work, reached, outdated: resolver.outdated, missedSteps };
+}
