@@ -10,6 +10,7 @@ import { QuorateError } from "../../shared/errors.ts";
 import { describeNewerFormat, updateAdvice } from "../../shared/newer-format.ts";
 import { detachFiles } from "../../shared/program/attached-files.ts";
 import { isPythonPath } from "../../shared/program/source-path.ts";
+import { edition } from "../lesson/editions/history.ts";
 import { isDesign, programBlocksOf } from "../lesson/exercise.ts";
 import { lesson } from "../lesson/lesson.ts";
 import { picturesSchema } from "../lesson/pictures.ts";
@@ -24,6 +25,8 @@ export const assignmentLimits = {
 	titleChars: 200,
 	pointsMax: 100,
 	groupSize: 10,
+	changes: 10_000,
+	supersededEditions: 100,
 } as const;
 
 /**
@@ -32,8 +35,9 @@ export const assignmentLimits = {
  * of `program` blocks. Version 6 adds `walkthrough` blocks, `groupSize` and `deadline`. Version 7 adds Python files in
  * `labs`, and the `alternative` of `program` blocks. Version 8 adds design tasks, which earlier releases would take
  * for programs. Version 9 adds `areSolversOff`, `pictures`, and formulas and literal braces in texts.
+ * Version 10 adds editions: `edition`, `changes`, the `history` of lessons, and the key's `superseded`.
  */
-const assignmentVersion = 9;
+export const assignmentVersion = 10;
 
 export const assignmentId = z.string().regex(/^[0-9a-f]{16}$/);
 export const groupSize = z.int().min(1).max(assignmentLimits.groupSize);
@@ -44,10 +48,29 @@ const programVersion = text(64);
 /** One case, and the random seeds for which the lesson's statements about its runs were verified. */
 const assignedCase = z.strictObject({ lesson, seeds: list(seed, assignmentLimits.seeds).min(1) });
 
+/**
+ * What one edition changed for students. `text` is a lesson's text or pictures. Answers to a `reworded` question stay,
+ * and a `replaced` one is asked again. After `options`, only those who chose an option that is gone are asked again.
+ */
+export const assignmentChange = z.strictObject({
+	edition,
+	kind: z.enum(["text", "reworded", "options", "replaced", "added", "withdrawn"]),
+	lesson: text(63),
+	/** Empty for `text`, like `asked`. */
+	question: text(63),
+	/** The beginning of the question, without values of a run. */
+	asked: text(200),
+});
+export type AssignmentChange = Infer<typeof assignmentChange>;
+
 export const assignmentSchema = z.strictObject({
 	format: z.literal("quorate-assignment"),
-	version: z.literal([1, 2, 3, 4, 5, 6, 7, 8, assignmentVersion]),
+	version: z.literal([1, 2, 3, 4, 5, 6, 7, 8, 9, assignmentVersion]),
+	/** The same in all editions. */
 	id: assignmentId,
+	/** Absent in the first edition, like `changes`. */
+	edition: edition.optional(),
+	changes: list(assignmentChange, assignmentLimits.changes).optional(),
 	title,
 	/** The version of Quorate that created the file. */
 	quorate: programVersion,
@@ -63,9 +86,22 @@ export const assignmentSchema = z.strictObject({
 });
 export type Assignment = Infer<typeof assignmentSchema>;
 
+export const editionOf = (file: { readonly edition?: number | undefined }): number => file.edition ?? 1;
+
+/** An older edition never replaces a newer one. One with the same number does, because its deadline may differ. */
+export const newerAssignment = (opened: Assignment, known: Assignment | null | undefined): Assignment =>
+	known != null && editionOf(known) > editionOf(opened) ? known : opened;
+
+/** A part before an edition changed its questions. The lessons have no labs, because a later edition keeps them all. */
+const supersededPart = z.strictObject({
+	/** The last edition that asked these questions. */
+	edition,
+	cases: list(z.strictObject({ asked: lesson, solved: lesson }), assignmentLimits.cases).min(1),
+});
+
 const answerKeySchema = z.strictObject({
 	format: z.literal("quorate-key"),
-	version: z.literal([1, 2, 3, 4, 5, 6, 7, 8, assignmentVersion]),
+	version: z.literal([1, 2, 3, 4, 5, 6, 7, 8, 9, assignmentVersion]),
 	assignment: assignmentSchema,
 	parts: list(
 		z.strictObject({
@@ -75,6 +111,8 @@ const answerKeySchema = z.strictObject({
 			cases: list(lesson, assignmentLimits.cases).min(1),
 			/** Those that only the answers use. */
 			pictures: picturesSchema.optional(),
+			/** Newest first. */
+			superseded: list(supersededPart, assignmentLimits.supersededEditions).optional(),
 		}),
 		assignmentLimits.parts,
 	).min(1),
