@@ -24,6 +24,12 @@ export const courseStrings = {
 			`“${title}” will leave the start page. Your progress is kept, and so are the assignments that you have begun.`,
 		invalid: (count: number) => `${pluralise(count, "course file")} cannot be used`,
 	},
+	rewording: {
+		about: "Tick each changed option that means the same as before. Otherwise, students who chose it are asked again.",
+		sameMeaning: (question: string, lesson: string) => `Same meaning (question “${question}” of ${lesson})`,
+		before: "Before",
+		after: "Now",
+	},
 	coursePlan: {
 		title: "Make a course",
 		courses: "Your courses",
