@@ -1,7 +1,7 @@
 /** Stores a teacher's course plans in the library, with the last edition of each and the assignments on offer. */
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
-import type { Assignment } from "../../application/assignment/assignment.ts";
+import { type Assignment, newerAssignment } from "../../application/assignment/assignment.ts";
 import type { CallReply } from "../../application/contract/calls.ts";
 import { type Course, type CourseItem, compareEditions, courseJson, hasItem } from "../../application/course/course.ts";
 import {
@@ -27,6 +27,16 @@ function readPlanFile(path: string): CoursePlan {
 		return coursePlan.parse(JSON.parse(json));
 	} catch (cause) {
 		throw new QuorateError("usage", `${path} is damaged`, { advice: "Delete it, and reopen the course file.", cause });
+	}
+}
+
+/** Undefined if the file is missing, damaged or of a newer format. */
+function readIfUsable(read: () => Assignment): Assignment | undefined {
+	try {
+		return read();
+	} catch (error) {
+		if (error instanceof QuorateError) return undefined;
+		throw error;
 	}
 }
 
@@ -101,8 +111,19 @@ export class PlanFolder {
 		return readAssignmentFile({ path: this.#pathOf("assignments", id) });
 	}
 
-	offerAssignment(assignment: Assignment): CourseItem {
-		replaceFileSync(this.#pathOf("assignments", assignment.id), JSON.stringify(assignment));
+	/** Keeps a newer edition that is on offer already. */
+	offerAssignment(opened: Assignment): CourseItem {
+		const path = this.#pathOf("assignments", opened.id);
+		const assignment = newerAssignment(
+			opened,
+			readIfUsable(() => readAssignmentFile({ path })),
+		);
+		replaceFileSync(path, JSON.stringify(assignment));
 		return itemOf(assignment);
+	}
+
+	/** Call after a correction. Does nothing unless the assignment is on offer. */
+	updateOffered(assignment: Assignment): void {
+		if (existsSync(this.#pathOf("assignments", assignment.id))) this.offerAssignment(assignment);
 	}
 }
