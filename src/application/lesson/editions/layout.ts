@@ -73,6 +73,26 @@ export function layoutOf(lesson: Lesson): Layout {
 	return layout;
 }
 
+/**
+ * Gives a translation the history of its original, and the original's digests by position, so that work continues in
+ * any language. If the numbers of steps, or of a question's options, differ, these keep their own digests.
+ */
+export function asTranslationOf(original: Lesson, translation: Lesson): Lesson {
+	const source = layoutOf(original);
+	const own = computeLayout({ ...translation, history: original.history });
+	const hasSameSteps = source.steps.length === own.steps.length;
+	const steps = own.steps.map(({ heading, blocks }, index) => ({
+		heading: (hasSameSteps ? source.steps[index]?.heading : undefined) ?? heading,
+		blocks,
+	}));
+	const questions = Object.entries(own.questions).map(([key, question]) => {
+		const options = ownValue(source.questions, key)?.options;
+		return [key, options?.length === question.options.length ? { ...question, options } : question] as const;
+	});
+	const layout = { steps, questions: Object.fromEntries(questions) };
+	return { ...translation, history: { ...original.history, original: layout } };
+}
+
 export function stampStep({ steps }: Layout, index: number): StepStamp | undefined {
 	const step = steps[index];
 	return step && { heading: step.heading, questions: step.blocks.filter((key) => kindInKey(key) === null) };
