@@ -101,7 +101,7 @@ test.each<[file: string, name: string, versionMax: number, read: (folder: TempFo
 		4,
 		() => detachFiles('id: a\n# sandbox version 99\n--- # program files\n{"a.js":""}'),
 	],
-	["progress file", "progress format", 5, readNewerProgressFile],
+	["progress file", "progress format", 6, readNewerProgressFile],
 	["progress database", "schema version", 1, (folder) => readNewerDatabase(new ProgressDatabase(folder.path), 99)],
 	["assignment", "assignment format", 9, () => readAssignment('{"format":"quorate-assignment","version":99}', "a")],
 	["key", "key format", 9, () => readKey('{"format":"quorate-key","version":99}', "a")],

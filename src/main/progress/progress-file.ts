@@ -1,6 +1,7 @@
 /** Reads and writes the file that moves a learner to another computer. See docs/reference/progress-format.md. */
 import { progressLimits } from "../../application/contract/progress-calls.ts";
 import { type ActionLog, isProgramAction, logLimits, namesLanguage } from "../../application/lesson/action-log.ts";
+import { isStamped } from "../../application/lesson/editions/layout.ts";
 import { exceededJsonLimit } from "../../shared/encoding/json-limits.ts";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -11,18 +12,19 @@ import { format1File } from "./format-1.ts";
 import { allLogs, type LearnerRecord, learnerRecord } from "./learner-record.ts";
 
 const format = "quorate-progress";
-/** Version 3 adds the actions of programs, version 4 `repeat`, and version 5 the languages of programs. */
-const version = 5;
+/** Version 3 adds the actions of programs, 4 `repeat`, 5 the languages of programs, and 6 the stamps of actions. */
+const version = 6;
 
 function lowestVersionFor(actions: ActionLog): number {
-	if (actions.some(namesLanguage)) return version;
+	if (actions.some(isStamped)) return version;
+	if (actions.some(namesLanguage)) return 5;
 	if (actions.some(({ kind }) => kind === "repeat")) return 4;
 	return actions.some(isProgramAction) ? 3 : 2;
 }
 
 const progressFile = z.discriminatedUnion("version", [
 	format1File,
-	learnerRecord.extend({ format: z.literal(format), version: z.literal([2, 3, 4, version]) }),
+	learnerRecord.extend({ format: z.literal(format), version: z.literal([2, 3, 4, 5, version]) }),
 ]);
 
 const tooManyValues = `it has more than ${progressLimits.fileValues.toLocaleString("en")} values`;

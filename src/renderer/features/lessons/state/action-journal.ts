@@ -10,10 +10,11 @@ import {
 	type LessonLogStore,
 	namesLanguage,
 } from "../../../../application/lesson/action-log.ts";
-import type { Lesson } from "../../../../application/lesson/lesson.ts";
+import { stampActions } from "../../../../application/lesson/editions/layout.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import { SerialQueue } from "../../../../shared/serial-queue.ts";
 import { type UnsavedItem, unsavedWriters } from "../../../state/unsaved-work.ts";
+import type { LessonState } from "./lesson-state.ts";
 import { describeUnsavedActions } from "./unsaved-actions.ts";
 
 const retryDelayMs = 3_000;
@@ -33,11 +34,13 @@ export async function flushJournals(): Promise<boolean> {
 const isTyping = (action: LessonAction | undefined): action is ActionOf<"draft" | "code"> =>
 	action?.kind === "draft" || (action?.kind === "code" && action.isKept === undefined);
 
+type JournalCase = Pick<LessonState, "lesson" | "isAssigned" | "isPreview">;
+
 export class ActionJournal {
 	/** Why the pending actions are not stored; null if the last write succeeded. */
 	error: Error | null = null;
 	onChange: () => void = () => {};
-	readonly #lesson: Lesson;
+	readonly #case: JournalCase;
 	readonly #store: LessonLogStore;
 	#stored: ActionLog;
 	#inFlight: ActionLog = [];
@@ -46,8 +49,8 @@ export class ActionJournal {
 	#isWriteQueued = false;
 	#retryTimer: ReturnType<typeof setTimeout> | undefined;
 
-	constructor(lesson: Lesson, store: LessonLogStore, stored: ActionLog) {
-		this.#lesson = lesson;
+	constructor(lessonCase: JournalCase, store: LessonLogStore, stored: ActionLog) {
+		this.#case = lessonCase;
 		this.#store = store;
 		this.#stored = stored;
 	}
@@ -66,7 +69,7 @@ export class ActionJournal {
 	}
 
 	listUnsaved(): readonly UnsavedItem[] {
-		return describeUnsavedActions(this.#lesson, [...this.#inFlight, ...this.#pending]);
+		return describeUnsavedActions(this.#case.lesson, [...this.#inFlight, ...this.#pending]);
 	}
 
 	/**
@@ -82,7 +85,9 @@ export class ActionJournal {
 			lastPending.kind === firstNew.kind &&
 			lastPending.block === firstNew.block &&
 			namesLanguage(lastPending) === namesLanguage(firstNew);
-		this.#pending = [...(replacesLast ? this.#pending.slice(0, -1) : this.#pending), ...actions];
+		// A preview's text changes under its journal, and its log is rebuilt for each text.
+		const stamped = this.#case.isPreview ? actions : stampActions(this.#case, actions);
+		this.#pending = [...(replacesLast ? this.#pending.slice(0, -1) : this.#pending), ...stamped];
 		unsavedJournals.add(this);
 		unsavedWriters.add(this);
 		this.onChange();

@@ -1,12 +1,12 @@
 /** Finds the practice lesson that still hides the fault in a lab's runs. No rendering. */
 import type { LabClient } from "../../../../application/contract/client.ts";
+import { resolveWork } from "../../../../application/lesson/editions/resolve-work.ts";
 import { deriveProgress } from "../../../../application/lesson/engine.ts";
 import {
 	hasOpenFaultQuestion,
 	hiddenFaultLabIds,
 	untilLastFaultQuestion,
 } from "../../../../application/lesson/fault-questions.ts";
-import { foldLog } from "../../../../application/lesson/lesson-work.ts";
 import { defaultLessonSeed } from "../../../../application/lesson/simulation.ts";
 import { reportUnless } from "../../../state/ignore-rejection.ts";
 import { userLanguage } from "../../../state/user-language.ts";
@@ -37,7 +37,7 @@ export async function findBlockingLesson(
 		const simulation = new SimulationClient(client, lesson);
 		const lessonCase = { lesson: untilLastFaultQuestion(lesson), seed: defaultLessonSeed, isAssigned: false };
 		for (const key of keys) {
-			const work = foldLog(await learners.readLog(key));
+			const work = resolveWork(lesson, await learners.readLog(key));
 			const progress = await simulation.run(deriveProgress(lessonCase, work));
 			if (hasOpenFaultQuestion(lesson, progress)) return lesson.title;
 		}

@@ -14,6 +14,7 @@ import {
 	isProgramAction,
 	type LessonLogStore,
 } from "../../../../application/lesson/action-log.ts";
+import { resolveWork } from "../../../../application/lesson/editions/resolve-work.ts";
 import { deriveProgress } from "../../../../application/lesson/engine.ts";
 import {
 	chosenLanguage,
@@ -22,7 +23,6 @@ import {
 	type ProgramBlock,
 	programBlocksOf,
 } from "../../../../application/lesson/exercise.ts";
-import { foldLog } from "../../../../application/lesson/lesson-work.ts";
 import { findCorrectSelection } from "../../../../application/lesson/marking.ts";
 import {
 	type BlockProgress,
@@ -152,9 +152,9 @@ export class LessonController {
 		logStore: LessonLogStore,
 	): Promise<LessonController> {
 		await flushJournals();
-		const journal = new ActionJournal(lessonCase.lesson, logStore, await logStore.append([]));
+		const journal = new ActionJournal(lessonCase, logStore, await logStore.append([]));
 		const simulation = new SimulationClient(host.client, lessonCase.lesson);
-		const work = foldLog(journal.log);
+		const work = resolveWork(lessonCase.lesson, journal.log);
 		const progress = await simulation.run(deriveProgress(lessonCase, work));
 		const step = stepAt(progress, work.step);
 		const state: LessonState = {
@@ -472,7 +472,7 @@ export class LessonController {
 
 	#onLogChange(): void {
 		const statusesBefore = codeStatuses(this.state);
-		this.store.set({ work: foldLog(this.#journal.log), saveError: this.#journal.error });
+		this.store.set({ work: resolveWork(this.state.lesson, this.#journal.log), saveError: this.#journal.error });
 		for (const source of this.#codeSources.values()) source.update();
 		if (codeStatuses(this.state) !== statusesBefore) void this.#enqueue(() => this.#apply([]));
 	}

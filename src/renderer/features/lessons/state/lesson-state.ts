@@ -6,7 +6,7 @@
  * before seeing the run.
  */
 import type { AnswerInput } from "../../../../application/lesson/action-log.ts";
-import type { LessonWork } from "../../../../application/lesson/lesson-work.ts";
+import type { ResolvedWork } from "../../../../application/lesson/editions/resolve-work.ts";
 import {
 	type BlockProgress,
 	findOpenBlock,
@@ -39,7 +39,7 @@ export interface LessonState extends LessonCase {
 	/** Shown beside its source in the lesson editor, which keeps the focus and the top bar. */
 	readonly isPreview?: boolean;
 	/** The student's input per block, including drafts. Updated as soon as the action log changes. */
-	readonly work: LessonWork;
+	readonly work: ResolvedWork;
 	/**
 	 * The engine's evaluation of `work`. Updated only after an animation ends, so that the text does not reveal a result
 	 * early.
