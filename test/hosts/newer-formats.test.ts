@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
 import { readAssignment, readKey } from "../../src/application/assignment/assignment.ts";
 import { handInField } from "../../src/application/assignment/hand-in.ts";
+import { readCourse } from "../../src/application/course/course.ts";
 import { openHandIn } from "../../src/main/assignment/hand-in-file.ts";
 import { identifyBatch } from "../../src/main/batch/identity.ts";
 import { JournalWriter } from "../../src/main/batch/journal.ts";
@@ -105,6 +106,7 @@ test.each<[file: string, name: string, versionMax: number, read: (folder: TempFo
 	["progress database", "schema version", 1, (folder) => readNewerDatabase(new ProgressDatabase(folder.path), 99)],
 	["assignment", "assignment format", 9, () => readAssignment('{"format":"quorate-assignment","version":99}', "a")],
 	["key", "key format", 9, () => readKey('{"format":"quorate-key","version":99}', "a")],
+	["course", "course format", 2, () => readCourse('{"format":"quorate-course","version":99}', "a")],
 	["hand-in", "hand-in format", 4, openNewerHandIn],
 	["hand-in's session", "session format", 4, (folder) => throwFlag(editedSession(folder, setNewerVersion))],
 	// The first database held marks format 2.

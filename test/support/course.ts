@@ -55,6 +55,10 @@ export class CourseAuthor {
 		this.plans.edit(this.course, { kind: "remove", item: { kind, id, title: id } });
 	}
 
+	schedule(kind: CourseItem["kind"], id: string, opens: string | undefined): void {
+		this.plans.edit(this.course, { kind: "schedule", item: { kind, id, title: id, opens } });
+	}
+
 	addLesson(id: string, text: string): void {
 		this.write(`lessons/${id}`, { "lesson.md": text });
 		this.add("lesson", id);
@@ -68,7 +72,9 @@ export class CourseAuthor {
 		return new CourseMaterial(this).findings.map(({ severity, message }) => `${severity}: ${message}`);
 	}
 
-	publish(): Course {
-		return new CourseMaterial(this).publish();
+	/** @param isConfirmed whether the teacher ticks every rewording */
+	publish({ isConfirmed = false } = {}): Course {
+		const confirmed = isConfirmed ? new CourseMaterial(this).rewordings.map(({ id }) => id) : [];
+		return new CourseMaterial({ ...this, confirmed }).publish();
 	}
 }

@@ -3,6 +3,7 @@ import { count, emptyObject, type Infer, text, ticket, uploadId, z } from "../..
 import { courseId, courseItem, courseTitle, editionRelations } from "../course/course.ts";
 import { coursePlan, planEdit } from "../course/course-plan.ts";
 import { courseFinding } from "../course/course-review.ts";
+import { rewording } from "../lesson/editions/next-edition.ts";
 import { lessonSummary } from "../lesson/lesson.ts";
 
 /** Its ids are those under which the library serves the items. */
@@ -60,13 +61,23 @@ export const courseCalls = {
 		reply: z.strictObject({ item: courseItem }),
 	},
 	/** `lastEdition` is 0 if the course has never been saved. */
-	"coursePlans.check": { request: ofCourse, reply: z.strictObject({ findings, lastEdition: count }) },
+	"coursePlans.check": {
+		request: ofCourse,
+		reply: z.strictObject({ findings, rewordings: z.array(rewording), lastEdition: count }),
+	},
 	/** Lists the items that the one-file page cannot run. */
 	"coursePlans.checkPage": { request: ofCourse, reply: z.strictObject({ findings }) },
 	/** Makes the next edition, or the last one again if nothing has changed. Fails if the check finds an error. */
 	"coursePlans.publish": {
-		/** With `page`, the file is the one-file page with the course inside. */
-		request: z.strictObject({ course: courseId, page: z.strictObject({ areAnswersOff: z.boolean() }).optional() }),
-		reply: z.strictObject({ ticket }),
+		request: z.strictObject({
+			course: courseId,
+			/** The ids of the rewordings that mean the same. */
+			confirmed: z.array(rewording.shape.id),
+			/** With this, the file is the one-file page with the course inside. */
+			page: z.strictObject({ areAnswersOff: z.boolean() }).optional(),
+		}),
+		reply: z.strictObject({ ticket, newEdition: count.nullable() }),
 	},
+	/** Undoes the `publish` that made this edition, if it is still the last one. For a file that was not saved. */
+	"coursePlans.takeBack": { request: z.strictObject({ course: courseId, edition: count }), reply: emptyObject },
 } as const;

@@ -11,7 +11,8 @@ export type CoursePlan = Infer<typeof coursePlan>;
 
 export const planEdit = z.discriminatedUnion("kind", [
 	z.strictObject({ kind: z.literal("rename"), title: courseTitle }),
-	z.strictObject({ kind: z.enum(["add", "remove", "up", "down"]), item: courseItem }),
+	/** `schedule` takes the item's opening date. */
+	z.strictObject({ kind: z.enum(["add", "remove", "up", "down", "schedule"]), item: courseItem }),
 ]);
 export type PlanEdit = Infer<typeof planEdit>;
 
@@ -27,10 +28,12 @@ export function applyPlanEdit(plan: CoursePlan, edit: PlanEdit): CoursePlan {
 			throw new QuorateError("usage", `A course has at most ${courseLimits.items} lessons, labs and assignments`);
 		return { ...plan, items: [...items, edit.item] };
 	}
-	const index = items.findIndex((item) => itemKey(item) === itemKey(edit.item));
-	if (index < 0) return plan;
+	const index = items.findIndex((other) => itemKey(other) === itemKey(edit.item));
+	const item = items[index];
+	if (item === undefined) return plan;
+	if (edit.kind === "schedule") return { ...plan, items: items.with(index, { ...item, opens: edit.item.opens }) };
 	const others = items.toSpliced(index, 1);
 	if (edit.kind === "remove") return { ...plan, items: others };
 	const target = edit.kind === "up" ? Math.max(0, index - 1) : index + 1;
-	return { ...plan, items: others.toSpliced(target, 0, edit.item) };
+	return { ...plan, items: others.toSpliced(target, 0, item) };
 }

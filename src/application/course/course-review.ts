@@ -1,5 +1,5 @@
 /**
- * Finds answers that a course gives away, and changes that would alter the meaning of saved answers. Questions are
+ * Finds answers that a course gives away, and changes that affect saved answers. Questions are
  * compared by what they ask, so renaming a lesson or a question hides nothing. Pure.
  */
 import { type Infer, text, z } from "../../shared/encoding/schema.ts";
@@ -7,6 +7,7 @@ import type { Assignment } from "../assignment/assignment.ts";
 import { isGradable, questionsOf } from "../assignment/questions.ts";
 import type { Lesson, LessonBlock } from "../lesson/lesson.ts";
 import type { Course } from "./course.ts";
+import { describeLostWork, describeMisplacedOptions, pairEditions } from "./lesson-editions.ts";
 
 /** An error prevents saving. */
 export const courseFinding = z.strictObject({ severity: z.enum(["error", "warning"]), message: text(65_536) });
@@ -97,33 +98,6 @@ function reviewAssignment(
 	return findings;
 }
 
-/** A student's place in a lesson is the number of a step. */
-function reviewChanges(lesson: Lesson, { lessons }: Course): readonly CourseFinding[] {
-	const former = lessons.find(({ id, language }) => id === lesson.id && language === lesson.language);
-	if (former === undefined) return [];
-	const headings = lesson.steps.map(({ heading }) => heading);
-	const hasMovedStep = former.steps.some(
-		({ heading }, index) => headings[index] !== heading && headings.includes(heading),
-	);
-	const moved = `Steps of “${lesson.title}” have moved, so students who have begun it may skip or repeat one.`;
-	return [...(hasMovedStep ? [warning(moved)] : []), ...reviewQuestions({ former, lesson })];
-}
-
-/** Saved answers refer to a question by its name, and to an option by its position. */
-function reviewQuestions({ former, lesson }: Record<"former" | "lesson", Lesson>): readonly CourseFinding[] {
-	return blocksOf(former).flatMap((before): readonly CourseFinding[] => {
-		if (!("id" in before)) return [];
-		const subject = `The question “${before.id}” of “${lesson.title}”`;
-		const after = blocksOf(lesson).find((block) => "id" in block && block.id === before.id);
-		if (after === undefined)
-			return [warning(`${subject} is gone, so students will no longer see their answers to it.`)];
-		const keepsOptions = optionsOf(before).every((option, index) => option === optionsOf(after)[index]);
-		if (keepsOptions && after.kind === before.kind) return [];
-		const advice = "Unless you only corrected the wording, give the question a new name.";
-		return [warning(`${subject} has changed, and a saved answer may now mean another option. ${advice}`)];
-	});
-}
-
 export function reviewCourse(
 	{ lessons, assignments }: Pick<Course, "lessons" | "assignments">,
 	context: ReviewContext,
@@ -131,7 +105,8 @@ export function reviewCourse(
 	const { previous } = context;
 	const findings = [
 		...assignments.flatMap((assignment) => reviewAssignment(assignment, lessons, context)),
-		...(previous === undefined ? [] : lessons.flatMap((lesson) => reviewChanges(lesson, previous))),
+		...pairEditions(lessons, previous).flatMap(describeLostWork).map(warning),
+		...describeMisplacedOptions(lessons, previous).map(warning),
 	];
 	return [...new Map(findings.map((finding) => [finding.message, finding])).values()];
 }

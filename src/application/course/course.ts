@@ -4,6 +4,9 @@
  */
 import { type Infer, labId, list, text, z } from "../../shared/encoding/schema.ts";
 import { assignmentId, assignmentLimits, assignmentSchema, parseFile } from "../assignment/assignment.ts";
+import { deadlineSchema } from "../assignment/deadline.ts";
+import { lessonHistory } from "../lesson/editions/history.ts";
+import { namedBlocks } from "../lesson/editions/layout.ts";
 import { lesson } from "../lesson/lesson.ts";
 
 export const courseLimits = {
@@ -15,16 +18,16 @@ export const courseLimits = {
 	fileBytes: assignmentLimits.fileBytes,
 } as const;
 
-export const courseVersion = 1;
+const courseVersion = 2;
 export const courseId = z.string().regex(/^[0-9a-f]{16}$/);
 export const courseTitle = text(courseLimits.titleChars);
 
 /** The title names an item whose content is not at hand, such as a built-in lesson of a later release. */
-const title = text(1_024);
+const itemFields = { title: text(1_024), opens: deadlineSchema.optional() };
 export const courseItem = z.discriminatedUnion("kind", [
-	z.strictObject({ kind: z.literal("lesson"), id: lesson.shape.id, title }),
-	z.strictObject({ kind: z.literal("lab"), id: labId, title }),
-	z.strictObject({ kind: z.literal("assignment"), id: assignmentId, title }),
+	z.strictObject({ kind: z.literal("lesson"), id: lesson.shape.id, ...itemFields }),
+	z.strictObject({ kind: z.literal("lab"), id: labId, ...itemFields }),
+	z.strictObject({ kind: z.literal("assignment"), id: assignmentId, ...itemFields }),
 ]);
 export type CourseItem = Infer<typeof courseItem>;
 export const courseItems = list(courseItem, courseLimits.items);
@@ -36,7 +39,7 @@ export const hasItem = (items: readonly CourseItem[], item: Pick<CourseItem, "ki
 
 const courseFields = z.strictObject({
 	format: z.literal("quorate-course"),
-	version: z.literal(courseVersion),
+	version: z.literal([1, courseVersion]),
 	/** The same in all editions. */
 	id: courseId,
 	edition: z.int().min(1).max(1_000_000),
@@ -50,8 +53,23 @@ const courseFields = z.strictObject({
 		courseLimits.items,
 	),
 	assignments: list(assignmentSchema, courseLimits.items),
+	/** The histories of lessons that only earlier editions had, in case they return. */
+	omittedLessons: z.record(lesson.shape.id, lessonHistory).optional(),
 });
 export type Course = Infer<typeof courseFields>;
+
+export type CourseContent = Pick<Course, "items" | "lessons" | "labs" | "assignments" | "omittedLessons">;
+
+/** The lowest version that holds the content. */
+export function courseVersionFor({ items, lessons, assignments, omittedLessons }: CourseContent): Course["version"] {
+	const fitsVersion1 =
+		omittedLessons === undefined &&
+		items.every(({ opens }) => opens === undefined) &&
+		assignments.every(({ version }) => version <= 9) &&
+		lessons.every(({ history }) => history === undefined) &&
+		lessons.every((each) => [...namedBlocks(each).values()].every((block) => !("criteriaPoints" in block)));
+	return fitsVersion1 ? 1 : courseVersion;
+}
 
 /** The entries of the course that hold the item's content. Empty for a built-in lesson or lab. */
 export function contentOf(course: Course, { kind, id }: Pick<CourseItem, "kind" | "id">): readonly object[] {

@@ -1,7 +1,7 @@
 /** Puts a course into the one-file page, and finds the items that the page cannot run. */
 import { type Capability, describeUnmetNeeds, pageLacks } from "../../application/contract/capabilities.ts";
 import { builtInNeeds, lessonNeeds } from "../../application/contract/material-needs.ts";
-import { type Course, type CourseItem, courseJson } from "../../application/course/course.ts";
+import { type Course, type CourseContent, type CourseItem, courseJson } from "../../application/course/course.ts";
 import type { CourseFinding } from "../../application/course/course-review.ts";
 import { compile, embeddedLab } from "../../engine/run/lab-text.ts";
 import { registry } from "../../os/registry.ts";
@@ -9,9 +9,7 @@ import { addPagePayload, readBarePage } from "../files/page-file.ts";
 import { answersOffMarker } from "../run/answer-policy.ts";
 import { planNeeds } from "../run/plan-needs.ts";
 
-export type CourseContent = Pick<Course, "items" | "lessons" | "labs" | "assignments">;
-
-export interface CoursePageOptions {
+interface CoursePageOptions {
 	readonly areAnswersOff: boolean;
 }
 

@@ -1,8 +1,9 @@
 /** The work on courses that parses whole files, and therefore runs on a reader thread. */
+import type { CallRequest } from "../../application/contract/calls.ts";
 import { compareEditions, courseJson } from "../../application/course/course.ts";
 import { readAssignmentFile } from "../run/assignment-file.ts";
 import { installedCourses, readCourseFile, viewCourse } from "../run/course-catalog.ts";
-import { type CoursePageOptions, makeCoursePage, reviewCoursePage } from "./course-page.ts";
+import { makeCoursePage, reviewCoursePage } from "./course-page.ts";
 import { CourseMaterial } from "./make-course.ts";
 import { PlanFolder } from "./plan-folder.ts";
 
@@ -29,16 +30,23 @@ export const courseQueries = {
 		item: new PlanFolder(library).offerAssignment(readAssignmentFile({ path, name })),
 	}),
 	checkCourse(plan: OfPlan) {
-		const { findings, previous } = new CourseMaterial(plan);
-		return { findings, lastEdition: previous?.edition ?? 0 };
+		const { findings, rewordings, previous } = new CourseMaterial(plan);
+		return { findings, rewordings, lastEdition: previous?.edition ?? 0 };
 	},
 	checkCoursePage: (plan: OfPlan) => ({ findings: reviewCoursePage(new CourseMaterial(plan).content) }),
-	publishCourse({ page, ...plan }: OfPlan & { readonly page: CoursePageOptions | undefined }) {
-		const course = new CourseMaterial(plan).publish();
-		if (page !== undefined)
-			return { name: `${course.title}.html`, mediaType: "text/html", bytes: makeCoursePage(course, page) };
-		const bytes = new TextEncoder().encode(courseJson(course));
-		return { name: `${course.title}.course.json`, mediaType: "application/json", bytes };
+	publishCourse({ page, ...request }: InLibrary & CallRequest<"coursePlans.publish">) {
+		const material = new CourseMaterial(request);
+		const course = material.nextEdition();
+		const file =
+			page === undefined
+				? {
+						name: `${course.title}.course.json`,
+						mediaType: "application/json",
+						bytes: new TextEncoder().encode(courseJson(course)),
+					}
+				: { name: `${course.title}.html`, mediaType: "text/html", bytes: makeCoursePage(course, page) };
+		material.publish(course);
+		return { ...file, newEdition: course.edition === material.previous?.edition ? null : course.edition };
 	},
 } as const;
 

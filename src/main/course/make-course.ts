@@ -2,17 +2,19 @@
 import type { Assignment } from "../../application/assignment/assignment.ts";
 import {
 	type Course,
+	type CourseContent,
 	type CourseItem,
 	compareEditions,
 	contentOf,
 	courseJson,
 	courseLimits,
-	courseVersion,
+	courseVersionFor,
 	hasItem,
 	readCourse,
 } from "../../application/course/course.ts";
 import { type CourseFinding, reviewCourse } from "../../application/course/course-review.ts";
-import { keepOptionPositions } from "../../application/course/option-positions.ts";
+import { continueLessons, pairEditions } from "../../application/course/lesson-editions.ts";
+import { findRewordedOptions, type Rewording } from "../../application/lesson/editions/next-edition.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
 import { compile } from "../../engine/run/lab-text.ts";
 import { registry } from "../../os/registry.ts";
@@ -21,7 +23,6 @@ import { checkFileSize } from "../../shared/text/text-decoding.ts";
 import { describeFileProblem } from "../run/catalog-folders.ts";
 import { labIds, libraryLabIds, readLab, resolveLabName } from "../run/lab-catalog.ts";
 import { allLessonIds, lessonIds, readTranslations, shippedLessons } from "../run/lesson-catalog.ts";
-import type { CourseContent } from "./course-page.ts";
 import { PlanFolder } from "./plan-folder.ts";
 
 export const isBuiltIn = ({ kind, id }: CourseItem): boolean =>
@@ -32,10 +33,18 @@ export function review(course: Pick<Course, "lessons" | "assignments">, previous
 	return reviewCourse(course, { builtIn: course.assignments.length === 0 ? [] : shippedLessons(), previous });
 }
 
+interface MaterialSource {
+	readonly library: string;
+	readonly course: string;
+	/** The ids of the rewordings that the teacher has confirmed. */
+	readonly confirmed?: readonly string[];
+}
+
 /** The material of a plan, as the library has it now. */
 export class CourseMaterial {
 	readonly findings: CourseFinding[] = [];
 	readonly previous: Course | undefined;
+	readonly content: CourseContent;
 	readonly #library: string;
 	readonly #folder: PlanFolder;
 	readonly #header: Pick<Course, "id" | "title">;
@@ -44,7 +53,7 @@ export class CourseMaterial {
 	readonly #labs: Course["labs"][number][] = [];
 	readonly #assignments: Assignment[] = [];
 
-	constructor({ library, course: id }: { readonly library: string; readonly course: string }) {
+	constructor({ library, course: id, confirmed = [] }: MaterialSource) {
 		this.#library = library;
 		this.#folder = new PlanFolder(library);
 		this.previous = this.#folder.lastEdition(id);
@@ -58,16 +67,15 @@ export class CourseMaterial {
 				this.findings.push({ severity: "error", message });
 			}
 		}
+		const lessons = this.#lessons.map((lesson) => this.#withReachableOpening(lesson));
+		const continued = continueLessons(lessons, this.previous, confirmed);
+		this.content = { items: this.#items, ...continued, labs: this.#labs, assignments: this.#assignments };
 		this.findings.push(...review({ lessons: this.#lessons, assignments: this.#assignments }, this.previous));
 	}
 
-	get content(): CourseContent {
-		return {
-			items: this.#items,
-			lessons: this.#lessons.map((lesson) => this.#withReachableOpening(lesson)),
-			labs: this.#labs,
-			assignments: this.#assignments,
-		};
+	get rewordings(): readonly Rewording[] {
+		const found = pairEditions(this.content.lessons, this.previous).flatMap(findRewordedOptions);
+		return found.map(({ from, to, ...rewording }) => rewording);
 	}
 
 	/** @returns the item's present title */
@@ -76,12 +84,13 @@ export class CourseMaterial {
 		const library = this.#library;
 		if (isBuiltIn(item)) return item.title;
 		if (kind === "assignment") {
-			this.#assignments.push(this.#folder.assignment(id));
-			return item.title;
+			const assignment = this.#folder.newestAssignment(id);
+			this.#assignments.push(assignment);
+			return assignment.title;
 		}
 		if (kind === "lesson" && allLessonIds({ library }).includes(id)) {
 			const translations = readTranslations(id, library);
-			this.#lessons.push(...keepOptionPositions(translations, this.previous?.lessons ?? []));
+			this.#lessons.push(...translations);
 			return translations[0]?.title ?? item.title;
 		}
 		if (kind === "lab" && libraryLabIds(library).includes(id)) {
@@ -111,15 +120,15 @@ export class CourseMaterial {
 		return isBuiltIn(source) || hasItem(this.#items, source) ? lesson : { ...lesson, earlier: null };
 	}
 
-	/** Makes the next edition and records it. @throws QuorateError `usage`, `lab-invalid` */
-	publish(): Course {
+	/** The last edition again, if nothing has changed. @throws QuorateError `usage`, `lab-invalid` */
+	nextEdition(): Course {
 		const errors = this.findings.filter(({ severity }) => severity === "error");
 		if (errors[0] !== undefined) throw new QuorateError("usage", errors[0].message);
 		if (this.#header.title === "" || this.#items.length === 0)
 			throw new QuorateError("usage", "A course needs a title, and at least one lesson, lab or assignment");
 		const json = courseJson({
 			format: "quorate-course",
-			version: courseVersion,
+			version: courseVersionFor(this.content),
 			...this.#header,
 			edition: this.previous?.edition ?? 1,
 			...this.content,
@@ -129,8 +138,12 @@ export class CourseMaterial {
 		checkFileSize(new TextEncoder().encode(json).length, { fileName, bytesMax: courseLimits.fileBytes });
 		const made = readCourse(json, fileName);
 		const hasChanged = compareEditions(made, { to: this.previous }) === "diverged";
-		const course = hasChanged ? { ...made, edition: made.edition + 1 } : made;
-		this.#folder.keepEdition(course);
+		return hasChanged ? { ...made, edition: made.edition + 1 } : made;
+	}
+
+	/** Records the edition before its file is saved, so that no file can reach students without a record. */
+	publish(course = this.nextEdition()): Course {
+		if (course.edition !== this.previous?.edition) this.#folder.keepEdition(course);
 		return course;
 	}
 }

@@ -1,7 +1,7 @@
 /** Stores a teacher's course plans in the library, with the last edition of each and the assignments on offer. */
-import { existsSync, statSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { type Assignment, newerAssignment } from "../../application/assignment/assignment.ts";
+import { type Assignment, newerAssignment, readKey } from "../../application/assignment/assignment.ts";
 import type { CallReply } from "../../application/contract/calls.ts";
 import { type Course, type CourseItem, compareEditions, courseJson, hasItem } from "../../application/course/course.ts";
 import {
@@ -13,13 +13,14 @@ import {
 } from "../../application/course/course-plan.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { replaceFileSync } from "../files/atomic-file.ts";
-import { removeSync } from "../files/held-file.ts";
+import { moveSync, removeSync } from "../files/held-file.ts";
 import { readTextFile } from "../files/text-file.ts";
 import { readAssignmentFile } from "../run/assignment-file.ts";
 import { readIdFiles } from "../run/catalog-folders.ts";
 import { readCourseFile } from "../run/course-catalog.ts";
 
 const planBytesMax = 2_097_152;
+const keyBytesMax = 67_108_864;
 
 function readPlanFile(path: string): CoursePlan {
 	const json = readTextFile(path, { fileName: path, bytesMax: planBytesMax });
@@ -43,13 +44,15 @@ function readIfUsable(read: () => Assignment): Assignment | undefined {
 const itemOf = ({ id, title }: Assignment): CourseItem => ({ kind: "assignment", id, title });
 
 export class PlanFolder {
+	readonly #library: string;
 	readonly #folder: string;
 
 	constructor(library: string) {
+		this.#library = library;
 		this.#folder = join(library, ".course-plans");
 	}
 
-	#pathOf(kind: "plans" | "editions" | "assignments", id: string): string {
+	#pathOf(kind: "plans" | "editions" | "former-editions" | "assignments", id: string): string {
 		return join(this.#folder, kind, `${id}.json`);
 	}
 
@@ -78,6 +81,7 @@ export class PlanFolder {
 	}
 
 	delete(id: string): void {
+		removeSync(this.#pathOf("former-editions", id));
 		removeSync(this.#pathOf("editions", id));
 		removeSync(this.#pathOf("plans", id));
 	}
@@ -88,7 +92,17 @@ export class PlanFolder {
 	}
 
 	keepEdition(course: Course): void {
-		replaceFileSync(this.#pathOf("editions", course.id), courseJson(course));
+		const path = this.#pathOf("editions", course.id);
+		if (existsSync(path)) replaceFileSync(this.#pathOf("former-editions", course.id), readFileSync(path));
+		replaceFileSync(path, courseJson(course));
+	}
+
+	/** Undoes the last `keepEdition`, if it kept this edition. */
+	takeBack(id: string, edition: number): void {
+		if (this.lastEdition(id)?.edition !== edition) return;
+		const former = this.#pathOf("former-editions", id);
+		if (existsSync(former)) moveSync(former, this.#pathOf("editions", id));
+		else if (edition === 1) removeSync(this.#pathOf("editions", id));
 	}
 
 	/** Items that were selected here, but are in no edition that the file continues, stay selected. */
@@ -107,8 +121,14 @@ export class PlanFolder {
 		return { course: id, relation };
 	}
 
-	assignment(id: string): Assignment {
-		return readAssignmentFile({ path: this.#pathOf("assignments", id) });
+	/** The copy on offer, unless the library has a later edition among opened files or marking keys. */
+	newestAssignment(id: string): Assignment {
+		const keyPath = join(this.#library, ".marking", id, "key.json");
+		const copies = [
+			() => readAssignmentFile({ path: join(this.#library, ".assignments", `${id}.json`) }),
+			() => readKey(readTextFile(keyPath, { fileName: keyPath, bytesMax: keyBytesMax }), keyPath).assignment,
+		].map(readIfUsable);
+		return copies.reduce<Assignment>(newerAssignment, readAssignmentFile({ path: this.#pathOf("assignments", id) }));
 	}
 
 	/** Keeps a newer edition that is on offer already. */

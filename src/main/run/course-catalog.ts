@@ -6,6 +6,7 @@ import { basename, join } from "node:path";
 import { LRUCache } from "lru-cache";
 import type { CourseView } from "../../application/contract/course-calls.ts";
 import { type Course, type CourseItem, contentOf, courseLimits, readCourse } from "../../application/course/course.ts";
+import { asTranslationOf } from "../../application/lesson/editions/layout.ts";
 import type { Lesson, LessonSummary } from "../../application/lesson/lesson.ts";
 import { requiredStepCount } from "../../application/lesson/step-count.ts";
 import { fileStampSync } from "../files/file-stamp.ts";
@@ -49,7 +50,9 @@ function lessonsOf(course: Course, requestedLanguage: string): readonly Lesson[]
 	return [...Map.groupBy(course.lessons, ({ id }) => id).values()].map((translations) => {
 		const languages = translations.map(({ language }) => language);
 		const preferred = preferredLanguage(requestedLanguage, languages);
-		const lesson = translations.find(({ language }) => language === preferred) ?? (translations[0] as Lesson);
+		const original = translations[0] as Lesson;
+		const chosen = translations.find(({ language }) => language === preferred) ?? original;
+		const lesson = chosen === original ? original : asTranslationOf(original, chosen);
 		const { id, earlier } = lesson;
 		return { ...lesson, id: idOf(id), earlier: earlier && { ...earlier, lesson: idOf(earlier.lesson) } };
 	});

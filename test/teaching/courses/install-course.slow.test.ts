@@ -3,6 +3,7 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { LabClient } from "../../../src/application/contract/client.ts";
 import { type Course, courseJson, readCourse } from "../../../src/application/course/course.ts";
 import { installedCoursePath } from "../../../src/main/run/course-catalog.ts";
+import { CoursePlanner } from "../../../src/renderer/features/course/state/course-planner.ts";
 import { uploadParts } from "../../../src/renderer/state/upload.ts";
 import { CourseAuthor, courseFixture, quizLesson } from "../../support/course.ts";
 import { type TestLab, testLab } from "../../support/lab-window.ts";
@@ -79,4 +80,58 @@ test("the newest edition beside the program is installed at the start, and a bro
 		courses: [{ edition: 2 }],
 		invalid: [{ problem: expect.stringContaining("incomplete") }],
 	});
+});
+
+test("a course's edition updates the library's assignment, unless the student has a newer one", async () => {
+	const assignment = first.assignments[0]!;
+	const corrected = (edition: number) => ({
+		...assignment,
+		version: 10 as const,
+		edition,
+		title: `Edition ${edition}`,
+	});
+	const titles = async () => (await assignments()).map(({ title }) => title);
+	await install(first);
+	await install({ ...first, version: 2, edition: 2, assignments: [corrected(2)] });
+	expect(await titles()).toEqual(["Edition 2"]);
+	await uploadParts(client, new File([JSON.stringify(corrected(4))], "a.json"), (upload) =>
+		client.call("progress.storeAssignment", { upload }),
+	);
+	await install({ ...first, version: 2, edition: 3, assignments: [corrected(3)] });
+	await install(first, true);
+	expect(await titles()).toEqual(["Edition 4"]);
+});
+
+test("a save that is cancelled, fails or is taken back leaves no edition and no confirmation", async () => {
+	const author = new CourseAuthor(lab.folder);
+	const lastEdition = () => author.plans.lastEdition(author.course);
+	let outcome: "saved" | "cancelled" | "download" | undefined;
+	const planner = new CoursePlanner({ client, attempt: (call) => call, notify() {}, save: async () => outcome });
+	const saveAs = (next: typeof outcome): Promise<void> => {
+		outcome = next;
+		return planner.save(author.course);
+	};
+	author.addLesson("quiz", quizLesson);
+	await saveAs("cancelled");
+	expect(lastEdition()).toBeUndefined();
+	await saveAs("saved");
+	const released = lastEdition();
+	await saveAs("cancelled");
+	expect(lastEdition()).toMatchObject({ edition: 1 });
+
+	author.addLesson("quiz", quizLesson.replace("] two", "] four"));
+	const check = () => client.call("coursePlans.check", { course: author.course });
+	const { rewordings } = await check();
+	planner.store.set({ confirmed: rewordings.map(({ id }) => id) });
+	for (const failure of ["cancelled", undefined] as const) {
+		await saveAs(failure);
+		expect(lastEdition()).toEqual(released);
+	}
+	await saveAs("download");
+	expect(lastEdition()?.lessons[0]?.history?.formerOptions).toHaveProperty("majority");
+	await saveAs("download");
+	await planner.takeBack(planner.store.get().downloaded!);
+	expect(await check()).toMatchObject({ rewordings, lastEdition: 1 });
+	await saveAs("saved");
+	expect(lastEdition()?.lessons[0]?.history?.formerOptions).toEqual({});
 });

@@ -87,36 +87,6 @@ test("assigning a practice lesson of the last edition gives a warning", () => {
 	expect(author.check()).toEqual([expect.stringMatching(/^warning: The last edition had answers/)]);
 });
 
-test.each([
-	["That was all", "Goodbye", []],
-	["- [x] three", "- [x] three\n- [ ] one", []],
-	["- [ ] two", "- [ ] one\n- [ ] two", []],
-	["- [ ] two", "- [ ] one", ["another option"]],
-	["#majority", "#most", ["is gone"]],
-	["## A question", "## First\n\nHello.\n\n## A question", ["have moved"]],
-])("changing %j to %j makes a new edition, with the warnings %j", (from, to, warnings) => {
-	author.addLesson("quiz", quizLesson);
-	expect([author.publish().edition, author.publish().edition]).toEqual([1, 1]);
-	author.addLesson("quiz", quizLesson.replace(from, to));
-	expect(author.check()).toEqual(warnings.map((part) => expect.stringContaining(part)));
-	expect(author.publish().edition).toBe(2);
-});
-
-test("options keep their positions through editions, in every language", () => {
-	const publish = (options: string): readonly string[] => {
-		const lessonWith = (list: string): string => quizLesson.replace("- [ ] two\n- [x] three", list);
-		author.addLesson("quiz", lessonWith(options));
-		if (options.includes("one"))
-			author.write("lessons/quiz", { "lesson.de.md": lessonWith(options.replace("one", "eins")) });
-		const blocks = author.publish().lessons.flatMap(({ steps }) => steps.flatMap((step) => step.blocks));
-		return blocks.flatMap((block) => (block.kind === "choice" ? block.options.map(({ text }) => text).join() : []));
-	};
-	expect(publish("- [ ] two\n- [x] three")).toEqual(["two,three"]);
-	expect(publish("- [ ] one\n- [x] three\n- [ ] two")).toEqual(["two,three,one", "two,three,eins"]);
-	expect(author.publish().edition).toBe(2);
-	expect(publish("- [ ] one\n- [x] 3\n- [ ] 2")).toEqual(["2,3,one", "2,3,eins"]);
-});
-
 test("a broken or deleted lesson prevents saving", () => {
 	author.addLesson("quiz", "No head");
 	expect(() => author.publish()).toThrow(/expected the head/);
@@ -141,7 +111,7 @@ test("quorate course lists format 1 under the ids that hold students' progress",
 });
 
 test.each([
-	[{ version: 2 }, /course format 2/],
+	[{ version: 3 }, /course format 3/],
 	[{ id: "../outside" }, /damaged/],
 	[{ assignments: [key] }, /damaged/],
 	[{ assignments: [] }, /expected one copy/],

@@ -1,5 +1,6 @@
 /** `quorate course`: checks a course file, lists its material, and saves it as a web page. */
 
+import { formatDeadline } from "../../../application/assignment/deadline.ts";
 import { type Course, contentOf } from "../../../application/course/course.ts";
 import type { CourseFinding } from "../../../application/course/course-review.ts";
 import { compile } from "../../../engine/run/lab-text.ts";
@@ -72,10 +73,11 @@ async function courseCommand(file: string, flags: CourseFlags, terminal: Termina
 	if (json === true) terminal.line(printableJson({ id, title, edition, items, findings }));
 	else {
 		terminal.line(`${printable(title)}, edition ${edition}`);
-		for (const [index, item] of items.entries())
-			terminal.line(
-				`${index + 1}. ${printable(item.title)} (${isBuiltIn(item) ? "built-in " : ""}${item.kind} ${item.id})`,
-			);
+		for (const [index, item] of items.entries()) {
+			const origin = `${isBuiltIn(item) ? "built-in " : ""}${item.kind} ${item.id}`;
+			const opening = item.opens === undefined ? "" : `, opens on ${formatDeadline(item.opens)}`;
+			terminal.line(`${index + 1}. ${printable(item.title)} (${origin})${opening}`);
+		}
 		for (const { severity, message } of findings) terminal.line(`${severity}: ${printable(message)}`);
 	}
 	if (page !== undefined) terminal.note(hasErrors ? "The page was not saved." : `Saved as ${page}`);

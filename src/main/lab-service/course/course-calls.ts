@@ -36,9 +36,10 @@ export function courseHandlers(dependencies: CourseCallsDependencies): CallHandl
 			"ticket" in source ? offer(files.get(source.ticket)) : withUpload(connection, source.upload, offer),
 		"coursePlans.check": ({ course }, _, signal) => exporter.query("checkCourse", { library, course }, { signal }),
 		"coursePlans.checkPage": ({ course }) => exporter.query("checkCoursePage", { library, course }),
-		"coursePlans.publish": async ({ course, page }) => {
-			const { bytes, ...file } = await exporter.query("publishCourse", { library, course, page });
-			return { ticket: files.addDownloadFromBytes(bytes, file).ticket };
+		"coursePlans.publish": async (request) => {
+			const { bytes, newEdition, ...file } = await exporter.query("publishCourse", { library, ...request });
+			return { ticket: files.addDownloadFromBytes(bytes, file).ticket, newEdition };
 		},
+		"coursePlans.takeBack": ({ course, edition }) => emptyReply(plans.takeBack(course, edition)),
 	};
 }

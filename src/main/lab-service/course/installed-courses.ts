@@ -1,6 +1,7 @@
 /** Installs and removes a library's courses, one change at a time, and keeps its stored assignments in step. */
 
 import { join } from "node:path";
+import { editionOf } from "../../../application/assignment/assignment.ts";
 import type { CallReply } from "../../../application/contract/calls.ts";
 import type { LearnerView } from "../../../application/contract/progress-calls.ts";
 import { courseJson } from "../../../application/course/course.ts";
@@ -71,8 +72,11 @@ export class InstalledCourses {
 			const { course, relation, formerEdition } = incoming;
 			const replaces = isConfirmed || relation === "first" || relation === "newer";
 			const isInstalled = replaces || relation === "same";
-			for (const assignment of isInstalled ? course.assignments : [])
-				if (replaces || readStoredAssignment(library, assignment.id) === null) storeAssignment(library, assignment);
+			for (const assignment of isInstalled ? course.assignments : []) {
+				const stored = readStoredAssignment(library, assignment.id);
+				if (replaces || stored === null || editionOf(stored) < editionOf(assignment))
+					storeAssignment(library, assignment);
+			}
 			// The course comes last, so that it never lists an assignment that a crash has left out.
 			if (replaces) replaceFileSync(installedCoursePath(library, course.id), courseJson(course));
 			return { relation, isInstalled, title: course.title, edition: course.edition, formerEdition };

@@ -1,10 +1,13 @@
 /** A course's title and ordered material, the findings of its check, and the button that saves it. */
-import { ArrowDown, ArrowUp, Download, OctagonX, TriangleAlert, X } from "lucide-react";
+import { ArrowDown, ArrowUp, CalendarClock, Download, OctagonX, TriangleAlert, X } from "lucide-react";
 import { type ReactElement, useState } from "react";
+import { formatDeadline } from "../../../application/assignment/deadline.ts";
 import { courseLimits, itemKey } from "../../../application/course/course.ts";
 import type { CoursePlan } from "../../../application/course/course-plan.ts";
 import { ConfirmDialog } from "../../parts/ConfirmDialog.tsx";
 import { useApp } from "../../parts/context.ts";
+import { DeadlineField } from "../../parts/DeadlineField.tsx";
+import { RewordingList } from "../../parts/RewordingList.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { SavePageDialog } from "./SavePageDialog.tsx";
@@ -52,7 +55,11 @@ export function PlanPanel({ planner, plan }: PlanProps): ReactElement {
 					</label>
 				)}
 			</div>
-			{plan.items.length === 0 ? <p className="soft">{labels.empty}</p> : <Items planner={planner} plan={plan} />}
+			{plan.items.length === 0 ? (
+				<p className="soft">{labels.empty}</p>
+			) : (
+				<Items key={plan.id} planner={planner} plan={plan} />
+			)}
 			<SaveBar planner={planner} plan={plan} />
 		</div>
 	);
@@ -60,13 +67,35 @@ export function PlanPanel({ planner, plan }: PlanProps): ReactElement {
 
 function Items({ planner, plan }: PlanProps): ReactElement {
 	const app = useApp();
+	const [scheduledKey, setScheduledKey] = useState<string | null>(null);
 	return (
 		<ol className="rows" aria-label={labels.selected}>
 			{plan.items.map((item) => (
 				<li key={itemKey(item)} className="course-line">
-					<span>
+					<div>
 						<strong>{item.title}</strong> <small className="soft">{strings.course.kinds[item.kind]}</small>
-					</span>
+						{scheduledKey === itemKey(item) ? (
+							<DeadlineField
+								deadline={item.opens ?? null}
+								wording={labels.opening}
+								change={(opens) =>
+									void app.attempt(planner.edit({ kind: "schedule", item: { ...item, opens: opens ?? undefined } }))
+								}
+							/>
+						) : (
+							item.opens && <p className="soft">{strings.course.opens(formatDeadline(item.opens))}</p>
+						)}
+					</div>
+					<button
+						type="button"
+						className="button quiet icon"
+						aria-label={labels.schedule(item.title)}
+						title={labels.schedule(item.title)}
+						aria-expanded={scheduledKey === itemKey(item)}
+						onClick={() => setScheduledKey(scheduledKey === itemKey(item) ? null : itemKey(item))}
+					>
+						<CalendarClock aria-hidden="true" />
+					</button>
 					{itemButtons.map(({ kind, Icon }) => (
 						<button
 							key={kind}
@@ -86,21 +115,28 @@ function Items({ planner, plan }: PlanProps): ReactElement {
 
 function SaveBar({ planner, plan }: PlanProps): ReactElement {
 	const app = useApp();
-	const { check, isSaving } = useStore(planner.store, (state) => state);
+	const { check, confirmed, isSaving, downloaded } = useStore(planner.store, (state) => state);
 	const [isDeleting, setDeleting] = useState(false);
 	const [isSavingPage, setSavingPage] = useState(false);
 	// Saving waits for the check, so that its warnings are seen first.
 	const canSave = check?.findings.every(({ severity }) => severity !== "error") === true && !isSaving;
 	return (
 		<>
-			<ul className="course-findings" aria-live="polite">
-				{check?.findings.map(({ severity, message }) => (
-					<li key={message} className={severity === "error" ? "course-line tone-bad" : "course-line"}>
-						{severity === "error" ? <OctagonX aria-hidden="true" /> : <TriangleAlert aria-hidden="true" />}
-						<span>{message}</span>
-					</li>
-				))}
-			</ul>
+			<div className="course-findings">
+				<ul aria-live="polite">
+					{check?.findings.map(({ severity, message }) => (
+						<li key={message} className={severity === "error" ? "course-line tone-bad" : "course-line"}>
+							{severity === "error" ? <OctagonX aria-hidden="true" /> : <TriangleAlert aria-hidden="true" />}
+							<span>{message}</span>
+						</li>
+					))}
+				</ul>
+				<RewordingList
+					rewordings={check?.rewordings ?? []}
+					confirmed={confirmed}
+					onChange={(ids) => planner.store.set({ confirmed: ids })}
+				/>
+			</div>
 			<div className="course-line course-buttons">
 				<button
 					type="button"
@@ -118,6 +154,14 @@ function SaveBar({ planner, plan }: PlanProps): ReactElement {
 					{labels.delete}
 				</button>
 			</div>
+			{downloaded !== null && (
+				<div className="course-line">
+					<span role="status">{labels.downloaded(downloaded.edition)}</span>
+					<button type="button" className="button" onClick={() => void planner.takeBack(downloaded)}>
+						{labels.takeBack}
+					</button>
+				</div>
+			)}
 			{isSavingPage && <SavePageDialog planner={planner} course={plan.id} onClose={() => setSavingPage(false)} />}
 			{isDeleting && (
 				<ConfirmDialog

@@ -14,6 +14,8 @@ export const courseStrings = {
 		installAnyway: "Use this file anyway",
 		open: "Open lesson",
 		openOf: (title: string) => `Open lesson “${title}”`,
+		opens: (date: string) => `Opens on ${date}.`,
+		notOpen: (title: string, date: string) => `“${title}” opens on ${date}.`,
 		thisItem: (kind: string) => `This ${kind}`,
 		missing: {
 			lesson: "This lesson needs a newer version of Quorate.",
@@ -50,6 +52,14 @@ export const courseStrings = {
 			down: (title: string) => `Move “${title}” down`,
 			remove: (title: string) => `Remove “${title}”`,
 		},
+		schedule: (title: string) => `Set the opening date of “${title}”`,
+		opening: {
+			field: "Opening date, in your time zone",
+			none: "Without a complete date, students can open it at once.",
+			inThePast: "This date is in the past.",
+		},
+		downloaded: (edition: number) => `Quorate cannot tell whether your browser has saved edition ${edition}.`,
+		takeBack: "I cancelled the download",
 		checking: "Checking the course…",
 		lastEdition: (edition: number) => (edition === 0 ? "No edition yet" : `Last saved as edition ${edition}`),
 		save: "Save course file",

@@ -13,14 +13,20 @@ import { Store } from "../../../state/store.ts";
 import { uploadParts } from "../../../state/upload.ts";
 import { strings } from "../../../strings.ts";
 
-type PlannerHost = Pick<AppHost, "client" | "attempt" | "notify"> & { save(ticket: string): Promise<unknown> };
+type PlannerHost = Pick<AppHost, "client" | "attempt" | "notify"> & {
+	save(ticket: string): Promise<CallReply<"files.save">["kind"] | undefined>;
+};
 
 interface PlannerState extends CallReply<"coursePlans.list"> {
 	/** Null until the plans are loaded. */
 	readonly plan: CoursePlan | null;
 	/** Null until the selected material has been checked. */
 	readonly check: CallReply<"coursePlans.check"> | null;
+	/** The ids of the rewordings that the teacher has ticked. */
+	readonly confirmed: readonly string[];
 	readonly isSaving: boolean;
+	/** A new edition that was passed to the browser, which does not tell whether it was saved. */
+	readonly downloaded: CallRequest<"coursePlans.takeBack"> | null;
 }
 
 const newPlanId = (): string => randomHex(8);
@@ -32,7 +38,9 @@ export class CoursePlanner {
 		invalid: [],
 		plan: null,
 		check: null,
+		confirmed: [],
 		isSaving: false,
+		downloaded: null,
 	});
 	readonly #host: PlannerHost;
 	/** Counts edits and loads, so that a late reply cannot undo a later change. */
@@ -62,7 +70,8 @@ export class CoursePlanner {
 
 	/** Shows the plan at once, so that the next edit cannot reach the former one. */
 	show(id = newPlanId()): Promise<void> {
-		this.store.set({ plan: this.store.get().plans.find((plan) => plan.id === id) ?? emptyPlan(id), check: null });
+		const plan = this.store.get().plans.find((stored) => stored.id === id) ?? emptyPlan(id);
+		this.store.set({ plan, check: null, confirmed: [], downloaded: null });
 		return this.load();
 	}
 
@@ -106,19 +115,31 @@ export class CoursePlanner {
 
 	async delete(course: string): Promise<void> {
 		await this.#host.client.call("coursePlans.delete", { course });
-		this.store.set({ plan: null, check: null });
+		this.store.set({ plan: null, check: null, confirmed: [], downloaded: null });
 		await this.load();
 	}
 
 	async save(course: string, page?: CallRequest<"coursePlans.publish">["page"]): Promise<void> {
-		if (this.store.get().isSaving) return;
+		const { isSaving, confirmed } = this.store.get();
+		if (isSaving) return;
 		this.store.set({ isSaving: true });
 		const file = await this.#host.attempt(
-			this.#host.client.call("coursePlans.publish", { course, ...(page && { page }) }),
+			this.#host.client.call("coursePlans.publish", { course, confirmed: [...confirmed], ...(page && { page }) }),
 		);
-		if (file !== undefined) await this.#host.save(file.ticket);
+		const outcome = file && (await this.#host.save(file.ticket));
+		if (file?.newEdition != null) {
+			const made = { course, edition: file.newEdition };
+			if (outcome === undefined || outcome === "cancelled") await this.takeBack(made);
+			else this.store.set({ check: null, confirmed: [], downloaded: outcome === "download" ? made : null });
+		}
 		this.store.set({ isSaving: false });
 		await this.load();
+	}
+
+	async takeBack(edition: CallRequest<"coursePlans.takeBack">): Promise<void> {
+		this.store.set({ check: null, downloaded: null });
+		await this.#host.attempt(this.#host.client.call("coursePlans.takeBack", edition));
+		this.#check();
 	}
 
 	#check(): void {

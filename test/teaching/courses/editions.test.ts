@@ -1,0 +1,168 @@
+/** Editions of a course: what a teacher is told and saves, and what becomes of the answers that students gave. */
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { type Course, courseJson, readCourse } from "../../../src/application/course/course.ts";
+import type { ActionLog } from "../../../src/application/lesson/action-log.ts";
+import { namedBlocks, optionTexts, stampActions } from "../../../src/application/lesson/editions/layout.ts";
+import { resolveWork } from "../../../src/application/lesson/editions/resolve-work.ts";
+import type { Lesson } from "../../../src/application/lesson/lesson.ts";
+import { storeAssignment } from "../../../src/main/lab-service/progress/stored-assignments.ts";
+import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
+import { findCourseLesson, installedCoursePath } from "../../../src/main/run/course-catalog.ts";
+import { makeTestAssignment } from "../../support/assignment.ts";
+import { runCli } from "../../support/command-line.ts";
+import { CourseAuthor, courseFixture, quizLesson } from "../../support/course.ts";
+import { TempFolder } from "../../support/temp-folder.ts";
+
+const key = await makeTestAssignment({ seeds: 1 });
+let folder: TempFolder;
+let author: CourseAuthor;
+let studentCount = 0;
+beforeEach(() => {
+	folder = new TempFolder();
+	author = new CourseAuthor(folder.file("teacher"));
+});
+afterEach(() => folder.remove());
+
+/** The last option is right. */
+const quizWith = (...options: readonly string[]): string =>
+	quizLesson.replace(
+		"- [ ] two\n- [x] three",
+		options.map((text, index) => `- [${index === options.length - 1 ? "x" : " "}] ${text}`).join("\n"),
+	);
+
+/** The quiz, as a student who has installed the course gets it. */
+function installedQuiz(course: Course, language = "en"): Lesson {
+	const library = folder.file(`student-${++studentCount}`);
+	const path = installedCoursePath(library, course.id);
+	mkdirSync(dirname(path), { recursive: true });
+	writeFileSync(path, courseJson(course));
+	return findCourseLesson(library, { id: "quiz-27ad1e3f", language })!;
+}
+
+/** As release 0.5.0 stored it. */
+const firstOptionByPosition: ActionLog = [{ kind: "answer", block: "majority", chosen: [0], text: "" }];
+const firstOptionOf = (lesson: Lesson): ActionLog => stampActions({ lesson, isAssigned: false }, firstOptionByPosition);
+
+function shownAnswer(lesson: Lesson, log: ActionLog): string | undefined {
+	const { blocks, outdated } = resolveWork(lesson, log);
+	if (outdated.has("majority")) return "asked again";
+	return optionTexts(namedBlocks(lesson).get("majority")!)[blocks.get("majority")!.attempts.at(-1)!.chosen[0]!];
+}
+
+test.each([
+	["That was all", "Goodbye", 1, []],
+	["What is a", "How large is a", 1, []],
+	["- [ ] two", "- [ ] one\n- [ ] two", 2, []],
+	["- [ ] two", "- [ ] 2", 2, []],
+	["- [ ] four\n", "", 2, ["no longer has “four”, so students who chose that are asked again"]],
+	["#majority", "#most", 2, ["“majority” of “Quiz” is gone"]],
+	[/choice[^:]*/, "number{#majority answer=3}\nHow many?\n", 2, ["of another kind"]],
+	["## A question", "## First\n\nHello.\n\n## A question", 2, []],
+	["## The end", "## Finally", 2, []],
+	["## The end\n\nThat was all.", "", 2, ["The step “The end” of “Quiz” is gone"]],
+])("changing %s to %j makes one edition of format %i, with the warnings %j", (from, to, version, warnings) => {
+	const text = quizWith("two", "four", "three");
+	author.addLesson("quiz", text);
+	expect([author.publish().edition, author.publish().edition]).toEqual([1, 1]);
+	author.addLesson("quiz", text.replace(from, to));
+	expect(author.check()).toEqual(warnings.map((part) => expect.stringContaining(part)));
+	const second = author.publish();
+	expect(second).toMatchObject({ edition: 2, version });
+	expect([author.publish(), author.check()]).toEqual([second, []]);
+});
+
+test.each([
+	[true, "2"],
+	[false, "asked again"],
+])("with a rewording confirmed: %s, an answer of format 1 or 2 is shown as %j editions later", (isConfirmed, shown) => {
+	author.plans.reopen(readCourse(readFileSync(courseFixture, "utf8"), "course"));
+	const logs = [firstOptionByPosition, firstOptionOf(installedQuiz(author.publish()))];
+	author.addLesson("quiz", quizWith("one", "two", "three"));
+	const moved = installedQuiz(author.publish());
+	expect(logs.map((log) => shownAnswer(moved, log))).toEqual(["two", "two"]);
+	author.addLesson("quiz", quizWith("one", "2", "three"));
+	author.publish({ isConfirmed });
+	author.addLesson("quiz", quizWith("five", "one", "2", "three"));
+	const last = installedQuiz(author.publish());
+	expect(logs.map((log) => shownAnswer(last, log))).toEqual([shown, shown]);
+});
+
+test("a lesson that is left out keeps its history without its text, also on another computer", () => {
+	author.addLesson("quiz", quizLesson);
+	author.add("lab", "ping");
+	author.publish();
+	author.drop("lesson", "quiz");
+	author.publish();
+	author.add("lab", "front-door");
+	const without = author.publish();
+	expect(courseJson(without)).not.toMatch(/three|majority of five/);
+	const colleague = new CourseAuthor(folder.file("colleague"));
+	colleague.plans.reopen(without);
+	colleague.addLesson("quiz", quizWith("one", "two", "three"));
+	const returned = colleague.publish();
+	expect(shownAnswer(installedQuiz(returned), firstOptionByPosition)).toBe("two");
+	expect([returned.omittedLessons, colleague.publish().edition]).toEqual([undefined, 4]);
+});
+
+test("a translation shares its original's answers, and a warning names options that moved in only one of them", () => {
+	const write = (english: string, german: string): void =>
+		author.write("lessons/quiz", { "lesson.md": english, "lesson.de.md": german });
+	write(quizWith("two", "four", "three"), quizWith("zwei", "vier", "drei"));
+	author.add("lesson", "quiz");
+	const first = author.publish();
+	expect(first.version).toBe(1);
+	const log = firstOptionOf(installedQuiz(first, "de"));
+	write(quizWith("four", "two", "three"), quizWith("zwei", "vier", "drei"));
+	expect(author.check()).toEqual([expect.stringContaining("moved differently")]);
+	write(quizWith("four", "two", "three"), quizWith("vier", "zwei", "drei"));
+	expect(author.check()).toEqual([]);
+	const second = author.publish();
+	expect(["de", "en"].map((language) => shownAnswer(installedQuiz(second, language), log))).toEqual(["zwei", "two"]);
+	expect(shownAnswer(installedQuiz(second, "de"), firstOptionByPosition)).toBe("zwei");
+});
+
+test("an edition carries the newest edition of an assignment that the library knows", () => {
+	const corrected = (edition: number) => ({
+		...key.assignment,
+		version: 10 as const,
+		edition,
+		title: `No. ${edition}`,
+	});
+	const publishedTitles = (): readonly string[] => {
+		const { items, assignments } = author.publish();
+		return [...new Set([...items, ...assignments].map(({ title }) => title))];
+	};
+	author.plans.updateOffered(corrected(9));
+	expect(author.plans.list().assignments).toEqual([]);
+	author.addAssignment(key.assignment);
+	const first = author.publish();
+	author.plans.updateOffered(corrected(2));
+	expect([publishedTitles(), first.version, author.publish().version]).toEqual([["No. 2"], 1, 2]);
+	storeAssignment(author.library, corrected(3));
+	expect(publishedTitles()).toEqual(["No. 3"]);
+	new MarkingFolder(join(author.library, ".marking", key.assignment.id)).open({ ...key, assignment: corrected(4) });
+	expect(publishedTitles()).toEqual(["No. 4"]);
+	author.addAssignment(corrected(5));
+	author.addAssignment(key.assignment);
+	author.plans.reopen({ ...first, edition: 99 });
+	expect(publishedTitles()).toEqual(["No. 5"]);
+});
+
+test("an opening date needs format 2, and stays with its item when that moves", () => {
+	const opens = "2027-02-01T09:00+01:00";
+	for (const id of ["ping", "front-door"]) author.add("lab", id);
+	author.schedule("lab", "front-door", opens);
+	author.plans.edit(author.course, { kind: "up", item: { kind: "lab", id: "front-door", title: "front-door" } });
+	expect(author.publish()).toMatchObject({ version: 2, items: [{ id: "front-door", opens }, { id: "ping" }] });
+	author.schedule("lab", "front-door", undefined);
+	expect(author.publish()).toMatchObject({ version: 1, edition: 2 });
+});
+
+test("the sample of format 2 keeps an answer of format 1, and quorate course lists its date", async () => {
+	const path = courseFixture.replace("format-1", "format-2");
+	expect(shownAnswer(installedQuiz(readCourse(readFileSync(path, "utf8"), path)), firstOptionByPosition)).toBe("2");
+	const { code, out } = await runCli(["course", path]);
+	expect([code, out]).toEqual([0, expect.stringContaining("opens on 1 February 2027, 09:00 (UTC+01:00)")]);
+});
