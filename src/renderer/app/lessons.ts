@@ -1,8 +1,10 @@
 /** Opens lessons and assignments, and switches between a lesson and its run in the full workspace. */
 import { type Assignment, readAssignment } from "../../application/assignment/assignment.ts";
+import { formatDeadline } from "../../application/assignment/deadline.ts";
 import type { AssignedCase } from "../../application/assignment/student.ts";
 import { describeUnmetNeeds } from "../../application/contract/capabilities.ts";
 import { lessonNeeds } from "../../application/contract/material-needs.ts";
+import type { CourseItem } from "../../application/course/course.ts";
 import type { ActionLog } from "../../application/lesson/action-log.ts";
 import { recentWorkMs, withApplicableOpening } from "../../application/lesson/earlier-question.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
@@ -10,6 +12,7 @@ import { defaultLessonSeed } from "../../application/lesson/simulation.ts";
 import { flushJournals } from "../features/lessons/state/action-journal.ts";
 import { LessonController } from "../features/lessons/state/lesson-controller.ts";
 import { displayedRunPoint } from "../features/lessons/state/step-view.ts";
+import { findClosedItem } from "../features/library/state/course-path.ts";
 import type { AppHost } from "../shell/app-host.ts";
 import { uploadParts } from "../state/upload.ts";
 import { userLanguage } from "../state/user-language.ts";
@@ -35,6 +38,7 @@ export class Lessons {
 
 	/** @param actions appended to the lesson's log first */
 	open(id: string, actions: ActionLog = []): Promise<void> {
+		if (this.#refuseIfClosed({ kind: "lesson", id })) return Promise.resolve();
 		return this.#open("start", async () => {
 			const { lesson } = await this.#app.client.call("lessons.read", { lesson: id, language: userLanguage() });
 			const { learners } = this.#app;
@@ -50,6 +54,13 @@ export class Lessons {
 			const opened = withApplicableOpening(lesson, await logStore.append(actions), { isFinished, recent });
 			return LessonController.open(this.#app, { lesson: opened, seed: defaultLessonSeed, isAssigned: false }, logStore);
 		});
+	}
+
+	#refuseIfClosed(item: Pick<CourseItem, "kind" | "id">): boolean {
+		const closed = findClosedItem(this.#app, item);
+		if (closed === undefined) return false;
+		this.#app.notify("note", strings.course.notOpen(closed.title, formatDeadline(closed.opens)));
+		return true;
 	}
 
 	async #open(page: "start" | "assignment", load: () => Promise<LessonController>): Promise<void> {
@@ -77,8 +88,12 @@ export class Lessons {
 		this.#showAssignment(assignment);
 	}
 
-	/** @returns false if the library lacks the assignment; the start page then asks for its file */
+	/** @returns false if it is not open yet, or if the library lacks it; the start page then asks for its file */
 	async reopenAssignment(id: string): Promise<boolean> {
+		if (this.#refuseIfClosed({ kind: "assignment", id })) {
+			this.#app.goHome();
+			return false;
+		}
 		const reply = await this.#app.attempt(this.#app.client.call("progress.readAssignment", { assignment: id }));
 		if (reply?.json == null) {
 			this.#app.goHome();

@@ -38,8 +38,69 @@ test("a teacher's selection survives a reload, and is saved once it gives no ans
 	await driver.button("Remove “One link”").click();
 	await page.getByLabel("Add assignment file…").setInputFiles(keyPath);
 	await page.getByText("key.json is the key of an assignment").first().waitFor();
+	await driver.button("Set the opening date of “Week 1”").click();
+	await page.getByLabel("Opening date, in").fill("2099-02-01T09:00");
+	await page.getByText("Students see: 1 February 2099, 09:00").waitFor();
 	const saved = readFileSync(await saveFile(() => driver.button("Save course file").click()), "utf8");
-	expect(readCourse(saved, "saved")).toMatchObject({ title: "Spring", items: [{ title: "Week 1" }, { kind: "lab" }] });
+	const items = [{ title: "Week 1", opens: expect.stringMatching(/^2099-02-01T09:00/) }, { kind: "lab" }];
+	expect(readCourse(saved, "saved")).toMatchObject({ title: "Spring", items });
+	await driver.button("I cancelled the download").click();
+	await page.getByText("No edition yet").waitFor();
+	await page.getByLabel("Opening date, in").fill("");
+	const undated = readFileSync(await saveFile(() => driver.button("Save course file").click()), "utf8");
+	expect(readCourse(undated, "saved")).toMatchObject({ version: 1, edition: 1 });
+});
+
+test("a teacher confirms a reworded option before saving", async () => {
+	const { driver, library } = fixture;
+	const { page, saveFile } = fixture.lab;
+	const author = new CourseAuthor(library);
+	author.addLesson("quiz", quizLesson.replace("] two", "] two sevrers out of five"));
+	author.publish();
+	author.addLesson("quiz", quizLesson.replace("] two", "] two servers out of five"));
+	await driver.button(/For teachers/).click();
+	await driver.button("Make a course").click();
+	const box = page.getByRole("checkbox", { name: /^Same meaning/ });
+	expect(await box.isChecked()).toBe(false);
+	expect(await page.locator(".rewordings mark").allTextContents()).toEqual(["sevrers", "servers"]);
+	expect(await driver.axe()).toEqual([]);
+	await box.check();
+	const saved = readFileSync(await saveFile(() => driver.button("Save course file").click()), "utf8");
+	expect(readCourse(saved, "saved").lessons[0]?.history?.formerOptions).toHaveProperty("majority");
+});
+
+test("an item stays closed until its date, unless the student has begun it", async () => {
+	const { driver, folder } = fixture;
+	const { page } = fixture.lab;
+	const course = page.getByRole("region", { name: "Networks" });
+	const author = new CourseAuthor(join(folder, "teacher"));
+	const install = () => driver.drop({ name: "a.json", bytes: Buffer.from(courseJson(author.publish())) }, "main");
+	author.addLesson("quiz", quizLesson);
+	author.add("lesson", "load-balancer");
+	author.addLesson("later", quizLesson.replace("Quiz", "Later"));
+	for (const id of ["load-balancer", "later"]) author.schedule("lesson", id, "2099-02-01T09:00+01:00");
+	await install();
+	await driver.button("Open lesson “Quiz”").click();
+	await page.getByLabel("Your name").fill("Ada");
+	await page.keyboard.press("Enter");
+	await page.getByText("three", { exact: true }).click();
+	await page.locator(".lesson-foot .go").click();
+	await driver.button("Go to the next step").click();
+	await page.getByText("That was all.").waitFor();
+	await page.locator(".lesson-foot .go").click();
+	await page.locator(".summary-foot").getByRole("button", { name: "Go to all lessons" }).click();
+
+	author.schedule("lesson", "quiz", "2099-02-01T09:00+01:00");
+	await install();
+	await course.getByText("Edition 2").waitFor();
+	expect(await course.getByText("Opens on 1 February 2099, 09:00 (UTC+01:00).").count()).toBe(2);
+	expect(await course.getByRole("button").allInnerTexts()).toEqual(["Open lesson", "Remove course"]);
+	await page.evaluate(() => history.replaceState({ ...history.state, lesson: "load-balancer" }, ""));
+	await page.reload();
+	await page.getByText("“load-balancer” opens on 1 February 2099").first().waitFor();
+
+	await page.evaluate("Date.now = () => Date.parse('2099-02-01T08:00Z')");
+	await driver.button("Open lesson “Later”").waitFor();
 });
 
 test("a student follows the teacher's order, and keeps all work through a new edition", async () => {

@@ -1,6 +1,6 @@
 /** The top of the start page: each installed course in the teacher's order, then the assignments of no course. */
 import { ArrowRight, BookOpen, CircleCheck, FlaskConical } from "lucide-react";
-import { type ReactElement, useState } from "react";
+import { type ReactElement, useEffect, useReducer, useState } from "react";
 import { describeUnmetNeeds } from "../../../application/contract/capabilities.ts";
 import type { CourseView } from "../../../application/contract/course-calls.ts";
 import { builtInNeeds } from "../../../application/contract/material-needs.ts";
@@ -8,12 +8,13 @@ import { type CourseItem, itemKey } from "../../../application/course/course.ts"
 import type { LessonSummary } from "../../../application/lesson/lesson.ts";
 import { ConfirmDialog } from "../../parts/ConfirmDialog.tsx";
 import { useApp } from "../../parts/context.ts";
+import { describeDeadline } from "../../parts/DeadlineField.tsx";
 import { LabOptionsButton } from "../../parts/LabOptionsButton.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { AssignmentCard, AssignmentCards, useListedAssignments } from "../assignments/AssignmentCards.tsx";
 import { FileProblems, LeadCard, openText, useLessonProgress } from "../library/Lessons.tsx";
-import { followCourse, lessonsInCourse } from "../library/state/course-path.ts";
+import { findClosedItem, followCourse, isScheduled, lessonsInCourse } from "../library/state/course-path.ts";
 
 const labels = strings.course;
 
@@ -32,6 +33,21 @@ export function Courses(): ReactElement {
 	);
 }
 
+/** Timers stop while a computer sleeps, so the clock is read again at least this often. */
+const clockCheckMs = 10_000;
+
+/** Renders again when an item opens. */
+function useOpeningTimer({ items }: CourseView): void {
+	const [, render] = useReducer((count: number) => count + 1, 0);
+	const openingsMs = items.filter(isScheduled).map(({ opens }) => Date.parse(opens));
+	useEffect(() => {
+		if (openingsMs.length === 0) return;
+		const delayMs = Math.min(clockCheckMs, Math.min(...openingsMs) - Date.now());
+		const timer = setTimeout(render, delayMs);
+		return () => clearTimeout(timer);
+	});
+}
+
 function Course({ course, isFirst }: { readonly course: CourseView; readonly isFirst: boolean }): ReactElement {
 	const app = useApp();
 	const builtIn = useStore(app.store, (state) => state.lessons);
@@ -41,8 +57,15 @@ function Course({ course, isFirst }: { readonly course: CourseView; readonly isF
 	const { isDone, offeredLearner } = useLessonProgress(lessons);
 	const { listed, learner, isLoading } = useListedAssignments();
 	const [isRemoving, setRemoving] = useState(false);
+	useOpeningTimer(course);
+	const opened = lessons.filter(({ id }) => findClosedItem(app, { kind: "lesson", id }) === undefined);
+	// The card must not say that all lessons are done while some are still to open.
+	const offered = opened.length < lessons.length && opened.every(isDone) ? [] : opened;
 	const renderItem = (item: CourseItem): ReactElement => {
 		const key = itemKey(item);
+		const opens = findClosedItem(app, item)?.opens;
+		if (opens !== undefined)
+			return <MissingRow key={key} title={item.title} about={describeDeadline(opens, labels.opens)} />;
 		const unmet = describeUnmetNeeds(labels.thisItem(item.kind), {
 			needs: builtInNeeds(item.id),
 			lacks: app.state.lacks,
@@ -65,7 +88,7 @@ function Course({ course, isFirst }: { readonly course: CourseView; readonly isF
 					{showsProgress && ` · ${strings.startPage.done(lessons.filter(isDone).length, lessons.length)}`}
 				</span>
 			</div>
-			{(isFirst || showsProgress) && <LeadCard lessons={lessons} numbered={numbered} />}
+			{(isFirst || showsProgress) && <LeadCard lessons={offered} numbered={numbered} />}
 			<div className="assignment-cards" aria-busy={isLoading}>
 				<ol className="rows">{course.items.map(renderItem)}</ol>
 			</div>

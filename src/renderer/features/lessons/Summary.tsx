@@ -10,7 +10,7 @@ import { useApp } from "../../parts/context.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
-import { coursePath } from "../library/state/course-path.ts";
+import { coursePath, findClosedItem } from "../library/state/course-path.ts";
 import { lessonPath, readingOrder } from "../library/state/lesson-path.ts";
 import { useLesson, useLessonState } from "./context.ts";
 import { Experiment } from "./Experiment.tsx";
@@ -38,7 +38,9 @@ export function Summary(): ReactElement {
 		readingOrder(lessonPath(lessons)).filter(
 			(listed) => (listed.isExercise ?? false) === isExercise && (listed.isDesign ?? false) === hasDesign,
 		);
-	const nextLesson = path[path.findIndex((listed) => listed.id === id) + 1];
+	const nextLesson = path
+		.slice(path.findIndex((listed) => listed.id === id) + 1)
+		.find((listed) => findClosedItem(app, { kind: "lesson", id: listed.id }) === undefined);
 	const learned = recap?.learned ?? goals;
 	const textbookTerms = recap?.called ?? Object.keys(terms);
 	const headingRef = useRef<HTMLHeadingElement>(null);

@@ -1,8 +1,9 @@
-/** The order of lessons in a student's courses, which takes precedence over the built-in path. */
+/** The order of lessons in a student's courses, which takes precedence over the built-in path, and opening dates. */
 import type { CourseView } from "../../../../application/contract/course-calls.ts";
-import { hasItem } from "../../../../application/course/course.ts";
+import { type CourseItem, hasItem } from "../../../../application/course/course.ts";
 import type { LessonSummary } from "../../../../application/lesson/lesson.ts";
 import { readStored, writeStored } from "../../../state/session-storage.ts";
+import type { Learners } from "../../learners/state/learner.ts";
 
 const followedKey = "quorate.course";
 
@@ -23,4 +24,22 @@ export function coursePath(
 	const candidates = courses.filter(({ items }) => hasItem(items, { kind: "lesson", id: lesson }));
 	const course = candidates.find(({ id }) => id === readStored(followedKey)) ?? candidates[0];
 	return course && lessonsInCourse(course, lessons);
+}
+
+type ScheduledItem = CourseItem & { readonly opens: string };
+
+export const isScheduled = (item: CourseItem): item is ScheduledItem =>
+	item.opens !== undefined && Date.now() < Date.parse(item.opens);
+
+/** The item with its earliest opening date; undefined if a course has it open, or if the learner has begun it. */
+export function findClosedItem(
+	{ state, learners }: { readonly state: { readonly courses: readonly CourseView[] }; readonly learners: Learners },
+	{ kind, id }: Pick<CourseItem, "kind" | "id">,
+): ScheduledItem | undefined {
+	// After a restart nobody is working yet, and the start page shows the learner who worked last.
+	const learner = learners.current ?? learners.store.get().all[0];
+	if (kind === "lesson" && learner?.lessons.some(({ lesson }) => lesson === id)) return undefined;
+	if (kind === "assignment" && learner?.works.some(({ assignment }) => assignment === id)) return undefined;
+	const items = state.courses.flatMap((course) => course.items).filter((item) => item.kind === kind && item.id === id);
+	return items.every(isScheduled) ? items.toSorted((a, b) => Date.parse(a.opens) - Date.parse(b.opens))[0] : undefined;
 }
