@@ -35,7 +35,8 @@ export const assignmentLimits = {
  * of `program` blocks. Version 6 adds `walkthrough` blocks, `groupSize` and `deadline`. Version 7 adds Python files in
  * `labs`, and the `alternative` of `program` blocks. Version 8 adds design tasks, which earlier releases would take
  * for programs. Version 9 adds `areSolversOff`, `pictures`, and formulas and literal braces in texts.
- * Version 10 adds editions: `edition`, `changes`, the `history` of lessons, and the key's `superseded`.
+ * Version 10 adds editions: `edition`, `changes`, the `history` of lessons, and the key's `superseded` and
+ * `originalCriteria`. It also adds the `criteriaPoints` of a key's written questions.
  */
 export const assignmentVersion = 10;
 
@@ -116,8 +117,10 @@ const answerKeySchema = z.strictObject({
 		}),
 		assignmentLimits.parts,
 	).min(1),
-	/** By `lesson/question`; missing entries get `defaultPoints`. */
+	/** By `lesson/question`; missing entries get `defaultPointsOf`. */
 	points: z.record(text(200), z.number().min(0).max(assignmentLimits.pointsMax)),
+	/** In a corrected key: the result of `originalCriteriaOf` for the first one. */
+	originalCriteria: z.record(text(200), list(text(16), 10)).optional(),
 	/** Programs are marked with consecutive seeds from this secret one. Present if a lesson has a `program` block. */
 	firstTestSeed: seed.optional(),
 });

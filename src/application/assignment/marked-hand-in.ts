@@ -70,6 +70,7 @@ const questionMark = z.strictObject({
 	isDesign: z.literal(true).optional(),
 	expected: markdown,
 	criteria: list(markdown, 10),
+	criteriaDetails: list(z.strictObject({ id: text(16), points: z.number() }), 10).optional(),
 	state: z.enum(markStates),
 	points: z.number().min(0).nullable(),
 	pointsMax: z.number().min(0),

@@ -5,6 +5,7 @@
  */
 import { required } from "../../shared/errors.ts";
 import type { AnswerInput } from "../lesson/action-log.ts";
+import { splitPoints } from "../lesson/criterion-points.ts";
 import { isDesign } from "../lesson/exercise.ts";
 import type { BlockOf } from "../lesson/lesson.ts";
 import type { Level } from "../lesson/level.ts";
@@ -13,6 +14,8 @@ import { asksForHiddenFault } from "../lesson/selection.ts";
 import { fillPlaceholdersAt, type RunPoint, type Simulated } from "../lesson/simulation.ts";
 import { formatNumberWithUnit } from "../lesson/typed-number.ts";
 import { answerText, renderQuestionAndAnswer, type StudentAnswer } from "./answers.ts";
+import { assignmentLimits } from "./assignment.ts";
+import { criterionIds, roundPoints, shareCriteriaPoints, sumPositive } from "./key-criteria.ts";
 import { levelPoints } from "./level-credit.ts";
 import type { GradableBlock } from "./questions.ts";
 
@@ -36,6 +39,8 @@ export interface QuestionMark {
 	readonly expected: string;
 	/** Marking criteria for a free-text answer. */
 	readonly criteria: readonly string[];
+	/** One entry for each criterion. Absent without criteria, and in the results of releases up to 0.5.0. */
+	readonly criteriaDetails?: readonly { readonly id: string; readonly points: number }[] | undefined;
 	readonly state: MarkState;
 	/** Null if the teacher has to mark the answer. */
 	readonly points: number | null;
@@ -74,7 +79,13 @@ export interface ProgramTest extends TestOutcome {
 export const isRefusedDesign = ({ isDesign, test }: QuestionMark): boolean =>
 	isDesign === true && test?.levels !== undefined && test.design === undefined;
 
-export const defaultPoints = 2;
+const plainQuestionPoints = 2;
+
+/** What a question is worth unless the teacher gives it other points. */
+export function defaultPointsOf(question: GradableBlock): number {
+	const stated = question.kind === "write" ? roundPoints(sumPositive(question.criteriaPoints)) : 0;
+	return stated === 0 ? plainQuestionPoints : Math.min(stated, assignmentLimits.pointsMax);
+}
 
 function programPoints({ state, test }: QuestionMark, pointsMax: number): number | null {
 	switch (state) {
@@ -174,12 +185,35 @@ function* formatExpectedAnswer(question: GradableBlock, point: RunPoint | null):
 	}
 }
 
+function* describeCriteria(
+	question: BlockOf<"write">,
+	{ before }: StudentAnswer,
+	{ pointsMax, firstCase = question }: Scoring,
+): Simulated<Pick<QuestionMark, "criteria" | "criteriaDetails">> {
+	const criteria: string[] = [];
+	for (const text of question.criteria)
+		criteria.push(yield* fillPlaceholdersAt(question.criteriaPoints ? splitPoints(text).text : text, before));
+	const ids = criterionIds(firstCase.kind === "write" ? firstCase.criteria : question.criteria);
+	const criteriaDetails = shareCriteriaPoints(question, pointsMax).map((points, index) => ({
+		id: ids[index] ?? "",
+		points,
+	}));
+	return { criteria, ...(criteria.length > 0 && { criteriaDetails }) };
+}
+
+interface Scoring {
+	readonly pointsMax: number;
+	/** The question in the lesson's first case. Its texts identify the criteria, whatever numbers a student has. */
+	readonly firstCase: GradableBlock | undefined;
+}
+
 /** @param question the version from the answer key, with its solution */
 export function* markAnswer(
 	question: GradableBlock,
 	studentAnswer: StudentAnswer,
-	pointsMax: number,
+	scoring: Scoring,
 ): Simulated<Omit<QuestionMark, "lesson" | "run" | "branch">> {
+	const { pointsMax } = scoring;
 	const { input, point, before, language } = studentAnswer;
 	const credit = input === null ? 0 : yield* computeCredit(question, studentAnswer, input);
 	const state: MarkState =
@@ -193,9 +227,6 @@ export function* markAnswer(
 						? "wrong"
 						: "partly";
 	const rendered = yield* renderQuestionAndAnswer(studentAnswer);
-	const criteria: string[] = [];
-	for (const criterion of question.kind === "write" ? question.criteria : [])
-		criteria.push(yield* fillPlaceholdersAt(criterion, before));
 	return {
 		question: question.id,
 		kind: question.kind,
@@ -205,7 +236,7 @@ export function* markAnswer(
 		...(language !== undefined && { language }),
 		...(question.kind === "program" && isDesign(question) && { isDesign: true }),
 		expected: yield* fillPlaceholdersAt(yield* formatExpectedAnswer(question, point), before),
-		criteria,
+		...(question.kind === "write" ? yield* describeCriteria(question, studentAnswer, scoring) : { criteria: [] }),
 		state,
 		points: credit === undefined ? null : creditToPoints(credit, pointsMax),
 		pointsMax,

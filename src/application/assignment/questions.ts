@@ -5,6 +5,7 @@
 import type { BlockOf, Lesson, LessonBlock, LessonStep } from "../lesson/lesson.ts";
 import { asksForHiddenFault } from "../lesson/selection.ts";
 import { shuffledItems } from "../lesson/shuffle.ts";
+import { withCriteriaPoints } from "./key-criteria.ts";
 
 /**
  * `write` is a free-text question, `select` asks for a node, link or event, and `try` asks for a parameter value to run
@@ -73,7 +74,8 @@ function withoutPracticeParts(block: LessonBlock): LessonBlock {
 
 /** The lesson as the key stores it. */
 export function forAnswerKey({ lecture: _, experiment: __, ...lesson }: Lesson): Lesson {
-	const steps = lesson.steps.map((step) => ({ ...step, blocks: step.blocks.map(withoutPracticeParts) }));
+	const convert = (block: LessonBlock): LessonBlock => withCriteriaPoints(withoutPracticeParts(block));
+	const steps = lesson.steps.map((step) => ({ ...step, blocks: step.blocks.map(convert) }));
 	return { ...lesson, steps, earlier: null };
 }
 
@@ -94,8 +96,10 @@ export function withoutAnswers(fullLesson: Lesson, salt: string): Lesson {
 				return { ...block, answer: redactExpression(block, block.answer), tolerance: 0, feedback: "" };
 			case "order":
 				return { ...block, items: shuffle(block.items), feedback: "" };
-			case "write":
-				return { ...block, model: "", criteria: [] };
+			case "write": {
+				const { criteriaPoints: _points, ...question } = block;
+				return { ...question, model: "", criteria: [] };
+			}
 			case "select":
 				return { ...block, condition: redactExpression(block, block.condition), feedback: "" };
 			case "wait":

@@ -78,7 +78,12 @@ export const assignmentCalls = {
 					lesson: text(63),
 					title: text(200),
 					questions: list(
-						z.strictObject({ question: text(63), text: text(20_000), languages: languages.optional() }),
+						z.strictObject({
+							question: text(63),
+							text: text(20_000),
+							defaultPoints: z.number(),
+							languages: languages.optional(),
+						}),
 						200,
 					),
 				}),

@@ -126,6 +126,8 @@ const write = z.strictObject({
 	start: markdown,
 	model: markdown,
 	criteria: list(markdown, 10),
+	/** The points that the criteria state; null for an equal share. Only in answer keys, from format 10 on. */
+	criteriaPoints: list(z.number().min(-100).max(100).nullable(), 10).optional(),
 });
 
 /** Questions that need no run, so a later lesson can repeat them. */

@@ -45,8 +45,9 @@ test.each([
 	["::continue[To $`t`$]{until=2s}", /button/],
 	[
 		":::write{#why}\nWhy?\n\n> Because.\n\n- names 2 points of failure\n- says why (2 points)\n:::",
-		/^16:1 .*count equally/,
+		/^15:1 .*counts 1 point/,
 	],
+	[":::write{#why}\nWhy?\n\n> Because.\n\n- names the faults (1 point each)\n:::", /^15:1 .*only text/],
 ])("%j gets one warning", (body, expected) => {
 	expect(warningsOf(body)).toEqual([expect.stringMatching(expected)]);
 });

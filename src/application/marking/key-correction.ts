@@ -10,7 +10,7 @@ import { QuorateError } from "../../shared/errors.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { type AssignmentKey, assignmentLimits, assignmentVersionFor } from "../assignment/assignment.ts";
 import { deadlineSchema } from "../assignment/deadline.ts";
-import { defaultPoints } from "../assignment/points.ts";
+import { defaultPointsOf } from "../assignment/points.ts";
 import { type GradableBlock, isGradable, qualifiedQuestionId, questionsOf } from "../assignment/questions.ts";
 import type { Lesson, LessonBlock } from "../lesson/lesson.ts";
 import { parsePoints } from "./records.ts";
@@ -83,7 +83,7 @@ export function listCorrectableQuestions({ parts, points }: AssignmentKey): read
 		const versions = occurrences.map(({ block }) => toQuestionVersion(block));
 		return {
 			name,
-			points: points[name] ?? defaultPoints,
+			points: points[name] ?? Math.max(...occurrences.map(({ block }) => defaultPointsOf(block))),
 			cases: new Set(versions.map((version) => JSON.stringify(version))).size === 1 ? versions.slice(0, 1) : versions,
 		};
 	});
@@ -162,8 +162,9 @@ export function withDeadline(answerKey: AssignmentKey, deadline: string | null):
 	const { deadline: _previous, ...assignment } = answerKey.assignment;
 	if (deadline === null) return { ...answerKey, assignment };
 	const versionMin = assignmentVersionFor(assignment.parts);
-	const version = answerKey.version > versionMin ? answerKey.version : versionMin;
-	return { ...answerKey, version, assignment: { ...assignment, version, deadline } };
+	const version = assignment.version > versionMin ? assignment.version : versionMin;
+	const keyVersion = answerKey.version > version ? answerKey.version : version;
+	return { ...answerKey, version: keyVersion, assignment: { ...assignment, version, deadline } };
 }
 
 /** @throws QuorateError `usage` */

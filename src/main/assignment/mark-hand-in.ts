@@ -9,7 +9,7 @@ import type { AssignmentKey } from "../../application/assignment/assignment.ts";
 import { applyFormat1Rules } from "../../application/assignment/format-1-marks.ts";
 import type { HandIn } from "../../application/assignment/hand-in.ts";
 import type { Flag, MarkedHandIn } from "../../application/assignment/marked-hand-in.ts";
-import { defaultPoints, markAnswer, type QuestionMark } from "../../application/assignment/points.ts";
+import { defaultPointsOf, markAnswer, type QuestionMark } from "../../application/assignment/points.ts";
 import {
 	type GradableBlock,
 	isGradable,
@@ -107,12 +107,13 @@ function markLessons(
 				throw new QuorateError("usage", "The key does not fit its assignment", {
 					advice: "Use the key as Quorate has saved it.",
 				});
+			const firstSolved = answerKey.parts[lessonIndex]?.cases[0] ?? solved;
 			const logged = readHandInLog(source, assigned);
 			const blockEndsUs = solved.steps.flatMap(({ blocks }) =>
 				blocks.flatMap((block) => ("untilUs" in block ? [block.untilUs] : [])),
 			);
 			return simulator.withStops([...blockEndsUs, ...logged.timesUs], () =>
-				markLesson(source, { assigned, solved, logged, points: answerKey.points }, simulator),
+				markLesson(source, { assigned, solved, firstSolved, logged, points: answerKey.points }, simulator),
 			);
 		},
 	);
@@ -124,13 +125,15 @@ interface LessonToMark {
 	readonly assigned: AssignedCase;
 	/** The lesson as stored in the answer key, with its solutions. */
 	readonly solved: Lesson;
+	/** The same for the first case. */
+	readonly firstSolved: Lesson;
 	readonly logged: HandInLog;
 	readonly points: AssignmentKey["points"];
 }
 
 function markLesson(
 	{ recordings, handIn }: HandInSource,
-	{ assigned, solved, logged, points }: LessonToMark,
+	{ assigned, solved, firstSolved, logged, points }: LessonToMark,
 	simulator: LessonSimulator,
 ): MarksAndFlags {
 	const watch = expressionsToMark(solved);
@@ -149,10 +152,9 @@ function markLesson(
 				? loggedAnswer.input !== null && (handIn.version === 1 || unusable.size > 0)
 				: unusable.has(question.id);
 		const answer = isRunUnknown ? withoutRun(question, loggedAnswer) : loggedAnswer;
-		const automaticMark = simulator.run(
-			markAnswer(question, answer, points[qualifiedQuestionId(solved.id, question.id)] ?? defaultPoints),
-			watch,
-		);
+		const pointsMax = points[qualifiedQuestionId(solved.id, question.id)] ?? defaultPointsOf(question);
+		const firstCase = questionsOf(firstSolved).find(({ id }) => id === question.id);
+		const automaticMark = simulator.run(markAnswer(question, answer, { pointsMax, firstCase }), watch);
 		const mark = {
 			lesson: solved.id,
 			...automaticMark,

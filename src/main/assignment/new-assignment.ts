@@ -12,7 +12,9 @@ import {
 	assignmentVersionFor,
 	readKey,
 } from "../../application/assignment/assignment.ts";
+import { hasCriteriaPoints } from "../../application/assignment/key-criteria.ts";
 import { hasNewTextSyntax, picturesOfCases, withoutPictures } from "../../application/assignment/part-pictures.ts";
+import { defaultPointsOf } from "../../application/assignment/points.ts";
 import {
 	forAnswerKey,
 	qualifiedQuestionId,
@@ -180,6 +182,7 @@ export interface LessonQuestions {
 	readonly questions: readonly {
 		readonly question: string;
 		readonly text: string;
+		readonly defaultPoints: number;
 		readonly languages?: readonly ProgramLanguage[];
 	}[];
 }
@@ -198,6 +201,7 @@ export function questionsToAssign(lessons: readonly AssignedLesson[]): readonly 
 			questions: questionsOf(lesson).map((block) => ({
 				question: block.id,
 				text: block.text,
+				defaultPoints: defaultPointsOf(block),
 				...(block.kind === "program" && !isDesign(block) && { languages: languagesOf(block) }),
 			})),
 		};
@@ -333,7 +337,7 @@ export async function makeAssignment(
 	}));
 	const answerKey: AssignmentKey = {
 		format: "quorate-key",
-		version: assignment.version,
+		version: solvedLessons.some(hasCriteriaPoints) ? 10 : assignment.version,
 		assignment,
 		parts: solvedParts,
 		points,

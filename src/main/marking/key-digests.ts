@@ -1,6 +1,6 @@
 /** Digests of the parts of an answer key, from which marking finds the questions that a correction has changed. */
 import type { AssignmentKey } from "../../application/assignment/assignment.ts";
-import { defaultPoints } from "../../application/assignment/points.ts";
+import { defaultPointsOf } from "../../application/assignment/points.ts";
 import {
 	type GradableBlock,
 	isGradable,
@@ -38,7 +38,7 @@ export function digestKey(key: AssignmentKey): KeyDigests {
 			const name = qualifiedQuestionId(lesson.id, block.id);
 			const wording = wordingVersions[block.kind];
 			const digest = hashJson(wording === undefined ? block : { block, wording });
-			return { name, digest, points: points[name] ?? defaultPoints };
+			return { name, digest, points: points[name] ?? defaultPointsOf(block) };
 		});
 	const lessons = parts.map(({ cases }) => cases.map(withoutQuestions));
 	return {

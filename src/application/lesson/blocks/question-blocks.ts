@@ -1,4 +1,5 @@
 /** Reads the directives that ask for an answer. Each function returns undefined after an error. Pure. */
+import { findPointsWarning, readCriteriaPoints } from "../criterion-points.ts";
 import { isExpression } from "../expressions.ts";
 import { type BlockOf, lessonLimits } from "../lesson.ts";
 import { itemTexts, readOptions } from "./container-parts.ts";
@@ -47,17 +48,15 @@ export function readOrder(reader: DirectiveReader): BlockOf<"order"> | undefined
 	return { kind: "order", id: attributes.id, text: parts.text, items: itemTexts(parts), feedback: parts.quote };
 }
 
-/** Matches `(2 points)` or `[1 mark]` anywhere, and `2 points:` at the start. */
-const statedPoints = /(?:^|[([])\d[\d.,]* ?(?:point|pt|mark)s?[)\]:]/i;
-const statedPointsMessage =
-	"these points are only text; criteria count equally until you press “Change the points” while marking";
-
 export function readWrite(reader: DirectiveReader): BlockOf<"write"> | undefined {
 	const parts = reader.readQuestion();
 	const attributes = reader.readAttributes("write");
 	if (parts.quote === "") reader.report("expected a model answer: lines that begin with >");
-	for (const { text, at } of parts.items)
-		if (statedPoints.test(text)) reader.textReader.warnings.add(at, statedPointsMessage);
+	const criteriaPoints = readCriteriaPoints(itemTexts(parts));
+	for (const [index, { text, at }] of parts.items.entries()) {
+		const warning = findPointsWarning(text, criteriaPoints[index] ?? null);
+		if (warning !== undefined) reader.textReader.warnings.add(at, warning);
+	}
 	if (attributes === undefined) return undefined;
 	const { id, start = "" } = attributes;
 	return { kind: "write", id, text: parts.text, start, model: parts.quote, criteria: itemTexts(parts) };

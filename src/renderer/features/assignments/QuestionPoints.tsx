@@ -2,7 +2,7 @@
 
 import { type ReactElement, useEffect, useState } from "react";
 import { assignmentLimits } from "../../../application/assignment/assignment.ts";
-import { defaultPoints } from "../../../application/assignment/points.ts";
+import { roundPoints, sumPositive } from "../../../application/assignment/key-criteria.ts";
 import { qualifiedQuestionId } from "../../../application/assignment/questions.ts";
 import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
 import { fillPlaceholders, stripMarkdown } from "../../../application/lesson/lesson-text.ts";
@@ -40,10 +40,9 @@ export function QuestionPoints({ lessons, points, change }: QuestionPointsProps)
 			isCurrent = false;
 		};
 	}, [app, isOpen, lessonsJson]);
-	const questionNames = loadedLessons.flatMap(({ lesson, questions }) =>
-		questions.map(({ question }) => qualifiedQuestionId(lesson, question)),
+	const allPoints = loadedLessons.flatMap(({ lesson, questions }) =>
+		questions.map(({ question, defaultPoints }) => points[qualifiedQuestionId(lesson, question)] ?? defaultPoints),
 	);
-	const totalPoints = questionNames.reduce((total, name) => total + (points[name] ?? defaultPoints), 0);
 	return (
 		<details className="making-points" onToggle={(event) => setOpen(event.currentTarget.open)}>
 			<summary>{labels.points}</summary>
@@ -52,7 +51,7 @@ export function QuestionPoints({ lessons, points, change }: QuestionPointsProps)
 					{loadedLessons.map(({ lesson, title, questions }) => (
 						<fieldset key={lesson}>
 							<legend>{title}</legend>
-							{questions.map(({ question, text }, index) => {
+							{questions.map(({ question, text, defaultPoints }, index) => {
 								const name = qualifiedQuestionId(lesson, question);
 								return (
 									<label key={name} title={toPlainLine(text)}>
@@ -63,7 +62,7 @@ export function QuestionPoints({ lessons, points, change }: QuestionPointsProps)
 											required
 											min={0}
 											max={assignmentLimits.pointsMax}
-											step={0.5}
+											step={defaultPoints % 0.5 === 0 ? 0.5 : 0.01}
 											defaultValue={points[name] ?? defaultPoints}
 											onChange={({ target }) =>
 												target.validity.valid && change({ ...points, [name]: target.valueAsNumber })
@@ -75,7 +74,7 @@ export function QuestionPoints({ lessons, points, change }: QuestionPointsProps)
 						</fieldset>
 					))}
 					<p role="status">
-						<strong>{labels.pointsSum(questionNames.length, totalPoints)}</strong>
+						<strong>{labels.pointsSum(allPoints.length, roundPoints(sumPositive(allPoints)))}</strong>
 					</p>
 				</>
 			)}
