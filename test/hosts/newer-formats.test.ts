@@ -110,7 +110,7 @@ test.each<[file: string, name: string, versionMax: number, read: (folder: TempFo
 	["hand-in", "hand-in format", 4, openNewerHandIn],
 	["hand-in's session", "session format", 4, (folder) => throwFlag(editedSession(folder, setNewerVersion))],
 	// The first database held marks format 2.
-	["marks database", "marks format", 5, (folder) => readNewerDatabase(new TeacherStore(folder.file("marks.db")), 98)],
+	["marks database", "marks format", 6, (folder) => readNewerDatabase(new TeacherStore(folder.file("marks.db")), 98)],
 	["draft", "draft format", 1, readNewerDraft],
 	["journal to resume", "journal format", 1, resumeNewerJournal],
 	["journal to merge", "journal format", 1, mergeNewerJournal],

@@ -129,7 +129,7 @@ export const assignmentCalls = {
 	/** Stores the teacher's input in one transaction. The reply includes the input of other windows. */
 	"marking.save": {
 		request: z.strictObject({ assignment: assignmentId, changes: list(z.union([markEdit, decision]), 10_000) }),
-		reply: markingRecords.pick({ marks: true, decisions: true }).extend({ conflicts: messages }),
+		reply: markingRecords.pick({ marks: true, decisions: true, criteria: true }).extend({ conflicts: messages }),
 	},
 	/** Replaces the roster with the students of a CSV or .xlsx file. `notes` say how the file was understood. */
 	"marking.roster": {

@@ -7,7 +7,16 @@ import { computeTotal, type Total } from "../assignment/marked-hand-in.ts";
 import type { QuestionMark } from "../assignment/points.ts";
 import { qualifiedQuestionId } from "../assignment/questions.ts";
 import type { AttributedUpload } from "./authorship.ts";
-import { type Criterion, createRubricFinder, formatTicks, type RubricFinder, tickedPoints } from "./criteria.ts";
+import {
+	createRubricFinder,
+	formatTicks,
+	type Judgement,
+	judgeTicks,
+	type Rubric,
+	type RubricFinder,
+	stampOf,
+	tickedPoints,
+} from "./criteria.ts";
 import { digestOfAnswer } from "./name-redaction.ts";
 import { compareText, nameKey } from "./names.ts";
 import {
@@ -23,13 +32,13 @@ import {
 import { contentHashOf, isMoved, laterOrder, senderKeyOf, shortDigest } from "./uploads.ts";
 
 /** The effective mark for one answer: the automatic one, or the teacher's if `given` has points or ticks. */
-export interface Mark extends QuestionMark {
+export interface Mark extends QuestionMark, Rubric {
 	/** `lesson/question` */
 	readonly name: string;
 	/** The teacher's mark, if there is one. */
 	readonly given: TeacherMark | undefined;
-	/** The criteria with their points. */
-	readonly rubric: readonly Criterion[];
+	/** Null unless the teacher has ticked criteria. */
+	readonly judgement: Judgement | null;
 	/** The automatic result, which the teacher's points replace. */
 	readonly basis: Basis;
 }
@@ -125,16 +134,21 @@ class MarkIndex {
 
 function applyMark(automatic: QuestionMark, uploadId: string, teacherMarks: MarkIndex, findRubric: RubricFinder): Mark {
 	const namedMark = { ...automatic, name: qualifiedQuestionId(automatic.lesson, automatic.question) };
-	const rubric = findRubric(namedMark.name, automatic);
-	const mark = { ...namedMark, rubric, given: teacherMarks.find(uploadId, namedMark), basis: basisOf(automatic) };
-	const points = mark.given?.value.points ?? tickedPoints(mark.given?.value.ticks, rubric, mark.pointsMax);
+	const criteria = findRubric(namedMark.name, automatic);
+	const { rubric } = criteria;
+	const given = teacherMarks.find(uploadId, namedMark);
+	const judgement = judgeTicks(given?.value ?? emptyMark, criteria);
+	const isOriginal = rubric.every(({ origin }) => origin === "original");
+	const basis = isOriginal ? basisOf(automatic) : { ...basisOf(automatic), criteria: rubric.map(stampOf) };
+	const mark = { ...namedMark, ...criteria, given, judgement, basis };
+	const points = given?.value.points ?? tickedPoints(judgement, rubric, mark.pointsMax);
 	if (points === null) return mark;
 	if (points > mark.pointsMax) return { ...mark, points: null, state: "toMark" };
 	return { ...mark, points, state: points === mark.pointsMax ? "right" : points === 0 ? "wrong" : "partly" };
 }
 
-function invalidMarkNotes({ name, given, pointsMax, rubric }: Mark): readonly string[] {
-	const unknown = given?.value.ticks?.filter((index) => index >= rubric.length) ?? [];
+function invalidMarkNotes({ name, given, pointsMax, judgement }: Mark): readonly string[] {
+	const unknown = judgement?.unknownTicks ?? [];
 	if (unknown.length > 0)
 		return [`You ticked ${formatTicks(unknown)} for ${name}, which has no such criterion. The ticks do not count.`];
 	const points = given?.value.points ?? 0;
@@ -170,11 +184,11 @@ function toAutomaticAuthors(students: readonly Student[] = []): Attempt["automat
 /** @param automaticAuthors by upload id: the students on the roster whom it fits without the teacher's decision */
 export function buildAttempts(
 	uploads: readonly AttributedUpload[],
-	{ marks: teacherMarks, decisions }: Pick<MarkingRecords, "marks" | "decisions">,
+	records: Pick<MarkingRecords, "marks" | "decisions" | "criteria">,
 	automaticAuthors: ReadonlyMap<string, readonly Student[]>,
 ): readonly Attempt[] {
-	const index = new MarkIndex(teacherMarks, uploads);
-	const findRubric = createRubricFinder(decisions);
+	const index = new MarkIndex(records.marks, uploads);
+	const findRubric = createRubricFinder(records);
 	const uploadsByWorkId = Map.groupBy(uploads, ({ id, result }) => result?.work || id);
 	const identicalUploads = Map.groupBy(uploads, (upload) => `${toSubmissionId(upload)} ${contentHashOf(upload.id)}`);
 	return [...identicalUploads.values()].flatMap(([upload, ...copies]): readonly Attempt[] => {

@@ -6,16 +6,17 @@
  *     files -> uploads -> groups of students (with the roster) -> attempts with marks -> results
  */
 import { pluraliseUngrouped } from "../../shared/plural.ts";
+import { roundPoints } from "../assignment/key-criteria.ts";
 import { type Attempt, buildAttempts, type Mark } from "./attempts.ts";
 import { type AttributedUpload, resolveStudent } from "./authorship.ts";
-import { roundPoints, sumPoints } from "./criteria.ts";
+import { reachablePoints } from "./criteria.ts";
 import { type Identities, identifyStudents } from "./identities.ts";
 import { followSuccessors } from "./list-change.ts";
 import { withZeroForMissing } from "./missing-work.ts";
 import { compareText, isAnonymousUploader, nameKey, nameSortKey } from "./names.ts";
 import { otherWorkWarnings } from "./other-work.ts";
 import { type PartnerClaim, partnerWarnings } from "./partners.ts";
-import { accountKey, type MarkingRecords, type ReceivedFile, type Student } from "./records.ts";
+import { accountKey, type MarkingRecords, markingLimits, type ReceivedFile, type Student } from "./records.ts";
 import { decisionsOf, type MarkingRules, readRules } from "./rules.ts";
 import { numbersAgree } from "./student-numbers.ts";
 import { deriveStudentOutcome, type Participation, type StudentOutcome } from "./student-outcome.ts";
@@ -198,14 +199,12 @@ function missingLatenessWarnings(students: readonly StudentResult[], { latePenal
 	];
 }
 
-function criteriaWarnings(attempts: readonly Attempt[]): readonly string[] {
-	const marksByName = new Map(attempts.flatMap(({ marks }) => marks.map((mark) => [mark.name, mark])));
-	return [...marksByName.values()]
-		.filter(({ rubric, pointsMax }) => rubric.length > 0 && sumPoints(rubric) < roundPoints(pointsMax))
-		.map(
-			({ name, rubric, pointsMax }) =>
-				`The criteria of ${name} add up to only ${sumPoints(rubric)} of ${pluraliseUngrouped(pointsMax, "point")}.`,
-		);
+function criteriaWarning({ name, criteria, rubric, pointsMax }: Mark): string | [] {
+	if (rubric.filter(({ origin }) => origin !== "marking").length < criteria.length)
+		return `${name} has had more than ${markingLimits.criteria} criteria, so its newest ones are missing. Type its points.`;
+	const sum = reachablePoints(rubric, pointsMax);
+	if (rubric.length === 0 || sum >= roundPoints(pointsMax)) return [];
+	return `The criteria of ${name} add up to only ${sum} of ${pluraliseUngrouped(pointsMax, "point")}.`;
 }
 
 function deriveAttempts(records: MarkingRecords, identities: Identities): readonly Attempt[] {
@@ -329,7 +328,7 @@ export function deriveClassResults(records: MarkingRecords): ClassResults {
 		warnings: [
 			...warnings,
 			...otherWorkWarnings(attempts),
-			...criteriaWarnings(contenders),
+			...new Set(contenders.flatMap(({ marks }) => marks.flatMap(criteriaWarning))),
 			...withdrawalWarnings(replaced, attempts),
 			...missingLatenessWarnings(students, rules),
 		],

@@ -28,17 +28,23 @@ export function questionTitle({ asked }: Mark, charsMax: number): string {
 	return characters.length <= charsMax ? characters.join("") : `${characters.slice(0, charsMax - 1).join("")}…`;
 }
 
-/** A verdict for each criterion, if the teacher used ticks. It has points only if the ticks give the answer's points. */
+/**
+ * A verdict for each criterion that the teacher has judged by ticks; of the deductions, only those that apply. It has
+ * points only if the ticks give the answer's points.
+ */
 export function judgeCriteria({
 	rubric,
+	judgement,
 	given,
 	points,
 }: Mark): readonly { readonly verdict: string; readonly text: string }[] {
-	const { ticks, points: ownPoints } = given?.value ?? {};
-	if (ticks === undefined || points === null) return [];
-	return rubric.map((criterion, index) => {
-		const met = ownPoints === null ? `Met (${formatCriterionPoints(criterion)})` : "Met";
-		return { verdict: ticks.includes(index) ? met : "Not met", text: criterion.text };
+	if (judgement === null || points === null) return [];
+	return rubric.flatMap((criterion) => {
+		const { text } = criterion;
+		const isDeduction = criterion.points < 0;
+		const amount = given?.value.points === null ? ` (${formatCriterionPoints(criterion)})` : "";
+		if (judgement.ticked.includes(criterion)) return { verdict: `${isDeduction ? "Deduction" : "Met"}${amount}`, text };
+		return isDeduction || judgement.unseen.includes(criterion) ? [] : { verdict: "Not met", text };
 	});
 }
 

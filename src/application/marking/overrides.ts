@@ -58,14 +58,21 @@ function reviewMark({ name, basis: now }: Mark, points: number, before: Basis | 
 	return `${given}. Its expected answer has changed since.`;
 }
 
-/** Ticks follow a new maximum by themselves, so only a new model answer needs a review. */
+/** Ticks follow a new maximum by themselves, so only a new model answer or a new criterion needs a review. */
+function reviewTicks({ name, given, basis, judgement, points }: Mark): string | null {
+	// Ticks that do not count cannot be kept. Their answer waits to be marked.
+	if (judgement === null || points === null) return null;
+	const ticked = `You ticked the criteria of ${name}`;
+	if ((given?.value.basis ?? basis).digest !== basis.digest) return `${ticked}. Its expected answer has changed since.`;
+	const unseen = judgement.unseen.map(({ letter }) => letter);
+	return unseen.length === 0 ? null : `${ticked} before it had ${unseen.join(" and ")}.`;
+}
+
 function toTicksOverride(attempt: Attempt, mark: Mark, ticks: readonly number[]): Override {
-	const basis = mark.given?.value.basis;
-	const isStale = basis !== undefined && basis.digest !== mark.basis.digest;
 	return {
 		subject: mark.name,
-		review: isStale ? `You ticked the criteria of ${mark.name}. Its expected answer has changed since.` : null,
-		hasBasis: basis !== undefined,
+		review: reviewTicks(mark),
+		hasBasis: mark.given?.value.basis !== undefined,
 		keep: editMark(attempt, mark, { ticks }),
 		withdraw: editMark(attempt, mark, { ticks: undefined }),
 	};

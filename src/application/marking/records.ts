@@ -12,7 +12,9 @@ export const markingLimits = {
 	files: 20_000,
 	students: 20_000,
 	groupSize: 100,
-	criteria: 10,
+	/** Of one question, with those that were removed. */
+	criteria: 20,
+	criterionChars: 1_000,
 	commentChars: 32_768,
 	/** The window sends a table file in a single message. */
 	windowFileBytes: 4_000_000,
@@ -34,6 +36,19 @@ const criterionIndex = z
 	.int()
 	.min(0)
 	.max(markingLimits.criteria - 1);
+
+const criterionPoints = z.number().min(-markingLimits.points).max(markingLimits.points).nullable();
+const criterionText = text(markingLimits.criterionChars);
+
+/**
+ * The ids of all criteria that a question has ever had. The list only grows, so an index (shown as a letter) always
+ * means the same criterion. The first `originalCount` are those of the assignment's first edition.
+ */
+export const criteriaIndex = z.strictObject({
+	ids: list(text(16), markingLimits.criteria),
+	originalCount: z.int().min(0),
+});
+export type CriteriaIndex = Infer<typeof criteriaIndex>;
 
 const account = z.strictObject({ platform: z.enum(platforms), id: text(60) });
 export type Account = Infer<typeof account>;
@@ -104,7 +119,13 @@ export type Roster = Infer<typeof roster>;
  * The automatic result that the teacher saw when overriding it. The override returns for review when the result changes.
  * `digest` covers the rest of what the teacher judged: the model answer of a text, or the file behind a total.
  */
-const basis = z.strictObject({ points, pointsMax: z.number().min(0), digest: text(16) });
+const basis = z.strictObject({
+	points,
+	pointsMax: z.number().min(0),
+	digest: text(16),
+	/** The stamps of the criteria that the teacher saw. Absent if these were all original ones. Needs format 6. */
+	criteria: list(text(17), markingLimits.criteria).optional(),
+});
 export type Basis = Infer<typeof basis>;
 
 /**
@@ -172,13 +193,25 @@ export const decision = z.discriminatedUnion("kind", [
 		students: list(student, markingLimits.groupSize).nullable(),
 		basis: text(16).optional(),
 	}),
-	/** The points of one criterion, out of the maximum that its question had then. Needs format 5. */
+	/** The points of one criterion, out of the maximum that its question had then. Needs format 5, or 6 if negative. */
 	z.strictObject({
 		kind: z.literal("criterion"),
 		question: id,
 		index: criterionIndex,
-		points,
+		points: criterionPoints,
 		pointsMax: z.number().min(0),
+	}),
+	/**
+	 * Rewords a criterion, or adds one with its points. An empty text restores the key's wording, or removes an added
+	 * criterion. `before` is the teacher's earlier text. Needs format 6.
+	 */
+	z.strictObject({
+		kind: z.literal("criterionText"),
+		question: id,
+		id: text(16),
+		text: criterionText,
+		before: criterionText,
+		added: z.strictObject({ points: criterionPoints, pointsMax: z.number().min(0) }).optional(),
 	}),
 	/** Whether these two students count as partners when one of them names the other. */
 	z.strictObject({ kind: z.literal("partners"), students: list(student, 2), isAccepted: z.boolean() }),
@@ -202,6 +235,8 @@ export const markingRecords = z.strictObject({
 	/** Oldest first, like `decisions`. */
 	marks: z.array(teacherMark),
 	decisions: z.array(decision),
+	/** By `lesson/question`. */
+	criteria: z.record(id, criteriaIndex).optional(),
 	/** From the key. Absent for an older key, with which a named partner counts without confirmation. */
 	groupSize: groupSize.optional(),
 });

@@ -6,7 +6,10 @@
 import { existsSync, mkdtempSync, readdirSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import type { AssignmentKey } from "../../application/assignment/assignment.ts";
+import { originalCriteriaOf } from "../../application/assignment/key-criteria.ts";
 import { type MarkedHandIn, markedHandIn } from "../../application/assignment/marked-hand-in.ts";
+import type { QuestionMark } from "../../application/assignment/points.ts";
+import { qualifiedQuestionId } from "../../application/assignment/questions.ts";
 import { isInPart, type Part } from "../../application/batch/part.ts";
 import { type ClassResults, deriveClassResults, studentLabel } from "../../application/marking/class-results.ts";
 import { withDownloads } from "../../application/marking/downloads.ts";
@@ -256,6 +259,7 @@ export class ClassMarking {
 		const stored = this.store.read((tables) => ({
 			marks: tables.marks(),
 			decisions: tables.decisions(),
+			criteria: tables.criteria(),
 			rosters: tables.entries("roster"),
 			downloads: tables.entries("download"),
 		}));
@@ -265,6 +269,7 @@ export class ClassMarking {
 			results,
 			marks: stored?.marks ?? [],
 			decisions: stored?.decisions ?? [],
+			criteria: stored?.criteria ?? {},
 			...(groupSize !== undefined && { groupSize }),
 		};
 		// A new output folder inherits the latest roster that identifies at least half of the students who have points.
@@ -282,6 +287,20 @@ export class ClassMarking {
 
 	results(): ClassResults {
 		return deriveClassResults(this.records());
+	}
+
+	/** Gives a permanent letter to each criterion that has none yet. Call before the teacher sees or ticks them. */
+	#indexCriteria(): void {
+		const marks = [...this.#resultCache.read().values()].flatMap(({ result }) => result.questions);
+		const written = Map.groupBy(
+			marks.filter(({ kind }) => kind === "write"),
+			({ lesson, question }) => qualifiedQuestionId(lesson, question),
+		);
+		const idsOf = ({ criteriaDetails = [] }: QuestionMark): readonly string[] => criteriaDetails.map(({ id }) => id);
+		this.store.write((tables) => {
+			for (const [name, ids] of Object.entries(originalCriteriaOf(this.key))) tables.indexCriteria(name, ids);
+			for (const [name, versions] of written) tables.indexCriteria(name, versions.flatMap(idsOf));
+		});
 	}
 
 	/**
@@ -316,6 +335,7 @@ export class ClassMarking {
 	 * @returns this folder's parsed texts.csv as `sheet`, its rows with teacher input, and the warnings of all folders
 	 */
 	importSheets(): ReturnType<typeof importTextsSheet> & { readonly sheet: TextsSheet } {
+		this.#indexCriteria();
 		let results: ClassResults | undefined;
 		const importFrom = (scope: string, folder: string): ReturnType<ClassMarking["importSheets"]> => {
 			const path = join(folder, "texts.csv");

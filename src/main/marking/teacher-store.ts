@@ -4,22 +4,29 @@
  * value is ever erased.
  */
 import { randomBytes } from "node:crypto";
+import { extendIndex } from "../../application/marking/criteria.ts";
 import { mergeEdit } from "../../application/marking/mark-merge.ts";
 import {
+	type CriteriaIndex,
+	criteriaIndex,
 	type Decision,
 	decision,
 	type MarkEdit,
+	markingLimits,
 	markValue,
 	roster,
 	type TeacherMark,
 	teacherMark,
 } from "../../application/marking/records.ts";
+import { type DecisionOf, decisionsOf } from "../../application/marking/rules.ts";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
 import type { Database, Row } from "../database/database.ts";
 import { type DatabaseFormat, TransactionalDatabase } from "../database/transactional-database.ts";
 
-/** Marks format 5. Only ticks and the points of criteria need it. */
-const criteriaUserVersion = 4;
+/** Marks format 5 has ticks and the points of criteria. Format 6 has added, reworded and negative criteria. */
+const criteriaUserVersions = { ticks: 4, changes: 5 } as const;
+
+const isBeyondFormat5 = (index: number): boolean => index >= 10;
 
 const format: DatabaseFormat = {
 	/** "QMRK". */
@@ -33,7 +40,7 @@ const format: DatabaseFormat = {
 		"SELECT 1",
 		"SELECT 1",
 	],
-	userVersionMax: criteriaUserVersion,
+	userVersionMax: criteriaUserVersions.changes,
 	versionName: "marks format",
 	// Format 1 had no database.
 	firstVersion: 2,
@@ -56,6 +63,8 @@ const topics = {
 	sheet: z.literal(true),
 	/** The files of each download that the window has opened, by their path in its hand-in folder. */
 	download: z.strictObject({ download: z.string(), path: z.string() }),
+	/** By `lesson/question`. Earlier releases ignore it, and cannot read a key or marks that depend on it. */
+	criteria: criteriaIndex,
 	/** By row of a texts.csv: the cells at the last import. */
 	imported: markValue,
 	/** By student: totals that Quorate wrote into gradebooks, and may therefore replace there. */
@@ -111,7 +120,8 @@ export class TeacherTables {
 		const current = row === undefined ? edit.before : parseRow(teacherMark, row).value;
 		const { value, conflicts } = mergeEdit(current, edit);
 		if (JSON.stringify(value) === JSON.stringify(current)) return conflicts;
-		if (value.ticks !== undefined) this.#requireCriteriaFormat();
+		if (value.ticks !== undefined) this.#requireFormat("ticks");
+		if (value.basis?.criteria !== undefined || value.ticks?.some(isBeyondFormat5)) this.#requireFormat("changes");
 		const mark: TeacherMark = { target: edit.target, value, revision: randomBytes(8).toString("hex") };
 		this.#database
 			.prepare("INSERT INTO marks (attempt, question, revision, json) VALUES (?, ?, ?, ?)")
@@ -119,8 +129,30 @@ export class TeacherTables {
 		return conflicts;
 	}
 
-	#requireCriteriaFormat(): void {
-		this.#database.execute(`PRAGMA user_version = ${criteriaUserVersion}`);
+	#requireFormat(feature: keyof typeof criteriaUserVersions): void {
+		const version = Math.max(criteriaUserVersions[feature], Number(this.#database.pragma("user_version")));
+		this.#database.execute(`PRAGMA user_version = ${version}`);
+	}
+
+	criteria(): { readonly [question: string]: CriteriaIndex } {
+		return Object.fromEntries(this.entries("criteria"));
+	}
+
+	/** Gives each new criterion of the question the next index. */
+	indexCriteria(question: string, ids: readonly string[]): CriteriaIndex {
+		const known = this.criteria()[question];
+		const extended = extendIndex(known, ids);
+		if (extended.ids.length !== known?.ids.length) this.put("criteria", question, extended);
+		return extended;
+	}
+
+	#findTextConflicts({ question, id, text, before }: DecisionOf<"criterionText">): readonly string[] {
+		if (!this.indexCriteria(question, [id]).ids.includes(id))
+			return [`“${text}” was not added, because ${question} has had ${markingLimits.criteria} criteria.`];
+		const texts = decisionsOf(this.decisions(), "criterionText");
+		const current = texts.findLast((entry) => entry.question === question && entry.id === id)?.text ?? "";
+		if (["", text, before].includes(current)) return [];
+		return [`A criterion of ${question} was also reworded elsewhere. Your text replaces “${current}”.`];
 	}
 
 	decisions(): readonly Decision[] {
@@ -133,9 +165,12 @@ export class TeacherTables {
 	/** Stores a decision or a mark edit. @returns a description of each conflict with another writer */
 	apply(change: Decision | MarkEdit): readonly string[] {
 		if ("target" in change) return this.edit(change);
-		if (change.kind === "criterion") this.#requireCriteriaFormat();
+		const conflicts = change.kind === "criterionText" ? this.#findTextConflicts(change) : [];
+		if (change.kind === "criterionText") this.#requireFormat("changes");
+		if (change.kind === "criterion")
+			this.#requireFormat((change.points ?? 0) < 0 || isBeyondFormat5(change.index) ? "changes" : "ticks");
 		this.#database.prepare("INSERT INTO decisions (json) VALUES (?)").run(JSON.stringify(decision.parse(change)));
-		return [];
+		return conflicts;
 	}
 
 	/** All key-value entries of a topic, oldest first. */

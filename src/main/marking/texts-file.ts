@@ -82,12 +82,20 @@ export interface TextsSheet {
 
 export const emptySheet: TextsSheet = { rows: [], extraColumns: [], hasTicks: true, separator: ",", decimalSign: "." };
 
-const formatBasis = ({ points, pointsMax, digest }: Basis): string => `${points ?? ""}/${pointsMax}/${digest}`;
+const formatBasis = ({ points, pointsMax, digest, criteria = [] }: Basis): string =>
+	[points ?? "", pointsMax, digest, ...criteria].join("/");
 
 function parseBasis(text: string): Basis | undefined {
-	const [, points = "", maximum = "", digest = ""] = /^([\d.]*)\/([\d.]+)\/(\w{16})?$/.exec(text) ?? [];
+	const [, points = "", maximum = "", digest = "", stamps = ""] =
+		/^([\d.]*)\/([\d.]+)\/(\w{16})?((?:\/\w{1,17}){0,20})$/.exec(text) ?? [];
 	const pointsMax = parsePoints(maximum);
-	return pointsMax === undefined ? undefined : { points: parsePoints(points) ?? null, pointsMax, digest };
+	if (pointsMax === undefined) return undefined;
+	return {
+		points: parsePoints(points) ?? null,
+		pointsMax,
+		digest,
+		...(stamps !== "" && { criteria: stamps.slice(1).split("/") }),
+	};
 }
 
 function parseReference({ mark, text }: TextRow["cells"]): TextRow["reference"] {

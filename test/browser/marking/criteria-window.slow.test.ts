@@ -28,11 +28,28 @@ test("a teacher ticks criteria and reuses a comment by keyboard, then changes a 
 	expect(await page.getByRole("combobox", { name: "Comment" }).inputValue()).toBe("Name the server.");
 	expect(await totals()).toEqual([5.33, 4, 4.67]);
 
-	await driver.button("Change the points").click();
+	await driver.button("Change criteria").click();
 	await page.getByLabel("Points for A").pressSequentially("1,25\n");
 	await page.getByText("1.25 points").waitFor();
 	await page.getByText("Your marks are saved.").waitFor();
 	await page.reload();
 	await page.getByText("All answers are marked.").waitFor();
+	expect(await totals()).toEqual([5.92, 4, 5.25]);
+
+	await page.getByRole("button", { name: /^Student 1.*uestion 4/ }).click();
+	await driver.button("Change criteria").click();
+	await page.getByLabel("Text of B").fill("names both directions");
+	await page.getByLabel("New criterion").pressSequentially("blames the client (-1 point)\t");
+	await page.getByLabel("Points for D").fill("-0,5");
+	expect(await driver.axe()).toEqual([]);
+	await driver.button("Done").click();
+	await page.getByText("before it had D").waitFor();
+	expect(await totals()).toEqual([5.92, 4, 5.25]);
+	await page.getByRole("checkbox", { name: "names both directions", checked: true }).press("d");
+	await page.getByText("before it had D").waitFor({ state: "detached" });
+	expect(await totals()).toEqual([5.42, 4, 5.25]);
+	await driver.button("Change criteria").click();
+	await driver.button("Remove D").click();
+	await page.getByText("Your marks are saved.").waitFor();
 	expect(await totals()).toEqual([5.92, 4, 5.25]);
 });

@@ -75,7 +75,40 @@ test("the ticks of two markers' copies merge with a warning, and a copy without 
 	expect(await enter("points", ["2"])).toContain("both ticks and points");
 });
 
-test("marks get format 5 only with the first tick", async () => {
+test("an added deduction changes no points, returns ticked answers for review, and can be removed", async () => {
+	const { course, enter, points } = await setUp();
+	await enter(ticked, ["A B", "A", "C"]);
+	const criterionText = [`${question}=blames the client (-1 point)`, `${question}:B=names both directions`];
+	await course.mark({ criterionText });
+	expect(await course.mark({ criterionText })).toContain("before it had D.");
+	expect(points()).toEqual(["1.33", "0.67", "0.67"]);
+	expect(course.rows("marks/texts.csv")[0]?.["a good answer"]).toMatch(/\nD. blames the client \(−1 point\)$/);
+	expect((await enter(ticked, ["A B D", "A D", "C"])).match(/LOOK Student \d/g)).toEqual(["LOOK Student 3"]);
+	expect(points()).toEqual(["0.33", "0", "0.67"]);
+	expect(course.pages()[0]).toMatch(/both directions.*Met.*blames the client.*Deduction \(−1 point\)/s);
+	expect(course.pages()[2]).not.toContain("blames");
+	expect(await course.mark({ criterionText: [`${question}:D=`] })).not.toContain("LOOK");
+	expect(points()).toEqual(["1.33", "0.67", "0.67"]);
+	await course.mark({ criterionText: [`${question}=gives an example (1 point)`] });
+	expect(points()).toEqual(["1.33", "0.67", "0.67"]);
+	expect(course.pages()[0]).not.toContain("gives an example");
+	expect(await course.mark({ keep: ["all"] })).not.toContain("LOOK");
+	expect(course.pages()[0]).toMatch(/gives an example.*Not met/s);
+	for (const bad of ["=no points", "=too much (-3 points)", ":F=missing", `:A=${"x".repeat(1_001)}`])
+		await expect(course.mark({ criterionText: [`${question}${bad}`] }), bad).rejects.toMatchObject({ code: "usage" });
+});
+
+test("a colleague's letter for another added criterion does not count", async () => {
+	const [mine, theirs] = [await setUp(), await setUp()];
+	await mine.course.mark({ criterionText: [`${question}=is short (1 point)`] });
+	await theirs.course.mark({ criterionText: [`${question}=is long (-1 point)`] });
+	theirs.course.editTexts(() => ({ [ticked]: "A D" }));
+	mine.course.write("marks/texts.csv", theirs.course.read("marks/texts.csv"));
+	expect(await mine.course.mark()).toContain("You ticked D");
+	expect(mine.points()[0]).toBe("to mark");
+});
+
+test("marks get format 5 only with the first tick, and format 6 with a deduction", async () => {
 	const { course, enter } = await setUp();
 	const readFormat = (): number => {
 		const database = Database.open(course.file(`marking-${criteriaKey.assignment.id}.db`), "read");
@@ -87,6 +120,9 @@ test("marks get format 5 only with the first tick", async () => {
 	expect(readFormat()).toBe(4);
 	await enter(ticked, ["", "A"]);
 	expect(readFormat()).toBe(5);
+	await course.mark({ criterion: [`${question}:C=-1`] });
+	await enter(ticked, ["", "A B"]);
+	expect(readFormat()).toBe(6);
 });
 
 const asMoodleShows = (html: string): string =>

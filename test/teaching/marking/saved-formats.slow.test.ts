@@ -3,14 +3,18 @@
  * docs/reference/versions.md. All set the points of two answers, a total and an author. Format 3 also has a late
  * penalty of 1 point a day, and an extension of 2 days for the student who is 3 days late. format-4.zip adds
  * a grace period of one day, an accepted partner, 0 points for a missing student, and anonymous marking.
- * format-5.zip is another class, with ticked criteria, of which the first gives 1.5 points.
+ * format-5.zip is another class, with ticked criteria, of which the first gives 1.5 points. In format-6.zip, the key
+ * (format 10) states the points of two criteria; the first is reworded, and a deduction is added.
  */
 import { readFileSync } from "node:fs";
 import { unzipSync } from "fflate/browser";
 import { expect, test } from "vitest";
+import { originalCriteriaOf } from "../../../src/application/assignment/key-criteria.ts";
+import { questionsOf } from "../../../src/application/assignment/questions.ts";
 import { Database } from "../../../src/main/database/database.ts";
-import { correctKeyFile } from "../../../src/main/marking/key-file.ts";
+import { correctKeyFile, readKeyFile } from "../../../src/main/marking/key-file.ts";
 import { Course } from "./course.ts";
+import { withCriteria } from "./criteria-course.ts";
 
 function openSaved(format: number) {
 	const course = new Course();
@@ -77,4 +81,23 @@ test("marks in format 5 keep their ticks and the points of their criteria", asyn
 	const { course, mark } = openSaved(5);
 	expect(await mark()).not.toContain("LOOK");
 	expect(course.columns(["one-link/why"])).toEqual(["1.5", "1.33", "0"]);
+});
+
+test("marks in format 5 keep their ticks if the criteria are reordered before this release first marks", async () => {
+	const { course, key, mark } = openSaved(5);
+	const original = readKeyFile(key);
+	const criteria = original.parts
+		.flatMap(({ cases }) => cases.flatMap(questionsOf))
+		.flatMap((block) => (block.kind === "write" ? block.criteria : []));
+	const corrected = withCriteria(original, criteria.toReversed());
+	course.write("quiz.key.json", JSON.stringify({ ...corrected, originalCriteria: originalCriteriaOf(original) }));
+	expect(await mark()).not.toContain("LOOK");
+	expect(course.columns(["one-link/why"])).toEqual(["1.5", "1.33", "0"]);
+});
+
+test("marks in format 6 keep their added, reworded and negative criteria", async () => {
+	const { course, mark } = openSaved(6);
+	expect(await mark()).toMatch(/LOOK Student 3.*before it had C/);
+	expect(course.columns(["one-link/why"])).toEqual(["2", "0", "0.5"]);
+	expect(course.pages()[0]).toMatch(/names the delay.*Met \(2 points\)/s);
 });

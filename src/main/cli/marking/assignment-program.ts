@@ -98,6 +98,12 @@ export function addMarkCommand({ program, terminal, finish }: CommandContext): v
 			collect,
 			[],
 		)
+		.option(
+			"--criterion-text <criterion=text>",
+			"add a criterion (lesson/question=TEXT), or reword one (lesson/question:A=TEXT); can be repeated",
+			collect,
+			[],
+		)
 		.option("--accept <student>", "accept the partners in a hand-in; a student or all; can be repeated", collect, [])
 		.option("--reject <student>", "reject the partners in a hand-in; a student or all; can be repeated", collect, [])
 		.option("--late-penalty <amount>", "such as 10%, 10%/day, 2 or 2/day (points); none removes it")

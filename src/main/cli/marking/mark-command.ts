@@ -129,7 +129,7 @@ export async function markCommand(
 	if (classList === null && gradebookFile !== null && platform !== undefined && hasDecisions(flags))
 		marking.setRoster(readClassList(gradebookFile.table).roster);
 	if (rules.length > 0) marking.store.write((tables) => rules.map((rule) => tables.apply(rule)));
-	applyDecisions(marking, flags);
+	warn(applyDecisions(marking, flags));
 	marking.rememberBases();
 	const withoutAnswers = flags.withoutAnswers === true;
 	const exported = exportGradebook(marking, {

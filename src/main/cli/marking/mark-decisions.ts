@@ -3,13 +3,15 @@
  * before any is stored.
  */
 
-import { editMark } from "../../../application/marking/attempts.ts";
+import { splitPoints } from "../../../application/lesson/criterion-points.ts";
+import { editMark, type Mark } from "../../../application/marking/attempts.ts";
 import type { ClassResults, StudentResult } from "../../../application/marking/class-results.ts";
+import { type Criterion, decideCriterionText, parseCriterionPoints } from "../../../application/marking/criteria.ts";
 import { nameKey } from "../../../application/marking/names.ts";
 import { type Change, withBasis } from "../../../application/marking/overrides.ts";
 import { decidePartner, isUnconfirmed } from "../../../application/marking/partners.ts";
 import { type Decision, markingLimits, parsePoints } from "../../../application/marking/records.ts";
-import { QuorateError } from "../../../shared/errors.ts";
+import { QuorateError, required } from "../../../shared/errors.ts";
 import { suggestionHint } from "../../../shared/text/nearest.ts";
 import type { ClassMarking } from "../../marking/class-marking.ts";
 
@@ -17,6 +19,7 @@ export interface DecisionFlags {
 	readonly assign: readonly string[];
 	readonly set: readonly string[];
 	readonly criterion?: readonly string[];
+	readonly criterionText?: readonly string[];
 	readonly late?: readonly string[];
 	readonly extend?: readonly string[];
 	readonly keep?: readonly string[];
@@ -105,20 +108,57 @@ function parseSet(results: ClassResults, argument: string): Change {
 	return editMark(best, mark, { points });
 }
 
-function parseCriterion({ contenders }: ClassResults, argument: string): Decision {
+/** Without a letter, finds only the question. Hand-ins of different editions can have different criteria. */
+function findCriterion(
+	{ contenders }: ClassResults,
+	question: string,
+	letter: string | undefined,
+): readonly [Mark, Criterion | undefined] {
+	for (const mark of contenders.flatMap(({ marks }) => marks)) {
+		const criterion = mark.rubric.find((candidate) => candidate.letter === letter?.toUpperCase());
+		const isWanted = letter === undefined ? mark.kind === "write" : criterion !== undefined;
+		if (mark.name === question && isWanted) return [mark, criterion];
+	}
+	const missing = letter === undefined ? `written question ${question}` : `criterion ${question}:${letter}`;
+	throw new QuorateError("usage", `There is no ${missing}`, {
+		advice: "texts.csv has the lesson, the question's id and the letters.",
+	});
+}
+
+function checkCriterionPoints({ name, pointsMax }: Mark, points: number | null): void {
+	if (Math.abs(points ?? 0) > pointsMax)
+		throw new QuorateError("usage", `${name} gives at most ${pointsMax} points; found ${points}`);
+}
+
+function parseCriterion(results: ClassResults, argument: string): Decision {
 	const [, question, letter = "", value = ""] = /^(.+):([a-z])=(.*)$/i.exec(argument) ?? [];
-	const points = value === "" ? null : parsePoints(value);
+	const points = value === "" ? null : parseCriterionPoints(value);
 	if (question === undefined || points === undefined)
 		throw new QuorateError("usage", `Expected LESSON/QUESTION:LETTER=POINTS for --criterion; found "${argument}"`);
-	const mark = contenders.flatMap(({ marks }) => marks).find(({ name }) => name === question);
-	const index = mark?.rubric.findIndex((criterion) => criterion.letter === letter.toUpperCase()) ?? -1;
-	if (mark === undefined || index < 0)
-		throw new QuorateError("usage", `There is no criterion ${question}:${letter}`, {
-			advice: "texts.csv has the lesson, the question's id and the letters.",
-		});
-	if ((points ?? 0) > mark.pointsMax)
-		throw new QuorateError("usage", `${question} gives at most ${mark.pointsMax} points; found ${value}`);
-	return { kind: "criterion", question, index, points, pointsMax: mark.pointsMax };
+	const [mark, criterion] = findCriterion(results, question, letter);
+	checkCriterionPoints(mark, points);
+	return {
+		kind: "criterion",
+		question,
+		index: required(criterion, "a criterion").index,
+		points,
+		pointsMax: mark.pointsMax,
+	};
+}
+
+function parseCriterionText(results: ClassResults, argument: string): readonly Decision[] {
+	const [, question, letter, text = ""] = /^([^:=]+)(?::([a-z]))?=(.*)$/is.exec(argument) ?? [];
+	const { points } = splitPoints(text);
+	if (text.length > markingLimits.criterionChars)
+		throw new QuorateError("usage", `A criterion has at most ${markingLimits.criterionChars} characters`);
+	if (question === undefined || (letter === undefined && points === null))
+		throw new QuorateError(
+			"usage",
+			`Expected "LESSON/QUESTION=TEXT (1 point)" or LESSON/QUESTION:LETTER=TEXT for --criterion-text; found "${argument}"`,
+		);
+	const [mark, criterion] = findCriterion(results, question, letter);
+	checkCriterionPoints(mark, points);
+	return decideCriterionText(mark, criterion, text);
 }
 
 function splitDays(option: string, argument: string): readonly [student: string, days: number | null] {
@@ -168,6 +208,7 @@ const parsers: readonly (readonly [keyof DecisionFlags, Parser])[] = [
 	["accept", (results, argument) => parsePartners(results, argument, true)],
 	["late", parseLate],
 	["extend", parseExtend],
+	["criterionText", parseCriterionText],
 	["criterion", parseCriterion],
 	["set", parseSet],
 	["keep", parseKeep],
@@ -177,10 +218,11 @@ export const hasDecisions = (flags: DecisionFlags): boolean => parsers.some(([na
 
 const isTotal = (change: Change): boolean => "kind" in change && change.kind === "total";
 
-/** @throws QuorateError `usage` */
-export function applyDecisions(marking: ClassMarking, flags: DecisionFlags): void {
+/** @returns warnings @throws QuorateError `usage` */
+export function applyDecisions(marking: ClassMarking, flags: DecisionFlags): readonly string[] {
+	const warnings: string[] = [];
 	const store = (changes: readonly Change[]): unknown =>
-		marking.store.write((tables) => changes.flatMap((change) => tables.apply(change)));
+		warnings.push(...marking.store.write((tables) => changes.flatMap((change) => tables.apply(change))));
 	for (const [name, parse] of parsers) {
 		const values = flags[name] ?? [];
 		if (values.length === 0) continue;
@@ -193,4 +235,5 @@ export function applyDecisions(marking: ClassMarking, flags: DecisionFlags): voi
 		// A total overrides the points as they are after the other changes of this command.
 		if (changes.some(isTotal)) store(parseAll().filter(isTotal));
 	}
+	return warnings;
 }

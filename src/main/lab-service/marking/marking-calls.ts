@@ -172,7 +172,7 @@ export function markingCalls({
 		"marking.save": ({ assignment, changes }) =>
 			assignments.folderOf(assignment).store.write((tables) => {
 				const conflicts = changes.flatMap((change) => tables.apply(change));
-				return { marks: tables.marks(), decisions: tables.decisions(), conflicts };
+				return { marks: tables.marks(), decisions: tables.decisions(), criteria: tables.criteria(), conflicts };
 			}),
 		"marking.roster": async ({ assignment, table }) => {
 			const { roster, notes } = await parseClassList(table, "This file");

@@ -177,7 +177,7 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 					}}
 				>
 					<Fragment key={selectionKey}>
-						{mark.rubric.length > 0 && <CriteriaField mark={mark} describedBy={describedBy} change={change} />}
+						{mark.kind === "write" && <CriteriaField mark={mark} describedBy={describedBy} change={change} />}
 						<PointsField
 							points={mark.points}
 							given={mark.given?.value.points ?? null}

@@ -1,7 +1,19 @@
-/** The criteria of a written question: the ticks for one answer, and their points for the whole class. */
-import { type KeyboardEvent, type ReactElement, useRef, useState } from "react";
+/** The criteria of a written question: the ticks for one answer, and their texts and points for the whole class. */
+
+import { Trash2 } from "lucide-react";
+import { type FocusEvent, type KeyboardEvent, type ReactElement, useRef, useState } from "react";
+import { roundPoints } from "../../../application/assignment/key-criteria.ts";
 import type { Mark, MarkFields } from "../../../application/marking/attempts.ts";
-import { formatCriterionPoints, roundPoints, selectTicks, sumPoints } from "../../../application/marking/criteria.ts";
+import {
+	areAllDeductions,
+	type Criterion,
+	decideCriterionText,
+	formatCriterionPoints,
+	parseCriterionPoints,
+	reachablePoints,
+	selectTicks,
+} from "../../../application/marking/criteria.ts";
+import { markingLimits } from "../../../application/marking/records.ts";
 import { useApp } from "../../parts/context.ts";
 import { PlainText } from "../../parts/PlainText.tsx";
 import { strings } from "../../strings.ts";
@@ -9,19 +21,75 @@ import { PointsInput } from "./PointsField.tsx";
 
 const labels = strings.marking.criteria;
 
-const isTicked = ({ given }: Mark, index: number): boolean => given?.value.ticks?.includes(index) === true;
+const isTicked = ({ judgement }: Mark, tick: number): boolean =>
+	judgement?.ticked.some(({ index }) => index === tick) === true;
 
 /** A tick withdraws the answer's own points, which would otherwise hide its effect. */
 const toggleTick = (mark: Mark, toggled: number): MarkFields => ({
 	points: null,
-	ticks: selectTicks((index) => index < mark.rubric.length && isTicked(mark, index) !== (index === toggled)),
+	ticks: selectTicks((index) => isTicked(mark, index) !== (index === toggled)),
 });
 
 /** A criterion's letter toggles it, and 0 says that none is met. @returns null for any other key */
 export function ticksForKey(mark: Mark, key: string): MarkFields | null {
 	if (key === "0" && mark.rubric.length > 0) return { points: null, ticks: [] };
-	const index = mark.rubric.findIndex(({ letter }) => letter === key.toUpperCase());
-	return index < 0 ? null : toggleTick(mark, index);
+	const criterion = mark.rubric.find(({ letter }) => letter === key.toUpperCase());
+	return criterion === undefined ? null : toggleTick(mark, criterion.index);
+}
+
+interface CriterionProps {
+	readonly mark: Mark;
+	readonly criterion: Criterion;
+}
+
+/** Without `criterion`, the text becomes a new one. It is saved when the teacher leaves the field. */
+function TextInput({ mark, criterion }: Pick<CriterionProps, "mark"> & Partial<CriterionProps>): ReactElement {
+	const { marking } = useApp();
+	const [draft, setDraft] = useState<string | null>(null);
+	const finish = ({ target }: FocusEvent): void => {
+		// The field stays active when the teacher only turns to another window.
+		if (draft === null || target === document.activeElement) return;
+		const hasKeyText = criterion !== undefined && criterion.origin !== "marking";
+		if (draft.trim() !== "" || hasKeyText) marking.apply(decideCriterionText(mark, criterion, draft));
+		setDraft(null);
+	};
+	return (
+		<input
+			className="input"
+			aria-label={criterion === undefined ? labels.added : labels.textOf(criterion.letter)}
+			placeholder={criterion === undefined ? labels.example : undefined}
+			maxLength={markingLimits.criterionChars}
+			value={draft ?? criterion?.text ?? ""}
+			onChange={({ target }) => setDraft(target.value)}
+			onBlur={finish}
+		/>
+	);
+}
+
+function CriterionInputs({ mark, criterion }: CriterionProps): ReactElement {
+	const { marking } = useApp();
+	const { name: question, pointsMax } = mark;
+	const { index, letter } = criterion;
+	const remove = (): void => marking.apply(decideCriterionText(mark, criterion, ""));
+	return (
+		<>
+			<TextInput mark={mark} criterion={criterion} />
+			{criterion.origin === "marking" && (
+				<button type="button" className="button quiet icon" aria-label={labels.remove(letter)} onClick={remove}>
+					<Trash2 aria-hidden="true" />
+				</button>
+			)}
+			<PointsInput
+				label={labels.pointsFor(letter)}
+				given={criterion.hasOwnPoints ? criterion.points : null}
+				placeholder={String(roundPoints(criterion.points))}
+				pointsMin={-pointsMax}
+				pointsMax={pointsMax}
+				parse={parseCriterionPoints}
+				change={(points) => marking.decide({ kind: "criterion", question, index, points, pointsMax })}
+			/>
+		</>
+	);
 }
 
 interface CriteriaFieldProps {
@@ -31,56 +99,57 @@ interface CriteriaFieldProps {
 }
 
 export function CriteriaField({ mark, describedBy, change }: CriteriaFieldProps): ReactElement {
-	const { marking } = useApp();
 	const [isEditing, setEditing] = useState(false);
-	const { name: question, rubric, pointsMax, given } = mark;
-	const isOverridden = given?.value.ticks !== undefined && given.value.points !== null;
+	const { rubric, pointsMax, given, judgement } = mark;
+	const isOverridden = judgement !== null && given?.value.points !== null;
 	const hint = isOverridden ? labels.overridden : labels.keys;
 	const editButton = useRef<HTMLButtonElement>(null);
 	// Enter would otherwise submit the form, and so leave this answer.
 	const finishOnEnter = (event: KeyboardEvent): void => {
-		if (!isEditing || event.key !== "Enter") return;
+		if (!isEditing || event.key !== "Enter" || !(event.target instanceof HTMLInputElement)) return;
 		event.preventDefault();
 		if (editButton.current?.form?.reportValidity() !== true) return;
+		(event.currentTarget.querySelector<HTMLElement>("[type=checkbox]") ?? editButton.current).focus();
 		setEditing(false);
-		event.currentTarget.querySelector("input")?.focus();
 	};
+	const sum = areAllDeductions(rubric)
+		? labels.deductions(pointsMax)
+		: labels.sum(reachablePoints(rubric, pointsMax), pointsMax);
 	return (
 		<fieldset className="marking-criteria" aria-label={labels.title} aria-describedby={describedBy}>
 			<div className="marking-head">
-				<strong>{labels.title}</strong>
+				{(rubric.length > 0 || isEditing) && <strong>{labels.title}</strong>}
 				<button type="button" ref={editButton} className="button" onClick={() => setEditing(!isEditing)}>
-					{isEditing ? labels.done : labels.edit}
+					{isEditing ? labels.done : rubric.length > 0 ? labels.edit : labels.begin}
 				</button>
 			</div>
 			<ul onKeyDown={finishOnEnter}>
-				{rubric.map((criterion, index) => (
+				{rubric.map((criterion) => (
 					<li key={criterion.letter}>
 						<label>
 							<input
 								type="checkbox"
 								aria-keyshortcuts={criterion.letter}
-								checked={isTicked(mark, index)}
-								onChange={() => change(toggleTick(mark, index))}
+								checked={isTicked(mark, criterion.index)}
+								onChange={() => change(toggleTick(mark, criterion.index))}
 							/>
 							<kbd>{criterion.letter}</kbd>
-							<PlainText text={criterion.text} />
+							{!isEditing && <PlainText text={criterion.text} />}
 						</label>
 						{isEditing ? (
-							<PointsInput
-								label={labels.pointsFor(criterion.letter)}
-								given={criterion.hasOwnPoints ? criterion.points : null}
-								placeholder={String(roundPoints(criterion.points))}
-								pointsMax={pointsMax}
-								change={(points) => marking.decide({ kind: "criterion", question, index, points, pointsMax })}
-							/>
+							<CriterionInputs mark={mark} criterion={criterion} />
 						) : (
 							<small className="soft">{formatCriterionPoints(criterion)}</small>
 						)}
 					</li>
 				))}
+				{isEditing && (
+					<li>
+						<TextInput mark={mark} />
+					</li>
+				)}
 			</ul>
-			<small className="soft">{isEditing ? labels.sum(sumPoints(rubric), pointsMax) : hint}</small>
+			{rubric.length > 0 && <small className="soft">{isEditing ? sum : hint}</small>}
 		</fieldset>
 	);
 }

@@ -11,6 +11,7 @@ interface PointsInputProps {
 	/** The teacher's own points; null leaves the automatic ones. */
 	readonly given: number | null;
 	readonly pointsMax: number;
+	readonly pointsMin?: number;
 	readonly placeholder?: string;
 	readonly parse?: (text: string) => number | undefined;
 	change(points: number | null): void;
@@ -21,6 +22,7 @@ export function PointsInput({
 	label,
 	given,
 	pointsMax,
+	pointsMin = 0,
 	placeholder,
 	parse = parsePoints,
 	change,
@@ -32,7 +34,11 @@ export function PointsInput({
 		readonly points: number | null;
 	} | null>(null);
 	const activeDraft = draft?.points === given ? draft : null;
-	const isValid = (text: string): boolean => text.trim() === "" || (parse(text) ?? Infinity) <= pointsMax;
+	const isValid = (text: string): boolean => {
+		const points = parse(text) ?? Infinity;
+		return text.trim() === "" || (points >= pointsMin && points <= pointsMax);
+	};
+	const range = labels.pointsRange(pointsMax, pointsMin);
 	const isInvalid = activeDraft !== null && !isValid(activeDraft.text);
 	const handleInput = (text: string): void => {
 		const start = activeDraft === null ? given : activeDraft.start;
@@ -42,12 +48,12 @@ export function PointsInput({
 	};
 	return (
 		<label className="marking-number">
-			<span className={isInvalid ? "tone-bad" : undefined}>{isInvalid ? labels.pointsRange(pointsMax) : label}</span>
+			<span className={isInvalid ? "tone-bad" : undefined}>{isInvalid ? range : label}</span>
 			<input
-				ref={(input) => input?.setCustomValidity(isInvalid ? labels.pointsRange(pointsMax) : "")}
+				ref={(input) => input?.setCustomValidity(isInvalid ? range : "")}
 				className="input"
 				placeholder={placeholder}
-				inputMode="decimal"
+				inputMode={pointsMin < 0 ? "text" : "decimal"}
 				aria-invalid={isInvalid}
 				value={activeDraft?.text ?? given ?? ""}
 				onChange={({ target }) => handleInput(target.value)}

@@ -154,7 +154,8 @@ export const markingStrings = {
 		overridden: "set by you",
 		overrideTotal: "Override total",
 		overridePoints: "Your points",
-		pointsRange: (max: number) => (max > assignmentLimits.pointsMax ? "Type a number" : `Type 0 to ${max}`),
+		pointsRange: (max: number, min: number) =>
+			max > assignmentLimits.pointsMax ? "Type a number" : `Type ${min} to ${max}`,
 		attempts: "Attempt",
 		attempt: (isCounted: boolean, points: number | null, file: string) =>
 			`${points === null ? "Not marked" : `${isCounted ? "Counts" : "Superseded"}, ${pluralise(points, "point")}`}: ${file}`,
@@ -199,12 +200,19 @@ export const markingStrings = {
 			title: "A good answer",
 			keys: "Press a letter to tick, 0 for none, W to comment.",
 			overridden: "Your points count instead of these ticks.",
-			edit: "Change the points",
+			edit: "Change criteria",
+			begin: "Add criteria",
+			added: "New criterion",
+			example: "Add a criterion, such as: is too long (-1 point)",
+			textOf: (letter: string) => `Text of ${letter}`,
+			remove: (letter: string) => `Remove ${letter}`,
+			deductions: (max: number) =>
+				`Every answer starts with ${pluralise(max, "point")}, because all criteria are deductions.`,
 			done: "Done",
 			pointsFor: (letter: string) => `Points for ${letter}`,
 			sum: (sum: number, max: number) =>
 				`Together ${sum} of ${pluralise(max, "point")}, for the whole class.${sum > max ? ` Nobody gets more than ${max}.` : ""}`,
-			unsaved: "Points of criteria",
+			unsaved: "Changes of criteria",
 			ticked: (question: string, letters: string) => `${question} (ticked: ${letters})`,
 		},
 		noAnswer: "No answer",

@@ -31,11 +31,13 @@ export function describeUnsavedMarks(
 	}
 	const place = strings.marking.title;
 	const kinds = changes.flatMap((change) => ("kind" in change ? change.kind : []));
-	const hasRules = kinds.some((kind) => kind !== "authors" && kind !== "total" && kind !== "criterion");
+	const ofCriteria = changes.filter((change) => "question" in change);
+	const criteriaTexts = ofCriteria.flatMap((change) => ("text" in change ? change.text : [])).join("\n");
+	const hasRules = kinds.filter((kind) => kind !== "authors" && kind !== "total").length > ofCriteria.length;
 	return [
 		...(hasRules ? [{ place, name: strings.marking.rules.title, text: null }] : []),
 		...(lines.size > 0 ? [{ place, name: labels.marks, text: [...lines.values()].join("\n") }] : []),
-		...(kinds.includes("criterion") ? [{ place, name: strings.marking.criteria.unsaved, text: null }] : []),
+		...(ofCriteria.length > 0 ? [{ place, name: strings.marking.criteria.unsaved, text: criteriaTexts || null }] : []),
 		...(kinds.includes("authors") ? [{ place, name: labels.authors, text: null }] : []),
 	];
 }

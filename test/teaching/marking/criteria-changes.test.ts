@@ -1,0 +1,166 @@
+/** Criteria with points in the lesson, and criteria that change after answers were ticked. */
+import { expect, test } from "vitest";
+import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
+import { originalCriteriaOf, withCriteriaPoints } from "../../../src/application/assignment/key-criteria.ts";
+import { stableHash } from "../../../src/application/lesson/shuffle.ts";
+import { editMark, type Mark } from "../../../src/application/marking/attempts.ts";
+import { decideCriterionText } from "../../../src/application/marking/criteria.ts";
+import { withDeadline } from "../../../src/application/marking/key-correction.ts";
+import { ClassMarking } from "../../../src/main/marking/class-marking.ts";
+import { required } from "../../../src/shared/errors.ts";
+import { makeTestAssignment, pingLesson } from "../../support/assignment.ts";
+import { Course } from "./course.ts";
+import { criteriaHandIns, criteriaKey, withCriteria } from "./criteria-course.ts";
+
+const question = "one-link/why";
+
+const isWritten = ({ name }: Mark): boolean => name === question;
+
+async function markTicks(key: AssignmentKey, ticks: readonly string[]): Promise<Course> {
+	const course = new Course(criteriaHandIns);
+	course.write("key.json", JSON.stringify(key));
+	await course.mark();
+	course.editTexts(({ name = "" }) => ({ "criteria ticked": ticks[Number(name.at(-1)) - 1] ?? "" }));
+	await course.mark();
+	return course;
+}
+
+const openMarking = (course: Course, key: AssignmentKey): ClassMarking =>
+	new ClassMarking(key, { folder: course.file("marks"), database: course.file(`marking-${key.assignment.id}.db`) });
+
+test("only the key has the points of criteria, and only the key needs format 10", async () => {
+	const lesson = pingLesson.replace("takes time.", "takes time.\n\n- a (2 points)\n- b [0,5 marks]\n- c (-1 point)");
+	const key = withDeadline(await makeTestAssignment({ seeds: 1, lesson }), "2030-01-01T12:00:00+01:00");
+	expect([key.version, key.assignment.version]).toEqual([10, 6]);
+	expect(JSON.stringify(key.parts)).toContain('"criteriaPoints":[2,0.5,-1]');
+	expect(JSON.stringify(key.assignment)).not.toMatch(/criteriaPoints|2 points/);
+});
+
+const stated = ["a (3 points)", "b (1 point)", "c (-2 points)"];
+
+test.each<[name: string, criteria: readonly string[], points: number | undefined, expected: readonly string[]]>([
+	["the positive sum is the maximum", stated, undefined, ["4", "1", "0"]],
+	["other points for the question scale them", stated, 8, ["8", "2", "0"]],
+	["one without points counts 1", ["a (3 points)", "b", "c (-1 point)"], undefined, ["4", "2", "0"]],
+	["beside deductions, the others share the maximum", ["a", "b", "c (-1 point)"], 6, ["6", "2", "2"]],
+	["deductions alone start at the maximum", ["a (-1 point)", "b (-2 points)", "c (-3 pts)"], 4, ["1", "0", "0"]],
+])("of criteria with points, %s", async (_, criteria, points, expected) => {
+	const key = withCriteria(criteriaKey, criteria, withCriteriaPoints);
+	const course = await markTicks({ ...key, points: points ? { [question]: points } : {} }, ["A B", "A C", "B C"]);
+	expect(course.columns([question])).toEqual(expected);
+});
+
+test("in an earlier key, points in a criterion stay text", async () => {
+	const course = await markTicks(withCriteria(criteriaKey, stated), ["A B", "A C", "C"]);
+	expect(course.columns([question])).toEqual(["1.33", "1.33", "0.67"]);
+});
+
+test("two windows add different criteria, and are warned when they reword the same one", async () => {
+	const marking = openMarking(await markTicks(criteriaKey, []), criteriaKey);
+	const readMark = (): Mark => required(marking.results().contenders[0]?.marks.find(isWritten), "the written answer");
+	const stale = readMark();
+	const save = (position: number, text: string): readonly string[] =>
+		marking.store.write((tables) =>
+			decideCriterionText(stale, stale.rubric[position], text).flatMap((change) => tables.apply(change)),
+		);
+	expect([save(-1, "x"), save(-1, "y"), save(0, "first")].flat()).toEqual([]);
+	expect(save(0, "second")).toEqual([expect.stringContaining("“first”")]);
+	expect(
+		readMark()
+			.rubric.map(({ letter, text }) => letter + text.slice(0, 4))
+			.join(),
+	).toBe("Aseco,Bsays,Cname,Dx,Ey");
+	const conflicts = Array.from({ length: 16 }, (_, count) => save(-1, `more ${count}`)).flat();
+	expect(conflicts).toEqual([expect.stringContaining("“more 15” was not added")]);
+});
+
+/** A criterion as the teacher thinks of it. The model knows no letters and no ids. */
+interface Modelled {
+	readonly keyText: string | null;
+	text: string;
+	points: number;
+	readonly tickedBy: Set<number>;
+}
+
+test.each([1, 2, 3])("random corrections, decisions and ticks give the model's points (seed %d)", async (seed) => {
+	let draws = 0;
+	const draw = (count: number): number => stableHash(`${seed} ${draws++}`) % count;
+	const create = (isInKey: boolean): Modelled => {
+		const text = `criterion ${draws++}`;
+		const points = [0.5, 1, 2, 3, -1, -2.5][draw(6)] as number;
+		return { keyText: isInKey ? `${text} (${points} points)` : null, text, points, tickedBy: new Set() };
+	};
+	let model = [create(true), create(true), create(true)];
+	const pointsMax = 4;
+	const buildKey = (): AssignmentKey => {
+		const key = withCriteria(
+			criteriaKey,
+			model.flatMap(({ keyText }) => keyText ?? []),
+			withCriteriaPoints,
+		);
+		return { ...key, points: { [question]: pointsMax } };
+	};
+	const originalCriteria = originalCriteriaOf(buildKey());
+	let key = buildKey();
+	const course = await markTicks(key, []);
+	const [ticked, lost] = [new Set<number>(), new Set<number>()];
+	const decided = new Set<Modelled>();
+	const pointsOf = (criterion: Modelled): number => {
+		const sum = model.reduce(
+			(total, { keyText }) => total + Math.max(0, Number(/\((.*) p/.exec(keyText ?? "")?.[1] ?? 0)),
+			0,
+		);
+		const isScaled = criterion.keyText !== null && !decided.has(criterion) && sum > 0;
+		return isScaled ? (criterion.points * pointsMax) / sum : criterion.points;
+	};
+	for (let step = 0; step < 40; step++) {
+		const marking = openMarking(course, key);
+		const student = draw(3);
+		const attempt = required(marking.results().students[student]?.attempts[0], "an attempt");
+		const mark = required(attempt.marks.find(isWritten), "the written answer");
+		const find = ({ text }: Modelled) =>
+			required(
+				mark.rubric.find((shown) => shown.text === text),
+				text,
+			);
+		const decide = (target: Modelled | undefined, text: string): unknown =>
+			marking.store.write((tables) =>
+				decideCriterionText(mark, target && find(target), text).map((change) => tables.apply(change)),
+			);
+		const chosen = model[draw(model.length)] as Modelled;
+		const action = draw(8);
+		if (action < 4) {
+			for (const { tickedBy } of model) tickedBy[draw(2) === 0 ? "add" : "delete"](student);
+			const ticks = model.flatMap((entry) => (entry.tickedBy.has(student) ? find(entry).index : []));
+			marking.store.write((tables) => tables.apply(editMark(attempt, mark, { ticks: ticks.sort((a, b) => a - b) })));
+			ticked.add(student);
+			lost.delete(student);
+		} else if (action === 4) {
+			const added = create(false);
+			decide(undefined, `${added.text} (${added.points} points)`);
+			model.push(added);
+		} else if (action === 5) {
+			const { text, points } = create(false);
+			decide(chosen, `${text} (${points} points)`);
+			decided.add(Object.assign(chosen, { text, points }));
+		} else if (chosen.keyText === null) {
+			decide(chosen, "");
+			model = model.filter((entry) => entry !== chosen);
+		} else {
+			if (action === 6) for (const author of chosen.tickedBy) lost.add(author);
+			if (action === 6) model = [...model.filter((entry) => entry !== chosen), create(true)];
+			model.unshift(...model.splice(draw(model.length)));
+			key = { ...buildKey(), originalCriteria };
+			course.write("key.json", JSON.stringify(key));
+			await course.mark();
+		}
+		const all = model.map(pointsOf);
+		const start = all.every((points) => points < 0) ? pointsMax : 0;
+		for (const [index, { attempts }] of openMarking(course, key).results().students.entries()) {
+			const sum = model.reduce((total, entry) => total + (entry.tickedBy.has(index) ? pointsOf(entry) : 0), start);
+			const expected =
+				ticked.has(index) && !lost.has(index) ? expect.closeTo(Math.min(pointsMax, Math.max(0, sum)), 1.9) : null;
+			expect(attempts[0]?.marks.find(isWritten)?.points, `seed ${seed}, step ${step}`).toEqual(expected);
+		}
+	}
+});
