@@ -23,6 +23,9 @@ export function questionsOf({ steps }: Pick<Lesson, "steps">): readonly Gradable
 	return steps.flatMap(({ blocks }) => blocks.filter(isGradable));
 }
 
+export const findQuestion = (lesson: Pick<Lesson, "steps">, id: string): GradableBlock | undefined =>
+	questionsOf(lesson).find((block) => block.id === id);
+
 /** `load-balancer/spare` */
 export const qualifiedQuestionId = (lesson: string, question: string): string => `${lesson}/${question}`;
 
@@ -73,7 +76,7 @@ function withoutPracticeParts(block: LessonBlock): LessonBlock {
 }
 
 /** The lesson as the key stores it. */
-export function forAnswerKey({ lecture: _, experiment: __, ...lesson }: Lesson): Lesson {
+export function forAnswerKey({ lecture: _, experiment: __, history: ___, ...lesson }: Lesson): Lesson {
 	const convert = (block: LessonBlock): LessonBlock => withCriteriaPoints(withoutPracticeParts(block));
 	const steps = lesson.steps.map((step) => ({ ...step, blocks: step.blocks.map(convert) }));
 	return { ...lesson, steps, earlier: null };

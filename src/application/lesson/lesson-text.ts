@@ -86,6 +86,12 @@ export function fillPlaceholders(
 	);
 }
 
+/** The start of a text on one line, without markup, and with … in place of its values. */
+export function plainLine(markdown: string, charsMax: number): string {
+	const plain = stripMarkdown(fillPlaceholders(markdown, () => "…")).replaceAll(/\s+/g, " ");
+	return plain.length <= charsMax ? plain : `${plain.slice(0, charsMax - 1).toWellFormed()}…`;
+}
+
 /** Strips the markup from a line of Markdown, for accessible labels. */
 export function stripMarkdown(markdown: string): string {
 	return markdown

@@ -79,7 +79,7 @@ export interface SeedTester {
 	onProgress(foundCount: number, requiredCount: number): void;
 }
 
-interface ParsedCase {
+export interface ParsedCase {
 	readonly text: LessonText;
 	readonly parsed: ParsedLesson;
 	/** The part that is assigned. */
@@ -108,7 +108,7 @@ export function createSeedTester(
 }
 
 /** Returns one lesson text per case, with that case's numbers substituted. */
-function expandCases({ text }: AssignedLesson): readonly LessonText[] {
+export function expandCases({ text }: Pick<AssignedLesson, "text">): readonly LessonText[] {
 	const rows = readNumberRows(text.text);
 	return rows.length === 0 ? [text] : rows.map((row) => ({ ...text, text: substituteNumbers(text.text, row) }));
 }
@@ -149,7 +149,7 @@ function selectQuestions({ lesson }: ParsedLesson, questions: readonly string[])
 }
 
 /** Leaves no trace of the other language in the lesson. @throws QuorateError `usage` */
-function restrictLanguages(lesson: Lesson, languages: readonly ProgramLanguage[]): Lesson {
+export function restrictLanguages(lesson: Lesson, languages: readonly ProgramLanguage[]): Lesson {
 	const [only, ...others] = new Set(languages);
 	if (only === undefined || others.length > 0 || lesson.labs === undefined) return lesson;
 	const restrict = (block: LessonBlock): LessonBlock =>
@@ -168,7 +168,7 @@ function usedLabs({ steps }: Pick<Lesson, "steps">): ReadonlySet<string> {
  * Embeds every lab that the lesson uses, including built-in ones, so that an update of Quorate cannot change a
  * published assignment.
  */
-function embedLabs(lesson: Lesson): Lesson {
+export function embedLabs(lesson: Lesson): Lesson {
 	const embeddedLabs = new Map(Object.entries(lesson.labs ?? {}));
 	return {
 		...lesson,
@@ -243,15 +243,20 @@ async function findValidSeeds(
 	return validSeeds.sort((a, b) => a - b).slice(0, requiredCount);
 }
 
+interface ExerciseCheck {
+	readonly tester: SeedTester;
+	readonly languages?: readonly ProgramLanguage[];
+	/** Of an existing key. */
+	readonly firstTestSeed?: number | undefined;
+}
+
 /** Draws the secret seeds for marking programs. Undefined if there is no program. @throws QuorateError `lab-invalid` */
-async function drawTestSeed(
+export async function drawTestSeed(
 	cases: readonly ParsedCase[],
-	languages: readonly ProgramLanguage[],
-	tester: SeedTester,
+	{ tester, languages = programLanguages, firstTestSeed = randomInt(...testSeedRange) }: ExerciseCheck,
 ): Promise<number | undefined> {
 	const exercises = cases.filter(({ lesson }) => programBlocksOf(lesson.steps).length > 0);
 	if (exercises.length === 0) return undefined;
-	const firstTestSeed = randomInt(...testSeedRange);
 	for (const { text, parsed } of exercises) {
 		const [finding] = await tester.checkExercises(parsed, firstTestSeed, languages);
 		if (finding !== undefined)
@@ -299,7 +304,7 @@ export async function makeAssignment(
 	const unknownId = Object.keys(points).find((name) => !questionIds.includes(name));
 	if (unknownId !== undefined)
 		throw new QuorateError("usage", `There is no question "${unknownId}"${suggestionHint(unknownId, questionIds)}`);
-	const firstTestSeed = await drawTestSeed(casesByLesson.flat(), languages, tester);
+	const firstTestSeed = await drawTestSeed(casesByLesson.flat(), { tester, languages });
 	const parts: Assignment["parts"][number][] = [];
 	for (const lessonCases of casesByLesson) {
 		const testedCases: Assignment["parts"][number]["cases"][number][] = [];
@@ -343,7 +348,14 @@ export async function makeAssignment(
 		points,
 		...(firstTestSeed !== undefined && { firstTestSeed }),
 	};
-	// A key that exceeds a limit must fail now, not after the class has handed in.
+	return checkKey(answerKey);
+}
+
+/** A key that exceeds a limit must fail now, not after the class has handed in. @throws QuorateError `usage` */
+export function checkKey(answerKey: AssignmentKey): AssignmentKey {
+	const hasPictures = [...answerKey.parts, ...answerKey.assignment.parts].some(
+		({ pictures }) => pictures !== undefined,
+	);
 	const json = `${JSON.stringify(answerKey)}\n`;
 	checkFileSize(Buffer.byteLength(json), { fileName: "The key", bytesMax: assignmentLimits.fileBytes });
 	if (hasPictures && Buffer.byteLength(json) > windowKeyBytesMax)

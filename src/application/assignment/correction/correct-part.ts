@@ -1,0 +1,304 @@
+/** Makes the next edition of one lesson of an assignment, for all its cases. Runs no simulation. Pure. */
+import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
+import { required } from "../../../shared/errors.ts";
+import { continueHistory, findRewordedOptions } from "../../lesson/editions/next-edition.ts";
+import type { Lesson, LessonBlock } from "../../lesson/lesson.ts";
+import { plainLine } from "../../lesson/lesson-text.ts";
+import { type AssignmentChange, type AssignmentKey, editionOf } from "../assignment.ts";
+import { picturesOfCases, withoutPictures } from "../part-pictures.ts";
+import { defaultPointsOf } from "../points.ts";
+import {
+	findQuestion,
+	isGradable,
+	qualifiedQuestionId,
+	questionsOf,
+	requireGradedSteps,
+	withoutAnswers,
+} from "../questions.ts";
+import { type CaseEdition, editionsOfCase } from "./case-editions.ts";
+import { fitToEdition, hasIgnoredChanges, runPosition } from "./corrected-lesson.ts";
+import { type CorrectionChoices, type CorrectionReview, refuseCorrection } from "./correction.ts";
+import { type CasePair, compareQuestion, type QuestionChange } from "./question-changes.ts";
+
+export interface CorrectedPart
+	extends Pick<CorrectionReview, "questions" | "rewordings" | "effects" | "warnings" | "affectsWork"> {
+	readonly part: AssignmentKey["assignment"]["parts"][number];
+	readonly solvedPart: AssignmentKey["parts"][number];
+	readonly changes: readonly Omit<AssignmentChange, "edition">[];
+}
+
+interface PartOptions {
+	readonly key: AssignmentKey;
+	readonly part: number;
+	readonly choices: CorrectionChoices;
+	/** Adds the labs that a lesson uses but does not have. */
+	embedLabs(lesson: Lesson): Lesson;
+}
+
+const mapBlocks = (lesson: Lesson, map: (block: LessonBlock) => readonly LessonBlock[]): Lesson => ({
+	...lesson,
+	steps: lesson.steps.map((step) => ({ ...step, blocks: step.blocks.flatMap(map) })),
+});
+
+/** A student who could choose only one option must not lose points because a second one is now right too. */
+function keepChoiceForm(lesson: Lesson, former: Lesson, confirmed: readonly string[]): Lesson {
+	return mapBlocks(lesson, (block) => {
+		const before = block.kind === "choice" ? findQuestion(former, block.id) : undefined;
+		if (block.kind !== "choice" || before?.kind !== "choice") return [block];
+		const isUnchanged = before.text === block.text && block.options.length <= before.options.length;
+		const isSame = isUnchanged || confirmed.includes(qualifiedQuestionId(lesson.id, block.id));
+		return [isSame ? { ...block, severalRight: before.severalRight } : block];
+	});
+}
+
+const withoutLabs = ({ labs: _, pictures: __, ...lesson }: Lesson): Lesson => lesson;
+
+/** Everything but the named questions, and the history. */
+const otherContent = ({ history: _, ...lesson }: Lesson, ids: readonly string[]): string =>
+	canonicalJson(mapBlocks(lesson, (block) => (isGradable(block) && ids.includes(block.id) ? [] : [block])));
+
+/** All that marking an answer as it was asked depends on. */
+const questionsAsAsked = ({ asked }: CaseEdition): readonly string[] =>
+	questionsOf(asked).map((block) => canonicalJson({ block, position: runPosition(asked, block.id) }));
+
+/** A question that returns as it was gets its answers back. */
+function isNewUnderOldName(id: string, next: CaseEdition, earlier: readonly CaseEdition[]): boolean {
+	const describe = ({ asked }: CaseEdition): string =>
+		JSON.stringify([findQuestion(asked, id), runPosition(asked, id)]);
+	const last = earlier.find(({ asked }) => findQuestion(asked, id) !== undefined);
+	return last !== undefined && describe(last) !== describe(next);
+}
+
+const changeKinds = ["replaced", "options", "reworded"] as const;
+
+/** The change of a question in all cases together. One that is replaced in any case is replaced in all. */
+function mergeChanges(changes: readonly QuestionChange[]): QuestionChange {
+	const kind = changeKinds.find((candidate) => changes.some((change) => change.kind === candidate)) ?? null;
+	const deciding = kind === "replaced" ? changes.filter((change) => change.kind === kind) : changes;
+	const rewordings = new Map(
+		deciding.flatMap((change) => change.rewordings.map((each) => [each.id, each] as const)).toReversed(),
+	);
+	return {
+		kind,
+		rewordings: [...rewordings.values()].toReversed(),
+		effects: [...new Set(deciding.flatMap(({ effects }) => effects))],
+	};
+}
+
+const addition: QuestionChange = {
+	kind: "added",
+	rewordings: [],
+	effects: ["It is added. In a hand-in from an earlier edition, it waits for your decision."],
+};
+const withdrawal: QuestionChange = {
+	kind: "withdrawn",
+	rewordings: [],
+	effects: ["It is withdrawn. It gives no points in any hand-in, and the maximum drops."],
+};
+
+/** The part of the last edition, and the teacher's lesson for each of its cases. */
+class PartCorrection {
+	readonly #options: PartOptions;
+	readonly #corrected: readonly Lesson[];
+	readonly #editions: readonly (readonly CaseEdition[])[];
+	readonly #assigned: readonly string[];
+	readonly #selected: ReadonlySet<string>;
+	readonly #pairs: readonly CasePair[];
+
+	constructor(corrected: readonly Lesson[], options: PartOptions) {
+		const { key, part, choices } = options;
+		this.#options = options;
+		this.#corrected = corrected;
+		this.#editions = corrected.map((_, index) => editionsOfCase(key, { part, index }));
+		this.#assigned = questionsOf(required(this.#editions[0]?.[0], "a case").solved).map(({ id }) => id);
+		const isSelected = (id: string): boolean =>
+			!choices.withdraw.includes(this.#nameOf(id)) &&
+			(this.#assigned.includes(id) || choices.add.includes(this.#nameOf(id)));
+		this.#selected = new Set(
+			questionsOf(this.#lesson)
+				.map(({ id }) => id)
+				.filter(isSelected),
+		);
+		if (this.#selected.size === 0) refuseCorrection(`“${this.#lesson.title}” would have no question that gives points`);
+		this.#pairs = corrected.map((lesson, index) => this.#pairCase(lesson, index));
+	}
+
+	get #lesson(): Lesson {
+		return required(this.#corrected[0], "a case");
+	}
+
+	#nameOf(id: string): string {
+		return qualifiedQuestionId(this.#lesson.id, id);
+	}
+
+	#pairCase(corrected: Lesson, index: number): CasePair {
+		const { key, part, choices, embedLabs } = this.#options;
+		const { asked, solved } = required(this.#editions[index]?.[0], "a case");
+		const pictures = key.assignment.parts[part]?.pictures;
+		const former = { asked: { ...asked, ...(pictures && { pictures }) }, solved };
+		const isLeftOut = ({ id }: { readonly id: string }): boolean =>
+			!this.#selected.has(id) && !this.#editions[index]?.some((each) => findQuestion(each.asked, id) !== undefined);
+		const isExcerpt = questionsOf(corrected).some(isLeftOut);
+		const fitted = fitToEdition(corrected, { former: asked, selected: this.#selected, isExcerpt });
+		const graded = requireGradedSteps(keepChoiceForm(fitted, asked, choices.confirmed), {
+			...key.points,
+			...choices.points,
+		});
+		// The labs of earlier editions stay, because answers can be marked as they were asked.
+		const shown = embedLabs(withoutAnswers({ ...graded, labs: { ...graded.labs, ...asked.labs } }, key.assignment.id));
+		const solvedLabs = { ...graded.labs, ...solved.labs };
+		const next = {
+			asked: { ...shown, labs: { ...shown.labs, ...asked.labs } },
+			solved: {
+				...mapBlocks(graded, (block) => (isGradable(block) && !this.#selected.has(block.id) ? [] : [block])),
+				...(Object.keys(solvedLabs).length > 0 && { labs: solvedLabs }),
+			},
+		};
+		return { former, next };
+	}
+
+	#compare(id: string): QuestionChange {
+		if (this.#selected.has(id) && !this.#assigned.includes(id)) return addition;
+		if (this.#selected.has(id))
+			return mergeChanges(this.#pairs.map((pair) => compareQuestion(pair, id, this.#options.choices.confirmed)));
+		const { former, next } = required(this.#pairs[0], "a case");
+		// A question that was dropped from the key has stayed in the students' file until now.
+		const disappears = findQuestion(former.asked, id) !== undefined && findQuestion(next.asked, id) === undefined;
+		return this.#assigned.includes(id) || disappears ? withdrawal : { kind: null, rewordings: [], effects: [] };
+	}
+
+	#finishCase({ former, next }: CasePair, index: number, changes: ReadonlyMap<string, QuestionChange>): CaseEdition {
+		const { key, choices } = this.#options;
+		const isReplaced = ([id, { kind }]: readonly [string, QuestionChange]): boolean =>
+			kind === "replaced" || (kind === "added" && isNewUnderOldName(id, next, this.#editions[index] ?? []));
+		const replaced = [...changes].filter(isReplaced).map(([id]) => [id, editionOf(key.assignment) + 1] as const);
+		const { asked, solved } = next;
+		if (
+			replaced.length === 0 &&
+			otherContent(withoutPictures(asked), []) === otherContent(withoutPictures(former.asked), [])
+		)
+			return { asked: { ...asked, ...(former.asked.history && { history: former.asked.history }) }, solved };
+		const history = continueHistory({ former: former.asked, lesson: asked }, choices.confirmed);
+		const allReplaced = { ...history.replaced, ...Object.fromEntries(replaced) };
+		return { asked: { ...asked, history: { ...history, replaced: allReplaced, hasFixedRuns: true } }, solved };
+	}
+
+	#storeCases(cases: readonly CaseEdition[]): Pick<CorrectedPart, "part" | "solvedPart"> {
+		const { key, part } = this.#options;
+		const [formerPart, formerSolved] = [
+			required(key.assignment.parts[part], "a part"),
+			required(key.parts[part], "a part"),
+		];
+		const isSuperseded = this.#pairs.some(({ former }, index) =>
+			questionsAsAsked(former).some(
+				(question) => !questionsAsAsked(required(cases[index], "a case")).includes(question),
+			),
+		);
+		const formerCases = this.#pairs.map(({ former }) => ({
+			asked: withoutLabs(former.asked),
+			solved: withoutLabs(former.solved),
+		}));
+		const superseded = [
+			...(isSuperseded ? [{ edition: editionOf(key.assignment), cases: formerCases }] : []),
+			...(formerSolved.superseded ?? []),
+		];
+		const shown = picturesOfCases(cases.map(({ asked }) => asked));
+		const formerPictures = { ...formerPart.pictures, ...formerSolved.pictures };
+		const supersededLessons = superseded.flatMap((earlier) =>
+			earlier.cases.map(({ solved }) => ({ ...solved, pictures: formerPictures })),
+		);
+		return {
+			part: {
+				cases: formerPart.cases.map(({ seeds }, index) => ({
+					lesson: withoutPictures(required(cases[index], "a case").asked),
+					seeds,
+				})),
+				...shown,
+			},
+			solvedPart: {
+				isOpen: formerSolved.isOpen,
+				cases: cases.map(({ solved }) => withoutPictures(solved)),
+				...picturesOfCases([...supersededLessons, ...cases.map(({ solved }) => solved)], shown.pictures),
+				...(superseded.length > 0 && { superseded }),
+			},
+		};
+	}
+
+	#listChanges(changes: ReadonlyMap<string, QuestionChange>, cases: readonly CaseEdition[]): CorrectedPart["changes"] {
+		const lesson = this.#lesson.id;
+		const listed = [...changes].flatMap(([question, { kind }]) => {
+			const block =
+				findQuestion(this.#lesson, question) ?? findQuestion(required(this.#pairs[0], "a case").former.asked, question);
+			// The cases can have different numbers in their texts.
+			const asked = plainLine(block?.text ?? "", 120).replaceAll(/\d+([.,]\d+)*/g, (number) =>
+				cases.length > 1 ? "…" : number,
+			);
+			return kind === null ? [] : [{ kind, lesson, question, asked }];
+		});
+		const ids = listed.map(({ question }) => question);
+		const describe = (asked: Lesson): string => {
+			const others = mapBlocks(asked, (block) => (isGradable(block) && ids.includes(block.id) ? [] : [block]));
+			const steps = others.steps
+				.filter(({ blocks }) => blocks.length > 0)
+				.map((step) => ({ ...step, isOptional: false }));
+			return otherContent({ ...withoutLabs(others), steps, ...picturesOfCases([others]) }, []);
+		};
+		const hasNewText = this.#pairs.some(
+			({ former }, index) => describe(former.asked) !== describe(required(cases[index], "a case").asked),
+		);
+		return [...(hasNewText ? [{ kind: "text" as const, lesson, question: "", asked: "" }] : []), ...listed];
+	}
+
+	make(): CorrectedPart {
+		const { key, choices } = this.#options;
+		const { former, next } = required(this.#pairs[0], "a case");
+		const ids = new Set([...questionsOf(this.#lesson), ...questionsOf(former.asked)].map(({ id }) => id));
+		const questionChanges = new Map([...ids].map((id) => [id, this.#compare(id)]));
+		const cases = this.#pairs.map((pair, index) => this.#finishCase(pair, index, questionChanges));
+		const changes = this.#listChanges(questionChanges, cases);
+		const effects = [...questionChanges].flatMap(([id, change]) =>
+			change.effects.map((effect) => `${this.#nameOf(id)}: ${effect}`),
+		);
+		const { title } = this.#lesson;
+		const predictions = findRewordedOptions({ former: former.asked, lesson: next.asked }).filter(
+			({ question }) => !ids.has(question),
+		);
+		return {
+			...this.#storeCases(cases),
+			changes,
+			questions: questionsOf(this.#lesson).map((block) => {
+				const name = this.#nameOf(block.id);
+				const points = choices.points[name] ?? key.points[name] ?? defaultPointsOf(block);
+				return { name, text: plainLine(block.text, 200), wasAssigned: this.#assigned.includes(block.id), points };
+			}),
+			rewordings: [
+				...[...questionChanges.values()].flatMap(({ rewordings }) => rewordings),
+				...predictions.map(({ from: _, to: __, ...each }) => each),
+			],
+			effects: [
+				...(changes[0]?.kind === "text" ? [`The text or pictures of “${title}” change. This affects no answer.`] : []),
+				...effects,
+			],
+			warnings: hasIgnoredChanges(this.#lesson, next.solved)
+				? [
+						`“${title}” keeps its labs, starter code and tests as they were handed out. Your changes to them are left out.`,
+					]
+				: [],
+			affectsWork: effects.length > 0,
+		};
+	}
+}
+
+/**
+ * @param corrected for each case, the whole lesson as a key stores it
+ * @throws QuorateError `usage`
+ */
+export function correctPart(corrected: readonly Lesson[], options: PartOptions): CorrectedPart {
+	const caseCount = options.key.parts[options.part]?.cases.length;
+	if (corrected.length !== caseCount)
+		refuseCorrection(
+			`The table of numbers in “${corrected[0]?.title}” has another number of rows, so students would get other numbers`,
+			"Correct the rows, but neither add nor remove one.",
+		);
+	return new PartCorrection(corrected, options).make();
+}

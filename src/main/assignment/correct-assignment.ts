@@ -1,0 +1,202 @@
+/**
+ * Corrects an assignment that students have, from the teacher's corrected lessons. It keeps its id, labs and seeds, so
+ * every student keeps their run.
+ */
+import { type AssignmentKey, assignmentVersion, editionOf } from "../../application/assignment/assignment.ts";
+import { type CorrectedPart, correctPart } from "../../application/assignment/correction/correct-part.ts";
+import {
+	type CorrectionChoices,
+	type CorrectionReview,
+	refuseCorrection,
+} from "../../application/assignment/correction/correction.ts";
+import { forAnswerKey, questionsOf } from "../../application/assignment/questions.ts";
+import { isDesign, languagesOf, programBlocksOf } from "../../application/lesson/exercise.ts";
+import type { Lesson } from "../../application/lesson/lesson.ts";
+import { listCorrectableQuestions } from "../../application/marking/key-correction.ts";
+import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
+import { QuorateError, required } from "../../shared/errors.ts";
+import { pluralise } from "../../shared/plural.ts";
+import { suggestionHint } from "../../shared/text/nearest.ts";
+import { runBatch } from "../batch/runner.ts";
+import { programVersion } from "../files/program-folder.ts";
+import { type LessonText, parseWithLabs } from "../run/lesson-catalog.ts";
+import {
+	checkKey,
+	drawTestSeed,
+	embedLabs,
+	expandCases,
+	type ParsedCase,
+	restrictLanguages,
+	type SeedTester,
+} from "./new-assignment.ts";
+
+export interface Correction {
+	readonly key: AssignmentKey;
+	/** Lessons that are not given stay as they are. */
+	readonly lessons: readonly LessonText[];
+	readonly choices: CorrectionChoices;
+}
+
+const firstCases = (key: AssignmentKey): readonly Lesson[] =>
+	key.assignment.parts.map(({ cases }) => required(cases[0], "a case").lesson);
+
+/** A lesson's id comes from the name of its file or folder, which may have changed. So its content counts for more. */
+function findPart(key: AssignmentKey, text: LessonText): number {
+	const { lesson } = parseWithLabs(expandCases({ text })[0] ?? text);
+	const ids = questionsOf(lesson).map(({ id }) => id);
+	const scores = firstCases(key).map((assigned) => {
+		const sharedRatio =
+			questionsOf(assigned).filter(({ id }) => ids.includes(id)).length / questionsOf(assigned).length;
+		return 2 * sharedRatio + 2 * Number(assigned.title === lesson.title) + Number(assigned.id === lesson.id);
+	});
+	const best = Math.max(...scores);
+	if (best > 0 && scores.indexOf(best) === scores.lastIndexOf(best)) return scores.indexOf(best);
+	const titles = firstCases(key).map(({ title }) => `“${title}”`);
+	return refuseCorrection(
+		`“${lesson.title}” is not a lesson of this assignment`,
+		`Its lessons are ${titles.join(", ")}.`,
+	);
+}
+
+/** The cases are tested with the assignment's labs, whatever has happened to their files since. */
+function parseCases(text: LessonText, assigned: Lesson): readonly ParsedCase[] {
+	const languages = programBlocksOf(assigned.steps).flatMap((block) => (isDesign(block) ? [] : languagesOf(block)));
+	return expandCases({ text: { ...text, id: assigned.id } }).map((caseText) => {
+		const parsed = parseWithLabs(caseText);
+		const labs = { ...parsed.lesson.labs, ...assigned.labs };
+		const lesson = restrictLanguages(forAnswerKey(parsed.lesson), languages);
+		return { text: caseText, parsed: { ...parsed, lesson: { ...parsed.lesson, labs } }, lesson };
+	});
+}
+
+function pointsEffects({ key, choices }: Correction, questions: CorrectionReview["questions"]): readonly string[] {
+	const assigned = listCorrectableQuestions(key);
+	return questions.flatMap(({ name, points }) => {
+		const before = assigned.find((question) => question.name === name)?.points ?? points;
+		const isChanged = points !== before && !choices.withdraw.includes(name);
+		return isChanged ? [`${name}: It gives ${pluralise(points, "point")} instead of ${before}, in all hand-ins.`] : [];
+	});
+}
+
+function rejectUnknownNames(
+	{ add, withdraw, points }: CorrectionChoices,
+	{ questions }: Pick<CorrectionReview, "questions">,
+): void {
+	const names = questions.map(({ name }) => name);
+	const unknown = [...add, ...withdraw, ...Object.keys(points)].find((name) => !names.includes(name));
+	if (unknown !== undefined)
+		refuseCorrection(`The corrected lessons have no question "${unknown}"${suggestionHint(unknown, names)}`);
+}
+
+function assembleKey({ key, choices }: Correction, corrected: ReadonlyMap<number, CorrectedPart>): AssignmentKey {
+	const parts = key.assignment.parts.map((part, index) => corrected.get(index)?.part ?? part);
+	const solvedParts = key.parts.map((part, index) => corrected.get(index)?.solvedPart ?? part);
+	const next = { ...key, parts: solvedParts, points: { ...key.points, ...choices.points } };
+	const { title = key.assignment.title } = choices;
+	const newChanges = [...corrected.values()].flatMap((part) => part.changes);
+	const isNewEdition =
+		newChanges.length > 0 ||
+		title !== key.assignment.title ||
+		canonicalJson(parts) !== canonicalJson(key.assignment.parts);
+	if (!isNewEdition) return canonicalJson(next) === canonicalJson(key) ? key : { ...next, version: assignmentVersion };
+	const edition = editionOf(key.assignment) + 1;
+	const changes = [...(key.assignment.changes ?? []), ...newChanges.map((change) => ({ edition, ...change }))];
+	const header = { version: assignmentVersion, edition, changes, title, quorate: programVersion() } as const;
+	return { ...next, version: assignmentVersion, assignment: { ...key.assignment, ...header, parts } };
+}
+
+export interface PlannedCorrection {
+	readonly review: CorrectionReview;
+	/**
+	 * Tests the corrected lessons with every seed that a student can have.
+	 * @throws QuorateError `lab-invalid` if a statement is false for one of them
+	 */
+	verify(tester: SeedTester): Promise<AssignmentKey>;
+}
+
+async function testSeeds(
+	cases: readonly (ParsedCase & { readonly seeds: readonly number[] })[],
+	tester: SeedTester,
+): Promise<void> {
+	const runs = cases.flatMap(({ text, parsed, seeds }) => seeds.map((seed) => ({ text, parsed, seed })));
+	let doneCount = 0;
+	const test = async (index: number): Promise<void> => {
+		const { text, parsed, seed } = required(runs[index], "a run");
+		const [finding] = await tester.testSeed(parsed, seed);
+		if (finding !== undefined)
+			throw new QuorateError(
+				"lab-invalid",
+				`The corrected lesson is false for the students with seed ${seed}:\n${text.fileName}:${finding.line}: ${finding.message}`,
+				{
+					kept: "The assignment was not changed.",
+					advice: "Every student keeps their run, so the lesson must fit all of them.",
+				},
+			);
+		tester.onProgress(++doneCount, runs.length);
+	};
+	await runBatch({
+		count: runs.length,
+		threads: tester.threads,
+		chunkSizeMax: 1,
+		runChunk: (indices) => Promise.all(indices.map(test)),
+	});
+}
+
+/** Runs no simulation until `verify`. @throws QuorateError `usage`, `lab-invalid` */
+export function planCorrection(correction: Correction): PlannedCorrection {
+	const { key, lessons, choices } = correction;
+	const casesByPart = new Map<number, readonly ParsedCase[]>();
+	for (const text of lessons) {
+		const part = findPart(key, text);
+		const assigned = required(firstCases(key)[part], "a part");
+		if (casesByPart.has(part))
+			refuseCorrection(`Two of the lessons are corrections of “${assigned.title}”`, "Give only one of them.");
+		casesByPart.set(part, parseCases(text, assigned));
+	}
+	const corrected = new Map(
+		[...casesByPart].map(([part, cases]) => [
+			part,
+			correctPart(
+				cases.map(({ lesson }) => lesson),
+				{ key, part, choices, embedLabs },
+			),
+		]),
+	);
+	const parts = [...corrected.values()];
+	const questions = parts.flatMap((part) => part.questions);
+	rejectUnknownNames(choices, { questions });
+	const next = assembleKey(correction, corrected);
+	const newPoints = pointsEffects(correction, questions);
+	const isRenamed = next.assignment.title !== key.assignment.title;
+	const effects = [
+		...(isRenamed ? [`The title is now “${next.assignment.title}”.`] : []),
+		...parts.flatMap((part) => part.effects),
+		...newPoints,
+	];
+	const review: CorrectionReview = {
+		edition: next.assignment === key.assignment ? null : editionOf(next.assignment),
+		questions,
+		rewordings: parts.flatMap((part) => part.rewordings),
+		effects:
+			effects.length === 0 && next !== key
+				? ["Only details change, such as the feedback in your key. This affects no answer."]
+				: effects,
+		warnings: parts.flatMap((part) => part.warnings),
+		affectsWork: newPoints.length > 0 || parts.some((part) => part.affectsWork),
+	};
+	const verify = async (tester: SeedTester): Promise<AssignmentKey> => {
+		const cases = [...casesByPart].flatMap(([part, parsedCases]) =>
+			parsedCases.map((parsed, index) => ({ ...parsed, seeds: key.assignment.parts[part]?.cases[index]?.seeds ?? [] })),
+		);
+		await testSeeds(cases, tester);
+		const programIds = ({ parts: solved }: AssignmentKey, part: number): readonly string[] =>
+			programBlocksOf(solved[part]?.cases[0]?.steps ?? []).map(({ id }) => id);
+		const withNewExercise = [...casesByPart].filter(([part]) =>
+			programIds(next, part).some((id) => !programIds(key, part).includes(id)),
+		);
+		const exercises = withNewExercise.flatMap(([, parsedCases]) => parsedCases);
+		const firstTestSeed = await drawTestSeed(exercises, { tester, firstTestSeed: key.firstTestSeed });
+		return checkKey({ ...next, ...(firstTestSeed !== undefined && { firstTestSeed }) });
+	};
+	return { review, verify };
+}
