@@ -4,6 +4,8 @@
  */
 import { type Infer, list, text, timeUs, z } from "../../shared/encoding/schema.ts";
 import { type ActionLog, actionLog, namesLanguage } from "../lesson/action-log.ts";
+import { edition } from "../lesson/editions/history.ts";
+import { isStamped } from "../lesson/editions/layout.ts";
 import { lessonLimits } from "../lesson/lesson.ts";
 import type { SessionFieldKey } from "../session/session.ts";
 import { assignmentId, assignmentLimits } from "./assignment.ts";
@@ -32,6 +34,8 @@ const format1Answer = z.strictObject({
 
 export const handInHeader = z.strictObject({
 	assignment: assignmentId,
+	/** The edition of the assignment that the student had. Absent for the first. */
+	edition: edition.optional(),
 	title: text(200),
 	/** The version of Quorate that created the hand-in. */
 	quorate: text(64),
@@ -54,19 +58,20 @@ const handInLesson = z.strictObject({
 	runs: list(z.strictObject({ question: text(63), run: runIndex }), lessonLimits.steps * lessonLimits.blocks),
 });
 
-/** Version 3 adds `code` actions, and version 4 their languages. */
-export const handInVersion = 4;
+/** Version 3 adds `code` actions, and version 4 their languages. Version 5 adds `edition`, and the stamps of actions. */
+export const handInVersion = 5;
 
 /** The lowest version that holds the actions, so that earlier releases can mark the hand-in. */
-export function handInVersionFor(actions: ActionLog): 2 | 3 | 4 {
-	if (actions.some(namesLanguage)) return handInVersion;
+export function handInVersionFor(header: Pick<HandInHeader, "edition">, actions: ActionLog): 2 | 3 | 4 | 5 {
+	if (header.edition !== undefined || actions.some(isStamped)) return handInVersion;
+	if (actions.some(namesLanguage)) return 4;
 	return actions.some(({ kind }) => kind === "code") ? 3 : 2;
 }
 
 export const handInSchema = z.discriminatedUnion("version", [
 	handInHeader.extend({ version: z.literal(1), answers: list(format1Answer, assignmentLimits.parts * 100) }),
 	handInHeader.extend({
-		version: z.literal([2, 3, handInVersion]),
+		version: z.literal([2, 3, 4, handInVersion]),
 		lessons: list(handInLesson, assignmentLimits.parts),
 	}),
 ]);

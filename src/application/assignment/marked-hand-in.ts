@@ -79,6 +79,8 @@ const questionMark = z.strictObject({
 	branch: z.int().min(0).default(0),
 	atUs: z.int().min(0),
 	test: programTest.optional(),
+	askedIn: z.int().min(1).optional(),
+	isUnseen: z.literal(true).optional(),
 });
 
 export const markedHandIn = z.strictObject({

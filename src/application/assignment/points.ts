@@ -51,6 +51,10 @@ export interface QuestionMark {
 	readonly atUs: number;
 	/** For a program, once it is tested with the key's seeds. */
 	readonly test?: ProgramTest | undefined;
+	/** The edition whose question the answer is marked against, if a later edition has changed it. */
+	readonly askedIn?: number | undefined;
+	/** The question was added after the hand-in's edition, so the teacher decides. */
+	readonly isUnseen?: true | undefined;
 }
 
 /** The outcome of one test of a student's program. The texts are plain, and can contain text that it produced. */

@@ -157,6 +157,13 @@ function invalidMarkNotes({ name, given, pointsMax, judgement }: Mark): readonly
 		: [];
 }
 
+function unseenNotes(marks: readonly Mark[]): readonly string[] {
+	const names = marks.flatMap(({ name, isUnseen, points }) => (isUnseen && points === null ? name : []));
+	return names.length === 0
+		? []
+		: [`Handed in an edition without ${names.join(", ")}. Give points, or ask for a new hand-in.`];
+}
+
 /** Warns if another group handed in a file with the same `work` id, the random id that copies of a file share. */
 function sharedWorkNotes({ group }: AttributedUpload, sameWork: readonly AttributedUpload[]): readonly string[] {
 	const memberIds = new Set(group.map(({ student }) => student.id));
@@ -203,6 +210,7 @@ export function buildAttempts(
 			...sharedWorkNotes(upload, uploadsByWorkId.get(result?.work ?? "") ?? []),
 			...duplicateNotes(upload),
 			...marks.flatMap(invalidMarkNotes),
+			...unseenNotes(marks),
 		];
 		const members = [upload, ...copies]
 			.flatMap(({ group }) => group)

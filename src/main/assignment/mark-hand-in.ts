@@ -5,16 +5,22 @@
  */
 
 import { deriveAnswers, type StudentAnswer } from "../../application/assignment/answers.ts";
-import type { AssignmentKey } from "../../application/assignment/assignment.ts";
+import { type AssignmentKey, editionOf } from "../../application/assignment/assignment.ts";
+import {
+	editionsOfCase,
+	type NumberedCase,
+	wasAddedAfter,
+	withPresentAnswers,
+} from "../../application/assignment/correction/case-editions.ts";
 import { applyFormat1Rules } from "../../application/assignment/format-1-marks.ts";
 import type { HandIn } from "../../application/assignment/hand-in.ts";
 import type { Flag, MarkedHandIn } from "../../application/assignment/marked-hand-in.ts";
 import { defaultPointsOf, markAnswer, type QuestionMark } from "../../application/assignment/points.ts";
 import {
+	findQuestion,
 	type GradableBlock,
 	isGradable,
 	qualifiedQuestionId,
-	questionsOf,
 } from "../../application/assignment/questions.ts";
 import { type AssignedCase, assignCases } from "../../application/assignment/student.ts";
 import { expressionsInLesson } from "../../application/lesson/expressions.ts";
@@ -70,6 +76,10 @@ export function markHandIn(
 			};
 			return { ...unmarked, assignment: handIn.assignment, flags: [...flags, wrongAssignment] };
 		}
+		if (editionOf(handIn) > editionOf(answerKey.assignment)) {
+			const reason = `Not marked: this is a hand-in for edition ${handIn.edition} of the assignment, and your key is of edition ${editionOf(answerKey.assignment)}. Open the newest key.`;
+			return { ...unmarked, assignment: handIn.assignment, flags: [...flags, { kind: "version", reason }] };
+		}
 		const marked = markLessons({ recordings, handIn }, answerKey, simulator, parts);
 		return {
 			...unmarked,
@@ -99,50 +109,118 @@ function markLessons(
 	simulator: LessonSimulator,
 	parts: readonly number[] | undefined,
 ): MarksAndFlags {
-	const lessons = assignCases(answerKey.assignment, source.handIn.student).map(
-		(assigned, lessonIndex): MarksAndFlags => {
-			if (parts?.includes(lessonIndex) === false) return { questions: [], flags: [] };
-			const solved = answerKey.parts[lessonIndex]?.cases[assigned.index];
-			if (solved === undefined)
-				throw new QuorateError("usage", "The key does not fit its assignment", {
-					advice: "Use the key as Quorate has saved it.",
-				});
-			const firstSolved = answerKey.parts[lessonIndex]?.cases[0] ?? solved;
-			const logged = readHandInLog(source, assigned);
-			const blockEndsUs = solved.steps.flatMap(({ blocks }) =>
-				blocks.flatMap((block) => ("untilUs" in block ? [block.untilUs] : [])),
-			);
-			return simulator.withStops([...blockEndsUs, ...logged.timesUs], () =>
-				markLesson(source, { assigned, solved, firstSolved, logged, points: answerKey.points }, simulator),
-			);
-		},
+	const lessons = assignCases(answerKey.assignment, source.handIn.student).flatMap((assigned, part) =>
+		parts?.includes(part) === false ? [] : markPart(source, { answerKey, part, assigned }, simulator),
 	);
 	return { questions: lessons.flatMap(({ questions }) => questions), flags: lessons.flatMap(({ flags }) => flags) };
 }
 
-interface LessonToMark {
+interface PartToMark {
+	readonly answerKey: AssignmentKey;
+	readonly part: number;
 	/** This student's version of the lesson, without solutions, and their seed. */
 	readonly assigned: AssignedCase;
+}
+
+function markPart(
+	source: HandInSource,
+	{ answerKey, part, assigned }: PartToMark,
+	simulator: LessonSimulator,
+): MarksAndFlags {
+	const editions = editionsOfCase(answerKey, { part, index: assigned.index });
+	const firstCases = editionsOfCase(answerKey, { part, index: 0 });
+	const [present, ...superseded] = editions;
+	if (present === undefined)
+		throw new QuorateError("usage", "The key does not fit its assignment", {
+			advice: "Use the key as Quorate has saved it.",
+		});
+	const pointsMaxOf = (question: GradableBlock): number =>
+		answerKey.points[qualifiedQuestionId(present.solved.id, question.id)] ??
+		defaultPointsOf(findQuestion(present.solved, question.id) ?? question);
+	// The recordings were made for the questions as the student had them.
+	const edition = editionOf(source.handIn);
+	const own = editions.findLast((candidate) => candidate.edition >= edition) ?? present;
+	const ownLog = readHandInLog(source, { ...assigned, lesson: own.asked });
+	const blockEndsUs = present.solved.steps.flatMap(({ blocks }) =>
+		blocks.flatMap((block) => ("untilUs" in block ? [block.untilUs] : [])),
+	);
+	return simulator.withStops([...blockEndsUs, ...ownLog.timesUs], () => {
+		const { flags, unusable } = verifyLesson(source, { assigned, solved: own.solved, logged: ownLog }, simulator);
+		const markIn = (marked: NumberedCase): readonly QuestionMark[] => {
+			const logged = marked === own ? ownLog : readHandInLog(source, { ...assigned, lesson: marked.asked });
+			const solved = withPresentAnswers(marked, present);
+			const firstSolved = firstCases[editions.indexOf(marked)]?.solved ?? solved;
+			return markLesson(source, { solved, firstSolved, logged, unusable, pointsMaxOf }, simulator);
+		};
+		const questions = completeMarks(markIn(present), superseded, markIn).map((mark) => {
+			const isUnseen = mark.state === "none" && wasAddedAfter(answerKey.assignment, { ...mark, edition });
+			return isUnseen ? { ...mark, state: "toMark" as const, points: null, isUnseen } : mark;
+		});
+		return { questions, flags };
+	});
+}
+
+/** An answer that does not count for the present question is marked in the latest edition in which it does. */
+function completeMarks(
+	presentMarks: readonly QuestionMark[],
+	superseded: readonly NumberedCase[],
+	markIn: (edition: NumberedCase) => readonly QuestionMark[],
+): readonly QuestionMark[] {
+	let marks = presentMarks;
+	for (const edition of superseded) {
+		if (marks.every(({ state }) => state !== "none")) break;
+		const answered = markIn(edition).filter(({ state }) => state !== "none");
+		marks = marks.map((mark) => {
+			const earlier = mark.state === "none" ? answered.find(({ question }) => question === mark.question) : undefined;
+			return earlier === undefined ? mark : { ...earlier, askedIn: edition.edition };
+		});
+	}
+	return marks;
+}
+
+interface SolvedLog {
 	/** The lesson as stored in the answer key, with its solutions. */
 	readonly solved: Lesson;
-	/** The same for the first case. */
-	readonly firstSolved: Lesson;
 	readonly logged: HandInLog;
-	readonly points: AssignmentKey["points"];
+}
+
+interface Verification {
+	readonly flags: readonly Flag[];
+	/** The questions whose recording this version cannot reproduce. */
+	readonly unusable: ReadonlySet<string>;
+}
+
+function verifyLesson(
+	{ recordings, handIn }: HandInSource,
+	{ assigned, solved, logged }: SolvedLog & { readonly assigned: AssignedCase },
+	simulator: LessonSimulator,
+): Verification {
+	const watch = expressionsToMark(solved);
+	const answers = simulator.run(deriveAnswers(logged), watch);
+	const { flags, unusable } = verifyRecordings(answers, logged, { recordings, simulator, watch });
+	const ownSeeds = allowedSeeds(assigned, handIn);
+	const foreignSeed = answers.find(({ point }) => point !== null && !ownSeeds.has(point.seed))?.point?.seed;
+	if (foreignSeed === undefined) return { flags, unusable };
+	const reason = `The run of “${solved.title}” is that of another student: its seed is ${foreignSeed}, and this student has ${assigned.seed}.`;
+	return { flags: [{ kind: "student", reason }, ...flags], unusable };
+}
+
+interface LessonToMark extends SolvedLog, Pick<Verification, "unusable"> {
+	/** Like `solved`, for the first case. */
+	readonly firstSolved: Lesson;
+	pointsMaxOf(question: GradableBlock): number;
 }
 
 function markLesson(
-	{ recordings, handIn }: HandInSource,
-	{ assigned, solved, firstSolved, logged, points }: LessonToMark,
+	{ handIn }: HandInSource,
+	{ solved, firstSolved, logged, unusable, pointsMaxOf }: LessonToMark,
 	simulator: LessonSimulator,
-): MarksAndFlags {
+): readonly QuestionMark[] {
 	const watch = expressionsToMark(solved);
 	// The log is replayed on the lesson without solutions, as the student had it: with solutions, a skipped task would
 	// change the run.
-	const answers = simulator.run(deriveAnswers(logged), watch);
-	const { flags, unusable } = verifyRecordings(answers, logged, { recordings, simulator, watch });
-	const questions = answers.flatMap((loggedAnswer): readonly QuestionMark[] => {
-		const question = questionsOf(solved).find(({ id }) => id === loggedAnswer.question.id);
+	return simulator.run(deriveAnswers(logged), watch).flatMap((loggedAnswer): readonly QuestionMark[] => {
+		const question = findQuestion(solved, loggedAnswer.question.id);
 		if (question === undefined) return [];
 		const runReference = logged.runs.get(question.id);
 		// Without a recording, the run that the student saw is known only from a log (format 1 has none), and only if this
@@ -152,8 +230,8 @@ function markLesson(
 				? loggedAnswer.input !== null && (handIn.version === 1 || unusable.size > 0)
 				: unusable.has(question.id);
 		const answer = isRunUnknown ? withoutRun(question, loggedAnswer) : loggedAnswer;
-		const pointsMax = points[qualifiedQuestionId(solved.id, question.id)] ?? defaultPointsOf(question);
-		const firstCase = questionsOf(firstSolved).find(({ id }) => id === question.id);
+		const pointsMax = pointsMaxOf(question);
+		const firstCase = findQuestion(firstSolved, question.id);
 		const automaticMark = simulator.run(markAnswer(question, answer, { pointsMax, firstCase }), watch);
 		const mark = {
 			lesson: solved.id,
@@ -168,11 +246,6 @@ function markLesson(
 		)?.text;
 		return [simulator.run(applyFormat1Rules(mark, { question, typed: typedText, point: answer.point }), watch)];
 	});
-	const ownSeeds = allowedSeeds(assigned, handIn);
-	const foreignSeed = answers.find(({ point }) => point !== null && !ownSeeds.has(point.seed))?.point?.seed;
-	if (foreignSeed === undefined) return { questions, flags };
-	const reason = `The run of “${solved.title}” is that of another student: its seed is ${foreignSeed}, and this student has ${assigned.seed}.`;
-	return { questions, flags: [{ kind: "student", reason }, ...flags] };
 }
 
 /**
@@ -189,12 +262,11 @@ function expressionsToMark({ steps }: Lesson): readonly string[] {
 	});
 }
 
-/** @returns `unusable`: the questions whose recording this version cannot reproduce */
 function verifyRecordings(
 	answers: readonly StudentAnswer[],
 	{ runs }: HandInLog,
 	context: VerifyContext,
-): { readonly flags: readonly Flag[]; readonly unusable: ReadonlySet<string> } {
+): Verification {
 	const claims = answers.flatMap(({ question: { id }, point }) => {
 		const runReference = runs.get(id);
 		return runReference === undefined || point === null ? [] : [{ ...runReference, point, id }];

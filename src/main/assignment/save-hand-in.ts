@@ -149,7 +149,10 @@ function recordWork(
 	const runs = findCoveringRuns(answeredLessons.flatMap(({ answers }) => answers));
 	const handIn: HandIn = {
 		...header,
-		version: handInVersionFor(lessons.flatMap(({ log }) => log)),
+		version: handInVersionFor(
+			header,
+			lessons.flatMap(({ log }) => log),
+		),
 		lessons: answeredLessons.map(({ lesson, seed, log, answers }) => ({
 			lesson: lesson.id,
 			seed,

@@ -9,6 +9,7 @@ import { describeLevels } from "../../application/assignment/program-verdict.ts"
 import { isGradable, qualifiedQuestionId } from "../../application/assignment/questions.ts";
 import type { AssignedCase } from "../../application/assignment/student.ts";
 import { type ActionLog, type LessonAction, languageField, logLimits } from "../../application/lesson/action-log.ts";
+import { stampActions } from "../../application/lesson/editions/layout.ts";
 import { deriveProgress } from "../../application/lesson/engine.ts";
 import {
 	isDesign,
@@ -111,7 +112,7 @@ function* applySheetToLesson(
 			if (status === "open") log.push({ kind: "skip", block: progress.key });
 		}
 	}
-	return { lesson, seed, log: [...log, { kind: "finish" }] };
+	return { lesson, seed, log: stampActions({ lesson, isAssigned: true }, [...log, { kind: "finish" }]) };
 }
 
 /**

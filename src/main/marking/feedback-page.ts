@@ -3,6 +3,7 @@
  * points and the teacher's comment. An "attempt" is one submitted file; the page shows the one that counts.
  */
 
+import { editionNote } from "../../application/assignment/correction/change-text.ts";
 import { levelShareText, levelsSummary } from "../../application/assignment/level-credit.ts";
 import { picturesByLesson } from "../../application/assignment/part-pictures.ts";
 import type { MarkedLevel, MarkState, ProgramTest } from "../../application/assignment/points.ts";
@@ -161,8 +162,10 @@ function renderQuestion(mark: Mark, number: number, key: TaskSource): string {
 	const comment = mark.given?.value.comment ?? "";
 	const commentHtml = comment === "" ? "" : `<strong>Comment</strong>${renderPlainText(comment)}`;
 	const work = renderWork(mark, number, key);
+	const note = editionNote(mark);
 	const parts = [
 		htmlElement("div", renderMarkdown(mark.asked, mark, key), "asked"),
+		note === null ? "" : renderPlainText(note),
 		...(mark.isDesign ? [commentHtml, ...work] : [...work, renderCriteria(mark, key), commentHtml]),
 	];
 	return htmlElement(

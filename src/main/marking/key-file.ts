@@ -24,8 +24,6 @@ const bytesMax = 67_108_864;
 export const readKeyFile = (path: string): AssignmentKey =>
 	readKey(readTextFile(path, { fileName: path, bytesMax }), path);
 
-const isSameKey = (a: AssignmentKey, b: AssignmentKey): boolean => canonicalJson(a) === canonicalJson(b);
-
 const backupPath = (path: string, number: number): string => `${path.replace(/\.json$/i, "")}.before-${number}.json`;
 
 /** Paths of the key file's backups, oldest first. */
@@ -43,18 +41,28 @@ export function saveKey(path: string, key: AssignmentKey): string | null {
 	return backup;
 }
 
-/** Whether the file contains `key`. False for a damaged file, so that a valid key can replace it. */
-export function hasKey(path: string, key: AssignmentKey): boolean {
+/** Undefined for a missing or damaged file, so that a valid key can replace it. */
+export function readKeyIfValid(path: string): AssignmentKey | undefined {
 	try {
-		return isSameKey(readKeyFile(path), key);
+		return readKeyFile(path);
 	} catch (error) {
-		if (error instanceof QuorateError) return false;
+		if (error instanceof QuorateError) return undefined;
 		throw error;
 	}
 }
 
-export function restorePreviousKey(path: string): void {
+export const hasKey = (path: string, key: AssignmentKey): boolean =>
+	canonicalJson(readKeyIfValid(path) ?? null) === canonicalJson(key);
+
+/** The last backup, unless it is of an earlier edition: students may have the later one, and need its key. */
+export function undoableBackup(path: string): string | undefined {
 	const backup = listKeyBackups(path).at(-1);
+	const editionIn = (file: string): number | undefined => readKeyIfValid(file)?.assignment.edition;
+	return backup !== undefined && editionIn(backup) === editionIn(path) ? backup : undefined;
+}
+
+export function restorePreviousKey(path: string): void {
+	const backup = undoableBackup(path);
 	if (backup !== undefined) renameDurablySync(backup, path);
 }
 

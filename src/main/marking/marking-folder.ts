@@ -6,7 +6,7 @@
 import { existsSync, mkdirSync, readdirSync, statSync } from "node:fs";
 import { copyFile } from "node:fs/promises";
 import { basename, dirname, join, relative } from "node:path";
-import type { AssignmentKey } from "../../application/assignment/assignment.ts";
+import { type AssignmentKey, editionOf } from "../../application/assignment/assignment.ts";
 import { picturesByLesson } from "../../application/assignment/part-pictures.ts";
 import type { CallReply } from "../../application/contract/calls.ts";
 import { deriveClassResults } from "../../application/marking/class-results.ts";
@@ -17,7 +17,16 @@ import { makeFolderSync } from "../files/durable-folder.ts";
 import { hashFile } from "../files/hash.ts";
 import { moveSync, removeSync } from "../files/held-file.ts";
 import { ClassMarking, isEveryFileMarked, type MarkOptions } from "./class-marking.ts";
-import { correctKeyFile, hasKey, listKeyBackups, readKeyFile, restorePreviousKey, saveKey } from "./key-file.ts";
+import {
+	correctKeyFile,
+	hasKey,
+	listKeyBackups,
+	readKeyFile,
+	readKeyIfValid,
+	restorePreviousKey,
+	saveKey,
+	undoableBackup,
+} from "./key-file.ts";
 import { extractScannedFile } from "./scan.ts";
 import { TeacherStore, type TeacherTables } from "./teacher-store.ts";
 
@@ -61,12 +70,20 @@ export class MarkingFolder {
 		return statSync(this.#keyPath).mtimeMs;
 	}
 
+	/** The stored key, if it is a corrected version of `key`. */
+	correctedVersionOf(key: AssignmentKey): AssignmentKey | undefined {
+		const stored = readKeyIfValid(this.#keyPath);
+		if (stored === undefined || hasKey(this.#keyPath, key)) return undefined;
+		const isNewer = editionOf(stored.assignment) > editionOf(key.assignment);
+		return isNewer || listKeyBackups(this.#keyPath).some((backup) => hasKey(backup, key)) ? stored : undefined;
+	}
+
 	/** Stores `key`, unless a corrected version of it is already stored. @returns warnings */
 	open(key: AssignmentKey): readonly string[] {
 		makeFolderSync(this.#handInsFolder);
-		const isDifferentKey = existsSync(this.#keyPath) && !hasKey(this.#keyPath, key);
-		if (isDifferentKey && listKeyBackups(this.#keyPath).some((backup) => hasKey(backup, key)))
+		if (this.correctedVersionOf(key) !== undefined)
 			return ["You corrected this key before. Quorate continues with the corrected key."];
+		const isDifferentKey = existsSync(this.#keyPath) && !hasKey(this.#keyPath, key);
 		if (isDifferentKey) this.#trackTotals();
 		this.#store.write(() => saveKey(this.#keyPath, key));
 		return [];
@@ -159,7 +176,7 @@ export class MarkingFolder {
 			records,
 			questions: listCorrectableQuestions(marking.key),
 			pictures: picturesByLesson(marking.key),
-			isCorrected: listKeyBackups(this.#keyPath).length > 0,
+			isCorrected: undoableBackup(this.#keyPath) !== undefined,
 			changes,
 			warnings: isScanned ? warnings : [],
 			isComplete,

@@ -87,7 +87,7 @@ export class ProgramMarker {
 		const questions: QuestionMark[] = [];
 		const flags: Flag[] = [];
 		for (const mark of result.questions) {
-			if (mark.kind !== "program" || mark.state !== "toMark") {
+			if (mark.kind !== "program" || mark.state !== "toMark" || mark.isUnseen) {
 				questions.push(mark);
 				continue;
 			}

@@ -1,6 +1,7 @@
 /** One answer of one student, with the model answer beside it, and the points that the teacher gives. */
 import { ArrowRight } from "lucide-react";
 import { Fragment, type KeyboardEvent, type ReactElement, useEffect, useId, useRef, useState } from "react";
+import { editionNote } from "../../../application/assignment/correction/change-text.ts";
 import { storedLanguage } from "../../../application/lesson/action-log.ts";
 import { languageNames } from "../../../application/lesson/exercise.ts";
 import type { Mark, MarkFields } from "../../../application/marking/attempts.ts";
@@ -214,6 +215,7 @@ interface AnswerProps {
 }
 
 function Answer({ mark, position, answerId, openFailingRun }: AnswerProps): ReactElement {
+	const note = editionNote(mark);
 	if (mark.test !== undefined)
 		return (
 			<>
@@ -232,6 +234,7 @@ function Answer({ mark, position, answerId, openFailingRun }: AnswerProps): Reac
 			<div className="marking-asked">
 				<PlainText text={mark.asked} />
 			</div>
+			{note !== null && <p className="marking-flag">{note}</p>}
 			{mark.kind === "program" ? (
 				<blockquote id={answerId} className="marking-answer">
 					{labels.noAnswer}

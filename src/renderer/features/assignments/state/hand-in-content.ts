@@ -109,6 +109,7 @@ export async function loadHandIn(
 		...assigned,
 		store: learners.logStore({ lesson: assigned.lesson.id, assignment: assignment.id }),
 	}));
+	const { edition } = assignment;
 	const isComplete = await flushJournals();
 	const lessons: LoggedLesson[] = [];
 	const lines: HandInLine[] = [];
@@ -138,6 +139,9 @@ export async function loadHandIn(
 		doneLessons: new Set(lessons.filter(({ log }) => foldLog(log).isDone).map(({ lesson }) => lesson.id)),
 		failingLessons: new Set(lessons.filter(({ log }) => hasFailingWork(foldLog(log))).map(({ lesson }) => lesson.id)),
 		isComplete,
-		request: { header: { assignment: assignment.id, title: assignment.title, student, work }, lessons },
+		request: {
+			header: { assignment: assignment.id, ...(edition && { edition }), title: assignment.title, student, work },
+			lessons,
+		},
 	};
 }

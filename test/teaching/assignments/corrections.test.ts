@@ -1,0 +1,202 @@
+/** Corrections of an assignment with runs: what they keep, what they refuse, and what they tell the teacher. */
+import { readFileSync } from "node:fs";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { type AssignmentKey, readKey } from "../../../src/application/assignment/assignment.ts";
+import { describeChanges } from "../../../src/application/assignment/correction/change-text.ts";
+import { questionsOf } from "../../../src/application/assignment/questions.ts";
+import { correctKey } from "../../../src/application/marking/key-correction.ts";
+import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
+import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
+import {
+	createHandIn,
+	goodAnswers,
+	inlineTester,
+	makeTestAssignment,
+	pingLesson,
+	trustingTester,
+} from "../../support/assignment.ts";
+import { mark, Pupil, plan } from "../../support/corrections.ts";
+import { TempFolder } from "../../support/temp-folder.ts";
+
+const folder = new TempFolder();
+afterAll(() => folder.remove());
+
+let key: AssignmentKey;
+let handIn: string;
+beforeAll(async () => {
+	key = await makeTestAssignment({ seeds: 3 });
+	handIn = createHandIn({
+		folder: folder.path,
+		key,
+		student: { name: "Ada", number: "" },
+		answers: { ...goodAnswers, answers: "1" },
+	});
+});
+
+const summarise = (path: string, marked: AssignmentKey): readonly string[] =>
+	mark(path, marked).questions.map(
+		({ question, state, askedIn }) => `${question} ${state}${askedIn === undefined ? "" : ` in ${askedIn}`}`,
+	);
+const withoutBlock = (lesson: string, name: string): string =>
+	lesson.replace(new RegExp(`:::\\w+\\{#${name}\\b[^]*?\\n:::\\n`), "");
+const newQuestion = ":::number{#nodes answer=2}\nHow many nodes are there?\n:::\n";
+
+test("an unchanged lesson makes no edition", async () => {
+	const { review, verify } = plan(key, pingLesson);
+	expect(review).toMatchObject({ edition: null, effects: [], rewordings: [], warnings: [] });
+	expect(await verify(trustingTester)).toEqual(key);
+});
+
+test("a corrected heading keeps the id, the seeds, the labs and all marks", async () => {
+	const { review, verify } = plan(key, pingLesson.replace("## Two nodes", "## Both nodes"));
+	expect(review).toMatchObject({ edition: 2, affectsWork: false });
+	const corrected = await verify(inlineTester);
+	const runsOf = ({ assignment }: AssignmentKey): unknown => [
+		assignment.id,
+		assignment.parts[0]?.cases.map(({ seeds, lesson }) => [seeds, lesson.labs]),
+	];
+	expect(runsOf(corrected)).toEqual(runsOf(key));
+	expect(mark(handIn, corrected)).toEqual(mark(handIn, key));
+	expect(corrected.parts[0]?.superseded).toBeUndefined();
+	expect(describeChanges(corrected.assignment)).toEqual([
+		{ edition: 2, sentences: ["The text of “One link” is corrected."] },
+	]);
+});
+
+test("a statement that is false for one seed is refused", async () => {
+	const lesson = pingLesson.replace("## Answers\n", '## Answers\n\n::claim{condition="count messageDelivered >= 1"}\n');
+	const tested: number[] = [];
+	const testSeed: typeof inlineTester.testSeed = (parsed, seed) => {
+		tested.push(seed);
+		const claims = parsed.claims.map((claim) =>
+			seed === 3 ? { ...claim, condition: "count messageDelivered == 0" } : claim,
+		);
+		return inlineTester.testSeed({ ...parsed, claims }, seed);
+	};
+	await expect(plan(key, lesson).verify({ ...inlineTester, testSeed })).rejects.toThrow(
+		/false for the students with seed 3/,
+	);
+	expect(tested).toEqual([1, 2, 3]);
+});
+
+test.each([
+	["a longer run", pingLesson.replace("until=2s", "until=3s")],
+	["another goal", pingLesson.replace("linkCut >= 1", "linkCut >= 2")],
+	["a deleted task", withoutBlock(pingLesson, "cut")],
+])("%s is refused, because it would change the students' runs", (_, lesson) => {
+	expect(() => plan(key, lesson)).toThrow(/change the students' runs/);
+});
+
+test("a withdrawn task stays in the lesson, and gives no points", async () => {
+	const corrected = await plan(key, pingLesson, { withdraw: ["one-link/cut"] }).verify(trustingTester);
+	expect(JSON.stringify(corrected.assignment.parts)).toContain("Cut the link.");
+	expect(summarise(handIn, corrected)).toEqual(summarise(handIn, key).slice(0, -1));
+	expect(plan(corrected, pingLesson).review).toMatchObject({ edition: null, effects: [] });
+});
+
+test("a question about a later point of the run is marked at the point where it was asked, without a flag", async () => {
+	const [question = ""] = /:::number[^]*?\n:::\n/.exec(pingLesson) ?? [];
+	const pupil = new Pupil("Bo", key);
+	pupil.answer("answers", mark(pupil.handIn(folder.path), key).questions[0]?.expected ?? "");
+	const path = pupil.handIn(folder.path);
+	const corrected = await plan(key, `${withoutBlock(pingLesson, "answers")}\n${question}`).verify(trustingTester);
+	expect(summarise(path, corrected).at(-1)).toBe("answers right in 1");
+	expect(mark(path, corrected).flags).toEqual([]);
+	expect(mark(handIn, corrected).flags).toEqual([]);
+});
+
+test("a question of the lesson is added only on request, and then waits for the teacher in earlier hand-ins", async () => {
+	const lesson = `${pingLesson}\n${newQuestion}`;
+	expect(plan(key, lesson).review).toMatchObject({ edition: null, effects: [] });
+	const corrected = await plan(key, lesson, { add: ["one-link/nodes"] }).verify(trustingTester);
+	expect(mark(handIn, corrected).questions.at(-1)).toMatchObject({ points: null, isUnseen: true });
+	const later = new Pupil("Cy", corrected).handIn(folder.path);
+	expect(summarise(later, corrected).at(-1)).toBe("nodes none");
+	expect(mark(later, key)).toMatchObject({ isMarked: false, flags: [{ kind: "version" }] });
+});
+
+test("an excerpt of a lesson stays that excerpt", async () => {
+	const lesson = `${pingLesson}\n## More\n\n${newQuestion}`;
+	const text = { text: lesson, fileName: "lesson.md", id: "one-link", language: "en" };
+	const excerpt = await makeAssignment(
+		{ title: "Part", seeds: 1, points: {}, lessons: [{ text, isOpen: false, questions: ["who"] }] },
+		trustingTester,
+	);
+	expect(plan(excerpt, lesson).review.edition).toBeNull();
+});
+
+test("a withdrawn question that returns unchanged gets its answers back", async () => {
+	const second = await plan(key, withoutBlock(pingLesson, "who")).verify(trustingTester);
+	expect(summarise(handIn, second)).not.toContain("who right");
+	const third = await plan(second, pingLesson, { add: ["one-link/who"] }).verify(trustingTester);
+	expect(summarise(handIn, third)).toEqual(summarise(handIn, key));
+});
+
+test("a second right option is accepted, and students still choose one", async () => {
+	const { review, verify } = plan(key, pingLesson.replace("[ ] client-1", "[x] client-1"));
+	expect(review.edition).toBeNull();
+	expect(review.effects).toEqual([expect.stringContaining("is now “client-1” or “server-1”, instead of “server-1”")]);
+	expect(summarise(handIn, await verify(trustingTester))).toContain("who right");
+});
+
+test("the review shows where the lesson would undo a correction of the key, and a dropped question stays out", async () => {
+	const edited = correctKey(correctKey(key, { question: "one-link/who", answer: "1" }), {
+		question: "one-link/why",
+		drop: true,
+	});
+	const { review, verify } = plan(edited, pingLesson);
+	expect(review.effects).toEqual([
+		expect.stringMatching(/who: The right answer is now “server-1”/),
+		expect.stringMatching(/why: It is withdrawn/),
+	]);
+	const [assigned] = (await verify(trustingTester)).assignment.parts[0]?.cases ?? [];
+	expect(questionsOf(assigned?.lesson ?? { steps: [] }).map(({ id }) => id)).not.toContain("why");
+});
+
+test("an order with a reworded item carries over only after a confirmation", async () => {
+	const pupil = new Pupil("Di", key);
+	pupil.answer("order", ["a question is sent", "it is delivered", "the answer is sent"]);
+	const path = pupil.handIn(folder.path);
+	const lesson = pingLesson.replace("it is delivered", "it arrives");
+	const { review, verify } = plan(key, lesson);
+	expect(summarise(path, await verify(trustingTester))).toContain("order right in 1");
+	const confirmed = review.rewordings.map(({ id }) => id);
+	expect(summarise(path, await plan(key, lesson, { confirmed }).verify(trustingTester))).toContain("order right");
+});
+
+test("the students' file has no answers and no earlier questions", async () => {
+	const corrected = await plan(key, pingLesson.replace("Why does client-1 wait?", "What delays client-1?")).verify(
+		trustingTester,
+	);
+	expect(summarise(handIn, corrected)).toContain("why toMark in 1");
+	expect(JSON.stringify(corrected.assignment)).not.toMatch(/takes time|"isRight":true|Why does/);
+});
+
+test("the marking folder keeps the newest edition, and cannot undo it", async () => {
+	const corrected = await plan(key, pingLesson, { title: "Both nodes" }).verify(trustingTester);
+	for (const [name, order] of Object.entries({ ascending: [key, corrected, key], descending: [corrected, key] })) {
+		const marking = new MarkingFolder(folder.file(name));
+		for (const opened of order) marking.open(opened);
+		marking.correct(null);
+		expect(marking.view()).toMatchObject({ title: "Both nodes", isCorrected: false });
+	}
+});
+
+test("the sample of format 10 marks a hand-in of each edition", () => {
+	const sample = "test/fixtures/assignments/format-10";
+	const sampleKey = readKey(readFileSync(`${sample}/one-link.key.json`, "utf8"), "sample");
+	expect(summarise(`${sample}/edition-1.quorate`, sampleKey)).toEqual([
+		"who right",
+		"order none",
+		"why toMark in 1",
+		"cut none",
+		"nodes toMark",
+	]);
+	expect(summarise(`${sample}/edition-2.quorate`, sampleKey)).toEqual([
+		"who right",
+		"order none",
+		"why toMark",
+		"cut none",
+		"nodes right",
+	]);
+});
