@@ -31,7 +31,7 @@ export interface RunFlags {
 }
 
 /** Accumulates the values of a repeatable option. */
-export function collect(value: string, previous: readonly string[]): readonly string[] {
+export function collect(value: string, previous: readonly string[] = []): readonly string[] {
 	return [...previous, value];
 }
 

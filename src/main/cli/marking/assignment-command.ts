@@ -4,6 +4,7 @@ import { randomBytes } from "node:crypto";
 import { existsSync, mkdtempSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { type AssignmentKey, assignmentLimits } from "../../../application/assignment/assignment.ts";
+import { describeChanges } from "../../../application/assignment/correction/change-text.ts";
 import { formatDeadline, parseDeadline } from "../../../application/assignment/deadline.ts";
 import { type HandInHeader, handInFileName, studentSchema } from "../../../application/assignment/hand-in.ts";
 import { questionsOf } from "../../../application/assignment/questions.ts";
@@ -151,8 +152,7 @@ export async function newAssignmentCommand(
 	const existing = [assignmentFile, keyFile].find((path) => existsSync(path));
 	if (existing !== undefined && flags.force !== true)
 		throw new QuorateError("usage", `${existing} already exists`, {
-			advice:
-				"Use another title. Or use --force for a new assignment with this title; the old files are kept as backups.",
+			advice: `To correct it, use: quorate assignment correct ${keyFile} --lesson LESSON\nFor a new assignment, use another title. Or use --force; the old files are kept as backups.`,
 		});
 	makeOutputFolder(flags.out);
 	const pool = new WorkPool();
@@ -228,6 +228,8 @@ export function workCommand(path: string, { name, number, answers, out }: WorkFl
 		if (out === undefined) terminal.line(text.replaceAll(/[^\t\n\P{Cc}]/gu, " "));
 	};
 	if (assignment.deadline !== undefined) terminal.line(`Deadline: ${formatDeadline(assignment.deadline)}`);
+	for (const { edition, sentences } of describeChanges(assignment))
+		for (const sentence of sentences) print(`Edition ${edition}: ${sentence}`);
 	const { lessons, missing, unsolved, failedTests } = applyAnswerSheet({
 		cases: assignCases(assignment, student.data),
 		sheet,
@@ -240,6 +242,7 @@ export function workCommand(path: string, { name, number, answers, out }: WorkFl
 	if (out === undefined) return exitCodes.ok;
 	const header = {
 		assignment: assignment.id,
+		...(assignment.edition && { edition: assignment.edition }),
 		title: assignment.title,
 		quorate: programVersion(),
 		student: student.data,

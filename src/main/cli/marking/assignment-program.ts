@@ -51,15 +51,22 @@ export function addAssignmentCommands({ program, terminal, finish }: CommandCont
 		.command("correct")
 		.argument("<key>", "the key of the assignment")
 		.argument("[question]", "such as load-balancer/spare; without it, all questions are listed")
-		.description("correct a key after handing the assignment out")
+		.description("correct an assignment or its key after handing it out")
+		.option("--lesson <lesson>", "a corrected lesson, for the next edition; can be repeated", collect)
+		.option("--add <question>", "with --lesson: a question to add, such as voters/majority; can be repeated", collect)
+		.option("--withdraw <question>", "with --lesson: a question to withdraw; can be repeated", collect)
+		.option("--same <numbers>", "with --lesson: the listed rewordings that mean the same, such as 1,3", collect)
+		.option("--yes", "with --lesson: save although answers or marks are affected")
+		.option("--title <text>", "a new title, for the next edition")
 		.option("--answer <text>", "the right answer; for choices and orders, the listed numbers, such as 2,3")
 		.option("--tolerance <n>", "how far a number may be from the answer")
 		.option("--points <n>", "points of the question")
 		.option("--deadline <time>", "a new deadline, or none; also writes the file for students again")
 		.option("--drop", "remove the question from all marks")
 		.option("--case <n>", "only for students with this set of the lesson's numbers", Number)
-		.action((key: string, question: string | undefined, flags: CorrectFlags) =>
-			finish(correctCommand(key, question, flags, terminal)),
+		.option(...libraryOption)
+		.action(async (key: string, question: string | undefined, flags: CorrectFlags) =>
+			finish(await correctCommand(key, question, flags, terminal)),
 		);
 }
 

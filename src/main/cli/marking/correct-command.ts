@@ -1,4 +1,4 @@
-/** `quorate assignment correct`: shows the answers of a key, or corrects one question or the deadline. */
+/** `quorate assignment correct`: shows the answers of a key, or corrects one question, the deadline or whole lessons. */
 
 import { formatDeadline } from "../../../application/assignment/deadline.ts";
 import {
@@ -8,20 +8,22 @@ import {
 } from "../../../application/marking/key-correction.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { pluraliseUngrouped } from "../../../shared/plural.ts";
-import { backUp } from "../../assignment/output-files.ts";
-import { replaceFileSync } from "../../files/atomic-file.ts";
 import { correctKeyFile, readKeyFile } from "../../marking/key-file.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
 import type { Terminal } from "../terminal.ts";
 import { parseDeadlineOption } from "./assignment-command.ts";
+import { correctLessonsCommand, type LessonCorrectionFlags, writeStudentsFile } from "./correct-lessons.ts";
 
-export type CorrectFlags = Omit<KeyCorrection, "question"> & { readonly deadline?: string };
+export type CorrectFlags = Omit<KeyCorrection, "question"> & LessonCorrectionFlags & { readonly deadline?: string };
 
-function correctDeadline(path: string, deadline: string | null, terminal: Terminal): ExitCode {
+function correctDeadline(
+	path: string,
+	{ deadline: argument = "", ...flags }: CorrectFlags,
+	terminal: Terminal,
+): ExitCode {
+	const deadline = parseDeadlineOption(argument, terminal);
 	const backup = correctKeyFile(path, { deadline });
-	const assignmentFile = `${path.replace(/(\.key)?\.json$/i, "")}.assignment.json`;
-	backUp([assignmentFile]);
-	replaceFileSync(assignmentFile, `${JSON.stringify(readKeyFile(path).assignment)}\n`);
+	const assignmentFile = writeStudentsFile(path, flags);
 	terminal.line(`Deadline: ${deadline === null ? "none" : formatDeadline(deadline)}`);
 	if (backup !== null) terminal.line(`${path} is corrected; the old key is ${backup}.`);
 	terminal.line(
@@ -31,16 +33,27 @@ function correctDeadline(path: string, deadline: string | null, terminal: Termin
 }
 
 /** @throws QuorateError `usage` */
-export function correctCommand(
+export async function correctCommand(
 	path: string,
 	question: string | undefined,
-	{ deadline, ...flags }: CorrectFlags,
+	allFlags: CorrectFlags,
 	terminal: Terminal,
-): ExitCode {
+): Promise<ExitCode> {
+	const { deadline, library: _, lesson, title, add, withdraw, same, yes: __, ...flags } = allFlags;
 	const hasChange = Object.keys(flags).length > 0;
-	if (deadline !== undefined && (question !== undefined || hasChange))
+	const correctsQuestion = question !== undefined || hasChange;
+	const correctsLessons = [lesson, title, add, withdraw, same].some((flag) => flag !== undefined);
+	if (deadline !== undefined && correctsQuestion)
 		throw new QuorateError("usage", "Correct the deadline and a question with separate commands");
-	if (deadline !== undefined) return correctDeadline(path, parseDeadlineOption(deadline, terminal), terminal);
+	if (correctsLessons && (correctsQuestion || deadline !== undefined))
+		throw new QuorateError(
+			"usage",
+			"Correct lessons with one command, and the deadline or a question's points with another",
+		);
+	if (lesson === undefined && (add ?? withdraw ?? same) !== undefined)
+		throw new QuorateError("usage", "Expected the lesson too, after --lesson");
+	if (correctsLessons) return correctLessonsCommand(path, allFlags, terminal);
+	if (deadline !== undefined) return correctDeadline(path, allFlags, terminal);
 	if (question === undefined && hasChange)
 		throw new QuorateError("usage", "Expected the question to correct, such as load-balancer/spare");
 	// Without a change, this only checks that the question exists.

@@ -1,0 +1,128 @@
+/** `quorate assignment correct --lesson`: makes the next edition of an assignment from corrected lessons. */
+
+import { editionOf } from "../../../application/assignment/assignment.ts";
+import {
+	type CorrectionChoices,
+	type CorrectionReview,
+	noChoices,
+	refuseCorrection,
+} from "../../../application/assignment/correction/correction.ts";
+import { pluralise } from "../../../shared/plural.ts";
+import { type PlannedCorrection, planCorrection } from "../../assignment/correct-assignment.ts";
+import { createSeedTester, listLessonWarnings } from "../../assignment/new-assignment.ts";
+import { backUp } from "../../assignment/output-files.ts";
+import { WorkPool } from "../../assignment/work-pool.ts";
+import { PlanFolder } from "../../course/plan-folder.ts";
+import { replaceFileSync } from "../../files/atomic-file.ts";
+import { readKeyFile, saveKey } from "../../marking/key-file.ts";
+import { requireAnswersOn } from "../../run/answer-policy.ts";
+import { lessonIds } from "../../run/lesson-catalog.ts";
+import { type ExitCode, exitCodes } from "../exit-codes.ts";
+import { readLessonArgument } from "../library/lesson-argument.ts";
+import { type LibraryFlag, libraryOf } from "../library-flag.ts";
+import { Progress } from "../progress.ts";
+import type { Terminal } from "../terminal.ts";
+
+export interface LessonCorrectionFlags extends LibraryFlag {
+	readonly lesson?: readonly string[];
+	readonly title?: string;
+	readonly add?: readonly string[];
+	readonly withdraw?: readonly string[];
+	readonly same?: readonly string[];
+	readonly yes?: boolean;
+}
+
+/** Writes the key's assignment beside it, and gives it to the courses that have it. @returns its path */
+export function writeStudentsFile(keyPath: string, flags: LibraryFlag): string {
+	const { assignment } = readKeyFile(keyPath);
+	const path = `${keyPath.replace(/(\.key)?\.json$/i, "")}.assignment.json`;
+	backUp([path]);
+	replaceFileSync(path, `${JSON.stringify(assignment)}\n`);
+	new PlanFolder(libraryOf(flags)).updateOffered(assignment);
+	return path;
+}
+
+/**
+ * The confirmation of a question reveals the rewordings of its options. They are numbered as if all were confirmed, so
+ * that a number keeps its meaning from one command to the next.
+ */
+function planWithNumbers(
+	plan: (confirmed: readonly string[]) => PlannedCorrection,
+	same: readonly string[],
+): PlannedCorrection {
+	const questionIds = plan([]).review.rewordings.map(({ id }) => id);
+	const { rewordings } = plan(questionIds).review;
+	const idOf = (number: string): string =>
+		(/^\d+$/.test(number) ? rewordings[Number(number) - 1]?.id : undefined) ??
+		refuseCorrection(
+			`"${number}" is not possible for --same; this correction has ${pluralise(rewordings.length, "rewording")}`,
+		);
+	const { review, verify } = plan(same.flatMap((numbers) => numbers.split(",")).map((number) => idOf(number.trim())));
+	return { review: { ...review, rewordings }, verify };
+}
+
+function printReview(
+	{ rewordings, effects, warnings, questions }: CorrectionReview,
+	{ add }: CorrectionChoices,
+	terminal: Terminal,
+): void {
+	for (const [index, { lesson, question, before, after }] of rewordings.entries()) {
+		terminal.line(`Rewording ${index + 1}, in ${lesson}/${question}:`);
+		terminal.line(`  was: ${before}`);
+		terminal.line(`  is:  ${after}`);
+	}
+	if (rewordings.length > 0)
+		terminal.line("Answers carry over only to rewordings that mean the same. Name those, as in --same 1,2.\n");
+	for (const sentence of [...effects, ...warnings]) terminal.line(sentence);
+	for (const { name } of questions.filter((question) => !question.wasAssigned && !add.includes(question.name)))
+		terminal.line(`${name} is not in the assignment. To add it, use --add ${name}.`);
+}
+
+/** @throws QuorateError `usage`, `lab-invalid` */
+export async function correctLessonsCommand(
+	path: string,
+	flags: LessonCorrectionFlags,
+	terminal: Terminal,
+): Promise<ExitCode> {
+	requireAnswersOn();
+	const { lesson: names = [], title, add = [], withdraw = [], same = [] } = flags;
+	const key = readKeyFile(path);
+	const lessons = names.map((name) => readLessonArgument(name, flags, terminal));
+	const choices = { ...noChoices, add, withdraw, title: title?.trim() };
+	if (choices.title === "") refuseCorrection("The title is empty");
+	const { review, verify } = planWithNumbers(
+		(confirmed) => planCorrection({ key, lessons, choices: { ...choices, confirmed } }),
+		same,
+	);
+	const assigned = lessons.map((text, index) => ({
+		text,
+		isOpen: lessonIds().includes(names[index] ?? ""),
+		questions: [],
+	}));
+	for (const warning of listLessonWarnings(assigned, { namesFiles: true })) terminal.note(warning);
+	printReview(review, choices, terminal);
+	if (review.effects.length === 0) {
+		terminal.line("The assignment stays as it is.");
+		return exitCodes.ok;
+	}
+	if ((review.affectsWork || review.warnings.length > 0 || review.rewordings.length > 0) && flags.yes !== true)
+		refuseCorrection(
+			"This correction needs your confirmation",
+			"If you agree with the list above, repeat the command with --yes.",
+		);
+	const pool = new WorkPool();
+	const progress = new Progress(terminal, "seeds tested");
+	const corrected = await verify(createSeedTester(pool, (done, total) => progress.show(done, total))).finally(() => {
+		progress.end();
+		return pool.close();
+	});
+	// The key comes first: an edition without its key could not be marked.
+	const backup = saveKey(path, corrected);
+	terminal.line(`${path} is corrected; the old key is ${backup}. Mark again to see whose points change.`);
+	if (review.edition === null) terminal.line("The students' file stays as it is.");
+	else
+		terminal.line(
+			`Give ${writeStudentsFile(path, flags)} to your students. It is edition ${editionOf(corrected.assignment)}, and they keep their work.`,
+		);
+	return exitCodes.ok;
+}
