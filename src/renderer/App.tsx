@@ -4,6 +4,7 @@ import { LoaderCircle } from "lucide-react";
 import { lazy, type ReactElement, Suspense, useEffect } from "react";
 import type { AppController } from "./app/app-controller.ts";
 import { AssignmentScreen } from "./features/assignments/AssignmentScreen.tsx";
+import { CorrectAssignmentDialog } from "./features/assignments/CorrectAssignmentDialog.tsx";
 import { CreateAssignmentDialog } from "./features/assignments/CreateAssignmentDialog.tsx";
 import { ConnectionLostScreen } from "./features/connection-lost/ConnectionLostScreen.tsx";
 import { CourseScreen } from "./features/course/CourseScreen.tsx";
@@ -126,6 +127,7 @@ function Dialogs(): ReactElement | null {
 	if (dialog.kind === "learner") return <LearnerDialog {...dialog} />;
 	if (dialog.kind === "resetProgress") return <ResetProgressDialog />;
 	if (dialog.kind === "finish") return <SaveAndRemoveLearnerDialog />;
+	if (dialog.kind === "correctAssignment") return <CorrectAssignmentDialog />;
 	if (dialog.kind === "makeAssignment") return <CreateAssignmentDialog />;
 	if (dialog.kind === "markingRules") return <RulesDialog />;
 	if (dialog.kind === "correctKey") return <AnswerKeyCorrectionDialog />;

@@ -30,6 +30,8 @@ test("with answers off, the lab service rejects exports, keys and marking, but s
 	await expect(client.call("assignments.make", { title: "Key", lessons, seeds: 1, points: {} })).rejects.toMatchObject(
 		rejection,
 	);
+	const correction = { source: { key: "{}" }, lessons, choices: { add: [], withdraw: [], confirmed: [], points: {} } };
+	await expect(client.call("assignments.reviewCorrection", correction)).rejects.toMatchObject(rejection);
 	await expect(client.call("coursePlans.list", {})).rejects.toMatchObject(rejection);
 	await expect(client.call("marking.list", {})).rejects.toMatchObject(rejection);
 	await expect(client.call("editor.readTask", { lesson })).rejects.toMatchObject(rejection);

@@ -162,6 +162,7 @@ const expensiveCalls: ReadonlySet<CallName> = new Set([
 	"runs.fork",
 	"jobs.coupling",
 	"assignments.make",
+	"assignments.correct",
 	"sweeps.start",
 	"searches.start",
 	"tests.start",

@@ -3,6 +3,7 @@
 import { bytes, count, emptyObject, list, sessionId, text, ticket, uploadId, z } from "../../shared/encoding/schema.ts";
 import { programLanguages } from "../../shared/program/language.ts";
 import { assignmentId, assignmentLimits, groupSize } from "../assignment/assignment.ts";
+import { correctionChoices, correctionReview } from "../assignment/correction/correction.ts";
 import { deadlineSchema } from "../assignment/deadline.ts";
 import { handInHeader } from "../assignment/hand-in.ts";
 import { drawingThemes } from "../drawing/palette.ts";
@@ -57,6 +58,14 @@ const handInPath = z
 		"is no path within a folder",
 	);
 
+const correctionRequest = z.strictObject({
+	/** The text of a key file, or an assignment from `marking.list`. */
+	source: z.union([z.strictObject({ key: fileText }), z.strictObject({ assignment: assignmentId })]),
+	lessons: lessonsToAssign,
+	choices: correctionChoices,
+});
+const madeFiles = z.strictObject({ assignment: generatedFile, key: generatedFile, warnings: messages });
+
 export const assignmentCalls = {
 	/**
 	 * Creates the file that a student hands in. `missingSessions` counts the sessions explored from these lessons that
@@ -104,8 +113,22 @@ export const assignmentCalls = {
 			/** For programs; by default, all that each exercise allows. */
 			languages: languages.optional(),
 		}),
-		reply: z.strictObject({ assignment: generatedFile, key: generatedFile, warnings: messages }),
+		reply: madeFiles,
 	},
+	/** Describes the assignment as it is, and what the corrected lessons would change. Runs no simulation. */
+	"assignments.reviewCorrection": {
+		request: correctionRequest,
+		reply: z.strictObject({
+			title: text(200),
+			edition: count.optional(),
+			lessons: list(z.strictObject({ id: text(63), title: text(200) }), assignmentLimits.parts),
+			review: correctionReview,
+		}),
+	},
+	/** Like `assignments.make`, for the correction with this review. Stores nothing. */
+	"assignments.correct": { request: correctionRequest.extend({ review: correctionReview }), reply: madeFiles },
+	/** Stores the key of `assignments.correct` for marking, and its assignment for the courses that have it. */
+	"assignments.keepCorrection": { request: z.strictObject({ ticket }), reply: emptyObject },
 	/**
 	 * Opens an assignment for marking with the text of its key file, and restores the hand-ins that were added earlier.
 	 */

@@ -405,6 +405,9 @@ function revealsAnswers(call: CallName): boolean {
 	return (
 		call === "lessons.export" ||
 		call === "assignments.make" ||
+		call === "assignments.reviewCorrection" ||
+		call === "assignments.correct" ||
+		call === "assignments.keepCorrection" ||
 		call === "editor.readTask" ||
 		call.startsWith("marking.") ||
 		call.startsWith("coursePlans.") ||

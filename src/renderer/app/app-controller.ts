@@ -59,6 +59,7 @@ export class AppController implements AppHost {
 	/** Learner profiles and their progress. */
 	readonly learners: Learners;
 	readonly assignmentMaker: AssignmentMaker;
+	readonly assignmentCorrector: AssignmentMaker;
 	readonly marking: Marking;
 	readonly editors: Editors;
 	readonly lessonEditors: LessonEditors = new LessonEditors(this);
@@ -77,11 +78,14 @@ export class AppController implements AppHost {
 		this.client = client;
 		this.learners = new Learners({ client, fail: (error) => this.fail(error) });
 		this.marking = new Marking({ client, fail: (error) => this.fail(error) });
-		this.assignmentMaker = new AssignmentMaker({
-			client,
-			fail: (error) => this.fail(error, { isOfDialog: this.state.dialog?.kind === "makeAssignment" }),
-			save: (ticket) => this.save(ticket),
-		});
+		const createMaker = (dialog: Dialog["kind"]): AssignmentMaker =>
+			new AssignmentMaker({
+				client,
+				fail: (error) => this.fail(error, { isOfDialog: this.state.dialog?.kind === dialog }),
+				save: (ticket) => this.save(ticket),
+			});
+		this.assignmentMaker = createMaker("makeAssignment");
+		this.assignmentCorrector = createMaker("correctAssignment");
 		const theme = savedTheme();
 		applyTheme(theme);
 		const help = readStored(helpStorageKeys.isOpen) === null ? null : { target: undefined, isRestored: true };
@@ -198,6 +202,7 @@ export class AppController implements AppHost {
 
 	openDialog(dialog: Dialog | null): void {
 		this.assignmentMaker.clearIfSaved();
+		this.assignmentCorrector.clearIfSaved();
 		this.store.set({ dialog, notices: withoutDialogNotices(this.state.notices) });
 	}
 

@@ -1,5 +1,11 @@
 /** Opens lessons and assignments, and switches between a lesson and its run in the full workspace. */
-import { type Assignment, readAssignment } from "../../application/assignment/assignment.ts";
+
+import {
+	type Assignment,
+	editionOf,
+	newerAssignment,
+	readAssignment,
+} from "../../application/assignment/assignment.ts";
 import { formatDeadline } from "../../application/assignment/deadline.ts";
 import type { AssignedCase } from "../../application/assignment/student.ts";
 import { describeUnmetNeeds } from "../../application/contract/capabilities.ts";
@@ -85,7 +91,11 @@ export class Lessons {
 		const { client } = this.#app;
 		const file = new File([JSON.stringify(assignment)], "assignment.json");
 		await this.#app.attempt(uploadParts(client, file, (upload) => client.call("progress.storeAssignment", { upload })));
-		this.#showAssignment(assignment);
+		const reply = await this.#app.attempt(client.call("progress.readAssignment", { assignment: assignment.id }));
+		const newer = newerAssignment(assignment, reply?.json == null ? null : readAssignment(reply.json, assignment.id));
+		this.#showAssignment(newer);
+		if (newer !== assignment)
+			this.#app.notify("note", strings.assignment.olderEdition(editionOf(assignment), editionOf(newer)));
 	}
 
 	/** @returns false if it is not open yet, or if the library lacks it; the start page then asks for its file */

@@ -7,10 +7,11 @@ import { useApp } from "./context.ts";
 
 const labels = strings.making;
 
-export function AssignmentMakingRow(): ReactElement {
+export function AssignmentMakingRow({ kind }: { readonly kind: "makeAssignment" | "correctAssignment" }): ReactElement {
 	const app = useApp();
-	const state = useStore(app.assignmentMaker.store, (makerState) => makerState);
-	const isDialogOpen = useStore(app.store, ({ dialog }) => dialog?.kind === "makeAssignment");
+	const maker = kind === "makeAssignment" ? app.assignmentMaker : app.assignmentCorrector;
+	const state = useStore(maker.store, (makerState) => makerState);
+	const isDialogOpen = useStore(app.store, ({ dialog }) => dialog?.kind === kind);
 	const { form, phase } = state;
 	return (
 		<div role="status">
@@ -26,7 +27,7 @@ export function AssignmentMakingRow(): ReactElement {
 								: labels.inBackground(form.title)}
 						</p>
 					</div>
-					<button type="button" className="button" onClick={() => app.openDialog({ kind: "makeAssignment" })}>
+					<button type="button" className="button" onClick={() => app.openDialog({ kind })}>
 						{phase.kind === "made" ? labels.saveFiles : labels.showProgress}
 					</button>
 				</div>

@@ -57,7 +57,8 @@ export function NoticeRows(): ReactElement {
 				)}
 			</div>
 			<OwnLabRows />
-			<AssignmentMakingRow />
+			<AssignmentMakingRow kind="makeAssignment" />
+			<AssignmentMakingRow kind="correctAssignment" />
 			<Jobs />
 		</div>
 	);

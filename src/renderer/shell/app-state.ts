@@ -23,6 +23,7 @@ export type Dialog =
 	| { readonly kind: "export" | "sweep" | "search" }
 	| { readonly kind: "emptyTrash"; readonly sessions: number; readonly bytes: number }
 	| { readonly kind: "makeAssignment" }
+	| { readonly kind: "correctAssignment" }
 	| { readonly kind: "makeTask"; readonly savedEdits?: TaskEdits }
 	| { readonly kind: "correctKey" }
 	| { readonly kind: "markingRules" }

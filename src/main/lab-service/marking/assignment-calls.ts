@@ -6,6 +6,7 @@ import type { WorkPool } from "../../assignment/work-pool.ts";
 import type { CallHandlers } from "../connection/call-handlers.ts";
 import type { Runs } from "../runs/runs.ts";
 import { loadAssignedLessons } from "./assignments.ts";
+import { correctionCalls } from "./correction-calls.ts";
 import { type MarkingCallsDependencies, markingCalls } from "./marking-calls.ts";
 
 export type AssignmentCall = CallName & `${"assignments" | "marking"}.${string}`;
@@ -27,6 +28,7 @@ export function assignmentCalls(dependencies: AssignmentCallsDependencies): Call
 		}),
 		"assignments.make": (request, connection) =>
 			assignments.make(request, (done, total) => connection.push("assignmentProgress", { done, total })),
+		...correctionCalls(dependencies),
 		...markingCalls(dependencies),
 	};
 }

@@ -4,6 +4,7 @@
  */
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
+import type { AssignmentKey } from "../../../application/assignment/assignment.ts";
 import { handInFileName } from "../../../application/assignment/hand-in.ts";
 import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
@@ -12,6 +13,7 @@ import {
 	createSeedTester,
 	listLessonWarnings,
 	makeAssignment,
+	type SeedTester,
 } from "../../assignment/new-assignment.ts";
 import { WorkPool } from "../../assignment/work-pool.ts";
 import { MarkingFolder } from "../../marking/marking-folder.ts";
@@ -92,15 +94,19 @@ export class Assignments {
 	}
 
 	/** @throws QuorateError `usage`, `lab-invalid`, `too-busy` */
-	async make(
-		request: CallRequest<"assignments.make">,
+	make(request: CallRequest<"assignments.make">, onProgress: ProgressListener): Promise<CallReply<"assignments.make">> {
+		const lessons = loadAssignedLessons(request.lessons, this.#libraryFolder);
+		return this.offerFiles((tester) => makeAssignment({ ...request, lessons }, tester), lessons, onProgress);
+	}
+
+	/** Offers the key that `build` makes from these lessons, and its assignment, as downloads. */
+	async offerFiles(
+		build: (tester: SeedTester) => Promise<AssignmentKey>,
+		lessons: readonly AssignedLesson[],
 		onProgress: ProgressListener,
 	): Promise<CallReply<"assignments.make">> {
-		const { title } = request;
-		const lessons = loadAssignedLessons(request.lessons, this.#libraryFolder);
-		const key = await this.#withPool((pool) =>
-			makeAssignment({ ...request, lessons }, createSeedTester(pool, onProgress)),
-		);
+		const key = await this.#withPool((pool) => build(createSeedTester(pool, onProgress)));
+		const { title } = key.assignment;
 		const offerJson = (content: object, suffix: string): FileView =>
 			toFileView(
 				this.#files.addDownloadFromBytes(new TextEncoder().encode(`${JSON.stringify(content)}\n`), {

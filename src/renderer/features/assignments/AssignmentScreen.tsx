@@ -14,6 +14,7 @@ import { TopBar } from "../../parts/TopBar.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { LearnerButton } from "../learners/LearnerButton.tsx";
+import { AssignmentChanges } from "./AssignmentChanges.tsx";
 import { type AssignmentWorkProps, SaveHandIn } from "./SaveHandIn.tsx";
 import { StudentForm } from "./StudentForm.tsx";
 import { type HandInContent, loadHandIn } from "./state/hand-in-content.ts";
@@ -52,6 +53,7 @@ export function AssignmentScreen(): ReactElement | null {
 				{assignment.deadline !== undefined && (
 					<p className="assignment-deadline">{describeDeadline(assignment.deadline)}</p>
 				)}
+				<AssignmentChanges assignment={assignment} />
 				{work === null || learner === null ? (
 					<StudentForm key={learner?.id} assignment={assignment} />
 				) : (

@@ -5,7 +5,7 @@ import { assignmentLimits } from "../../../application/assignment/assignment.ts"
 import { roundPoints, sumPositive } from "../../../application/assignment/key-criteria.ts";
 import { qualifiedQuestionId } from "../../../application/assignment/questions.ts";
 import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
-import { fillPlaceholders, stripMarkdown } from "../../../application/lesson/lesson-text.ts";
+import { plainLine } from "../../../application/lesson/lesson-text.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 import type { Points } from "./state/assignment-maker.ts";
@@ -18,11 +18,27 @@ interface QuestionPointsProps {
 	change(points: Points): void;
 }
 
-/** Strips Markdown and collapses the question to one line. */
-const toPlainLine = (markdown: string): string =>
-	stripMarkdown(fillPlaceholders(markdown, () => "…"))
-		.replaceAll(/\s+/g, " ")
-		.trim();
+interface PointsFieldProps {
+	readonly label: string;
+	readonly points: number;
+	change(points: number): void;
+}
+
+export function PointsField({ label, points, change }: PointsFieldProps): ReactElement {
+	return (
+		<input
+			className="input number"
+			type="number"
+			aria-label={label}
+			required
+			min={0}
+			max={assignmentLimits.pointsMax}
+			step={points % 0.5 === 0 ? 0.5 : 0.01}
+			defaultValue={points}
+			onChange={({ target }) => target.validity.valid && change(target.valueAsNumber)}
+		/>
+	);
+}
 
 export function QuestionPoints({ lessons, points, change }: QuestionPointsProps): ReactElement {
 	const app = useApp();
@@ -53,22 +69,16 @@ export function QuestionPoints({ lessons, points, change }: QuestionPointsProps)
 							<legend>{title}</legend>
 							{questions.map(({ question, text, defaultPoints }, index) => {
 								const name = qualifiedQuestionId(lesson, question);
+								const label = labels.questionLabel(index + 1, plainLine(text, 1_000));
 								return (
-									<label key={name} title={toPlainLine(text)}>
-										<span>{labels.questionLabel(index + 1, toPlainLine(text))}</span>
-										<input
-											className="input number"
-											type="number"
-											required
-											min={0}
-											max={assignmentLimits.pointsMax}
-											step={defaultPoints % 0.5 === 0 ? 0.5 : 0.01}
-											defaultValue={points[name] ?? defaultPoints}
-											onChange={({ target }) =>
-												target.validity.valid && change({ ...points, [name]: target.valueAsNumber })
-											}
+									<div key={name} title={plainLine(text, 1_000)}>
+										<span aria-hidden="true">{label}</span>
+										<PointsField
+											label={label}
+											points={points[name] ?? defaultPoints}
+											change={(value) => change({ ...points, [name]: value })}
 										/>
-									</label>
+									</div>
 								);
 							})}
 						</fieldset>

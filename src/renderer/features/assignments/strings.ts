@@ -75,6 +75,11 @@ export const assignmentStrings = {
 		sendDownload: (name: string) =>
 			`Now send “${name}” from your downloads to your teacher. Quorate does not send it for you.`,
 		sendFile: "Now send this .quorate file to your teacher. Quorate does not send it for you.",
+		corrected: (edition: number) => `Your teacher has corrected this assignment. This is edition ${edition}.`,
+		inEdition: (edition: number) => `Edition ${edition}:`,
+		earlierHandIn: "A file that you have already handed in still counts. If you change an answer, hand in again.",
+		olderEdition: (edition: number, newer: number) =>
+			`This file is edition ${edition} of the assignment. You already have edition ${newer}, so you continue with that.`,
 		remove: "Remove this assignment",
 		removed: (title: string) => `“${title}” is no longer on the start page. Open its file to get it back.`,
 	},
@@ -137,7 +142,8 @@ export const assignmentStrings = {
 		pointsSum: (questions: number, points: number) =>
 			`${pluralise(questions, "question")}, ${pluralise(points, "point")} in total`,
 		make: "Make the assignment",
-		progress: (done: number, total: number) => `${done} of ${total} runs tested`,
+		progress: (done: number, total: number) =>
+			total === 0 ? "The runs are being tested…" : `${done} of ${total} runs tested`,
 		done: "Save both files. Give the first one to your students. Keep the key: you need it to mark.",
 		saveAssignment: "Save the assignment…",
 		saveKey: "Save the key…",
@@ -148,5 +154,25 @@ export const assignmentStrings = {
 		notSaved: (title: string, files: readonly string[]) =>
 			`The assignment “${title}” is ready. You have not saved ${files.join(" and ")}.`,
 		saveFiles: "Save the files…",
+	},
+	correcting: {
+		title: "Correct an assignment",
+		about:
+			"Correct your lesson first, and then open the assignment's key here. Your students keep their runs and their answers, and the new key also marks the files that they have already handed in.",
+		known: "Or choose an assignment whose key is on this computer:",
+		present: (edition: number, lessons: readonly { readonly title: string }[]) =>
+			`Edition ${edition}, with ${lessons.map(({ title }) => `“${title}”`).join(", ")}.`,
+		select: "Select the lessons that you have corrected.",
+		questions: "Questions and points. Untick a question to withdraw it.",
+		notAssigned: "Tick to add",
+		pointsOf: (question: string) => `Points of ${question}`,
+		effects: "What this means for your students' work",
+		noChange: "Nothing changes so far.",
+		other: "Start again",
+		make: "Make the correction",
+		done: (edition: number | null) =>
+			edition === null
+				? "Only the key changes, so your students need no new file. Save the key, and mark again."
+				: `This is edition ${edition}. Save both files, and give the first one to your students. The key replaces the old one, and marks all editions.`,
 	},
 } as const;

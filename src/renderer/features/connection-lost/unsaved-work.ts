@@ -7,6 +7,7 @@ export const listUnsavedWork = (app: AppController): readonly UnsavedItem[] => [
 	...listUnsavedWrites(),
 	...app.marking.listUnsaved(),
 	...app.assignmentMaker.listUnsaved(),
+	...app.assignmentCorrector.listUnsaved(),
 ];
 
 /**
@@ -16,6 +17,7 @@ export const listUnsavedWork = (app: AppController): readonly UnsavedItem[] => [
 export function guardUnsavedWork(app: AppController): void {
 	window.addEventListener("beforeunload", (event) => {
 		app.flush();
-		if (listUnsavedWork(app).length > 0 || isUnfinished(app.assignmentMaker.state)) event.preventDefault();
+		const isMaking = isUnfinished(app.assignmentMaker.state) || isUnfinished(app.assignmentCorrector.state);
+		if (listUnsavedWork(app).length > 0 || isMaking) event.preventDefault();
 	});
 }

@@ -2,7 +2,7 @@
  * The teachers' screen: an answer page and question exports for each lesson, and links to creating and marking
  * assignments.
  */
-import { BookOpen, ClipboardCheck, FilePlus2, Pencil } from "lucide-react";
+import { BookOpen, ClipboardCheck, FilePenLine, FilePlus2, Pencil } from "lucide-react";
 import type { ReactElement } from "react";
 import { useCapability } from "../../parts/capabilities.ts";
 import { useApp } from "../../parts/context.ts";
@@ -27,6 +27,9 @@ export function TeacherScreen(): ReactElement {
 						</button>
 						<button type="button" className="button" onClick={() => app.openDialog({ kind: "makeAssignment" })}>
 							<FilePlus2 aria-hidden="true" /> {strings.making.title}
+						</button>
+						<button type="button" className="button" onClick={() => app.openDialog({ kind: "correctAssignment" })}>
+							<FilePenLine aria-hidden="true" /> {strings.correcting.title}
 						</button>
 						<button type="button" className="button" onClick={() => app.goHome("course")}>
 							<BookOpen aria-hidden="true" /> {strings.coursePlan.title}

@@ -1,7 +1,8 @@
 /**
- * Creates an assignment. Outlives its dialog, so that closing that loses neither the form nor the two files. No
+ * Creates an assignment, or corrects one. Outlives its dialog, so that closing that loses neither the form nor the two files. No
  * rendering.
  */
+import type { CorrectionChoices, CorrectionReview } from "../../../../application/assignment/correction/correction.ts";
 import type { CallReply, CallRequest } from "../../../../application/contract/calls.ts";
 import type { LabClient } from "../../../../application/contract/client.ts";
 import type { ProgramLanguage } from "../../../../shared/program/language.ts";
@@ -16,7 +17,16 @@ export type Points = { readonly [name: string]: number };
 type MadeFiles = CallReply<"assignments.make">;
 type MadeFile = "assignment" | "key";
 
+type CorrectionRequest = CallRequest<"assignments.reviewCorrection">;
+
+export interface CorrectionForm {
+	readonly source: CorrectionRequest["source"];
+	readonly choices: CorrectionChoices;
+}
+
 export interface AssignmentForm {
+	/** Set if the lessons correct an existing assignment, which keeps the settings below. */
+	readonly correction?: CorrectionForm;
 	readonly title: string;
 	/** Built-in and library lessons. */
 	readonly selectedIds: readonly string[];
@@ -33,7 +43,13 @@ export interface AssignmentForm {
 export type MakingPhase =
 	| { readonly kind: "editing" }
 	| { readonly kind: "making"; readonly done: number; readonly total: number }
-	| { readonly kind: "made"; readonly files: MadeFiles; readonly unsaved: readonly MadeFile[] };
+	/** `edition` is null after a correction of the key alone. */
+	| {
+			readonly kind: "made";
+			readonly edition: number | null;
+			readonly files: MadeFiles;
+			readonly unsaved: readonly MadeFile[];
+	  };
 
 export interface MakerState {
 	readonly form: AssignmentForm;
@@ -66,6 +82,30 @@ export const assignedLessonsOf = ({
 	...selectedIds.map((lesson) => ({ lesson, text: null, questions: [] })),
 ];
 
+function newAssignmentRequest(form: AssignmentForm): CallRequest<"assignments.make"> {
+	const lessons = assignedLessonsOf(form);
+	const points = Object.fromEntries(
+		Object.entries(form.points).filter(([name]) => lessons.some(({ lesson }) => name.startsWith(`${lesson}/`))),
+	);
+	return {
+		title: form.title.trim(),
+		lessons,
+		seeds: form.seeds,
+		groupSize: form.groupSize,
+		deadline: form.deadline,
+		areSolversOff: form.areSolversOff === true,
+		points,
+		...(form.language !== undefined && { languages: [form.language] }),
+	};
+}
+
+/** A title that the teacher has deleted stays as it was. */
+export function correctionRequest(form: AssignmentForm, { source, choices }: CorrectionForm): CorrectionRequest {
+	const lessons = assignedLessonsOf(form);
+	const title = choices.title?.trim() || undefined;
+	return { source, lessons, choices: { ...choices, title } };
+}
+
 export const canMake = ({ form, phase }: MakerState): boolean =>
 	phase.kind === "editing" && form.title.trim() !== "" && assignedLessonsOf(form).length > 0;
 
@@ -89,31 +129,30 @@ export class AssignmentMaker {
 		if (this.state.phase.kind === "editing") this.store.set({ form: { ...this.state.form, ...changes } });
 	}
 
-	/** After a failure, the form can be edited again. Never rejects. */
-	async make(): Promise<void> {
-		if (!canMake(this.state)) return;
+	reset(): void {
+		this.store.set(initialState);
+	}
+
+	/**
+	 * After a failure, the form can be edited again. Never rejects.
+	 * @param review for a correction: the one that the teacher has read
+	 */
+	async make(review?: CorrectionReview): Promise<void> {
+		if (review === undefined ? !canMake(this.state) : this.state.phase.kind !== "editing") return;
 		const { client, fail } = this.#dependencies;
 		const { form } = this.state;
-		const lessons = assignedLessonsOf(form);
-		const points = Object.fromEntries(
-			Object.entries(form.points).filter(([name]) => lessons.some(({ lesson }) => name.startsWith(`${lesson}/`))),
-		);
-		this.store.set({ phase: { kind: "making", done: 0, total: form.seeds } });
+		this.store.set({ phase: { kind: "making", done: 0, total: review === undefined ? form.seeds : 0 } });
 		const unsubscribe = client.on("assignmentProgress", (progress) =>
 			this.store.set({ phase: { kind: "making", ...progress } }),
 		);
 		try {
-			const files = await client.call("assignments.make", {
-				title: form.title.trim(),
-				lessons,
-				seeds: form.seeds,
-				groupSize: form.groupSize,
-				deadline: form.deadline,
-				areSolversOff: form.areSolversOff === true,
-				points,
-				...(form.language !== undefined && { languages: [form.language] }),
+			const files = await (form.correction && review
+				? client.call("assignments.correct", { ...correctionRequest(form, form.correction), review })
+				: client.call("assignments.make", newAssignmentRequest(form)));
+			const edition = review === undefined ? 1 : review.edition;
+			this.store.set({
+				phase: { kind: "made", edition, files, unsaved: edition === null ? ["key"] : ["assignment", "key"] },
 			});
-			this.store.set({ phase: { kind: "made", files, unsaved: ["assignment", "key"] } });
 		} catch (error) {
 			this.store.set({ phase: { kind: "editing" } });
 			fail(error);
@@ -127,13 +166,15 @@ export class AssignmentMaker {
 		if (before.kind !== "made") return;
 		const outcome = await this.#dependencies.save(before.files[file].ticket);
 		if (outcome !== "saved" && outcome !== "download") return;
+		const { client, fail } = this.#dependencies;
+		const { assignment, key } = before.files;
+		// An edition exists once either file does. A new assignment is offered only with its key, which marking needs.
+		if (before.edition !== 1) await client.call("assignments.keepCorrection", { ticket: key.ticket }).catch(fail);
 		const { phase } = this.state;
 		if (phase.kind === "made" && phase.files === before.files)
 			this.store.set({ phase: { ...phase, unsaved: phase.unsaved.filter((other) => other !== file) } });
-		// Only now, because an assignment without its key could not be marked.
-		const { client, fail } = this.#dependencies;
-		if (file === "key")
-			await client.call("coursePlans.offerAssignment", { ticket: before.files.assignment.ticket }).catch(fail);
+		if (before.edition === 1 && file === "key")
+			await client.call("coursePlans.offerAssignment", { ticket: assignment.ticket }).catch(fail);
 	}
 
 	/** Drops the files, and returns to the form that they were made from. */
@@ -143,7 +184,7 @@ export class AssignmentMaker {
 
 	/** Call when a dialog opens or closes. Clears the form once both files are saved. */
 	clearIfSaved(): void {
-		if (this.state.phase.kind === "made" && !isUnfinished(this.state)) this.store.set(initialState);
+		if (this.state.phase.kind === "made" && !isUnfinished(this.state)) this.reset();
 	}
 
 	listUnsaved(): readonly UnsavedItem[] {
