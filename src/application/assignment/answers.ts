@@ -10,7 +10,7 @@ import { resolveWork } from "../lesson/editions/resolve-work.ts";
 import { deriveProgress } from "../lesson/engine.ts";
 import { answeredProgram, codeStatus, currentCode } from "../lesson/exercise.ts";
 import { type Lesson, lessonLimits } from "../lesson/lesson.ts";
-import { type BlockWork, emptyBlockWork } from "../lesson/lesson-work.ts";
+import { type BlockWork, emptyBlockWork, isEmptyInput } from "../lesson/lesson-work.ts";
 import { isRight } from "../lesson/marking.ts";
 import type { BlockProgress, LessonCase } from "../lesson/progress.ts";
 import { canContinueTo, fillPlaceholdersAt, type RunPoint, type Simulated } from "../lesson/simulation.ts";
@@ -62,7 +62,7 @@ function extractInput(
 			: { chosen: [], text: lines.join("; ").slice(0, lessonLimits.textChars) || "–" };
 	}
 	const input = answer ?? work.draft;
-	return input === null || (input.chosen.length === 0 && input.text.trim() === "") ? null : input;
+	return input === null || isEmptyInput(input) ? null : input;
 }
 
 /** One entry for each question that gives points, in the order of the lesson. */

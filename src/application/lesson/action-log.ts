@@ -9,7 +9,7 @@
  */
 import { type Infer, list, sessionId, text, timeUs, z } from "../../shared/encoding/schema.ts";
 import { languageOf, type ProgramLanguage, programLanguages } from "../../shared/program/language.ts";
-import { asked, digests, placeStamp, stepStamp } from "./editions/history.ts";
+import { asked, digests, layout, placeStamp, stepStamp } from "./editions/history.ts";
 import { lessonLimits } from "./lesson.ts";
 
 /**
@@ -118,6 +118,7 @@ export const lessonAction = z.discriminatedUnion("kind", [
 	/** Gives up on a block and reveals its solution. */
 	z.strictObject({ kind: z.literal("reveal"), ...blockFields }),
 	z.strictObject({ kind: z.literal("next"), to: stepIndex, stamp: navigationStamp }),
+	/** Opens any step, without completing one. */
 	z.strictObject({ kind: z.literal("back"), to: stepIndex, stamp: navigationStamp }),
 	/** Marks the lesson's required steps as complete. A practice lesson then displays its summary. */
 	z.strictObject({ kind: z.literal("finish") }),
@@ -126,6 +127,8 @@ export const lessonAction = z.discriminatedUnion("kind", [
 	z.strictObject({ kind: z.literal("vote"), block: blockKey, votes, stamp: answerStamp }),
 	/** Links a recorded session to this lesson. Hand-ins include the session if it has notes. */
 	z.strictObject({ kind: z.literal("attach"), session: sessionId }),
+	/** The layout that the log's unstamped actions refer to, for a lesson that has no history. */
+	z.strictObject({ kind: z.literal("pin"), stamp: layout }),
 	/** Imports a format 1 snapshot. */
 	z.strictObject({
 		kind: z.literal("restore"),

@@ -15,6 +15,7 @@ import type { AnswerInput, RecoveredRun } from "./action-log.ts";
 import { findDeadEnd } from "./dead-end.ts";
 import { earlierQuestionKey, earlierStepIndex } from "./earlier-question.ts";
 import { blockKeys } from "./editions/layout.ts";
+import type { ResolvedWork } from "./editions/resolve-work.ts";
 import { codeStatus } from "./exercise.ts";
 import type { BlockOf, Lesson, LessonBlock, LessonStep } from "./lesson.ts";
 import { type BlockWork, emptyBlockWork, type LessonWork } from "./lesson-work.ts";
@@ -32,6 +33,7 @@ import { type RunPoint, type Simulated, withCommand } from "./simulation.ts";
 import { replayTask, runUntil, scriptToMoves, tryInput, tryValue } from "./tasks.ts";
 
 type IndexedStep = LessonStep & { readonly index: number };
+type Work = LessonWork & Partial<Pick<ResolvedWork, "missedSteps">>;
 type BlockOutcome = Partial<BlockProgress>;
 type Question = BlockOf<"predict" | "choice" | "number" | "order" | "write" | "select">;
 
@@ -54,7 +56,7 @@ function indexSteps({ earlier, steps }: Lesson): readonly IndexedStep[] {
  * Evaluates every step up to the furthest one that the student has reached. Yields simulation queries; see
  * simulation.ts.
  */
-export function* deriveProgress(lessonCase: LessonCase, work: LessonWork): Simulated<LessonProgress> {
+export function* deriveProgress(lessonCase: LessonCase, work: Work): Simulated<LessonProgress> {
 	const deriver = new ProgressDeriver(lessonCase, work);
 	const progress: StepProgress[] = [];
 	const steps = indexSteps(lessonCase.lesson);
@@ -80,7 +82,7 @@ function* rebuildRunPoint({ setup }: RunPoint, { seed, commands, atUs }: Recover
 /** Visits the blocks in order, passing the run point from each block to the next. */
 class ProgressDeriver {
 	readonly #lessonCase: LessonCase;
-	readonly #work: LessonWork;
+	readonly #work: Work;
 	#stepIndex = 0;
 	#runPoint: RunPoint | null = null;
 	/** The end of the second run, if the previous step ended with a comparison. */
@@ -93,7 +95,7 @@ class ProgressDeriver {
 	/** The current run depends on commands that format 1 stored only in session files. */
 	#hasUnloggedCommands = false;
 
-	constructor(lessonCase: LessonCase, work: LessonWork) {
+	constructor(lessonCase: LessonCase, work: Work) {
 		this.#lessonCase = lessonCase;
 		this.#work = work;
 	}
@@ -103,18 +105,18 @@ class ProgressDeriver {
 		return this.#stepIndex < this.#work.reached;
 	}
 
+	/** The step lies behind the student, who has not done it. Later steps still need its runs. */
+	get #isMissedStep(): boolean {
+		return this.#work.missedSteps?.includes(this.#stepIndex) === true;
+	}
+
 	*deriveStep(step: IndexedStep, keys: readonly string[]): Simulated<StepProgress> {
 		this.#stepIndex = step.index;
 		const pointBeforeStep = this.#runPoint;
 		const blocks: BlockProgress[] = [];
 		for (const [index, block] of step.blocks.entries()) {
 			const key = keys[index] as string;
-			// A walkthrough that was added to a lesson must not hide the work that follows it.
-			const isPassed =
-				block.kind === "walkthrough" && keys.slice(index + 1).some((later) => this.#work.blocks.has(later));
-			const blockWork: BlockWork = isPassed
-				? { ...emptyBlockWork, closedBy: "skip" }
-				: (this.#work.blocks.get(key) ?? emptyBlockWork);
+			const blockWork = this.#work.blocks.get(key) ?? emptyBlockWork;
 			const before = this.#runPoint;
 			const isUnreached =
 				!this.#isPastStep && blockWork === emptyBlockWork && blocks.some(({ status }) => status === "open");
@@ -149,11 +151,17 @@ class ProgressDeriver {
 				return { status: "done" };
 			case "run":
 			case "continue":
-			case "compare":
-				return this.#isPastStep || blockWork.closedBy !== null ? yield* this.#deriveRunBlock(block) : {};
+			case "compare": {
+				if (!this.#isPastStep && blockWork.closedBy === null) return {};
+				const before = this.#runPoint;
+				const outcome = yield* this.#deriveRunBlock(block);
+				return this.#isMissedStep && blockWork.closedBy === null
+					? { ...outcome, status: "open", after: before }
+					: outcome;
+			}
 			case "walkthrough":
 				return {
-					status: this.#isPastStep || blockWork.closedBy !== null ? "done" : "open",
+					status: (this.#isPastStep && !this.#isMissedStep) || blockWork.closedBy !== null ? "done" : "open",
 					walked: block.isOfComparedRun ? this.#comparedPoint : this.#runPoint,
 				};
 			case "wait":
@@ -202,10 +210,10 @@ class ProgressDeriver {
 	*#deriveTask(block: BlockOf<"wait" | "task">, blockKey: string, blockWork: BlockWork): Simulated<BlockOutcome> {
 		const start = this.#runPoint;
 		if (start === null) return { status: "skipped" };
+		const isRestoredStep = this.#stepIndex < this.#work.restoredSteps && !this.#isMissedStep;
 		const isRestored =
 			blockWork.moves.length === 0 &&
-			(blockWork.restored !== null ||
-				(blockWork === emptyBlockWork && block.kind === "wait" && this.#stepIndex < this.#work.restoredSteps));
+			(blockWork.restored !== null || (blockWork === emptyBlockWork && block.kind === "wait" && isRestoredStep));
 		if (isRestored && this.#lessonCase.isAssigned) {
 			this.#hasUnloggedCommands = true;
 			if (blockWork.restored === null) return { status: "done" };

@@ -80,6 +80,8 @@ export const emptyBlockWork: BlockWork = {
 	revision: 0,
 };
 
+export const isEmptyInput = ({ chosen, text }: AnswerInput): boolean => chosen.length === 0 && text.trim() === "";
+
 /** Applies the log's actions in order, and returns the resulting state. */
 export function foldLog(log: ActionLog): LessonWork {
 	const reducer = new WorkReducer();
@@ -97,7 +99,9 @@ export function compactLog(log: ActionLog): ActionLog {
 	const programGroups = new Set<string>();
 	const isNeeded = (action: LessonAction): boolean => {
 		if (action.kind === "restart") for (const blockKey of action.blocks) discardedBlocks.add(blockKey);
-		if (!("block" in action)) return action.kind !== "attach" && action.kind !== "back";
+		// After an edition, `back` can open a step for the first time.
+		if (action.kind === "back") return action.stamp !== undefined;
+		if (!("block" in action)) return action.kind !== "attach";
 		const { kind, block } = action;
 		if (kind === "tested") return false;
 		if (isProgramAction(action)) {
@@ -107,7 +111,9 @@ export function compactLog(log: ActionLog): ActionLog {
 		}
 		if (discardedBlocks.has(block) || (kind === "draft" && blocksWithLaterInput.has(block))) return false;
 		if (kind === "reopen" && blocksWithLaterInput.has(block)) discardedBlocks.add(block);
-		if (kind === "draft" || kind === "answer") blocksWithLaterInput.add(block);
+		// An empty draft does not replace an answer to an earlier edition of its question.
+		const isBlank = kind === "draft" && action.stamp !== undefined && isEmptyInput(action);
+		if ((kind === "draft" || kind === "answer") && !isBlank) blocksWithLaterInput.add(block);
 		return true;
 	};
 	return log.toReversed().filter(isNeeded).reverse();

@@ -111,8 +111,8 @@ export const findOpenBlock = ({ blocks }: StepProgress): BlockProgress | undefin
 	blocks.find(({ status }) => status === "open");
 
 /**
- * The reached step with this index, or else the nearest one: a log may come from a longer or shorter edition of the
- * lesson.
+ * The reached step with this index, or else the nearest one: a log begins at -1, and a finished one of format 1 can end
+ * past the last step.
  */
 export const stepAt = (progress: LessonProgress, index: number): StepProgress =>
 	(progress.find((step) => step.index >= index) ?? progress.at(-1)) as StepProgress;

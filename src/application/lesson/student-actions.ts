@@ -78,5 +78,5 @@ export function buildPassedExerciseActions(
 		(block) => codeStatus(lesson, block, work.blocks.get(block.id)) === "passing",
 	);
 	// `finish` alone would open the summary after a reload.
-	return isPassed ? [{ kind: "finish" }, { kind: "next", to: work.step }] : [];
+	return isPassed ? [{ kind: "finish" }, { kind: "back", to: work.step }] : [];
 }

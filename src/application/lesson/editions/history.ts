@@ -25,7 +25,7 @@ export const placeStamp = z.strictObject({ step: stepStamp, index: z.int().min(0
 export type PlaceStamp = Infer<typeof placeStamp>;
 
 /** What the positions in an action mean in one edition of a lesson. */
-const layout = z.strictObject({
+export const layout = z.strictObject({
 	/** `blocks` has the keys of the blocks that take input. */
 	steps: list(z.strictObject({ heading: digest, blocks: list(blockKey, layoutLimits.blocks) }), layoutLimits.steps),
 	questions: z.record(blockKey, z.strictObject({ asked, options: digests })),

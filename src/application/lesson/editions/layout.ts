@@ -62,7 +62,9 @@ function computeLayout(lesson: Lesson): Layout {
 	const questions = [...namedBlocks(lesson)].map(([key, block]) => {
 		const replacedIn = ownValue(lesson.history?.replaced, key);
 		const asked = replacedIn === undefined ? block.kind : `${block.kind} ${replacedIn}`;
-		return [key, { asked, options: digestTexts(optionTexts(block)) }] as const;
+		// The positions in a written answer are the criteria that the student has ticked.
+		const texts = block.kind === "write" ? block.criteria : optionTexts(block);
+		return [key, { asked, options: digestTexts(texts) }] as const;
 	});
 	return { steps, questions: Object.fromEntries(questions) };
 }
@@ -157,4 +159,13 @@ export const isStamped = (action: LessonAction): boolean => "stamp" in action;
 export function stampActions({ lesson, isAssigned }: Omit<LessonCase, "seed">, actions: ActionLog): ActionLog {
 	if (isAssigned && lesson.history === undefined) return actions;
 	return actions.map((action) => stampAction(action, layoutOf(lesson), lesson.history ?? {}));
+}
+
+/** Records what the log's unstamped positions mean today, if the lesson does not say so. Otherwise empty. */
+export function buildPinActions(lessonCase: Omit<LessonCase, "seed">, log: ActionLog): ActionLog {
+	const { lesson, isAssigned } = lessonCase;
+	if (isAssigned || lesson.history?.unstamped !== undefined || log.some(({ kind }) => kind === "pin")) return [];
+	const unstamped = log.filter((action) => !isStamped(action));
+	const hasPositions = stampActions(lessonCase, unstamped).some((each) => isStamped(each) || each.kind === "restore");
+	return hasPositions ? [{ kind: "pin", stamp: layoutOf(lesson) }] : [];
 }

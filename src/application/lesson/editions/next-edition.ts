@@ -86,10 +86,13 @@ export function findRewordedOptions(editions: Editions): OptionChanges["rewordin
 
 type Renames = Readonly<Record<string, string>>;
 
-/** Every earlier text leads to the present one directly, so a student may skip editions. */
-function extendRenames(earlier: Renames | undefined, renames: Renames): Renames {
+/**
+ * Every earlier text leads to the present one directly, so a student may skip editions. A text that is `present` again
+ * loses its successor: a student who chooses it now must not get that one if a later edition removes it.
+ */
+function extendRenames(earlier: Renames | undefined, renames: Renames, present: readonly string[]): Renames {
 	const followed = Object.entries(earlier ?? {}).map(([from, to]) => [from, ownValue(renames, to) ?? to] as const);
-	return { ...Object.fromEntries(followed), ...renames };
+	return Object.fromEntries([...followed, ...Object.entries(renames)].filter(([from]) => !present.includes(from)));
 }
 
 const contentsOf = ({ blocks }: LessonStep): readonly string[] =>
@@ -115,18 +118,22 @@ function findRenamedHeadings({ former, lesson }: Editions): Renames {
  * @param confirmed the ids of the rewordings that the teacher has confirmed
  */
 export function continueHistory(editions: Editions, confirmed: readonly string[]): LessonHistory {
-	const { former } = editions;
+	const { former, lesson } = editions;
+	const { steps, questions } = layoutOf(lesson);
+	const headings = steps.map(({ heading }) => heading);
 	const history = former.history ?? {};
 	const formerOptions = new Map(Object.entries(history.formerOptions ?? {}));
 	const accepted = findRewordedOptions(editions).filter(({ id }) => confirmed.includes(id));
-	for (const [key, rewordings] of Map.groupBy(accepted, ({ question }) => question)) {
+	for (const [key, { options }] of Object.entries(questions)) {
+		const rewordings = accepted.filter(({ question }) => question === key);
+		if (rewordings.length === 0 && !formerOptions.has(key)) continue;
 		const renames = Object.fromEntries(rewordings.map(({ from, to }) => [from, to]));
-		formerOptions.set(key, extendRenames(formerOptions.get(key), renames));
+		formerOptions.set(key, extendRenames(formerOptions.get(key), renames, options));
 	}
 	return {
 		...history,
 		unstamped: history.unstamped ?? layoutOf(former),
 		formerOptions: Object.fromEntries(formerOptions),
-		formerHeadings: extendRenames(history.formerHeadings, findRenamedHeadings(editions)),
+		formerHeadings: extendRenames(history.formerHeadings, findRenamedHeadings(editions), headings),
 	};
 }

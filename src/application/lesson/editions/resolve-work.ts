@@ -6,8 +6,9 @@
 import type { ActionLog, ActionOf, AnswerInput, LessonAction } from "../action-log.ts";
 import { earlierStepIndex } from "../earlier-question.ts";
 import type { Lesson } from "../lesson.ts";
-import { foldLog, type LessonWork } from "../lesson-work.ts";
+import { foldLog, isEmptyInput, type LessonWork } from "../lesson-work.ts";
 import { format1Order } from "../shuffle.ts";
+import { requiredStepCount } from "../step-count.ts";
 import { type Layout, type LessonHistory, ownValue, type PlaceStamp, type StepStamp } from "./history.ts";
 import { isStamped, keysOfKind, kindInKey, layoutOf, stampAction, stampStep } from "./layout.ts";
 
@@ -22,7 +23,11 @@ export interface OutdatedAnswer {
 export interface ResolvedWork extends LessonWork {
 	/** By block key. */
 	readonly outdated: ReadonlyMap<string, OutdatedAnswer>;
-	/** The steps before `reached` that the student has never completed, because an edition added or moved them. */
+	/** The same, but a draft of a new answer does not remove an entry. */
+	readonly formerAnswers: ReadonlyMap<string, OutdatedAnswer>;
+	/** The number of leading steps that lie behind the student. In a finished lesson, all required steps do. */
+	readonly passedStepCount: number;
+	/** Those of them that the student has never completed, because an edition added or moved them. */
 	readonly missedSteps: readonly number[];
 }
 
@@ -48,19 +53,25 @@ type Input = ActionOf<"draft" | "answer">;
 
 class Resolver {
 	readonly outdated = new Map<string, OutdatedAnswer>();
+	readonly formerAnswers = new Map<string, OutdatedAnswer>();
 	readonly completedSteps = new Set<number>();
+	/** Unlike `LessonWork.isDone`, this is reset by `repeat`. */
+	isFinished = false;
 	/** The furthest step with input, which an edition may have moved beyond the steps that were opened. */
 	workedStep = earlierStepIndex;
+	readonly #openedSteps = new Set<number>();
+	/** By block key: `asked` in the stamp of its outdated answer. */
+	readonly #outdatedAsked = new Map<string, string | undefined>();
 	readonly #lesson: Lesson;
 	readonly #history: LessonHistory;
 	readonly #layout: Layout;
 	readonly #unstamped: Layout;
 
-	constructor(lesson: Lesson) {
+	constructor(lesson: Lesson, log: ActionLog) {
 		this.#lesson = lesson;
 		this.#history = lesson.history ?? {};
 		this.#layout = layoutOf(lesson);
-		this.#unstamped = this.#history.unstamped ?? this.#layout;
+		this.#unstamped = this.#history.unstamped ?? log.find((action) => action.kind === "pin")?.stamp ?? this.#layout;
 	}
 
 	resolve(stored: LessonAction): ActionLog {
@@ -87,13 +98,19 @@ class Resolver {
 				return block === undefined ? [] : [{ ...action, block }];
 			}
 			case "restart": {
+				for (const key of action.blocks) this.#forget(key);
 				const stamps = [...(action.stamp ?? [])];
 				const resolveKey = (key: string): string | undefined =>
 					kindInKey(key) === null ? key : this.#resolveKey(key, stamps.shift());
 				return [{ ...action, blocks: action.blocks.flatMap((key) => resolveKey(key) ?? []) }];
 			}
+			case "finish":
+				this.#finish();
+				return [action];
 			case "repeat":
-				this.outdated.clear();
+				for (const key of this.formerAnswers.keys()) this.#forget(key);
+				this.isFinished = false;
+				this.#openedSteps.clear();
 				this.completedSteps.clear();
 				this.workedStep = earlierStepIndex;
 				return [action];
@@ -102,6 +119,18 @@ class Resolver {
 			default:
 				return [action];
 		}
+	}
+
+	#forget(key: string): void {
+		this.outdated.delete(key);
+		this.formerAnswers.delete(key);
+	}
+
+	/** `finish` names no step, so it completes those that were opened. A lesson of one step has no navigation. */
+	#finish(): void {
+		this.isFinished = true;
+		if (this.#openedSteps.size === 0) this.#completeUnstampedSteps(1);
+		for (const step of this.#openedSteps) this.completedSteps.add(step);
 	}
 
 	#findUnstampedStep(index: number): number | undefined {
@@ -117,6 +146,7 @@ class Resolver {
 	#noteWork(key: string): void {
 		const step = this.#layout.steps.findIndex(({ blocks }) => blocks.includes(key));
 		this.workedStep = Math.max(this.workedStep, step);
+		if (step >= 0) this.#openedSteps.add(step);
 	}
 
 	#resolveKey(key: string, stamp: PlaceStamp | undefined): string | undefined {
@@ -131,7 +161,9 @@ class Resolver {
 		if (previous !== undefined) this.completedSteps.add(previous);
 		// If the step is gone, the student goes on after the one that they have completed.
 		const following = previous === undefined ? undefined : Math.min(previous + 1, this.#layout.steps.length - 1);
-		const to = findStep(this.#lesson, action.stamp.step) ?? following;
+		const opened = findStep(this.#lesson, action.stamp.step);
+		this.#openedSteps.add(opened ?? earlierStepIndex);
+		const to = opened ?? following;
 		return to === undefined ? [] : [{ ...action, to }];
 	}
 
@@ -143,6 +175,7 @@ class Resolver {
 		if (stamp === undefined) return chosen.length === 0 ? chosen : "options";
 		if (stamp.asked !== question.asked) return "replaced";
 		const positions = findOptions(this.#lesson, block, stamp.options);
+		if (question.asked.startsWith("write")) return positions.filter((position) => position >= 0);
 		const isComplete = !question.asked.startsWith("order") || [0, question.options.length].includes(positions.length);
 		const areDistinct = new Set(positions).size === new Set(stamp.options).size;
 		return isComplete && areDistinct && !positions.includes(-1) ? positions : "options";
@@ -151,14 +184,18 @@ class Resolver {
 	#resolveInput(action: Input): ActionLog {
 		const { block, text } = action;
 		const match = this.#match(action);
-		const isEmpty = action.chosen.length === 0 && text.trim() === "";
+		const isEmpty = isEmptyInput(action);
+		// Empty input withdraws an answer only if both are for the same edition of the question.
+		if (isEmpty && this.#outdatedAsked.get(block) === action.stamp?.asked) this.#forget(block);
 		if (typeof match === "string" && isEmpty) return [];
 		this.#noteWork(block);
 		if (typeof match !== "string") {
 			if (!isEmpty) this.outdated.delete(block);
+			if (action.kind === "answer") this.#forget(block);
 			return [{ ...action, chosen: match }];
 		}
-		this.outdated.set(block, { reason: match, text });
+		for (const answers of [this.outdated, this.formerAnswers]) answers.set(block, { reason: match, text });
+		this.#outdatedAsked.set(block, action.stamp?.asked);
 		// An attempt that the student had replaced must not become the answer again.
 		return [{ kind: "restart", blocks: [block] }];
 	}
@@ -176,6 +213,8 @@ class Resolver {
 
 	#resolveSnapshot(snapshot: ActionOf<"restore">): ActionOf<"restore"> {
 		this.#completeUnstampedSteps(snapshot.reached);
+		this.#openedSteps.add(this.#findUnstampedStep(snapshot.reached) ?? earlierStepIndex);
+		if (snapshot.isDone) this.#finish();
 		if (this.#unstamped === this.#layout) return snapshot;
 		const stamp = <Action extends LessonAction>(action: Action): Action =>
 			stampAction(action, this.#unstamped, this.#history) as Action;
@@ -204,13 +243,18 @@ class Resolver {
 }
 
 export function resolveWork(lesson: Lesson, log: ActionLog): ResolvedWork {
-	if (lesson.history === undefined && !log.some(isStamped))
-		return { ...foldLog(log), outdated: new Map(), missedSteps: [] };
-	const resolver = new Resolver(lesson);
+	if (lesson.history === undefined && !log.some(isStamped)) {
+		const work = foldLog(log);
+		return { ...work, outdated: new Map(), formerAnswers: new Map(), passedStepCount: work.reached, missedSteps: [] };
+	}
+	const resolver = new Resolver(lesson, log);
 	const work = foldLog(log.flatMap((action) => resolver.resolve(action)));
-	const reached = resolver.workedStep > 0 ? Math.max(work.reached, resolver.workedStep) : work.reached;
-	const missedSteps = [...lesson.steps.keys()].filter(
-		(index) => index < reached && !resolver.completedSteps.has(index),
-	);
-	return { ...work, reached, outdated: resolver.outdated, missedSteps };
+	const { outdated, formerAnswers, completedSteps, workedStep } = resolver;
+	const finishedCount = resolver.isFinished ? requiredStepCount(lesson.steps) : 0;
+	// The first step opens without an action, after the opening question if there is one.
+	const furthest = Math.max(workedStep, finishedCount - 1);
+	const reached = furthest > 0 ? Math.max(work.reached, furthest) : work.reached;
+	const passedStepCount = Math.max(finishedCount, completedSteps.has(reached) ? reached + 1 : reached);
+	const missedSteps = [...lesson.steps.keys()].filter((index) => index < passedStepCount && !completedSteps.has(index));
+	return { ...work, reached, outdated, formerAnswers, passedStepCount, missedSteps };
 }

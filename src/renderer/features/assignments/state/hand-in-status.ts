@@ -28,7 +28,7 @@ export async function digestWork(client: LabClient, student: Student, logs: read
 	const parts: string[] = [];
 	for (const log of logs) {
 		const input = compactLog(log)
-			.filter(({ kind }) => kind !== "next" && kind !== "finish")
+			.filter(({ kind }) => kind !== "next" && kind !== "back" && kind !== "finish")
 			.map((action) => (action.kind === "code" ? [action.block, action.text] : action));
 		if (input.length > 0) parts.push(JSON.stringify(input));
 		for (const session of foldLog(log).sessions) parts.push(...(await readNotes(client, session)));
