@@ -35,6 +35,7 @@ import { externalCommands } from "../run/external-commands.ts";
 import { FileSummaries } from "../run/file-summaries.ts";
 import { resolveLabName } from "../run/lab-catalog.ts";
 import { listLessons, readLesson } from "../run/lesson-catalog.ts";
+import { readLessonWithHistory } from "../run/lesson-history.ts";
 import { defaultTask, prepareLab } from "../run/options.ts";
 import { changedPartNames } from "../run/parts.ts";
 import type { PastNodes, RerunSource } from "../run/past-nodes.ts";
@@ -265,7 +266,7 @@ export class LogReader {
 		...courseQueries,
 		lessons: ({ language, library }) => listLessons(language, { library, summaries: this.#summaries }),
 		lesson: ({ lesson, language, library }) => ({
-			lesson: findCourseLesson(library, { id: lesson, language }) ?? readLesson(lesson, language, { library }).lesson,
+			lesson: findCourseLesson(library, { id: lesson, language }) ?? readLessonWithHistory(lesson, language, library),
 		}),
 		lessonExport: ({ lesson, language, format, library }) => ({
 			bytes: exportLessons([readLesson(lesson, language, { library })], format),

@@ -3,14 +3,15 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { actionLog } from "../../../src/application/lesson/action-log.ts";
+import { resolveWork } from "../../../src/application/lesson/editions/resolve-work.ts";
 import { deriveProgress } from "../../../src/application/lesson/engine.ts";
 import { expressionsInLesson } from "../../../src/application/lesson/expressions.ts";
-import { foldLog } from "../../../src/application/lesson/lesson-work.ts";
 import { type LessonProgress, stepAt } from "../../../src/application/lesson/progress.ts";
 import { defaultLessonSeed } from "../../../src/application/lesson/simulation.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { createPlanCache, readLesson } from "../../../src/main/run/lesson-catalog.ts";
+import { createPlanCache } from "../../../src/main/run/lesson-catalog.ts";
+import { readLessonWithHistory } from "../../../src/main/run/lesson-history.ts";
 import { describePosition, describeStep } from "./progress-summary.ts";
 
 interface SavedLesson {
@@ -34,8 +35,8 @@ test("a TTL that passed in Caches only by luck is kept, and so is the rest of th
 	const log = actionLog
 		.parse(saved?.log)
 		.map((action) => (action.kind === "answer" && action.block === "ttl" ? { ...action, text: "10" } : action));
-	const lesson = { ...readLesson("caches").lesson, earlier: null };
-	const work = foldLog(log);
+	const lesson = { ...readLessonWithHistory("caches"), earlier: null };
+	const work = resolveWork(lesson, log);
 	const progress = new LessonSimulator(engineContext, createPlanCache()).run(
 		deriveProgress({ lesson, seed: defaultLessonSeed, isAssigned: false }, work),
 		expressionsInLesson(lesson),
@@ -48,7 +49,7 @@ test("a TTL that passed in Caches only by luck is kept, and so is the rest of th
 
 test.each(savedLessons)("%s keeps the step, answers and verdicts of release %s", (id, _, saved) => {
 	const lessonCase = {
-		lesson: { ...readLesson(id).lesson, earlier: null },
+		lesson: { ...readLessonWithHistory(id), earlier: null },
 		seed: defaultLessonSeed,
 		isAssigned: false,
 	};
@@ -57,9 +58,10 @@ test.each(savedLessons)("%s keeps the step, answers and verdicts of release %s",
 	const log = actionLog.parse(saved.log);
 	let progress: LessonProgress = [];
 	for (const [actionCount, position] of Object.entries(saved.positions)) {
-		const work = foldLog(log.slice(0, Number(actionCount)));
+		const work = resolveWork(lessonCase.lesson, log.slice(0, Number(actionCount)));
 		progress = simulator.run(deriveProgress(lessonCase, work), watch);
 		expect(describePosition(work, stepAt(progress, work.step)), `after ${actionCount} actions`).toBe(position);
+		expect([...work.missedSteps, ...work.outdated.keys()], `after ${actionCount} actions`).toEqual([]);
 	}
 	expect(progress.map(describeStep)).toEqual(saved.steps);
 });

@@ -1,0 +1,67 @@
+/** Saved progress still finds every step and option that the built-in lessons had in 0.5.0. */
+import { expect, test } from "vitest";
+import { digestTexts, stampStep } from "../../../src/application/lesson/editions/layout.ts";
+import { findOptions, findStep } from "../../../src/application/lesson/editions/resolve-work.ts";
+import type { Lesson } from "../../../src/application/lesson/lesson.ts";
+import { lessonIds, shippedLessons } from "../../../src/main/run/lesson-catalog.ts";
+import { type Rewordings, readRewordings, shippedHistory } from "../../../src/main/run/lesson-history.ts";
+import { required } from "../../../src/shared/errors.ts";
+
+const acceptedDigests = (texts: Readonly<Record<string, string | null>> = {}): readonly string[] =>
+	Object.keys(texts).flatMap((text) => (texts[text] === null ? digestTexts([text]) : []));
+
+const shipped = (id: string): Lesson =>
+	required(
+		shippedLessons().find((lesson) => lesson.id === id),
+		id,
+	);
+
+function findLosses(present: Lesson, rewordings: Rewordings): readonly string[] {
+	const lesson = { ...present, history: shippedHistory(present, rewordings) };
+	const frozen = lesson.history.unstamped ?? { steps: [], questions: {} };
+	const { headings, options = {} } = rewordings[lesson.id] ?? {};
+	const matches = frozen.steps.map((_, index) => findStep(lesson, required(stampStep(frozen, index), "a step")));
+	const steps = frozen.steps.flatMap(({ heading }, index) => {
+		const isKept = matches[index] !== undefined && matches.indexOf(matches[index]) === index;
+		return isKept || acceptedDigests(headings).includes(heading) ? [] : `step ${index + 1}`;
+	});
+	// An opening question is checked in the lesson that it comes from.
+	const questions = Object.entries(frozen.questions).filter(([key]) => !key.startsWith("earlier-"));
+	const lostOptions = questions.flatMap(([key, question]) =>
+		findOptions(lesson, key, question.options).flatMap((position, index) => {
+			const isAccepted = acceptedDigests(options[key]).includes(question.options[index] as string);
+			return position >= 0 || isAccepted ? [] : `option ${index + 1} of ${key}`;
+		}),
+	);
+	return [...steps, ...lostOptions];
+}
+
+test.each(lessonIds())("%s has its steps and options of 0.5.0, or declares what became of them", (id) => {
+	expect(findLosses(shipped(id), readRewordings()), "see docs/development/change-a-lesson.md").toEqual([]);
+});
+
+test.each(["New", null])("a changed option or heading is a loss until it is declared as %s", (successor) => {
+	const lesson = shipped("raft");
+	const question = required(
+		lesson.steps.flatMap(({ blocks }) => blocks).find((block) => block.kind === "predict"),
+		"a question",
+	);
+	const option = required(question.options[0], "an option");
+	const reworded = { ...question, options: question.options.with(0, { ...option, text: "New" }) };
+	const textStep = required(
+		lesson.steps.find(({ blocks }) => blocks.every((block) => !("id" in block))),
+		"a step without a question",
+	);
+	const steps = lesson.steps.map((step) => ({
+		...step,
+		heading: step === textStep ? "New" : step.heading,
+		blocks: step.blocks.map((block) => (block === question ? reworded : block)),
+	}));
+	const edited = { ...lesson, steps: steps.toReversed() };
+	expect(findLosses(edited, {})).toEqual([`step ${lesson.steps.indexOf(textStep) + 1}`, `option 1 of ${question.id}`]);
+	const declared = {
+		headings: { [textStep.heading]: successor },
+		options: { [question.id]: { [option.text]: successor } },
+	};
+	expect(findLosses(edited, { raft: declared })).toEqual([]);
+});
