@@ -218,8 +218,8 @@ function NextLessonCard({
 }): ReactElement {
 	const app = useApp();
 	const lab = useStore(app.store, ({ labs }) => labs.find(({ id }) => id === lesson?.lab));
-	const step =
-		lesson === undefined ? 0 : Math.min(Math.max(0, app.learners.progressOf(lesson.id)?.step ?? 0), lesson.steps - 1);
+	// The stored step's number may be from another edition, so it is not displayed.
+	const isBegun = lesson !== undefined && (app.learners.progressOf(lesson.id)?.step ?? 0) > 0;
 	if (lesson === undefined)
 		return (
 			<div className="card next">
@@ -236,13 +236,11 @@ function NextLessonCard({
 	return (
 		<div className="card next">
 			<div>
-				<p className="soft">
-					{step === 0 ? labels.lesson(position) : labels.lessonAndStep(position, step + 1, lesson.steps)}
-				</p>
+				<p className="soft">{labels.lesson(position)}</p>
 				<h2>{lesson.title}</h2>
 				<p>{lesson.summary}</p>
 				<button type="button" className="button primary go" onClick={() => app.lessons.choose(lesson.id)}>
-					{step === 0 ? labels.start : labels.continue} <ArrowRight aria-hidden="true" />
+					{isBegun ? labels.continue : labels.start} <ArrowRight aria-hidden="true" />
 				</button>
 			</div>
 			{lab === undefined ? <Logo /> : <ClusterThumbnail cluster={lab.cluster} />}

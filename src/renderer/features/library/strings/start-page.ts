@@ -6,7 +6,6 @@ export const startPageStrings = {
 		title: "Distributed operating systems",
 		lessons: "Lessons",
 		done: (done: number, all: number) => `${done} of ${pluralise(all, "lesson")} done`,
-		lessonAndStep: (number: number, step: number, steps: number) => `Lesson ${number}, step ${step} of ${steps}`,
 		lesson: (number: number) => `Lesson ${number}`,
 		continues: (number: number) => `Continues lesson ${number}`,
 		minutes: (minutes: number) => pluralise(minutes, "minute"),
