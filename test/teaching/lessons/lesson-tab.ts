@@ -81,6 +81,12 @@ export class LessonTab {
 		await this.#open({ lesson, seed: defaultLessonSeed, isAssigned: false });
 	}
 
+	/** Opens a lesson in practice mode, where the student left it. */
+	openLesson(lesson: Lesson): Promise<void> {
+		this.#assignment = null;
+		return this.#open({ lesson, seed: defaultLessonSeed, isAssigned: false });
+	}
+
 	/** Opens the first lesson of an assignment. */
 	async openAssignment({ assignment }: AssignmentKey): Promise<void> {
 		if (this.learners.assignedWork(assignment.id) === null)

@@ -11,6 +11,7 @@ import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts"
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, parseWithLabs } from "../../../src/main/run/lesson-catalog.ts";
+import { isBlockVisible } from "../../../src/renderer/features/lessons/state/step-view.ts";
 import { describeMoment } from "../../../src/renderer/features/lessons/walkthrough/scene.ts";
 import { assert } from "../../../src/shared/errors.ts";
 import { GrammarError } from "../../../src/shared/text/scanner.ts";
@@ -304,12 +305,8 @@ describe("on the page", () => {
 	test("a walkthrough that is added to a lesson hides no saved answer", async () => {
 		await open(lessonWith(call).replace(/:::walkthrough.*?\n:::\n/s, ""));
 		await tab.answer({ chosen: [], text: "Mine" });
-		const { work, seed } = tab.lesson.state;
-		const lesson = parseTestLesson(lessonWith(call));
-		const steps = new LessonSimulator(engineContext, planOf).run(
-			deriveProgress({ lesson, seed, isAssigned: false }, work),
-			[],
-		);
-		expect(steps[1]?.blocks.map(({ status }) => status)).toEqual(["done", "done"]);
+		await tab.openLesson(parseTestLesson(lessonWith(call)));
+		expect(tab.block("why").answer?.text).toBe("Mine");
+		expect(isBlockVisible(tab.lesson.state.step, 1)).toBe(true);
 	});
 });

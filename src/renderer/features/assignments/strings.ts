@@ -12,6 +12,8 @@ export const assignmentStrings = {
 		warnings: {
 			runChanged: "You changed the run after this answer. Check it again.",
 			runMissing: "The run for this answer is not on this computer. Restart its task, and answer again.",
+			outdated:
+				"This question has changed since you answered it. Unless you answer it again, your earlier answer is marked as the question was asked then.",
 			unsolved: "The goal is not reached yet.",
 			unreadable: "This is not a clear number. Correct it in the lesson.",
 			unchanged: "This is still the starter code. It gets no points.",

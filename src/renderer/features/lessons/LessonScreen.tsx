@@ -12,6 +12,7 @@ import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { coursePath } from "../library/state/course-path.ts";
 import { positionOnPath } from "../library/state/lesson-path.ts";
+import { PendingStepNotice } from "./Changes.tsx";
 import { LessonContext, useLesson, useLessonState } from "./context.ts";
 import { wouldRevealAnswer } from "./hidden-fault.ts";
 import { useKeptFocus } from "./input-focus.ts";
@@ -91,6 +92,7 @@ function Page(): ReactElement {
 			<div>
 				<NoticeRows />
 				<SaveWarning />
+				<PendingStepNotice />
 			</div>
 			{body}
 		</div>

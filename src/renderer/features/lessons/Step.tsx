@@ -17,12 +17,13 @@ import { ProgramTask } from "./blocks/ProgramTask.tsx";
 import { Result } from "./blocks/Result.tsx";
 import { TryTask } from "./blocks/TryTask.tsx";
 import { WriteQuestion } from "./blocks/WriteQuestion.tsx";
+import { FormerAnswer } from "./Changes.tsx";
 import { useLesson, useLessonState } from "./context.ts";
 import { LanguageChoice, useChosenLanguage } from "./LanguageChoice.tsx";
 import { LessonText, TermExplainerContext } from "./LessonText.tsx";
 import { MoreText } from "./MoreText.tsx";
 import { StepFooter } from "./StepFooter.tsx";
-import { openBlockIndex } from "./state/step-view.ts";
+import { isBlockVisible, openBlockIndex } from "./state/step-view.ts";
 import { useFollowedText } from "./text-scroll.ts";
 import { WalkAgainButton, WalkthroughText } from "./walkthrough/WalkthroughText.tsx";
 
@@ -110,11 +111,15 @@ function StepText(): ReactElement {
 				<h2 ref={headingRef} tabIndex={-1}>
 					<LessonText text={stepIndex < 0 ? labels.earlier(step.heading) : step.heading} blockIndex={0} isInline />
 				</h2>
-				{step.blocks.slice(0, openBlockIndex(step) + 1).map((progress, index) => (
-					<div key={progress.key} className={isAsking(progress) ? "lesson-block is-asking" : "lesson-block"}>
-						<Block progress={progress} index={index} />
-					</div>
-				))}
+				{step.blocks.map(
+					(progress, index) =>
+						isBlockVisible(step, index) && (
+							<div key={progress.key} className={isAsking(progress) ? "lesson-block is-asking" : "lesson-block"}>
+								<FormerAnswer progress={progress} />
+								<Block progress={progress} index={index} />
+							</div>
+						),
+				)}
 			</div>
 			<MoreText side="below" />
 		</>
@@ -150,6 +155,7 @@ function StepIndicator(): ReactElement {
 		work,
 	} = useLessonState((state) => state);
 	const requiredCount = requiredStepCount(steps);
+	const isDone = (index: number): boolean => index < work.reached && !work.missedSteps.includes(index);
 	return (
 		<div className="lesson-steps">
 			<BackButton />
@@ -164,7 +170,7 @@ function StepIndicator(): ReactElement {
 				{[...steps.keys()].slice(0, requiredCount).map((index) => (
 					<li
 						key={index}
-						className={`lesson-dot ${index === step.index ? "is-here" : index < work.reached ? "is-done" : ""}`}
+						className={`lesson-dot ${index === step.index ? "is-here" : isDone(index) ? "is-done" : ""}`}
 					/>
 				))}
 			</ol>

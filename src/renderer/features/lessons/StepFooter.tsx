@@ -133,6 +133,11 @@ export function StepFooter(): ReactElement {
 					)}
 				</div>
 			)}
+			{!isAnimating && openBlock !== undefined && step.index < state.work.reached && (
+				<button type="button" className="button quiet" onClick={singleClick(() => lesson.openStep(step.index + 1))}>
+					{labels.changes.later}
+				</button>
+			)}
 			{isQuestion && openBlock.verdict !== null && (
 				<button type="button" className="button quiet" onClick={singleClick(() => lesson.revealSolution())}>
 					{labels.showAnswer}

@@ -13,6 +13,7 @@ import { assignCases } from "../../../../application/assignment/student.ts";
 import type { CallRequest } from "../../../../application/contract/calls.ts";
 import type { LabClient } from "../../../../application/contract/client.ts";
 import type { LessonLogStore } from "../../../../application/lesson/action-log.ts";
+import { type ResolvedWork, resolveWork } from "../../../../application/lesson/editions/resolve-work.ts";
 import {
 	answeredProgram,
 	type CodeStatus,
@@ -23,7 +24,6 @@ import {
 	starterCode,
 } from "../../../../application/lesson/exercise.ts";
 import type { Lesson } from "../../../../application/lesson/lesson.ts";
-import { foldLog } from "../../../../application/lesson/lesson-work.ts";
 import { isRight } from "../../../../application/lesson/marking.ts";
 import type { PicturesField } from "../../../../application/lesson/pictures.ts";
 import { readTypedNumber } from "../../../../application/lesson/typed-number.ts";
@@ -43,6 +43,7 @@ export interface HandInLine extends PicturesField {
 	readonly form: "text" | "markdown" | "code";
 	readonly warning:
 		| StudentAnswer["warning"]
+		| "outdated"
 		| "unsolved"
 		| "unreadable"
 		| Exclude<CodeStatus, "passing">
@@ -84,10 +85,12 @@ async function syncCopies(lesson: Lesson, store: LessonLogStore): Promise<Readon
 
 function answerWarning(
 	{ question, input, verdict, warning }: StudentAnswer,
-	{ lesson, log }: LoggedLesson,
+	lesson: Lesson,
+	{ blocks, outdated }: ResolvedWork,
 ): HandInLine["warning"] {
+	if (outdated.has(question.id)) return "outdated";
 	if (question.kind === "program") {
-		const work = foldLog(log).blocks.get(question.id);
+		const work = blocks.get(question.id);
 		const status = codeStatus(lesson, question, work);
 		if (status === "passing") return null;
 		return languageBlocks(question).some((block) => codeStatus(lesson, block, work) === "passing")
@@ -113,11 +116,16 @@ export async function loadHandIn(
 	const isComplete = await flushJournals();
 	const lessons: LoggedLesson[] = [];
 	const lines: HandInLine[] = [];
+	const doneLessons = new Set<string>();
+	const failingLessons = new Set<string>();
 	for (const { lesson, seed, store } of cases) {
 		const copyWarnings = await syncCopies(lesson, store);
 		const logged = { lesson: withoutPictures(lesson), seed, log: await store.append([]) };
 		const simulation = new SimulationClient(client, lesson);
 		lessons.push(logged);
+		const resolved = resolveWork(lesson, logged.log);
+		if (resolved.isDone && resolved.outdated.size + resolved.missedSteps.length === 0) doneLessons.add(lesson.id);
+		if (hasFailingWork(resolved)) failingLessons.add(lesson.id);
 		for (const answer of await simulation.run(deriveAnswers(logged))) {
 			const { id, kind } = answer.question;
 			lines.push({
@@ -127,17 +135,17 @@ export async function loadHandIn(
 				form: kind === "choice" || kind === "order" ? "markdown" : kind === "program" ? "code" : "text",
 				file:
 					answer.question.kind === "program"
-						? answeredProgram(lesson, answer.question, foldLog(logged.log).blocks.get(id)).file
+						? answeredProgram(lesson, answer.question, resolved.blocks.get(id)).file
 						: "",
-				warning: copyWarnings.get(id) ?? answerWarning(answer, logged),
+				warning: copyWarnings.get(id) ?? answerWarning(answer, lesson, resolved),
 			});
 		}
 	}
 	return {
 		lines,
 		begunLessons: new Set(lessons.filter(({ log }) => log.length > 0).map(({ lesson }) => lesson.id)),
-		doneLessons: new Set(lessons.filter(({ log }) => foldLog(log).isDone).map(({ lesson }) => lesson.id)),
-		failingLessons: new Set(lessons.filter(({ log }) => hasFailingWork(foldLog(log))).map(({ lesson }) => lesson.id)),
+		doneLessons,
+		failingLessons,
 		isComplete,
 		request: {
 			header: { assignment: assignment.id, ...(edition && { edition }), title: assignment.title, student, work },

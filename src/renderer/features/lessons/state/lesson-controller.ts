@@ -14,6 +14,7 @@ import {
 	isProgramAction,
 	type LessonLogStore,
 } from "../../../../application/lesson/action-log.ts";
+import { buildPinActions } from "../../../../application/lesson/editions/layout.ts";
 import { resolveWork } from "../../../../application/lesson/editions/resolve-work.ts";
 import { deriveProgress } from "../../../../application/lesson/engine.ts";
 import {
@@ -153,6 +154,8 @@ export class LessonController {
 	): Promise<LessonController> {
 		await flushJournals();
 		const journal = new ActionJournal(lessonCase, logStore, await logStore.append([]));
+		const pin = lessonCase.isPreview ? [] : buildPinActions(lessonCase, journal.log);
+		if (pin.length > 0) await journal.append(pin);
 		const simulation = new SimulationClient(host.client, lessonCase.lesson);
 		const work = resolveWork(lessonCase.lesson, journal.log);
 		const progress = await simulation.run(deriveProgress(lessonCase, work));
@@ -322,7 +325,12 @@ export class LessonController {
 	openOptional(): Promise<void> {
 		const { lesson, step } = this.state;
 		const to = lesson.steps.findIndex(({ isOptional }, index) => isOptional && index > step.index);
-		return to < 0 ? this.settled : this.#enqueueActions([{ kind: "next", to }]);
+		return to < 0 ? this.settled : this.openStep(to);
+	}
+
+	/** Displays a step, without completing another. */
+	openStep(to: number): Promise<void> {
+		return this.#enqueueActions([{ kind: "back", to }]);
 	}
 
 	/** Saves unsubmitted input as a draft. */

@@ -160,3 +160,22 @@ export const canIssueCommands = ({ step }: LessonState): boolean => findOpenBloc
 /** Whether the lesson is complete and its last step is displayed with no open block. */
 export const isAtEnd = ({ lesson, work, step }: LessonState): boolean =>
 	work.isDone && step.index === lesson.steps.length - 1 && findOpenBlock(step) === undefined;
+
+export interface PendingStep {
+	readonly step: StepProgress;
+	readonly reason: "outdated" | "missed" | "open";
+}
+
+/** The first step that needs the student again, although they have answered its question or gone past it. */
+export function findPendingStep({ progress, work }: Pick<LessonState, "progress" | "work">): PendingStep | undefined {
+	for (const step of progress.filter(({ index }) => index >= 0)) {
+		// A program is open again whenever it is edited.
+		const open = step.blocks.filter(
+			({ key, block, status }) => status === "open" && (block.kind !== "program" || !work.blocks.has(key)),
+		);
+		if (open.some(({ key }) => work.outdated.has(key))) return { step, reason: "outdated" };
+		if (work.missedSteps.includes(step.index)) return { step, reason: "missed" };
+		if (step.index < work.passedStepCount && open.some(({ block }) => "id" in block)) return { step, reason: "open" };
+	}
+	return undefined;
+}

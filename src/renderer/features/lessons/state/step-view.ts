@@ -42,12 +42,21 @@ export interface StepValues {
 }
 
 /**
- * Index of the first block that still needs the student's input, or the number of blocks if none does. Later blocks are
- * hidden.
+ * Index of the first block that still needs the student's input, or the number of blocks if none does.
  */
 export function openBlockIndex({ blocks }: StepProgress): number {
 	const index = blocks.findIndex(({ status }) => status === "open");
 	return index < 0 ? blocks.length : index;
+}
+
+/**
+ * Blocks after the open one are hidden, except for answered questions: an edition may add a question before them. After
+ * a restarted task, they would reveal its solution.
+ */
+export function isBlockVisible(step: StepProgress, index: number): boolean {
+	const { status, answer } = step.blocks[index] as BlockProgress;
+	const isAnswered = status === "done" && answer !== null;
+	return index <= openBlockIndex(step) || (isAnswered && !isTaskBlock(findOpenBlock(step)?.block));
 }
 
 /** The step's `program` block, once the questions before it are answered. */
@@ -116,7 +125,8 @@ function pointOfValues(step: StepProgress, blockIndex: number): RunPoint | null 
 /** Queries the simulator for every value that the step's visible blocks display. */
 export function* queryStepValues(lesson: Lesson, step: StepProgress): Simulated<StepValues> {
 	const expressions = expressionsInLesson(lesson);
-	const visibleBlocks = step.blocks.slice(0, openBlockIndex(step) + 1).filter(({ block }) => !isRunBlock(block));
+	const lastVisibleIndex = step.blocks.findLastIndex((_, index) => isBlockVisible(step, index));
+	const visibleBlocks = step.blocks.slice(0, lastVisibleIndex + 1).filter(({ block }) => !isRunBlock(block));
 	const byBlockIndex: RunValues[] = [];
 	for (let blockIndex = 0; blockIndex <= visibleBlocks.length; blockIndex++)
 		byBlockIndex.push(yield* valuesAt(pointOfValues(step, blockIndex), expressions));
