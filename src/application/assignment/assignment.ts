@@ -11,6 +11,7 @@ import { describeNewerFormat, updateAdvice } from "../../shared/newer-format.ts"
 import { detachFiles } from "../../shared/program/attached-files.ts";
 import { isPythonPath } from "../../shared/program/source-path.ts";
 import { edition } from "../lesson/editions/history.ts";
+import { fileKinds, recogniseFile, refuseOtherKind } from "../../shared/text/file-kind.ts";
 import { isDesign, programBlocksOf } from "../lesson/exercise.ts";
 import { lesson } from "../lesson/lesson.ts";
 import { picturesSchema } from "../lesson/pictures.ts";
@@ -138,43 +139,29 @@ export function assignmentVersionFor(
 	return labs.some((lab) => [...detachFiles(lab).files.keys()].some(isPythonPath)) ? 7 : 6;
 }
 
-const formatDescriptions = {
-	"quorate-assignment": "an assignment for students",
-	"quorate-key": "the key of an assignment",
-	"quorate-course": "a course",
-} as const;
-
 interface ReadOptions<Schema extends z.ZodType> {
-	readonly format: keyof typeof formatDescriptions;
+	readonly kind: "assignment" | "key" | "course";
 	readonly schema: Schema;
 	readonly versionMax?: number;
 	/** For messages. */
 	readonly fileName: string;
 }
 
-/** @throws QuorateError `usage` */
+/** @throws QuorateError `usage`, or `lab-invalid` for a file of another kind */
 export function parseFile<Schema extends z.ZodType>(
 	json: string,
-	{ format, schema, versionMax = assignmentVersion, fileName }: ReadOptions<Schema>,
+	{ kind, schema, versionMax = assignmentVersion, fileName }: ReadOptions<Schema>,
 ): Infer<Schema> {
+	const actualKind = recogniseFile(json);
+	refuseOtherKind(actualKind, { fileName, expected: kind });
 	const exceededLimit = exceededJsonLimit(json, assignmentLimits.fileValues);
 	if (exceededLimit !== null) throw new QuorateError("usage", `${fileName} ${exceededLimit}`);
+	if (actualKind === null) throw new QuorateError("usage", `${fileName} is not ${fileKinds[kind].noun}`);
 	const value = tryParseJson(json);
-	if (value === undefined && json.includes(format)) throw damagedError(fileName, "it is incomplete, or not valid JSON");
-	const { format: actualFormat, version } = (typeof value === "object" && value !== null ? value : {}) as {
-		readonly format?: unknown;
-		readonly version?: unknown;
-	};
-	if (actualFormat !== format) {
-		const description =
-			typeof actualFormat === "string" && Object.hasOwn(formatDescriptions, actualFormat)
-				? `${fileName} is ${formatDescriptions[actualFormat as keyof typeof formatDescriptions]}`
-				: `${fileName} is another file`;
-		throw new QuorateError("usage", `${description}; expected ${formatDescriptions[format]}`);
-	}
+	if (value === undefined) throw damagedError(fileName, "it is incomplete, or not valid JSON");
+	const { version } = value as { readonly version?: unknown };
 	if (typeof version === "number" && version > versionMax) {
-		const name = `${format.replace("quorate-", "")} format`;
-		const problem = describeNewerFormat(version, { name, versionMax });
+		const problem = describeNewerFormat(version, { name: `${kind} format`, versionMax });
 		throw new QuorateError("usage", `${fileName} ${problem}`, { advice: updateAdvice });
 	}
 	try {
@@ -204,8 +191,8 @@ function tryParseJson(json: string): unknown {
 
 /** @throws QuorateError `usage` */
 export const readAssignment = (json: string, fileName: string): Assignment =>
-	parseFile(json, { format: "quorate-assignment", schema: assignmentSchema, fileName });
+	parseFile(json, { kind: "assignment", schema: assignmentSchema, fileName });
 
 /** @throws QuorateError `usage` */
 export const readKey = (json: string, fileName: string): AssignmentKey =>
-	parseFile(json, { format: "quorate-key", schema: answerKeySchema, fileName });
+	parseFile(json, { kind: "key", schema: answerKeySchema, fileName });

@@ -94,7 +94,7 @@ const courseSchema = courseFields.superRefine((course, context) => {
 
 /** @throws QuorateError `usage` */
 export const readCourse = (json: string, fileName: string): Course =>
-	parseFile(json, { format: "quorate-course", schema: courseSchema, versionMax: courseVersion, fileName });
+	parseFile(json, { kind: "course", schema: courseSchema, versionMax: courseVersion, fileName });
 
 export const courseJson = (course: Course): string => `${JSON.stringify(course)}\n`;
 

@@ -39,7 +39,7 @@ export class AnswerSheet {
 	static read(path: string): AnswerSheet {
 		return new AnswerSheet(
 			path,
-			parseAnswerSheet(readTextFile(path, { fileName: path, bytesMax: sheetBytesMax }), path),
+			parseAnswerSheet(readTextFile(path, { fileName: path, bytesMax: sheetBytesMax, expected: "answers" }), path),
 		);
 	}
 

@@ -2,16 +2,18 @@
  * Opens a hand-in, the session file that a student submits. Damage, tampering and unsupported versions are returned as
  * flags (warnings for the teacher). The "seal" is the file's checksum of its answers. Simulates nothing.
  */
-import { closeSync, fstatSync, openSync, readSync } from "node:fs";
+import { statSync } from "node:fs";
 import { type HandIn, handInField, handInSchema, handInVersion } from "../../application/assignment/hand-in.ts";
 import type { Flag } from "../../application/assignment/marked-hand-in.ts";
 import type { DamagedPart } from "../../application/session/session.ts";
 import type { JsonValue } from "../../shared/encoding/canonical-json.ts";
 import { errorSentences, QuorateError } from "../../shared/errors.ts";
 import { describeNewerFormat, type FormatLimit, updateAdvice } from "../../shared/newer-format.ts";
+import { recogniseDatabase } from "../../shared/text/file-kind.ts";
 import { FileError } from "../files/file-error.ts";
+import { readHead } from "../files/text-file.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
-import { applicationId, sessionFormatLimit } from "../session-store/schema.ts";
+import { sessionFormatLimit } from "../session-store/schema.ts";
 
 export interface OpenedHandIn {
 	readonly session: Session | null;
@@ -24,7 +26,6 @@ export interface OpenedHandIn {
 const pageSizeOffset = 16;
 const pageCountOffset = 28;
 const versionOffset = 60;
-const applicationIdOffset = 68;
 const headerBytes = 100;
 
 interface FileHeader {
@@ -36,22 +37,12 @@ interface FileHeader {
 
 /** @returns null if the file is not a Quorate session */
 function readFileHeader(path: string): FileHeader | null {
-	const header = Buffer.alloc(headerBytes);
-	const descriptor = openSync(path, "r");
-	try {
-		if (
-			readSync(descriptor, header, 0, headerBytes, 0) < headerBytes ||
-			header.readInt32BE(applicationIdOffset) !== applicationId
-		)
-			return null;
-		return {
-			format: header.readInt32BE(versionOffset),
-			isComplete:
-				fstatSync(descriptor).size >= header.readUInt16BE(pageSizeOffset) * header.readUInt32BE(pageCountOffset),
-		};
-	} finally {
-		closeSync(descriptor);
-	}
+	const header = readHead(path);
+	if (header.length < headerBytes || recogniseDatabase(header) !== "session") return null;
+	return {
+		format: header.readInt32BE(versionOffset),
+		isComplete: statSync(path).size >= header.readUInt16BE(pageSizeOffset) * header.readUInt32BE(pageCountOffset),
+	};
 }
 
 function newerVersionFlag(subject: string, version: number, limit: FormatLimit): Flag {

@@ -2,6 +2,7 @@
 
 import { type ClassList, hasListedStudents, readClassList } from "../../application/marking/class-list.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { recogniseFile, refuseOtherKind } from "../../shared/text/file-kind.ts";
 import { decodeText } from "../../shared/text/text-decoding.ts";
 import { readBytes } from "../files/text-file.ts";
 import { parseTable, tableBytesMax } from "./tables.ts";
@@ -43,6 +44,7 @@ export async function parseClassList(content: Uint8Array | string, fileName: str
 			advice: "Save the list as .xlsx or CSV, without a password.",
 		});
 	if (start.startsWith(zipSignature)) return readWorkbookList(content, fileName);
+	refuseOtherKind(recogniseFile(content), { fileName, expected: "list" });
 	return parseClassList(decodeText(content, fileName), fileName);
 }
 

@@ -22,7 +22,7 @@ const bytesMax = 67_108_864;
 
 /** @throws QuorateError */
 export const readKeyFile = (path: string): AssignmentKey =>
-	readKey(readTextFile(path, { fileName: path, bytesMax }), path);
+	readKey(readTextFile(path, { fileName: path, bytesMax, expected: "key" }), path);
 
 const backupPath = (path: string, number: number): string => `${path.replace(/\.json$/i, "")}.before-${number}.json`;
 

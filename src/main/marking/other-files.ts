@@ -3,9 +3,9 @@ import { statSync } from "node:fs";
 import type { Author } from "../../application/marking/names.ts";
 import { markingLimits, type OtherWork, type ReceivedFile } from "../../application/marking/records.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { fileKinds, recogniseFile } from "../../shared/text/file-kind.ts";
 import { Database, isSqliteError } from "../database/database.ts";
 import { convertFormat1 } from "../progress/format-1.ts";
-import { progressApplicationId } from "../progress/progress-database.ts";
 import { readProgressFile } from "../progress/progress-file.ts";
 
 type Content = ReceivedFile["content"];
@@ -21,16 +21,7 @@ export interface OtherFile {
 }
 
 const databaseBytesMax = 268_435_456;
-const applicationIdOffset = 68;
 const sourceNamePattern = /\.([cm]?js|ts|py|go|rs|wasm|ya?ml)(\.txt)?$/i;
-
-export const hasApplicationId = (head: Buffer, id: number): boolean =>
-	head.toString("latin1", 0, 6) === "SQLite" && head.readInt32BE(applicationIdOffset) === id;
-
-/** An editor may have saved a progress file as UTF-16. */
-export const startsLikeProgress = (head: Buffer): boolean =>
-	hasApplicationId(head, progressApplicationId) ||
-	/^[^\w{]*\{.*"quorate-progress"/s.test(head.toString("latin1").replaceAll("\0", ""));
 
 export const notAHandIn: Content = {
 	kind: "skipped",
@@ -97,11 +88,13 @@ function describeProgress(signatures: readonly Signature[] | null, assignment: s
 /** The reason names nobody, because anonymous marking shows it too. @param assignment the id of the one being marked */
 export function describeOtherFile(file: OtherFile, assignment: string): Content {
 	const { name, head } = file;
-	if (hasApplicationId(head, progressApplicationId)) return describeProgress(readDatabaseSignatures(file), assignment);
-	const namesFormat = startsLikeProgress(head);
+	const kind = recogniseFile(head);
+	if (kind === "progressDatabase") return describeProgress(readDatabaseSignatures(file), assignment);
+	const namesFormat = kind === "progress";
 	// An editor may have sorted the keys.
 	const signatures = namesFormat || /\.json$/i.test(name) ? readFileSignatures(file) : null;
 	if (namesFormat || signatures !== null) return describeProgress(signatures, assignment);
-	if (!sourceNamePattern.test(name)) return notAHandIn;
+	if (!sourceNamePattern.test(name))
+		return kind === null ? notAHandIn : toContent(fileKinds[kind].noun, { form: "unknown", authors: [] });
 	return toContent(/\.ya?ml/i.test(name) ? "a lab or an answer sheet" : "a program", { form: "source", authors: [] });
 }

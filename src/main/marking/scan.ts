@@ -3,22 +3,22 @@
  * by content. The "uploader" is the Moodle or Canvas account named in a file's path. A bad file does not abort the
  * scan.
  */
-import { closeSync, openSync, readdirSync, readSync, statSync } from "node:fs";
+import { readdirSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { parseUploader } from "../../application/marking/platform-names.ts";
 import { markingLimits, type ReceivedFile } from "../../application/marking/records.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { recogniseFile } from "../../shared/text/file-kind.ts";
 import { sanitiseText } from "../../shared/text/sanitise-text.ts";
 import { hashFile } from "../files/hash.ts";
 import { removeSync } from "../files/held-file.ts";
 import { statIfExists } from "../files/stat.ts";
-import { applicationId } from "../session-store/schema.ts";
+import { readHead } from "../files/text-file.ts";
 import { type ArchiveEntry, withArchive } from "./archives.ts";
-import { describeOtherFile, hasApplicationId, notAHandIn, startsLikeProgress } from "./other-files.ts";
+import { describeOtherFile, notAHandIn } from "./other-files.ts";
 
 const gibibyte = 2 ** 30;
 const depthMax = 4;
-const headBytes = 256;
 /** Progress format 1 kept its files in this hidden folder of the library. */
 const learnersFolder = ".learners";
 
@@ -60,24 +60,14 @@ function downloadTimeSeconds(entries: readonly ArchiveEntry[]): number | undefin
 	return timesMs.length === 0 ? undefined : Math.floor(Math.max(0, ...timesMs) / 1_000);
 }
 
-function readHead(path: string): Buffer {
-	const head = Buffer.alloc(headBytes);
-	const descriptor = openSync(path, "r");
-	try {
-		readSync(descriptor, head, 0, head.length, 0);
-	} finally {
-		closeSync(descriptor);
-	}
-	return head;
-}
-
 /**
  * Classifies a file by its magic bytes. The extension is only a fallback, so that a damaged hand-in or archive is
  * reported instead of skipped.
  */
 function detectFileKind(head: Buffer, name: string): "handIn" | "archive" | "other" {
-	if (hasApplicationId(head, applicationId)) return "handIn";
-	if (startsLikeProgress(head)) return "other";
+	const kind = recogniseFile(head);
+	if (kind === "session") return "handIn";
+	if (kind === "progress" || kind === "progressDatabase") return "other";
 	if (head.toString("latin1", 0, 4) === "PK\u0003\u0004" || /\.zip$/i.test(name)) return "archive";
 	if (/\.(7z|rar|tar|t?gz)$/i.test(name)) throw new Error("Quorate unpacks only ZIP archives");
 	return /\.quorate$/i.test(name) ? "handIn" : "other";

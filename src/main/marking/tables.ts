@@ -103,7 +103,7 @@ export function parseTable(text: string, fileName: string, rowsMax = listRowsMax
 
 /** @throws QuorateError `usage`, `lab-invalid`, `lab-not-found` */
 export const readTable = (path: string, rowsMax = listRowsMax): CsvTable =>
-	parseTable(readTextFile(path, { fileName: path, bytesMax: tableBytesMax }), path, rowsMax);
+	parseTable(readTextFile(path, { fileName: path, bytesMax: tableBytesMax, expected: "list" }), path, rowsMax);
 
 const isNumberOrDash = (cell: string): boolean => /^(-|-?\d+([.,]\d+)?)$/.test(cell);
 

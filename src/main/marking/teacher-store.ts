@@ -3,6 +3,7 @@
  * submitted file) and decisions (rules, extensions, overridden totals and the authors of files). Both are append-only, so no entered
  * value is ever erased.
  */
+
 import { randomBytes } from "node:crypto";
 import { extendIndex } from "../../application/marking/criteria.ts";
 import { mergeEdit } from "../../application/marking/mark-merge.ts";
@@ -20,6 +21,7 @@ import {
 } from "../../application/marking/records.ts";
 import { type DecisionOf, decisionsOf } from "../../application/marking/rules.ts";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
+import { applicationIds } from "../../shared/text/file-kind.ts";
 import type { Database, Row } from "../database/database.ts";
 import { type DatabaseFormat, TransactionalDatabase } from "../database/transactional-database.ts";
 
@@ -29,8 +31,7 @@ const criteriaUserVersions = { ticks: 4, changes: 5 } as const;
 const isBeyondFormat5 = (index: number): boolean => index >= 10;
 
 const format: DatabaseFormat = {
-	/** "QMRK". */
-	applicationId: 0x514d524b,
+	applicationId: applicationIds.marksDatabase,
 	migrations: [
 		`CREATE TABLE marks (id INTEGER PRIMARY KEY, attempt TEXT NOT NULL, question TEXT NOT NULL, revision TEXT NOT NULL UNIQUE, json TEXT NOT NULL) STRICT;
 		CREATE INDEX marks_by_answer ON marks (attempt, question);

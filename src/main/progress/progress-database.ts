@@ -1,9 +1,8 @@
 /** The schema of the library's progress database. */
-import { join } from "node:path";
-import { TransactionalDatabase } from "../database/transactional-database.ts";
 
-/** "QPRG". */
-export const progressApplicationId = 0x51505247;
+import { join } from "node:path";
+import { applicationIds } from "../../shared/text/file-kind.ts";
+import { TransactionalDatabase } from "../database/transactional-database.ts";
 
 /** Entry n upgrades `user_version` n to n + 1. Append only: released entries never change. */
 const migrations: readonly string[] = [
@@ -29,7 +28,7 @@ const migrations: readonly string[] = [
 export class ProgressDatabase extends TransactionalDatabase {
 	constructor(libraryFolder: string) {
 		super(join(libraryFolder, ".progress.db"), {
-			applicationId: progressApplicationId,
+			applicationId: applicationIds.progressDatabase,
 			migrations,
 			versionName: "schema version",
 			firstVersion: 1,

@@ -56,7 +56,7 @@ export function readProgressFile({
 }): Infer<typeof progressFile> {
 	const fileError = (problem: string, advice = defaultAdvice): QuorateError =>
 		new QuorateError("usage", `“${name}” ${sanitiseText(problem)}.`, { advice });
-	const text = readTextFile(path, { fileName: name, bytesMax: progressLimits.fileBytes });
+	const text = readTextFile(path, { fileName: name, bytesMax: progressLimits.fileBytes, expected: "progress" });
 	if (text.trim() === "") throw fileError("is empty");
 	const nestingProblem = exceededJsonLimit(text);
 	if (nestingProblem !== null) throw fileError(nestingProblem);

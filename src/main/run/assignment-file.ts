@@ -10,5 +10,8 @@ export function readAssignmentFile({
 	readonly path: string;
 	readonly name?: string;
 }): Assignment {
-	return readAssignment(readTextFile(path, { fileName: name, bytesMax: assignmentLimits.fileBytes }), name);
+	return readAssignment(
+		readTextFile(path, { fileName: name, bytesMax: assignmentLimits.fileBytes, expected: "assignment" }),
+		name,
+	);
 }

@@ -19,7 +19,7 @@ export const installedCoursePath = (library: string, id: string): string => join
 
 /** @throws QuorateError `usage`, `lab-invalid`, `lab-not-found` */
 export const readCourseFile = (path: string, fileName = basename(path)): Course =>
-	readCourse(readTextFile(path, { fileName, bytesMax: courseLimits.fileBytes }), fileName);
+	readCourse(readTextFile(path, { fileName, bytesMax: courseLimits.fileBytes, expected: "course" }), fileName);
 
 const cache = new LRUCache<string, { readonly stamp: string; readonly course: Course }>({ max: 8 });
 

@@ -63,8 +63,9 @@ export function resolveLabName(name: string, library: string): string | LabText 
 	const ownIds = libraryLabIds(library);
 	if (ownIds.includes(name)) return resolve(libraryLabsFolder(library), name, labFile);
 	const inCourse = courseLabs(library).find(({ id }) => id === name);
-	if (inCourse === undefined) throw labNotFound(name, [...labIds(), ...ownIds]);
-	return { text: inCourse.text, guide: inCourse.guide, fileName: name };
+	if (inCourse !== undefined) return { text: inCourse.text, guide: inCourse.guide, fileName: name };
+	if (statIfExists(name)?.isFile()) return `./${name}`;
+	throw labNotFound(name, [...labIds(), ...ownIds]);
 }
 
 /** A warning if the name means a shipped lab although the library has a lab of that name. */
@@ -78,7 +79,7 @@ export function takenLabNameWarnings(name: string, library: string): readonly st
 /** See `attachProgramFiles` for the parameters. */
 export function readLabFile(path: string, fileName: string, beforeLookup?: (path: string) => void): LabText {
 	const text = attachProgramFiles(
-		readTextFile(path, { fileName, bytesMax: labBytesMax }),
+		readTextFile(path, { fileName, bytesMax: labBytesMax, expected: "lab" }),
 		path,
 		fileName,
 		beforeLookup,

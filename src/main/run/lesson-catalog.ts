@@ -139,7 +139,7 @@ export function withLibraryLabs(lesson: LessonText, library: string | undefined)
 }
 
 function loadText({ id, path, fileName, language, library }: LessonLocation): LessonText {
-	const text = readTextFile(path, { fileName, bytesMax: lessonFileBytesMax });
+	const text = readTextFile(path, { fileName, bytesMax: lessonFileBytesMax, expected: "lesson" });
 	const files = { labFiles: readSiblingFiles(path, text), pictureFiles: readSiblingPictures(path, text) };
 	return withLibraryLabs({ text, fileName, id, language, ...files }, library);
 }

@@ -38,7 +38,7 @@ import {
 } from "./rows.ts";
 import { applicationId, isKnownFormat, matchesFormat, type SchemaRow, sessionFormatLimit } from "./schema.ts";
 import { type BranchRow, computeBlockSeal, computeCommandSeal, computeRootSeal, computeSessionSeal } from "./seal.ts";
-import { damageProblem, newerFormatProblem, notASession, translateError } from "./session-errors.ts";
+import { damageProblem, newerFormatProblem, notASessionError, translateError } from "./session-errors.ts";
 import { readHeader, readPlan, type StoredHeader } from "./session-json.ts";
 
 /** `full` verifies every byte of the log. `structure` skips the records, which are verified when read. */
@@ -106,7 +106,7 @@ function damagedError(path: string, reason: string): QuorateError {
  * @throws QuorateError `session-unsupported` if the file is not a session or has a later format
  */
 function readFormatVersion(database: Database, path: string): number {
-	if (database.pragma("application_id") !== applicationId) throw new FileError(path, notASession);
+	if (database.pragma("application_id") !== applicationId) throw notASessionError(path);
 	const version = database.pragma("user_version");
 	if (isKnownFormat(version)) return version;
 	throw new FileError(path, newerFormatProblem(Number(version), sessionFormatLimit));

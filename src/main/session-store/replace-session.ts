@@ -1,28 +1,10 @@
 /** Replaces a session file. The old one is deleted only after the new one has been created. */
-import { closeSync, existsSync, openSync, readSync } from "node:fs";
+
+import { existsSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
+import { recogniseDatabase } from "../../shared/text/file-kind.ts";
 import { moveSync, removeSync } from "../files/held-file.ts";
-import { applicationId } from "./schema.ts";
-
-const applicationIdOffset = 68;
-const headerBytes = 72;
-
-/** Checks only the file header, so the content may be damaged. */
-function isSession(path: string): boolean {
-	const header = Buffer.alloc(headerBytes);
-	const file = openSync(path, "r");
-	try {
-		const length = readSync(file, header, 0, headerBytes, 0);
-		if (length === 0) return true; // an empty file is safe to replace
-		return (
-			length === headerBytes &&
-			header.toString("latin1", 0, 15) === "SQLite format 3" &&
-			header.readInt32BE(applicationIdOffset) === applicationId
-		);
-	} finally {
-		closeSync(file);
-	}
-}
+import { readHead } from "../files/text-file.ts";
 
 /** The session file and the journals of an unclosed session. */
 const suffixes = ["", "-wal", "-journal"];
@@ -35,7 +17,9 @@ const suffixes = ["", "-wal", "-journal"];
  */
 export function replaceSession<Result>(path: string, create: () => Result): Result {
 	if (!existsSync(path)) return create();
-	if (!isSession(path)) {
+	const head = readHead(path);
+	// An empty file is safe to replace, and so is a damaged session.
+	if (head.length > 0 && recogniseDatabase(head) !== "session") {
 		throw new QuorateError("usage", `${path} is not a Quorate session file, so --force does not replace it`, {
 			kept: "The file was not changed.",
 			advice: "Use another name.",

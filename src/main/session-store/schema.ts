@@ -2,10 +2,12 @@
  * The tables of a session file. A file whose schema does not match its format is rejected before any table is queried.
  * Later versions may add plain data columns and tables. docs/reference/session-format.md describes the columns.
  */
+
 import { moduleSessionFormatVersion, skipSessionFormatVersion } from "../../application/session/session.ts";
+import { applicationIds } from "../../shared/text/file-kind.ts";
 
 /** "Quor" in ASCII. Identifies a session among SQLite files. */
-export const applicationId = 0x51_75_6f_72;
+export const applicationId = applicationIds.session;
 /** `user_version` of a new file; equals sessionFormatVersion. */
 export const schemaVersion = 2;
 export const sessionFormatLimit = { name: "session format", versionMax: skipSessionFormatVersion } as const;

@@ -1,17 +1,27 @@
 /** Words the failures of SQLite and the file system for a user who reads or writes a session. */
+
 import { QuorateError } from "../../shared/errors.ts";
 import { describeNewerFormat, type FormatLimit, updateAdvice } from "../../shared/newer-format.ts";
+import { fileKinds } from "../../shared/text/file-kind.ts";
 import { sanitiseText } from "../../shared/text/sanitise-text.ts";
 import { isSqliteError } from "../database/database.ts";
 import { FileError, type FileProblem } from "../files/file-error.ts";
 import { diskFullError, isDiskFull, translateFileSystemError } from "../files/file-errors.ts";
+import { recognisePath } from "../files/text-file.ts";
 
-export const notASession: FileProblem = {
+const unknownFile: FileProblem = {
 	code: "session-unsupported",
 	predicate: "is not a Quorate session file",
 	kept: "The file was not changed.",
 	advice: "Select another file. If this one was a session, copy it again from the original.",
 };
+
+export function notASessionError(path: string): FileError {
+	const kind = recognisePath(path);
+	if (kind === null || kind === "session") return new FileError(path, unknownFile);
+	const { noun, advice } = fileKinds[kind];
+	return new FileError(path, { code: unknownFile.code, predicate: `is ${noun}, not a session`, advice });
+}
 
 const locked: FileProblem = {
 	code: "session-locked",
@@ -43,7 +53,7 @@ export function translateError(error: unknown, path: string): Error {
 			kept: "The file was not changed.",
 			advice: "Connect the disk again, or check it. The session may be undamaged.",
 		});
-	if (code === "SQLITE_NOTADB") return new FileError(path, notASession);
+	if (code === "SQLITE_NOTADB") return notASessionError(path);
 	if (/^SQLITE_(CORRUPT|FORMAT|IOERR_SHORT_READ|IOERR_CORRUPTFS)/.test(code))
 		return new FileError(path, unreadablePart, error);
 	if (code.startsWith("SQLITE_IOERR")) {

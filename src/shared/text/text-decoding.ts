@@ -4,6 +4,7 @@
  */
 
 import { QuorateError } from "../errors.ts";
+import { detectUnicodeEncoding, type ExpectedFile, recogniseDatabase, refuseOtherKind } from "./file-kind.ts";
 import { decodeSource, findDeclaredEncoding } from "./python-encoding.ts";
 
 export const textEncodings = ["utf-8", "utf-16le", "utf-16be", "windows-1252"] as const;
@@ -18,19 +19,16 @@ declare const TextDecoder: new (
 const advice =
 	"Save the file again as UTF-8 text: in Notepad under Save As, Encoding; in TextEdit under Format, Make Plain Text.";
 
-/** Formats that users mistake for plain text. */
-const signatures: readonly (readonly [start: string, format: string])[] = [
-	["{\\rtf", "a formatted document (RTF)"],
-	["PK\u0003\u0004", "a word processor document, a spreadsheet or an archive"],
-	["%PDF", "a PDF document"],
-];
+/** Saving a binary file in a text editor would ruin it. */
+const binaryAdvice =
+	"Select another file. If this one has the text that you need, copy that text into a new plain text file.";
 
-/** Without a byte-order mark, UTF-16 is recognised by the zero half of a leading ASCII character. */
-function detectUnicodeEncoding([first, second]: Uint8Array): TextEncoding {
-	if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return "utf-16le";
-	if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return "utf-16be";
-	return "utf-8";
-}
+/** Formats that users mistake for plain text. */
+const signatures: readonly (readonly [start: string, format: string, advice: string])[] = [
+	["{\\rtf", "a formatted document (RTF)", advice],
+	["PK\u0003\u0004", "a word processor document, a spreadsheet or an archive", binaryAdvice],
+	["%PDF", "a PDF document", binaryAdvice],
+];
 
 function decodeStrictly(bytes: Uint8Array, encoding: TextEncoding): string | null {
 	try {
@@ -98,10 +96,11 @@ export function decodeText(bytes: Uint8Array, fileName: string): string {
 
 /** Like `decodeText`, with the information that is needed to write the same bytes again. */
 export function decodeTextFile(bytes: Uint8Array, fileName: string): DecodedText {
+	refuseOtherKind(recogniseDatabase(bytes), { fileName, expected: "text" });
 	const start = String.fromCharCode(...bytes.subarray(0, 5));
 	const signature = signatures.find(([prefix]) => start.startsWith(prefix));
 	if (signature !== undefined)
-		throw new QuorateError("lab-invalid", `${fileName} is ${signature[1]}, not a text file`, { advice });
+		throw new QuorateError("lab-invalid", `${fileName} is ${signature[1]}, not a text file`, { advice: signature[2] });
 	const encoding = detectUnicodeEncoding(bytes);
 	const hasBom = /^(\u00ef\u00bb\u00bf|\u00ff\u00fe|\u00fe\u00ff)/.test(start);
 	const declaredText = encoding === "utf-8" ? decodeDeclared(bytes, fileName, hasBom) : undefined;
@@ -111,7 +110,7 @@ export function decodeTextFile(bytes: Uint8Array, fileName: string): DecodedText
 		throw new QuorateError(
 			"lab-invalid",
 			`${fileName} is not a text file: it contains zero bytes or invalid characters`,
-			{ advice },
+			{ advice: binaryAdvice },
 		);
 	return { text, encoding: unicodeText === null ? "windows-1252" : encoding, hasBom };
 }
@@ -120,6 +119,8 @@ export interface TextFileOptions {
 	/** For messages. */
 	readonly fileName: string;
 	readonly bytesMax: number;
+	/** Set it for a file that the user has chosen, so that a Quorate file of another kind is named as such. */
+	readonly expected?: ExpectedFile;
 }
 
 /** Call this before reading the file. @throws QuorateError `lab-invalid` */

@@ -28,9 +28,9 @@ test("a teacher marks a 20-question assignment, assigns a file to a student, cor
 	await driver.button(/For teachers/).click();
 	await driver.button("Mark hand-ins").click();
 	await chooseFile("Open the key…", "key.json", JSON.stringify(key.assignment));
-	await page.getByText("expected the key").waitFor();
+	await page.getByText("not the key of an assignment").waitFor();
 	await chooseFile("Open the key…", "key.json", JSON.stringify(key));
-	await page.getByText("expected the key").waitFor({ state: "detached" });
+	await page.getByText("not the key of an assignment").waitFor({ state: "detached" });
 	for (const [name, number] of [
 		["Same Name", "41"],
 		["Same Name", "42"],

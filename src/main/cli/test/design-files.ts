@@ -28,7 +28,7 @@ const designBytesMax = 4 * lessonLimits.codeChars;
 
 /** @throws QuorateError `lab-not-found`, or `lab-invalid` if the design is refused */
 export function prepareDesignTest({ lab }: Exercise, fileName: string, overrides: Partial<SearchSpec>): SearchSetup {
-	const design = readTextFile(fileName, { fileName, bytesMax: designBytesMax });
+	const design = readTextFile(fileName, { fileName, bytesMax: designBytesMax, expected: "design" });
 	return prepareSearch(
 		engineContext,
 		buildDesignLab(serviceTables, { task: lab, design, fileName }),

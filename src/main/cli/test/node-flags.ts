@@ -38,7 +38,9 @@ function findNameProblem(name: string, index: number, names: readonly string[]):
 function givenNames({ nodesFile, nodes, node = [] }: NodeFlags): readonly string[] | null {
 	if (nodesFile === undefined && nodes === undefined && node.length === 0) return null;
 	const text =
-		nodesFile === undefined ? "" : readTextFile(nodesFile, { fileName: nodesFile, bytesMax: nodesFileBytesMax });
+		nodesFile === undefined
+			? ""
+			: readTextFile(nodesFile, { fileName: nodesFile, bytesMax: nodesFileBytesMax, expected: "list" });
 	return [...text.split("\n"), ...(nodes?.split(",") ?? []), ...node]
 		.map((name) => name.trim())
 		.filter((name) => name !== "");

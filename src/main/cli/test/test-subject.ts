@@ -9,8 +9,10 @@ import { QuorateError, required } from "../../../shared/errors.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { languageOf } from "../../../shared/program/language.ts";
 import { isPythonPath, isScriptPath, isWasmPath } from "../../../shared/program/source-path.ts";
+import { refuseOtherKind } from "../../../shared/text/file-kind.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
 import { usPerSecond } from "../../../shared/units.ts";
+import { recognisePath } from "../../files/text-file.ts";
 import { processAdvice, seemsToFitSandbox } from "../../maelstrom/run-advice.ts";
 import { describeDifferences } from "../../maelstrom/sandbox-differences.ts";
 import type { RecordRun } from "../../maelstrom/test-run.ts";
@@ -86,6 +88,7 @@ function requireOneFile(args: readonly string[]): string {
 		throw new QuorateError("usage", `Give one program; found ${args.join(", ")}`, {
 			advice: "The files that it imports are found without naming them.",
 		});
+	refuseOtherKind(recognisePath(file), { fileName: file, expected: "program" });
 	return file;
 }
 
