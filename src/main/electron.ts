@@ -1,7 +1,7 @@
 /** Entry point of the desktop app: manages the process lifecycle. Runs on Electron's main thread and must not block. */
 import { app } from "electron";
 import { defaultLibraryFolder } from "./files/program-folder.ts";
-import { findSessionAndLabFiles } from "./lab-service/library/session-files.ts";
+import { findFilesToOpen } from "./lab-service/library/session-files.ts";
 import { ErrorLog } from "./run/error-log.ts";
 import { findSelfTestFlag } from "./self-test/self-test.ts";
 import { installSandbox } from "./threads/install-sandbox.ts";
@@ -15,7 +15,7 @@ function startApp(): void {
 	const fatalErrors = new FatalErrorHandler(new ErrorLog(defaultLibraryFolder()));
 	let desktop: Desktop | null = null;
 	/** Files requested before the app was ready. */
-	let pendingFiles: readonly string[] = findSessionAndLabFiles(process.argv.slice(1), process.cwd());
+	let pendingFiles: readonly string[] = findFilesToOpen(process.argv.slice(1), process.cwd());
 	let isClosing = false;
 	const open = (paths: readonly string[]): void => {
 		if (desktop === null) pendingFiles = [...pendingFiles, ...paths];
@@ -24,7 +24,7 @@ function startApp(): void {
 
 	app.on("second-instance", (_event, args, folder) => {
 		if (args.includes(quitFlag)) app.quit();
-		else open(findSessionAndLabFiles(args.slice(1), folder));
+		else open(findFilesToOpen(args.slice(1), folder));
 	});
 	app.on("open-file", (event, path) => {
 		event.preventDefault();

@@ -2,7 +2,7 @@
 import { errorSentences } from "../shared/errors.ts";
 import { Terminal } from "./cli/terminal.ts";
 import { defaultLibraryFolder } from "./files/program-folder.ts";
-import { findSessionAndLabFiles } from "./lab-service/library/session-files.ts";
+import { findFilesToOpen } from "./lab-service/library/session-files.ts";
 import { ErrorLog } from "./run/error-log.ts";
 import { findSelfTestFlag } from "./self-test/self-test.ts";
 import { installSandbox } from "./threads/install-sandbox.ts";
@@ -22,7 +22,7 @@ function serveWindow(): Promise<void> {
 	return serve({
 		open: true,
 		exitsWithWindow: true,
-		files: findSessionAndLabFiles(args, process.cwd()),
+		files: findFilesToOpen(args, process.cwd()),
 		print: (line) => terminal.line(line),
 		note: (line) => terminal.note(line),
 	});

@@ -15,6 +15,7 @@ import { ExploreScreen } from "./features/explore/ExploreScreen.tsx";
 import { ExportDialog } from "./features/explore/export/ExportDialog.tsx";
 import { RunUntilDialog } from "./features/explore/RunUntilDialog.tsx";
 import { KeyboardShortcuts } from "./features/help/KeyboardShortcuts.tsx";
+import { HandInDialog } from "./features/learners/HandInDialog.tsx";
 import { LearnerDialog, ResetProgressDialog, SaveAndRemoveLearnerDialog } from "./features/learners/LearnerDialogs.tsx";
 import { LessonScreen } from "./features/lessons/LessonScreen.tsx";
 import { EmptyTrashDialog } from "./features/library/EmptyTrashDialog.tsx";
@@ -125,6 +126,7 @@ function Dialogs(): ReactElement | null {
 	if (dialog.kind === "newRun") return <NewRunDialog {...dialog} />;
 	if (dialog.kind === "rename") return <RenameSessionDialog session={dialog.session} />;
 	if (dialog.kind === "learner") return <LearnerDialog {...dialog} />;
+	if (dialog.kind === "handIn") return <HandInDialog {...dialog} />;
 	if (dialog.kind === "resetProgress") return <ResetProgressDialog />;
 	if (dialog.kind === "finish") return <SaveAndRemoveLearnerDialog />;
 	if (dialog.kind === "correctAssignment") return <CorrectAssignmentDialog />;

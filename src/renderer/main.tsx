@@ -1,4 +1,5 @@
 /** Renderer entry point: connects to the lab service and mounts the app. Runs sandboxed, without Node APIs. */
+import { showOpenedFile } from "./app/import-files.ts";
 import "@fontsource-variable/ibm-plex-sans/wght.css";
 import "@fontsource/ibm-plex-mono/400.css";
 import "@fontsource/ibm-plex-mono/600.css";
@@ -43,6 +44,7 @@ window.addEventListener("error", ({ error }) => (error == null ? undefined : app
 // Through the open run, which reports the damage of its file only once.
 window.addEventListener("unhandledrejection", ({ reason }) => (app.state.current ?? app).fail(reason));
 app.client.on("selfTest", ({ step }) => void performSelfTestStep(app, step));
+app.client.on("openFile", (opened) => void showOpenedFile(app, opened));
 guardUnsavedWork(app);
 removeStaleNotices(app.store, window);
 applyTextSize(savedTextSize());

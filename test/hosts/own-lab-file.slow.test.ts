@@ -35,8 +35,7 @@ test("edits are pushed at once, errors have line and column, and the last valid 
 
 	const invalidEditPush = nextPush(client, "ownLab", () => true);
 	writeFileSync(path, invalidText);
-	const { lab: pushedLab, isOpened } = await invalidEditPush;
-	expect(isOpened).toBe(false);
+	const { lab: pushedLab } = await invalidEditPush;
 	expect(pushedLab.problem).toMatch(new RegExp(`^line ${errorLine}, column \\d+: `));
 	expect(pushedLab).toMatchObject({ own, lab: { title: "My own pings" } });
 	expect(await startAndGetTitle(own)).toBe("My own pings");

@@ -79,7 +79,7 @@ describe("quorate serve with files", () => {
 			join(folder, "handed in"),
 		]);
 		const client = await connectClient(firstLine);
-		const { session } = await nextPush(client, "openSession");
+		const { session = "" } = await nextPush(client, "openFile");
 		expect(session).toBe("handed in");
 		const { run } = await client.call("runs.open", { session, branch: 0, salvage: false });
 		expect(run).toMatchObject({ labId: "ping", finished: true });

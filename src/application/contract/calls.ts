@@ -29,7 +29,6 @@ import { kind } from "../../shared/events/event-kind.ts";
 import { plannedFaultsMax } from "../../shared/events/planned-fault.ts";
 import { attachedSourceCharsMax } from "../../shared/program/attached-files.ts";
 import { threadUsage } from "../../shared/thread-usage.ts";
-import { lessonDocument } from "../lesson-editor/lesson-document.ts";
 import { exportChoices } from "../session/export-formats.ts";
 import { assignmentCalls } from "./assignment-calls.ts";
 import { batchCalls } from "./batch-calls.ts";
@@ -39,7 +38,8 @@ import { editorCalls, guideCharsMax } from "./editor-calls.ts";
 import { lessonCalls } from "./lesson-calls.ts";
 import { branchView, jobView, labDescription, labSummary, noteView, sessionView } from "./library-views.ts";
 import { kindFilter, logCalls, nodeFilter } from "./log-calls.ts";
-import { ownLabCalls, ownLabId, ownLabView } from "./own-lab-calls.ts";
+import { openedFile } from "./opened-file.ts";
+import { ownLabCalls, ownLabId } from "./own-lab-calls.ts";
 import { progressCalls } from "./progress-calls.ts";
 import { selfTestCalls } from "./self-test.ts";
 import { detail, messageShapes, messageType, plan, runView, speed } from "./views.ts";
@@ -459,17 +459,8 @@ export const calls = {
 		}),
 		reply: z.strictObject({ ticket }),
 	},
-	/** Shows the native open dialog. The results are null if the user cancels. */
-	"files.open": {
-		request: emptyObject,
-		reply: z.strictObject({
-			session: sessionId.nullable(),
-			lab: ownLabView.nullable(),
-			lesson: lessonDocument.optional(),
-			/** An assignment or progress file, which the window parses itself. */
-			text: z.strictObject({ name: text(255), content: text(33_554_432) }).optional(),
-		}),
-	},
+	/** Shows the native open dialog. The reply is empty if the user cancels. */
+	"files.open": { request: emptyObject, reply: openedFile },
 	/** Starts a chunked upload of a session that was dropped on the window or selected in a browser. */
 	"uploads.begin": {
 		request: z.strictObject({ name: text(255), bytes: z.int().min(1).max(uploadBytesMax) }),

@@ -1,6 +1,16 @@
 /** Learners and their lesson logs, as the library stores them. See docs/reference/progress-format.md. Pure. */
 
-import { count, emptyObject, type Infer, list, text, ticket, uploadId, z } from "../../shared/encoding/schema.ts";
+import {
+	count,
+	emptyObject,
+	type Infer,
+	list,
+	sessionId,
+	text,
+	ticket,
+	uploadId,
+	z,
+} from "../../shared/encoding/schema.ts";
 import { assignmentId, assignmentLimits } from "../assignment/assignment.ts";
 import { deadlineSchema } from "../assignment/deadline.ts";
 import { studentSchema } from "../assignment/hand-in.ts";
@@ -26,6 +36,14 @@ export const hexId = z.string().regex(/^[0-9a-f]{16}$/);
 export const lessonKey = text(100);
 /** Names of the people who work together as one learner; empty for an anonymous learner. */
 export const people = list(text(progressLimits.nameChars).min(1), lessonLimits.people);
+
+/** Trims names, and drops empty and repeated ones. */
+export function normaliseNames(names: readonly string[]): readonly string[] {
+	const trimmed = names
+		.map((name) => name.trim().replaceAll(/\s+/g, " ").slice(0, progressLimits.nameChars))
+		.filter((name) => name !== "");
+	return [...new Set(trimmed)].slice(0, lessonLimits.people);
+}
 
 /** A finished lesson whose exercise now fails its test has `isFailing` in place of `isDone`. */
 const lessonProgress = z.strictObject({
@@ -80,6 +98,14 @@ export type AssignmentSummary = Infer<typeof assignmentSummary>;
 export const savedHandIn = z.strictObject({ work: hexId, savedMs: count, digest: text(64) });
 export type SavedHandIn = Infer<typeof savedHandIn>;
 
+/** The readable part of a hand-in. Questions are Markdown. */
+const handInView = z.strictObject({
+	title: text(assignmentLimits.titleChars),
+	student: studentSchema,
+	answers: z.array(z.strictObject({ question: z.string(), answer: z.string() })),
+});
+export type HandInView = Infer<typeof handInView>;
+
 const assignmentRequest = z.strictObject({ assignment: assignmentId });
 const learnerRequest = z.strictObject({ learner: learnerId });
 const learnerReply = z.strictObject({ learner: learnerView });
@@ -129,9 +155,22 @@ export const progressCalls = {
 	/** Removes the copy, but no work. */
 	"progress.removeAssignment": { request: assignmentRequest, reply: emptyObject },
 	"progress.export": { request: learnerRequest.extend({ name: text(255) }), reply: z.strictObject({ ticket }) },
-	/** Merges an uploaded progress file into the library. `current`: the learner who is working in this window. */
+	/**
+	 * Merges an uploaded progress file or hand-in into the library. `current`: the learner who is working in this window.
+	 * `assignment`: that of a hand-in.
+	 */
 	"progress.import": {
 		request: z.strictObject({ upload: uploadId, current: learnerId.nullable() }),
-		reply: learnerReply,
+		reply: learnerReply.extend({ assignment: assignmentId.optional() }),
+	},
+	/** Null if the session is not a hand-in. */
+	"progress.readHandIn": {
+		request: z.strictObject({ session: sessionId }),
+		reply: z.strictObject({ handIn: handInView.nullable() }),
+	},
+	/** Like `progress.import`, for a hand-in among the library's sessions. */
+	"progress.restoreHandIn": {
+		request: z.strictObject({ session: sessionId, current: learnerId.nullable() }),
+		reply: learnerReply.extend({ assignment: assignmentId }),
 	},
 } as const;

@@ -13,6 +13,7 @@ import {
 } from "../../shared/encoding/schema.ts";
 import { causesView } from "./cause-calls.ts";
 import { jobView } from "./library-views.ts";
+import { openedFile } from "./opened-file.ts";
 import { ownLabView } from "./own-lab-calls.ts";
 import { windowTestSteps } from "./self-test.ts";
 import { errorView, lineView, runView, speed, stateView } from "./views.ts";
@@ -75,10 +76,10 @@ export const pushes = {
 		text: text(4_096),
 		error: errorView.nullable(),
 	}),
-	/** The desktop opened a session file, which the window should show. */
-	openSession: z.strictObject({ session: sessionId }),
-	/** A lab file was opened through the host (`isOpened`), or has changed on disk. */
-	ownLab: z.strictObject({ lab: ownLabView, isOpened: z.boolean() }),
+	/** The host opened a file, which the window should show. */
+	openFile: openedFile,
+	/** An opened lab file has changed on disk. */
+	ownLab: z.strictObject({ lab: ownLabView }),
 	/** A lab or lesson in the library, or an opened lab file, may have changed. */
 	ownFiles: emptyObject,
 	menu: z.strictObject({ action: z.enum(menuActions) }),

@@ -9,8 +9,9 @@ import { readFormat1Number } from "../../application/assignment/format-1-marks.t
 import type { HandIn } from "../../application/assignment/hand-in.ts";
 import type { AssignedCase } from "../../application/assignment/student.ts";
 import type { ActionOf, RecoveredRun } from "../../application/lesson/action-log.ts";
-import type { LessonBlock } from "../../application/lesson/lesson.ts";
+import { type LessonBlock, lessonLimits } from "../../application/lesson/lesson.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import type { HandInBackup } from "../progress/restore-hand-in.ts";
 import { recoverRun } from "../run/recovered-run.ts";
 import { atUsOf } from "../session-store/log-location.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
@@ -55,6 +56,27 @@ export function readHandInLog({ recordings, handIn }: HandInSource, assigned: As
 		};
 	}
 	const storedAnswers = handIn.answers.filter((answer) => answer.lesson === lesson.id);
+	return migrateFormat1Answers(assigned, storedAnswers, recoverAnswerRuns(recordings, storedAnswers));
+}
+
+/** The logs of all lessons, for a student who continues. Needs no assignment, which the library may lack. */
+export function readHandInLogs({ recordings, handIn }: HandInSource): HandInBackup["lessons"] {
+	if (handIn.version !== 1) return handIn.lessons.map(({ lesson, log }) => ({ lesson, log }));
+	const recovered = recoverAnswerRuns(recordings, handIn.answers);
+	return [...Map.groupBy(handIn.answers, ({ lesson }) => lesson)].map(([lesson, stored]) => {
+		const answers = stored.map((answer) => {
+			const { question, chosen, text } = answer;
+			return [question, { chosen, text, isGiven: true, wasShown: false, run: recovered.get(answer)?.run ?? null }];
+		});
+		const position = { step: 0, reached: lessonLimits.steps, isDone: true };
+		return { lesson, log: [{ kind: "restore", ...position, answers: Object.fromEntries(answers), hands: {} }] };
+	});
+}
+
+function recoverAnswerRuns(
+	recordings: Recordings,
+	storedAnswers: readonly StoredFormat1Answer[],
+): ReadonlyMap<StoredFormat1Answer, RecoveredAnswerRun | null> {
 	const recovered = new Map<StoredFormat1Answer, RecoveredAnswerRun | null>();
 	for (const [run, answers] of Map.groupBy(storedAnswers, (answer) => answer.run)) {
 		if (run === null || run >= recordings.count) continue;
@@ -68,7 +90,7 @@ export function readHandInLog({ recordings, handIn }: HandInSource, assigned: As
 			}
 		});
 	}
-	return migrateFormat1Answers(assigned, storedAnswers, recovered);
+	return recovered;
 }
 
 /**

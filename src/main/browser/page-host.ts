@@ -42,7 +42,7 @@ async function openReplay(service: LabService, files: FileContents): Promise<voi
 			const session = await service.importSession(path);
 			if (position !== undefined)
 				service.library.writeViewFile("position", session, new TextDecoder().decode(position));
-			service.pushFromHost("openSession", { session });
+			service.pushFromHost("openFile", { session });
 		}
 	} catch (cause) {
 		const error = service.errors.toView(cause);

@@ -18,7 +18,7 @@ const portMax = 65_535;
 export function addServeCommand({ program, terminal, finish }: CommandContext): void {
 	program
 		.command("serve")
-		.argument("[files...]", "session files to open; they are copied to the session folder")
+		.argument("[files...]", "files to open, such as sessions, which are copied to the session folder")
 		.description("open the window in a browser, and print its address, which works once")
 		.option("-p, --port <n>", "port (default: any free port)")
 		.option("--address <ip>", "address for other computers, at your own risk (default: 127.0.0.1, this computer only)")
@@ -32,7 +32,7 @@ export function addServeCommand({ program, terminal, finish }: CommandContext): 
 		.action(async (files: readonly string[], flags: ServeFlags) => finish(await serveCommand(files, flags, terminal)));
 }
 
-/** @param files sessions to import and open; validated before the server starts */
+/** @param files the files to open, validated before the server starts */
 async function serveCommand(
 	files: readonly string[],
 	{ port, address, library, executor, open }: ServeFlags,

@@ -30,3 +30,12 @@ export class FileError extends QuorateError {
 		this.predicate = predicate;
 	}
 }
+
+/** Words the errors of `read` with `name` in place of the path, which may be a temporary one. */
+export function withFileName<Result>(name: string, read: () => Result): Result {
+	try {
+		return read();
+	} catch (error) {
+		throw error instanceof FileError ? new FileError(name, error.problem, error) : error;
+	}
+}

@@ -4,7 +4,10 @@
  */
 
 import { writeFile } from "node:fs/promises";
+import { basename } from "node:path";
+import { assignmentLimits } from "../../application/assignment/assignment.ts";
 import type { CallName } from "../../application/contract/calls.ts";
+import type { OpenedFile } from "../../application/contract/opened-file.ts";
 import type { OwnLabView } from "../../application/contract/own-lab-calls.ts";
 import type { Push } from "../../application/contract/pushes.ts";
 import type { StepOutcome, WindowTestStep } from "../../application/contract/self-test.ts";
@@ -13,6 +16,7 @@ import { exportFormatInfo } from "../../application/session/export-formats.ts";
 import { engineVersion } from "../../core/event-log.ts";
 import type { SerialisedError } from "../../shared/errors.ts";
 import { WorkPool } from "../assignment/work-pool.ts";
+import { readTextFile } from "../files/text-file.ts";
 import type { StoredLab } from "../log-queries/labs.ts";
 import { ReaderClient } from "../log-queries/reader-client.ts";
 import { areAnswersOff, requireAnswersOn } from "../run/answer-policy.ts";
@@ -29,6 +33,7 @@ import { OwnLabs } from "./editor/own-labs.ts";
 import { Jobs } from "./jobs/jobs.ts";
 import { Library } from "./library/library.ts";
 import { SessionFileAccess } from "./library/session-file-access.ts";
+import { kindToOpen } from "./library/session-files.ts";
 import { SummaryCache } from "./library/summary-cache.ts";
 import { assignmentCalls } from "./marking/assignment-calls.ts";
 import { Assignments } from "./marking/assignments.ts";
@@ -65,7 +70,7 @@ export class LabService {
 	readonly #ownLabs = new OwnLabs({
 		read: (path, fileName) => this.#fileReader.query("ownLab", { path, fileName }),
 		onChange: (lab) => {
-			this.#connections.broadcast("ownLab", { lab, isOpened: false });
+			this.#connections.broadcast("ownLab", { lab });
 			this.#connections.broadcast("ownFiles", {});
 		},
 		onError: (error) => void this.errors.toView(error),
@@ -102,7 +107,7 @@ export class LabService {
 		void this.library.scratch.sweep();
 		this.files = new FileTransfers(() => this.library.incomingFolder());
 		this.errors = new ErrorLog(host.logError ?? libraryFolder);
-		this.#progress = new ProgressService(libraryFolder, this.files);
+		this.#progress = new ProgressService(this.library, this.files, this.#fileReader);
 		this.#assignments = new Assignments({
 			files: this.files,
 			libraryFolder,
@@ -213,6 +218,17 @@ export class LabService {
 		if (this.#connections.all.size === 0) void this.#readyThreads.release();
 	}
 
+	/** Opens any of Quorate's files that the window can show. @throws QuorateError for other files */
+	async openFile(path: string): Promise<OpenedFile> {
+		// Reading a session of the library here would release the locks of its recorder.
+		const kind = this.library.nameOf(path) === null ? kindToOpen(path) : "session";
+		if (kind === "session") return { session: await this.importSession(path) };
+		if (kind === "lab") return { lab: await this.openLab(path) };
+		if (kind === "lesson") return { lesson: await this.#editor.lessons.readFile(path) };
+		const name = basename(path);
+		return { text: { name, content: readTextFile(path, { fileName: name, bytesMax: assignmentLimits.fileBytes }) } };
+	}
+
 	/** Imports a session file into the library, unless it is already there. @returns the session name */
 	async importSession(path: string): Promise<string> {
 		const existingName = this.library.nameOf(path);
@@ -235,10 +251,7 @@ export class LabService {
 	}
 
 	/** Broadcasts a push from the host. If no window is connected, queues it for the first one. */
-	pushFromHost<Name extends "openSession" | "ownLab" | "menu" | "notice" | "selfTest">(
-		push: Name,
-		content: Push<Name>,
-	): void {
+	pushFromHost<Name extends "openFile" | "menu" | "notice" | "selfTest">(push: Name, content: Push<Name>): void {
 		if ([...this.#connections.all].some(({ isGreeted }) => isGreeted)) this.#connections.broadcast(push, content);
 		else if (this.#queuedPushes.length < queuedPushesMax)
 			this.#queuedPushes.push((connection) => connection.push(push, content));
@@ -295,9 +308,7 @@ export class LabService {
 			...fileCalls({
 				...common,
 				host: this.#host,
-				readLesson: (path) => this.#editor.lessons.readFile(path),
-				openLab: (path) => this.openLab(path),
-				importSession: (path) => this.importSession(path),
+				openFile: (path) => this.openFile(path),
 			}),
 			...assignmentCalls({
 				...common,

@@ -18,6 +18,7 @@ import { scenarioLine, withRestGroup } from "../../shared/command/command-gramma
 import { isSkipLine } from "../../shared/command/descriptors/skip.ts";
 import { QuorateError, type SerialisedError, serialiseError } from "../../shared/errors.ts";
 import { runsProcess } from "../../shared/projection/program-nodes.ts";
+import { readHandInBackup } from "../assignment/hand-in-backup.ts";
 import { questionsToAssign } from "../assignment/new-assignment.ts";
 import { extractRun } from "../assignment/save-hand-in.ts";
 import { readSavedBatch } from "../batch/saved-batch.ts";
@@ -25,7 +26,7 @@ import { withSweptSettings } from "../batch/swept-settings.ts";
 import { explainShownRun, shownRunOf } from "../batch/why/shown-failures.ts";
 import { courseQueries } from "../course/course-queries.ts";
 import { SeriesFold } from "../export/series.ts";
-import { FileError } from "../files/file-error.ts";
+import { withFileName } from "../files/file-error.ts";
 import { exportLessons } from "../lesson-export/export-lessons.ts";
 import { completePlan } from "../run/complete-plan.ts";
 import { findCourseLesson } from "../run/course-catalog.ts";
@@ -373,14 +374,11 @@ export class LogReader {
 			await copySession(path, target);
 			return null;
 		},
-		check: ({ path, name }) => {
-			try {
-				openSession(path, { damaged: "prefix", depth: "full" }).close();
-			} catch (error) {
-				throw error instanceof FileError && name !== undefined ? new FileError(name, error.problem, error) : error;
-			}
+		check: ({ path, name = path }) => {
+			withFileName(name, () => openSession(path, { damaged: "prefix", depth: "full" }).close());
 			return null;
 		},
+		handIn: ({ path, name }) => withFileName(name, () => readHandInBackup(path)),
 		verify: ({ path, branch }, { onProgress }) => verifySession(path, { branch, registry: this.#registry, onProgress }),
 		shownRun: ({ location, question }) => shownRunOf(this.#logs.open(location), question),
 		causes: (saved, { onProgress }) =>

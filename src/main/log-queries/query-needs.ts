@@ -51,6 +51,7 @@ export const queryNeeds: { readonly [Name in QueryName]: TaskDeclaration<QueryPa
 	describe: withFiles,
 	export: withFiles,
 	forget: withFiles,
+	handIn: withFiles,
 	notes: withFiles,
 	omitFault: withFiles,
 	open: withFiles,

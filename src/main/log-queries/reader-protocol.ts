@@ -19,6 +19,7 @@ import type { SavedRun } from "../../engine/why/saved-run.ts";
 import type { SerialisedError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { SearchSpec } from "../../shared/search/search-spec.ts";
+import type { readHandInBackup } from "../assignment/hand-in-backup.ts";
 import type { AssignedLesson, LessonQuestions } from "../assignment/new-assignment.ts";
 import type { SavedBatch } from "../batch/saved-batch.ts";
 import type { ShownQuestion } from "../batch/why/shown-failures.ts";
@@ -194,6 +195,10 @@ interface OtherQueries {
 	};
 	/** Runs the full integrity check on a file. Errors use `name` instead of the path, which may be a temporary one. */
 	readonly check: { readonly params: { readonly path: string; readonly name?: string }; readonly result: null };
+	readonly handIn: {
+		readonly params: { readonly path: string; readonly name: string };
+		readonly result: ReturnType<typeof readHandInBackup>;
+	};
 	readonly verify: {
 		readonly params: { readonly path: string; readonly branch: number | null };
 		readonly result: VerifyReport;

@@ -146,6 +146,10 @@ export function putWork(
 	);
 }
 
+export function deleteWork(database: Database, learner: string, work: string): void {
+	database.prepare("DELETE FROM works WHERE learner = ? AND work = ?").run(learner, work);
+}
+
 export function activateWork(
 	database: Database,
 	learner: string,

@@ -2,6 +2,7 @@
  * The long operations on a library's progress. Files and sessions are read outside of transactions, so that appends do
  * not wait.
  */
+
 import { join } from "node:path";
 import { type LearnerView, progressLimits, type UnreadableFile } from "../../application/contract/progress-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -13,6 +14,7 @@ import { findLearner, learnerRemovedError, readRecord } from "./learner-tables.t
 import { mergeRecord, resolveOwnerId } from "./merge-record.ts";
 import { ProgressDatabase } from "./progress-database.ts";
 import { encodeProgressFile, readProgressFile } from "./progress-file.ts";
+import { type HandInBackup, restoreHandIn } from "./restore-hand-in.ts";
 
 /** A file is migrated again if an older Quorate has changed it since, unless its learner was removed. */
 function needsMigration(database: Database, id: string, file: Format1File): boolean {
@@ -56,6 +58,10 @@ export class ProgressTransfer {
 		return this.#database.write((database) =>
 			mergeRecord(database, { ...record, id: resolveOwnerId(database, record, current) }),
 		);
+	}
+
+	restoreHandIn(handIn: HandInBackup, current: string | null): LearnerView {
+		return this.#database.write((database) => restoreHandIn(database, handIn, current));
 	}
 
 	/** Copies the library's format 1 files into the database, and leaves them in place. @returns the files that failed */

@@ -5,7 +5,6 @@
 
 import { defaultLibraryFolder } from "../files/program-folder.ts";
 import type { LabService } from "../lab-service/lab-service.ts";
-import { isLabFile } from "../lab-service/library/session-files.ts";
 import { ErrorLog } from "../run/error-log.ts";
 import { hasDisplay, openBrowser } from "./browser.ts";
 import { openWebLab, type WebLabOptions } from "./web-lab.ts";
@@ -70,8 +69,7 @@ function shutDownOnUncaughtError(log: ErrorLog, shutDown: () => void): () => unk
 /** Opens a file in all connected windows, or else in the first that connects. */
 async function openFile(service: LabService, path: string): Promise<void> {
 	try {
-		if (isLabFile(path)) service.pushFromHost("ownLab", { lab: await service.openLab(path), isOpened: true });
-		else service.pushFromHost("openSession", { session: await service.importSession(path) });
+		service.pushFromHost("openFile", await service.openFile(path));
 	} catch (error) {
 		service.pushFromHost("notice", {
 			runId: null,

@@ -7,7 +7,6 @@ import { join } from "node:path";
 import { app, BrowserWindow, session as electronSession, Menu, shell } from "electron";
 import type { Push } from "../../application/contract/pushes.ts";
 import { LabService, type LabServiceOptions } from "../lab-service/lab-service.ts";
-import { isLabFile } from "../lab-service/library/session-files.ts";
 import { guardWorkerHeaps } from "../threads/heap-guard.ts";
 import { DialogFolder } from "./dialog-folder.ts";
 import { saveFile, showOpenDialog } from "./dialogs.ts";
@@ -64,14 +63,12 @@ export class Desktop {
 		else showWindow(window);
 	}
 
-	/** Opens lab files, and imports and opens session files. */
+	/** Opens files in the active window. */
 	async open(paths: readonly string[]): Promise<void> {
 		this.show();
 		for (const path of paths) {
 			try {
-				if (isLabFile(path))
-					this.#pushToActiveWindow("ownLab", { lab: await this.service.openLab(path), isOpened: true });
-				else this.#pushToActiveWindow("openSession", { session: await this.service.importSession(path) });
+				this.#pushToActiveWindow("openFile", await this.service.openFile(path));
 				app.addRecentDocument(path);
 				this.#recent.add(path);
 			} catch (error) {
@@ -94,10 +91,7 @@ export class Desktop {
 	}
 
 	/** Pushes to the active window only, so that an action is not executed by all windows. */
-	#pushToActiveWindow<Name extends "openSession" | "ownLab" | "menu" | "notice">(
-		push: Name,
-		content: Push<Name>,
-	): void {
+	#pushToActiveWindow<Name extends "openFile" | "menu" | "notice">(push: Name, content: Push<Name>): void {
 		const window = this.#activeWindow;
 		if (window === null || !this.#windows.push(window.webContents, push, content))
 			this.service.pushFromHost(push, content);

@@ -4,6 +4,7 @@ import { copyFile } from "node:fs/promises";
 import { basename, extname, join } from "node:path";
 import { BrowserWindow, dialog } from "electron";
 import type { CallReply } from "../../application/contract/calls.ts";
+import { fileExtensions } from "../../shared/text/file-kind.ts";
 import { requireFileType } from "../files/file-type.ts";
 import { changeWhenFree } from "../files/held-file.ts";
 import type { Download } from "../lab-service/transfers/file-transfers.ts";
@@ -14,9 +15,7 @@ export async function showOpenDialog(folder: DialogFolder): Promise<string | nul
 		title: "Open File",
 		defaultPath: await folder.find(),
 		properties: ["openFile" as const],
-		filters: [
-			{ name: "Sessions, labs, lessons and assignments", extensions: ["quorate", "yaml", "yml", "md", "json"] },
-		],
+		filters: [{ name: "Quorate files", extensions: fileExtensions.map((extension) => extension.slice(1)) }],
 	};
 	const window = BrowserWindow.getFocusedWindow();
 	const { canceled, filePaths } = await (window === null

@@ -356,8 +356,7 @@ export class AppController implements AppHost {
 			this.store.set({ runs: this.state.runs.filter((other) => other.id !== runId) }),
 		);
 		client.on("notice", ({ tone, text, error }) => this.notify(tone, text, error ?? {}));
-		client.on("openSession", ({ session }) => void this.openSession(session));
-		client.on("ownLab", ({ lab, isOpened }) => this.showOwnLab(lab, { isOpened }));
+		client.on("ownLab", ({ lab }) => this.showOwnLab(lab, { isOpened: false }));
 		client.on("menu", ({ action }) => {
 			for (const listener of this.#menuListeners) listener(action);
 		});

@@ -1,13 +1,17 @@
-/** Imports a learner's progress file from another computer and makes that learner current. */
+/** Imports a learner's progress file or hand-in, and makes that learner current. */
 import { progressLimits } from "../../application/contract/progress-calls.ts";
 import type { Learners } from "../features/learners/state/learner.ts";
+import { flushJournals } from "../features/lessons/state/action-journal.ts";
 import type { Route } from "../shell/route.ts";
+import { readFileKind } from "../state/file-text.ts";
 import { strings } from "../strings.ts";
+import type { Lessons } from "./lessons.ts";
 
 const labels = strings.learner;
 
 export interface ProgressHost {
 	readonly learners: Learners;
+	readonly lessons: Pick<Lessons, "reopenAssignment">;
 	readonly state: Pick<Route, "page">;
 	/** Closes the open lesson. */
 	goHome(page: Route["page"]): void;
@@ -15,18 +19,26 @@ export interface ProgressHost {
 	attempt<Reply>(reply: Promise<Reply>): Promise<Reply | undefined>;
 }
 
-/** @returns false if the file was rejected; nothing has changed, and the user has been notified */
-export async function continueWithFile(app: ProgressHost, file: File): Promise<boolean> {
-	if (file.size === 0 || file.size > progressLimits.fileBytes) {
+/**
+ * @param file or a hand-in among the library's sessions
+ * @returns true after a progress file. A hand-in opens its assignment, and a rejected file changes nothing.
+ */
+export async function continueWithFile(app: ProgressHost, file: File | { readonly session: string }): Promise<boolean> {
+	const isFile = "size" in file;
+	const isTooLarge = isFile && file.size > progressLimits.fileBytes && (await readFileKind(file)) !== "session";
+	if (isFile && (file.size === 0 || isTooLarge)) {
 		const problem =
 			file.size === 0 ? labels.emptyFile(file.name) : labels.largeFile(file.name, progressLimits.fileBytes / 1e6);
 		app.notify("warning", problem, { advice: labels.noProgressAdvice });
 		return false;
 	}
-	const learner = await app.attempt(app.learners.importFile(file));
-	if (learner === undefined) return false;
+	await flushJournals();
+	const imported = await app.attempt(app.learners.importFile(file));
+	if (imported === undefined) return false;
+	const { learner, assignment } = imported;
 	// An open lesson is bound to the previous learner.
-	app.goHome(app.state.page === "assignment" ? "assignment" : "start");
-	app.notify("note", labels.continued(labels.names(learner.people)));
-	return true;
+	app.goHome(app.state.page === "assignment" && assignment === undefined ? "assignment" : "start");
+	if (assignment !== undefined) await app.lessons.reopenAssignment(assignment);
+	app.notify("note", (assignment === undefined ? labels.continued : labels.restored)(labels.names(learner.people)));
+	return assignment === undefined;
 }

@@ -1,19 +1,20 @@
-/** Opens files that were dropped on the window or picked. */
+/** Opens each kind of file on its screen, whether it was dropped, picked, or opened by the host. */
 
 import { assignmentLimits, readAssignment } from "../../application/assignment/assignment.ts";
-import { readFileText } from "../state/file-text.ts";
+import type { OpenedFile } from "../../application/contract/opened-file.ts";
+import { documentLimits } from "../../application/lesson-editor/lesson-document.ts";
+import { type FileKind, guessKindByName, requireOpenable } from "../../shared/text/file-kind.ts";
+import { readFileKind, readFileText } from "../state/file-text.ts";
 import { uploadFile } from "../state/upload.ts";
 import { strings } from "../strings.ts";
 import type { AppController } from "./app-controller.ts";
 import { continueWithFile } from "./continue-with-file.ts";
 import { openCourse } from "./open-course.ts";
-import { type FileHandle, openOwnLab } from "./own-labs.ts";
+import { type FileHandle, ignoreUnreadable, openOwnLab } from "./own-labs.ts";
 
 const labels = strings.start;
-const sessionExtension = ".quorate";
-const progressExtension = ".json";
-const labExtensions = [".yaml", ".yml"] as const;
-export const fileExtensions = [sessionExtension, ...labExtensions, ".md", progressExtension] as const;
+/** Decides among several files. A lab comes before its guide and its JSON files. */
+const kindsByPriority: readonly FileKind[] = ["session", "lab", "course", "assignment", "key", "progress", "lesson"];
 
 /** @param handles file system handles in the order of `files`, if the browser provides them */
 export async function importFiles(
@@ -21,49 +22,73 @@ export async function importFiles(
 	files: readonly File[],
 	handles: Promise<readonly (FileHandle | null)[]> = Promise.resolve([]),
 ): Promise<void> {
-	if (await app.lessonEditors.takeFiles(files)) return;
-	const findByExtension = (extension: string) => files.find(({ name }) => name.toLowerCase().endsWith(extension));
-	const session = findByExtension(sessionExtension);
-	const progress = findByExtension(progressExtension);
-	const lab = labExtensions.map(findByExtension).find((file) => file !== undefined);
-	const [first] = files;
-	if (first === undefined) app.notify("warning", labels.noFileDropped, { advice: labels.noSessionAdvice });
-	else if (session === undefined && lab !== undefined)
-		await openOwnLab(app, lab, (await handles)[files.indexOf(lab)] ?? null);
-	else if (session === undefined && progress !== undefined) await importJson(app, progress);
-	else if (session === undefined)
-		app.notify("warning", labels.noSessionFile(first.name), { advice: labels.noSessionAdvice });
-	else {
-		if (files.length > 1) app.notify("note", labels.oneFileOnly(session.name));
-		await importSession(app, session);
-	}
+	const recognised: (FileKind | null)[] = [];
+	for (const file of files) recognised.push((await readFileKind(file).catch(ignoreUnreadable)) ?? null);
+	const kinds = files.map(({ name }, index) => recognised[index] ?? guessKindByName(name));
+	const isMarking = app.state.page === "marking" && !app.state.isExploring && app.marking.store.get().opened !== null;
+	if (isMarking && files.some(({ name }, index) => kinds[index] === "session" || /\.zip$/i.test(name)))
+		return app.attempt(app.marking.add(files));
+	const lessonParts = files.filter((_, index) => ["lesson", "lab", null].includes(recognised[index] ?? null));
+	if (await app.lessonEditors.takeFiles(lessonParts)) return;
+	const index = kindsByPriority.map((kind) => kinds.indexOf(kind)).find((found) => found >= 0) ?? 0;
+	const file = files[index];
+	const kind = kinds[index] ?? null;
+	if (file === undefined) return app.notify("warning", labels.noFileDropped, { advice: labels.noSessionAdvice });
+	if (kind === null) return app.notify("warning", labels.noSessionFile(file.name), { advice: labels.noSessionAdvice });
+	if (kind === "lab") return openOwnLab(app, file, (await handles)[index] ?? null);
+	if (files.length > 1) app.notify("note", labels.oneFileOnly(file.name));
+	await app.attempt(openFile(app, file, kind));
+}
+
+/** @throws QuorateError */
+async function openFile(app: AppController, file: File, kind: FileKind): Promise<void> {
+	requireOpenable(kind, file.name);
+	if (kind === "session") {
+		const session = await uploadFile(app.client, file);
+		await app.listings.refreshSessions();
+		await showSessionFile(app, session);
+	} else if (kind === "lesson") {
+		const text = await readFileText(file, documentLimits.textChars, kind);
+		await app.lessonEditors.openDocument({ text, files: [], base: null });
+	} else if (kind === "assignment") {
+		const text = await readFileText(file, assignmentLimits.fileBytes, kind);
+		await app.lessons.openAssignment(readAssignment(text, file.name));
+	} else if (kind === "key") await openKey(app, file);
+	else if (kind === "course") await openCourse(app, file);
+	else await continueWithFile(app, file);
+}
+
+async function openKey(app: AppController, file: File): Promise<void> {
+	if (app.state.areAnswersOff) return app.notify("warning", labels.isKey(file.name));
+	const key = await readFileText(file, assignmentLimits.fileBytes, "key");
+	app.goHome("marking");
+	await app.marking.openKey(key);
+}
+
+/** A teacher may only want to look at a hand-in, so its answers are restored only on request. */
+async function showSessionFile(app: AppController, session: string): Promise<void> {
+	await app.openSession(session);
+	if (app.state.current?.state.run.session !== session) return;
+	const reply = await app.attempt(app.client.call("progress.readHandIn", { session }));
+	if (reply?.handIn != null) app.openDialog({ kind: "handIn", session, handIn: reply.handIn });
+}
+
+/** For “Continue with a file”. @returns true if it was a progress file, and its learner is now working */
+export async function continueOrOpen(app: AppController, file: File): Promise<boolean> {
+	const kind = await readFileKind(file);
+	if (kind === null || kind === "progress" || kind === "session") return continueWithFile(app, file);
+	await importFiles(app, [file]);
+	return false;
+}
+
+export async function showOpenedFile(app: AppController, { session, lesson, lab, text }: OpenedFile): Promise<void> {
+	if (session !== undefined) await showSessionFile(app, session);
+	if (lesson !== undefined) await app.lessonEditors.openDocument(lesson);
+	if (lab !== undefined) app.showOwnLab(lab, { isOpened: true });
+	if (text !== undefined) await importFiles(app, [new File([text.content], text.name)]);
 }
 
 /** Opens a file chosen in the native file dialog. */
 export async function openFileDialog(app: AppController): Promise<void> {
-	const opened = await app.attempt(app.client.call("files.open", {}));
-	if (opened?.session) await app.openSession(opened.session);
-	if (opened?.lesson) await app.lessonEditors.openDocument(opened.lesson);
-	if (opened?.lab) app.showOwnLab(opened.lab, { isOpened: true });
-	if (opened?.text !== undefined) await importFiles(app, [new File([opened.text.content], opened.text.name)]);
-}
-
-/** Imports a course, an assignment or a learner's progress file. */
-async function importJson(app: AppController, file: File): Promise<void> {
-	try {
-		const text = await readFileText(file, assignmentLimits.fileBytes);
-		if (/"format"\s*:\s*"quorate-course"/.test(text)) await openCourse(app, file);
-		else if (/"format"\s*:\s*"quorate-(assignment|key)"/.test(text))
-			await app.lessons.openAssignment(readAssignment(text, file.name));
-		else await continueWithFile(app, file);
-	} catch (error) {
-		app.fail(error);
-	}
-}
-
-async function importSession(app: AppController, file: File): Promise<void> {
-	const session = await app.attempt(uploadFile(app.client, file));
-	if (session === undefined) return;
-	await app.listings.refreshSessions();
-	await app.openSession(session);
+	await showOpenedFile(app, (await app.attempt(app.client.call("files.open", {}))) ?? {});
 }

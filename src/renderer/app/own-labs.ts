@@ -34,8 +34,8 @@ export async function openOwnLab(app: AppController, file: File, handle: FileHan
 	if (handle !== null) pollForChanges(app, lab.own, handle, file.lastModified);
 }
 
-/** The browser cannot read a file that was moved or that an editor is replacing. */
-function ignoreUnreadable(error: unknown): undefined {
+/** The browser cannot read a folder, or a file that was moved or that an editor is replacing. */
+export function ignoreUnreadable(error: unknown): undefined {
 	return error instanceof DOMException ? undefined : reportRejection(error);
 }
 

@@ -8,6 +8,9 @@ interface PickButtonProps {
 	readonly isFolder?: boolean;
 	readonly isSingle?: boolean;
 	readonly icon?: LucideIcon;
+	readonly className?: string;
+	/** @param pick opens the browser's picker */
+	onClick?(pick: () => void): void;
 	onPick(files: readonly File[]): void;
 }
 
@@ -17,12 +20,14 @@ export function PickButton({
 	isFolder = false,
 	isSingle = false,
 	icon: Icon = FolderOpen,
+	className = "button",
+	onClick = (pick) => pick(),
 	onPick,
 }: PickButtonProps): ReactElement {
 	const picker = useRef<HTMLInputElement>(null);
 	return (
 		<>
-			<button type="button" className="button" onClick={() => picker.current?.click()}>
+			<button type="button" className={className} onClick={() => onClick(() => picker.current?.click())}>
 				<Icon aria-hidden="true" /> {label}
 			</button>
 			<input

@@ -1,8 +1,10 @@
 /** Top-level state of the window and its initial value. Pure. */
+
 import type { Assignment } from "../../application/assignment/assignment.ts";
 import type { CallReply } from "../../application/contract/calls.ts";
 import type { Capability } from "../../application/contract/capabilities.ts";
 import type { OwnLabView } from "../../application/contract/own-lab-calls.ts";
+import type { HandInView } from "../../application/contract/progress-calls.ts";
 import type { TaskEdits } from "../../application/design-task/task-edits.ts";
 import type { Platform } from "../../application/marking/records.ts";
 import type { RunOptions } from "../../shared/lab/run-flags.ts";
@@ -32,6 +34,7 @@ export type Dialog =
 	| { readonly kind: "untilTime" }
 	| { readonly kind: "rename"; readonly session: string }
 	| { readonly kind: "learner"; readonly lesson?: string; readonly isChange?: boolean }
+	| { readonly kind: "handIn"; readonly session: string; readonly handIn: HandInView }
 	| { readonly kind: "resetProgress" | "finish" };
 
 /** Each new object brings Help to the front. Without a target, Help chooses the page. */

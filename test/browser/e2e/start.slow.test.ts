@@ -247,7 +247,7 @@ describe("without Electron", () => {
 		});
 		await waitForStubArgs("bin/chromium");
 		const client = await connectClient(out().trim());
-		const [{ session }, notice] = await Promise.all([nextPush(client, "openSession"), nextPush(client, "notice")]);
+		const [{ session }, notice] = await Promise.all([nextPush(client, "openFile"), nextPush(client, "notice")]);
 		expect([session, notice.text]).toEqual(["homework", `${join(folder, "essay.quorate")} could not be opened.`]);
 		killGroup(group, "SIGINT");
 		expect(await ended).toBe(0);

@@ -164,6 +164,7 @@ test("opening a progress file switches the learner and returns to the open assig
 	learners.begin(["Bo"]);
 	const app = {
 		learners,
+		lessons: { reopenAssignment: vi.fn() },
 		state: { page: "assignment" as const },
 		goHome: vi.fn(),
 		notify: vi.fn(),

@@ -9,7 +9,7 @@ import {
 } from "../../../application/contract/editor-calls.ts";
 import { type Infer, labId, text, z } from "../../../shared/encoding/schema.ts";
 import { programLimits } from "../../../shared/program/source-path.ts";
-import { isLabFile } from "../library/session-files.ts";
+import { guessKindByName } from "../../../shared/text/file-kind.ts";
 import type { WriteLock } from "../library/write-lock.ts";
 import { DraftFiles, draftFormat } from "./draft-files.ts";
 import type { OwnLabs } from "./own-labs.ts";
@@ -23,7 +23,10 @@ const storedDraft = labDocument.extend({
 	files: programFilesOf(programLimits.wasmChars).optional(),
 	/** A file outside the library is stored by path, because the id of an opened file is valid in one process only. */
 	base: z
-		.union([z.strictObject({ lab: labId, sha256 }), z.strictObject({ path: text(32_768).refine(isLabFile), sha256 })])
+		.union([
+			z.strictObject({ lab: labId, sha256 }),
+			z.strictObject({ path: text(32_768).refine((path) => guessKindByName(path) === "lab"), sha256 }),
+		])
 		.nullable(),
 });
 type StoredDraft = Infer<typeof storedDraft>;
@@ -79,7 +82,7 @@ export class Drafts {
 		if (base === null) return null;
 		if (base.place.kind === "library") return { lab: base.place.lab, sha256: base.version };
 		const path = this.#ownLabs.pathOf(base.place.own);
-		return path === null || !isLabFile(path) ? null : { path, sha256: base.version };
+		return path === null || guessKindByName(path) !== "lab" ? null : { path, sha256: base.version };
 	}
 
 	/** A draft whose file is gone becomes a new lab. */

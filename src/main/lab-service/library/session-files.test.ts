@@ -1,6 +1,6 @@
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
-import { findSessionAndLabFiles } from "./session-files.ts";
+import { findFilesToOpen } from "./session-files.ts";
 
 test("finds session files among the arguments, as paths or file URLs with special characters", () => {
 	const path = "/home/ada/My Größe #1 100%.quorate";
@@ -13,9 +13,9 @@ test("finds session files among the arguments, as paths or file URLs with specia
 		"file:///notes.txt",
 		"notes.txt",
 	];
-	expect(findSessionAndLabFiles(args, "/work")).toEqual(["/work/monday.quorate", path, "/b.QUORATE"]);
+	expect(findFilesToOpen(args, "/work")).toEqual(["/work/monday.quorate", path, "/b.QUORATE"]);
 });
 
 test("a malformed or remote URL does not throw", () => {
-	expect(findSessionAndLabFiles(["file:///%zz.quorate", "https://example.org/notes"], "/work")).toHaveLength(1);
+	expect(findFilesToOpen(["file:///%zz.quorate", "https://example.org/notes"], "/work")).toHaveLength(1);
 });

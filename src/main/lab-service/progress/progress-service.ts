@@ -1,14 +1,21 @@
 /**
  * Answers the progress calls. Appends have a thread of their own, so they never queue behind an import or a log query.
  */
+
 import { access } from "node:fs/promises";
 import { join } from "node:path";
+import type { CallReply } from "../../../application/contract/calls.ts";
 import type { LearnerView, progressCalls, UnreadableFile } from "../../../application/contract/progress-calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
+import { fileKinds } from "../../../shared/text/file-kind.ts";
+import { recognisePath } from "../../files/text-file.ts";
+import type { ReaderClient } from "../../log-queries/reader-client.ts";
+import type { QueryParams } from "../../log-queries/reader-protocol.ts";
 import { format1Folder } from "../../progress/format-1-folder.ts";
 import { ProgressClient } from "../../progress/progress-client.ts";
 import { readAssignmentFile } from "../../run/assignment-file.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
+import type { Library } from "../library/library.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
 import { CodeCopies } from "./code-copies.ts";
 import {
@@ -20,14 +27,19 @@ import {
 
 export class ProgressService {
 	readonly #folder: string;
+	readonly #library: Library;
 	readonly #files: FileTransfers;
+	readonly #reader: ReaderClient;
 	readonly #store: ProgressClient<"store">;
 	readonly #transfer: ProgressClient<"transfer">;
 	readonly #codeCopies: CodeCopies;
 	readonly #assignments: AssignmentSummaries;
 	#migration: Promise<readonly UnreadableFile[]> | null = null;
 
-	constructor(libraryFolder: string, files: FileTransfers) {
+	constructor(library: Library, files: FileTransfers, reader: ReaderClient) {
+		const libraryFolder = library.folder;
+		this.#library = library;
+		this.#reader = reader;
 		this.#folder = libraryFolder;
 		this.#files = files;
 		this.#assignments = new AssignmentSummaries(libraryFolder);
@@ -86,13 +98,30 @@ export class ProgressService {
 			"progress.import": async ({ upload, current }, connection) => {
 				const { path, name } = await this.#files.end(connection, upload);
 				try {
+					if (recognisePath(path) === "session") return await this.#restore({ path, name }, current);
 					await this.#migrateOnce();
 					return { learner: await this.#transfer.call("importFile", { path, name, current }) };
 				} finally {
 					this.#files.discard(path);
 				}
 			},
+			"progress.readHandIn": async ({ session }) => {
+				const read = await this.#reader.query("handIn", { path: this.#library.requirePath(session), name: session });
+				return { handIn: read && { title: read.title, student: read.student, answers: read.answers } };
+			},
+			"progress.restoreHandIn": ({ session, current }) =>
+				this.#restore({ path: this.#library.requirePath(session), name: session }, current),
 		};
+	}
+
+	async #restore(file: QueryParams<"handIn">, current: string | null): Promise<CallReply<"progress.restoreHandIn">> {
+		const handIn = await this.#reader.query("handIn", file);
+		if (handIn === null)
+			throw new QuorateError("usage", `${file.name} is a session, not a hand-in or a progress file`, {
+				advice: fileKinds.session.advice,
+			});
+		await this.#migrateOnce();
+		return { learner: await this.#transfer.call("restoreHandIn", handIn, current), assignment: handIn.assignment };
 	}
 
 	listLearners(): Promise<readonly LearnerView[]> {

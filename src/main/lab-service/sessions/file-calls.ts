@@ -1,15 +1,11 @@
 /** Handlers of the `files.*` and `uploads.*` calls. */
 
-import { basename } from "node:path";
 import type { CallName } from "../../../application/contract/calls.ts";
-import type { OwnLabView } from "../../../application/contract/own-lab-calls.ts";
-import type { LessonDocument } from "../../../application/lesson-editor/lesson-document.ts";
+import type { OpenedFile } from "../../../application/contract/opened-file.ts";
 import { QuorateError } from "../../../shared/errors.ts";
-import { readTextFile } from "../../files/text-file.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
 import type { CallHandlers } from "../connection/call-handlers.ts";
 import type { Library } from "../library/library.ts";
-import { isLabFile } from "../library/session-files.ts";
 import type { Runs } from "../runs/runs.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
 import type { HostCapabilities } from "../transfers/host-capabilities.ts";
@@ -22,10 +18,7 @@ export interface FileCallsDependencies {
 	readonly files: FileTransfers;
 	readonly runs: Runs;
 	readonly fileReader: ReaderClient;
-	readLesson(path: string): Promise<LessonDocument>;
-	openLab(path: string): Promise<OwnLabView>;
-	/** @returns the session name */
-	importSession(path: string): Promise<string>;
+	openFile(path: string): Promise<OpenedFile>;
 	/** The list of sessions has changed. */
 	onChange(): void;
 }
@@ -36,9 +29,7 @@ export function fileCalls({
 	files,
 	runs,
 	fileReader,
-	readLesson,
-	openLab,
-	importSession,
+	openFile,
 	onChange,
 }: FileCallsDependencies): CallHandlers<FileCall> {
 	return {
@@ -64,20 +55,7 @@ export function fileCalls({
 					advice: "Use “Open a file…” on the start screen.",
 				});
 			const path = await host.showOpenDialog();
-			if (path === null) return { session: null, lab: null };
-			if (/\.md$/i.test(path)) return { session: null, lab: null, lesson: await readLesson(path) };
-			if (/\.json$/i.test(path))
-				return {
-					session: null,
-					lab: null,
-					text: {
-						name: basename(path),
-						content: readTextFile(path, { fileName: basename(path), bytesMax: 33_554_432 }),
-					},
-				};
-			return isLabFile(path)
-				? { session: null, lab: await openLab(path) }
-				: { session: await importSession(path), lab: null };
+			return path === null ? {} : openFile(path);
 		},
 		"uploads.begin": async (request, connection, signal) => ({
 			upload: await files.begin(connection, request, signal),

@@ -45,7 +45,7 @@ function KeyChoice(): ReactElement {
 	const choose = (title: string, source: CorrectionForm["source"]): void =>
 		app.assignmentCorrector.edit({ title, correction: { source, choices: noChoices } });
 	const openKey = async (file: File): Promise<void> => {
-		const key = await readFileText(file, assignmentLimits.fileBytes);
+		const key = await readFileText(file, assignmentLimits.fileBytes, "key");
 		const { title } = readKey(key, file.name).assignment;
 		// Clears the error about an earlier file.
 		app.openDialog({ kind: "correctAssignment" });

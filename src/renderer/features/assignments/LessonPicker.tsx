@@ -37,7 +37,10 @@ export function LessonPicker({ maker, legend, builtInIds }: LessonPickerProps): 
 		);
 		// Read all files first: a lesson is not valid without its lab and program files.
 		const contents = await Promise.all(
-			files.map(async (file) => ({ fileName: file.name, text: await readFileText(file, 4 * lessonLimits.fileChars) })),
+			files.map(async (file) => ({
+				fileName: file.name,
+				text: await readFileText(file, 4 * lessonLimits.fileChars, "lessonPart"),
+			})),
 		);
 		const tooLong = contents.filter(({ text }) => text.length > lessonLimits.fileChars);
 		for (const { fileName } of tooLong)

@@ -2,15 +2,18 @@
  * The way into the lab editor: templates, shipped labs, sessions and files to start from, and the user's labs and
  * drafts.
  */
-import { ArrowRight, FolderOpen } from "lucide-react";
+
+import { ArrowRight } from "lucide-react";
 import { type ReactElement, useId, useState } from "react";
 import { programNeeds } from "../../../application/contract/material-needs.ts";
 import { labTemplates } from "../../../application/lab-editor/palette/templates.ts";
+import { importFiles, showOpenedFile } from "../../app/import-files.ts";
 import { uploadOwnLab } from "../../app/own-labs.ts";
 import { useApp } from "../../parts/context.ts";
 import { NoticeRows } from "../../parts/Notices.tsx";
 import { PickButton } from "../../parts/PickButton.tsx";
 import { TopBar } from "../../parts/TopBar.tsx";
+import { readFileKind } from "../../state/file-text.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { Drafts, OwnLabs } from "../library/OwnLabs.tsx";
@@ -148,21 +151,17 @@ function OpenLabFileButton(): ReactElement {
 	const app = useApp();
 	const hasOpenDialog = useStore(app.store, (state) => state.hasOpenDialog);
 	const upload = async ([file]: readonly File[]): Promise<void> => {
-		const lab = file === undefined ? undefined : await uploadOwnLab(app, file, null);
+		if (file === undefined) return;
+		if (((await readFileKind(file)) ?? "lab") !== "lab") return importFiles(app, [file]);
+		const lab = await uploadOwnLab(app, file, null);
 		if (lab !== undefined) await app.editors.open({ kind: "file", own: lab.own });
 	};
 	const openWithDialog = async (): Promise<void> => {
 		const opened = await app.attempt(app.client.call("files.open", {}));
 		if (opened?.lab) await app.editors.open({ kind: "file", own: opened.lab.own });
 		else if (opened?.session) await app.editors.openSession(opened.session);
-		else if (opened?.lesson) await app.lessonEditors.openDocument(opened.lesson);
-		else if (opened?.text !== undefined) app.notify("warning", labels.notALab(opened.text.name));
+		else if (opened !== undefined) await showOpenedFile(app, opened);
 	};
-	if (!hasOpenDialog)
-		return <PickButton label={labels.openFile} accept=".yaml,.yml" isSingle onPick={(files) => void upload(files)} />;
-	return (
-		<button type="button" className="button" onClick={() => void openWithDialog()}>
-			<FolderOpen aria-hidden="true" /> {labels.openFile}
-		</button>
-	);
+	const choose = (pick: () => void): void => (hasOpenDialog ? void openWithDialog() : pick());
+	return <PickButton label={labels.openFile} accept=".yaml,.yml" isSingle onClick={choose} onPick={upload} />;
 }

@@ -23,7 +23,6 @@ export const editorStrings = {
 		task: "Your design task",
 		openTask: "Edit the task",
 		openFile: "Open a lab file…",
-		notALab: (file: string) => `“${file}” is not a lab file. Choose a file that ends with .yaml.`,
 		ownLabs: "Your labs",
 		ownLessons: "Your lessons",
 		inLibrary: "Your library",

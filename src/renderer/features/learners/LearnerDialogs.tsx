@@ -1,7 +1,8 @@
 /** Dialogs to identify the learner, reset their progress, and remove it from this computer. */
+
 import { Play } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
-import { progressLimits } from "../../../application/contract/progress-calls.ts";
+import { normaliseNames, progressLimits } from "../../../application/contract/progress-calls.ts";
 import { lessonLimits } from "../../../application/lesson/lesson.ts";
 import { saveLearnerFile } from "../../app/learner-transfer.ts";
 import { useCapability } from "../../parts/capabilities.ts";
@@ -11,7 +12,7 @@ import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { ContinueOffer, LearnerList } from "./LearnerList.tsx";
 import { ProgressFileButton } from "./ProgressFileButton.tsx";
-import { isSameName, type LearnerChoice, normaliseNames, searchLearners } from "./state/learner-names.ts";
+import { isSameName, type LearnerChoice, searchLearners } from "./state/learner-names.ts";
 import { useHandInStatuses } from "./use-hand-in-statuses.ts";
 
 const labels = strings.learner;

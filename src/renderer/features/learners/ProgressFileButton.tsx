@@ -1,8 +1,12 @@
-/** Opens a progress file from another computer. */
-import { type ReactElement, useRef } from "react";
-import { continueWithFile } from "../../app/continue-with-file.ts";
+/** Opens a progress file or a hand-in from another computer. */
+
+import type { ReactElement } from "react";
+import { continueOrOpen } from "../../app/import-files.ts";
 import { useApp } from "../../parts/context.ts";
+import { PickButton } from "../../parts/PickButton.tsx";
 import { strings } from "../../strings.ts";
+
+const labels = strings.learner;
 
 export function ProgressFileButton({
 	className,
@@ -12,23 +16,8 @@ export function ProgressFileButton({
 	onImported?(): void;
 }): ReactElement {
 	const app = useApp();
-	const picker = useRef<HTMLInputElement>(null);
-	return (
-		<>
-			<button type="button" className={className} onClick={() => picker.current?.click()}>
-				{strings.learner.fromFile}
-			</button>
-			<input
-				ref={picker}
-				type="file"
-				accept=".json"
-				hidden
-				onChange={(event) => {
-					const [file] = event.target.files ?? [];
-					if (file !== undefined) void continueWithFile(app, file).then((isImported) => isImported && onImported?.());
-					event.target.value = "";
-				}}
-			/>
-		</>
-	);
+	const open = async ([file]: readonly File[]): Promise<void> => {
+		if (file !== undefined && (await continueOrOpen(app, file))) onImported?.();
+	};
+	return <PickButton label={labels.fromFile} className={className} accept=".json,.quorate" isSingle onPick={open} />;
 }

@@ -37,6 +37,12 @@ export const learnerStrings = {
 			people === ""
 				? "You continue with the progress of the file."
 				: `Welcome, ${people}. You continue with the progress of the file.`,
+		restored: (people: string) => `Welcome, ${people}. The answers of your hand-in are restored.`,
+		handInTitle: (assignment: string) => `Hand-in for ${assignment}`,
+		handInHint:
+			"If this is your hand-in, you can continue with its answers. Any newer answers on this computer are kept.",
+		noAnswers: "This hand-in has no answers.",
+		onlyLook: "Look at the run",
 		notAHandIn: "The progress file is for continuing on another computer. Do not send it to your teacher.",
 		handInAdvice: "To hand in, open the assignment and press “Save the file to hand in…”.",
 		notHandedIn: "Your latest work on an assignment is not saved for handing in. Finishing does not hand it in.",

@@ -1,10 +1,14 @@
 /** Opens a file through the native dialog in Electron, or a file input in the browser. */
-import { FolderOpen } from "lucide-react";
-import { type ReactElement, useRef } from "react";
-import { fileExtensions, importFiles, openFileDialog } from "../../app/import-files.ts";
+
+import type { ReactElement } from "react";
+import { fileExtensions } from "../../../shared/text/file-kind.ts";
+import { importFiles, openFileDialog } from "../../app/import-files.ts";
 import { useApp } from "../../parts/context.ts";
+import { PickButton } from "../../parts/PickButton.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
+
+const accept = fileExtensions.join(",");
 
 interface OpenFileButtonProps {
 	readonly className?: string;
@@ -19,30 +23,11 @@ export function OpenFileButton({
 }: OpenFileButtonProps): ReactElement {
 	const app = useApp();
 	const hasOpenDialog = useStore(app.store, (state) => state.hasOpenDialog);
-	const picker = useRef<HTMLInputElement>(null);
-	return (
-		<>
-			<button
-				type="button"
-				className={className}
-				onClick={() => {
-					onClick?.();
-					if (hasOpenDialog) void openFileDialog(app);
-					else picker.current?.click();
-				}}
-			>
-				<FolderOpen aria-hidden="true" /> {label}
-			</button>
-			<input
-				ref={picker}
-				type="file"
-				accept={fileExtensions.join(",")}
-				hidden
-				onChange={(event) => {
-					void importFiles(app, [...(event.target.files ?? [])]);
-					event.target.value = "";
-				}}
-			/>
-		</>
-	);
+	const choose = (pick: () => void): void => {
+		onClick?.();
+		if (hasOpenDialog) void openFileDialog(app);
+		else pick();
+	};
+	const open = (files: readonly File[]): void => void importFiles(app, files);
+	return <PickButton label={label} className={className} accept={accept} isSingle onClick={choose} onPick={open} />;
 }

@@ -27,7 +27,7 @@ export function FillGradebookDialog({ gradebook }: { readonly gradebook: Platfor
 		try {
 			if (!(await app.marking.save())) return;
 			const assignment = app.marking.store.get().opened?.assignment ?? "";
-			const fill = file && (await readFileText(file, markingLimits.windowFileBytes));
+			const fill = file && (await readFileText(file, markingLimits.windowFileBytes, "list"));
 			const reply = await app.client.call("marking.table", {
 				assignment,
 				gradebook,

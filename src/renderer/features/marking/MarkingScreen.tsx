@@ -35,7 +35,7 @@ export function MarkingScreen(): ReactElement {
 		// Dismiss errors about a previously opened file.
 		for (const { id, tone } of app.state.notices) if (tone === "fault") app.messages.dismiss(id);
 		if (file !== undefined)
-			await app.attempt(readFileText(file, assignmentLimits.fileBytes).then((key) => marking.openKey(key)));
+			await app.attempt(readFileText(file, assignmentLimits.fileBytes, "key").then((key) => marking.openKey(key)));
 	};
 	const addFiles = (files: readonly File[]): void => void app.attempt(marking.add(files));
 	const saveKey = async (assignment: string): Promise<void> => {

@@ -1,15 +1,6 @@
 /** Finds learners by the names that students type. Pure. */
 import { identityOf, type Student } from "../../../../application/assignment/student.ts";
-import { type LearnerView, progressLimits } from "../../../../application/contract/progress-calls.ts";
-import { lessonLimits } from "../../../../application/lesson/lesson.ts";
-
-/** Trims names, and drops empty and repeated ones. */
-export function normaliseNames(names: readonly string[]): readonly string[] {
-	const trimmed = names
-		.map((name) => name.trim().replaceAll(/\s+/g, " ").slice(0, progressLimits.nameChars))
-		.filter((name) => name !== "");
-	return [...new Set(trimmed)].slice(0, lessonLimits.people);
-}
+import type { LearnerView } from "../../../../application/contract/progress-calls.ts";
 
 const tokenise = (names: readonly string[]): string[] =>
 	names

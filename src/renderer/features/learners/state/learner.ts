@@ -4,7 +4,7 @@
  */
 
 import type { Student } from "../../../../application/assignment/student.ts";
-import type { CallRequest } from "../../../../application/contract/calls.ts";
+import type { CallReply, CallRequest } from "../../../../application/contract/calls.ts";
 import type { LabClient } from "../../../../application/contract/client.ts";
 import type {
 	LearnerView,
@@ -12,6 +12,7 @@ import type {
 	LogKey,
 	UnreadableFile,
 } from "../../../../application/contract/progress-calls.ts";
+import { normaliseNames } from "../../../../application/contract/progress-calls.ts";
 import type { ActionLog, LessonLogStore } from "../../../../application/lesson/action-log.ts";
 import { assert } from "../../../../shared/errors.ts";
 import { SerialQueue } from "../../../../shared/serial-queue.ts";
@@ -19,7 +20,7 @@ import { randomHex } from "../../../state/random-hex.ts";
 import { readStored, writeStored } from "../../../state/session-storage.ts";
 import { Store } from "../../../state/store.ts";
 import { uploadParts } from "../../../state/upload.ts";
-import { knownNames, normaliseNames } from "./learner-names.ts";
+import { knownNames } from "./learner-names.ts";
 
 export type Learner = LearnerView;
 export type AssignedWork = Learner["works"][number];
@@ -185,16 +186,20 @@ export class Learners {
 		return (await this.#client.call("progress.export", { learner: id, name })).ticket;
 	}
 
-	/** Merges a progress file into the library, and makes its learner current. @throws QuorateError */
-	async importFile(file: File): Promise<Learner> {
+	/**
+	 * Merges a progress file or a hand-in into the library, and makes its learner current.
+	 * @param source a file, or a hand-in among the library's sessions
+	 * @throws QuorateError
+	 */
+	async importFile(source: File | { readonly session: string }): Promise<CallReply<"progress.import">> {
 		await this.#queue.settled;
 		const current = this.current?.id ?? null;
-		const { learner } = await uploadParts(this.#client, file, (upload) =>
-			this.#client.call("progress.import", { upload, current }),
-		);
+		const reply = await ("session" in source
+			? this.#client.call("progress.restoreHandIn", { session: source.session, current })
+			: uploadParts(this.#client, source, (upload) => this.#client.call("progress.import", { upload, current })));
 		await this.load();
-		this.choose(learner.id);
-		return learner;
+		this.choose(reply.learner.id);
+		return reply;
 	}
 
 	#add(people: readonly string[]): Learner {

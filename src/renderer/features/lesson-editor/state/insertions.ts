@@ -18,6 +18,7 @@ import { type RecordedSolution, solutionIn, withSolution } from "../../../../app
 import { QuorateError } from "../../../../shared/errors.ts";
 import { languageOf } from "../../../../shared/program/language.ts";
 import { encodeSource } from "../../../../shared/text/python-encoding.ts";
+import { requireFileKind } from "../../../state/file-text.ts";
 import { lessonEditorStrings as labels } from "../strings.ts";
 import type { LessonEditor } from "./lesson-editor.ts";
 import { shrinkPhoto } from "./shrink-photo.ts";
@@ -73,6 +74,7 @@ export function insertInline(
 
 /** A picture that the text does not name yet is also inserted. @throws QuorateError */
 async function addFile(editor: LessonEditor, file: File, isInserted: boolean): Promise<void> {
+	await requireFileKind(file, "lessonPart");
 	const isImage = file.type.startsWith("image/") || isPictureName(file.name);
 	let name = isImage && !isPictureName(file.name) ? file.name.replace(/^.*\./s, "picture.") : file.name;
 	if (!isImage && !isSiblingName(name)) throw new QuorateError("usage", labels.unusableFile(name));

@@ -56,7 +56,7 @@ export class LessonEditors {
 		const texts = files.filter(({ name }) => /^(?!guide\.|readme\.).*\.md$/i.test(name));
 		const lesson = texts.find(({ name }) => name === lessonFileName) ?? texts[0];
 		if (lesson !== undefined) {
-			const text = await this.#host.attempt(readFileText(lesson, documentLimits.textChars));
+			const text = await this.#host.attempt(readFileText(lesson, documentLimits.textChars, "lesson"));
 			if (text === undefined || !(await this.openDocument({ text, files: [], base: null }))) return true;
 		} else if (
 			!files.some(({ name, type }) => type.startsWith("image/") || (isSiblingName(name) && !name.endsWith(".json")))

@@ -59,6 +59,7 @@ export const startStrings = {
 		noFileDropped: "This is not a file.",
 		noSessionFile: (name: string) => `“${name}” is not a Quorate session file.`,
 		noSessionAdvice: "Session files end in .quorate. To get one, use “Save a copy…” in a session's menu.",
+		isKey: (name: string) => `“${name}” is the key of an assignment. Ask your teacher for the file for students.`,
 		oneFileOnly: (name: string) => `Only one file can be opened at a time. Opening “${name}”.`,
 		runningTitle: "Running",
 		runningHint: "To make room, Quorate ends the run that was paused and hidden longest.",
