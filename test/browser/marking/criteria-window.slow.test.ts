@@ -39,7 +39,8 @@ test("a teacher ticks criteria and reuses a comment by keyboard, then changes a 
 	await page.getByRole("button", { name: /^Student 1.*uestion 4/ }).click();
 	await driver.button("Change criteria").click();
 	await page.getByLabel("Text of B").fill("names both directions");
-	await page.getByLabel("New criterion").pressSequentially("blames the client (-1 point)\t");
+	await page.getByLabel("New criterion").fill("blames the client (-1 point)");
+	await page.keyboard.press("Tab");
 	await page.getByLabel("Points for D").fill("-0,5");
 	expect(await driver.axe()).toEqual([]);
 	await driver.button("Done").click();
