@@ -35,6 +35,10 @@ test("an answer sheet, a quoted format and a lab between document markers are no
 	expect(recogniseFile(`---\n${samples.lab}\n## The end\n---\n`)).toBe("lab");
 });
 
+test("a binary file that contains a lab is not a lab", () => {
+	expect(recogniseFile(Buffer.concat([Buffer.from("PK\u0003\u0004\0\n"), samples.lab]))).toBeNull();
+});
+
 test("no binary file comes with the advice to save it again in an editor", () => {
 	const pictures = readFixture("assignments/format-9-pictures/ring/keys.png");
 	for (const bytes of [samples.session, pictures, readFixture("marking/format-5.zip"), Buffer.from("%PDF-1.7")])

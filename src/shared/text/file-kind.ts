@@ -56,6 +56,8 @@ export function recogniseDatabase(head: Uint8Array): FileKind | null {
 
 function recogniseText(text: string): FileKind | null {
 	const head = text.slice(0, headBytes).trimStart().replaceAll(/\r\n?/g, "\n");
+	// A database or an archive may contain a lab.
+	if (head.includes("\0")) return null;
 	if (head.startsWith("{"))
 		return jsonKinds.find((kind) => new RegExp(`"format"\\s*:\\s*"quorate-${kind}"`).test(text)) ?? null;
 	if (/^<!doctype html/i.test(head)) return "page";
