@@ -71,7 +71,8 @@ export const courseCalls = {
 	"coursePlans.publish": {
 		request: z.strictObject({
 			course: courseId,
-			/** The ids of the rewordings that mean the same. */
+			/** The ids of the rewordings that the teacher has seen, and of those that mean the same. */
+			shown: z.array(rewording.shape.id),
 			confirmed: z.array(rewording.shape.id),
 			/** With this, the file is the one-file page with the course inside. */
 			page: z.strictObject({ areAnswersOff: z.boolean() }).optional(),

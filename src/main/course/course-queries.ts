@@ -1,6 +1,7 @@
 /** The work on courses that parses whole files, and therefore runs on a reader thread. */
 import type { CallRequest } from "../../application/contract/calls.ts";
 import { compareEditions, courseJson } from "../../application/course/course.ts";
+import { QuorateError } from "../../shared/errors.ts";
 import { readAssignmentFile } from "../run/assignment-file.ts";
 import { installedCourses, readCourseFile, viewCourse } from "../run/course-catalog.ts";
 import { makeCoursePage, reviewCoursePage } from "./course-page.ts";
@@ -34,8 +35,10 @@ export const courseQueries = {
 		return { findings, rewordings, lastEdition: previous?.edition ?? 0 };
 	},
 	checkCoursePage: (plan: OfPlan) => ({ findings: reviewCoursePage(new CourseMaterial(plan).content) }),
-	publishCourse({ page, ...request }: InLibrary & CallRequest<"coursePlans.publish">) {
+	publishCourse({ page, shown, ...request }: InLibrary & CallRequest<"coursePlans.publish">) {
 		const material = new CourseMaterial(request);
+		if (material.rewordings.some(({ id }) => !shown.includes(id)))
+			throw new QuorateError("usage", "An option has just changed. Check the list of changes, then save again.");
 		const course = material.nextEdition();
 		const file =
 			page === undefined

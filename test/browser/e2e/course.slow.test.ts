@@ -81,7 +81,7 @@ test("an item stays closed until its date, unless the student has begun it", asy
 	for (const id of ["load-balancer", "later"]) author.schedule("lesson", id, "2099-02-01T09:00+01:00");
 	await install();
 	await driver.button("Open lesson “Quiz”").click();
-	await page.getByLabel("Your name").fill("Ada");
+	await page.getByLabel("Name 1").fill("Ada");
 	await page.keyboard.press("Enter");
 	await page.getByText("three", { exact: true }).click();
 	await page.locator(".lesson-foot .go").click();

@@ -107,8 +107,10 @@ test("a save that is cancelled, fails or is taken back leaves no edition and no 
 	const lastEdition = () => author.plans.lastEdition(author.course);
 	let outcome: "saved" | "cancelled" | "download" | undefined;
 	const planner = new CoursePlanner({ client, attempt: (call) => call, notify() {}, save: async () => outcome });
-	const saveAs = (next: typeof outcome): Promise<void> => {
+	const check = () => client.call("coursePlans.check", { course: author.course });
+	const saveAs = async (next: typeof outcome): Promise<void> => {
 		outcome = next;
+		planner.store.set({ check: await check() });
 		return planner.save(author.course);
 	};
 	author.addLesson("quiz", quizLesson);
@@ -120,7 +122,8 @@ test("a save that is cancelled, fails or is taken back leaves no edition and no 
 	expect(lastEdition()).toMatchObject({ edition: 1 });
 
 	author.addLesson("quiz", quizLesson.replace("] two", "] four"));
-	const check = () => client.call("coursePlans.check", { course: author.course });
+	const unseen = client.call("coursePlans.publish", { course: author.course, shown: [], confirmed: [] });
+	await expect(unseen).rejects.toThrow("An option has just changed");
 	const { rewordings } = await check();
 	planner.store.set({ confirmed: rewordings.map(({ id }) => id) });
 	for (const failure of ["cancelled", undefined] as const) {

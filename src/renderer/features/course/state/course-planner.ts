@@ -120,11 +120,12 @@ export class CoursePlanner {
 	}
 
 	async save(course: string, page?: CallRequest<"coursePlans.publish">["page"]): Promise<void> {
-		const { isSaving, confirmed } = this.store.get();
+		const { isSaving, check, confirmed } = this.store.get();
 		if (isSaving) return;
 		this.store.set({ isSaving: true });
+		const shown = check?.rewordings.map(({ id }) => id) ?? [];
 		const file = await this.#host.attempt(
-			this.#host.client.call("coursePlans.publish", { course, confirmed: [...confirmed], ...(page && { page }) }),
+			this.#host.client.call("coursePlans.publish", { course, shown, confirmed, ...(page && { page }) }),
 		);
 		const outcome = file && (await this.#host.save(file.ticket));
 		if (file?.newEdition != null) {
