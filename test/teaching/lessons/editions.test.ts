@@ -62,9 +62,10 @@ test("an inserted step and its run are not done until the student has done them"
 	expect([pending(), tab.block("run:1").status]).toEqual(["Run missed", "open"]);
 	expect(tab.block("votes")).toMatchObject({ status: "done", before: { atUs: 1_000_000 } });
 	await tab.lesson.openStep(1);
-	await tab.lesson.openStep(2);
-	expect(pending()).toBe("Run missed");
-	await tab.lesson.back();
+	await tab.lesson.openStep(3);
+	await tab.lesson.performMainAction();
+	expect([tab.lesson.state.isOnSummary, pending()]).toEqual([true, "Run missed"]);
+	await tab.lesson.openStep(1);
 	await tab.lesson.performMainAction();
 	expect([pending(), tab.block("run:1").status]).toEqual([undefined, "done"]);
 });

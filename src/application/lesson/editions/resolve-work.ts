@@ -59,7 +59,9 @@ class Resolver {
 	isFinished = false;
 	/** The furthest step with input, which an edition may have moved beyond the steps that were opened. */
 	workedStep = earlierStepIndex;
+	/** The steps that were opened in their turn, as opposed to by a jump. */
 	readonly #openedSteps = new Set<number>();
+	#shownStep: number | undefined;
 	/** By block key: `asked` in the stamp of its outdated answer. */
 	readonly #outdatedAsked = new Map<string, string | undefined>();
 	readonly #lesson: Lesson;
@@ -111,6 +113,7 @@ class Resolver {
 				for (const key of this.formerAnswers.keys()) this.#forget(key);
 				this.isFinished = false;
 				this.#openedSteps.clear();
+				this.#shownStep = undefined;
 				this.completedSteps.clear();
 				this.workedStep = earlierStepIndex;
 				return [action];
@@ -126,10 +129,11 @@ class Resolver {
 		this.formerAnswers.delete(key);
 	}
 
-	/** `finish` names no step, so it completes those that were opened. A lesson of one step has no navigation. */
+	/** `finish` names no step, and may come from any tab. A lesson of one step has no navigation. */
 	#finish(): void {
 		this.isFinished = true;
-		if (this.#openedSteps.size === 0) this.#completeUnstampedSteps(1);
+		if (this.#shownStep !== undefined) this.completedSteps.add(this.#shownStep);
+		else if (this.#openedSteps.size === 0) this.#completeUnstampedSteps(1);
 		for (const step of this.#openedSteps) this.completedSteps.add(step);
 	}
 
@@ -146,7 +150,7 @@ class Resolver {
 	#noteWork(key: string): void {
 		const step = this.#layout.steps.findIndex(({ blocks }) => blocks.includes(key));
 		this.workedStep = Math.max(this.workedStep, step);
-		if (step >= 0) this.#openedSteps.add(step);
+		if (step >= 0 && this.#shownStep === undefined) this.#openedSteps.add(step);
 	}
 
 	#resolveKey(key: string, stamp: PlaceStamp | undefined): string | undefined {
@@ -162,7 +166,8 @@ class Resolver {
 		// If the step is gone, the student goes on after the one that they have completed.
 		const following = previous === undefined ? undefined : Math.min(previous + 1, this.#layout.steps.length - 1);
 		const opened = findStep(this.#lesson, action.stamp.step);
-		this.#openedSteps.add(opened ?? earlierStepIndex);
+		this.#shownStep = opened ?? earlierStepIndex;
+		if (action.kind === "next") this.#openedSteps.add(this.#shownStep);
 		const to = opened ?? following;
 		return to === undefined ? [] : [{ ...action, to }];
 	}
