@@ -14,6 +14,7 @@ const manifest = JSON.parse(read("package.json")) as {
 };
 
 test.each([
+	"canvaskit-wasm",
 	"commander",
 	"msgpackr",
 	"react",
