@@ -69,7 +69,7 @@ export function toMathMl({ tex, isBlock }: Formula): MathElement | { readonly pr
 		const tree = temml.__renderToMathMLTree(tex, {
 			displayMode: isBlock,
 			throwOnError: true,
-			wrap: "none",
+			wrap: isBlock ? "none" : "tex",
 			maxSize: [sizeMax.em, sizeMax.pt],
 		}) as TemmlNode;
 		const attributes = { display: isBlock ? "block" : "inline", alttext: tex };

@@ -15,6 +15,8 @@ export function toPictureFile(url: string): { readonly name: string; readonly by
 	if (type !== "svg") return { name, bytes };
 	const tree = new XmlTree("http://www.w3.org/2000/svg");
 	const image = tree.element("image", { width, height, href: url });
-	const wrapper = tree.element("svg", { width, height, viewBox: `0 0 ${width} ${height}` }, [image]);
+	const wrapper = tree.element("svg", { width, height, viewBox: `0 0 ${width} ${height}`, style: "background:#fff" }, [
+		image,
+	]);
 	return { name, bytes: Buffer.from(serialiseDocument(wrapper)) };
 }

@@ -9,8 +9,9 @@ import type { Child, XmlTree } from "./xml.ts";
 const mathNamespace = "http://www.w3.org/1998/Math/MathML";
 
 /** For pages with lesson text. A transparent picture is usually drawn for white paper. */
-export const richTextStyle = `img{max-width:100%;background:#fff;vertical-align:middle}
-math{font-family:"STIX Two Math","Cambria Math","Noto Sans Math","DejaVu Math TeX Gyre",math;text-indent:0}`;
+export const richTextStyle = `img{max-width:100%;background:#fff;color-scheme:light;vertical-align:middle}
+math{font-family:"STIX Two Math","Cambria Math","Noto Sans Math","DejaVu Math TeX Gyre",math;text-indent:0;max-width:100%;padding:.15em .1em;box-sizing:border-box;overflow:auto hidden}
+math[display=inline]{display:inline-flex;flex-wrap:wrap;align-items:baseline;row-gap:.3em}`;
 
 interface RichTextOptions extends PicturesField {
 	/** `paper` spells out the addresses of links. `qti` has fewer elements than HTML. `name` keeps formulas as TeX. */
