@@ -39,5 +39,8 @@ export function lexMarkdown(markdown: string): Token[] {
 /** The tokens of all levels, in the order of the text. */
 export const allTokensOf = (markdown: string): readonly TextToken[] => flatten(lexMarkdown(markdown));
 
+/** The top-level tokens within one paragraph. Their `raw` texts add up to it. */
+export const lexInline = (markdown: string): readonly Token[] => marked.Lexer.lexInline(markdown, marked.defaults);
+
 /** Whether a link may lead out of the lesson. */
 export const isExternalAddress = (href: string): boolean => /^(?:https?:\/\/|mailto:)\S+$/i.test(href);
