@@ -10,6 +10,7 @@ import { bundleInMemory, keepConstants } from "./scripts/bundle.ts";
 import { fileSummaries } from "./scripts/file-summaries.ts";
 import { lazyParsers, parsersFile } from "./scripts/lazy-parsers.ts";
 import { nodeProgram } from "./scripts/node-program.ts";
+import { pictureCodec } from "./scripts/picture-codec.ts";
 import { rendererConfig } from "./scripts/renderer-config.ts";
 import { engineAssets } from "./scripts/sandbox/engine-assets.ts";
 import { licenseListName } from "./scripts/third-party-notices.mjs";
@@ -36,6 +37,7 @@ const mainEntries = {
 	"recorder-thread": resolve(root, "src/main/session-store/recorder-thread.ts"),
 	"reader-thread": resolve(root, "src/main/log-queries/reader-thread.ts"),
 	"progress-thread": resolve(root, "src/main/progress/progress-thread.ts"),
+	"picture-thread": resolve(root, "src/main/run/picture-thread.ts"),
 	"coupling-thread": resolve(root, "src/main/threads/coupling/coupling-thread.ts"),
 	"work-thread": resolve(root, "src/main/assignment/work-thread.ts"),
 };
@@ -74,6 +76,7 @@ export default defineConfig({
 			standaloneEntry("module-thread", "src/main/sandbox/module-thread.ts"),
 			nodeProgram({ root, target: nodeTarget, external, folder: "node-program" }),
 			engineAssets(),
+			pictureCodec(),
 			fileSummaries(root),
 			lazyParsers(),
 			parsersFile({ root, target: nodeTarget, external }),

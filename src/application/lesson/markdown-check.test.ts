@@ -10,7 +10,13 @@ import { parseLesson } from "./parse-lesson.ts";
 import { findPictureNames, type PictureFiles, pictureLimits, pictureProblem, picturesSchema } from "./pictures.ts";
 
 const png = (width = 1) => encode({ width, height: 1, channels: 1, data: new Uint8Array(width) });
-const padded = (length: number) => Buffer.concat([png()], length);
+function padded(length: number) {
+	const [start, end] = [png().subarray(0, -12), png().subarray(-12)];
+	const chunk = Buffer.alloc(length - png().length);
+	chunk.writeUInt32BE(chunk.length - 12);
+	chunk.write("IDAT", 4);
+	return Buffer.concat([start, chunk, end]);
+}
 const start = "---\ntitle: T\nsummary: S\nlab: ping\n---\n## One\n::run[Start]{until=1s}\n## Two\n\n";
 const parse = (body: string, pictureFiles: PictureFiles = { "a.png": png(), "my ring (1).png": png() }) =>
 	parseLesson({ text: start + body, fileName: "lesson.md", id: "t", language: "en", pictureFiles });
@@ -24,6 +30,7 @@ test.each([
 	["![x](https://example.org/a.png)", /beside the lesson/],
 	["![x](my ring.png)", /with spaces/],
 	["![](a.png)", /describe/],
+	["![Two sets$`n + 1`$](a.png)", /description cannot show a formula/],
 	["One\ntwo $`\\nope`$", /^11:5 .*\\nope/],
 	["$`\\href{https://example.org}{x}`$", /cannot be shown/],
 	["$`\\def\\a{x}\\a`$", /cannot define/],

@@ -2,22 +2,25 @@
 import { type Formula, toMathMl } from "./formula.ts";
 import { findPlaceholders, parseTimeLink } from "./lesson-text.ts";
 import { allTokensOf, isExternalAddress, type TextToken } from "./markdown-tokens.ts";
-import { type LoadedPictures, pictureNameOf } from "./pictures.ts";
+import { heicAdvice, isHeicName, type LoadedPictures, pictureNameOf } from "./pictures.ts";
 
 export interface MarkdownProblem {
 	/** The Markdown that has the problem. */
 	readonly raw: string;
 	readonly message: string;
+	readonly isMissingPicture?: boolean;
 }
 
 const formulaAdvice = "write a formula as $`a^2`$, or between a line with ```math and a line with ```";
 const pictureAdvice = "put a PNG, JPEG, GIF, WebP or SVG file beside the lesson, and write ![description](ring.png)";
 const referenceMessage = "footnotes and references are not supported; write a link as [text](https://example.org)";
 
+const unparsedPicture = /!\[[^\]]*\]/;
+
 /** The syntax of other Markdown dialects, and slips that the lexer takes for text. */
 const textRules: readonly (readonly [pattern: RegExp, message: string])[] = [
 	[/\$\$|\$[^\s$](?:[^$\n]*[^\s$])?\$(?!\w)/, `the dollar signs are shown as typed; ${formulaAdvice}`],
-	[/!\[[^\]]*\]/, "this picture is shown as text; write ![description](ring.png), or (<my ring.png>) with spaces"],
+	[unparsedPicture, "this picture is shown as text; write ![description](ring.png), or (<my ring.png>) with spaces"],
 	[
 		/(?<!\S)\[[^[\]]+\]\(/,
 		"this link is shown as text; write [text](https://example.org), without spaces in the address",
@@ -30,7 +33,8 @@ const textRules: readonly (readonly [pattern: RegExp, message: string])[] = [
 function findPictureProblem(address: string, { pictures, problems }: LoadedPictures): string | undefined {
 	const name = pictureNameOf(address);
 	if (name !== undefined && name in pictures) return undefined;
-	return `this picture cannot be shown: ${problems.get(name ?? "") ?? pictureAdvice}`;
+	const advice = isHeicName(address) ? `it is a HEIC photo, ${heicAdvice}` : pictureAdvice;
+	return `this picture cannot be shown: ${name === undefined ? advice : (problems.get(name) ?? `${name} is missing`)}`;
 }
 
 function findFormulaProblem(formula: Formula): string | undefined {
@@ -41,13 +45,12 @@ function findFormulaProblem(formula: Formula): string | undefined {
 	return value && `{${value.expression}} is not filled in inside a formula; write it after the formula`;
 }
 
-function findTokenProblem(token: TextToken, pictures: LoadedPictures): string | undefined {
+function findTokenProblem(token: TextToken): string | undefined {
 	switch (token.type) {
 		case "image":
-			return (
-				findPictureProblem(token.href, pictures) ??
-				(token.text.trim() === "" ? "describe the picture in the brackets, for those who cannot see it" : undefined)
-			);
+			if (/\$`|\]\(/.test(token.text))
+				return "a picture's description cannot show a formula, link or picture; write that after the picture";
+			return token.text.trim() === "" ? "describe the picture in the brackets, for those who cannot see it" : undefined;
 		case "formula":
 			return findFormulaProblem(token);
 		case "link":
@@ -86,10 +89,18 @@ export function checkMarkdown(markdown: string, pictures: LoadedPictures): reado
 	return checkTokens(markdown, (token) => {
 		if (token.type === "text" && token.tokens === undefined)
 			return textRules.flatMap(
-				([pattern, message]) => pattern.exec(token.text)?.map((raw) => ({ raw, message })) ?? [],
+				([pattern, message]) =>
+					pattern
+						.exec(token.text)
+						?.map((raw) => ({
+							raw,
+							message,
+							isMissingPicture: pattern === unparsedPicture && token.text.includes(`${raw}(`),
+						})) ?? [],
 			);
-		const message = findTokenProblem(token, pictures);
-		return message === undefined ? [] : [{ raw: token.raw, message }];
+		const pictureProblem = token.type === "image" ? findPictureProblem(token.href, pictures) : undefined;
+		const message = pictureProblem ?? findTokenProblem(token);
+		return message === undefined ? [] : [{ raw: token.raw, message, isMissingPicture: pictureProblem !== undefined }];
 	});
 }
 

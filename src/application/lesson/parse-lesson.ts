@@ -27,7 +27,7 @@ import {
 import type { Level } from "./level.ts";
 import { findEndProblem, findOrderProblem } from "./level-reader.ts";
 import { readNumberRows, substituteNumbers } from "./numbers.ts";
-import { type LoadedPictures, loadPictures, type PictureFiles, picturesUsedBy } from "./pictures.ts";
+import { type LoadedPictures, loadPictures, picturesUsedBy, type TakenPictures } from "./pictures.ts";
 import { countRequiredWords } from "./required-words.ts";
 import type { TeacherNotes } from "./teacher-notes.ts";
 import { TextReader } from "./text-reader.ts";
@@ -53,7 +53,7 @@ export interface LessonFile {
 	readonly id: string;
 	readonly language: string;
 	readonly labFiles?: LabFiles | undefined;
-	readonly pictureFiles?: PictureFiles | undefined;
+	readonly pictureFiles?: TakenPictures | undefined;
 	/** Compiles a run's lab definition. Without it, names are not validated. */
 	readonly compilePlan?: PlanCompiler | undefined;
 	/** Without them, the names of views are not validated. */
@@ -71,6 +71,7 @@ export interface ParsedLesson {
 	readonly claims: readonly Claim[];
 	/** Text that will not be displayed as its author meant it. The lesson works nevertheless. */
 	readonly warnings: readonly LabProblem[];
+	readonly pictureProblems: LoadedPictures["problems"];
 	/** The line number at which each block starts, indexed by step and block. */
 	readonly lines: readonly (readonly number[])[];
 	/** Number of words that a student reads in the required (non-optional) steps. */
@@ -151,6 +152,7 @@ export function parseLesson({
 		follows: head?.follows,
 		claims: reader.claims,
 		warnings,
+		pictureProblems: loaded.problems,
 		lines,
 		requiredWords: countRequiredWords(lesson),
 		teacher,

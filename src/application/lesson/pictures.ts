@@ -2,9 +2,9 @@
  * The pictures of a lesson: files beside it, which its texts name as `![description](ring.png)`. A parsed lesson
  * carries them as data URLs. They must only be displayed in `img` elements, where SVG runs and loads nothing. Pure.
  */
-import { type ImageMeta, imageMeta } from "image-meta";
 import { type Infer, text, z } from "../../shared/encoding/schema.ts";
 import { readNumberRows, substituteNumbers } from "./numbers.ts";
+import { fromBinary, readHeader, splitMetadata, toBinary, withoutMetadata } from "./picture-metadata.ts";
 
 declare const atob: (base64: string) => string;
 declare const btoa: (binary: string) => string;
@@ -21,7 +21,12 @@ export const pictureLimits = {
 	pixels: 4_096,
 } as const;
 
+/** Of a file before it is shrunk. The area is that of a 64 megapixel camera. */
+export const sourceLimits = { fileBytes: 50 * megabyte, megapixels: 65 } as const;
+
 export type PictureFiles = { readonly [name: string]: Uint8Array };
+/** Each picture's bytes, or why it cannot be used. */
+export type TakenPictures = { readonly [name: string]: Uint8Array | string };
 
 const mediaTypes = new Map([
 	["png", "image/png"],
@@ -38,6 +43,8 @@ const referencePattern =
 const urlCharsMax = 2 * pictureLimits.fileBytes;
 
 export const isPictureName = (name: string): boolean => namePattern.test(name);
+export const isHeicName = (name: string): boolean => /\.hei[cf]$/i.test(name);
+export const heicAdvice = "which most browsers cannot show; export it as a JPEG";
 
 /** The file that an address in Markdown means. Undefined unless it is a picture beside the lesson. */
 export function pictureNameOf(address: string): string | undefined {
@@ -65,41 +72,42 @@ export function findPictureNames(lessonText: string): readonly string[] {
 	return namesIn([lessonText, ...readNumberRows(lessonText).map((row) => substituteNumbers(lessonText, row))]);
 }
 
-function readHeader(bytes: Uint8Array): (ImageMeta & { readonly mediaType: string }) | undefined {
-	try {
-		const header = imageMeta(bytes);
-		const mediaType = mediaTypes.get(header.type ?? "");
-		return mediaType === undefined ? undefined : { ...header, mediaType };
-	} catch {
-		return undefined;
-	}
-}
+export const describeDamage = (name: string): string => `${name} is incomplete or damaged; save it again`;
 
-const toBinary = (bytes: Uint8Array): string => Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
-
-/** Why a file cannot be a lesson's picture; null if it can. Its content decides its type. */
-export function pictureProblem(name: string, bytes: Uint8Array): string | null {
-	const { fileBytes, pixels } = pictureLimits;
-	if (!isPictureName(name)) return `${name} needs a simple name that ends in .png, .jpg, .gif, .webp or .svg`;
+/** Why a file cannot become a lesson's picture, even if it is shrunk; null if it can. Its content decides its type. */
+export function sourceProblem(name: string, bytes: Uint8Array): string | null {
+	const { fileBytes, megapixels } = sourceLimits;
 	if (bytes.length > fileBytes) return `${name} is larger than ${fileBytes / megabyte} MB; save a smaller copy`;
-	const header = readHeader(bytes);
-	if (header === undefined) return `${name} is not a PNG, JPEG, GIF, WebP or SVG picture with a width and a height`;
-	if (header.width > pixels || header.height > pixels)
-		return `${name} has ${header.width} × ${header.height} pixels; the limit is ${pixels} × ${pixels}`;
-	if (header.type === "svg" && !toBinary(bytes).includes("http://www.w3.org/2000/svg"))
-		return `${name} needs xmlns="http://www.w3.org/2000/svg" in its <svg> tag`;
+	const { type = "", width = 0, height = 0 } = readHeader(bytes) ?? {};
+	if (/^ftyphei[cx]/.test(toBinary(bytes.subarray(4, 12))) || isHeicName(name))
+		return `${name} is a HEIC photo, ${heicAdvice}`;
+	if (!isPictureName(name)) return `${name} needs a simple name that ends in .png, .jpg, .gif, .webp or .svg`;
+	if (!mediaTypes.has(type)) return `${name} is not a PNG, JPEG, GIF, WebP or SVG picture with a width and a height`;
+	if (width * height > megapixels * 1_000_000)
+		return `${name} has ${width} × ${height} pixels; the limit is ${megapixels} megapixels`;
 	return null;
 }
 
-const urlPrefixFor = (bytes: Uint8Array): string => `data:${readHeader(bytes)?.mediaType};base64,`;
+/** Why a file cannot be a lesson's picture as it is; null if it can. */
+export function pictureProblem(name: string, bytes: Uint8Array): string | null {
+	const { fileBytes, pixels } = pictureLimits;
+	if (bytes.length > fileBytes) return `${name} is larger than ${fileBytes / megabyte} MB; save a smaller copy`;
+	const { type, width = 0, height = 0 } = readHeader(bytes) ?? {};
+	if (width > pixels || height > pixels)
+		return `${name} has ${width} × ${height} pixels; the limit is ${pixels} × ${pixels}`;
+	if (type === "svg" && !toBinary(bytes).includes("http://www.w3.org/2000/svg"))
+		return `${name} needs xmlns="http://www.w3.org/2000/svg" in its <svg> tag`;
+	return sourceProblem(name, bytes);
+}
+
+const urlPrefixFor = (bytes: Uint8Array): string => `data:${mediaTypes.get(readHeader(bytes)?.type ?? "")};base64,`;
 
 export const base64Of = (url: string): string => url.slice(url.indexOf(",") + 1);
 
 function isValidPicture([name, url]: readonly [string, string]): boolean {
 	const base64 = base64Of(url);
 	if (url.length > urlCharsMax || base64.length % 4 !== 0 || !/^[A-Za-z0-9+/]+={0,2}$/.test(base64)) return false;
-	const binary = atob(base64);
-	const bytes = new Uint8Array(binary.length).map((_, index) => binary.charCodeAt(index));
+	const bytes = fromBinary(atob(base64));
 	return pictureProblem(name, bytes) === null && url.startsWith(urlPrefixFor(bytes));
 }
 
@@ -125,21 +133,23 @@ export interface LoadedPictures {
 	readonly problems: ReadonlyMap<string, string>;
 }
 
-/** Encodes the pictures that a lesson's source names, as far as the limits allow. */
-export function loadPictures(lessonText: string, files: PictureFiles = {}): LoadedPictures {
+/** Encodes the pictures that a lesson's source names, without metadata, as far as the limits allow. */
+export function loadPictures(lessonText: string, files: TakenPictures = {}): LoadedPictures {
 	const { count, totalBytes } = pictureLimits;
 	const overLimit = `a lesson can have ${count} pictures, with ${totalBytes / megabyte} MB in all`;
 	const pictures: { [name: string]: string } = {};
 	const problems = new Map<string, string>();
 	let usedBytes = 0;
 	for (const [index, name] of namesIn(lessonText).entries()) {
-		const bytes = files[name];
-		if (bytes === undefined) {
-			problems.set(name, index < count ? `there is no file ${name} beside the lesson` : overLimit);
+		const file = files[name] ?? (index < count ? `there is no file ${name} beside the lesson` : overLimit);
+		if (typeof file === "string") {
+			problems.set(name, file);
 			continue;
 		}
+		const bytes = withoutMetadata(file);
 		const fits = index < count && usedBytes + bytes.length <= totalBytes;
-		const problem = pictureProblem(name, bytes) ?? (fits ? null : overLimit);
+		const damage = splitMetadata(bytes) === undefined ? describeDamage(name) : null;
+		const problem = pictureProblem(name, bytes) ?? damage ?? (fits ? null : overLimit);
 		if (problem === null) {
 			pictures[name] = urlPrefixFor(bytes) + btoa(toBinary(bytes));
 			usedBytes += bytes.length;

@@ -27,6 +27,7 @@ import { windowFrameBytesMax } from "../../application/contract/limits.ts";
 import { countPublicAnswers } from "../../application/course/course-review.ts";
 import { isDesign, languageBlocks, languagesOf, programBlocksOf } from "../../application/lesson/exercise.ts";
 import type { Lesson, LessonBlock } from "../../application/lesson/lesson.ts";
+import { requirePictures } from "../../application/lesson/missing-pictures.ts";
 import { readNumberRows, substituteNumbers } from "../../application/lesson/numbers.ts";
 import { formatWarnings, type ParsedLesson } from "../../application/lesson/parse-lesson.ts";
 import type { Finding } from "../../engine/lesson/lesson-walk.ts";
@@ -291,7 +292,7 @@ export async function makeAssignment(
 		expandCases(assigned).map((text): ParsedCase => {
 			const parsed = parseWithLabs(text);
 			const graded = requireGradedSteps(selectQuestions(parsed, assigned.questions), points);
-			return { text, parsed, lesson: restrictLanguages(graded, languages) };
+			return { text, parsed, lesson: requirePictures(restrictLanguages(graded, languages), parsed.pictureProblems) };
 		}),
 	);
 	const selected = casesByLesson.map(([first]) => (first as { readonly lesson: Lesson }).lesson);

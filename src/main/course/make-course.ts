@@ -14,6 +14,7 @@ import {
 } from "../../application/course/course.ts";
 import { type CourseFinding, reviewCourse } from "../../application/course/course-review.ts";
 import { continueLessons, pairEditions } from "../../application/course/lesson-editions.ts";
+import { checkParsedLesson, checkSavedLesson } from "../../application/course/lesson-findings.ts";
 import { findRewordedOptions, type Rewording } from "../../application/lesson/editions/next-edition.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
 import { compile } from "../../engine/run/lab-text.ts";
@@ -89,7 +90,9 @@ export class CourseMaterial {
 			return assignment.title;
 		}
 		if (kind === "lesson" && allLessonIds({ library }).includes(id)) {
-			const translations = readTranslations(id, library);
+			const parsed = readTranslations(id, library);
+			const translations = parsed.map(({ lesson }) => lesson);
+			this.findings.push(...parsed.flatMap(checkParsedLesson));
 			this.#lessons.push(...translations);
 			return translations[0]?.title ?? item.title;
 		}
@@ -109,6 +112,8 @@ export class CourseMaterial {
 			throw new QuorateError("lab-not-found", "it is no longer in your library.");
 		if (item.kind === "lesson") this.#lessons.push(...previous.lessons.filter(({ id }) => id === item.id));
 		else this.#labs.push(...previous.labs.filter(({ id }) => id === item.id));
+		if (item.kind === "lesson")
+			this.findings.push(...previous.lessons.filter(({ id }) => id === item.id).flatMap(checkSavedLesson));
 		const message = `The ${item.kind} “${item.title}” is not in your library, so it stays as in edition ${previous.edition}.`;
 		this.findings.push({ severity: "warning", message });
 	}

@@ -318,9 +318,9 @@ export function parseWithLabs(lesson: LessonText, compilePlan = createPlanCache(
 }
 
 /** A lesson of the library in each of its languages, English first. @throws as `readLesson` */
-export function readTranslations(id: string, library: string): readonly Lesson[] {
+export function readTranslations(id: string, library: string): readonly ParsedLesson[] {
 	const languages = new Set([defaultLanguage, ...languagesIn(join(libraryLessonsFolder(library), id)).toSorted()]);
-	return [...languages].map((language) => readLesson(id, language, { library }).lesson);
+	return [...languages].map((language) => readLesson(id, language, { library }));
 }
 
 let parsedShippedLessons: readonly Lesson[] | undefined;

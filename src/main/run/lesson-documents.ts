@@ -4,7 +4,7 @@ import { basename, dirname, join } from "node:path";
 import { stringify } from "yaml";
 import type { LabFiles } from "../../application/lesson/lab-validator.ts";
 import { readLessonSource } from "../../application/lesson/lesson-source.ts";
-import { pictureLimits } from "../../application/lesson/pictures.ts";
+import { isPictureName } from "../../application/lesson/pictures.ts";
 import { defaultLessonSeed } from "../../application/lesson/simulation.ts";
 import { pauseTimeUs, writeExample } from "../../application/lesson-editor/examples.ts";
 import {
@@ -49,12 +49,10 @@ function siblingsOf({
 	labFiles,
 	pictureFiles = {},
 }: Pick<LessonText, "labFiles" | "pictureFiles">): readonly SiblingFile[] {
-	const pictures = Object.entries(pictureFiles).map(([name, bytes]) => ({ name, bytes }));
-	const files = [
-		...unpackLabFiles(labFiles),
-		...pictures.filter(({ bytes }) => bytes.length <= pictureLimits.fileBytes),
-	];
-	return files.filter(({ name }) => isSiblingName(name));
+	const pictures = Object.entries(pictureFiles).flatMap(([name, bytes]) =>
+		typeof bytes === "string" ? [] : [{ name, bytes }],
+	);
+	return [...unpackLabFiles(labFiles), ...pictures].filter(({ name }) => isSiblingName(name));
 }
 
 /** Reads a lesson, valid or not, with the files that it names. @param lesson its id, if it is in the library */
@@ -69,10 +67,12 @@ export function readDocumentFile({
 	const text = decodeText(source, basename(path));
 	const named = siblingsOf({ labFiles: readSiblingFiles(path, text), pictureFiles: readSiblingPictures(path, text) });
 	if (lesson === undefined) return { text, files: named, base: null };
-	// Versions refer to the bytes on disk, whatever their encoding.
-	const files = named.map(({ name }) => ({
+	// Versions refer to the bytes on disk, whatever their encoding. A picture's original stays there unless it is replaced.
+	const files = named.map(({ name, bytes }) => ({
 		name,
-		bytes: readBytes(join(dirname(path), name), { fileName: name, bytesMax: documentLimits.fileBytes }),
+		bytes: isPictureName(name)
+			? bytes
+			: readBytes(join(dirname(path), name), { fileName: name, bytesMax: documentLimits.fileBytes }),
 	}));
 	const versions = [...files, { name: lessonFileName, bytes: source }].map(({ name, bytes }) => [
 		name,

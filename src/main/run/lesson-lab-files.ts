@@ -8,7 +8,12 @@ import { alternativeLabName, pathInLanguage, renameProgram } from "../../applica
 import { modelNamePattern, solutionNamePattern } from "../../application/lesson/directives.ts";
 import type { LabFiles } from "../../application/lesson/lab-validator.ts";
 import { lessonLimits } from "../../application/lesson/lesson.ts";
-import { findPictureNames, type PictureFiles, pictureLimits } from "../../application/lesson/pictures.ts";
+import {
+	findPictureNames,
+	pictureLimits,
+	sourceLimits,
+	type TakenPictures,
+} from "../../application/lesson/pictures.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { findProgramEntries } from "../../shared/lab/program-references.ts";
 import { attachFiles, detachFiles } from "../../shared/program/attached-files.ts";
@@ -17,6 +22,7 @@ import { isWasmPath } from "../../shared/program/source-path.ts";
 import { normaliseText } from "../../shared/text/typed-text.ts";
 import { lstatIfExists } from "../files/stat.ts";
 import { readBytes, readTextFile } from "../files/text-file.ts";
+import { takePicturesSync } from "./picture-client.ts";
 import { attachProgramFiles, collectProgramFiles } from "./program-files.ts";
 
 export const lessonFileBytesMax = 4 * lessonLimits.fileChars;
@@ -97,19 +103,19 @@ export function readSiblingFiles(lessonPath: string, lessonText: string): LabFil
 }
 
 /** Stands for a file that is too large to read, so that the lesson's check reports it at its line. */
-const oversizedPicture = (): Uint8Array => new Uint8Array(pictureLimits.fileBytes + 1);
+const oversizedPicture = (): Uint8Array => new Uint8Array(sourceLimits.fileBytes + 1);
 
-/** Reads the pictures that a lesson names from its own folder, without following links. See `pictureProblem`. */
-export function readSiblingPictures(lessonPath: string, lessonText: string): PictureFiles {
-	const bytesMax = pictureLimits.fileBytes;
+/** Reads the pictures that a lesson names from its own folder, without following links. */
+export function readSiblingPictures(lessonPath: string, lessonText: string): TakenPictures {
+	const bytesMax = sourceLimits.fileBytes;
 	const names = findPictureNames(normaliseText(lessonText).text).slice(0, pictureLimits.count);
-	const files = names.flatMap((name) => {
+	const files = names.toSorted().flatMap((name) => {
 		const path = join(dirname(lessonPath), name);
 		const stats = lstatIfExists(path);
 		if (stats?.isFile() !== true) return [];
 		return [[name, stats.size > bytesMax ? oversizedPicture() : readBytes(path, { fileName: name, bytesMax })]];
 	});
-	return Object.fromEntries(files);
+	return takePicturesSync(Object.fromEntries(files));
 }
 
 const nameOf = (path: string): string => path.split("/").at(-1) ?? "";

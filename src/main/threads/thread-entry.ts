@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { assert } from "../../shared/errors.ts";
 
-type Thread = "batch" | "cluster" | "coupling" | "progress" | "reader" | "recorder" | "supervisor" | "work";
+type Thread = "batch" | "cluster" | "coupling" | "picture" | "progress" | "reader" | "recorder" | "supervisor" | "work";
 
 export const threadEntry = (name: `${Thread}-thread`): URL => builtFile(`${name}.js`);
 

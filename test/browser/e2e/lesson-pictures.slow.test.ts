@@ -1,15 +1,30 @@
 /** Pictures, formulas and links are displayed under the window's content security policy. */
-import { cpSync, readdirSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { decode } from "fast-png";
+import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { runCli } from "../../support/command-line.ts";
+import { describePicture, place, quarters, uprightQuarters, withMetadata } from "../../support/pictures.ts";
 import { eventually } from "./window-driver.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
 const pathOf = (name: string): string =>
 	join(import.meta.dirname, "../../fixtures/assignments/format-9-pictures", name);
+const sum = Array.from({ length: 30 }, (_, index) => `x_{${index}}`).join(" + ");
+const formulas = `With $\`p = \\frac{1}{n} + 2^k\`$ it is $\`${sum}\`$ or $\`\\sqrt{${sum}}\`$.\n\n\`\`\`math\n${sum}\n\`\`\``;
+const drawingLesson = `---\ntitle: A drawing\nsummary: S\nlab: ping\n---\n## Look\n
+:::choice{#which}\n![A line](line.svg)\n\n${formulas}\n\n- [x] $\`${sum}\`$\n- [ ] $\`\\sqrt{${sum}}\`$\n:::\n`;
+/** Its line is white in the dark theme, however its style is spelt. */
+const adaptiveSvg = `<svg xmlns="http://www.w3.org/2000/svg" style="color-scheme: dark light" width="200" height="100">
+<path d="M 0 50 H 200" stroke-width="30" style="stroke: light-dark(black, white)"/></svg>`;
 const fixture = setUpWindow({
-	prepare: ({ library }) => cpSync(pathOf("ring"), join(library, "lessons/ring"), { recursive: true }),
+	prepare({ library }) {
+		cpSync(pathOf("ring"), join(library, "lessons/ring"), { recursive: true });
+		mkdirSync(join(library, "lessons/drawing"));
+		writeFileSync(join(library, "lessons/drawing/lesson.md"), drawingLesson);
+		writeFileSync(join(library, "lessons/drawing/line.svg"), adaptiveSvg);
+	},
 });
 const { driver } = fixture;
 
@@ -32,7 +47,7 @@ test("a lesson shows its pictures, formulas and links", async () => {
 	expect(await driver.axe()).toEqual([]);
 });
 
-test("the teacher's page has them, and a new assignment names the picture that was not picked", async () => {
+test("the teacher's page has them, and a new assignment needs the picture that was not picked", async () => {
 	const { page } = driver;
 	await driver.button(/For teachers/).click();
 	await page.getByRole("button", { name: /A ring$/ }).click();
@@ -45,6 +60,84 @@ test("the teacher's page has them, and a new assignment names the picture that w
 	await driver.button("Make the assignment").click();
 	await page.getByText("no file keys.png").first().waitFor();
 	expect(await page.getByText("no file ring.svg").count()).toBe(0);
+});
+
+async function expectReadable(page: Page): Promise<void> {
+	await page.setViewportSize({ width: 1024, height: 768 });
+	await page.emulateMedia({ colorScheme: "dark" });
+	const { data, width, height, channels } = decode(await page.getByAltText("A line").first().screenshot());
+	const redAt = (share: number) => data[(Math.floor(height * share) * width + (width >> 1)) * channels];
+	expect([redAt(0.15), redAt(0.5)]).toEqual([255, 0]);
+	const overflows = await page.locator("math").evaluateAll((all) =>
+		all.map((math) => {
+			let box = math.closest(".formula-block") ?? math;
+			while (
+				box.parentElement &&
+				box.getBoundingClientRect().right <= box.parentElement.getBoundingClientRect().right + 1
+			)
+				box = box.parentElement;
+			return box.parentElement && box.outerHTML.slice(0, 80);
+		}),
+	);
+	expect(new Set(overflows)).toEqual(new Set([null]));
+}
+
+test("an adaptive drawing and long formulas are readable in a small, dark window", async () => {
+	await driver.openLesson("A drawing");
+	await expectReadable(driver.page);
+});
+
+test("they are also readable in the teacher's page and the feedback page", async () => {
+	const file = (name: string): string => join(fixture.folder, name);
+	const lesson = join(fixture.library, "lessons/drawing/lesson.md");
+	await runCli(["lessons", lesson, "--format", "page", "--out", file("teacher.html")]);
+	await runCli(["assignment", "new", lesson, "--seeds", "1", "--out", file("a")]);
+	const [assignment = "", key = ""] = readdirSync(file("a")).map((name) => file(`a/${name}`));
+	writeFileSync(file("sheet.yaml"), "drawing:\n  which: 2\n");
+	await runCli([
+		"assignment",
+		"work",
+		assignment,
+		"--name",
+		"Ada",
+		"--answers",
+		file("sheet.yaml"),
+		"--out",
+		file("b"),
+	]);
+	await runCli(["mark", file("b"), "--key", key, "--out", file("marks.csv"), "--threads", "1"]);
+	const feedback = readdirSync(file("marks/feedback"), { recursive: true, encoding: "utf8" });
+	for (const name of ["teacher.html", `marks/feedback/${feedback.find((path) => path.endsWith(".html"))}`]) {
+		const page = await driver.page.context().browser()!.newPage();
+		await page.setContent(readFileSync(file(name), "utf8"));
+		await expectReadable(page).finally(() => page.close());
+	}
+});
+
+test("the editor turns photos upright, shrinks them and removes their metadata", async () => {
+	const { page } = driver;
+	const small = quarters({ width: 64, height: 32, format: "JPEG" });
+	const buffers = [
+		...uprightQuarters.map((_, index) => withMetadata(small, index + 1)),
+		withMetadata(quarters({ width: 2_400, height: 1_800, format: "JPEG", noise: 60 }), 8),
+		withMetadata(quarters({ width: 1_200, height: 800, format: "PNG", noise: 30 })),
+	];
+	await driver.button(/For teachers/).click();
+	await page.getByRole("button", { name: /A drawing$/ }).click();
+	await driver.button("Write a lesson").click();
+	await driver.button("Edit a copy").click();
+	const files = buffers.map((buffer, index) => ({ name: `p${index}.jpg`, mimeType: "image/jpeg", buffer }));
+	await page.getByLabel("Add files…").setInputFiles([...files, { name: "IMG.HEIC", mimeType: "", buffer: small }]);
+	await page.getByText("IMG.HEIC is a HEIC photo").first().waitFor();
+	await driver.button(/^Save$/).click();
+	await page.getByText("The lesson is saved").first().waitFor();
+	const saved = files.map(({ name }) => readFileSync(join(fixture.library, "lessons/a-drawing-copy", name)));
+	expect(saved.map(describePicture)).toEqual([
+		...uprightQuarters.map((look, index) => `${index < 4 ? "64×32" : "32×64"} ${look}`),
+		"1225×1633 GWRB",
+		"1200×800 RGBW",
+	]);
+	expect(saved.filter((bytes) => bytes.includes(place) || bytes.includes("Exif"))).toEqual([]);
 });
 
 test("the marking screen shows the picture of a model answer", async () => {

@@ -30,9 +30,12 @@ test("an assignment has each picture once, and those of the answers only in its 
 });
 
 test("a key whose pictures are too large for the marking screen is refused", async () => {
-	const pictureFiles = { "keys.png": Buffer.concat([Buffer.from(keys, "base64")], 1_000_000) };
+	const pictureFiles = {
+		...text.pictureFiles,
+		"ring.svg": Buffer.concat([Buffer.from(ring, "base64"), Buffer.alloc(1_000_000, " ")]),
+	};
 	const lessons = [..."abcd"].map((id) => ({ text: { ...text, id, pictureFiles }, isOpen: false, questions: [] }));
-	await expect(makeAssignment({ ...settings, lessons }, trustingTester)).rejects.toThrow(/pictures/);
+	await expect(makeAssignment({ ...settings, lessons }, trustingTester)).rejects.toThrow(/With its pictures/);
 });
 
 test.each([

@@ -3,6 +3,7 @@
 import { formatDeadline } from "../../../application/assignment/deadline.ts";
 import { type Course, contentOf } from "../../../application/course/course.ts";
 import type { CourseFinding } from "../../../application/course/course-review.ts";
+import { checkSavedLesson } from "../../../application/course/lesson-findings.ts";
 import { compile } from "../../../engine/run/lab-text.ts";
 import { registry } from "../../../os/registry.ts";
 import { QuorateError } from "../../../shared/errors.ts";
@@ -64,7 +65,7 @@ async function courseCommand(file: string, flags: CourseFlags, terminal: Termina
 	if (answersOff === true && page === undefined) throw new QuorateError("usage", "--answers-off needs --page");
 	const course = readCourseFile(file, file);
 	const { id, title, edition, items } = viewCourse(course, "en");
-	const findings = [...findUnusableItems(course), ...review(course)];
+	const findings = [...findUnusableItems(course), ...course.lessons.flatMap(checkSavedLesson), ...review(course)];
 	const hasErrors = findings.some(({ severity }) => severity === "error");
 	if (page !== undefined && !hasErrors) {
 		findings.push(...reviewCoursePage(course));

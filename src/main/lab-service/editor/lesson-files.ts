@@ -3,7 +3,8 @@ import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { CallReply } from "../../../application/contract/calls.ts";
 import { freeName } from "../../../application/lab-editor/edits/free-name.ts";
-import { documentLimits } from "../../../application/lesson-editor/lesson-document.ts";
+import { withoutMetadata } from "../../../application/lesson/picture-metadata.ts";
+import { isPictureName, sourceLimits } from "../../../application/lesson/pictures.ts";
 import { replaceFile } from "../../files/atomic-file.ts";
 import { makeFolder, renameDurably } from "../../files/durable-folder.ts";
 import { sha256Hex } from "../../files/hash.ts";
@@ -58,8 +59,8 @@ export async function updateLesson(
 	const writes = new Map<string, Uint8Array>();
 	const theirs: { [name: string]: string } = {};
 	for (const [name, bytes] of Object.entries(files)) {
-		const onDisk = await readBytesIfPresent(pathOf(name), { fileName: name, bytesMax: documentLimits.fileBytes });
-		const current = onDisk && sha256Hex(onDisk);
+		const onDisk = await readBytesIfPresent(pathOf(name), { fileName: name, bytesMax: sourceLimits.fileBytes });
+		const current = onDisk && sha256Hex(isPictureName(name) ? withoutMetadata(onDisk) : onDisk);
 		if (current !== null && [current, versions[name]].includes(sha256Hex(bytes))) continue;
 		if (current === null || current === versions[name]) writes.set(name, bytes);
 		else theirs[name] = current;

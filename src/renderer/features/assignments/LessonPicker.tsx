@@ -2,9 +2,9 @@
 import { FilePlus2 } from "lucide-react";
 import { type ReactElement, useRef } from "react";
 import { lessonLimits } from "../../../application/lesson/lesson.ts";
-import { isPictureName, pictureLimits } from "../../../application/lesson/pictures.ts";
 import { useApp } from "../../parts/context.ts";
-import { readFileBytes, readFileText } from "../../state/file-text.ts";
+import { readFileText } from "../../state/file-text.ts";
+import { isPictureFile, takePickedPictures } from "../../state/picked-pictures.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { lessonPath, ownFirst } from "../library/state/lesson-path.ts";
@@ -29,12 +29,8 @@ export function LessonPicker({ maker, legend, builtInIds }: LessonPickerProps): 
 	const isMaking = phase.kind === "making";
 	const fileInputRef = useRef<HTMLInputElement>(null);
 	const addFiles = async (all: readonly File[]): Promise<void> => {
-		const { files = [], pictures = [] } = Object.groupBy(all, ({ name }) =>
-			isPictureName(name) ? "pictures" : "files",
-		);
-		const pictureFiles = await Promise.all(
-			pictures.map(async (file) => [file.name, await readFileBytes(file, pictureLimits.fileBytes)]),
-		);
+		const { files = [], pictures = [] } = Object.groupBy(all, (file) => (isPictureFile(file) ? "pictures" : "files"));
+		const pictureFiles = await takePickedPictures(pictures.map((file) => [file.name, file]));
 		// Read all files first: a lesson is not valid without its lab and program files.
 		const contents = await Promise.all(
 			files.map(async (file) => ({
@@ -47,7 +43,7 @@ export function LessonPicker({ maker, legend, builtInIds }: LessonPickerProps): 
 			app.notify("fault", labels.tooLong(fileName, lessonLimits.fileChars), { isOfDialog: true });
 		const accepted = contents.filter((file) => !tooLong.includes(file));
 		const before = maker.state.form;
-		const updated = addPickedFiles(before.picked, accepted, before.selectedIds, Object.fromEntries(pictureFiles));
+		const updated = addPickedFiles(before.picked, accepted, before.selectedIds, pictureFiles);
 		// A revised lesson may have other questions.
 		const revised = updated.lessons.filter(
 			({ id, text }) => !before.picked.lessons.some((other) => other.id === id && other.text === text),

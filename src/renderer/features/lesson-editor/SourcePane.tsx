@@ -78,7 +78,11 @@ function InsertMenu({ editor }: PaneProps): ReactElement {
 				<Menu.Content className="menu insert-menu" align="start" onCloseAutoFocus={focusText}>
 					<MenuItem label={labels.picture} onSelect={() => picker.current?.click()} />
 					{labels.snippets.map(({ label, ...snippet }) => (
-						<MenuItem key={label} label={label} onSelect={() => insertInline(editor, snippet)} />
+						<MenuItem
+							key={label}
+							label={label}
+							onSelect={() => void editor.host.attempt(insertInline(editor, snippet))}
+						/>
 					))}
 					{exampleKinds.map((kind) => (
 						<MenuItem

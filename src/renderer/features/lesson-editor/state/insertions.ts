@@ -2,13 +2,9 @@
 
 import { freeName } from "../../../../application/lab-editor/edits/free-name.ts";
 import { pathInLanguage } from "../../../../application/lesson/alternative-lab.ts";
-import {
-	findPictureNames,
-	isPictureName,
-	pictureLimits,
-	pictureProblem,
-} from "../../../../application/lesson/pictures.ts";
+import { findPictureNames, isHeicName, isPictureName, pictureLimits } from "../../../../application/lesson/pictures.ts";
 import type { ExampleKind } from "../../../../application/lesson-editor/examples.ts";
+import { placeInline } from "../../../../application/lesson-editor/inline-placement.ts";
 import {
 	documentLimits,
 	isSiblingName,
@@ -19,9 +15,9 @@ import { QuorateError } from "../../../../shared/errors.ts";
 import { languageOf } from "../../../../shared/program/language.ts";
 import { encodeSource } from "../../../../shared/text/python-encoding.ts";
 import { requireFileKind } from "../../../state/file-text.ts";
+import { isPictureFile, takePickedPictures } from "../../../state/picked-pictures.ts";
 import { lessonEditorStrings as labels } from "../strings.ts";
 import type { LessonEditor } from "./lesson-editor.ts";
-import { shrinkPhoto } from "./shrink-photo.ts";
 
 /** Separates the text from its neighbours by empty lines, and moves the cursor to its line `cursorOffset`. */
 function insertParagraphs(
@@ -49,47 +45,54 @@ export async function insertExample(editor: LessonEditor, kind: ExampleKind): Pr
 	insertParagraphs(editor, { at, text, cursorOffset: Math.max(0, directiveLine) });
 }
 
-/** Inserts at the cursor if that is in a text, and otherwise at the nearest place for one. Selects the sample. */
-export function insertInline(
+/** Inserts at the nearest place for a text, and selects the sample. @throws QuorateError as `placeInline` */
+export async function insertInline(
 	editor: LessonEditor,
 	{ before, sample, after }: Record<"before" | "sample" | "after", string>,
-): void {
+): Promise<void> {
 	const { markdown } = editor;
 	const text = before + sample + after;
-	const { doc, selection } = markdown.state;
-	// The last insertion's sample may still be selected, and snippets do not nest.
-	const cursor = selection.main.empty ? selection.main.head : doc.lineAt(selection.main.to).to;
-	let at = Math.max(cursor, markdown.text.indexOf("\n## ") + 1);
-	const line = doc.lineAt(at);
-	if (/^(#|::|$)/.test(line.text) || /^(!?\[.*\)|\$`.*`\$)$/.test(line.text)) {
-		// Nothing may follow the button that ends a step.
-		const button = markdown.text.slice(0, line.to).search(/(?<=\n)::(?:run|continue|compare)\b.*\s*$/);
-		insertParagraphs(editor, { at: button < 0 ? line.to : button, text });
+	let { at, isParagraph } = placeInline(markdown.text, markdown.state.selection.main.to);
+	if (isParagraph) {
+		insertParagraphs(editor, { at, text });
 		at = markdown.state.selection.main.head;
-	} else markdown.change([{ from: at, to: at, insert: text }]);
+	} else {
+		const spaceAt = (offset: number): string => (/\S/.test(markdown.text.charAt(offset)) ? " " : "");
+		const space = spaceAt(at - 1);
+		markdown.change([{ from: at, to: at, insert: space + text + spaceAt(at) }]);
+		at += space.length;
+	}
 	const anchor = at + before.length;
 	markdown.update({ selection: { anchor, head: anchor + sample.length } });
 	editor.store.set({ shownFile: lessonFileName });
 }
 
 /** A picture that the text does not name yet is also inserted. @throws QuorateError */
-async function addFile(editor: LessonEditor, file: File, isInserted: boolean): Promise<void> {
-	await requireFileKind(file, "lessonPart");
-	const isImage = file.type.startsWith("image/") || isPictureName(file.name);
-	let name = isImage && !isPictureName(file.name) ? file.name.replace(/^.*\./s, "picture.") : file.name;
-	if (!isImage && !isSiblingName(name)) throw new QuorateError("usage", labels.unusableFile(name));
-	const content = isImage ? await shrinkPhoto(file) : file;
-	// One byte over the limit is enough to be refused.
-	const bytesMax = isImage ? pictureLimits.fileBytes : documentLimits.fileBytes;
-	const bytes = new Uint8Array(await content.slice(0, bytesMax + 1).arrayBuffer());
-	const problem = isImage ? pictureProblem(name, bytes) : null;
-	if (problem !== null) throw new QuorateError("usage", problem);
-	const isNewPicture = isImage && (isInserted || !findPictureNames(editor.state.text).includes(file.name));
-	if (isNewPicture) name = freeFileName(editor, name);
-	editor.putFiles([{ name, bytes }]);
+async function addPicture(editor: LessonEditor, file: File, isInserted: boolean): Promise<void> {
+	const named = findPictureNames(editor.state.text);
+	const isNew = isInserted || !named.includes(file.name);
+	const wanted =
+		isPictureName(file.name) || isHeicName(file.name) ? file.name : file.name.replace(/^.*\./s, "picture.");
+	const name = isNew ? freeFileName(editor, wanted) : wanted;
+	const others = editor.state.files.filter((other) => named.includes(other.name));
+	const taken = await takePickedPictures(
+		[[name, file]],
+		Object.fromEntries(others.map((other) => [other.name, other.bytes])),
+	);
+	editor.putFiles(Object.entries(taken).map(([takenName, bytes]) => ({ name: takenName, bytes })));
 	const address = /[ ()]/.test(name) ? `<${name}>` : name;
-	if (isNewPicture) insertInline(editor, { before: "![", sample: labels.pictureText, after: `](${address})` });
-	editor.host.notify("note", content === file ? labels.added(name) : labels.addedSmaller(name));
+	if (isNew) await insertInline(editor, { before: "![", sample: labels.pictureText, after: `](${address})` });
+	editor.host.notify("note", file.size > pictureLimits.fileBytes ? labels.addedSmaller(name) : labels.added(name));
+}
+
+/** @throws QuorateError */
+async function addFile(editor: LessonEditor, file: File): Promise<void> {
+	await requireFileKind(file, "lessonPart");
+	const { name } = file;
+	if (!isSiblingName(name)) throw new QuorateError("usage", labels.unusableFile(name));
+	// One byte over the limit is enough to be refused.
+	editor.putFiles([{ name, bytes: new Uint8Array(await file.slice(0, documentLimits.fileBytes + 1).arrayBuffer()) }]);
+	editor.host.notify("note", labels.added(name));
 }
 
 function freeFileName({ state }: LessonEditor, wanted: string): string {
@@ -105,7 +108,8 @@ export async function addFiles(
 	files: readonly File[],
 	{ isInserted = false } = {},
 ): Promise<void> {
-	for (const file of files) await editor.host.attempt(addFile(editor, file, isInserted));
+	for (const file of files)
+		await editor.host.attempt(isPictureFile(file) ? addPicture(editor, file, isInserted) : addFile(editor, file));
 }
 
 /** Every language needs a file, so an unsolved one gets its starter code. @returns the name for the directive */

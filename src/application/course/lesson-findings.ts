@@ -1,0 +1,30 @@
+/** Reports the problems of a lesson's check as findings about its course. Pure. */
+import { blockTexts } from "../lesson/expressions.ts";
+import type { Lesson } from "../lesson/lesson.ts";
+import { checkMarkdown } from "../lesson/markdown-check.ts";
+import { describeProblem, findMissingPictures } from "../lesson/missing-pictures.ts";
+import type { ParsedLesson } from "../lesson/parse-lesson.ts";
+import { textsIn } from "../lesson/pictures.ts";
+import type { CourseFinding } from "./course-review.ts";
+
+/** For a lesson of the library. A missing picture prevents saving. */
+export function checkParsedLesson({ lesson, warnings, pictureProblems }: ParsedLesson): readonly CourseFinding[] {
+	const missing = findMissingPictures(lesson, pictureProblems);
+	const name = lesson.language === "en" ? `“${lesson.title}”` : `“${lesson.title}” (${lesson.language})`;
+	return [
+		...missing.map((problem): CourseFinding => ({ severity: "error", message: describeProblem(lesson, problem) })),
+		...warnings
+			.filter(({ message }) => !missing.some((problem) => problem.message === message))
+			.map(
+				({ line, message }): CourseFinding => ({ severity: "warning", message: `${name}, line ${line}: ${message}` }),
+			),
+	];
+}
+
+/** For a lesson of a saved course, which keeps working as it is. Its source is gone, so there are no lines. */
+export function checkSavedLesson(lesson: Lesson): readonly CourseFinding[] {
+	const texts = textsIn(lesson.steps.flatMap(({ blocks }) => blocks.map(blockTexts)));
+	const others = texts.flatMap((text) => checkMarkdown(text, { pictures: lesson.pictures ?? {}, problems: new Map() }));
+	const messages = [...findMissingPictures(lesson), ...others].map((problem) => describeProblem(lesson, problem));
+	return [...new Set(messages)].map((message) => ({ severity: "warning", message }));
+}
