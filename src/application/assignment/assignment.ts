@@ -10,8 +10,8 @@ import { QuorateError } from "../../shared/errors.ts";
 import { describeNewerFormat, updateAdvice } from "../../shared/newer-format.ts";
 import { detachFiles } from "../../shared/program/attached-files.ts";
 import { isPythonPath } from "../../shared/program/source-path.ts";
-import { edition } from "../lesson/editions/history.ts";
 import { fileKinds, recogniseFile, refuseOtherKind } from "../../shared/text/file-kind.ts";
+import { edition } from "../lesson/editions/history.ts";
 import { isDesign, programBlocksOf } from "../lesson/exercise.ts";
 import { lesson } from "../lesson/lesson.ts";
 import { picturesSchema } from "../lesson/pictures.ts";
@@ -120,7 +120,7 @@ const answerKeySchema = z.strictObject({
 	).min(1),
 	/** By `lesson/question`; missing entries get `defaultPointsOf`. */
 	points: z.record(text(200), z.number().min(0).max(assignmentLimits.pointsMax)),
-	/** In a corrected key: the result of `originalCriteriaOf` for the first one. */
+	/** Once a correction has changed criteria: the result of `originalCriteriaOf` for the first key. */
 	originalCriteria: z.record(text(200), list(text(16), 10)).optional(),
 	/** Programs are marked with consecutive seeds from this secret one. Present if a lesson has a `program` block. */
 	firstTestSeed: seed.optional(),

@@ -46,6 +46,12 @@ export function originalCriteriaOf({
 	return originalCriteria ?? Object.fromEntries(parts.flatMap(({ cases }) => cases.slice(0, 1).flatMap(idsOf)));
 }
 
+export function keepOriginalCriteria(corrected: AssignmentKey, former: AssignmentKey): AssignmentKey {
+	const originalCriteria = originalCriteriaOf(former);
+	const isUnchanged = JSON.stringify(originalCriteriaOf(corrected)) === JSON.stringify(originalCriteria);
+	return isUnchanged ? corrected : { ...corrected, originalCriteria };
+}
+
 /** Stated points are scaled, so that the positive ones add up to the maximum. The other criteria share it equally. */
 export function shareCriteriaPoints(
 	{ criteria, criteriaPoints }: Pick<BlockOf<"write">, "criteria" | "criteriaPoints">,

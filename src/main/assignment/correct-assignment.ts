@@ -9,6 +9,7 @@ import {
 	type CorrectionReview,
 	refuseCorrection,
 } from "../../application/assignment/correction/correction.ts";
+import { keepOriginalCriteria } from "../../application/assignment/key-criteria.ts";
 import { forAnswerKey, questionsOf } from "../../application/assignment/questions.ts";
 import { isDesign, languagesOf, programBlocksOf } from "../../application/lesson/exercise.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
@@ -91,7 +92,7 @@ function rejectUnknownNames(
 function assembleKey({ key, choices }: Correction, corrected: ReadonlyMap<number, CorrectedPart>): AssignmentKey {
 	const parts = key.assignment.parts.map((part, index) => corrected.get(index)?.part ?? part);
 	const solvedParts = key.parts.map((part, index) => corrected.get(index)?.solvedPart ?? part);
-	const next = { ...key, parts: solvedParts, points: { ...key.points, ...choices.points } };
+	const next = keepOriginalCriteria({ ...key, parts: solvedParts, points: { ...key.points, ...choices.points } }, key);
 	const { title = key.assignment.title } = choices;
 	const newChanges = [...corrected.values()].flatMap((part) => part.changes);
 	const isNewEdition =

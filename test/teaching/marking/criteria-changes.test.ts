@@ -1,14 +1,17 @@
 /** Criteria with points in the lesson, and criteria that change after answers were ticked. */
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
 import { originalCriteriaOf, withCriteriaPoints } from "../../../src/application/assignment/key-criteria.ts";
+import { assignCases } from "../../../src/application/assignment/student.ts";
 import { stableHash } from "../../../src/application/lesson/shuffle.ts";
 import { editMark, type Mark } from "../../../src/application/marking/attempts.ts";
 import { decideCriterionText } from "../../../src/application/marking/criteria.ts";
 import { withDeadline } from "../../../src/application/marking/key-correction.ts";
 import { ClassMarking } from "../../../src/main/marking/class-marking.ts";
 import { required } from "../../../src/shared/errors.ts";
-import { makeTestAssignment, pingLesson } from "../../support/assignment.ts";
+import { makeTestAssignment, pingLesson, trustingTester } from "../../support/assignment.ts";
+import { Pupil, plan } from "../../support/corrections.ts";
 import { Course } from "./course.ts";
 import { criteriaHandIns, criteriaKey, withCriteria } from "./criteria-course.ts";
 
@@ -53,6 +56,48 @@ test.each<[name: string, criteria: readonly string[], points: number | undefined
 test("in an earlier key, points in a criterion stay text", async () => {
 	const course = await markTicks(withCriteria(criteriaKey, stated), ["A B", "A C", "C"]);
 	expect(course.columns([question])).toEqual(["1.33", "1.33", "0.67"]);
+});
+
+test("ticks follow their texts through a correction, for all numbers and for a replaced question", async () => {
+	const lessonWith = (criteria: string): string =>
+		pingLesson
+			.replace("lab: ping", "lab: ping\nnumbers: [{ n: 3 }, { n: 5 }]")
+			.replace("takes time.", `takes time.\n\n${criteria}`);
+	const first = await makeTestAssignment({
+		seeds: 2,
+		lesson: lessonWith("- says {n} (3 points)\n- is short (1 point)"),
+	});
+	const course = new Course();
+	const handIn = (name: string, key: AssignmentKey): void => {
+		const pupil = new Pupil(name, key);
+		pupil.act({ kind: "run", block: "run:1" });
+		pupil.answer("why", "Latency.");
+		course.write(`in/${name}.quorate`, readFileSync(pupil.handIn(course.path)));
+	};
+	const markWith = async (key: AssignmentKey): Promise<readonly string[]> => {
+		course.write("key.json", JSON.stringify(key));
+		await course.mark();
+		return course.columns(["a good answer", "criteria ticked"], "marks/texts.csv");
+	};
+	const names = Array.from({ length: 100 }, (_, number) => `Ada ${number}`);
+	const byCase = Map.groupBy(names, (name) => assignCases(first.assignment, { name, number: "" })[0]?.index);
+	for (const [name = ""] of byCase.values()) handIn(name, first);
+	await markWith(first);
+	course.editTexts(() => ({ "criteria ticked": "A" }));
+	await course.mark({ criterion: [`${question}:A=2`] });
+
+	const reordered = lessonWith("- is short (1 point)\n- says {n} (3 points)");
+	const second = await plan(first, reordered).verify(trustingTester);
+	expect(originalCriteriaOf(second)).toEqual(originalCriteriaOf(first));
+	expect(new Set(await markWith(second))).toEqual(
+		new Set([3, 5].map((n) => `B. is short (1 point)\nA. says ${n} (2 points)|A`)),
+	);
+
+	const replaced = lessonWith("- names a link (4 points)").replace("Why does client-1 wait?", "What connects them?");
+	const third = await plan(second, replaced).verify(trustingTester);
+	handIn("Eva", third);
+	expect((await markWith(third)).at(-1)).toBe("C. names a link (4 points)|");
+	expect(course.columns([question])).toEqual(["2", "2", "to mark"]);
 });
 
 test("two windows add different criteria, and are warned when they reword the same one", async () => {

@@ -9,7 +9,7 @@
 import { readFileSync } from "node:fs";
 import { unzipSync } from "fflate/browser";
 import { expect, test } from "vitest";
-import { originalCriteriaOf } from "../../../src/application/assignment/key-criteria.ts";
+import { keepOriginalCriteria } from "../../../src/application/assignment/key-criteria.ts";
 import { questionsOf } from "../../../src/application/assignment/questions.ts";
 import { Database } from "../../../src/main/database/database.ts";
 import { correctKeyFile, readKeyFile } from "../../../src/main/marking/key-file.ts";
@@ -90,7 +90,7 @@ test("marks in format 5 keep their ticks if the criteria are reordered before th
 		.flatMap(({ cases }) => cases.flatMap(questionsOf))
 		.flatMap((block) => (block.kind === "write" ? block.criteria : []));
 	const corrected = withCriteria(original, criteria.toReversed());
-	course.write("quiz.key.json", JSON.stringify({ ...corrected, originalCriteria: originalCriteriaOf(original) }));
+	course.write("quiz.key.json", JSON.stringify(keepOriginalCriteria(corrected, original)));
 	expect(await mark()).not.toContain("LOOK");
 	expect(course.columns(["one-link/why"])).toEqual(["1.5", "1.33", "0"]);
 });
