@@ -203,7 +203,7 @@ export const markingStrings = {
 			edit: "Change criteria",
 			begin: "Add criteria",
 			added: "New criterion",
-			example: "Add a criterion, such as: is too long (-1 point)",
+			example: "Add one: is too long (-1 point)",
 			textOf: (letter: string) => `Text of ${letter}`,
 			remove: (letter: string) => `Remove ${letter}`,
 			deductions: (max: number) =>
