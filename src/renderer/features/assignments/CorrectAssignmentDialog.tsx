@@ -17,7 +17,7 @@ import { readFileText } from "../../state/file-text.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { LessonPicker } from "./LessonPicker.tsx";
-import { MadeFiles, MakeButton } from "./MadeFiles.tsx";
+import { Effects, MadeFiles, MakeButton } from "./MadeFiles.tsx";
 import { PointsField } from "./QuestionPoints.tsx";
 import { type AssignmentForm, type CorrectionForm, correctionRequest } from "./state/assignment-maker.ts";
 
@@ -201,18 +201,5 @@ function Questions({ questions, choices, choose }: QuestionsProps): ReactElement
 				);
 			})}
 		</fieldset>
-	);
-}
-
-function Effects({ review: { effects, warnings } }: { readonly review: CorrectionReview }): ReactElement {
-	return (
-		<div role="status">
-			<strong>{effects.length === 0 ? labels.noChange : labels.effects}</strong>
-			<ul className="correction-effects">
-				{[...effects, ...warnings].map((sentence) => (
-					<li key={sentence}>{sentence}</li>
-				))}
-			</ul>
-		</div>
 	);
 }

@@ -1,6 +1,7 @@
 /** The button that makes an assignment or its next edition, and the two files that result. */
 import { Check, Download, LoaderCircle } from "lucide-react";
 import type { ReactElement, ReactNode } from "react";
+import type { CorrectionReview } from "../../../application/assignment/correction/correction.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import type { AssignmentMaker, MakingPhase } from "./state/assignment-maker.ts";
@@ -31,12 +32,25 @@ export function MakeButton({ maker, label, isReady, children }: MakeButtonProps)
 	);
 }
 
+export function Effects({ review: { effects, warnings } }: { readonly review: CorrectionReview }): ReactElement {
+	return (
+		<div role="status">
+			<strong>{effects.length === 0 ? strings.correcting.noChange : strings.correcting.effects}</strong>
+			<ul className="correction-effects">
+				{[...effects, ...warnings].map((sentence) => (
+					<li key={sentence}>{sentence}</li>
+				))}
+			</ul>
+		</div>
+	);
+}
+
 interface MadeFilesProps {
 	readonly maker: AssignmentMaker;
 	readonly phase: Extract<MakingPhase, { readonly kind: "made" }>;
 }
 
-export function MadeFiles({ maker, phase: { files, unsaved, edition } }: MadeFilesProps): ReactElement {
+export function MadeFiles({ maker, phase: { files, unsaved, review } }: MadeFilesProps): ReactElement {
 	const iconOf = (file: (typeof unsaved)[number]): ReactElement =>
 		unsaved.includes(file) ? <Download aria-hidden="true" /> : <Check aria-hidden="true" />;
 	return (
@@ -49,9 +63,10 @@ export function MadeFiles({ maker, phase: { files, unsaved, edition } }: MadeFil
 					{warning}
 				</p>
 			))}
-			<p>{edition === 1 ? labels.done : strings.correcting.done(edition)}</p>
+			{review !== undefined && <Effects review={review} />}
+			<p>{review === undefined ? labels.done : strings.correcting.done(review.edition)}</p>
 			<div className="dialog-foot">
-				{edition !== null && (
+				{review?.edition !== null && (
 					<button type="button" className="button primary" onClick={() => void maker.save("assignment")}>
 						{iconOf("assignment")} {labels.saveAssignment}
 					</button>

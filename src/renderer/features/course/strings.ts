@@ -27,7 +27,7 @@ export const courseStrings = {
 		invalid: (count: number) => `${pluralise(count, "course file")} cannot be used`,
 	},
 	rewording: {
-		about: "Tick each changed option that means the same as before. Otherwise, students who chose it are asked again.",
+		about: "Tick each changed text that means the same as before. Otherwise, the answers that depend on it do not carry over.",
 		sameMeaning: (question: string, lesson: string) => `Same meaning (question “${question}” of ${lesson})`,
 		before: "Before",
 		after: "Now",

@@ -43,10 +43,10 @@ export interface AssignmentForm {
 export type MakingPhase =
 	| { readonly kind: "editing" }
 	| { readonly kind: "making"; readonly done: number; readonly total: number }
-	/** `edition` is null after a correction of the key alone. */
+	/** `review` is set for a correction. */
 	| {
 			readonly kind: "made";
-			readonly edition: number | null;
+			readonly review: CorrectionReview | undefined;
 			readonly files: MadeFiles;
 			readonly unsaved: readonly MadeFile[];
 	  };
@@ -149,10 +149,8 @@ export class AssignmentMaker {
 			const files = await (form.correction && review
 				? client.call("assignments.correct", { ...correctionRequest(form, form.correction), review })
 				: client.call("assignments.make", newAssignmentRequest(form)));
-			const edition = review === undefined ? 1 : review.edition;
-			this.store.set({
-				phase: { kind: "made", edition, files, unsaved: edition === null ? ["key"] : ["assignment", "key"] },
-			});
+			const unsaved: readonly MadeFile[] = review?.edition === null ? ["key"] : ["assignment", "key"];
+			this.store.set({ phase: { kind: "made", review, files, unsaved } });
 		} catch (error) {
 			this.store.set({ phase: { kind: "editing" } });
 			fail(error);
@@ -169,11 +167,11 @@ export class AssignmentMaker {
 		const { client, fail } = this.#dependencies;
 		const { assignment, key } = before.files;
 		// An edition exists once either file does. A new assignment is offered only with its key, which marking needs.
-		if (before.edition !== 1) await client.call("assignments.keepCorrection", { ticket: key.ticket }).catch(fail);
+		if (before.review !== undefined) await client.call("assignments.keepCorrection", { ticket: key.ticket }).catch(fail);
 		const { phase } = this.state;
 		if (phase.kind === "made" && phase.files === before.files)
 			this.store.set({ phase: { ...phase, unsaved: phase.unsaved.filter((other) => other !== file) } });
-		if (before.edition === 1 && file === "key")
+		if (before.review === undefined && file === "key")
 			await client.call("coursePlans.offerAssignment", { ticket: assignment.ticket }).catch(fail);
 	}
 
