@@ -54,7 +54,7 @@ const assignedCase = z.strictObject({ lesson, seeds: list(seed, assignmentLimits
  * What one edition changed for students. `text` is a lesson's text or pictures. Answers to a `reworded` question stay,
  * and a `replaced` one is asked again. After `options`, only those who chose an option that is gone are asked again.
  */
-export const assignmentChange = z.strictObject({
+const assignmentChange = z.strictObject({
 	edition,
 	kind: z.enum(["text", "reworded", "options", "replaced", "added", "withdrawn"]),
 	lesson: text(63),

@@ -13,6 +13,7 @@ import { keepOriginalCriteria } from "../../application/assignment/key-criteria.
 import { forAnswerKey, questionsOf } from "../../application/assignment/questions.ts";
 import { isDesign, languagesOf, programBlocksOf } from "../../application/lesson/exercise.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
+import { requirePictures } from "../../application/lesson/missing-pictures.ts";
 import { listCorrectableQuestions } from "../../application/marking/key-correction.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { QuorateError, required } from "../../shared/errors.ts";
@@ -163,6 +164,9 @@ export function planCorrection(correction: Correction): PlannedCorrection {
 			),
 		]),
 	);
+	for (const [part, { solvedPart }] of corrected)
+		for (const [index, { parsed }] of (casesByPart.get(part) ?? []).entries())
+			requirePictures({ ...forAnswerKey(parsed.lesson), ...solvedPart.cases[index] }, parsed.pictureProblems);
 	const parts = [...corrected.values()];
 	const questions = parts.flatMap((part) => part.questions);
 	rejectUnknownNames(choices, { questions });

@@ -1,12 +1,15 @@
 /** Corrections of an assignment with runs: what they keep, what they refuse, and what they tell the teacher. */
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type AssignmentKey, readKey } from "../../../src/application/assignment/assignment.ts";
 import { describeChanges } from "../../../src/application/assignment/correction/change-text.ts";
+import { noChoices } from "../../../src/application/assignment/correction/correction.ts";
 import { questionsOf } from "../../../src/application/assignment/questions.ts";
 import { correctKey } from "../../../src/application/marking/key-correction.ts";
+import { type PlannedCorrection, planCorrection } from "../../../src/main/assignment/correct-assignment.ts";
 import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
 import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
+import { readLessonText } from "../../../src/main/run/lesson-catalog.ts";
 import {
 	createHandIn,
 	goodAnswers,
@@ -170,6 +173,51 @@ test("the students' file has no answers and no earlier questions", async () => {
 	);
 	expect(summarise(handIn, corrected)).toContain("why toMark in 1");
 	expect(JSON.stringify(corrected.assignment)).not.toMatch(/takes time|"isRight":true|Why does/);
+});
+
+test("a picture that is missing is an error, and another picture in a question needs the teacher's decision", async () => {
+	const text = pingLesson.replace("Who answers?", "Who answers?\n\n![Two nodes](nodes.svg)");
+	expect(() => plan(key, text)).toThrow(/nodes\.svg/);
+	const withPicture = (source: AssignmentKey, width: number, confirmed: readonly string[]): PlannedCorrection => {
+		const svg = Buffer.from(`<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="9"/>`);
+		const lesson = { text, fileName: "lesson.md", id: "one-link", language: "en", pictureFiles: { "nodes.svg": svg } };
+		return planCorrection({ key: source, lessons: [lesson], choices: { ...noChoices, confirmed } });
+	};
+	const second = await withPicture(key, 10, ["one-link/who"]).verify(trustingTester);
+	expect(Object.keys(second.assignment.parts[0]?.pictures ?? {})).toEqual(["nodes.svg"]);
+	expect(summarise(handIn, second)).toContain("who right");
+	expect(withPicture(second, 10, []).review.edition).toBeNull();
+	expect(summarise(handIn, await withPicture(second, 20, []).verify(trustingTester))).toContain("who right in 2");
+});
+
+test("each case of a table keeps its numbers, and the number of cases is fixed", async () => {
+	const withRows = (rows: string): string =>
+		`${pingLesson.replace("lab: ping", `lab: ping\nnumbers:\n${rows}`)}\n:::number{#twice answer={twice}}\nWhat is twice {n}?\n:::\n`;
+	const rows = "  - {n: 1, twice: 2}\n  - {n: 2, twice: 5}";
+	const first = await makeTestAssignment({ seeds: 2, lesson: withRows(rows) });
+	expect(plan(first, withRows(rows.replace("5", "4"))).review).toMatchObject({
+		edition: null,
+		effects: [expect.stringContaining("is now 4, instead of 5")],
+	});
+	expect(() => plan(first, withRows(`${rows}\n  - {n: 3, twice: 6}`))).toThrow(/another number of rows/);
+});
+
+test.each([
+	["format-1", "kinds"],
+	["format-4", "stuck"],
+	["format-6", "walk"],
+])("the hand-ins of %s keep their marks when a step is put before all others", async (sample, lessonFolder) => {
+	const path = `test/fixtures/assignments/${sample}`;
+	const filesNamed = (ending: string): readonly string[] =>
+		readdirSync(path).flatMap((file) => (file.endsWith(ending) ? `${path}/${file}` : []));
+	const released = readKey(readFileSync(filesNamed("key.json")[0] ?? "", "utf8"), sample);
+	const lesson = readLessonText(`${path}/${lessonFolder}/lesson.md`);
+	const text = lesson.text.replace("\n## ", "\n## Before you begin\n\nRead slowly.\n\n## ");
+	const { review, verify } = planCorrection({ key: released, lessons: [{ ...lesson, text }], choices: noChoices });
+	expect(review).toMatchObject({ edition: 2, affectsWork: false });
+	const corrected = await verify(trustingTester);
+	expect(filesNamed(".quorate")).not.toEqual([]);
+	for (const file of filesNamed(".quorate")) expect(mark(file, corrected)).toEqual(mark(file, released));
 });
 
 test("the marking folder keeps the newest edition, and cannot undo it", async () => {

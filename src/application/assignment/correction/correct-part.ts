@@ -1,6 +1,7 @@
 /** Makes the next edition of one lesson of an assignment, for all its cases. Runs no simulation. Pure. */
 import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import { required } from "../../../shared/errors.ts";
+import { ownValue } from "../../lesson/editions/history.ts";
 import { continueHistory, findRewordedOptions } from "../../lesson/editions/next-edition.ts";
 import type { Lesson, LessonBlock } from "../../lesson/lesson.ts";
 import { plainLine } from "../../lesson/lesson-text.ts";
@@ -59,7 +60,13 @@ const otherContent = ({ history: _, ...lesson }: Lesson, ids: readonly string[])
 
 /** All that marking an answer as it was asked depends on. */
 const questionsAsAsked = ({ asked }: CaseEdition): readonly string[] =>
-	questionsOf(asked).map((block) => canonicalJson({ block, position: runPosition(asked, block.id) }));
+	questionsOf(asked).map((block) =>
+		canonicalJson({
+			block,
+			position: runPosition(asked, block.id),
+			replacedIn: ownValue(asked.history?.replaced, block.id),
+		}),
+	);
 
 /** A question that returns as it was gets its answers back. */
 function isNewUnderOldName(id: string, next: CaseEdition, earlier: readonly CaseEdition[]): boolean {

@@ -27,7 +27,8 @@ export const courseStrings = {
 		invalid: (count: number) => `${pluralise(count, "course file")} cannot be used`,
 	},
 	rewording: {
-		about: "Tick each changed text that means the same as before. Otherwise, the answers that depend on it do not carry over.",
+		about:
+			"Tick each changed text that means the same as before. Otherwise, the answers that depend on it do not carry over.",
 		sameMeaning: (question: string, lesson: string) => `Same meaning (question “${question}” of ${lesson})`,
 		before: "Before",
 		after: "Now",

@@ -167,7 +167,8 @@ export class AssignmentMaker {
 		const { client, fail } = this.#dependencies;
 		const { assignment, key } = before.files;
 		// An edition exists once either file does. A new assignment is offered only with its key, which marking needs.
-		if (before.review !== undefined) await client.call("assignments.keepCorrection", { ticket: key.ticket }).catch(fail);
+		if (before.review !== undefined)
+			await client.call("assignments.keepCorrection", { ticket: key.ticket }).catch(fail);
 		const { phase } = this.state;
 		if (phase.kind === "made" && phase.files === before.files)
 			this.store.set({ phase: { ...phase, unsaved: phase.unsaved.filter((other) => other !== file) } });
