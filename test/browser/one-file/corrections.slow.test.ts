@@ -1,0 +1,126 @@
+/** A teacher corrects an assignment in the one-file page, while students are working on it. */
+import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { readKey } from "../../../src/application/assignment/assignment.ts";
+import { makeTestAssignment } from "../../support/assignment.ts";
+import { mark, Pupil } from "../../support/corrections.ts";
+import { setUpPage } from "./page-fixture.ts";
+
+const fixture = setUpPage();
+const { driver } = fixture;
+
+const lesson = `---
+title: Voters
+summary: Three questions.
+lab: ping
+---
+
+## Five voters
+
+Read this carefuly.
+
+:::choice{#five}
+What is the smallest majority of five?
+
+- [ ] Two
+- [x] Thre
+- [ ] Five
+:::
+
+## Seven voters
+
+:::number{#seven answer=4}
+And of seven?
+:::
+
+## Nine voters
+
+:::number{#nine answer=5}
+And of nine?
+:::
+`;
+
+test("after a typo is fixed, an option removed and a question withdrawn, a student continues and all marks are right", async () => {
+	const { folder } = fixture;
+	const first = await makeTestAssignment({ title: "Week", lesson, seeds: 2 });
+	writeFileSync(folder.file("1.key.json"), JSON.stringify(first));
+	writeFileSync(folder.file("1.assignment.json"), JSON.stringify(first.assignment));
+	writeFileSync(
+		folder.file("lesson.md"),
+		lesson.replace("carefuly", "carefully").replace("- [ ] Two\n", "").replace("] Thre", "] Three"),
+	);
+	const early = new Pupil("Early Student", first);
+	early.answer("five", ["Thre"]);
+	early.answer("seven", "4");
+	early.answer("nine", "1");
+	const earlyHandIn = early.handIn(folder.path);
+
+	const { page, chooseFile, saveFile } = await fixture.open();
+	const nextButton = page.locator(".lesson-foot .go");
+	const openFile = (name: string): Promise<void> =>
+		chooseFile(folder.file(name), () => driver.button(/Open a file/).click());
+	await openFile("1.assignment.json");
+	await page.getByLabel("Your name").fill("Late Student");
+	await driver.button("Begin").click();
+	await driver.button(/^Voters/).click();
+	await page.getByLabel("Two", { exact: true }).check();
+	await nextButton.click();
+	await page.getByText("Your answer is kept.").waitFor();
+	await nextButton.click();
+	await page.getByLabel("And of seven?").fill("4");
+	await nextButton.click();
+	await page.getByText("Your answer is kept.").waitFor();
+	await page.locator(".home").click();
+	await page.getByText("2 of 3 answers").waitFor();
+	await page.locator(".home").click();
+
+	await driver.button(/For teachers/).click();
+	await driver.button("Correct an assignment").click();
+	await chooseFile(folder.file("1.key.json"), () => driver.button("Open the key…").click());
+	await page.getByText("Nothing changes so far.").waitFor();
+	await page.locator("[role=dialog] input[type=file]").setInputFiles(folder.file("lesson.md"));
+	await page.getByText("Students who chose “Two” or “Thre” are asked again.").waitFor();
+	await page.locator(".rewordings").getByRole("checkbox").check();
+	await page.getByRole("checkbox", { name: "And of nine?" }).uncheck();
+	await page.getByText("It is withdrawn.").waitFor();
+	await page.getByText("Students who chose “Two” are asked again.").waitFor();
+	expect(await driver.axe(undefined, { within: "[role=dialog]" })).toEqual([]);
+	await driver.button("Make the correction").click();
+	await driver.button("Discard the files").click();
+	await page.getByText("It is withdrawn.").waitFor();
+	await driver.button("Make the correction").click();
+	await page.getByText("This is edition 2.").waitFor();
+	copyFileSync(await saveFile(() => driver.button("Save the assignment…").click()), folder.file("2.assignment.json"));
+	const key = readKey(readFileSync(await saveFile(() => driver.button("Save the key…").click()), "utf8"), "key");
+	await page.keyboard.press("Escape");
+
+	// The old key leads to the edition that was made here.
+	await driver.button("Correct an assignment").click();
+	await chooseFile(folder.file("1.key.json"), () => driver.button("Open the key…").click());
+	await page.getByText("Edition 2, with “Voters”.").waitFor();
+	await page.keyboard.press("Escape");
+	await page.locator(".home").click();
+
+	await openFile("2.assignment.json");
+	await page.getByText("The question “And of nine?” is withdrawn").waitFor();
+	await page.getByText("1 of 2 answers").waitFor();
+	await page.locator(".home").click();
+	await openFile("1.assignment.json");
+	await page.getByText("You already have edition 2").waitFor();
+	await driver.button(/^Voters/).click();
+	await driver.button("Go to that step").click();
+	await page.getByLabel("Three", { exact: true }).check();
+	await nextButton.click();
+	await page.getByText("Your answer is kept.").waitFor();
+	await page.locator(".home").click();
+	const lateHandIn = await saveFile(() => driver.button(/Save the file to hand in/).click());
+
+	for (const path of [earlyHandIn, lateHandIn]) {
+		const { questions, flags } = mark(path, key);
+		expect(questions.map(({ answer, points }) => [answer, points])).toEqual([
+			["Three", 2],
+			["4", 2],
+		]);
+		expect(flags).toEqual([]);
+	}
+});
