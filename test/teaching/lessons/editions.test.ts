@@ -10,6 +10,8 @@ import { compactLog } from "../../../src/application/lesson/lesson-work.ts";
 import { readLessonWithHistory } from "../../../src/main/run/lesson-history.ts";
 import { findPendingStep } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
 import { isBlockVisible } from "../../../src/renderer/features/lessons/state/step-view.ts";
+import { makeTestAssignment, trustingTester } from "../../support/assignment.ts";
+import { plan } from "../../support/corrections.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { parseTestLesson, setUpTab } from "./lesson-page.ts";
 import type { LessonTab } from "./lesson-tab.ts";
@@ -89,6 +91,25 @@ test("an added question neither hides nor discards the answer after it", async (
 	expect([pending(), tab.block("votes").status]).toEqual([undefined, "done"]);
 });
 
+test("the hand-in page names an outdated answer until it is given again", async () => {
+	const steps = { Start: "::run[Start]{until=1s}", Votes: first.Votes };
+	const key = await makeTestAssignment({ seeds: 1, lesson: source(steps) });
+	await tab.openAssignment(key);
+	await tab.lesson.performMainAction();
+	await tab.answer({ chosen: [0] });
+	await tab.lesson.performMainAction();
+	const text = source({ ...steps, Votes: choice("votes", "Each", "Some") });
+	const corrected = await plan(key, text, { confirmed: ["one-link/votes"] }).verify(trustingTester);
+	const describe = async (): Promise<unknown> => {
+		const { lines, doneLessons } = await tab.handInContent(corrected);
+		return [lines.map(({ warning }) => warning), doneLessons.size];
+	};
+	expect(await describe()).toEqual([["outdated"], 0]);
+	await tab.openAssignment(corrected);
+	await tab.answer({ chosen: [0] });
+	expect(await describe()).toEqual([[null], 1]);
+});
+
 test("positions of an earlier release keep the meaning that they had when this one first opened the lesson", async () => {
 	const lesson = lessonOf(first);
 	await tab.learners.logStore({ lesson: lesson.id, assignment: null }).append([
@@ -116,7 +137,7 @@ test("the text for a replaced question stays until a new answer is submitted, an
 		...stamp(former, [{ kind: "draft", block: "why", chosen: [], text: "Mine" }]),
 		...stamp(lesson, [{ kind: "draft", block: "why", chosen: [], text }]),
 	];
-	expect(resolveWork(lesson, compactLog(withDraft(""))).outdated.get("why")).toEqual({
+	expect(resolveWork(lesson, compactLog(withDraft(""))).outdated.get("why")).toMatchObject({
 		reason: "replaced",
 		text: "Mine",
 	});

@@ -52,8 +52,7 @@ export function findOptions(lesson: Lesson, key: string, digests: readonly strin
 type Input = ActionOf<"draft" | "answer">;
 
 class Resolver {
-	readonly outdated = new Map<string, OutdatedAnswer>();
-	readonly formerAnswers = new Map<string, OutdatedAnswer>();
+	readonly formerAnswers = new Map<string, OutdatedAnswer & { asked: string | undefined; hasNewDraft?: true }>();
 	readonly completedSteps = new Set<number>();
 	/** Unlike `LessonWork.isDone`, this is reset by `repeat`. */
 	isFinished = false;
@@ -62,8 +61,6 @@ class Resolver {
 	/** The steps that were opened in their turn, as opposed to by a jump. */
 	readonly #openedSteps = new Set<number>();
 	#shownStep: number | undefined;
-	/** By block key: `asked` in the stamp of its outdated answer. */
-	readonly #outdatedAsked = new Map<string, string | undefined>();
 	readonly #lesson: Lesson;
 	readonly #history: LessonHistory;
 	readonly #layout: Layout;
@@ -100,7 +97,7 @@ class Resolver {
 				return block === undefined ? [] : [{ ...action, block }];
 			}
 			case "restart": {
-				for (const key of action.blocks) this.#forget(key);
+				for (const key of action.blocks) this.formerAnswers.delete(key);
 				const stamps = [...(action.stamp ?? [])];
 				const resolveKey = (key: string): string | undefined =>
 					kindInKey(key) === null ? key : this.#resolveKey(key, stamps.shift());
@@ -110,7 +107,7 @@ class Resolver {
 				this.#finish();
 				return [action];
 			case "repeat":
-				for (const key of this.formerAnswers.keys()) this.#forget(key);
+				this.formerAnswers.clear();
 				this.isFinished = false;
 				this.#openedSteps.clear();
 				this.#shownStep = undefined;
@@ -122,11 +119,6 @@ class Resolver {
 			default:
 				return [action];
 		}
-	}
-
-	#forget(key: string): void {
-		this.outdated.delete(key);
-		this.formerAnswers.delete(key);
 	}
 
 	/** `finish` names no step, and may come from any tab. A lesson of one step has no navigation. */
@@ -190,17 +182,17 @@ class Resolver {
 		const { block, text } = action;
 		const match = this.#match(action);
 		const isEmpty = isEmptyInput(action);
+		const former = this.formerAnswers.get(block);
 		// Empty input withdraws an answer only if both are for the same edition of the question.
-		if (isEmpty && this.#outdatedAsked.get(block) === action.stamp?.asked) this.#forget(block);
+		if (isEmpty && former?.asked === action.stamp?.asked) this.formerAnswers.delete(block);
 		if (typeof match === "string" && isEmpty) return [];
 		this.#noteWork(block);
 		if (typeof match !== "string") {
-			if (!isEmpty) this.outdated.delete(block);
-			if (action.kind === "answer") this.#forget(block);
+			if (!isEmpty && former !== undefined) former.hasNewDraft = true;
+			if (action.kind === "answer") this.formerAnswers.delete(block);
 			return [{ ...action, chosen: match }];
 		}
-		for (const answers of [this.outdated, this.formerAnswers]) answers.set(block, { reason: match, text });
-		this.#outdatedAsked.set(block, action.stamp?.asked);
+		this.formerAnswers.set(block, { reason: match, text, asked: action.stamp?.asked });
 		// An attempt that the student had replaced must not become the answer again.
 		return [{ kind: "restart", blocks: [block] }];
 	}
@@ -254,7 +246,8 @@ export function resolveWork(lesson: Lesson, log: ActionLog): ResolvedWork {
 	}
 	const resolver = new Resolver(lesson, log);
 	const work = foldLog(log.flatMap((action) => resolver.resolve(action)));
-	const { outdated, formerAnswers, completedSteps, workedStep } = resolver;
+	const { formerAnswers, completedSteps, workedStep } = resolver;
+	const outdated = new Map([...formerAnswers].filter(([, { hasNewDraft }]) => !hasNewDraft));
 	const finishedCount = resolver.isFinished ? requiredStepCount(lesson.steps) : 0;
 	// The first step opens without an action, after the opening question if there is one.
 	const furthest = Math.max(workedStep, finishedCount - 1);
