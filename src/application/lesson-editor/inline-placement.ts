@@ -72,7 +72,10 @@ export function placeInline(text: string, cursor: number): { readonly at: number
 	const paragraph = findParagraph(node, line);
 	if (paragraph !== undefined) {
 		const start = endOf(linesOf(paragraph).first - 1) + 1;
-		const gap = findGap(text.slice(start, endOf(linesOf(paragraph).last)), cursor - start);
+		const source = text.slice(start, endOf(linesOf(paragraph).last));
+		// A picture or formula with a paragraph of its own keeps it.
+		const isFigure = paragraph === node && lexInline(source).every(({ type }) => ["image", "formula"].includes(type));
+		const gap = isFigure ? undefined : findGap(source, cursor - start);
 		if (gap !== undefined) return { at: start + gap, isParagraph: false };
 	}
 	while (attachments.includes(nameOf(body[index + 1]))) index++;
