@@ -35,6 +35,10 @@ test("an answer sheet, a quoted format and a lab between document markers are no
 	expect(recogniseFile(`---\n${samples.lab}\n## The end\n---\n`)).toBe("lab");
 });
 
+test.each(["// week 3", "```json"])("a key is still a key after the line %s", (line) => {
+	expect(recogniseFile(`${line}\n${samples.key}`)).toBe("key");
+});
+
 test("a binary file that contains a lab is not a lab", () => {
 	expect(recogniseFile(Buffer.concat([Buffer.from("PK\u0003\u0004\0\n"), samples.lab]))).toBeNull();
 });

@@ -58,7 +58,8 @@ function recogniseText(text: string): FileKind | null {
 	const head = text.slice(0, headBytes).trimStart().replaceAll(/\r\n?/g, "\n");
 	// A database or an archive may contain a lab.
 	if (head.includes("\0")) return null;
-	if (head.startsWith("{"))
+	// After a comment or in a code fence, the file is damaged but keeps its kind.
+	if (/^(?:\/\/.*\n|```.*\n)?\{/.test(head))
 		return jsonKinds.find((kind) => new RegExp(`"format"\\s*:\\s*"quorate-${kind}"`).test(text)) ?? null;
 	if (/^<!doctype html/i.test(head)) return "page";
 	if (/^"?name"?[,;\t]"?number"?[,;\t].*left to mark/.test(head)) return "table";
