@@ -184,7 +184,7 @@ export function planCorrection(correction: Correction): PlannedCorrection {
 		rewordings: parts.flatMap((part) => part.rewordings),
 		effects:
 			effects.length === 0 && next !== key
-				? ["Only details change, such as the feedback in your key. This affects no answer."]
+				? ["Only details change, such as the feedback in your key. All marks stay as they are."]
 				: effects,
 		warnings: parts.flatMap((part) => part.warnings),
 		affectsWork: newPoints.length > 0 || parts.some((part) => part.affectsWork),

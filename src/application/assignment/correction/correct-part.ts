@@ -19,7 +19,14 @@ import {
 import { type CaseEdition, editionsOfCase } from "./case-editions.ts";
 import { fitToEdition, hasIgnoredChanges, runPosition } from "./corrected-lesson.ts";
 import { type CorrectionChoices, type CorrectionReview, refuseCorrection } from "./correction.ts";
-import { type CasePair, compareQuestion, type QuestionChange } from "./question-changes.ts";
+import {
+	addition,
+	type CasePair,
+	compareQuestion,
+	mergeChanges,
+	type QuestionChange,
+	withdrawal,
+} from "./question-changes.ts";
 
 export interface CorrectedPart
 	extends Pick<CorrectionReview, "questions" | "rewordings" | "effects" | "warnings" | "affectsWork"> {
@@ -54,9 +61,7 @@ function keepChoiceForm(lesson: Lesson, former: Lesson, confirmed: readonly stri
 
 const withoutLabs = ({ labs: _, pictures: __, ...lesson }: Lesson): Lesson => lesson;
 
-/** Everything but the named questions, and the history. */
-const otherContent = ({ history: _, ...lesson }: Lesson, ids: readonly string[]): string =>
-	canonicalJson(mapBlocks(lesson, (block) => (isGradable(block) && ids.includes(block.id) ? [] : [block])));
+const contentOf = ({ history: _, ...lesson }: Lesson): string => canonicalJson(lesson);
 
 /** All that marking an answer as it was asked depends on. */
 const questionsAsAsked = ({ asked }: CaseEdition): readonly string[] =>
@@ -75,33 +80,6 @@ function isNewUnderOldName(id: string, next: CaseEdition, earlier: readonly Case
 	const last = earlier.find(({ asked }) => findQuestion(asked, id) !== undefined);
 	return last !== undefined && describe(last) !== describe(next);
 }
-
-const changeKinds = ["replaced", "options", "reworded"] as const;
-
-/** The change of a question in all cases together. One that is replaced in any case is replaced in all. */
-function mergeChanges(changes: readonly QuestionChange[]): QuestionChange {
-	const kind = changeKinds.find((candidate) => changes.some((change) => change.kind === candidate)) ?? null;
-	const deciding = kind === "replaced" ? changes.filter((change) => change.kind === kind) : changes;
-	const rewordings = new Map(
-		deciding.flatMap((change) => change.rewordings.map((each) => [each.id, each] as const)).toReversed(),
-	);
-	return {
-		kind,
-		rewordings: [...rewordings.values()].toReversed(),
-		effects: [...new Set(deciding.flatMap(({ effects }) => effects))],
-	};
-}
-
-const addition: QuestionChange = {
-	kind: "added",
-	rewordings: [],
-	effects: ["It is added. In a hand-in from an earlier edition, it waits for your decision."],
-};
-const withdrawal: QuestionChange = {
-	kind: "withdrawn",
-	rewordings: [],
-	effects: ["It is withdrawn. It gives no points in any hand-in, and the maximum drops."],
-};
 
 /** The part of the last edition, and the teacher's lesson for each of its cases. */
 class PartCorrection {
@@ -180,10 +158,7 @@ class PartCorrection {
 			kind === "replaced" || (kind === "added" && isNewUnderOldName(id, next, this.#editions[index] ?? []));
 		const replaced = [...changes].filter(isReplaced).map(([id]) => [id, editionOf(key.assignment) + 1] as const);
 		const { asked, solved } = next;
-		if (
-			replaced.length === 0 &&
-			otherContent(withoutPictures(asked), []) === otherContent(withoutPictures(former.asked), [])
-		)
+		if (replaced.length === 0 && contentOf(withoutPictures(asked)) === contentOf(withoutPictures(former.asked)))
 			return { asked: { ...asked, ...(former.asked.history && { history: former.asked.history }) }, solved };
 		const history = continueHistory({ former: former.asked, lesson: asked }, choices.confirmed);
 		const allReplaced = { ...history.replaced, ...Object.fromEntries(replaced) };
@@ -248,7 +223,7 @@ class PartCorrection {
 			const steps = others.steps
 				.filter(({ blocks }) => blocks.length > 0)
 				.map((step) => ({ ...step, isOptional: false }));
-			return otherContent({ ...withoutLabs(others), steps, ...picturesOfCases([others]) }, []);
+			return contentOf({ ...withoutLabs(others), steps, ...picturesOfCases([others]) });
 		};
 		const hasNewText = this.#pairs.some(
 			({ former }, index) => describe(former.asked) !== describe(required(cases[index], "a case").asked),
@@ -283,7 +258,9 @@ class PartCorrection {
 				...predictions.map(({ from: _, to: __, ...each }) => each),
 			],
 			effects: [
-				...(changes[0]?.kind === "text" ? [`The text or pictures of “${title}” change. This affects no answer.`] : []),
+				...(changes[0]?.kind === "text"
+					? [`The text or pictures of “${title}” change. All marks stay as they are.`]
+					: []),
 				...effects,
 			],
 			warnings: hasIgnoredChanges(this.#lesson, next.solved)

@@ -127,3 +127,30 @@ export function compareQuestion({ former, next }: CasePair, id: string, confirme
 		],
 	};
 }
+
+const changeKinds = ["replaced", "options", "reworded"] as const;
+
+/** The change of a question in all cases together. One that is replaced in any case is replaced in all. */
+export function mergeChanges(changes: readonly QuestionChange[]): QuestionChange {
+	const kind = changeKinds.find((candidate) => changes.some((change) => change.kind === candidate)) ?? null;
+	const deciding = kind === "replaced" ? changes.filter((change) => change.kind === kind) : changes;
+	const rewordings = new Map(
+		deciding.flatMap((change) => change.rewordings.map((each) => [each.id, each] as const)).toReversed(),
+	);
+	return {
+		kind,
+		rewordings: [...rewordings.values()].toReversed(),
+		effects: [...new Set(deciding.flatMap(({ effects }) => effects))],
+	};
+}
+
+export const addition: QuestionChange = {
+	kind: "added",
+	rewordings: [],
+	effects: ["It is added. In a hand-in from an earlier edition, it waits for your decision."],
+};
+export const withdrawal: QuestionChange = {
+	kind: "withdrawn",
+	rewordings: [],
+	effects: ["It is withdrawn. It gives no points in any hand-in, and the maximum drops."],
+};
