@@ -75,7 +75,15 @@ test("typed code survives a reload and a restart of the step, and takes one entr
 	await tab.lesson.restartStep();
 	await tab.reload();
 	expect(codeOf(tab)).toBe(`${counterCode.starter}unsaved`);
-	expect((await logOf(tab)).map(({ kind }) => kind)).toEqual(["next", "tested", "tested", "tested", "code", "restart"]);
+	expect((await logOf(tab)).map(({ kind }) => kind)).toEqual([
+		"next",
+		"pin",
+		"tested",
+		"tested",
+		"tested",
+		"code",
+		"restart",
+	]);
 });
 
 test("in practice, the block is done only while the code is the one that passed", async () => {
