@@ -4,8 +4,8 @@ import { type MarkdownNode, rangeOf, readLessonSource } from "../lesson/lesson-s
 import { lexInline } from "../lesson/markdown-tokens.ts";
 import { lessonFileName } from "./lesson-document.ts";
 
-/** What precedes a line's text: the markers of quotations, lists, options and a walkthrough's question. */
-const linePrefix = /^(?:\s*(?:>|(?:[-*+?]|\d+[.)])(?=\s)|\[[ xX]?\](?!\S)))*\s*/;
+/** What precedes a line's text: the markers of quotations, lists, options, questions and a hint's language. */
+const linePrefix = /^(?:\s*(?:>|(?:[-*+?]|\d+[.)])(?=\s)|\[[ xX]?\](?!\S)|(?:JavaScript|Python):))*\s*/;
 const braces = /\{[^{}\n]*\}/g;
 const buttons = ["run", "continue", "compare"];
 /** These belong to the block before them. */

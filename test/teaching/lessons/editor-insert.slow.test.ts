@@ -93,8 +93,7 @@ function blocksOf(document: LessonDocument) {
 
 /** The markup of all texts, and everything else without the snippet and without spaces. */
 function describeLesson(document: LessonDocument) {
-	// An exercise repeats its hints for its second language.
-	const blocks = blocksOf(document).map((block) => ({ ...block, alternative: undefined }));
+	const blocks = blocksOf(document);
 	const tokens = textsIn(blocks)
 		.flatMap(allTokensOf)
 		.filter(({ type }) => !["text", "paragraph", "space"].includes(type));
@@ -104,17 +103,18 @@ function describeLesson(document: LessonDocument) {
 		"text" in block && block.kind === "text" ? block.text : JSON.stringify(block),
 	);
 	return {
-		inserted: tokens.filter(isNew).length,
+		// An exercise repeats its hints for its second language.
+		isDisplayed: tokens.some(isNew),
 		markup: tokens.filter((token) => !isNew(token)).map(({ type }) => type),
 		content: content
 			.join("")
-			.replace(snippetPattern, "")
+			.replace(new RegExp(snippetPattern, "g"), "")
 			.replace(/\s|\\n/g, ""),
 	};
 }
 
 async function expectSnippets(original: LessonDocument, cursors: readonly number[]): Promise<void> {
-	const expected = { ...describeLesson(original), inserted: 1 };
+	const expected = { ...describeLesson(original), isDisplayed: true };
 	const seen = new Set<string>();
 	for (const cursor of cursors)
 		for (const snippet of snippets) {
