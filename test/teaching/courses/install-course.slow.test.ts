@@ -4,7 +4,9 @@ import type { LabClient } from "../../../src/application/contract/client.ts";
 import { type Course, courseJson, readCourse } from "../../../src/application/course/course.ts";
 import { installedCoursePath } from "../../../src/main/run/course-catalog.ts";
 import { CoursePlanner } from "../../../src/renderer/features/course/state/course-planner.ts";
+import { LessonTests } from "../../../src/renderer/features/course/state/lesson-tests.ts";
 import { uploadParts } from "../../../src/renderer/state/upload.ts";
+import { pingLesson } from "../../support/assignment.ts";
 import { CourseAuthor, courseFixture, quizLesson } from "../../support/course.ts";
 import { type TestLab, testLab } from "../../support/lab-window.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
@@ -100,6 +102,19 @@ test("a course's edition updates the library's assignment, unless the student ha
 	await install({ ...first, version: 2, edition: 3, assignments: [corrected(3)] });
 	await install(first, true);
 	expect(await titles()).toEqual(["Edition 4"]);
+});
+
+test("a course reports a claim that its lesson's run contradicts, until the lesson is corrected", async () => {
+	const author = new CourseAuthor(lab.folder);
+	const tests = new LessonTests(client);
+	const problemsWith = async (condition: string): Promise<readonly string[] | undefined> => {
+		author.addLesson("claims", pingLesson.replace("## Answers\n", `## Answers\n\n::claim{condition="${condition}"}\n`));
+		tests.requests.request([{ kind: "lesson", id: "claims", title: "Claims" }]);
+		await tests.requests.whenIdle();
+		return tests.store.get().problems.get("claims");
+	};
+	expect(await problemsWith("count messageDelivered == 0")).toEqual([expect.stringMatching(/line 15: .* is not true/)]);
+	expect(await problemsWith("count messageDelivered > 0")).toEqual([]);
 });
 
 test("a save that is cancelled, fails or is taken back leaves no edition and no confirmation", async () => {

@@ -1,8 +1,8 @@
 /** A course's title and ordered material, the findings of its check, and the button that saves it. */
 import { ArrowDown, ArrowUp, CalendarClock, Download, OctagonX, TriangleAlert, X } from "lucide-react";
-import { type ReactElement, useState } from "react";
+import { type ReactElement, useEffect, useState } from "react";
 import { formatDeadline } from "../../../application/assignment/deadline.ts";
-import { courseLimits, itemKey } from "../../../application/course/course.ts";
+import { type CourseItem, courseLimits, itemKey } from "../../../application/course/course.ts";
 import type { CoursePlan } from "../../../application/course/course-plan.ts";
 import { ConfirmDialog } from "../../parts/ConfirmDialog.tsx";
 import { useApp } from "../../parts/context.ts";
@@ -12,6 +12,7 @@ import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { SavePageDialog } from "./SavePageDialog.tsx";
 import type { CoursePlanner } from "./state/course-planner.ts";
+import { LessonTests } from "./state/lesson-tests.ts";
 
 const labels = strings.coursePlan;
 const itemButtons = [
@@ -113,24 +114,50 @@ function Items({ planner, plan }: PlanProps): ReactElement {
 	);
 }
 
+/** Tests the teacher's own lessons after each check of the course that finds no error. */
+function useLessonTests({ planner, plan }: PlanProps): {
+	readonly problems: readonly string[];
+	readonly running: string | null;
+} {
+	const app = useApp();
+	const [tests] = useState(() => new LessonTests(app.client));
+	const check = useStore(planner.store, (state) => state.check);
+	const { problems, running } = useStore(tests.store, (state) => state);
+	const lessons = plan.items.filter(({ kind }) => kind === "lesson");
+	useEffect(() => () => tests.requests.abort(), [tests]);
+	useEffect(() => {
+		if (check === null || check.findings.some(({ severity }) => severity === "error")) return;
+		const isOwn = ({ kind, id }: CourseItem): boolean =>
+			kind === "lesson" && app.state.lessons.some((lesson) => lesson.id === id && lesson.isOwn);
+		tests.requests.request(plan.items.filter(isOwn));
+	}, [app, tests, check, plan.items]);
+	return { problems: lessons.flatMap(({ id }) => problems.get(id) ?? []), running };
+}
+
 function SaveBar({ planner, plan }: PlanProps): ReactElement {
 	const app = useApp();
 	const { check, confirmed, isSaving, downloaded } = useStore(planner.store, (state) => state);
 	const [isDeleting, setDeleting] = useState(false);
 	const [isSavingPage, setSavingPage] = useState(false);
+	const { problems, running } = useLessonTests({ planner, plan });
+	const findings = [
+		...(check?.findings ?? []),
+		...[...new Set(problems)].map((message) => ({ severity: "warning", message })),
+	];
 	// Saving waits for the check, so that its warnings are seen first.
 	const canSave = check?.findings.every(({ severity }) => severity !== "error") === true && !isSaving;
 	return (
 		<>
 			<div className="course-findings">
 				<ul aria-live="polite">
-					{check?.findings.map(({ severity, message }) => (
+					{findings.map(({ severity, message }) => (
 						<li key={message} className={severity === "error" ? "course-line tone-bad" : "course-line"}>
 							{severity === "error" ? <OctagonX aria-hidden="true" /> : <TriangleAlert aria-hidden="true" />}
 							<span>{message}</span>
 						</li>
 					))}
 				</ul>
+				{running !== null && <p className="soft">{labels.testing(running)}</p>}
 				<RewordingList
 					rewordings={check?.rewordings ?? []}
 					confirmed={confirmed}

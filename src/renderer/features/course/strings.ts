@@ -62,6 +62,8 @@ export const courseStrings = {
 		downloaded: (edition: number) => `Quorate cannot tell whether your browser has saved edition ${edition}.`,
 		takeBack: "I cancelled the download",
 		checking: "Checking the course…",
+		testing: (title: string) => `Comparing “${title}” with its runs…`,
+		untested: (title: string, reason: string) => `“${title}” could not be compared with its runs: ${reason}`,
 		lastEdition: (edition: number) => (edition === 0 ? "No edition yet" : `Last saved as edition ${edition}`),
 		save: "Save course file",
 		page: {
