@@ -61,7 +61,7 @@ test("a typo is saved at once, a change of questions after a confirmation, and o
 
 	const third = second
 		.replace("- [ ] Two\n", "")
-		.replace("Thre", "Three")
+		.replace("] Thre", "] Three")
 		.replace("4}\nAnd of seven", "6}\nAnd of eleven");
 	const preview = await correct(third, "--withdraw", "voters/nine");
 	expect(preview).toMatchObject({ code: 2, err: expect.stringContaining("--yes") });

@@ -259,7 +259,7 @@ class PartCorrection {
 			],
 			effects: [
 				...(changes[0]?.kind === "text"
-					? [`The text or pictures of “${title}” change. All marks stay as they are.`]
+					? [`The text or pictures of “${title}” change. That alone changes no mark.`]
 					: []),
 				...effects,
 			],
