@@ -161,7 +161,7 @@ export const progressCalls = {
 	 */
 	"progress.import": {
 		request: z.strictObject({ upload: uploadId, current: learnerId.nullable() }),
-		reply: learnerReply.extend({ assignment: assignmentId.optional() }),
+		reply: learnerReply.extend({ assignment: assignmentId.optional(), edition: z.int().optional() }),
 	},
 	/** Null if the session is not a hand-in. */
 	"progress.readHandIn": {
@@ -171,6 +171,6 @@ export const progressCalls = {
 	/** Like `progress.import`, for a hand-in among the library's sessions. */
 	"progress.restoreHandIn": {
 		request: z.strictObject({ session: sessionId, current: learnerId.nullable() }),
-		reply: learnerReply.extend({ assignment: assignmentId }),
+		reply: learnerReply.extend({ assignment: assignmentId, edition: z.int().optional() }),
 	},
 } as const;

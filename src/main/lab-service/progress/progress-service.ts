@@ -121,7 +121,8 @@ export class ProgressService {
 				advice: fileKinds.session.advice,
 			});
 		await this.#migrateOnce();
-		return { learner: await this.#transfer.call("restoreHandIn", handIn, current), assignment: handIn.assignment };
+		const { assignment, edition } = handIn;
+		return { learner: await this.#transfer.call("restoreHandIn", handIn, current), assignment, edition };
 	}
 
 	listLearners(): Promise<readonly LearnerView[]> {
