@@ -2,20 +2,19 @@
 import { ChevronsDown, ChevronsUp } from "lucide-react";
 import { type ReactElement, useState } from "react";
 import { strings } from "../strings.ts";
+import { IconButton } from "./IconButton.tsx";
 
 /** Give it a new `key` to unfold the panel when there is something new to read. */
 export function FoldButton(): ReactElement {
 	const [isFolded, setFolded] = useState(false);
 	const Icon = isFolded ? ChevronsUp : ChevronsDown;
 	return (
-		<button
-			type="button"
+		<IconButton
+			icon={Icon}
+			label={strings.narrow.fold}
 			className="button quiet icon fold-button"
-			aria-label={strings.narrow.fold}
 			aria-pressed={isFolded}
 			onClick={() => setFolded(!isFolded)}
-		>
-			<Icon aria-hidden="true" />
-		</button>
+		/>
 	);
 }

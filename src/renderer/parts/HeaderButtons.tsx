@@ -4,6 +4,7 @@ import type { ReactElement } from "react";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { useApp } from "./context.ts";
+import { IconButton } from "./IconButton.tsx";
 import { TextSizeButton } from "./TextSizeButton.tsx";
 
 export function HeaderButtons(): ReactElement {
@@ -23,15 +24,7 @@ export function HeaderButtons(): ReactElement {
 				<Sun size={18} className="when-dark" aria-hidden="true" />
 				<Moon size={18} className="when-light" aria-hidden="true" />
 			</button>
-			<button
-				type="button"
-				className="button quiet icon"
-				title={strings.help.title}
-				aria-label={strings.help.title}
-				onClick={() => app.openHelp()}
-			>
-				<CircleHelp size={18} aria-hidden="true" />
-			</button>
+			<IconButton icon={CircleHelp} iconPx={18} label={strings.help.title} hasTooltip onClick={() => app.openHelp()} />
 		</>
 	);
 }

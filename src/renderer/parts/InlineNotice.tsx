@@ -7,6 +7,7 @@ import { type ReactElement, useEffect, useLayoutEffect, useRef } from "react";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { useApp } from "./context.ts";
+import { IconButton } from "./IconButton.tsx";
 
 const marginPx = 8;
 /** Input within this time does not dismiss the notice. */
@@ -56,14 +57,7 @@ export function InlineNotice(): ReactElement {
 							</button>
 						)}
 					</div>
-					<button
-						type="button"
-						className="button quiet icon"
-						aria-label={strings.app.dismiss}
-						onClick={() => app.messages.clearRejection()}
-					>
-						<X size={15} aria-hidden="true" />
-					</button>
+					<IconButton icon={X} iconPx={15} label={strings.app.dismiss} onClick={() => app.messages.clearRejection()} />
 				</div>
 			)}
 		</div>

@@ -5,6 +5,7 @@ import type { JobView } from "../state/contract-types.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { useApp } from "./context.ts";
+import { IconButton } from "./IconButton.tsx";
 
 function jobText({ kind, state, error, verdict, file }: JobView): string {
 	if (state === "cancelled") return strings.job.cancelled;
@@ -41,14 +42,12 @@ export function Jobs(): ReactElement {
 								</button>
 							)}
 						</div>
-						<button
-							type="button"
-							className="button quiet icon"
-							aria-label={state === "running" ? strings.app.cancel : strings.app.dismiss}
+						<IconButton
+							icon={X}
+							iconPx={15}
+							label={state === "running" ? strings.app.cancel : strings.app.dismiss}
 							onClick={() => app.jobs.dismiss(job.id)}
-						>
-							<X size={15} aria-hidden="true" />
-						</button>
+						/>
 					</div>
 				);
 			})}

@@ -4,6 +4,7 @@ import type { ReactElement } from "react";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { useApp } from "./context.ts";
+import { IconButton } from "./IconButton.tsx";
 import { LabOptionsButton } from "./LabOptionsButton.tsx";
 import { ManualButton } from "./ManualButton.tsx";
 
@@ -40,14 +41,7 @@ export function OwnLabRows(): ReactElement {
 						<button type="button" className="button" onClick={() => void app.editors.open({ kind: "file", own })}>
 							<Pencil aria-hidden="true" /> {strings.building.edit}
 						</button>
-						<button
-							type="button"
-							className="button quiet icon"
-							aria-label={strings.app.dismiss}
-							onClick={() => app.dismissOwnLab(own)}
-						>
-							<X aria-hidden="true" />
-						</button>
+						<IconButton icon={X} label={strings.app.dismiss} onClick={() => app.dismissOwnLab(own)} />
 					</div>
 				);
 			})}

@@ -10,6 +10,7 @@ import { QuorateError } from "../../../shared/errors.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
 import { useCapability } from "../../parts/capabilities.ts";
 import { useApp } from "../../parts/context.ts";
+import { IconButton } from "../../parts/IconButton.tsx";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { strings } from "../../strings.ts";
 import { errorText, type FormReading } from "./state/batch-form.ts";
@@ -162,15 +163,7 @@ function CommandLine({
 				</code>
 				{!lab.isInstalled && <small className="soft"> {labels.ownFile(name)}</small>}
 			</Scroll>
-			<button
-				type="button"
-				className="button quiet icon"
-				aria-label={labels.copyCommand}
-				title={labels.copyCommand}
-				onClick={copy}
-			>
-				<Copy aria-hidden="true" />
-			</button>
+			<IconButton icon={Copy} label={labels.copyCommand} hasTooltip onClick={copy} />
 		</div>
 	);
 }

@@ -7,6 +7,7 @@ import { serviceProfiles } from "../../../os/profiles.ts";
 import { valueTitle } from "../../../shared/check/check-sentence.ts";
 import { contentLines } from "../../../shared/text/typed-text.ts";
 import { useRun } from "../../parts/context.ts";
+import { IconButton } from "../../parts/IconButton.tsx";
 import { strings } from "../../strings.ts";
 import { suggestMeasures } from "./state/sweep-form.ts";
 
@@ -37,14 +38,7 @@ export function MeasureFields({
 			{[...measures.map((measure) => valueTitle(measure, serviceProfiles)).entries()].map(([position, title]) => (
 				<div key={position} className="sweep-item">
 					<span>{title}</span>
-					<button
-						type="button"
-						className="button quiet icon"
-						aria-label={labels.remove(title)}
-						onClick={() => remove(position)}
-					>
-						<X aria-hidden="true" />
-					</button>
+					<IconButton icon={X} label={labels.remove(title)} onClick={() => remove(position)} />
 				</div>
 			))}
 			<Menu.Root modal={false}>

@@ -6,6 +6,7 @@ import { flushSync } from "react-dom";
 import { shortLabel } from "../../../application/lab-editor/edits/parameter-edits.ts";
 import type { SweepSetting } from "../../../application/lab-editor/forms/sweep-settings.ts";
 import type { ParameterDescription } from "../../../shared/lab/describe.ts";
+import { IconButton } from "../../parts/IconButton.tsx";
 import { QuantityInput } from "../../parts/QuantityInput.tsx";
 import { strings } from "../../strings.ts";
 import { parameterValueText } from "./state/sweep-axes.ts";
@@ -142,14 +143,7 @@ function VariationCard(props: ValuesProps & { readonly isUnused: boolean; onRemo
 						))}
 					</select>
 				)}
-				<button
-					type="button"
-					className="button quiet icon"
-					aria-label={labels.remove(parameter.title)}
-					onClick={onRemove}
-				>
-					<X aria-hidden="true" />
-				</button>
+				<IconButton icon={X} label={labels.remove(parameter.title)} onClick={onRemove} />
 			</div>
 			{isUnused ? <small className="soft">{strings.parameters.unused}</small> : <Values {...props} />}
 		</fieldset>
@@ -213,14 +207,7 @@ function ListValues({ parameter, variation: { values }, onChange }: ValuesProps)
 						value={value}
 						onChange={(text) => onChange({ values: values.with(position, text) })}
 					/>
-					<button
-						type="button"
-						className="button quiet icon"
-						aria-label={labels.remove(labels.listValue(position + 1))}
-						onClick={() => remove(position)}
-					>
-						<X aria-hidden="true" />
-					</button>
+					<IconButton icon={X} label={labels.remove(labels.listValue(position + 1))} onClick={() => remove(position)} />
 				</div>
 			))}
 			<button ref={addButton} type="button" className="button quiet" onClick={add}>

@@ -4,6 +4,7 @@ import { ChevronDown, Code, Play, Redo2, Save, Undo2 } from "lucide-react";
 import type { ReactElement } from "react";
 import type { AppController } from "../../app/app-controller.ts";
 import { useApp } from "../../parts/context.ts";
+import { IconButton } from "../../parts/IconButton.tsx";
 import { NoticeRows } from "../../parts/Notices.tsx";
 import { TopBar } from "../../parts/TopBar.tsx";
 import { useStore } from "../../state/store.ts";
@@ -114,16 +115,13 @@ function Header({ editor }: EditorProps): ReactElement {
 			>
 				<Undo2 aria-hidden="true" /> <span className="word">{labels.undo}</span>
 			</button>
-			<button
-				type="button"
-				className="button quiet icon"
+			<IconButton
+				icon={Redo2}
+				label={labels.redo}
 				aria-disabled={!canRedo}
-				aria-label={labels.redo}
 				title={labels.withKey(labels.redo, "Y")}
 				onClick={() => document.redo()}
-			>
-				<Redo2 aria-hidden="true" />
-			</button>
+			/>
 			<SaveButtons editor={editor} />
 			{hasPrograms && (
 				<button type="button" className="button" onClick={() => void editor.openProgram()}>

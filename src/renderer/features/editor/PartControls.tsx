@@ -7,6 +7,7 @@ import { entryOfPath } from "../../../application/lab-editor/outline.ts";
 import { rawAt } from "../../../application/lab-editor/raw-data.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
 import { nodesMax } from "../../../shared/plan/plan.ts";
+import { IconButton } from "../../parts/IconButton.tsx";
 import { strings } from "../../strings.ts";
 import { useEditing, useEditingState } from "./context.ts";
 import "./palette.css";
@@ -40,17 +41,15 @@ export function SizeButtons({ path }: PartProps): ReactElement | null {
 			{steps.map(({ label, Icon, next }) => {
 				const isPossible = next >= 1 && next <= nodesMax;
 				return (
-					<button
+					<IconButton
 						key={label}
-						type="button"
+						icon={Icon}
+						label={label}
 						className="button icon"
-						aria-label={label}
-						title={label}
+						hasTooltip
 						aria-disabled={!isPossible}
 						onClick={() => isPossible && editing.apply({ kind: "setCount", path, count: next })}
-					>
-						<Icon aria-hidden="true" />
-					</button>
+					/>
 				);
 			})}
 		</span>

@@ -5,6 +5,7 @@ import { roleResolver } from "../../../os/profiles.ts";
 import { isEndless } from "../../../shared/plan/free-play.ts";
 import { type Speed, speedText } from "../../maths/speed-scale.ts";
 import { useApp, useRun, useRunState } from "../../parts/context.ts";
+import { IconButton } from "../../parts/IconButton.tsx";
 import { Menu, MenuHeading, MenuItem, MenuLine } from "../../parts/Menu.tsx";
 import type { WaitFor } from "../../state/contract-types.ts";
 import { strings } from "../../strings.ts";
@@ -22,15 +23,7 @@ const paceRatioMin = 0.8;
 export function PlaybackControls(): ReactElement {
 	const run = useRun();
 	const renderStep = (label: string, key: string, Icon: LucideIcon, onClick: () => void): ReactElement => (
-		<button
-			type="button"
-			className="button icon quiet"
-			aria-label={label}
-			title={`${label} (${key})`}
-			onClick={onClick}
-		>
-			<Icon aria-hidden="true" />
-		</button>
+		<IconButton icon={Icon} label={label} title={`${label} (${key})`} onClick={onClick} />
 	);
 	return (
 		<section className="transport" aria-label={labels.label}>

@@ -1,19 +1,11 @@
 /** Shows the manual beside the screen, which stays usable, as does an open dialog. Loaded on demand. */
 
-import { ArrowLeft, List, type LucideIcon, Maximize2, X } from "lucide-react";
-import {
-	type ComponentProps,
-	type KeyboardEvent,
-	type ReactElement,
-	useEffect,
-	useLayoutEffect,
-	useMemo,
-	useRef,
-	useState,
-} from "react";
+import { ArrowLeft, List, Maximize2, X } from "lucide-react";
+import { type KeyboardEvent, type ReactElement, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { createPortal } from "react-dom";
 import { useApp } from "../../parts/context.ts";
 import { enterHelp, leaveHelp } from "../../parts/focus.ts";
+import { IconButton } from "../../parts/IconButton.tsx";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { type AppState, type HelpRequest, helpStorageKeys } from "../../shell/app-state.ts";
 import { readStored, writeStored } from "../../state/session-storage.ts";
@@ -133,8 +125,8 @@ function Panel({ manual, request }: { readonly manual: Manual; readonly request:
 			onBlur={(event) => event.stopPropagation()}
 		>
 			<div className="help-bar">
-				<IconButton icon={ArrowLeft} label={labels.back} disabled={visits.length < 2} onClick={back} />
-				<IconButton icon={List} label={labels.contents} onClick={() => follow(contentsPage)} />
+				<IconButton icon={ArrowLeft} label={labels.back} hasTooltip disabled={visits.length < 2} onClick={back} />
+				<IconButton icon={List} label={labels.contents} hasTooltip onClick={() => follow(contentsPage)} />
 				<input
 					type="search"
 					className="input"
@@ -144,8 +136,14 @@ function Panel({ manual, request }: { readonly manual: Manual; readonly request:
 					onChange={(event) => setQuery(event.target.value)}
 					onKeyDown={({ key }) => key === "Enter" && results[0] && follow(results[0].target, results[0].passage)}
 				/>
-				<IconButton icon={Maximize2} label={labels.widen} aria-pressed={isWide} onClick={() => setWide(!isWide)} />
-				<IconButton icon={X} label={labels.close} onClick={close} />
+				<IconButton
+					icon={Maximize2}
+					label={labels.widen}
+					hasTooltip
+					aria-pressed={isWide}
+					onClick={() => setWide(!isWide)}
+				/>
+				<IconButton icon={X} label={labels.close} hasTooltip onClick={close} />
 			</div>
 			<Scroll ref={body} className="scroll guide" label={labels.page}>
 				<p role="status">{query === "" ? "" : labels.results(results.length)}</p>
@@ -167,18 +165,6 @@ function Panel({ manual, request }: { readonly manual: Manual; readonly request:
 			</div>
 		</aside>,
 		document.body,
-	);
-}
-
-function IconButton({
-	icon: Icon,
-	label,
-	...props
-}: { icon: LucideIcon; label: string } & ComponentProps<"button">): ReactElement {
-	return (
-		<button type="button" className="button quiet icon" aria-label={label} title={label} {...props}>
-			<Icon aria-hidden="true" />
-		</button>
 	);
 }
 

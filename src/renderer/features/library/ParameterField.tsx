@@ -1,6 +1,7 @@
 /** Input for one lab parameter, marked if the user or the variant overrides the lab's value. */
 import { RotateCcw } from "lucide-react";
 import type { ReactElement } from "react";
+import { IconButton } from "../../parts/IconButton.tsx";
 import { strings } from "../../strings.ts";
 import type { ResolvedParameter } from "./parameter-values.ts";
 
@@ -40,15 +41,13 @@ export function ParameterField({
 				{source === "user" && (
 					<>
 						{labels.changed(defaultText)}
-						<button
-							type="button"
-							className="button quiet icon"
-							aria-label={labels.reset(parameter.title)}
-							title={labels.reset(parameter.title)}
+						<IconButton
+							icon={RotateCcw}
+							iconPx={14}
+							label={labels.reset(parameter.title)}
+							hasTooltip
 							onClick={() => onChange(null)}
-						>
-							<RotateCcw size={14} aria-hidden="true" />
-						</button>
+						/>
 					</>
 				)}
 				{source === "variant" && labels.byVariant(defaultText)}

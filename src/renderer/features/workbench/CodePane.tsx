@@ -15,6 +15,7 @@ import {
 import { type ReactElement, useEffect, useRef, useState } from "react";
 import { useCapability } from "../../parts/capabilities.ts";
 import { useApp } from "../../parts/context.ts";
+import { IconButton } from "../../parts/IconButton.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { CodeNotices, type Prompt } from "./CodeNotices.tsx";
@@ -84,15 +85,12 @@ export function CodePane({ header, actions }: Pick<WorkbenchProps, "header" | "a
 					<span className={saveState === "failed" ? "workbench-saved tone-bad" : "workbench-saved soft"}>
 						{labels.saveStates[saveState]}
 					</span>
-					<button
-						type="button"
-						className="button quiet icon"
-						aria-label={labels.find}
+					<IconButton
+						icon={Search}
+						label={labels.find}
 						title={labels.findHint}
 						onClick={() => openFindPanel(editor.current)}
-					>
-						<Search aria-hidden="true" />
-					</button>
+					/>
 					<MoreMenu onPrompt={setPrompt} />
 				</div>
 				<CodeNotices prompt={prompt} onClose={() => setPrompt(null)} />

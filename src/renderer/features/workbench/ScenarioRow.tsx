@@ -3,6 +3,7 @@ import * as Menu from "@radix-ui/react-dropdown-menu";
 import { ChevronDown, Dices, X } from "lucide-react";
 import type { ReactElement } from "react";
 import { useRun, useRunState } from "../../parts/context.ts";
+import { IconButton } from "../../parts/IconButton.tsx";
 import { NoWrapUnits } from "../../parts/NoWrapUnits.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
@@ -22,15 +23,13 @@ export function ScenarioRow(): ReactElement {
 	return (
 		<div className="workbench-scenario">
 			<span className="number">{labels.seed(seed)}</span>
-			<button
-				type="button"
-				className="button quiet icon"
-				aria-label={labels.nextSeed}
-				title={labels.nextSeed}
+			<IconButton
+				icon={Dices}
+				iconPx={17}
+				label={labels.nextSeed}
+				hasTooltip
 				onClick={() => void workbench.changeScenario({ seed: seed + 1 })}
-			>
-				<Dices size={17} aria-hidden="true" />
-			</button>
+			/>
 			<Menu.Root modal={false}>
 				<Menu.Trigger className="button quiet">
 					{labels.faults.count(faults.length)} <ChevronDown size={16} aria-hidden="true" />

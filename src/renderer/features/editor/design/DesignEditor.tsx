@@ -8,6 +8,7 @@ import { findNextSteps } from "../../../../application/lab-editor/advice/next-st
 import { linkableTo, proposeLinks } from "../../../../application/lab-editor/edits/design-edits.ts";
 import { listNames } from "../../../../shared/lab/service-calls.ts";
 import { useApp } from "../../../parts/context.ts";
+import { IconButton } from "../../../parts/IconButton.tsx";
 import { Menu, MenuHeading, MenuItem, MenuLine } from "../../../parts/Menu.tsx";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
@@ -118,17 +119,7 @@ function Buttons({ design }: DesignProps): ReactElement {
 	return (
 		<>
 			{steps.map(({ label, Icon, isPossible, take }) => (
-				<button
-					key={label}
-					type="button"
-					className="button quiet icon"
-					aria-label={label}
-					title={label}
-					aria-disabled={!isPossible}
-					onClick={take}
-				>
-					<Icon aria-hidden="true" />
-				</button>
+				<IconButton key={label} icon={Icon} label={label} hasTooltip aria-disabled={!isPossible} onClick={take} />
 			))}
 			<button type="button" className="button design-play" onClick={() => void app.attempt(design.playFreely())}>
 				<Play aria-hidden="true" /> {labels.play}

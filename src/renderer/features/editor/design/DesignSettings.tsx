@@ -4,6 +4,7 @@ import type { ReactElement } from "react";
 import { nodesOfKind, type ReviewedDesign } from "../../../../application/lab-editor/edits/design-edits.ts";
 import type { Field, OutlineVertex } from "../../../../application/lab-editor/model.ts";
 import { isGiven, isOpenSetting } from "../../../../shared/design/task.ts";
+import { IconButton } from "../../../parts/IconButton.tsx";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { useEditingState } from "../context.ts";
@@ -23,14 +24,7 @@ export function DesignSettings({ editing }: { readonly editing: DesignEditing })
 		<section key={pathKey(entry.path)} className="editor-settings" aria-label={strings.editor.settings}>
 			<div className="design-settings-head">
 				<h2>{strings.editor.settingsOf(editing.nameOf(entry))}</h2>
-				<button
-					type="button"
-					className="button quiet icon"
-					aria-label={labels.closeSettings}
-					onClick={() => editing.select(undefined)}
-				>
-					<X aria-hidden="true" />
-				</button>
+				<IconButton icon={X} label={labels.closeSettings} onClick={() => editing.select(undefined)} />
 			</div>
 			<div className="editor-form editor-group">
 				{node === undefined ? (

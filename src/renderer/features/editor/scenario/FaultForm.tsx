@@ -6,6 +6,7 @@ import { capitalise, commandLabel, type FaultOffer } from "../../../../applicati
 import { canEditPart, type Track } from "../../../../application/lab-editor/scenario/track.ts";
 import { valueFieldOf } from "../../../../application/lab-editor/scenario/value-field.ts";
 import { descriptors } from "../../../../shared/command/command.ts";
+import { IconButton } from "../../../parts/IconButton.tsx";
 import { strings } from "../../../strings.ts";
 import { useEditing, useEditingState } from "../context.ts";
 import { SelectField } from "../settings/ConditionFields.tsx";
@@ -142,15 +143,12 @@ function RowForm({ row, track }: RowProps): ReactElement {
 			<div className="pane-head">
 				<h2>{line.meaning === null ? labels.title : commandLabel(line.meaning.template.kind)}</h2>
 				{!line.isInherited && (
-					<button
-						type="button"
-						className="button quiet icon"
-						aria-label={labels.deleteCommand}
-						title={labels.deleteCommand}
+					<IconButton
+						icon={Trash2}
+						label={labels.deleteCommand}
+						hasTooltip
 						onClick={() => leave(() => scenario.apply({ kind: "delete", row }))}
-					>
-						<Trash2 aria-hidden="true" />
-					</button>
+					/>
 				)}
 			</div>
 			<div className="fault-form">

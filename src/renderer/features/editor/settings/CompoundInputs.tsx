@@ -6,6 +6,7 @@ import type { Field } from "../../../../application/lab-editor/model.ts";
 import { asMap, asText, rawAt, stringsAt } from "../../../../application/lab-editor/raw-data.ts";
 import type { PlainValue } from "../../../../shared/codec.ts";
 import { tryParseNumber } from "../../../../shared/text/typed-text.ts";
+import { IconButton } from "../../../parts/IconButton.tsx";
 import { QuantityInput } from "../../../parts/QuantityInput.tsx";
 import { strings } from "../../../strings.ts";
 import { useEditing, useEditingState } from "../context.ts";
@@ -130,14 +131,7 @@ export function WeightsInput({ id, field }: { readonly id: string; readonly fiel
 							value={weight}
 							onChange={(event) => change(rows.with(index, [name, event.target.value]))}
 						/>
-						<button
-							type="button"
-							className="button quiet icon"
-							aria-label={labels.removeWeight}
-							onClick={() => change(rows.toSpliced(index, 1))}
-						>
-							<X aria-hidden="true" />
-						</button>
+						<IconButton icon={X} label={labels.removeWeight} onClick={() => change(rows.toSpliced(index, 1))} />
 					</span>
 				);
 			})}

@@ -4,6 +4,7 @@ import { type ReactElement, useMemo } from "react";
 import { fieldGroups } from "../../../../application/lab-editor/forms/fields.ts";
 import type { Field, FieldGroup, Outline, OutlineEntry } from "../../../../application/lab-editor/model.ts";
 import type { Path } from "../../../../shared/lab/problems.ts";
+import { IconButton } from "../../../parts/IconButton.tsx";
 import { useEditing, useEditingState } from "../context.ts";
 import { isWithin } from "../state/editing-state.ts";
 import { ProblemLine } from "./FieldFrame.tsx";
@@ -43,15 +44,5 @@ export function RemoveButton({ label, onRemove }: { readonly label: string; onRe
 		button.closest<HTMLElement>(".editor-form")?.focus();
 		onRemove();
 	};
-	return (
-		<button
-			type="button"
-			className="button quiet icon"
-			aria-label={label}
-			title={label}
-			onClick={(event) => remove(event.currentTarget)}
-		>
-			<Trash2 aria-hidden="true" />
-		</button>
-	);
+	return <IconButton icon={Trash2} label={label} hasTooltip onClick={(event) => remove(event.currentTarget)} />;
 }

@@ -3,6 +3,7 @@ import { Clapperboard, Infinity as Endless, Play, X, Zap } from "lucide-react";
 import type { MouseEvent, ReactElement } from "react";
 import { type FreePlayAction, type FreePlayPlan, isEndless } from "../../../../shared/plan/free-play.ts";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
+import { IconButton } from "../../../parts/IconButton.tsx";
 import { Markdown } from "../../../parts/Markdown.tsx";
 import { strings } from "../../../strings.ts";
 import { canPlayFreely, performLabAction } from "../actions/free-play-actions.ts";
@@ -79,15 +80,7 @@ function Advice({ freePlay: { experiment, pauseAfterUs } }: { readonly freePlay:
 							<Markdown text={`**${labels.tryThis}** ${lessonExperiment}`} headingLevel={3} code={(name) => name} />
 						</div>
 					)}
-					<button
-						type="button"
-						className="button quiet icon"
-						aria-label={labels.dismiss}
-						title={labels.dismiss}
-						onClick={() => run.panels.dismissExperiment()}
-					>
-						<X aria-hidden="true" />
-					</button>
+					<IconButton icon={X} label={labels.dismiss} hasTooltip onClick={() => run.panels.dismissExperiment()} />
 				</>
 			)}
 		</div>

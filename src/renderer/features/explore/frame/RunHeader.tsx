@@ -3,6 +3,7 @@
 import { ArrowLeft, Download, Menu as MenuIcon, Redo2, Undo2 } from "lucide-react";
 import type { ReactElement } from "react";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
+import { IconButton } from "../../../parts/IconButton.tsx";
 import { Menu, MenuColumn, MenuHeading, MenuItem, MenuLine } from "../../../parts/Menu.tsx";
 import { TextSizeItems } from "../../../parts/TextSizeButton.tsx";
 import { useStore } from "../../../state/store.ts";
@@ -62,16 +63,13 @@ function RedoButton(): ReactElement {
 	const run = useRun();
 	const canRedo = useRunState((state) => state.undone.length > 0);
 	return (
-		<button
-			type="button"
-			className="button quiet icon"
-			aria-label={strings.run.redo}
+		<IconButton
+			icon={Redo2}
+			label={strings.run.redo}
 			aria-disabled={!canRedo}
 			title={`${strings.run.redoHint} (U)`}
 			onClick={() => void run.commands.redo()}
-		>
-			<Redo2 aria-hidden="true" />
-		</button>
+		/>
 	);
 }
 

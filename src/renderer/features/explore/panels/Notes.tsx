@@ -2,6 +2,7 @@
 import { Pencil, Pin, StickyNote, Trash2 } from "lucide-react";
 import { type ReactElement, useEffect } from "react";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
+import { IconButton } from "../../../parts/IconButton.tsx";
 import { Scroll } from "../../../parts/Scroll.tsx";
 import type { NoteView } from "../../../state/contract-types.ts";
 import { useStore } from "../../../state/store.ts";
@@ -126,24 +127,18 @@ function Note({ note }: { readonly note: NoteView }): ReactElement {
 				)}
 				{draft === null && (
 					<>
-						<button
-							type="button"
-							className="button quiet icon"
-							aria-label={editLabels.editNote(text)}
+						<IconButton
+							icon={Pencil}
+							label={editLabels.editNote(text)}
 							title={editLabels.edit}
 							onClick={() => setDraft(text)}
-						>
-							<Pencil aria-hidden="true" />
-						</button>
-						<button
-							type="button"
-							className="button quiet icon"
-							aria-label={editLabels.deleteNote(text)}
+						/>
+						<IconButton
+							icon={Trash2}
+							label={editLabels.deleteNote(text)}
 							title={editLabels.delete}
 							onClick={() => void run.notes.change(note, null)}
-						>
-							<Trash2 aria-hidden="true" />
-						</button>
+						/>
 					</>
 				)}
 			</div>

@@ -4,6 +4,7 @@ import { Check, X } from "lucide-react";
 import { type MouseEvent, type ReactElement, useEffect, useRef, useState } from "react";
 import { contains, inflate } from "../../../../application/drawing/boxes.ts";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
+import { IconButton } from "../../../parts/IconButton.tsx";
 import { useStore } from "../../../state/store.ts";
 import { sentence } from "../../../strings/words.ts";
 import { strings } from "../../../strings.ts";
@@ -76,15 +77,7 @@ export function PartitionPrompt({ onDone }: { readonly onDone: () => void }): Re
 			<button type="button" className="button partition-confirm" onClick={confirm}>
 				<Check aria-hidden="true" /> {labels.partitionPicked(picked.size)}
 			</button>
-			<button
-				type="button"
-				className="button icon"
-				aria-label={labels.clearPicked}
-				title={labels.clearPicked}
-				onClick={close}
-			>
-				<X aria-hidden="true" />
-			</button>
+			<IconButton icon={X} label={labels.clearPicked} className="button icon" hasTooltip onClick={close} />
 		</div>
 	);
 }

@@ -5,6 +5,7 @@ import type { StepReply } from "../../../../../application/contract/step-views.t
 import { runsModule } from "../../../../../shared/projection/program-nodes.ts";
 import { formatPreciseTime } from "../../../../../shared/time-text.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
+import { IconButton } from "../../../../parts/IconButton.tsx";
 import { Scroll } from "../../../../parts/Scroll.tsx";
 import { strings } from "../../../../strings.ts";
 import { canAdvance } from "../../state/run-commands.ts";
@@ -130,17 +131,15 @@ function MoveButton({
 	const [Icon, key, sign] =
 		direction === "previous" ? [ChevronLeft, "ArrowLeft", "←"] : [ChevronRight, "ArrowRight", "→"];
 	return (
-		<button
-			type="button"
+		<IconButton
+			icon={Icon}
+			label={labels[direction]}
 			className="button icon"
-			aria-label={labels[direction]}
 			title={`${labels[direction]} (${sign})`}
 			aria-keyshortcuts={key}
 			aria-disabled={!isPossible}
 			onClick={() => void stepper.move(direction)}
-		>
-			<Icon aria-hidden="true" />
-		</button>
+		/>
 	);
 }
 

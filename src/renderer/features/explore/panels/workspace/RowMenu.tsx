@@ -1,6 +1,7 @@
 /** Handlers that open a row's context menu: right click, the menu key or Shift+F10, and a button. */
 import { MoreHorizontal } from "lucide-react";
 import type { KeyboardEvent, MouseEvent, ReactElement } from "react";
+import { IconButton } from "../../../../parts/IconButton.tsx";
 import { strings } from "../../../../strings.ts";
 import type { ActionTarget } from "../../actions/targets.ts";
 import type { Point } from "../../state/run-state.ts";
@@ -31,15 +32,14 @@ export function rowMenu(target: ActionTarget, name: string, onMenu: OpenMenu): R
 			event.preventDefault();
 		},
 		button: (
-			<button
-				type="button"
+			<IconButton
+				icon={MoreHorizontal}
+				iconPx={17}
+				label={strings.workspace.actions(name)}
 				className="row-more"
 				aria-haspopup="menu"
-				aria-label={strings.workspace.actions(name)}
 				onClick={openUnder}
-			>
-				<MoreHorizontal size={17} aria-hidden="true" />
-			</button>
+			/>
 		),
 	};
 }
