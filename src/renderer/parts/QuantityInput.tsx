@@ -2,6 +2,7 @@
 import { type InputHTMLAttributes, type ReactElement, useState } from "react";
 import { joinQuantity, type QuantityKind, quantityUnits, splitQuantity } from "../../shared/text/quantity-input.ts";
 import { quantityStrings } from "../strings/quantity.ts";
+import { SelectOptions } from "./SelectOptions.tsx";
 import "./quantity-input.css";
 
 const labels = quantityStrings;
@@ -63,11 +64,7 @@ export function QuantityInput({
 					onChange={(event) => change({ amount: written.amount, unit: event.target.value })}
 				>
 					{lacksUnit && <option value="" />}
-					{units.map((choice) => (
-						<option key={choice} value={choice}>
-							{labels.unitName(choice)}
-						</option>
-					))}
+					<SelectOptions choices={units.map((choice) => [choice, labels.unitName(choice)])} />
 				</select>
 			) : (
 				!isWord && (unit || suffix) !== "" && <span className="soft">{unit || suffix}</span>

@@ -1,6 +1,7 @@
 /** The form fields that sweeps and searches share. */
 import { type ReactElement, type ReactNode, useState } from "react";
 import { formatDurationUs } from "../../../shared/units.ts";
+import { SelectOptions } from "../../parts/SelectOptions.tsx";
 import { strings } from "../../strings.ts";
 import { ParameterField } from "../library/ParameterField.tsx";
 import { resolveParameters } from "../library/parameter-values.ts";
@@ -48,11 +49,7 @@ export function VariantField({ lab, form, onChange }: FieldsProps): ReactElement
 				<option value="">{strings.newRun.noVariant}</option>
 				{/* The lab may have been edited since the variant was selected. */}
 				{form.variant !== "" && !variants.some(({ id }) => id === form.variant) && <option>{form.variant}</option>}
-				{variants.map(({ id, title }) => (
-					<option key={id} value={id}>
-						{title}
-					</option>
-				))}
+				<SelectOptions choices={variants.map(({ id, title }) => [id, title])} />
 			</select>
 		</div>
 	);

@@ -6,6 +6,7 @@ import { type FaultKind, faultKindInfo, faultKinds } from "../../../shared/searc
 import type { SearchSpec } from "../../../shared/search/search-spec.ts";
 import { useApp, useRun } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
+import { SelectOptions } from "../../parts/SelectOptions.tsx";
 import { reportUnless } from "../../state/ignore-rejection.ts";
 import { LatestRequest } from "../../state/latest-request.ts";
 import { useStore } from "../../state/store.ts";
@@ -79,11 +80,9 @@ function Search({ lab }: { readonly lab: BatchLab }): ReactElement {
 				>
 					<option value="">{labels.anyCheck}</option>
 					{form.check !== "" && !preview.checks.some(({ id }) => id === form.check) && <option>{form.check}</option>}
-					{preview.checks.map(({ id, shows }) => (
-						<option key={id} value={id}>
-							{shows === "" ? id : `${shows} (${id})`}
-						</option>
-					))}
+					<SelectOptions
+						choices={preview.checks.map(({ id, shows }) => [id, shows === "" ? id : `${shows} (${id})`])}
+					/>
 				</select>
 			</div>
 			<SeedFields {...fieldProps} />

@@ -10,6 +10,7 @@ import { serviceProfiles } from "../../../os/profiles.ts";
 import { valueTitle } from "../../../shared/check/check-sentence.ts";
 import { useApp } from "../../parts/context.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
+import { SelectOptions } from "../../parts/SelectOptions.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { BatchProgress } from "./BatchFrame.tsx";
@@ -106,11 +107,7 @@ export function SweepResults({
 					value={measure}
 					onChange={(event) => store.set({ measure: Number(event.target.value) })}
 				>
-					{[...names.entries()].map(([position, name]) => (
-						<option key={position} value={position}>
-							{name}
-						</option>
-					))}
+					<SelectOptions choices={[...names.entries()]} />
 				</select>
 			</div>
 			{view === "plot" ? <SweepPlot distribution={distribution} /> : <SweepTable distribution={distribution} />}

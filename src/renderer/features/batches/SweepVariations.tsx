@@ -8,6 +8,7 @@ import type { SweepSetting } from "../../../application/lab-editor/forms/sweep-s
 import type { ParameterDescription } from "../../../shared/lab/describe.ts";
 import { IconButton } from "../../parts/IconButton.tsx";
 import { QuantityInput } from "../../parts/QuantityInput.tsx";
+import { SelectOptions } from "../../parts/SelectOptions.tsx";
 import { strings } from "../../strings.ts";
 import { parameterValueText } from "./state/sweep-axes.ts";
 import type { SweepForm } from "./state/sweep-form.ts";
@@ -136,11 +137,7 @@ function VariationCard(props: ValuesProps & { readonly isUnused: boolean; onRemo
 						value={variation.mode}
 						onChange={(event) => onChange({ mode: event.target.value as Variation["mode"] })}
 					>
-						{Object.entries(labels.modes).map(([mode, label]) => (
-							<option key={mode} value={mode}>
-								{label}
-							</option>
-						))}
+						<SelectOptions choices={Object.entries(labels.modes)} />
 					</select>
 				)}
 				<IconButton icon={X} label={labels.remove(parameter.title)} onClick={onRemove} />

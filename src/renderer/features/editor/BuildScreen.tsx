@@ -12,6 +12,7 @@ import { uploadOwnLab } from "../../app/own-labs.ts";
 import { useApp } from "../../parts/context.ts";
 import { NoticeRows } from "../../parts/Notices.tsx";
 import { PickButton } from "../../parts/PickButton.tsx";
+import { SelectOptions } from "../../parts/SelectOptions.tsx";
 import { TopBar } from "../../parts/TopBar.tsx";
 import { readFileKind } from "../../state/file-text.ts";
 import { useStore } from "../../state/store.ts";
@@ -132,11 +133,7 @@ export function SourceList({ label, action, options, initialId = "", onOpen }: S
 			<div className="field">
 				<label htmlFor={fieldId}>{label}</label>
 				<select id={fieldId} className="select" value={chosen.id} onChange={(event) => setChosenId(event.target.value)}>
-					{options.map(({ id, title }) => (
-						<option key={id} value={id}>
-							{title}
-						</option>
-					))}
+					<SelectOptions choices={options.map(({ id, title }) => [id, title])} />
 				</select>
 			</div>
 			<button type="button" className="button" onClick={() => onOpen(chosen.id)}>

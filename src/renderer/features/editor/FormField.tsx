@@ -11,6 +11,7 @@ import { entryOfPath } from "../../../application/lab-editor/outline.ts";
 import { asList, isRawMap, rawAt, stringsAt } from "../../../application/lab-editor/raw-data.ts";
 import { completeField } from "../../../application/lab-editor/text/completion.ts";
 import { QuantityInput } from "../../parts/QuantityInput.tsx";
+import { SelectOptions } from "../../parts/SelectOptions.tsx";
 import { strings } from "../../strings.ts";
 import { useEditing, useEditingState } from "./context.ts";
 import { EndsInput, JitterInput, jitterPattern, WeightsInput } from "./settings/CompoundInputs.tsx";
@@ -194,11 +195,7 @@ function ChoiceSelect(
 				<option value="">{labels.defaultChoice(defaultText(field))}</option>
 			)}
 			{!isListed && <option>{input}</option>}
-			{choices.map(([value, label]) => (
-				<option key={value} value={value}>
-					{label}
-				</option>
-			))}
+			<SelectOptions choices={choices} />
 		</select>
 	);
 }

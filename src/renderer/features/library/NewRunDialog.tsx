@@ -7,6 +7,7 @@ import { formatDurationUs } from "../../../shared/units.ts";
 import { initialSpeed } from "../../maths/speed-scale.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
+import { SelectOptions } from "../../parts/SelectOptions.tsx";
 import { ignoreRejection } from "../../state/ignore-rejection.ts";
 import { strings } from "../../strings.ts";
 import { ParameterField } from "./ParameterField.tsx";
@@ -126,11 +127,7 @@ export function NewRunDialog({
 						onChange={(event) => setVariant(event.target.value)}
 					>
 						<option value="">{labels.noVariant}</option>
-						{description.variants.map(({ id, title }) => (
-							<option key={id} value={id}>
-								{title}
-							</option>
-						))}
+						<SelectOptions choices={description.variants.map(({ id, title }) => [id, title])} />
 					</select>
 					<small id="variant-breaks" className="soft">
 						{freePlay && selectedVariant?.changesCluster === false && modes.onlyScenario}

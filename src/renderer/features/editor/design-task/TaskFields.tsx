@@ -6,6 +6,7 @@ import { type TaskEdits, taskLimits } from "../../../../application/design-task/
 import { taskTimes } from "../../../../application/design-task/task-faults.ts";
 import { type TaskField, type TaskForm, type Tick, ticked } from "../../../../application/design-task/task-form.ts";
 import { QuantityInput } from "../../../parts/QuantityInput.tsx";
+import { SelectOptions } from "../../../parts/SelectOptions.tsx";
 import { strings } from "../../../strings.ts";
 
 const labels = strings.makeTask;
@@ -173,11 +174,7 @@ function Served({ form: { lab, span, spans, servedPercent, limit }, edit }: Fiel
 				/>
 				{labels.percentOf}
 				<select {...inputProps({ key: "span", value: span.name }, edit)} className="select" aria-label={labels.span}>
-					{spans.map(({ name, many }) => (
-						<option key={name} value={name}>
-							{many}
-						</option>
-					))}
+					<SelectOptions choices={spans.map(({ name, many }) => [name, many])} />
 				</select>
 				{labels.within}
 				<QuantityInput

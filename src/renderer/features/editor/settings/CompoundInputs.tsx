@@ -8,6 +8,7 @@ import type { PlainValue } from "../../../../shared/codec.ts";
 import { tryParseNumber } from "../../../../shared/text/typed-text.ts";
 import { IconButton } from "../../../parts/IconButton.tsx";
 import { QuantityInput } from "../../../parts/QuantityInput.tsx";
+import { SelectOptions } from "../../../parts/SelectOptions.tsx";
 import { strings } from "../../../strings.ts";
 import { useEditing, useEditingState } from "../context.ts";
 import { ProblemLine } from "./FieldFrame.tsx";
@@ -33,11 +34,7 @@ export function JitterInput({
 	return (
 		<span className="editor-row">
 			<select id={id} className="select" value={shape} onChange={(event) => choose(event.target.value)}>
-				{Object.entries(labels.jitters).map(([choice, label]) => (
-					<option key={choice} value={choice}>
-						{label}
-					</option>
-				))}
+				<SelectOptions choices={Object.entries(labels.jitters)} />
 			</select>
 			{shape !== "none" && (
 				<QuantityInput

@@ -30,6 +30,7 @@ import {
 import { eventWords, operatorWords, statisticText } from "../../../../shared/check/check-sentence.ts";
 import type { QuantityKind } from "../../../../shared/text/quantity-input.ts";
 import { QuantityInput } from "../../../parts/QuantityInput.tsx";
+import { SelectOptions } from "../../../parts/SelectOptions.tsx";
 import { strings } from "../../../strings.ts";
 import { useEditing, useEditingState } from "../context.ts";
 import { useScenarioState } from "../scenario/context.ts";
@@ -212,11 +213,7 @@ export function SelectField<Choice extends string>(props: SelectFieldProps<Choic
 	return (
 		<FieldFrame id={id} label={label}>
 			<select id={id} className="select" value={value} onChange={(event) => onChange(event.target.value as Choice)}>
-				{choices.map((choice) => (
-					<option key={choice} value={choice}>
-						{nameOf(choice)}
-					</option>
-				))}
+				<SelectOptions choices={choices.map((choice) => [choice, nameOf(choice)])} />
 			</select>
 		</FieldFrame>
 	);

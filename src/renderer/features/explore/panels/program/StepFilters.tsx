@@ -3,6 +3,7 @@ import { X } from "lucide-react";
 import type { ReactElement } from "react";
 import { runsOnlyModules } from "../../../../../shared/projection/program-nodes.ts";
 import { useRun } from "../../../../parts/context.ts";
+import { SelectOptions } from "../../../../parts/SelectOptions.tsx";
 import { useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
 
@@ -30,11 +31,7 @@ export function StepFilters(): ReactElement {
 				onChange={({ target }) => programSteps.filter({ node: target.value === "" ? null : Number(target.value) })}
 			>
 				<option value="">{labels.allNodes}</option>
-				{programNodes.map((programNode) => (
-					<option key={programNode} value={programNode}>
-						{plan.nodes[programNode]?.name}
-					</option>
-				))}
+				<SelectOptions choices={programNodes.map((programNode) => [programNode, plan.nodes[programNode]?.name])} />
 			</select>
 			<select
 				className="select"
@@ -44,11 +41,7 @@ export function StepFilters(): ReactElement {
 				onChange={({ target }) => void stepper.showType(target.value === "" ? null : target.value)}
 			>
 				<option value="">{labels.allTypes}</option>
-				{reply?.messageTypes.map((type) => (
-					<option key={type} value={type}>
-						{type}
-					</option>
-				))}
+				<SelectOptions choices={(reply?.messageTypes ?? []).map((type) => [type, type])} />
 			</select>
 			{reply?.stateProblem == null && !runsOnlyModules(plan) && (
 				<label title={labels.skipHint}>
