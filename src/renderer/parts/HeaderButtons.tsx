@@ -24,7 +24,7 @@ export function HeaderButtons(): ReactElement {
 				<Sun size={18} className="when-dark" aria-hidden="true" />
 				<Moon size={18} className="when-light" aria-hidden="true" />
 			</button>
-			<IconButton icon={CircleHelp} iconPx={18} label={strings.help.title} hasTooltip onClick={() => app.openHelp()} />
+			<IconButton icon={CircleHelp} label={strings.help.title} hasTooltip onClick={() => app.openHelp()} />
 		</>
 	);
 }

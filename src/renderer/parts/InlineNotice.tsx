@@ -57,7 +57,7 @@ export function InlineNotice(): ReactElement {
 							</button>
 						)}
 					</div>
-					<IconButton icon={X} iconPx={15} label={strings.app.dismiss} onClick={() => app.messages.clearRejection()} />
+					<IconButton icon={X} label={strings.app.dismiss} onClick={() => app.messages.clearRejection()} />
 				</div>
 			)}
 		</div>

@@ -44,7 +44,6 @@ export function Jobs(): ReactElement {
 						</div>
 						<IconButton
 							icon={X}
-							iconPx={15}
 							label={state === "running" ? strings.app.cancel : strings.app.dismiss}
 							onClick={() => app.jobs.dismiss(job.id)}
 						/>

@@ -43,7 +43,6 @@ export function ParameterField({
 						{labels.changed(defaultText)}
 						<IconButton
 							icon={RotateCcw}
-							iconPx={14}
 							label={labels.reset(parameter.title)}
 							hasTooltip
 							onClick={() => onChange(null)}

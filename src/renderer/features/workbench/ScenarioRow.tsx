@@ -25,7 +25,6 @@ export function ScenarioRow(): ReactElement {
 			<span className="number">{labels.seed(seed)}</span>
 			<IconButton
 				icon={Dices}
-				iconPx={17}
 				label={labels.nextSeed}
 				hasTooltip
 				onClick={() => void workbench.changeScenario({ seed: seed + 1 })}

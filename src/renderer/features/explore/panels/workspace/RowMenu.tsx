@@ -34,7 +34,6 @@ export function rowMenu(target: ActionTarget, name: string, onMenu: OpenMenu): R
 		button: (
 			<IconButton
 				icon={MoreHorizontal}
-				iconPx={17}
 				label={strings.workspace.actions(name)}
 				className="row-more"
 				aria-haspopup="menu"
