@@ -150,6 +150,26 @@ export function isUnloggedBug(error: unknown): boolean {
 	return !(error instanceof QuorateError) || (error.code === "internal" && !error.isLogged);
 }
 
+/** Null if `action` refuses its input, such as a lab that does not compile. A bug is thrown on. */
+export function unlessInvalid<Result>(action: () => Result): Result | null {
+	try {
+		return action();
+	} catch (error) {
+		if (error instanceof QuorateError && !isUnloggedBug(error)) return null;
+		throw error;
+	}
+}
+
+/** Null for any `QuorateError`, including a failed assertion, which a forged or old file can cause. */
+export function nullOnError<Result>(action: () => Result): Result | null {
+	try {
+		return action();
+	} catch (error) {
+		if (error instanceof QuorateError) return null;
+		throw error;
+	}
+}
+
 /** Checks an invariant, also in production. A violation ends the run immediately and saves its seed and log. */
 export function assert(condition: unknown, message: string): asserts condition {
 	if (!condition) fail(message);

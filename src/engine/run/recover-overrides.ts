@@ -2,7 +2,7 @@
 
 import { formatHiddenFault } from "../../shared/command/hidden-fault.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
-import { QuorateError } from "../../shared/errors.ts";
+import { nullOnError } from "../../shared/errors.ts";
 import { compileLab, type LabOverrides } from "../../shared/lab/compile.ts";
 import type { Plan, ScheduledCommand } from "../../shared/plan/plan.ts";
 import { formatDurationUs } from "../../shared/units.ts";
@@ -36,14 +36,9 @@ const scenarioLineOf = ({ atUs, line }: ScheduledCommand): string => `${formatDu
 /** Restores `addedCommands` in a stored plan. If the lab no longer compiles, all commands count as the scenario's. */
 export function withAddedCommands(services: ServiceTables, plan: Plan, labText: string): Plan {
 	if (plan.story.length === 0) return plan;
-	try {
-		const lines = new Set(addedCommandLines(services, plan, labText));
-		const addedCommands = plan.story.filter((command) => lines.has(scenarioLineOf(command)));
-		return addedCommands.length === 0 ? plan : { ...plan, addedCommands };
-	} catch (error) {
-		if (error instanceof QuorateError) return plan;
-		throw error;
-	}
+	const lines = new Set(nullOnError(() => addedCommandLines(services, plan, labText)));
+	const addedCommands = plan.story.filter((command) => lines.has(scenarioLineOf(command)));
+	return addedCommands.length === 0 ? plan : { ...plan, addedCommands };
 }
 
 /**

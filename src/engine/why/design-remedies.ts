@@ -6,6 +6,7 @@
 import { testSpec } from "../../application/batch/test-spec.ts";
 import { parseScheduled } from "../../shared/command/command-grammar.ts";
 import { joinWithAnd } from "../../shared/command/wording.ts";
+import { unlessInvalid } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { SearchFailure } from "../../shared/search/search-spec.ts";
 import type { EngineContext, ServiceTables } from "../context.ts";
@@ -14,14 +15,7 @@ import type { LabText } from "../run/lab-text.ts";
 import { prepareSearch, type SearchSetup } from "../search/search-setup.ts";
 import { runSeed, type Trial, trialRun } from "../search/seed-search.ts";
 import { configWithDefaults } from "../services/unsafe-settings.ts";
-import {
-	editsTowards,
-	identityOf,
-	type LabChange,
-	labChanges,
-	settingValueText,
-	unlessInvalid,
-} from "./lab-changes.ts";
+import { editsTowards, identityOf, type LabChange, labChanges, settingValueText } from "./lab-changes.ts";
 import { otherValues } from "./other-values.ts";
 
 const changesMax = 12;

@@ -5,7 +5,7 @@ import type { PlainValue } from "../../shared/codec.ts";
 import { joinWithAnd } from "../../shared/command/wording.ts";
 import { isOpenSetting, readTask } from "../../shared/design/task.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
-import { isUnloggedBug, QuorateError } from "../../shared/errors.ts";
+import { unlessInvalid } from "../../shared/errors.ts";
 import type { LabOverrides } from "../../shared/lab/compile.ts";
 import { appliesTo } from "../../shared/lab/service-needs.ts";
 import { isConfigMap } from "../../shared/lab/settings.ts";
@@ -32,16 +32,6 @@ export interface SettingEdit {
 	readonly key: string;
 	readonly value: PlainValue | undefined;
 	readonly meaning?: string | undefined;
-}
-
-/** Null if the lab does not compile, as when a command names a node that the change removes. */
-export function unlessInvalid<Result>(compile: () => Result): Result | null {
-	try {
-		return compile();
-	} catch (error) {
-		if (error instanceof QuorateError && !isUnloggedBug(error)) return null;
-		throw error;
-	}
 }
 
 const isSame = (a: PlainValue | undefined, b: PlainValue | undefined): boolean =>

@@ -1,6 +1,7 @@
 /** Other values for a lab's parameters, or a design task's open settings, that change only how a service works. Pure. */
 
 import { type DesignTask, isOpenSetting, readTask } from "../../shared/design/task.ts";
+import { unlessInvalid } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
 import type { ParameterFile } from "../../shared/lab/schema.ts";
 import { appliesTo } from "../../shared/lab/service-needs.ts";
@@ -20,7 +21,6 @@ import {
 	type SettingEdit,
 	settingChange,
 	settingText,
-	unlessInvalid,
 } from "./lab-changes.ts";
 
 /** The changes of one parameter or setting, the most promising first. Each is compiled only when it is asked for. */

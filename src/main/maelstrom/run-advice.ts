@@ -4,7 +4,7 @@
  */
 
 import type { NodeError, RunSummary } from "../../engine/search/run-summary.ts";
-import { QuorateError } from "../../shared/errors.ts";
+import { nullOnError } from "../../shared/errors.ts";
 import type { SandboxObstacle } from "../../shared/events/recorded-texts.ts";
 import type { SourceFiles } from "../../shared/program/attached-files.ts";
 import { isPythonPath, isScriptPath, isTypeScriptPath, isWasmPath } from "../../shared/program/source-path.ts";
@@ -97,14 +97,11 @@ const unavailablePattern = /\b(Deno\.|Bun\.|Intl\.|WebAssembly\.|fetch\(|process
 /** Whether a file of `--bin` shows no sign of needing more than the sandbox has. In doubt, false. */
 export function seemsToFitSandbox(path: string): boolean {
 	if (!isScriptPath(path)) return false;
-	try {
-		return [...readProgram(path).files.values()].every(
-			(source) =>
-				!unavailablePattern.test(source) &&
-				[...source.matchAll(bareImportPattern)].every(([, name = ""]) => usableModules.includes(name)),
-		);
-	} catch (error) {
-		if (error instanceof QuorateError) return false;
-		throw error;
-	}
+	const program = nullOnError(() => readProgram(path));
+	if (program === null) return false;
+	return [...program.files.values()].every(
+		(source) =>
+			!unavailablePattern.test(source) &&
+			[...source.matchAll(bareImportPattern)].every(([, name = ""]) => usableModules.includes(name)),
+	);
 }

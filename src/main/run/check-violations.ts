@@ -12,7 +12,7 @@ import { serviceProfiles } from "../../os/registry.ts";
 import { allMilli, type Check, programErrorsCheck } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
 import { readStoredResult } from "../../shared/check/result.ts";
-import { QuorateError } from "../../shared/errors.ts";
+import { nullOnError } from "../../shared/errors.ts";
 import { readUs, recordAtWord, recordKindWord } from "../../shared/events/event-record.ts";
 import { checkLabel, failureOnsetText, failureText, readFailedResult } from "../../shared/overview/failure-text.ts";
 import type { CheckFailure } from "../../shared/overview/health.ts";
@@ -55,15 +55,12 @@ interface FollowedCheck {
 
 /** Null if no single event violates the check, or if it is invalid, which happens only in a forged file. */
 function followCheck(checkPlan: CheckPlan, plan: Plan, services: ServiceRegistry): FollowedCheck | null {
-	try {
+	return nullOnError(() => {
 		const check = parseCheck(checkPlan.expression, plan);
 		if (!isViolatedByOneEvent(check)) return null;
 		const fold = createFoldForCheck(check, checkPlan, plan, services);
 		return { checkPlan, fold, kind: check.subject.kind };
-	} catch (error) {
-		if (error instanceof QuorateError) return null;
-		throw error;
-	}
+	});
 }
 
 function failureOf(happened: string, checkPlan: CheckPlan): Omit<Telling, "topic"> {

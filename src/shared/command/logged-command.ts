@@ -1,5 +1,5 @@
 /** Parses the canonical lines that events and saved sessions hold, so that their readers need no syntax. Pure. */
-import { QuorateError } from "../errors.ts";
+import { nullOnError } from "../errors.ts";
 import type { DecodedEvent } from "../events/event-record.ts";
 import { decodeOrNull } from "../events/preview.ts";
 import { parseRefusal } from "../events/recorded-texts.ts";
@@ -24,12 +24,7 @@ export function loggedCommandOf({ kind, atUs, fields, body }: DecodedEvent): Log
 
 /** Null for an invalid line, which a file can contain. */
 export function parseLoggedRule(line: string, plan: Plan): Rule | null {
-	try {
-		return parseRule(line, plan);
-	} catch (error) {
-		if (error instanceof QuorateError) return null;
-		throw error;
-	}
+	return nullOnError(() => parseRule(line, plan));
 }
 
 /**

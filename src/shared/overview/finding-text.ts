@@ -7,7 +7,7 @@ import { allMilli, type Check, type FactFilter, type Operator, type Subject } fr
 import { parseCheck } from "../check/check-grammar.ts";
 import { valueText } from "../check/value-text.ts";
 import { countedEvents } from "../command/fault-events.ts";
-import { isUnloggedBug, QuorateError } from "../errors.ts";
+import { unlessInvalid } from "../errors.ts";
 import type { Finding } from "../events/recorded-texts.ts";
 import type { Plan } from "../plan/plan.ts";
 import { pluralise } from "../plural.ts";
@@ -144,12 +144,7 @@ export function measurementText(finding: Finding, check: Check, plan: Plan): str
 }
 
 export function tryParseCheck(expression: string, plan: Plan): Check | null {
-	try {
-		return parseCheck(expression, plan);
-	} catch (error) {
-		if (error instanceof QuorateError && !isUnloggedBug(error)) return null;
-		throw error;
-	}
+	return unlessInvalid(() => parseCheck(expression, plan));
 }
 
 /** Without a capital or a full stop. */

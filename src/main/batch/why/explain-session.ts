@@ -4,12 +4,12 @@ import { type Explanation, noFaultFindings, type Obstacle } from "../../../appli
 import { lessonTitleFile } from "../../../application/session/session.ts";
 import { toHex } from "../../../core/digest.ts";
 import { Explainer } from "../../../engine/why/explainer.ts";
-import { unlessInvalid } from "../../../engine/why/lab-changes.ts";
 import type { SavedRun } from "../../../engine/why/saved-run.ts";
 import { defaultRunsMax } from "../../../engine/why/saved-run.ts";
 import { serviceTables } from "../../../os/registry.ts";
 import { checkDescription } from "../../../shared/check/check.ts";
 import { readStoredResult } from "../../../shared/check/result.ts";
+import { unlessInvalid } from "../../../shared/errors.ts";
 import { TurningPointFold } from "../../../shared/overview/turning-point-fold.ts";
 import { runsProcess } from "../../../shared/projection/program-nodes.ts";
 import { externalCommands } from "../../run/external-commands.ts";

@@ -5,7 +5,7 @@ import { CheckSet } from "../../../core/checks/check-set.ts";
 import { registry, serviceProfiles } from "../../../os/registry.ts";
 import { checkDescription } from "../../../shared/check/check.ts";
 import { readStoredResult } from "../../../shared/check/result.ts";
-import { QuorateError } from "../../../shared/errors.ts";
+import { nullOnError } from "../../../shared/errors.ts";
 import { readUs, recordAtWord, recordKindWord } from "../../../shared/events/event-record.ts";
 import { checkLabel, failureOnsetText, readFailedResult } from "../../../shared/overview/failure-text.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
@@ -100,7 +100,8 @@ export function* readCheckResults(
 ): Generator<"", readonly RecordedCheckResult[]> {
 	const { head } = branch;
 	if (head.finished || head.verdicts.length > 0) return head.verdicts;
-	const checks = createChecks(source.plan);
+	// The plan's checks are invalid only in a forged file.
+	const checks = nullOnError(() => new CheckSet(source.plan, registry));
 	if (checks === null) return [];
 	let scannedCount = 0;
 	for (const { words, start, index } of source.events({ branch: branch.branch })) {
@@ -108,16 +109,6 @@ export function* readCheckResults(
 		if (checks.kindIds.has(words[start + recordKindWord] as number)) checks.onEvent(words, start, index);
 	}
 	return checks.verdicts(head.untilUs) as unknown as readonly RecordedCheckResult[];
-}
-
-/** Null if the plan's checks are invalid, which happens only in a forged file. */
-function createChecks(plan: Plan): CheckSet | null {
-	try {
-		return new CheckSet(plan, registry);
-	} catch (error) {
-		if (error instanceof QuorateError) return null;
-		throw error;
-	}
 }
 
 /** The earliest evidence of each failed check, in time order. */

@@ -6,7 +6,7 @@
 import { compileLabText, recoverOverrides } from "../../../engine/run/recover-overrides.ts";
 import { serviceTables } from "../../../os/registry.ts";
 import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
-import { QuorateError } from "../../../shared/errors.ts";
+import { nullOnError } from "../../../shared/errors.ts";
 import { toStoredPlan } from "../../../shared/plan/plan.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
 import { labIds, readLab } from "../../run/lab-catalog.ts";
@@ -17,6 +17,7 @@ import type { ExportSource } from "../source.ts";
 export function rerunCommand(source: ExportSource, branch: number): string | null {
 	const { plan, header, labText } = source;
 	if (labText === undefined || !isReproducible(source, branch)) return null;
+	// The lab does not compile if the file is forged, or from another Quorate version.
 	return nullOnError(() => {
 		if (!labIds().includes(plan.labId) || readLab(plan.labId).text !== labText) return null;
 		const setup = recoverOverrides(serviceTables, plan, labText);
@@ -36,14 +37,4 @@ function isReproducible(source: ExportSource, branch: number): boolean {
 	if (branch !== 0 || !finished || untilUs !== source.plan.untilUs || (source.damage ?? null) !== null) return false;
 	for (const { origin } of source.commands(branch)) if (origin !== "lab" && origin !== "rule") return false;
 	return true;
-}
-
-/** Returns null if the lab does not compile: the file is forged, or from another Quorate version. */
-function nullOnError<Result>(action: () => Result): Result | null {
-	try {
-		return action();
-	} catch (error) {
-		if (error instanceof QuorateError) return null;
-		throw error;
-	}
 }

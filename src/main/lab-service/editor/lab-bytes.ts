@@ -1,7 +1,7 @@
 /** Converts between a lab file's bytes and the editor's document, so that an unchanged text gives the same bytes. */
 
 import { type LabDocument, labCharsMax } from "../../../application/contract/editor-calls.ts";
-import { QuorateError } from "../../../shared/errors.ts";
+import { nullOnError, QuorateError } from "../../../shared/errors.ts";
 import { encodeSource } from "../../../shared/text/python-encoding.ts";
 import { type DecodedText, decodeTextFile, type TextEncoding } from "../../../shared/text/text-decoding.ts";
 
@@ -35,13 +35,8 @@ const encoders: { readonly [Encoding in TextEncoding]: (text: string) => Uint8Ar
 };
 
 function readsBackAs(bytes: Uint8Array, text: string, fileName: string): DecodedText | null {
-	try {
-		const decoded = decodeTextFile(bytes, fileName);
-		return decoded.text === text ? decoded : null;
-	} catch (error) {
-		if (error instanceof QuorateError) return null;
-		throw error;
-	}
+	const decoded = nullOnError(() => decodeTextFile(bytes, fileName));
+	return decoded?.text === text ? decoded : null;
 }
 
 /**

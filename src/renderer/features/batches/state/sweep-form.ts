@@ -12,7 +12,7 @@ import { offeredMeasures } from "../../../../application/lab-editor/offered-meas
 import { serviceProfiles } from "../../../../os/profiles.ts";
 import { formatCheckForm } from "../../../../shared/check/check-form.ts";
 import { parseValueExpression } from "../../../../shared/check/value-expression.ts";
-import { QuorateError } from "../../../../shared/errors.ts";
+import { nullOnError, QuorateError } from "../../../../shared/errors.ts";
 import type { LabDescription, ParameterDescription } from "../../../../shared/lab/describe.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { contentLines } from "../../../../shared/text/typed-text.ts";
@@ -52,13 +52,9 @@ export function suggestMeasures(plan: Plan, commands: readonly string[] = []): r
 			.replace(/\s*(<=|>=|==|!=|<|>)\s*\S+/, ""),
 	);
 	const valid = fromChecks.flatMap((expression) => {
-		try {
-			const { subject, comparison } = parseValueExpression(expression, plan);
-			return comparison === null ? [{ expression, isContinuous: continuousSubjects.includes(subject.kind) }] : [];
-		} catch (error) {
-			if (error instanceof QuorateError) return [];
-			throw error;
-		}
+		const parsed = nullOnError(() => parseValueExpression(expression, plan));
+		if (parsed === null || parsed.comparison !== null) return [];
+		return [{ expression, isContinuous: continuousSubjects.includes(parsed.subject.kind) }];
 	});
 	const scenario = [...plan.story, ...(plan.hiddenFaults ?? [])].map(({ line }) => line);
 	const offered = offeredMeasures(plan, serviceProfiles, [...scenario, ...commands])

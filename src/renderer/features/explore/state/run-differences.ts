@@ -11,7 +11,7 @@ import { commandClause } from "../../../../shared/command/command-sentence.ts";
 import { isSkipLine } from "../../../../shared/command/descriptors/skip.ts";
 import { remainingStory, skippedBy } from "../../../../shared/command/skipped-commands.ts";
 import { canonicalJson } from "../../../../shared/encoding/canonical-json.ts";
-import { isUnloggedBug, QuorateError } from "../../../../shared/errors.ts";
+import { unlessInvalid } from "../../../../shared/errors.ts";
 import { findingText } from "../../../../shared/overview/finding-text.ts";
 import { isEndless } from "../../../../shared/plan/free-play.ts";
 import type { Plan, ScheduledCommand } from "../../../../shared/plan/plan.ts";
@@ -201,12 +201,7 @@ function commandTexts(commands: readonly ScheduledCommand[], plan: Plan): readon
 
 /** A file may hold a line that does not fit its plan. */
 function clauseOrLine(line: string, plan: Plan): string {
-	try {
-		return commandClause(line, plan) ?? line;
-	} catch (error) {
-		if (error instanceof QuorateError && !isUnloggedBug(error)) return line;
-		throw error;
-	}
+	return unlessInvalid(() => commandClause(line, plan)) ?? line;
 }
 
 /**

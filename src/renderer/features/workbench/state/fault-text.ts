@@ -1,19 +1,9 @@
 /** Turns scenario lines and the explanations of failures into sentences. Pure. */
 import { parseLiveLine, parseScheduled } from "../../../../shared/command/command-grammar.ts";
 import { commandSentence } from "../../../../shared/command/command-sentence.ts";
-import { isUnloggedBug, QuorateError } from "../../../../shared/errors.ts";
+import { unlessInvalid } from "../../../../shared/errors.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { CauseFault } from "../../../../shared/search/search-spec.ts";
-
-/** @returns null if the line does not fit the plan any more */
-function unlessInvalid<Result>(parse: () => Result): Result | null {
-	try {
-		return parse();
-	} catch (error) {
-		if (error instanceof QuorateError && !isUnloggedBug(error)) return null;
-		throw error;
-	}
-}
 
 /**
  * Falls back to the line itself.
