@@ -9,7 +9,7 @@ import type { ImportGraph } from "./import-graph.ts";
 type Levels = readonly (readonly string[])[];
 
 const sharedLevels: Levels = [
-	["errors.ts", "group-by.ts", "newer-format.ts", "serial-queue.ts"],
+	["count-leading.ts", "errors.ts", "group-by.ts", "newer-format.ts", "serial-queue.ts"],
 	["program", "text"],
 	["units.ts"],
 	["encoding", "plural.ts", "time-text.ts"],

@@ -1,5 +1,8 @@
+/** Searches lists that are sorted by time. Pure. */
+import { countLeading } from "../count-leading.ts";
+
 /**
- * The number of items up to and including `atUs`. Pure.
+ * The number of items up to and including `atUs`.
  * @param items in order of their time
  */
 export function countUntil<Item>(
@@ -7,11 +10,5 @@ export function countUntil<Item>(
 	atUs: number,
 	timeOf: (item: Item) => number = Number,
 ): number {
-	let [low, high] = [0, items.length];
-	while (low < high) {
-		const middle = (low + high) >>> 1;
-		if (timeOf(items[middle] as Item) <= atUs) low = middle + 1;
-		else high = middle;
-	}
-	return low;
+	return countLeading(items, (item) => timeOf(item) <= atUs);
 }

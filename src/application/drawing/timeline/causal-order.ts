@@ -1,4 +1,5 @@
 /** A logical time axis: Lamport timestamps spaced evenly by rank. Pure. */
+import { countLeading } from "../../../shared/count-leading.ts";
 
 export interface TimestampedEvent {
 	readonly lamport: number;
@@ -17,15 +18,6 @@ export function buildCausalOrder(events: readonly TimestampedEvent[]): CausalOrd
 	const lastRank = Math.max(1, stamps.length - 1);
 	return {
 		stamps,
-		ratioOf: (lamport) => {
-			let low = 0;
-			let high = stamps.length;
-			while (low < high) {
-				const middle = (low + high) >>> 1;
-				if ((stamps[middle] as number) < lamport) low = middle + 1;
-				else high = middle;
-			}
-			return Math.min(1, low / lastRank);
-		},
+		ratioOf: (lamport) => Math.min(1, countLeading(stamps, (stamp) => stamp < lamport) / lastRank),
 	};
 }

@@ -3,6 +3,8 @@
  * the positions of events, the spans of bands, and the cut at the selected time. In logical time, events are ordered by
  * rank: their Lamport timestamp or the sum of their vector clock. Pure.
  */
+
+import { countLeading } from "../../../shared/count-leading.ts";
 import type { Band } from "../bands.ts";
 import { xOf } from "../time-scale.ts";
 import { buildCausalOrder } from "./causal-order.ts";
@@ -235,12 +237,5 @@ function spanEndX(lane: readonly LanePosition[], precedingCount: number, edgePx:
 
 /** Number of lane events before `atUs`. */
 function countBefore(lane: readonly LanePosition[], atUs: number): number {
-	let low = 0;
-	let high = lane.length;
-	while (low < high) {
-		const middle = (low + high) >>> 1;
-		if ((lane[middle] as LanePosition).atUs < atUs) low = middle + 1;
-		else high = middle;
-	}
-	return low;
+	return countLeading(lane, (position) => position.atUs < atUs);
 }

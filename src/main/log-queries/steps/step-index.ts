@@ -2,6 +2,7 @@
  * Divides the events of program nodes into steps. It reads only the log, so it works for runs that cannot be repeated.
  */
 import { stepTypesMax } from "../../../application/contract/step-views.ts";
+import { countLeading } from "../../../shared/count-leading.ts";
 import { kindId, offsetOf } from "../../../shared/events/event-record.ts";
 import { crashReasons, type EventKind } from "../../../shared/events/event-schema.ts";
 import type { NodePlan, Plan } from "../../../shared/plan/plan.ts";
@@ -48,15 +49,7 @@ export const isCommandedCrash = (event: StoredEvent): boolean =>
 
 /** The number of steps that start at or before a point. */
 export function countUpTo(steps: readonly LogPoint[], { atUs, index }: LogPoint): number {
-	let low = 0;
-	let high = steps.length;
-	while (low < high) {
-		const middle = (low + high) >>> 1;
-		const step = steps[middle] as LogPoint;
-		if (step.atUs <= atUs && step.index <= index) low = middle + 1;
-		else high = middle;
-	}
-	return low;
+	return countLeading(steps, (step) => step.atUs <= atUs && step.index <= index);
 }
 
 export class StepIndex {

@@ -5,6 +5,7 @@
 
 import type { CallRequest } from "../../../../application/contract/calls.ts";
 import { type EventPage, type PagedEvent, readEventPage } from "../../../../application/contract/event-page.ts";
+import { countLeading } from "../../../../shared/count-leading.ts";
 import { matchesSearch, type SearchQuery } from "../../../../shared/events/search-query.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { eventText } from "../../../../shared/projection/event-text.ts";
@@ -67,24 +68,12 @@ export function peerOf({ fields }: PagedEvent): number {
 
 /** Row of the last event at or before `atUs`; -1 if none. */
 export function lastAtOrBefore(rows: readonly EventRow[], atUs: number): number {
-	return lastWhere(rows, ({ event }) => event.atUs <= atUs);
+	return countLeading(rows, ({ event }) => event.atUs <= atUs) - 1;
 }
 
 /** Row of the last event with an index up to `index`; -1 if none. */
 export function lastUpTo(rows: readonly EventRow[], index: number): number {
-	return lastWhere(rows, ({ event }) => event.index <= index);
-}
-
-/** Binary search for the last row that satisfies `isBefore`; -1 if none. */
-function lastWhere(rows: readonly EventRow[], isBefore: (row: EventRow) => boolean): number {
-	let low = 0;
-	let high = rows.length;
-	while (low < high) {
-		const middle = (low + high) >>> 1;
-		if (isBefore(rows[middle] as EventRow)) low = middle + 1;
-		else high = middle;
-	}
-	return low - 1;
+	return countLeading(rows, ({ event }) => event.index <= index) - 1;
 }
 
 export class EventFeed {
