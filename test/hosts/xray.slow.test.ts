@@ -38,7 +38,7 @@ test("log.xray of a file save lists the laptop first, and a majority of servers 
 			fromUs,
 			toUs,
 		});
-	const { machines, hops, truncated } = await xray(3_000_000, 5_000_000);
+	const { machines, truncated } = await xray(3_000_000, 5_000_000);
 	const byName = new Map(machines.map((machine) => [plan.nodes[machine.node]?.name ?? "", machine]));
 	expect(truncated).toBe(false);
 	expect([...byName.keys()][0]).toBe("laptop");
@@ -47,7 +47,7 @@ test("log.xray of a file save lists the laptop first, and a majority of servers 
 		(name) => (byName.get(name)?.diskWrites ?? 0) > 0 && (byName.get(name)?.diskSyncs ?? 0) > 0,
 	);
 	expect(writers.length).toBeGreaterThanOrEqual(2);
-	expect(machines.reduce((sum, { sent }) => sum + sent, 0)).toBe(hops.reduce((sum, { messages }) => sum + messages, 0));
+	expect(machines.reduce((sum, { sent }) => sum + sent, 0)).toBeGreaterThan(0);
 	expect(machines.reduce((sum, { received }) => sum + received, 0)).toBeGreaterThan(0);
 	// At the start of the request only the laptop is involved.
 	expect((await xray(3_000_000, 3_000_000)).machines.map(({ node }) => plan.nodes[node]?.name)).toEqual(["laptop"]);
@@ -56,7 +56,6 @@ test("log.xray of a file save lists the laptop first, and a majority of servers 
 		await client.call("log.xray", { runId: run.id, traceNode: 0, traceSequence: 999_999, fromUs: 0, toUs: 5_000_000 }),
 	).toEqual({
 		machines: [],
-		hops: [],
 		truncated: false,
 	});
 });

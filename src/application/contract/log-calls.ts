@@ -286,7 +286,6 @@ export const logCalls = {
 				}),
 				nodesMax,
 			),
-			hops: list(z.strictObject({ from: nodeIndex, to: nodeIndex, messages: count }), 2_000),
 			/** The scan hit its limit. */
 			truncated: z.boolean(),
 		}),
@@ -306,8 +305,6 @@ export const logCalls = {
 			/** Durations of finished requests (root spans) in microseconds, as 32-bit floats. */
 			p50Us: bytes(65_536),
 			p99Us: bytes(65_536),
-			spansOk: bytes(65_536),
-			spansFailed: bytes(65_536),
 			delivered: bytes(65_536),
 			lost: bytes(65_536),
 		}),

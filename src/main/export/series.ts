@@ -4,7 +4,6 @@
  */
 import type { CallReply } from "../../application/contract/calls.ts";
 import { offsetOf, readUs } from "../../shared/events/event-record.ts";
-import { spanStatuses } from "../../shared/events/event-schema.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { atUsOf, idOf, kindOf, nodeOf } from "../session-store/log-location.ts";
 import type { EventQuery, StoredEvent } from "../session-store/reader.ts";
@@ -31,8 +30,6 @@ const startedSequenceOffset = offsetOf("spanStarted", "spanSequence");
 const parentSequenceOffset = offsetOf("spanStarted", "parentSequence");
 const finishedSequenceOffset = offsetOf("spanFinished", "spanSequence");
 const spanStartedOffset = offsetOf("spanFinished", "startedUs");
-const spanStatusOffset = offsetOf("spanFinished", "status");
-const okStatus = spanStatuses.indexOf("ok");
 /** Sample limit per point. On reaching it, every second sample is dropped. */
 const latenciesMax = 4_096;
 
@@ -62,8 +59,6 @@ class LatencySample {
 interface Sums {
 	readonly busyUs: Float64Array;
 	readonly latencies: (LatencySample | undefined)[];
-	readonly spansOk: Float32Array;
-	readonly spansFailed: Float32Array;
 	readonly delivered: Float32Array;
 	readonly lost: Float32Array;
 }
@@ -122,8 +117,6 @@ export class SeriesFold {
 		this.#sums = {
 			busyUs: new Float64Array(this.#lanes.length * points),
 			latencies: new Array<LatencySample | undefined>(points).fill(undefined),
-			spansOk: new Float32Array(points),
-			spansFailed: new Float32Array(points),
 			delivered: new Float32Array(points),
 			lost: new Float32Array(points),
 		};
@@ -155,7 +148,6 @@ export class SeriesFold {
 				return;
 			case idOf.spanFinished: {
 				if (!isRequestEnd) return;
-				addAt(event.words[event.start + spanStatusOffset] === okStatus ? sums.spansOk : sums.spansFailed, point, 1);
 				const latencies = sums.latencies[point] ?? new LatencySample();
 				latencies.add(atUs - readUs(event.words, event.start + spanStartedOffset));
 				sums.latencies[point] = latencies;
@@ -200,8 +192,6 @@ export class SeriesFold {
 			utilisation: bytesOf(utilisation),
 			p50Us: bytesOf(p50),
 			p99Us: bytesOf(p99),
-			spansOk: bytesOf(sums.spansOk),
-			spansFailed: bytesOf(sums.spansFailed),
 			delivered: bytesOf(sums.delivered),
 			lost: bytesOf(sums.lost),
 		};

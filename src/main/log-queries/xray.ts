@@ -7,6 +7,7 @@ import type { CallReply, CallRequest } from "../../application/contract/calls.ts
 import { offsetOf, offsetsOf, readUs } from "../../shared/events/event-record.ts";
 import { atUsOf, idOf, kindOf, nodeOf } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
+import { readWord } from "./message-keys.ts";
 import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 
 type Xray = CallReply<"log.xray">;
@@ -23,7 +24,6 @@ const scanEventsMax = 400_000;
 const afterFinishEventsMax = 20_000;
 const messagesMax = 100_000;
 
-const readWord = ({ words, start }: StoredEvent, offset: number): number => words[start + offset] as number;
 const zeroCounts = (): Counts => ({ received: 0, sent: 0, computeUs: 0, diskWrites: 0, diskSyncs: 0, diskReads: 0 });
 /** Events that invoke a handler and so start a new step. */
 const stepStartKinds: ReadonlySet<number> = new Set([
@@ -48,7 +48,6 @@ class XrayScan {
 	readonly #spans = new Set<string>();
 	readonly #steps = new Map<number, Step>();
 	readonly #workByNode = new Map<number, Counts & { firstUs: number; lastUs: number }>();
-	readonly #hops = new Map<string, { from: number; to: number; messages: number }>();
 	isFinished = false;
 
 	constructor(request: { readonly traceNode: number; readonly traceSequence: number }) {
@@ -74,7 +73,7 @@ class XrayScan {
 		const machines = [...this.#workByNode]
 			.map(([node, counts]) => ({ node, ...counts }))
 			.sort((a, b) => a.firstUs - b.firstUs || a.node - b.node);
-		return { machines, hops: [...this.#hops.values()].slice(0, 2_000), truncated };
+		return { machines, truncated };
 	}
 
 	#count(event: StoredEvent, kind: number, node: number, step: Step): void {
@@ -89,7 +88,6 @@ class XrayScan {
 				step.belongsToTrace = true;
 				counts.sent++;
 				this.#messages.add(`${node} ${readWord(event, sentOffsets.sequence)}`);
-				this.#addHop(node, readWord(event, sentOffsets.to));
 				return;
 			case idOf.messageDelivered:
 				if (
@@ -131,13 +129,6 @@ class XrayScan {
 			readWord(event, nodeOffset) === this.#request.traceNode &&
 			readWord(event, sequenceOffset) === this.#request.traceSequence
 		);
-	}
-
-	#addHop(from: number, to: number): void {
-		const key = `${from} ${to}`;
-		const hop = this.#hops.get(key);
-		if (hop === undefined) this.#hops.set(key, { from, to, messages: 1 });
-		else hop.messages++;
 	}
 
 	#endStep(node: number, { belongsToTrace, counts, atUs }: Step): void {

@@ -8,7 +8,7 @@ const floats = (value: number): Uint8Array => new Uint8Array(new Float32Array(po
 /** A run with constant values, on a time axis of four seconds. */
 function loaded({ endUs, durationUs }: { readonly endUs: number; readonly durationUs: number }): LoadedSeries {
 	const durations = { p50Us: floats(durationUs / 2), p99Us: floats(durationUs) };
-	const counts = { spansOk: floats(1), spansFailed: floats(0), delivered: floats(10), lost: floats(0) };
+	const counts = { delivered: floats(10), lost: floats(0) };
 	const grid = { fromUs: 0, stepUs: second, points, reachUs: endUs, nodes: [0] };
 	const series = { ...grid, ...durations, ...counts, utilisation: floats(0.5) };
 	return { series, toUs: points * second, endUs, isCommitted: true, hasEnded: true };
