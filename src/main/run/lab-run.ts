@@ -139,12 +139,6 @@ export class LabRun {
 		return id;
 	}
 
-	/** Terminates the run; only committed events remain in the file. */
-	async kill(): Promise<void> {
-		this.#cancelWatchdog();
-		await this.#client.terminate();
-	}
-
 	#start(task: RunTask): ClusterClient {
 		const client = new ClusterClient(
 			{ kind: "run", task },

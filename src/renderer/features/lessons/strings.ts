@@ -210,13 +210,6 @@ export const lessonStrings = {
 			link: (a: string, b: string, state: string) => `Link ${a} – ${b}, ${state}`,
 			selected: (name: string) => `Selected: ${name}`,
 		},
-		/** The drawing of a cluster with many servers. */
-		fleet: {
-			label: "The cluster, with many servers",
-			working: (up: number, all: number) =>
-				up === all ? pluralise(all, "server") : `${up} of ${pluralise(all, "server")}`,
-			load: (load: string) => `busy for ${load} of the time, on average`,
-		},
 		chart: {
 			label: (heading: string, series: string) => `${heading} Bars for ${series}.`,
 			table: "Values of the chart",
