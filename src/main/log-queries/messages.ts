@@ -8,6 +8,7 @@ import { isReplyType } from "../../shared/events/program-messages.ts";
 import { type FlightList, type LoggedFlight, parentCopyOf } from "../../shared/projection/flight-tracker.ts";
 import { atUsOf, idOf, kindOf, nodeOf, type OpenLog } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
+import { readWord } from "./message-keys.ts";
 import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 
 /** One copy of a message from its send to its outcome, as the timeline draws it. */
@@ -18,16 +19,26 @@ const deliveredOffsets = offsetsOf("messageDelivered");
 const droppedOffsets = offsetsOf("messageDropped");
 const duplicatedOffsets = offsetsOf("messageDuplicated");
 
-const readWord = ({ words, start }: StoredEvent, offset: number): number => words[start + offset] as number;
 const copyKey = (from: number, sequence: number, copy: number): string => `${from}:${sequence}:${copy}`;
 
-/** The name and type of the message that an event sends, and whether it is a reply. */
-export function identifySend(event: StoredEvent): Pick<Arrow, "name" | "type" | "isReply"> {
-	const name = readWord(event, sentOffsets.name);
+/** The message that an event sends, still under way. */
+export function toSentArrow(event: StoredEvent): Arrow {
 	const type = event.messageType;
-	return type === undefined
-		? { name, isReply: readWord(event, sentOffsets.inReplyTo) !== 0 }
-		: { name, type, isReply: isReplyType(type) };
+	return {
+		from: nodeOf(event),
+		to: readWord(event, sentOffsets.to),
+		sequence: readWord(event, sentOffsets.sequence),
+		copy: 0,
+		name: readWord(event, sentOffsets.name),
+		...(type !== undefined && { type }),
+		isReply: type === undefined ? readWord(event, sentOffsets.inReplyTo) !== 0 : isReplyType(type),
+		sentIndex: event.index,
+		sentUs: atUsOf(event),
+		endIndex: -1,
+		endUs: -1,
+		fate: "underWay",
+		reason: null,
+	};
 }
 
 /**
@@ -42,7 +53,7 @@ export class MessageTracker {
 	apply(event: StoredEvent): Arrow | undefined {
 		switch (kindOf(event)) {
 			case idOf.messageSent:
-				this.#onSent(event);
+				this.open.set(copyKey(nodeOf(event), readWord(event, sentOffsets.sequence), 0), toSentArrow(event));
 				return undefined;
 			case idOf.messageDuplicated:
 				this.#onDuplicated(event);
@@ -66,24 +77,6 @@ export class MessageTracker {
 			default:
 				return undefined;
 		}
-	}
-
-	#onSent(event: StoredEvent): void {
-		const from = nodeOf(event);
-		const sequence = readWord(event, sentOffsets.sequence);
-		this.open.set(copyKey(from, sequence, 0), {
-			from,
-			to: readWord(event, sentOffsets.to),
-			sequence,
-			copy: 0,
-			...identifySend(event),
-			sentIndex: event.index,
-			sentUs: atUsOf(event),
-			endIndex: -1,
-			endUs: -1,
-			fate: "underWay",
-			reason: null,
-		});
 	}
 
 	#onDuplicated(event: StoredEvent): void {

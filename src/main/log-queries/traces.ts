@@ -1,19 +1,19 @@
 /** Lists request traces and reconstructs the spans and messages of one trace. Scans are bounded. */
 
 import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
-import type { arrowView, spanView, traceSummary } from "../../application/contract/views.ts";
+import type { spanView, traceSummary } from "../../application/contract/views.ts";
 import type { Infer } from "../../shared/encoding/schema.ts";
 import { bodyOf, offsetsOf, readUs } from "../../shared/events/event-record.ts";
 import { dropReasons, spanStatuses } from "../../shared/events/event-schema.ts";
 import { decodeOrNull } from "../../shared/events/preview.ts";
 import { atUsOf, idOf, kindOf, nodeOf } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
-import { identifySend } from "./messages.ts";
+import { readWord } from "./message-keys.ts";
+import { type Arrow, toSentArrow } from "./messages.ts";
 import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 
 type Span = Infer<typeof spanView>;
 type Trace = Infer<typeof traceSummary>;
-type Arrow = Infer<typeof arrowView>;
 
 const startedOffsets = offsetsOf("spanStarted");
 const finishedOffsets = offsetsOf("spanFinished");
@@ -26,7 +26,6 @@ const messagesMax = 2_000;
 /** Limit of traces tracked per query. */
 const tracesMax = 20_000;
 const checkpointEvents = 10_000;
-const readWord = ({ words, start }: StoredEvent, offset: number): number => words[start + offset] as number;
 const keyOf = (node: number, sequence: number): string => `${node}:${sequence}`;
 const readSpanStatus = (event: StoredEvent): Span["status"] =>
 	spanStatuses[readWord(event, finishedOffsets.status)] ?? "error";
@@ -238,20 +237,7 @@ export class SpanFold {
 			this.#truncated = true;
 			return;
 		}
-		const sequence = readWord(event, sentOffsets.sequence);
-		this.#messages.set(keyOf(nodeOf(event), sequence), {
-			from: nodeOf(event),
-			to: readWord(event, sentOffsets.to),
-			sequence,
-			copy: 0,
-			...identifySend(event),
-			sentIndex: event.index,
-			sentUs: atUsOf(event),
-			endIndex: -1,
-			endUs: -1,
-			fate: "underWay",
-			reason: null,
-		});
+		this.#messages.set(keyOf(nodeOf(event), readWord(event, sentOffsets.sequence)), toSentArrow(event));
 		this.#scannedSinceMatch = 0;
 	}
 
