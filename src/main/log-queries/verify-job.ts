@@ -17,7 +17,7 @@ export interface VerifyJobOptions {
 
 function toBranchReport(verification: BranchVerification, events: number): BranchReport {
 	const { branch } = verification;
-	const inconclusive = (text: string): BranchReport => ({
+	const report = (text: string): BranchReport => ({
 		branch,
 		same: false,
 		events,
@@ -28,49 +28,28 @@ function toBranchReport(verification: BranchVerification, events: number): Branc
 	});
 	switch (verification.kind) {
 		case "partly":
-			return inconclusive(
+			return report(
 				`${verification.events} events match. Not run again, because their services have changed: ${verification.leftOut.join(", ")}`,
 			);
 		case "rulesChanged":
-			return inconclusive(
+			return report(
 				`${verification.events} events match. This version of Quorate judges these checks differently: ${verification.ids.join(", ")}`,
 			);
 		case "notRun":
-			return inconclusive(
-				`The file is undamaged, but it cannot be run again: ${obstacleMessages[verification.obstacle]}.`,
-			);
+			return report(`The file is undamaged, but it cannot be run again: ${obstacleMessages[verification.obstacle]}.`);
 		case "empty":
-			return inconclusive("The file has no events.");
+			return report("The file has no events.");
 		case "same":
-			return {
-				branch,
-				same: true,
-				events,
-				text: `${verification.events} events match`,
-				index: null,
-				recorded: null,
-				repeated: null,
-			};
+			return { ...report(`${verification.events} events match`), same: true };
 		case "verdicts":
-			return {
-				branch,
-				same: false,
-				events,
-				text: `All events match, but these check results differ: ${verification.ids.join(", ")}`.slice(0, 4_000),
-				index: null,
-				recorded: null,
-				repeated: null,
-			};
+			return report(`All events match, but these check results differ: ${verification.ids.join(", ")}`);
 		case "differs": {
 			const { index, exact, fromIndex, recorded, repeated } = verification.difference;
 			const text = exact
 				? `First difference at event ${index}.`
 				: `First difference between events ${fromIndex} and ${index}.`;
 			return {
-				branch,
-				same: false,
-				events,
-				text,
+				...report(text),
 				index,
 				recorded: recorded?.slice(0, 4_000) ?? null,
 				repeated: repeated?.slice(0, 4_000) ?? null,
