@@ -1,11 +1,11 @@
 /** The bundled labs as searchable cards, grouped by topic. */
-import { TriangleAlert } from "lucide-react";
 import { type ReactElement, useState } from "react";
 import { groupByTopic } from "../../../shared/lab/topics.ts";
 import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { LabCard } from "./LabCard.tsx";
+import { FileProblems } from "./Lessons.tsx";
 
 const labels = strings.start;
 /** Path prefix of the bundled lab files. */
@@ -34,22 +34,10 @@ export function Labs(): ReactElement {
 					onChange={(event) => setSearch(event.target.value)}
 				/>
 			</div>
-			{invalid.length > 0 && (
-				<details className="invalid-labs">
-					<summary>
-						<TriangleAlert size={18} aria-hidden="true" />{" "}
-						{strings.ownLabs.invalid(invalid.map(({ file }) => file.replace(labsFolder, "")))}
-					</summary>
-					<dl>
-						{invalid.map(({ file, problem }) => (
-							<div key={file}>
-								<dt className="mono">{file}</dt>
-								<dd>{problem}</dd>
-							</div>
-						))}
-					</dl>
-				</details>
-			)}
+			<FileProblems
+				summary={strings.ownLabs.invalid(invalid.map(({ file }) => file.replace(labsFolder, "")))}
+				files={invalid}
+			/>
 			{groupByTopic(matches).map(({ topic, labs: group }) => {
 				const { title, question } = labels.topics[topic ?? "others"];
 				const key = topic ?? "others";
