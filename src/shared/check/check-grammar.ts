@@ -353,10 +353,7 @@ function takeComparison(cursor: Cursor, unit: Unit): { readonly operator: Operat
 }
 
 function takeQuantity(cursor: Cursor, { expected, read }: QuantityParser): number {
-	const token = cursor.expectWord(expected);
-	const value = read(token.text);
-	if (value === undefined) cursor.fail(token, expected);
-	return value;
+	return cursor.expectQuantity(read, expected);
 }
 
 function takeOverClause(cursor: Cursor, subject: Subject): Subject {

@@ -15,7 +15,7 @@ import { formatDurationUs } from "../units.ts";
 import { type Command, type CommandTemplate, descriptors } from "./command.ts";
 import { formatTemplate } from "./command-format.ts";
 import { resolveTemplate, targetsOf } from "./command-resolution.ts";
-import { checkRange, takeDurationUs, takeQuantity } from "./command-targets.ts";
+import { checkRange, takeDurationUs } from "./command-targets.ts";
 import { formatTrigger, type Trigger, takeTrigger } from "./command-trigger.ts";
 import { commandVerbs, takeTemplate } from "./command-verbs.ts";
 
@@ -57,7 +57,7 @@ function takeRepetition(cursor: Cursor): Repetition {
 		return { kind: "every", periodUs, fromUs, toUs, count };
 	}
 	const expected = `${fromUs === null ? "from 10s " : ""}to 40s, or a count such as 5 times`;
-	const count = takeQuantity(cursor, (text) => (/^\d{1,15}$/.test(text) ? Number(text) : undefined), expected);
+	const count = cursor.expectQuantity((text) => (/^\d{1,15}$/.test(text) ? Number(text) : undefined), expected);
 	checkRange(cursor, token, count, { min: 1, max: repetitionsMax, rangeText: `1 to ${repetitionsMax} times` });
 	if (!cursor.takeWord("times")) cursor.fail(cursor.peek(), "times", ["times"]);
 	return { kind: "every", periodUs, fromUs, toUs: null, count };

@@ -170,14 +170,6 @@ export function formatLink(plan: Plan, link: number, direction: LinkDirection): 
 	return direction === "forward" ? `${names[a]} -> ${names[b]}` : `${names[b]} -> ${names[a]}`;
 }
 
-/** Parses the next word with `parse`; fails with `expected` if that returns undefined. */
-export function takeQuantity(cursor: Cursor, parse: (text: string) => number | undefined, expected: string): number {
-	const token = cursor.expectWord(expected);
-	const value = parse(token.text);
-	if (value === undefined) cursor.fail(token, expected);
-	return value;
-}
-
 /** Fails if `value` is outside `[min, max]`. `rangeText` describes the range in the error message. */
 export function checkRange(
 	cursor: Cursor,
@@ -191,7 +183,7 @@ export function checkRange(
 /** Parses a time or duration of at least `minUs`. */
 export function takeDurationUs(cursor: Cursor, expected: string, minUs: number): number {
 	const token = cursor.peek();
-	const us = takeQuantity(cursor, tryParseDurationUs, expected);
+	const us = cursor.expectQuantity(tryParseDurationUs, expected);
 	checkRange(cursor, token, us, {
 		min: minUs,
 		max: usMax,
@@ -215,7 +207,7 @@ export function takeTargetsAndQuantity(
 		(token) => parse(token.text) !== undefined || isKeyword(token) || isLastArgument(),
 	);
 	const token: Token = cursor.peek();
-	return { nodes, token, value: takeQuantity(cursor, parse, expected) };
+	return { nodes, token, value: cursor.expectQuantity(parse, expected) };
 }
 
 /** The grammar of a command that takes only nodes, up to the end of the line or a `for` clause. */

@@ -3,7 +3,7 @@ import type { LinkModel, Plan } from "../plan/plan.ts";
 import { formatBitsPerSecond, formatRatio, tryParseBitsPerSecond, tryParseRatio } from "../text/quantities.ts";
 import type { Cursor } from "../text/scanner.ts";
 import { formatDurationUs, tryParseDurationUs } from "../units.ts";
-import { checkRange, takeQuantity } from "./command-targets.ts";
+import { checkRange } from "./command-targets.ts";
 
 /** See `LinkModel` for the units. */
 export const linkProperties = [
@@ -120,7 +120,7 @@ export function takeLinkProperty(cursor: Cursor, plan: Plan): LinkSetting {
 		return { property, value: null, source: takeFactField(cursor, plan) };
 	const rule = propertyRules[property];
 	const valueToken = cursor.peek();
-	const value = takeQuantity(cursor, rule.parse, rule.expected);
+	const value = cursor.expectQuantity(rule.parse, rule.expected);
 	checkRange(cursor, valueToken, value, rule);
 	return { property, value };
 }

@@ -148,6 +148,12 @@ export class Cursor {
 		return { ...token, text: findIgnoringCase(token.text, candidates) ?? token.text };
 	}
 
+	/** @param parse returns undefined for a word that is no such quantity */
+	expectQuantity(parse: (text: string) => number | undefined, expected: string): number {
+		const token = this.expectWord(expected);
+		return parse(token.text) ?? this.fail(token, expected);
+	}
+
 	expectEnd(): void {
 		const token = this.peek();
 		if (token.kind !== "end") this.fail(token, "the end of the line");

@@ -1,6 +1,6 @@
 /** Records a watchdog decision, so that a replay stops the node at the same handler. Users cannot give it. Pure. */
 import type { Cursor } from "../../text/scanner.ts";
-import { int32Max, nodeName, takeNode, takeQuantity } from "../command-targets.ts";
+import { int32Max, nodeName, takeNode } from "../command-targets.ts";
 import type { CommandDescriptor } from "../descriptor.ts";
 
 /** Crashes `node` instead of running handler number `step`. */
@@ -14,8 +14,7 @@ export interface WatchdogHalt {
 
 function takeNumberAfter(cursor: Cursor, word: string): number {
 	if (!cursor.takeWord(word)) cursor.fail(cursor.peek(), word);
-	return takeQuantity(
-		cursor,
+	return cursor.expectQuantity(
 		(text) => (/^\d{1,10}$/.test(text) && Number(text) <= int32Max ? Number(text) : undefined),
 		"a number",
 	);

@@ -4,7 +4,7 @@ import { planIndexOf } from "../../plan/plan-index.ts";
 import type { Cursor } from "../../text/scanner.ts";
 import { formatPreciseTime } from "../../time-text.ts";
 import { formatDurationUs, tryParseDurationUs } from "../../units.ts";
-import { checkRange, int32Max, takeQuantity } from "../command-targets.ts";
+import { checkRange, int32Max } from "../command-targets.ts";
 import { type CommandDescriptor, type NoArguments, noArguments, type TypedTargets } from "../descriptor.ts";
 import { delayUsMax } from "../link-properties.ts";
 
@@ -46,7 +46,7 @@ const delay: CommandDescriptor<"message", { readonly byUs: number }> = {
 		parse(cursor, plan) {
 			const message = takeMessage(cursor, plan);
 			const token = cursor.peek();
-			const byUs = takeQuantity(cursor, tryParseDurationUs, "a duration such as 5ms");
+			const byUs = cursor.expectQuantity(tryParseDurationUs, "a duration such as 5ms");
 			checkRange(cursor, token, byUs, { min: 1, max: delayUsMax, rangeText: "at least 1us and at most a day" });
 			return { ...message, byUs };
 		},
