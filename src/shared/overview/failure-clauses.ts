@@ -10,6 +10,7 @@ import { formatDurationText } from "../time-text.ts";
 import { formatThousands } from "../units.ts";
 import { nodesPhrase, originPhrase, periodPhrase } from "./check-scope-text.ts";
 import { amountText, factText, measuredDurationText } from "./finding-text.ts";
+import type { Noun } from "./health.ts";
 
 /** A service's profile, with its name. */
 export interface FailureWords extends MeasuredService {
@@ -23,11 +24,6 @@ interface Context {
 	readonly finding: Finding | undefined;
 	readonly plan: Plan;
 	readonly services: readonly FailureWords[];
-}
-
-interface Noun {
-	readonly one: string;
-	readonly many: string;
 }
 
 const regularNoun = (one: string): Noun => ({ one, many: `${one}s` });

@@ -5,6 +5,7 @@ import { deadlockStrings as labels } from "../../../os/deadlock/view/strings.ts"
 import { formatShortDuration } from "../../../shared/time-text.ts";
 import { DeadlockDrawing } from "./DeadlockDrawing.tsx";
 import "./deadlock.css";
+import type { Point } from "../../../application/drawing/message-path.ts";
 import {
 	countStranded,
 	type DeadlockMember,
@@ -68,11 +69,6 @@ function DeadlockView(props: ViewProps): ReactElement {
 			</Section>
 		</div>
 	);
-}
-
-interface Point {
-	readonly x: number;
-	readonly y: number;
 }
 
 /** Fits the side panel without scaling the names down. */

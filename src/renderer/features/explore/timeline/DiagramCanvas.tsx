@@ -9,6 +9,7 @@ import {
 	useRef,
 	useState,
 } from "react";
+import type { Point } from "../../../../application/drawing/message-path.ts";
 import { arrowSentence } from "../../../../application/drawing/timeline/arrow-labels.ts";
 import { bandSentence } from "../../../../application/drawing/timeline/band-labels.ts";
 import { axisPx, nameColumnPx } from "../../../../application/drawing/timeline/timeline-scene.ts";
@@ -29,11 +30,6 @@ interface Drag {
 	readonly hasMoved: boolean;
 	/** The lane being dragged by its name. */
 	readonly lane: number | undefined;
-}
-
-interface Point {
-	readonly x: number;
-	readonly y: number;
 }
 
 function pointerPosition(event: MouseEvent): Point {
