@@ -82,13 +82,7 @@ export class TimelineLayout {
 
 	/** Control events have no logical timestamp, so they are spread between their neighbours on the lane. */
 	#layOutLanes(events: readonly DiagramEvent[]): void {
-		const lanes = new Map<number, DiagramEvent[]>();
-		for (const event of events) {
-			if (!isLaneEvent(event)) continue;
-			const lane = lanes.get(event.node);
-			if (lane === undefined) lanes.set(event.node, [event]);
-			else lane.push(event);
-		}
+		const lanes = Map.groupBy(events.filter(isLaneEvent), ({ node }) => node);
 		for (const [node, lane] of lanes) {
 			const positions: LanePosition[] = [];
 			let unstamped: DiagramEvent[] = [];

@@ -99,14 +99,8 @@ function splitAtCut(
 }
 
 function groupByLane({ events }: TimelineScene, layout: TimelineLayout): ReadonlyMap<number, readonly DiagramEvent[]> {
-	const lanes = new Map<number, DiagramEvent[]>();
-	for (const event of events) {
-		if (!isLaneEvent(event) || !layout.hasPosition(event)) continue;
-		const lane = lanes.get(event.node);
-		if (lane === undefined) lanes.set(event.node, [event]);
-		else lane.push(event);
-	}
-	return lanes;
+	const placed = events.filter((event) => isLaneEvent(event) && layout.hasPosition(event));
+	return Map.groupBy(placed, ({ node }) => node);
 }
 
 interface LaneLocalEvents {
