@@ -2,8 +2,9 @@
  * Reads, writes and corrects the file with an assignment's answer key ("key" in this module). Each replacement backs up
  * the previous key as `NAME.before-N.json`.
  */
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { type AssignmentKey, readKey } from "../../application/assignment/assignment.ts";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { type AssignmentKey, editionOf, readKey } from "../../application/assignment/assignment.ts";
 import { isGradable, qualifiedQuestionId } from "../../application/assignment/questions.ts";
 import { isExpression } from "../../application/lesson/expressions.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
@@ -53,6 +54,18 @@ export function readKeyIfValid(path: string): AssignmentKey | undefined {
 
 export const hasKey = (path: string, key: AssignmentKey): boolean =>
 	canonicalJson(readKeyIfValid(path) ?? null) === canonicalJson(key);
+
+/** The name of a key in the same folder with a later edition of this assignment. */
+export function findLaterKey(path: string, { assignment }: AssignmentKey): string | undefined {
+	const isLater = (name: string): boolean => {
+		const other = readKeyIfValid(join(dirname(path), name))?.assignment;
+		return other?.id === assignment.id && editionOf(other) > editionOf(assignment);
+	};
+	return readdirSync(dirname(path))
+		.filter((name) => /key.*\.json$/i.test(name))
+		.toSorted()
+		.findLast(isLater);
+}
 
 /** The last backup, unless it is of an earlier edition: students may have the later one, and need its key. */
 export function undoableBackup(path: string): string | undefined {

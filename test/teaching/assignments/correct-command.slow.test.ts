@@ -73,6 +73,11 @@ test("a typo is saved at once, a change of questions after a confirmation, and o
 	const saved = await correct(third, "--withdraw", "voters/nine", "--same", "1", "--yes");
 	expect(saved.out).toContain("Students who chose “Two” are asked again");
 	expect(edition()).toBe(3);
+	const ofBackup = await runCli(["assignment", "correct", "week.key.before-1.json", "--title", "Other"]);
+	expect(ofBackup).toMatchObject({
+		code: 2,
+		err: expect.stringContaining("week.key.json is the key of a later edition"),
+	});
 	await handIn("Third Edition", { five: 1, seven: 4 });
 
 	await runCli(["mark", "in", "--key", "week.key.json", "--out", "marks.csv", "--threads", "1"]);

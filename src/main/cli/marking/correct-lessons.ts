@@ -14,7 +14,7 @@ import { backUp } from "../../assignment/output-files.ts";
 import { WorkPool } from "../../assignment/work-pool.ts";
 import { PlanFolder } from "../../course/plan-folder.ts";
 import { replaceFileSync } from "../../files/atomic-file.ts";
-import { readKeyFile, saveKey } from "../../marking/key-file.ts";
+import { findLaterKey, readKeyFile, saveKey } from "../../marking/key-file.ts";
 import { requireAnswersOn } from "../../run/answer-policy.ts";
 import { lessonIds } from "../../run/lesson-catalog.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
@@ -87,6 +87,12 @@ export async function correctLessonsCommand(
 	requireAnswersOn();
 	const { lesson: names = [], title, add = [], withdraw = [], same = [] } = flags;
 	const key = readKeyFile(path);
+	const laterKey = findLaterKey(path, key);
+	if (laterKey !== undefined)
+		refuseCorrection(
+			`${laterKey} is the key of a later edition`,
+			"Correct that one, or two editions would have the same number.",
+		);
 	const lessons = names.map((name) => readLessonArgument(name, flags, terminal));
 	const choices = { ...noChoices, add, withdraw, title: title?.trim() };
 	if (choices.title === "") refuseCorrection("The title is empty");
