@@ -73,6 +73,16 @@ function severalFilesNotes(
 	return [`Handed in ${count} files with different answers. ${outcome}`];
 }
 
+/** The teacher may have given points for a question that the student had not seen, before its answer arrived. */
+function outdatedFileNotes({ attempt }: TimedAttempt, readable: readonly TimedAttempt[]): readonly string[] {
+	const seen = readable.flatMap((other) => other.attempt.marks.flatMap(({ name, isUnseen }) => (isUnseen ? [] : name)));
+	const names = attempt.marks.flatMap(({ name, isUnseen }) => (isUnseen && seen.includes(name) ? name : []));
+	if (names.length === 0) return [];
+	return [
+		`The file that counts is from before you added ${names.join(", ")}. A newer file has it, so check your points.`,
+	];
+}
+
 export function rankAttempts(attempts: readonly TimedAttempt[], rule: AttemptRule): Ranking {
 	const byPoints = attempts.toSorted(bestFirst);
 	const readable = byPoints.filter(({ attempt }) => attempt.problem === null);
@@ -88,6 +98,7 @@ export function rankAttempts(attempts: readonly TimedAttempt[], rule: AttemptRul
 		contenders: [counted, ...rivals].map(({ attempt }) => attempt),
 		notes: [
 			...severalFilesNotes(readable, eligible, rule),
+			...outdatedFileNotes(counted, readable),
 			...(rivals.length > 0 ? ["Another attempt has answers to mark, and may give more points."] : []),
 		],
 	};

@@ -155,7 +155,8 @@ function renderCriteria(mark: Mark, key: TaskSource): string {
 function renderQuestion(mark: Mark, number: number, key: TaskSource): string {
 	const [stateLabel, className] = stateLabels[mark.state];
 	// The teacher's points for a right answer can have another reason, so they do not make it "partly right".
-	const isOverridden = mark.points !== null && mark.basis.points !== null && mark.points !== mark.basis.points;
+	const isOverridden =
+		mark.points !== null && (mark.isUnseen || (mark.basis.points !== null && mark.points !== mark.basis.points));
 	const label = isOverridden ? "Marked by your teacher" : stateLabel;
 	const points =
 		mark.points === null ? label : `${label}: ${mark.points} of ${pluraliseUngrouped(mark.pointsMax, "point")}`;

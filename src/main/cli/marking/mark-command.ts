@@ -212,7 +212,7 @@ function printSummary(marking: ClassMarking, results: ClassResults, out: string,
 	for (const result of students)
 		if (result.lateness !== null) printNotice("LATE", `${studentLabel(result)}: ${describeLateness(result.lateness)}`);
 	for (const { student, before, after } of marking.trackTotals(results))
-		printNotice("CHANGED", `${student}: ${before} -> ${after} points since the key was corrected`);
+		printNotice("CHANGED", `${student}: ${before} -> ${after} points with this version of the key`);
 	if (results.questions.length > 0) terminal.line("Right answers, of the students who handed in:");
 	for (const question of results.questions) {
 		const share = `${question.rightCount} of ${question.studentCount}`;
