@@ -81,6 +81,7 @@ test("after a typo is fixed, an option removed and a question withdrawn, a stude
 	await page.locator("[role=dialog] input[type=file]").setInputFiles(folder.file("lesson.md"));
 	await page.getByText("Students who chose “Two” or “Thre” are asked again.").waitFor();
 	await page.locator(".rewordings").getByRole("checkbox").check();
+	await page.getByText("Withdraw or add questions").click();
 	await page.getByRole("checkbox", { name: "And of nine?" }).uncheck();
 	await page.getByText("It is withdrawn.").waitFor();
 	await page.getByText("Students who chose “Two” are asked again.").waitFor();

@@ -177,29 +177,31 @@ function Questions({ questions, choices, choose }: QuestionsProps): ReactElement
 			[list]: choices[list].includes(name) ? choices[list].filter((other) => other !== name) : [...choices[list], name],
 		});
 	return (
-		<fieldset className="correction-questions">
-			<legend>{labels.questions}</legend>
-			{questions.map(({ name, text, wasAssigned, points }) => {
-				const isIncluded = wasAssigned ? !choices.withdraw.includes(name) : choices.add.includes(name);
-				return (
-					<div key={name}>
-						<label title={text}>
-							<input
-								type="checkbox"
-								checked={isIncluded}
-								onChange={() => toggle(wasAssigned ? "withdraw" : "add", name)}
-							/>{" "}
-							{!wasAssigned && <span className="chip">{labels.notAssigned}</span>} <span className="soft">{name}</span>{" "}
-							{text}
-						</label>
-						<PointsField
-							label={labels.pointsOf(name)}
-							points={points}
-							change={(value) => choose({ points: { ...choices.points, [name]: value } })}
-						/>
-					</div>
-				);
-			})}
-		</fieldset>
+		<details className="making-points" open={questions.some(({ wasAssigned }) => !wasAssigned)}>
+			<summary>{labels.questions}</summary>
+			<fieldset aria-label={labels.questions}>
+				{questions.map(({ name, text, wasAssigned, points }) => {
+					const isIncluded = wasAssigned ? !choices.withdraw.includes(name) : choices.add.includes(name);
+					return (
+						<div key={name}>
+							<label title={text}>
+								<input
+									type="checkbox"
+									checked={isIncluded}
+									onChange={() => toggle(wasAssigned ? "withdraw" : "add", name)}
+								/>{" "}
+								{!wasAssigned && <span className="chip">{labels.notAssigned}</span>}{" "}
+								<span className="soft">{name}</span> {text}
+							</label>
+							<PointsField
+								label={labels.pointsOf(name)}
+								points={points}
+								change={(value) => choose({ points: { ...choices.points, [name]: value } })}
+							/>
+						</div>
+					);
+				})}
+			</fieldset>
+		</details>
 	);
 }
