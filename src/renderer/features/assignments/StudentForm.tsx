@@ -6,7 +6,7 @@ import { describeGroupSize, exceedsGroupSize, fullNamesIn } from "../../../appli
 import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
-import { ContinueOffer } from "../learners/LearnerList.tsx";
+import { ContinueOffer, displayName } from "../learners/LearnerList.tsx";
 import { ProgressFileButton } from "../learners/ProgressFileButton.tsx";
 import { findKnownStudents, hasWork, isSameName, type LearnerChoice } from "../learners/state/learner-names.ts";
 
@@ -20,6 +20,9 @@ export function StudentForm({ assignment }: { readonly assignment: Assignment })
 	const previousStudent = currentLearner?.works.findLast(
 		(work) => work.assignment === assignment.id && work.lessons.length > 0,
 	)?.student;
+	// After a restart nobody is working yet. As on the start page, only the learner who worked last is offered.
+	const lastLearner = useStore(learners.store, ({ current, all }) => (current === null ? all[0] : undefined));
+	const lastWork = lastLearner?.works.find((work) => work.assignment === assignment.id && work.isActive);
 	const [edits, setEdits] = useState<{ readonly name?: string; readonly number?: string }>({});
 	const [resumeChoices, setResumeChoices] = useState<readonly LearnerChoice[]>([]);
 	const { groupSize } = assignment;
@@ -63,6 +66,11 @@ export function StudentForm({ assignment }: { readonly assignment: Assignment })
 				if (canBegin) void submit();
 			}}
 		>
+			{lastLearner !== undefined && lastWork !== undefined && resumeChoices.length === 0 && (
+				<button type="button" className="button" onClick={() => learners.choose(lastLearner.id)}>
+					{strings.assignmentCards.openAs(displayName({ learner: lastLearner }))}
+				</button>
+			)}
 			<label className="field">
 				<span>{labels.name}</span>
 				<input
