@@ -133,7 +133,7 @@ export function StepFooter(): ReactElement {
 					)}
 				</div>
 			)}
-			{!isAnimating && openBlock !== undefined && step.index < state.work.reached && (
+			{!isAnimating && openBlock !== undefined && !canSkip && step.index < state.work.reached && (
 				<button type="button" className="button quiet" onClick={singleClick(() => lesson.openStep(step.index + 1))}>
 					{labels.changes.later}
 				</button>
