@@ -28,7 +28,7 @@ export function mark(path: string, key: AssignmentKey): MarkedHandIn {
 
 /** Logs actions as the window does, for an assignment of one lesson. */
 export class Pupil {
-	readonly #log: LessonAction[] = [];
+	readonly log: LessonAction[] = [];
 	readonly #student: { readonly name: string; readonly number: string };
 	#key: AssignmentKey;
 
@@ -43,7 +43,7 @@ export class Pupil {
 	}
 
 	act(...actions: readonly LessonAction[]): void {
-		this.#log.push(...stampActions({ lesson: this.#case.lesson, isAssigned: true }, actions));
+		this.log.push(...stampActions({ lesson: this.#case.lesson, isAssigned: true }, actions));
 	}
 
 	/** Opens the students' file of this key, and turns all its pages. */
@@ -72,9 +72,9 @@ export class Pupil {
 			work: "0".repeat(16),
 			...(edition && { edition }),
 		};
-		const path = join(folder, `${this.#student.name} ${this.#log.length}.quorate`);
+		const path = join(folder, `${this.#student.name} ${this.log.length}.quorate`);
 		const { lesson, seed } = this.#case;
-		saveHandIn(path, { header, lessons: [{ lesson, seed, log: this.#log }], attachments: [], nowMs: 0 }, simulator);
+		saveHandIn(path, { header, lessons: [{ lesson, seed, log: this.log }], attachments: [], nowMs: 0 }, simulator);
 		return path;
 	}
 }

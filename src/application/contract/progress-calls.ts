@@ -86,6 +86,7 @@ const assignmentSummary = z.strictObject({
 	id: assignmentId,
 	title: text(assignmentLimits.titleChars),
 	deadline: deadlineSchema.optional(),
+	edition: count.optional(),
 	lessonCount: count,
 	/** The ids of its labs if it has `areSolversOff`; otherwise empty. */
 	labsWithoutSolvers: z.array(z.string()),
@@ -161,7 +162,7 @@ export const progressCalls = {
 	 */
 	"progress.import": {
 		request: z.strictObject({ upload: uploadId, current: learnerId.nullable() }),
-		reply: learnerReply.extend({ assignment: assignmentId.optional(), edition: z.int().optional() }),
+		reply: learnerReply.extend({ assignment: assignmentId.optional() }),
 	},
 	/** Null if the session is not a hand-in. */
 	"progress.readHandIn": {
@@ -171,6 +172,6 @@ export const progressCalls = {
 	/** Like `progress.import`, for a hand-in among the library's sessions. */
 	"progress.restoreHandIn": {
 		request: z.strictObject({ session: sessionId, current: learnerId.nullable() }),
-		reply: learnerReply.extend({ assignment: assignmentId, edition: z.int().optional() }),
+		reply: learnerReply.extend({ assignment: assignmentId }),
 	},
 } as const;

@@ -9,7 +9,7 @@
  */
 import { type Infer, list, sessionId, text, timeUs, z } from "../../shared/encoding/schema.ts";
 import { languageOf, type ProgramLanguage, programLanguages } from "../../shared/program/language.ts";
-import { asked, digests, layout, placeStamp, stepStamp } from "./editions/history.ts";
+import { asked, digests, edition, layout, placeStamp, stepStamp } from "./editions/history.ts";
 import { lessonLimits } from "./lesson.ts";
 
 /**
@@ -69,8 +69,8 @@ export const languageField = (file: string): { readonly language?: "python" } =>
 export const storedLanguage = ({ language }: { readonly language?: ProgramLanguage | undefined }): ProgramLanguage =>
 	language ?? "javascript";
 
-/** The question as it was asked, and the digests of the chosen options; in a vote, of all options. */
-const answerStamp = z.strictObject({ asked, options: digests }).optional();
+/** The question as it was asked, and the digests of the chosen options; in a vote, of all options. `edition` is the lesson's. */
+const answerStamp = z.strictObject({ asked, options: digests, edition: edition.optional() }).optional();
 /** `previous` is the step that `next` completes. */
 const navigationStamp = z.strictObject({ step: stepStamp, previous: stepStamp.optional() }).optional();
 const blockFields = { block: blockKey, stamp: placeStamp.optional() };

@@ -89,12 +89,20 @@ export function foldLog(log: ActionLog): LessonWork {
 	return reducer;
 }
 
+/** Differs between a question and the one that replaced it, so that input for one never removes that for the other. */
+const formOf = ({ block, stamp }: ActionOf<"draft" | "answer">): string =>
+	`${block} ${stamp?.asked.split(" ")[1] ?? ""}`;
+
 /**
  * Compacts the log for submitting an assignment. The result yields the same answers, but omits replaced drafts, changed
  * answers, restarted attempts, earlier code and test results. Scans from newest to oldest.
  */
 export function compactLog(log: ActionLog): ActionLog {
-	const blocksWithLaterInput = new Set<string>();
+	/** By block: the form of its question for which the next input was given. */
+	const nextForms = new Map<string, string>();
+	const formsWithLaterInput = new Set<string>();
+	const changedForms = new Set<string>();
+	const changedBlocks = new Set<string>();
 	const discardedBlocks = new Set<string>();
 	const programGroups = new Set<string>();
 	const isNeeded = (action: LessonAction): boolean => {
@@ -109,11 +117,21 @@ export function compactLog(log: ActionLog): ActionLog {
 			programGroups.add(programActionGroup(action));
 			return isCurrent;
 		}
-		if (discardedBlocks.has(block) || (kind === "draft" && blocksWithLaterInput.has(block))) return false;
-		if (kind === "reopen" && blocksWithLaterInput.has(block)) discardedBlocks.add(block);
+		if (discardedBlocks.has(block)) return false;
+		if (kind !== "draft" && kind !== "answer") {
+			const [isChanged, nextForm] = [changedBlocks.has(block), nextForms.get(block)];
+			if (kind === "reopen" && nextForm !== undefined) {
+				changedBlocks.add(block);
+				changedForms.add(nextForm);
+			}
+			return !isChanged;
+		}
+		const form = formOf(action);
+		if (changedForms.has(form) || (kind === "draft" && formsWithLaterInput.has(form))) return false;
 		// An empty draft does not replace an answer to an earlier edition of its question.
-		const isBlank = kind === "draft" && action.stamp !== undefined && isEmptyInput(action);
-		if ((kind === "draft" || kind === "answer") && !isBlank) blocksWithLaterInput.add(block);
+		if (kind === "draft" && action.stamp !== undefined && isEmptyInput(action)) return true;
+		formsWithLaterInput.add(form);
+		nextForms.set(block, form);
 		return true;
 	};
 	return log.toReversed().filter(isNeeded).reverse();

@@ -24,11 +24,10 @@ export function readHandInBackup(path: string): (HandInBackup & HandInView) | nu
 			throw new FileError(path, newerFormatProblem(version, { name: "hand-in format", versionMax: handInVersion }));
 		const handIn = handInSchema.safeParse(value).data;
 		if (handIn === undefined) throw new FileError(path, damageProblem("its answers cannot be read"));
-		const { assignment, edition, title, student, work } = handIn;
+		const { assignment, title, student, work } = handIn;
 		const answers = [...session.answers()];
 		return {
 			assignment,
-			edition,
 			title,
 			student,
 			work,

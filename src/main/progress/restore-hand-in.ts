@@ -15,7 +15,7 @@ import { deleteWork, findWork, listLearners, readEntries } from "./learner-table
 import type { LogEntry } from "./log-entries.ts";
 import { mergeRecord } from "./merge-record.ts";
 
-export interface HandInBackup extends Pick<HandInHeader, "assignment" | "edition" | "student" | "work"> {
+export interface HandInBackup extends Pick<HandInHeader, "assignment" | "student" | "work"> {
 	readonly savedMs: number;
 	readonly lessons: readonly { readonly lesson: string; readonly log: ActionLog }[];
 }

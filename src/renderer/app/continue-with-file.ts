@@ -1,5 +1,4 @@
 /** Imports a learner's progress file or hand-in, and makes that learner current. */
-import { type Assignment, editionOf } from "../../application/assignment/assignment.ts";
 import { progressLimits } from "../../application/contract/progress-calls.ts";
 import type { Learners } from "../features/learners/state/learner.ts";
 import { flushJournals } from "../features/lessons/state/action-journal.ts";
@@ -13,7 +12,7 @@ const labels = strings.learner;
 export interface ProgressHost {
 	readonly learners: Learners;
 	readonly lessons: Pick<Lessons, "reopenAssignment">;
-	readonly state: Pick<Route, "page"> & { readonly assignment?: Assignment | null };
+	readonly state: Pick<Route, "page">;
 	/** Closes the open lesson. */
 	goHome(page: Route["page"]): void;
 	notify(tone: "note" | "warning", text: string, details?: { readonly advice: string }): void;
@@ -36,11 +35,10 @@ export async function continueWithFile(app: ProgressHost, file: File | { readonl
 	await flushJournals();
 	const imported = await app.attempt(app.learners.importFile(file));
 	if (imported === undefined) return false;
-	const { learner, assignment, edition = 1 } = imported;
+	const { learner, assignment } = imported;
 	// An open lesson is bound to the previous learner.
 	app.goHome(app.state.page === "assignment" && assignment === undefined ? "assignment" : "start");
-	const isOpen = assignment !== undefined && (await app.lessons.reopenAssignment(assignment));
-	if (isOpen && editionOf(app.state.assignment ?? {}) < edition) app.notify("warning", labels.laterEdition(edition));
+	if (assignment !== undefined) await app.lessons.reopenAssignment(assignment);
 	app.notify("note", (assignment === undefined ? labels.continued : labels.restored)(labels.names(learner.people)));
 	return assignment === undefined;
 }

@@ -5,6 +5,8 @@ import { type AssignmentKey, readKey } from "../../../src/application/assignment
 import { describeChanges } from "../../../src/application/assignment/correction/change-text.ts";
 import { noChoices } from "../../../src/application/assignment/correction/correction.ts";
 import { questionsOf } from "../../../src/application/assignment/questions.ts";
+import { latestEditionIn } from "../../../src/application/lesson/editions/layout.ts";
+import { deriveClassResults } from "../../../src/application/marking/class-results.ts";
 import { correctKey } from "../../../src/application/marking/key-correction.ts";
 import { type PlannedCorrection, planCorrection } from "../../../src/main/assignment/correct-assignment.ts";
 import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
@@ -218,6 +220,30 @@ test.each([
 	const corrected = await verify(trustingTester);
 	expect(filesNamed(".quorate")).not.toEqual([]);
 	for (const file of filesNamed(".quorate")) expect(mark(file, corrected)).toEqual(mark(file, released));
+});
+
+test("an answer in an old file does not displace the answer to the question that replaced it", async () => {
+	const second = await plan(key, pingLesson.replace("Who answers?", "Who replies?")).verify(trustingTester);
+	const pupil = new Pupil("Ed", second);
+	pupil.answer("who", ["server-1"]);
+	expect(latestEditionIn(pupil.log)).toBe(2);
+	pupil.open(key);
+	pupil.answer("who", ["client-1"]);
+	expect(summarise(pupil.handIn(folder.path), second)).toContain("who right");
+});
+
+test("the teacher is told if a file counts that lacks a question which a newer file has", async () => {
+	const second = await plan(key, `${pingLesson}\n${newQuestion}`, { add: ["one-link/nodes"] }).verify(trustingTester);
+	const paths = [handIn, new Pupil("Ada", second).handIn(folder.path)];
+	const results = paths.map((path, index) => ({ ...mark(path, second), hash: String(index).repeat(64) }));
+	const files = results.map(({ hash }) => ({
+		file: `${hash}.quorate`,
+		source: { stored: "", entries: [] },
+		uploader: null,
+		content: { kind: "handIn" as const, hash },
+	}));
+	const [student] = deriveClassResults({ files, results, marks: [], decisions: [], roster: null }).students;
+	expect(student?.notes).toContainEqual(expect.stringContaining("from before you added one-link/nodes"));
 });
 
 test("the marking folder keeps the newest edition, and cannot undo it", async () => {

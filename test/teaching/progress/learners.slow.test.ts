@@ -1,8 +1,7 @@
 import { mkdirSync, readFileSync, rmdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { readKey } from "../../../src/application/assignment/assignment.ts";
-import { continueWithFile, type ProgressHost } from "../../../src/renderer/app/continue-with-file.ts";
+import { continueWithFile } from "../../../src/renderer/app/continue-with-file.ts";
 import { Learners } from "../../../src/renderer/features/learners/state/learner.ts";
 import {
 	findKnownStudents,
@@ -178,24 +177,4 @@ test("opening a progress file switches the learner and returns to the open assig
 	expect(await continueWithFile(app, new File([text], "Ada.json"))).toBe(true);
 	expect(app.goHome).toHaveBeenCalledExactlyOnceWith("assignment");
 	expect(await learners.logStore(practiceLog).append([])).toEqual([answer("in flight")]);
-});
-
-test("restoring a hand-in warns if the library has an earlier edition of its assignment", async () => {
-	const sample = "test/fixtures/assignments/format-10";
-	const { assignment: second } = readKey(readFileSync(`${sample}/one-link.key.json`, "utf8"), "sample");
-	const warningsWith = async (edition: number | undefined): Promise<readonly string[]> => {
-		const warnings: string[] = [];
-		const app: ProgressHost = {
-			learners: await openTab(),
-			lessons: { reopenAssignment: async () => true },
-			state: { page: "start", assignment: { ...second, edition } },
-			goHome() {},
-			notify: (tone, text) => void (tone === "warning" && warnings.push(text)),
-			attempt: (reply) => reply,
-		};
-		await continueWithFile(app, new File([readFileSync(`${sample}/edition-2.quorate`)], "Student.quorate"));
-		return warnings;
-	};
-	expect(await warningsWith(undefined)).toEqual([expect.stringContaining("for edition 2")]);
-	expect(await warningsWith(2)).toEqual([]);
 });

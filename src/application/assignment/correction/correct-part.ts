@@ -156,13 +156,14 @@ class PartCorrection {
 		const { key, choices } = this.#options;
 		const isReplaced = ([id, { kind }]: readonly [string, QuestionChange]): boolean =>
 			kind === "replaced" || (kind === "added" && isNewUnderOldName(id, next, this.#editions[index] ?? []));
-		const replaced = [...changes].filter(isReplaced).map(([id]) => [id, editionOf(key.assignment) + 1] as const);
+		const edition = editionOf(key.assignment) + 1;
+		const replaced = [...changes].filter(isReplaced).map(([id]) => [id, edition] as const);
 		const { asked, solved } = next;
 		if (replaced.length === 0 && contentOf(withoutPictures(asked)) === contentOf(withoutPictures(former.asked)))
 			return { asked: { ...asked, ...(former.asked.history && { history: former.asked.history }) }, solved };
 		const history = continueHistory({ former: former.asked, lesson: asked }, choices.confirmed);
 		const allReplaced = { ...history.replaced, ...Object.fromEntries(replaced) };
-		return { asked: { ...asked, history: { ...history, replaced: allReplaced, hasFixedRuns: true } }, solved };
+		return { asked: { ...asked, history: { ...history, replaced: allReplaced, hasFixedRuns: true, edition } }, solved };
 	}
 
 	#storeCases(cases: readonly CaseEdition[]): Pick<CorrectedPart, "part" | "solvedPart"> {

@@ -44,6 +44,8 @@ export const lessonHistory = z.strictObject({
 	replaced: z.record(blockKey, edition).optional(),
 	/** All editions have the same runs in the same order, so keys such as `wait:2` need no stamp. */
 	hasFixedRuns: z.literal(true).optional(),
+	/** In an assignment: the edition that last changed this lesson. */
+	edition: edition.optional(),
 });
 export type LessonHistory = Infer<typeof lessonHistory>;
 

@@ -4,7 +4,7 @@ import { earlierQuestionKey } from "../earlier-question.ts";
 import { codeDigest } from "../exercise.ts";
 import type { Lesson, LessonBlock } from "../lesson.ts";
 import type { LessonCase } from "../progress.ts";
-import { type Layout, ownValue, type StepStamp } from "./history.ts";
+import { type Layout, type LessonHistory, ownValue, type StepStamp } from "./history.ts";
 
 const digestChars = 12;
 
@@ -114,7 +114,11 @@ function stampPlace(layout: Layout, key: string): { readonly step: StepStamp; re
 const unknownOption = "0".repeat(digestChars);
 
 /** Adds the stamps for positions in this layout. Leaves the action as it is if the layout lacks its target. */
-export function stampAction(action: LessonAction, layout: Layout, { hasFixedRuns = false }): LessonAction {
+export function stampAction(
+	action: LessonAction,
+	layout: Layout,
+	{ hasFixedRuns, edition }: LessonHistory,
+): LessonAction {
 	switch (action.kind) {
 		case "draft":
 		case "answer":
@@ -123,7 +127,7 @@ export function stampAction(action: LessonAction, layout: Layout, { hasFixedRuns
 			if (question === undefined) return action;
 			const positions = action.kind === "vote" ? [...question.options.keys()] : action.chosen;
 			const options = positions.map((position) => question.options[position] ?? unknownOption);
-			return { ...action, stamp: { asked: question.asked, options } };
+			return { ...action, stamp: { asked: question.asked, options, ...(edition && { edition }) } };
 		}
 		case "next":
 		case "back": {
@@ -151,6 +155,10 @@ export function stampAction(action: LessonAction, layout: Layout, { hasFixedRuns
 }
 
 export const isStamped = (action: LessonAction): boolean => "stamp" in action;
+
+/** The latest edition of an assignment in which the student has given input. */
+export const latestEditionIn = (log: ActionLog): number =>
+	log.reduce((latest, action) => Math.max(latest, ("chosen" in action && action.stamp?.edition) || 1), 1);
 
 /**
  * The actions as they are stored. Positions are enough in an assigned lesson that was never corrected, because every

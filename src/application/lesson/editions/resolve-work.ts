@@ -61,6 +61,8 @@ class Resolver {
 	/** The steps that were opened in their turn, as opposed to by a jump. */
 	readonly #openedSteps = new Set<number>();
 	#shownStep: number | undefined;
+	/** The replaced questions that have input for their present form. */
+	readonly #answeredAgain = new Set<string>();
 	readonly #lesson: Lesson;
 	readonly #history: LessonHistory;
 	readonly #layout: Layout;
@@ -186,8 +188,11 @@ class Resolver {
 		// Empty input withdraws an answer only if both are for the same edition of the question.
 		if (isEmpty && former?.asked === action.stamp?.asked) this.formerAnswers.delete(block);
 		if (typeof match === "string" && isEmpty) return [];
+		// Input from a tab or file of an earlier edition must not displace an answer to the present question.
+		if (match === "replaced" && this.#answeredAgain.has(block)) return [];
 		this.#noteWork(block);
 		if (typeof match !== "string") {
+			if (!isEmpty && ownValue(this.#history.replaced, block) !== undefined) this.#answeredAgain.add(block);
 			if (!isEmpty && former !== undefined) former.hasNewDraft = true;
 			if (action.kind === "answer") this.formerAnswers.delete(block);
 			return [{ ...action, chosen: match }];

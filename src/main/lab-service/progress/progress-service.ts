@@ -121,8 +121,7 @@ export class ProgressService {
 				advice: fileKinds.session.advice,
 			});
 		await this.#migrateOnce();
-		const { assignment, edition } = handIn;
-		return { learner: await this.#transfer.call("restoreHandIn", handIn, current), assignment, edition };
+		return { learner: await this.#transfer.call("restoreHandIn", handIn, current), assignment: handIn.assignment };
 	}
 
 	listLearners(): Promise<readonly LearnerView[]> {

@@ -39,13 +39,14 @@ export function readStoredAssignment(library: string, id: string): Assignment | 
 	}
 }
 
-function summarise({ id, title, deadline, parts, areSolversOff }: Assignment): AssignmentSummary {
+function summarise({ id, title, deadline, edition, parts, areSolversOff }: Assignment): AssignmentSummary {
 	const lessons = parts.flatMap(({ cases }) => cases.map(({ lesson }) => lesson));
 	const labs = lessons.flatMap((lesson) => Object.keys(lesson.labs ?? {}).flatMap((lab) => runLabIds(lesson, lab)));
 	return {
 		id,
 		title,
 		...(deadline !== undefined && { deadline }),
+		...(edition !== undefined && { edition }),
 		lessonCount: parts.length,
 		labsWithoutSolvers: areSolversOff ? [...new Set(labs)] : [],
 		labsWithHiddenFaults: [...new Set(lessons.flatMap(hiddenFaultLabIds))],

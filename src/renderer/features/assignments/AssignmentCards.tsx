@@ -83,6 +83,7 @@ export function AssignmentCard({ assignment, learner }: AssignmentCardProps): Re
 				<h3>{summary?.title ?? labels.untitled(lessonTitles)}</h3>
 				<p>{describeState(assignment)}</p>
 				{summary === undefined && <p className="soft">{strings.app.reopenAssignment}</p>}
+				{work !== undefined && summary?.edition !== undefined && <p>{labels.corrected(summary.edition)}</p>}
 				{summary?.deadline !== undefined && <p className="soft">{describeDeadline(summary.deadline)}</p>}
 			</div>
 			{summary === undefined ? (

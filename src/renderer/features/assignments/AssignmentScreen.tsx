@@ -2,7 +2,9 @@
 
 import { CircleCheck, CircleDashed } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
+import { editionOf } from "../../../application/assignment/assignment.ts";
 import { assignCases } from "../../../application/assignment/student.ts";
+import { latestEditionIn } from "../../../application/lesson/editions/layout.ts";
 import { isDesign } from "../../../application/lesson/exercise.ts";
 import { CodeListing } from "../../parts/CodeText.tsx";
 import { useApp } from "../../parts/context.ts";
@@ -132,6 +134,7 @@ function HandInPreview({
 	const { lines, isComplete } = content;
 	const answeredCount = lines.filter(({ answer }) => answer !== "").length;
 	const warningCount = lines.filter(({ warning }) => warning !== null).length;
+	const workEdition = latestEditionIn(content.request.lessons.flatMap(({ log }) => log));
 	const { name, number } = work.student;
 	return (
 		<section className="hand-in" aria-labelledby="hand-in-title">
@@ -143,6 +146,11 @@ function HandInPreview({
 				{labels.correctName}
 			</button>
 			<p>{labels.counts(answeredCount, lines.length)}</p>
+			{workEdition > editionOf(assignment) && (
+				<strong role="alert" className="tone-bad">
+					{labels.laterEdition(workEdition)}
+				</strong>
+			)}
 			{!isComplete && <strong role="alert">{labels.unsaved}</strong>}
 			{warningCount > 0 && <p className="tone-bad">{labels.warningCount(warningCount)}</p>}
 			<SaveHandIn assignment={assignment} work={work} learner={learner} />

@@ -80,6 +80,8 @@ export const assignmentStrings = {
 		corrected: (edition: number) => `Your teacher has corrected this assignment. This is edition ${edition}.`,
 		inEdition: (edition: number) => `Edition ${edition}:`,
 		earlierHandIn: "A file that you have already handed in still counts. If you change an answer, hand in again.",
+		laterEdition: (edition: number) =>
+			`You have answered questions in edition ${edition} of this assignment, but this is an earlier one. Open the newer file before you continue.`,
 		olderEdition: (edition: number, newer: number) =>
 			`This file is edition ${edition} of the assignment. You already have edition ${newer}, so you continue with that.`,
 		remove: "Remove this assignment",
@@ -100,6 +102,7 @@ export const assignmentStrings = {
 			changed: "Continue the assignment",
 		},
 		openFile: "Open the assignment file",
+		corrected: (edition: number) => `Corrected by your teacher (edition ${edition}). Its page lists the changes.`,
 		openAs: (names: string) => `Open as ${names}`,
 	},
 	solvers: {
@@ -165,7 +168,7 @@ export const assignmentStrings = {
 		present: (edition: number, lessons: readonly { readonly title: string }[]) =>
 			`Edition ${edition}, with ${lessons.map(({ title }) => `“${title}”`).join(", ")}.`,
 		select: "Select the lessons that you have corrected.",
-		questions: "Questions and points. Untick a question to withdraw it.",
+		questions: "Withdraw or add questions, or change their points",
 		notAssigned: "Tick to add",
 		pointsOf: (question: string) => `Points of ${question}`,
 		effects: "What this means for your students' work",

@@ -37,8 +37,6 @@ export const learnerStrings = {
 			people === ""
 				? "You continue with the progress of the file."
 				: `Welcome, ${people}. You continue with the progress of the file.`,
-		laterEdition: (edition: number) =>
-			`Your hand-in is for edition ${edition} of this assignment, and this computer has an earlier one. Open the newer file before you continue.`,
 		restored: (people: string) => `Welcome, ${people}. The answers of your hand-in are restored.`,
 		handInTitle: (assignment: string) => `Hand-in for ${assignment}`,
 		handInHint:
