@@ -109,6 +109,8 @@ test("after a typo is fixed, an option removed and a question withdrawn, a stude
 	await openFile("1.assignment.json");
 	await page.getByText("You already have edition 2").waitFor();
 	await driver.button(/^Voters/).click();
+	await driver.button("Go to that step").waitFor();
+	expect(await page.locator(".lesson-dot.is-done").count()).toBe(0);
 	await driver.button("Go to that step").click();
 	await page.getByLabel("Three", { exact: true }).check();
 	await nextButton.click();

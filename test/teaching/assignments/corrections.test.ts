@@ -235,7 +235,11 @@ test("an answer in an old file does not displace the answer to the question that
 test("the teacher is told if a file counts that lacks a question which a newer file has", async () => {
 	const second = await plan(key, `${pingLesson}\n${newQuestion}`, { add: ["one-link/nodes"] }).verify(trustingTester);
 	const paths = [handIn, new Pupil("Ada", second).handIn(folder.path)];
-	const results = paths.map((path, index) => ({ ...mark(path, second), hash: String(index).repeat(64) }));
+	const results = paths.map((path, index) => ({
+		...mark(path, second),
+		work: "1".repeat(16),
+		hash: String(index).repeat(64),
+	}));
 	const files = results.map(({ hash }) => ({
 		file: `${hash}.quorate`,
 		source: { stored: "", entries: [] },

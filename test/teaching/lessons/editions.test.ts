@@ -8,7 +8,7 @@ import { resolveWork } from "../../../src/application/lesson/editions/resolve-wo
 import type { Lesson } from "../../../src/application/lesson/lesson.ts";
 import { compactLog } from "../../../src/application/lesson/lesson-work.ts";
 import { readLessonWithHistory } from "../../../src/main/run/lesson-history.ts";
-import { findPendingStep } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
+import { listPendingSteps } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
 import { isBlockVisible } from "../../../src/renderer/features/lessons/state/step-view.ts";
 import { makeTestAssignment, trustingTester } from "../../support/assignment.ts";
 import { plan } from "../../support/corrections.ts";
@@ -34,7 +34,7 @@ const stamp = (lesson: Lesson, log: ActionLog): ActionLog => stampActions({ less
 const first = { Start: "Hello.", Votes: choice("votes", "All", "Most"), End: "Bye." };
 
 function pending(): string | undefined {
-	const found = findPendingStep(tab.lesson.state);
+	const [found] = listPendingSteps(tab.lesson.state);
 	return found && `${found.step.heading} ${found.reason}`;
 }
 

@@ -165,7 +165,7 @@ function HandInPreview({
 						{form !== "code" && (
 							<dd>
 								{answer === "" ? (
-									<span className="soft">{labels.none}</span>
+									<span className="soft">{warning === "outdated" ? labels.notAgain : labels.none}</span>
 								) : form === "markdown" ? (
 									<PicturesContext value={pictures}>
 										<PlainText text={answer} />

@@ -64,6 +64,7 @@ export const assignmentStrings = {
 		warningCount: (count: number) => `Read the ${count === 1 ? "warning" : `${count} warnings`} below before you save.`,
 		correctName: "Correct the name…",
 		none: "No answer yet",
+		notAgain: "Not answered again yet",
 		program: (lines: number) => `Your program, ${pluralise(lines, "line")}`,
 		design: "Your design",
 		handIn: "Save the file to hand in…",

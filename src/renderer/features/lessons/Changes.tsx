@@ -4,7 +4,7 @@ import type { BlockProgress } from "../../../application/lesson/progress.ts";
 import { strings } from "../../strings.ts";
 import { Feedback } from "./blocks/Feedback.tsx";
 import { useLesson, useLessonState } from "./context.ts";
-import { findPendingStep } from "./state/lesson-state.ts";
+import { listPendingSteps } from "./state/lesson-state.ts";
 
 const labels = strings.lesson.changes;
 
@@ -25,7 +25,7 @@ export function FormerAnswer({ progress }: { readonly progress: BlockProgress })
 export function PendingStepNotice(): ReactElement | null {
 	const lesson = useLesson();
 	const state = useLessonState((lessonState) => lessonState);
-	const pending = findPendingStep(state);
+	const [pending] = listPendingSteps(state);
 	if (pending === undefined || (pending.step.index === state.step.index && !state.isOnSummary)) return null;
 	const { index, isOptional } = pending.step;
 	return (

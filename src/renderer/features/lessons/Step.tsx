@@ -23,6 +23,7 @@ import { LanguageChoice, useChosenLanguage } from "./LanguageChoice.tsx";
 import { LessonText, TermExplainerContext } from "./LessonText.tsx";
 import { MoreText } from "./MoreText.tsx";
 import { StepFooter } from "./StepFooter.tsx";
+import { listPendingSteps } from "./state/lesson-state.ts";
 import { isBlockVisible, openBlockIndex } from "./state/step-view.ts";
 import { useFollowedText } from "./text-scroll.ts";
 import { WalkAgainButton, WalkthroughText } from "./walkthrough/WalkthroughText.tsx";
@@ -153,9 +154,11 @@ function StepIndicator(): ReactElement {
 		lesson: { steps },
 		step,
 		work,
+		progress,
 	} = useLessonState((state) => state);
 	const requiredCount = requiredStepCount(steps);
-	const isDone = (index: number): boolean => index < work.reached && !work.missedSteps.includes(index);
+	const pendingSteps = listPendingSteps({ progress, work }).map((pending) => pending.step.index);
+	const isDone = (index: number): boolean => index < work.reached && !pendingSteps.includes(index);
 	return (
 		<div className="lesson-steps">
 			<BackButton />

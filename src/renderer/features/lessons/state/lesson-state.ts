@@ -166,16 +166,16 @@ export interface PendingStep {
 	readonly reason: "outdated" | "missed" | "open";
 }
 
-/** The first step that needs the student again, although they have answered its question or gone past it. */
-export function findPendingStep({ progress, work }: Pick<LessonState, "progress" | "work">): PendingStep | undefined {
-	for (const step of progress.filter(({ index }) => index >= 0)) {
+/** The steps that need the student again, although they have answered their question or gone past them. */
+export function listPendingSteps({ progress, work }: Pick<LessonState, "progress" | "work">): readonly PendingStep[] {
+	return progress.flatMap((step): PendingStep | [] => {
+		if (step.index < 0) return [];
 		// A program is open again whenever it is edited.
 		const open = step.blocks.filter(
 			({ key, block, status }) => status === "open" && (block.kind !== "program" || !work.blocks.has(key)),
 		);
 		if (open.some(({ key }) => work.outdated.has(key))) return { step, reason: "outdated" };
 		if (work.missedSteps.includes(step.index)) return { step, reason: "missed" };
-		if (step.index < work.passedStepCount && open.some(({ block }) => "id" in block)) return { step, reason: "open" };
-	}
-	return undefined;
+		return step.index < work.passedStepCount && open.some(({ block }) => "id" in block) ? { step, reason: "open" } : [];
+	});
 }
