@@ -141,12 +141,12 @@ function Form({ form, correction }: FormProps): ReactElement {
 			<LessonPicker maker={maker} legend={labels.select} builtInIds={reviewed?.lessons.map(({ id }) => id) ?? []} />
 			{review !== undefined && (
 				<fieldset className="correction-choices" disabled={isMaking}>
-					<Questions questions={review.questions} choices={correction.choices} choose={choose} />
 					<RewordingList
 						rewordings={review.rewordings}
 						confirmed={correction.choices.confirmed}
 						onChange={(confirmed) => choose({ confirmed })}
 					/>
+					<Questions questions={review.questions} choices={correction.choices} choose={choose} />
 				</fieldset>
 			)}
 			{problem !== null && (

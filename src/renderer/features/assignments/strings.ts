@@ -55,7 +55,7 @@ export const assignmentStrings = {
 			"Another name or a number gives you another run, without your answers. They stay saved under your old name.",
 		answersFollowNumber:
 			"You keep your answers if you change only the name. Another number gives you another run, without them.",
-		otherComputer: "Did you begin on another computer? Open the progress file that you saved there.",
+		otherComputer: "Did you begin on another computer? Open the progress file or the hand-in that you saved there.",
 		lessonBegun: "Begun, not finished",
 		lessons: "Lessons",
 		content: "What you hand in",
