@@ -1,4 +1,5 @@
 /** Reports the problems of a lesson's check as findings about its course. Pure. */
+import type { Assignment } from "../assignment/assignment.ts";
 import { blockTexts } from "../lesson/expressions.ts";
 import type { Lesson } from "../lesson/lesson.ts";
 import { checkMarkdown } from "../lesson/markdown-check.ts";
@@ -27,4 +28,17 @@ export function checkSavedLesson(lesson: Lesson): readonly CourseFinding[] {
 	const others = texts.flatMap((text) => checkMarkdown(text, { pictures: lesson.pictures ?? {}, problems: new Map() }));
 	const messages = [...findMissingPictures(lesson), ...others].map((problem) => describeProblem(lesson, problem));
 	return [...new Set(messages)].map((message) => ({ severity: "warning", message }));
+}
+
+/** An assignment has its own copy of a lesson, which a change in the library does not reach. */
+export function checkAssignedCopy(
+	{ title }: Assignment,
+	{ assigned, lesson }: Record<"assigned" | "lesson", Lesson>,
+): readonly CourseFinding[] {
+	const textsOf = ({ steps }: Lesson): readonly string[] =>
+		steps.flatMap(({ heading, blocks }) => [heading, ...blocks.flatMap((block) => blockTexts(block).before)]);
+	const present = new Set(["", ...textsOf(lesson)]);
+	if (textsOf(assigned).every((text) => present.has(text))) return [];
+	const message = `“${lesson.title}” in your library differs from its copy in the assignment “${title}”. To pass on your changes, use “Correct an assignment” first.`;
+	return [{ severity: "warning", message }];
 }

@@ -14,16 +14,16 @@ import {
 } from "../../application/course/course.ts";
 import { type CourseFinding, reviewCourse } from "../../application/course/course-review.ts";
 import { continueLessons, pairEditions } from "../../application/course/lesson-editions.ts";
-import { checkParsedLesson, checkSavedLesson } from "../../application/course/lesson-findings.ts";
+import { checkAssignedCopy, checkParsedLesson, checkSavedLesson } from "../../application/course/lesson-findings.ts";
 import { findRewordedOptions, type Rewording } from "../../application/lesson/editions/next-edition.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
 import { compile } from "../../engine/run/lab-text.ts";
 import { registry } from "../../os/registry.ts";
-import { QuorateError } from "../../shared/errors.ts";
+import { QuorateError, unlessInvalid } from "../../shared/errors.ts";
 import { checkFileSize } from "../../shared/text/text-decoding.ts";
 import { describeFileProblem } from "../run/catalog-folders.ts";
 import { labIds, libraryLabIds, readLab, resolveLabName } from "../run/lab-catalog.ts";
-import { allLessonIds, lessonIds, readTranslations, shippedLessons } from "../run/lesson-catalog.ts";
+import { allLessonIds, lessonIds, readLesson, readTranslations, shippedLessons } from "../run/lesson-catalog.ts";
 import { PlanFolder } from "./plan-folder.ts";
 
 export const isBuiltIn = ({ kind, id }: CourseItem): boolean =>
@@ -87,6 +87,7 @@ export class CourseMaterial {
 		if (kind === "assignment") {
 			const assignment = this.#folder.newestAssignment(id);
 			this.#assignments.push(assignment);
+			this.findings.push(...this.#compareWithLibrary(assignment));
 			return assignment.title;
 		}
 		if (kind === "lesson" && allLessonIds({ library }).includes(id)) {
@@ -103,6 +104,16 @@ export class CourseMaterial {
 		}
 		this.#carryOver(item);
 		return item.title;
+	}
+
+	#compareWithLibrary(assignment: Assignment): readonly CourseFinding[] {
+		const library = this.#library;
+		const ownIds = allLessonIds({ library }).filter((id) => !lessonIds().includes(id));
+		return assignment.parts.flatMap(({ cases: [first] }) => {
+			if (first === undefined || !ownIds.includes(first.lesson.id)) return [];
+			const lesson = unlessInvalid(() => readLesson(first.lesson.id, "en", { library }).lesson);
+			return lesson === null ? [] : checkAssignedCopy(assignment, { assigned: first.lesson, lesson });
+		});
 	}
 
 	/** For a course that was reopened on another computer. */

@@ -57,6 +57,14 @@ test.each([
 	expect(() => author.publish()).toThrow(/Practice lessons contain their answers/);
 });
 
+test("a course warns while its assignment lacks a change to the lesson in the library", () => {
+	author.write("lessons/one-link", { "lesson.md": pingLesson });
+	author.addAssignment(key.assignment);
+	expect(author.check()).toEqual([]);
+	author.write("lessons/one-link", { "lesson.md": pingLesson.replace("Who answers?", "Who replies?") });
+	expect(author.check()).toEqual([expect.stringMatching(/^warning: .*“Correct an assignment”/)]);
+});
+
 test("a copy of an exercise is recognised when only its second language is assigned", async () => {
 	for (const name of ["rising", "copy"]) author.write(`lessons/${name}`, { ...exerciseFiles, ...twoLanguageFiles });
 	author.add("lesson", "copy");
