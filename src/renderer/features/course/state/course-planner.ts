@@ -26,8 +26,11 @@ interface PlannerState extends CallReply<"coursePlans.list"> {
 	readonly confirmed: readonly string[];
 	readonly isSaving: boolean;
 	/** A new edition that was passed to the browser, which does not tell whether it was saved. */
-	readonly downloaded: CallRequest<"coursePlans.takeBack"> | null;
+	readonly downloaded: MadeEdition | null;
 }
+
+/** Includes its ticks, which return if it is taken back. */
+type MadeEdition = CallRequest<"coursePlans.takeBack"> & Pick<PlannerState, "confirmed">;
 
 const newPlanId = (): string => randomHex(8);
 
@@ -129,7 +132,7 @@ export class CoursePlanner {
 		);
 		const outcome = file && (await this.#host.save(file.ticket));
 		if (file?.newEdition != null) {
-			const made = { course, edition: file.newEdition };
+			const made = { course, edition: file.newEdition, confirmed };
 			if (outcome === undefined || outcome === "cancelled") await this.takeBack(made);
 			else this.store.set({ check: null, confirmed: [], downloaded: outcome === "download" ? made : null });
 		}
@@ -137,8 +140,9 @@ export class CoursePlanner {
 		await this.load();
 	}
 
-	async takeBack(edition: CallRequest<"coursePlans.takeBack">): Promise<void> {
-		this.store.set({ check: null, downloaded: null });
+	async takeBack({ confirmed, ...edition }: MadeEdition): Promise<void> {
+		const ticked = new Set([...confirmed, ...this.store.get().confirmed]);
+		this.store.set({ check: null, confirmed: [...ticked], downloaded: null });
 		await this.#host.attempt(this.#host.client.call("coursePlans.takeBack", edition));
 		this.#check();
 	}
