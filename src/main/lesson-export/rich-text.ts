@@ -8,10 +8,12 @@ import type { Child, XmlTree } from "./xml.ts";
 
 const mathNamespace = "http://www.w3.org/1998/Math/MathML";
 
-/** For pages with lesson text. A transparent picture is usually drawn for white paper. */
+/** For pages with lesson text. A transparent picture needs white paper. A shadow shows where a formula continues. */
 export const richTextStyle = `img{max-width:100%;background:#fff;color-scheme:light;vertical-align:middle}
 math{font-family:"STIX Two Math","Cambria Math","Noto Sans Math","DejaVu Math TeX Gyre",math;text-indent:0;max-width:100%;padding:.15em .1em;box-sizing:border-box;overflow:auto hidden}
-math[display=inline]{display:inline-flex;flex-wrap:wrap;align-items:baseline;row-gap:.3em}`;
+math[display=inline]{display:inline-flex;flex-wrap:wrap;align-items:baseline;row-gap:.3em}
+@media screen{math[display=block]{--cover:linear-gradient(var(--surface) 0 0);background:var(--cover) left/2em 100% no-repeat local,var(--cover) right/2em 100% no-repeat local,
+linear-gradient(to right,#888c,transparent) left/1.5em 100% no-repeat,linear-gradient(to left,#888c,transparent) right/1.5em 100% no-repeat,var(--cover)}}`;
 
 interface RichTextOptions extends PicturesField {
 	/** `paper` spells out the addresses of links. `qti` has fewer elements than HTML. `name` keeps formulas as TeX. */

@@ -7,7 +7,7 @@ const { ink, soft, good, bad, line, accent } = palettes.light;
 export const teacherPageStyle = `
 @page{margin:10mm 12mm}
 body{margin:0;background:#fff}
-.sheet{box-sizing:border-box;max-width:210mm;margin:0 auto;padding:12mm;background:#fff;color:${ink};font:11pt/1.35 var(--sans,system-ui,"Segoe UI","Noto Sans","DejaVu Sans",sans-serif)}
+.sheet{--surface:#fff;box-sizing:border-box;max-width:210mm;margin:0 auto;padding:12mm;background:#fff;color:${ink};font:11pt/1.35 var(--sans,system-ui,"Segoe UI","Noto Sans","DejaVu Sans",sans-serif)}
 .sheet+.sheet{break-before:page}
 .size-1{font-size:10pt}
 .size-2{font-size:9pt}

@@ -2,7 +2,7 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { decode } from "fast-png";
-import type { Page } from "playwright-core";
+import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { runCli } from "../../support/command-line.ts";
 import { describePicture, place, quarters, uprightQuarters, withMetadata } from "../../support/pictures.ts";
@@ -52,6 +52,9 @@ test("the teacher's page has them, and a new assignment needs the picture that w
 	await driver.button(/For teachers/).click();
 	await page.getByRole("button", { name: /A ring$/ }).click();
 	await expectFirstStep();
+	await page.emulateMedia({ colorScheme: "dark" });
+	const formula = decode(await page.locator(".paper math[display=block]").first().screenshot());
+	expect(formula.data[(formula.width + (formula.width >> 1)) * formula.channels], "white paper").toBe(255);
 	await driver.button("Make an assignment").click();
 	await page.getByLabel("Title").fill("Ring");
 	await page.locator("[role=dialog] input[type=file]").setInputFiles(["ring/lesson.md", "ring/ring.svg"].map(pathOf));
@@ -61,6 +64,14 @@ test("the teacher's page has them, and a new assignment needs the picture that w
 	await page.getByText("no file keys.png").first().waitFor();
 	expect(await page.getByText("no file ring.svg").count()).toBe(0);
 });
+
+/** The sides whose colour differs from the middle, in a row above the symbols. */
+async function findShadows(block: Locator): Promise<{ left: boolean; right: boolean }> {
+	const { data, width, channels } = decode(await block.screenshot());
+	const redAt = (x: number): number => data[(width + x) * channels]!;
+	const isShaded = (x: number): boolean => Math.abs(redAt(x) - redAt(width >> 1)) > 40;
+	return { left: isShaded(2), right: isShaded(width - 3) };
+}
 
 async function expectReadable(page: Page): Promise<void> {
 	await page.setViewportSize({ width: 1024, height: 768 });
@@ -80,6 +91,10 @@ async function expectReadable(page: Page): Promise<void> {
 		}),
 	);
 	expect(new Set(overflows)).toEqual(new Set([null]));
+	const block = page.locator(".formula-block, math[display=block]").first();
+	expect(await findShadows(block)).toEqual({ left: false, right: true });
+	await block.evaluate((element) => element.scrollTo(element.scrollWidth, 0));
+	expect(await findShadows(block)).toEqual({ left: true, right: false });
 }
 
 test("an adaptive drawing and long formulas are readable in a small, dark window", async () => {
