@@ -17,9 +17,12 @@ const referenceMessage = "footnotes and references are not supported; write a li
 
 const unparsedPicture = /!\[[^\]]*\]/;
 
+/** A formula as other Markdown dialects write it. */
+export const dollarFormula = /\$\$(?:[^$]*\$\$)?|\$[^\s$](?:[^$\n]*[^\s$])?\$(?!\w)/;
+
 /** The syntax of other Markdown dialects, and slips that the lexer takes for text. */
 const textRules: readonly (readonly [pattern: RegExp, message: string])[] = [
-	[/\$\$|\$[^\s$](?:[^$\n]*[^\s$])?\$(?!\w)/, `the dollar signs are shown as typed; ${formulaAdvice}`],
+	[dollarFormula, `the dollar signs are shown as typed; ${formulaAdvice}`],
 	[unparsedPicture, "this picture is shown as text; write ![description](ring.png), or (<my ring.png>) with spaces"],
 	[
 		/(?<!\S)\[[^[\]]+\]\(/,
@@ -90,13 +93,11 @@ export function checkMarkdown(markdown: string, pictures: LoadedPictures): reado
 		if (token.type === "text" && token.tokens === undefined)
 			return textRules.flatMap(
 				([pattern, message]) =>
-					pattern
-						.exec(token.text)
-						?.map((raw) => ({
-							raw,
-							message,
-							isMissingPicture: pattern === unparsedPicture && token.text.includes(`${raw}(`),
-						})) ?? [],
+					pattern.exec(token.text)?.map((raw) => ({
+						raw,
+						message,
+						isMissingPicture: pattern === unparsedPicture && token.text.includes(`${raw}(`),
+					})) ?? [],
 			);
 		const pictureProblem = token.type === "image" ? findPictureProblem(token.href, pictures) : undefined;
 		const message = pictureProblem ?? findTokenProblem(token);

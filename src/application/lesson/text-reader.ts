@@ -12,7 +12,7 @@ import type { LabValidator } from "./lab-validator.ts";
 import { lessonLimits } from "./lesson.ts";
 import type { LessonSource } from "./lesson-source.ts";
 import { createCodeTest, escapeBracesInCode, findBraces, isValueExpression, mapBraces } from "./lesson-text.ts";
-import { checkMarkdown, checkPlainText, type MarkdownProblem } from "./markdown-check.ts";
+import { checkMarkdown, checkPlainText, dollarFormula, type MarkdownProblem } from "./markdown-check.ts";
 import { type LoadedPictures, textsIn } from "./pictures.ts";
 
 export class TextReader {
@@ -53,10 +53,12 @@ export class TextReader {
 
 	/** Validates the values in a text, and warns about other braces. */
 	validateBraces(rawText: string, at: number, isLiteral: (offset: number) => boolean = () => false): void {
+		// A formula between dollar signs gets one warning, instead of one for each pair of its braces.
+		const prose = rawText.replace(new RegExp(dollarFormula, "g"), (formula) => " ".repeat(formula.length));
 		for (const { expression, at: offset } of findBraces(rawText)) {
 			if (isLiteral(offset)) continue;
 			if (this.#isValue(expression)) this.validateValue(expression, at + offset);
-			else this.warnings.add(at + offset, this.#describeLiteralBraces(expression));
+			else if (prose[offset] !== " ") this.warnings.add(at + offset, this.#describeLiteralBraces(expression));
 		}
 	}
 
