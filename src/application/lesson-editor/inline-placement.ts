@@ -7,6 +7,7 @@ import { lessonFileName } from "./lesson-document.ts";
 /** What precedes a line's text: the markers of quotations, lists, options, questions and a hint's language. */
 const linePrefix = /^(?:\s*(?:>|(?:[-*+?]|\d+[.)])(?=\s)|\[[ xX]?\](?!\S)|(?:JavaScript|Python):))*\s*/;
 const braces = /\{[^{}\n]*\}/g;
+const tableRule = /^[\s>]*[|:-][\s|:-]*-[\s|:-]*$/m;
 const buttons = ["run", "continue", "compare"];
 /** These belong to the block before them. */
 const attachments = ["stuck", "remark", "hint", "level"];
@@ -36,7 +37,7 @@ function isAboveLists(node: MarkdownNode, line: number): boolean {
 function findGap(paragraph: string, cursor: number): number | undefined {
 	const lineStart = paragraph.slice(0, cursor).lastIndexOf("\n") + 1;
 	const [line = ""] = paragraph.slice(lineStart).split("\n", 1);
-	const isTable = /^[\s>]*[|:-][\s|:-]*-[\s|:-]*$/m.test(paragraph);
+	const isTable = tableRule.test(paragraph);
 	if (isTable && !/\|.*\|/.test(line.replace(/^[\s>|:-]*$/, ""))) return undefined;
 	const masked = lexInline(paragraph)
 		.map(({ type, raw }) => (type === "text" || type === "br" ? raw : "x".repeat(raw.length)))
@@ -51,9 +52,14 @@ function findGap(paragraph: string, cursor: number): number | undefined {
 
 /**
  * The offset for the snippet: in the cursor's paragraph or, if there is none, as a paragraph of its own.
+ * A picture splits no sentence: it follows the paragraph, or ends the text of a list item.
  * @throws QuorateError `lab-invalid` if the lesson has no head, or a container that is not closed before the next
  */
-export function placeInline(text: string, cursor: number): { readonly at: number; readonly isParagraph: boolean } {
+export function placeInline(
+	text: string,
+	cursor: number,
+	isPicture: boolean,
+): { readonly at: number; readonly isParagraph: boolean } {
 	const { body, text: normalised } = readLessonSource(text, lessonFileName);
 	const [first] = body;
 	if (first === undefined) return { at: text.length, isParagraph: true };
@@ -75,7 +81,10 @@ export function placeInline(text: string, cursor: number): { readonly at: number
 		const source = text.slice(start, endOf(linesOf(paragraph).last));
 		// A picture or formula with a paragraph of its own keeps it.
 		const isFigure = paragraph === node && lexInline(source).every(({ type }) => ["image", "formula"].includes(type));
-		const gap = isFigure ? undefined : findGap(source, cursor - start);
+		const isAtEnd = isPicture && !tableRule.test(source);
+		if (isAtEnd && isAboveLists(node, line)) return { at: start + source.length, isParagraph: true };
+		const isAfter = isFigure || (isAtEnd && paragraph === node);
+		const gap = isAfter ? undefined : findGap(source, isAtEnd ? source.length : cursor - start);
 		if (gap !== undefined) return { at: start + gap, isParagraph: false };
 	}
 	while (attachments.includes(nameOf(body[index + 1]))) index++;

@@ -87,7 +87,7 @@ test("a copy of the selected lesson takes a large photo and a formula, whose sam
 	const chooser = page.waitForEvent("filechooser");
 	await driver.chooseMenuItem("Insert", "Picture…");
 	await (await chooser).setFiles({ name: "Board (1).JPG", mimeType: "image/jpeg", buffer });
-	await page.getByText("A smaller copy of Board (1).JPG").first().waitFor();
+	await page.getByText("A smaller copy was added.").first().waitFor();
 	await driver.keyboard.type("The board");
 	await driver.chooseMenuItem("Insert", "Formula");
 	await preview.locator("math").waitFor();

@@ -151,6 +151,25 @@ test.each([
 	expect(document.text).toContain(expected);
 });
 
+test.each([
+	["Look! |![Two", "End\n\n![NEW](dot.svg)\n\n"],
+	["} |failed", "} failed\n\n![NEW](dot.svg)\n\n:::"],
+	["a |b\n  c", "a b\n  c ![NEW](dot.svg)\n"],
+])("with the cursor at %j, a picture splits no sentence", async (place, expected) => {
+	const cursor = text.indexOf(place.replace("|", "")) + place.indexOf("|");
+	const { document } = await edit(allSyntax, cursor, (editor) => insertInline(editor, snippets[2]!));
+	expect(document.text).toContain(expected);
+});
+
+test.each(["$$\n\\binom{n}{k} p^{n-k}\n$$", "It is $p^{n}$."])(
+	"the braces in %j get no warnings of their own",
+	(formula) => {
+		const document = { ...allSyntax, text: text.replace("End", () => `End\n\n${formula}\nAnd {typo}.`) };
+		const messages = tasks.checkDocument({ document, library }).problems.map(({ message }) => message);
+		expect(messages.sort()).toEqual([expect.stringMatching(/^the dollar signs/), expect.stringMatching(/^\{typo\}/)]);
+	},
+);
+
 test("every example can be inserted at every line, and keeps the other blocks whole", async () => {
 	const original = blocksOf(allSyntax);
 	const seen = new Set<string>();

@@ -52,7 +52,7 @@ export async function insertInline(
 ): Promise<void> {
 	const { markdown } = editor;
 	const text = before + sample + after;
-	let { at, isParagraph } = placeInline(markdown.text, markdown.state.selection.main.to);
+	let { at, isParagraph } = placeInline(markdown.text, markdown.state.selection.main.to, before === "![");
 	if (isParagraph) {
 		insertParagraphs(editor, { at, text });
 		at = markdown.state.selection.main.head;
@@ -82,7 +82,7 @@ async function addPicture(editor: LessonEditor, file: File, isInserted: boolean)
 	editor.putFiles(Object.entries(taken).map(([takenName, bytes]) => ({ name: takenName, bytes })));
 	const address = /[ ()]/.test(name) ? `<${name}>` : name;
 	if (isNew) await insertInline(editor, { before: "![", sample: labels.pictureText, after: `](${address})` });
-	editor.host.notify("note", file.size > pictureLimits.fileBytes ? labels.addedSmaller(name) : labels.added(name));
+	editor.host.notify("note", file.size > pictureLimits.fileBytes ? labels.addedSmaller : labels.addedPicture);
 }
 
 /** @throws QuorateError */
