@@ -1,5 +1,5 @@
 /** Shows and edits a deadline or an opening date, always with its time zone. */
-import type { ReactElement } from "react";
+import { type ReactElement, type SyntheticEvent, useState } from "react";
 import { deadlineSchema, formatDeadline, toDeadline } from "../../application/assignment/deadline.ts";
 import { hasPassed } from "../state/deadline-passed.ts";
 import { strings } from "../strings.ts";
@@ -21,14 +21,23 @@ export function describeDeadline(deadline: string, word = hasPassed(deadline) ? 
 interface DeadlineFieldProps {
 	readonly deadline: string | null;
 	readonly isReadOnly?: boolean;
+	readonly autoFocus?: boolean;
 	readonly wording?: Readonly<Record<"field" | "none" | "inThePast", string>>;
 	change(deadline: string | null): void;
 }
 
-/** The input is in this computer's time zone. Its form refuses an incomplete date. */
-export function DeadlineField({ deadline, isReadOnly, wording = labels, change }: DeadlineFieldProps): ReactElement {
+/** The input is in this computer's time zone. An incomplete date changes nothing, and its form must refuse it. */
+export function DeadlineField(props: DeadlineFieldProps): ReactElement {
+	const { deadline, isReadOnly, autoFocus, wording = labels, change } = props;
+	const [isValid, setValid] = useState(true);
 	const read = (value: string): string | null =>
 		deadlineSchema.safeParse(value && toLocalDeadline(new Date(value))).data ?? null;
+	// Empty and incomplete inputs have the same value, so no change event occurs between them.
+	const update = ({ type, currentTarget: { value, validity } }: SyntheticEvent<HTMLInputElement>): void => {
+		setValid(validity.valid);
+		if (validity.valid && (type === "change" || (value === "" && deadline !== null))) change(read(value));
+	};
+	const hint = deadline === null ? wording.none : labels.shown(formatDeadline(deadline));
 	return (
 		<label className="field">
 			<span>{wording.field}</span>
@@ -39,10 +48,15 @@ export function DeadlineField({ deadline, isReadOnly, wording = labels, change }
 				max="9999-12-30T23:59"
 				readOnly={isReadOnly}
 				defaultValue={deadline === null ? "" : toLocalDeadline(new Date(deadline)).slice(0, 16)}
-				onChange={({ target }) => change(target.validity.valid ? read(target.value) : null)}
+				// biome-ignore lint/a11y/noAutofocus: only where the user has just asked for this field
+				autoFocus={autoFocus}
+				aria-invalid={!isValid}
+				onChange={update}
+				onKeyUp={update}
+				onBlur={update}
 			/>
-			<small className="soft">{deadline === null ? wording.none : labels.shown(formatDeadline(deadline))}</small>
-			{deadline !== null && hasPassed(deadline) && (
+			<small className={isValid ? "soft" : "tone-bad"}>{isValid ? hint : labels.incomplete}</small>
+			{isValid && deadline !== null && hasPassed(deadline) && (
 				<small className="tone-warning" role="status">
 					{wording.inThePast}
 				</small>

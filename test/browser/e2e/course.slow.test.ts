@@ -39,6 +39,12 @@ test("a teacher's selection survives a reload, and is saved once it gives no ans
 	await page.getByLabel("Add assignment file…").setInputFiles(keyPath);
 	await page.getByText("key.json is the key of an assignment").first().waitFor();
 	await driver.button("Set the opening date of “Week 1”").click();
+	await page.keyboard.type("02012099");
+	await page.getByText("Enter both a date and a time").waitFor();
+	for (const name of ["Save course file", "Save as web page…", "Set the opening date of “Week 1”"]) {
+		await driver.button(name).click();
+		expect(await page.locator("[type=datetime-local]:focus").count(), name).toBe(1);
+	}
 	await page.getByLabel("Opening date, in").fill("2099-02-01T09:00");
 	await page.getByText("Students see: 1 February 2099, 09:00").waitFor();
 	const saved = readFileSync(await saveFile(() => driver.button("Save course file").click()), "utf8");
@@ -46,12 +52,14 @@ test("a teacher's selection survives a reload, and is saved once it gives no ans
 	expect(readCourse(saved, "saved")).toMatchObject({ title: "Spring", items });
 	await driver.button("I cancelled the download").click();
 	await page.getByText("No edition yet").waitFor();
+	await page.getByLabel("Opening date, in").press("Backspace");
+	await page.getByText("Enter both a date and a time").waitFor();
 	await page.getByLabel("Opening date, in").fill("");
 	const undated = readFileSync(await saveFile(() => driver.button("Save course file").click()), "utf8");
 	expect(readCourse(undated, "saved")).toMatchObject({ version: 1, edition: 1 });
 });
 
-test("a teacher confirms a reworded option before saving", async () => {
+test("a teacher confirms a reworded option, and a cancelled download keeps the tick", async () => {
 	const { driver, library } = fixture;
 	const { page, saveFile } = fixture.lab;
 	const author = new CourseAuthor(library);
@@ -65,6 +73,10 @@ test("a teacher confirms a reworded option before saving", async () => {
 	expect(await page.locator(".rewordings mark").allTextContents()).toEqual(["sevrers", "servers"]);
 	expect(await driver.axe()).toEqual([]);
 	await box.check();
+	await saveFile(() => driver.button("Save course file").click());
+	await driver.button("I cancelled the download").click();
+	await page.getByText("Last saved as edition 1").waitFor();
+	expect(await box.isChecked()).toBe(true);
 	const saved = readFileSync(await saveFile(() => driver.button("Save course file").click()), "utf8");
 	expect(readCourse(saved, "saved").lessons[0]?.history?.formerOptions).toHaveProperty("majority");
 });

@@ -63,6 +63,9 @@ test("a teacher corrects the deadline, marks anonymously from the start, and giv
 	await page.getByLabel("Mark anonymously").check();
 	await driver.button("Deadline and attempts…").click();
 	await page.getByText("Students see: 15 January 2027, 23:59 (UTC+01:00)").waitFor();
+	await page.locator("[type=datetime-local]").press("Backspace");
+	await driver.button("Done").click();
+	await page.getByText("Enter both a date and a time").waitFor();
 	await page.locator("[type=datetime-local]").fill("2027-01-22T12:00");
 	await page.getByLabel("Give 0 points to students without a submission").check();
 	await driver.button("Done").click();

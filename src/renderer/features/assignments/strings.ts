@@ -121,6 +121,7 @@ export const assignmentStrings = {
 		stated: (deadline: string) => `Deadline: ${deadline}.`,
 		passed: (deadline: string) => `The deadline passed on ${deadline}.`,
 		local: (deadline: string) => `In this computer's time zone: ${deadline}.`,
+		incomplete: "Enter both a date and a time, or clear the field.",
 		inThePast: "This deadline is in the past.",
 	},
 	making: {

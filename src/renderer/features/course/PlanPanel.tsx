@@ -1,6 +1,6 @@
 /** A course's title and ordered material, the findings of its check, and the button that saves it. */
 import { ArrowDown, ArrowUp, CalendarClock, Download, OctagonX, TriangleAlert, X } from "lucide-react";
-import { type ReactElement, useEffect, useState } from "react";
+import { type MouseEvent, type ReactElement, useEffect, useState } from "react";
 import { formatDeadline } from "../../../application/assignment/deadline.ts";
 import { type CourseItem, courseLimits, itemKey } from "../../../application/course/course.ts";
 import type { CoursePlan } from "../../../application/course/course-plan.ts";
@@ -21,6 +21,10 @@ const itemButtons = [
 	{ kind: "remove", Icon: X },
 ] as const;
 
+/** Points the teacher to an incomplete opening date, which saving or closing its field would lose. */
+const reportValidity = (event: MouseEvent<HTMLButtonElement>): boolean =>
+	event.currentTarget.form?.reportValidity() === true;
+
 export interface PlanProps {
 	readonly planner: CoursePlanner;
 	readonly plan: CoursePlan;
@@ -30,7 +34,7 @@ export function PlanPanel({ planner, plan }: PlanProps): ReactElement {
 	const app = useApp();
 	const others = useStore(planner.store, ({ plans }) => plans).filter(({ id }) => id !== plan.id);
 	return (
-		<div className="course-plan">
+		<form className="course-plan" onSubmit={(event) => event.preventDefault()}>
 			<div className="course-line">
 				<label className="field">
 					<span>{labels.name}</span>
@@ -62,7 +66,7 @@ export function PlanPanel({ planner, plan }: PlanProps): ReactElement {
 				<Items key={plan.id} planner={planner} plan={plan} />
 			)}
 			<SaveBar planner={planner} plan={plan} />
-		</div>
+		</form>
 	);
 }
 
@@ -78,6 +82,7 @@ function Items({ planner, plan }: PlanProps): ReactElement {
 						{scheduledKey === itemKey(item) ? (
 							<DeadlineField
 								deadline={item.opens ?? null}
+								autoFocus
 								wording={labels.opening}
 								change={(opens) =>
 									void app.attempt(planner.edit({ kind: "schedule", item: { ...item, opens: opens ?? undefined } }))
@@ -93,7 +98,9 @@ function Items({ planner, plan }: PlanProps): ReactElement {
 						aria-label={labels.schedule(item.title)}
 						title={labels.schedule(item.title)}
 						aria-expanded={scheduledKey === itemKey(item)}
-						onClick={() => setScheduledKey(scheduledKey === itemKey(item) ? null : itemKey(item))}
+						onClick={(event) =>
+							reportValidity(event) && setScheduledKey(scheduledKey === itemKey(item) ? null : itemKey(item))
+						}
 					>
 						<CalendarClock aria-hidden="true" />
 					</button>
@@ -146,6 +153,7 @@ function SaveBar({ planner, plan }: PlanProps): ReactElement {
 	];
 	// Saving waits for the check, so that its warnings are seen first.
 	const canSave = check?.findings.every(({ severity }) => severity !== "error") === true && !isSaving;
+	const savePage = (event: MouseEvent<HTMLButtonElement>): void => setSavingPage(canSave && reportValidity(event));
 	return (
 		<>
 			<div className="course-findings">
@@ -157,23 +165,23 @@ function SaveBar({ planner, plan }: PlanProps): ReactElement {
 						</li>
 					))}
 				</ul>
-				{running !== null && <p className="soft">{labels.testing(running)}</p>}
 				<RewordingList
 					rewordings={check?.rewordings ?? []}
 					confirmed={confirmed}
 					onChange={(ids) => planner.store.set({ confirmed: ids })}
 				/>
+				{running !== null && <p className="soft">{labels.testing(running)}</p>}
 			</div>
 			<div className="course-line course-buttons">
 				<button
 					type="button"
 					className={canSave ? "button primary" : "button"}
 					aria-disabled={!canSave}
-					onClick={() => canSave && void planner.save(plan.id)}
+					onClick={(event) => canSave && reportValidity(event) && void planner.save(plan.id)}
 				>
 					<Download aria-hidden="true" /> {labels.save}
 				</button>
-				<button type="button" className="button" aria-disabled={!canSave} onClick={() => setSavingPage(canSave)}>
+				<button type="button" className="button" aria-disabled={!canSave} onClick={savePage}>
 					{labels.page.open}
 				</button>
 				<span className="soft">{check === null ? labels.checking : labels.lastEdition(check.lastEdition)}</span>

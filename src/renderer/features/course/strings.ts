@@ -56,7 +56,7 @@ export const courseStrings = {
 		schedule: (title: string) => `Set the opening date of “${title}”`,
 		opening: {
 			field: "Opening date, in your time zone",
-			none: "Without a complete date, students can open it at once.",
+			none: "Without a date, students can open it at once.",
 			inThePast: "This date is in the past.",
 		},
 		downloaded: (edition: number) => `Quorate cannot tell whether your browser has saved edition ${edition}.`,

@@ -19,6 +19,7 @@ import { PointsInput } from "./PointsField.tsx";
 import type { MarkingState } from "./state/marking.ts";
 
 const labels = strings.marking.rules;
+const formId = "deadline-form";
 const suggestedPenalty = { amount: 10, unit: "percent" } as const;
 
 export function RulesDialog(): ReactElement | null {
@@ -26,6 +27,7 @@ export function RulesDialog(): ReactElement | null {
 	const state = useStore(app.marking.store, ({ opened }) => opened);
 	if (state === null) return null;
 	const { results } = state;
+	const finish = (form: HTMLFormElement | null): void => (form?.reportValidity() ? app.openDialog(null) : undefined);
 	return (
 		<Dialog title={labels.title} className="marking-rules" onClose={() => app.openDialog(null)}>
 			<DeadlineForm state={state} />
@@ -33,7 +35,7 @@ export function RulesDialog(): ReactElement | null {
 			<LateStudents students={results.students} />
 			<AttemptFields rules={results.rules} />
 			<div className="dialog-foot">
-				<button type="button" className="button go" onClick={() => app.openDialog(null)}>
+				<button type="button" className="button go" form={formId} onClick={(event) => finish(event.currentTarget.form)}>
 					{labels.done}
 				</button>
 			</div>
@@ -61,7 +63,7 @@ function DeadlineForm({ state }: { readonly state: MarkingState }): ReactElement
 		await app.save((await app.client.call("marking.download", { assignment, kind: "assignment" })).file.ticket);
 	};
 	return (
-		<form className="marking-form" onSubmit={submit} onBlur={submit}>
+		<form id={formId} className="marking-form" onSubmit={submit} onBlur={submit}>
 			<div className="marking-actions">
 				<DeadlineField deadline={typed} change={setTyped} />
 				<button
