@@ -2,6 +2,7 @@
  * Compares each of the teacher's overrides with its basis, the automatic result that it replaced. If that result has
  * changed, the override returns for review. It still counts until the teacher keeps or withdraws it. Pure.
  */
+import { joinWithAnd } from "../../shared/command/wording.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { type Attempt, editMark, type Mark } from "./attempts.ts";
 import type { Basis, Decision, MarkEdit, Student } from "./records.ts";
@@ -62,10 +63,11 @@ function reviewMark({ name, basis: now }: Mark, points: number, before: Basis | 
 function reviewTicks({ name, given, basis, judgement, points }: Mark): string | null {
 	// Ticks that do not count cannot be kept. Their answer waits to be marked.
 	if (judgement === null || points === null) return null;
-	const ticked = `You ticked the criteria of ${name}`;
-	if ((given?.value.basis ?? basis).digest !== basis.digest) return `${ticked}. Its expected answer has changed since.`;
+	if ((given?.value.basis ?? basis).digest !== basis.digest)
+		return `The expected answer changed after you marked ${name}. Check your ticks.`;
 	const unseen = judgement.unseen.map(({ letter }) => letter);
-	return unseen.length === 0 ? null : `${ticked} before it had ${unseen.join(" and ")}.`;
+	const added = unseen.length === 1 ? `Criterion ${unseen[0]} was` : `Criteria ${joinWithAnd(unseen)} were`;
+	return unseen.length === 0 ? null : `${added} added after you marked ${name}. Check your ticks.`;
 }
 
 function toTicksOverride(attempt: Attempt, mark: Mark, ticks: readonly number[]): Override {

@@ -97,7 +97,7 @@ test("marks in format 5 keep their ticks if the criteria are reordered before th
 
 test("marks in format 6 keep their added, reworded and negative criteria", async () => {
 	const { course, mark } = openSaved(6);
-	expect(await mark()).toMatch(/LOOK Student 3.*before it had C/);
+	expect(await mark()).toMatch(/LOOK Student 3.*Criterion C was added after/);
 	expect(course.columns(["one-link/why"])).toEqual(["2", "0", "0.5"]);
 	expect(course.pages()[0]).toMatch(/names the delay.*Met \(2 points\)/s);
 });
