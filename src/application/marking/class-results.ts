@@ -9,7 +9,7 @@ import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { roundPoints } from "../assignment/key-criteria.ts";
 import { type Attempt, buildAttempts, type Mark } from "./attempts.ts";
 import { type AttributedUpload, resolveStudent } from "./authorship.ts";
-import { reachablePoints } from "./criteria.ts";
+import { describeMissingPoints, reachablePoints } from "./criteria.ts";
 import { type Identities, identifyStudents } from "./identities.ts";
 import { followSuccessors } from "./list-change.ts";
 import { withZeroForMissing } from "./missing-work.ts";
@@ -202,6 +202,8 @@ function missingLatenessWarnings(students: readonly StudentResult[], { latePenal
 function criteriaWarning({ name, criteria, rubric, pointsMax }: Mark): string | [] {
 	if (rubric.filter(({ origin }) => origin !== "marking").length < criteria.length)
 		return `${name} has had more than ${markingLimits.criteria} criteria, so its newest ones are missing. Type its points.`;
+	const missingPoints = describeMissingPoints(rubric, pointsMax);
+	if (missingPoints !== null) return `${name}: ${missingPoints}`;
 	const sum = reachablePoints(rubric, pointsMax);
 	if (rubric.length === 0 || sum >= roundPoints(pointsMax)) return [];
 	return `The criteria of ${name} add up to only ${sum} of ${pluraliseUngrouped(pointsMax, "point")}.`;

@@ -151,6 +151,14 @@ export function judgeTicks({ ticks, basis }: MarkValue, { rubric, removed }: Rub
 export const areAllDeductions = (rubric: readonly Criterion[]): boolean =>
 	rubric.some(({ points }) => points < 0) && rubric.every(({ points }) => points <= 0);
 
+/** Whether the teacher added it without points. It may then be a merit or a fault. */
+export const lacksPoints = ({ origin, hasOwnPoints }: Criterion): boolean => origin === "marking" && !hasOwnPoints;
+
+export function describeMissingPoints(rubric: readonly Criterion[], pointsMax: number): string | null {
+	const letter = pointsMax > 0 ? rubric.find(lacksPoints)?.letter : undefined;
+	return letter === undefined ? null : `Criterion ${letter} has no points yet, so the feedback leaves it out.`;
+}
+
 /** What the best answer gets, before the limit of `pointsMax`. */
 export const reachablePoints = (rubric: readonly Criterion[], pointsMax: number): number =>
 	roundPoints(areAllDeductions(rubric) ? pointsMax : sumPositive(rubric.map(({ points }) => points)));

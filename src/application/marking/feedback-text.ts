@@ -3,7 +3,7 @@
 import type { ProgramTest } from "../assignment/points.ts";
 import { stripMarkdown } from "../lesson/lesson-text.ts";
 import type { Attempt, Mark } from "./attempts.ts";
-import { formatCriterionPoints } from "./criteria.ts";
+import { formatCriterionPoints, lacksPoints } from "./criteria.ts";
 
 export const withheldLine = "More feedback follows later.";
 
@@ -37,14 +37,16 @@ export function judgeCriteria({
 	judgement,
 	given,
 	points,
-}: Mark): readonly { readonly verdict: string; readonly text: string }[] {
+}: Mark): readonly { readonly verdict: string; readonly text: string; readonly isDeduction: boolean }[] {
 	if (judgement === null || points === null) return [];
 	return rubric.flatMap((criterion) => {
+		if (lacksPoints(criterion)) return [];
 		const { text } = criterion;
 		const isDeduction = criterion.points < 0;
 		const amount = given?.value.points === null ? ` (${formatCriterionPoints(criterion)})` : "";
-		if (judgement.ticked.includes(criterion)) return { verdict: `${isDeduction ? "Deduction" : "Met"}${amount}`, text };
-		return isDeduction || judgement.unseen.includes(criterion) ? [] : { verdict: "Not met", text };
+		if (judgement.ticked.includes(criterion))
+			return { verdict: `${isDeduction ? "Deduction" : "Met"}${amount}`, text, isDeduction };
+		return isDeduction || judgement.unseen.includes(criterion) ? [] : { verdict: "Not met", text, isDeduction };
 	});
 }
 

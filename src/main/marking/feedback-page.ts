@@ -142,13 +142,12 @@ function renderWork(mark: Mark, number: number, key: TaskSource): readonly strin
 	return mark.kind === "program" ? renderProgram(mark) : renderAnswer(mark, key);
 }
 
-function renderCriteria(mark: Mark, key: TaskSource): string {
-	const rows = judgeCriteria(mark).map(
-		(criterion) => `<tr><td>${renderMarkdown(criterion.text, mark, key)}</td><td><p>${criterion.verdict}</p></td></tr>`,
-	);
-	return rows.length === 0
-		? ""
-		: `<strong>A good answer</strong><table style="margin-bottom:1rem">${rows.join("")}</table>`;
+function renderCriteria(mark: Mark, key: TaskSource, { areDeductions }: { readonly areDeductions: boolean }): string {
+	const rows = judgeCriteria(mark)
+		.filter(({ isDeduction }) => isDeduction === areDeductions)
+		.map((row) => `<tr><td>${renderMarkdown(row.text, mark, key)}</td><td width="30%"><p>${row.verdict}</p></td></tr>`);
+	const title = areDeductions ? "What cost you points" : "A good answer";
+	return rows.length === 0 ? "" : `<strong>${title}</strong><table style="margin-bottom:1rem">${rows.join("")}</table>`;
 }
 
 /** `mark.asked` is the question text, and `mark.given` is the teacher's own mark, if any. */
@@ -163,11 +162,12 @@ function renderQuestion(mark: Mark, number: number, key: TaskSource): string {
 	const comment = mark.given?.value.comment ?? "";
 	const commentHtml = comment === "" ? "" : `<strong>Comment</strong>${renderPlainText(comment)}`;
 	const work = renderWork(mark, number, key);
+	const criteria = [false, true].map((areDeductions) => renderCriteria(mark, key, { areDeductions }));
 	const note = editionNote(mark);
 	const parts = [
 		htmlElement("div", renderMarkdown(mark.asked, mark, key), "asked"),
 		note === null ? "" : renderPlainText(note),
-		...(mark.isDesign ? [commentHtml, ...work] : [...work, renderCriteria(mark, key), commentHtml]),
+		...(mark.isDesign ? [commentHtml, ...work] : [...work, ...criteria, commentHtml]),
 	];
 	return htmlElement(
 		"div",

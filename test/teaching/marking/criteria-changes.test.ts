@@ -119,6 +119,18 @@ test("two windows add different criteria, and are warned when they reword the sa
 	expect(conflicts).toEqual([expect.stringContaining("“more 15” was not added")]);
 });
 
+test("a criterion that was added without points is reported, and is in no feedback until it has some", async () => {
+	const course = await markTicks(criteriaKey, ["A"]);
+	const marking = openMarking(course, criteriaKey);
+	const mark = required(marking.results().contenders[0]?.marks.find(isWritten), "the written answer");
+	const decisions = decideCriterionText(mark, undefined, "gives an example");
+	marking.store.write((tables) => decisions.map((change) => tables.apply(change)));
+	expect(await course.mark({ keep: ["all"] })).toContain("Criterion D has no points yet");
+	expect(course.pages()[0]).not.toContain("gives an example");
+	expect(await course.mark({ criterion: [`${question}:D=0`] })).not.toContain("no points yet");
+	expect(course.pages()[0]).toMatch(/gives an example.*Not met/s);
+});
+
 /** A criterion as the teacher thinks of it. The model knows no letters and no ids. */
 interface Modelled {
 	readonly keyText: string | null;

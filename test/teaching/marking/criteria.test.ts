@@ -57,7 +57,7 @@ test("ticks follow a corrected maximum, and return for review with a new model a
 	correctKeyFile(course.file("key.json"), { question, points: "6" });
 	expect(await course.mark()).not.toContain("LOOK");
 	correctKeyFile(course.file("key.json"), { question, answer: "Latency." });
-	expect(await course.mark()).toContain("You ticked the criteria");
+	expect(await course.mark()).toContain("The expected answer changed after you marked");
 	expect(await course.mark({ keep: ["all"] })).not.toContain("LOOK");
 	expect(points()).toEqual(["3", "2", "2"]);
 });
@@ -80,12 +80,14 @@ test("an added deduction changes no points, returns ticked answers for review, a
 	await enter(ticked, ["A B", "A", "C"]);
 	const criterionText = [`${question}=blames the client (-1 point)`, `${question}:B=names both directions`];
 	await course.mark({ criterionText });
-	expect(await course.mark({ criterionText })).toContain("before it had D.");
+	expect(await course.mark({ criterionText })).toContain(`Criterion D was added after you marked ${question}.`);
 	expect(points()).toEqual(["1.33", "0.67", "0.67"]);
 	expect(course.rows("marks/texts.csv")[0]?.["a good answer"]).toMatch(/\nD. blames the client \(−1 point\)$/);
 	expect((await enter(ticked, ["A B D", "A D", "C"])).match(/LOOK Student \d/g)).toEqual(["LOOK Student 3"]);
 	expect(points()).toEqual(["0.33", "0", "0.67"]);
-	expect(course.pages()[0]).toMatch(/both directions.*Met.*blames the client.*Deduction \(−1 point\)/s);
+	expect(course.pages()[0]).toMatch(
+		/both directions.*Met.*<\/table><strong>What cost you points.*blames the client.*Deduction \(−1 point\)/s,
+	);
 	expect(course.pages()[2]).not.toContain("blames");
 	expect(await course.mark({ criterionText: [`${question}:D=`] })).not.toContain("LOOK");
 	expect(points()).toEqual(["1.33", "0.67", "0.67"]);
@@ -130,7 +132,8 @@ const asMoodleShows = (html: string): string =>
 
 test("random comments reach Moodle's tables as text, and replace their earlier copy in a worksheet", async () => {
 	const { course, enter } = await setUp();
-	await enter(ticked, ["A"]);
+	await course.mark({ criterionText: [`${question}=is vague (-0.5 points)`] });
+	await enter(ticked, ["A D"]);
 	const pieces = ["<b>", "<=", "&amp;", ";", "=1+1", '"', "\\", "$&", "-", "@", " é"];
 	let downloaded = "See me";
 	for (let seed = 0; seed < 4; seed++) {
