@@ -5,6 +5,9 @@ import { setUpWindow } from "../e2e/window-fixture.ts";
 
 const { driver } = setUpWindow();
 
+const visibleShare = (element: Element): Promise<number | undefined> =>
+	new Promise((resolve) => new IntersectionObserver(([entry]) => resolve(entry?.intersectionRatio)).observe(element));
+
 test("a teacher ticks criteria and reuses a comment by keyboard, then changes a criterion's points for all", async () => {
 	const { page } = driver;
 	const chooseFile = (label: string, content: Uint8Array | string) =>
@@ -29,7 +32,7 @@ test("a teacher ticks criteria and reuses a comment by keyboard, then changes a 
 	expect(await totals()).toEqual([5.33, 4, 4.67]);
 
 	await driver.button("Change criteria").click();
-	await page.getByLabel("Points for A").pressSequentially("1,25\n");
+	await page.getByLabel("Points for A").pressSequentially("1,25\n\n");
 	await page.getByText("1.25 points").waitFor();
 	await page.getByText("Your marks are saved.").waitFor();
 	await page.reload();
@@ -44,13 +47,33 @@ test("a teacher ticks criteria and reuses a comment by keyboard, then changes a 
 	await page.getByLabel("Points for D").fill("-0,5");
 	expect(await driver.axe()).toEqual([]);
 	await driver.button("Done").click();
-	await page.getByText("before it had D").waitFor();
+	await page.getByText("Criterion D was added after").waitFor();
 	expect(await totals()).toEqual([5.92, 4, 5.25]);
 	await page.getByRole("checkbox", { name: "names both directions", checked: true }).press("d");
-	await page.getByText("before it had D").waitFor({ state: "detached" });
+	await page.getByText("Criterion D was added after").waitFor({ state: "detached" });
 	expect(await totals()).toEqual([5.42, 4, 5.25]);
 	await driver.button("Change criteria").click();
 	await driver.button("Remove D").click();
 	await page.getByText("Your marks are saved.").waitFor();
 	expect(await totals()).toEqual([5.92, 4, 5.25]);
+
+	await driver.button("Done").click();
+
+	// No letter of a new criterion acts as a shortcut, and the answer stays in view below a note and many criteria.
+	await driver.button("Change criteria").click();
+	await page.keyboard.type("cites Lamport (0.5 points)\nbad logic (-1 point)\nadds a case\n");
+	expect(await page.getByLabel("Text of F").inputValue()).toBe("bad logic");
+	expect(await page.locator("input:focus").getAttribute("aria-label")).toBe("New criterion");
+	await page.locator(".marking-criteria").getByText("Criterion G has no points yet").waitFor();
+	await driver.button("Remove G").press("c");
+	await page.getByText("Criteria E, F and G were added after").waitFor();
+	expect(await totals()).toEqual([5.92, 4, 5.25]);
+	for (const size of [
+		{ width: 1280, height: 670 },
+		{ width: 1024, height: 720 },
+	]) {
+		await page.setViewportSize(size);
+		for (const selector of [".marking-answer", ".marking-saved"])
+			expect(await page.locator(selector).evaluate(visibleShare), selector).toBeGreaterThan(0.99);
+	}
 });

@@ -80,6 +80,7 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 		"marking-one",
 		hasPrograms && "has-programs",
 		hasCode && "has-code",
+		mark?.kind === "write" && "has-text",
 		mark?.isDesign && "has-design",
 		hasCode && isTableHidden && "is-wide",
 	];
@@ -152,6 +153,11 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 				)}
 				<p className="soft">{attempt?.files[0] ?? labels.noSubmission}</p>
 			</Scroll>
+			{mark?.kind === "write" && (
+				<Scroll key={`${selectionKey} text`} label={labels.answer} className="marking-text scroll">
+					<StudentAnswer mark={mark} answerId={answerId} />
+				</Scroll>
+			)}
 			{mark?.test !== undefined && (
 				<Scroll
 					key={`${selectionKey} code`}
@@ -235,31 +241,24 @@ function Answer({ mark, position, answerId, openFailingRun }: AnswerProps): Reac
 				<PlainText text={mark.asked} />
 			</div>
 			{note !== null && <p className="marking-flag">{note}</p>}
-			{mark.kind === "program" ? (
-				<blockquote id={answerId} className="marking-answer">
-					{labels.noAnswer}
-				</blockquote>
-			) : (
-				<WrittenAnswer mark={mark} answerId={answerId} />
+			{mark.kind !== "write" && <StudentAnswer mark={mark} answerId={answerId} />}
+			{mark.kind !== "program" && (
+				<div className="marking-expected">
+					<strong>{labels.expected}</strong>
+					{hasOptions(mark) || mark.kind === "write" ? <PlainText text={mark.expected} /> : <p>{mark.expected}</p>}
+				</div>
 			)}
 		</>
 	);
 }
 
-function WrittenAnswer({
-	mark: { kind, answer, expected },
-	answerId,
-}: Pick<AnswerProps, "mark" | "answerId">): ReactElement {
-	const hasOptions = kind === "choice" || kind === "order";
+const hasOptions = ({ kind }: Mark): boolean => kind === "choice" || kind === "order";
+
+function StudentAnswer({ mark, answerId }: Pick<AnswerProps, "mark" | "answerId">): ReactElement {
+	const answer = mark.kind === "program" ? "" : mark.answer;
 	return (
-		<>
-			<blockquote id={answerId} className="marking-answer">
-				{answer === "" ? labels.noAnswer : hasOptions ? <PlainText text={answer} /> : answer}
-			</blockquote>
-			<div className="marking-expected">
-				<strong>{labels.expected}</strong>
-				{hasOptions || kind === "write" ? <PlainText text={expected} /> : <p>{expected}</p>}
-			</div>
-		</>
+		<blockquote id={answerId} className="marking-answer">
+			{answer === "" ? labels.noAnswer : hasOptions(mark) ? <PlainText text={answer} /> : answer}
+		</blockquote>
 	);
 }

@@ -1,13 +1,15 @@
 /** The criteria of a written question: the ticks for one answer, and their texts and points for the whole class. */
 
 import { Trash2 } from "lucide-react";
-import { type FocusEvent, type KeyboardEvent, type ReactElement, useRef, useState } from "react";
+import { type FocusEvent, type KeyboardEvent, type ReactElement, type Ref, useRef, useState } from "react";
+import { flushSync } from "react-dom";
 import { roundPoints } from "../../../application/assignment/key-criteria.ts";
 import type { Mark, MarkFields } from "../../../application/marking/attempts.ts";
 import {
 	areAllDeductions,
 	type Criterion,
 	decideCriterionText,
+	describeMissingPoints,
 	formatCriterionPoints,
 	parseCriterionPoints,
 	reachablePoints,
@@ -42,8 +44,10 @@ interface CriterionProps {
 	readonly criterion: Criterion;
 }
 
+type TextInputProps = Pick<CriterionProps, "mark"> & Partial<CriterionProps> & { readonly ref?: Ref<HTMLInputElement> };
+
 /** Without `criterion`, the text becomes a new one. It is saved when the teacher leaves the field. */
-function TextInput({ mark, criterion }: Pick<CriterionProps, "mark"> & Partial<CriterionProps>): ReactElement {
+function TextInput({ mark, criterion, ref }: TextInputProps): ReactElement {
 	const { marking } = useApp();
 	const [draft, setDraft] = useState<string | null>(null);
 	const finish = ({ target }: FocusEvent): void => {
@@ -55,6 +59,7 @@ function TextInput({ mark, criterion }: Pick<CriterionProps, "mark"> & Partial<C
 	};
 	return (
 		<input
+			ref={ref}
 			className="input"
 			aria-label={criterion === undefined ? labels.added : labels.textOf(criterion.letter)}
 			placeholder={criterion === undefined ? labels.example : undefined}
@@ -104,26 +109,38 @@ export function CriteriaField({ mark, describedBy, change }: CriteriaFieldProps)
 	const isOverridden = judgement !== null && given?.value.points !== null;
 	const hint = isOverridden ? labels.overridden : labels.keys;
 	const editButton = useRef<HTMLButtonElement>(null);
-	// Enter would otherwise submit the form, and so leave this answer.
-	const finishOnEnter = (event: KeyboardEvent): void => {
-		if (!isEditing || event.key !== "Enter" || !(event.target instanceof HTMLInputElement)) return;
-		event.preventDefault();
-		if (editButton.current?.form?.reportValidity() !== true) return;
-		(event.currentTarget.querySelector<HTMLElement>("[type=checkbox]") ?? editButton.current).focus();
-		setEditing(false);
+	const newField = useRef<HTMLInputElement>(null);
+	const switchTo = (shouldEdit: boolean): void => {
+		flushSync(() => setEditing(shouldEdit));
+		(shouldEdit ? newField : editButton).current?.focus();
 	};
+	/** Enter saves a field and goes to the empty one, where it ends the editing. */
+	const onKey = (event: KeyboardEvent): void => {
+		const { key, target, nativeEvent } = event;
+		// The form would take a letter as a shortcut, and Enter as the wish to leave this answer.
+		if (isEditing && key.length === 1 && !event.ctrlKey && !event.metaKey) event.stopPropagation();
+		if (!isEditing || key !== "Enter" || nativeEvent.isComposing || !(target instanceof HTMLInputElement)) return;
+		event.preventDefault();
+		if (target.form?.reportValidity() !== true) return;
+		const isFinished = target === newField.current && target.value === "";
+		target.blur();
+		switchTo(!isFinished);
+	};
+	const warning = describeMissingPoints(rubric, pointsMax);
 	const sum = areAllDeductions(rubric)
 		? labels.deductions(pointsMax)
 		: labels.sum(reachablePoints(rubric, pointsMax), pointsMax);
 	return (
-		<fieldset className="marking-criteria" aria-label={labels.title} aria-describedby={describedBy}>
+		<fieldset className="marking-criteria" aria-label={labels.title} aria-describedby={describedBy} onKeyDown={onKey}>
 			<div className="marking-head">
-				{(rubric.length > 0 || isEditing) && <strong>{labels.title}</strong>}
-				<button type="button" ref={editButton} className="button" onClick={() => setEditing(!isEditing)}>
+				{rubric.length > 0 && (
+					<small className={warning === null ? "soft" : "marking-flag"}>{warning ?? (isEditing ? sum : hint)}</small>
+				)}
+				<button type="button" ref={editButton} className="button" onClick={() => switchTo(!isEditing)}>
 					{isEditing ? labels.done : rubric.length > 0 ? labels.edit : labels.begin}
 				</button>
 			</div>
-			<ul onKeyDown={finishOnEnter}>
+			<ul>
 				{rubric.map((criterion) => (
 					<li key={criterion.letter}>
 						<label>
@@ -145,11 +162,10 @@ export function CriteriaField({ mark, describedBy, change }: CriteriaFieldProps)
 				))}
 				{isEditing && (
 					<li>
-						<TextInput mark={mark} />
+						<TextInput mark={mark} ref={newField} />
 					</li>
 				)}
 			</ul>
-			{rubric.length > 0 && <small className="soft">{isEditing ? sum : hint}</small>}
 		</fieldset>
 	);
 }

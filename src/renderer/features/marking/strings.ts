@@ -197,7 +197,7 @@ export const markingStrings = {
 		refused: "design refused",
 		designDrawing: "Drawing of the design. Its text follows.",
 		criteria: {
-			title: "A good answer",
+			title: "Criteria",
 			keys: "Press a letter to tick, 0 for none, W to comment.",
 			overridden: "Your points count instead of these ticks.",
 			edit: "Change criteria",
@@ -215,6 +215,7 @@ export const markingStrings = {
 			unsaved: "Changes of criteria",
 			ticked: (question: string, letters: string) => `${question} (ticked: ${letters})`,
 		},
+		answer: "The student's answer",
 		noAnswer: "No answer",
 		comment: "Comment",
 		writeComment: "Write a comment",
