@@ -117,7 +117,7 @@ test("a course reports a claim that its lesson's run contradicts, until the less
 	expect(await problemsWith("count messageDelivered > 0")).toEqual([]);
 });
 
-test("a save that is cancelled, fails or is taken back leaves no edition and no confirmation", async () => {
+test("a save that is cancelled, fails or is taken back leaves no edition, and keeps the ticks", async () => {
 	const author = new CourseAuthor(lab.folder);
 	const lastEdition = () => author.plans.lastEdition(author.course);
 	let outcome: "saved" | "cancelled" | "download" | undefined;
@@ -150,6 +150,8 @@ test("a save that is cancelled, fails or is taken back leaves no edition and no 
 	await saveAs("download");
 	await planner.takeBack(planner.store.get().downloaded!);
 	expect(await check()).toMatchObject({ rewordings, lastEdition: 1 });
+	expect(planner.store.get().confirmed).toEqual(rewordings.map(({ id }) => id));
+	planner.store.set({ confirmed: [] });
 	await saveAs("saved");
 	expect(lastEdition()?.lessons[0]?.history?.formerOptions).toEqual({});
 });
