@@ -43,7 +43,7 @@ const summarise = (path: string, marked: AssignmentKey): readonly string[] =>
 		({ question, state, askedIn }) => `${question} ${state}${askedIn === undefined ? "" : ` in ${askedIn}`}`,
 	);
 const withoutBlock = (lesson: string, name: string): string =>
-	lesson.replace(new RegExp(`:::\\w+\\{#${name}\\b[^]*?\\n:::\\n`), "");
+	lesson.replace(new RegExp(`:::\\w+\\{#${name}\\b.*?\\n:::\\n`, "s"), "");
 const newQuestion = ":::number{#nodes answer=2}\nHow many nodes are there?\n:::\n";
 
 test("an unchanged lesson makes no edition", async () => {
@@ -100,7 +100,7 @@ test("a withdrawn task stays in the lesson, and gives no points", async () => {
 });
 
 test("a question about a later point of the run is marked at the point where it was asked, without a flag", async () => {
-	const [question = ""] = /:::number[^]*?\n:::\n/.exec(pingLesson) ?? [];
+	const [question = ""] = /:::number.*?\n:::\n/s.exec(pingLesson) ?? [];
 	const pupil = new Pupil("Bo", key);
 	pupil.answer("answers", mark(pupil.handIn(folder.path), key).questions[0]?.expected ?? "");
 	const path = pupil.handIn(folder.path);
