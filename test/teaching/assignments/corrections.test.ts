@@ -1,11 +1,12 @@
 /** Corrections of an assignment with runs: what they keep, what they refuse, and what they tell the teacher. */
-import { readdirSync, readFileSync } from "node:fs";
+import { appendFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type AssignmentKey, readKey } from "../../../src/application/assignment/assignment.ts";
 import { describeChanges } from "../../../src/application/assignment/correction/change-text.ts";
 import { noChoices } from "../../../src/application/assignment/correction/correction.ts";
 import { questionsOf } from "../../../src/application/assignment/questions.ts";
 import { latestEditionIn } from "../../../src/application/lesson/editions/layout.ts";
+import { programBlocksOf } from "../../../src/application/lesson/exercise.ts";
 import { deriveClassResults } from "../../../src/application/marking/class-results.ts";
 import { correctKey } from "../../../src/application/marking/key-correction.ts";
 import { type PlannedCorrection, planCorrection } from "../../../src/main/assignment/correct-assignment.ts";
@@ -21,6 +22,7 @@ import {
 	trustingTester,
 } from "../../support/assignment.ts";
 import { mark, Pupil, plan } from "../../support/corrections.ts";
+import { exerciseFiles, twoLanguageFiles } from "../../support/exercise.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();
@@ -248,6 +250,34 @@ test("the teacher is told if a file counts that lacks a question which a newer f
 	}));
 	const [student] = deriveClassResults({ files, results, marks: [], decisions: [], roster: null }).students;
 	expect(student?.notes).toContainEqual(expect.stringContaining("from before you added one-link/nodes"));
+});
+
+test("an exercise keeps its language, its lab and its secret seeds, and an added one gets seeds", async () => {
+	mkdirSync(folder.file("rising"));
+	for (const [name, content] of Object.entries({ ...exerciseFiles, ...twoLanguageFiles }))
+		writeFileSync(folder.file(`rising/${name}`), content);
+	const path = folder.file("rising/lesson.md");
+	appendFileSync(path, `\n${newQuestion}`);
+	const assign = (questions: readonly string[]): Promise<AssignmentKey> => {
+		const lessons = [{ text: readLessonText(path), isOpen: false, questions }];
+		return makeAssignment({ title: "Rising", seeds: 1, points: {}, languages: ["python"], lessons }, trustingTester);
+	};
+	const [whole, withoutExercise] = [await assign([]), await assign(["nodes"])];
+	appendFileSync(folder.file("rising/judge.js"), "\n// Stricter.\n");
+	const lesson = readLessonText(path);
+	const lessons = [{ ...lesson, text: lesson.text.replace("\n## ", "\n## Now: ") }];
+	const { review, verify } = planCorrection({ key: whole, lessons, choices: noChoices });
+	expect(review).toMatchObject({ edition: 2, warnings: [expect.stringContaining("keeps its labs")] });
+	const testOf = ({ firstTestSeed, parts }: AssignmentKey): unknown => {
+		const solved = parts[0]?.cases[0];
+		return [firstTestSeed, solved?.labs, programBlocksOf(solved?.steps ?? [])];
+	};
+	expect(testOf(await verify(trustingTester))).toEqual(testOf(whole));
+
+	const add = review.questions.map(({ name }) => name);
+	const extended = planCorrection({ key: withoutExercise, lessons, choices: { ...noChoices, add } });
+	expect(withoutExercise.firstTestSeed).toBeUndefined();
+	expect((await extended.verify(trustingTester)).firstTestSeed).toBeGreaterThan(0);
 });
 
 test("the marking folder keeps the newest edition, and cannot undo it", async () => {
