@@ -40,7 +40,7 @@ test("in a low window a step opens at its top, the main button leads to the fiel
 	expect(await driver.axe()).toEqual([]);
 });
 
-test("a new window offers the latest learner, and then counts the steps as the lesson does", async () => {
+test("a new window offers the latest learner, and then continues at their step", async () => {
 	const { page } = driver;
 	await driver.button("Who is working?").click();
 	await page.getByLabel("Name 1").fill("Ada");
@@ -54,7 +54,8 @@ test("a new window offers the latest learner, and then counts the steps as the l
 	expect(await page.getByText(/lessons done/).count()).toBe(0);
 	expect(await driver.axe()).toEqual([]);
 	await driver.button("Continue as Ada").press("Enter");
-	expect(await page.getByText(/^Lesson \d+, step/).innerText()).toMatch(new RegExp(`, ${position}$`, "i"));
+	await page.getByText(/lessons done/).waitFor();
 	await driver.keyboard.press("Enter");
 	await driver.button("Enter a number").waitFor();
+	await page.getByText(position, { exact: true }).waitFor();
 });
