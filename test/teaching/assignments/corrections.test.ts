@@ -234,7 +234,7 @@ test("an answer in an old file does not displace the answer to the question that
 	expect(summarise(pupil.handIn(folder.path), second)).toContain("who right");
 });
 
-test("the teacher is told if a file counts that lacks a question which a newer file has", async () => {
+test("a warning appears when the counted hand-in predates an added question", async () => {
 	const second = await plan(key, `${pingLesson}\n${newQuestion}`, { add: ["one-link/nodes"] }).verify(trustingTester);
 	const paths = [handIn, new Pupil("Ada", second).handIn(folder.path)];
 	const results = paths.map((path, index) => ({

@@ -1,4 +1,4 @@
-/** Editions of a course: what a teacher is told and saves, and what becomes of the answers that students gave. */
+/** Course editions: the warnings before saving, the saved histories, and how stored answers resolve. */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";

@@ -117,7 +117,7 @@ export function CriteriaField({ mark, describedBy, change }: CriteriaFieldProps)
 	/** Enter saves a field and goes to the empty one, where it ends the editing. */
 	const onKey = (event: KeyboardEvent): void => {
 		const { key, target, nativeEvent } = event;
-		// The form would take a letter as a shortcut, and Enter as the wish to leave this answer.
+		// The form would handle a letter as a shortcut, and submit on Enter.
 		if (isEditing && key.length === 1 && !event.ctrlKey && !event.metaKey) event.stopPropagation();
 		if (!isEditing || key !== "Enter" || nativeEvent.isComposing || !(target instanceof HTMLInputElement)) return;
 		event.preventDefault();
