@@ -31,9 +31,11 @@ export async function unpackProgram(): Promise<FileContents> {
 export function unpackPayload(): PagePayload | null {
 	if (textOf("payload") === "") return null;
 	const [indexJson, ...contents] = textOf("payload").split(" ").map(decodeBase64);
-	const { kind, names } = parseJson(indexJson) as Pick<PagePayload, "kind"> & { readonly names: readonly string[] };
+	const { names, ...header } = parseJson(indexJson) as Omit<PagePayload, "files"> & {
+		readonly names: readonly string[];
+	};
 	if (contents.length !== names.length) throw new Error("The file is incomplete");
-	return { kind, files: Object.fromEntries(contents.map((bytes, index) => [names[index], bytes])) };
+	return { ...header, files: Object.fromEntries(contents.map((bytes, index) => [names[index], bytes])) };
 }
 
 /** Renders it again, because extensions and learning platforms add to the document. */

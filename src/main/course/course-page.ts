@@ -6,19 +6,22 @@ import type { CourseFinding } from "../../application/course/course-review.ts";
 import { compile, embeddedLab } from "../../engine/run/lab-text.ts";
 import { registry } from "../../os/registry.ts";
 import { addPagePayload, readBarePage } from "../files/page-file.ts";
+import type { PageCourse } from "../files/page-html.ts";
 import { answersOffMarker } from "../run/answer-policy.ts";
 import { planNeeds } from "../run/plan-needs.ts";
 
 interface CoursePageOptions {
 	readonly areAnswersOff: boolean;
+	readonly platform?: PageCourse["platform"];
 }
 
-export function makeCoursePage(course: Course, { areAnswersOff }: CoursePageOptions): Uint8Array {
+export function makeCoursePage(course: Course, { areAnswersOff, platform }: CoursePageOptions): Uint8Array {
 	const files = {
 		[`${course.id}.course.json`]: Buffer.from(courseJson(course)),
 		...(areAnswersOff && { [answersOffMarker]: Buffer.from("\n") }),
 	};
-	return Buffer.from(addPagePayload(readBarePage(), { kind: "installation", files }));
+	const pageCourse = { id: course.id, ...(platform && { platform }) };
+	return Buffer.from(addPagePayload(readBarePage(), { kind: "installation", files, course: pageCourse }));
 }
 
 /** @throws QuorateError as the lab compiler does */

@@ -14,9 +14,9 @@ export function readBarePage(): string {
 }
 
 /** Names and contents are written as base64, so no text of a user can become markup. */
-export function addPagePayload(barePage: string, { kind, files }: PagePayload): string {
+export function addPagePayload(barePage: string, { files, ...header }: PagePayload): string {
 	assert(barePage.endsWith(pageEnd), "the page is complete");
-	const index = JSON.stringify({ kind, names: Object.keys(files) });
+	const index = JSON.stringify({ ...header, names: Object.keys(files) });
 	const parts = [Buffer.from(index), ...Object.values(files)].map((bytes) => Buffer.from(bytes).toString("base64"));
 	return barePage.slice(0, -pageEnd.length) + renderDataBlock("payload", parts.join(" ")) + pageEnd;
 }

@@ -6,6 +6,13 @@ export const pageEnd = "</body>\n</html>\n";
 
 export type FileContents = { readonly [path: string]: Uint8Array };
 
+/** The course for which a page was made. */
+export interface PageCourse {
+	readonly id: string;
+	/** Only in a SCORM package, whose page needs a learning platform. */
+	readonly platform?: { readonly reportsCompletion: boolean };
+}
+
 export interface PagePayload {
 	/**
 	 * `replay`: `files` has one session, which opens at the start, and nothing is stored. `installation`: the files lie
@@ -14,6 +21,7 @@ export interface PagePayload {
 	readonly kind: "replay" | "installation";
 	/** By file name, without folders. */
 	readonly files: FileContents;
+	readonly course?: PageCourse;
 }
 
 export interface PageParts {
