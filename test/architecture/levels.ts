@@ -30,6 +30,7 @@ const applicationLevels: Levels = [
 	["assignment", "design-task", "lesson-editor"],
 	["course", "marking"],
 	["contract"],
+	["learner"],
 ];
 
 const engineLevels: Levels = [

@@ -3,12 +3,17 @@ import { Play } from "lucide-react";
 import { type ReactElement, useState } from "react";
 import type { Assignment } from "../../../application/assignment/assignment.ts";
 import { describeGroupSize, exceedsGroupSize, fullNamesIn } from "../../../application/assignment/student.ts";
+import {
+	findKnownStudents,
+	hasWork,
+	isSameName,
+	type LearnerChoice,
+} from "../../../application/learner/learner-names.ts";
 import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { ContinueOffer, displayName } from "../learners/LearnerList.tsx";
 import { ProgressFileButton } from "../learners/ProgressFileButton.tsx";
-import { findKnownStudents, hasWork, isSameName, type LearnerChoice } from "../learners/state/learner-names.ts";
 
 const labels = strings.assignment;
 

@@ -2,12 +2,12 @@
 import { ArrowRight } from "lucide-react";
 import type { ReactElement } from "react";
 import { flushSync } from "react-dom";
+import { knownNames } from "../../../application/learner/learner-names.ts";
 import { useApp } from "../../parts/context.ts";
 import { Logo } from "../../parts/Logo.tsx";
 import { strings } from "../../strings.ts";
 import { progressText } from "./LearnerList.tsx";
 import type { Learner } from "./state/learner.ts";
-import { knownNames } from "./state/learner-names.ts";
 
 const labels = strings.learner;
 

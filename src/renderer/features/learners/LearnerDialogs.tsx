@@ -3,6 +3,7 @@
 import { Play } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
 import { normaliseNames, progressLimits } from "../../../application/contract/progress-calls.ts";
+import { isSameName, type LearnerChoice, searchLearners } from "../../../application/learner/learner-names.ts";
 import { lessonLimits } from "../../../application/lesson/lesson.ts";
 import { saveLearnerFile } from "../../app/learner-transfer.ts";
 import { useCapability } from "../../parts/capabilities.ts";
@@ -12,7 +13,6 @@ import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { ContinueOffer, LearnerList } from "./LearnerList.tsx";
 import { ProgressFileButton } from "./ProgressFileButton.tsx";
-import { isSameName, type LearnerChoice, searchLearners } from "./state/learner-names.ts";
 import { useHandInStatuses } from "./use-hand-in-statuses.ts";
 
 const labels = strings.learner;

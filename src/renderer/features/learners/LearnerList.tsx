@@ -1,8 +1,8 @@
 /** List of learners to continue as. Progress and save time distinguish equal names. */
 import { Users } from "lucide-react";
 import { type ReactElement, useEffect, useRef } from "react";
+import { knownNames, type LearnerChoice } from "../../../application/learner/learner-names.ts";
 import { strings } from "../../strings.ts";
-import { knownNames, type LearnerChoice } from "./state/learner-names.ts";
 
 const labels = strings.learner;
 

@@ -13,6 +13,7 @@ import type {
 	UnreadableFile,
 } from "../../../../application/contract/progress-calls.ts";
 import { normaliseNames } from "../../../../application/contract/progress-calls.ts";
+import { knownNames } from "../../../../application/learner/learner-names.ts";
 import type { ActionLog, LessonLogStore } from "../../../../application/lesson/action-log.ts";
 import { assert } from "../../../../shared/errors.ts";
 import { SerialQueue } from "../../../../shared/serial-queue.ts";
@@ -20,7 +21,6 @@ import { randomHex } from "../../../state/random-hex.ts";
 import { readStored, writeStored } from "../../../state/session-storage.ts";
 import { Store } from "../../../state/store.ts";
 import { uploadParts } from "../../../state/upload.ts";
-import { knownNames } from "./learner-names.ts";
 
 export type Learner = LearnerView;
 export type AssignedWork = Learner["works"][number];

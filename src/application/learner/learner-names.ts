@@ -1,6 +1,6 @@
 /** Finds learners by the names that students type. Pure. */
-import { identityOf, type Student } from "../../../../application/assignment/student.ts";
-import type { LearnerView } from "../../../../application/contract/progress-calls.ts";
+import { identityOf, type Student } from "../assignment/student.ts";
+import type { LearnerView } from "../contract/progress-calls.ts";
 
 const tokenise = (names: readonly string[]): string[] =>
 	names
