@@ -9,11 +9,11 @@ import type { Element } from "@xmldom/xmldom";
 import type { BlockOf } from "../../application/lesson/lesson.ts";
 import type { Pictures } from "../../application/lesson/pictures.ts";
 import { refersToOtherOptions } from "../../application/lesson/shuffle.ts";
+import { type Child, serialiseDocument, serialiseFragment, XmlTree } from "../files/xml.ts";
 import { exportableQuestions, type FilledLesson, plainNumber, type Question } from "./filled-lesson.ts";
 import { toPictureFile } from "./picture-file.ts";
 import { questionName } from "./question-name.ts";
 import { RichText } from "./rich-text.ts";
-import { type Child, serialiseDocument, serialiseFragment, XmlTree } from "./xml.ts";
 
 /** Moodle accepts grade fractions of 1/n only up to this n. */
 const fractionDenominatorMax = 10;

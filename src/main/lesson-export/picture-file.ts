@@ -2,7 +2,7 @@
 import { imageMeta } from "image-meta";
 import { base64Of } from "../../application/lesson/pictures.ts";
 import { hashJson } from "../batch/identity.ts";
-import { serialiseDocument, XmlTree } from "./xml.ts";
+import { serialiseDocument, XmlTree } from "../files/xml.ts";
 
 /**
  * The name comes from the content, so it is unique, safe in an address, and reveals no answer. A file can be opened on

@@ -9,11 +9,11 @@ import type { Element } from "@xmldom/xmldom";
 import { strToU8, zipSync } from "fflate";
 import type { BlockOf } from "../../application/lesson/lesson.ts";
 import { refersToOtherOptions } from "../../application/lesson/shuffle.ts";
+import { type Child, serialiseDocument, XmlTree } from "../files/xml.ts";
 import { exportableQuestions, type FilledLesson, plainNumber, type Question } from "./filled-lesson.ts";
 import { toPictureFile } from "./picture-file.ts";
 import { questionName } from "./question-name.ts";
 import { RichText } from "./rich-text.ts";
-import { type Child, serialiseDocument, XmlTree } from "./xml.ts";
 
 const qtiNamespace = "http://www.imsglobal.org/xsd/imsqti_v2p1";
 const packagingNamespace = "http://www.imsglobal.org/xsd/imscp_v1p1";

@@ -1,6 +1,7 @@
 /** Names a question for the question bank of a learning management system. */
+
+import type { XmlTree } from "../files/xml.ts";
 import { RichText } from "./rich-text.ts";
-import type { XmlTree } from "./xml.ts";
 
 const charsMax = 100;
 

@@ -4,7 +4,7 @@ import type { Token, Tokens } from "marked";
 import { type MathElement, toMathMl } from "../../application/lesson/formula.ts";
 import { isExternalAddress, lexMarkdown, type TextToken } from "../../application/lesson/markdown-tokens.ts";
 import { type PicturesField, pictureNameOf } from "../../application/lesson/pictures.ts";
-import type { Child, XmlTree } from "./xml.ts";
+import type { Child, XmlTree } from "../files/xml.ts";
 
 const mathNamespace = "http://www.w3.org/1998/Math/MathML";
 

@@ -13,10 +13,10 @@ import type { PicturesField } from "../../application/lesson/pictures.ts";
 import type { TeacherNotes } from "../../application/lesson/teacher-notes.ts";
 import { readTask } from "../../shared/design/task.ts";
 import { text } from "../export/report/report-html.ts";
+import { type Child, serialiseFragment, XmlTree } from "../files/xml.ts";
 import type { FilledLesson } from "./filled-lesson.ts";
 import { RichText, richTextStyle } from "./rich-text.ts";
 import { teacherPageStyle } from "./teacher-page-style.ts";
-import { type Child, serialiseFragment, XmlTree } from "./xml.ts";
 
 /** An HTML document with one page per lesson. */
 export function teacherDocument(lessons: readonly FilledLesson[]): string {

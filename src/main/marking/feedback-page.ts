@@ -25,8 +25,8 @@ import { designFileName } from "../../shared/design/task.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { htmlElement, section, text } from "../export/report/report-html.ts";
 import { reportStyle } from "../export/report/report-style.ts";
+import { serialiseFragment, XmlTree } from "../files/xml.ts";
 import { RichText, richTextStyle } from "../lesson-export/rich-text.ts";
-import { serialiseFragment, XmlTree } from "../lesson-export/xml.ts";
 import { lessonIds, readListedLessonText } from "../run/lesson-catalog.ts";
 import { drawDesign, findTask, type TaskSource } from "./design-drawing.ts";
 
