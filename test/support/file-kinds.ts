@@ -2,6 +2,7 @@
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { unzipSync } from "fflate/browser";
+import { scormPackage } from "../../src/main/course/scorm-package.ts";
 import { renderPage } from "../../src/main/files/page-html.ts";
 import { ProgressStore } from "../../src/main/progress/progress-store.ts";
 import type { FileKind } from "../../src/shared/text/file-kind.ts";
@@ -17,6 +18,7 @@ export const samples: { readonly [Kind in Exclude<FileKind, "progressDatabase">]
 	lab: readFixture("../../resources/labs/ping/lab.yaml"),
 	lesson: readFixture("assignments/format-4/stuck/lesson.md"),
 	page: Buffer.from(renderPage({ policy: "", loader: "", archive: "" })),
+	scormPackage: Buffer.from(scormPackage({ id: "0123456789abcdef", title: "Networks" }, Buffer.from("<p>"))),
 	table: readFixture("assignments/format-1/marks.csv"),
 	marksDatabase: Buffer.from(unzipSync(readFixture("marking/format-5.zip"))["marking-fc72502870365d4d.db"] ?? []),
 };

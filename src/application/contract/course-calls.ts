@@ -18,6 +18,7 @@ export type CourseView = Infer<typeof courseView>;
 const ofCourse = z.strictObject({ course: courseId });
 const invalid = z.array(z.strictObject({ file: z.string(), problem: z.string() }));
 const findings = z.array(courseFinding);
+const platformOptions = z.strictObject({ reportsCompletion: z.boolean() });
 
 export const courseCalls = {
 	"courses.list": {
@@ -74,8 +75,8 @@ export const courseCalls = {
 			/** The ids of the rewordings that the teacher has seen, and of those that mean the same. */
 			shown: z.array(rewording.shape.id),
 			confirmed: z.array(rewording.shape.id),
-			/** With this, the file is the one-file page with the course inside. */
-			page: z.strictObject({ areAnswersOff: z.boolean() }).optional(),
+			/** With this, the file is the one-file page with the course inside, or for a `platform` its SCORM package. */
+			page: z.strictObject({ areAnswersOff: z.boolean(), platform: platformOptions.optional() }).optional(),
 		}),
 		reply: z.strictObject({ ticket, newEdition: count.nullable() }),
 	},

@@ -1,4 +1,4 @@
-/** Puts a course into the one-file page, and finds the items that the page cannot run. */
+/** Puts a course into the one-file page or a SCORM package, and finds the items that the page cannot run. */
 import { type Capability, describeUnmetNeeds, pageLacks } from "../../application/contract/capabilities.ts";
 import { builtInNeeds, lessonNeeds } from "../../application/contract/material-needs.ts";
 import { type Course, type CourseContent, type CourseItem, courseJson } from "../../application/course/course.ts";
@@ -9,6 +9,7 @@ import { addPagePayload, readBarePage } from "../files/page-file.ts";
 import type { PageCourse } from "../files/page-html.ts";
 import { answersOffMarker } from "../run/answer-policy.ts";
 import { planNeeds } from "../run/plan-needs.ts";
+import { scormPackage } from "./scorm-package.ts";
 
 interface CoursePageOptions {
 	readonly areAnswersOff: boolean;
@@ -22,6 +23,14 @@ export function makeCoursePage(course: Course, { areAnswersOff, platform }: Cour
 	};
 	const pageCourse = { id: course.id, ...(platform && { platform }) };
 	return Buffer.from(addPagePayload(readBarePage(), { kind: "installation", files, course: pageCourse }));
+}
+
+/** The page, or with `platform` the SCORM package that contains it. */
+export function makeCourseDownload(course: Course, options: CoursePageOptions) {
+	const page = makeCoursePage(course, options);
+	return options.platform === undefined
+		? { name: `${course.title}.html`, mediaType: "text/html", bytes: page }
+		: { name: `${course.title}.zip`, mediaType: "application/zip", bytes: scormPackage(course, page) };
 }
 
 /** @throws QuorateError as the lab compiler does */

@@ -4,7 +4,7 @@ import { compareEditions, courseJson } from "../../application/course/course.ts"
 import { QuorateError } from "../../shared/errors.ts";
 import { readAssignmentFile } from "../run/assignment-file.ts";
 import { installedCourses, readCourseFile, viewCourse } from "../run/course-catalog.ts";
-import { makeCoursePage, reviewCoursePage } from "./course-page.ts";
+import { makeCourseDownload, reviewCoursePage } from "./course-page.ts";
 import { CourseMaterial } from "./make-course.ts";
 import { PlanFolder } from "./plan-folder.ts";
 
@@ -47,7 +47,7 @@ export const courseQueries = {
 						mediaType: "application/json",
 						bytes: new TextEncoder().encode(courseJson(course)),
 					}
-				: { name: `${course.title}.html`, mediaType: "text/html", bytes: makeCoursePage(course, page) };
+				: makeCourseDownload(course, page);
 		material.publish(course);
 		return { ...file, newEdition: course.edition === material.previous?.edition ? null : course.edition };
 	},

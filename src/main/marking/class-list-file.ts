@@ -43,8 +43,8 @@ export async function parseClassList(content: Uint8Array | string, fileName: str
 		throw new QuorateError("usage", `${fileName} ${description}`, {
 			advice: "Save the list as .xlsx or CSV, without a password.",
 		});
-	if (start.startsWith(zipSignature)) return readWorkbookList(content, fileName);
 	refuseOtherKind(recogniseFile(content), { fileName, expected: "list" });
+	if (start.startsWith(zipSignature)) return readWorkbookList(content, fileName);
 	return parseClassList(decodeText(content, fileName), fileName);
 }
 

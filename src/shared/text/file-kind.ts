@@ -19,6 +19,10 @@ export const fileKinds = {
 	lab: { noun: "a lab", advice: `${openAdvice}, or with quorate run.` },
 	lesson: { noun: "a lesson", advice: `${openAdvice}, or with quorate lessons.` },
 	page: { noun: "a web page", advice: "Open it in a browser." },
+	scormPackage: {
+		noun: "a course for a learning platform",
+		advice: "Upload it there as a SCORM package. To open the course in Quorate, use its course file.",
+	},
 	table: { noun: "a table of marks", advice: "Open it in a spreadsheet." },
 	progressDatabase: {
 		noun: "the progress database of a session folder",
@@ -54,6 +58,10 @@ export function recogniseDatabase(head: Uint8Array): FileKind | null {
 	return (Object.entries(applicationIds).find(([, known]) => known === id)?.[0] ?? null) as FileKind | null;
 }
 
+/** A ZIP file's first entry has its name after a header of 30 bytes. Ours is the page of the course. */
+const isScormPackage = (head: Uint8Array): boolean =>
+	/^PK.{28}quorate-course-[0-9a-f]{16}\.html/s.test(String.fromCharCode(...head.subarray(0, 80)));
+
 function recogniseText(text: string): FileKind | null {
 	const head = text.slice(0, headBytes).trimStart().replaceAll(/\r\n?/g, "\n");
 	// A database or an archive may contain a lab.
@@ -76,6 +84,7 @@ function recogniseText(text: string): FileKind | null {
 /** @param content the file or its head @returns null for other files */
 export function recogniseFile(content: Uint8Array | string): FileKind | null {
 	if (typeof content === "string") return recogniseText(content);
+	if (isScormPackage(content)) return "scormPackage";
 	return recogniseDatabase(content) ?? recogniseText(new TextDecoder(detectUnicodeEncoding(content)).decode(content));
 }
 
@@ -122,6 +131,12 @@ export function refuseOtherKind(kind: FileKind | null, { fileName, expected }: F
 /** @throws QuorateError `lab-invalid` if no screen of the window shows this kind */
 export function requireOpenable(kind: FileKind, fileName: string): void {
 	const { noun, advice } = fileKinds[kind];
-	if (kind === "page" || kind === "table" || kind === "progressDatabase" || kind === "marksDatabase")
+	if (
+		kind === "page" ||
+		kind === "scormPackage" ||
+		kind === "table" ||
+		kind === "progressDatabase" ||
+		kind === "marksDatabase"
+	)
 		throw new QuorateError("lab-invalid", `${fileName} is ${noun}`, { advice });
 }

@@ -1,13 +1,14 @@
-/** `quorate course`: checks a course file, lists its material, and saves it as a web page. */
+/** `quorate course`: checks a course file, lists its material, and saves it as a web page or a SCORM package. */
 
 import { formatDeadline } from "../../../application/assignment/deadline.ts";
 import { type Course, contentOf } from "../../../application/course/course.ts";
 import type { CourseFinding } from "../../../application/course/course-review.ts";
 import { checkSavedLesson } from "../../../application/course/lesson-findings.ts";
+import { platformAdvice, platformSettings } from "../../../application/course/platform-setup.ts";
 import { compile } from "../../../engine/run/lab-text.ts";
 import { registry } from "../../../os/registry.ts";
 import { QuorateError } from "../../../shared/errors.ts";
-import { makeCoursePage, reviewCoursePage } from "../../course/course-page.ts";
+import { makeCourseDownload, reviewCoursePage } from "../../course/course-page.ts";
 import { isBuiltIn, review } from "../../course/make-course.ts";
 import { requireFileType } from "../../files/file-type.ts";
 import { writeOutputFile } from "../../files/output-file.ts";
@@ -23,6 +24,8 @@ import type { Terminal } from "../terminal.ts";
 interface CourseFlags {
 	readonly json?: boolean;
 	readonly page?: string;
+	readonly scorm?: string;
+	readonly completion?: boolean;
 	readonly answersOff?: boolean;
 	readonly force?: boolean;
 }
@@ -33,7 +36,9 @@ export function addCourseCommand({ program, terminal, finish }: CommandContext):
 		.argument("<file>", "course file")
 		.description("check a course file, and list its lessons, labs and assignments")
 		.option("--page <file>", "save Quorate with this course inside, as one web page")
-		.option("--answers-off", "turn off the answers and tools for teachers in that page")
+		.option("--scorm <file>", "save that page for a learning platform, as a SCORM 2004 package")
+		.option("--completion", "make that package tell the platform when a student has finished the course")
+		.option("--answers-off", "turn off the answers and tools for teachers in the page or package")
 		.option("--force", "replace an existing file")
 		.option("--json", "print JSON")
 		.action(async (file: string, flags: CourseFlags) => finish(await courseCommand(file, flags, terminal)));
@@ -53,23 +58,40 @@ function findUnusableItems(course: Course): readonly CourseFinding[] {
 	return messages.map((message) => ({ severity: "error", message }));
 }
 
-async function savePage(course: Course, path: string, { answersOff, force }: CourseFlags): Promise<void> {
-	requireFileType(path, "html");
+function checkFlags({ page, scorm, completion, answersOff }: CourseFlags): void {
+	if (page !== undefined && scorm !== undefined) throw new QuorateError("usage", "Use either --page or --scorm");
+	if (completion === true && scorm === undefined) throw new QuorateError("usage", "--completion needs --scorm");
+	if (answersOff === true && (page ?? scorm) === undefined)
+		throw new QuorateError("usage", "--answers-off needs --page or --scorm");
+}
+
+async function savePage(course: Course, path: string, flags: CourseFlags): Promise<void> {
+	const { scorm, completion, answersOff, force } = flags;
+	requireFileType(path, scorm === undefined ? "html" : "zip");
 	requireNoOverwrite(path, force === true);
-	const page = makeCoursePage(course, { areAnswersOff: answersOff === true || areAnswersOff() });
-	await writeOutputFile(path, (sink) => sink.write(page));
+	const platform = scorm === undefined ? undefined : { reportsCompletion: completion === true };
+	const { bytes } = makeCourseDownload(course, { areAnswersOff: answersOff === true || areAnswersOff(), platform });
+	await writeOutputFile(path, (sink) => sink.write(bytes));
+}
+
+function describePlatformSetup(): string {
+	const settings = platformSettings.map(
+		({ section, label, value, reason }) => `  ${section} > ${label}: ${value}. ${reason}`,
+	);
+	return ["", platformAdvice.upload, ...settings, ...platformAdvice.notes].join("\n");
 }
 
 async function courseCommand(file: string, flags: CourseFlags, terminal: Terminal): Promise<ExitCode> {
-	const { json, page, answersOff } = flags;
-	if (answersOff === true && page === undefined) throw new QuorateError("usage", "--answers-off needs --page");
+	checkFlags(flags);
+	const { json, page, scorm } = flags;
+	const output = page ?? scorm;
 	const course = readCourseFile(file, file);
 	const { id, title, edition, items } = viewCourse(course, "en");
 	const findings = [...findUnusableItems(course), ...course.lessons.flatMap(checkSavedLesson), ...review(course)];
 	const hasErrors = findings.some(({ severity }) => severity === "error");
-	if (page !== undefined && !hasErrors) {
+	if (output !== undefined && !hasErrors) {
 		findings.push(...reviewCoursePage(course));
-		await savePage(course, page, flags);
+		await savePage(course, output, flags);
 	}
 	if (json === true) terminal.line(printableJson({ id, title, edition, items, findings }));
 	else {
@@ -81,6 +103,8 @@ async function courseCommand(file: string, flags: CourseFlags, terminal: Termina
 		}
 		for (const { severity, message } of findings) terminal.line(`${severity}: ${printable(message)}`);
 	}
-	if (page !== undefined) terminal.note(hasErrors ? "The page was not saved." : `Saved as ${page}`);
+	const noun = scorm === undefined ? "page" : "package";
+	if (output !== undefined) terminal.note(hasErrors ? `The ${noun} was not saved.` : `Saved as ${output}`);
+	if (scorm !== undefined && !hasErrors) terminal.note(describePlatformSetup());
 	return hasErrors ? exitCodes.usage : exitCodes.ok;
 }

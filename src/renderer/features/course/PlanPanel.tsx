@@ -10,7 +10,8 @@ import { DeadlineField } from "../../parts/DeadlineField.tsx";
 import { RewordingList } from "../../parts/RewordingList.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
-import { SavePageDialog } from "./SavePageDialog.tsx";
+import { PlatformSetupDialog } from "./PlatformSetupDialog.tsx";
+import { type PageTarget, SavePageDialog } from "./SavePageDialog.tsx";
 import type { CoursePlanner } from "./state/course-planner.ts";
 import { LessonTests } from "./state/lesson-tests.ts";
 
@@ -143,9 +144,9 @@ function useLessonTests({ planner, plan }: PlanProps): {
 
 function SaveBar({ planner, plan }: PlanProps): ReactElement {
 	const app = useApp();
-	const { check, confirmed, isSaving, downloaded } = useStore(planner.store, (state) => state);
+	const { check, confirmed, isSaving, downloaded, showsSetup } = useStore(planner.store, (state) => state);
 	const [isDeleting, setDeleting] = useState(false);
-	const [isSavingPage, setSavingPage] = useState(false);
+	const [pageTarget, setPageTarget] = useState<PageTarget | null>(null);
 	const { problems, running } = useLessonTests({ planner, plan });
 	const findings = [
 		...(check?.findings ?? []),
@@ -153,7 +154,6 @@ function SaveBar({ planner, plan }: PlanProps): ReactElement {
 	];
 	// Saving waits for the check, so that its warnings are seen first.
 	const canSave = check?.findings.every(({ severity }) => severity !== "error") === true && !isSaving;
-	const savePage = (event: MouseEvent<HTMLButtonElement>): void => setSavingPage(canSave && reportValidity(event));
 	return (
 		<>
 			<div className="course-findings">
@@ -181,9 +181,17 @@ function SaveBar({ planner, plan }: PlanProps): ReactElement {
 				>
 					<Download aria-hidden="true" /> {labels.save}
 				</button>
-				<button type="button" className="button" aria-disabled={!canSave} onClick={savePage}>
-					{labels.page.open}
-				</button>
+				{(["page", "platform"] as const).map((target) => (
+					<button
+						key={target}
+						type="button"
+						className="button"
+						aria-disabled={!canSave}
+						onClick={(event) => canSave && reportValidity(event) && setPageTarget(target)}
+					>
+						{labels[target].open}
+					</button>
+				))}
 				<span className="soft">{check === null ? labels.checking : labels.lastEdition(check.lastEdition)}</span>
 				<button type="button" className="button quiet" onClick={() => setDeleting(true)}>
 					{labels.delete}
@@ -197,7 +205,10 @@ function SaveBar({ planner, plan }: PlanProps): ReactElement {
 					</button>
 				</div>
 			)}
-			{isSavingPage && <SavePageDialog planner={planner} course={plan.id} onClose={() => setSavingPage(false)} />}
+			{pageTarget !== null && (
+				<SavePageDialog target={pageTarget} planner={planner} course={plan.id} onClose={() => setPageTarget(null)} />
+			)}
+			{showsSetup && <PlatformSetupDialog onClose={() => planner.store.set({ showsSetup: false })} />}
 			{isDeleting && (
 				<ConfirmDialog
 					title={labels.delete}

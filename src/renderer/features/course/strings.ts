@@ -71,9 +71,18 @@ export const courseStrings = {
 			title: "Save as a web page",
 			about:
 				"You get one file with Quorate and this course inside. Students open it in a browser, and install nothing.",
-			answersOff: "Turn off the answers and tools for teachers",
 			save: "Save web page",
 		},
+		platform: {
+			open: "Save for a learning platform…",
+			title: "Save for a learning platform",
+			about:
+				"You get a SCORM 2004 package, for a platform such as Moodle. It takes each student's name from the platform, and sends a copy of their work there.",
+			save: "Save package",
+		},
+		answersOff: "Turn off the answers and tools for teachers",
+		completion: "Tell the platform when a student has finished all lessons and assignments",
+		setup: { title: "Set up the learning platform", columns: ["Section", "Setting", "Value", "Why"] },
 		delete: "Delete course",
 		deleteEffect: "This deletes your selection. Your lessons, labs and saved course files are kept.",
 	},

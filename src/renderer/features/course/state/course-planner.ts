@@ -27,6 +27,8 @@ interface PlannerState extends CallReply<"coursePlans.list"> {
 	readonly isSaving: boolean;
 	/** A new edition that was passed to the browser, which does not tell whether it was saved. */
 	readonly downloaded: MadeEdition | null;
+	/** A SCORM package was saved or passed to the browser, and the teacher has not closed its settings yet. */
+	readonly showsSetup: boolean;
 }
 
 /** Includes its ticks, which return if it is taken back. */
@@ -44,6 +46,7 @@ export class CoursePlanner {
 		confirmed: [],
 		isSaving: false,
 		downloaded: null,
+		showsSetup: false,
 	});
 	readonly #host: PlannerHost;
 	/** Counts edits and loads, so that a late reply cannot undo a later change. */
@@ -131,12 +134,13 @@ export class CoursePlanner {
 			this.#host.client.call("coursePlans.publish", { course, shown, confirmed, ...(page && { page }) }),
 		);
 		const outcome = file && (await this.#host.save(file.ticket));
+		const isUnsaved = outcome === undefined || outcome === "cancelled";
 		if (file?.newEdition != null) {
 			const made = { course, edition: file.newEdition, confirmed };
-			if (outcome === undefined || outcome === "cancelled") await this.takeBack(made);
+			if (isUnsaved) await this.takeBack(made);
 			else this.store.set({ check: null, confirmed: [], downloaded: outcome === "download" ? made : null });
 		}
-		this.store.set({ isSaving: false });
+		this.store.set({ isSaving: false, showsSetup: page?.platform !== undefined && !isUnsaved });
 		await this.load();
 	}
 

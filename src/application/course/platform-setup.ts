@@ -1,0 +1,66 @@
+/**
+ * Tells a teacher how to set up the activity for a course's SCORM package, in the window and on the command line. Pure.
+ *
+ * @source Moodle 4.4, mod/scorm/mod_form.php and mod/scorm/lang/en/scorm.php
+ */
+
+interface PlatformSetting {
+	readonly section: string;
+	readonly label: string;
+	readonly value: string;
+	readonly reason: string;
+}
+
+/** With Moodle's English labels, in the order of its form. */
+export const platformSettings: readonly PlatformSetting[] = [
+	{
+		section: "Appearance",
+		label: "Display package",
+		value: "New window",
+		reason: "The default frame is small.",
+	},
+	{
+		section: "Appearance",
+		label: "Disable preview mode",
+		value: "Yes",
+		reason: "Students need only one way to start.",
+	},
+	{
+		section: "Appearance",
+		label: "Display course structure in player",
+		value: "Disabled",
+		reason: "It takes up space for one entry.",
+	},
+	{
+		section: "Grade",
+		label: "Maximum grade",
+		value: "0",
+		reason: "There is no score, so students could get 0 of 100.",
+	},
+	{
+		section: "Attempts management",
+		label: "Number of attempts",
+		value: "1 attempt",
+		reason: "A new attempt begins empty.",
+	},
+	{
+		section: "Attempts management",
+		label: "Force new attempt",
+		value: "No",
+		reason: "It begins a new attempt without asking.",
+	},
+	{
+		section: "Attempts management",
+		label: "Lock after final attempt",
+		value: "No",
+		reason: "It shuts students out after one visit.",
+	},
+];
+
+export const platformAdvice = {
+	upload: "In Moodle, add a “SCORM package” activity, upload the ZIP file, and use these settings.",
+	notes: [
+		"For a new edition, replace the package in the same activity. A new activity begins empty.",
+		"Students still hand in files. Add an “Assignment” activity where they can upload them.",
+	],
+} as const;

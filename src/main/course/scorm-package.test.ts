@@ -1,0 +1,61 @@
+import { DOMParser, type Document, onWarningStopParsing } from "@xmldom/xmldom";
+import { strFromU8, strToU8, unzipSync, zipSync } from "fflate";
+import { expect, test } from "vitest";
+import { courseLimits } from "../../application/course/course.ts";
+import { recogniseFile } from "../../shared/text/file-kind.ts";
+import { scormPackage } from "./scorm-package.ts";
+
+const id = "0123456789abcdef";
+const page = strToU8("<!doctype html>");
+
+function manifestOf(title: string): Document {
+	const xml = strFromU8(unzipSync(scormPackage({ id, title }, page))["imsmanifest.xml"] ?? new Uint8Array());
+	return new DOMParser({ onError: onWarningStopParsing }).parseFromString(xml, "text/xml");
+}
+const textsOf = (manifest: Document, tag: string) =>
+	[...manifest.getElementsByTagName(tag)].map(({ textContent }) => textContent);
+
+// Changing one of these makes a platform delete the work of every student at the next edition.
+test.each(["Networks", "Another title"])("the released identifiers depend only on the course's id (%s)", (title) => {
+	const attributes = [...manifestOf(title).getElementsByTagName("*")].flatMap(({ tagName, attributes }) =>
+		[...attributes]
+			.filter(({ name }) => !name.startsWith("xmlns"))
+			.map(({ name, value }) => `${tagName} ${name}=${value}`),
+	);
+	expect(attributes).toEqual([
+		"manifest identifier=quorate-course-0123456789abcdef",
+		"organizations default=quorate-course-0123456789abcdef-organization",
+		"organization identifier=quorate-course-0123456789abcdef-organization",
+		"item identifier=quorate-course-0123456789abcdef-item",
+		"item identifierref=quorate-course-0123456789abcdef-resource",
+		"resource identifier=quorate-course-0123456789abcdef-resource",
+		"resource type=webcontent",
+		"resource adlcp:scormType=sco",
+		"resource href=quorate-course-0123456789abcdef.html",
+		"file href=quorate-course-0123456789abcdef.html",
+	]);
+});
+
+test("the package has only the unchanged page and a manifest of SCORM 2004", () => {
+	expect(unzipSync(scormPackage({ id, title: "Networks" }, page))).toEqual({
+		"quorate-course-0123456789abcdef.html": page,
+		"imsmanifest.xml": expect.any(Uint8Array),
+	});
+	expect(textsOf(manifestOf("Networks"), "schemaversion")).toEqual(["2004 3rd Edition"]);
+});
+
+test.each([
+	['</title><item a="b"/> &amp; ]]> Zoë 🙂', '</title><item a="b"/> &amp; ]]> Zoë 🙂'],
+	["a\u0000b\u001bc\ud800d\uffff", "a□b□c□d□"],
+])("the title %j stays text that XML allows", (title, expected) => {
+	expect(textsOf(manifestOf(title), "title")).toEqual([expected, expected]);
+});
+
+test("every course title fits the 200 characters that a platform must accept", () => {
+	expect(courseLimits.titleChars).toBeLessThanOrEqual(200);
+});
+
+test("a package is recognised by its head, and another archive with a manifest is not", () => {
+	expect(recogniseFile(scormPackage({ id, title: "Networks" }, page).subarray(0, 100))).toBe("scormPackage");
+	expect(recogniseFile(zipSync({ "imsmanifest.xml": page }))).toBeNull();
+});
