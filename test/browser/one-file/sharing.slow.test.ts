@@ -4,6 +4,7 @@ import { unzipSync } from "fflate/browser";
 import { expect, test } from "vitest";
 import { makeCoursePage } from "../../../src/main/course/course-page.ts";
 import { listLessons } from "../../../src/main/run/lesson-catalog.ts";
+import { recogniseFile } from "../../../src/shared/text/file-kind.ts";
 import { record, runCli } from "../../support/command-line.ts";
 import { CourseAuthor, quizLesson } from "../../support/course.ts";
 import { setUpPage } from "./page-fixture.ts";
@@ -137,6 +138,23 @@ test("a teacher saves a course as a page without the teachers' tools", async () 
 	const { page } = await open(html);
 	await page.getByRole("heading", { name: "</script><b>Networks" }).waitFor();
 	expect(await driver.button(/^For teachers/).count()).toBe(0);
+});
+
+test("a teacher saves a course for a learning platform, and then sees its settings", async () => {
+	const lab = await open();
+	await driver.button(/^For teachers/).click();
+	await driver.button("Make a course").click();
+	await lab.page.getByLabel("Title of the course").fill("Networks");
+	await lab.page.getByRole("checkbox").first().check();
+	await driver.button("Save for a learning platform…").click();
+	expect(await lab.page.getByLabel(/^Tell the platform/).isChecked()).toBe(false);
+	const zip = readFileSync(await lab.saveFile(() => driver.button("Save package").click()));
+	expect(recogniseFile(zip)).toBe("scormPackage");
+	await lab.page
+		.getByRole("dialog")
+		.getByRole("row", { name: /Number of attempts 1 attempt/ })
+		.waitFor();
+	expect(await driver.axe()).toEqual([]);
 });
 
 test("work survives when a newer edition replaces the page", async () => {

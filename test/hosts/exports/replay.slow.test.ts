@@ -1,5 +1,6 @@
 /** The contents of the pages that the command line saves with a run or a course inside. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { unzipSync } from "fflate";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { builtInNeeds, lessonNeeds } from "../../../src/application/contract/material-needs.ts";
 import { courseJson } from "../../../src/application/course/course.ts";
@@ -16,8 +17,9 @@ import { openSession } from "../../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../../src/main/session-store/writer.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { buildPageFirst } from "../../browser/one-file/page-fixture.ts";
+import { makeTestAssignment } from "../../support/assignment.ts";
 import { record, runCli } from "../../support/command-line.ts";
-import { CourseAuthor, quizLesson } from "../../support/course.ts";
+import { CourseAuthor, courseFixture, quizLesson } from "../../support/course.ts";
 import { withSession } from "../../support/export-helpers.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
@@ -118,6 +120,51 @@ test("a course page warns of each item that it cannot run, and turns answers off
 	expect(String(payloadOf(readFileSync(page))[0])).not.toContain("answers-off");
 	await save("--answers-off", "--force");
 	expect(String(payloadOf(readFileSync(page))[0])).toContain("answers-off");
+});
+
+test("a package has the files of the course's page and no key, and its editions share their names", async () => {
+	const author = new CourseAuthor(folder.file("package-library"));
+	author.addLesson("quiz", quizLesson);
+	author.addAssignment((await makeTestAssignment({ seeds: 1 })).assignment);
+	const [file, page, zip] = [folder.file("b.course.json"), folder.file("b.html"), folder.file("b.zip")];
+	async function savePackage(...flags: string[]) {
+		writeFileSync(file, courseJson(author.publish()));
+		const result = await runCli(["course", file, "--scorm", zip, "--force", ...flags]);
+		const entries = unzipSync(readFileSync(zip));
+		const [index, ...files] = payloadOf(entries[`quorate-course-${author.course}.html`] ?? new Uint8Array());
+		return {
+			...result,
+			manifest: entries["imsmanifest.xml"],
+			index: JSON.parse(String(index)),
+			files: files.map(String),
+		};
+	}
+	const first = await savePackage("--answers-off", "--json");
+	await runCli(["course", file, "--page", page, "--answers-off"]);
+	expect(first.files).toEqual(payloadOf(readFileSync(page)).slice(1).map(String));
+	expect(first.files.join()).not.toMatch(/secret|quorate-key|Because the answer/);
+	expect(first.index.names).toEqual([`${author.course}.course.json`, expect.stringContaining("answers-off")]);
+	expect(first.index.course).toEqual({ id: author.course, platform: { reportsCompletion: false } });
+	expect(JSON.parse(first.out)).toMatchObject({ edition: 1 });
+	expect(first.err).toContain("Attempts management > Number of attempts: 1 attempt.");
+
+	author.add("lesson", "misbehaving");
+	const second = await savePackage("--completion");
+	expect(second.out).toMatch(/edition 2.*needs a thread for each node/s);
+	expect(second.index.course.platform).toEqual({ reportsCompletion: true });
+	expect(second.manifest).toEqual(first.manifest);
+});
+
+test.each([
+	["--completion --page out.html", "--completion needs --scorm"],
+	["--answers-off", "--answers-off needs --page"],
+	["--page out.html --scorm out.zip", "either --page or --scorm"],
+	["--scorm out.html", "ends in .zip"],
+])("quorate course refuses %s", async (line, message) => {
+	const flags = line.split(" ").map((word) => (word.startsWith("out.") ? folder.file(word) : word));
+	const result = await runCli(["course", courseFixture, ...flags]);
+	expect(result).toMatchObject({ code: 2, err: expect.stringContaining(message) });
+	expect(existsSync(folder.file("out.html"))).toBe(false);
 });
 
 test("the declared needs of built-in labs and lessons are their real ones", () => {

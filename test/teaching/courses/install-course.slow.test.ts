@@ -155,3 +155,17 @@ test("a save that is cancelled, fails or is taken back leaves no edition, and ke
 	await saveAs("saved");
 	expect(lastEdition()?.lessons[0]?.history?.formerOptions).toEqual({});
 });
+
+test.each([
+	["saved", true],
+	["download", true],
+	["cancelled", false],
+	[undefined, false],
+] as const)("after a package's save ends as %s, it has an edition and settings: %s", async (outcome, isMade) => {
+	const author = new CourseAuthor(lab.folder);
+	author.addLesson("quiz", quizLesson);
+	const planner = new CoursePlanner({ client, attempt: (call) => call, notify() {}, save: async () => outcome });
+	await planner.save(author.course, { areAnswersOff: true, platform: { reportsCompletion: false } });
+	expect(planner.store.get().showsSetup).toBe(isMade);
+	expect(author.plans.lastEdition(author.course) !== undefined).toBe(isMade);
+});
