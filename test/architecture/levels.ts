@@ -25,7 +25,7 @@ const sharedLevels: Levels = [
 ];
 
 const applicationLevels: Levels = [
-	["program-check"],
+	["platform", "program-check"],
 	["batch", "drawing", "lab-editor", "lesson", "session"],
 	["assignment", "design-task", "lesson-editor"],
 	["course", "marking"],
@@ -71,7 +71,7 @@ const rendererLevels: Levels = [
 	["connection"],
 	["state"],
 	["features/explore/state", "features/learners/state", "features/marking/state"],
-	["features/library/state", "features/workbench/state"],
+	["features/library/state", "features/platform/state", "features/workbench/state"],
 	["features/lessons/state"],
 	["features/assignments/state", "shell"],
 	["features/batches/state", "features/course/state", "features/editor/state"],
@@ -79,7 +79,7 @@ const rendererLevels: Levels = [
 	["app"],
 	["drawing", "parts"],
 	["features/learners", "views"],
-	["features/explore/actions"],
+	["features/explore/actions", "features/platform"],
 	["features/explore/status", "features/explore/tools"],
 	["features/explore/timeline", "features/explore/topology", "keys.ts"],
 	["features/explore/export", "features/explore/panels"],

@@ -16,6 +16,7 @@ import { deadlineSchema } from "../assignment/deadline.ts";
 import { studentSchema } from "../assignment/hand-in.ts";
 import { actionLog, codeSyncRequest, codeSyncResult } from "../lesson/action-log.ts";
 import { lessonLimits } from "../lesson/lesson.ts";
+import { bodyCharsMax, unreadableCopies } from "../platform/copy-text.ts";
 
 export const progressLimits = {
 	learners: 10_000,
@@ -107,6 +108,9 @@ const handInView = z.strictObject({
 });
 export type HandInView = Infer<typeof handInView>;
 
+/** The length of SCORM's longest identifier. */
+const platformTextCharsMax = 4_000;
+
 const assignmentRequest = z.strictObject({ assignment: assignmentId });
 const learnerRequest = z.strictObject({ learner: learnerId });
 const learnerReply = z.strictObject({ learner: learnerView });
@@ -164,6 +168,29 @@ export const progressCalls = {
 		request: z.strictObject({ upload: uploadId, current: learnerId.nullable() }),
 		reply: learnerReply.extend({ assignment: assignmentId.optional() }),
 	},
+	/**
+	 * Creates the learner of a learning platform's account, and merges the `body` of the platform's copy, which may be
+	 * empty. After a `problem`, that copy must not be overwritten.
+	 */
+	"progress.joinPlatform": {
+		request: z.strictObject({
+			course: text(100),
+			account: text(platformTextCharsMax),
+			name: text(platformTextCharsMax),
+			body: text(bodyCharsMax),
+		}),
+		reply: z.strictObject({ learner: learnerId, problem: z.enum(unreadableCopies).nullable() }),
+	},
+	/** `body` is empty if there is no work, and null if the work does not fit. Each omission includes the earlier ones. */
+	"progress.encodeCopy": {
+		request: learnerRequest,
+		reply: z.strictObject({
+			body: text(bodyCharsMax).nullable(),
+			omitted: z.enum(["nothing", "earlierCode", "finishedPractice"]),
+		}),
+	},
+	/** Merges the work of the learner `from` into this one, and removes that learner. */
+	"progress.adopt": { request: learnerRequest.extend({ from: learnerId }), reply: learnerReply },
 	/** Null if the session is not a hand-in. */
 	"progress.readHandIn": {
 		request: z.strictObject({ session: sessionId }),

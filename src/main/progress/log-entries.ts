@@ -42,7 +42,8 @@ export function mergeEntries(local: readonly LogEntry[], incoming: readonly LogE
 	return compact([...union.values()].sort((a, b) => a.atMs - b.atMs || (a.writer < b.writer ? -1 : 1)));
 }
 
-const compact = (entries: readonly LogEntry[]): readonly LogEntry[] => withoutOldCode(withoutReplacedDrafts(entries));
+const compact = (entries: readonly LogEntry[]): readonly LogEntry[] =>
+	withoutOldCode(withoutReplacedDrafts(entries), logLimits.codeVersions);
 
 /** For each block, its last test that passed, and the kept code of that test. */
 function findLastPassed(entries: readonly LogEntry[]): ActionLog {
@@ -63,10 +64,10 @@ function replacementKey({ writer, action }: LogEntry): string {
 }
 
 /**
- * Keeps the latest `codeVersions` entries of a `programActionGroup` that are not replaced, and the last version that
+ * Keeps the latest `versionsMax` entries of a `programActionGroup` that are not replaced, and the last version that
  * passed. So typing does not grow a log, and the last text of another tab or computer survives.
  */
-function withoutOldCode(entries: readonly LogEntry[]): readonly LogEntry[] {
+export function withoutOldCode(entries: readonly LogEntry[], versionsMax: number): readonly LogEntry[] {
 	const lastPassed = new Set(findLastPassed(entries));
 	const seenKeys = new Set<string>();
 	const counts = new Map<string, number>();
@@ -79,7 +80,7 @@ function withoutOldCode(entries: readonly LogEntry[]): readonly LogEntry[] {
 		seenKeys.add(key);
 		const count = (counts.get(group) ?? 0) + 1;
 		counts.set(group, count);
-		return count <= logLimits.codeVersions || lastPassed.has(action);
+		return count <= versionsMax || lastPassed.has(action);
 	};
 	return entries.toReversed().filter(isRetained).reverse();
 }

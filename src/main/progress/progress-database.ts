@@ -25,9 +25,13 @@ const migrations: readonly string[] = [
 	CREATE TABLE migrated_files (learner TEXT PRIMARY KEY, hash TEXT NOT NULL) STRICT;`,
 ];
 
+export const progressFileName = ".progress.db";
+/** In a library on a learning platform, the progress of the browser's shared library until the first start has read it. */
+export const earlierProgressFolder = ".earlier";
+
 export class ProgressDatabase extends TransactionalDatabase {
 	constructor(libraryFolder: string) {
-		super(join(libraryFolder, ".progress.db"), {
+		super(join(libraryFolder, progressFileName), {
 			applicationId: applicationIds.progressDatabase,
 			migrations,
 			versionName: "schema version",

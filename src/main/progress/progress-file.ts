@@ -54,9 +54,14 @@ export function readProgressFile({
 	readonly path: string;
 	readonly name: string;
 }): Infer<typeof progressFile> {
-	const fileError = (problem: string, advice = defaultAdvice): QuorateError =>
-		new QuorateError("usage", `“${name}” ${sanitiseText(problem)}.`, { advice });
 	const text = readTextFile(path, { fileName: name, bytesMax: progressLimits.fileBytes, expected: "progress" });
+	return parseProgressFile(text, { name });
+}
+
+/** @throws QuorateError, with the code `session-unsupported` for a newer format */
+export function parseProgressFile(text: string, { name }: { readonly name: string }): Infer<typeof progressFile> {
+	const fileError = (problem: string): QuorateError =>
+		new QuorateError("usage", `“${name}” ${sanitiseText(problem)}.`, { advice: defaultAdvice });
 	if (text.trim() === "") throw fileError("is empty");
 	const nestingProblem = exceededJsonLimit(text);
 	if (nestingProblem !== null) throw fileError(nestingProblem);
@@ -72,8 +77,10 @@ export function readProgressFile({
 		);
 	}
 	if (json?.format !== format) throw fileError("is not a progress file");
-	if (typeof json.version === "number" && json.version > version)
-		throw fileError(describeNewerFormat(json.version, { name: "progress format", versionMax: version }), updateAdvice);
+	if (typeof json.version === "number" && json.version > version) {
+		const problem = describeNewerFormat(json.version, { name: "progress format", versionMax: version });
+		throw new QuorateError("session-unsupported", `“${name}” ${problem}.`, { advice: updateAdvice });
+	}
 	const limitProblem = exceededLimit(json);
 	if (limitProblem !== null) throw fileError(`is too large: ${limitProblem}`);
 	try {
@@ -88,10 +95,10 @@ export function readProgressFile({
 }
 
 /** @throws QuorateError rather than produce a file that cannot be read back */
-export function encodeProgressFile(record: LearnerRecord): Uint8Array {
+export function encodeProgressFile(record: LearnerRecord, { isIndented = true } = {}): Uint8Array {
 	const actions = allLogs(record).flatMap(({ entries }) => entries.map(({ action }) => action));
 	const file = { format, version: lowestVersionFor(actions), ...record };
-	const bytes = new TextEncoder().encode(`${JSON.stringify(file, null, "\t")}\n`);
+	const bytes = new TextEncoder().encode(`${JSON.stringify(file, null, isIndented ? "\t" : "")}\n`);
 	const limitProblem =
 		bytes.length > progressLimits.fileBytes
 			? `it has more than ${progressLimits.fileBytes.toLocaleString("en")} bytes`

@@ -4,14 +4,18 @@
  */
 
 import { join } from "node:path";
+import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
 import { type LearnerView, progressLimits, type UnreadableFile } from "../../application/contract/progress-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { Database } from "../database/database.ts";
 import { type Format1File, shortHash } from "./format-1.ts";
 import { format1Folder, readFormat1Folder } from "./format-1-folder.ts";
 import { convertWithRuns, findOtherStudentsSessions } from "./format-1-runs.ts";
+import type { LearnerRecord } from "./learner-record.ts";
 import { findLearner, learnerRemovedError, readRecord } from "./learner-tables.ts";
 import { mergeRecord, resolveOwnerId } from "./merge-record.ts";
+import { encodeCopyBody } from "./platform/copy-body.ts";
+import { adoptWork, joinPlatform } from "./platform/platform-learner.ts";
 import { ProgressDatabase } from "./progress-database.ts";
 import { encodeProgressFile, readProgressFile } from "./progress-file.ts";
 import { type HandInBackup, restoreHandIn } from "./restore-hand-in.ts";
@@ -32,9 +36,7 @@ export class ProgressTransfer {
 	}
 
 	exportFile(learner: string): Uint8Array {
-		const record = this.#database.read((database) => readRecord(database, learner));
-		if (record === undefined) throw learnerRemovedError();
-		return encodeProgressFile(record);
+		return encodeProgressFile(this.#readRecord(learner));
 	}
 
 	importFile({
@@ -62,6 +64,24 @@ export class ProgressTransfer {
 
 	restoreHandIn(handIn: HandInBackup, current: string | null): LearnerView {
 		return this.#database.write((database) => restoreHandIn(database, handIn, current));
+	}
+
+	joinPlatform(request: CallRequest<"progress.joinPlatform">): CallReply<"progress.joinPlatform"> {
+		return joinPlatform(this.#database, this.#folder, request);
+	}
+
+	encodeCopy({ learner }: CallRequest<"progress.encodeCopy">): CallReply<"progress.encodeCopy"> {
+		return encodeCopyBody(this.#readRecord(learner));
+	}
+
+	adopt(request: CallRequest<"progress.adopt">): CallReply<"progress.adopt"> {
+		return { learner: this.#database.write((database) => adoptWork(database, request)) };
+	}
+
+	#readRecord(learner: string): LearnerRecord {
+		const record = this.#database.read((database) => readRecord(database, learner));
+		if (record === undefined) throw learnerRemovedError();
+		return record;
 	}
 
 	/** Copies the library's format 1 files into the database, and leaves them in place. @returns the files that failed */

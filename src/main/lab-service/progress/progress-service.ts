@@ -105,6 +105,9 @@ export class ProgressService {
 					this.#files.discard(path);
 				}
 			},
+			"progress.joinPlatform": (request) => this.#transfer.call("joinPlatform", request),
+			"progress.encodeCopy": (request) => this.#transfer.call("encodeCopy", request),
+			"progress.adopt": (request) => this.#transfer.call("adopt", request),
 			"progress.readHandIn": async ({ session }) => {
 				const read = await this.#reader.query("handIn", { path: this.#library.requirePath(session), name: session });
 				return { handIn: read && { title: read.title, student: read.student, answers: read.answers } };
