@@ -34,6 +34,7 @@ import { startStrings } from "./features/library/strings/start.ts";
 import { startPageStrings } from "./features/library/strings/start-page.ts";
 import { similarAnswerStrings } from "./features/marking/strings/similar-answers.ts";
 import { markingStrings } from "./features/marking/strings.ts";
+import { platformStrings } from "./features/platform/strings.ts";
 import { teacherStrings } from "./features/teacher/strings.ts";
 import { workbenchStrings } from "./features/workbench/strings.ts";
 import { hostStrings } from "./strings/host.ts";
@@ -55,6 +56,7 @@ export const strings = {
 	...hostStrings,
 	...startPageStrings,
 	...learnerStrings,
+	...platformStrings,
 	...teacherStrings,
 	...courseStrings,
 	...assignmentStrings,

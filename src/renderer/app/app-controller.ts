@@ -25,6 +25,7 @@ import { defaultRunRequest, type StartableLab } from "../features/library/state/
 import { FreePlay } from "../features/library/state/free-play.ts";
 import { StoredRuns } from "../features/library/state/stored-runs.ts";
 import { Marking } from "../features/marking/state/marking.ts";
+import type { PlatformSync } from "../features/platform/state/platform-sync.ts";
 import type { AppHost } from "../shell/app-host.ts";
 import { type AppState, type Dialog, helpStorageKeys, initialAppState } from "../shell/app-state.ts";
 import { ComparisonController } from "../shell/comparison-controller.ts";
@@ -42,6 +43,7 @@ import { strings } from "../strings.ts";
 import { AppScreens } from "./app-screens.ts";
 import { findFaultLock } from "./fault-lock.ts";
 import { Lessons } from "./lessons.ts";
+import { connectPlatform } from "./platform.ts";
 
 export interface AppDependencies {
 	readonly client?: LabClient;
@@ -58,6 +60,8 @@ export class AppController implements AppHost {
 	readonly beside: ComparisonController;
 	/** Learner profiles and their progress. */
 	readonly learners: Learners;
+	/** Null unless a learning platform shows this page. */
+	readonly platform: PlatformSync | null;
 	readonly assignmentMaker: AssignmentMaker;
 	readonly assignmentCorrector: AssignmentMaker;
 	readonly marking: Marking;
@@ -102,9 +106,12 @@ export class AppController implements AppHost {
 		this.editors = new Editors(this);
 		this.batches = new Batches(this);
 		this.beside = new ComparisonController(this);
+		const launch = globalThis.window?.quorate?.platform;
+		this.platform = launch === undefined ? null : connectPlatform(this, launch);
 		this.#listen();
 		client.welcome.then(
-			({ hasOpenDialog, areAnswersOff = false, lacks = [] }) => {
+			async ({ hasOpenDialog, areAnswersOff = false, lacks = [] }) => {
+				if (this.platform !== null) await this.platform.start();
 				this.store.set({ connection: "open", hasOpenDialog, areAnswersOff, lacks });
 				this.#startNavigation(this.listings.refreshAll(this.learners.load()));
 			},

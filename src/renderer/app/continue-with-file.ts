@@ -36,6 +36,11 @@ export async function continueWithFile(app: ProgressHost, file: File | { readonl
 	const imported = await app.attempt(app.learners.importFile(file));
 	if (imported === undefined) return false;
 	const { learner, assignment } = imported;
+	if (learner.id !== app.learners.current?.id) {
+		// On a learning platform, the start page asks whether this is the student's own work.
+		app.goHome("start");
+		return true;
+	}
 	// An open lesson is bound to the previous learner.
 	app.goHome(app.state.page === "assignment" && assignment === undefined ? "assignment" : "start");
 	if (assignment !== undefined) await app.lessons.reopenAssignment(assignment);

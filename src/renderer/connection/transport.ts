@@ -3,9 +3,10 @@
  * to the page's origin. Does not parse frames.
  */
 import type { ByteTransport } from "../../application/contract/client.ts";
+import type { PlatformLaunch } from "../../application/platform/scorm.ts";
 import { strings } from "../strings.ts";
 
-/** The API that the preload script or the page's loader exposes. Only functions and bytes cross it. */
+/** The API that the preload script or the page's loader exposes. In Electron, only functions and bytes cross it. */
 interface DesktopBridge {
 	readonly host: string;
 	send(frame: Uint8Array): void;
@@ -13,6 +14,10 @@ interface DesktopBridge {
 	onFrame(listener: (frame: Uint8Array) => void): () => void;
 	/** Only in the one-file page, which cannot fetch the window's files, such as `docs/manual.json`. */
 	readFile?(path: string): Uint8Array | undefined;
+	/** Only in the page of a course, which has a storage of its own. */
+	readonly storageName?: string;
+	/** Only in a SCORM package. */
+	readonly platform?: PlatformLaunch;
 }
 
 declare global {

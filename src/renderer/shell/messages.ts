@@ -22,12 +22,14 @@ export class Messages {
 		this.#client = client;
 	}
 
-	notify(tone: Notice["tone"], text: string, details: Partial<Notice> = {}): void {
+	/** @returns the notice's id */
+	notify(tone: Notice["tone"], text: string, details: Partial<Notice> = {}): number {
 		const id = ++this.#lastId;
 		const { kept = "", advice = "", runId, isOfDialog, action, manualPage } = details;
 		const notice: Notice = { id, tone, text, kept, advice, runId, isOfDialog, action, manualPage };
 		this.#store.set({ notices: withNotice(this.#store.get().notices, notice) });
 		if (tone === "note") this.#dismissLater(id);
+		return id;
 	}
 
 	/** Dismissal is postponed while the list of notes is expanded. */

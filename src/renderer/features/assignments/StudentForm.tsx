@@ -45,7 +45,8 @@ export function StudentForm({ assignment }: { readonly assignment: Assignment })
 		setEdits({ ...edits, ...change });
 		setResumeChoices([]);
 	};
-	const isCurrentName = (): boolean => isSameName(learners.current?.people ?? [], [name]);
+	// On a learning platform, other names, such as those of partners, belong to the work and make no new learner.
+	const isCurrentName = (): boolean => learners.isRestricted || isSameName(learners.current?.people ?? [], [name]);
 	const begin = (): void => {
 		if (!isCurrentName()) learners.begin(groupSize === 1 ? [name] : name.split(","));
 		void learners.beginAssignedWork(assignment.id, student);

@@ -21,6 +21,12 @@ export function LearnerButton(): ReactElement {
 			</button>
 		);
 	const people = displayName({ learner: current });
+	if (app.learners.isRestricted)
+		return (
+			<span className="learner-label">
+				<Users aria-hidden="true" /> <span className="learner-names">{people}</span>
+			</span>
+		);
 	const actions = [
 		{ label: labels.change, perform: () => app.openDialog({ kind: "learner", isChange: true }) },
 		{ label: labels.switchLearner, perform: () => app.openDialog({ kind: "learner" }) },

@@ -9,6 +9,7 @@ import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { DownloadReminder } from "../learners/DownloadReminder.tsx";
 import { LearnerButton } from "../learners/LearnerButton.tsx";
+import { PlatformStatus } from "../platform/PlatformStatus.tsx";
 import { exerciseLists, Lessons, showExercises } from "./Lessons.tsx";
 import { OpenFileButton } from "./OpenFileButton.tsx";
 import { Drafts } from "./OwnLabs.tsx";
@@ -20,8 +21,9 @@ const firstLab = "leader-election";
 
 /** @param children shown above the built-in lessons */
 export function StartScreen({ children }: { readonly children: ReactElement }): ReactElement {
+	const { store, platform } = useApp();
 	// Shown earlier, the shelf would count no labs, and its rows would move under the pointer.
-	const hasListings = useStore(useApp().store, (state) => state.hasListings);
+	const hasListings = useStore(store, (state) => state.hasListings);
 	return (
 		<div className="screen">
 			<TopBar>
@@ -31,7 +33,7 @@ export function StartScreen({ children }: { readonly children: ReactElement }): 
 				<NoticeRows />
 				<div className="start-body">
 					<div className="start-courses">
-						<DownloadReminder />
+						{platform === null ? <DownloadReminder /> : <PlatformStatus platform={platform} />}
 						{children}
 						<Lessons />
 					</div>

@@ -15,7 +15,7 @@ import type {
 import { normaliseNames } from "../../../../application/contract/progress-calls.ts";
 import { knownNames } from "../../../../application/learner/learner-names.ts";
 import type { ActionLog, LessonLogStore } from "../../../../application/lesson/action-log.ts";
-import { assert } from "../../../../shared/errors.ts";
+import { assert, required } from "../../../../shared/errors.ts";
 import { SerialQueue } from "../../../../shared/serial-queue.ts";
 import { randomHex } from "../../../state/random-hex.ts";
 import { readStored, writeStored } from "../../../state/session-storage.ts";
@@ -29,6 +29,8 @@ export interface LearnerState {
 	/** Most recently saved first. */
 	readonly all: readonly Learner[];
 	readonly current: Learner | null;
+	/** After `restrictTo`, the library's other learners, who are then not in `all`. */
+	readonly others: readonly Learner[];
 	readonly unreadable: readonly UnreadableFile[];
 }
 
@@ -48,7 +50,7 @@ export interface LearnersDependencies {
 }
 
 export class Learners {
-	readonly store = new Store<LearnerState>({ all: [], current: null, unreadable: [] });
+	readonly store = new Store<LearnerState>({ all: [], current: null, others: [], unreadable: [] });
 	readonly #client: LabClient;
 	readonly #fail: (error: unknown) => void;
 	readonly #remembered: NonNullable<LearnersDependencies["remembered"]>;
@@ -56,6 +58,8 @@ export class Learners {
 	readonly #unsaved = new Map<string, Learner>();
 	/** Calls run in order, so an older reply never replaces a newer one. */
 	readonly #queue = new SerialQueue();
+	#onlyId: string | null = null;
+	#onWrite = (): void => {};
 
 	constructor({ client, fail, remembered = rememberedId }: LearnersDependencies) {
 		this.#client = client;
@@ -71,10 +75,35 @@ export class Learners {
 	load(): Promise<void> {
 		return this.#queue.add(async () => {
 			const { learners, unreadable } = await this.#client.call("progress.list", {});
-			const all = [...this.#unsaved.values(), ...learners];
-			const id = this.current?.id ?? this.#remembered.get();
-			this.store.set({ all, unreadable, current: all.find((learner) => learner.id === id) ?? null });
+			const others = learners.filter(({ id }) => id !== (this.#onlyId ?? id));
+			const all = [...this.#unsaved.values(), ...learners.filter((learner) => !others.includes(learner))];
+			const id = this.#onlyId ?? this.current?.id ?? this.#remembered.get();
+			this.store.set({ all, others, unreadable, current: all.find((learner) => learner.id === id) ?? null });
 		});
+	}
+
+	/** Whether a learning platform has said who is working. */
+	get isRestricted(): boolean {
+		return this.#onlyId !== null;
+	}
+
+	/** Makes this learner current for good. @throws QuorateError */
+	restrictTo(id: string): Promise<void> {
+		this.#onlyId = id;
+		return this.load();
+	}
+
+	/** Sets the listener that is called after this window has changed stored work. */
+	onWrite(listener: () => void): void {
+		this.#onWrite = listener;
+	}
+
+	/** Adds the work of one of the `others` to the current learner's. @throws QuorateError */
+	async adopt(from: string): Promise<Learner> {
+		const { id } = required(this.current, "the current learner");
+		const { learner } = await this.#write(id, () => this.#client.call("progress.adopt", { learner: id, from }));
+		await this.load();
+		return learner;
 	}
 
 	/**
@@ -98,6 +127,7 @@ export class Learners {
 	}
 
 	choose(id: string | null): void {
+		if (this.isRestricted) return;
 		this.#remembered.set(id);
 		this.store.set({ current: this.store.get().all.find((learner) => learner.id === id) ?? null });
 	}
@@ -175,7 +205,9 @@ export class Learners {
 	remove(id: string): Promise<void> {
 		return this.#queue.add(async () => {
 			if (!this.#unsaved.delete(id)) await this.#client.call("progress.remove", { learner: id });
-			this.store.set({ all: this.store.get().all.filter((learner) => learner.id !== id) });
+			const { all, others } = this.store.get();
+			const isRetained = (learner: Learner): boolean => learner.id !== id;
+			this.store.set({ all: all.filter(isRetained), others: others.filter(isRetained) });
 			if (this.current?.id === id) this.choose(null);
 		});
 	}
@@ -187,7 +219,7 @@ export class Learners {
 	}
 
 	/**
-	 * Merges a progress file or a hand-in into the library, and makes its learner current.
+	 * Merges a progress file or a hand-in into the library, and makes its learner current unless `isRestricted`.
 	 * @param source a file, or a hand-in among the library's sessions
 	 * @throws QuorateError
 	 */
@@ -197,6 +229,7 @@ export class Learners {
 		const reply = await ("session" in source
 			? this.#client.call("progress.restoreHandIn", { session: source.session, current })
 			: uploadParts(this.#client, source, (upload) => this.#client.call("progress.import", { upload, current })));
+		this.#onWrite();
 		await this.load();
 		this.choose(reply.learner.id);
 		return reply;
@@ -229,6 +262,7 @@ export class Learners {
 			await this.#ensureSaved(id);
 			const reply = await call();
 			this.#cache(reply.learner);
+			this.#onWrite();
 			return reply;
 		});
 	}

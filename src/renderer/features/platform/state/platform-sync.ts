@@ -1,0 +1,174 @@
+/**
+ * Keeps a second copy of the student's work on a learning platform. The library stays the source of truth: the copy is
+ * merged into it at the start, and written from it after each change.
+ *
+ * The platform's last writer wins, and an open page never sees another device's copy. So a page without new work writes
+ * nothing. A commit can also succeed without storing anything, so the status is at best `sent`.
+ */
+import type { CallReply } from "../../../../application/contract/calls.ts";
+import type { LabClient } from "../../../../application/contract/client.ts";
+import { formatCopy, parseCopy, type UnreadableCopy } from "../../../../application/platform/copy-text.ts";
+import { getValue, type PlatformLaunch, succeeded } from "../../../../application/platform/scorm.ts";
+import { Store } from "../../../state/store.ts";
+import type { Learners } from "../../learners/state/learner.ts";
+
+/** `failed`: the library's progress could not be read, or encoded. */
+export type SendProblem = "offline" | "refused" | "tooLarge" | "failed" | UnreadableCopy;
+
+export interface PlatformState {
+	/** `noWork` and `unchanged`: this visit has had nothing to send. */
+	readonly status: "noWork" | "unchanged" | "pending" | "sent" | SendProblem;
+	readonly sentMs: number | null;
+	readonly omitted: CallReply<"progress.encodeCopy">["omitted"];
+}
+
+export interface PlatformDependencies {
+	readonly launch: PlatformLaunch;
+	readonly client: LabClient;
+	readonly learners: Learners;
+	readonly fail: (error: unknown) => void;
+	readonly isOnline: () => boolean;
+	readonly nowMs: () => number;
+	readonly schedule: (callback: () => void, delayMs: number) => void;
+}
+
+/** A commit can block the page for a round trip, so it must not follow each keystroke. */
+const sendDelayMs = 3_000;
+/** After this long without a change, the student may have worked on another device. */
+const staleAfterMs = 600_000;
+
+export class PlatformSync {
+	readonly store = new Store<PlatformState>({ status: "noWork", sentMs: null, omitted: "nothing" });
+	readonly launch: PlatformLaunch;
+	readonly #dependencies: PlatformDependencies;
+	#counter = 0;
+	/** The last body that the platform returned or accepted. */
+	#sentBody = "";
+	/** Encoded ahead, because the workers stop when the page closes. */
+	#unsentBody: string | null = null;
+	#isCompletionUnsent = false;
+	#activeMs: number;
+	#encoding: Promise<void> | null = null;
+	#isEncodingOutdated = false;
+	#isSendScheduled = false;
+	#isClosed = false;
+
+	constructor(dependencies: PlatformDependencies) {
+		this.#dependencies = dependencies;
+		this.launch = dependencies.launch;
+		this.#activeMs = dependencies.nowMs();
+	}
+
+	/** Resolves when all changes so far are encoded. */
+	get settled(): Promise<void> {
+		return this.#encoding ?? Promise.resolve();
+	}
+
+	/** Merges the platform's copy into the library, and makes the student the only learner. Never rejects. */
+	async start(): Promise<void> {
+		const { client, learners, fail } = this.#dependencies;
+		const { course, account, name, storedText } = this.launch;
+		const copy = parseCopy(storedText);
+		const { body, counter } = typeof copy === "string" ? { body: "", counter: 0 } : copy;
+		try {
+			const joined = await client.call("progress.joinPlatform", { course, account, name, body });
+			await learners.restrictTo(joined.learner);
+			const problem = typeof copy === "string" ? copy : joined.problem;
+			if (problem !== null) return this.store.set({ status: problem });
+			this.#counter = counter;
+			this.#sentBody = body;
+			this.store.set({ status: body === "" ? "noWork" : "unchanged" });
+			learners.onWrite(() => this.#encodeLatest(joined.learner));
+			this.#encodeLatest(joined.learner);
+		} catch (error) {
+			this.store.set({ status: "failed" });
+			fail(error);
+		}
+	}
+
+	/** Does nothing unless the teacher chose it. A completed course stays completed. */
+	reportCompletion(isCompleted: boolean): void {
+		const { api, reportsCompletion } = this.launch;
+		if (!reportsCompletion || this.#isClosed) return;
+		const status = isCompleted ? "completed" : "incomplete";
+		const reported = getValue(api, "cmi.completion_status");
+		if (reported === "completed" || reported === status) return;
+		api.SetValue("cmi.completion_status", status);
+		this.#isCompletionUnsent = true;
+		this.sendSoon();
+	}
+
+	/** Schedules a commit of whatever is unsent. Also call it when the connection returns. */
+	sendSoon(): void {
+		if (this.#isSendScheduled) return;
+		this.#isSendScheduled = true;
+		this.#dependencies.schedule(() => {
+			this.#isSendScheduled = false;
+			this.#send();
+		}, sendDelayMs);
+	}
+
+	/** Call it when the page closes. */
+	close(): void {
+		this.#send();
+		// Terminating commits again what this page holds, which may by now be older than the platform's copy.
+		if (this.#dependencies.nowMs() - this.#activeMs < staleAfterMs) this.launch.api.Terminate("");
+		this.#isClosed = true;
+	}
+
+	#encodeLatest(learner: string): void {
+		this.#isEncodingOutdated = true;
+		this.#encoding ??= this.#encodeUntilCurrent(learner);
+	}
+
+	async #encodeUntilCurrent(learner: string): Promise<void> {
+		const { client, fail } = this.#dependencies;
+		while (this.#isEncodingOutdated) {
+			this.#isEncodingOutdated = false;
+			try {
+				this.#onEncoded(await client.call("progress.encodeCopy", { learner }));
+			} catch (error) {
+				if (this.store.get().status !== "failed") fail(error);
+				this.#unsentBody = null;
+				this.store.set({ status: "failed" });
+			}
+		}
+		this.#encoding = null;
+	}
+
+	#onEncoded({ body, omitted }: CallReply<"progress.encodeCopy">): void {
+		const { status } = this.store.get();
+		// A refused commit may still have left its value with the platform.
+		if (body === this.#sentBody && this.#unsentBody === null && status !== "tooLarge" && status !== "failed")
+			return this.store.set({ omitted });
+		this.#unsentBody = body;
+		if (body === null) return this.store.set({ status: "tooLarge" });
+		// A warning stays until a commit has succeeded.
+		const isWarning = status === "offline" || status === "refused" || status === "tooLarge";
+		this.store.set({ omitted, status: isWarning ? status : "pending" });
+		this.sendSoon();
+	}
+
+	#send(): void {
+		const { isOnline, nowMs } = this.#dependencies;
+		const { api } = this.launch;
+		const body = this.#unsentBody;
+		if (this.#isClosed || (body === null && !this.#isCompletionUnsent)) return;
+		if (body === null) {
+			this.#isCompletionUnsent = !(isOnline() && succeeded(api.Commit("")));
+			return;
+		}
+		// Offline, Moodle reports success.
+		if (!isOnline()) return this.store.set({ status: "offline" });
+		this.#activeMs = nowMs();
+		// The commit after a refused value succeeds, so both results count.
+		const isAccepted = succeeded(api.SetValue("cmi.suspend_data", formatCopy({ counter: ++this.#counter, body })));
+		const isCommitted = succeeded(api.Commit(""));
+		if (!isCommitted) return this.store.set({ status: "refused" });
+		this.#isCompletionUnsent = false;
+		if (!isAccepted) return this.store.set({ status: "tooLarge" });
+		this.#sentBody = body;
+		this.#unsentBody = null;
+		this.store.set({ status: "sent", sentMs: nowMs() });
+	}
+}

@@ -1,0 +1,55 @@
+/** UI strings for a course on a learning platform. The page never knows that the platform has saved anything. */
+
+const onlyHere = "Your latest work is only in this browser.";
+
+export const platformStrings = {
+	platform: {
+		status: {
+			noWork: "Your answers are kept in this browser, and a copy is sent to your learning platform.",
+			unchanged: "This browser and your learning platform had the same answers when you opened this page.",
+			pending: "Your latest answers will be sent to your learning platform in a moment.",
+		},
+		sent: (time: string) => `Your answers were sent to your learning platform at ${time}.`,
+		problems: {
+			offline: {
+				text: `You are offline. ${onlyHere}`,
+				advice: "Keep this page open, and it will be sent when you are online again. Or download it.",
+			},
+			refused: {
+				text: `Your learning platform did not accept your work. ${onlyHere}`,
+				advice: "You may have been logged out. Download your progress, then reload this page and log in.",
+			},
+			tooLarge: {
+				text: `Your work no longer fits on your learning platform. ${onlyHere}`,
+				advice: "Download it, to keep it safe and to continue on another device.",
+			},
+			failed: {
+				text: "Quorate could not make the copy for your learning platform, so it is not sending your work.",
+				advice: "Download your progress, then reload this page.",
+			},
+			damaged: {
+				text: `The copy on your learning platform cannot be read, so Quorate does not overwrite it. ${onlyHere}`,
+				advice: "Download your progress, and tell your teacher.",
+			},
+			newer: {
+				text: `The copy on your learning platform is from a newer Quorate, so this page does not overwrite it. ${onlyHere}`,
+				advice: "Download your progress, and ask your teacher for a package from the newer Quorate.",
+			},
+		},
+		omitted: {
+			earlierCode: "Earlier versions of your programs no longer fit on your learning platform.",
+			finishedPractice:
+				"Earlier versions of your programs, and your answers in finished practice lessons, no longer fit on your learning platform.",
+		},
+		omittedAdvice: "They stay in this browser, and in the progress that you download.",
+		notCopied: "Saved runs and your own labs stay in this browser. Sending is not handing in.",
+		about: "About your saved work",
+		offerTitle: "Is this your work?",
+		offer: (names: string) => `This browser has more work, under the name “${names}”.`,
+		offerHint: "If you add it to yours, you cannot take it out again.",
+		adopt: "Yes, add it to my work",
+		decline: "No, it is not mine",
+		declineEffect: "Quorate will not offer this work to you again.",
+		adopted: "The work was added to yours.",
+	},
+} as const;
