@@ -1,6 +1,6 @@
 /**
- * Files in IndexedDB: an entry for each path, and its content in chunks. Released pages share this database, so a change
- * of its layout needs another name.
+ * Files in IndexedDB: an entry for each path, and its content in chunks. Released pages share these databases, so a change
+ * of their layout needs other names.
  *
  * The connection is also the lock that admits one tab: each tab raises the database's version, which waits until all
  * other connections are closed. Web Locks are missing on servers without HTTPS.
@@ -25,7 +25,6 @@ interface Chunk {
 /** The indices of the changed chunks of each changed path. */
 export type Changes = Map<string, Set<number>>;
 
-const databaseName = "quorate-library";
 const storeNames = ["entries", "chunks"];
 
 const chunksFrom = (path: string, index: number): IDBKeyRange => IDBKeyRange.bound([path, index], [path, Infinity]);
@@ -38,7 +37,7 @@ function resultOf<Result>(request: IDBRequest<Result>): Promise<Result> {
 }
 
 /** Takes no lock, so the connection is only for reading. */
-export function openShared(): Promise<IDBDatabase> {
+export function openShared(databaseName: string): Promise<IDBDatabase> {
 	const request = indexedDB.open(databaseName);
 	request.onupgradeneeded = () => {
 		request.result.createObjectStore("entries", { keyPath: "path" });
@@ -51,8 +50,8 @@ export function openShared(): Promise<IDBDatabase> {
  * Waits for other tabs. It repeats only if another tab took the same version first.
  * @param onBlocked called if another tab has the database, but only when this one is first in the connection queue
  */
-export async function openExclusive(onBlocked: () => void): Promise<IDBDatabase> {
-	for (let database = await openShared(); ; ) {
+export async function openExclusive(databaseName: string, onBlocked: () => void): Promise<IDBDatabase> {
+	for (let database = await openShared(databaseName); ; ) {
 		database.close();
 		const request = indexedDB.open(databaseName, database.version + 1);
 		request.onblocked = onBlocked;
@@ -61,22 +60,35 @@ export async function openExclusive(onBlocked: () => void): Promise<IDBDatabase>
 			isOwner = true;
 		};
 		database = await resultOf(request).catch((error: DOMException) =>
-			error.name === "VersionError" ? openShared() : Promise.reject(error),
+			error.name === "VersionError" ? openShared(databaseName) : Promise.reject(error),
 		);
 		if (isOwner) return database;
 	}
 }
 
-export async function loadFiles(database: IDBDatabase, disk: MemoryDisk): Promise<void> {
+/** Where a stored file goes on the disk; null leaves it out. */
+export type Placement = (storedPath: string) => string | null;
+
+/** @returns the paths on the disk */
+export async function loadFiles(
+	database: IDBDatabase,
+	disk: MemoryDisk,
+	place: Placement = (storedPath) => storedPath,
+): Promise<readonly string[]> {
 	const transaction = database.transaction(storeNames);
-	for (const { path, size, changedMs } of await resultOf<Entry[]>(transaction.objectStore("entries").getAll())) {
-		disk.makeFolders(size === null ? path : dirname(path));
-		if (size === null) continue;
-		const content = new Uint8Array(size);
-		const chunks = await resultOf<Chunk[]>(transaction.objectStore("chunks").getAll(chunksFrom(path, 0)));
+	const paths: string[] = [];
+	for (const entry of await resultOf<Entry[]>(transaction.objectStore("entries").getAll())) {
+		const path = place(entry.path);
+		if (path === null) continue;
+		paths.push(path);
+		disk.makeFolders(entry.size === null ? path : dirname(path));
+		if (entry.size === null) continue;
+		const content = new Uint8Array(entry.size);
+		const chunks = await resultOf<Chunk[]>(transaction.objectStore("chunks").getAll(chunksFrom(entry.path, 0)));
 		for (const { index, bytes } of chunks) content.set(bytes, index * chunkBytes);
-		disk.create(path, content).changedMs = changedMs;
+		disk.create(path, content).changedMs = entry.changedMs;
 	}
+	return paths;
 }
 
 function putChanges(transaction: IDBTransaction, disk: MemoryDisk, changes: Changes): void {

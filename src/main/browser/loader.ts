@@ -2,9 +2,13 @@
  * Entry of the one-file page. Starts the lab service on a worker and then the window, and connects them through the
  * same bridge as Electron's preload script. Its notices are outside the window, which may not have started.
  */
+import { launch } from "../../application/platform/scorm.ts";
+import { QuorateError } from "../../shared/errors.ts";
 import type { FileContents } from "../files/page-html.ts";
+import { findPlatformApi } from "./find-platform.ts";
 import { type FromService, pageFiles, type ServiceStart, type StorageProblem } from "./page-protocol.ts";
 import { createBlobUrl, startWorker } from "./start-worker.ts";
+import { storageNameOf } from "./storage-name.ts";
 import { renderBarePage, unpackPayload, unpackProgram } from "./unpack-page.ts";
 
 const storageNotices: { readonly [Problem in StorageProblem]: string } = {
@@ -25,7 +29,9 @@ function showNotice(text: string, problem: StorageProblem | null = null): void {
 	notice?.setAttribute("data-problem", problem ?? "");
 }
 
-function showFailure({ message }: Error): void {
+function showFailure(error: Error): void {
+	const { message } = error;
+	if (error instanceof QuorateError) return showNotice(`${message} ${error.advice}`);
 	showNotice(
 		hasStarted
 			? `Something went wrong in Quorate. Download your work, then reload this page. (${message})`
@@ -45,8 +51,9 @@ function download({ name, mediaType, bytes }: Extract<FromService, { kind: "down
 	setTimeout(() => URL.revokeObjectURL(href), downloadLifetimeMs);
 }
 
-function startWindow(port: MessagePort, files: FileContents): void {
+function startWindow(port: MessagePort, files: FileContents, context: object): void {
 	const quorate = {
+		...context,
 		host: "page",
 		send: (frame: Uint8Array): void => port.postMessage(new Uint8Array(frame)),
 		onFrame(listener: (frame: Uint8Array) => void): () => void {
@@ -73,16 +80,20 @@ const askBeforeLeaving = (event: Event): void => event.preventDefault();
 async function start(): Promise<void> {
 	showNotice("");
 	const files = await unpackProgram();
+	const payload = unpackPayload();
+	const course = payload?.course;
+	const platform = course?.platform && launch(findPlatformApi(), { course: course.id, ...course.platform });
+	const storage = { name: storageNameOf(payload, platform?.account), isOnPlatform: platform !== undefined };
 	addElement(document.createElement("style"), files[pageFiles.windowStyle]);
 	const { port1: port, port2 } = new MessageChannel();
 	const barePage = new TextEncoder().encode(renderBarePage());
-	const role: ServiceStart = { kind: "service", port: port2, barePage, payload: unpackPayload() };
+	const role: ServiceStart = { kind: "service", port: port2, barePage, payload, storage };
 	if (role.payload?.kind === "replay") turnOffWindowStorage();
 	const workerFiles = Object.fromEntries(Object.entries(files).filter(([path]) => !path.startsWith(windowFolder)));
 	const stopWorkers = startWorker({ files: workerFiles, role }, showFailure);
 	port.onmessage = ({ data }: MessageEvent<FromService>) => {
 		if (data instanceof Uint8Array) return;
-		if (data.kind === "ready") startWindow(port, files);
+		if (data.kind === "ready") startWindow(port, files, { platform, storageName: course && storage.name });
 		else if (data.kind === "download") download(data);
 		else {
 			showNotice(data.problem === null ? "" : storageNotices[data.problem], data.problem);

@@ -50,11 +50,11 @@ async function openReplay(service: LabService, files: FileContents): Promise<voi
 	}
 }
 
-export async function serveLab({ port, barePage, payload }: ServiceStart): Promise<void> {
+export async function serveLab({ port, barePage, payload, storage }: ServiceStart): Promise<void> {
 	const post = (message: FromService): void => port.postMessage(message);
 	const isReplay = payload?.kind === "replay";
 	const library = new StoredLibrary(disk, (state) => post({ kind: "storage", ...state }));
-	await Promise.all([startSessionStore(), isReplay ? null : library.open()]);
+	await Promise.all([startSessionStore(), isReplay ? null : library.open(storage)]);
 	disk.create(join(programRoot, pagePath), barePage);
 	// Sharing a run must not hand out the teachers' answers.
 	const installed = isReplay ? { [answersOffMarker]: new Uint8Array() } : (payload?.files ?? {});

@@ -4,9 +4,11 @@
  * on in memory, and the next save includes its changes.
  */
 import { SerialQueue } from "../../shared/serial-queue.ts";
-import { type Changes, loadFiles, openExclusive, openShared, saveFiles } from "./file-store.ts";
+import { earlierProgressFolder, progressFileName } from "../progress/progress-database.ts";
+import { type Changes, loadFiles, openExclusive, openShared, type Placement, saveFiles } from "./file-store.ts";
 import { type ChangeListener, chunkBytes, type MemoryDisk } from "./memory-disk.ts";
-import type { StorageProblem, StorageState } from "./page-protocol.ts";
+import type { LibraryStorage, StorageProblem, StorageState } from "./page-protocol.ts";
+import { sharedStorageName } from "./storage-name.ts";
 
 export const libraryFolder = "/library";
 
@@ -17,6 +19,12 @@ const recordingPattern = /\.quorate(-journal)?$/;
 const noticeDelayMs = 3_000;
 /** A failing save copies all unsaved changes, so it must not follow each write of a run. */
 const delayAfterFailureMs = 2_000;
+
+/** With its journal, if the page that wrote it was closed during a transaction. */
+const placeOnlyProgress: Placement = (path) =>
+	path.startsWith(`${libraryFolder}/${progressFileName}`)
+		? `${libraryFolder}/${earlierProgressFolder}${path.slice(libraryFolder.length)}`
+		: null;
 
 const problemOf = (error: unknown): StorageProblem =>
 	error instanceof DOMException && error.name === "QuotaExceededError" ? "full" : "unavailable";
@@ -39,7 +47,8 @@ export class StoredLibrary {
 	}
 
 	/** Loads the files once no other tab has them, and stores changes from then on. Never rejects. */
-	async open(): Promise<void> {
+	async open(storage: LibraryStorage): Promise<void> {
+		let inherited: readonly string[] = [];
 		let timer: ReturnType<typeof setTimeout> | undefined;
 		const scheduleNotice = (cause: StorageProblem): void => {
 			clearTimeout(timer);
@@ -49,12 +58,17 @@ export class StoredLibrary {
 		let problem: StorageProblem | null = null;
 		try {
 			// Taking the lock is a write. On a full disk, the user must still be able to download their work.
-			const database = await openExclusive(() => scheduleNotice("otherTab")).catch((error: unknown) => {
+			const database = await openExclusive(storage.name, () => scheduleNotice("otherTab")).catch((error: unknown) => {
 				problem = problemOf(error);
-				return openShared();
+				return openShared(storage.name);
 			});
 			clearTimeout(timer);
-			await loadFiles(database, this.#disk);
+			const isNew = (await loadFiles(database, this.#disk)).length === 0;
+			if (isNew && storage.name !== sharedStorageName) {
+				scheduleNotice("slow");
+				inherited = await this.#inherit(storage);
+				clearTimeout(timer);
+			}
 			database.onclose = () => this.#report({ problem: "unavailable", hasUnsaved: true });
 			if (problem === null) this.#database = database;
 		} catch (error) {
@@ -63,6 +77,17 @@ export class StoredLibrary {
 		}
 		this.#report({ problem, hasUnsaved: false });
 		this.#disk.onChange = this.#onChange;
+		for (const path of inherited) this.#onChange(path);
+	}
+
+	/** A course's library begins as a copy of the shared one. On a platform, that may hold other students' work. */
+	async #inherit({ isOnPlatform }: LibraryStorage): Promise<readonly string[]> {
+		const shared = await openShared(sharedStorageName);
+		try {
+			return await loadFiles(shared, this.#disk, isOnPlatform ? placeOnlyProgress : undefined);
+		} finally {
+			shared.close();
+		}
 	}
 
 	/**
