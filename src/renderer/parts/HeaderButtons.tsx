@@ -1,9 +1,10 @@
-/** Header buttons shared by all screens: text size, theme and Help. */
+/** Header buttons shared by all screens: text size, theme, Help and full screen. */
 import { CircleHelp, Moon, Sun } from "lucide-react";
 import type { ReactElement } from "react";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { useApp } from "./context.ts";
+import { FullScreenButton } from "./FullScreenButton.tsx";
 import { IconButton } from "./IconButton.tsx";
 import { TextSizeButton } from "./TextSizeButton.tsx";
 
@@ -25,6 +26,7 @@ export function HeaderButtons(): ReactElement {
 				<Moon size={18} className="when-light" aria-hidden="true" />
 			</button>
 			<IconButton icon={CircleHelp} label={strings.help.title} hasTooltip onClick={() => app.openHelp()} />
+			<FullScreenButton />
 		</>
 	);
 }

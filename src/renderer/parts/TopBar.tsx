@@ -1,6 +1,7 @@
 /** A screen's top bar: back button, title, latest notice and the shared header buttons. */
 import { ArrowLeft } from "lucide-react";
 import type { ReactElement, ReactNode } from "react";
+import { isFramed } from "../state/frame.ts";
 import { strings } from "../strings.ts";
 import { HeaderButtons } from "./HeaderButtons.tsx";
 import { Logo } from "./Logo.tsx";
@@ -16,6 +17,7 @@ interface TopBarProps {
 }
 
 export function TopBar({ back, title, children }: TopBarProps): ReactElement {
+	const canEnlarge = isFramed() && document.fullscreenEnabled;
 	return (
 		<header className="top-bar">
 			{back !== undefined && (
@@ -33,7 +35,7 @@ export function TopBar({ back, title, children }: TopBarProps): ReactElement {
 			<NoteLine />
 			{children}
 			<HeaderButtons />
-			<p className="wider-screen">{strings.narrow.widerScreen}</p>
+			<p className="wider-screen">{canEnlarge ? strings.narrow.widerFrame : strings.narrow.widerScreen}</p>
 		</header>
 	);
 }

@@ -23,6 +23,16 @@ export const windowStrings = {
 	narrow: {
 		fold: "Enlarge the drawing",
 		widerScreen: "This page needs a wider screen. Swipe sideways to see all of it.",
+		widerFrame: "This page needs more room. Select Full screen at the top, or scroll sideways.",
+	},
+	fullScreen: {
+		enter: "Full screen",
+		exit: "Exit full screen",
+		forbidden: "This site does not allow Quorate to use the full screen.",
+		unsupported: "This browser cannot show a page in full screen.",
+		refused: "The browser refused to switch to full screen.",
+		askForLink: "For more room, ask your teacher for a link that opens Quorate in its own tab.",
+		askForWindow: "For more room, ask your teacher to set this activity to open in a new window.",
 	},
 	textSize: {
 		button: "Text size",

@@ -3,6 +3,7 @@
 import { ArrowLeft, Download, Menu as MenuIcon, Redo2, Undo2 } from "lucide-react";
 import type { ReactElement } from "react";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
+import { FullScreenButton } from "../../../parts/FullScreenButton.tsx";
 import { IconButton } from "../../../parts/IconButton.tsx";
 import { Menu, MenuColumn, MenuHeading, MenuItem, MenuLine } from "../../../parts/Menu.tsx";
 import { TextSizeItems } from "../../../parts/TextSizeButton.tsx";
@@ -54,6 +55,7 @@ export function RunHeader(): ReactElement {
 			>
 				<MainMenuItems />
 			</Menu>
+			<FullScreenButton />
 		</header>
 	);
 }
