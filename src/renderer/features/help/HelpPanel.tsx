@@ -7,6 +7,7 @@ import { useApp } from "../../parts/context.ts";
 import { enterHelp, leaveHelp } from "../../parts/focus.ts";
 import { IconButton } from "../../parts/IconButton.tsx";
 import { Scroll } from "../../parts/Scroll.tsx";
+import { scrollIntoView } from "../../parts/scroll-into-view.ts";
 import { type AppState, type HelpRequest, helpStorageKeys } from "../../shell/app-state.ts";
 import { readStored, writeStored } from "../../state/session-storage.ts";
 import { Store, useStore } from "../../state/store.ts";
@@ -179,8 +180,8 @@ function reveal(body: HTMLElement, manual: Manual, visit: Visit): () => void {
 	found?.classList.add("is-found");
 	body.scrollTop = visit.scrollTop ?? 0;
 	if (visit.scrollTop === undefined) {
-		heading?.scrollIntoView();
-		found?.scrollIntoView({ block: "nearest" });
+		scrollIntoView(heading, "start");
+		scrollIntoView(found);
 	}
 	body.onscroll = () => {
 		visit.scrollTop = body.scrollTop;

@@ -34,7 +34,8 @@ export function revealInput(lesson: LessonController): void {
 }
 
 export function focusMainButton(): void {
-	focusFirst([".lesson-foot .go"]);
+	// The footer is always in view, but the browser would scroll the page around a frame.
+	document.querySelector<HTMLElement>(".lesson-foot .go")?.focus({ preventScroll: true });
 }
 
 /** Focuses the selected node or link of the drawing. */

@@ -1,7 +1,9 @@
 /** Scrolls a step's text, so that what the student should read next is on the screen. */
+
 import { type RefObject, useLayoutEffect, useRef } from "react";
 import type { StepProgress } from "../../../application/lesson/progress.ts";
 import { assert } from "../../../shared/errors.ts";
+import { scrollIntoView } from "../../parts/scroll-into-view.ts";
 import { openBlockIndex } from "./state/step-view.ts";
 
 export function scrollerOf(element: Element): Element {
@@ -49,7 +51,7 @@ export function useFollowedText(step: StepProgress): RefObject<HTMLDivElement | 
 		if (block == null) scroller.scrollTop = 0;
 		else {
 			showFrom(block);
-			block.querySelector("[role=status]")?.scrollIntoView({ block: "nearest" });
+			scrollIntoView(block.querySelector("[role=status]"));
 		}
 		const question = text.querySelector(".lesson-block.is-asking");
 		return question === null ? undefined : followQuestion(question, scroller);

@@ -9,6 +9,7 @@ import type { LessonProgress } from "../../../application/contract/progress-call
 import type { LessonSummary } from "../../../application/lesson/lesson.ts";
 import { useApp } from "../../parts/context.ts";
 import { Logo } from "../../parts/Logo.tsx";
+import { scrollIntoView } from "../../parts/scroll-into-view.ts";
 import type { AppState } from "../../shell/app-state.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
@@ -297,6 +298,6 @@ function PathItem({ lesson, position, followedPosition, isDone, isCurrent }: Pat
 /** The exercises are below the lessons, out of sight on a laptop. */
 export function showExercises(listId: string): void {
 	const list = document.getElementById(listId);
-	list?.scrollIntoView({ block: "center" });
+	scrollIntoView(list, "center");
 	list?.querySelector("button")?.focus();
 }

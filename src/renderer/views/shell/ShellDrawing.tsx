@@ -2,11 +2,13 @@
  * Lesson drawing of a cluster with a laptop's terminal below it. The student can type while the lesson step awaits an
  * action.
  */
+
 import { type ReactElement, useEffect, useMemo, useRef, useState } from "react";
 import type { HistoryEntry } from "../../../os/shell/view/model.ts";
 import { formatCoarseTime, formatRunningTime } from "../../../shared/time-text.ts";
 import { shownUs } from "../../features/explore/state/run-state.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
+import { scrollIntoView } from "../../parts/scroll-into-view.ts";
 import { useStore } from "../../state/store.ts";
 import { ClusterDrawing } from "../drawing/ClusterDrawing.tsx";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
@@ -61,7 +63,7 @@ function Lines({
 	const newest = lines.at(-1);
 	const scrollKey = `${newest?.key} ${newest?.output?.length}`;
 	useEffect(() => {
-		if (scrollKey !== "") endRef.current?.scrollIntoView({ block: "nearest" });
+		if (scrollKey !== "") scrollIntoView(endRef.current);
 	}, [scrollKey]);
 	return (
 		<Scroll className="shell-typed scroll" label={labels.historyLabel} isLive>

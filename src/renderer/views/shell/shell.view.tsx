@@ -8,6 +8,7 @@ import { type HistoryEntry, readLaptops, shellFacts } from "../../../os/shell/vi
 import { shellStrings as labels } from "../../../os/shell/view/strings.ts";
 import { formatStopwatch } from "../../../shared/time-text.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
+import { scrollIntoView } from "../../parts/scroll-into-view.ts";
 import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
@@ -82,7 +83,7 @@ function Lines({
 	const newest = lines.at(-1);
 	const scrollKey = `${newest?.key} ${newest?.output?.length}`;
 	useEffect(() => {
-		if (scrollKey !== "") endRef.current?.scrollIntoView({ block: "nearest" });
+		if (scrollKey !== "") scrollIntoView(endRef.current);
 	}, [scrollKey]);
 	return (
 		<Scroll className="shell-lines scroll" label={labels.title} isLive>

@@ -5,6 +5,7 @@ import { checkDescription } from "../../../../shared/check/check.ts";
 import { formatAccountTime } from "../../../../shared/time-text.ts";
 import { useRun, useRunState } from "../../../parts/context.ts";
 import { Scroll } from "../../../parts/Scroll.tsx";
+import { scrollIntoView } from "../../../parts/scroll-into-view.ts";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { isAtEnd } from "../state/run-state.ts";
@@ -16,10 +17,6 @@ import { CheckRequests, CheckText } from "./CheckRequests.tsx";
 import { checkBadge } from "./check-badge.ts";
 
 const labels = strings.checks;
-
-function scrollIntoView(item: HTMLLIElement | null): void {
-	item?.scrollIntoView({ block: "nearest" });
-}
 
 /** @param focus the id of the check to scroll to; by default the first that has failed */
 export function Checks({ focus }: { readonly focus?: string | undefined }): ReactElement {

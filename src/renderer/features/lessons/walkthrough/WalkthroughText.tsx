@@ -1,8 +1,10 @@
 /** A walkthrough's sentences, which replace the step's text, and its controls. */
+
 import { ArrowLeft, Footprints, X } from "lucide-react";
 import { type ReactElement, useEffect } from "react";
 import type { BlockProgress } from "../../../../application/lesson/progress.ts";
 import { formatEventTime } from "../../../../shared/time-text.ts";
+import { scrollIntoView } from "../../../parts/scroll-into-view.ts";
 import { useLesson } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";
 import { type Walk, walkPosition, walkTimeUs } from "../state/walk.ts";
@@ -27,13 +29,9 @@ export function WalkAgainButton({
 	);
 }
 
-function scrollToItem(item: HTMLLIElement | null): void {
-	item?.scrollIntoView({ block: "nearest" });
-}
-
 export function WalkthroughText({ walk }: { readonly walk: Walk }): ReactElement {
 	const { block, sentences, index, isAsking } = walk;
-	const current = { ref: scrollToItem, "aria-current": "step" } as const;
+	const current = { ref: scrollIntoView, "aria-current": "step" } as const;
 	return (
 		<div className="lesson-blocks">
 			<h2>{block.title}</h2>
