@@ -29,13 +29,13 @@ export const platformSettings: readonly PlatformSetting[] = [
 		section: "Appearance",
 		label: "Display course structure in player",
 		value: "Disabled",
-		reason: "It takes up space for one entry.",
+		reason: "The list has only one entry.",
 	},
 	{
 		section: "Grade",
 		label: "Maximum grade",
 		value: "0",
-		reason: "There is no score, so students could get 0 of 100.",
+		reason: "Otherwise, students can get 0 of 100.",
 	},
 	{
 		section: "Attempts management",
@@ -47,13 +47,13 @@ export const platformSettings: readonly PlatformSetting[] = [
 		section: "Attempts management",
 		label: "Force new attempt",
 		value: "No",
-		reason: "It begins a new attempt without asking.",
+		reason: "Otherwise, Moodle begins one without asking.",
 	},
 	{
 		section: "Attempts management",
 		label: "Lock after final attempt",
 		value: "No",
-		reason: "It shuts students out after one visit.",
+		reason: "Otherwise, students get only one visit.",
 	},
 ];
 
@@ -61,6 +61,7 @@ export const platformAdvice = {
 	upload: "In Moodle, add a “SCORM package” activity, upload the ZIP file, and use these settings.",
 	notes: [
 		"For a new edition, replace the package in the same activity. A new activity begins empty.",
-		"Students still hand in files. Add an “Assignment” activity where they can upload them.",
+		"Keep the course file, and make each edition from it. Another course's package deletes the work in the activity.",
+		"The package reports no score, and students still hand in files. Add an “Assignment” activity where they can upload them.",
 	],
 } as const;

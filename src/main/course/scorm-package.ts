@@ -59,6 +59,5 @@ export function scormPackage(course: CourseHeader, page: Uint8Array): Uint8Array
 		[packageNames(course).page]: page,
 		"imsmanifest.xml": strToU8(serialiseDocument(buildManifest(course))),
 	};
-	// The page is base64 of compressed data, so higher levels only take longer.
-	return zipSync(files, { mtime: zipTimestamp, level: 1 });
+	return zipSync(files, { mtime: zipTimestamp });
 }
