@@ -26,6 +26,9 @@ declare global {
 	}
 }
 
+/** Only the desktop application learns whether a file was saved. A browser never confirms a download. */
+export const isDesktop = (): boolean => window.quorate !== undefined && window.quorate.host !== "page";
+
 /** The bridge lives as long as the page, so `onClose` never fires. */
 function bridgeTransport(bridge: DesktopBridge): ByteTransport {
 	let unsubscribe = (): void => {};

@@ -29,15 +29,15 @@ test("the start page follows an assignment through a restart, a save, a change a
 	await cards.getByText("Begun, with 0 of 1 lesson done").waitFor();
 	await driver.button("Open as Student A").click();
 	await fixture.lab.saveFile(() => driver.button("Save the file to hand in…").click());
-	await page.getByText("Now send “One link - Student A.quorate”").waitFor();
+	await page.getByText("Then send “One link - Student A.quorate”").waitFor();
 	await driver.button("Start").click();
-	await cards.getByText("Saved for handing in on").waitFor();
+	await cards.getByText("Check that it is in your downloads.").waitFor();
 	await driver.button("Open the assignment").click();
 	await driver.button(/^One link/).click();
 	await page.getByLabel("How many messages").fill("2");
 	await driver.button("Assignment").click();
 	await driver.button("Start").click();
-	await cards.getByText("Changed since you saved it").waitFor();
+	await cards.getByText("Changed since you made the file").waitFor();
 	await driver.button(/^Working:/).click();
 	await fixture.lab.saveFile(() => driver.menuItem("Save progress for another computer…").click());
 	await page.getByText("Do not send it to your teacher.").first().waitFor();

@@ -75,7 +75,7 @@ test("a teacher confirms a reworded option, and a cancelled download keeps the t
 	await box.check();
 	await saveFile(() => driver.button("Save course file").click());
 	await driver.button("I cancelled the download").click();
-	await page.getByText("Last saved as edition 1").waitFor();
+	await page.getByText("Latest edition: 1").waitFor();
 	expect(await box.isChecked()).toBe(true);
 	const saved = readFileSync(await saveFile(() => driver.button("Save course file").click()), "utf8");
 	expect(readCourse(saved, "saved").lessons[0]?.history?.formerOptions).toHaveProperty("majority");

@@ -1,6 +1,7 @@
 /** The assignments on the start page, each with its state for the learner and a way to continue it. */
-import { ArrowRight, CircleCheck, CircleDashed, ClipboardList, TriangleAlert } from "lucide-react";
+import { ArrowRight, CircleCheck, CircleDashed, ClipboardList, Download, TriangleAlert } from "lucide-react";
 import type { ReactElement } from "react";
+import { isDesktop } from "../../connection/transport.ts";
 import { useApp } from "../../parts/context.ts";
 import { describeDeadline } from "../../parts/DeadlineField.tsx";
 import { hasPassed } from "../../state/deadline-passed.ts";
@@ -11,6 +12,7 @@ import type { Learner } from "../learners/state/learner.ts";
 import { useHandInStatuses } from "../learners/use-hand-in-statuses.ts";
 import { OpenFileButton } from "../library/OpenFileButton.tsx";
 import { type ListedAssignment, listAssignments } from "./state/assignment-list.ts";
+import { describeHandIn } from "./state/hand-in-status.ts";
 
 const labels = strings.assignmentCards;
 const icons = { due: ClipboardList, begun: CircleDashed, saved: CircleCheck, changed: TriangleAlert };
@@ -48,7 +50,7 @@ export function AssignmentCards({ except }: { readonly except: readonly string[]
 }
 
 function describeState({ summary, work, handIn }: ListedAssignment): string {
-	if (handIn !== undefined) return strings.assignment.saveStatus(handIn);
+	if (handIn !== undefined) return describeHandIn(handIn);
 	if (work === undefined) return summary?.deadline && hasPassed(summary.deadline) ? labels.overdue : labels.due;
 	if (summary === undefined) return labels.begunWithoutFile;
 	return labels.begun(work.lessons.filter(({ isDone }) => isDone).length, summary.lessonCount);
@@ -75,7 +77,7 @@ export function AssignmentCard({ assignment, learner }: AssignmentCardProps): Re
 		chooseLearner();
 		void app.lessons.reopenAssignment(id);
 	};
-	const Icon = icons[state];
+	const Icon = state === "saved" && !isDesktop() ? Download : icons[state];
 	return (
 		<li data-state={state}>
 			<Icon aria-hidden="true" />

@@ -2,6 +2,7 @@
 import { Check, Download, LoaderCircle } from "lucide-react";
 import type { ReactElement, ReactNode } from "react";
 import type { CorrectionReview } from "../../../application/assignment/correction/correction.ts";
+import { isDesktop } from "../../connection/transport.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import type { AssignmentMaker, MakingPhase } from "./state/assignment-maker.ts";
@@ -65,6 +66,7 @@ export function MadeFiles({ maker, phase: { files, unsaved, review } }: MadeFile
 			))}
 			{review !== undefined && <Effects review={review} />}
 			<p>{review === undefined ? labels.done : strings.correcting.done(review.edition)}</p>
+			{!isDesktop() && <p>{labels.checkDownloads}</p>}
 			<div className="dialog-foot">
 				{review?.edition !== null && (
 					<button type="button" className="button primary" onClick={() => void maker.save("assignment")}>

@@ -2,12 +2,13 @@
 import { Download, LoaderCircle } from "lucide-react";
 import { type ReactElement, useState } from "react";
 import type { Assignment } from "../../../application/assignment/assignment.ts";
+import { isDesktop } from "../../connection/transport.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 import type { AssignedWork, Learner } from "../learners/state/learner.ts";
 import { useHandInStatuses } from "../learners/use-hand-in-statuses.ts";
 import { loadHandIn } from "./state/hand-in-content.ts";
-import { digestWork } from "./state/hand-in-status.ts";
+import { describeHandIn, digestWork } from "./state/hand-in-status.ts";
 
 const labels = strings.assignment;
 
@@ -40,6 +41,7 @@ export function SaveHandIn({ assignment, work, learner }: AssignmentWorkProps): 
 		await app.attempt(save());
 		setSaving(false);
 	};
+	const savedTone = isDesktop() ? "tone-good" : undefined;
 	return (
 		<>
 			<button type="button" className="button primary" aria-busy={isSaving} onClick={() => void saveOnce()}>
@@ -50,7 +52,7 @@ export function SaveHandIn({ assignment, work, learner }: AssignmentWorkProps): 
 				{status === undefined ? (
 					labels.handInHint
 				) : (
-					<strong className={status.hasChanged ? "tone-warning" : "tone-good"}>{labels.saveStatus(status)}</strong>
+					<strong className={status.hasChanged ? "tone-warning" : savedTone}>{describeHandIn(status)}</strong>
 				)}{" "}
 				{status?.hasChanged === false && advice}
 			</p>

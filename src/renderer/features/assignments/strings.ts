@@ -75,8 +75,11 @@ export const assignmentStrings = {
 			hasChanged
 				? `Changed since you saved it on ${formatSaveTime(savedMs)}. Save the file to hand in again.`
 				: `Saved for handing in on ${formatSaveTime(savedMs)}.`,
-		sendDownload: (name: string) =>
-			`Now send “${name}” from your downloads to your teacher. Quorate does not send it for you.`,
+		downloadStatus: ({ savedMs, hasChanged }: { readonly savedMs: number; readonly hasChanged: boolean }) =>
+			hasChanged
+				? `Changed since you made the file on ${formatSaveTime(savedMs)}. Save the file to hand in again.`
+				: `The file for handing in was made on ${formatSaveTime(savedMs)}. Check that it is in your downloads.`,
+		sendDownload: (name: string) => `Then send “${name}” to your teacher. Quorate does not send it for you.`,
 		sendFile: "Now send this .quorate file to your teacher. Quorate does not send it for you.",
 		corrected: (edition: number) => `Your teacher has corrected this assignment. This is edition ${edition}.`,
 		inEdition: (edition: number) => `Edition ${edition}:`,
@@ -152,6 +155,7 @@ export const assignmentStrings = {
 		progress: (done: number, total: number) =>
 			total === 0 ? "The runs are being tested…" : `${done} of ${total} runs tested`,
 		done: "Save both files. Give the first one to your students. Keep the key: you need it to mark.",
+		checkDownloads: "Quorate cannot see your downloads. Check that each file is there before you close this dialog.",
 		saveAssignment: "Save the assignment…",
 		saveKey: "Save the key…",
 		discard: "Discard the files",

@@ -4,6 +4,7 @@ import { type MouseEvent, type ReactElement, useEffect, useState } from "react";
 import { formatDeadline } from "../../../application/assignment/deadline.ts";
 import { type CourseItem, courseLimits, itemKey } from "../../../application/course/course.ts";
 import type { CoursePlan } from "../../../application/course/course-plan.ts";
+import { isDesktop } from "../../connection/transport.ts";
 import { ConfirmDialog } from "../../parts/ConfirmDialog.tsx";
 import { useApp } from "../../parts/context.ts";
 import { DeadlineField } from "../../parts/DeadlineField.tsx";
@@ -192,7 +193,9 @@ function SaveBar({ planner, plan }: PlanProps): ReactElement {
 						{labels[target].open}
 					</button>
 				))}
-				<span className="soft">{check === null ? labels.checking : labels.lastEdition(check.lastEdition)}</span>
+				<span className="soft">
+					{check === null ? labels.checking : labels.lastEdition(check.lastEdition, isDesktop())}
+				</span>
 				<button type="button" className="button quiet" onClick={() => setDeleting(true)}>
 					{labels.delete}
 				</button>

@@ -64,7 +64,8 @@ export const courseStrings = {
 		checking: "Checking the course…",
 		testing: (title: string) => `Comparing “${title}” with its runs…`,
 		untested: (title: string, reason: string) => `“${title}” could not be compared with its runs: ${reason}`,
-		lastEdition: (edition: number) => (edition === 0 ? "No edition yet" : `Last saved as edition ${edition}`),
+		lastEdition: (edition: number, isConfirmed: boolean) =>
+			edition === 0 ? "No edition yet" : `${isConfirmed ? "Last saved as edition" : "Latest edition:"} ${edition}`,
 		save: "Save course file",
 		page: {
 			open: "Save as web page…",

@@ -6,6 +6,7 @@ import { normaliseNames, progressLimits } from "../../../application/contract/pr
 import { isSameName, type LearnerChoice, searchLearners } from "../../../application/learner/learner-names.ts";
 import { lessonLimits } from "../../../application/lesson/lesson.ts";
 import { saveLearnerFile } from "../../app/learner-transfer.ts";
+import { isDesktop } from "../../connection/transport.ts";
 import { useCapability } from "../../parts/capabilities.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
@@ -212,6 +213,7 @@ export function SaveAndRemoveLearnerDialog(): ReactElement | null {
 					<strong>{labels.notHandedIn}</strong> {labels.handInAdvice}
 				</p>
 			)}
+			{!lacksHandIn && !isDesktop() && handIns !== null && handIns.size > 0 && <p>{labels.checkHandIn}</p>}
 			<div className="dialog-foot">
 				{!isDownloaded && (
 					<button type="button" className="button" onClick={() => void remove()}>

@@ -46,6 +46,7 @@ export const learnerStrings = {
 		notAHandIn: "The progress file is for continuing on another computer. Do not send it to your teacher.",
 		handInAdvice: "To hand in, open the assignment and press “Save the file to hand in…”.",
 		notHandedIn: "Your latest work on an assignment is not saved for handing in. Finishing does not hand it in.",
+		checkHandIn: "Before you finish, check that you have your file to hand in. Quorate cannot see your downloads.",
 		incompleteFile: "Your latest answers could not be saved, so they are missing from the file.",
 		emptyFile: (name: string) => `“${name}” is empty.`,
 		largeFile: (name: string, megabytes: number) =>

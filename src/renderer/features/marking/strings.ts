@@ -8,7 +8,7 @@ export const markingStrings = {
 		openKey: "Open the key…",
 		openFolder: "Open a folder…",
 		openFiles: "Open files…",
-		openKeyHint: "Open the key of your assignment. It was saved when the assignment was made.",
+		openKeyHint: "Open the key of your assignment. It was made together with the assignment.",
 		resumeHint: "Or continue with an assignment that you have marked before:",
 		openHandInsHint: "Open the folder with the hand-ins, or the archive of your learning platform.",
 		progress: (done: number, total: number) =>

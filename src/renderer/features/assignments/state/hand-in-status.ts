@@ -5,6 +5,8 @@ import type { ActionLog } from "../../../../application/lesson/action-log.ts";
 import { codeDigest } from "../../../../application/lesson/exercise.ts";
 import { compactLog, foldLog } from "../../../../application/lesson/lesson-work.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
+import { isDesktop } from "../../../connection/transport.ts";
+import { strings } from "../../../strings.ts";
 import type { Learner } from "../../learners/state/learner.ts";
 import { flushJournals } from "../../lessons/state/action-journal.ts";
 
@@ -12,6 +14,10 @@ export interface HandInStatus {
 	readonly savedMs: number;
 	readonly hasChanged: boolean;
 }
+
+/** In a browser, Quorate knows only that it made the file. */
+export const describeHandIn = (status: HandInStatus): string =>
+	isDesktop() ? strings.assignment.saveStatus(status) : strings.assignment.downloadStatus(status);
 
 /** A session that cannot be read is left out of a hand-in, so it has no notes here either. */
 async function readNotes(client: LabClient, session: string): Promise<readonly string[]> {
