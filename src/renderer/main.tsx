@@ -11,6 +11,7 @@ import { performSelfTestStep } from "./app/self-test.ts";
 import { loadFonts } from "./drawing/load-fonts.ts";
 import { guardUnsavedWork } from "./features/connection-lost/unsaved-work.ts";
 import { UnexpectedError } from "./parts/UnexpectedError.tsx";
+import { submitFormsByScript } from "./shell/form-submission.ts";
 import { removeStaleNotices } from "./shell/stale-notices.ts";
 import { applyTextSize, savedTextSize } from "./state/text-size.ts";
 import "./style/tokens.css";
@@ -47,6 +48,9 @@ app.client.on("selfTest", ({ step }) => void performSelfTestStep(app, step));
 app.client.on("openFile", (opened) => void showOpenedFile(app, opened));
 guardUnsavedWork(app);
 removeStaleNotices(app.store, window);
+if (window.quorate?.host === "page") {
+	submitFormsByScript();
+}
 applyTextSize(savedTextSize());
 // Canvases measure text, so the fonts must load first.
 void loadFonts().then(() =>
