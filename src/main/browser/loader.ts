@@ -12,7 +12,10 @@ import { storageNameOf } from "./storage-name.ts";
 import { renderBarePage, unpackPayload, unpackProgram } from "./unpack-page.ts";
 
 const storageNotices: { readonly [Problem in StorageProblem]: string } = {
-	unavailable: "This browser does not let Quorate save your work. Download it before you close or reload this page.",
+	unavailable:
+		window.origin === "null" && window.self !== window.top
+			? "The frame around this page does not let Quorate save your work. Download it before you leave, and ask your teacher to let this page open in a new window."
+			: "This browser does not let Quorate save your work. Download it before you close or reload this page.",
 	full: "The browser's storage is full, so your latest work is not saved. Download it now, or delete some sessions and empty the trash.",
 	otherTab: "Quorate is already open in another tab or window. Carry on there, or close it to continue here.",
 	slow: "Quorate is waiting for the browser's storage. If you have Quorate open in other tabs, close them.",

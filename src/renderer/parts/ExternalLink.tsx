@@ -1,5 +1,7 @@
 /** A link that leads out of Quorate. */
 import { type MouseEvent, type ReactElement, type ReactNode, useState } from "react";
+import { isDesktop } from "../connection/transport.ts";
+import { readSandboxFlag } from "../shell/frame-limits.ts";
 import { strings } from "../strings.ts";
 
 /** The desktop application opens no other window or program, so there a click copies the address. */
@@ -11,17 +13,24 @@ export function ExternalLink({
 	readonly children: ReactNode;
 }): ReactElement {
 	const [status, setStatus] = useState("");
-	const copyOnDesktop = (event: MouseEvent): void => {
-		if (window.quorate === undefined || window.quorate.host === "page") return;
-		event.preventDefault();
-		navigator.clipboard.writeText(href).then(
-			() => setStatus(strings.help.addressCopied),
-			() => setStatus(href),
-		);
+	const onClick = (event: MouseEvent): void => {
+		if (isDesktop()) {
+			event.preventDefault();
+			navigator.clipboard.writeText(href).then(
+				() => setStatus(strings.help.addressCopied),
+				() => setStatus(href),
+			);
+		} else if (readSandboxFlag("allow-popups") === "forbidden") {
+			event.preventDefault();
+			setStatus(strings.frame.noTabs(href));
+		} else if (readSandboxFlag("allow-popups-to-escape-sandbox") !== "allowed") {
+			// A tab that inherits the sandbox cannot load some sites.
+			setStatus(strings.frame.linkMayFail(href));
+		}
 	};
 	return (
 		<>
-			<a className="external-link" href={href} title={href} target="_blank" rel="noreferrer" onClick={copyOnDesktop}>
+			<a className="external-link" href={href} title={href} target="_blank" rel="noreferrer" onClick={onClick}>
 				{children}
 			</a>
 			<span className="link-status" role="status">

@@ -5,6 +5,7 @@ import type { JobView } from "../state/contract-types.ts";
 import type { Store } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import type { AppState } from "./app-state.ts";
+import { checkFrameAllows } from "./frame-limits.ts";
 import { type Messages, noteDurationMs } from "./messages.ts";
 
 export interface JobsDependencies {
@@ -56,6 +57,7 @@ export class Jobs {
 
 	/** @returns the outcome, or undefined after a failure, which has been reported */
 	async save(ticket: string): Promise<CallReply<"files.save">["kind"] | undefined> {
+		if (!checkFrameAllows("download", this.#messages)) return undefined;
 		const saved = await this.#messages.attempt(this.#client.call("files.save", { ticket }));
 		if (saved?.kind === "saved") this.#messages.notify("note", strings.export.saved(saved.name));
 		if (saved?.kind === "download" && saved.url !== null) {

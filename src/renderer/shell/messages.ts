@@ -32,6 +32,16 @@ export class Messages {
 		return id;
 	}
 
+	/** Shows the text instead if the clipboard is missing, as over plain HTTP, or a frame's policy forbids it. */
+	async copy(text: string, { confirmation }: { readonly confirmation: string }): Promise<void> {
+		try {
+			await navigator.clipboard.writeText(text);
+			this.notify("note", confirmation);
+		} catch {
+			this.notify("warning", strings.frame.noClipboard, { advice: strings.frame.copyByHand(text) });
+		}
+	}
+
 	/** Dismissal is postponed while the list of notes is expanded. */
 	#dismissLater(id: number): void {
 		setTimeout(() => (this.#store.get().areNotesOpen ? this.#dismissLater(id) : this.dismiss(id)), noteDurationMs);

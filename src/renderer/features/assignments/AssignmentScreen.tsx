@@ -9,6 +9,7 @@ import { isDesign } from "../../../application/lesson/exercise.ts";
 import { CodeListing } from "../../parts/CodeText.tsx";
 import { useApp } from "../../parts/context.ts";
 import { describeDeadline } from "../../parts/DeadlineField.tsx";
+import { FrameWarning } from "../../parts/FrameWarning.tsx";
 import { PicturesContext } from "../../parts/LessonPicture.tsx";
 import { NoticeRows } from "../../parts/Notices.tsx";
 import { PlainText } from "../../parts/PlainText.tsx";
@@ -52,6 +53,7 @@ export function AssignmentScreen(): ReactElement | null {
 			</TopBar>
 			<main className="assignment" tabIndex={-1}>
 				<NoticeRows />
+				<FrameWarning />
 				{assignment.deadline !== undefined && (
 					<p className="assignment-deadline">{describeDeadline(assignment.deadline)}</p>
 				)}

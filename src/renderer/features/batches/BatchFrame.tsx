@@ -145,12 +145,7 @@ function CommandLine({
 	if (!useCapability("commandLine")) return null;
 	const name = lab.isInstalled ? lab.description.id : `${lab.description.id}.yaml`;
 	const command = joinShellWords(["quorate", kind, name, ...commandArguments]);
-	const copy = (): void => {
-		navigator.clipboard.writeText(command).then(
-			() => app.notify("note", labels.commandCopied),
-			() => app.notify("warning", command),
-		);
-	};
+	const copy = (): void => void app.messages.copy(command, { confirmation: labels.commandCopied });
 	return (
 		<div className="batch-command">
 			<Scroll label={labels.command}>

@@ -68,9 +68,9 @@ function CodeBlock({ code }: { readonly code: string }): ReactElement {
 			await navigator.clipboard.writeText(code);
 			setStatus(labels.copied);
 		} catch {
-			// Pages that another computer serves over HTTP have no clipboard.
+			// Pages that another computer serves over HTTP have no clipboard, and a frame may forbid it.
 			getSelection()?.selectAllChildren(currentTarget.previousSibling as Node);
-			setStatus(labels.copyByKeys);
+			setStatus(`${strings.frame.noClipboard} ${labels.copyByKeys}`);
 		}
 	};
 	return (

@@ -3,6 +3,7 @@ import { ArrowRight, ChevronRight, FlaskConical, GraduationCap, PencilRuler } fr
 import type { ReactElement } from "react";
 import { useCapability } from "../../parts/capabilities.ts";
 import { useApp } from "../../parts/context.ts";
+import { FrameWarning } from "../../parts/FrameWarning.tsx";
 import { NoticeRows } from "../../parts/Notices.tsx";
 import { TopBar } from "../../parts/TopBar.tsx";
 import { useStore } from "../../state/store.ts";
@@ -31,6 +32,7 @@ export function StartScreen({ children }: { readonly children: ReactElement }): 
 			</TopBar>
 			<main className="start" tabIndex={-1}>
 				<NoticeRows />
+				<FrameWarning />
 				<div className="start-body">
 					<div className="start-courses">
 						{platform === null ? <DownloadReminder /> : <PlatformStatus platform={platform} />}

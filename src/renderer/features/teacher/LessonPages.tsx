@@ -4,6 +4,7 @@ import { type ReactElement, useRef, useState } from "react";
 import type { LessonSummary } from "../../../application/lesson/lesson.ts";
 import type { LessonFormat } from "../../../application/lesson/lesson-formats.ts";
 import { useApp } from "../../parts/context.ts";
+import { checkFrameAllows } from "../../shell/frame-limits.ts";
 import { useStore } from "../../state/store.ts";
 import { userLanguage } from "../../state/user-language.ts";
 import { strings } from "../../strings.ts";
@@ -109,6 +110,7 @@ function PageBar({ ticket, exportAs }: PageBarProps): ReactElement {
 		if (file !== undefined) await app.save(file.ticket);
 		setSavingFormat(null);
 	};
+	const print = (): void => (checkFrameAllows("print", app.messages) ? window.print() : undefined);
 	const saveButton = (format: LessonFormat, label: string, title?: string): ReactElement => (
 		<button
 			type="button"
@@ -127,7 +129,7 @@ function PageBar({ ticket, exportAs }: PageBarProps): ReactElement {
 	);
 	return (
 		<div className="teacher-bar">
-			<button type="button" className="button primary" onClick={() => window.print()}>
+			<button type="button" className="button primary" onClick={print}>
 				<Printer aria-hidden="true" /> {labels.print}
 			</button>
 			{saveButton("page", labels.savePage)}

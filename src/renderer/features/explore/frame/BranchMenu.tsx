@@ -81,12 +81,7 @@ function SeedItems(): ReactElement {
 	const app = useApp();
 	const run = useRun();
 	const { seed } = run.state.run;
-	const copySeed = (): void => {
-		navigator.clipboard.writeText(String(seed)).then(
-			() => app.notify("note", labels.seedCopied),
-			() => app.notify("warning", strings.start.seed(seed)),
-		);
-	};
+	const copySeed = (): void => void app.messages.copy(String(seed), { confirmation: labels.seedCopied });
 	/** Opens the new-run dialog with this run's settings and the next seed. */
 	const runAgain = async (): Promise<void> => {
 		const setup = await app.attempt(app.client.call("runs.setup", { runId: run.id }));
