@@ -7,6 +7,7 @@ import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import { App } from "./App.tsx";
 import { AppController } from "./app/app-controller.ts";
+import { requestPersistentStorage } from "./app/browser-storage.ts";
 import { performSelfTestStep } from "./app/self-test.ts";
 import { loadFonts } from "./drawing/load-fonts.ts";
 import { guardUnsavedWork } from "./features/connection-lost/unsaved-work.ts";
@@ -50,6 +51,7 @@ guardUnsavedWork(app);
 removeStaleNotices(app.store, window);
 if (window.quorate?.host === "page") {
 	submitFormsByScript();
+	requestPersistentStorage(app);
 }
 applyTextSize(savedTextSize());
 // Canvases measure text, so the fonts must load first.

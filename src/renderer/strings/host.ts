@@ -12,6 +12,7 @@ export const hostStrings = {
 		markElsewhere: "To mark hand-ins, use the installed Quorate.",
 		oneThread: "In this page, all nodes share one thread. The installed Quorate can give each node its own.",
 		reminder: "Your work is saved only in this browser, which may clear it. Download it before you leave.",
+		safariRule: "Safari may delete your work after seven days of use without a visit to this site.",
 		nothingSaved: "This page is a replay, so it saves nothing. Download what you want to keep.",
 		download: "Download progress",
 		about: "About this page",

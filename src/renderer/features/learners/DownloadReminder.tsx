@@ -1,6 +1,7 @@
 /** Reminds students to download their work if the library is not a folder on their computer. */
 import { Download } from "lucide-react";
 import type { ReactElement } from "react";
+import { describeSafariRule } from "../../app/browser-storage.ts";
 import { saveLearnerFile } from "../../app/learner-transfer.ts";
 import { useCapability } from "../../parts/capabilities.ts";
 import { useApp } from "../../parts/context.ts";
@@ -16,7 +17,9 @@ export function DownloadReminder(): ReactElement | null {
 	if (useCapability("libraryFolder")) return null;
 	return (
 		<div className="download-reminder">
-			<p>{hasStorage ? labels.reminder : labels.nothingSaved}</p>
+			<p>
+				{hasStorage ? labels.reminder : labels.nothingSaved} {hasStorage && describeSafariRule()}
+			</p>
 			{learner !== null && (
 				<button type="button" className="button" onClick={() => void saveLearnerFile(app, learner)}>
 					<Download aria-hidden="true" /> {labels.download}
