@@ -34,8 +34,8 @@ export interface PlatformDependencies {
 
 /** A commit can block the page for a round trip, so it must not follow each keystroke. */
 const sendDelayMs = 3_000;
-/** After this long without a change, the student may have worked on another device. */
-const staleAfterMs = 600_000;
+/** After this long without a commit, the student may have worked on another device. */
+const staleAfterMs = 60_000;
 
 export class PlatformSync {
 	readonly store = new Store<PlatformState>({ status: "noWork", sentMs: null, omitted: "nothing" });
