@@ -4,57 +4,17 @@
  * @source Moodle 4.4, mod/scorm/mod_form.php and mod/scorm/lang/en/scorm.php
  */
 
-interface PlatformSetting {
-	readonly section: string;
-	readonly label: string;
-	readonly value: string;
-	readonly reason: string;
-}
+type PlatformSetting = readonly [section: string, label: string, value: string, reason: string];
 
 /** With Moodle's English labels, in the order of its form. */
 export const platformSettings: readonly PlatformSetting[] = [
-	{
-		section: "Appearance",
-		label: "Display package",
-		value: "New window",
-		reason: "The default frame is small.",
-	},
-	{
-		section: "Appearance",
-		label: "Disable preview mode",
-		value: "Yes",
-		reason: "Students need only one way to start.",
-	},
-	{
-		section: "Appearance",
-		label: "Display course structure in player",
-		value: "Disabled",
-		reason: "The list has only one entry.",
-	},
-	{
-		section: "Grade",
-		label: "Maximum grade",
-		value: "0",
-		reason: "Otherwise, students can get 0 of 100.",
-	},
-	{
-		section: "Attempts management",
-		label: "Number of attempts",
-		value: "1 attempt",
-		reason: "A new attempt begins empty.",
-	},
-	{
-		section: "Attempts management",
-		label: "Force new attempt",
-		value: "No",
-		reason: "Otherwise, Moodle begins one without asking.",
-	},
-	{
-		section: "Attempts management",
-		label: "Lock after final attempt",
-		value: "No",
-		reason: "Otherwise, students get only one visit.",
-	},
+	["Appearance", "Display package", "New window", "The default frame is small."],
+	["Appearance", "Disable preview mode", "Yes", "Students need only one way to start."],
+	["Appearance", "Display course structure in player", "Disabled", "The list has only one entry."],
+	["Grade", "Maximum grade", "0", "Otherwise, students can get 0 of 100."],
+	["Attempts management", "Number of attempts", "1 attempt", "A new attempt begins empty."],
+	["Attempts management", "Force new attempt", "No", "Otherwise, Moodle begins one without asking."],
+	["Attempts management", "Lock after final attempt", "No", "Otherwise, students get only one visit."],
 ];
 
 export const platformAdvice = {

@@ -69,7 +69,7 @@ test("a package is recognised by its head, and another archive with a manifest i
 test("the manual lists the settings that Quorate shows", () => {
 	const manual = readFileSync(join(import.meta.dirname, "../../../docs/teachers/learning-platform.md"), "utf8");
 	const rows = platformSettings.map(
-		({ section, label, value, reason }) => `| ${section} | ${label} | ${value} | ${reason} |`,
+		([section, label, value, reason]) => `| ${section} | ${label} | ${value} | ${reason} |`,
 	);
 	expect(manual).toContain(`--- |\n${rows.join("\n")}\n\n`);
 });

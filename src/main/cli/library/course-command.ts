@@ -76,7 +76,7 @@ async function savePage(course: Course, path: string, flags: CourseFlags): Promi
 
 function describePlatformSetup(): string {
 	const settings = platformSettings.map(
-		({ section, label, value, reason }) => `  ${section} > ${label}: ${value}. ${reason}`,
+		([section, label, value, reason]) => `  ${section} > ${label}: ${value}. ${reason}`,
 	);
 	return ["", platformAdvice.upload, ...settings, ...platformAdvice.notes].join("\n");
 }

@@ -19,7 +19,7 @@ export function PlatformSetupDialog({ onClose }: { onClose(): void }): ReactElem
 					</tr>
 				</thead>
 				<tbody>
-					{platformSettings.map(({ section, label, value, reason }) => (
+					{platformSettings.map(([section, label, value, reason]) => (
 						<tr key={label}>
 							<td className="soft">{section}</td>
 							<th scope="row">{label}</th>
