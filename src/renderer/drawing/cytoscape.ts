@@ -36,11 +36,12 @@ function renderOnDemand(prototype: CanvasRenderer): void {
 	};
 }
 
-const findExtension = cytoscape as unknown as (type: string, name: string) => { readonly prototype: CanvasRenderer };
-renderOnDemand(findExtension("renderer", "canvas").prototype);
+type FindExtension = (type: string, name: string) => { readonly prototype: CanvasRenderer };
 
 export function createCytoscape(options: CytoscapeOptions): Core {
 	if (document.getElementById(stylesheetId) === null) {
+		// Only at the first use, which is when the one-file page loads the package.
+		renderOnDemand((cytoscape as unknown as FindExtension)("renderer", "canvas").prototype);
 		const marker = document.createElement("template");
 		marker.id = stylesheetId;
 		document.head.append(marker);
