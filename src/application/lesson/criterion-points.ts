@@ -1,6 +1,6 @@
 /** Reads the points that a teacher states in the criteria of a written question, such as `(2 points)`. Pure. */
 
-const amount = String.raw`([+\-−–]?(?:\d{1,2}(?:[.,]\d{1,2})?|[.,]\d{1,2})) ?(?:point|pt|mark)s?`;
+const amount = String.raw`([+\-\u2212\u2013]?(?:\d{1,2}(?:[.,]\d{1,2})?|[.,]\d{1,2})) ?(?:point|pt|mark)s?`;
 /** Matches `(2 points)` or `[1 mark]` anywhere, and `2 points:` at the start, with any emphasis around them. */
 const statedPoints = new RegExp(
 	String.raw` ?([*_]{0,2})(?:[([]${amount}\.?[)\]](?!\()|(?<=^[*_]{0,2})${amount}:)\1`,

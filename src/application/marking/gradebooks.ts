@@ -184,7 +184,7 @@ const scorePattern = String.raw`\d{1,7}(?:\.\d+)? of \d+(?:\.\d+)?`;
 const explanationPattern = String.raw`Handed in [^<]{0,250}?late(?: \([^<)]*\))?(?:, with(?:in)? an extension(?: of [\d.]+ days?)?|, within the grace period)?\.(?: Late penalty: [\d.]+ points?\.)?|Your (?:best|latest) attempt counts\.|No submission\.`;
 /** Earlier releases wrote the question's id. */
 const questionPattern = String.raw`(?:Question \d+ \([^<()]{0,400}\)|[a-z][a-z0-9-]*)`;
-const teacherLinePattern = String.raw`(?:Comment|Not met|(?:Met|Deduction)(?: \(−?[\d.]+ points?\))?): “[^“”]*”`;
+const teacherLinePattern = String.raw`(?:Comment|Not met|(?:Met|Deduction)(?: \(\u2212?[\d.]+ points?\))?): \u201c[^\u201c\u201d]*\u201d`;
 const questionLinePattern = String.raw`(?:<br ?/?>|\s){0,3}(?:${questionPattern}: (?:not marked yet|${scorePattern})|${teacherLinePattern}|${explanationPattern}|${withheldLine})`;
 /** Matches the output of `formatFeedbackSummary`, also after its line breaks were rewritten or removed. */
 export const summaryPattern = new RegExp(
