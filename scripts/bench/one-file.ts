@@ -1,5 +1,7 @@
-/** The one-file page in Chromium: its size, the CPU time of a recorded run beside Node's, and its pace. Linux only. */
+/** The one-file page in Chromium: its size, the CPU time of its start and of a run, and its pace. Linux only. */
 import { statSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import type { Page } from "playwright-core";
 import type { LabClient } from "../../src/application/contract/client.ts";
@@ -8,6 +10,7 @@ import { connectToPage } from "../../test/browser/one-file/page-client.ts";
 import { openBrowser } from "../../test/support/browser.ts";
 import { nextPush, startRequest, testLab } from "../../test/support/lab-window.ts";
 import { pageFile } from "../build-state.mjs";
+import { type BenchOptions, compareWithBaseline } from "./baseline.ts";
 import { withTempFolder } from "./lab-child.ts";
 import { descendantProcesses } from "./processes.ts";
 import { measureLab, paceRatioMin } from "./real-time.ts";
@@ -16,6 +19,8 @@ import { type BenchResult, rounded } from "./result.ts";
 const labIds = ["front-door", "leader-election"];
 const sizeMbMax = 7;
 const cpuRatioMax = 1.5;
+/** Beside 0.5.0. */
+const startRatioMax = 0.7;
 /** Each poll for frames costs the browser CPU time. */
 const pollMs = 250;
 
@@ -35,6 +40,23 @@ async function measureRun(client: LabClient, lab: string, readCpuMs: () => numbe
 	await ended;
 	client.close();
 	return readCpuMs() - startMs;
+}
+
+async function measureStart(page: Page, checkout: string): Promise<number> {
+	// The browser's own start is over when it uses no more CPU time.
+	let startMs = -1;
+	while (startMs !== browserCpuMs()) {
+		startMs = browserCpuMs();
+		await delay(pollMs);
+	}
+	await page.goto(pathToFileURL(join(checkout, "out", "quorate.html")).href);
+	await page.locator(".to-labs").waitFor();
+	return browserCpuMs() - startMs;
+}
+
+export function benchPageStart(options: BenchOptions): Promise<BenchResult> {
+	const measure = (checkout: string) => withPage(async (page) => ({ "CPU ms": await measureStart(page, checkout) }));
+	return compareWithBaseline({ name: "page-start", measure, ratioMax: startRatioMax }, options);
 }
 
 export async function benchOneFile(): Promise<BenchResult> {

@@ -23,7 +23,7 @@ import { benchLabStart } from "./lab-start.ts";
 import { benchManyRuns } from "./many-runs.ts";
 import { benchMarking } from "./marking.ts";
 import { benchMillion } from "./million.ts";
-import { benchOneFile } from "./one-file.ts";
+import { benchOneFile, benchPageStart } from "./one-file.ts";
 import { benchOwnThreads, benchPlaying } from "./playing.ts";
 import { benchExercise, benchPrograms } from "./programs.ts";
 import { benchPython } from "./python.ts";
@@ -79,6 +79,7 @@ const benchmarks: { readonly [name: string]: (options: BenchOptions) => Promise<
 	"real-time": () => benchRealTime(busiestLabs),
 	"real-time-all": ({ labs }) => benchRealTime(labs),
 	"one-file": benchOneFile,
+	"page-start": benchPageStart,
 	"lab-start": benchLabStart,
 	playing: benchPlaying,
 	"own-threads": benchOwnThreads,
@@ -108,6 +109,7 @@ const selfComparing: ReadonlySet<string> = new Set([
 	"failing-exercise",
 	"passing-go",
 	"whole-sets",
+	"page-start",
 	"lab-start",
 	"playing",
 ]);
