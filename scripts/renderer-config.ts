@@ -3,6 +3,7 @@ import react from "@vitejs/plugin-react";
 import type { Plugin } from "vite";
 import { pageParsers } from "./lazy-parsers.ts";
 import { manual } from "./manual.ts";
+import { browserCheck, buildTarget, oldestVersions } from "./supported-browsers.ts";
 import { licenseListName } from "./third-party-notices.mjs";
 
 /** The page may load its own files and nothing else: no inline script, no eval, no network. */
@@ -32,10 +33,27 @@ function contentSecurity(): Plugin {
 	};
 }
 
+/** The check is a file, because the policy forbids inline scripts. */
+const checkBrowser: Plugin = {
+	name: "quorate:check-browser",
+	apply: "build",
+	buildStart() {
+		this.emitFile({ type: "asset", fileName: "check-browser.js", source: browserCheck() });
+	},
+	transformIndexHtml: () => [{ tag: "script", attrs: { src: "./check-browser.js" }, injectTo: "body" }],
+};
+
 export const rendererConfig = {
-	plugins: [react(), contentSecurity(), pageParsers(), manual()],
+	plugins: [react(), contentSecurity(), checkBrowser, pageParsers(), manual()],
 	// msgpackr's default build may use `new Function`, which the policy forbids.
 	resolve: { alias: { "msgpackr/pack": "msgpackr/index-no-eval", "msgpackr/unpack": "msgpackr/index-no-eval" } },
-	// The page is served locally, so a large chunk needs no warning.
-	build: { minify: true, chunkSizeWarningLimit: 2_048, license: { fileName: licenseListName("page") } },
+	build: {
+		// electron-vite accepts only Chrome here. The other browsers lack none of its syntax.
+		target: `chrome${oldestVersions.chrome}`,
+		cssTarget: buildTarget,
+		// The page is served locally, so a large chunk needs no warning.
+		chunkSizeWarningLimit: 2_048,
+		minify: true,
+		license: { fileName: licenseListName("page") },
+	},
 };

@@ -1,18 +1,21 @@
 /** Bundles the three scripts of the one-file page: its loader, its workers and the window. */
 import { readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import react from "@vitejs/plugin-react";
 import { build, defaultClientConditions, normalizePath, type Plugin, type PluginOption, type Rolldown } from "vite";
-import { programRoot } from "../../src/main/browser/page-protocol.ts";
+import { deferredPrefix, programRoot } from "../../src/main/browser/page-protocol.ts";
 import { rootDirectory } from "../build-state.mjs";
 import { keepConstants } from "../bundle.ts";
 import { pageParsers } from "../lazy-parsers.ts";
 import { rendererConfig } from "../renderer-config.ts";
+import { buildTarget } from "../supported-browsers.ts";
 import type { LicenseEntry } from "../third-party-notices.mjs";
 
 export interface Bundle {
+	/** The entry, which is also `main.js` of `scripts`. */
 	readonly script: string;
+	readonly scripts: { readonly [name: string]: string };
 	readonly style: string;
 	readonly licenses: readonly LicenseEntry[];
 }
@@ -66,7 +69,27 @@ const dropOldFonts: Plugin = {
 	},
 };
 
-async function bundle(entry: string, format: "es" | "iife", plugins: PluginOption[]): Promise<Bundle> {
+/** Large packages that the start page does not use. Loading them must have no side effects. */
+const deferredPackages = ["cytoscape", "temml", "sucrase", "@lezer/python", "yaml", "mdast-util-from-markdown"];
+
+/** For src/main/browser/window-chunks.ts. */
+const windowChunks: Rolldown.OutputOptions = {
+	format: "cjs",
+	dynamicImportInCjs: false,
+	postBanner: "document.currentScript.run = (function (require, exports) {",
+	postFooter: "});",
+	codeSplitting: {
+		groups: [
+			...deferredPackages.map((name) => ({
+				name: deferredPrefix + basename(name),
+				test: (id: string) => normalizePath(id).includes(`/node_modules/${name}/`),
+			})),
+			{ name: "initial", tags: ["$initial"] },
+		],
+	},
+};
+
+async function bundle(entry: string, options: Rolldown.OutputOptions, plugins: PluginOption[]): Promise<Bundle> {
 	const { output } = (await build({
 		root: rootDirectory,
 		configFile: false,
@@ -75,6 +98,7 @@ async function bundle(entry: string, format: "es" | "iife", plugins: PluginOptio
 		resolve: { ...rendererConfig.resolve, conditions: ["worker", ...defaultClientConditions] },
 		build: {
 			write: false,
+			target: buildTarget,
 			assetsInlineLimit: Infinity,
 			chunkSizeWarningLimit: Infinity,
 			cssCodeSplit: false,
@@ -85,7 +109,16 @@ async function bundle(entry: string, format: "es" | "iife", plugins: PluginOptio
 				input: fromRoot(entry),
 				// Only Vite's unused preload helper still has `import.meta`.
 				checks: { bundlerTimings: false, emptyImportMeta: false },
-				output: { ...keepConstants, format, strict: true, codeSplitting: false },
+				output: {
+					...keepConstants,
+					strict: true,
+					codeSplitting: false,
+					entryFileNames: "main.js",
+					chunkFileNames: "[name].js",
+					// One wider character would make the browser store, copy and hash a script with two bytes for each.
+					minify: { compress: true, mangle: true, codegen: { asciiOnly: true } },
+					...options,
+				},
 			},
 		},
 	})) as Rolldown.RolldownOutput;
@@ -93,11 +126,16 @@ async function bundle(entry: string, format: "es" | "iife", plugins: PluginOptio
 		output
 			.map((file) => (file.type === "asset" && file.fileName.endsWith(extension) ? Buffer.from(file.source) : ""))
 			.join("");
-	return { script: output[0].code, style: readAssets(".css"), licenses: JSON.parse(readAssets(".json")) };
+	const scripts = Object.fromEntries(
+		output.flatMap((file) => (file.type === "chunk" ? [[file.fileName, file.code]] : [])),
+	);
+	return { script: output[0].code, scripts, style: readAssets(".css"), licenses: JSON.parse(readAssets(".json")) };
 }
 
-export const bundleLoader = (): Promise<Bundle> => bundle("src/main/browser/loader.ts", "es", [fixModuleLocation]);
-export const bundleWindow = (): Promise<Bundle> => bundle("src/renderer/main.tsx", "es", [dropOldFonts, react()]);
+export const bundleLoader = (): Promise<Bundle> =>
+	bundle("src/main/browser/loader.ts", { format: "es" }, [fixModuleLocation]);
+export const bundleWindow = (): Promise<Bundle> =>
+	bundle("src/renderer/main.tsx", windowChunks, [dropOldFonts, react()]);
 /** A classic script, because a page from a file cannot start a module as a worker. */
 export const bundleWorker = (): Promise<Bundle> =>
-	bundle("src/main/browser/worker.ts", "iife", [fixModuleLocation, replaceNode()]);
+	bundle("src/main/browser/worker.ts", { format: "iife" }, [fixModuleLocation, replaceNode()]);

@@ -4,11 +4,12 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { constants, zstdCompressSync } from "node:zlib";
 import { normalizePath } from "vite";
-import { pageFiles } from "../../src/main/browser/page-protocol.ts";
+import { pageFiles, windowFolder } from "../../src/main/browser/page-protocol.ts";
 import { type ArchiveIndex, renderPage } from "../../src/main/files/page-html.ts";
 import { assert } from "../../src/shared/errors.ts";
 import { rootDirectory } from "../build-state.mjs";
 import { quickJsLicense } from "../sandbox/engine-assets.ts";
+import { browserCheck } from "../supported-browsers.ts";
 import { formatNotices, noticesFileName } from "../third-party-notices.mjs";
 import { bundleLoader, bundleWindow, bundleWorker } from "./bundles.ts";
 
@@ -40,12 +41,12 @@ function packArchive(files: Files): string {
 }
 
 /** Names no address, not even the page's own. Workers inherit it. */
-function createPolicy(scripts: readonly string[], style: string): string {
+function createPolicy(scripts: readonly string[], styles: readonly string[]): string {
 	const allow = (text: string): string => `'sha256-${hash("sha256", text, "base64")}'`;
 	return [
 		"default-src 'none'",
 		`script-src ${scripts.map(allow).join(" ")} 'wasm-unsafe-eval'`,
-		`style-src ${allow(style)}`,
+		`style-src ${styles.map(allow).join(" ")}`,
 		"worker-src blob:",
 		"img-src data: blob:",
 		"font-src data:",
@@ -53,6 +54,14 @@ function createPolicy(scripts: readonly string[], style: string): string {
 		"form-action 'none'",
 	].join("; ");
 }
+
+/** Runs in any browser. A file that was cut off before its archive has no loader that could say so. */
+const check = `var startMessage = document.querySelector(".page-message");
+startMessage.textContent = "Quorate is starting\\u2026";
+addEventListener("load", function () {
+	if (!document.getElementById("quorate-archive")) startMessage.textContent = "This file is incomplete. Download it again.";
+});
+${browserCheck(["WebAssembly", "Worker"])}`;
 
 /** What the WebAssembly modules contain besides their packages' code. */
 const compiledLicenses = Object.entries({
@@ -70,13 +79,13 @@ const compiledLicenses = Object.entries({
 export async function packPage(): Promise<string> {
 	const [loader, window, worker] = await Promise.all([bundleLoader(), bundleWindow(), bundleWorker()]);
 	assert(!/<\/script|<!--/i.test(loader.script), "the loader can be an inline script");
-	const style = window.style + read("src/main/browser/page.css").toString();
+	const style = read("src/main/browser/page.css").toString();
 	const licenses = [...window.licenses, ...worker.licenses, quickJsLicense(), ...compiledLicenses];
 	const archive = packArchive({
 		"package.json": JSON.stringify({ version: JSON.parse(read("package.json").toString()).version }),
 		[pageFiles.workerScript]: worker.script,
-		[pageFiles.windowScript]: window.script,
-		[pageFiles.windowStyle]: style,
+		...Object.fromEntries(Object.entries(window.scripts).map(([name, code]) => [windowFolder + name, code])),
+		[pageFiles.windowStyle]: window.style,
 		[pageFiles.sqlite]: read("node_modules/@sqlite.org/sqlite-wasm/dist/sqlite3.wasm"),
 		[`out/renderer/${noticesFileName}`]: formatNotices(licenses),
 		...readFiles("resources", /^resources\/(labs|lessons|programs)\//),
@@ -85,5 +94,6 @@ export async function packPage(): Promise<string> {
 		...readFiles("out/main", /(-thread\.js|\/parts\.json)$/, () => ""),
 		...readFiles("out/renderer/docs", /\.(json|png)$/),
 	});
-	return renderPage({ policy: createPolicy([loader.script, window.script], style), loader: loader.script, archive });
+	const policy = createPolicy([check, loader.script, ...Object.values(window.scripts)], [style, window.style]);
+	return renderPage({ policy, style, check, loader: loader.script, archive });
 }

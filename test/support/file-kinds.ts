@@ -17,7 +17,7 @@ export const samples: { readonly [Kind in Exclude<FileKind, "progressDatabase">]
 	course: readFixture("courses/format-1.course.json"),
 	lab: readFixture("../../resources/labs/ping/lab.yaml"),
 	lesson: readFixture("assignments/format-4/stuck/lesson.md"),
-	page: Buffer.from(renderPage({ policy: "", loader: "", archive: "" })),
+	page: Buffer.from(renderPage({ policy: "", style: "", check: "", loader: "", archive: "" })),
 	scormPackage: Buffer.from(scormPackage({ id: "0123456789abcdef", title: "Networks" }, Buffer.from("<p>"))),
 	table: readFixture("assignments/format-1/marks.csv"),
 	marksDatabase: Buffer.from(unzipSync(readFixture("marking/format-5.zip"))["marking-fc72502870365d4d.db"] ?? []),

@@ -6,10 +6,11 @@ import { launch } from "../../application/platform/scorm.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { FileContents } from "../files/page-html.ts";
 import { findPlatformApi } from "./find-platform.ts";
-import { type FromService, pageFiles, type ServiceStart, type StorageProblem } from "./page-protocol.ts";
+import { type FromService, pageFiles, type ServiceStart, type StorageProblem, windowFolder } from "./page-protocol.ts";
 import { createBlobUrl, startWorker } from "./start-worker.ts";
 import { storageNameOf } from "./storage-name.ts";
 import { renderBarePage, unpackPayload, unpackProgram } from "./unpack-page.ts";
+import { addElement, createRequire } from "./window-chunks.ts";
 
 const storageNotices: { readonly [Problem in StorageProblem]: string } = {
 	unavailable:
@@ -22,7 +23,6 @@ const storageNotices: { readonly [Problem in StorageProblem]: string } = {
 };
 /** Long enough for the browser to ask the user where to save. */
 const downloadLifetimeMs = 600_000;
-const windowFolder = "out/renderer/";
 
 let hasStarted = false;
 
@@ -32,20 +32,43 @@ function showNotice(text: string, problem: StorageProblem | null = null): void {
 	notice?.setAttribute("data-problem", problem ?? "");
 }
 
-function showFailure(error: Error): void {
-	const { message } = error;
-	if (error instanceof QuorateError) return showNotice(`${message} ${error.advice}`);
-	showNotice(
-		hasStarted
-			? `Something went wrong in Quorate. Download your work, then reload this page. (${message})`
-			: `Quorate could not start. Download this file again, and open it in a recent browser. (${message})`,
+/** The check of the browser also removes the window's element when it fails. */
+const canStart = (): boolean => document.getElementById("root") !== null;
+
+/** Shows the text in place of the window. */
+function refuseToStart(text: string): void {
+	document.getElementById("root")?.remove();
+	document.getElementById("page-notice")?.classList.add("page-message");
+	showNotice(text);
+}
+
+function showForbidden(feature: string): void {
+	refuseToStart(
+		`Quorate cannot start, because this site's content security policy forbids ${feature}. Please tell your teacher or the site's administrator.`,
 	);
 }
 
-/** The content security policy has the hashes of these texts. */
-function addElement(element: HTMLElement, content: Uint8Array | undefined): void {
-	element.textContent = new TextDecoder().decode(content);
-	document.head.append(element);
+function showFailure(error: Error): void {
+	const { message } = error;
+	if (hasStarted)
+		showNotice(`Something went wrong in Quorate. Download your work, then reload this page. (${message})`);
+	else if (error instanceof QuorateError) refuseToStart(`${message} ${error.advice}`);
+	else if (canStart()) refuseToStart(`Quorate could not start. Download this file again. (${message})`);
+}
+
+/** Only the policy makes a browser refuse an empty module. */
+function isWebAssemblyAllowed(): boolean {
+	try {
+		return Boolean(new WebAssembly.Module(new TextEncoder().encode("\0asm\x01\0\0\0")));
+	} catch {
+		return false;
+	}
+}
+
+/** A forbidden worker fails without a reason. Other violations may be those of an extension. */
+function onViolation({ effectiveDirective, disposition }: SecurityPolicyViolationEvent): void {
+	if (!hasStarted && effectiveDirective === "worker-src" && disposition === "enforce")
+		showForbidden("workers from blob: addresses");
 }
 
 function download({ name, mediaType, bytes }: Extract<FromService, { kind: "download" }>): void {
@@ -67,8 +90,12 @@ function startWindow(port: MessagePort, files: FileContents, context: object): v
 		readFile: (path: string): Uint8Array | undefined => files[windowFolder + path],
 	};
 	Object.assign(window, { quorate });
-	addElement(Object.assign(document.createElement("script"), { type: "module" }), files[pageFiles.windowScript]);
-	hasStarted = true;
+	try {
+		createRequire(files)("main.js");
+		hasStarted = true;
+	} catch (error) {
+		showFailure(error as Error);
+	}
 }
 
 /** A replay stores not even preferences. The window works without web storage, as it must in a sandboxed frame. */
@@ -81,21 +108,22 @@ function turnOffWindowStorage(): void {
 const askBeforeLeaving = (event: Event): void => event.preventDefault();
 
 async function start(): Promise<void> {
-	showNotice("");
+	if (!isWebAssemblyAllowed()) return showForbidden("WebAssembly");
+	addEventListener("securitypolicyviolation", onViolation);
 	const files = await unpackProgram();
+	const { sheet } = addElement(document.createElement("style"), files[pageFiles.windowStyle]);
+	if (sheet === null) return showForbidden("inline styles");
 	const payload = unpackPayload();
 	const course = payload?.course;
 	const platform = course?.platform && launch(findPlatformApi(), { course: course.id, ...course.platform });
 	const storage = { name: storageNameOf(payload, platform?.account), isOnPlatform: platform !== undefined };
-	addElement(document.createElement("style"), files[pageFiles.windowStyle]);
 	const { port1: port, port2 } = new MessageChannel();
 	const barePage = new TextEncoder().encode(renderBarePage());
 	const role: ServiceStart = { kind: "service", port: port2, barePage, payload, storage };
 	if (role.payload?.kind === "replay") turnOffWindowStorage();
-	const workerFiles = Object.fromEntries(Object.entries(files).filter(([path]) => !path.startsWith(windowFolder)));
-	const stopWorkers = startWorker({ files: workerFiles, role }, showFailure);
+	const stopWorkers = startWorker({ files, role }, showFailure);
 	port.onmessage = ({ data }: MessageEvent<FromService>) => {
-		if (data instanceof Uint8Array) return;
+		if (data instanceof Uint8Array || !canStart()) return;
 		if (data.kind === "ready") startWindow(port, files, { platform, storageName: course && storage.name });
 		else if (data.kind === "download") download(data);
 		else {
@@ -108,4 +136,4 @@ async function start(): Promise<void> {
 	addEventListener("pageshow", ({ persisted }) => (persisted ? location.reload() : undefined));
 }
 
-start().catch(showFailure);
+if (canStart()) start().catch(showFailure);

@@ -4,14 +4,20 @@ import type { FileContents, PagePayload } from "../files/page-html.ts";
 /** The program's folder on each worker's disk. */
 export const programRoot = "/quorate";
 
+export const windowFolder = "out/renderer/";
+/** A chunk of the window with such a name runs only when one of its exports is read. */
+export const deferredPrefix = "deferred-";
+
 /** Paths in the archive that the installed program does not have. */
 export const pageFiles = {
-	windowScript: "out/renderer/window.js",
 	windowStyle: "out/renderer/window.css",
 	workerScript: "worker.js",
 	sqlite: "sqlite.wasm",
 	zstd: "zstd.wasm",
 } as const;
+
+export const isForWorkers = (path: string): boolean =>
+	!path.startsWith(windowFolder) && path !== pageFiles.workerScript;
 
 /** The build also reads this module, and Node's types declare only the constructor. */
 type Port = InstanceType<typeof MessagePort>;

@@ -2,7 +2,7 @@
  * Starts the workers, which all run the same script. Runs on the page, because in WebKit the worker of a page from a
  * file cannot start another.
  */
-import { type ChildFailure, type ChildRequest, pageFiles, type WorkerStart } from "./page-protocol.ts";
+import { type ChildFailure, type ChildRequest, isForWorkers, pageFiles, type WorkerStart } from "./page-protocol.ts";
 
 let scriptUrl: string | undefined;
 
@@ -25,7 +25,9 @@ export function startWorker(start: WorkerStart, onError: (error: Error) => void)
 		if (thread === null) children.delete(id);
 		else children.set(id, startWorker({ files: start.files, role: thread }, report));
 	};
-	worker.postMessage(start, [start.role.port]);
+	const { role } = start;
+	const files = Object.fromEntries(Object.entries(start.files).filter(([path]) => isForWorkers(path)));
+	worker.postMessage({ files, role }, role.kind === "service" ? [role.port, role.barePage.buffer] : [role.port]);
 	return () => {
 		worker.onmessage = null;
 		worker.terminate();

@@ -1,12 +1,14 @@
 /** Reads the program and the payload out of the page's own document. */
 import { type ArchiveIndex, type FileContents, type PagePayload, renderPage } from "../files/page-html.ts";
-import { pageFiles } from "./page-protocol.ts";
+import { isForWorkers, pageFiles } from "./page-protocol.ts";
 import { decompressAtMost, startZstd } from "./zstd.ts";
 
 const textOf = (name: string): string => document.getElementById(`quorate-${name}`)?.textContent ?? "";
 const parseJson = (bytes: Uint8Array | undefined): unknown => JSON.parse(new TextDecoder().decode(bytes));
 
 function decodeBase64(base64: string): Uint8Array {
+	const { fromBase64 } = Uint8Array as { fromBase64?(text: string): Uint8Array };
+	if (fromBase64 !== undefined) return fromBase64(base64);
 	const text = atob(base64);
 	const bytes = new Uint8Array(text.length);
 	for (let index = 0; index < text.length; index++) bytes[index] = text.charCodeAt(index);
@@ -22,7 +24,8 @@ export async function unpackProgram(): Promise<FileContents> {
 	let rest = decompressAtMost(packed, totalBytes);
 	const files: { [path: string]: Uint8Array } = { [pageFiles.zstd]: zstd };
 	for (const [path, bytes] of index) {
-		files[path] = rest.slice(0, bytes);
+		// Posting a view to a worker would copy its whole buffer.
+		files[path] = isForWorkers(path) ? rest.slice(0, bytes) : rest.subarray(0, bytes);
 		rest = rest.subarray(bytes);
 	}
 	return files;
@@ -41,5 +44,6 @@ export function unpackPayload(): PagePayload | null {
 /** Renders it again, because extensions and learning platforms add to the document. */
 export function renderBarePage(): string {
 	const policy = document.getElementById("quorate-policy")?.getAttribute("content") ?? "";
-	return renderPage({ policy, loader: textOf("loader"), archive: textOf("archive") });
+	const texts = { style: textOf("style"), check: textOf("check"), loader: textOf("loader") };
+	return renderPage({ policy, ...texts, archive: textOf("archive") });
 }

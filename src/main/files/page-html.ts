@@ -27,6 +27,9 @@ export interface PagePayload {
 export interface PageParts {
 	/** The content security policy. */
 	readonly policy: string;
+	readonly style: string;
+	/** A classic script that runs while the rest is still loading. It replaces the text about forbidden scripts. */
+	readonly check: string;
 	readonly loader: string;
 	/**
 	 * In base64, with spaces between them: an `ArchiveIndex` as JSON, zstd's WebAssembly module, and the compressed
@@ -43,7 +46,7 @@ const scriptTag = "script";
 export const renderDataBlock = (name: "archive" | "payload", base64: string): string =>
 	`<${scriptTag} type="text/plain" id="quorate-${name}">${base64}</${scriptTag}>\n`;
 
-export function renderPage({ policy, loader, archive }: PageParts): string {
+export function renderPage({ policy, style, check, loader, archive }: PageParts): string {
 	return `<!doctype html>
 <html lang="en">
 <head>
@@ -53,10 +56,12 @@ export function renderPage({ policy, loader, archive }: PageParts): string {
 <meta name="color-scheme" content="light dark">
 <link rel="icon" href="data:,">
 <title>Quorate</title>
+<style id="quorate-style">${style}</style>
 </head>
 <body>
-<div id="page-notice" role="alert">Quorate is starting. If nothing happens, download this file and open it in a recent browser.</div>
-<div id="root"></div>
+<div id="page-notice" role="alert"></div>
+<div id="root"><p class="page-message" role="status">Quorate cannot start, because its scripts are not allowed to run here. The site's content security policy or a setting of your browser may forbid them.</p></div>
+<${scriptTag} id="quorate-check">${check}</${scriptTag}>
 <${scriptTag} type="module" id="quorate-loader">${loader}</${scriptTag}>
 ${renderDataBlock("archive", archive)}${pageEnd}`;
 }
