@@ -8,6 +8,7 @@ import { createRoot } from "react-dom/client";
 import { App } from "./App.tsx";
 import { AppController } from "./app/app-controller.ts";
 import { requestPersistentStorage } from "./app/browser-storage.ts";
+import { watchPlatform } from "./app/platform.ts";
 import { performSelfTestStep } from "./app/self-test.ts";
 import { loadFonts } from "./drawing/load-fonts.ts";
 import { guardUnsavedWork } from "./features/connection-lost/unsaved-work.ts";
@@ -48,6 +49,7 @@ window.addEventListener("unhandledrejection", ({ reason }) => (app.state.current
 app.client.on("selfTest", ({ step }) => void performSelfTestStep(app, step));
 app.client.on("openFile", (opened) => void showOpenedFile(app, opened));
 guardUnsavedWork(app);
+watchPlatform(app);
 removeStaleNotices(app.store, window);
 if (window.quorate?.host === "page") {
 	submitFormsByScript();

@@ -25,7 +25,7 @@ import { defaultRunRequest, type StartableLab } from "../features/library/state/
 import { FreePlay } from "../features/library/state/free-play.ts";
 import { StoredRuns } from "../features/library/state/stored-runs.ts";
 import { Marking } from "../features/marking/state/marking.ts";
-import type { PlatformSync } from "../features/platform/state/platform-sync.ts";
+import { browserEnvironment, PlatformSync } from "../features/platform/state/platform-sync.ts";
 import type { AppHost } from "../shell/app-host.ts";
 import { type AppState, type Dialog, helpStorageKeys, initialAppState } from "../shell/app-state.ts";
 import { ComparisonController } from "../shell/comparison-controller.ts";
@@ -43,7 +43,6 @@ import { strings } from "../strings.ts";
 import { AppScreens } from "./app-screens.ts";
 import { findFaultLock } from "./fault-lock.ts";
 import { Lessons } from "./lessons.ts";
-import { connectPlatform } from "./platform.ts";
 
 export interface AppDependencies {
 	readonly client?: LabClient;
@@ -107,7 +106,16 @@ export class AppController implements AppHost {
 		this.batches = new Batches(this);
 		this.beside = new ComparisonController(this);
 		const launch = globalThis.window?.quorate?.platform;
-		this.platform = launch === undefined ? null : connectPlatform(this, launch);
+		this.platform =
+			launch === undefined
+				? null
+				: new PlatformSync({
+						...browserEnvironment,
+						launch,
+						client,
+						learners: this.learners,
+						fail: (error) => this.fail(error),
+					});
 		this.#listen();
 		client.welcome.then(
 			async ({ hasOpenDialog, areAnswersOff = false, lacks = [] }) => {

@@ -1,7 +1,6 @@
 /** Connects the platform's copy to the window: the browser's events, warnings, and the course's completion. */
-import type { PlatformLaunch } from "../../application/platform/scorm.ts";
 import { isCourseCompleted } from "../features/platform/state/completion.ts";
-import { type PlatformState, PlatformSync } from "../features/platform/state/platform-sync.ts";
+import type { PlatformState, PlatformSync } from "../features/platform/state/platform-sync.ts";
 import { strings } from "../strings.ts";
 import type { AppController } from "./app-controller.ts";
 import { saveLearnerFile } from "./learner-transfer.ts";
@@ -57,19 +56,12 @@ function reportCompletion(app: AppController, platform: PlatformSync): void {
 	app.learners.store.subscribe(update);
 }
 
-export function connectPlatform(app: AppController, launch: PlatformLaunch): PlatformSync {
-	const platform = new PlatformSync({
-		launch,
-		client: app.client,
-		learners: app.learners,
-		fail: (error) => app.fail(error),
-		isOnline: () => navigator.onLine,
-		nowMs: Date.now,
-		schedule: (callback, delayMs) => void setTimeout(callback, delayMs),
-	});
+/** Does nothing outside a learning platform. */
+export function watchPlatform(app: AppController): void {
+	const { platform } = app;
+	if (platform === null) return;
 	window.addEventListener("online", () => platform.sendSoon());
 	window.addEventListener("pagehide", () => platform.close());
 	showWarnings(app, platform);
 	reportCompletion(app, platform);
-	return platform;
 }

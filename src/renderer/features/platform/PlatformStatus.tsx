@@ -1,6 +1,7 @@
 /** On the start page of a course on a learning platform: what was sent, and the offer of work found in this browser. */
 import { Download } from "lucide-react";
 import { type ReactElement, useState } from "react";
+import { describeSafariRule } from "../../app/browser-storage.ts";
 import { saveLearnerFile } from "../../app/learner-transfer.ts";
 import { findWarning } from "../../app/platform.ts";
 import { ConfirmDialog } from "../../parts/ConfirmDialog.tsx";
@@ -34,7 +35,7 @@ export function PlatformStatus({ platform }: { readonly platform: PlatformSync }
 							<strong className="tone-warning">{warning.text}</strong> {warning.advice}
 						</span>
 					)}{" "}
-					{describeStatus(state)} {warning === null && labels.notCopied}
+					{describeStatus(state)} {warning === null ? labels.notCopied : describeSafariRule()}
 				</p>
 				{learner !== null && (
 					<button type="button" className="button" onClick={() => void saveLearnerFile(app, learner)}>

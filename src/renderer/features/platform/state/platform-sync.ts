@@ -32,6 +32,12 @@ export interface PlatformDependencies {
 	readonly schedule: (callback: () => void, delayMs: number) => void;
 }
 
+export const browserEnvironment: Pick<PlatformDependencies, "isOnline" | "nowMs" | "schedule"> = {
+	isOnline: () => navigator.onLine,
+	nowMs: () => Date.now(),
+	schedule: (callback, delayMs) => void setTimeout(callback, delayMs),
+};
+
 /** A commit can block the page for a round trip, so it must not follow each keystroke. */
 const sendDelayMs = 3_000;
 /** After this long without a commit, the student may have worked on another device. */
