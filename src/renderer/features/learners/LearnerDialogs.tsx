@@ -187,6 +187,7 @@ export function ResetProgressDialog(): ReactElement {
 export function SaveAndRemoveLearnerDialog(): ReactElement | null {
 	const app = useApp();
 	const learner = useStore(app.learners.store, (state) => state.current);
+	const hasLibraryFolder = useCapability("libraryFolder");
 	const [isDownloaded, setDownloaded] = useState(false);
 	const handIns = useHandInStatuses(learner ?? undefined);
 	if (learner === null) return null;
@@ -198,7 +199,9 @@ export function SaveAndRemoveLearnerDialog(): ReactElement | null {
 	const remove = async (): Promise<void> => {
 		await app.attempt(app.learners.remove(learner.id));
 		app.openDialog(null);
-		if (app.learners.current === null) app.notify("note", labels.removed);
+		if (app.learners.current !== null) return;
+		if (hasLibraryFolder) app.notify("note", labels.removed);
+		else app.notify("note", labels.removedFromPage, { advice: labels.otherPages });
 	};
 	const save = async (): Promise<void> => {
 		const outcome = await saveLearnerFile(app, learner);

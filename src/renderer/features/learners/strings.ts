@@ -64,5 +64,7 @@ export const learnerStrings = {
 		finishRemove: "Remove from this computer",
 		finishUnsaved: "Remove without saving",
 		removed: "Your names, answers and progress were removed from this computer.",
+		removedFromPage: "Your names, answers and progress were removed from this page.",
+		otherPages: "If you have worked in other Quorate pages in this browser, they still have their own copies.",
 	},
 } as const;
