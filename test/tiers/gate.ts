@@ -52,6 +52,7 @@ const formats = [
 	"test/browser/exports/drawings.slow.test.ts",
 	"test/browser/exports/report.slow.test.ts",
 	"test/browser/one-file/corrections.slow.test.ts",
+	"test/browser/one-file/platform.slow.test.ts",
 	"test/browser/one-file/released-storage.slow.test.ts",
 	"test/browser/one-file/service.slow.test.ts",
 	"test/hosts/cli/file-types.slow.test.ts",

@@ -15,6 +15,8 @@ export interface PageFixture {
 	readonly folder: TempFolder;
 	/** Writes `html` to the test's `quorate.html`, and shows it in a new tab, which the driver then controls. */
 	open(html?: string): Promise<LabWindow>;
+	/** For a server of the test's own. */
+	allowRequestsTo(origin: string): void;
 }
 
 const buildTimeoutMs = 600_000;
@@ -27,6 +29,7 @@ export function buildPageFirst(): void {
 export function setUpPage(): PageFixture {
 	const driver = new WindowDriver();
 	const strayRequests: string[] = [];
+	const allowedOrigins = new Set<string>();
 	let browser: Browser;
 	let context: BrowserContext;
 	let folder: TempFolder;
@@ -38,7 +41,9 @@ export function setUpPage(): PageFixture {
 	beforeEach(async () => {
 		folder = new TempFolder();
 		context = await browser.newContext({ viewport, reducedMotion: "reduce", acceptDownloads: true });
+		allowedOrigins.clear();
 		context.on("request", (request) => {
+			if (allowedOrigins.has(new URL(request.url()).origin)) return;
 			if (!request.isNavigationRequest() && !/^(blob|data):/.test(request.url())) strayRequests.push(request.url());
 		});
 	});
@@ -60,6 +65,7 @@ export function setUpPage(): PageFixture {
 		get folder() {
 			return folder;
 		},
+		allowRequestsTo: (origin) => void allowedOrigins.add(origin),
 		async open(html = readBarePage()) {
 			writeFileSync(folder.file("quorate.html"), html);
 			const page = await context.newPage();

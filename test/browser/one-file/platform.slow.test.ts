@@ -1,0 +1,162 @@
+/** A course's own storage, and its SCORM package in a player with the scorm-again runtime. */
+import { readFileSync } from "node:fs";
+import { createServer } from "node:http";
+import { createRequire } from "node:module";
+import type { AddressInfo } from "node:net";
+import { text } from "node:stream/consumers";
+import type { Frame, Page } from "playwright-core";
+import { expect, onTestFinished, test } from "vitest";
+import { makeCoursePage } from "../../../src/main/course/course-page.ts";
+import { required } from "../../../src/shared/errors.ts";
+import { CourseAuthor, quizLesson } from "../../support/course.ts";
+import { readReleaseArchive } from "../../support/release-archive.ts";
+import { eventually } from "../e2e/window-driver.ts";
+import { setUpPage } from "./page-fixture.ts";
+import { restoreStorage } from "./storage-dump.ts";
+
+const fixture = setUpPage();
+const runtime = readFileSync(createRequire(import.meta.url).resolve("scorm-again/scorm2004/min"), "utf8");
+const released = readReleaseArchive("6c8c6553");
+const releasedStorage = new TextDecoder().decode(released["browser/storage.json"]);
+const releasedName = "Student A";
+
+type Options = Parameters<typeof makeCoursePage>[1];
+
+function coursePage(id: string, platform?: Options["platform"]): string {
+	const author = new CourseAuthor(fixture.folder.file(id), id);
+	author.plans.edit(id, { kind: "rename", title: `Course ${id[0]}` });
+	author.addLesson("quiz", quizLesson);
+	return Buffer.from(makeCoursePage(author.publish(), { areAnswersOff: true, platform })).toString();
+}
+
+interface Player {
+	readonly origin: string;
+	/** The committed `cmi` of each account. */
+	readonly stored: Map<string, { suspend_data?: string; completion_status?: string }>;
+	isLoggedIn: boolean;
+}
+
+/** Serves `/play/NAME`, for the student with that name, on loopback. */
+async function startPlayer(sco: string): Promise<Player> {
+	const server = createServer(async (request, response) => {
+		const [, route, account = ""] = decodeURIComponent(request.url ?? "").split("/");
+		if (route === "commit") {
+			const { cmi } = JSON.parse(await text(request));
+			if (player.isLoggedIn) player.stored.set(account, cmi);
+			response.end(JSON.stringify({ result: player.isLoggedIn, errorCode: player.isLoggedIn ? 0 : 391 }));
+			return;
+		}
+		const { suspend_data = "", completion_status = "unknown" } = player.stored.get(account) ?? {};
+		const cmi = { learner_id: account, learner_name: account, suspend_data, completion_status };
+		const playerPage = `<!doctype html><link rel="icon" href="data:,"><script>${runtime}</script><script>
+			window.API_1484_11 = new Scorm2004API({ lmsCommitUrl: "/commit/${account}", logLevel: 5 });
+			API_1484_11.loadFromJSON(${JSON.stringify({ cmi })});
+			</script><body style="margin: 0; overflow: hidden">
+			<iframe name="sco" src="/sco" style="border: 0; width: 100vw; height: 100vh"></iframe>`;
+		response.setHeader("content-type", "text/html; charset=utf-8");
+		response.end({ play: playerPage, sco }[route ?? ""] ?? "");
+	});
+	await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+	onTestFinished(() => void server.close().closeAllConnections());
+	const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+	const player: Player = { origin, stored: new Map(), isLoggedIn: true };
+	fixture.allowRequestsTo(origin);
+	return player;
+}
+
+async function play(page: Page, { origin }: Player, name: string): Promise<Frame> {
+	await page.goto(`${origin}/play/${name}`);
+	const frame = required(page.frame("sco"), "the package's frame");
+	await frame.getByRole("heading", { name: "Course 1" }).waitFor();
+	return frame;
+}
+
+const press = (within: Frame | Page, name: string | RegExp): Promise<void> =>
+	within.getByRole("button", { name }).click();
+
+async function answerQuiz(within: Frame | Page): Promise<void> {
+	await within.getByText("three", { exact: true }).click();
+	await press(within, /^Check/);
+	await within.getByRole("button", { name: "Go to the next step" }).waitFor();
+}
+
+test("two students share a browser, and one continues elsewhere, offline and logged out", async () => {
+	const player = await startPlayer(coursePage("1".repeat(16), { reportsCompletion: true }));
+	const { page, saveFile } = await fixture.open("");
+	let frame = await play(page, player, "Student, First");
+	await frame.getByText("First Student", { exact: true }).waitFor();
+	await press(frame, "Open lesson “Quiz”");
+	await answerQuiz(frame);
+	const first = () => player.stored.get("Student, First");
+	await expect.poll(() => first()?.suspend_data, eventually).toMatch(/^quorate:1:/);
+	expect(first()?.completion_status).toBe("incomplete");
+
+	frame = await play(page, player, "Student, Second");
+	await frame.getByText("Second Student", { exact: true }).waitFor();
+	expect(await frame.locator("[data-platform-status]").getAttribute("data-platform-status")).toBe("noWork");
+	expect(await frame.locator("body").innerText()).not.toContain("First");
+
+	// Another origin has another storage, as another device does.
+	const elsewhere = { ...player, origin: player.origin.replace("127.0.0.1", "localhost") };
+	fixture.allowRequestsTo(elsewhere.origin);
+	frame = await play(page, elsewhere, "Student, First");
+	await press(frame, "Open lesson “Quiz”");
+	await page.context().setOffline(true);
+	await press(frame, "Go to the next step");
+	await frame.getByText("You are offline.").waitFor();
+	player.isLoggedIn = false;
+	await page.context().setOffline(false);
+	await frame.getByText("did not accept your work").waitFor();
+	const file = await saveFile(() => press(frame, "Download progress"));
+	expect(JSON.parse(readFileSync(file, "utf8"))).toMatchObject({ people: ["First Student"], lessons: [{}] });
+
+	player.isLoggedIn = true;
+	await press(frame, /^Finish/);
+	await frame.getByText("did not accept your work").waitFor({ state: "detached" });
+	await expect.poll(() => first()?.completion_status, eventually).toBe("completed");
+});
+
+test("on a platform, work from release 6c8c6553 is offered only to the student with its name", async () => {
+	const player = await startPlayer(coursePage("1".repeat(16), { reportsCompletion: false }));
+	const { page } = await fixture.open("");
+	await page.goto(`${player.origin}/blank`);
+	await restoreStorage(page, releasedStorage);
+	const stranger = await play(page, player, "Student, Second");
+	expect(await stranger.locator("body").innerText()).not.toMatch(new RegExp(`Is this your work|${releasedName}`));
+
+	const frame = await play(page, player, releasedName);
+	await frame.getByRole("heading", { name: "Is this your work?" }).waitFor();
+	expect(player.stored.get(releasedName)?.suspend_data).toBe("");
+	await press(frame, "Yes, add it to my work");
+	await frame.getByText("Your answers were sent to your learning platform at").waitFor();
+	expect(player.stored.get(releasedName)).toMatchObject({
+		completion_status: "unknown",
+		suspend_data: expect.stringMatching(/^quorate:1:/),
+	});
+	expect(await frame.getByRole("heading", { name: "Is this your work?" }).count()).toBe(0);
+});
+
+test("two courses are open at once, each with the work of release 6c8c6553 and without the other's", async () => {
+	const blank = await fixture.open("");
+	await restoreStorage(blank.page, releasedStorage);
+	const first = await fixture.open(coursePage("1".repeat(16)));
+	await press(first.page, `Continue as ${releasedName}`);
+	await first.page
+		.getByRole("region", { name: "Course 1" })
+		.getByRole("button", { name: "Open lesson “Quiz”" })
+		.click();
+	await answerQuiz(first.page);
+	await first.reload();
+	await first.page.getByRole("button", { name: "Go to the next step" }).waitFor();
+
+	const { page } = await fixture.open(coursePage("2".repeat(16)));
+	await page.getByRole("button", { name: `Continue as ${releasedName}` }).waitFor();
+	await page.locator(".session-open").first().waitFor();
+	const titles = await page.locator(".course h1").allTextContents();
+	expect(titles.toSorted()).toEqual(["Course 2", "Networks"]);
+});
+
+test("a package's page that finds no platform says so", async () => {
+	const { page } = await fixture.open(coursePage("1".repeat(16), { reportsCompletion: false }));
+	await page.getByText("has found no learning platform. Open it from your course").waitFor();
+});
