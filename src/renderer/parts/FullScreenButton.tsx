@@ -12,30 +12,27 @@ function subscribe(onChange: () => void): () => void {
 	return () => document.removeEventListener("fullscreenchange", onChange);
 }
 
-function describeRefusal(): string {
-	// Safari on an iPhone has no such API.
-	if (document.fullscreenEnabled === undefined) return labels.unsupported;
-	return document.fullscreenEnabled ? labels.refused : labels.forbidden;
-}
-
 export function FullScreenButton(): ReactElement | null {
 	const app = useApp();
 	const isFullScreen = useSyncExternalStore(subscribe, () => document.fullscreenElement != null);
 	if (!isFramed()) return null;
-	const toggle = async (): Promise<void> => {
-		try {
-			// The root element, because menus, dialogs and Help are rendered outside the app's own.
-			await (isFullScreen ? document.exitFullscreen() : document.documentElement.requestFullscreen());
-		} catch {
-			// A SCORM package does not work in a tab without its platform.
-			const advice = window.quorate?.platform === undefined ? labels.askForLink : labels.askForWindow;
-			app.messages.notify("warning", describeRefusal(), { advice });
-		}
+	const explain = (cause: string): void => {
+		// A SCORM package does not work in a tab without its platform.
+		const advice = window.quorate?.platform === undefined ? labels.askForLink : labels.askForWindow;
+		app.messages.notify("warning", cause, { advice });
+	};
+	const toggle = (): void => {
+		if (isFullScreen) void document.exitFullscreen();
+		// Safari on an iPhone has no such API.
+		else if (document.fullscreenEnabled === undefined) explain(labels.unsupported);
+		else if (!document.fullscreenEnabled) explain(labels.forbidden);
+		// The root element, because menus, dialogs and Help are rendered outside the app's own.
+		else document.documentElement.requestFullscreen().catch(() => explain(labels.refused));
 	};
 	const Icon = isFullScreen ? Minimize : Maximize;
 	const label = isFullScreen ? labels.exit : labels.enter;
 	return (
-		<button type="button" className="button full-screen" title={label} onClick={() => void toggle()}>
+		<button type="button" className="button full-screen" title={label} onClick={toggle}>
 			<Icon aria-hidden="true" /> {label}
 		</button>
 	);
