@@ -1,8 +1,8 @@
 /** Finds layout overflow: a page that scrolls horizontally, and text or controls that are clipped. */
-import type { Page } from "playwright-core";
+import type { Frame, Page } from "playwright-core";
 
 /** @returns one description per problem, such as `button "Run until…" is cut off at the right by 12 px` */
-export function findClipped(page: Page): Promise<readonly string[]> {
+export function findClipped(page: Page | Frame): Promise<readonly string[]> {
 	return page.evaluate(() => {
 		interface Box {
 			readonly left: number;

@@ -41,6 +41,7 @@ async function expectStacked(driver: WindowDriver, selectors: { drawing: string;
 test("the start page and a lesson fit", async () => {
 	const driver = await openOnPhone();
 	await driver.page.locator(".stop").first().waitFor();
+	expect(await driver.button("Full screen").count(), "only a page in a frame has it").toBe(0);
 	await expectUnclipped(driver);
 	await driver.openLesson("Who has my file?");
 	await driver.button("Save the file").tap();
