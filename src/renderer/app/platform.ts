@@ -1,6 +1,6 @@
 /** Connects the platform's copy to the window: the browser's events, warnings, and the course's completion. */
 import { isCourseCompleted } from "../features/platform/state/completion.ts";
-import type { PlatformState, PlatformSync } from "../features/platform/state/platform-sync.ts";
+import type { PlatformState, PlatformSync, SendProblem } from "../features/platform/state/platform-sync.ts";
 import { strings } from "../strings.ts";
 import type { AppController } from "./app-controller.ts";
 import { saveLearnerFile } from "./learner-transfer.ts";
@@ -12,30 +12,32 @@ interface Warning {
 	readonly advice: string;
 }
 
+const isSendProblem = (status: PlatformState["status"]): status is SendProblem =>
+	Object.hasOwn(labels.problems, status);
+
 export function findWarning({ status, omitted }: PlatformState): Warning | null {
-	if (status !== "noWork" && status !== "unchanged" && status !== "pending" && status !== "sent")
-		return labels.problems[status];
+	if (isSendProblem(status)) return labels.problems[status];
 	return omitted === "nothing" ? null : { text: labels.omitted[omitted], advice: labels.omittedAdvice };
 }
 
-/** The start page shows the warning itself. Every other screen gets it as a notice, until the problem has ended. */
+/** The start page shows the warning itself. Other screens get a notice, which is removed when its cause has ended. */
 function showWarnings(app: AppController, { store }: PlatformSync): void {
-	let shown: { readonly key: string; readonly noticeId: number } | null = null;
+	let shownKey: string | null = null;
+	let noticeId: number | null = null;
 	const download = (): void => void (app.learners.current && saveLearnerFile(app, app.learners.current));
 	const update = (): void => {
 		const { page, lesson, current } = app.state;
 		const { status, omitted } = store.get();
-		const warning = page === "start" && lesson === null && current === null ? null : findWarning(store.get());
-		const problem = Object.hasOwn(labels.problems, status) ? status : omitted;
-		const key = warning === null ? null : JSON.stringify([problem, page, lesson?.id]);
-		if (key === (shown?.key ?? null)) return;
-		const previous = shown;
+		const isOnStartPage = page === "start" && lesson === null && current === null;
+		// A problem is repeated in each lesson. An omission is announced once, because it never ends.
+		const key = isSendProblem(status) ? JSON.stringify([status, page, lesson?.id, isOnStartPage]) : omitted;
+		if (key === shownKey) return;
 		// Set first, because a notice changes the app's store.
-		shown = key === null ? null : { key, noticeId: 0 };
-		if (previous !== null) app.messages.dismiss(previous.noticeId);
-		if (key === null || warning === null) return;
+		shownKey = key;
+		if (noticeId !== null) app.messages.dismiss(noticeId);
+		const warning = isOnStartPage ? null : findWarning(store.get());
 		const action = { label: strings.host.download, perform: download };
-		shown = { key, noticeId: app.messages.notify("warning", warning.text, { advice: warning.advice, action }) };
+		noticeId = warning && app.messages.notify("warning", warning.text, { advice: warning.advice, action });
 	};
 	store.subscribe(update);
 	app.store.subscribe(update);

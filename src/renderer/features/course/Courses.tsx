@@ -92,9 +92,11 @@ function Course({ course, isFirst }: { readonly course: CourseView; readonly isF
 			<div className="assignment-cards" aria-busy={isLoading}>
 				<ol className="rows">{course.items.map(renderItem)}</ol>
 			</div>
-			<button type="button" className="button quiet" onClick={() => setRemoving(true)}>
-				{labels.remove}
-			</button>
+			{app.platform?.launch.course !== course.id && (
+				<button type="button" className="button quiet" onClick={() => setRemoving(true)}>
+					{labels.remove}
+				</button>
+			)}
 			{isRemoving && (
 				<ConfirmDialog
 					title={labels.remove}

@@ -5,7 +5,7 @@ const onlyHere = "Your latest work is only in this browser.";
 export const platformStrings = {
 	platform: {
 		status: {
-			noWork: "Your answers are kept in this browser, and a copy is sent to your learning platform.",
+			noWork: "As you work, a copy of your answers is sent to your learning platform.",
 			unchanged: "This browser and your learning platform had the same answers when you opened this page.",
 			pending: "Your latest answers will be sent to your learning platform in a moment.",
 		},
@@ -42,8 +42,8 @@ export const platformStrings = {
 				"Earlier versions of your programs, and your answers in finished practice lessons, no longer fit on your learning platform.",
 		},
 		omittedAdvice: "They stay in this browser, and in the progress that you download.",
-		notCopied: "Saved runs and your own labs stay in this browser. Sending is not handing in.",
-		about: "About your saved work",
+		notCopied: "Runs and your own labs are not sent. Sending is not handing in.",
+		about: "Where your work is",
 		offerTitle: "Is this your work?",
 		offer: (names: string) => `This browser has more work, under the name “${names}”.`,
 		offerHint: "If you add it to yours, you cannot take it out again.",

@@ -53,6 +53,7 @@ export class PlatformSync {
 	/** Encoded ahead, because the workers stop when the page closes. */
 	#unsentBody: string | null = null;
 	#isCompletionUnsent = false;
+	/** The time of the launch, or of the last commit. */
 	#activeMs: number;
 	#encoding: Promise<void> | null = null;
 	#isEncodingOutdated = false;
@@ -80,10 +81,10 @@ export class PlatformSync {
 			const joined = await client.call("progress.joinPlatform", { course, account, name, body });
 			await learners.restrictTo(joined.learner);
 			const problem = typeof copy === "string" ? copy : joined.problem;
-			if (problem !== null) return this.store.set({ status: problem });
+			this.store.set({ status: problem ?? (body === "" ? "noWork" : "unchanged") });
+			if (problem !== null) return;
 			this.#counter = counter;
 			this.#sentBody = body;
-			this.store.set({ status: body === "" ? "noWork" : "unchanged" });
 			learners.onWrite(() => this.#encodeLatest(joined.learner));
 			this.#encodeLatest(joined.learner);
 		} catch (error) {
@@ -144,37 +145,41 @@ export class PlatformSync {
 
 	#onEncoded({ body, omitted }: CallReply<"progress.encodeCopy">): void {
 		const { status } = this.store.get();
-		// A refused commit may still have left its value with the platform.
-		if (body === this.#sentBody && this.#unsentBody === null && status !== "tooLarge" && status !== "failed")
-			return this.store.set({ omitted });
+		this.store.set({ omitted });
+		if (body === this.#sentBody && (status === "noWork" || status === "unchanged" || status === "sent")) return;
 		this.#unsentBody = body;
-		if (body === null) return this.store.set({ status: "tooLarge" });
 		// A warning stays until a commit has succeeded.
 		const isWarning = status === "offline" || status === "refused" || status === "tooLarge";
-		this.store.set({ omitted, status: isWarning ? status : "pending" });
+		if (body === null) this.store.set({ status: "tooLarge" });
+		else if (!isWarning) this.store.set({ status: "pending" });
 		this.sendSoon();
 	}
 
 	#send(): void {
-		const { isOnline, nowMs } = this.#dependencies;
-		const { api } = this.launch;
-		const body = this.#unsentBody;
-		if (this.#isClosed || (body === null && !this.#isCompletionUnsent)) return;
-		if (body === null) {
-			this.#isCompletionUnsent = !(isOnline() && succeeded(api.Commit("")));
-			return;
-		}
+		const { isOnline } = this.#dependencies;
+		if (this.#isClosed) return;
 		// Offline, Moodle reports success.
-		if (!isOnline()) return this.store.set({ status: "offline" });
-		this.#activeMs = nowMs();
+		if (this.#unsentBody !== null)
+			this.store.set({ status: isOnline() ? this.#sendCopy(this.#unsentBody) : "offline" });
+		else if (this.#isCompletionUnsent && isOnline()) this.#commit();
+	}
+
+	#sendCopy(body: string): PlatformState["status"] {
+		const text = formatCopy({ counter: ++this.#counter, body });
 		// The commit after a refused value succeeds, so both results count.
-		const isAccepted = succeeded(api.SetValue("cmi.suspend_data", formatCopy({ counter: ++this.#counter, body })));
-		const isCommitted = succeeded(api.Commit(""));
-		if (!isCommitted) return this.store.set({ status: "refused" });
-		this.#isCompletionUnsent = false;
-		if (!isAccepted) return this.store.set({ status: "tooLarge" });
+		const isAccepted = succeeded(this.launch.api.SetValue("cmi.suspend_data", text));
+		if (!this.#commit()) return "refused";
+		if (!isAccepted) return "tooLarge";
 		this.#sentBody = body;
 		this.#unsentBody = null;
-		this.store.set({ status: "sent", sentMs: nowMs() });
+		this.store.set({ sentMs: this.#activeMs });
+		return "sent";
+	}
+
+	#commit(): boolean {
+		this.#activeMs = this.#dependencies.nowMs();
+		const isCommitted = succeeded(this.launch.api.Commit(""));
+		if (isCommitted) this.#isCompletionUnsent = false;
+		return isCommitted;
 	}
 }
