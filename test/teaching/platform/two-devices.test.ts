@@ -69,12 +69,12 @@ test.each(firstSeeds(6, 200))(
 		platform.upload(scormPackage(course, new Uint8Array()));
 
 		function advanceClocks(): void {
-		for (const { computer } of devices) computer.nowMs += stepDurationMs;
-	}
+			for (const { computer } of devices) computer.nowMs += stepDurationMs;
+		}
 
-	/** The page comes from the platform, so it needs a connection, and has the current edition. */
+		/** The page comes from the platform, so it needs a connection, and has the current edition. */
 		async function load(device: Device): Promise<void> {
-		advanceClocks();
+			advanceClocks();
 			await device.close();
 			device.setOnline(true);
 			await device.open();
