@@ -11,6 +11,7 @@ import { createBlobUrl, startWorker } from "./start-worker.ts";
 import { storageNameOf } from "./storage-name.ts";
 import { renderBarePage, unpackPayload, unpackProgram } from "./unpack-page.ts";
 import { addElement, createRequire } from "./window-chunks.ts";
+import { isWebAssemblyAllowed } from "./zstd.ts";
 
 const storageNotices: { readonly [Problem in StorageProblem]: string } = {
 	unavailable:
@@ -54,15 +55,6 @@ function showFailure(error: Error): void {
 		showNotice(`Something went wrong in Quorate. Download your work, then reload this page. (${message})`);
 	else if (error instanceof QuorateError) refuseToStart(`${message} ${error.advice}`);
 	else if (canStart()) refuseToStart(`Quorate could not start. Download this file again. (${message})`);
-}
-
-/** Only the policy makes a browser refuse an empty module. */
-function isWebAssemblyAllowed(): boolean {
-	try {
-		return Boolean(new WebAssembly.Module(new TextEncoder().encode("\0asm\x01\0\0\0")));
-	} catch {
-		return false;
-	}
 }
 
 /** A forbidden worker fails without a reason. Other violations may be those of an extension. */
@@ -125,6 +117,7 @@ async function start(): Promise<void> {
 	port.onmessage = ({ data }: MessageEvent<FromService>) => {
 		if (data instanceof Uint8Array || !canStart()) return;
 		if (data.kind === "ready") startWindow(port, files, { platform, storageName: course && storage.name });
+		else if (data.kind === "webAssemblyForbidden") showForbidden("WebAssembly");
 		else if (data.kind === "download") download(data);
 		else {
 			showNotice(data.problem === null ? "" : storageNotices[data.problem], data.problem);

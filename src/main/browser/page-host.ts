@@ -14,6 +14,7 @@ import { basename, join } from "./node/path.ts";
 import { type FromService, programRoot, type ServiceStart } from "./page-protocol.ts";
 import { startSessionStore } from "./start-session-store.ts";
 import { libraryFolder, StoredLibrary } from "./stored-library.ts";
+import { isWebAssemblyAllowed } from "./zstd.ts";
 
 function createHost(post: (message: FromService) => void, isReplay: boolean): HostCapabilities {
 	return {
@@ -52,6 +53,8 @@ async function openReplay(service: LabService, files: FileContents): Promise<voi
 
 export async function serveLab({ port, barePage, payload, storage }: ServiceStart): Promise<void> {
 	const post = (message: FromService): void => port.postMessage(message);
+	// WebKit can refuse it here although the page was allowed to use it.
+	if (!isWebAssemblyAllowed()) return post({ kind: "webAssemblyForbidden" });
 	const isReplay = payload?.kind === "replay";
 	const library = new StoredLibrary(disk, (state) => post({ kind: "storage", ...state }));
 	await Promise.all([startSessionStore(), isReplay ? null : library.open(storage)]);

@@ -74,5 +74,6 @@ export interface StorageState {
 export type FromService =
 	| Uint8Array
 	| { readonly kind: "ready" }
+	| { readonly kind: "webAssemblyForbidden" }
 	| ({ readonly kind: "storage" } & StorageState)
 	| { readonly kind: "download"; readonly name: string; readonly mediaType: string; readonly bytes: Uint8Array };

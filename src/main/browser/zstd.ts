@@ -6,6 +6,16 @@ export { compress } from "@bokuweb/zstd-wasm";
 /** The package's types describe its build for Node, which finds the module by itself. */
 export const startZstd: (module: Uint8Array) => Promise<void> = init;
 
+/** Only a content security policy makes a browser refuse an empty module. */
+export function isWebAssemblyAllowed(): boolean {
+	try {
+		const emptyModule = new WebAssembly.Module(new TextEncoder().encode("\0asm\x01\0\0\0"));
+		return Boolean(new WebAssembly.Instance(emptyModule));
+	} catch {
+		return false;
+	}
+}
+
 const frameMagic = 0xfd2fb528;
 
 /** @returns 0 if the frame declares no size. @source RFC 8878, 3.1.1.1 */
