@@ -5,7 +5,7 @@ import { join, relative } from "node:path";
 import { constants, zstdCompressSync } from "node:zlib";
 import { normalizePath } from "vite";
 import { pageFiles, windowFolder } from "../../src/main/browser/page-protocol.ts";
-import { type ArchiveIndex, renderPage } from "../../src/main/files/page-html.ts";
+import { type ArchiveIndex, pageEndId, renderPage } from "../../src/main/files/page-html.ts";
 import { assert } from "../../src/shared/errors.ts";
 import { rootDirectory } from "../build-state.mjs";
 import { quickJsLicense } from "../sandbox/engine-assets.ts";
@@ -55,11 +55,11 @@ function createPolicy(scripts: readonly string[], styles: readonly string[]): st
 	].join("; ");
 }
 
-/** Runs in any browser. A file that was cut off before its archive has no loader that could say so. */
+/** Runs in any browser. A file that was cut off may have no loader that could say so. */
 const check = `var startMessage = document.querySelector(".page-message");
 startMessage.textContent = "Quorate is starting\\u2026";
 addEventListener("load", function () {
-	if (!document.getElementById("quorate-archive")) startMessage.textContent = "This file is incomplete. Download it again.";
+	if (!document.getElementById("${pageEndId}")) startMessage.textContent = "This file is incomplete. Download it again.";
 });
 ${browserCheck(["WebAssembly", "Worker"])}`;
 

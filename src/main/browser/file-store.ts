@@ -66,6 +66,9 @@ export async function openExclusive(databaseName: string, onBlocked: () => void)
 	}
 }
 
+export const listPaths = (database: IDBDatabase): Promise<readonly string[]> =>
+	resultOf(database.transaction("entries").objectStore("entries").getAllKeys() as IDBRequest<string[]>);
+
 /** Where a stored file goes on the disk; null leaves it out. */
 export type Placement = (storedPath: string) => string | null;
 

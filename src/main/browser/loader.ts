@@ -4,7 +4,7 @@
  */
 import { launch } from "../../application/platform/scorm.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { FileContents } from "../files/page-html.ts";
+import { type FileContents, pageEndId } from "../files/page-html.ts";
 import { findPlatformApi } from "./find-platform.ts";
 import { type FromService, pageFiles, type ServiceStart, type StorageProblem, windowFolder } from "./page-protocol.ts";
 import { createBlobUrl, startWorker } from "./start-worker.ts";
@@ -16,7 +16,7 @@ import { isWebAssemblyAllowed } from "./zstd.ts";
 const storageNotices: { readonly [Problem in StorageProblem]: string } = {
 	unavailable:
 		window.origin === "null" && window.self !== window.top
-			? "The frame around this page does not let Quorate save your work. Download it before you leave, and ask your teacher to let this page open in a new window."
+			? "The frame around this page does not let Quorate save your work, and may block downloads too. Before you begin, ask your teacher to let this page open in a new window."
 			: "This browser does not let Quorate save your work. Download it before you close or reload this page.",
 	full: "The browser's storage is full, so your latest work is not saved. Download it now, or delete some sessions and empty the trash.",
 	otherTab: "Quorate is already open in another tab or window. Carry on there, or close it to continue here.",
@@ -100,6 +100,8 @@ function turnOffWindowStorage(): void {
 const askBeforeLeaving = (event: Event): void => event.preventDefault();
 
 async function start(): Promise<void> {
+	// The early check has a message for a file without its end.
+	if (document.getElementById(pageEndId) === null) return;
 	if (!isWebAssemblyAllowed()) return showForbidden("WebAssembly");
 	addEventListener("securitypolicyviolation", onViolation);
 	const files = await unpackProgram();
@@ -108,15 +110,15 @@ async function start(): Promise<void> {
 	const payload = unpackPayload();
 	const course = payload?.course;
 	const platform = course?.platform && launch(findPlatformApi(), { course: course.id, ...course.platform });
-	const storage = { name: storageNameOf(payload, platform?.account), isOnPlatform: platform !== undefined };
+	const storageName = storageNameOf(course, platform?.account);
 	const { port1: port, port2 } = new MessageChannel();
 	const barePage = new TextEncoder().encode(renderBarePage());
-	const role: ServiceStart = { kind: "service", port: port2, barePage, payload, storage };
+	const role: ServiceStart = { kind: "service", port: port2, barePage, payload, storageName };
 	if (role.payload?.kind === "replay") turnOffWindowStorage();
 	const stopWorkers = startWorker({ files, role }, showFailure);
 	port.onmessage = ({ data }: MessageEvent<FromService>) => {
 		if (data instanceof Uint8Array || !canStart()) return;
-		if (data.kind === "ready") startWindow(port, files, { platform, storageName: course && storage.name });
+		if (data.kind === "ready") startWindow(port, files, { platform, storageName: course && storageName });
 		else if (data.kind === "webAssemblyForbidden") showForbidden("WebAssembly");
 		else if (data.kind === "download") download(data);
 		else {

@@ -51,13 +51,13 @@ async function openReplay(service: LabService, files: FileContents): Promise<voi
 	}
 }
 
-export async function serveLab({ port, barePage, payload, storage }: ServiceStart): Promise<void> {
+export async function serveLab({ port, barePage, payload, storageName }: ServiceStart): Promise<void> {
 	const post = (message: FromService): void => port.postMessage(message);
 	// WebKit can refuse it here although the page was allowed to use it.
 	if (!isWebAssemblyAllowed()) return post({ kind: "webAssemblyForbidden" });
 	const isReplay = payload?.kind === "replay";
 	const library = new StoredLibrary(disk, (state) => post({ kind: "storage", ...state }));
-	await Promise.all([startSessionStore(), isReplay ? null : library.open(storage)]);
+	await Promise.all([startSessionStore(), isReplay ? null : library.open(storageName, payload?.course)]);
 	disk.create(join(programRoot, pagePath), barePage);
 	// Sharing a run must not hand out the teachers' answers.
 	const installed = isReplay ? { [answersOffMarker]: new Uint8Array() } : (payload?.files ?? {});

@@ -30,18 +30,13 @@ export interface ThreadStart {
 	readonly port: Port;
 }
 
-export interface LibraryStorage {
-	/** Of the browser's database, which is also the lock. */
-	readonly name: string;
-	readonly isOnPlatform: boolean;
-}
-
 export interface ServiceStart {
 	readonly kind: "service";
 	readonly port: Port;
 	readonly barePage: Uint8Array;
 	readonly payload: PagePayload | null;
-	readonly storage: LibraryStorage;
+	/** Of the browser's database, which is also the lock. */
+	readonly storageName: string;
 }
 
 /** The first message to a worker itself. */

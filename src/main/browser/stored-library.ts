@@ -4,10 +4,21 @@
  * on in memory, and the next save includes its changes.
  */
 import { SerialQueue } from "../../shared/serial-queue.ts";
+import type { PageCourse } from "../files/page-html.ts";
 import { earlierProgressFolder, progressFileName } from "../progress/progress-database.ts";
-import { type Changes, loadFiles, openExclusive, openShared, type Placement, saveFiles } from "./file-store.ts";
+import { installedCoursePath } from "../run/course-catalog.ts";
+import {
+	type Changes,
+	listPaths,
+	loadFiles,
+	openExclusive,
+	openShared,
+	type Placement,
+	saveFiles,
+} from "./file-store.ts";
 import { type ChangeListener, chunkBytes, type MemoryDisk } from "./memory-disk.ts";
-import type { LibraryStorage, StorageProblem, StorageState } from "./page-protocol.ts";
+import { dirname } from "./node/path.ts";
+import type { StorageProblem, StorageState } from "./page-protocol.ts";
 import { sharedStorageName } from "./storage-name.ts";
 
 export const libraryFolder = "/library";
@@ -47,7 +58,7 @@ export class StoredLibrary {
 	}
 
 	/** Loads the files once no other tab has them, and stores changes from then on. Never rejects. */
-	async open(storage: LibraryStorage): Promise<void> {
+	async open(storageName: string, course: PageCourse | undefined): Promise<void> {
 		let inherited: readonly string[] = [];
 		let timer: ReturnType<typeof setTimeout> | undefined;
 		const scheduleNotice = (cause: StorageProblem): void => {
@@ -58,15 +69,15 @@ export class StoredLibrary {
 		let problem: StorageProblem | null = null;
 		try {
 			// Taking the lock is a write. On a full disk, the user must still be able to download their work.
-			const database = await openExclusive(storage.name, () => scheduleNotice("otherTab")).catch((error: unknown) => {
+			const database = await openExclusive(storageName, () => scheduleNotice("otherTab")).catch((error: unknown) => {
 				problem = problemOf(error);
-				return openShared(storage.name);
+				return openShared(storageName);
 			});
 			clearTimeout(timer);
 			const isNew = (await loadFiles(database, this.#disk)).length === 0;
-			if (isNew && storage.name !== sharedStorageName) {
+			if (isNew && course !== undefined) {
 				scheduleNotice("slow");
-				inherited = await this.#inherit(storage);
+				inherited = await this.#inherit(course);
 				clearTimeout(timer);
 			}
 			database.onclose = () => this.#report({ problem: "unavailable", hasUnsaved: true });
@@ -81,10 +92,14 @@ export class StoredLibrary {
 	}
 
 	/** A course's library begins as a copy of the shared one. On a platform, that may hold other students' work. */
-	async #inherit({ isOnPlatform }: LibraryStorage): Promise<readonly string[]> {
+	async #inherit({ id, platform }: PageCourse): Promise<readonly string[]> {
 		const shared = await openShared(sharedStorageName);
 		try {
-			return await loadFiles(shared, this.#disk, isOnPlatform ? placeOnlyProgress : undefined);
+			if (platform !== undefined) return await loadFiles(shared, this.#disk, placeOnlyProgress);
+			const coursePath = installedCoursePath(libraryFolder, id);
+			const courses = (await listPaths(shared)).filter((path) => dirname(path) === dirname(coursePath));
+			const isOfOtherCourses = courses.length > 0 && !courses.includes(coursePath);
+			return isOfOtherCourses ? [] : await loadFiles(shared, this.#disk);
 		} finally {
 			shared.close();
 		}

@@ -2,7 +2,9 @@
 
 /** From the program's folder. */
 export const pagePath = "out/quorate.html";
-export const pageEnd = "</body>\n</html>\n";
+/** A file that was cut off lacks this element. */
+export const pageEndId = "quorate-end";
+export const pageEnd = `<template id="${pageEndId}"></template>\n</body>\n</html>\n`;
 
 export type FileContents = { readonly [path: string]: Uint8Array };
 

@@ -18,6 +18,7 @@ const fixture = setUpPage();
 const runtime = readFileSync(createRequire(import.meta.url).resolve("scorm-again/scorm2004/min"), "utf8");
 const released = readReleaseArchive("6c8c6553");
 const releasedStorage = new TextDecoder().decode(released["browser/storage.json"]);
+const releasedCourse = "0123456789abcdef";
 const releasedName = "Student A";
 
 type Options = Parameters<typeof makeCoursePage>[1];
@@ -136,24 +137,29 @@ test("on a platform, work from release 6c8c6553 is offered only to the student w
 	expect(await frame.getByRole("heading", { name: "Is this your work?" }).count()).toBe(0);
 });
 
-test("two courses are open at once, each with the work of release 6c8c6553 and without the other's", async () => {
+test("a course keeps its work from release 6c8c6553, and a second one opens beside it without that work", async () => {
 	const blank = await fixture.open("");
 	await restoreStorage(blank.page, releasedStorage);
-	const first = await fixture.open(coursePage("1".repeat(16)));
+	const first = await fixture.open(coursePage(releasedCourse));
+	await first.page.locator(".session-open").first().waitFor();
 	await press(first.page, `Continue as ${releasedName}`);
-	await first.page
-		.getByRole("region", { name: "Course 1" })
-		.getByRole("button", { name: "Open lesson “Quiz”" })
-		.click();
-	await answerQuiz(first.page);
 	await first.reload();
-	await first.page.getByRole("button", { name: "Go to the next step" }).waitFor();
+	await first.page.getByRole("button", { name: `Working: ${releasedName}` }).waitFor();
+	await first.page.locator(".session-open").first().waitFor();
 
 	const { page } = await fixture.open(coursePage("2".repeat(16)));
-	await page.getByRole("button", { name: `Continue as ${releasedName}` }).waitFor();
-	await page.locator(".session-open").first().waitFor();
-	const titles = await page.locator(".course h1").allTextContents();
-	expect(titles.toSorted()).toEqual(["Course 2", "Networks"]);
+	await page.getByRole("heading", { name: "Course 2" }).waitFor();
+	expect(await page.locator("body").innerText()).not.toMatch(new RegExp(`Networks|${releasedName}`));
+});
+
+test("a course's page takes over the work of a plain page", async () => {
+	const plain = await fixture.open();
+	await press(plain.page, "Who is working?");
+	await plain.page.getByLabel("Name 1").fill("Student B");
+	await plain.page.keyboard.press("Enter");
+	await plain.saveFile(() => press(plain.page, "Download progress"));
+	const { page } = await fixture.open(coursePage("2".repeat(16)));
+	await page.getByRole("button", { name: "Continue as Student B" }).waitFor();
 });
 
 test("a package's page that finds no platform says so", async () => {

@@ -74,12 +74,16 @@ test.each([
 });
 
 test.each([
-	['id="quorate-loader"', 100, "This file is incomplete. Download it again."],
-	['id="quorate-archive"', 100, "Download this file again."],
-	['id="quorate-archive"', 3_000_000, "Download this file again."],
-])("a file that ends at %s plus %i bytes asks for a new download", async (marker, bytes, message) => {
-	const html = readBarePage().slice(0, readBarePage().indexOf(marker) + bytes);
-	await expectOnly(await serve((response) => response.writeHead(200, htmlType).end(html)), message);
+	['id="quorate-loader"', 100],
+	['id="quorate-archive"', 100],
+	['id="quorate-archive"', 3_000_000],
+	['<template id="quorate-end"', 0],
+])("a file that ends at %s plus %i bytes asks for a new download", async (marker, bytes) => {
+	const html = readBarePage().slice(0, readBarePage().lastIndexOf(marker) + bytes);
+	await expectOnly(
+		await serve((response) => response.writeHead(200, htmlType).end(html)),
+		"This file is incomplete. Download it again.",
+	);
 });
 
 /** Notes the visible text after each change of the document. */
