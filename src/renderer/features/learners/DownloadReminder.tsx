@@ -17,7 +17,7 @@ export function DownloadReminder(): ReactElement | null {
 	if (useCapability("libraryFolder")) return null;
 	return (
 		<div className="download-reminder">
-			<p>
+			<p className="claims-storage">
 				{hasStorage ? labels.reminder : labels.nothingSaved} {hasStorage && describeSafariRule()}
 			</p>
 			{learner !== null && (

@@ -65,6 +65,6 @@ export const learnerStrings = {
 		finishUnsaved: "Remove without saving",
 		removed: "Your names, answers and progress were removed from this computer.",
 		removedFromPage: "Your names, answers and progress were removed from this page.",
-		otherPages: "If you have worked in other Quorate pages in this browser, they still have their own copies.",
+		otherPages: "Other Quorate pages in this browser may still have a copy. To remove it, finish there too.",
 	},
 } as const;

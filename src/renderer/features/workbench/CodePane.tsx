@@ -82,7 +82,7 @@ export function CodePane({ header, actions }: Pick<WorkbenchProps, "header" | "a
 							</Tabs.Trigger>
 						))}
 					</Tabs.List>
-					<span className={saveState === "failed" ? "workbench-saved tone-bad" : "workbench-saved soft"}>
+					<span className={saveState === "failed" ? "workbench-saved tone-bad" : "workbench-saved soft claims-storage"}>
 						{labels.saveStates[saveState]}
 					</span>
 					<IconButton
