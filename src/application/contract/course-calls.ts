@@ -67,7 +67,8 @@ export const courseCalls = {
 		reply: z.strictObject({ findings, rewordings: z.array(rewording), lastEdition: count }),
 	},
 	/** Lists the items that the one-file page cannot run. */
-	"coursePlans.checkPage": { request: ofCourse, reply: z.strictObject({ findings }) },
+	/** `reportsCompletion`: as in the last SCORM package. */
+	"coursePlans.checkPage": { request: ofCourse, reply: z.strictObject({ findings, reportsCompletion: z.boolean() }) },
 	/** Makes the next edition, or the last one again if nothing has changed. Fails if the check finds an error. */
 	"coursePlans.publish": {
 		request: z.strictObject({

@@ -9,8 +9,10 @@ type PlatformSetting = readonly [section: string, label: string, value: string, 
 /** With Moodle's English labels, in the order of its form. */
 export const platformSettings: readonly PlatformSetting[] = [
 	["Appearance", "Display package", "New window", "The default frame is small."],
+	["Appearance", "Height", "100", "That is 100%. The default hides the buttons."],
 	["Appearance", "Disable preview mode", "Yes", "Students need only one way to start."],
 	["Appearance", "Display course structure in player", "Disabled", "The list has only one entry."],
+	["Appearance", "Display attempt status", "No", "Otherwise, students read that no attempt is left."],
 	["Grade", "Maximum grade", "0", "Otherwise, students can get 0 of 100."],
 	["Attempts management", "Number of attempts", "1 attempt", "A new attempt begins empty."],
 	["Attempts management", "Force new attempt", "No", "Otherwise, Moodle begins one without asking."],
@@ -21,7 +23,7 @@ export const platformAdvice = {
 	upload: "In Moodle, add a “SCORM package” activity, upload the ZIP file, and use these settings.",
 	notes: [
 		"For a new edition, replace the package in the same activity. A new activity begins empty.",
-		"Keep the course file, and make each edition from it. Another course's package deletes the work in the activity.",
+		"Also save the course file, to make editions on another computer. Another course's package deletes the work in the activity.",
 		"The package reports no score, and students still hand in files. Add an “Assignment” activity where they can upload them.",
 	],
 } as const;

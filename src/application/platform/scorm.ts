@@ -46,7 +46,7 @@ export function launch(
 	api: ScormApi | null,
 	options: Pick<PlatformLaunch, "course" | "reportsCompletion">,
 ): PlatformLaunch {
-	const advice = "Open it again from your course on the platform.";
+	const advice = "Reload the whole window, or open it again from your course on the platform.";
 	if (api === null)
 		throw new QuorateError("not-here", "This page is part of a SCORM package, and has found no learning platform.", {
 			advice: "Open it from your course on the platform.",

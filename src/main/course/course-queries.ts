@@ -34,7 +34,10 @@ export const courseQueries = {
 		const { findings, rewordings, previous } = new CourseMaterial(plan);
 		return { findings, rewordings, lastEdition: previous?.edition ?? 0 };
 	},
-	checkCoursePage: (plan: OfPlan) => ({ findings: reviewCoursePage(new CourseMaterial(plan).content) }),
+	checkCoursePage: (plan: OfPlan) => ({
+		findings: reviewCoursePage(new CourseMaterial(plan).content),
+		reportsCompletion: new PlanFolder(plan.library).reportsCompletion(plan.course),
+	}),
 	publishCourse({ page, shown, ...request }: InLibrary & CallRequest<"coursePlans.publish">) {
 		const material = new CourseMaterial(request);
 		if (material.rewordings.some(({ id }) => !shown.includes(id)))
@@ -49,6 +52,8 @@ export const courseQueries = {
 					}
 				: makeCourseDownload(course, page);
 		material.publish(course);
+		if (page?.platform !== undefined)
+			new PlanFolder(request.library).keepCompletionChoice(course.id, page.platform.reportsCompletion);
 		return { ...file, newEdition: course.edition === material.previous?.edition ? null : course.edition };
 	},
 } as const;

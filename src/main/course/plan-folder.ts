@@ -52,7 +52,7 @@ export class PlanFolder {
 		this.#folder = join(library, ".course-plans");
 	}
 
-	#pathOf(kind: "plans" | "editions" | "former-editions" | "assignments", id: string): string {
+	#pathOf(kind: "plans" | "editions" | "former-editions" | "assignments" | "completion", id: string): string {
 		return join(this.#folder, kind, `${id}.json`);
 	}
 
@@ -81,9 +81,20 @@ export class PlanFolder {
 	}
 
 	delete(id: string): void {
+		this.keepCompletionChoice(id, false);
 		removeSync(this.#pathOf("former-editions", id));
 		removeSync(this.#pathOf("editions", id));
 		removeSync(this.#pathOf("plans", id));
+	}
+
+	/** Whether the course's last SCORM package reported completion. Not in the plan, which 0.5.0 must still read. */
+	reportsCompletion(id: string): boolean {
+		return existsSync(this.#pathOf("completion", id));
+	}
+
+	keepCompletionChoice(id: string, isReported: boolean): void {
+		if (isReported) replaceFileSync(this.#pathOf("completion", id), "true");
+		else removeSync(this.#pathOf("completion", id));
 	}
 
 	lastEdition(id: string): Course | undefined {

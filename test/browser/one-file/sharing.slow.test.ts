@@ -148,6 +148,7 @@ test("a teacher saves a course for a learning platform, and then sees its settin
 	await lab.page.getByRole("checkbox").first().check();
 	await driver.button("Save for a learning platform…").click();
 	expect(await lab.page.getByLabel(/^Tell the platform/).isChecked()).toBe(false);
+	await lab.page.getByLabel(/^Tell the platform/).check();
 	const zip = readFileSync(await lab.saveFile(() => driver.button("Save package").click()));
 	expect(recogniseFile(zip)).toBe("scormPackage");
 	await lab.page
@@ -155,6 +156,9 @@ test("a teacher saves a course for a learning platform, and then sees its settin
 		.getByRole("row", { name: /Number of attempts 1 attempt/ })
 		.waitFor();
 	expect(await driver.axe()).toEqual([]);
+	await lab.page.keyboard.press("Escape");
+	await driver.button("Save for a learning platform…").click();
+	await lab.page.getByRole("checkbox", { name: /^Tell the platform/, checked: true }).waitFor();
 });
 
 test("work survives when a newer edition replaces the page", async () => {

@@ -117,7 +117,7 @@ export function StudentForm({ assignment }: { readonly assignment: Assignment })
 					<Play aria-hidden="true" /> {labels.begin}
 				</button>
 			)}
-			<p className="soft">{labels.otherComputer}</p>
+			{!learners.isRestricted && <p className="soft">{labels.otherComputer}</p>}
 			<ProgressFileButton className="button" />
 		</form>
 	);

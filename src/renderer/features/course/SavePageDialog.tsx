@@ -21,7 +21,7 @@ export function SavePageDialog({ target, planner, course, onClose }: SavePagePro
 	const app = useApp();
 	const [check, setCheck] = useState<CallReply<"coursePlans.checkPage">>();
 	const [areAnswersOff, setAnswersOff] = useState(true);
-	const [reportsCompletion, setReportsCompletion] = useState(false);
+	const [reportsCompletion = check?.reportsCompletion === true, setReportsCompletion] = useState<boolean>();
 	useEffect(() => void app.attempt(app.client.call("coursePlans.checkPage", { course })).then(setCheck), [app, course]);
 	const save = (): void => {
 		onClose();
