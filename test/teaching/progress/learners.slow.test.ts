@@ -174,3 +174,35 @@ test("opening a progress file switches the learner and returns to the open assig
 	expect(app.goHome).toHaveBeenCalledExactlyOnceWith("assignment");
 	expect(await learners.logStore(practiceLog).append([])).toEqual([answer("in flight")]);
 });
+
+test("on a learning platform, a file is merged only if it is the student's own, and is otherwise offered", async () => {
+	const learners = await openTab();
+	const exportFile = async (people: readonly string[]): Promise<File> => {
+		const learner = learners.begin(people);
+		await learners.logStore(practiceLog).append([answer(people.join())]);
+		const { path } = lab.service.files.get(await learners.exportFile(learner, "progress.json"));
+		return new File([readFileSync(path)], "progress.json");
+	};
+	const foreignFile = await exportFile(["Bo"]);
+	await learners.remove(learners.current?.id ?? "");
+	const ownFile = await exportFile(["Ada"]);
+	await learners.reset();
+	await learners.restrictTo(learners.current?.id ?? "");
+	const onWrite = vi.fn();
+	learners.onWrite(onWrite);
+	const app = {
+		learners,
+		lessons: { reopenAssignment: vi.fn() },
+		state: { page: "assignment" as const },
+		goHome: vi.fn(),
+		notify: vi.fn(),
+		attempt: <Reply>(reply: Promise<Reply>) => reply,
+	};
+	await continueWithFile(app, foreignFile);
+	expect([app.goHome.mock.calls, app.notify.mock.calls]).toEqual([[["start"]], []]);
+	expect(learners.store.get()).toMatchObject({ current: { people: ["Ada"] }, others: [{ people: ["Bo"] }] });
+	onWrite.mockClear();
+	await continueWithFile(app, ownFile);
+	expect(await learners.logStore(practiceLog).append([])).toEqual([answer("Ada")]);
+	expect(onWrite).toHaveBeenCalled();
+});
