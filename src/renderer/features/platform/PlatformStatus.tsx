@@ -15,7 +15,8 @@ import type { PlatformState, PlatformSync } from "./state/platform-sync.ts";
 const labels = strings.platform;
 
 /** Null if a warning says it. */
-function describeStatus({ status, sentMs }: PlatformState): string | null {
+function describeStatus({ status, sentMs, omitted }: PlatformState): string | null {
+	if (status === "unchanged" && omitted !== "nothing") return null;
 	if (status === "noWork" || status === "unchanged" || status === "pending") return labels.status[status];
 	if (status !== "sent" || sentMs === null) return null;
 	return labels.sent(new Intl.DateTimeFormat("en", { timeStyle: "short", hourCycle: "h23" }).format(sentMs));
