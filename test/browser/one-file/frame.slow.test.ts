@@ -64,8 +64,10 @@ test("limits that an ancestor frame shows are named first, and a forbidden downl
 	expect(refusal).toContain("new window");
 	expect(refusal).not.toContain("tab of its own");
 	await frame.evaluate("delete quorate.platform");
+	await frame.evaluate('void Object.defineProperty(navigator, "vendor", { value: "Apple Computer, Inc." })');
 	await button("Start").click();
 	await frame.getByText("Not saved for handing in").waitFor();
+	await frame.getByText("seven days of use without a visit").waitFor();
 	expect(await frame.evaluate("persistCalls")).toBe(1);
 
 	await button("Help").click();
@@ -81,10 +83,9 @@ test("limits that an ancestor frame shows are named first, and a forbidden downl
 });
 
 test("a frame that hides its limits has working forms, and no download is called saved", async () => {
-	const safari = 'Object.defineProperty(navigator, "vendor", { value: "Apple Computer, Inc." })';
-	await openFramed(["allow-scripts allow-downloads"], safari);
+	await openFramed(["allow-scripts allow-downloads"]);
 	await frame.getByText("The frame around this page does not let Quorate save your work").waitFor();
-	await frame.getByText("seven days of use without a visit").waitFor();
+	expect(await frame.getByText("Your work is saved only in this browser").isVisible()).toBe(false);
 	expect(await frame.getByRole("note").count()).toBe(0);
 
 	await enterName();
