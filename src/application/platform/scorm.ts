@@ -35,7 +35,7 @@ export function getValue(api: ScormApi, element: string): string | null {
 	return code === errorCodes.none ? String(value ?? "") : null;
 }
 
-/** Moodle gives `Tollan, Mira` or `Mira Tollan`, by a setting. To an assignment, the first would be two people. */
+/** Moodle gives `Family, Given` or `Given Family`, by a setting. To an assignment, the first would be two people. */
 export function toGivenNameFirst(learnerName: string): string {
 	const parts = learnerName.replace(/^\{lang=[^}]*\}/, "").split(",");
 	return (parts.length === 2 ? parts.toReversed() : parts).join(" ").replaceAll(/\s+/g, " ").trim();

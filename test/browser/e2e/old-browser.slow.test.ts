@@ -5,7 +5,7 @@ import { setUpWindow } from "./window-fixture.ts";
 
 const { driver } = setUpWindow();
 
-test("a browser without Promise.withResolvers is told the oldest supported versions", async () => {
+test("a browser without Promise.withResolvers gets a message with the oldest supported versions", async () => {
 	const { page } = driver;
 	await page.addInitScript("delete Promise.withResolvers");
 	await page.reload();
