@@ -1,9 +1,17 @@
-/** The claims of the second review show that its fixes work. These tests show that the rejected fixes do not. */
+/** Answers of the second review that its claims cannot show: that the rejected fixes fail, and a history's model. */
 import { expect, test } from "vitest";
-import { defaultLessonSeed } from "../../../src/application/lesson/simulation.ts";
+import type { Operation } from "../../../src/application/lesson/consistency/history-block.ts";
+import { findStrongestModel } from "../../../src/application/lesson/consistency/orders.ts";
+import { defaultLessonSeed, type RunPoint } from "../../../src/application/lesson/simulation.ts";
+import { LessonRun } from "../../../src/engine/lesson/lesson-run.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, lessonsFolder, parseWithLabs, readLessonText } from "../../../src/main/run/lesson-catalog.ts";
+import { answerReceived, requestSent } from "../../../src/os/store/fact-names.ts";
+import { required } from "../../../src/shared/errors.ts";
+import { decodeRecord, kindId } from "../../../src/shared/events/event-record.ts";
+import { decodeOrNull } from "../../../src/shared/events/preview.ts";
+import type { FactValue } from "../../../src/shared/fact.ts";
 
 const source = readLessonText(`${lessonsFolder()}/second-review/lesson.md`);
 const planOf = createPlanCache();
@@ -23,4 +31,56 @@ test.each([
 	const findings = walkLesson(engineContext, parsed, { seed: defaultLessonSeed, planOf });
 	const refutedLines = findings.map(({ line }) => source.text.split("\n")[line - 1]);
 	expect(refutedLines).toContain(`::claim{condition="${claim}"}`);
+});
+
+/** The clients' answered operations, in the order of their answers. */
+function readHistory(point: RunPoint): readonly Operation[] {
+	const plan = planOf(point.setup);
+	const calls = new Map<number, FactValue<typeof requestSent> & { readonly atUs: number }>();
+	const history: Operation[] = [];
+	const run = new LessonRun(engineContext, plan, point);
+	run.kernel.log.observe({
+		kindIds: new Set([kindId("factStated")]),
+		onEvent(words, start) {
+			const event = decodeRecord(words, start);
+			if (typeof event === "string") throw new Error(event);
+			const { node, atUs, fields, body } = event;
+			const name = plan.names[Number(fields.name)];
+			if (name === requestSent) calls.set(node, { ...(decodeOrNull(body) as FactValue<typeof requestSent>), atUs });
+			if (name !== answerReceived) return;
+			const { operation, atUs: calledUs } = required(calls.get(node), "a call");
+			const answer = decodeOrNull(body) as FactValue<typeof answerReceived>;
+			history.push({
+				client: required(plan.nodes[node], "a client").name,
+				kind: operation.kind === "read" ? "read" : "write",
+				variable: "x",
+				value: Number(operation.value ?? answer.value),
+				start: calledUs,
+				end: atUs,
+			});
+		},
+	});
+	run.advanceTo(point);
+	return history;
+}
+
+test("the history in the question on consistency is sequentially consistent, but not linearizable", () => {
+	const points: RunPoint[] = [];
+	walkLesson(engineContext, parseWithLabs(source), {
+		seed: defaultLessonSeed,
+		planOf,
+		onStep({ blocks }) {
+			const point = blocks.find(({ key }) => key === "history")?.before;
+			if (point) points.push(point);
+		},
+	});
+	const history = readHistory(required(points[0], "the question's run"));
+	expect(history.map(({ client, kind, value }) => `${client} ${kind} ${value}`)).toEqual([
+		"ann write 1",
+		"ann write 2",
+		"bob read 1",
+		"ann write 3",
+		"bob read 3",
+	]);
+	expect(findStrongestModel(history)).toBe("sequential");
 });
