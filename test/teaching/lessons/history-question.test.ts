@@ -110,6 +110,15 @@ describe("in practice", () => {
 		expect(tab.block("old").status).toBe("done");
 	});
 
+	test("the right answer that no order exists hides the moments of an earlier attempt", async () => {
+		await tab.practise(parseTestLesson(lesson), 2);
+		await tab.answer({ chosen: [0, 1], text: "10 30" });
+		expect(displayed("stale").placement.moments.size).toBe(2);
+		await tab.answer({ chosen: [0, 1], text: "none 10 30" });
+		expect(tab.block("stale").status).toBe("done");
+		expect(displayed("stale").placement).toEqual({ moments: new Map(), deniesOrder: true });
+	});
+
 	test("the drawing of a run shows no verdict until the step's question is answered", async () => {
 		await tab.practise("consistency", 3);
 		expect(canShowVerdicts(tab.lesson.state)).toBe(false);
@@ -157,6 +166,7 @@ describe("in an assignment", async () => {
 		await tab.answer({ chosen: [2, 1, 0], text: "0 5 9" });
 		expect((await tab.handIn(key)).questions[0]).toMatchObject({
 			state: "right",
+			asked: expect.stringContaining("Ann writes x = 1 from 0 to 4; Bob reads x = 0 from 5 to 8; Cat reads x = 0"),
 			answer: "Cat reads x = 0, Bob reads x = 0, Ann writes x = 1",
 			expected: "Any order that fits, such as: Bob reads x = 0, Cat reads x = 0, Ann writes x = 1",
 		});
