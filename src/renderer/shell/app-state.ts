@@ -6,6 +6,7 @@ import type { Capability } from "../../application/contract/capabilities.ts";
 import type { OwnLabView } from "../../application/contract/own-lab-calls.ts";
 import type { HandInView } from "../../application/contract/progress-calls.ts";
 import type { TaskEdits } from "../../application/design-task/task-edits.ts";
+import type { LessonPart } from "../../application/lesson/step-count.ts";
 import type { Platform } from "../../application/marking/records.ts";
 import type { RunOptions } from "../../shared/lab/run-flags.ts";
 import type { RunComparison } from "../features/explore/state/run-comparison.ts";
@@ -36,7 +37,7 @@ export type Dialog =
 	| {
 			readonly kind: "learner";
 			readonly lesson?: string;
-			readonly part?: "required" | "extra";
+			readonly part?: LessonPart;
 			readonly isChange?: boolean;
 	  }
 	| { readonly kind: "handIn"; readonly session: string; readonly handIn: HandInView }

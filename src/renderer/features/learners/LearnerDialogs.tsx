@@ -5,6 +5,7 @@ import { type ReactElement, useEffect, useState } from "react";
 import { normaliseNames, progressLimits } from "../../../application/contract/progress-calls.ts";
 import { isSameName, type LearnerChoice, searchLearners } from "../../../application/learner/learner-names.ts";
 import { lessonLimits } from "../../../application/lesson/lesson.ts";
+import type { LessonPart } from "../../../application/lesson/step-count.ts";
 import { saveLearnerFile } from "../../app/learner-transfer.ts";
 import { isDesktop } from "../../connection/transport.ts";
 import { useCapability } from "../../parts/capabilities.ts";
@@ -23,7 +24,7 @@ const visibleLearnersMax = 3;
 interface LearnerDialogProps {
 	/** The lesson to open once the learner is known. */
 	readonly lesson?: string;
-	readonly part?: "required" | "extra";
+	readonly part?: LessonPart;
 	/** Renames the current learner instead of starting a new one. */
 	readonly isChange?: boolean;
 }

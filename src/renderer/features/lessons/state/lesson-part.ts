@@ -1,8 +1,6 @@
 /** Where a lesson opens for the start page's entries of its two parts. No rendering. */
-import { requiredStepCount } from "../../../../application/lesson/step-count.ts";
+import { type LessonPart, requiredStepCount } from "../../../../application/lesson/step-count.ts";
 import type { LessonState } from "./lesson-state.ts";
-
-export type LessonPart = "required" | "extra";
 
 /** Undefined if the lesson should stay where the student left it. */
 export function findStepOfPart({ lesson, work, step }: LessonState, part: LessonPart): number | undefined {
