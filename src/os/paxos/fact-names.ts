@@ -30,7 +30,7 @@ export const proposerState = factName("paxos.proposer", {
 	heard: is.nullable(is.string),
 });
 
-/** A majority has told a proposer that it accepted this value. `key` is the value. */
+/** A proposer has learned that a majority accepted this value. `key` is the value. */
 export const valueLearned = factName("paxos.learned", { key: is.string, ballot: is.number, value: is.string });
 
 export const majorityOf = (acceptorCount: number): number => Math.floor(acceptorCount / 2) + 1;

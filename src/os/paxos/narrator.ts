@@ -1,4 +1,4 @@
-/** Tells when a value is chosen, when a proposer adopts another's value, and when ballots fail. Pure. */
+/** Narrates when a value is chosen, when a proposer adopts another's value, and when ballots fail. Pure. */
 import type { Narration, Narrator } from "../../shared/overview/narration.ts";
 import { who } from "../../shared/overview/turning-point.ts";
 import { Choices } from "./choices.ts";

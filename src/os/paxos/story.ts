@@ -1,4 +1,4 @@
-/** Tells why a proposer cannot finish, and how a second value came to be chosen. Pure. */
+/** Explains why a proposer cannot finish, and how a second value came to be chosen. Pure. */
 import type { LoggedMessage } from "../../shared/story/story-log.ts";
 import type { MessageWords, NodeReason, Scene, Storyteller, Tale } from "../../shared/story/storyteller.ts";
 import { evidenceFact, fieldsOf, hasArrived, reasonAt, silenceClause, upTo } from "../common/story.ts";
