@@ -14,7 +14,7 @@ import type { Learner } from "../learners/state/learner.ts";
 import { entryIcons } from "./Finder.tsx";
 import { lessonsInCourse } from "./state/course-path.ts";
 import { kindOfLesson } from "./state/finder.ts";
-import { lessonStatus } from "./state/lesson-status.ts";
+import { isBegun, lessonStatus } from "./state/lesson-status.ts";
 import { ClusterThumbnail } from "./Thumbnail.tsx";
 
 const labels = strings.startPage;
@@ -156,8 +156,6 @@ function NextLessonCard({
 }): ReactElement {
 	const app = useApp();
 	const lab = useStore(app.store, ({ labs }) => labs.find(({ id }) => id === lesson?.lab));
-	// The stored step's number may be from another edition, so it is not displayed.
-	const isBegun = lesson !== undefined && (app.learners.progressOf(lesson.id)?.step ?? 0) > 0;
 	if (lesson === undefined)
 		return (
 			<div className="card next">
@@ -178,7 +176,8 @@ function NextLessonCard({
 				<h2>{lesson.title}</h2>
 				<p>{lesson.summary}</p>
 				<button type="button" className="button primary go" onClick={() => app.lessons.choose(lesson.id)}>
-					{isBegun ? labels.continue : labels.start} <ArrowRight aria-hidden="true" />
+					{isBegun(app.learners.progressOf(lesson.id)) ? labels.continue : labels.start}{" "}
+					<ArrowRight aria-hidden="true" />
 				</button>
 			</div>
 			{lab === undefined ? <Logo /> : <ClusterThumbnail cluster={lab.cluster} />}
