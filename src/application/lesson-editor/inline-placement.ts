@@ -18,12 +18,17 @@ const linesOf = ({ position }: MarkdownNode): { readonly first: number; readonly
 });
 const nameOf = (node: MarkdownNode | undefined): string => (node !== undefined && "name" in node ? node.name : "");
 
-/** @param listDepthMax a walkthrough's inner lists are selectors */
+/** The levels of lists that are text. A walkthrough's inner lists are selectors, and a history lists operations. */
+const textListDepths: ReadonlyMap<string, number> = new Map([
+	["walkthrough", 1],
+	["history", 0],
+]);
+
 function findParagraph(node: MarkdownNode, line: number, listDepthMax = Infinity): MarkdownNode | undefined {
 	const { first, last } = linesOf(node);
 	if (line < first || line > last || listDepthMax < 0 || !("children" in node)) return undefined;
 	if (node.type === "paragraph") return node.data?.directiveLabel === true ? undefined : node;
-	const depth = nameOf(node) === "walkthrough" ? 1 : listDepthMax - Number(node.type === "list");
+	const depth = textListDepths.get(nameOf(node)) ?? listDepthMax - Number(node.type === "list");
 	return node.children.flatMap((child) => findParagraph(child as MarkdownNode, line, depth) ?? [])[0];
 }
 

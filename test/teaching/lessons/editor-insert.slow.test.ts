@@ -27,6 +27,16 @@ title: All
 summary: S
 lab: front-door
 ---
+## Zero
+:::history{#h model=sequential verdict=linearizable}
+Order
+
+- A writes x = 1 from 0 to 2
+- B reads x = 1 from 2 to 4
+
+> Easy
+:::
+
 ## One
 Look! ![Two sets](dot.svg), $\`a + b\`$ and [a
 link](https://a.org) in **so \`x y\`**.\\
