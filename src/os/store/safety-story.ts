@@ -31,7 +31,7 @@ export function brokenRule(scene: Scene, node: string, atUs: number): readonly P
 	if (options.quorum > 0 && options.quorum < majority)
 		return [
 			{
-				text: `The quorum is set to ${options.quorum}, so two groups can decide without each other. A majority is ${majority}.`,
+				text: `The quorum is set to ${options.quorum} instead of a majority of ${majority}, so two groups can decide without each other.`,
 			},
 		];
 	const text = "Leaders here commit entries of older terms by counting their copies, which Raft forbids.";
