@@ -51,6 +51,17 @@ const healthOf = (told: Told) =>
 		"gone" in block ? [] : block,
 	);
 
+/** A client can read a block's new record before the steward publishes the new count, in its next round. */
+function lostBlocksOf(told: Told) {
+	const later = told.truth.facts(blockStated, Number.POSITIVE_INFINITY).filter(({ atUs }) => atUs > told.atUs);
+	return healthOf(told)
+		.filter(({ state }) => state === "lost")
+		.flatMap((block) => {
+			const next = later.find(({ body }) => body.key === block.key)?.body;
+			return next === undefined || "gone" in next || next.state !== "lost" ? [block] : [block, next];
+		});
+}
+
 const lostStripesOf = (told: Told): number =>
 	[...facts(told, stripesLost), ...facts(told, stripesFound)].sort((a, b) => a.index - b.index).at(-1)?.body.total ?? 0;
 
@@ -79,9 +90,8 @@ export const storageOracles: Oracles = {
 			left,
 		) => ({
 			...opens(told, node, file, ["lost"]),
-			"the steward counts such a block": healthOf(told).some(
-				(block) =>
-					block.state === "lost" && block.needed === numberOf(needed || "1") && block.shards === numberOf(left || "0"),
+			"the steward counts such a block": lostBlocksOf(told).some(
+				(block) => block.needed === numberOf(needed || "1") && block.shards === numberOf(left || "0"),
 			),
 		}),
 	},
