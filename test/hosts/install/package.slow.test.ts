@@ -170,6 +170,8 @@ function environmentWith(npm: string): NodeJS.ProcessEnv {
 
 test.each(sample(["installed", "npm@10", "npm@11", "npm@12"], ["installed"]))(
 	"installed from git as the manual says, the package builds to the same files as the tarball, and runs (%s)",
+	// npm installs all build tools and builds, which takes minutes beside other tests.
+	{ timeout: 900_000 },
 	(npm) => {
 		const folder = emptyFolder(`from repository with ${npm}`);
 		const env = environmentWith(npm);
