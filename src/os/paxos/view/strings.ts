@@ -28,7 +28,7 @@ export const paxosStrings = {
 	proposerCaption: {
 		idle: ({ value }) => `wants ${value}`,
 		prepare: ({ ballot }) => `prepares ballot ${ballot}`,
-		promised: ({ ballot }) => `has promises for ${ballot}`,
+		promised: ({ ballot }) => `has prepared ballot ${ballot}`,
 		accept: ({ ballot, value }) => `proposes ${ballot}: ${value}`,
 		failed: ({ ballot }) => `ballot ${ballot} failed`,
 		done: ({ value }) => `learned: ${value}`,
