@@ -1,4 +1,5 @@
 /** Ranks a short list of items, such as lessons, labs or the editor's palette, for a few typed words. Pure. */
+import { closestMatch } from "./nearest.ts";
 
 export interface Searchable {
 	readonly title: string;
@@ -35,10 +36,12 @@ const ranking: readonly (readonly [Field, Extent])[] = [
 	["mentions", "prefix"],
 ];
 
+const wordPattern = /[\p{L}\p{N}]+/gu;
+
 /** Lower case, with British and American endings and plurals made equal. */
 function wordsOf(text: string): readonly string[] {
 	const british = text.toLowerCase().replace(/iz(?=[aei])/g, "is");
-	return british.replace(/s(?<=\w\w[^s\W]s)\b/g, "").match(/[\p{L}\p{N}]+/gu) ?? [];
+	return british.replace(/s(?<=\w\w[^s\W]s)\b/g, "").match(wordPattern) ?? [];
 }
 
 /** Whether consecutive words of the text spell the query. Spaces do not count, so "splitbrain" finds "split brain". */
@@ -105,4 +108,15 @@ export function searchItems<Item extends Searchable>(
 			item,
 			reason: field === "title" || field === "summary" ? undefined : { field, text },
 		}));
+}
+
+/** Corrects the words that match no item, to words of titles and keywords. Undefined unless the result finds an item. */
+export function correctQuery(items: readonly Searchable[], query: string): string | undefined {
+	const terms = items.flatMap(({ title, keywords = [] }) => [title, ...keywords]);
+	const vocabulary = [...new Set(terms.join(" ").toLowerCase().match(wordPattern))];
+	const hasHits = (text: string): boolean => searchItems(items, text).length > 0;
+	const corrected = query.replace(wordPattern, (word) =>
+		hasHits(word) ? word : (closestMatch(word, vocabulary) ?? word),
+	);
+	return corrected !== query && hasHits(corrected) ? corrected : undefined;
 }

@@ -97,6 +97,10 @@ test("the search works by keyboard, says why a result matches, and leaves out cl
 	await page.getByRole("navigation", { name: "Lessons" }).waitFor();
 	await keyboard.type("zebra");
 	await page.getByRole("status").filter({ hasText: "Nothing matches." }).waitFor();
+	await field.fill("paxso");
+	for (const key of ["ArrowDown", "Enter"]) await keyboard.press(key);
+	await expect.poll(() => field.inputValue()).toBe("paxos");
+	expect(await results.first().textContent()).toContain("Paxos");
 
 	const author = new CourseAuthor(join(fixture.folder, "teacher"));
 	author.addLesson("later", quizLesson.replace("Quiz", "HDFS quiz"));

@@ -6,7 +6,7 @@ import { FileSummaries } from "../../../src/main/run/file-summaries.ts";
 import { listLessons } from "../../../src/main/run/lesson-catalog.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { listEntries } from "../../../src/renderer/features/library/state/finder.ts";
-import { searchItems } from "../../../src/shared/text/keyword-search.ts";
+import { correctQuery, searchItems } from "../../../src/shared/text/keyword-search.ts";
 import { CourseAuthor, quizLesson } from "../../support/course.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
@@ -45,6 +45,19 @@ test.each([
 
 test("CAP in capitals does not find capacity", () => {
 	expect(find("CAP")).not.toContain("lesson fifty-servers");
+});
+
+test.each([
+	["paxso", "paxos"],
+	["Transparancy", "transparency"],
+	["vector clokcs", "vector clocks"],
+	["quorom", "quorum"],
+	["zebra", undefined],
+	["paxos movie", undefined],
+	["quokas", undefined],
+])("a search for %s finds nothing, and suggests %s", (query, correction) => {
+	expect(find(query)).toEqual([]);
+	expect(correctQuery(entries, query)).toBe(correction);
 });
 
 test("every lesson, exercise and lab is the first of its kind in a search for its title", () => {

@@ -1,7 +1,7 @@
 /** The start page's search field, and the list that replaces the lesson path while it shows results or one kind. */
-import { BookOpen, Check, Code, DraftingCompass, FlaskConical, ListChecks, Siren, X } from "lucide-react";
+import { BookOpen, Check, Code, DraftingCompass, FlaskConical, ListChecks, Search, Siren, X } from "lucide-react";
 import { type KeyboardEvent, type ReactElement, type ReactNode, useEffect, useRef } from "react";
-import { type SearchHit, searchItems } from "../../../shared/text/keyword-search.ts";
+import { correctQuery, type SearchHit, searchItems } from "../../../shared/text/keyword-search.ts";
 import type { AppController } from "../../app/app-controller.ts";
 import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
@@ -35,9 +35,12 @@ function openEntry(app: AppController, { kind, id, lesson }: Entry): void {
 	else void (outage === undefined ? app.freePlay.open({ lab: id }) : app.watchOutage(outage));
 }
 
+const listOpenEntries = (app: AppController): readonly Entry[] =>
+	listEntries(app.state, (item) => findClosedItem(app, item) === undefined);
+
 function findHits(app: AppController, { query, list }: Filter): readonly SearchHit<Entry>[] | undefined {
 	if (list === undefined && query.trim() === "") return undefined;
-	const entries = listEntries(app.state, (item) => findClosedItem(app, item) === undefined);
+	const entries = listOpenEntries(app);
 	if (list === undefined) return searchItems(entries, query);
 	return entries.filter(({ kind }) => kind === list).map((item) => ({ item, reason: undefined }));
 }
@@ -57,20 +60,21 @@ export function Finder({ filter, onFilter, children }: FinderProps): ReactElemen
 	useStore(app.store, (state) => state.courses);
 	useStore(app.learners.store, (state) => state.current);
 	const hits = findHits(app, filter);
+	const correction = hits?.length === 0 ? correctQuery(listOpenEntries(app), filter.query) : undefined;
 	const fieldRef = useRef<HTMLInputElement>(null);
 	const resultsRef = useRef<HTMLElement>(null);
 	useEffect(() => {
 		if (filter.list !== undefined) resultsRef.current?.querySelector("h1")?.focus();
 	}, [filter]);
-	const close = (): void => {
-		onFilter(noFilter);
+	const searchFor = (query: string): void => {
+		onFilter({ query });
 		fieldRef.current?.focus();
 	};
 	const onKeyDown = (event: KeyboardEvent): void => {
 		if (hits === undefined || event.nativeEvent.isComposing) return;
 		const stops = [fieldRef.current, ...(resultsRef.current?.querySelectorAll<HTMLElement>("li button") ?? [])];
 		const index = Math.max(0, stops.indexOf(event.target as HTMLElement));
-		if (event.key === "Escape") close();
+		if (event.key === "Escape") searchFor("");
 		else if (event.key === "ArrowDown") stops[index + 1]?.focus();
 		else if (event.key === "ArrowUp") stops[index - 1]?.focus();
 		else if (event.key === "Enter" && event.target === fieldRef.current && hits[0]) openEntry(app, hits[0].item);
@@ -109,11 +113,20 @@ export function Finder({ filter, onFilter, children }: FinderProps): ReactElemen
 				<nav ref={resultsRef} className="found" aria-label={title} onKeyDown={onKeyDown}>
 					<div className="chapter-head">
 						<h1 tabIndex={-1}>{title}</h1>
-						<button type="button" className="button quiet" onClick={close}>
+						<button type="button" className="button quiet" onClick={() => searchFor("")}>
 							<X aria-hidden="true" /> {labels.showPath}
 						</button>
 					</div>
 					<p className="soft">{about}</p>
+					{correction !== undefined && (
+						<ul className="rows">
+							<li>
+								<button type="button" className="shelf-row" onClick={() => searchFor(correction)}>
+									<Search aria-hidden="true" /> <strong>{labels.didYouMean(correction)}</strong>
+								</button>
+							</li>
+						</ul>
+					)}
 					{hits.length > 0 && (
 						<ul className="rows">
 							{hits.map((hit) => (

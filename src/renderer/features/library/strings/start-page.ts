@@ -9,6 +9,7 @@ export const startPageStrings = {
 		results: "Search results",
 		found: (count: number) =>
 			count === 0 ? "Nothing matches. Try fewer words, or a term from your textbook." : pluralise(count, "result"),
+		didYouMean: (query: string) => `Did you mean “${query}”?`,
 		reasons: {
 			keywords: (term: string) => `Key term: ${term}`,
 			mentions: (text: string) => `Related: ${text}`,
@@ -37,6 +38,7 @@ export const startPageStrings = {
 		},
 		watchOutage: "Watch the outage",
 		isDone: "Done",
+		isBegun: "In progress",
 		isFailing: "The last test failed",
 		currentLesson: "You are here",
 		start: "Start",
