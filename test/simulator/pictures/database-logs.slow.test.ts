@@ -73,6 +73,14 @@ const setups: fc.Arbitrary<DatabaseSetup> = fc
 		}));
 	});
 
+/** One of the observed moments falls in the start of the only server, after a wipe. */
+const wipedOnlyServer: DatabaseSetup = {
+	shards: { A: 1 },
+	monitor: null,
+	scenario: ["2092ms crash a1 for 1200ms", "2142ms wipe a1"],
+	seconds,
+};
+
 interface Memory {
 	readonly role: string;
 	readonly epoch: number;
@@ -134,7 +142,12 @@ function checkShard(shard: ShardLogs, { props, events, memories, canTalk }: Mome
 		const memory = memories[row.node];
 		const epochs = epochsOf(row);
 		expect(row.role).toBe(memory?.role ?? null);
-		if (memory !== undefined) expect([row.length, row.standing?.value.epoch]).toEqual([memory.entries, memory.epoch]);
+		if (memory !== undefined) {
+			expect(row.standing?.value.epoch).toBe(memory.epoch);
+			// A pause can come between an append and its sync, and then lasts longer than `settleUs`.
+			if (row.status === "paused") expect(row.length).toBeLessThanOrEqual(memory.entries);
+			else expect(row.length).toBe(memory.entries);
+		}
 		const isOvertaken = rows.some(({ node }) => Number(memories[node]?.epoch) > Number(memory?.epoch));
 		if (memory?.role === "primary" && isOvertaken) expect(row.isOutdated).toBe(true);
 		expect(row.cutOffFrom).toBe(leader === undefined || canTalk(leader.node, row.node) ? null : leader.name);
@@ -142,8 +155,8 @@ function checkShard(shard: ShardLogs, { props, events, memories, canTalk }: Mome
 		expect([row.behindCount, row.divergedCount]).toEqual([newest.length - sameCount, epochs.length - sameCount]);
 		for (const { body } of acknowledged.filter(({ body }) => epochs[body.index - 1] === body.epoch))
 			expect(row.acknowledgedLength).toBeGreaterThanOrEqual(body.index);
-		// Such a primary acknowledges nothing without all members of its set.
-		if (row.awaited.length > 0) expect(row.acknowledgedLength).toBeLessThan(row.length);
+		// Such a primary acknowledges nothing without all members of its set. Its successor can commit those entries.
+		if (row.awaited.length > 0 && !row.isOutdated) expect(row.acknowledgedLength).toBeLessThan(row.length);
 		if (row.length > 0) expect(indexes).toContain(row.length);
 		expect(byNode.get(row.node)?.text.length ?? 0).toBeLessThanOrEqual(22);
 		return listNotes(row, shard.newest.name).map(({ text }) => text);
@@ -158,7 +171,7 @@ test("the roles, logs, lag and acknowledged entries are those of the servers", (
 			for (const moment of observe(setup))
 				for (const shard of readShardLogs(moment.props)) for (const text of checkShard(shard, moment)) texts.add(text);
 		}),
-		{ seed: 1, numRuns: seedCount(25, 400), endOnFailure: true },
+		{ seed: 1, numRuns: seedCount(25, 400), examples: [[wipedOnlyServer]], endOnFailure: true },
 	);
 	const situations = [/behind/, /lacks/, /cut off/, /wiped/, /full copy/, /refuses/, /waits for/, /not in sync/];
 	const conclusions = [/is the primary/, /2 servers act/, /no primary/, /paused/];

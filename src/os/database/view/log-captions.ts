@@ -38,7 +38,7 @@ function conclude(rows: readonly ServerRow[]): ServiceConclusion | undefined {
 	const [primary] = primaries;
 	const [first] = rows;
 	if (primary === undefined) {
-		const hasBegun = rows.some(({ history }) => history.length > 0);
+		const hasBegun = first?.isWiped === true || rows.some(({ history }) => history.length > 0);
 		const isStarting = first?.standing === undefined && (first?.status === "up" || first?.status === "booting");
 		return isStarting && !hasBegun ? undefined : problem(labels.noPrimary);
 	}
