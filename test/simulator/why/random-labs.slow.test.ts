@@ -279,7 +279,10 @@ function verifyAnswers(lab: Lab, commands: { story: string[]; typed: string[] },
 		});
 }
 
-test("the named faults give a failure of about that size, in time or sooner, and none of them can be left out", () => {
+/** The deep tier's 500 cases take about ten minutes beside other tests. */
+const timeout = 1_800_000;
+
+test("the named faults give a failure of about that size, no later, and each is needed", { timeout }, () => {
 	const seen = new Set<string>();
 	const property = fc.property(randomLab, randomCommands, fc.nat(1_000), (lab, commands, seed) => {
 		for (const kind of verifyAnswers(lab, commands, seed)) seen.add(kind);
