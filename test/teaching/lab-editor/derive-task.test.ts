@@ -67,6 +67,7 @@ const labsByReason = {
 		"gossip",
 		"mutual-exclusion",
 		"one-box-or-many",
+		"paxos",
 		"ten-thousand-drives",
 		"two-phase-commit",
 		"which-came-first",

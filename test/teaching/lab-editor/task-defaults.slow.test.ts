@@ -27,15 +27,19 @@ function prepare(id: string): PreparedTask | null {
 
 const chosen = ["leaderless", "shopping-cart", "split-brain"];
 
-/** Its health checks let one node take down the whole site, which is the point of the lab. */
-const flawedLab = "stack-overflow-2016";
+const flawedLabs = [
+	// Its health checks let one node take down the whole site, which is the point of the lab.
+	"stack-overflow-2016",
+	// Its balancer does not retry, so the visits that it sends to a crashed server fail.
+	"web-shop",
+];
 
 test.for(sample(labIds(), chosen))("%s passes its default task, or the test says why it cannot", (id, { skip }) => {
 	const { model } = prepare(id) ?? (chosen.includes(id) ? expect.unreachable() : skip("gives no task"));
 	const lacking = lackingRequests[id];
 	expect(testInline(engineContext, model)).toMatchObject(
 		lacking === undefined
-			? { status: id === flawedLab ? "failed" : "passed" }
+			? { status: flawedLabs.includes(id) ? "failed" : "passed" }
 			: { summary: expect.stringContaining(`no ${lacking} was begun`) },
 	);
 });
