@@ -40,7 +40,11 @@ test.each(sample(labIds(), ["ping", "leader-election", "ten-thousand-drives"]))(
 test.each(sample(lessonIds(), ["remote-calls", "split-brain"]))("examples leave a copy of %s true", (id) => {
 	// Not every lesson's lab has a parameter.
 	const kinds = blockKinds.filter((kind) => kind !== "try");
-	expectToPass(withExamples(tasks.readDocument({ kind: "copy", id, library }), kinds));
+	const copy = tasks.readDocument({ kind: "copy", id, library });
+	// All examples together would take a long lesson past the limit on steps.
+	const isLong = copy.text.split("\n## ").length > 18;
+	const groups = Map.groupBy(kinds, (_, index) => (isLong ? index % 3 : 0));
+	for (const group of groups.values()) expectToPass(withExamples(copy, group));
 });
 
 test("the examples of exercises bring their labs and starter code", () => {
