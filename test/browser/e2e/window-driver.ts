@@ -48,7 +48,7 @@ function formatClockPrefix(time: string): string {
 /** Reads the title of a bundled lab, so that tests can refer to it by id. Returns any other string unchanged. */
 function resolveLabTitle(lab: string): string {
 	const path = new URL(`../../../resources/labs/${lab}/lab.yaml`, import.meta.url);
-	return existsSync(path) ? (/^title: (.+)$/m.exec(readFileSync(path, "utf8"))?.[1] ?? lab) : lab;
+	return existsSync(path) ? (/^title: "?(.+?)"?$/m.exec(readFileSync(path, "utf8"))?.[1] ?? lab) : lab;
 }
 
 export class WindowDriver {
