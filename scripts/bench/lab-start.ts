@@ -39,7 +39,9 @@ export async function chooseAndStart(page: Page, id: string): Promise<void> {
 	if (isInDialog) await card.click();
 	await page.waitForTimeout(choosingMs);
 	// A card with two runs lists the lab's default last.
-	const cardButton = card.getByRole("button", { name: /^(Start (?!both)|Play the scenario of |Watch the outage: )/ }).last();
+	const cardButton = card
+		.getByRole("button", { name: /^(Start (?!both)|Play the scenario of |Watch the outage: )/ })
+		.last();
 	await (isInDialog ? driver.button("Start") : cardButton).click();
 }
 
