@@ -48,6 +48,7 @@ const equivalentVersions: { readonly [version: string]: string } = {
 	"0.4.0": "0.3.0",
 	"0.5.0": "0.3.0",
 	"0.6.0": "0.3.0",
+	"0.7.0": "0.3.0",
 };
 
 /**
