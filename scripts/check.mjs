@@ -19,7 +19,7 @@ const unbuiltProjects = ["pure", "web", "web-isolated"];
 const modes = {
 	unit: { tier: "unit", hasStaticChecks: true },
 	fast: { tier: "fast", hasStaticChecks: true },
-	gate: { tier: "slow", hasStaticChecks: false, shards: ["gate-browser", "gate-node"] },
+	gate: { tier: "slow", hasStaticChecks: false, shards: ["gate-browser", "gate-node", "gate-desktop"] },
 	slow: { tier: "slow", hasStaticChecks: false },
 	full: { tier: "all", hasStaticChecks: true },
 	deep: { tier: "deep", hasStaticChecks: false },

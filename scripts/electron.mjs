@@ -40,6 +40,21 @@ function installedBinary(folder) {
 	return program !== null && existsSync(program) ? program : null;
 }
 
+/** @returns {string | null} root of the `electron` package; null without the development dependencies */
+function findPackageFolder() {
+	try {
+		return dirname(createRequire(import.meta.url).resolve("electron/package.json"));
+	} catch {
+		return null;
+	}
+}
+
+/** @returns {string | null} path of the Electron binary, if it needs no download */
+export function findElectronBinary() {
+	const folder = findPackageFolder();
+	return folder === null ? null : installedBinary(folder);
+}
+
 /** The conventional exit code after SIGINT. */
 export const exitInterrupted = 130;
 
@@ -86,12 +101,8 @@ function runChild(program, args, options, requestQuit = (child, signal) => void 
 
 /** @returns {Promise<string | null>} path of the Electron binary, downloaded if necessary; null if unavailable */
 export async function electronBinary() {
-	let folder;
-	try {
-		folder = dirname(createRequire(import.meta.url).resolve("electron/package.json"));
-	} catch {
-		return null; // development dependencies are not installed
-	}
+	const folder = findPackageFolder();
+	if (folder === null) return null;
 	const program = installedBinary(folder);
 	if (program !== null || process.env.ELECTRON_SKIP_BINARY_DOWNLOAD) return program;
 	process.stderr.write("quorate: fetching Electron's program; ELECTRON_SKIP_BINARY_DOWNLOAD=1 does without it\n");

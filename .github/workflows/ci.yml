@@ -53,6 +53,7 @@ jobs:
           - fast
           - gate-browser
           - gate-node
+          - gate-desktop
           - other-programs
           - packages
           - lessons

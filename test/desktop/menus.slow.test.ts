@@ -1,47 +1,32 @@
 /** Every application item of the desktop menu performs its action in the front window. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
-import type { Browser, Page } from "playwright-core";
+import { writeFileSync } from "node:fs";
+import { dirname } from "node:path";
+import type { Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
-import { menuActions } from "../../../src/application/contract/pushes.ts";
-import { openBrowser } from "../../support/browser.ts";
-import { quorate } from "../../support/cli-process.ts";
-import { DesktopStandIn } from "../../support/electron-double/desktop.ts";
-import { resetWindow } from "./suite-window-fixture.ts";
-import { WindowDriver } from "./window-driver.ts";
+import { menuActions } from "../../src/application/contract/pushes.ts";
+import { resetWindow } from "../browser/e2e/suite-window-fixture.ts";
+import { record } from "../support/command-line.ts";
+import { Computer } from "../support/desktop/computer.ts";
+import type { DesktopApp } from "../support/desktop/desktop-app.ts";
 
-const folder = mkdtempSync(join(tmpdir(), "quorate-menus-"));
-const sessionPath = join(folder, "homework.quorate");
-const nonSessionPath = join(folder, "essay.quorate");
-let browser: Browser;
-let desktop: DesktopStandIn;
+let computer: Computer;
+let desktop: DesktopApp;
 let page: Page;
-let driver: WindowDriver;
+let sessionPath: string;
 
 beforeAll(async () => {
-	writeFileSync(nonSessionPath, "My holidays");
-	await quorate(["run", "ping", "--save", sessionPath, "--speed", "max"]);
-	browser = await openBrowser();
-	mkdirSync(join(folder, "library"));
-	desktop = await DesktopStandIn.open({
-		browser,
-		folder: join(folder, "electron"),
-		libraryFolder: join(folder, "library"),
-	});
-	driver = new WindowDriver(await desktop.focusedPage(0));
-	page = driver.page;
+	computer = await Computer.create();
+	sessionPath = computer.file("homework.quorate");
+	await record(sessionPath, ["ping"]);
+	desktop = await computer.start();
+	page = desktop.page;
 	await page.locator(".card").first().waitFor();
 });
 beforeEach(async () => {
-	await resetWindow({ page, reload: () => desktop.reload() });
+	await resetWindow({ page, reload: async () => void (await page.reload()) });
 	await page.locator(".card").first().waitFor();
 });
-afterAll(async () => {
-	await desktop.close();
-	await browser.close();
-	rmSync(folder, { recursive: true, force: true });
-});
+afterAll(() => computer.dispose());
 
 const dialog = (name: string) => page.getByRole("dialog", { name, exact: true });
 const closeDialog = async (name: string): Promise<void> => {
@@ -117,7 +102,7 @@ const menuCases: {
 };
 
 async function openSession(): Promise<void> {
-	desktop.answer("open", sessionPath);
+	await desktop.answerOpen(sessionPath);
 	await desktop.clickMenu(...menuCases.open.labels);
 	await menuCases.open.waitForEffect();
 }
@@ -126,29 +111,50 @@ test.each(Object.entries(menuCases))(
 	"the menu item for the %s action takes effect in the window",
 	async (action, { labels, needsRun, waitForEffect }) => {
 		if (needsRun) await openSession();
-		if (action === "open") desktop.answer("open", sessionPath);
+		if (action === "open") await desktop.answerOpen(sessionPath);
 		await desktop.clickMenu(...labels);
 		await waitForEffect();
-		expect(driver.pageErrors).toEqual([]);
+		expect(desktop.driver.pageErrors).toEqual([]);
 	},
 );
 
 test("File > Open shows no error when cancelled, and one error for a file that is not a session", async () => {
+	const nonSessionPath = computer.file("essay.quorate");
+	writeFileSync(nonSessionPath, "My holidays");
 	const dialogCount = desktop.dialogs.length;
 	await desktop.clickMenu("File", "Open…");
 	await expect.poll(() => desktop.dialogs.length).toBe(dialogCount + 1);
-	desktop.answer("open", nonSessionPath);
+	await desktop.answerOpen(nonSessionPath);
 	await desktop.clickMenu("File", "Open…");
 	await page.locator(".notice.fault").waitFor();
 	expect(await page.locator(".notice.fault").count()).toBe(1);
 	expect(await page.locator(".card").count()).toBeGreaterThan(0);
 	await desktop.clickMenu("File", "Open…");
-	await expect.poll(() => desktop.dialogs[dialogCount + 2]).toMatchObject({ defaultPath: dirname(nonSessionPath) });
+	await expect
+		.poll(() => desktop.dialogs[dialogCount + 2]?.options)
+		.toMatchObject({ defaultPath: dirname(nonSessionPath) });
 });
 
 test("the menu has exactly one item per action", async () => {
 	expect(Object.keys(menuCases).sort()).toEqual([...menuActions].sort());
-	const { menu } = await desktop.state();
-	const appItems = menu.filter((line) => /…|Quorate Help|Verify|Undo in|Light|Keyboard|About/.test(line));
-	expect(appItems).toHaveLength(menuActions.length);
+	const paths = (await desktop.menu()).map(({ path }) => path);
+	for (const { labels } of Object.values(menuCases)) {
+		expect(paths.filter((path) => path === labels.join(" > "))).toHaveLength(1);
+	}
+});
+
+test("an accelerator on the real keyboard runs its menu item", async () => {
+	await desktop.answerOpen(sessionPath);
+	await computer.pressKeys("ctrl+o");
+	await menuCases.open.waitForEffect();
+});
+
+test("the About button of the shortcuts dialog shows the version and the licences", async () => {
+	await desktop.clickMenu(...menuCases.shortcuts.labels);
+	await page.getByRole("button", { name: "About Quorate" }).click();
+	const about = await page
+		.locator(".notice", { hasText: /^Quorate \d/ })
+		.first()
+		.textContent();
+	expect(about).toMatch(/engine \d+\. MIT licence\..*THIRD-PARTY-NOTICES/);
 });
