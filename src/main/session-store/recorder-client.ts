@@ -62,6 +62,7 @@ export class RecorderClient implements SessionRecorder {
 	#buffer = new Int32Array(0);
 	#usedWords = 0;
 	#lastSentMs = 0;
+	#sentNotes = 0;
 	#path: string;
 	/** Result of the last `moveTo`. */
 	#moveResult: { readonly error: QuorateError | null } | null = null;
@@ -111,6 +112,10 @@ export class RecorderClient implements SessionRecorder {
 		return Number(Atomics.load(this.#controlCounters, control.committedEvents / 2));
 	}
 
+	get hasQueuedNotes(): boolean {
+		return this.failure === null && Atomics.load(this.#controlWords, control.committedNotes) < this.#sentNotes;
+	}
+
 	onBlock(block: LogBlock): void {
 		if (this.failure !== null || this.#isClosed) return;
 		const selection = this.#selector.select(block);
@@ -131,6 +136,7 @@ export class RecorderClient implements SessionRecorder {
 
 	onNote(note: NoteChange): void {
 		if (this.failure !== null || this.#isClosed) return;
+		this.#sentNotes++;
 		this.#add({ kind: "note", note }, (note.text.length + (note.newText?.length ?? 0)) * 2);
 	}
 

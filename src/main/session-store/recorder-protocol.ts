@@ -21,6 +21,8 @@ export const control = {
 	committedEvents: 4,
 	/** The file's detail level, as an index into `sessionDetails`. */
 	detail: 6,
+	/** The number of note changes that are committed. */
+	committedNotes: 7,
 	/** Size of the block. */
 	words: 8,
 } as const;

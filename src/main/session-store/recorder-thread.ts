@@ -47,6 +47,7 @@ const { target, control: shared, port } = await receiveInit(parentPort);
 const controlWords = new Int32Array(shared);
 const controlCounters = new BigInt64Array(shared);
 let job: RecordingJob | undefined;
+let writtenNotes = 0;
 
 function post(message: FromRecorder, transfer: ArrayBuffer[] = []): void {
 	port.postMessage(message, transfer);
@@ -72,6 +73,7 @@ function fail(error: unknown): void {
 function publishCommitted(recording: RecordingJob): void {
 	const committedEvents = recording.committedEvents;
 	if (committedEvents > 0) Atomics.store(controlCounters, control.committedEvents / 2, BigInt(committedEvents));
+	if (recording.writer.isCommitted) Atomics.store(controlWords, control.committedNotes, writtenNotes);
 }
 
 function writeBatch(recording: RecordingJob, { items, buffer, nextAction, end }: RecorderBatch): void {
@@ -83,6 +85,7 @@ function writeBatch(recording: RecordingJob, { items, buffer, nextAction, end }:
 		}
 		if (item.kind === "note") {
 			recording.note(item.note);
+			writtenNotes++;
 			continue;
 		}
 		const { input, firstWord, wordCount, storedCount, prefixed } = item;

@@ -86,6 +86,8 @@ export interface SessionRecorder extends LogSink {
 	readonly failure: QuorateError | null;
 	/** Event count as of the last commit. */
 	readonly committedEvents: number;
+	/** Whether another thread has yet to commit a note. Absent in a recorder that commits synchronously. */
+	readonly hasQueuedNotes?: boolean;
 	/** Commits and closes the file, and blocks until that is done. Errors are stored in `failure`. */
 	close(end?: RecordingEnd): void;
 }

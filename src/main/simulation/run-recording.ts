@@ -98,7 +98,7 @@ export class RunRecording {
 		return this.#flushRequests.length > 0;
 	}
 
-	/** Posts `flushed` once all events so far are committed. */
+	/** Posts `flushed` once all events and notes so far are committed. */
 	requestFlush(id: number, kernel: Kernel, nowMs: number): void {
 		this.#flushRequests.push({ id, events: kernel.log.eventCount, atUs: kernel.nowUs });
 		this.serveFlushRequests(kernel, nowMs);
@@ -107,8 +107,9 @@ export class RunRecording {
 	/** Acknowledges satisfied flush requests and flushes for the rest, with at most one commit in progress. */
 	serveFlushRequests(kernel: Kernel, nowMs: number): void {
 		const { committedEvents } = this;
+		const hasQueuedNotes = this.#recorder?.hasQueuedNotes === true;
 		const isCommitted = ({ events }: { readonly events: number }): boolean =>
-			this.#recorder === null || events <= committedEvents;
+			this.#recorder === null || (events <= committedEvents && !hasQueuedNotes);
 		for (const { id, atUs } of this.#flushRequests.filter(isCommitted))
 			this.#dependencies.post({ kind: "flushed", id, committedEvents, atUs });
 		this.#flushRequests = this.#flushRequests.filter((request) => !isCommitted(request));
