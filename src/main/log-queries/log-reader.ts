@@ -48,6 +48,7 @@ import { copySession } from "../session-store/copy.ts";
 import type { LogLocation, OpenLog } from "../session-store/log-location.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
 import { recoverSession } from "../session-store/recover-session.ts";
+import { readRevision } from "../session-store/revision.ts";
 import { SessionWriter } from "../session-store/writer.ts";
 import type { RunTask } from "../simulation/cluster-protocol.ts";
 import { runCouplingBenchmark } from "../threads/coupling/coupling-benchmark.ts";
@@ -374,10 +375,8 @@ export class LogReader {
 			await copySession(path, target);
 			return null;
 		},
-		check: ({ path, name = path }) => {
-			withFileName(name, () => openSession(path, { damaged: "prefix", depth: "full" }).close());
-			return null;
-		},
+		check: ({ path, name = path }) => withFileName(name, () => withSession(path, "full", readRevision)),
+		revision: ({ path }) => withSession(path, "structure", readRevision),
 		handIn: ({ path, name }) => withFileName(name, () => readHandInBackup(path)),
 		verify: ({ path, branch }, { onProgress }) => verifySession(path, { branch, registry: this.#registry, onProgress }),
 		shownRun: ({ location, question }) => shownRunOf(this.#logs.open(location), question),

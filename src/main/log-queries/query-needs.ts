@@ -60,6 +60,7 @@ export const queryNeeds: { readonly [Name in QueryName]: TaskDeclaration<QueryPa
 	prepareRerun: withFiles,
 	savedBatch: withFiles,
 	scenario: withFiles,
+	revision: withFiles,
 	settle: withFiles,
 	shownRun: withFiles,
 	summary: withFiles,

@@ -29,6 +29,7 @@ import type { ExecutorOverrides, LabOptions } from "../run/options.ts";
 import type { BranchOptions } from "../run/session-fork.ts";
 import type { Rerun } from "../run/session-rerun.ts";
 import type { LogLocation } from "../session-store/log-location.ts";
+import type { SessionRevision } from "../session-store/revision.ts";
 import type { NodeContents, RunTask } from "../simulation/cluster-protocol.ts";
 import type { ProgressListener } from "../threads/worker-protocol.ts";
 import type { StoredLab, UserLabResult } from "./labs.ts";
@@ -194,7 +195,12 @@ interface OtherQueries {
 		readonly result: null;
 	};
 	/** Runs the full integrity check on a file. Errors use `name` instead of the path, which may be a temporary one. */
-	readonly check: { readonly params: { readonly path: string; readonly name?: string }; readonly result: null };
+	readonly check: {
+		readonly params: { readonly path: string; readonly name?: string };
+		readonly result: SessionRevision;
+	};
+	/** Like `check`, but does not read the events. */
+	readonly revision: { readonly params: { readonly path: string }; readonly result: SessionRevision };
 	readonly handIn: {
 		readonly params: { readonly path: string; readonly name: string };
 		readonly result: ReturnType<typeof readHandInBackup>;

@@ -35,6 +35,7 @@ import {
 	partRecords,
 	runCount,
 	storedBranch,
+	storedSeal,
 } from "./rows.ts";
 import { applicationId, isKnownFormat, matchesFormat, type SchemaRow, sessionFormatLimit } from "./schema.ts";
 import { type BranchRow, computeBlockSeal, computeCommandSeal, computeRootSeal, computeSessionSeal } from "./seal.ts";
@@ -479,6 +480,6 @@ function isSealValid(
 		branches: runIndex === run ? [...branches.values()].map(({ row }) => row) : allBranches(database, runIndex),
 	}));
 	const seal = computeSessionSeal(runs, annotationsDigest(database, formatVersion), formatVersion);
-	const value = database.prepare("SELECT value FROM seal WHERE id = 0").get()?.value;
-	return value instanceof Uint8Array && sameBytes(value, seal);
+	const value = storedSeal(database);
+	return value !== null && sameBytes(value, seal);
 }

@@ -38,7 +38,7 @@ import { type CopiedAnnotations, copyRun } from "./copy-run.ts";
 import { type EventQuery, EventScanner, type StoredBlock } from "./event-scanner.ts";
 import { type CheckDepth, type CheckedSession, checkAppended, checkSession } from "./integrity-check.ts";
 import { insertModules, separateModules } from "./modules.ts";
-import { commandRow, storedBranch } from "./rows.ts";
+import { commandRow, storedBranch, storedSeal } from "./rows.ts";
 import { damageProblem, translateError } from "./session-errors.ts";
 import { checkedPath } from "./session-path.ts";
 import { BranchMessageTypes, type StoredEvent } from "./stored-event.ts";
@@ -130,6 +130,16 @@ export class Session {
 			name,
 			head,
 		}));
+	}
+
+	/** The format of the file, which may be newer than that of this run's header. */
+	get formatVersion(): number {
+		return this.#checked.formatVersion;
+	}
+
+	/** The hash over all runs and annotations of the file. Null for a damaged file, whose seal proves nothing. */
+	readSeal(): Uint8Array | null {
+		return this.damage === null ? this.#read(() => storedSeal(this.#database)) : null;
 	}
 
 	get runCount(): number {

@@ -279,3 +279,8 @@ export function commandRow(database: Database, branch: number, afterSequence: nu
 		return `the command after number ${afterSequence} has no origin`;
 	return { sequence, atUs, origin: origin as CommandOrigin, line, seal };
 }
+
+export function storedSeal(database: Database): Uint8Array | null {
+	const value = database.prepare("SELECT value FROM seal WHERE id = 0").get()?.value;
+	return value instanceof Uint8Array ? value : null;
+}
