@@ -64,7 +64,7 @@ export async function measure(
 		host: {
 			name: "web",
 			appVersion: "0.0.0",
-			saveFile: async () => ({ kind: "cancelled" }),
+			download: async () => ({ kind: "cancelled" }),
 		},
 		libraryFolder,
 		executor,

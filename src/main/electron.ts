@@ -55,6 +55,8 @@ function startApp(): void {
 
 installSandbox();
 registerPageScheme();
+// Quorate needs no proxy, and looking for one can use the network.
+app.commandLine.appendSwitch("no-proxy-server");
 // The AppImage passes this switch where the system forbids Chromium's sandbox, as Ubuntu 24.04 does. `enableSandbox`
 // would remove it, and no page could start (Electron, `App::EnableSandbox` in electron_api_app.cc).
 if (!app.commandLine.hasSwitch("no-sandbox")) app.enableSandbox();

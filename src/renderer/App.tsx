@@ -9,7 +9,6 @@ import { CreateAssignmentDialog } from "./features/assignments/CreateAssignmentD
 import { ConnectionLostScreen } from "./features/connection-lost/ConnectionLostScreen.tsx";
 import { CourseScreen } from "./features/course/CourseScreen.tsx";
 import { Courses } from "./features/course/Courses.tsx";
-import { runWindowAction } from "./features/explore/actions/window-actions.ts";
 import { CommandPalette } from "./features/explore/CommandPalette.tsx";
 import { ExploreScreen } from "./features/explore/ExploreScreen.tsx";
 import { ExportDialog } from "./features/explore/export/ExportDialog.tsx";
@@ -59,7 +58,6 @@ export function App({ app }: { readonly app: AppController }): ReactElement {
 		return () => window.removeEventListener("keydown", onKey);
 	}, [app, connection]);
 	useEffect(() => watchFocus(), []);
-	useEffect(() => app.onMenu((action) => void runWindowAction(app, action)), [app]);
 	if (connection === "connecting") return <Splash />;
 	if (connection === "lost") return <ConnectionLostScreen app={app} />;
 	return (

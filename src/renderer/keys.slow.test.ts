@@ -95,7 +95,8 @@ function press(
 	});
 	let isHandled = false;
 	const event = {
-		key,
+		key: key.replace("⇧", ""),
+		shiftKey: key.startsWith("⇧"),
 		ctrlKey: isCtrl,
 		altKey: false,
 		metaKey: isCmd,

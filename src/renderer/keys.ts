@@ -1,10 +1,10 @@
 /**
  * Dispatches keyboard shortcuts to window actions. Shortcuts match the typed character; those without Ctrl are ignored
- * in text fields. Cmd counts as Ctrl.
+ * in text fields, and so are Undo and Redo. Cmd counts as Ctrl.
  */
 import { type WindowActionId, windowActions } from "../application/contract/window-actions.ts";
 import type { AppController } from "./app/app-controller.ts";
-import { runWindowAction } from "./features/explore/actions/window-actions.ts";
+import { isWindowActionAvailable, runWindowAction } from "./features/explore/actions/window-actions.ts";
 import { pageDirections, pageStepOf } from "./parts/page-keys.ts";
 
 /** Shortcut labels that differ from `KeyboardEvent.key`. */
@@ -19,11 +19,20 @@ const ctrlPrefix = "Ctrl ";
 
 /** Actions by `KeyboardEvent.key`. */
 const actionByKey = new Map<string, WindowActionId>();
+/** By lower-case letter, after `⇧` with Shift. */
 const actionByCtrlKey = new Map<string, WindowActionId>();
 for (const action of windowActions)
 	for (const key of "keys" in action ? action.keys : [])
 		if (key.startsWith(ctrlPrefix)) actionByCtrlKey.set(key.slice(ctrlPrefix.length).toLowerCase(), action.id);
 		else actionByKey.set(eventKeyByLabel[key] ?? key, action.id);
+
+const inputsWithoutText = ["button", "checkbox", "color", "file", "radio", "range", "reset", "submit"];
+
+export function isTextField(target: EventTarget | null): boolean {
+	if (!(target instanceof HTMLElement)) return false;
+	if (target.tagName === "INPUT") return !inputsWithoutText.includes((target as HTMLInputElement).type);
+	return target.isContentEditable || target.tagName === "TEXTAREA";
+}
 
 function isTyping(target: EventTarget | null): boolean {
 	return (
@@ -79,6 +88,16 @@ export function onWindowKey(app: AppController, event: KeyboardEvent): void {
 			pressesButton(target, key))
 	)
 		return;
-	const action = (hasCtrl ? actionByCtrlKey : actionByKey).get(key);
+	const action = hasCtrl
+		? actionByCtrlKey.get(`${event.shiftKey ? "⇧" : ""}${key.toLowerCase()}`)
+		: actionByKey.get(key);
+	if (hasCtrl && (action === "undo" || action === "redo")) {
+		if (isTextField(target)) return;
+		// A held key would make a branch for each command.
+		if (event.repeat && isWindowActionAvailable(app, action)) {
+			event.preventDefault();
+			return;
+		}
+	}
 	if (action !== undefined && runWindowAction(app, action)) event.preventDefault();
 }

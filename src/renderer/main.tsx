@@ -8,8 +8,11 @@ import { createRoot } from "react-dom/client";
 import { App } from "./App.tsx";
 import { AppController } from "./app/app-controller.ts";
 import { requestPersistentStorage } from "./app/browser-storage.ts";
+import { keepNoteDrafts } from "./app/crash-recovery.ts";
 import { watchPlatform } from "./app/platform.ts";
 import { performSelfTestStep } from "./app/self-test.ts";
+import { isDesktop } from "./connection/transport.ts";
+import { connectDesktopMenus } from "./desktop-menus.ts";
 import { loadFonts } from "./drawing/load-fonts.ts";
 import { guardUnsavedWork } from "./features/connection-lost/unsaved-work.ts";
 import { UnexpectedError } from "./parts/UnexpectedError.tsx";
@@ -49,6 +52,10 @@ window.addEventListener("unhandledrejection", ({ reason }) => (app.state.current
 app.client.on("selfTest", ({ step }) => void performSelfTestStep(app, step));
 app.client.on("openFile", (opened) => void showOpenedFile(app, opened));
 guardUnsavedWork(app);
+if (isDesktop()) {
+	connectDesktopMenus(app);
+	keepNoteDrafts(app.noteDrafts);
+}
 watchPlatform(app);
 removeStaleNotices(app.store, window);
 if (window.quorate?.host === "page") {

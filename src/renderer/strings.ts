@@ -22,6 +22,7 @@ import { inspectionStrings } from "./features/explore/strings/inspection.ts";
 import { labStrings } from "./features/explore/strings/lab.ts";
 import { noteChangeStrings } from "./features/explore/strings/note-changes.ts";
 import { overviewStrings } from "./features/explore/strings/overview.ts";
+import { sessionFileStrings } from "./features/explore/strings/session-file.ts";
 import { helpStrings } from "./features/help/strings.ts";
 import { learnerStrings } from "./features/learners/strings.ts";
 import { lessonEditorStrings } from "./features/lesson-editor/strings.ts";
@@ -52,6 +53,7 @@ export const strings = {
 	...parameterStrings,
 	...ownLabStrings,
 	...unsavedWorkStrings,
+	...sessionFileStrings,
 	...windowStrings,
 	...hostStrings,
 	...startPageStrings,

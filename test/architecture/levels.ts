@@ -51,7 +51,8 @@ const mainLevels: Levels = [
 	["batch"],
 	["assignment", "course", "lesson-export", "maelstrom"],
 	["log-queries", "marking"],
-	["lab-service/connection", "lab-service/transfers"],
+	["lab-service/connection"],
+	["lab-service/transfers"],
 	["lab-service/jobs", "lab-service/library"],
 	["lab-service/progress", "lab-service/runs"],
 	["lab-service/batches", "lab-service/course", "lab-service/editor", "lab-service/marking", "lab-service/sessions"],
@@ -96,7 +97,7 @@ const rendererLevels: Levels = [
 		"features/teacher",
 	],
 	["features/course", "features/lesson-editor"],
-	["App.tsx"],
+	["App.tsx", "desktop-menus.ts"],
 	["main.tsx"],
 ];
 

@@ -202,7 +202,7 @@ describe("window connections", () => {
 });
 
 test("an internal error is logged with its stack, and the window is given the log's path", async () => {
-	const brokenLab = testLab(undefined, { saveFile: () => Promise.reject(new TypeError("the dialog is undefined")) });
+	const brokenLab = testLab(undefined, { download: () => Promise.reject(new TypeError("the dialog is undefined")) });
 	const window = brokenLab.connectClient();
 	const { ticket } = await window.call("files.store", {
 		name: "a.txt",

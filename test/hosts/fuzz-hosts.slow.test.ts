@@ -19,6 +19,7 @@ import { errorCodes } from "../../src/shared/errors.ts";
 import { isDeep } from "../support/depth.ts";
 import { type HostileFrame, hostileFrames } from "../support/hostile-frames.ts";
 import { startRequest, testLab } from "../support/lab-window.ts";
+import { ScriptedDialogs } from "../support/scripted-dialogs.ts";
 import { connectClient } from "../support/web-host-process.ts";
 
 const electron = vi.hoisted(() => ({ ipcMain: null as EventEmitter | null }));
@@ -200,18 +201,19 @@ class FakeContents extends EventEmitter {
 	}
 }
 
+const pageListener = { onFileDropped: (): void => {}, onStateChange: (): void => {} };
+
 test("the Electron host survives hostile IPC messages", async () => {
 	const lab = testLab(join(folder, "library"), {
 		name: "electron",
-		showOpenDialog: async () => null,
-		saveFile: async () => ({ kind: "cancelled" }),
+		desktop: new ScriptedDialogs(),
 	});
 	try {
 		const client = lab.connectClient();
 		await client.welcome;
 		const run = await startRuns(client);
 		const { ElectronWindows } = await import("../../src/main/window/electron-windows.ts");
-		const windows = new ElectronWindows(lab.service, (url) => url === "app://quorate/");
+		const windows = new ElectronWindows(lab.service, (url) => url === "app://quorate/", pageListener);
 		let windowCount = 0;
 		const responseCounts = await sendAll(hostileFrames({ seed: seed + 1, count: frameCount }), async (onFrame) => {
 			const contents = new FakeContents(++windowCount, onFrame);
@@ -220,6 +222,7 @@ test("the Electron host survives hostile IPC messages", async () => {
 			for (const content of ["hello", 5, null, { kind: "call" }, [1], new ArrayBuffer(8), Number.NaN]) {
 				contents.sendFromPage("quorate:frame", content);
 				contents.sendFromPage("quorate:taken", content);
+				contents.sendFromPage("quorate:unsaved-work", content);
 			}
 			return {
 				send: (bytes) => contents.sendFromPage("quorate:frame", bytes),
@@ -240,7 +243,7 @@ test("reloading a page in Electron resets its connection and subscriptions", asy
 		await client.welcome;
 		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true }));
 		const { ElectronWindows } = await import("../../src/main/window/electron-windows.ts");
-		const windows = new ElectronWindows(lab.service, () => true);
+		const windows = new ElectronWindows(lab.service, () => true, pageListener);
 		const received: LabFrame[] = [];
 		let wake = (): void => {};
 		const contents = new FakeContents(1, (frame) => {

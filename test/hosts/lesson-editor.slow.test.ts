@@ -1,4 +1,5 @@
 /** The lesson editor's calls, against a library on disk. */
+
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { unzipSync } from "fflate/browser";
@@ -6,6 +7,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import type { LabClient } from "../../src/application/contract/client.ts";
 import { lessonsFolder } from "../../src/main/run/lesson-catalog.ts";
 import { type TestLab, testLab } from "../support/lab-window.ts";
+import { ScriptedDialogs } from "../support/scripted-dialogs.ts";
 import { shareLab } from "../support/shared-lab.ts";
 
 let client: LabClient;
@@ -108,7 +110,10 @@ test("a draft of format 1 opens with its files, and two writers both keep theirs
 });
 
 test("the host's dialog opens a lesson with its files, unless answers are off", async () => {
-	const lab = testLab(undefined, { showOpenDialog: async () => join(lessonsFolder(), "raft", "lesson.md") });
+	const dialogs = new ScriptedDialogs();
+	const path = join(lessonsFolder(), "raft", "lesson.md");
+	dialogs.paths.push(path, path);
+	const lab = testLab(undefined, { desktop: dialogs });
 	onTestFinished(() => lab.close());
 	const desktop = lab.connectClient();
 	await desktop.welcome;

@@ -61,7 +61,9 @@ export function testLab(
 		host: {
 			name: "web",
 			appVersion: "0.0.0",
-			saveFile: async ({ ticket }) => ({ kind: "download", url: `/files/${ticket}` }),
+			...(capabilities.desktop === undefined && {
+				download: async ({ ticket }) => ({ kind: "download", url: `/files/${ticket}` }),
+			}),
 			...capabilities,
 		},
 		libraryFolder: folder,

@@ -77,6 +77,8 @@ const savedWork = [
 	"test/hosts/cli/sweep.slow.test.ts",
 	"test/hosts/cli/terminal-closed.slow.test.ts",
 	"test/hosts/disk-full.slow.test.ts",
+	"test/hosts/documents/file-saver.slow.test.ts",
+	"test/hosts/documents/session-documents.slow.test.ts",
 	"test/hosts/editor-killed.slow.test.ts",
 	"test/hosts/error-handling.slow.test.ts",
 	"test/hosts/exports/cancellation.slow.test.ts",

@@ -34,6 +34,7 @@ import { assignmentCalls } from "./assignment-calls.ts";
 import { batchCalls } from "./batch-calls.ts";
 import { causeCalls } from "./cause-calls.ts";
 import { courseCalls } from "./course-calls.ts";
+import { desktopCalls, filePath } from "./desktop-calls.ts";
 import { editorCalls, guideCharsMax } from "./editor-calls.ts";
 import { lessonCalls } from "./lesson-calls.ts";
 import { branchView, jobView, labDescription, labSummary, noteView, sessionView } from "./library-views.ts";
@@ -44,7 +45,7 @@ import { progressCalls } from "./progress-calls.ts";
 import { selfTestCalls } from "./self-test.ts";
 import { detail, messageShapes, messageType, plan, runView, speed } from "./views.ts";
 
-export const contractVersion = 6;
+export const contractVersion = 7;
 
 /** Long enough to name every node of a large cluster. */
 const commandLine = z.string().min(1).max(65_536);
@@ -63,9 +64,16 @@ const waitFor = z.discriminatedUnion("kind", [
 	z.strictObject({ kind: z.literal("event"), event: kind, node: text(63).nullable() }),
 ]);
 
+const saveOutcome = z.discriminatedUnion("kind", [
+	z.strictObject({ kind: z.literal("saved"), name: text(4_096), path: filePath }),
+	z.strictObject({ kind: z.literal("cancelled") }),
+	// `url` is null if the host has started the download itself.
+	z.strictObject({ kind: z.literal("download"), url: text(1_024).nullable() }),
+]);
+
 export const errorStackCharsMax = 16_384;
 export const uploadPartBytesMax = 1_048_576;
-const uploadBytesMax = 4_294_967_296;
+export const uploadBytesMax = 4_294_967_296;
 
 export const calls = {
 	// --- labs
@@ -273,6 +281,7 @@ export const calls = {
 	...batchCalls,
 	...causeCalls,
 	...selfTestCalls,
+	...desktopCalls,
 
 	// --- nodes
 	/**
@@ -437,14 +446,22 @@ export const calls = {
 
 	// --- file transfers
 	/** Delivers a generated file: the desktop shows a save dialog, a browser gets a download URL. */
-	"files.save": {
-		request: z.strictObject({ ticket }),
-		reply: z.discriminatedUnion("kind", [
-			z.strictObject({ kind: z.literal("saved"), name: text(4_096) }),
-			z.strictObject({ kind: z.literal("cancelled") }),
-			// `url` is null if the host has started the download itself.
-			z.strictObject({ kind: z.literal("download"), url: text(1_024).nullable() }),
-		]),
+	"files.save": { request: z.strictObject({ ticket }), reply: saveOutcome },
+	/** Writes a session to its file, on the desktop. Shows the save dialog if it has none that may be replaced. */
+	"files.saveSession": { request: z.strictObject({ session: sessionId, isSaveAs: z.boolean() }), reply: saveOutcome },
+	/** The file that a session was opened from or saved to, if any, and whether the session has changed since. */
+	"files.ofSession": {
+		request: z.strictObject({ session: sessionId }),
+		reply: z.strictObject({
+			file: z
+				.strictObject({
+					name: text(255),
+					hasUnsavedChanges: z.boolean(),
+					/** The session is recorded into this very file, so it never has unsaved changes. */
+					isLibraryFile: z.boolean(),
+				})
+				.nullable(),
+		}),
 	},
 	/** A ticket for a copy of the session file. A session that is being recorded is copied up to its current position. */
 	"files.session": {
@@ -471,7 +488,7 @@ export const calls = {
 		request: z.strictObject({ upload: uploadId, part: bytes(uploadPartBytesMax) }),
 		reply: z.strictObject({ received: count }),
 	},
-	/** Validates the file and adds it to the library. */
+	/** Validates the file and adds it to the library, unless it was opened before. */
 	"uploads.end": { request: z.strictObject({ upload: uploadId }), reply: z.strictObject({ session: sessionId }) },
 	"uploads.abort": { request: z.strictObject({ upload: uploadId }), reply: emptyObject },
 } as const satisfies { readonly [call: string]: { readonly request: z.ZodType; readonly reply: z.ZodType } };

@@ -17,13 +17,10 @@ import { openedFile } from "./opened-file.ts";
 import { ownLabView } from "./own-lab-calls.ts";
 import { windowTestSteps } from "./self-test.ts";
 import { errorView, lineView, runView, speed, stateView } from "./views.ts";
-import { menuEntries } from "./window-actions.ts";
+import { menuActions } from "./window-actions.ts";
 
 /** Minimum interval between two status pushes of a run. */
 export const statusIntervalMs = 50;
-
-/** Action ids of the desktop menus. */
-export const menuActions = menuEntries.map(({ id }) => id);
 
 export const pushes = {
 	/** State of a watched live run, at most every `statusIntervalMs`. Late updates are dropped. */

@@ -11,8 +11,8 @@ export interface MenuEntry {
 	readonly title: string;
 	/** In Electron's accelerator syntax. */
 	readonly accelerator?: string;
-	/** Overrides `accelerator` on macOS. */
-	readonly macAccelerator?: string;
+	/** Overrides `accelerator` on Windows. */
+	readonly windowsAccelerator?: string;
 }
 
 export interface WindowActionEntry {
@@ -47,12 +47,18 @@ export const windowActions = [
 		id: "undo",
 		text: "Undo in a new branch",
 		group: "time",
-		keys: ["u"],
+		keys: ["u", "Ctrl Z"],
 		needsRun: true,
-		// On macOS, Cmd+Shift+Z is taken by "Redo".
-		menu: { title: "Undo in New Branch", accelerator: "Ctrl+Shift+Z", macAccelerator: "Cmd+Alt+Z" },
+		menu: { title: "Undo", accelerator: "CmdOrCtrl+Z" },
 	},
-	{ id: "redo", text: "Redo", group: "time", keys: ["U"], needsRun: true },
+	{
+		id: "redo",
+		text: "Redo",
+		group: "time",
+		keys: ["U", "Ctrl ⇧Z", "Ctrl Y"],
+		needsRun: true,
+		menu: { title: "Redo", accelerator: "CmdOrCtrl+Shift+Z", windowsAccelerator: "Ctrl+Y" },
+	},
 	{ id: "endRun", text: "End run (the session is kept)", group: "time", keys: ["Q"], needsRun: true },
 
 	{
@@ -144,6 +150,20 @@ export const windowActions = [
 	{ id: "newRun", text: "New run", group: "sessions", menu: { title: "New Run…", accelerator: "CmdOrCtrl+N" } },
 	{ id: "switchMode", text: "Switch between free play and the scenario", group: "sessions", needsRun: true },
 	{ id: "open", text: "Open a file", group: "sessions", menu: { title: "Open…", accelerator: "CmdOrCtrl+O" } },
+	{
+		id: "save",
+		text: "Save this session",
+		group: "sessions",
+		needsRun: true,
+		menu: { title: "Save", accelerator: "CmdOrCtrl+S" },
+	},
+	{
+		id: "saveAs",
+		text: "Save this session as another file",
+		group: "sessions",
+		needsRun: true,
+		menu: { title: "Save As…", accelerator: "CmdOrCtrl+Shift+S" },
+	},
 	{ id: "verify", text: "Verify this session", group: "sessions", needsRun: true, menu: { title: "Verify" } },
 	{ id: "sweep", text: "Sweep seeds and parameters", group: "sessions", needsRun: true },
 	{ id: "findFailure", text: "Find a failure", group: "sessions", needsRun: true },
@@ -167,3 +187,4 @@ export const listKeys: readonly Omit<WindowActionEntry, "id">[] = [
 ];
 
 export const menuEntries = windowActions.filter((action) => "menu" in action);
+export const menuActions = menuEntries.map(({ id }) => id);

@@ -26,7 +26,7 @@ function createHost(post: (message: FromService) => void, isReplay: boolean): Ho
 			console.error(text);
 			return "see the browser's console.";
 		},
-		async saveFile({ path, name, mediaType }) {
+		async download({ path, name, mediaType }) {
 			post({ kind: "download", name, mediaType, bytes: readFileSync(path) });
 			// The browser may block the download, or the user may cancel it.
 			return { kind: "download", url: null };
@@ -40,7 +40,7 @@ async function openReplay(service: LabService, files: FileContents): Promise<voi
 		for (const [name, bytes] of Object.entries(sessions)) {
 			const path = join(tmpdir(), basename(name));
 			writeFileSync(path, bytes);
-			const session = await service.importSession(path);
+			const session = await service.documents.openPath(path);
 			if (position !== undefined)
 				service.library.writeViewFile("position", session, new TextDecoder().decode(position));
 			service.pushFromHost("openFile", { session });

@@ -17,6 +17,7 @@ const otherNames: { readonly [type: string]: readonly string[] } = {
 	jsonl: ["ndjson"],
 	pcapng: ["pcap"],
 	svg: ["xml"],
+	yaml: ["yml"],
 };
 
 export const fileTypeOf = (path: string): string => extname(path).slice(1).toLowerCase();
@@ -39,6 +40,25 @@ export function requireFileType(path: string | undefined, ...extensions: readonl
 	throw new QuorateError("usage", `${path} cannot be written: this output is not a .${given} file`, {
 		advice: `Use a name that ends in ${types.map((type) => `.${type}`).join(" or ")}.`,
 	});
+}
+
+/** With its dot. An assignment and its key have two parts, which keep their names apart. */
+export const fullExtensionOf = (name: string): string =>
+	/\.(?:assignment\.json|key\.json|\w{1,12})$/.exec(name)?.[0] ?? "";
+
+/**
+ * Gives a path that the user typed the extension of the proposed name, unless it has a valid one.
+ * @throws QuorateError `usage` if the path has the extension of another format
+ */
+export function completeExtension(path: string, proposedName: string): string {
+	const type = fileTypeOf(proposedName);
+	if (type === "" || fileTypeOf(path) === type) return path;
+	requireFileType(path, type);
+	if (isKnownType(fileTypeOf(path))) return path;
+	const stem = path.replace(/\.$/, "");
+	const extension = fullExtensionOf(proposedName);
+	const withType = `${stem}.${type}`;
+	return withType.endsWith(extension) ? withType : stem + extension;
 }
 
 /** @throws QuorateError `usage` if a new folder would get the name of a file */

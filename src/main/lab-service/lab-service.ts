@@ -3,7 +3,7 @@
  * calls and pushes updates to the connected windows. Independent of the transport. Must never block its thread.
  */
 
-import { writeFile } from "node:fs/promises";
+import { realpath, writeFile } from "node:fs/promises";
 import { basename } from "node:path";
 import { assignmentLimits } from "../../application/assignment/assignment.ts";
 import type { CallName } from "../../application/contract/calls.ts";
@@ -46,9 +46,11 @@ import { runCalls } from "./runs/run-calls.ts";
 import { pushRunChanges } from "./runs/run-pushes.ts";
 import { Runs } from "./runs/runs.ts";
 import { fileCalls } from "./sessions/file-calls.ts";
+import { FileSaver } from "./sessions/file-saver.ts";
 import { sessionCalls } from "./sessions/session-calls.ts";
+import { SessionDocuments } from "./sessions/session-documents.ts";
 import { FileTransfers } from "./transfers/file-transfers.ts";
-import type { HostCapabilities } from "./transfers/host-capabilities.ts";
+import { type HostCapabilities, requireDesktop } from "./transfers/host-capabilities.ts";
 
 export interface LabServiceOptions {
 	readonly host: HostCapabilities;
@@ -65,6 +67,8 @@ export class LabService {
 	readonly library: Library;
 	readonly files: FileTransfers;
 	readonly errors: ErrorLog;
+	readonly documents: SessionDocuments;
+	readonly #saver: FileSaver;
 	readonly #progress: ProgressService;
 	readonly #assignments: Assignments;
 	readonly #ownLabs = new OwnLabs({
@@ -144,6 +148,15 @@ export class LabService {
 			errors: this.errors,
 			isRecording: (session) => this.#runs.isRecording(session),
 		});
+		const saving = {
+			host,
+			library: this.library,
+			runs: this.#runs,
+			fileReader: this.#fileReader,
+			onChange: (): void => this.#connections.broadcast("library", {}),
+		};
+		this.#saver = new FileSaver(saving);
+		this.documents = new SessionDocuments({ ...saving, files: this.files, saver: this.#saver });
 		this.#editor = new LabEditor({
 			library: this.library,
 			ownLabs: this.#ownLabs,
@@ -184,7 +197,7 @@ export class LabService {
 				appVersion: this.#host.appVersion,
 				engineVersion,
 				host: this.#host.name,
-				hasOpenDialog: this.#host.showOpenDialog !== undefined,
+				hasOpenDialog: this.#host.desktop !== undefined,
 				areAnswersOff: areAnswersOff(),
 				...(this.#host.lacks && { lacks: this.#host.lacks }),
 				windows: this.#connections.all.size,
@@ -220,23 +233,20 @@ export class LabService {
 
 	/** Opens any of Quorate's files that the window can show. @throws QuorateError for other files */
 	async openFile(path: string): Promise<OpenedFile> {
+		const opened = await this.#readFile(path);
+		this.#host.desktop?.onDocumentUsed(path);
+		return opened;
+	}
+
+	async #readFile(path: string): Promise<OpenedFile> {
+		const realPath = await realpath(path).catch(() => path); // the file's reader reports the error
 		// Reading a session of the library here would release the locks of its recorder.
-		const kind = this.library.nameOf(path) === null ? kindToOpen(path) : "session";
-		if (kind === "session") return { session: await this.importSession(path) };
+		const kind = this.library.nameOf(realPath) === null ? kindToOpen(path) : "session";
+		if (kind === "session") return { session: await this.documents.openPath(path) };
 		if (kind === "lab") return { lab: await this.openLab(path) };
 		if (kind === "lesson") return { lesson: await this.#editor.lessons.readFile(path) };
 		const name = basename(path);
 		return { text: { name, content: readTextFile(path, { fileName: name, bytesMax: assignmentLimits.fileBytes }) } };
-	}
-
-	/** Imports a session file into the library, unless it is already there. @returns the session name */
-	async importSession(path: string): Promise<string> {
-		const existingName = this.library.nameOf(path);
-		if (existingName !== null) return existingName;
-		await this.#fileReader.query("check", { path });
-		const session = await this.library.importFile(path, path.split(/[\\/]/).at(-1) ?? "session");
-		this.#connections.broadcast("library", {});
-		return session;
 	}
 
 	/** Opens a local lab file and watches it for changes. */
@@ -268,6 +278,8 @@ export class LabService {
 	/** Stops all runs, jobs and threads, and closes the recordings. */
 	async close(): Promise<void> {
 		for (const connection of this.#connections.all) this.disconnect(connection);
+		await this.documents.idle;
+		await this.#saver.idle;
 		await this.#readyThreads.close();
 		await this.#editor.close();
 		this.#ownLabs.close();
@@ -306,8 +318,10 @@ export class LabService {
 			...logCalls(this.#runs, this.#reader),
 			...sessionCalls({ ...common, summaries: this.#summaries, trashFile: this.#host.trashFile }),
 			...fileCalls({
-				...common,
 				host: this.#host,
+				files: this.files,
+				saver: this.#saver,
+				documents: this.documents,
 				openFile: (path) => this.openFile(path),
 			}),
 			...assignmentCalls({
@@ -334,6 +348,10 @@ export class LabService {
 				libraryFolder: library,
 				onSaveError: (error) => void this.errors.toView(error),
 			}),
+
+			"desktop.setPageState": (...call) => requireDesktop(this.#host).handlers["desktop.setPageState"](...call),
+			"desktop.pickFiles": (...call) => requireDesktop(this.#host).handlers["desktop.pickFiles"](...call),
+			"desktop.showInFolder": (...call) => requireDesktop(this.#host).handlers["desktop.showInFolder"](...call),
 
 			"selfTest.report": ({ outcome }) => emptyReply(this.#onSelfTestReport?.(outcome)),
 			"errors.report": ({ stack }) => ({ advice: this.errors.toView(windowError(stack)).advice }),

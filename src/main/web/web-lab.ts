@@ -35,7 +35,7 @@ export async function openWebLab(options: WebLabOptions = {}): Promise<WebLab> {
 		host: {
 			name: "web",
 			appVersion: programVersion(),
-			saveFile: async ({ ticket }) => ({ kind: "download", url: `/files/${ticket}` }),
+			download: async ({ ticket }) => ({ kind: "download", url: `/files/${ticket}` }),
 		},
 		libraryFolder,
 		...(options.executor === undefined ? {} : { executor: options.executor }),

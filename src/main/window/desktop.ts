@@ -3,43 +3,52 @@
  * thread.
  */
 
-import { join } from "node:path";
-import { app, BrowserWindow, session as electronSession, Menu, shell } from "electron";
+import { basename, join } from "node:path";
+import { app, BrowserWindow, session as electronSession, Menu, nativeTheme, shell } from "electron";
 import type { Push } from "../../application/contract/pushes.ts";
+import type { MenuActionId } from "../../application/contract/window-actions.ts";
+import { fileExtensions } from "../../shared/text/file-kind.ts";
+import { emptyReply } from "../lab-service/connection/call-handlers.ts";
 import { LabService, type LabServiceOptions } from "../lab-service/lab-service.ts";
+import type { DesktopHost } from "../lab-service/transfers/host-capabilities.ts";
 import { guardWorkerHeaps } from "../threads/heap-guard.ts";
 import { DialogFolder } from "./dialog-folder.ts";
-import { saveFile, showOpenDialog } from "./dialogs.ts";
+import { FileDialogs } from "./dialogs.ts";
 import { ElectronWindows } from "./electron-windows.ts";
-import { menuTemplate } from "./menu-template.ts";
+import { enabledItems, menuTemplate } from "./menu-template.ts";
 import { servePage } from "./page-scheme.ts";
+import { PickedFiles } from "./picked-files.ts";
 import { RecentFiles } from "./recent-files.ts";
-import { isOurPage, openWindow, showWindow } from "./window.ts";
+import { isOurPage, openWindow, restrictSession, showWindow, zoomWindow } from "./window.ts";
 
 export class Desktop {
 	readonly service: LabService;
 	readonly #windows: ElectronWindows;
 	#lastFocused: BrowserWindow | null = null;
 	readonly #recent = new RecentFiles(join(app.getPath("userData"), "recent.json"));
+	readonly #picked = new PickedFiles((path) => this.service.documents.locateForReading(path));
 
 	constructor(options: Omit<LabServiceOptions, "host">) {
 		guardWorkerHeaps();
-		const dialogFolder = new DialogFolder({
-			listPath: join(app.getPath("userData"), "dialog-folders.json"),
-			fallback: () => app.getPath("downloads"),
-		});
+		restrictSession(electronSession.defaultSession);
 		this.service = new LabService({
 			host: {
 				name: "electron",
 				appVersion: app.getVersion(),
-				saveFile: (file) => saveFile(file, dialogFolder),
-				showOpenDialog: () => showOpenDialog(dialogFolder),
+				desktop: this.#createHost(),
 				trashFile: (path) => shell.trashItem(path),
 			},
 			...options,
 		});
-		this.#windows = new ElectronWindows(this.service, isOurPage);
-		servePage(electronSession.defaultSession, join(import.meta.dirname, "../renderer"));
+		this.#windows = new ElectronWindows(this.service, isOurPage, {
+			onFileDropped: (contents, path) => {
+				// A drop does not focus its window.
+				this.#lastFocused = BrowserWindow.fromWebContents(contents);
+				void this.open([path]);
+			},
+			onStateChange: () => this.#followActivePage(),
+		});
+		servePage(electronSession.defaultSession, join(import.meta.dirname, "../renderer"), this.#picked);
 		this.#updateMenu();
 	}
 
@@ -47,10 +56,15 @@ export class Desktop {
 	newWindow(): Promise<void> {
 		return openWindow({
 			errors: this.service.errors,
+			previous: this.#activeWindow,
+			runAction: (action) => this.#runAction(action),
+			listUnsavedWork: ({ webContents }) => this.#windows.unsavedWorkOf(webContents),
 			connect: (window) => {
 				window.on("focus", () => {
 					this.#lastFocused = window;
+					this.#followActivePage();
 				});
+				window.on("closed", () => this.#followActivePage());
 				return this.#windows.add(window.webContents);
 			},
 		});
@@ -69,19 +83,14 @@ export class Desktop {
 		for (const path of paths) {
 			try {
 				this.#pushToActiveWindow("openFile", await this.service.openFile(path));
-				app.addRecentDocument(path);
-				this.#recent.add(path);
 			} catch (error) {
 				this.#recent.remove(path);
-				this.#pushToActiveWindow("notice", {
-					runId: null,
-					tone: "warning",
-					text: `${path} could not be opened.`,
-					error: this.service.errors.toView(error),
-				});
+				this.#updateMenu();
+				const view = this.service.errors.toView(error);
+				const text = `${basename(path)} could not be opened. ${view.message}`;
+				this.#pushToActiveWindow("notice", { runId: null, tone: "warning", text, error: view });
 			}
 		}
-		if (paths.length > 0) this.#updateMenu();
 	}
 
 	/** The last focused window; no window has focus while the app is in the background. */
@@ -99,7 +108,7 @@ export class Desktop {
 
 	#updateMenu(): void {
 		const template = menuTemplate({
-			isMac: process.platform === "darwin",
+			platform: process.platform,
 			recent: this.#recent.files,
 			newWindow: () => void this.newWindow(),
 			openFile: (path) => void this.open([path]),
@@ -108,13 +117,65 @@ export class Desktop {
 				this.#recent.clear();
 				this.#updateMenu();
 			},
-			runAction: (action) => {
-				// On macOS the menu is available without a window.
-				if (BrowserWindow.getAllWindows().length === 0) void this.newWindow();
-				this.#pushToActiveWindow("menu", { action });
+			runAction: (action) => this.#runAction(action),
+			zoom: (direction) => {
+				if (this.#activeWindow !== null) zoomWindow(this.#activeWindow, direction);
 			},
 		});
 		Menu.setApplicationMenu(Menu.buildFromTemplate(template));
+		this.#followActivePage();
+	}
+
+	#runAction(action: MenuActionId): void {
+		// On macOS the menu is available without a window.
+		if (BrowserWindow.getAllWindows().length === 0) void this.newWindow();
+		this.#pushToActiveWindow("menu", { action });
+	}
+
+	/** Changes the items in place, because a new menu would close an open one. */
+	#followActivePage(): void {
+		const window = this.#activeWindow;
+		const page = window === null ? null : this.#windows.stateOf(window.webContents);
+		const menu = Menu.getApplicationMenu();
+		for (const [id, isEnabled] of enabledItems(page, process.platform)) {
+			const item = menu?.getMenuItemById(id);
+			if (item != null) item.enabled = isEnabled;
+		}
+		if (page !== null && nativeTheme.themeSource !== page.theme) nativeTheme.themeSource = page.theme;
+	}
+
+	#createHost(): DesktopHost {
+		const folder = new DialogFolder({
+			listPath: join(app.getPath("userData"), "dialog-folders.json"),
+			fallback: () => app.getPath("downloads"),
+		});
+		const dialogs = new FileDialogs(folder, () => this.#activeWindow);
+		const savedPaths = new Set<string>();
+		return {
+			showOpenDialog: async () => {
+				const [path] = await dialogs.open({ title: "Open File", target: "file", extensions: fileExtensions });
+				return path ?? null;
+			},
+			showSaveDialog: (proposal) => dialogs.save(proposal),
+			// On Linux, it depends on the desktop: GTK's dialog ignores `showOverwriteConfirmation` in Electron 41.
+			asksBeforeReplacing: process.platform !== "linux",
+			confirmReplace: (path) => dialogs.confirmReplace(path),
+			onDocumentUsed: (path) => {
+				app.addRecentDocument(path);
+				if (this.#recent.files[0] === path) return;
+				this.#recent.add(path);
+				this.#updateMenu();
+			},
+			onFileSaved: (path) => savedPaths.add(path),
+			handlers: {
+				"desktop.setPageState": (state, connection) => emptyReply(this.#windows.setState(connection, state)),
+				"desktop.pickFiles": async (options) => ({ files: await this.#picked.offer(await dialogs.open(options)) }),
+				"desktop.showInFolder": ({ path }) => {
+					if (savedPaths.has(path)) shell.showItemInFolder(path);
+					return {};
+				},
+			},
+		};
 	}
 
 	close(): Promise<void> {

@@ -24,8 +24,9 @@ export class DialogFolder {
 	}
 
 	/** Skips folders that are gone, as on a removed drive. */
-	async find(): Promise<string> {
-		for (const folder of this.#used.files) {
+	async find(preferred?: string): Promise<string> {
+		const candidates = preferred === undefined ? this.#used.files : [preferred, ...this.#used.files];
+		for (const folder of candidates) {
 			const stats = await stat(folder).catch(() => null);
 			if (stats?.isDirectory() === true) return folder;
 		}

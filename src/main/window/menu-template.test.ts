@@ -1,42 +1,48 @@
 import type { MenuItemConstructorOptions } from "electron";
 import { expect, test } from "vitest";
-import { menuActions } from "../../application/contract/pushes.ts";
-import { menuTemplate } from "./menu-template.ts";
+import { menuActions } from "../../application/contract/window-actions.ts";
+import { enabledItems, menuTemplate } from "./menu-template.ts";
 
 const noop = (): void => {};
+const platforms = ["linux", "win32", "darwin"] as const;
 
-function editMenu(isMac: boolean): readonly MenuItemConstructorOptions[] {
-	const menu = menuTemplate({ isMac, recent: [], newWindow: noop, openFile: noop, clearRecent: noop, runAction: noop });
-	return menu.find(({ label }) => label === "Edit")?.submenu as MenuItemConstructorOptions[];
-}
-
-const rolesOf = (items: readonly MenuItemConstructorOptions[]): readonly unknown[] =>
-	items.flatMap(({ role }) => role ?? []);
-
-test("the macOS Edit menu has every text editing role, without conflicting shortcuts", () => {
-	const items = editMenu(true);
-	expect(rolesOf(items)).toEqual(["undo", "redo", "cut", "copy", "paste", "pasteAndMatchStyle", "delete", "selectAll"]);
-	// Electron gives "redo" Shift+Cmd+Z.
-	expect(items.flatMap(({ accelerator }) => accelerator ?? [])).toEqual(["Cmd+Alt+Z"]);
-});
-
-test("other platforms have only the clipboard roles, and Ctrl+Shift+Z for our undo", () => {
-	const items = editMenu(false);
-	expect(rolesOf(items)).toEqual(["cut", "copy", "paste", "selectAll"]);
-	expect(items.flatMap(({ accelerator }) => accelerator ?? [])).toEqual(["Ctrl+Shift+Z"]);
-});
-
-test("each action with a menu entry is in one menu", () => {
-	const triggered: string[] = [];
+function listItems(platform: NodeJS.Platform, runAction: (id: string) => void = noop): MenuItemConstructorOptions[] {
 	const menus = menuTemplate({
-		isMac: false,
+		platform,
 		recent: [],
 		newWindow: noop,
 		openFile: noop,
 		clearRecent: noop,
-		runAction: (id) => void triggered.push(id),
+		zoom: noop,
+		runAction,
 	});
-	for (const { submenu } of menus)
-		for (const item of (submenu ?? []) as MenuItemConstructorOptions[]) (item.click as (() => void) | undefined)?.();
+	return menus.flatMap(({ submenu = [] }) => submenu as MenuItemConstructorOptions[]);
+}
+
+test.each([
+	["linux", ["CmdOrCtrl+Z"], ["CmdOrCtrl+Shift+Z"]],
+	["win32", ["CmdOrCtrl+Z"], ["Ctrl+Y"]],
+	["darwin", ["CmdOrCtrl+Z", "Cmd+Alt+Z"], ["CmdOrCtrl+Shift+Z"]],
+] as const)("Undo and Redo have the keys of %s", (platform, undoKeys, redoKeys) => {
+	const keysOf = (name: string): unknown[] =>
+		listItems(platform)
+			.filter(({ label }) => label === name)
+			.map(({ accelerator }) => accelerator);
+	expect([keysOf("Undo"), keysOf("Redo")]).toEqual([undoKeys, redoKeys]);
+});
+
+test("the macOS menu has the text editing roles, and never disables them", () => {
+	const roles = ["cut", "copy", "paste", "pasteAndMatchStyle", "delete", "selectAll"];
+	expect(listItems("darwin").map(({ role }) => role)).toEqual(expect.arrayContaining(roles));
+	expect(roles.filter((role) => enabledItems(null, "darwin").has(role))).toEqual([]);
+});
+
+test.each(platforms)("on %s, each action has one visible item, and no key has two", (platform) => {
+	const triggered: string[] = [];
+	const items = listItems(platform, (id) => void triggered.push(id));
+	for (const item of items.filter(({ visible }) => visible !== false)) (item.click as (() => void) | undefined)?.();
 	expect(triggered.sort()).toEqual([...menuActions].sort());
+	const keys = items.flatMap(({ accelerator }) => accelerator ?? []);
+	expect(keys).toEqual([...new Set(keys)]);
+	expect(items.map(({ id }) => id)).toEqual(expect.arrayContaining([...enabledItems(null, platform).keys()]));
 });

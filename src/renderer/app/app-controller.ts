@@ -7,9 +7,8 @@ import type { CallRequest } from "../../application/contract/calls.ts";
 import { describeUnmetNeeds } from "../../application/contract/capabilities.ts";
 import { LabClient } from "../../application/contract/client.ts";
 import type { OwnLabView } from "../../application/contract/own-lab-calls.ts";
-import type { Push } from "../../application/contract/pushes.ts";
 import { isEndless } from "../../shared/plan/free-play.ts";
-import { connectToLab } from "../connection/transport.ts";
+import { connectToLab, isDesktop } from "../connection/transport.ts";
 import { findSolverLock } from "../features/assignments/state/assignment-locks.ts";
 import { AssignmentMaker } from "../features/assignments/state/assignment-maker.ts";
 import { Batches } from "../features/batches/state/batches.ts";
@@ -33,14 +32,16 @@ import { Jobs } from "../shell/jobs.ts";
 import { Listings } from "../shell/listings.ts";
 import { Messages } from "../shell/messages.ts";
 import { Navigation } from "../shell/navigation.ts";
+import { SessionFile } from "../shell/session-file.ts";
 import type { RunView } from "../state/contract-types.ts";
 import { ignoreEndedRun } from "../state/ignore-rejection.ts";
 import { noticesForRun, withoutDialogNotices } from "../state/notices.ts";
 import { readStored } from "../state/session-storage.ts";
 import { Store } from "../state/store.ts";
-import { applyTheme, nextTheme, savedTheme } from "../state/theme.ts";
+import { applyTheme, nextTheme, savedTheme, type Theme } from "../state/theme.ts";
 import { strings } from "../strings.ts";
 import { AppScreens } from "./app-screens.ts";
+import { createRecoverableHistory } from "./crash-recovery.ts";
 import { findFaultLock } from "./fault-lock.ts";
 import { Lessons } from "./lessons.ts";
 
@@ -69,13 +70,13 @@ export class AppController implements AppHost {
 	/** Sweeps and searches. */
 	readonly batches: Batches;
 	readonly storedRuns: StoredRuns;
+	readonly sessionFile: SessionFile;
 	readonly noteDrafts = new NoteDrafts();
 	readonly actions = new ActionQueue<RunController>(() => this.state.current);
 	readonly freePlay: FreePlay = new FreePlay(this);
 	#navigation: Navigation | null = null;
 	/** For the current run. */
 	#positionKeeper: PositionKeeper | null = null;
-	readonly #menuListeners = new Set<(action: Push<"menu">["action"]) => void>();
 
 	constructor({ client = new LabClient(connectToLab(), { trustsStatus: true }) }: AppDependencies = {}) {
 		this.client = client;
@@ -105,6 +106,7 @@ export class AppController implements AppHost {
 		this.editors = new Editors(this);
 		this.batches = new Batches(this);
 		this.beside = new ComparisonController(this);
+		this.sessionFile = new SessionFile(this);
 		const launch = globalThis.window?.quorate?.platform;
 		this.platform =
 			launch === undefined
@@ -163,7 +165,6 @@ export class AppController implements AppHost {
 			this.store.set({ current: opened, isExploring: true, notices: noticesForRun(this.state.notices, run.id) });
 			const unmet = describeUnmetNeeds(strings.host.subjects.run, { needs: run.needs, lacks: this.state.lacks });
 			if (unmet !== null) this.notify("warning", unmet, { advice: strings.host.viewOnly, runId: run.id });
-			document.title = `${opened.plan.title} · ${strings.app.name}`;
 		} catch (error) {
 			this.fail(error);
 		}
@@ -176,7 +177,6 @@ export class AppController implements AppHost {
 		if (page !== "editor") this.editors.close();
 		if (page !== "lessonEditor") this.lessonEditors.close();
 		this.store.set({ lesson: null, page });
-		document.title = strings.app.name;
 		void this.listings.refreshAll(this.learners.load());
 	}
 
@@ -227,7 +227,10 @@ export class AppController implements AppHost {
 	}
 
 	cycleTheme(): void {
-		const theme = nextTheme(this.state.theme);
+		this.setTheme(nextTheme(this.state.theme));
+	}
+
+	setTheme(theme: Theme): void {
 		applyTheme(theme);
 		this.store.set({ theme });
 	}
@@ -263,7 +266,7 @@ export class AppController implements AppHost {
 		return started?.run;
 	}
 
-	/** Opens a session where it was last viewed. @param branch overrides the remembered branch */
+	/** Opens a session where it was last viewed, or else at its end. @param branch overrides the remembered branch */
 	async openSession(session: string, branch?: number): Promise<void> {
 		await this.actions.add(() => this.#openSession(session, branch));
 	}
@@ -275,7 +278,8 @@ export class AppController implements AppHost {
 		if (run === undefined) return;
 		// A live run that was left at its present keeps playing.
 		const latestUs = run.kind === "live" ? undefined : run.virtualUs;
-		await this.openRun(run, position === null ? undefined : (position.atUs ?? latestUs));
+		const isOtherBranch = position === null && branch !== undefined;
+		await this.openRun(run, isOtherBranch ? undefined : (position?.atUs ?? latestUs));
 	}
 
 	async continueSession(session: string): Promise<void> {
@@ -337,11 +341,6 @@ export class AppController implements AppHost {
 		return this.jobs.save(ticket);
 	}
 
-	onMenu(listener: (action: Push<"menu">["action"]) => void): () => void {
-		this.#menuListeners.add(listener);
-		return () => this.#menuListeners.delete(listener);
-	}
-
 	/** Shows the app and engine versions. */
 	async showAbout(): Promise<void> {
 		const { appVersion, engineVersion } = await this.client.welcome;
@@ -351,7 +350,7 @@ export class AppController implements AppHost {
 	#startNavigation(loaded: Promise<unknown>): void {
 		const navigation = new Navigation({
 			screens: new AppScreens(this, loaded),
-			history,
+			history: isDesktop() ? createRecoverableHistory() : history,
 			fail: (error) => this.fail(error),
 		});
 		this.#navigation = navigation;
@@ -383,8 +382,5 @@ export class AppController implements AppHost {
 		);
 		client.on("notice", ({ tone, text, error }) => this.notify(tone, text, error ?? {}));
 		client.on("ownLab", ({ lab }) => this.showOwnLab(lab, { isOpened: false }));
-		client.on("menu", ({ action }) => {
-			for (const listener of this.#menuListeners) listener(action);
-		});
 	}
 }

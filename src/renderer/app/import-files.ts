@@ -35,8 +35,9 @@ export async function importFiles(
 	const kind = kinds[index] ?? null;
 	if (file === undefined) return app.notify("warning", labels.noFileDropped, { advice: labels.noSessionAdvice });
 	if (kind === null) return app.notify("warning", labels.noSessionFile(file.name), { advice: labels.noSessionAdvice });
+	if (files.length > 1 && kind !== "lab") app.notify("note", labels.oneFileOnly(file.name));
+	if (globalThis.window?.quorate?.openDroppedFile?.(file) === true) return;
 	if (kind === "lab") return openOwnLab(app, file, (await handles)[index] ?? null);
-	if (files.length > 1) app.notify("note", labels.oneFileOnly(file.name));
 	await app.attempt(openFile(app, file, kind));
 }
 
@@ -69,6 +70,7 @@ async function openKey(app: AppController, file: File): Promise<void> {
 async function showSessionFile(app: AppController, session: string): Promise<void> {
 	await app.openSession(session);
 	if (app.state.current?.state.run.session !== session) return;
+	await app.sessionFile.announceUnsavedChanges(session);
 	const reply = await app.attempt(app.client.call("progress.readHandIn", { session }));
 	if (reply?.handIn != null) app.openDialog({ kind: "handIn", session, handIn: reply.handIn });
 }

@@ -6,12 +6,16 @@ import type { ByteTransport } from "../../application/contract/client.ts";
 import type { PlatformLaunch } from "../../application/platform/scorm.ts";
 import { strings } from "../strings.ts";
 
-/** The API that the preload script or the page's loader exposes. In Electron, only functions and bytes cross it. */
+/** The API that the preload script or the page's loader exposes. */
 interface DesktopBridge {
 	readonly host: string;
 	send(frame: Uint8Array): void;
 	/** @returns a function that unsubscribes */
 	onFrame(listener: (frame: Uint8Array) => void): () => void;
+	/** Only in Electron, which then opens the file by its path. @returns false if the file is not on disk */
+	openDroppedFile?(file: File): boolean;
+	/** Only in Electron, whose question before the page is closed lists these names. */
+	nameUnsavedWork?(names: readonly string[]): void;
 	/** Only in the one-file page, which cannot fetch the window's files, such as `docs/manual.json`. */
 	readFile?(path: string): Uint8Array | undefined;
 	/** Only in the page of a course, which has a storage of its own. */

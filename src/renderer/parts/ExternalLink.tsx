@@ -1,10 +1,9 @@
 /** A link that leads out of Quorate. */
 import { type MouseEvent, type ReactElement, type ReactNode, useState } from "react";
-import { isDesktop } from "../connection/transport.ts";
 import { readSandboxFlag } from "../shell/frame-limits.ts";
 import { strings } from "../strings.ts";
 
-/** The desktop application opens no other window or program, so there a click copies the address. */
+/** The desktop application passes the new tab on to the browser. */
 export function ExternalLink({
 	href,
 	children,
@@ -14,13 +13,7 @@ export function ExternalLink({
 }): ReactElement {
 	const [status, setStatus] = useState("");
 	const onClick = (event: MouseEvent): void => {
-		if (isDesktop()) {
-			event.preventDefault();
-			navigator.clipboard.writeText(href).then(
-				() => setStatus(strings.help.addressCopied),
-				() => setStatus(href),
-			);
-		} else if (readSandboxFlag("allow-popups") === "forbidden") {
+		if (readSandboxFlag("allow-popups") === "forbidden") {
 			event.preventDefault();
 			setStatus(strings.frame.noTabs(href));
 		} else if (readSandboxFlag("allow-popups-to-escape-sandbox") !== "allowed") {

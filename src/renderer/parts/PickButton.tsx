@@ -1,48 +1,28 @@
 /** A button that lets the user choose files, or a folder. */
 import { FolderOpen, type LucideIcon } from "lucide-react";
-import { type ReactElement, useRef } from "react";
+import type { ReactElement } from "react";
+import { type FilePickerOptions, useFilePicker } from "./FilePicker.tsx";
 
-interface PickButtonProps {
-	readonly label: string;
-	readonly accept?: string;
-	readonly isFolder?: boolean;
-	readonly isSingle?: boolean;
+interface PickButtonProps extends FilePickerOptions {
 	readonly icon?: LucideIcon;
 	readonly className?: string;
-	/** @param pick opens the browser's picker */
+	/** @param pick opens the picker */
 	onClick?(pick: () => void): void;
-	onPick(files: readonly File[]): void;
 }
 
 export function PickButton({
-	label,
-	accept,
-	isFolder = false,
-	isSingle = false,
 	icon: Icon = FolderOpen,
 	className = "button",
 	onClick = (pick) => pick(),
-	onPick,
+	...options
 }: PickButtonProps): ReactElement {
-	const picker = useRef<HTMLInputElement>(null);
+	const picker = useFilePicker(options);
 	return (
 		<>
-			<button type="button" className={className} onClick={() => onClick(() => picker.current?.click())}>
-				<Icon aria-hidden="true" /> {label}
+			<button type="button" className={className} onClick={() => onClick(picker.pick)}>
+				<Icon aria-hidden="true" /> {options.label}
 			</button>
-			<input
-				ref={picker}
-				type="file"
-				hidden
-				aria-label={label}
-				accept={accept}
-				multiple={!isSingle}
-				{...(isFolder ? { webkitdirectory: "" } : {})}
-				onChange={(event) => {
-					onPick([...(event.target.files ?? [])]);
-					event.target.value = "";
-				}}
-			/>
+			{picker.input}
 		</>
 	);
 }

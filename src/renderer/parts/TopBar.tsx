@@ -1,4 +1,5 @@
 /** A screen's top bar: back button, title, latest notice and the shared header buttons. */
+
 import { ArrowLeft } from "lucide-react";
 import type { ReactElement, ReactNode } from "react";
 import { isFramed } from "../state/frame.ts";
@@ -6,6 +7,7 @@ import { strings } from "../strings.ts";
 import { HeaderButtons } from "./HeaderButtons.tsx";
 import { Logo } from "./Logo.tsx";
 import { NoteLine } from "./Notices.tsx";
+import { useWindowTitle } from "./window-title.ts";
 
 interface TopBarProps {
 	/** Omitted on the start page. */
@@ -17,6 +19,7 @@ interface TopBarProps {
 }
 
 export function TopBar({ back, title, children }: TopBarProps): ReactElement {
+	useWindowTitle(title);
 	const canEnlarge = isFramed() && document.fullscreenEnabled;
 	return (
 		<header className="top-bar">

@@ -3,7 +3,6 @@ import type { CallReply, CallRequest } from "../../application/contract/calls.ts
 import type { LabClient } from "../../application/contract/client.ts";
 import type { JobView } from "../state/contract-types.ts";
 import type { Store } from "../state/store.ts";
-import { strings } from "../strings.ts";
 import type { AppState } from "./app-state.ts";
 import { checkFrameAllows } from "./frame-limits.ts";
 import { type Messages, noteDurationMs } from "./messages.ts";
@@ -59,7 +58,7 @@ export class Jobs {
 	async save(ticket: string): Promise<CallReply<"files.save">["kind"] | undefined> {
 		if (!checkFrameAllows("download", this.#messages)) return undefined;
 		const saved = await this.#messages.attempt(this.#client.call("files.save", { ticket }));
-		if (saved?.kind === "saved") this.#messages.notify("note", strings.export.saved(saved.name));
+		if (saved?.kind === "saved") this.#messages.confirmSaved(saved);
 		if (saved?.kind === "download" && saved.url !== null) {
 			const link = document.createElement("a");
 			link.href = saved.url;
@@ -69,12 +68,13 @@ export class Jobs {
 		return saved?.kind;
 	}
 
-	/** Saves this window's export once it is ready. The row stays for a while so that the user can save again. */
+	/** Saves this window's export once it is ready. A download may fail unnoticed, so its row stays for a while. */
 	#saveExport(jobId: string): void {
 		const file = this.#store.get().jobs.find((other) => other.id === jobId)?.file;
 		if (file == null || !this.#unsavedExports.delete(jobId)) return;
 		void this.save(file.ticket).then((outcome) => {
-			if (outcome === "saved" || outcome === "download") setTimeout(() => this.dismiss(jobId), noteDurationMs);
+			if (outcome === "saved") this.dismiss(jobId);
+			if (outcome === "download") setTimeout(() => this.dismiss(jobId), noteDurationMs);
 		});
 	}
 

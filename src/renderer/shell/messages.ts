@@ -32,6 +32,12 @@ export class Messages {
 		return id;
 	}
 
+	/** For a file that the desktop application has written. */
+	confirmSaved({ name, path }: { readonly name: string; readonly path: string }): void {
+		const perform = (): void => void this.attempt(this.#client.call("desktop.showInFolder", { path }));
+		this.notify("note", strings.export.saved(name), { action: { label: strings.export.showInFolder, perform } });
+	}
+
 	/** Shows the text instead if the clipboard is missing, as over plain HTTP, or a frame's policy forbids it. */
 	async copy(text: string, { confirmation }: { readonly confirmation: string }): Promise<void> {
 		try {

@@ -3,7 +3,7 @@
  * Quorate, so they come from the browser, as CodeMirror's bindings do.
  */
 
-const isMac = (): boolean => /^(Mac|iPad|iPhone)/.test(navigator.platform);
+export const isMac = (): boolean => /^(Mac|iPad|iPhone)/.test(navigator.platform);
 
 /** For sentences. */
 export const modifierNames = isMac() ? { command: "Cmd", alt: "Option" } : { command: "Ctrl", alt: "Alt" };

@@ -6,6 +6,9 @@ export const windowStrings = {
 		name: "Quorate",
 		connecting: "Connecting…",
 		connectionLost: "Connection lost",
+		unreadableFiles: (names: readonly string[]) =>
+			`Quorate could not read ${names.slice(0, 5).join(", ")}${names.length > 5 ? ` and ${names.length - 5} more` : ""}.`,
+		unreadableAdvice: "A file may be open in another program, or you may have no permission to read it.",
 		connectionEnded: "The connection to Quorate has ended",
 		reload: "Reload",
 		reopenAssignment: "Open the file of the assignment again to continue. Your answers are saved.",

@@ -27,6 +27,8 @@ export async function walkMainPath({ driver, lab }: Pick<SuiteWindow, "driver" |
 
 	await lab.chooseFile(sessionPath, () => page.getByRole("button", { name: "Open a file…" }).click());
 	await page.getByText("Replay", { exact: true }).waitFor();
+	await driver.waitForRowState("server-1", "down");
+	await driver.chooseMenuItem("Go to", "Go to start");
 	await driver.waitForRowState("server-1", "up");
 	await driver.button("Play").click();
 	await driver.waitForRowState("server-1", "down");

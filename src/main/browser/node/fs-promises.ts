@@ -7,6 +7,8 @@ function promised<Args extends unknown[], Result>(call: (...args: Args) => Resul
 }
 
 export const access = promised(fs.accessSync);
+/** The files in memory have no permissions. */
+export const chmod = (path: string, _mode: number): Promise<void> => access(path);
 export const copyFile = promised(fs.copyFileSync);
 export const mkdir = promised(fs.mkdirSync);
 export const realpath = promised(fs.realpathSync);

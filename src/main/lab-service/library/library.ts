@@ -4,12 +4,14 @@
  */
 
 import { randomBytes } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import { copyFile, readdir, stat } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { sessionId } from "../../../shared/encoding/schema.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { acquireFileLock, type FileLock } from "../../database/file-lock.ts";
+import { replaceFileSync } from "../../files/atomic-file.ts";
+import { nullIfMissing } from "../../files/file-errors.ts";
 import { moveSync, remove, removeSync } from "../../files/held-file.ts";
 import { fileSizeOf, readFileIdentity } from "../../files/identity.ts";
 import { statIfExists } from "../../files/stat.ts";
@@ -17,8 +19,11 @@ import { requireWritableName } from "../../session-store/session-path.ts";
 import { isUnclosed, sidecarSuffixes } from "../../session-store/sidecar-files.ts";
 import { ScratchFiles } from "./scratch-files.ts";
 
-/** How a session was last viewed. Kept in `.layouts` and `.positions`, so that viewing never changes its file. */
-const viewFileKinds = ["layout", "position"] as const;
+/**
+ * How a session was last viewed, and which file it was opened from. Kept in `.layouts`, `.positions` and `.origins`, so
+ * that viewing never changes a session.
+ */
+const viewFileKinds = ["layout", "position", "origin"] as const;
 type ViewFileKind = (typeof viewFileKinds)[number];
 
 const extension = ".quorate";
@@ -67,7 +72,7 @@ async function copyWithWal(path: string, targetPath: string): Promise<void> {
  * @returns null when there is no lock file and none can be created: a full disk must not prevent deleting sessions
  * @throws QuorateError `session-locked`
  */
-function lockForMove(path: string): FileLock | null {
+export function lockForMove(path: string): FileLock | null {
 	const hadLockFile = existsSync(`${path}-lock`);
 	try {
 		return acquireFileLock(path);
@@ -189,7 +194,9 @@ export class Library {
 	nameOf(path: string): string | null {
 		const session = basename(path).slice(0, -extension.length);
 		const isValidName = path.endsWith(extension) && sessionId.safeParse(session).success;
-		return isValidName && this.pathOf(session) === path && this.has(session) ? session : null;
+		if (!isValidName || !this.has(session)) return null;
+		// The library's folder may have several paths, through links.
+		return readFileIdentity(this.pathOf(session)) === readFileIdentity(path) ? session : null;
 	}
 
 	/** Sanitises `preferredName` and makes it unique by appending 2, 3 and so on. */
@@ -229,7 +236,7 @@ export class Library {
 		});
 	}
 
-	/** Renames the session's saved window layout and viewing position. */
+	/** Renames the session's layout, position and origin. */
 	moveLayout(session: string, newName: string): void {
 		for (const kind of viewFileKinds) {
 			const path = this.#viewFilePath(kind, session);
@@ -260,7 +267,8 @@ export class Library {
 
 	async duplicate(session: string): Promise<string> {
 		const copyName = await this.importFile(this.requirePath(session), `${session} copy`);
-		for (const kind of viewFileKinds) {
+		// A file has only one working copy.
+		for (const kind of viewFileKinds.filter((other) => other !== "origin")) {
 			const text = this.readViewFile(kind, session);
 			if (text !== null) this.writeViewFile(kind, copyName, text);
 		}
@@ -290,9 +298,9 @@ export class Library {
 		}
 	}
 
-	/** Deletes the saved layout and position, so that a later session with this name does not inherit them. */
+	/** Deletes the layout, position and origin, so that a later session with this name does not inherit them. */
 	deleteLayout(session: string): void {
-		for (const kind of viewFileKinds) removeSync(this.#viewFilePath(kind, session));
+		for (const kind of viewFileKinds) this.deleteViewFile(kind, session);
 	}
 
 	/** Moves a complete file on the same file system into the library. @returns the session name */
@@ -341,6 +349,16 @@ export class Library {
 		}
 	}
 
+	/** The sessions that have a file of this kind. Some may have been deleted by another program. */
+	async listViewFiles(kind: ViewFileKind): Promise<readonly string[]> {
+		const names = await readdir(join(this.folder, `.${kind}s`)).catch(nullIfMissing);
+		return (names ?? []).map((name) => basename(name, ".json")).filter((name) => sessionId.safeParse(name).success);
+	}
+
+	deleteViewFile(kind: ViewFileKind, session: string): void {
+		removeSync(this.#viewFilePath(kind, session));
+	}
+
 	readViewFile(kind: ViewFileKind, session: string): string | null {
 		const path = this.#viewFilePath(kind, session);
 		return existsSync(path) && statSync(path).size <= 4_194_304 ? readFileSync(path, "utf8") : null;
@@ -349,8 +367,7 @@ export class Library {
 	writeViewFile(kind: ViewFileKind, session: string, text: string): void {
 		this.requirePath(session);
 		if (this.scratch.has(session)) return; // scratch sessions are never reopened
-		mkdirSync(join(this.folder, `.${kind}s`), { recursive: true });
-		writeFileSync(this.#viewFilePath(kind, session), text);
+		replaceFileSync(this.#viewFilePath(kind, session), text, { isDurable: kind === "origin" });
 	}
 
 	#viewFilePath(kind: ViewFileKind, session: string): string {

@@ -25,16 +25,24 @@ export function kindToOpen(path: string): FileKind {
 	return kind;
 }
 
+function hasKnownContent(path: string): boolean {
+	try {
+		return recognisePath(path) !== null;
+	} catch {
+		return false; // unreadable, or not a path at all
+	}
+}
+
 /**
- * Selects files by extension and makes their paths absolute.
+ * Selects files by extension or content, and makes their paths absolute.
  * @param args may include unrelated flags
  */
 export function findFilesToOpen(args: readonly string[], cwd: string): readonly string[] {
 	return args
 		.filter((arg) => !arg.startsWith("-"))
 		.map(toPath)
-		.filter((path) => guessKindByName(path) !== null)
-		.map((path) => (isAbsolute(path) ? path : resolve(cwd, path)));
+		.map((path) => (isAbsolute(path) ? path : resolve(cwd, path)))
+		.filter((path) => guessKindByName(path) !== null || hasKnownContent(path));
 }
 
 /**

@@ -107,11 +107,12 @@ export class Assignments {
 	): Promise<CallReply<"assignments.make">> {
 		const key = await this.#withPool((pool) => build(createSeedTester(pool, onProgress)));
 		const { title } = key.assignment;
-		const offerJson = (content: object, suffix: string): FileView =>
+		const offerJson = (content: object, suffix: "assignment" | "key"): FileView =>
 			toFileView(
 				this.#files.addDownloadFromBytes(new TextEncoder().encode(`${JSON.stringify(content)}\n`), {
 					name: `${title}.${suffix}.json`,
 					mediaType: "application/json",
+					isPrivate: suffix === "key",
 				}),
 			);
 		return {

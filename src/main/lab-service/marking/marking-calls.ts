@@ -51,10 +51,12 @@ function offerDownload(
 	content: Uint8Array,
 	stem: string,
 	extension: keyof typeof mediaTypes,
+	{ isPrivate = true } = {},
 ): Download {
 	const { ticket, name, bytes } = files.addDownloadFromBytes(content, {
 		name: `${stem}.${extension}`,
 		mediaType: mediaTypes[extension],
+		isPrivate,
 	});
 	return { ticket, name, bytes };
 }
@@ -74,6 +76,7 @@ async function createDownload(
 				Buffer.from(`${JSON.stringify(marking.key.assignment)}\n`),
 				`${title}.assignment`,
 				"json",
+				{ isPrivate: false },
 			);
 		case "reconciliation":
 			return offerDownload(

@@ -186,6 +186,11 @@ export class Runs {
 		return entry;
 	}
 
+	/** Forgets the ended runs of a deleted session. A new file with its name may be an earlier state of the same run. */
+	forgetSession(session: string): void {
+		for (const entry of this.all) if (entry.session === session && !isActive(entry)) this.#registry.forget(entry.id);
+	}
+
 	/** Updates the runs of a session that was renamed. */
 	onSessionRenamed(session: string, newName: string): void {
 		this.#registry.onSessionRenamed(session, newName);

@@ -2,47 +2,43 @@
 
 import type { CallName } from "../../../application/contract/calls.ts";
 import type { OpenedFile } from "../../../application/contract/opened-file.ts";
-import { QuorateError } from "../../../shared/errors.ts";
-import type { ReaderClient } from "../../log-queries/reader-client.ts";
 import type { CallHandlers } from "../connection/call-handlers.ts";
-import type { Library } from "../library/library.ts";
-import type { Runs } from "../runs/runs.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
-import type { HostCapabilities } from "../transfers/host-capabilities.ts";
+import { type HostCapabilities, requireDesktop } from "../transfers/host-capabilities.ts";
+import type { FileSaver } from "./file-saver.ts";
+import type { SessionDocuments } from "./session-documents.ts";
 
 export type FileCall = CallName & `${"files" | "uploads"}.${string}`;
 
 export interface FileCallsDependencies {
 	readonly host: HostCapabilities;
-	readonly library: Library;
 	readonly files: FileTransfers;
-	readonly runs: Runs;
-	readonly fileReader: ReaderClient;
+	readonly saver: FileSaver;
+	readonly documents: SessionDocuments;
 	openFile(path: string): Promise<OpenedFile>;
-	/** The list of sessions has changed. */
-	onChange(): void;
 }
 
-export function fileCalls({
-	host,
-	library,
-	files,
-	runs,
-	fileReader,
-	openFile,
-	onChange,
-}: FileCallsDependencies): CallHandlers<FileCall> {
+export function fileCalls({ host, files, saver, documents, openFile }: FileCallsDependencies): CallHandlers<FileCall> {
 	return {
-		"files.save": ({ ticket }) => host.saveFile(files.get(ticket)),
+		"files.save": ({ ticket }) => {
+			const file = files.get(ticket);
+			return host.download?.(file) ?? saver.save(file);
+		},
+		"files.saveSession": ({ session, isSaveAs }, connection) => {
+			if (isSaveAs) return documents.saveAs(session);
+			return documents.save(session, (reason) => {
+				const text = `${reason}, so your work needs a new file.`;
+				connection.push("notice", { runId: null, tone: "note", text, error: null });
+			});
+		},
+		"files.ofSession": async ({ session }) => ({ file: await documents.fileOf(session) }),
 		"files.session": async ({ session }) => {
 			// Copy the file: the download may happen much later and must not block its writer or readers.
-			const path = files.newPath();
-			await runs.flush(session);
-			await fileReader.query("copy", { path: library.requirePath(session), target: path });
 			const { ticket, name, bytes } = files.addDownload({
-				path,
+				path: await documents.copy(session),
 				name: `${session}.quorate`,
 				mediaType: "application/vnd.quorate.session",
+				session,
 			});
 			return { ticket, name, bytes };
 		},
@@ -50,11 +46,7 @@ export function fileCalls({
 			ticket: files.addDownloadFromBytes(bytes, { name, mediaType }).ticket,
 		}),
 		"files.open": async () => {
-			if (host.showOpenDialog === undefined)
-				throw new QuorateError("not-here", "The browser cannot open this dialog", {
-					advice: "Use “Open a file…” on the start screen.",
-				});
-			const path = await host.showOpenDialog();
+			const path = await requireDesktop(host).showOpenDialog();
 			return path === null ? {} : openFile(path);
 		},
 		"uploads.begin": async (request, connection, signal) => ({
@@ -63,18 +55,9 @@ export function fileCalls({
 		"uploads.part": async ({ upload, part }, connection) => ({
 			received: await files.appendChunk(connection, upload, part),
 		}),
-		"uploads.end": async ({ upload }, connection) => {
-			const { path, name } = await files.end(connection, upload);
-			try {
-				await fileReader.query("check", { path, name });
-			} catch (error) {
-				files.discard(path);
-				throw error;
-			}
-			const session = library.adopt(path, name);
-			onChange();
-			return { session };
-		},
+		"uploads.end": async ({ upload }, connection) => ({
+			session: await documents.openUpload(await files.end(connection, upload)),
+		}),
 		"uploads.abort": async ({ upload }, connection) => {
 			await files.abort(connection, upload);
 			return {};

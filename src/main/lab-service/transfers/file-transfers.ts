@@ -10,6 +10,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { QuorateError } from "../../../shared/errors.ts";
 import { SerialQueue } from "../../../shared/serial-queue.ts";
+import { fullExtensionOf } from "../../files/file-type.ts";
 import { removeSync } from "../../files/held-file.ts";
 
 export interface Download {
@@ -19,6 +20,10 @@ export interface Download {
 	readonly name: string;
 	readonly mediaType: string;
 	readonly bytes: number;
+	/** Other users of the computer must not read the saved file: a key, or marks. */
+	readonly isPrivate?: boolean;
+	/** The session of which this is a copy. */
+	readonly session?: string;
 }
 
 interface Upload {
@@ -48,15 +53,17 @@ async function writeChunk(upload: Upload, bytes: Uint8Array, position: number): 
 export const downloadsMax = 64;
 const downloadBytesMax = 2 ** 31;
 const uploadsMax = 4;
+const nameCharsMax = 120;
 
 /** Sanitises a name for browsers and all file systems. */
 function safeFileName(name: string): string {
 	const safe = name
 		.normalize("NFC")
 		.replace(/[^\p{L}\p{N} _.,()+@=-]/gu, "-")
-		.replace(/^[. ]+|[. ]+$/g, "")
-		.slice(0, 120);
-	return safe === "" ? "file" : safe;
+		.replace(/^[. ]+|[. ]+$/g, "");
+	if (safe.length <= nameCharsMax) return safe === "" ? "file" : safe;
+	const extension = fullExtensionOf(safe);
+	return safe.slice(0, nameCharsMax - extension.length) + extension;
 }
 
 export class FileTransfers {
@@ -109,13 +116,10 @@ export class FileTransfers {
 		return download;
 	}
 
-	addDownloadFromBytes(
-		bytes: Uint8Array,
-		{ name, mediaType }: { readonly name: string; readonly mediaType: string },
-	): Download {
+	addDownloadFromBytes(bytes: Uint8Array, file: Pick<Download, "name" | "mediaType" | "isPrivate">): Download {
 		const path = this.newPath();
 		writeFileSync(path, bytes, { mode: 0o600 });
-		return this.addDownload({ path, name, mediaType });
+		return this.addDownload({ ...file, path });
 	}
 
 	/** @throws QuorateError `session-not-found` */

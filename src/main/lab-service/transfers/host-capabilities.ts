@@ -1,8 +1,32 @@
 /** The interface between the lab service and its host. */
+
 import type { CallReply } from "../../../application/contract/calls.ts";
 import type { Capability } from "../../../application/contract/capabilities.ts";
+import type { DesktopCall } from "../../../application/contract/desktop-calls.ts";
 import type { HostName } from "../../../application/contract/frames.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import type { CallHandlers } from "../connection/call-handlers.ts";
 import type { Download } from "./file-transfers.ts";
+
+export interface SaveProposal {
+	readonly name: string;
+	/** Default: the folder that was used last. */
+	readonly folder?: string;
+	readonly title?: string;
+}
+
+/** A host that reads and writes the user's files by their paths. Its dialogs give null if the user cancels. */
+export interface DesktopHost {
+	showOpenDialog(): Promise<string | null>;
+	showSaveDialog(proposal: SaveProposal): Promise<string | null>;
+	/** Whether the save dialog is certain to ask before it returns an existing file. */
+	readonly asksBeforeReplacing: boolean;
+	confirmReplace(path: string): Promise<boolean>;
+	/** A file was opened, or a session was saved to it. */
+	onDocumentUsed(path: string): void;
+	onFileSaved(path: string): void;
+	readonly handlers: CallHandlers<DesktopCall>;
+}
 
 /** Platform features that the host (Electron, web or the one-file page) provides. */
 export interface HostCapabilities {
@@ -12,10 +36,15 @@ export interface HostCapabilities {
 	readonly lacks?: readonly Capability[];
 	/** Replaces the error log in the library. @returns where the user finds the entry */
 	readonly logError?: (text: string) => string;
-	/** Shows a save dialog and writes the file, or returns a download URL. */
-	saveFile(file: Download): Promise<CallReply<"files.save">>;
-	/** Shows an open dialog; null if cancelled. Absent if the host has no dialog. */
-	showOpenDialog?(): Promise<string | null>;
+	/** Hands a file to the browser. A host has either this or `desktop`. */
+	download?(file: Download): Promise<CallReply<"files.save">>;
+	readonly desktop?: DesktopHost;
 	/** Moves a file to the system trash. If absent, the library's own trash folder is used. */
 	trashFile?(path: string): Promise<void>;
+}
+
+/** @throws QuorateError `not-here` */
+export function requireDesktop({ desktop }: HostCapabilities): DesktopHost {
+	if (desktop === undefined) throw new QuorateError("not-here", "Only the desktop application can do this");
+	return desktop;
 }

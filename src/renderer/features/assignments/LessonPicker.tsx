@@ -1,9 +1,11 @@
 /** Selects the lessons of an assignment: from Quorate and the library, or from the teacher's files. */
+
 import { FilePlus2 } from "lucide-react";
-import { type ReactElement, useRef } from "react";
+import type { ReactElement } from "react";
 import { lessonLimits } from "../../../application/lesson/lesson.ts";
 import { ownFirst } from "../../../application/lesson/lesson-order.ts";
 import { useApp } from "../../parts/context.ts";
+import { useFilePicker } from "../../parts/FilePicker.tsx";
 import { readFileText } from "../../state/file-text.ts";
 import { isPictureFile, takePickedPictures } from "../../state/picked-pictures.ts";
 import { useStore } from "../../state/store.ts";
@@ -27,7 +29,11 @@ export function LessonPicker({ maker, legend, builtInIds }: LessonPickerProps): 
 	const { form, phase } = useStore(maker.store, (state) => state);
 	const { selectedIds, picked } = form;
 	const isMaking = phase.kind === "making";
-	const fileInputRef = useRef<HTMLInputElement>(null);
+	const picker = useFilePicker({
+		label: labels.addCustomLesson,
+		accept: ".md,.yaml,.yml,.js,.mjs,.cjs,.ts,.mts,.cts,.py,.json,.png,.jpg,.jpeg,.gif,.webp,.svg",
+		onPick: (files) => void addFiles(files).catch((error: unknown) => app.fail(error, { isOfDialog: true })),
+	});
 	const addFiles = async (all: readonly File[]): Promise<void> => {
 		const { files = [], pictures = [] } = Object.groupBy(all, (file) => (isPictureFile(file) ? "pictures" : "files"));
 		const pictureFiles = await takePickedPictures(pictures.map((file) => [file.name, file]));
@@ -82,27 +88,11 @@ export function LessonPicker({ maker, legend, builtInIds }: LessonPickerProps): 
 					</label>
 				))}
 			</fieldset>
-			<button
-				type="button"
-				className="button"
-				title={labels.ownFilesHint}
-				disabled={isMaking}
-				onClick={() => fileInputRef.current?.click()}
-			>
+			<button type="button" className="button" title={labels.ownFilesHint} disabled={isMaking} onClick={picker.pick}>
 				<FilePlus2 aria-hidden="true" /> {labels.addCustomLesson}
 			</button>
 			{picked.lessons.length > 0 && <small className="soft">{labels.ownFilesHint}</small>}
-			<input
-				ref={fileInputRef}
-				type="file"
-				accept=".md,.yaml,.yml,.js,.mjs,.cjs,.ts,.mts,.cts,.py,.json,.png,.jpg,.jpeg,.gif,.webp,.svg"
-				multiple
-				hidden
-				onChange={(event) => {
-					addFiles([...(event.target.files ?? [])]).catch((error: unknown) => app.fail(error, { isOfDialog: true }));
-					event.target.value = "";
-				}}
-			/>
+			{picker.input}
 		</>
 	);
 }

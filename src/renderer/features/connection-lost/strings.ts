@@ -11,6 +11,7 @@ export const unsavedWorkStrings = {
 		answer: (step: string) => `your answer in “${step}”`,
 		otherActions: "your last selections or steps",
 		note: "your note",
+		assignmentBeingMade: "the assignment that is still being made",
 		marks: "points and comments",
 		mark: (student: string, question: string, points: number | null, comment: string) =>
 			`${student}, ${question}: ${[points === null ? "" : `points ${points}`, comment].filter((part) => part !== "").join(", ") || "mark removed"}`,

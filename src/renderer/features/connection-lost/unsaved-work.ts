@@ -1,7 +1,7 @@
 /** All work that exists only in this page, and the guard that asks before the page is unloaded with it. */
 import type { AppController } from "../../app/app-controller.ts";
 import { listUnsavedWrites, type UnsavedItem } from "../../state/unsaved-work.ts";
-import { isUnfinished } from "../assignments/state/assignment-maker.ts";
+import { strings } from "../../strings.ts";
 
 export const listUnsavedWork = (app: AppController): readonly UnsavedItem[] => [
 	...listUnsavedWrites(),
@@ -10,6 +10,14 @@ export const listUnsavedWork = (app: AppController): readonly UnsavedItem[] => [
 	...app.assignmentCorrector.listUnsaved(),
 ];
 
+function nameUnsavedWork(app: AppController): readonly string[] {
+	const labels = strings.unsavedWork;
+	const beingMade = [app.assignmentMaker, app.assignmentCorrector]
+		.filter(({ state }) => state.phase.kind === "making")
+		.map(({ state }) => ({ place: state.form.title, name: labels.assignmentBeingMade }));
+	return [...new Set([...listUnsavedWork(app), ...beingMade].map(({ place, name }) => labels.item(place, name)))];
+}
+
 /**
  * Makes the browser or the desktop app ask before it closes or reloads the page. Not a hook, because unsaved work
  * outlives its screen and a rendering error.
@@ -17,7 +25,9 @@ export const listUnsavedWork = (app: AppController): readonly UnsavedItem[] => [
 export function guardUnsavedWork(app: AppController): void {
 	window.addEventListener("beforeunload", (event) => {
 		app.flush();
-		const isMaking = isUnfinished(app.assignmentMaker.state) || isUnfinished(app.assignmentCorrector.state);
-		if (listUnsavedWork(app).length > 0 || isMaking) event.preventDefault();
+		const names = nameUnsavedWork(app);
+		if (names.length === 0) return;
+		window.quorate?.nameUnsavedWork?.(names);
+		event.preventDefault();
 	});
 }

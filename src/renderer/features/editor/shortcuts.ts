@@ -1,6 +1,8 @@
 /** The editor's shortcuts. They work in fields too, because the fields share the text's undo stack. */
+
 import { useEffect, useEffectEvent } from "react";
 import { useApp } from "../../parts/context.ts";
+import { useEditorKey } from "../../state/editor-keys.ts";
 import type { LabEditing } from "./state/lab-editing.ts";
 import { scenarioEditingOf } from "./state/scenario-editing.ts";
 
@@ -34,6 +36,8 @@ function shortcutAction({ editing, save, run }: ShortcutTargets, event: Keyboard
 
 export function useEditorShortcuts(targets: ShortcutTargets): void {
 	const app = useApp();
+	useEditorKey("save");
+	useEditorKey("undo");
 	// The listener must stay, because a field's own handler can render the screen while a key is being dispatched.
 	const onKey = useEffectEvent((event: KeyboardEvent): void => {
 		if (event.defaultPrevented || event.altKey || app.state.dialog !== null) return;

@@ -16,7 +16,6 @@ export const helpStrings = {
 		page: "Page of the manual",
 		copy: "Copy code",
 		copied: "Copied.",
-		addressCopied: "The address is copied. Paste it into a browser.",
 		copyByKeys: `Selected. Press ${modifierNames.command}+C to copy.`,
 	},
 } as const;

@@ -1,10 +1,12 @@
 /** The lesson editor: the Markdown beside a preview of the step under the cursor. */
+
 import { Download, ListChecks, Save, Undo2 } from "lucide-react";
 import { type ReactElement, useEffect } from "react";
 import { titleOf } from "../../../application/lesson-editor/lesson-document.ts";
 import { useApp } from "../../parts/context.ts";
 import { NoticeRows } from "../../parts/Notices.tsx";
 import { TopBar } from "../../parts/TopBar.tsx";
+import { useEditorKey } from "../../state/editor-keys.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { newDraft } from "../editor/state/draft-keeper.ts";
@@ -24,6 +26,7 @@ export function LessonEditorScreen(): ReactElement {
 function Editor({ editor }: { readonly editor: LessonEditor }): ReactElement {
 	const app = useApp();
 	const title = useStore(editor.store, ({ text }) => titleOf(text));
+	useEditorKey("save");
 	useEffect(() => {
 		const onKey = (event: KeyboardEvent): void => {
 			if (!(event.ctrlKey || event.metaKey) || event.altKey || event.key.toLowerCase() !== "s") return;

@@ -1,9 +1,11 @@
 /** The lesson's text and files, with the Insert menu above and the problems below. */
+
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { Plus, Trash2 } from "lucide-react";
 import { type ReactElement, useEffect, useRef } from "react";
 import { exampleKinds } from "../../../application/lesson-editor/examples.ts";
 import { lessonFileName } from "../../../application/lesson-editor/lesson-document.ts";
+import { useFilePicker } from "../../parts/FilePicker.tsx";
 import { MenuItem } from "../../parts/Menu.tsx";
 import { PickButton } from "../../parts/PickButton.tsx";
 import { useStore } from "../../state/store.ts";
@@ -64,7 +66,12 @@ export function SourcePane({ editor }: PaneProps): ReactElement {
 }
 
 function InsertMenu({ editor }: PaneProps): ReactElement {
-	const picker = useRef<HTMLInputElement>(null);
+	const picker = useFilePicker({
+		label: labels.picture,
+		accept: ".png,.jpg,.jpeg,.gif,.webp,.svg",
+		isSingle: true,
+		onPick: (files) => void addFiles(editor, files, { isInserted: true }),
+	});
 	const focusText = (event: Event): void => {
 		event.preventDefault();
 		focusTextView();
@@ -76,7 +83,7 @@ function InsertMenu({ editor }: PaneProps): ReactElement {
 			</Menu.Trigger>
 			<Menu.Portal>
 				<Menu.Content className="menu insert-menu" align="start" onCloseAutoFocus={focusText}>
-					<MenuItem label={labels.picture} onSelect={() => picker.current?.click()} />
+					<MenuItem label={labels.picture} onSelect={picker.pick} />
 					{labels.snippets.map(({ label, ...snippet }) => (
 						<MenuItem
 							key={label}
@@ -93,17 +100,7 @@ function InsertMenu({ editor }: PaneProps): ReactElement {
 					))}
 				</Menu.Content>
 			</Menu.Portal>
-			<input
-				ref={picker}
-				type="file"
-				accept=".png,.jpg,.jpeg,.gif,.webp,.svg"
-				hidden
-				aria-label={labels.picture}
-				onChange={({ target }) => {
-					void addFiles(editor, [...(target.files ?? [])], { isInserted: true });
-					target.value = "";
-				}}
-			/>
+			{picker.input}
 		</Menu.Root>
 	);
 }

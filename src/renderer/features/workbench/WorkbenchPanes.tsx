@@ -1,6 +1,8 @@
 /** The workbench: the code on the left, and beside it the task or the run. */
+
 import { type ReactElement, useEffect, useRef } from "react";
 import { useApp } from "../../parts/context.ts";
+import { useEditorKey } from "../../state/editor-keys.ts";
 import { useStore } from "../../state/store.ts";
 import { api } from "./api.ts";
 import { CodePane } from "./CodePane.tsx";
@@ -24,6 +26,7 @@ export function WorkbenchPanes({ source, description, header, actions }: Workben
 		if (previous.current !== workbench) previous.current.test.cancel();
 		previous.current = workbench;
 	}, [workbench]);
+	useEditorKey("save");
 	useEffect(() => {
 		const onKey = (event: KeyboardEvent): void => {
 			const key = event.key.toLowerCase();

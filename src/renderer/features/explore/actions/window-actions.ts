@@ -152,6 +152,8 @@ const runHandlers: { readonly [id in RunActionId]: RunHandler } = {
 	sweep: (_, app) => app.openDialog({ kind: "sweep" }),
 	findFailure: (_, app) => app.openDialog({ kind: "search" }),
 	switchMode: (run, app) => void app.freePlay.switchTo(run.plan.freePlay === undefined ? "freePlay" : "scenario", run),
+	save: (run, app) => void app.sessionFile.save(run.state.run.session, { isSaveAs: false }),
+	saveAs: (run, app) => void app.sessionFile.save(run.state.run.session, { isSaveAs: true }),
 	verify: (run, app) => void app.jobs.verify(run.state.run.session),
 };
 
@@ -186,6 +188,8 @@ const workbenchActions: ReadonlySet<WindowActionId> = new Set([
 ]);
 
 function runFor({ state }: AppController, id: WindowActionId): RunController | null {
+	// A browser can only download a copy.
+	if ((id === "save" || id === "saveAs") && !state.hasOpenDialog) return null;
 	return state.current ?? (workbenchActions.has(id) ? state.workbenchRun : null);
 }
 

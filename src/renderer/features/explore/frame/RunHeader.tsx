@@ -7,6 +7,7 @@ import { FullScreenButton } from "../../../parts/FullScreenButton.tsx";
 import { IconButton } from "../../../parts/IconButton.tsx";
 import { Menu, MenuColumn, MenuHeading, MenuItem, MenuLine } from "../../../parts/Menu.tsx";
 import { TextSizeItems } from "../../../parts/TextSizeButton.tsx";
+import { useWindowTitle } from "../../../parts/window-title.ts";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { showsDesign } from "../../lessons/state/step-view.ts";
@@ -22,6 +23,11 @@ export function RunHeader(): ReactElement {
 	const app = useApp();
 	const run = useRun();
 	const variant = useRunState((state) => state.run.variant);
+	const file = useStore(app.sessionFile.store, (state) => state.file);
+	useWindowTitle(
+		file?.hasUnsavedChanges === true ? strings.sessionFile.unsavedTitle(file.name) : file?.name,
+		run.plan.title,
+	);
 	return (
 		<header className="lab-head">
 			<BackButton />
@@ -103,6 +109,7 @@ function MainMenuItems(): ReactElement {
 	return (
 		<>
 			<MenuColumn>
+				{app.state.hasOpenDialog && <WindowActionItem id="save" label={strings.sessionFile.save} />}
 				<WindowActionItem id="export" label={labels.export} />
 				{canEdit && (
 					<MenuItem label={strings.editor.keepScenario} onSelect={() => void app.editors.keepScenario(run.state.run)} />

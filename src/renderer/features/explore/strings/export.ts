@@ -37,6 +37,7 @@ export const exportStrings = {
 		working: (done: number, total: number) => `${Math.round((100 * done) / Math.max(1, total))}%`,
 		save: "Save…",
 		saved: (name: string) => `Saved as ${name}`,
+		showInFolder: "Show in folder",
 		formats: {
 			jsonl: "JSON lines: every event",
 			"csv-excel": "CSV for Excel",

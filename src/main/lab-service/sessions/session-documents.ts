@@ -1,0 +1,254 @@
+/**
+ * Treats session files as documents. Opening one gives its working copy in the library, to which all changes go. Only
+ * saving writes to the file.
+ */
+import { existsSync } from "node:fs";
+import { realpath } from "node:fs/promises";
+import { basename, dirname } from "node:path";
+import type { CallReply } from "../../../application/contract/calls.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import { SerialQueue } from "../../../shared/serial-queue.ts";
+import { fileStamp } from "../../files/file-stamp.ts";
+import { hashFile } from "../../files/hash.ts";
+import type { SessionRevision } from "../../session-store/revision.ts";
+import type { FileTransfers } from "../transfers/file-transfers.ts";
+import { requireDesktop, type SaveProposal } from "../transfers/host-capabilities.ts";
+import { type FileSaver, type FileSaverDependencies, isReadOnly, type SaveOutcome } from "./file-saver.ts";
+import { listWorkingCopies, type OriginFile, readOrigin, writeOrigin } from "./session-origin.ts";
+
+export interface SessionDocumentsDependencies extends FileSaverDependencies {
+	readonly files: FileTransfers;
+	readonly saver: FileSaver;
+}
+
+/** The reasons why Save becomes Save As. */
+const obstacleTexts = {
+	missing: (name: string) => `${name} was moved or deleted`,
+	damaged: (name: string) => `${name} is damaged`,
+	changed: (name: string) => `${name} has changed since you opened it`,
+	handIn: (name: string) => `${name} is a hand-in`,
+	readOnly: (name: string) => `${name} is read-only`,
+	inUse: (name: string) => `${name} is open as another session`,
+	damagedCopy: (name: string) => `Quorate's copy of ${name} is damaged`,
+	newerFormat: (name: string) => `Your changes need a newer format than ${name} has`,
+} as const;
+type Obstacle = keyof typeof obstacleTexts;
+
+/** A temporary copy of a session, which a live run does not change. */
+interface Snapshot extends SessionRevision {
+	readonly path: string;
+}
+
+function nullIfUnreadable(error: unknown): null {
+	if (error instanceof QuorateError && error.code !== "internal") return null;
+	throw error;
+}
+
+export class SessionDocuments {
+	readonly #dependencies: SessionDocumentsDependencies;
+	/** Keeps a double click from making two working copies. No task waits for a dialog. */
+	readonly #queue = new SerialQueue();
+
+	constructor(dependencies: SessionDocumentsDependencies) {
+		this.#dependencies = dependencies;
+	}
+
+	/** Resolves when the opens and saves that have begun are complete. */
+	get idle(): Promise<void> {
+		return this.#queue.settled;
+	}
+
+	/** @returns the name of the file's session */
+	openPath(givenPath: string): Promise<string> {
+		const { library, fileReader } = this.#dependencies;
+		return this.#queue.add(async () => {
+			const revision = await fileReader.query("check", { path: givenPath });
+			const path = await realpath(givenPath);
+			const name = basename(path);
+			const librarySession = library.nameOf(path);
+			if (librarySession !== null) return this.#openInLibrary(librarySession, { ...revision, path });
+			const content = revision.seal ?? (await hashFile(path));
+			return this.#findOrImport({ name, path, content }, revision, () => library.importFile(path, name));
+		});
+	}
+
+	/** Takes over the uploaded file. @returns the name of its session */
+	openUpload({ path, name }: { readonly path: string; readonly name: string }): Promise<string> {
+		const { library, fileReader, files } = this.#dependencies;
+		const opened = this.#queue.add(async () => {
+			const revision = await fileReader.query("check", { path, name });
+			const content = revision.seal ?? (await hashFile(path));
+			return this.#findOrImport({ name, path: null, content }, revision, async () => library.adopt(path, name));
+		});
+		return opened.finally(() => files.discard(path));
+	}
+
+	async fileOf(session: string): Promise<CallReply<"files.ofSession">["file"]> {
+		const { library, runs, fileReader } = this.#dependencies;
+		const origin = readOrigin(library, session);
+		if (origin === undefined) return null;
+		await runs.flush(session);
+		const path = library.pathOf(session);
+		const revision = await fileReader.query("revision", { path }).catch(nullIfUnreadable);
+		if (revision?.fingerprint !== origin.fingerprint) return null;
+		if (origin.file === null) return { name: basename(path), hasUnsavedChanges: false, isLibraryFile: true };
+		return { name: origin.file.name, hasUnsavedChanges: revision.work !== origin.file.work, isLibraryFile: false };
+	}
+
+	/** Copies a session up to its present, with every run and field. @returns a temporary path, which the caller owns */
+	async copy(session: string): Promise<string> {
+		const { library, runs, fileReader, files } = this.#dependencies;
+		const target = files.newPath();
+		await runs.flush(session);
+		await fileReader.query("copy", { path: library.requirePath(session), target });
+		return target;
+	}
+
+	/** Copies a session that is being recorded, because reading its own file would release the recorder's locks. */
+	async locateForReading(path: string): Promise<string> {
+		const { library, runs } = this.#dependencies;
+		const session = library.nameOf(await realpath(path));
+		return session !== null && runs.isRecording(session) ? this.copy(session) : path;
+	}
+
+	/** @param explain tells the user why the save dialog appears although the session has a file */
+	async save(session: string, explain: (reason: string) => void): Promise<SaveOutcome> {
+		requireDesktop(this.#dependencies.host);
+		const attempt = await this.#queue.add(() => this.#saveInPlace(session));
+		if (attempt === null) return this.saveAs(session);
+		const { path, obstacle } = attempt;
+		if (obstacle === null) return this.#reportSaved(path);
+		const reason = obstacleTexts[obstacle](basename(path));
+		explain(reason);
+		const name = `${basename(path, ".quorate")}${obstacle === "missing" ? "" : " copy"}.quorate`;
+		return this.saveAs(session, { name, folder: dirname(path), title: `Save As: ${reason}` });
+	}
+
+	async saveAs(session: string, proposal: SaveProposal = this.#propose(session)): Promise<SaveOutcome> {
+		const { library, saver, fileReader } = this.#dependencies;
+		const path = library.requirePath(session);
+		const target = await saver.chooseTarget(proposal, { session });
+		if (target === null) return { kind: "cancelled" };
+		await this.#queue.add(async () => {
+			if (library.nameOf(target) === session) {
+				const { fingerprint } = await fileReader.query("revision", { path });
+				writeOrigin(library, session, { fingerprint, file: null });
+				return;
+			}
+			await this.#withSnapshot(session, async (snapshot) => {
+				await saver.write(snapshot, target);
+				await this.#recordSave(session, snapshot, target);
+			});
+		});
+		return this.#reportSaved(target);
+	}
+
+	/** A file in the library is its own working copy, unless another session was saved to it. */
+	async #openInLibrary(session: string, { path, seal, fingerprint }: Snapshot): Promise<string> {
+		const { library } = this.#dependencies;
+		const copies = seal === null ? [] : await listWorkingCopies(library, { name: basename(path), path, content: seal });
+		const saved = copies.find((copy) => copy.file.path === path && library.has(copy.session));
+		if (saved !== undefined) return saved.session;
+		const hasOrigin = readOrigin(library, session)?.fingerprint === fingerprint;
+		if (!hasOrigin && !(await isReadOnly(path))) writeOrigin(library, session, { fingerprint, file: null });
+		return session;
+	}
+
+	async #findOrImport(
+		opened: Omit<OriginFile, "work">,
+		{ fingerprint, seal }: SessionRevision,
+		importFile: () => Promise<string>,
+	): Promise<string> {
+		const { library, runs, fileReader, onChange } = this.#dependencies;
+		for (const { session, file } of await listWorkingCopies(library, opened)) {
+			const copy = await fileReader.query("check", { path: library.pathOf(session) }).catch(nullIfUnreadable);
+			// A working copy that has become damaged must not hide its intact file.
+			if (copy?.fingerprint !== fingerprint || (copy.seal === null && seal !== null)) continue;
+			if (opened.path !== null && opened.path !== file.path)
+				writeOrigin(library, session, { fingerprint, file: { ...file, ...opened } });
+			return session;
+		}
+		const session = await importFile();
+		runs.forgetSession(session);
+		onChange();
+		const { work } = await fileReader.query("revision", { path: library.pathOf(session) });
+		writeOrigin(library, session, { fingerprint, file: { ...opened, work } });
+		return session;
+	}
+
+	/** @returns null if the session has no file */
+	async #saveInPlace(session: string): Promise<{ readonly path: string; readonly obstacle: Obstacle | null } | null> {
+		const { library, saver, runs } = this.#dependencies;
+		const origin = readOrigin(library, session);
+		if (origin === undefined) return null;
+		if (origin.file === null) {
+			await runs.flush(session);
+			return { path: library.requirePath(session), obstacle: null };
+		}
+		const { path, name, content } = origin.file;
+		if (path === null) return null;
+		return this.#withSnapshot(session, async (snapshot) => {
+			if (snapshot.fingerprint !== origin.fingerprint) return null;
+			const stamp = await fileStamp(path);
+			const obstacle = await this.#findObstacle({ path, content }, snapshot);
+			if (obstacle !== null || snapshot.seal === content) return { path, obstacle };
+			await saver.write(snapshot, path, async () => {
+				if ((await fileStamp(path)) === stamp) return;
+				throw new QuorateError("usage", obstacleTexts.changed(name), {
+					kept: "It was not replaced.",
+					advice: "Save again.",
+				});
+			});
+			await this.#recordSave(session, snapshot, path);
+			return { path, obstacle: null };
+		});
+	}
+
+	async #findObstacle(
+		{ path, content }: { readonly path: string; readonly content: string },
+		snapshot: Snapshot,
+	): Promise<Obstacle | null> {
+		const { fileReader, saver } = this.#dependencies;
+		if (!existsSync(path)) return "missing";
+		const file = await fileReader.query("check", { path }).catch(nullIfUnreadable);
+		if (file?.seal === null) return "damaged";
+		if (file?.seal !== content) return "changed";
+		if (file.isHandIn) return "handIn";
+		if (await isReadOnly(path)) return "readOnly";
+		if (saver.isOpenSession(path)) return "inUse";
+		if (snapshot.seal === null) return "damagedCopy";
+		return snapshot.formatVersion > file.formatVersion ? "newerFormat" : null;
+	}
+
+	async #withSnapshot<Result>(session: string, use: (snapshot: Snapshot) => Promise<Result>): Promise<Result> {
+		const { fileReader, files } = this.#dependencies;
+		const path = await this.copy(session);
+		try {
+			return await use({ ...(await fileReader.query("check", { path, name: session })), path });
+		} finally {
+			files.discard(path);
+		}
+	}
+
+	async #recordSave(session: string, snapshot: Snapshot, path: string): Promise<void> {
+		const { library, onChange } = this.#dependencies;
+		const { fingerprint, seal, work } = snapshot;
+		const file = { name: basename(path), path, content: seal ?? (await hashFile(snapshot.path)), work };
+		// A duplicate of this session may have had the same file.
+		for (const other of await listWorkingCopies(library, file))
+			if (other.file.path === path && other.session !== session) library.deleteViewFile("origin", other.session);
+		writeOrigin(library, session, { fingerprint, file });
+		onChange();
+	}
+
+	#propose(session: string): SaveProposal {
+		const path = readOrigin(this.#dependencies.library, session)?.file?.path;
+		if (path == null) return { name: `${session}.quorate` };
+		return { name: `${basename(path, ".quorate")}.quorate`, folder: dirname(path) };
+	}
+
+	#reportSaved(path: string): SaveOutcome {
+		requireDesktop(this.#dependencies.host).onDocumentUsed(path);
+		return this.#dependencies.saver.reportSaved(path);
+	}
+}

@@ -1,0 +1,31 @@
+import { mkdirSync, symlinkSync, truncateSync, writeFileSync } from "node:fs";
+import { expect, onTestFinished, test } from "vitest";
+import { TempFolder } from "../../../test/support/temp-folder.ts";
+import { PickedFiles } from "./picked-files.ts";
+
+const picked = new PickedFiles(async (path) => path);
+
+function makeClassFolder(): TempFolder {
+	const folder = new TempFolder();
+	onTestFinished(() => folder.remove());
+	mkdirSync(folder.file("class/group é"), { recursive: true });
+	writeFileSync(folder.file("class/group é/work.txt"), "answers");
+	return folder;
+}
+
+test("a folder offers each of its files once, under the path that a browser would give", async () => {
+	const folder = makeClassFolder();
+	symlinkSync(folder.path, folder.file("class/cycle"), "junction");
+	const files = await picked.offer([folder.file("class")]);
+	expect(files).toMatchObject([{ name: "work.txt", relativePath: "class/group é/work.txt" }]);
+	const url = files[0]?.url ?? "";
+	expect(await new Response(await picked.take(url)).text()).toBe("answers");
+	expect(await picked.take(url)).toBeNull();
+	expect(await picked.take(folder.file("class/group é/work.txt"))).toBeNull();
+});
+
+test("more than 4 GB is refused before anything is read", async () => {
+	const path = makeClassFolder().file("class/group é/work.txt");
+	truncateSync(path, 2 ** 24);
+	await expect(picked.offer(Array.from({ length: 257 }, () => path))).rejects.toThrow("at most 4 GB");
+});

@@ -1,0 +1,76 @@
+/** Lets the page read the files that the user has picked in a native dialog, and no others. Independent of Electron. */
+import { randomUUID } from "node:crypto";
+import { open, readdir, stat } from "node:fs/promises";
+import { basename, join } from "node:path";
+import { Readable } from "node:stream";
+import { type CallReply, uploadBytesMax } from "../../application/contract/calls.ts";
+import { pickedFilesMax } from "../../application/contract/desktop-calls.ts";
+import { QuorateError } from "../../shared/errors.ts";
+
+interface FoundFile {
+	readonly path: string;
+	readonly relativePath: string;
+}
+
+/** Does not enter linked folders, which could form a cycle. */
+async function* walk(folder: FoundFile): AsyncGenerator<FoundFile> {
+	for (const entry of await readdir(folder.path, { withFileTypes: true })) {
+		const found = { path: join(folder.path, entry.name), relativePath: `${folder.relativePath}/${entry.name}` };
+		if (entry.isDirectory()) yield* walk(found);
+		else yield found;
+	}
+}
+
+async function* expandFolders(paths: readonly string[]): AsyncGenerator<FoundFile> {
+	for (const path of paths) {
+		if ((await stat(path)).isDirectory()) yield* walk({ path, relativePath: basename(path) });
+		else yield { path, relativePath: "" };
+	}
+}
+
+function limitError(limit: string): QuorateError {
+	return new QuorateError("usage", `Quorate can open at most ${limit} at once`, {
+		advice: "Select fewer files, or a smaller folder.",
+	});
+}
+
+export class PickedFiles {
+	readonly #pathsByUrl = new Map<string, string>();
+	readonly #locate: (path: string) => Promise<string>;
+
+	/** @param locate gives the path from which a picked file can safely be read */
+	constructor(locate: (path: string) => Promise<string>) {
+		this.#locate = locate;
+	}
+
+	/** @throws QuorateError `usage` beyond the limits */
+	async offer(paths: readonly string[]): Promise<CallReply<"desktop.pickFiles">["files"]> {
+		const files: FoundFile[] = [];
+		let bytes = 0;
+		for await (const found of expandFolders(paths)) {
+			// The page reports a file that cannot be read, such as a broken link.
+			const stats = await stat(found.path).catch(() => null);
+			if (stats?.isFile() === false) continue;
+			files.push(found);
+			bytes += stats?.size ?? 0;
+			if (files.length > pickedFilesMax) throw limitError(`${pickedFilesMax.toLocaleString("en")} files`);
+			if (bytes > uploadBytesMax) throw limitError(`${uploadBytesMax / 2 ** 30} GB`);
+		}
+		return files.map(({ path, relativePath }) => {
+			const url = `/picked/${randomUUID()}`;
+			this.#pathsByUrl.set(url, path);
+			return { name: basename(path), relativePath, url };
+		});
+	}
+
+	/** @returns null if the file was not offered, was already taken, or cannot be opened */
+	async take(url: string): Promise<ReadableStream | null> {
+		const path = this.#pathsByUrl.get(url);
+		if (path === undefined) return null;
+		this.#pathsByUrl.delete(url);
+		const file = await this.#locate(path)
+			.then((readable) => open(readable, "r"))
+			.catch(() => null);
+		return file === null ? null : (Readable.toWeb(file.createReadStream()) as ReadableStream);
+	}
+}

@@ -1,0 +1,13 @@
+/** UI strings for the file of a session. */
+
+export const sessionFileStrings = {
+	sessionFile: {
+		unsavedTitle: (name: string) => `${name} (unsaved changes)`,
+		keptChanges: (name: string) => `Quorate has kept your changes, but they are not in ${name} yet.`,
+		saveAdvice: "Save the session before you give that file to anyone.",
+		exportAdvice: "To get a file with these changes, select Export and then “Session file”.",
+		save: "Save",
+		draftLeftOut: "The note that you are still writing is not in the file.",
+		draftAdvice: "Finish it under Notes, then save again.",
+	},
+} as const;

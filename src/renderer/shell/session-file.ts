@@ -1,0 +1,101 @@
+/** Follows the file of the displayed session, and saves to it. No rendering. */
+import type { CallReply } from "../../application/contract/calls.ts";
+import { SerialQueue } from "../../shared/serial-queue.ts";
+import type { NoteDrafts } from "../features/explore/state/note-drafts.ts";
+import type { RunController } from "../features/explore/state/run-controller.ts";
+import { LatestRequest } from "../state/latest-request.ts";
+import { Store } from "../state/store.ts";
+import { strings } from "../strings.ts";
+import type { AppHost } from "./app-host.ts";
+import type { Messages } from "./messages.ts";
+
+const labels = strings.sessionFile;
+
+interface SessionFileHost extends AppHost {
+	readonly messages: Messages;
+	readonly noteDrafts: NoteDrafts;
+}
+
+export class SessionFile {
+	/** Always null in a browser, which cannot write to the file. */
+	readonly store = new Store<CallReply<"files.ofSession">>({ file: null });
+	readonly #app: SessionFileHost;
+	readonly #refreshes = new LatestRequest({ run: () => this.#refresh() });
+	readonly #saves = new SerialQueue();
+	#abandonedSaves = 0;
+	/** Notices that a save makes untrue. */
+	#noticeIds: number[] = [];
+	#run: RunController | null = null;
+	#unsubscribe: (() => void) | undefined;
+
+	constructor(app: SessionFileHost) {
+		this.#app = app;
+		app.store.subscribe(() => this.#follow(app.state.hasOpenDialog ? app.state.current : null));
+		// Another window may have saved or changed the session.
+		app.client.on("library", () => this.#refreshes.request());
+	}
+
+	async save(session: string, { isSaveAs }: { readonly isSaveAs: boolean }): Promise<void> {
+		const app = this.#app;
+		const abandonedBefore = this.#abandonedSaves;
+		await this.#saves.addOrStart(async () => {
+			// A key that was pressed twice must not bring back a cancelled dialog.
+			if (this.#abandonedSaves !== abandonedBefore) return;
+			// Commands that are still on their way belong in the file.
+			await app.actions.add(async () => {});
+			const outcome = await app.attempt(app.client.call("files.saveSession", { session, isSaveAs }));
+			if (outcome?.kind !== "saved") {
+				this.#abandonedSaves++;
+				return;
+			}
+			for (const id of this.#noticeIds.splice(0)) app.messages.dismiss(id);
+			app.messages.confirmSaved(outcome);
+			if (app.noteDrafts.hasUnsaved(session))
+				this.#noticeIds.push(app.messages.notify("warning", labels.draftLeftOut, { advice: labels.draftAdvice }));
+			this.#refreshes.request();
+		});
+	}
+
+	/** For a file that was opened again, because the window then shows more than the file has. */
+	async announceUnsavedChanges(session: string): Promise<void> {
+		const app = this.#app;
+		const file = (await app.attempt(app.client.call("files.ofSession", { session })))?.file;
+		if (file?.hasUnsavedChanges !== true) return;
+		const action = { label: labels.save, perform: () => void this.save(session, { isSaveAs: false }) };
+		const details = app.state.hasOpenDialog ? { advice: labels.saveAdvice, action } : { advice: labels.exportAdvice };
+		const runId = app.state.current?.id;
+		this.#noticeIds.push(app.messages.notify("note", labels.keptChanges(file.name), { ...details, runId }));
+	}
+
+	#follow(run: RunController | null): void {
+		if (run === this.#run) return;
+		const isSameSession = run?.state.run.session === this.#run?.state.run.session;
+		this.#unsubscribe?.();
+		this.#run = run;
+		if (!isSameSession) this.store.set({ file: null });
+		if (run === null) return;
+		let previous = run.state;
+		this.#unsubscribe = run.store.subscribe(() => {
+			// Events cannot be taken back, so only the first after a save matters.
+			const hasNewEvents = run.state.run.events !== previous.run.events && this.#isCleanCopy;
+			if (hasNewEvents || run.state.notes !== previous.notes) this.#refreshes.request();
+			previous = run.state;
+		});
+		this.#refreshes.request();
+	}
+
+	get #isCleanCopy(): boolean {
+		const { file } = this.store.get();
+		return file?.hasUnsavedChanges === false && !file.isLibraryFile;
+	}
+
+	async #refresh(): Promise<void> {
+		const run = this.#run;
+		if (run === null) return;
+		const { session, events } = run.state.run;
+		const reply = await this.#app.client.call("files.ofSession", { session });
+		if (run !== this.#run) return;
+		this.store.set(reply);
+		if (run.state.run.events !== events && this.#isCleanCopy) this.#refreshes.request();
+	}
+}

@@ -1,0 +1,124 @@
+/** Files in real Electron: the title, Save, drops and the native dialogs. The rules are tested in test/hosts/documents. */
+
+import { copyFileSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { EditorDriver } from "../browser/e2e/editor-driver.ts";
+import { fixturePath, notesIn } from "../hosts/documents/desk.ts";
+import { record } from "../support/command-line.ts";
+import { Computer } from "../support/desktop/computer.ts";
+import type { DesktopApp } from "../support/desktop/desktop-app.ts";
+
+async function expectTitle(app: DesktopApp, title: string): Promise<void> {
+	await expect
+		.poll(() => app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.getTitle()))
+		.toBe(title);
+}
+
+/** Drops a file that is on disk, as the system does. */
+async function dropFile({ page }: DesktopApp, path: string): Promise<void> {
+	const session = await page.context().newCDPSession(page);
+	const data = { items: [], files: [path], dragOperationsMask: 1 };
+	for (const type of ["dragEnter", "dragOver", "drop"] as const)
+		await session.send("Input.dispatchDragEvent", { type, x: 300, y: 300, data });
+	await session.detach();
+}
+
+test("a dropped session opens at its end, keeps its note over a restart, and gets it with Ctrl+S", async () => {
+	const computer = await Computer.forTest();
+	const path = computer.file("week.quorate");
+	await record(path, ["ping", "--until", "2s"]);
+	const first = await computer.start();
+	await first.driver.button("Open a file…").waitFor();
+	await dropFile(first, path);
+	await expectTitle(first, "week.quorate · Ping · Quorate");
+	await expect.poll(() => first.driver.clock.innerText()).toBe("00:02.000000");
+	await first.driver.showPanel("Notes");
+	await first.page.getByRole("textbox", { name: "Add note" }).fill("mine");
+	await first.driver.button(/^Add note/).click();
+	await expectTitle(first, "week.quorate (unsaved changes) · Ping · Quorate");
+	await first.quit();
+	expect(notesIn(path)).toEqual([]);
+
+	const app = await computer.start();
+	await app.clickMenu("File", "Open Recent", "week.quorate");
+	await app.page.getByText("they are not in week.quorate yet").waitFor();
+	await expectTitle(app, "week.quorate (unsaved changes) · Ping · Quorate");
+	await computer.pressKeys("ctrl+s");
+	await expectTitle(app, "week.quorate · Ping · Quorate");
+	expect(notesIn(path)).toEqual(["mine"]);
+	expect(app.dialogs).toEqual([]);
+
+	writeFileSync(computer.file("report.html"), "old");
+	await app.answerSave(computer.file("report"));
+	await app.answerMessage("Replace");
+	await app.clickMenu("File", "Export…");
+	await app.driver.button(/^Export$/).click();
+	await app.page.getByText("Saved as report.html").waitFor();
+	expect(app.dialogs.at(-1)?.options.message).toBe("Replace “report.html”?");
+	await app.driver.button("Show in folder").click();
+	await expect.poll(() => app.revealedPaths).toEqual([computer.file("report.html")]);
+
+	const bare = computer.file("no extension");
+	renameSync(path, bare);
+	await computer.spawn({ args: [bare] }).ended;
+	await expectTitle(app, "no extension · Ping · Quorate");
+	expect(app.driver.pageErrors).toEqual([]);
+});
+
+test("a command marks a saved live run as changed, and the lab editor keeps its own Save and Undo", async () => {
+	const computer = await Computer.forTest();
+	const app = await computer.start();
+	const { driver, page } = app;
+	await driver.start("ping", "Start paused");
+	await app.answerSave(computer.file("live"));
+	await app.clickMenu("File", "Save");
+	await expectTitle(app, "live.quorate · Ping · Quorate");
+	await driver.command("crash server-1");
+	await expectTitle(app, "live.quorate (unsaved changes) · Ping · Quorate");
+	const { mtimeMs } = statSync(computer.file("live.quorate"));
+
+	const labPath = computer.file("own.yaml");
+	copyFileSync(fixturePath("../../resources/labs/ping/lab.yaml"), labPath);
+	await driver.home();
+	await driver.toLabs();
+	await driver.button(/^Build a lab/).click();
+	await app.answerOpen(labPath);
+	await driver.button("Open a lab file…").click();
+	await new EditorDriver(driver).showText();
+	const text = page.locator(".cm-content");
+	await text.press("Control+Home");
+	await page.keyboard.insertText("# first\n");
+	await app.clickMenu("Edit", "Undo");
+	await expect.poll(() => text.innerText()).not.toContain("# first");
+	await app.clickMenu("Edit", "Redo");
+	await app.clickMenu("File", "Save");
+	await expect.poll(() => readFileSync(labPath, "utf8")).toContain("# first");
+	await page.keyboard.insertText("# second\n");
+	await computer.pressKeys("ctrl+s");
+	await expect.poll(() => readFileSync(labPath, "utf8")).toContain("# second");
+	expect(statSync(computer.file("live.quorate")).mtimeMs).toBe(mtimeMs);
+});
+
+test("marking opens its key and a folder of hand-ins in the native dialog, which remembers its folder", async () => {
+	const computer = await Computer.forTest();
+	mkdirSync(computer.file("course/class/group"), { recursive: true });
+	copyFileSync(fixturePath("assignments/format-6/a-walkthrough.key.json"), computer.file("course/key.json"));
+	copyFileSync(fixturePath("assignments/format-6/right.quorate"), computer.file("course/class/group/work.quorate"));
+	const app = await computer.start();
+	await app.driver.button(/For teachers/).click();
+	await app.driver.button("Mark hand-ins").click();
+	await expectTitle(app, "Mark hand-ins · Quorate");
+	await app.answerOpen(computer.file("course/key.json"));
+	await app.driver.button("Open the key…").click();
+	await app.answerOpen(computer.file("course/class"));
+	await app.driver
+		.button(/folder/)
+		.last()
+		.click();
+	await app.page.locator("tbody tr").first().waitFor();
+	expect(app.dialogs.at(-1)?.options).toMatchObject({
+		defaultPath: computer.file("course"),
+		properties: ["openDirectory"],
+	});
+	expect(await app.page.locator(".notice.warning, .notice.fault").count()).toBe(0);
+});
