@@ -11,7 +11,11 @@ import { showWindow } from "./window.ts";
 /** The result closes by itself, so that a script that runs the test ends. */
 const resultDurationMs = 30_000;
 
-/** Windows and macOS usually start the application without a terminal, so printing is not enough. */
+/** Printing is not enough when a shortcut or a file manager starts the application. */
+function isOutputRead(): boolean {
+	return process.stdout.isTTY || Boolean(process.env.CI);
+}
+
 function showResult({ exitCode, summary, details }: SelfTestResult): Promise<unknown> {
 	const options = { type: exitCode === 0 ? "info" : "error", message: summary, detail: details } as const;
 	const [window] = BrowserWindow.getAllWindows();
@@ -41,7 +45,7 @@ export async function selfTestInElectron(flag: string): Promise<void> {
 		return { service: desktop.service, shown: desktop.newWindow(), close: () => desktop.close() };
 	});
 	try {
-		if (app.isReady() && !isQuitting) {
+		if (app.isReady() && !isQuitting && !isOutputRead()) {
 			const expired = new Promise((resolve) => setTimeout(resolve, resultDurationMs));
 			await Promise.race([showResult(result), quitRequested.promise, expired]);
 		}
