@@ -31,3 +31,12 @@ install_packages() {
 		"${install[@]}" "$package" >/dev/null || echo "==> $package cannot be installed here"
 	done
 }
+
+# For test/desktop: a display with a window manager, real input, the packer of the tar.gz, and Electron's libraries.
+desktop_packages=(xvfb openbox xdotool 7zip fonts-dejavu-core libgtk-3-0 libnss3 libgbm1)
+if is_debian; then desktop_packages+=(libasound2); else desktop_packages+=(libasound2t64); fi
+
+provide_electron() {
+	ELECTRON_OVERRIDE_DIST_PATH=$(.ci/electron) || return
+	export ELECTRON_OVERRIDE_DIST_PATH
+}
