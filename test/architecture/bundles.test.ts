@@ -102,6 +102,11 @@ describe("the build output", () => {
 		expect(readImportSpecifiers("preload/index.cjs")).toEqual(["electron"]);
 	});
 
+	test("the preload script uses none of the Node globals that Electron 45 removes", () => {
+		const script = readFileSync(join(outDirectory, "preload/index.cjs"), "utf8");
+		expect(script).not.toMatch(/\b(Buffer|setImmediate|clearImmediate)\b/);
+	});
+
 	test("the page's CSP forbids inline scripts, eval and other hosts", () => {
 		const page = readFileSync(join(outDirectory, "renderer/index.html"), "utf8");
 		expect(page).toContain(`http-equiv="Content-Security-Policy"`);

@@ -3,16 +3,14 @@ import { findUnusedExports } from "./exports.ts";
 import { readTree, rootDirectory } from "./files.ts";
 
 /**
- * Exports used without an import: views (globbed), Vitest setup files, the Electron stand-in (loaded by a
- * module hook), and the sandbox's part of the node program (loaded by the supervisor from the build). The page's
- * build maps Node's modules to their replacements.
+ * Exports used without an import: views (globbed), Vitest setup files, and the sandbox's part of the node program
+ * (loaded by the supervisor from the build). The page's build maps Node's modules to their replacements.
  */
 const isUsedImplicitly = (path: string, name: string): boolean =>
 	(path.endsWith(".view.tsx") && name === "view") ||
 	path.startsWith("test/support/setup/") ||
 	path.startsWith("src/main/browser/node/") ||
-	path === "src/main/threads/nodes/sandbox-part.ts" ||
-	path === "test/support/electron-double/electron.ts";
+	path === "src/main/threads/nodes/sandbox-part.ts";
 
 test("every export is imported by another module", () => {
 	const tree = readTree(rootDirectory, ["."], [".ts", ".tsx", ".mjs"]);

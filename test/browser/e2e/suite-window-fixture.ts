@@ -1,6 +1,6 @@
 /**
- * The fixture of suites that cannot use the worker's shared window: it opens a window of their own, on any target. The
- * tests share its library. Any page error or request to another host fails the test.
+ * The fixture of suites that cannot use the worker's shared window: it opens a window of their own. The tests share its
+ * library. Any page error or request to another host fails the test.
  */
 
 import { mkdirSync } from "node:fs";
@@ -10,15 +10,13 @@ import { startRoute } from "../../../src/renderer/shell/route.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { reloadAt } from "./reload-at.ts";
-import { type LabWindow, type Target, viewport, webHost } from "./targets.ts";
+import { type LabWindow, openWeb, viewport } from "./targets.ts";
 import { WindowDriver } from "./window-driver.ts";
 import type { WindowFolder } from "./window-fixture.ts";
 import { setUpWorkerResources } from "./worker-resources.ts";
 
 export interface SuiteWindowOptions {
-	/** Default: a browser on the web host. */
-	readonly target?: Target;
-	/** Web host only. `inline` (default) is twice as fast; `automatic` is what users get. */
+	/** `inline` (default) is twice as fast; `automatic` is what users get. */
 	readonly executor?: "inline" | "automatic";
 	/**
 	 * For suites whose tests leave nothing in the page that matters to the others. The page is then reloaded only after
@@ -47,9 +45,8 @@ export async function resetWindow(lab: Pick<LabWindow, "page" | "reload">): Prom
 	await reloadAt(lab, startRoute);
 }
 
-/** Registers the hooks; call it at module level or in `describe`. Opens nothing if the target is skipped. */
+/** Registers the hooks; call it at module level or in `describe`. */
 export function setUpSuiteWindow({
-	target = webHost,
 	executor = "inline",
 	keepsPage = false,
 	prepare,
@@ -69,7 +66,6 @@ export function setUpSuiteWindow({
 			return required(lab, "the suite's window");
 		},
 	};
-	if (target.skipReason !== null) return fixture;
 
 	setUpWorkerResources((resources) => {
 		browser = resources.browser;
@@ -79,7 +75,7 @@ export function setUpSuiteWindow({
 		mkdirSync(fixture.library);
 		await prepare?.({ folder: folder.path, library: fixture.library });
 		const options = { folder: folder.path, colours: "light", isOneThread: executor === "inline" } as const;
-		lab = await target.open(required(browser, "the worker's browser"), options);
+		lab = await openWeb(required(browser, "the worker's browser"), options);
 		driver.attach(lab.page);
 	});
 	// After-hooks run in reverse order.

@@ -1,15 +1,8 @@
-/**
- * The hosts that end-to-end tests run on: the web host in a browser, the built desktop application under the Electron
- * stand-in, and real Electron if installed. A spec runs once per target; an unavailable target is skipped with a
- * reason.
- */
-import { existsSync, mkdirSync, readFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import { basename, dirname, join } from "node:path";
-import { _electron, type Browser, type ElectronApplication, type Page } from "playwright-core";
-import { rootDirectory } from "../../architecture/files.ts";
+/** A window for end-to-end tests, and its implementation on the web host. test/desktop covers Electron. */
+import { mkdirSync } from "node:fs";
+import { basename, join } from "node:path";
+import type { Browser, Page } from "playwright-core";
 import { CliProcess } from "../../support/cli-process.ts";
-import { DesktopStandIn } from "../../support/electron-double/desktop.ts";
 import { performAndWait } from "./notices.ts";
 
 export interface OpenOptions {
@@ -36,13 +29,6 @@ export interface LabWindow {
 	/** URLs of requests that the page made to other hosts. Tests expect none. */
 	readonly strayRequests: readonly string[];
 	close(): Promise<void>;
-}
-
-export interface Target {
-	readonly name: string;
-	/** Null if the target can run. */
-	readonly skipReason: string | null;
-	open(browser: Browser, options: OpenOptions): Promise<LabWindow>;
 }
 
 export const viewport = { width: 1280, height: 720 };
@@ -116,150 +102,3 @@ export async function openWeb(
 		},
 	};
 }
-
-async function openStandIn(browser: Browser, { folder, colours }: OpenOptions): Promise<LabWindow> {
-	const desktop = await DesktopStandIn.open({
-		browser,
-		folder: join(folder, "electron"),
-		libraryFolder: join(folder, "library"),
-		colours,
-	});
-	const page = await desktop.page();
-	let saveCount = 0;
-	return {
-		page,
-		get strayRequests() {
-			return desktop.strayRequests;
-		},
-		reload: () => desktop.reload(),
-		async openAnother() {
-			await desktop.clickMenu("File", "New Window");
-			return desktop.page(1);
-		},
-		async saveFile(action) {
-			const path = join(folder, `saved ${++saveCount}`);
-			desktop.answer("save", path);
-			await performAndWait(page, { action, result: `Saved as ${basename(path)}` });
-			return path;
-		},
-		async chooseFile(path, action) {
-			desktop.answer("open", path);
-			await action();
-		},
-		close: () => desktop.close(),
-	};
-}
-
-/** Path of the executable inside Electron's dist folder. */
-const executablePaths: { readonly [platform: string]: string } = {
-	darwin: "Electron.app/Contents/MacOS/Electron",
-	win32: "electron.exe",
-};
-
-/**
- * Path of the Electron executable: under `ELECTRON_OVERRIDE_DIST_PATH` if set, else the one that the npm package
- * downloaded.
- */
-function findElectronExecutable(): string | null {
-	const overrideFolder = process.env.ELECTRON_OVERRIDE_DIST_PATH ?? "";
-	if (overrideFolder !== "") {
-		const executable = join(overrideFolder, executablePaths[process.platform] ?? "electron");
-		return existsSync(executable) ? executable : null;
-	}
-	const folder = findElectronFolder();
-	if (folder === null) return null;
-	const pathFile = join(folder, "path.txt");
-	if (!existsSync(pathFile)) return null;
-	const executable = join(folder, "dist", readFileSync(pathFile, "utf8"));
-	return existsSync(executable) ? executable : null;
-}
-
-/** Folder of the electron package, or null in a production-only install. */
-function findElectronFolder(): string | null {
-	try {
-		return dirname(createRequire(import.meta.url).resolve("electron/package.json"));
-	} catch {
-		return null;
-	}
-}
-
-function electronSkipReason(): string | null {
-	if (findElectronExecutable() === null)
-		return process.env.ELECTRON_OVERRIDE_DIST_PATH
-			? "ELECTRON_OVERRIDE_DIST_PATH names a folder without Electron's program"
-			: "Electron's program is not installed";
-	if (process.platform === "linux" && !process.env.DISPLAY && !process.env.WAYLAND_DISPLAY)
-		return "there is no display";
-	if (process.platform === "linux" && process.getuid?.() === 0) return "Electron does not run its sandbox for root";
-	return null;
-}
-
-async function openElectron(_: Browser, { folder, colours }: OpenOptions): Promise<LabWindow> {
-	const { ELECTRON_RUN_AS_NODE: __, NODE_OPTIONS: ___, ...inheritedEnv } = process.env as { [name: string]: string };
-	const app: ElectronApplication = await _electron.launch({
-		executablePath: findElectronExecutable() ?? "",
-		args: [rootDirectory, `--user-data-dir=${join(folder, "electron")}`],
-		env: { ...inheritedEnv, QUORATE_LIBRARY: join(folder, "library") },
-		colorScheme: colours,
-	});
-	const page = await app.firstWindow();
-	// Electron answers `beforeunload` itself, through a native message box that would block the test.
-	page.on("dialog", () => {});
-	await app.evaluate(({ dialog }) => {
-		dialog.showMessageBoxSync = () => 0;
-	});
-	await page.setViewportSize(viewport);
-	await page.emulateMedia({ reducedMotion: "reduce", colorScheme: colours });
-	const strayRequests: string[] = [];
-	app.context().on("request", (request) => {
-		if (request.url().startsWith("http")) strayRequests.push(request.url());
-	});
-	let saveCount = 0;
-	return {
-		page,
-		strayRequests,
-		reload: async () => void (await page.reload()),
-		async openAnother() {
-			const [otherPage] = await Promise.all([
-				app.waitForEvent("window"),
-				app.evaluate(({ Menu }) => {
-					const fileMenu = Menu.getApplicationMenu()?.items.find(({ label }) => label === "File");
-					fileMenu?.submenu?.items.find(({ label }) => label === "New Window")?.click();
-				}),
-			]);
-			return otherPage;
-		},
-		async saveFile(action) {
-			const path = join(folder, `saved ${++saveCount}`);
-			await app.evaluate(({ dialog }, filePath) => {
-				dialog.showSaveDialog = (async () => ({ canceled: false, filePath })) as typeof dialog.showSaveDialog;
-			}, path);
-			await performAndWait(page, { action, result: `Saved as ${basename(path)}` });
-			return path;
-		},
-		async chooseFile(path, action) {
-			await app.evaluate(({ dialog }, filePath) => {
-				dialog.showOpenDialog = (async () => ({
-					canceled: false,
-					filePaths: [filePath],
-				})) as typeof dialog.showOpenDialog;
-			}, path);
-			await action();
-		},
-		close: () => app.close(),
-	};
-}
-
-export const webHost: Target = { name: "the web host in Chromium", skipReason: null, open: openWeb };
-
-const allTargets: readonly Target[] = [
-	webHost,
-	{ name: "the built desktop application under the Electron stand-in", skipReason: null, open: openStandIn },
-	{ name: "Electron itself", skipReason: electronSkipReason(), open: openElectron },
-];
-
-/** Rows for `describe.each`. The title of a skipped target includes the reason. */
-export const targets: readonly (readonly [title: string, target: Target])[] = allTargets.map((target) => [
-	target.skipReason === null ? target.name : `${target.name} [NOT RUN: ${target.skipReason}]`,
-	target,
-]);
