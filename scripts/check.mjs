@@ -9,7 +9,13 @@ import { join, relative, resolve } from "node:path";
 import { hasBuildTools, missingPackagesMessage, rootDirectory } from "./build-state.mjs";
 import { spawnGroup } from "./child-groups.mjs";
 import { takeShards } from "./shard-option.mjs";
-import { formatCpuTimes, formatOverBudget, formatSummary, readReport } from "./test-report.mjs";
+import {
+	failSkippedDesktopTests,
+	formatCpuTimes,
+	formatOverBudget,
+	formatSummary,
+	readReport,
+} from "./test-report.mjs";
 import { exitWithNpm } from "./under-npm.mjs";
 
 /** Vitest projects that can run without out/. */
@@ -103,7 +109,9 @@ async function runTests(projects) {
 			],
 			{ live: true },
 		);
-		const report = readReport(reportPath);
+		const results = readReport(reportPath);
+		// Arguments such as `-t` skip tests on purpose.
+		const report = vitestArguments.length === 0 ? failSkippedDesktopTests(results) : results;
 		return ok || report.failed.length > 0
 			? report
 			: { ...report, failed: ["the test runner (perhaps no test file matched; see above)"] };

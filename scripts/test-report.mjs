@@ -117,6 +117,20 @@ export function readReport(reportPath) {
 	return { passed, failed, reasons, skipped, files };
 }
 
+/**
+ * Nothing else tests the desktop application, so a run must not pass without these tests.
+ * @param {TestReport} report
+ * @returns {TestReport}
+ */
+export function failSkippedDesktopTests(report) {
+	const names = report.skipped.filter((name) => name.startsWith("test/desktop/"));
+	return {
+		...report,
+		failed: [...report.failed, ...names.map((name) => `${name} (skipped)`)],
+		skipped: report.skipped.filter((name) => !names.includes(name)),
+	};
+}
+
 /** @param {TestReport["files"]} files */
 const slowestFirst = (files) => files.toSorted((a, b) => b.seconds - a.seconds);
 

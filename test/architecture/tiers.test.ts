@@ -1,6 +1,7 @@
 /** The gate's list, the shards of a full run, and the files of the deep tier. */
 import { describe, expect, test } from "vitest";
 import { takeShards } from "../../scripts/shard-option.mjs";
+import { failSkippedDesktopTests } from "../../scripts/test-report.mjs";
 import { gateFiles } from "../tiers/gate.ts";
 import { needsOtherProgram, selectFiles, shardNames } from "../tiers/shards.ts";
 import { isSlow, listTestFiles, readTestTree } from "../tiers/test-files.ts";
@@ -19,7 +20,20 @@ describe("the gate", () => {
 		expect(filesOf("gate-browser", "gate-node").toSorted()).toEqual(gateFiles.toSorted());
 	});
 
-	test("needs no program but Chromium", () => {
+	test("has every test that starts Electron, and none of them is in the fast tier", () => {
+		const starters = files.filter(({ loads }) => loads.has("test/support/desktop/computer.ts"));
+		expect(starters.map(({ path }) => path)).toEqual(filesOf("gate-desktop"));
+	});
+
+	test("fails if a desktop test is skipped", () => {
+		const skipped = ["test/desktop/a.slow.test.ts > saves", "test/hosts/b.test.ts > waits"];
+		expect(failSkippedDesktopTests({ passed: 1, failed: [], reasons: new Map(), skipped, files: [] })).toMatchObject({
+			failed: ["test/desktop/a.slow.test.ts > saves (skipped)"],
+			skipped: ["test/hosts/b.test.ts > waits"],
+		});
+	});
+
+	test("needs no program but Chromium and those of the desktop tests", () => {
 		const needy = files.filter(needsOtherProgram).map(({ path }) => path);
 		expect(needy).toContain("test/browser/e2e/engines.slow.test.ts");
 		expect(needy.filter((path) => gateFiles.includes(path) || !isSlow(path))).toEqual([]);

@@ -1,6 +1,6 @@
 /**
  * The slow files that `.ci/run` runs after the fast tier. They need no program but Chromium. Add a file if it guards
- * marks, formats or saved work; any other runs in `npm run test:full`.
+ * marks, formats or saved work; any other runs in `npm run test:full`. The gate also has all of test/desktop.
  */
 
 /** What decides a mark: the judges, the tests of programs and designs, assignments, and the teacher's decisions. */
