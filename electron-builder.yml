@@ -37,6 +37,8 @@ asarUnpack:
   - resources/**
   - node_modules/better-sqlite3/prebuilds/**
 npmRebuild: false
+# No electronLanguages: without Chromium's translation for a language, the page takes the system for an English one,
+# and shows no translated lessons.
 icon: resources/icons/icon.png
 # What the application does not need of Electron cannot be turned on from outside. It has no cookies; to encrypt
 # them, Electron asks for the user's key ring at each start, and macOS and some desktops of Linux ask for a password.
@@ -57,13 +59,36 @@ linux:
   files:
     - filter: node_modules/better-sqlite3/prebuilds/linux-${arch}.node
   category: Education
-  target: [AppImage, deb]
+  target: [AppImage, deb, tar.gz]
+  # By default, the tar.gz would have nearly the name of the npm package.
+  artifactName: quorate-desktop-${version}-${arch}.${ext}
+  # The PNG would be installed only as 1024x1024, a size that icon themes do not list.
+  icon: resources/icons/icon.svg
   fileAssociations:
     - ext: quorate
       description: Quorate session
       mimeType: application/vnd.quorate.session
   synopsis: A small distributed operating system to run, break, rewind and mark
   maintainer: Quorate <quorate@quorate.invalid>
+deb:
+  depends:
+    # The builder's defaults, which this list replaces.
+    - libatspi2.0-0
+    - libgtk-3-0
+    - libnotify4
+    - libnss3
+    - libsecret-1-0
+    - libuuid1
+    - libxss1
+    - libxtst6
+    - xdg-utils
+    # Electron links these too. On Ubuntu 24.04, the name libasound2 alone may select an incomplete substitute.
+    - libasound2t64 | libasound2
+    - libgbm1
+    - libudev1
+    # For the database's native code.
+    - libc6 (>= 2.34)
+    - libstdc++6
 # No --no-sandbox in the menu entry. The AppImage's start script adds it only where the sandbox cannot work.
 appImage:
   executableArgs: []
@@ -93,6 +118,8 @@ win:
       description: Quorate session
 # For one user or for all, as whoever installs it chooses.
 nsis:
+  # By default, the installers for both processors would have the same name.
+  artifactName: Quorate-Setup-${version}-${arch}.${ext}
   oneClick: false
   perMachine: false
   allowToChangeInstallationDirectory: true

@@ -44,6 +44,13 @@ AppImage)
 	chmod +x dist/*.AppImage
 	self_test xvfb-run --auto-servernum dist/*.AppImage
 	;;
+tar.gz)
+	sudo apt-get install -y libgtk-3-0t64 libnss3 libasound2t64 libgbm1
+	# An unpacked folder has no AppArmor profile that would allow Chromium's sandbox.
+	sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+	tar -xzf dist/*.tar.gz --strip-components=1 -C "$work"
+	self_test xvfb-run --auto-servernum "$work/quorate-desktop"
+	;;
 dmg)
 	hdiutil attach -nobrowse -mountpoint "$work/image" dist/*.dmg
 	ditto "$work/image/Quorate.app" /Applications/Quorate.app

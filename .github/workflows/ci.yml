@@ -1,4 +1,4 @@
-# Tests, the lesson in real Electron, the installers and their self-tests. Not run yet: see docs/development/packaging.md.
+# Tests, the installers and their self-tests. Not run yet: see docs/development/packaging.md.
 name: CI
 
 on:
@@ -89,11 +89,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-24.04, macos-15, windows-2025]
+        # The job `full` covers Linux.
+        os: [macos-15, windows-2025]
         task: [tests, electron]
-        exclude:
-          # The job `full` runs these.
-          - { os: ubuntu-24.04, task: tests }
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
@@ -107,10 +105,6 @@ jobs:
           cache: npm
       - run: npm ci
 
-      - name: Allow Chromium's sandbox
-        if: runner.os == 'Linux'
-        run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-
       - name: Run the fast tier
         if: matrix.task == 'tests'
         run: node scripts/require-browser.mjs && npm test
@@ -118,12 +112,9 @@ jobs:
       - name: Download Electron
         if: matrix.task == 'electron'
         run: node node_modules/electron/install.js
-      - name: Run the lesson in Electron
+      - name: Run the main job in Electron
         if: matrix.task == 'electron'
-        run: |
-          lesson=(npx vitest run test/browser/e2e/classroom-workflow.slow.test.ts -t "Electron itself" --reporter=default --reporter=json --outputFile=lesson.json)
-          if [ "$RUNNER_OS" = Linux ]; then xvfb-run --auto-servernum "${lesson[@]}"; else "${lesson[@]}"; fi
-          node scripts/require-passed.mjs lesson.json "Electron itself"
+        run: npm run test:slow -- test/desktop/classroom-workflow
 
   installers:
     name: installers (${{ matrix.platform }}-${{ matrix.arch }})
@@ -151,10 +142,7 @@ jobs:
           cache: npm
       - run: npm ci
       - name: Build the installers
-        # By default, the Windows installers for both processors would have the same name.
-        run: >-
-          npx --yes electron-builder@26.18.1 --publish never --${{ matrix.arch }}
-          "-c.nsis.artifactName=Quorate-Setup-\${version}-${{ matrix.arch }}.exe"
+        run: npm run package -- --${{ matrix.arch }}
         env:
           # The signature is ad hoc and uses no secret. Without it, the application does not start on Apple silicon.
           CSC_FOR_PULL_REQUEST: "true"
@@ -169,6 +157,7 @@ jobs:
             dist/*.deb
             dist/*.dmg
             dist/*.exe
+            dist/*.tar.gz
             dist/*.zip
 
   # Each package gets a fresh runner without node_modules, and with Ubuntu's restriction of user namespaces.
@@ -183,9 +172,11 @@ jobs:
         include:
           - { os: ubuntu-24.04, package: AppImage }
           - { os: ubuntu-24.04, package: deb }
+          - { os: ubuntu-24.04, package: tar.gz }
           - { os: ubuntu-24.04, package: portable }
           - { os: ubuntu-24.04-arm, package: AppImage }
           - { os: ubuntu-24.04-arm, package: deb }
+          - { os: ubuntu-24.04-arm, package: tar.gz }
           - { os: ubuntu-24.04-arm, package: portable }
           - { os: macos-15-intel, package: dmg }
           - { os: macos-15-intel, package: portable }

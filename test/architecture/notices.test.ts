@@ -4,7 +4,6 @@ import { expect, test } from "vitest";
 import { nodePins } from "../../scripts/get-node/pins.mjs";
 import { portableContents } from "../../scripts/portable/contents.ts";
 import { nodeLicenseSources } from "../../scripts/portable/node-binary.ts";
-import { packagedFiles, readBuilderConfig } from "../support/packaging.ts";
 import { rootDirectory } from "./files.ts";
 
 const noticesPath = "out/THIRD-PARTY-NOTICES.txt";
@@ -28,9 +27,8 @@ test.each([
 	expect(sections.filter((section) => section.startsWith(`${name} `))).toEqual([expect.stringMatching(/permission/i)]);
 });
 
-test("the npm package, the desktop application and the portable folder contain the notices", () => {
+test("the npm package and the portable folder contain the notices", () => {
 	expect(manifest.files).toContain(noticesPath);
-	expect(packagedFiles(readBuilderConfig(), "linux", "x64")).toContain(noticesPath);
 	const portable = portableContents({
 		system: "win32-x64",
 		version: "1.2.3",

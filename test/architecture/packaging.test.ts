@@ -1,23 +1,14 @@
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
-import { join, matchesGlob, sep } from "node:path";
+/** Settings for the packages that test/desktop/package.slow.test.ts does not build. */
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { packagedFiles, readBuilderConfig } from "../support/packaging.ts";
+import { readBuilderConfig } from "../support/packaging.ts";
 import { rootDirectory } from "./files.ts";
 
 const config = readBuilderConfig();
 const outDirectory = join(rootDirectory, "out");
-const packagedPaths = packagedFiles(config, "linux", "x64");
-const isUnpacked = (path: string): boolean => config.asarUnpack.some((pattern) => matchesGlob(path, pattern));
 
 describe("the packaged application", () => {
-	test("has the usual installer formats of each platform", () => {
-		expect([config.linux.target, config.mac.target, config.win.target]).toEqual([
-			["AppImage", "deb"],
-			["dmg"],
-			["nsis", "zip"],
-		]);
-	});
-
 	test("registers the session file type on each platform", () => {
 		for (const { fileAssociations } of [config.linux, config.mac, config.win])
 			expect(fileAssociations.map(({ ext }) => ext)).toEqual(["quorate"]);
@@ -45,7 +36,8 @@ describe("the packaged application", () => {
 		expect(config.toolsets.appimage).toMatch(/^[1-9]/);
 	});
 
-	test("has an icon large enough for every platform", () => {
+	test("has a scalable icon for Linux, and a large one for macOS and Windows", () => {
+		expect(readFileSync(join(rootDirectory, config.linux.icon), "utf8")).toContain("<svg");
 		const icon = readFileSync(join(rootDirectory, config.icon));
 		expect(icon.subarray(1, 4).toString("latin1")).toBe("PNG");
 		expect(icon.readUInt32BE(16)).toBeGreaterThanOrEqual(512);
@@ -72,65 +64,15 @@ describe("the packaged application", () => {
 		expect(external.filter((name) => !["bufferutil", "utf-8-validate"].includes(name))).toEqual(["better-sqlite3"]);
 	});
 
-	test("contains the build output, the resources and package.json, and nothing unneeded", () => {
-		// Another test may be building the page, with a lock file and a staging folder.
-		const builtFiles = readdirSync(outDirectory, { recursive: true, encoding: "utf8" }).filter(
-			(name) => !name.startsWith(".") && statSync(join(outDirectory, name)).isFile() && !name.endsWith(".map"),
-		);
-		expect(packagedPaths).toEqual(expect.arrayContaining(builtFiles.map((name) => `out/${name}`)));
-		const { main } = JSON.parse(readFileSync(join(rootDirectory, "package.json"), "utf8")) as { readonly main: string };
-		expect(packagedPaths).toEqual(
-			expect.arrayContaining([
-				main,
-				"out/preload/index.cjs",
-				"out/renderer/index.html",
-				"out/renderer/docs/manual.json",
-				"out/renderer/docs/screenshots/start-dark.png",
-				"resources/labs/front-door/lab.yaml",
-				"package.json",
-			]),
-		);
-		expect(packagedPaths.filter((path) => !/^(out|resources|node_modules\/better-sqlite3)\//.test(path))).toEqual([
-			"package.json",
-		]);
-		expect(packagedPaths.filter((path) => path.endsWith(".map"))).toEqual([]);
-		const megabytes =
-			packagedPaths.reduce((sum, path) => sum + statSync(join(rootDirectory, path)).size, 0) / 1_000_000;
-		expect(megabytes).toBeLessThan(72);
-	});
-
-	test("contains every resource, including the type definitions that the builder drops by default", () => {
-		const resources = readdirSync(join(rootDirectory, "resources"), { recursive: true, encoding: "utf8" })
-			.map((name) => `resources/${name.replaceAll(sep, "/")}`)
-			.filter((path) => statSync(join(rootDirectory, path)).isFile());
-		const findMissing = (paths: readonly string[]): readonly string[] =>
-			resources.filter((path) => !paths.includes(path));
-		expect(findMissing(packagedPaths)).toEqual([]);
-		const withoutFileSets = { ...config, files: config.files.filter((entry) => typeof entry === "string") };
-		expect(findMissing(packagedFiles(withoutFileSets, "linux", "x64"))).toEqual(["resources/programs/quorate.d.ts"]);
-	});
-
 	test.each([
 		["linux", "linux"],
 		["mac", "darwin"],
 		["win", "win32"],
-	] as const)(
-		"contains only the native code for %s in that platform's build, on both architectures",
-		(system, prefix) => {
-			for (const arch of ["x64", "arm64"]) {
-				const files = packagedFiles(config, system, arch).filter((path) => path.endsWith(".node"));
-				expect(files).toEqual([`node_modules/better-sqlite3/prebuilds/${prefix}-${arch}.node`]);
-				expect(existsSync(join(rootDirectory, files[0] ?? ""))).toBe(true);
-			}
-		},
-	);
-
-	test("keeps all code in the integrity-checked asar, and unpacks native modules so that they can load", () => {
-		expect(packagedPaths.filter((path) => path.endsWith(".node")).every(isUnpacked)).toBe(true);
-		expect(
-			packagedPaths
-				.filter((path) => /\.(c?js|html|css|json)$/.test(path) && !path.startsWith("resources/"))
-				.filter(isUnpacked),
-		).toEqual([]);
+	] as const)("names existing native code for %s, on both architectures", (system, prefix) => {
+		for (const arch of ["x64", "arm64"]) {
+			const path = `node_modules/better-sqlite3/prebuilds/${prefix}-${arch}.node`;
+			expect(config[system].files.map(({ filter }) => filter.replace(/\$\{arch\}/, arch))).toEqual([path]);
+			expect(existsSync(join(rootDirectory, path))).toBe(true);
+		}
 	});
 });

@@ -58,7 +58,7 @@ test("the portable folders of a release get their Node from nodejs.org", () => {
 test.each(selfTests)("the $package package for $os is uploaded, installed and started", ({ package: target }) => {
 	expect(jobs["self-test"].steps.at(-1)?.run).toMatch(/self-test-package\.sh \$\{\{ matrix\.package \}\}$/);
 	expect(branchOf(target)).toMatch(/\bself_test /);
-	const extension = /dist\/\S*(\.\w+)/.exec(branchOf(target))?.[1];
+	const extension = /dist\/[^\s.]*(\.[\w.]+)/.exec(branchOf(target))?.[1];
 	expect(jobs.installers.steps.at(-1)?.with?.path?.split("\n")).toContain(`dist/*${extension}`);
 });
 
@@ -69,7 +69,7 @@ test("the self-tests start the executables that electron-builder names", () => {
 	for (const target of config.win.target) expect(branchOf(target)).toContain(`/${productName}.exe"`);
 });
 
-test("the manual and the workflow use one exact version of electron-builder", () => {
-	const versions = `${workflow}${read("docs/development/packaging.md")}`.match(/electron-builder@\S+/g);
-	expect([...new Set(versions)]).toEqual([expect.stringMatching(/@\d+\.\d+\.\d+$/)]);
+test("the workflow builds with the project's script, which pins electron-builder", () => {
+	expect(workflow).toContain("npm run package");
+	expect(JSON.parse(read("package.json")).scripts.package).toMatch(/ electron-builder@\d+\.\d+\.\d+ /);
 });

@@ -53,7 +53,7 @@ test("the tarball contains only runtime files", () => {
 	expect(
 		paths.filter(
 			(path) =>
-				!/^(out\/(main|renderer)|resources\/(examples|labs|lessons|programs|slurm)|scripts)\/|^(package\.json|README\.md|LICENSE|out\/(THIRD-PARTY-NOTICES\.txt|quorate\.html)|resources\/lab\.schema\.json)$/.test(
+				!/^(out\/(main|preload|renderer)|resources\/(examples|icons|labs|lessons|programs|slurm)|scripts)\/|^(package\.json|README\.md|LICENSE|out\/(THIRD-PARTY-NOTICES\.txt|quorate\.html)|resources\/lab\.schema\.json)$/.test(
 					path,
 				),
 		),

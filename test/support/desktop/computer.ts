@@ -32,7 +32,7 @@ const hiddenVariables = /^(XDG_|ELECTRON_|QUORATE_|NODE_|WAYLAND_|VITEST|CI$)/;
 const nobodyId = 65_534;
 
 /** @throws Error without Electron, because desktop tests are never skipped */
-function requireElectron(): string {
+export function requireElectron(): string {
 	const executable = findElectronBinary();
 	if (executable === null) throw new Error('Electron is not installed. See "Desktop tests" in CONTRIBUTING.md.');
 	return executable;
