@@ -1,5 +1,4 @@
 /** Functions that are sent to Electron's main process as text, so they can use nothing outside their bodies. */
-import type { ElectronApi } from "./desktop-app.ts";
 
 export interface MenuItemState {
 	/** The labels from the menu bar to the item, without access keys: `File > Open…`. */
@@ -12,7 +11,7 @@ export interface MenuItemState {
 	readonly role: string | null;
 }
 
-export function listMenuItems({ Menu }: ElectronApi): readonly MenuItemState[] {
+export function listMenuItems({ Menu }: typeof import("electron")): readonly MenuItemState[] {
 	const list = (menu?: Electron.Menu | null, parent?: MenuItemState): MenuItemState[] =>
 		(menu?.items ?? []).flatMap((item, index) => {
 			if (item.type === "separator") return [];
@@ -30,7 +29,7 @@ export function listMenuItems({ Menu }: ElectronApi): readonly MenuItemState[] {
 	return list(Menu.getApplicationMenu());
 }
 
-export function clickMenuItem({ Menu, BrowserWindow }: ElectronApi, indexes: readonly number[]): void {
+export function clickMenuItem({ Menu, BrowserWindow }: typeof import("electron"), indexes: readonly number[]): void {
 	let item: Electron.MenuItem | undefined;
 	for (const index of indexes) item = (item?.submenu ?? Menu.getApplicationMenu())?.items[index];
 	if (item === undefined) throw new Error("the menu item has disappeared");
