@@ -136,8 +136,7 @@ async function branchFromThePast(driver: WindowDriver): Promise<void> {
 
 async function saveSession(app: DesktopApp, path: string): Promise<void> {
 	await app.answerSave(path);
-	await app.clickMenu("File", "Export…");
-	const action = (): Promise<void> => app.page.getByRole("button", { name: "Session file: the whole run" }).click();
+	const action = (): Promise<void> => app.clickMenu("File", "Save");
 	await performAndWait(app.page, { action, result: `Saved as ${basename(path)}` });
 }
 
@@ -160,20 +159,16 @@ async function verifyAndCompare(driver: WindowDriver): Promise<void> {
 	await driver.page.getByText(/^The runs are the same until /).waitFor();
 }
 
-/** The page renders pictures and saves them immediately; other formats run as background jobs with a Save button. */
 async function exportAs({ page }: WindowDriver, format: Format): Promise<void> {
 	await page.getByRole("button", { name: "Export…" }).click();
 	await page.locator(`input[name=format][value=${format}]`).check();
 	await page.getByRole("button", { name: "Export", exact: true }).click();
-	if (format.startsWith("png-") || format === "svg-topology") return;
-	const job = page.locator(".jobs .notice").last();
-	await job.getByRole("button", { name: "Save…" }).click();
-	await job.getByRole("button", { name: "Dismiss" }).click();
 }
 
 async function quit(app: DesktopApp): Promise<void> {
 	expect(app.driver.pageErrors).toEqual([]);
 	expect(await app.quit()).toBe(0);
+	expect(app.requestedUrls).toEqual([]);
 }
 
 test("a run with faults is saved, verified by the command line, reopened, replayed and exported", async () => {

@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
-import { menuActions } from "../../src/application/contract/pushes.ts";
+import { menuActions } from "../../src/application/contract/window-actions.ts";
 import { resetWindow } from "../browser/e2e/suite-window-fixture.ts";
 import { record } from "../support/command-line.ts";
 import { Computer } from "../support/desktop/computer.ts";
@@ -38,7 +38,7 @@ const closeDialog = async (name: string): Promise<void> => {
 const menuCases: {
 	readonly [action in (typeof menuActions)[number]]: {
 		readonly labels: readonly [string, string];
-		readonly needsRun?: true;
+		prepare?(): Promise<void>;
 		waitForEffect(): Promise<unknown>;
 	};
 } = {
@@ -62,11 +62,12 @@ const menuCases: {
 	},
 	open: {
 		labels: ["File", "Open…"],
+		prepare: () => desktop.answerOpen(sessionPath),
 		waitForEffect: () => page.getByRole("heading", { level: 1, name: "Ping" }).waitFor(),
 	},
 	export: {
 		labels: ["File", "Export…"],
-		needsRun: true,
+		prepare: openSession,
 		async waitForEffect() {
 			await dialog("Export").waitFor();
 			await closeDialog("Export");
@@ -74,7 +75,7 @@ const menuCases: {
 	},
 	palette: {
 		labels: ["View", "Command Palette…"],
-		needsRun: true,
+		prepare: openSession,
 		async waitForEffect() {
 			await dialog("Command").waitFor();
 			await closeDialog("Command");
@@ -86,17 +87,42 @@ const menuCases: {
 	},
 	verify: {
 		labels: ["File", "Verify"],
-		needsRun: true,
+		prepare: openSession,
 		waitForEffect: () => page.getByText("Verified: all events match.").waitFor(),
 	},
 	undo: {
-		labels: ["Edit", "Undo in New Branch"],
-		needsRun: true,
-		waitForEffect: () => page.getByText("There is no command to undo.").waitFor(),
+		labels: ["Edit", "Undo"],
+		prepare: crashServer,
+		waitForEffect: () => desktop.driver.waitForRowState("server-1", "up"),
+	},
+	redo: {
+		labels: ["Edit", "Redo"],
+		async prepare() {
+			await crashServer();
+			await desktop.clickMenu(...menuCases.undo.labels);
+			await menuCases.undo.waitForEffect();
+		},
+		waitForEffect: () => desktop.driver.waitForRowState("server-1", "down"),
+	},
+	save: {
+		labels: ["File", "Save"],
+		async prepare() {
+			await crashServer();
+			await desktop.answerSave(computer.file("new.quorate"));
+		},
+		waitForEffect: () => page.getByText("Saved as new.quorate").waitFor(),
+	},
+	saveAs: {
+		labels: ["File", "Save As…"],
+		async prepare() {
+			await openSession();
+			await desktop.answerSave(computer.file("copy.quorate"));
+		},
+		waitForEffect: () => page.getByText("Saved as copy.quorate").waitFor(),
 	},
 	newRun: {
 		labels: ["File", "New Run…"],
-		needsRun: true,
+		prepare: openSession,
 		waitForEffect: () => page.locator(".card").first().waitFor(),
 	},
 };
@@ -107,11 +133,17 @@ async function openSession(): Promise<void> {
 	await menuCases.open.waitForEffect();
 }
 
+async function crashServer(): Promise<void> {
+	await desktop.driver.start("ping", "Start paused");
+	await desktop.driver.runUntil("1s");
+	await desktop.driver.command("crash server-1");
+	await desktop.driver.waitForRowState("server-1", "down");
+}
+
 test.each(Object.entries(menuCases))(
 	"the menu item for the %s action takes effect in the window",
-	async (action, { labels, needsRun, waitForEffect }) => {
-		if (needsRun) await openSession();
-		if (action === "open") await desktop.answerOpen(sessionPath);
+	async (_action, { labels, prepare, waitForEffect }) => {
+		await prepare?.();
 		await desktop.clickMenu(...labels);
 		await waitForEffect();
 		expect(desktop.driver.pageErrors).toEqual([]);

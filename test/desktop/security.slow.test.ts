@@ -31,8 +31,14 @@ afterAll(async () => {
 	await computer.dispose();
 });
 
-test("the page sees the three members of the preload bridge, and nothing of Node", async () => {
-	expect(await app.page.evaluate(() => Object.keys(quorate).sort())).toEqual(["host", "onFrame", "send"]);
+test("the page sees the members of the preload bridge, and nothing of Node", async () => {
+	expect(await app.page.evaluate(() => Object.keys(quorate).sort())).toEqual([
+		"host",
+		"nameUnsavedWork",
+		"onFrame",
+		"openDroppedFile",
+		"send",
+	]);
 	const nodeGlobals = ["require", "process", "module", "Buffer", "electron", "ipcRenderer"];
 	expect(await app.page.evaluate((names) => names.filter((name) => name in globalThis), nodeGlobals)).toEqual([]);
 });
@@ -181,9 +187,9 @@ describe("permissions", () => {
 		});
 	}
 
-	test("a dropped file can be read but not written, and a dropped folder neither", async () => {
+	test("the handle of a dropped file or folder allows neither reading nor writing", async () => {
 		writeFileSync(computer.file("lab.yaml"), "");
-		expect(await drop(computer.file("lab.yaml"))).toEqual(["granted", "denied"]);
+		expect(await drop(computer.file("lab.yaml"))).toEqual(["denied", "denied"]);
 		expect(await drop(computer.tempFolder)).toEqual(["denied", "denied"]);
 		// The page has seen the drags begin, but not end.
 		await app.page.reload();

@@ -56,6 +56,21 @@ describe("the first window", () => {
 	});
 });
 
+test("a page that keeps crashing is reloaded only five times", async () => {
+	const app = await computer.start();
+	const reloadCount = await app.evaluate(async ({ webContents }) => {
+		const [contents] = webContents.getAllWebContents();
+		if (contents === undefined) throw new Error("there is no page");
+		let count = 0;
+		contents.reload = () => void count++;
+		for (let crashes = 0; crashes < 7; crashes++) contents.emit("render-process-gone", {}, { reason: "crashed" });
+		// Each reload is deferred by a timer, and timers fire in order.
+		await new Promise((resolve) => setTimeout(resolve));
+		return count;
+	});
+	expect(reloadCount).toBe(5);
+});
+
 describe("the self-test", () => {
 	test("passes beside another instance, shows its result, and leaves the library alone", async () => {
 		await computer.spawn({ env: { QUORATE_LIBRARY: computer.file("other library") } }).waitForWindow();
