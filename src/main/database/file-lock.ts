@@ -7,7 +7,7 @@
  */
 import { rmSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
-import { readFileIdentity } from "../files/identity.ts";
+import { fileSizeOf, readFileIdentity } from "../files/identity.ts";
 import { Database, isBusy } from "./database.ts";
 
 export interface FileLock {
@@ -15,6 +15,14 @@ export interface FileLock {
 }
 
 const attemptsMax = 8;
+
+/** For a user's file that has the name of a database's lock file or journal. */
+export function sidecarTakenError(path: string): QuorateError {
+	return new QuorateError("usage", `${path} already exists, and Quorate needs that name for a temporary file`, {
+		kept: "No file was changed.",
+		advice: "Rename that file, or use another name.",
+	});
+}
 
 /**
  * @returns the connection that holds the lock; "busy" if another writer holds it; "retry" if the lock file was created,
@@ -51,9 +59,11 @@ function release(path: string, database: Database): void {
 	}
 }
 
-/** @throws QuorateError `session-locked` when another writer holds the lock */
+/** @throws QuorateError `session-locked` when another writer holds the lock, `usage` if its name is taken */
 export function acquireFileLock(lockedPath: string): FileLock {
 	const path = `${lockedPath}-lock`;
+	// A lock file is always empty. Anything else belongs to the user, and releasing the lock would delete it.
+	if (fileSizeOf(path) > 0) throw sidecarTakenError(path);
 	for (let attempt = 0; attempt < attemptsMax; attempt++) {
 		const outcome = tryLock(path);
 		if (outcome === "busy") break;

@@ -66,7 +66,11 @@ const posixTest = test.skipIf(process.platform === "win32");
 posixTest.each([
 	["replaceFile", ".a.RANDOM.partial", (path: string) => replaceFile(path, "new")],
 	["replaceFileSync", ".a.RANDOM.partial", (path: string) => replaceFileSync(path, "new")],
-	["writeOutputFile", "a.partial", (path: string) => writeOutputFile(path, ({ write }) => write(Buffer.from("new")))],
+	[
+		"writeOutputFile",
+		"a.RANDOM.partial",
+		(path: string) => writeOutputFile(path, ({ write }) => write(Buffer.from("new"))),
+	],
 ])("%s syncs the content, then renames the file, then syncs the folder", async (_, partialName, write) => {
 	await write(folder.file("a"));
 	expect(listOperations()).toEqual([`sync ${partialName}`, "rename a", "sync ."]);

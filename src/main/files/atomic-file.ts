@@ -4,24 +4,21 @@
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { type FileHandle, open, stat } from "node:fs/promises";
-import { basename, dirname, join } from "node:path";
+import { dirname, join } from "node:path";
 import { makeFolderSync, renameDurably, renameDurablySync } from "./durable-folder.ts";
 import { nullIfMissing, translateFileSystemError } from "./file-errors.ts";
 import { moveSync, remove, removeSync } from "./held-file.ts";
-import { randomSuffix } from "./random-suffix.ts";
-
-/** A character takes up to 3 bytes, and most file systems limit a name to 255. */
-const partialNameCharsMax = 64;
+import { uniqueNameFor } from "./random-suffix.ts";
 
 /** A hidden name that no concurrent writer uses. */
 function uniquePartialPath(path: string): string {
-	return join(dirname(path), `.${basename(path).slice(0, partialNameCharsMax)}.${randomSuffix()}.partial`);
+	return join(dirname(path), `.${uniqueNameFor(path)}.partial`);
 }
 
 export interface AtomicWrite {
 	/** Fills the partial file. */
 	write(file: FileHandle): Promise<void>;
-	/** Truncated if it exists. */
+	/** Truncated if it exists, so it must not be a name that a user could have chosen. */
 	readonly partialPath: string;
 	/** Permissions of a new partial file, subject to the umask. */
 	readonly mode?: number | undefined;

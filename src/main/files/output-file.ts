@@ -1,9 +1,11 @@
 /** Streams an export or another output of a command through the atomic writer, with messages for users. */
 import { writeSync } from "node:fs";
 import type { FileHandle } from "node:fs/promises";
+import { dirname, join } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
 import { writeAtomically } from "./atomic-file.ts";
 import { translateFileSystemError } from "./file-errors.ts";
+import { uniqueNameFor } from "./random-suffix.ts";
 
 export interface ByteSink {
 	/** A returned promise is awaited before the next write (backpressure). */
@@ -31,12 +33,19 @@ export function writeFully(bytes: Uint8Array, partialWrite: PartialWrite): void 
 	}
 }
 
-/** Predictable, so that the file of a terminated thread can be removed, and a second attempt reuses it. */
+/** Predictable, so that the file of a terminated thread can be removed. Only for Quorate's private folders. */
 export function partialPathOf(path: string): string {
 	return `${path}.partial`;
 }
 
+/** Not hidden, so that the user sees the large remainder of a killed export. */
+function visiblePartialPath(path: string): string {
+	return join(dirname(path), `${uniqueNameFor(path)}.partial`);
+}
+
 export interface FileOptions {
+	/** Truncated if it exists. By default, a unique name beside the target. */
+	readonly partialPath?: string;
 	/** Called periodically. Throw to abort the export. */
 	readonly onYield?: () => void | Promise<void>;
 	/** File mode, subject to the umask. */
@@ -47,7 +56,7 @@ export interface FileOptions {
 export async function writeOutputFile(
 	path: string,
 	produce: (sink: ByteSink) => void | Promise<void>,
-	{ onYield, mode }: FileOptions = {},
+	{ onYield, mode, partialPath = visiblePartialPath(path) }: FileOptions = {},
 ): Promise<number> {
 	let bytesWritten = 0;
 	const write = async ({ fd }: FileHandle): Promise<void> =>
@@ -60,7 +69,7 @@ export async function writeOutputFile(
 			...(onYield === undefined ? {} : { onYield }),
 		});
 	try {
-		await writeAtomically(path, { write, partialPath: partialPathOf(path), mode });
+		await writeAtomically(path, { write, partialPath, mode });
 		return bytesWritten;
 	} catch (error) {
 		throw toWriteError(path, error);

@@ -6,7 +6,7 @@ import { type DrawingOptions, exportSession } from "../export/export.ts";
 import { progressSource } from "../export/progress-source.ts";
 import { makeReplay } from "../export/replay.ts";
 import type { ExportFilter } from "../export/source.ts";
-import { writeOutputFile } from "../files/output-file.ts";
+import { partialPathOf, writeOutputFile } from "../files/output-file.ts";
 import type { OpenLog } from "../session-store/log-location.ts";
 import type { ProgressListener } from "../threads/worker-protocol.ts";
 import type { QueryParams } from "./reader-protocol.ts";
@@ -34,10 +34,11 @@ export async function exportLog(
 	},
 ): Promise<{ readonly bytes: number }> {
 	const { format, fromUs, toUs, kinds, nodes, drawing } = request;
+	const fileOptions = { mode: 0o600, partialPath: partialPathOf(target) };
 	if (format === "replay") {
 		const atUs = drawing?.atUs ?? undefined;
 		const page = await makeReplay(log.session, { branch: log.branch, atUs, hasNotes: request.hasNotes === true });
-		return { bytes: await writeOutputFile(target, (sink) => sink.write(page), { mode: 0o600 }) };
+		return { bytes: await writeOutputFile(target, (sink) => sink.write(page), fileOptions) };
 	}
 	const search = parseOptionalSearch(request.search, log);
 	const filter: ExportFilter = {
@@ -76,7 +77,7 @@ export async function exportLog(
 	const bytes = await writeOutputFile(
 		target,
 		(sink) => exportSession(source, format, sink, { filter, drawing: drawingOptions, explanation }),
-		{ mode: 0o600 },
+		fileOptions,
 	);
 	onProgress(log.eventCount, log.eventCount);
 	return { bytes };

@@ -13,10 +13,12 @@ import { removeSync } from "../files/held-file.ts";
 import { fileSizeOf } from "../files/identity.ts";
 import { translateError } from "./session-errors.ts";
 import { requireWritableName } from "./session-path.ts";
+import { requireOwnSidecars } from "./sidecar-files.ts";
 
 /**
  * Also removes the stale sidecar files of a deleted session, unless they contain events.
- * @throws QuorateError `session-exists` if the file or a non-empty `-wal` file exists
+ * @throws QuorateError `session-exists` if the file or a non-empty `-wal` file exists, `usage` if a user's file has
+ * the name of a sidecar
  */
 export function requireAbsent(path: string): void {
 	if (existsSync(path))
@@ -33,6 +35,7 @@ export function requireAbsent(path: string): void {
 				advice: "Use another name, or move this file to the folder of its session.",
 			},
 		);
+	requireOwnSidecars(path);
 	for (const suffix of ["-wal", "-shm", "-journal"]) removeSync(path + suffix);
 }
 

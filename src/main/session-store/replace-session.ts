@@ -1,10 +1,13 @@
 /** Replaces a session file. The old one is deleted only after the new one has been created. */
 
 import { existsSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
 import { recogniseDatabase } from "../../shared/text/file-kind.ts";
 import { moveSync, removeSync } from "../files/held-file.ts";
+import { uniqueNameFor } from "../files/random-suffix.ts";
 import { readHead } from "../files/text-file.ts";
+import { requireOwnSidecars } from "./sidecar-files.ts";
 
 /** The session file and the journals of an unclosed session. */
 const suffixes = ["", "-wal", "-journal"];
@@ -25,7 +28,8 @@ export function replaceSession<Result>(path: string, create: () => Result): Resu
 			advice: "Use another name.",
 		});
 	}
-	const backup = `${path}-old`;
+	requireOwnSidecars(path);
+	const backup = join(dirname(path), `${uniqueNameFor(path)}.old`);
 	const move = (from: string, to: string): void => {
 		for (const suffix of suffixes) if (existsSync(from + suffix)) moveSync(from + suffix, to + suffix);
 	};

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { parseLastJson, type RunJson, runCli } from "../../support/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
@@ -53,7 +53,7 @@ describe("quorate export", () => {
 		expect(rejected.err).toMatch(/kept\.csv already exists/);
 		expect((await runCli([...args, "--force"])).code).toBe(0);
 		expect((await runCli([...args.slice(0, -1), folder.file("no/such/x.csv")])).code).toBe(2);
-		expect(existsSync(`${out}.partial`)).toBe(false);
+		expect(readdirSync(folder.path).filter((name) => name.endsWith(".partial"))).toEqual([]);
 	});
 
 	test("rejects an unknown or missing format", async () => {

@@ -22,6 +22,8 @@ beforeAll(async () => {
 	path = await recordFaultySession(folder);
 });
 
+const hasPartialFile = (): boolean => readdirSync(folder.path).some((name) => name.endsWith(".partial"));
+
 describe("writing a buffer", () => {
 	test("continues after a short write", () => {
 		const written: number[] = [];
@@ -59,7 +61,7 @@ describe("an atomic file write", () => {
 		});
 		await expect(failingWrite).rejects.toThrow("half-way");
 		expect(readFileSync(out, "utf8")).toBe("older");
-		expect(existsSync(`${out}.partial`)).toBe(false);
+		expect(hasPartialFile()).toBe(false);
 	});
 });
 
@@ -81,8 +83,7 @@ describe("quorate export", () => {
 		await runCli(["run", "front-door", "--executor", "inline", "--until", "12s", "--save", largeSessionPath]);
 		const out = folder.file("called-off.jsonl");
 		const cli = new CliProcess(["export", largeSessionPath, "--format", "jsonl", "--out", out]);
-		while (!existsSync(`${out}.partial`) && cli.child.exitCode === null)
-			await new Promise((resolve) => setImmediate(resolve));
+		while (!hasPartialFile() && cli.child.exitCode === null) await new Promise((resolve) => setImmediate(resolve));
 		cli.child.kill("SIGINT");
 		const { code, err } = await cli.finished;
 		expect({ code, isCancelled: /cancelled/.test(err) }).toEqual({ code: 130, isCancelled: true });
