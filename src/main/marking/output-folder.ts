@@ -1,7 +1,9 @@
 /** Finds where `quorate mark` keeps the results of a class (the output folder) and the teacher's marks (the database). */
 import { accessSync, constants, existsSync, readdirSync, statSync } from "node:fs";
 import { dirname, join, parse, relative, resolve, sep } from "node:path";
+import { receivedFile } from "../../application/marking/records.ts";
 import { z } from "../../shared/encoding/schema.ts";
+import { QuorateError } from "../../shared/errors.ts";
 import { replaceFileSync } from "../files/atomic-file.ts";
 import { statIfExists } from "../files/stat.ts";
 import { readCached } from "./cached-json.ts";
@@ -9,6 +11,7 @@ import { belongsToOtherAssignment, readManifest } from "./manifest.ts";
 import { TeacherStore } from "./teacher-store.ts";
 
 const inputFileName = "input.json";
+const namesWithoutBackup = [inputFileName, "files.json", "outputs.json", "similar-answers.html"];
 /** The path of the hand-ins, relative to the output folder, and a stamp for each of its files. */
 const recordedInput = z.strictObject({ path: z.string(), stamps: z.array(z.string()) });
 
@@ -30,6 +33,25 @@ function stampFiles(input: string, folder: string): readonly string[] {
 export function recordInput(folder: string, input: string): void {
 	const recorded = { path: relative(folder, input), stamps: stampFiles(input, folder) };
 	replaceFileSync(join(folder, inputFileName), JSON.stringify(recorded), { isDurable: false });
+}
+
+/**
+ * The output folder is named after `--out`, so the user may have a folder of that name already.
+ * @throws QuorateError `usage` if the first marking in it would replace a file without a backup
+ */
+export function requireNoForeignFiles(folder: string): void {
+	const names = statIfExists(folder)?.isDirectory() === true ? readdirSync(folder) : [];
+	const taken = names.find((name) => namesWithoutBackup.includes(name));
+	if (taken === undefined) return;
+	const isOutputFolder =
+		names.some((name) => name === "texts.csv" || /^results.*\.jsonl$/.test(name)) ||
+		readCached(join(folder, "files.json"), z.array(receivedFile)) !== undefined ||
+		readCached(join(folder, inputFileName), recordedInput) !== undefined;
+	if (!isOutputFolder)
+		throw new QuorateError("usage", `Marking would replace ${join(folder, taken)}`, {
+			kept: "It was not changed.",
+			advice: "Use another --out. Quorate keeps its results in a folder with the name of the table.",
+		});
 }
 
 /** The path is not enough, because the next class's download may have replaced the files. */

@@ -32,6 +32,7 @@ import { backUp, makeOutputFolder, writeJson } from "../../assignment/output-fil
 import { saveHandIn } from "../../assignment/save-hand-in.ts";
 import { WorkPool } from "../../assignment/work-pool.ts";
 import { applyAnswerSheet } from "../../assignment/work-through.ts";
+import { acquireFileLock } from "../../database/file-lock.ts";
 import { renameDurablySync } from "../../files/durable-folder.ts";
 import { requireFolderName } from "../../files/file-type.ts";
 import { removeSync } from "../../files/held-file.ts";
@@ -259,8 +260,7 @@ export function workCommand(path: string, { name, number, answers, out }: WorkFl
 			{ header: { ...header, work }, lessons, attachments: [], nowMs: Date.now() },
 			simulator,
 		);
-		const [backup] = backUp([target]);
-		renameDurablySync(staged, target);
+		const backup = replaceHandIn({ staged, target });
 		terminal.line(
 			`${target}: ${pluraliseUngrouped(counts.answers, "answer")}, ${pluraliseUngrouped(counts.runs, "run")}`,
 		);
@@ -284,4 +284,16 @@ function existingWorkId(path: string, { assignment, student }: HandInHeader): st
 		kept: "It was not changed.",
 		advice: "Move it, or give another folder after --out.",
 	});
+}
+
+/** @returns the backup of an earlier hand-in @throws QuorateError `session-locked` if that is being written */
+function replaceHandIn({ staged, target }: { readonly staged: string; readonly target: string }): string | undefined {
+	const lock = existsSync(target) ? acquireFileLock(target) : null;
+	try {
+		const [backup] = backUp([target]);
+		renameDurablySync(staged, target);
+		return backup;
+	} finally {
+		lock?.release();
+	}
 }

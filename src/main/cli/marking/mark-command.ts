@@ -31,12 +31,13 @@ import { ClassMarking, type MarkOptions } from "../../marking/class-marking.ts";
 import { exportGradebook, marksWorkbook } from "../../marking/gradebook-export.ts";
 import { readKeyFile } from "../../marking/key-file.ts";
 import { writeOutputs } from "../../marking/output-files.ts";
-import { locateMarking, recordInput } from "../../marking/output-folder.ts";
+import { locateMarking, recordInput, requireNoForeignFiles } from "../../marking/output-folder.ts";
 import { type CsvTable, readTable } from "../../marking/tables.ts";
 import type { WorkLimits } from "../../threads/task-pool.ts";
 import { withBatchControls } from "../batch/batch-flags.ts";
 import { reportCrash } from "../crash-report.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
+import { requireNoSavedWork } from "../output-file.ts";
 import { type PoolFlags, parseWorkLimits } from "../pool-flags.ts";
 import { parseChoice } from "../run-flags.ts";
 import type { Terminal } from "../terminal.ts";
@@ -94,6 +95,7 @@ export async function markCommand(
 	// Tables are checked first, because marking can take long.
 	const gradebookFile = flags.fill === undefined ? null : readTable(flags.fill);
 	requireFileType(flags.out, ...outputTypes(gradebook, gradebookFile));
+	requireNoSavedWork(flags.out);
 	const platform = platforms.find((candidate) => candidate === gradebook);
 	if (gradebookFile !== null && platform !== undefined) readPlatformTable(gradebookFile.table, platform);
 	else if (gradebookFile !== null) warn(["--fill has no effect without --for moodle or --for canvas."]);
@@ -101,6 +103,7 @@ export async function markCommand(
 	if (classList !== null) terminal.line(printable(`${flags.roster}: ${classList.notes.join(" ")}`));
 	const paths = { keyPath: flags.key, out: flags.out, input: path, isPart: part !== null };
 	const { folder, database, warnings } = locateMarking(key.assignment.id, paths);
+	requireNoForeignFiles(folder);
 	const marking = new ClassMarking(key, { folder, database, isMerge: flags.merge === true });
 	if (flags.merge !== true) {
 		const options = { path: path ?? "", part, flags, createPool };

@@ -28,6 +28,7 @@ import { type ExitCode, exitCodeOf, exitCodeOfChecks, exitCodes } from "../exit-
 import { printableJson } from "../format.ts";
 import { Interrupts } from "../interrupts.ts";
 import { type LibraryFlag, libraryOf, libraryOption } from "../library-flag.ts";
+import { requireDistinctFiles } from "../output-file.ts";
 import { ownCommand } from "../own-command.ts";
 import {
 	collect,
@@ -99,6 +100,7 @@ export function addRunCommand({ program, terminal, finish }: CommandContext): vo
 
 async function runCommand(lab: string | undefined, flags: RunFlags, terminal: Terminal): Promise<ExitCode> {
 	requireFileType(flags.save, "quorate");
+	requireDistinctFiles({ output: flags.save, input: flags.again ?? flags.fork });
 	const view = createView(flags, terminal);
 	const { task, title, identity, description, newSessionPath, warnings } = await prepareRun(lab, flags);
 	if (newSessionPath !== null && flags.force !== true) requireNewSessionPath(newSessionPath);
