@@ -16,7 +16,7 @@ export function AssignmentMakingRow({ kind }: { readonly kind: "makeAssignment" 
 	return (
 		<div role="status">
 			{isUnfinished(state) && !isDialogOpen && (
-				<div className={phase.kind === "made" ? "notice warning own-lab" : "notice work own-lab"}>
+				<div className={phase.kind === "made" ? "notice warning" : "notice work"}>
 					<div>
 						<p>
 							{phase.kind === "made"

@@ -201,7 +201,7 @@ function Conflict({ editor }: EditorProps): ReactElement {
 	return (
 		<div className="told-rows" role="alert">
 			{(conflict !== null || changedPrograms.length > 0) && (
-				<div className="notice warning editor-conflict">
+				<div className="notice warning">
 					<div>
 						{conflict !== null && <p>{conflict.current === null ? labels.deletedOutside : labels.changedOutside}</p>}
 						{changedPrograms.length > 0 && <p>{labels.programChangedOutside(changedPrograms)}</p>}

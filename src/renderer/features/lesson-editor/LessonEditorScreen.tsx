@@ -82,7 +82,7 @@ function Conflict({ editor }: { readonly editor: LessonEditor }): ReactElement |
 		void lessonEditors.restore({ draft: newDraft().draft, origin: { kind: "library", id: base.lesson } });
 	return (
 		<div className="told-rows" role="alert">
-			<div className="notice warning editor-conflict">
+			<div className="notice warning">
 				<div>{labels.conflict(conflicts)}</div>
 				<button type="button" className="button" onClick={openTheirs}>
 					{labels.openTheirs}
