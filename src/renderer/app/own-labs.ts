@@ -1,5 +1,7 @@
 /** Uploads a user's lab files to the lab service and polls them for changes, if the browser allows it. No rendering. */
+import type { CallRequest } from "../../application/contract/calls.ts";
 import { type OwnLabView, ownLabBytesMax } from "../../application/contract/own-lab-calls.ts";
+import type { RunView } from "../state/contract-types.ts";
 import { reportRejection } from "../state/ignore-rejection.ts";
 import { strings } from "../strings.ts";
 import type { AppController } from "./app-controller.ts";
@@ -32,6 +34,18 @@ export async function openOwnLab(app: AppController, file: File, handle: FileHan
 	if (lab === undefined) return;
 	app.showOwnLab(lab, { isOpened: true });
 	if (handle !== null) pollForChanges(app, lab.own, handle, file.lastModified);
+}
+
+/** Starts a run. If it is from a user's lab file, the banner that offered it goes, unless it lists errors. */
+export async function startAndDismissBanner(
+	app: AppController,
+	request: CallRequest<"runs.start">,
+): Promise<RunView | undefined> {
+	const offered = app.state.ownLabs.find(({ own, problem }) => own === request.sourceId && problem === "");
+	const run = await app.start(request);
+	// The file may have changed again meanwhile.
+	if (run !== undefined && offered !== undefined && app.state.ownLabs.includes(offered)) app.dismissOwnLab(offered.own);
+	return run;
 }
 
 /** The browser cannot read a folder, or a file that was moved or that an editor is replacing. */

@@ -4,6 +4,7 @@ import { type ReactElement, useEffect, useState } from "react";
 import type { CallReply } from "../../../application/contract/calls.ts";
 import type { RunOptions } from "../../../shared/lab/run-flags.ts";
 import { formatDurationUs } from "../../../shared/units.ts";
+import { startAndDismissBanner } from "../../app/own-labs.ts";
 import { initialSpeed } from "../../maths/speed-scale.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
@@ -87,7 +88,7 @@ export function NewRunDialog({
 			if (reply !== undefined && reply.warnings.length > 0) return;
 		}
 		const parsedSeed = Number.parseInt(seed, 10);
-		const run = await app.start({
+		const run = await startAndDismissBanner(app, {
 			...options,
 			seed: Number.isSafeInteger(parsedSeed) && parsedSeed >= 0 ? parsedSeed : "random",
 			detail: "full",
