@@ -1,5 +1,5 @@
 /** Validation, rate limits and backpressure of a window's connection. Invalid requests never reach the handler. */
-import { describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { contractVersion } from "../../src/application/contract/calls.ts";
 import { type LabFrame, readLabFrame, writeFrame } from "../../src/application/contract/frames.ts";
 import { windowFrameBytesMax } from "../../src/application/contract/limits.ts";
@@ -143,13 +143,14 @@ describe("a window that sends many calls", () => {
 });
 
 describe("a window that stops reading", () => {
-	test("loses only status pushes at a moderate backlog, and is disconnected at a large one", () => {
+	test("waits only for status pushes at a moderate backlog, and is disconnected at a large one", () => {
 		let queuedBytes = 0;
 		const { connection, received, closed } = setUpConnection({ backlogBytes: () => queuedBytes });
+		onTestFinished(() => connection.end());
 		const pushCount = (): number => received.filter(({ kind }) => kind === "push").length;
 		const push = (): void => {
-			connection.push("status", {} as never);
-			connection.push("runClosed", { runId: "r1" });
+			connection.push("status", { run: { id: "r1" } } as never);
+			connection.push("library", {});
 		};
 		push();
 		expect(pushCount()).toBe(2);
@@ -159,6 +160,28 @@ describe("a window that stops reading", () => {
 		queuedBytes = 300_000_000;
 		push();
 		expect([pushCount(), closed.length]).toEqual([3, 1]);
+	});
+
+	test("gets the latest status of each run when it reads again, although no other status follows", () => {
+		vi.useFakeTimers();
+		onTestFinished(() => void vi.useRealTimers());
+		let queuedBytes = 2_000_000;
+		const { connection, received } = setUpConnection({ backlogBytes: () => queuedBytes });
+		const statuses = ["r1", "r1", "r2"].map((id, events) => ({ run: { id, events } }));
+		for (const status of statuses) connection.push("status", status as never);
+		vi.advanceTimersByTime(10_000);
+		expect(received.slice(1)).toEqual([]);
+		queuedBytes = 0;
+		vi.runAllTimers();
+		expect(received.slice(1)).toMatchObject(statuses.slice(1).map((content) => ({ content })));
+	});
+
+	test("gets a delayed status before a newer view of its run", () => {
+		const { connection, received } = setUpConnection({ backlogBytes: () => 2_000_000 });
+		onTestFinished(() => connection.end());
+		connection.push("status", { run: { id: "r1", mode: "running" } } as never);
+		connection.push("run", { run: { id: "r1", mode: "ended" } } as never);
+		expect(received.slice(1)).toMatchObject([{ push: "status" }, { push: "run" }]);
 	});
 
 	test("receives nothing after its connection has ended", () => {

@@ -45,8 +45,9 @@ const framesPerSecond = 500;
 const framesBurst = 1_000;
 /** Consecutive invalid requests after which the connection is closed. */
 const invalidRequestsMax = 100_000;
-/** Status pushes are dropped while the backlog exceeds this. */
+/** While the backlog exceeds this, status pushes are held back, and only the latest of each run is kept. */
 const statusBacklogBytes = 1_048_576;
+const backlogPollMs = 100;
 /** The connection is closed if the backlog exceeds this. */
 const backlogBytesMax = 268_435_456;
 
@@ -63,6 +64,9 @@ export class Connection {
 	#tokens = framesBurst;
 	#refilledAtMs: number;
 	#invalidRequestCount = 0;
+	/** By run id. They cannot be dropped, because a paused run does not repeat its status. */
+	readonly #heldStatuses = new Map<string, Push<"status">>();
+	#backlogTimer: NodeJS.Timeout | undefined;
 
 	constructor(dependencies: ConnectionDependencies) {
 		this.#dependencies = dependencies;
@@ -100,6 +104,7 @@ export class Connection {
 	/** Marks the connection as closed and aborts its pending calls. */
 	end(): void {
 		this.#isClosed = true;
+		clearTimeout(this.#backlogTimer);
 		for (const call of this.#pendingCalls.keys()) call.abort();
 	}
 
@@ -129,13 +134,30 @@ export class Connection {
 
 	push<Name extends PushName>(push: Name, content: Push<Name>): void {
 		if (this.#isClosed || !this.#isGreeted) return;
-		const backlogBytes = this.#dependencies.port.backlogBytes();
-		if (push === "status" && backlogBytes > statusBacklogBytes) return;
-		if (backlogBytes > backlogBytesMax) {
+		if (push === "status") {
+			const status = content as Push<"status">;
+			this.#heldStatuses.set(status.run.id, status);
+			this.#sendStatusesWhenDrained();
+			return;
+		}
+		if (this.#dependencies.port.backlogBytes() > backlogBytesMax) {
 			this.#dependencies.port.close("the window takes nothing any more");
 			return;
 		}
+		// A status includes its run's view, so it must not arrive after a newer one.
+		if (push === "run" || push === "runClosed") this.#sendHeldStatuses();
 		this.#send({ kind: "push", push, content });
+	}
+
+	#sendStatusesWhenDrained(): void {
+		clearTimeout(this.#backlogTimer);
+		if (this.#dependencies.port.backlogBytes() <= statusBacklogBytes) this.#sendHeldStatuses();
+		else this.#backlogTimer = setTimeout(() => this.#sendStatusesWhenDrained(), backlogPollMs).unref();
+	}
+
+	#sendHeldStatuses(): void {
+		for (const content of this.#heldStatuses.values()) this.#send({ kind: "push", push: "status", content });
+		this.#heldStatuses.clear();
 	}
 
 	#greet(version: number): void {
