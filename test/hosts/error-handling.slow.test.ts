@@ -26,6 +26,14 @@ async function recordRun(session: string): Promise<string> {
 const queryView = (runId: string) => client.call("log.view", { runId, atUs: 500_000 });
 
 describe("external changes to session files", () => {
+	test("a paused run, which sends no status, still reports that its file is gone", async () => {
+		const { run } = await client.call("runs.start", startRequest("ping", { session: "paused", startPaused: true }));
+		await Promise.all([nextPush(client, "status"), client.call("runs.watch", { runId: run.id })]);
+		const notice = nextPush(client, "notice");
+		rmSync(lab.service.library.pathOf("paused"));
+		expect(await notice).toMatchObject({ runId: run.id, error: { code: "session-not-found" } });
+	});
+
 	test("queries on a removed session fail, and other sessions are unaffected", async () => {
 		const removedRun = await recordRun("gone");
 		const intactRun = await recordRun("kept");

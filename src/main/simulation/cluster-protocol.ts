@@ -88,7 +88,7 @@ export interface RunTask {
 	readonly initialCommands: readonly { readonly atUs: number; readonly line: string }[];
 	readonly pauseWhen: Breakpoint | null;
 	readonly recording: RecordingTask | null;
-	/** Wall time between status reports. With 0, only the final outcome is reported. */
+	/** Wall time between status reports; a paused run reports only changes. With 0, only the outcome is reported. */
 	readonly statusEveryMs: number;
 	readonly reportsLines: boolean;
 	/**

@@ -69,12 +69,48 @@ describe("RunDriver", () => {
 		expect(statuses.at(10)?.paceRatio).toBeCloseTo(1, 1);
 	});
 
+	test("while paused, reports each change once, and nothing in between", async () => {
+		const changes: readonly ToCluster[] = [
+			{ kind: "step" },
+			{ kind: "inspect", id: 1, node: 0 },
+			{ kind: "command", id: 2, line: "crash b", atUs: 0 },
+			{ kind: "speed", speed: 5 },
+			{ kind: "stop" },
+		];
+		const steps = changes.map((change, index) => ({
+			when: ({ wallMs }: DriverHarness) => wallMs > (index + 1) * 60_000,
+			act: send(change),
+		}));
+		const { harness } = await runDriver({
+			task: { speed: 1, startPaused: true, statusEveryMs: 100 },
+			onSleep: script(...steps),
+		});
+		expect(harness.of("status").map(({ status }) => status)).toMatchObject([
+			{ mode: "paused", view: { events: 0 } },
+			{ mode: "paused", view: { commandsApplied: 0 } },
+			{ mode: "paused", view: { commandsApplied: 1 }, speed: 1 },
+			{ mode: "paused", speed: 5 },
+			{ mode: "ended" },
+		]);
+	});
+
+	test("reports a pace of 0 as soon as it pauses", async () => {
+		const { harness } = await runDriver({
+			task: { speed: 1, statusEveryMs: 100 },
+			onSleep: script(
+				{ when: isPast(500_000), act: send({ kind: "pause" }) },
+				{ when: ({ wallMs }) => wallMs > 60_000, act: send({ kind: "stop" }) },
+			),
+		});
+		const paused = harness.of("status").filter(({ status }) => status.mode === "paused");
+		expect(paused.map(({ status }) => status.paceRatio)).toEqual([0]);
+	});
+
 	test("does not count a pause in its pace", async () => {
 		const { harness } = await runDriver({
 			task: { speed: 1, statusEveryMs: 100 },
 			onSleep: script(
 				{ when: isPast(500_000), act: send({ kind: "pause" }) },
-				// The pause must end within the sample in which it began.
 				{ when: ({ wallMs }) => wallMs > 900, act: send({ kind: "resume" }) },
 			),
 		});

@@ -56,8 +56,8 @@ const windowsPerSliceMax = 1_048_576;
 const sleepMsMax = 20;
 /** Shortest sleep of a run that keeps its pace. Waking for every event would keep a core busy. */
 const sleepMsMin = 4;
-/** Can be long, because a request interrupts the sleep. */
-const pausedSleepMs = 250;
+/** A request interrupts this sleep, so it only delays the discovery of a failed recorder. */
+const pausedSleepMs = 2_000;
 /** Polling interval while a commit is pending. */
 const commitPollMs = 5;
 const paceSampleMs = 1_000;
@@ -99,6 +99,7 @@ export class RunDriver {
 	#windowsPerSlice = 64;
 	/** Largest fraction of wall time that this run may use. */
 	#cpuShareRatio = 1;
+	/** 0 after a change that must be reported at once. Infinite while a paused run has nothing new to report. */
 	#statusDueMs = 0;
 	/** `committedEvents` of the last status report. */
 	#reportedCommittedEvents = 0;
@@ -300,6 +301,7 @@ export class RunDriver {
 				return;
 			case "speed":
 				this.#pacer.anchor(this.#dependencies.nowMs(), this.#kernel.nowUs, request.speed);
+				if (this.#mode === "paused") this.#statusDueMs = 0;
 				return;
 			case "share":
 				this.#cpuShareRatio = request.ratio;
@@ -337,6 +339,7 @@ export class RunDriver {
 		this.#applyDueCommands(this.#pendingCommands.unanswered);
 		this.#breakpoints.isHit = false;
 		this.#mode = "paused";
+		this.#restartPace();
 		this.#syncState();
 		this.#dependencies.post({ kind: "paused", virtualUs: this.#kernel.nowUs, reason, sequence: this.#requestSequence });
 	}
@@ -410,7 +413,8 @@ export class RunDriver {
 		const { statusEveryMs } = this.#task;
 		this.#reportLines();
 		if (statusEveryMs === 0 || (nowMs < this.#statusDueMs && !this.#hasFileCaughtUp())) return;
-		this.#statusDueMs = nowMs + statusEveryMs * (this.#isCrowded ? 2 : 1);
+		const intervalMs = statusEveryMs * (this.#isCrowded ? 2 : 1);
+		this.#statusDueMs = this.#mode === "paused" ? Number.POSITIVE_INFINITY : nowMs + intervalMs;
 		this.#measurePace(nowMs);
 		this.#reportStatus(nowMs);
 	}

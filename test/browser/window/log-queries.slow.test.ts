@@ -39,6 +39,15 @@ test("a run that starts paused can be queried before its first event", async () 
 	expect([fail.mock.calls, snapshot?.view.virtualUs]).toEqual([[], 0]);
 });
 
+test("a controller that opens after the only status of a paused run gets that status", async () => {
+	const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true, speed: 5 }));
+	await Promise.all([
+		nextPush(client, "status", (status) => status.run.id === run.id),
+		client.call("runs.watch", { runId: run.id }),
+	]);
+	expect((await show(run)).state).toMatchObject({ speed: 5, present: { view: { events: 0 } } });
+});
+
 test("a status that was already on its way does not undo a change of speed", async () => {
 	const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true }));
 	const controller = await show(run);

@@ -17,28 +17,30 @@ async function fileIdentity(path: string): Promise<string | null> {
 }
 
 export class FileWatch {
-	/** Null while Quorate itself is moving the file. */
+	/** Null while Quorate itself is moving the file, and after `close`. */
 	#path: string | null;
 	readonly #onGone: () => void;
-	readonly #nowMs: () => number;
+	readonly #timer: NodeJS.Timeout;
 	#identity: string | null = null;
-	#polledAtMs = Number.NEGATIVE_INFINITY;
 	#isPolling = false;
 	#isGone = false;
 
 	/** @param onGone called once per disappearance; a file that comes back is watched again */
-	constructor(path: string, onGone: () => void, nowMs: () => number) {
+	constructor(path: string, onGone: () => void) {
 		this.#path = path;
 		this.#onGone = onGone;
-		this.#nowMs = nowMs;
+		this.#timer = setInterval(() => this.#poll(), pollIntervalMs).unref();
+		this.#poll();
 	}
 
-	/** Checks the file, at most once per `pollIntervalMs`. */
-	poll(): void {
-		const nowMs = this.#nowMs();
+	close(): void {
+		clearInterval(this.#timer);
+		this.#path = null;
+	}
+
+	#poll(): void {
 		const path = this.#path;
-		if (path === null || this.#isPolling || nowMs - this.#polledAtMs < pollIntervalMs) return;
-		this.#polledAtMs = nowMs;
+		if (path === null || this.#isPolling) return;
 		this.#isPolling = true;
 		fileIdentity(path)
 			.then((identity) => (path === this.#path ? this.#compareIdentity(identity) : undefined))

@@ -61,8 +61,7 @@ export class RunLauncher {
 
 	async startRecording(task: RunTask, setup: RunSetup): Promise<RunEntry> {
 		let entry: RunEntry | null = null;
-		let fileWatch: FileWatch | null = null;
-		const { listener, errors, readyThreads, nowMs } = this.#dependencies;
+		const { listener, errors, readyThreads } = this.#dependencies;
 		const withEntry = (action: (current: RunEntry) => void): void => {
 			// Look the entry up again, because its session may have been renamed.
 			if (entry !== null) action(this.#registry.find(entry.id) ?? entry);
@@ -73,9 +72,9 @@ export class RunLauncher {
 			{ ...task, statusEveryMs: statusIntervalMs, reportsLines: true, tracksLiveState: true },
 			{
 				onStatus: (_, status) => {
-					fileWatch?.poll();
 					withEntry((current) => {
-						current.live?.control.setShare(this.#cpuShare(current));
+						// No status updates the share during a pause, and an outdated one would delay Play.
+						current.live?.control.setShare(status.mode === "running" ? this.#cpuShare(current) : 1);
 						listener.onStatus(current, status);
 					});
 				},
@@ -101,7 +100,8 @@ export class RunLauncher {
 		const { branch, path } = await live.recorded;
 		// Listeners query the file immediately, so wait until the branch is visible.
 		if (task.recording?.kind === "from-fork") await live.readable;
-		fileWatch = new FileWatch(path, () => withEntry((current) => listener.onFileGone(current)), nowMs);
+		const fileWatch = new FileWatch(path, () => withEntry((current) => listener.onFileGone(current)));
+		void live.ended.then(() => fileWatch.close());
 		entry = { id: this.#registry.nextRunId(), branch, salvage: false, live, opened: null, ...setup };
 		this.fileWatches.set(entry.id, fileWatch);
 		this.#registry.add(entry);

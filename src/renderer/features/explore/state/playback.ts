@@ -33,7 +33,7 @@ export class Playback {
 		this.cancelFrame();
 		const { isReplaying, cursorUs } = this.#store.get();
 		// Rounded down, so that the cursor stays before the present.
-		if (isReplaying) this.#store.set({ isReplaying: false, cursorUs: Math.floor(cursorUs ?? 0) });
+		if (isReplaying) this.#store.set({ isReplaying: false, paceRatio: 0, cursorUs: Math.floor(cursorUs ?? 0) });
 	}
 
 	/** Cancels the pending frame without changing the state. */

@@ -526,9 +526,10 @@ export class RunController {
 		// Requested first because it is the slowest. A live run that is under way sends its state, which saves a long read.
 		const isUnderWay = run.kind === "live" && run.events > 0;
 		if (!isUnderWay) void showLogged();
-		// The host forwards pushes only once it has this controller, which is too late for the first status.
+		// The host forwards pushes only once it has this controller, which is too late for the first status. A paused
+		// run sends no second one.
 		const unsubscribe = this.client.on("status", (status) => {
-			if (isUnderWay && status.run.id === this.id) this.onStatus(status);
+			if (run.kind === "live" && status.run.id === this.id) this.onStatus(status);
 		});
 		await Promise.all([this.arrangement.restore(), this.#attempt(this.client.call("runs.watch", { runId: this.id }))]);
 		unsubscribe();
