@@ -48,6 +48,7 @@ const controlWords = new Int32Array(shared);
 const controlCounters = new BigInt64Array(shared);
 let job: RecordingJob | undefined;
 let writtenNotes = 0;
+let commitTimer: NodeJS.Timeout | undefined;
 
 function post(message: FromRecorder, transfer: ArrayBuffer[] = []): void {
 	port.postMessage(message, transfer);
@@ -66,7 +67,7 @@ function fail(error: unknown): void {
 		// only the first error is reported
 	}
 	job = undefined;
-	clearInterval(commitTimer);
+	clearTimeout(commitTimer);
 	setState(recorderStates.failed);
 }
 
@@ -123,25 +124,34 @@ function handleBatch(batch: RecorderBatch): void {
 	Atomics.sub(controlWords, control.queuedBytes, batch.bytes);
 	Atomics.add(controlWords, control.progress, 1);
 	Atomics.notify(controlWords, control.progress);
+	scheduleCommit();
 	if (batch.nextAction !== "close") return;
-	clearInterval(commitTimer);
+	clearTimeout(commitTimer);
 	port.close();
 }
 
-const commitTimer = setInterval(() => {
+/** The timer runs only while there are uncommitted changes, so that the thread of a paused run sleeps. */
+function scheduleCommit(): void {
+	if (job?.isDirty === true) commitTimer ??= setTimeout(commitIfDue, commitEveryMs / 2);
+}
+
+function commitIfDue(): void {
+	commitTimer = undefined;
 	try {
 		job?.commitIfDue();
 		if (job !== undefined) publishCommitted(job);
 	} catch (error) {
 		fail(error);
 	}
-}, commitEveryMs / 2);
+	scheduleCommit();
+}
 
 try {
 	job = new RecordingJob(target, () => performance.now());
 	Atomics.store(controlWords, control.branch, job.branch);
 	Atomics.store(controlWords, control.detail, sessionDetails.indexOf(job.writer.header.detail));
 	port.on("message", handleBatch);
+	commitTimer = setTimeout(commitIfDue, commitEveryMs / 2);
 	setState(recorderStates.recording);
 } catch (error) {
 	fail(error);

@@ -66,6 +66,11 @@ export class RecordingJob {
 		this.commitIfDue();
 	}
 
+	/** Whether there are uncommitted changes. */
+	get isDirty(): boolean {
+		return this.#dirtySinceMs >= 0;
+	}
+
 	command(command: RecordedCommand): void {
 		this.writer.writeCommand(this.branch, command);
 		this.#markDirty();
@@ -77,7 +82,7 @@ export class RecordingJob {
 	}
 
 	commitIfDue(): void {
-		if (this.#dirtySinceMs < 0) return;
+		if (!this.isDirty) return;
 		const isDue =
 			this.#nowMs() - this.#dirtySinceMs >= commitEveryMs ||
 			this.#uncommittedBlocks >= commitBlocksMax ||
