@@ -9,6 +9,8 @@ class FakeWorker extends EventEmitter {
 	readonly resourceLimits = { maxOldGenerationSizeMb: 32, maxYoungGenerationSizeMb: 4 };
 	readonly terminate = vi.fn();
 	usedMb = 52;
+	activeMs = 0;
+	readonly performance = { eventLoopUtilization: () => ({ active: this.activeMs }) };
 	readonly getHeapStatistics = vi.fn(async () => ({ used_heap_size: this.usedMb * bytesPerMb }));
 }
 
@@ -49,4 +51,16 @@ test("a worker that has exited is not sampled again", async () => {
 	await vi.advanceTimersByTimeAsync(10_000);
 	expect(worker.getHeapStatistics).toHaveBeenCalledOnce();
 	expect(worker.terminate).not.toHaveBeenCalled();
+});
+
+test("an idle worker is not woken for samples, until it has worked again", async () => {
+	const worker = startGuardedWorker();
+	worker.activeMs = 100;
+	await vi.advanceTimersByTimeAsync(10_000);
+	expect(worker.getHeapStatistics).toHaveBeenCalledOnce();
+	worker.activeMs = 150;
+	worker.usedMb = 53;
+	worker.on("error", () => {});
+	await vi.advanceTimersByTimeAsync(1_000);
+	expect(worker.terminate).toHaveBeenCalledOnce();
 });
