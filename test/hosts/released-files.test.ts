@@ -4,6 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
+import { strFromU8, unzipSync } from "fflate/browser";
 import { describe, expect, test } from "vitest";
 import { readAssignment, readKey } from "../../src/application/assignment/assignment.ts";
 import type { LabClient } from "../../src/application/contract/client.ts";
@@ -11,6 +12,7 @@ import { readCourse } from "../../src/application/course/course.ts";
 import { readJournalHeader } from "../../src/main/batch/journal.ts";
 import { servicesChangedSince } from "../../src/main/batch/released-simulators.ts";
 import { CourseMaterial } from "../../src/main/course/make-course.ts";
+import { scormPackage } from "../../src/main/course/scorm-package.ts";
 import { Drafts, type DraftsDependencies } from "../../src/main/lab-service/editor/drafts.ts";
 import { WriteLock } from "../../src/main/lab-service/library/write-lock.ts";
 import { ResultCache } from "../../src/main/marking/result-cache.ts";
@@ -25,7 +27,7 @@ import { Computer } from "../teaching/progress/fixtures.ts";
 const read = (path: string): string => readFileSync(path, "utf8");
 const readJson = (path: string) => JSON.parse(read(path));
 
-describe.each(["005b8fab", "92d67826", "6c8c6553"])("the files of release %s", (release) => {
+describe.each(["005b8fab", "92d67826", "6c8c6553", "7043e85d"])("the files of release %s", (release) => {
 	setUpFilesOf(release);
 
 	test("the assignment is the one in its key", () => {
@@ -81,7 +83,7 @@ describe.each(["005b8fab", "92d67826"])("the hand-ins of release %s", (release) 
 	test("give the same marks, with the teacher's decisions", () => expectReleasedMarks("handIns"));
 });
 
-describe.each(["92d67826", "6c8c6553"])("the files of release %s", (release) => {
+describe.each(["92d67826", "6c8c6553", "7043e85d"])("the files of release %s", (release) => {
 	setUpFilesOf(release);
 
 	test("the cached results are final, so marking continues without replaying a hand-in", () => {
@@ -98,8 +100,11 @@ describe.each(["92d67826", "6c8c6553"])("the files of release %s", (release) => 
 	});
 });
 
-describe("the library of release 6c8c6553", () => {
-	setUpFilesOf("6c8c6553");
+describe.each([
+	{ release: "6c8c6553", edition: 1 },
+	{ release: "7043e85d", edition: 2 },
+])("the library of release $release", ({ release, edition }) => {
+	setUpFilesOf(release);
 
 	/** The service closes before the folder is removed. */
 	async function withLibrary(work: (client: LabClient) => Promise<void>): Promise<void> {
@@ -116,11 +121,21 @@ describe("the library of release 6c8c6553", () => {
 		withLibrary(async (client) => {
 			const file = new File([read("networks.course.json")], "networks.course.json");
 			const install = (upload: string) => client.call("courses.install", { upload, isConfirmed: false });
-			expect(await uploadParts(client, file, install)).toMatchObject({ relation: "same", edition: 1 });
+			expect(await uploadParts(client, file, install)).toMatchObject({ relation: "same", edition });
 		}));
 
 	test("publishes its unchanged course as the same edition", () => {
 		const course = readCourse(read("networks.course.json"), "course");
 		expect(new CourseMaterial({ library: "library", course: course.id }).publish()).toEqual(course);
+	});
+});
+
+describe("the course of release 7043e85d", () => {
+	setUpFilesOf("7043e85d");
+
+	test("gets the same SCORM manifest, so that a platform keeps the students' work", () => {
+		const course = readCourse(read("networks.course.json"), "course");
+		const { "imsmanifest.xml": manifest = new Uint8Array() } = unzipSync(scormPackage(course, new Uint8Array()));
+		expect(strFromU8(manifest)).toBe(read("expected/imsmanifest.xml"));
 	});
 });

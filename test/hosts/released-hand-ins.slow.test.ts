@@ -7,7 +7,8 @@ const timeoutMs = 120_000;
 describe.each([
 	["JavaScript, Python and designs", "6c8c6553"],
 	["built-in lessons that were corrected or renumbered since", "6c8c6553-lessons"],
-])("hand-ins of release 6c8c6553 with %s", (_, archive) => {
+	["two editions, a history and a deduction", "7043e85d"],
+])("released hand-ins with %s (%s)", (_, archive) => {
 	setUpFilesOf(archive);
 	test("get the same marks", () => expectReleasedMarks("handIns"), timeoutMs);
 });

@@ -5,7 +5,8 @@ import { createRequire } from "node:module";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import type { Frame, Page } from "playwright-core";
-import { expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { readCourse } from "../../../src/application/course/course.ts";
 import { makeCoursePage } from "../../../src/main/course/course-page.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { CourseAuthor, quizLesson } from "../../support/course.ts";
@@ -165,4 +166,39 @@ test("a course's page takes over the work of a plain page", async () => {
 test("a package's page that finds no platform says so", async () => {
 	const { page } = await fixture.open(coursePage("1".repeat(16), { reportsCompletion: false }));
 	await page.getByText("has found no learning platform. Open it from your course").waitFor();
+});
+
+describe("an answer that was given in the course of release 7043e85d", () => {
+	const files = readReleaseArchive("7043e85d");
+	const read = (path: string): string => new TextDecoder().decode(files[path]);
+	const database = `quorate-library ${releasedCourse}`;
+
+	function todaysPage(platform?: Options["platform"]): string {
+		const course = readCourse(read("networks.course.json"), "course");
+		return Buffer.from(makeCoursePage(course, { areAnswersOff: true, platform })).toString();
+	}
+
+	async function expectAnswered(within: Frame | Page): Promise<void> {
+		await press(within, "Open lesson “Quiz”");
+		await within.getByRole("button", { name: "Go to the next step" }).waitFor();
+		expect(await within.locator("body").innerText()).toMatch(/three\s+Right/);
+	}
+
+	test("is found in the course's storage", async () => {
+		const blank = await fixture.open("");
+		await restoreStorage(blank.page, read("browser/course-storage.json"), database);
+		const { page } = await fixture.open(todaysPage());
+		await press(page, `Continue as ${releasedName}`);
+		await expectAnswered(page);
+	});
+
+	test.each(["the account's storage", "the platform's copy"])("is found in %s", async (source) => {
+		const player = await startPlayer(todaysPage({ reportsCompletion: false }));
+		const { page } = await fixture.open("");
+		await page.goto(`${player.origin}/blank`);
+		if (source === "the platform's copy") player.stored.set(releasedName, { suspend_data: read("platform/copy.txt") });
+		else await restoreStorage(page, read("platform/storage.json"), `${database} ${releasedName}`);
+		await page.goto(`${player.origin}/play/${releasedName}`);
+		await expectAnswered(required(page.frame("sco"), "the package's frame"));
+	});
 });

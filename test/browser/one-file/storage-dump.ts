@@ -1,10 +1,10 @@
 /** Copies the page's IndexedDB database to and from JSON. It does not use the page's code, or know its layout. */
 import type { Page } from "playwright-core";
 
-const databaseName = "quorate-library";
+const plainPageDatabase = "quorate-library";
 
 /** The page must not be Quorate's, which holds the database. Bytes become `{ "$base64": ... }`. */
-export function dumpStorage(page: Page): Promise<string> {
+export function dumpStorage(page: Page, databaseName = plainPageDatabase): Promise<string> {
 	return page.evaluate(`(async () => {
 		const resultOf = (request) => new Promise((resolve, reject) => {
 			request.onsuccess = () => resolve(request.result);
@@ -24,7 +24,7 @@ export function dumpStorage(page: Page): Promise<string> {
 }
 
 /** @param json from `dumpStorage`. The database must not exist yet. */
-export function restoreStorage(page: Page, json: string): Promise<void> {
+export function restoreStorage(page: Page, json: string, databaseName = plainPageDatabase): Promise<void> {
 	return page.evaluate(`new Promise((resolve, reject) => {
 		const fromBase64 = (text) => Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
 		const decode = (_, value) => (value?.$base64 === undefined ? value : fromBase64(value.$base64));

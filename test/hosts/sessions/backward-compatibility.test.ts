@@ -37,6 +37,8 @@ const sampleSets = [
 	{ savedBy: "release 6c8c6553", folderName: "6c8c6553" },
 	// Its Python program reads one task's exception later, polls with sleep(0), and drops another exception.
 	{ savedBy: "the first build with sandbox 4", folderName: "sandbox-4" },
+	// `program` has two branches, `python` sandbox 4, and `module` format 3. The others have that release's new services.
+	{ savedBy: "release 7043e85d", folderName: "7043e85d" },
 ];
 
 describe.each(sampleSets)("a session of $savedBy", ({ folderName, journalSuffix = "-journal" }) => {

@@ -111,31 +111,33 @@ function renumber(description: string, { steps, runs = {} }: Insertion): string 
 		.replace(/run:\d+/, (key) => runs[key] ?? key);
 }
 
-test.each(savedLessons.filter(([id]) => id !== "sharding" && id !== "caches"))(
-	"%s keeps the step, answers and verdicts of release %s",
-	(id, _, saved) => {
-		const lessonCase = {
-			lesson: { ...readLessonWithHistory(id), earlier: null },
-			seed: defaultLessonSeed,
-			isAssigned: false,
-		};
-		const simulator = new LessonSimulator(engineContext, createPlanCache());
-		const watch = expressionsInLesson(lessonCase.lesson);
-		const log = actionLog.parse(saved.log);
-		const insertion = insertions[id] ?? { steps: [] };
-		const isReleased = (index: number): boolean => !insertion.steps.includes(index);
-		let progress: LessonProgress = [];
-		for (const [actionCount, position] of Object.entries(saved.positions)) {
-			const work = resolveWork(lessonCase.lesson, log.slice(0, Number(actionCount)));
-			progress = simulator.run(deriveProgress(lessonCase, work), watch);
-			expect(describePosition(work, stepAt(progress, work.step)), `after ${actionCount} actions`).toBe(
-				renumber(position, insertion),
-			);
-			expect([...work.missedSteps.filter(isReleased), ...work.outdated.keys()], `after ${actionCount} actions`).toEqual(
-				[],
-			);
-		}
-		const releasedSteps = progress.filter(({ index }) => isReleased(index));
-		expect(releasedSteps.map(describeStep)).toEqual(saved.steps.map((step) => renumber(step, insertion)));
-	},
-);
+const lessonsWithSameRuns = [
+	...savedLessons.filter(([id]) => id !== "sharding" && id !== "caches"),
+	...readSavedLessons("7043e85d"),
+];
+
+test.each(lessonsWithSameRuns)("%s keeps the step, answers and verdicts of release %s", (id, _, saved) => {
+	const lessonCase = {
+		lesson: { ...readLessonWithHistory(id), earlier: null },
+		seed: defaultLessonSeed,
+		isAssigned: false,
+	};
+	const simulator = new LessonSimulator(engineContext, createPlanCache());
+	const watch = expressionsInLesson(lessonCase.lesson);
+	const log = actionLog.parse(saved.log);
+	const insertion = insertions[id] ?? { steps: [] };
+	const isReleased = (index: number): boolean => !insertion.steps.includes(index);
+	let progress: LessonProgress = [];
+	for (const [actionCount, position] of Object.entries(saved.positions)) {
+		const work = resolveWork(lessonCase.lesson, log.slice(0, Number(actionCount)));
+		progress = simulator.run(deriveProgress(lessonCase, work), watch);
+		expect(describePosition(work, stepAt(progress, work.step)), `after ${actionCount} actions`).toBe(
+			renumber(position, insertion),
+		);
+		expect([...work.missedSteps.filter(isReleased), ...work.outdated.keys()], `after ${actionCount} actions`).toEqual(
+			[],
+		);
+	}
+	const releasedSteps = progress.filter(({ index }) => isReleased(index));
+	expect(releasedSteps.map(describeStep)).toEqual(saved.steps.map((step) => renumber(step, insertion)));
+});
