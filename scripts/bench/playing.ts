@@ -14,7 +14,7 @@ const measuredSeconds = { from: 2, to: 16 };
 const nodesMax = 20;
 const pollMs = 500;
 
-async function waitForClock(page: Page, seconds: number): Promise<number> {
+export async function waitForClock(page: Page, seconds: number): Promise<number> {
 	for (;;) {
 		const reading = await readClock(page);
 		if (reading.seconds >= seconds) return reading.seconds;

@@ -23,7 +23,7 @@ function readUsage(id: number): ProcessUsage {
 	return { id, parent, peakKb, cpuMs: (userTicks + systemTicks) * msPerTick };
 }
 
-export function descendantProcesses(): readonly ProcessUsage[] {
+export function descendantProcesses(rootId = process.pid): readonly ProcessUsage[] {
 	const all = readdirSync("/proc").flatMap((name) => {
 		try {
 			return /^\d+$/.test(name) ? [readUsage(Number(name))] : [];
@@ -33,10 +33,20 @@ export function descendantProcesses(): readonly ProcessUsage[] {
 	});
 	const descendantsOf = (id: number): readonly ProcessUsage[] =>
 		all.filter(({ parent }) => parent === id).flatMap((child) => [child, ...descendantsOf(child.id)]);
-	return descendantsOf(process.pid);
+	return descendantsOf(rootId);
 }
 
 /** Sum of the peak resident memory of all descendant processes. Shared pages count once per process. */
 export function peakMb(): number {
 	return rounded(descendantProcesses().reduce((sum, { peakKb }) => sum + peakKb, 0) / 1_024);
+}
+
+/** A process and its descendants. */
+export function processTree(rootId: number): readonly ProcessUsage[] {
+	return [readUsage(rootId), ...descendantProcesses(rootId)];
+}
+
+/** The proportional set size, which divides each shared page among the processes that use it. */
+export function readPssMb(id: number): number {
+	return Number(/^Pss:\s+(\d+)/m.exec(readFileSync(`/proc/${id}/smaps_rollup`, "utf8"))?.[1]) / 1_024;
 }

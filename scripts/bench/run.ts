@@ -11,6 +11,7 @@ import { benchBoot } from "./boot.ts";
 import { benchCheckers } from "./checkers.ts";
 import { benchCommandLine, benchSearch } from "./command-line.ts";
 import { benchDesigns } from "./designs.ts";
+import { benchDesktop } from "./desktop.ts";
 import { benchDrives } from "./drives.ts";
 import { benchEditorRun } from "./editor-run.ts";
 import { benchEvents, benchVirtualSpeed } from "./events.ts";
@@ -87,8 +88,9 @@ const benchmarks: { readonly [name: string]: (options: BenchOptions) => Promise<
 	"first-run": benchFirstRun,
 	"window-memory": benchWindowMemory,
 	"free-play": benchFreePlay,
+	desktop: benchDesktop,
 };
-/** Benchmarks that take too long to run by default. */
+/** Benchmarks that take too long to run by default, or need Electron. */
 const onlyWhenNamed: ReadonlySet<string> = new Set([
 	"real-time-all",
 	"own-threads",
@@ -98,6 +100,7 @@ const onlyWhenNamed: ReadonlySet<string> = new Set([
 	"python",
 	"failing-go",
 	"passing-go",
+	"desktop",
 ]);
 /** Benchmarks that measure the baseline themselves. */
 const selfComparing: ReadonlySet<string> = new Set([
@@ -112,6 +115,7 @@ const selfComparing: ReadonlySet<string> = new Set([
 	"page-start",
 	"lab-start",
 	"playing",
+	"desktop",
 ]);
 
 function printSummary({ name, runs, metrics, target, isTargetMet, note }: BenchSummary): void {
