@@ -1,4 +1,5 @@
 /** Entry point of the desktop app: manages the process lifecycle. Runs on Electron's main thread and must not block. */
+
 import { app } from "electron";
 import { defaultLibraryFolder } from "./files/program-folder.ts";
 import { findFilesToOpen } from "./lab-service/library/session-files.ts";
@@ -7,12 +8,14 @@ import { findSelfTestFlag } from "./self-test/self-test.ts";
 import { installSandbox } from "./threads/install-sandbox.ts";
 import { Desktop } from "./window/desktop.ts";
 import { FatalErrorHandler } from "./window/fatal-error-handler.ts";
+import { restoreNativeTheme } from "./window/native-theme.ts";
 import { registerPageScheme } from "./window/page-scheme.ts";
 import { installQuitHandlers, quitFlag } from "./window/quit-handlers.ts";
 import { selfTestInElectron } from "./window/self-test-host.ts";
 
 function startApp(): void {
 	const fatalErrors = new FatalErrorHandler(new ErrorLog(defaultLibraryFolder()));
+	restoreNativeTheme();
 	let desktop: Desktop | null = null;
 	/** Files requested before the app was ready. */
 	let pendingFiles: readonly string[] = findFilesToOpen(process.argv.slice(1), process.cwd());

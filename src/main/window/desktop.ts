@@ -4,7 +4,7 @@
  */
 
 import { basename, join } from "node:path";
-import { app, BrowserWindow, session as electronSession, Menu, nativeTheme, shell } from "electron";
+import { app, BrowserWindow, session as electronSession, Menu, shell } from "electron";
 import type { Push } from "../../application/contract/pushes.ts";
 import type { MenuActionId } from "../../application/contract/window-actions.ts";
 import { fileExtensions } from "../../shared/text/file-kind.ts";
@@ -16,6 +16,7 @@ import { DialogFolder } from "./dialog-folder.ts";
 import { FileDialogs } from "./dialogs.ts";
 import { ElectronWindows } from "./electron-windows.ts";
 import { enabledItems, menuTemplate } from "./menu-template.ts";
+import { setNativeTheme } from "./native-theme.ts";
 import { servePage } from "./page-scheme.ts";
 import { PickedFiles } from "./picked-files.ts";
 import { RecentFiles } from "./recent-files.ts";
@@ -141,7 +142,7 @@ export class Desktop {
 			const item = menu?.getMenuItemById(id);
 			if (item != null) item.enabled = isEnabled;
 		}
-		if (page !== null && nativeTheme.themeSource !== page.theme) nativeTheme.themeSource = page.theme;
+		if (page !== null) setNativeTheme(page.theme);
 	}
 
 	#createHost(): DesktopHost {
