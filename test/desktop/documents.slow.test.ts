@@ -41,7 +41,7 @@ test("a dropped session opens at its end, keeps its note over a restart, and get
 
 	const app = await computer.start();
 	await app.clickMenu("File", "Open Recent", "week.quorate");
-	await app.page.getByText("they are not in week.quorate yet").waitFor();
+	await app.page.getByText("changes are not in week.quorate yet").waitFor();
 	await expectTitle(app, "week.quorate (unsaved changes) · Ping · Quorate");
 	await computer.pressKeys("ctrl+s");
 	await expectTitle(app, "week.quorate · Ping · Quorate");

@@ -62,7 +62,7 @@ export class SessionFile {
 		const file = (await app.attempt(app.client.call("files.ofSession", { session })))?.file;
 		if (file?.hasUnsavedChanges !== true) return;
 		const action = { label: labels.save, perform: () => void this.save(session, { isSaveAs: false }) };
-		const details = app.state.hasOpenDialog ? { advice: labels.saveAdvice, action } : { advice: labels.exportAdvice };
+		const details = app.state.hasOpenDialog ? { action } : { advice: labels.exportAdvice };
 		const runId = app.state.current?.id;
 		this.#noticeIds.push(app.messages.notify("note", labels.keptChanges(file.name), { ...details, runId }));
 	}

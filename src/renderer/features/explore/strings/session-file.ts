@@ -3,8 +3,7 @@
 export const sessionFileStrings = {
 	sessionFile: {
 		unsavedTitle: (name: string) => `${name} (unsaved changes)`,
-		keptChanges: (name: string) => `Quorate has kept your changes, but they are not in ${name} yet.`,
-		saveAdvice: "Save the session before you give that file to anyone.",
+		keptChanges: (name: string) => `Your latest changes are not in ${name} yet.`,
 		exportAdvice: "To get a file with these changes, select Export and then “Session file”.",
 		save: "Save",
 		draftLeftOut: "The note that you are still writing is not in the file.",
