@@ -2,17 +2,18 @@
  * A user's computer for a desktop test: a home folder with a library and a profile, and on Linux a display. Starting
  * the application again on the same computer is a restart, or a second instance.
  */
+
 import { chownSync, mkdirSync, mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { onTestFinished, vi } from "vitest";
+import { onTestFinished } from "vitest";
 import { findElectronBinary } from "../../../scripts/electron.mjs";
 import { required } from "../../../src/shared/errors.ts";
 import { rootDirectory } from "../../architecture/files.ts";
-import { eventually } from "../../browser/e2e/window-driver.ts";
 import { DesktopApp, type ElectronApi } from "./desktop-app.ts";
 import { Display } from "./display.ts";
 import { ElectronProcess, type ProcessOptions } from "./electron-process.ts";
+import { waitUntil } from "./wait-until.ts";
 
 export interface StartOptions {
 	readonly args?: readonly string[];
@@ -74,7 +75,7 @@ export class Computer {
 		await app.waitForWindow();
 		app.driver.attach(await app.windowPage(0));
 		await app.page.emulateMedia({ reducedMotion: "reduce", colorScheme: null });
-		await vi.waitUntil(() => app.evaluate(({ BrowserWindow }) => BrowserWindow.getFocusedWindow()?.id), eventually);
+		await waitUntil(() => app.evaluate(({ BrowserWindow }) => BrowserWindow.getFocusedWindow()?.id));
 		return app;
 	}
 

@@ -1,9 +1,10 @@
 /** The built application in real Electron, with access to its main process through main-agent.cjs. */
+
 import type { Page } from "playwright-core";
-import { expect, vi } from "vitest";
-import { eventually, WindowDriver } from "../../browser/e2e/window-driver.ts";
+import { WindowDriver } from "../../browser/e2e/window-driver.ts";
 import { ElectronProcess, type ProcessOptions } from "./electron-process.ts";
 import { clickMenuItem, listMenuItems, type MenuItemState } from "./menu.ts";
+import { waitUntil } from "./wait-until.ts";
 
 export type ElectronApi = typeof import("electron");
 
@@ -59,7 +60,7 @@ export class DesktopApp extends ElectronProcess {
 
 	/** Waits until a window has loaded, and returns its page. Call it again after a crash. @param index by age */
 	async windowPage(index: number): Promise<Page> {
-		const contentsId = await vi.waitUntil(() => this.evaluate(findLoadedContentsId, index), eventually);
+		const contentsId = await waitUntil(() => this.evaluate(findLoadedContentsId, index));
 		for (const page of await this.connect()) {
 			if ((await this.#contentsIdOf(page)) === contentsId) return page;
 		}
@@ -92,11 +93,11 @@ export class DesktopApp extends ElectronProcess {
 
 	/** Waits until the item is enabled, and clicks it. */
 	async clickMenu(...labels: readonly string[]): Promise<void> {
-		const indexes = await vi.waitFor(async () => {
+		const findEnabled = async (): Promise<readonly number[] | false> => {
 			const item = await this.menuItem(...labels);
-			expect(item, labels.join(" > ")).toMatchObject({ isEnabled: true });
-			return item?.indexes;
-		}, eventually);
+			return item?.isEnabled === true && item.indexes;
+		};
+		const indexes = await waitUntil(findEnabled, () => `${labels.join(" > ")} to be enabled`);
 		await this.evaluate(clickMenuItem, indexes);
 	}
 
@@ -116,9 +117,10 @@ export class DesktopApp extends ElectronProcess {
 	/** With unsaved work, queue an answer first. @returns the exit code */
 	async quit(): Promise<number | null> {
 		await this.requestQuit();
-		await vi.waitFor(() => {
-			if (!this.hasExited) throw new Error(`still running; the last dialog: ${JSON.stringify(this.dialogs.at(-1))}`);
-		}, eventually);
+		await waitUntil(
+			() => this.hasExited,
+			() => `the exit; the last dialog: ${JSON.stringify(this.dialogs.at(-1))}`,
+		);
 		return this.ended;
 	}
 

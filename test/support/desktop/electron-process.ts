@@ -1,11 +1,12 @@
 /** One Electron process, packaged or not, as seen from outside: its output, its exit and its pages. */
+
 import { type ChildProcess, type SpawnOptions, spawn } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Browser, chromium, type Page } from "playwright-core";
-import { vi } from "vitest";
 import { required } from "../../../src/shared/errors.ts";
 import { eventually } from "../../browser/e2e/window-driver.ts";
+import { waitUntil } from "./wait-until.ts";
 
 export interface ProcessOptions extends SpawnOptions {
 	readonly executable: string;
@@ -65,7 +66,7 @@ export class ElectronProcess {
 	}
 
 	async waitForWindow(): Promise<void> {
-		await vi.waitUntil(() => this.hasReportedWindow || this.hasExited, eventually);
+		await waitUntil(() => this.hasReportedWindow || this.hasExited);
 		if (!this.hasReportedWindow) throw new Error(`Electron exited without a window:\n${this.stderr}`);
 	}
 
