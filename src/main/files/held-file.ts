@@ -29,7 +29,7 @@ function delayAfter(error: unknown, attempt: number, path: string): number {
 }
 
 /** @throws QuorateError `session-locked` if `path` stays held, or any other error of `change` */
-export async function changeWhenFree(path: string, change: () => Promise<void>): Promise<void> {
+async function changeWhenFree(path: string, change: () => Promise<void>): Promise<void> {
 	for (let attempt = 0; ; attempt++) {
 		try {
 			return await change();
