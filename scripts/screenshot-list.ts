@@ -34,6 +34,16 @@ export interface Screenshot {
 	readonly scene: Scene | LessonScene | null;
 }
 
+export const raftFailure: Scene = {
+	lab: "leader-election",
+	isFreePlay: true,
+	seed: 42,
+	until: "11900ms",
+	commands: ["5s partition {server-1 server-2} {server-3 server-4 server-5 clients-1 clients-2}", "8s crash server-3"],
+	showsWhy: true,
+	readyText: "Both faults were needed",
+};
+
 export const screenshots: readonly Screenshot[] = [
 	{
 		name: "lesson",
@@ -45,18 +55,7 @@ export const screenshots: readonly Screenshot[] = [
 	},
 	{
 		name: "leader-election",
-		scene: {
-			lab: "leader-election",
-			isFreePlay: true,
-			seed: 42,
-			until: "11900ms",
-			commands: [
-				"5s partition {server-1 server-2} {server-3 server-4 server-5 clients-1 clients-2}",
-				"8s crash server-3",
-			],
-			showsWhy: true,
-			readyText: "Both faults were needed",
-		},
+		scene: raftFailure,
 	},
 	{ name: "start", scene: null },
 ];

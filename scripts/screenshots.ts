@@ -1,7 +1,10 @@
 /**
  * `npm run screenshots` captures the documentation's screenshots in a browser and writes them to docs/screenshots. Each
- * is reproducible from a lab, a seed and a time. Run it before a release.
+ * is reproducible from a lab, a seed and a time. The README's show the desktop window, and need Linux, ImageMagick
+ * and what the desktop tests need; `-- --desktop` captures only those. Run it before a release.
  */
+
+import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -9,10 +12,14 @@ import type { Browser, Page } from "playwright-core";
 import { openWeb } from "../test/browser/e2e/targets.ts";
 import { WindowDriver } from "../test/browser/e2e/window-driver.ts";
 import { openBrowser } from "../test/support/browser.ts";
+import { Computer } from "../test/support/desktop/computer.ts";
+import { waitUntil } from "../test/support/desktop/wait-until.ts";
 import { ensureBuilt } from "./ensure-built.mjs";
 import {
+	type ColourScheme,
 	colourSchemes,
 	type LessonScene,
+	raftFailure,
 	type Scene,
 	type Screenshot,
 	screenshotFileName,
@@ -103,9 +110,48 @@ async function capture(browser: Browser, screenshot: Screenshot): Promise<void> 
 	}
 }
 
+/** With the window's frame and menu bar. These are outside the manual's folder, which every package contains. */
+async function captureDesktop(colour: ColourScheme): Promise<void> {
+	const folder = join(screenshotFolder, "../readme");
+	mkdirSync(folder, { recursive: true });
+	const computer = await Computer.create();
+	try {
+		if (colour === "dark") {
+			// The menu bar follows from the next start.
+			const first = await computer.start();
+			await first.clickMenu("View", "Light or Dark");
+			await waitUntil(() => first.evaluate(({ nativeTheme }) => nativeTheme.shouldUseDarkColors));
+			await first.quit();
+		}
+		const app = await computer.start();
+		await setScene(app.driver, raftFailure);
+		await app.answerSave(computer.file("No majority"));
+		await app.clickMenu("File", "Save");
+		await app.page.locator(".notice", { hasText: "Saved as" }).getByRole("button", { name: "Dismiss" }).click();
+		await app.page.evaluate("document.activeElement?.blur()");
+		await computer.xdotool("mousemove", "0", "0");
+		const display = await app.evaluate(() => String(process.env.DISPLAY));
+		const window = await computer.xdotool("getactivewindow");
+		await stableScreenshot(app.page);
+		execFileSync("import", [
+			"-display",
+			display,
+			"-frame",
+			"-window",
+			window,
+			"-strip",
+			join(folder, `desktop-${colour}.png`),
+		]);
+	} finally {
+		await computer.dispose();
+	}
+}
+
 async function main(): Promise<void> {
 	if (!ensureBuilt()) throw new Error("the window could not be built");
 	mkdirSync(screenshotFolder, { recursive: true });
+	for (const colour of colourSchemes) await captureDesktop(colour);
+	if (process.argv.includes("--desktop")) return;
 	const browser = await openBrowser();
 	try {
 		for (const screenshot of screenshots) await capture(browser, screenshot);
