@@ -276,7 +276,8 @@ describe("a partially copied session", () => {
 describe("sidecar files of a deleted session", () => {
 	it("do not block a new session unless they contain events", () => {
 		for (const suffix of ["-wal", "-shm"]) writeFileSync(path + suffix, "");
-		writeFileSync(`${path}-journal`, "what a commit would have overwritten");
+		const journal = new URL("../../../test/fixtures/sessions/format-2/interrupted.journal", import.meta.url);
+		writeFileSync(`${path}-journal`, readFileSync(journal));
 		SessionWriter.create(path, syntheticSession()).close();
 		expect(readdirSync(folder)).toEqual(["run.quorate"]);
 		rmSync(path);
