@@ -20,7 +20,9 @@ export function readWindowSize(path: string): WindowSize {
 }
 
 export function saveWindowSize(path: string, window: BrowserWindow): void {
-	const { width, height } = window.getNormalBounds();
+	// Under X11, `getNormalBounds` can give the maximised size.
+	const fillsScreen = window.isMaximized() || window.isFullScreen();
+	const { width, height } = fillsScreen ? readWindowSize(path) : window.getNormalBounds();
 	const size: WindowSize = { width, height, isMaximized: window.isMaximized() };
 	try {
 		replaceFileSync(path, JSON.stringify(size), { isDurable: false });
