@@ -70,7 +70,7 @@ async function openKey(app: AppController, file: File): Promise<void> {
 async function showSessionFile(app: AppController, session: string): Promise<void> {
 	await app.openSession(session);
 	if (app.state.current?.state.run.session !== session) return;
-	await app.sessionFile.announceUnsavedChanges(session);
+	await app.sessionFile.announce(app.state.current);
 	const reply = await app.attempt(app.client.call("progress.readHandIn", { session }));
 	if (reply?.handIn != null) app.openDialog({ kind: "handIn", session, handIn: reply.handIn });
 }
