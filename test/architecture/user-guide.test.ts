@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { windowActions } from "../../src/application/contract/window-actions.ts";
+import { menuEntries, windowActions } from "../../src/application/contract/window-actions.ts";
 import { fieldGroups } from "../../src/application/lab-editor/forms/fields.ts";
 import { readOutline } from "../../src/application/lab-editor/outline.ts";
 import { paletteEntries } from "../../src/application/lab-editor/palette/palette-entries.ts";
@@ -83,6 +83,7 @@ const repairLabels = listActiveFaults({ nodes: [brokenNode], links: [], partitio
 );
 const uiLabels = new Set([
 	...collectLabels([strings, languageNames, windowActions.map(({ text }) => text)]),
+	...menuEntries.map(({ menu }) => menu.title),
 	...menuLabels,
 	...repairLabels,
 	...collectDataLabels(),

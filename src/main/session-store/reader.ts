@@ -38,7 +38,7 @@ import { type CopiedAnnotations, copyRun } from "./copy-run.ts";
 import { type EventQuery, EventScanner, type StoredBlock } from "./event-scanner.ts";
 import { type CheckDepth, type CheckedSession, checkAppended, checkSession } from "./integrity-check.ts";
 import { insertModules, separateModules } from "./modules.ts";
-import { commandRow, storedBranch, storedSeal } from "./rows.ts";
+import { commandRow, lastRecordedBranch, storedBranch, storedSeal } from "./rows.ts";
 import { damageProblem, translateError } from "./session-errors.ts";
 import { checkedPath } from "./session-path.ts";
 import { BranchMessageTypes, type StoredEvent } from "./stored-event.ts";
@@ -140,6 +140,12 @@ export class Session {
 	/** The hash over all runs and annotations of the file. Null for a damaged file, whose seal proves nothing. */
 	readSeal(): Uint8Array | null {
 		return this.damage === null ? this.#read(() => storedSeal(this.#database)) : null;
+	}
+
+	/** The branch that got events last; the main branch of a damaged file. */
+	readLatestBranch(): number {
+		const branch = this.damage === null ? this.#read(() => lastRecordedBranch(this.#database, this.run)) : 0;
+		return this.#branches.has(branch) ? branch : 0;
 	}
 
 	get runCount(): number {

@@ -11,6 +11,7 @@ export interface SessionRevision {
 	readonly seal: string | null;
 	/** A digest of the branches, events and notes. Unlike the seal, it stays when a paused run is merely closed. */
 	readonly work: string;
+	readonly latestBranch: number;
 	readonly formatVersion: number;
 	readonly isHandIn: boolean;
 }
@@ -23,6 +24,7 @@ export function readRevision(session: Session): SessionRevision {
 		fingerprint: fingerprintOf(session.header),
 		seal: seal === null ? null : Buffer.from(seal).toString("hex"),
 		work: sha256Hex(JSON.stringify([branches, notes])),
+		latestBranch: session.readLatestBranch(),
 		formatVersion: session.formatVersion,
 		isHandIn: session.field(handInField) !== undefined,
 	};

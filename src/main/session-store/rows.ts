@@ -284,3 +284,12 @@ export function storedSeal(database: Database): Uint8Array | null {
 	const value = database.prepare("SELECT value FROM seal WHERE id = 0").get()?.value;
 	return value instanceof Uint8Array ? value : null;
 }
+
+/** A new part gets the highest id. No seal covers ids, so the result is only a hint. */
+export function lastRecordedBranch(database: Database, run: number): number {
+	const first = storedBranch(run, 0);
+	const row = database
+		.prepare("SELECT branch FROM parts WHERE branch >= ? AND branch < ? ORDER BY id DESC LIMIT 1")
+		.get(first, storedBranch(run + 1, 0));
+	return typeof row?.branch === "number" ? row.branch - first : 0;
+}

@@ -114,7 +114,7 @@ test("a session reopens where it was viewed, without a change to its file; an in
 		// Calls are handled in order, so the window's last write is done after this one.
 		await client.call("runs.list", {});
 		writeFileSync(path, text);
-		expect(await reopen(), text).toEqual([0, 0]);
+		expect(await reopen(), text).toEqual([0, 500_000]);
 	}
 	expect(app.state.notices.filter(({ tone }) => tone !== "note")).toEqual([]);
 	expect(readSession().equals(bytes)).toBe(true);

@@ -2,6 +2,7 @@
 
 import {
 	chmodSync,
+	cpSync,
 	existsSync,
 	lstatSync,
 	readdirSync,
@@ -17,10 +18,13 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { Database } from "../../../src/main/database/database.ts";
 import { runCli } from "../../support/command-line.ts";
-import { Desk, notesIn, readTables } from "./desk.ts";
+import { Desk, fixturePath, notesIn, readTables } from "./desk.ts";
 
 const otherSession = "sessions/892db54/commit.quorate";
-const cutOffEnd = (path: string): void => truncateSync(path, statSync(path).size - 100);
+
+function cutOffEnd(path: string): void {
+	truncateSync(path, statSync(path).size - 100);
+}
 
 describe("opening", () => {
 	test.each(["open", "upload"] as const)(
@@ -48,6 +52,40 @@ describe("opening", () => {
 			expect(notesIn(join(desk.lab.folder, "renamed.quorate"))).toContain("mine");
 		},
 	);
+
+	test("a recipient gets the end of the branch that the author worked on last", async () => {
+		const desk = await Desk.forTest();
+		const { client } = desk;
+		const { id, session } = await desk.startPaused();
+		const positionOfCopy = async (name: string): Promise<unknown> => {
+			await desk.saveDownload(await client.call("files.session", { session }), desk.home.file(name));
+			const received = await desk.open(desk.home.file(name));
+			return (await client.call("sessions.readPosition", { session: received, branch: null })).position;
+		};
+		const paused = { speed: "max", startPaused: true } as const;
+		const fork = await client.call("runs.fork", {
+			...paused,
+			runId: id,
+			atUs: 50_000,
+			commands: [],
+			untilUs: null,
+			separate: false,
+		});
+		expect(await positionOfCopy("undone.quorate")).toEqual({ branch: 1, atUs: null });
+		await client.call("runs.stop", { runId: fork.run.id });
+		const continued = await client.call("runs.continue", { ...paused, session, branch: 0 });
+		await desk.runUntil(continued.run.id, 2_500_000);
+		expect(await positionOfCopy("redone.quorate")).toEqual({ branch: 0, atUs: null });
+	});
+
+	test("an origin in format 1 still ties a file to its unchanged session", async () => {
+		const desk = await Desk.forTest();
+		const path = desk.place("week.quorate", "sessions/format-2/kept.quorate");
+		cpSync(path, join(desk.lab.folder, "earlier.quorate"));
+		cpSync(fixturePath("origins/format-1.json"), join(desk.lab.folder, ".origins", "earlier.json"));
+		expect(await desk.open(path)).toBe("earlier");
+		expect(await desk.hasUnsavedChanges("earlier")).toBe(false);
+	});
 
 	test("a moved or linked file keeps its session, and a copy gets its own", async () => {
 		const desk = await Desk.forTest();

@@ -2,6 +2,7 @@
  * Treats session files as documents. Opening one gives its working copy in the library, to which all changes go. Only
  * saving writes to the file.
  */
+
 import { existsSync } from "node:fs";
 import { realpath } from "node:fs/promises";
 import { basename, dirname } from "node:path";
@@ -15,6 +16,7 @@ import type { FileTransfers } from "../transfers/file-transfers.ts";
 import { requireDesktop, type SaveProposal } from "../transfers/host-capabilities.ts";
 import { type FileSaver, type FileSaverDependencies, isReadOnly, type SaveOutcome } from "./file-saver.ts";
 import { listWorkingCopies, type OriginFile, readOrigin, writeOrigin } from "./session-origin.ts";
+import { savePosition } from "./viewed-position.ts";
 
 export interface SessionDocumentsDependencies extends FileSaverDependencies {
 	readonly files: FileTransfers;
@@ -171,8 +173,10 @@ export class SessionDocuments {
 		const session = await importFile();
 		runs.forgetSession(session);
 		onChange();
-		const { work } = await fileReader.query("revision", { path: library.pathOf(session) });
+		const { work, latestBranch } = await fileReader.query("revision", { path: library.pathOf(session) });
 		writeOrigin(library, session, { fingerprint, file: { ...opened, work } });
+		// After an Undo, the main branch is the one that the author has abandoned.
+		savePosition(library, { session, fingerprint, branch: latestBranch }, null);
 		return session;
 	}
 

@@ -12,7 +12,7 @@ const storedPosition = z.object({ fingerprint: text(1_024), branch: branchNumber
 /** @returns false if the library cannot be written, which must not disturb viewing */
 export function savePosition(
 	library: Library,
-	{ session, branch, fingerprint }: RunEntry,
+	{ session, branch, fingerprint }: Pick<RunEntry, "session" | "branch" | "fingerprint">,
 	atUs: number | null,
 ): boolean {
 	try {
