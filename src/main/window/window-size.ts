@@ -6,6 +6,8 @@ import { replaceFileSync } from "../files/atomic-file.ts";
 
 export const minimumSize = { minWidth: 640, minHeight: 480 } as const;
 const cascadePx = 32;
+/** A window that is being maximised reports its new size before its new state. */
+const resizeDebounceMs = 500;
 
 const windowSize = z.object({ width: z.int().positive(), height: z.int().positive(), isMaximized: z.boolean() });
 export type WindowSize = Infer<typeof windowSize>;
@@ -19,7 +21,7 @@ export function readWindowSize(path: string): WindowSize {
 	}
 }
 
-export function saveWindowSize(path: string, window: BrowserWindow): void {
+function saveWindowSize(path: string, window: BrowserWindow): void {
 	// Under X11, `getNormalBounds` can give the maximised size.
 	const fillsScreen = window.isMaximized() || window.isFullScreen();
 	const { width, height } = fillsScreen ? readWindowSize(path) : window.getNormalBounds();
@@ -29,6 +31,17 @@ export function saveWindowSize(path: string, window: BrowserWindow): void {
 	} catch {
 		// Not writable: the next window gets the earlier size.
 	}
+}
+
+export function keepWindowSize(path: string, window: BrowserWindow): void {
+	let timer: NodeJS.Timeout | undefined;
+	const save = (): void => saveWindowSize(path, window);
+	window.on("resize", () => {
+		clearTimeout(timer);
+		timer = setTimeout(save, resizeDebounceMs);
+	});
+	window.on("close", save);
+	window.on("closed", () => clearTimeout(timer));
 }
 
 /** Centres the first window. A further one is offset from the previous, and wraps around at the edge of the screen. */

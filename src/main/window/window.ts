@@ -12,7 +12,7 @@ import { confirmDiscard } from "./dialogs.ts";
 import { openLink } from "./external-links.ts";
 import { contextMenuTemplate, type ZoomDirection } from "./menu-template.ts";
 import { pageUrl } from "./page-scheme.ts";
-import { minimumSize, placeWindow, readWindowSize, saveWindowSize } from "./window-size.ts";
+import { keepWindowSize, minimumSize, placeWindow, readWindowSize } from "./window-size.ts";
 
 const reloadsMax = 5;
 /** A page that lives this long is not in a loop of crashes. */
@@ -110,7 +110,7 @@ function createWindow(previousWindow: BrowserWindow | null): {
 			spellcheck: false,
 		},
 	});
-	window.on("close", () => saveWindowSize(sizePath, window));
+	keepWindowSize(sizePath, window);
 	return { window, isMaximized: size.isMaximized && previous === undefined };
 }
 
