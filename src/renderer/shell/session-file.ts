@@ -82,7 +82,9 @@ export class SessionFile {
 		const action = { label: labels.save, perform: () => void this.save(session, { isSaveAs: false }) };
 		const details = app.state.hasOpenDialog ? { action } : { advice: labels.exportAdvice };
 		const runId = app.state.current?.id;
-		this.#noticeIds.push(app.messages.notify("note", labels.keptChanges(file.name), { ...details, runId }));
+		// A warning stays until it is answered, which only the desktop's Save can do.
+		const tone = app.state.hasOpenDialog ? "warning" : "note";
+		this.#noticeIds.push(app.messages.notify(tone, labels.keptChanges(file.name), { ...details, runId }));
 	}
 
 	#follow(run: RunController | null): void {
