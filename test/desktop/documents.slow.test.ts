@@ -3,7 +3,7 @@
 import { copyFileSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { EditorDriver } from "../browser/e2e/editor-driver.ts";
-import { fixturePath, notesIn } from "../hosts/documents/desk.ts";
+import { Desk, fixturePath, notesIn } from "../hosts/documents/desk.ts";
 import { record } from "../support/command-line.ts";
 import { Computer } from "../support/desktop/computer.ts";
 import type { DesktopApp } from "../support/desktop/desktop-app.ts";
@@ -121,4 +121,21 @@ test("marking opens its key and a folder of hand-ins in the native dialog, which
 		properties: ["openDirectory"],
 	});
 	expect(await app.page.locator(".notice.warning, .notice.fault").count()).toBe(0);
+});
+
+test("an unfinished run opens at its end, and one click replays it without changing the session", async () => {
+	const computer = await Computer.forTest();
+	const path = computer.file("week.quorate");
+	const author = await Desk.forTest();
+	const { id, session } = await author.startPaused();
+	await author.runUntil(id, 2_500_000);
+	await author.saveAs(session, path);
+	const app = await computer.start({ args: [path] });
+	await app.driver.button("Continue").waitFor();
+	const end = await app.driver.clock.innerText();
+	await app.driver.chooseMenuItem("Speed", "0.01×");
+	await app.driver.button("Replay from the start").click();
+	await app.driver.button("Pause").click();
+	expect((await app.driver.clock.innerText()) < end).toBe(true);
+	expect(await app.page.title()).toMatch(/^week\.quorate · /);
 });

@@ -1,5 +1,5 @@
 /** The bottom bar of the run screen: stepping and playing, clock, speed, time bar and the "Go to" menu. */
-import { type LucideIcon, Pause, Play, SkipForward, Square, StepBack, StepForward } from "lucide-react";
+import { type LucideIcon, Pause, Play, RotateCcw, SkipForward, Square, StepBack, StepForward } from "lucide-react";
 import type { ReactElement } from "react";
 import { roleResolver } from "../../../os/profiles.ts";
 import { isEndless } from "../../../shared/plan/free-play.ts";
@@ -12,7 +12,7 @@ import { strings } from "../../strings.ts";
 import { RunClock } from "./frame/RunClock.tsx";
 import { WindowActionItem } from "./frame/WindowActionItem.tsx";
 import { canAdvance, canBeResumed } from "./state/run-commands.ts";
-import { isPlaying, isRunningAhead } from "./state/run-state.ts";
+import { isPlaying, isRunningAhead, type RunState } from "./state/run-state.ts";
 import { Scrubber } from "./timeline/Scrubber.tsx";
 
 const labels = strings.transport;
@@ -20,8 +20,19 @@ const menuSpeeds: readonly Speed[] = [0.01, 0.1, 1, 10, 100, "max"];
 /** Below this share of the selected speed, the actual speed is shown. */
 const paceRatioMin = 0.8;
 
+/** The end of a run that can be continued. Before that time, there is still something to replay. */
+function showsEarlyEnd({ run, cursorUs }: RunState): boolean {
+	return canBeResumed(run) && (cursorUs === null || cursorUs >= run.virtualUs);
+}
+
 export function PlaybackControls(): ReactElement {
 	const run = useRun();
+	// There is no next event then, and Continue has taken the place of Play.
+	const offersReplay = useRunState(showsEarlyEnd);
+	const replay = (): void => {
+		run.toStart();
+		void run.play();
+	};
 	const renderStep = (label: string, key: string, Icon: LucideIcon, onClick: () => void): ReactElement => (
 		<IconButton icon={Icon} label={label} title={`${label} (${key})`} onClick={onClick} />
 	);
@@ -29,7 +40,11 @@ export function PlaybackControls(): ReactElement {
 		<section className="transport" aria-label={labels.label}>
 			{renderStep(labels.stepBack, ",", StepBack, () => void run.stepBack())}
 			<PlayButton />
-			{renderStep(labels.stepEvent, ".", StepForward, () => void run.stepEvent())}
+			{offersReplay ? (
+				<IconButton icon={RotateCcw} label={labels.replayFromStart} title={labels.replayFromStart} onClick={replay} />
+			) : (
+				renderStep(labels.stepEvent, ".", StepForward, () => void run.stepEvent())
+			)}
 			<RunClock />
 			<SpeedMenu />
 			<Scrubber />
@@ -44,10 +59,7 @@ function PlayButton(): ReactElement {
 	const run = useRun();
 	const playing = useRunState(isPlaying);
 	const isAhead = useRunState(isRunningAhead);
-	// Before that time, there is still something to replay.
-	const isAtEarlyEnd = useRunState(
-		({ run: view, cursorUs }) => canBeResumed(view) && (cursorUs === null || cursorUs >= view.virtualUs),
-	);
+	const isAtEarlyEnd = useRunState(showsEarlyEnd);
 	const render = (label: string, Icon: LucideIcon, onClick: () => void, title = `${label} (Space)`): ReactElement => (
 		<button type="button" className="button primary play" title={title} onClick={onClick}>
 			<Icon aria-hidden="true" /> {label}
