@@ -71,7 +71,7 @@ export class ElectronProcess {
 	}
 
 	/**
-	 * Attaches Playwright anew, without emulating a theme or the focus. Call it once the pages have loaded: Playwright's
+	 * Reconnects Playwright, without emulating a theme or the focus. Call it once the pages have loaded: Playwright's
 	 * own launcher attaches while Electron creates the window, and occasionally hangs.
 	 */
 	async connect(): Promise<readonly Page[]> {
