@@ -1,6 +1,7 @@
 /** Merges the captions of all services of a lab into the labels of the run screen and of exports. Pure. */
 
 import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
+import type { Traffic } from "../../shared/events/traffic.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { FactEntry } from "../../shared/projection/latest-facts.ts";
 import { captionEach } from "../../shared/view/captions.ts";
@@ -9,7 +10,10 @@ import type { Caption, CaptionProps, CaptionSource, Captions } from "../../share
 import { drawingLabels } from "./labels.ts";
 import type { NodeLook, TopologyScene } from "./topology/topology-scene.ts";
 
-export type RunCaptions = Pick<Captions, "byNode" | "whileStopped" | "linkNames" | "fill" | "conclusion">;
+export interface RunCaptions
+	extends Pick<Captions, "byNode" | "whileStopped" | "linkNames" | "fill" | "conclusion" | "gauges"> {
+	readonly flows?: Traffic["flows"] | undefined;
+}
 
 type CaptionsByName = ReadonlyMap<string, CaptionSource>;
 
@@ -18,6 +22,8 @@ export interface CaptionedState {
 	/** The latest facts with the names of `captionFactNames`. */
 	readonly facts: readonly FactEntry[];
 	readonly cluster: ProjectionSnapshot;
+	/** Undefined if the recording has no messages. */
+	readonly traffic?: Traffic | undefined;
 }
 
 export function captionsForPlan(plan: Plan, sources: CaptionsByName): readonly CaptionSource[] {
@@ -33,12 +39,13 @@ export function captionFactNames(plan: Plan, sources: CaptionsByName): readonly 
 const isAlarming = ({ tone }: Caption): boolean => tone === "warning" || tone === "bad";
 
 /** Labels the nodes that are up. The lab's own subject has the word, unless only another service reports trouble. */
-export function readCaptions({ plan, facts, cluster }: CaptionedState, sources: CaptionsByName): RunCaptions {
+export function readCaptions({ plan, facts, cluster, traffic }: CaptionedState, sources: CaptionsByName): RunCaptions {
 	const props: CaptionProps = {
 		plan,
 		atUs: cluster.virtualUs,
 		facts,
 		cluster,
+		traffic,
 		statusOf: (node) => cluster.nodes[node]?.status ?? "down",
 		nameOf: ({ name }) => plan.names[name] ?? "",
 	};
@@ -53,6 +60,8 @@ export function readCaptions({ plan, facts, cluster }: CaptionedState, sources: 
 		whileStopped: new Map(all.toReversed().flatMap(({ whileStopped = [] }) => [...whileStopped])),
 		linkNames: new Map(all.flatMap(({ linkNames = [] }) => [...linkNames])),
 		fill: all[0]?.fill,
+		gauges: all.flatMap(({ gauges = [] }) => gauges),
+		flows: traffic?.flows,
 		conclusion: conclusions.find(({ isProblem }) => isProblem) ?? all[0]?.conclusion,
 	};
 }
@@ -77,5 +86,5 @@ export function captionScene(scene: TopologyScene, captions: RunCaptions): Topol
 	const links = scene.links.map((look, link) =>
 		look.state === "up" ? { ...look, text: captions.linkNames?.get(link) ?? look.text } : look,
 	);
-	return { ...scene, nodes, links, legend: fill?.legend };
+	return { ...scene, nodes, links, legend: fill?.legend, flows: captions.flows, gauges: captions.gauges };
 }

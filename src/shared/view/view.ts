@@ -1,7 +1,10 @@
 /** The types of the models and captions of services. The window and exports share them. Pure. */
+
 import type { ProjectionSnapshot } from "../events/snapshot.ts";
+import type { Traffic } from "../events/traffic.ts";
 import type { Plan } from "../plan/plan.ts";
 import type { FactEntry } from "../projection/latest-facts.ts";
+import type { Gauge, ServiceOutline } from "./outline.ts";
 import type { LabCondition } from "./select-for-plan.ts";
 
 export interface ViewProps {
@@ -65,9 +68,14 @@ export interface Captions {
 	/** For nodes that are too small for a caption: the ones drawn solid, and what that means. */
 	readonly fill?: { readonly nodes: readonly number[]; readonly legend: readonly LegendEntry[] } | undefined;
 	readonly conclusion?: ServiceConclusion | undefined;
+	/** They only fill the places of the outline. */
+	readonly gauges?: readonly Gauge[] | undefined;
 }
 
-export type CaptionProps = Omit<ViewProps, "command">;
+export interface CaptionProps extends Omit<ViewProps, "command"> {
+	/** Undefined if the recording has no messages. */
+	readonly traffic?: Traffic | undefined;
+}
 
 export interface WalkthroughMessage {
 	/** The index of its send event. */
@@ -82,6 +90,7 @@ export interface CaptionSource extends LabCondition {
 	readonly services: readonly string[];
 	/** Full names of the facts to subscribe to. */
 	readonly factNames: readonly string[];
+	outline?(plan: Plan): ServiceOutline;
 	/** For the run screen. A caption has at most about 20 characters. */
 	read(props: CaptionProps): Captions;
 	/** Captions in a lesson's words, if the view has no `LessonDrawing`. */

@@ -1,6 +1,7 @@
 /** What a topology shows at one time: the state of each node and link, independent of the layout. Plain data. Pure. */
 
 import type { LinkSide, LinkView, ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
+import type { Flow } from "../../../shared/events/traffic.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import type { ConeSide } from "../../../shared/projection/causal-cone.ts";
@@ -15,6 +16,7 @@ import { programNodesOf } from "../../../shared/projection/program-nodes.ts";
 import { Projection } from "../../../shared/projection/projection.ts";
 import { linksOfRoute } from "../../../shared/projection/routes.ts";
 import { skewText } from "../../../shared/time-text.ts";
+import type { Gauge } from "../../../shared/view/outline.ts";
 import type { LegendEntry, Tone } from "../../../shared/view/view.ts";
 import { drawingLabels } from "../labels.ts";
 import {
@@ -93,6 +95,9 @@ export interface TopologyScene {
 	readonly links: readonly LinkLook[];
 	readonly detours: readonly DetourHop[];
 	readonly partition: ProjectionSnapshot["partition"];
+	/** Undefined if the recording has no messages. */
+	readonly flows?: readonly Flow[] | undefined;
+	readonly gauges?: readonly Gauge[] | undefined;
 	/** Painted under a drawing whose nodes are too small for captions. */
 	readonly legend?: readonly LegendEntry[] | undefined;
 	/** Under a story: only links with a fault of their own are drawn, and the names of dimmed nodes fade too. */

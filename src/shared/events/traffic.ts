@@ -1,0 +1,33 @@
+/** Where the requests of a run go, and where they wait. Plain data that is derived from the log. Pure. */
+
+/** `timeout`: unanswered when its sender stopped waiting. */
+export type FlowFailure = "lost" | "error" | "timeout";
+
+/** The requests from one node to another, whatever switches lie between them. */
+export interface Flow {
+	readonly from: number;
+	readonly to: number;
+	/** Sent in the last second. It can be 0 while the flow `isFailing`. */
+	readonly count: number;
+	/** Those that ended well, and badly, in the last second. */
+	readonly servedCount: number;
+	readonly failedCount: number;
+	/** Most requests fail. If no more are sent, it stays so for three seconds. */
+	readonly isFailing: boolean;
+	/** The most common kind of failure; present if it `isFailing`. */
+	readonly failure?: FlowFailure;
+}
+
+/** The requests that a node has received and not yet finished. */
+export interface Backlog {
+	readonly node: number;
+	readonly length: number;
+	/** Those whose sender has stopped waiting. */
+	readonly abandonedCount: number;
+	readonly oldestWaitUs: number;
+}
+
+export interface Traffic {
+	readonly flows: readonly Flow[];
+	readonly backlogs: readonly Backlog[];
+}
