@@ -1,26 +1,59 @@
 /** Merges the outlines of a lab's services with its regions and its own hints. Pure. */
 import type { Plan } from "../../shared/plan/plan.ts";
-import type { LabOutline, NodeGroup } from "../../shared/view/outline.ts";
+import type { GaugePlace, LabOutline, NodeGroup } from "../../shared/view/outline.ts";
 import { selectForPlan } from "../../shared/view/select-for-plan.ts";
 import type { CaptionSource } from "../../shared/view/view.ts";
+
+type Sources = ReadonlyMap<string, CaptionSource>;
+
+const placesPerNodeMax = 2;
+const abbreviationLengthMax = 2;
+
+/** "new-york" gives "New York", and "us-east" gives "US East". */
+function titleOf(region: string): string {
+	const capitalise = (word: string): string =>
+		word.length <= abbreviationLengthMax ? word.toUpperCase() : word.charAt(0).toUpperCase() + word.slice(1);
+	return region.split(/[-_]+/).map(capitalise).join(" ").trim();
+}
 
 function regionGroups({ regions, nodes }: Plan): readonly NodeGroup[] {
 	return regions.flatMap((name, region) => {
 		const members = [...nodes.keys()].filter((node) => nodes[node]?.region === region);
-		const title = name.charAt(0).toUpperCase() + name.slice(1);
+		const title = titleOf(name);
 		const group = { id: `region:${name}`, title, name: title, nodes: members, isFolded: false, region };
 		return members.length === 0 ? [] : [group];
 	});
 }
 
-export function outlineLab(plan: Plan, sources: ReadonlyMap<string, CaptionSource>): LabOutline {
-	const parts = selectForPlan(plan, sources.values()).flatMap((source) => source.outline?.(plan) ?? []);
+/** A node with several services keeps its first gauges. */
+function limitPlaces(places: readonly GaugePlace[]): readonly GaugePlace[] {
+	const clash = (a: GaugePlace, b: GaugePlace): boolean => a.id === b.id || (a.kind === "queue" && b.kind === "queue");
+	return [...Map.groupBy(places, ({ node }) => node).values()].flatMap((ofNode) =>
+		ofNode.filter((place) => ofNode.find((other) => clash(place, other)) === place).slice(0, placesPerNodeMax),
+	);
+}
+
+function mergeOutlines(plan: Plan, sources: Sources): LabOutline {
+	const subjectFirst = new Set([...selectForPlan(plan, sources.values()), ...sources.values()]);
+	const parts = [...subjectFirst].flatMap((source) => source.outline?.(plan) ?? []);
+	const groups = parts.flatMap((part) => part.groups ?? []);
 	return {
-		groups: [...parts.flatMap(({ groups = [] }) => groups), ...regionGroups(plan)],
-		places: parts.flatMap(({ places = [] }) => places),
+		groups: [...groups.toSorted((a, b) => Number(b.isFolded) - Number(a.isFolded)), ...regionGroups(plan)],
+		places: limitPlaces(parts.flatMap(({ places = [] }) => places)),
 		calls: parts.flatMap(({ calls = [] }) => calls),
 		peers: parts.flatMap(({ peers = [] }) => peers),
 		routineNames: parts.flatMap(({ routineNames = [] }) => routineNames),
 		usualRate: Math.max(0, ...parts.map(({ usualRate = 0 }) => usualRate)),
 	};
+}
+
+const cache = new WeakMap<Plan, { readonly sources: Sources; readonly outline: LabOutline }>();
+
+/** Returns the same object for the same arguments. */
+export function outlineLab(plan: Plan, sources: Sources): LabOutline {
+	const cached = cache.get(plan);
+	if (cached?.sources === sources) return cached.outline;
+	const outline = mergeOutlines(plan, sources);
+	cache.set(plan, { sources, outline });
+	return outline;
 }

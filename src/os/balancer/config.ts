@@ -4,6 +4,7 @@ import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import type { CpuBudgetOptions } from "./cpu-budget.ts";
+import { balancerDefaults } from "./fact-names.ts";
 import type { HealthRule } from "./health.ts";
 import { pointsPerServerMax, usualRingPoints } from "./strategies/consistent-hash.ts";
 import { algorithms } from "./strategies/index.ts";
@@ -16,7 +17,7 @@ export const balancerSettings = [
 		label: "Servers",
 		help: "The servers that get the requests: node names, patterns such as web-* or roles such as role:web.",
 		type: { kind: "servers" },
-		default: "role:web",
+		default: balancerDefaults.servers,
 		isBasic: true,
 	},
 	{
@@ -140,7 +141,7 @@ export const balancerSettings = [
 		label: "Highest utilisation",
 		help: "The highest utilisation of a server in any second.",
 		type: { kind: "number", from: 0.05, to: 1, allowsOff: true },
-		default: 0.8,
+		default: balancerDefaults.maxUtilisation,
 	},
 	{
 		key: "burst",

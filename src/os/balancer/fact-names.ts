@@ -12,3 +12,6 @@ export const keyPlaced = factName("balancer.placed", {
 
 /** The points of the servers on the ring of consistent hashing, if it has only a few. */
 export const ringBuilt = factName("balancer.ring", is.list({ hash: is.number, server: is.string }));
+
+/** The defaults of the settings that the drawing needs too. */
+export const balancerDefaults = { servers: "role:web", maxUtilisation: 0.8 } as const;

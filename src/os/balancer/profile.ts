@@ -58,6 +58,7 @@ export const profiles = {
 		},
 		recipe: webTier,
 		timers: [{ name: "balancer.health", label: "health check" }],
+		traffic: { calls: [{ setting: "servers", default: "role:web" }], routineNames: ["http.health"] },
 		view: null,
 	},
 } satisfies ServiceProfiles;

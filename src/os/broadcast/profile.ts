@@ -19,6 +19,7 @@ export const profiles = {
 			holds("causal-order", "broadcast.causalOrder"),
 			holds("all-delivered", "broadcast.everyoneIsTold"),
 		]),
+		traffic: { members: "peers", routineNames: ["broadcast.status"] },
 		view: "broadcast",
 	},
 } satisfies ServiceProfiles;

@@ -3,6 +3,7 @@ import { bad, captionEach, plain, warning } from "../../shared/view/captions.ts"
 import type { Caption, CaptionSource } from "../../shared/view/view.ts";
 import { cacheService } from "./fact-names.ts";
 import { type CacheModel, cacheFacts, countStale, readCaches } from "./view/model.ts";
+import { outline } from "./view/outline.ts";
 import { cacheStrings as labels } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -17,5 +18,6 @@ function describeCache({ contents }: CacheModel): Caption | null {
 export const captions: CaptionSource = {
 	services: [cacheService],
 	factNames: cacheFacts,
+	outline,
 	read: (props) => ({ byNode: captionEach(readCaches(props), describeCache) }),
 };

@@ -2,7 +2,7 @@
 import type { PlainValue } from "../../shared/codec.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
-import { cacheService } from "./fact-names.ts";
+import { cacheDefaults, cacheService } from "./fact-names.ts";
 
 export const cacheSettings = [
 	{
@@ -10,7 +10,7 @@ export const cacheSettings = [
 		label: "Size",
 		help: "The number of items that fit. A full cache removes the least recently used one.",
 		type: { kind: "integer", from: 1, to: 100_000, unit: "items" },
-		default: 1_000,
+		default: cacheDefaults.size,
 		isBasic: true,
 	},
 	{

@@ -40,3 +40,6 @@ export const itemWritten = factName("cache.written", {
 	version: is.number,
 	step: is.literal("saved", "invalidated", "notInvalidated"),
 });
+
+/** The defaults of the settings that the drawing needs too. */
+export const cacheDefaults = { size: 1_000 } as const;

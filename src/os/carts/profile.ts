@@ -22,6 +22,7 @@ export const profiles = {
 		summary: "A shop's web server that stores carts in its own memory or in the shared database.",
 		measures: {},
 		recipe,
+		traffic: { calls: [{ service: "store", orElse: "db-server", unless: { key: "carts", choices: ["memory"] } }] },
 		view: "carts",
 	},
 	shoppers: {
@@ -42,6 +43,7 @@ export const profiles = {
 		},
 		recipe,
 		serverSetting: { key: "target", services: ["balancer", "cart-server"] },
+		traffic: { calls: [{ setting: "target" }] },
 		view: "carts",
 	},
 } satisfies ServiceProfiles;

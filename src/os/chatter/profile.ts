@@ -9,6 +9,7 @@ export const profiles = {
 		summary: "Uses all functions of a node at random, to test that a run can be repeated.",
 		measures: {},
 		recipe: null,
+		traffic: { members: "peers" },
 		view: null,
 	},
 } satisfies ServiceProfiles;

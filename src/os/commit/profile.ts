@@ -26,6 +26,7 @@ export const profiles = {
 		},
 		recipe: fourPeers("commit", [holds("atomic", "commit.atomic"), holds("all-decide", "commit.allDecide")]),
 		timers: [{ name: "commit.prepare", label: "vote timeout" }],
+		traffic: { members: "firstCallsOthers" },
 		view: "commit",
 	},
 } satisfies ServiceProfiles;

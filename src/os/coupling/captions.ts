@@ -4,6 +4,7 @@ import { bad, captionEach, plain } from "../../shared/view/captions.ts";
 import { listMembers } from "../../shared/view/members.ts";
 import type { Caption, CaptionSource, Captions } from "../../shared/view/view.ts";
 import { couplingFacts, readWorkloadRuns, type WorkloadRun } from "./view/model.ts";
+import { outline } from "./view/outline.ts";
 import { couplingCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -13,6 +14,7 @@ const labels = couplingCaptionStrings;
 export const captions: CaptionSource = {
 	services: ["coupling-box", "coupling-lead"],
 	factNames: couplingFacts,
+	outline,
 	read(props) {
 		const captionWorld = (service: string, world: string): Captions["byNode"] =>
 			captionEach(listMembers(props, service), () => describeRuns(readWorkloadRuns(props, world)));

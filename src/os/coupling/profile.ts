@@ -45,6 +45,7 @@ export const profiles = {
 			"Distributes a computation to nodes without shared memory. If a worker crashes, other workers do its parts.",
 		measures: {},
 		recipe: leadWithWorkers,
+		traffic: { calls: [{ service: "coupling-worker" }] },
 		view: "coupling",
 	},
 	"coupling-worker": {

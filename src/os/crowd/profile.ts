@@ -15,6 +15,7 @@ export const profiles = {
 		},
 		recipe: webTier,
 		serverSetting: { key: "target", services: ["balancer", "web-server"] },
+		traffic: { calls: [{ setting: "target" }], rate: { setting: "ratePerSecond", default: 100 } },
 		view: null,
 	},
 } satisfies ServiceProfiles;

@@ -6,7 +6,15 @@ import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { settingsOfOthers } from "../common/config/agreement.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
-import { layoutDefaults, monitorService, pointsMax, type ShardMap, serverService, type View } from "./fact-names.ts";
+import {
+	layoutDefaults,
+	monitorService,
+	pointsMax,
+	type ShardMap,
+	serverDefaults,
+	serverService,
+	type View,
+} from "./fact-names.ts";
 
 export const onOff = { kind: "choice", choices: ["on", "off"] } as const;
 
@@ -85,7 +93,7 @@ export const serverSettings = [
 		label: "CPU time",
 		help: "The CPU time of a request, and of an entry on a replica.",
 		type: { kind: "duration", from: "1us", to: "1min" },
-		default: "200us",
+		default: serverDefaults.work,
 	},
 	{
 		key: "copyWork",

@@ -145,3 +145,6 @@ export const keysAudited = factName("db.audited", { written: is.number, missing:
 
 /** One for each key that an audit found missing. */
 export const keyMissing = factName("db.missing", { about: is.string });
+
+/** The defaults of the settings that the drawing needs too. */
+export const serverDefaults = { work: "200us" } as const;

@@ -67,6 +67,7 @@ export const profiles = {
 		},
 		recipe: oneServer,
 		roleFacts: { roles: [roleChanged] },
+		traffic: { routineNames: ["db.append", "db.ack"] },
 		view: "database",
 	},
 	"db-monitor": {
@@ -77,6 +78,7 @@ export const profiles = {
 		summary: "Promotes a replica when a primary stops answering, and adds or removes shards.",
 		measures: {},
 		recipe: shardedDatabase,
+		traffic: { calls: [{ service: "db-server" }], routineNames: ["db.probe"] },
 		view: "keys",
 	},
 	"db-client": {
@@ -92,6 +94,7 @@ export const profiles = {
 			],
 		},
 		recipe: primaryWithReplicas,
+		traffic: { calls: [{ service: "db-server" }], rate: { setting: "period", default: "100ms" } },
 		view: null,
 	},
 } satisfies ServiceProfiles;

@@ -20,6 +20,7 @@ export const profiles = {
 		},
 		recipe: fourPeers("deadlock", [holds("no-deadlock-left", "deadlock.noneLeft")]),
 		timers: [{ name: "deadlock.patience", label: "deadlock check" }],
+		traffic: { members: "peers" },
 		view: "deadlock",
 	},
 } satisfies ServiceProfiles;

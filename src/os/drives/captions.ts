@@ -4,6 +4,7 @@ import { bad, captionEach, plain, warning } from "../../shared/view/captions.ts"
 import { listMembers } from "../../shared/view/members.ts";
 import type { CaptionSource } from "../../shared/view/view.ts";
 import { drivesFacts, readDriveYear } from "./view/model.ts";
+import { outline } from "./view/outline.ts";
 import { drivesCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -13,6 +14,7 @@ const labels = drivesCaptionStrings;
 export const captions: CaptionSource = {
 	services: ["drives-coordinator"],
 	factNames: drivesFacts,
+	outline,
 	read(props) {
 		const year = readDriveYear(props.facts, props.nameOf);
 		if (year === null) return { byNode: new Map() };

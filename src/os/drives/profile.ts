@@ -26,6 +26,7 @@ export const profiles = {
 		measures: {},
 		recipe,
 		serverSetting: { key: "coordinator", services: ["drives-coordinator"] },
+		traffic: { routineNames: ["drives.heartbeat"] },
 		view: null,
 	},
 	"drives-coordinator": {
@@ -45,6 +46,7 @@ export const profiles = {
 			"drives.noDataLost": { one: "a stripe of data was lost", many: "stripes of data were lost" },
 		},
 		recipe,
+		traffic: { calls: [{ service: "drives" }] },
 		view: "drives",
 	},
 } satisfies ServiceProfiles;

@@ -5,6 +5,7 @@ import { captionEach, plain, warning } from "../../shared/view/captions.ts";
 import type { CaptionSource } from "../../shared/view/view.ts";
 import { audienceStated, cacheStated, playerStated } from "./fact-names.ts";
 import { readAudiences, readCaches, readPlayers } from "./view/model.ts";
+import { outline } from "./view/outline.ts";
 import { streamingCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -14,6 +15,7 @@ const labels = streamingCaptionStrings;
 export const captions: CaptionSource = {
 	services: ["player", "audience", "edge"],
 	factNames: [playerStated, cacheStated, audienceStated],
+	outline,
 	read(props) {
 		const { vertexNames } = planIndexOf(props.plan);
 		const audiences = readAudiences(props).map((audience) => ({

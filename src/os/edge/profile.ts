@@ -80,6 +80,7 @@ export const profiles = {
 			measurements: [{ name: "audience.stalledMs", noun: "stall time of the worst-off viewer (ms)" }],
 		},
 		recipe: cdn,
+		traffic: { calls: [{ service: "name-service" }, { setting: "servers", of: "name-service", default: "role:door" }] },
 		view: "streaming",
 	},
 	edge: {
@@ -93,6 +94,7 @@ export const profiles = {
 			spans: [{ name: "edge.fetch", one: "cache fetch", many: "cache fetches", canFail: true, isRequest: false }],
 		},
 		recipe: cdn,
+		traffic: { calls: [{ service: "origin" }] },
 		view: "streaming",
 	},
 	"name-service": {
@@ -132,6 +134,7 @@ export const profiles = {
 			"player.trueFilm": "a player showed a wrong segment of the film",
 		},
 		recipe: laptopWithCdn,
+		traffic: { calls: [{ service: "name-service" }, { setting: "servers", of: "name-service", default: "role:door" }] },
 		view: "streaming",
 	},
 } satisfies ServiceProfiles;

@@ -20,6 +20,7 @@ export const profiles = {
 		recipe: fourPeers("elections", [holds("one-winner", "election.oneLeaderARound")]),
 		roleFacts: { elected: [electionWon] },
 		timers: [{ name: "election.wait", label: "election timeout" }],
+		traffic: { members: "peers", routineNames: ["election.alive"] },
 		view: "elections",
 	},
 } satisfies ServiceProfiles;

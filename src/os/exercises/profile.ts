@@ -9,6 +9,7 @@ export const profiles = {
 		summary: "Does work and answers health checks for a program.",
 		measures: {},
 		recipe: null,
+		traffic: { isCalledByPrograms: true },
 		view: null,
 	},
 	"exercise-balancing-judge": {
@@ -23,6 +24,7 @@ export const profiles = {
 			"balancing.shared": "the backends did not share the work properly",
 		},
 		recipe: null,
+		traffic: { calls: [{ setting: "balancer" }] },
 		view: null,
 	},
 	"exercise-bank": {
@@ -32,6 +34,7 @@ export const profiles = {
 		summary: "Charges every payment that a program sends, also one that it has charged before.",
 		measures: {},
 		recipe: null,
+		traffic: { isCalledByPrograms: true },
 		view: null,
 	},
 	"exercise-broadcast-judge": {
@@ -45,6 +48,7 @@ export const profiles = {
 			"broadcast.delivered": "a node missed an acknowledged message, or made one up",
 		},
 		recipe: null,
+		traffic: { calls: [{ setting: "nodes" }] },
 		view: null,
 	},
 	"exercise-customer": {
@@ -58,6 +62,7 @@ export const profiles = {
 			"payments.answered": "a customer did not get a receipt in time",
 		},
 		recipe: null,
+		traffic: { calls: [{ setting: "shop" }] },
 		view: null,
 	},
 	"exercise-election-judge": {
@@ -71,6 +76,7 @@ export const profiles = {
 			"leadership.stable": "the nodes did not keep one leader",
 		},
 		recipe: null,
+		traffic: { calls: [{ setting: "nodes" }] },
 		view: null,
 	},
 	"exercise-lamport-judge": {
@@ -84,6 +90,7 @@ export const profiles = {
 			"lamport.answered": "an event did not get a timestamp",
 		},
 		recipe: null,
+		traffic: { calls: [{ setting: "nodes" }] },
 		view: null,
 	},
 	"exercise-leader-judge": {
@@ -96,6 +103,7 @@ export const profiles = {
 			"leadership.elected": "the nodes did not have one stable leader when they needed one",
 		},
 		recipe: null,
+		traffic: { calls: [{ setting: "nodes" }] },
 		view: null,
 	},
 	"exercise-plain-values": {
@@ -108,6 +116,7 @@ export const profiles = {
 			"exercise.plainValues": "a node returned a value that no message had brought to it",
 		},
 		recipe: null,
+		traffic: { calls: [{ setting: "nodes" }] },
 		view: null,
 	},
 	"exercise-register-judge": {
@@ -121,6 +130,7 @@ export const profiles = {
 			"register.available": "a request failed although a majority of the nodes was working",
 		},
 		recipe: null,
+		traffic: { calls: [{ setting: "nodes" }] },
 		view: null,
 	},
 	"exercise-register-probe": {
@@ -133,6 +143,7 @@ export const profiles = {
 			"register.survivesOneCrash": "a read or a write went wrong while only one node was down",
 		},
 		recipe: null,
+		traffic: { calls: [{ setting: "nodes" }] },
 		view: null,
 	},
 	"exercise-visitor": {
@@ -142,6 +153,7 @@ export const profiles = {
 		summary: "Sends requests to a program, and judges whether it shares them among the running backends.",
 		measures: {},
 		recipe: null,
+		traffic: { calls: [{ setting: "balancer" }] },
 		view: null,
 	},
 } satisfies ServiceProfiles;

@@ -47,6 +47,7 @@ export const profiles = {
 			"Stores blocks of files on the drives of its node, with checksums, and forwards written data to the next node.",
 		measures: {},
 		recipe: fileSystem,
+		traffic: { calls: [{ service: "files-steward" }], routineNames: ["files.beat"] },
 		view: "files",
 	},
 	"files-steward": {
@@ -74,6 +75,7 @@ export const profiles = {
 			"files.namesHold": "a client opened a file and did not get its latest version",
 		},
 		recipe: fileSystem,
+		traffic: { calls: [{ service: "store" }] },
 		view: null,
 	},
 	"files-user": {
@@ -96,6 +98,7 @@ export const profiles = {
 			],
 		},
 		recipe: fileSystem,
+		traffic: { calls: [{ service: "store" }, { service: "files-blocks" }] },
 		view: null,
 	},
 } satisfies ServiceProfiles;

@@ -30,6 +30,7 @@ export const profiles = {
 			"gossip.everyoneLearns": { one: "a member never learned the rumour", many: "members never learned the rumour" },
 		},
 		recipe: gossipGroup,
+		traffic: { members: "peers" },
 		view: "gossip",
 	},
 } satisfies ServiceProfiles;

@@ -25,6 +25,7 @@ export const profiles = {
 			"jobs.rightAnswer": "a user got a wrong answer from a job",
 		},
 		recipe,
+		traffic: { calls: [{ service: "store" }, { service: "files-blocks" }] },
 		view: "jobs",
 	},
 } satisfies ServiceProfiles;

@@ -6,6 +6,7 @@ import { latestByNode, listMembers, selectMemoryFacts } from "../../shared/view/
 import type { CaptionSource } from "../../shared/view/view.ts";
 import { clockSet } from "../time-sync/fact-names.ts";
 import { clockFacts, readLogicalClocks, readNoteWrites } from "./view/model.ts";
+import { outline } from "./view/outline.ts";
 import { clocksCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -15,6 +16,7 @@ const labels = clocksCaptionStrings;
 export const captions: CaptionSource = {
 	services: ["time-sync", "logical-clocks"],
 	factNames: clockFacts,
+	outline,
 	read(props) {
 		const adjustments = latestByNode(selectMemoryFacts(props, clockSet));
 		const synced = captionEach(listMembers(props, "time-sync"), ({ node }, index) => {

@@ -18,6 +18,7 @@ export const profiles = {
 			"clock.noUpdateLost": "a newer write was discarded in favour of an older one",
 		},
 		recipe: fourPeers("logical-clocks", [holds("no-update-lost", "clock.noUpdateLost")]),
+		traffic: { members: "peers" },
 		view: "clocks",
 	},
 } satisfies ServiceProfiles;

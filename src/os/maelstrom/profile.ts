@@ -25,6 +25,7 @@ export const profiles = {
 		summary: "A linearizable key-value store for programs.",
 		measures: {},
 		recipe: programStore("lin-kv"),
+		traffic: { isCalledByPrograms: true },
 		view: null,
 	},
 	"lin-tso": {
@@ -34,6 +35,7 @@ export const profiles = {
 		summary: "Gives programs increasing timestamps.",
 		measures: {},
 		recipe: programStore("lin-tso"),
+		traffic: { isCalledByPrograms: true },
 		view: null,
 	},
 	"lww-kv": {
@@ -43,6 +45,7 @@ export const profiles = {
 		summary: "An eventually consistent key-value store for programs. The last write wins.",
 		measures: {},
 		recipe: programStore("lww-kv"),
+		traffic: { isCalledByPrograms: true },
 		view: null,
 	},
 	"maelstrom-client": {
@@ -62,6 +65,7 @@ export const profiles = {
 			"maelstrom.consistent": "the clients received inconsistent replies",
 		},
 		recipe: workloadWithStore,
+		traffic: { calls: [{ setting: "servers", default: "role:server" }], rate: { setting: "rate", default: 5 } },
 		view: null,
 	},
 	"seq-kv": {
@@ -71,6 +75,7 @@ export const profiles = {
 		summary: "A sequentially consistent key-value store for programs. Its reads can be stale.",
 		measures: {},
 		recipe: programStore("seq-kv"),
+		traffic: { isCalledByPrograms: true },
 		view: null,
 	},
 } satisfies ServiceProfiles;

@@ -30,6 +30,7 @@ export const profiles = {
 			{ name: "membership.suspicion", label: "suspicion timeout" },
 			{ name: "membership.silence", label: "heartbeat timeout" },
 		],
+		traffic: { members: "peers", routineNames: ["membership.heartbeat", "membership.ping", "membership.ack"] },
 		view: "membership",
 	},
 } satisfies ServiceProfiles;

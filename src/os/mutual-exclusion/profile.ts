@@ -28,6 +28,7 @@ export const profiles = {
 			holds("one-at-a-time", "mutex.oneAtATime"),
 			holds("everyone-enters", "mutex.everyoneEnters"),
 		]),
+		traffic: { members: "peers" },
 		view: "mutual-exclusion",
 	},
 } satisfies ServiceProfiles;

@@ -6,6 +6,7 @@ import { findSeparations } from "../../shared/view/reachability.ts";
 import type { CaptionProps, CaptionSource, ServiceConclusion } from "../../shared/view/view.ts";
 import { roleChanged } from "./fact-names.ts";
 import { type PairServer, readPair } from "./view/model.ts";
+import { outline } from "./view/outline.ts";
 import { pairCaptionStrings, pairStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -17,6 +18,7 @@ const isActive = ({ role, status }: PairServer): boolean => role === "active" &&
 export const captions: CaptionSource = {
 	services: ["pair"],
 	factNames: [roleChanged],
+	outline,
 	read(props) {
 		const { servers } = readPair(props);
 		const activeCount = servers.filter(isActive).length;

@@ -112,6 +112,11 @@ export const profiles = {
 			{ name: "pair.majority", label: "quorum timeout" },
 			{ name: "pair.heartbeatPeriod", label: "heartbeat" },
 		],
+		traffic: {
+			calls: [{ service: "pair-database" }, { service: "pair-witness" }, { service: "power-switch" }],
+			members: "peers",
+			routineNames: ["pair.heartbeat", "pair.renew", "pair.lease"],
+		},
 		view: "pair",
 	},
 	"pair-customer": {
@@ -124,6 +129,7 @@ export const profiles = {
 			spans: [{ name: "pair-customer.order", one: "order", many: "orders", canFail: true, isRequest: true }],
 		},
 		recipe: failoverPair,
+		traffic: { calls: [{ service: "pair" }], rate: { setting: "think", default: "400ms" } },
 		view: null,
 	},
 	"pair-database": {
@@ -160,6 +166,7 @@ export const profiles = {
 		summary: "Switches off a server at the request of another one, and confirms it.",
 		measures: {},
 		recipe: fencedPair,
+		traffic: { calls: [{ service: "bmc" }] },
 		view: null,
 	},
 } satisfies ServiceProfiles;

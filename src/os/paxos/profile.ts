@@ -26,6 +26,7 @@ export const profiles = {
 			{ name: "paxos.backoff", label: "backoff" },
 			{ name: "paxos.pause", label: "pause" },
 		],
+		traffic: { calls: [{ service: "paxos-acceptor" }] },
 		view: "paxos",
 	},
 	"paxos-acceptor": {

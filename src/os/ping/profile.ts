@@ -32,6 +32,7 @@ export const profiles = {
 			{ name: "ping.echo", label: "timeout" },
 			{ name: "ping.period", label: "next ping" },
 		],
+		traffic: { calls: [{ setting: "peer" }, { setting: "peers" }], rate: { setting: "period", default: "1s" } },
 		view: null,
 	},
 } satisfies ServiceProfiles;

@@ -3,6 +3,7 @@ import { bad, captionEach, plain, warning } from "../../shared/view/captions.ts"
 import type { Caption, CaptionSource } from "../../shared/view/view.ts";
 import { queueService, workerService } from "./fact-names.ts";
 import { countOf, listConclusions, type QueueModel, queueFacts, readQueues, type WorkerModel } from "./view/model.ts";
+import { outline } from "./view/outline.ts";
 import { queueStrings as labels } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -22,6 +23,7 @@ function describeWorker({ step, hasMessage }: WorkerModel): Caption {
 export const captions: CaptionSource = {
 	services: [queueService, workerService],
 	factNames: queueFacts,
+	outline,
 	read(props) {
 		const queues = readQueues(props);
 		const workers = queues.flatMap((queue) => queue.workers);

@@ -4,7 +4,7 @@ import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { rangeLimitMax } from "../store/contract.ts";
-import { queueService, workerService } from "./fact-names.ts";
+import { queueDefaults, queueService, workerService } from "./fact-names.ts";
 
 export const queueSettings = [
 	{
@@ -28,7 +28,7 @@ export const queueSettings = [
 		label: "Capacity",
 		help: "The number of messages that fit, including dead letters. A full queue refuses new ones.",
 		type: { kind: "integer", from: 1, to: rangeLimitMax, unit: "messages" },
-		default: 200,
+		default: queueDefaults.capacity,
 		isBasic: true,
 	},
 	{

@@ -68,3 +68,6 @@ export const effectCounted = factName(
 		{ key: is.string, gone: is.literal(true) },
 	),
 );
+
+/** The defaults of the settings that the drawing needs too. */
+export const queueDefaults = { capacity: 200 } as const;

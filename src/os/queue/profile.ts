@@ -43,6 +43,7 @@ export const profiles = {
 		},
 		recipe: queueWithWorkers,
 		timers: [{ name: "queue.visibility", label: "visibility timeout" }],
+		traffic: { calls: [{ service: "db-server" }] },
 		view: "queues",
 	},
 	"queue-worker": {
@@ -54,6 +55,7 @@ export const profiles = {
 		measures: { spans: [{ name: "queue.process", one: "job", many: "jobs", canFail: true, isRequest: false }] },
 		recipe: queueWithWorkers,
 		serverSetting: { key: "queue", services: ["queue"] },
+		traffic: { calls: [{ setting: "queue" }, { setting: "calls" }, { service: "db-server" }] },
 		view: "queues",
 	},
 } satisfies ServiceProfiles;

@@ -39,6 +39,7 @@ export const profiles = {
 			],
 		},
 		recipe: quorumStore,
+		traffic: { calls: [{ service: "quorum-store" }], rate: { setting: "think", default: "200ms" } },
 		view: null,
 	},
 	"quorum-store": {
@@ -67,6 +68,7 @@ export const profiles = {
 			{ name: "quorum.fetch", label: "replica timeout" },
 			{ name: "quorum.store", label: "replica timeout" },
 		],
+		traffic: { members: "peers", routineNames: ["quorum.compare"] },
 		view: "quorum-store",
 	},
 	"register-client": {
@@ -79,6 +81,7 @@ export const profiles = {
 		},
 		violations: { "history.linearizable": "the clients got answers that a single copy could not have given" },
 		recipe: null,
+		traffic: { calls: [{ setting: "server" }, { service: "store", orElse: "db-server", unlessGiven: "server" }] },
 		view: null,
 	},
 } satisfies ServiceProfiles;

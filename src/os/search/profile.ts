@@ -25,6 +25,7 @@ export const profiles = {
 			"search.complete": "a query got a wrong number of pages",
 		},
 		recipe,
+		traffic: { calls: [{ setting: "servers", default: "role:search" }], rate: { setting: "period", default: "100ms" } },
 		view: "search",
 	},
 	"search-server": {

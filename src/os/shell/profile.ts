@@ -27,6 +27,15 @@ export const profiles = {
 			],
 		},
 		recipe,
+		traffic: {
+			calls: [
+				{ service: "store" },
+				{ service: "files-blocks" },
+				{ service: "jobs" },
+				{ setting: "target" },
+				{ service: "balancer", unlessGiven: "target" },
+			],
+		},
 		view: "shell",
 	},
 } satisfies ServiceProfiles;

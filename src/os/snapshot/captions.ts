@@ -4,6 +4,7 @@ import { atLeast, captionEach, plain } from "../../shared/view/captions.ts";
 import type { CaptionSource } from "../../shared/view/view.ts";
 import { lessonBankStrings } from "./view/lesson-strings.ts";
 import { checkSnapshot, readBank, readSnapshots, snapshotFacts } from "./view/model.ts";
+import { outline } from "./view/outline.ts";
 import { snapshotCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -13,6 +14,7 @@ const labels = snapshotCaptionStrings;
 export const captions: CaptionSource = {
 	services: ["snapshot"],
 	factNames: snapshotFacts,
+	outline,
 	read(props) {
 		const byNode = captionEach(readBank(props).accounts, ({ balance }) =>
 			balance === null ? null : plain(lessonBankStrings.balance(balance)),

@@ -16,6 +16,7 @@ export const profiles = {
 			"snapshot.markersAsInTheBook": "a snapshot used an unexpected number of markers",
 		},
 		recipe: fourPeers("snapshot", [holds("right-total", "snapshot.totalConstant")]),
+		traffic: { members: "peers" },
 		view: "snapshot",
 	},
 } satisfies ServiceProfiles;

@@ -7,6 +7,7 @@ import type { Caption, CaptionSource, ServiceConclusion } from "../../shared/vie
 import { leaderElected } from "../raft/fact-names.ts";
 import { explainLeadership, type Leadership } from "./view/leadership.ts";
 import { findLeader, raftFacts, readServerRows, type ServerRow } from "./view/model.ts";
+import { outline } from "./view/outline.ts";
 import { raftCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -17,6 +18,7 @@ const leaderLabels = leadershipCaptionStrings;
 export const captions: CaptionSource = {
 	services: ["store"],
 	factNames: raftFacts,
+	outline,
 	read(props) {
 		const rows = readServerRows(props);
 		const leadership = explainLeadership(rows);

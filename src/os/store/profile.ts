@@ -55,6 +55,7 @@ export const profiles = {
 		recipe: raftCluster,
 		roleFacts: { elected: [leaderElected], roles: [serverState] },
 		timers: [{ name: "raft.clock", label: "election timeout", leaderLabel: "heartbeat" }],
+		traffic: { members: "peers", routineNames: ["raft.append", "raft.appendReply"] },
 		view: "raft",
 	},
 	"store-load": {
@@ -69,6 +70,7 @@ export const profiles = {
 			],
 		},
 		recipe: raftCluster,
+		traffic: { calls: [{ service: "store", orElse: "db-server" }], rate: { setting: "think", default: "20ms" } },
 		view: null,
 	},
 } satisfies ServiceProfiles;

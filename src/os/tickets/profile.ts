@@ -27,6 +27,7 @@ export const profiles = {
 		},
 		recipe,
 		serverSetting: { key: "server", services: ["ticket-server"] },
+		traffic: { calls: [{ setting: "server" }], rate: { setting: "period", default: "1s" } },
 		view: "tickets",
 	},
 	"ticket-server": {

@@ -31,6 +31,7 @@ export const profiles = {
 		},
 		recipe,
 		roleFacts: { clockCorrections: [clockSet] },
+		traffic: { members: "othersCallFirst" },
 		view: "clocks",
 	},
 } satisfies ServiceProfiles;

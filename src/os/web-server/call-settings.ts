@@ -1,5 +1,6 @@
 /** The settings with which a web server calls other services. By default it calls none. */
 import type { Setting } from "../../shared/lab/settings.ts";
+import { webDefaults } from "./fact-names.ts";
 
 const onOff = { kind: "choice", choices: ["on", "off"] } as const;
 export const withDatabase = { key: "database", choices: ["primary", "replica"] } as const;
@@ -39,7 +40,7 @@ export const callSettings = [
 		help: "The number of items. Each visitor always asks for the same one.",
 		onlyWith: withDatabase,
 		type: { kind: "integer", from: 1, to: 100_000, unit: "items" },
-		default: 100,
+		default: webDefaults.items,
 	},
 	{
 		key: "cache",
@@ -77,7 +78,7 @@ export const callSettings = [
 		label: "Call timeout",
 		help: "The longest wait for one answer of a service, the database or the queue.",
 		type: { kind: "duration", from: "1us", to: "1h" },
-		default: "500ms",
+		default: webDefaults.callTimeout,
 		isBasicWith: dependencyKeys,
 	},
 	{

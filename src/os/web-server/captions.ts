@@ -2,6 +2,7 @@
 import { bad, captionEach, plain, warning } from "../../shared/view/captions.ts";
 import type { Caption, CaptionSource } from "../../shared/view/view.ts";
 import { callFactNames, findWorstProblem, labsWithCalls, readServers, type Server, webService } from "./view/model.ts";
+import { outline } from "./view/outline.ts";
 import { callStrings as labels } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -10,6 +11,7 @@ export const captions: CaptionSource = {
 	...labsWithCalls,
 	services: [webService],
 	factNames: callFactNames,
+	outline,
 	read(props) {
 		const nodes = props.cluster?.nodes ?? [];
 		const beliefs = nodes.flatMap(({ beliefs = [] }) => beliefs);

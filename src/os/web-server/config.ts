@@ -6,6 +6,7 @@ import type { Setting } from "../../shared/lab/settings.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { type WorkModel, workShapes } from "../common/http/work.ts";
 import { callSettings } from "./call-settings.ts";
+import { webDefaults } from "./fact-names.ts";
 
 export const webServerSettings = [
 	{
@@ -13,7 +14,7 @@ export const webServerSettings = [
 		label: "CPU time of a request",
 		help: "The mean CPU time of a request that does not name its own.",
 		type: { kind: "duration", from: "1us", to: "1h" },
-		default: "4ms",
+		default: webDefaults.meanWork,
 		isBasic: true,
 	},
 	{

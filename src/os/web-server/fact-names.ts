@@ -39,3 +39,6 @@ export const dependencyChanged = factName("web.dependency", {
 	failed: is.number,
 	refused: is.number,
 });
+
+/** The defaults of the settings that the drawing needs too. */
+export const webDefaults = { meanWork: "4ms", items: 100, callTimeout: "500ms" } as const;

@@ -20,6 +20,15 @@ export const profiles = {
 			"Answers requests, a few at a time. Each one needs CPU time, and can call other services, a database and a queue.",
 		measures: {},
 		recipe: webTier,
+		traffic: {
+			calls: [
+				{ setting: "calls" },
+				{ setting: "optionalCalls" },
+				{ setting: "cache" },
+				{ setting: "queue" },
+				{ service: "db-server", onlyWith: { key: "database", choices: ["primary", "replica"] } },
+			],
+		},
 		view: "calls",
 	},
 } satisfies ServiceProfiles;

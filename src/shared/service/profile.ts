@@ -5,6 +5,7 @@
 import type { ServiceMeasures, ViolationWords } from "../check/service-measures.ts";
 import type { ServiceCategory } from "../lab/service-categories.ts";
 import type { RoleFacts } from "../projection/node-roles.ts";
+import type { TrafficProfile } from "../view/traffic-outline.ts";
 import type { Recipe } from "./recipe.ts";
 
 /** The setting in which a client names its server. */
@@ -48,6 +49,8 @@ export interface ServiceProfile {
 	readonly roleFacts?: Partial<RoleFacts>;
 	/** The most telling first: a node shows the first one that is running. */
 	readonly timers?: readonly TimerName[];
+	/** Whom the service calls, which decides where the drawing puts its nodes. */
+	readonly traffic?: TrafficProfile;
 	/** The folder in src/renderer/views whose view a lab with this service shows. */
 	readonly view: string | null;
 }

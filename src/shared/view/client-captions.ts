@@ -4,13 +4,15 @@ import { type MeasuredService, requestSpansOf } from "../check/service-measures.
 import type { ClientRequests } from "../events/snapshot.ts";
 import { bad, captionEach, plain, warning } from "./captions.ts";
 import { clientsCaptionStrings } from "./strings.ts";
+import { outlineTraffic, type ServiceWithTraffic } from "./traffic-outline.ts";
 import type { Caption, CaptionSource } from "./view.ts";
 
 const labels = clientsCaptionStrings;
 
-export const clientCaptionsFor = (services: readonly MeasuredService[]): CaptionSource => ({
+export const clientCaptionsFor = (services: readonly (MeasuredService & ServiceWithTraffic)[]): CaptionSource => ({
 	services: services.filter((service) => requestSpansOf([service]).length > 0).map(({ name }) => name),
 	factNames: [],
+	outline: (plan) => outlineTraffic(plan, services),
 	read(props) {
 		const clients = (props.cluster?.nodes ?? []).flatMap(({ requests }, node) =>
 			requests === undefined ? [] : [{ node, requests }],

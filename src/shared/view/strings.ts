@@ -17,3 +17,9 @@ export const leadershipCaptionStrings = {
 	noLeader: "no leader",
 	firstElection: "the first leader is not elected yet",
 } as const;
+
+export const gaugeStrings = {
+	busyLegend: "how busy",
+	limitedLegend: "how busy, and the balancer’s limit",
+	busy: (percent: number) => `${percent}% busy`,
+} as const;

@@ -90,6 +90,7 @@ export interface CaptionSource extends LabCondition {
 	readonly services: readonly string[];
 	/** Full names of the facts to subscribe to. */
 	readonly factNames: readonly string[];
+	/** Called for every lab, also for one without these services. */
 	outline?(plan: Plan): ServiceOutline;
 	/** For the run screen. A caption has at most about 20 characters. */
 	read(props: CaptionProps): Captions;

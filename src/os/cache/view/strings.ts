@@ -36,3 +36,8 @@ export const cacheStrings = {
 			? pluralise(size, "item")
 			: `${pluralise(size, "item")}, ${hitPercentage(lookups)}\u00a0hits`,
 } as const;
+
+export const cacheOutlineStrings = {
+	cellLegend: "cached item",
+	barLegend: "cached items",
+} as const;

@@ -63,3 +63,8 @@ export const couplingCaptionStrings = {
 	wrong: (count: number) => pluralise(count, "wrong result"),
 	finished: (count: number, total: number) => `${count} of ${total} finished`,
 } as const;
+
+export const couplingOutlineStrings = {
+	box: { title: "Shared memory", name: "the big node" },
+	many: { title: "Message passing", name: "the cluster" },
+} as const;

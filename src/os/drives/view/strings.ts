@@ -44,3 +44,7 @@ export const drivesCaptionStrings = {
 	incomplete: (count: number) => `${pluralise(count, "stripe")} to repair`,
 	noLoss: "no known data loss",
 } as const;
+
+export const drivesOutlineStrings = {
+	legend: "stripes to repair",
+} as const;

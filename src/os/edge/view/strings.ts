@@ -104,3 +104,9 @@ export const streamingCaptionStrings = {
 	stalled: (count: number) => `${formatThousands(count)} stalled`,
 	hits: (percent: number) => `${percent}% cache hits`,
 } as const;
+
+export const edgeOutlineStrings = {
+	names: { title: "Name service", name: "the name service" },
+	viewers: { title: "Other viewers", name: "the audience" },
+	legend: "film in the buffer",
+} as const;

@@ -62,3 +62,7 @@ export const jobDrawingStrings = {
 
 /** The labels of nodes on the run screen, and the conclusion for the status sentence. */
 export const jobsCaptionStrings = { owns: (id: string, percent: number) => `has job ${id} · ${percent}%` } as const;
+
+export const jobsOutlineStrings = {
+	legend: "job’s progress, and its last checkpoint",
+} as const;

@@ -63,3 +63,7 @@ export const clocksCaptionStrings = {
 	wrote: (text: string) => `wrote “${text}”`,
 	lostWrite: "its write was lost",
 } as const;
+
+export const logicalClocksOutlineStrings = {
+	legend: "difference from the server’s clock, and the limit",
+} as const;

@@ -76,3 +76,8 @@ export const pairCaptionStrings = {
 	noneActive: "no server is active",
 	heartbeats: "heartbeats",
 } as const;
+
+export const pairOutlineStrings = {
+	customers: { title: "Customers", name: "the group of customers" },
+	power: { title: "Power control", name: "the power control" },
+} as const;

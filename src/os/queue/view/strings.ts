@@ -45,3 +45,7 @@ export const queueStrings = {
 	isFull: (queue: string) => `${queue} is full`,
 	isStopped: (queue: string) => `${queue} is not delivering messages`,
 } as const;
+
+export const queueOutlineStrings = {
+	legend: "waiting message",
+} as const;

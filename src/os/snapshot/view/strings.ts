@@ -29,3 +29,7 @@ export const snapshotCaptionStrings = {
 	wrong: (count: number) => `${pluralise(count, "snapshot differs", "snapshots differ")} from the opening total`,
 	right: (count: number) => `${pluralise(count, "snapshot has", "snapshots have")} the correct total`,
 } as const;
+
+export const snapshotOutlineStrings = {
+	legend: "coins at the branch",
+} as const;

@@ -102,3 +102,8 @@ export const raftCaptionStrings = {
 	leaderPaused: "the leader is paused",
 	noQuorum: "the leader has no quorum",
 } as const;
+
+export const storeOutlineStrings = {
+	database: { title: "Database", name: "the database" },
+	fileNames: { title: "File names", name: "the name service" },
+} as const;

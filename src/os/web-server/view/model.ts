@@ -1,11 +1,10 @@
 /** The workers, pools and breakers of a lab's web servers, and the worst of their problems. Pure. */
-import { getFieldByPath } from "../../../shared/check/fact-fields.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
 import type { FactValue } from "../../../shared/fact.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { latestByNode, listMembers, type Member, selectMemoryFacts } from "../../../shared/view/members.ts";
 import type { LabCondition } from "../../../shared/view/select-for-plan.ts";
-import { readString } from "../../../shared/view/values.ts";
+import { readNames, readString } from "../../../shared/view/values.ts";
 import type { CaptionProps } from "../../../shared/view/view.ts";
 import { databaseDependency, dependencyChanged, queueChanged, workersChanged } from "../fact-names.ts";
 
@@ -50,11 +49,7 @@ export interface Problem {
 const configOf = (node: Plan["nodes"][number] | undefined): PlainValue =>
 	node?.services.find(({ service }) => service === webService)?.config ?? null;
 
-function readNames(config: PlainValue, setting: string): readonly string[] {
-	return [getFieldByPath(config, setting)].flat().filter((name) => typeof name === "string");
-}
-
-function listDependencyKeys(config: PlainValue): readonly string[] {
+export function listDependencyKeys(config: PlainValue): readonly string[] {
 	const database = readString(config, "database", "none") === "none" ? [] : [databaseDependency];
 	const required = [...readNames(config, "calls"), ...database, ...readNames(config, "queue")];
 	return [...new Set([...required, ...readNames(config, "optionalCalls")])];

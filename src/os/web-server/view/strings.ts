@@ -41,3 +41,7 @@ export const callStrings = {
 	failed: (count: number) => `${formatThousands(count)} failed`,
 	refused: (count: number) => `${formatThousands(count)} not sent`,
 } as const;
+
+export const webServerOutlineStrings = {
+	legends: { requests: "waiting request", concurrency: "busy worker or connection", pool: "busy worker or connection" },
+} as const;

@@ -1,0 +1,19 @@
+/** Frames the two architectures that a lab compares. Pure. */
+
+import type { Plan } from "../../../shared/plan/plan.ts";
+import type { ServiceOutline } from "../../../shared/view/outline.ts";
+import { nodesWith } from "../../../shared/view/plan-nodes.ts";
+import { couplingOutlineStrings as labels } from "./strings.ts";
+
+export function outline(plan: Plan): ServiceOutline {
+	const groups = [
+		{ id: "coupling:box", ...labels.box, nodes: nodesWith(plan, "coupling-box"), isFolded: false },
+		{
+			id: "coupling:many",
+			...labels.many,
+			nodes: nodesWith(plan, "coupling-lead", "coupling-worker"),
+			isFolded: false,
+		},
+	];
+	return groups.every(({ nodes }) => nodes.length > 0) ? { groups } : {};
+}
