@@ -25,6 +25,7 @@ import { queryEntriesMax } from "../../shared/projection/latest-facts.ts";
 import { story, storySubject } from "../../shared/story/story.ts";
 import { bandKinds } from "../drawing/bands.ts";
 import { eventPlace, followedRequestView, requestEvents, stepJsonCharsMax, stepReply } from "./step-views.ts";
+import { trafficView } from "./traffic-view.ts";
 import { accountReply } from "./turning-point-views.ts";
 import {
 	arrowView,
@@ -181,8 +182,19 @@ export const logCalls = {
 	 * the present of a live run.
 	 */
 	"log.facts": {
-		request: z.strictObject({ runId, atUs: timeUs.nullable(), names: list(index, 256) }),
-		reply: z.strictObject({ atUs: timeUs, entries: list(factEntryView, queryEntriesMax), omitted: count }),
+		request: z.strictObject({
+			runId,
+			atUs: timeUs.nullable(),
+			names: list(index, 256),
+			withTraffic: z.boolean().optional(),
+		}),
+		reply: z.strictObject({
+			atUs: timeUs,
+			entries: list(factEntryView, queryEntriesMax),
+			omitted: count,
+			/** At the same time, if it was requested and the recording has messages. */
+			traffic: trafficView.optional(),
+		}),
 	},
 	/**
 	 * Each node's most telling timer after all events up to `atUs`; null means the latest. The past needs a rerun, so a

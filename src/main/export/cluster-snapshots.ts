@@ -23,6 +23,7 @@ import { type FlightList, FlightTracker } from "../../shared/projection/flight-t
 import { LatestFacts, queryEntriesMax } from "../../shared/projection/latest-facts.ts";
 import type { NodeRoles } from "../../shared/projection/node-roles.ts";
 import { Projection } from "../../shared/projection/projection.ts";
+import { createTrafficFold } from "../simulation/traffic-folds.ts";
 import type { ExportSource } from "./source.ts";
 
 const messagesInFlightMax = 400;
@@ -61,13 +62,17 @@ export function* snapshotsAt(
 	const projection = new Projection(plan, serviceProfiles);
 	const tracker = new FlightTracker(plan);
 	const facts = new LatestFacts();
+	const traffic = createTrafficFold(plan, header.detail);
 	const account = new TurningPointFold(plan, serviceTables);
 	const roleFactNames = new Set(roleResolver.factNameIndexes(plan));
 	const captionNames = new Set(captionFactNames(plan, captionsByName));
 	const hasFacts = header.detail !== "summary";
 	const pending: PendingSnapshot[] = [];
 	const captionsOf = (cluster: ProjectionSnapshot): RunCaptions =>
-		readCaptions({ plan, facts: facts.entries(captionNames, queryEntriesMax), cluster }, captionsByName);
+		readCaptions(
+			{ plan, facts: facts.entries(captionNames, queryEntriesMax), cluster, traffic: traffic?.at(cluster.virtualUs) },
+			captionsByName,
+		);
 	const takeSnapshot = (): void => {
 		const atUs = timesUs[pending.length] as number;
 		projection.advanceTo(atUs);
@@ -92,6 +97,7 @@ export function* snapshotsAt(
 		if (hasAllSnapshots) continue;
 		projection.apply(words, start, index);
 		account.onEvent(words, start, index);
+		traffic?.onEvent(words, start);
 		tracker.apply(stored, projection.network);
 		if (facts.kindIds.has(words[start + recordKindWord] as number)) facts.onEvent(words, start, index);
 	}

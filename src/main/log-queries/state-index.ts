@@ -4,8 +4,9 @@
  * nearest checkpoint, so it reads a bounded part of the log.
  */
 
-import type { CallReply } from "../../application/contract/calls.ts";
+import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
 import { flightsMax } from "../../application/contract/views.ts";
+import type { SessionDetail } from "../../application/session/session.ts";
 import { CheckSet } from "../../core/checks/check-set.ts";
 import { ClockHistory } from "../../core/clock-history.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
@@ -15,9 +16,11 @@ import type { Plan } from "../../shared/plan/plan.ts";
 import { FlightTracker } from "../../shared/projection/flight-tracker.ts";
 import { LatestFacts } from "../../shared/projection/latest-facts.ts";
 import { Projection } from "../../shared/projection/projection.ts";
+import type { TrafficFold } from "../../shared/projection/traffic/traffic-fold.ts";
 import { atUsOf, type OpenLog } from "../session-store/log-location.ts";
 import { toLostFlightView } from "../simulation/flight-views.ts";
 import { lossVisibleUs, RecentLosses } from "../simulation/recent-losses.ts";
+import { createTrafficFold } from "../simulation/traffic-folds.ts";
 import { eventAt } from "./causality.ts";
 import { resolveFlights } from "./messages.ts";
 
@@ -30,38 +33,42 @@ class Folds {
 	readonly messages: FlightTracker;
 	readonly losses: RecentLosses;
 	readonly facts: LatestFacts;
+	readonly traffic: TrafficFold | undefined;
 	/** Index of the next event to apply. */
 	nextIndex = 0;
 	/** Time of the last applied event; -1 at the start. */
 	atUs = -1;
 
-	constructor(parts: Pick<Folds, "view" | "checks" | "messages" | "losses" | "facts">) {
+	constructor(parts: Pick<Folds, "view" | "checks" | "messages" | "losses" | "facts" | "traffic">) {
 		this.view = parts.view;
 		this.checks = parts.checks;
 		this.messages = parts.messages;
 		this.losses = parts.losses;
 		this.facts = parts.facts;
+		this.traffic = parts.traffic;
 	}
 
-	static fresh(plan: Plan, registry: ServiceRegistry): Folds {
+	static fresh(plan: Plan, registry: ServiceRegistry, detail: SessionDetail): Folds {
 		return new Folds({
 			view: new Projection(plan, registry.values()),
 			checks: new CheckSet(plan, registry),
 			messages: new FlightTracker(plan),
 			losses: new RecentLosses(plan),
 			facts: new LatestFacts(),
+			traffic: createTrafficFold(plan, detail),
 		});
 	}
 
 	/** The clone's checks share data with the original, so the clone must not advance beyond it. */
 	clone(): Folds {
-		const { view, checks, messages, losses, facts } = this;
+		const { view, checks, messages, losses, facts, traffic } = this;
 		const copy = new Folds({
 			view: view.clone(),
 			checks: checks.clone(),
 			messages: messages.clone(),
 			losses: losses.clone(),
 			facts: facts.clone(),
+			traffic: traffic?.clone(),
 		});
 		copy.nextIndex = this.nextIndex;
 		copy.atUs = this.atUs;
@@ -74,7 +81,7 @@ class Folds {
 		atUs: number,
 		{ eventsMax, onFolded }: AdvanceOptions = { eventsMax: Number.POSITIVE_INFINITY },
 	): boolean {
-		const { view, checks, messages, losses, facts } = this;
+		const { view, checks, messages, losses, facts, traffic } = this;
 		let budget = eventsMax;
 		for (const event of session.events({ branch, fromIndex: this.nextIndex, toIndex: eventCount - 1 })) {
 			const eventUs = atUsOf(event);
@@ -86,6 +93,7 @@ class Folds {
 			if (checks.kindIds.has(kind)) checks.onEvent(words, start, index);
 			if (facts.kindIds.has(kind)) facts.onEvent(words, start, index);
 			if (losses.kindIds.has(kind)) losses.onEvent(words, start);
+			traffic?.onEvent(words, start);
 			messages.apply(event, view.network);
 			this.nextIndex = index + 1;
 			this.atUs = eventUs;
@@ -124,6 +132,7 @@ const recentFoldsMax = 3;
 export class StateIndex {
 	readonly #plan: Plan;
 	readonly #registry: ServiceRegistry;
+	readonly #detail: SessionDetail;
 	readonly #checkpointsMax: number;
 	readonly #initialSpacingEvents: number;
 	#clocks: ClockHistory;
@@ -145,13 +154,14 @@ export class StateIndex {
 		const { plan } = log.session;
 		this.#plan = plan;
 		this.#registry = registry;
+		this.#detail = log.session.header.detail;
 		this.#checkpointsMax =
 			options.checkpointsMax ??
 			Math.max(checkpointLimitMin, Math.min(checkpointLimitMax, Math.floor(checkpointsTimesNodes / plan.nodes.length)));
 		this.#initialSpacingEvents = options.spacingEvents ?? spacingEventsDefault;
 		this.#spacingEvents = this.#initialSpacingEvents;
 		this.#nextCheckpointIndex = this.#spacingEvents;
-		this.#leading = Folds.fresh(plan, registry);
+		this.#leading = Folds.fresh(plan, registry, this.#detail);
 		this.#checkpoints = [this.#leading.clone()];
 		this.#clocks = buildClockHistory(log);
 		this.#clocksEventCount = log.eventCount;
@@ -184,10 +194,11 @@ export class StateIndex {
 	/** The facts published up to `atUs`, or up to the end of the log if it is null. */
 	factsAt(
 		log: OpenLog,
-		{ atUs: requestedUs, names }: { readonly atUs: number | null; readonly names: readonly number[] },
+		{ atUs: requestedUs, names, withTraffic }: Omit<CallRequest<"log.facts">, "runId">,
 	): CallReply<"log.facts"> {
 		const atUs = requestedUs ?? lastEventUs(log);
-		return { atUs, ...this.#foldsAt(log, atUs).facts.query(new Set(names)) };
+		const { facts, traffic } = this.#foldsAt(log, atUs);
+		return { atUs, ...facts.query(new Set(names)), ...(withTraffic && traffic && { traffic: traffic.at(atUs) }) };
 	}
 
 	/** Samples the nodes' wall clocks at `points` times, in node-major order. */
@@ -227,7 +238,9 @@ export class StateIndex {
 			return this.#leading;
 		}
 		// The run continued past its planned end. Checkpoints cannot be finalised, so fold from the start.
-		const folds = this.#isAtRunEnd(atUs) ? Folds.fresh(this.#plan, this.#registry) : this.#nearestFolds(atUs);
+		const folds = this.#isAtRunEnd(atUs)
+			? Folds.fresh(this.#plan, this.#registry, this.#detail)
+			: this.#nearestFolds(atUs);
 		folds.advance(log, atUs);
 		return folds;
 	}
@@ -253,7 +266,7 @@ export class StateIndex {
 	}
 
 	#reset(): void {
-		this.#leading = Folds.fresh(this.#plan, this.#registry);
+		this.#leading = Folds.fresh(this.#plan, this.#registry, this.#detail);
 		this.#checkpoints = [this.#leading.clone()];
 		this.#spacingEvents = this.#initialSpacingEvents;
 		this.#nextCheckpointIndex = this.#spacingEvents;

@@ -117,9 +117,9 @@ export class LabRun {
 	 * @param nameIndices indices into the plan's names
 	 * @returns the request id
 	 */
-	requestFacts(nameIndices: readonly number[]): number {
+	requestFacts(nameIndices: readonly number[], withTraffic: boolean): number {
 		const id = ++this.#lastRequestId;
-		this.#client.send({ kind: "facts", id, names: nameIndices });
+		this.#client.send({ kind: "facts", id, names: nameIndices, withTraffic });
 		return id;
 	}
 

@@ -15,6 +15,7 @@ import type { SerialisedError } from "../../shared/errors.ts";
 import type { PlannedFault } from "../../shared/events/planned-fault.ts";
 import type { NamedMessage } from "../../shared/events/program-messages.ts";
 import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
+import type { Traffic } from "../../shared/events/traffic.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { FactQueryResult } from "../../shared/projection/latest-facts.ts";
 import type { ThreadUsage } from "../../shared/thread-usage.ts";
@@ -122,7 +123,7 @@ export type ToCluster =
 	| { readonly kind: "note"; readonly note: NoteChange }
 	| { readonly kind: "inspect"; readonly id: number; readonly node: number }
 	/** `names`: indices into the plan's names. */
-	| { readonly kind: "facts"; readonly id: number; readonly names: readonly number[] }
+	| { readonly kind: "facts"; readonly id: number; readonly names: readonly number[]; readonly withTraffic?: boolean }
 	/** Renames the session file. */
 	| { readonly kind: "moveFile"; readonly id: number; readonly path: string }
 	/** Requests a `flushed` reply once all events so far are committed. */
@@ -240,7 +241,12 @@ export type FromCluster =
 			readonly rejectionReasons: readonly string[];
 	  }
 	| ({ readonly kind: "inspected"; readonly id: number } & NodeContents)
-	| ({ readonly kind: "facts"; readonly id: number; readonly atUs: number } & FactQueryResult)
+	| ({
+			readonly kind: "facts";
+			readonly id: number;
+			readonly atUs: number;
+			readonly traffic?: Traffic;
+	  } & FactQueryResult)
 	/** `error` is set if the rename failed. */
 	| { readonly kind: "fileMoved"; readonly id: number; readonly path: string; readonly error: SerialisedError | null }
 	/** Reply to `flush`: all events up to the request, at virtual time `atUs`, are committed, or the run is not recorded. */

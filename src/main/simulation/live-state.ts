@@ -1,6 +1,6 @@
 /**
- * Run state that only the UI needs: in-flight and lost messages, node clocks, latest facts and node contents. Headless
- * runs skip it. Read-only; runs on the cluster thread.
+ * Run state that only the UI needs: in-flight and lost messages, node clocks, latest facts, traffic and node contents.
+ * Headless runs skip it. Read-only; runs on the cluster thread.
  */
 
 import { sampleFastFlights } from "../../application/drawing/fast-flights.ts";
@@ -8,11 +8,14 @@ import type { Executor } from "../../core/executor.ts";
 import type { Kernel } from "../../core/kernel.ts";
 import { type InFlightSummary, summariseFlight } from "../../core/network/network.ts";
 import { readMessageType } from "../../shared/events/program-messages.ts";
+import type { Traffic } from "../../shared/events/traffic.ts";
 import { programMessageName } from "../../shared/program/message.ts";
 import { type FactQueryResult, LatestFacts } from "../../shared/projection/latest-facts.ts";
 import { MessageTypes } from "../../shared/projection/message-types.ts";
+import type { TrafficFold } from "../../shared/projection/traffic/traffic-fold.ts";
 import type { NodeContents, RenderState } from "./cluster-protocol.ts";
 import { lossVisibleUs, RecentLosses } from "./recent-losses.ts";
+import { createTrafficFold } from "./traffic-folds.ts";
 
 const reportedFlightsMax = 2_000;
 const reportedInboxMax = 1_000;
@@ -32,6 +35,7 @@ const emptyContents: NodeContents = {
 export class LiveState {
 	readonly #kernel: Kernel;
 	readonly #facts = new LatestFacts();
+	readonly #traffic: TrafficFold | undefined;
 	readonly #losses: RecentLosses;
 	readonly #messageTypes: MessageTypes | null;
 	/** In-flight messages of the previous report. */
@@ -42,6 +46,8 @@ export class LiveState {
 		this.#losses = new RecentLosses(kernel.plan);
 		kernel.log.observe(this.#facts);
 		kernel.log.observe(this.#losses);
+		this.#traffic = createTrafficFold(kernel.plan, "full");
+		if (this.#traffic !== undefined) kernel.log.observe(this.#traffic);
 		this.#messageTypes = MessageTypes.forPlan(kernel.plan);
 		if (this.#messageTypes !== null) kernel.log.observe(this.#messageTypes);
 	}
@@ -87,6 +93,10 @@ export class LiveState {
 	 */
 	latestFacts(nameIndices: readonly number[]): FactQueryResult {
 		return this.#facts.query(new Set(nameIndices));
+	}
+
+	traffic(): Traffic | undefined {
+		return this.#traffic?.at(this.#kernel.nowUs);
 	}
 }
 

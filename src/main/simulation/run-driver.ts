@@ -323,7 +323,7 @@ export class RunDriver {
 				});
 				return;
 			case "facts":
-				this.#reportFacts(request.id, request.names);
+				this.#reportFacts(request);
 				return;
 			case "moveFile":
 				this.#moveFile(request.id, request.path);
@@ -391,9 +391,10 @@ export class RunDriver {
 		this.#syncState();
 	}
 
-	#reportFacts(id: number, names: readonly number[]): void {
+	#reportFacts({ id, names, withTraffic }: ToCluster & { readonly kind: "facts" }): void {
 		const result = this.#liveState?.latestFacts(names) ?? { entries: [], omitted: 0 };
-		this.#dependencies.post({ kind: "facts", id, atUs: this.#kernel.nowUs, ...result });
+		const traffic = withTraffic ? this.#liveState?.traffic() : undefined;
+		this.#dependencies.post({ kind: "facts", id, atUs: this.#kernel.nowUs, ...result, ...(traffic && { traffic }) });
 	}
 
 	#moveFile(id: number, path: string): void {

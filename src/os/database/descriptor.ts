@@ -1,5 +1,7 @@
 /** Describes the database's services to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
+import { judgedByKind } from "../../shared/projection/traffic/request-rule.ts";
 import type { ServiceDescriptor, UnsafeSetting } from "../../shared/service/descriptor.ts";
 import { cacheGuarantees } from "../cache/fact-names.ts";
 import { disksSurvive } from "../common/fault-groups.ts";
@@ -12,6 +14,7 @@ import { databaseNarrator } from "./narrator.ts";
 import { hasReplicas } from "./obstacles.ts";
 import { lagMeasure } from "./primary.ts";
 import { profiles } from "./profile.ts";
+import { readMessage, writeMessage } from "./protocol.ts";
 import { serveSpan } from "./server.ts";
 import { databaseStoryteller } from "./story.ts";
 import { clientWork } from "./work.ts";
@@ -41,6 +44,10 @@ const failovers = factsWhere(viewStored, ({ primary }) => primary === null);
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
 	storyteller: databaseStoryteller,
+	requestRules: {
+		[writeMessage]: judgedByKind({ served: ["written"], redirected: ["notLeader", "moved"] }),
+		[readMessage]: judgedByKind({ served: ["read"], redirected: ["notLeader", "moved"] }),
+	},
 	services: {
 		"db-server": {
 			definition: serverDefinition,

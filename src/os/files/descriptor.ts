@@ -1,6 +1,7 @@
 /** Describes this folder's services to the rest of Quorate. Node threads never load it. */
 
 import type { ServiceDefinition } from "../../core/node-api.ts";
+import { judgedByKind } from "../../shared/projection/traffic/request-rule.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { memoryLosses, storeDisksSurvive } from "../common/fault-groups.ts";
 import { replicaTimeouts, storeRetries } from "../common/quantities.ts";
@@ -9,6 +10,7 @@ import { servesOthers } from "../common/work.ts";
 import { blocksDefinition } from "./blocks/block-server.ts";
 import { filesNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
+import { readMessage } from "./protocol.ts";
 import { stewardDefinition } from "./steward/steward.ts";
 import { filesStoryteller } from "./story.ts";
 import { filesUserDefinition } from "./user.ts";
@@ -17,6 +19,7 @@ import { filesUserWork } from "./work.ts";
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
 	storyteller: filesStoryteller,
+	requestRules: { [readMessage]: judgedByKind({ served: ["bytes"] }) },
 	services: {
 		"files-blocks": {
 			definition: blocksDefinition,

@@ -1,10 +1,12 @@
 /** Describes `jobs` to the rest of Quorate. Node threads never load it. */
 
 import type { ServiceDefinition } from "../../core/node-api.ts";
+import { judgedByKind } from "../../shared/projection/traffic/request-rule.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { storeDisksSurvive } from "../common/fault-groups.ts";
 import { storeRetries } from "../common/quantities.ts";
 import { switchedOff } from "../common/unsafe-values.ts";
+import { statusMessage } from "./contract.ts";
 import { jobTakenOver } from "./fact-names.ts";
 import { jobsNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
@@ -15,6 +17,7 @@ import { jobsDefinition } from "./worker.ts";
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
 	storyteller: jobsStoryteller,
+	requestRules: { [statusMessage]: judgedByKind({ served: ["job", "noJob"] }) },
 	services: {
 		jobs: {
 			definition: jobsDefinition,

@@ -1,11 +1,12 @@
 /** Describes this folder's services to the rest of Quorate. Node threads never load it. */
 
 import type { ServiceDefinition } from "../../core/node-api.ts";
+import { judgedByKind } from "../../shared/projection/traffic/request-rule.ts";
 import type { FaultModel, ServiceDescriptor, UnsafeSetting } from "../../shared/service/descriptor.ts";
 import { anyFault, lateMessages, losses, memoryLosses, running } from "../common/fault-groups.ts";
 import { choice, minority, mistake } from "../common/unsafe-values.ts";
 import { servesOthers } from "../common/work.ts";
-import { voteMessage, writeMessage } from "./contract.ts";
+import { openMessage, orderMessage, voteMessage, writeMessage } from "./contract.ts";
 import { customerDefinition } from "./customer.ts";
 import { databaseDefinition } from "./database.ts";
 import { recordWritten } from "./fact-names.ts";
@@ -27,6 +28,11 @@ const tokensIgnored: UnsafeSetting = {
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
 	storyteller: pairStoryteller,
+	requestRules: {
+		[orderMessage]: judgedByKind({ served: ["accepted"], redirected: ["not-active"] }),
+		[openMessage]: judgedByKind({ served: ["opened"] }),
+		[writeMessage]: judgedByKind({ served: ["written"] }),
+	},
 	services: {
 		bmc: {
 			definition: bmcDefinition,

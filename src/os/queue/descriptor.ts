@@ -1,5 +1,7 @@
 /** Describes `queue` and `queue-worker` to the rest of Quorate. Node threads never load it. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
+import { judgedByKind } from "../../shared/projection/traffic/request-rule.ts";
 import type { ProtectiveSetting, ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { formatDurationUs, tryParseDurationUs } from "../../shared/units.ts";
 import { storeDisksSurvive } from "../common/fault-groups.ts";
@@ -7,6 +9,7 @@ import { factsWhere } from "../common/quantities.ts";
 import { choice, switchedOff } from "../common/unsafe-values.ts";
 import { servesOthers } from "../common/work.ts";
 import { waitingMeasure } from "./broker.ts";
+import { appendMessage } from "./contract.ts";
 import { queueChanged, workerStepped } from "./fact-names.ts";
 import { queueNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
@@ -29,6 +32,7 @@ const failures = factsWhere(workerStepped, ({ step }) => step === "failed");
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
 	storyteller: queueStoryteller,
+	requestRules: { [appendMessage]: judgedByKind({ served: ["stored"] }) },
 	services: {
 		queue: {
 			definition: queueDefinition,

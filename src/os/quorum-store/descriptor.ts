@@ -1,12 +1,14 @@
 /** Describes `quorum-client` and `quorum-store` to the rest of Quorate. Node threads never load it. */
 
 import type { ServiceDefinition } from "../../core/node-api.ts";
+import { asMap } from "../../shared/encoding/plain-value.ts";
 import type { ConfigMap } from "../../shared/lab/settings.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { anyFault, crashes, diskFaults, lateMessages, losses, memoryLosses } from "../common/fault-groups.ts";
 import { choice, switchedOff } from "../common/unsafe-values.ts";
 import { servesOthers } from "../common/work.ts";
 import { quorumClientDefinition } from "./client.ts";
+import { getMessage, putMessage } from "./contract.ts";
 import { quorumStoreNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { quorumStoreDefinition } from "./quorum-store.ts";
@@ -24,6 +26,10 @@ const quorumWrites = ["quorum.nothingLost", "quorum.readsSeeWrites"];
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
+	requestRules: {
+		[getMessage]: { judgeReply: (body) => (asMap(body).isEnough === true ? "served" : "error") },
+		[putMessage]: { judgeReply: (body) => (body === true ? "served" : "error") },
+	},
 	services: {
 		"quorum-client": {
 			definition: quorumClientDefinition,

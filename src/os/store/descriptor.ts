@@ -1,6 +1,7 @@
 /** Describes `store` and `store-load` to the rest of Quorate. Node threads never load it. */
 
 import type { ServiceDefinition } from "../../core/node-api.ts";
+import { judgedByKind } from "../../shared/projection/traffic/request-rule.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { disksSurvive, memoryLosses } from "../common/fault-groups.ts";
 import { factsWhere, storeRetries } from "../common/quantities.ts";
@@ -8,6 +9,7 @@ import { choice, minority, switchedOff } from "../common/unsafe-values.ts";
 import { servesOthers } from "../common/work.ts";
 import { serverState } from "../raft/fact-names.ts";
 import { raftNarrator } from "../raft/narrator.ts";
+import { openMessage, readMessage, runMessage } from "./contract.ts";
 import { storeLoadDefinition } from "./load-generator.ts";
 import { profiles } from "./profile.ts";
 import { storeDefinition } from "./store.ts";
@@ -22,6 +24,11 @@ const electionsStarted = factsWhere(
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
 	storyteller: storeStoryteller,
+	requestRules: {
+		[openMessage]: judgedByKind({ served: ["opened"], redirected: ["notLeader"] }),
+		[runMessage]: judgedByKind({ served: ["ran"], redirected: ["notLeader"] }),
+		[readMessage]: judgedByKind({ served: ["read"], redirected: ["notLeader"] }),
+	},
 	services: {
 		store: {
 			definition: storeDefinition,

@@ -8,12 +8,13 @@ import { clockSet } from "./fact-names.ts";
 import { timeSyncNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { timeSyncStoryteller } from "./story.ts";
-import { timeSyncDefinition } from "./time-sync.ts";
+import { askMessage, timeSyncDefinition } from "./time-sync.ts";
 import { timeSyncWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
 	storyteller: timeSyncStoryteller,
+	requestRules: { [askMessage]: { countsUntraced: true } },
 	services: {
 		"time-sync": {
 			definition: timeSyncDefinition,

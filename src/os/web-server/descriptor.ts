@@ -4,6 +4,7 @@ import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { cacheGuarantees } from "../cache/fact-names.ts";
 import { requestMessage } from "../common/http/contract.ts";
+import { httpRequestRules } from "../common/http/request-rules.ts";
 import { requestBacklog, responseTime } from "../common/quantities.ts";
 import { servesOthers } from "../common/work.ts";
 import { hasReplicas } from "../database/obstacles.ts";
@@ -19,6 +20,7 @@ const shortQueueLimit = 10;
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
 	storyteller: webServerStoryteller,
+	requestRules: httpRequestRules,
 	services: {
 		"web-server": {
 			definition: webServerDefinition,

@@ -1,9 +1,13 @@
 /** Keeps the captions of a run up to date with its displayed time. One feed serves all readers of a run. No rendering. */
 
-import { captionFactNames, type RunCaptions, readCaptions } from "../../application/drawing/run-captions.ts";
+import {
+	type CaptionedState,
+	captionFactNames,
+	type RunCaptions,
+	readCaptions,
+} from "../../application/drawing/run-captions.ts";
 import { captionsByName } from "../../os/profiles.ts";
 import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
-import type { FactEntry } from "../../shared/projection/latest-facts.ts";
 import type { ServiceConclusion } from "../../shared/view/view.ts";
 import { ChangeDetector } from "../drawing/change-detector.ts";
 import { LatestFactsFeed } from "../features/explore/state/latest-facts-feed.ts";
@@ -51,19 +55,20 @@ class CaptionFeed {
 			client: run.client,
 			runId: run.id,
 			names,
+			withTraffic: true,
 			fail: (error) => run.fail(error),
-			onFacts: (facts, { version }) => {
+			onFacts: (facts, { version }, _readUs, traffic) => {
 				const cluster = run.state.shown?.view;
 				// After a seek, the answer to an earlier request does not belong to the cluster that is shown.
-				if (cluster && (version === versionOf(cluster) || isPlaying(run.state))) this.#publish(facts, cluster);
+				if (cluster && (version === versionOf(cluster) || isPlaying(run.state)))
+					this.#publish({ facts, cluster, traffic });
 			},
 		});
 		const refresh = (): void => {
 			const { shown, cursorUs } = run.state;
 			if (shown === null || (isPlaying(run.state) && performance.now() < this.#restUntilMs)) return;
 			const atUs = cursorUs === null ? null : shown.view.virtualUs;
-			if (names.length > 0) feed.request({ atUs, version: versionOf(shown.view) });
-			else this.#publish([], shown.view);
+			feed.request({ atUs, version: versionOf(shown.view) });
 		};
 		const throttle = new Throttle({ action: refresh, intervalMs });
 		const inputs = new ChangeDetector();
@@ -78,9 +83,9 @@ class CaptionFeed {
 		};
 	}
 
-	#publish(facts: readonly FactEntry[], cluster: ProjectionSnapshot): void {
+	#publish(state: Omit<CaptionedState, "plan">): void {
 		const startMs = performance.now();
-		const captions = readCaptions({ plan: this.#run.plan, facts, cluster }, captionsByName);
+		const captions = readCaptions({ plan: this.#run.plan, ...state }, captionsByName);
 		this.#restUntilMs = startMs + (performance.now() - startMs) * restFactor;
 		const previous = this.get();
 		// An unchanged conclusion keeps its identity, so that the status sentence does not render again.

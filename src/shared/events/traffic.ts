@@ -1,7 +1,11 @@
 /** Where the requests of a run go, and where they wait. Plain data that is derived from the log. Pure. */
 
 /** `timeout`: unanswered when its sender stopped waiting. */
-export type FlowFailure = "lost" | "error" | "timeout";
+export const flowFailures = ["lost", "error", "timeout"] as const;
+export type FlowFailure = (typeof flowFailures)[number];
+
+/** Far more than a drawing can show. */
+export const flowsMax = 4_096;
 
 /** The requests from one node to another, whatever switches lie between them. */
 export interface Flow {
@@ -15,7 +19,7 @@ export interface Flow {
 	/** Most requests fail. If no more are sent, it stays so for three seconds. */
 	readonly isFailing: boolean;
 	/** The most common kind of failure; present if it `isFailing`. */
-	readonly failure?: FlowFailure;
+	readonly failure?: FlowFailure | undefined;
 }
 
 /** The requests that a node has received and not yet finished. */
@@ -29,5 +33,6 @@ export interface Backlog {
 
 export interface Traffic {
 	readonly flows: readonly Flow[];
+	/** Only those that are not empty. They include the requests that are being worked on. */
 	readonly backlogs: readonly Backlog[];
 }

@@ -7,6 +7,7 @@ import type { ConfigMap } from "../lab/settings.ts";
 import type { Narrator } from "../overview/narration.ts";
 import type { WorkDeclaration } from "../overview/work.ts";
 import type { NodePlan, Plan } from "../plan/plan.ts";
+import type { RequestRules } from "../projection/traffic/request-rule.ts";
 import type { FaultKind } from "../search/fault-kinds.ts";
 import type { Storyteller } from "../story/storyteller.ts";
 import type { HistoryMeter } from "./history-meter.ts";
@@ -72,6 +73,8 @@ export interface ServiceDescriptor<Profiles extends ServiceProfiles, Definition>
 	readonly faultModels: { readonly [invariant: string]: FaultModel };
 	/** Without one, the story of a failure says only what the path shows. */
 	readonly storyteller?: Storyteller;
+	/** Without a rule, a traced call is part of a flow in the drawing, and any reply serves it. */
+	readonly requestRules?: RequestRules;
 	/** Only the folder with the workloads' clients has one. */
 	readonly historyMeter?: HistoryMeter;
 }

@@ -1,7 +1,9 @@
 /** The lookup tables that are derived from a list of descriptors. Pure. */
+
 import { required } from "../errors.ts";
 import type { Narrator } from "../overview/narration.ts";
 import type { AccountTables } from "../overview/work.ts";
+import type { RequestRule } from "../projection/traffic/request-rule.ts";
 import type { Storyteller } from "../story/storyteller.ts";
 import type { FaultModel, ProtectiveSetting, ServiceDescriptor, UnsafeSetting } from "./descriptor.ts";
 import type { HistoryMeter } from "./history-meter.ts";
@@ -26,6 +28,8 @@ export interface TablesOf<Definition> extends AccountTables {
 	readonly faultModels: ReadonlyMap<string, FaultModel>;
 	/** By the names of the services and of the invariants of its folder. */
 	readonly storytellers: ReadonlyMap<string, Storyteller>;
+	/** By the name of the message. */
+	readonly requestRules: ReadonlyMap<string, RequestRule>;
 	readonly historyMeter: HistoryMeter | undefined;
 }
 
@@ -58,6 +62,7 @@ export function deriveServiceTables<Definition>(
 					: Object.keys({ ...services, ...faultModels }).map((name) => [name, storyteller]),
 			),
 		),
+		requestRules: new Map(descriptors.flatMap(({ requestRules = {} }) => Object.entries(requestRules))),
 		historyMeter: descriptors.find(({ historyMeter }) => historyMeter !== undefined)?.historyMeter,
 	};
 }

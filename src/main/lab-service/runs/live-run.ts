@@ -210,9 +210,9 @@ export class LiveRun {
 	}
 
 	/** Latest published facts. @param names indices into the plan's names */
-	async facts(names: readonly number[]): Promise<FactsReply> {
+	async facts(names: readonly number[], withTraffic: boolean): Promise<FactsReply> {
 		if (this.#factsReplies.isFull) throw new QuorateError("too-busy", "Too many requests are waiting");
-		return this.#factsReplies.waitFor(this.#run.requestFacts(names));
+		return this.#factsReplies.waitFor(this.#run.requestFacts(names, withTraffic));
 	}
 
 	/** Flushes all events so far to the session file. Gives up silently after `flushTimeoutMs`. */

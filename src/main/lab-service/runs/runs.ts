@@ -251,11 +251,14 @@ export class Runs {
 
 	/** Facts published up to `atUs`; null means the latest. */
 	async facts({ runId, ...request }: CallRequest<"log.facts">, signal: AbortSignal): Promise<CallReply<"log.facts">> {
-		const { live } = this.get(runId);
-		if (request.atUs === null && live !== null && !live.isOver) {
+		const { live, detail } = this.get(runId);
+		const withTraffic = request.withTraffic === true && detail !== "summary";
+		// The cluster thread sees timeouts that such a file lacks, so its traffic would change on rewinding.
+		const needsFile = withTraffic && detail === "messages";
+		if (request.atUs === null && live !== null && !live.isOver && !needsFile) {
 			try {
-				const { atUs, entries, omitted } = await live.facts(request.names);
-				return { atUs, entries, omitted };
+				const { atUs, entries, omitted, traffic } = await live.facts(request.names, withTraffic);
+				return { atUs, entries, omitted, ...(traffic && { traffic }) };
 			} catch (error) {
 				if (!live.isOver) throw error; // the run has just ended: read its file instead
 			}

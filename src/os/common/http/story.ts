@@ -1,4 +1,5 @@
 /** Words for the messages of contract.ts, the measurement of an overload, and why a called node is late. Pure. */
+
 import { asMap } from "../../../shared/encoding/plain-value.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import type { LoggedMessage } from "../../../shared/story/story-log.ts";
@@ -7,8 +8,8 @@ import { formatAccountDuration } from "../../../shared/time-text.ts";
 import { formatThousands, usPerSecond } from "../../../shared/units.ts";
 import { hasArrived, reasonAt, secondsBefore, silenceClause } from "../story.ts";
 import { healthMessage, requestMessage } from "./contract.ts";
+import { errorStatusMin } from "./request-rules.ts";
 
-const errorStatusMin = 400;
 /** A shorter wait explains no failure. */
 const slowUsMin = 20_000;
 /** The longest chain of calls that is followed. */

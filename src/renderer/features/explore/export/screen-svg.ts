@@ -104,7 +104,12 @@ export async function renderTopologySvg(
 	const isScreenTime = atUs === screenUs;
 	const shown = (isScreenTime ? loaded : null) ?? (await run.client.call("log.view", { runId: run.id, atUs }));
 	const { view, flights, clocks } = shown;
-	const facts = await loadFacts(run, captionFactNames(plan, captionsByName), view.virtualUs);
+	const { entries: facts, traffic } = await run.client.call("log.facts", {
+		runId: run.id,
+		atUs: view.virtualUs,
+		names: [...captionFactNames(plan, captionsByName)],
+		withTraffic: true,
+	});
 	const nodeRoles = isScreenTime
 		? state.nodeRoles
 		: roleResolver.resolve(plan, await loadFacts(run, roleResolver.factNameIndexes(plan), atUs), view.nodes);
@@ -117,7 +122,7 @@ export async function renderTopologySvg(
 	};
 	const svg = topologySvg({
 		...source,
-		scene: captionScene(describeScene(source), readCaptions({ plan, facts, cluster: view }, captionsByName)),
+		scene: captionScene(describeScene(source), readCaptions({ plan, facts, cluster: view, traffic }, captionsByName)),
 		layout,
 		flights,
 		told,

@@ -2,8 +2,10 @@
  * Fetches the latest published facts at the displayed time, for service views. Keeps one request in flight and is
  * throttled below the rate of status pushes. No rendering.
  */
+
 import type { LabClient } from "../../../../application/contract/client.ts";
 import { statusIntervalMs } from "../../../../application/contract/pushes.ts";
+import type { Traffic } from "../../../../shared/events/traffic.ts";
 import type { FactEntry } from "../../../../shared/projection/latest-facts.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 
@@ -23,11 +25,12 @@ export interface LatestFactsFeedDependencies {
 	readonly runId: string;
 	/** Indexes into the plan's names. */
 	readonly names: readonly number[];
+	readonly withTraffic?: boolean;
 	/**
 	 * @param request the request that `entries` answers
 	 * @param readUs the time of `entries`
 	 */
-	onFacts(entries: readonly FactEntry[], request: LatestFactsRequest, readUs: number): void;
+	onFacts(entries: readonly FactEntry[], request: LatestFactsRequest, readUs: number, traffic?: Traffic): void;
 	fail(error: unknown): void;
 }
 
@@ -46,8 +49,9 @@ export class LatestFactsFeed {
 	}
 
 	request(request: LatestFactsRequest): void {
-		if (this.#dependencies.names.length === 0 || (this.#latest !== null && isSameRequest(request, this.#latest)))
-			return;
+		const { names, withTraffic } = this.#dependencies;
+		if (names.length === 0 && !withTraffic) return;
+		if (this.#latest !== null && isSameRequest(request, this.#latest)) return;
 		this.#latest = request;
 		this.#requests.request(request);
 	}
@@ -57,16 +61,16 @@ export class LatestFactsFeed {
 	}
 
 	async #fetch(request: LatestFactsRequest, signal: AbortSignal): Promise<void> {
-		const { client, runId, names, onFacts, fail } = this.#dependencies;
+		const { client, runId, names, withTraffic, onFacts, fail } = this.#dependencies;
 		const atUs = request.atUs === null ? null : Math.round(request.atUs);
 		const reply = await client
-			.call("log.facts", { runId, atUs, names: [...names] }, { signal })
+			.call("log.facts", { runId, atUs, names: [...names], ...(withTraffic && { withTraffic }) }, { signal })
 			.catch((error: unknown) => {
 				if (!signal.aborted) fail(error);
 			});
 		if (reply === undefined || signal.aborted) return;
 		this.#spacingMs = intervalMs + reply.entries.length * cooldownMsPerEntry;
-		onFacts(reply.entries, request, reply.atUs);
+		onFacts(reply.entries, request, reply.atUs, reply.traffic);
 	}
 }
 

@@ -1,0 +1,35 @@
+/**
+ * How a service's requests count in the drawing's flows. Without a rule, a call counts if it is part of a trace, and
+ * any reply serves it. Pure.
+ */
+import { asMap, type PlainValue } from "../../encoding/plain-value.ts";
+
+/** `redirected`: the sender should ask another node. That is a failure only if the sender's span then fails. */
+export type ReplyVerdict = "served" | "error" | "redirected";
+
+export interface RequestRule {
+	/** @param body may be malformed, because it can come from a file */
+	readonly judgeReply?: (body: PlainValue) => ReplyVerdict;
+	/** It does the lab's work even outside a trace. */
+	readonly countsUntraced?: boolean;
+	/** The sender may cancel it, which logs nothing. It has done so once it ends the span, or replies within it. */
+	readonly isCancellable?: boolean;
+}
+
+/** By the name of the message. */
+export type RequestRules = { readonly [name: string]: RequestRule };
+
+/** For replies with a field `kind`. Any kind that is not listed is an error. */
+export function judgedByKind(kinds: {
+	readonly served: readonly string[];
+	readonly redirected?: readonly string[];
+}): RequestRule {
+	return {
+		judgeReply(body) {
+			const { kind } = asMap(body);
+			if (typeof kind !== "string") return "error";
+			if (kinds.served.includes(kind)) return "served";
+			return kinds.redirected?.includes(kind) ? "redirected" : "error";
+		},
+	};
+}

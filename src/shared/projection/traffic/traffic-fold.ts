@@ -1,0 +1,223 @@
+/**
+ * Folds a log into flows and backlogs, without looking ahead. Only calls count, so a one-way message never fails.
+ *
+ * A request ends once: when it or its reply is lost, when the reply arrives, or when its sender stops waiting. The end
+ * of its span does not mean the last, because a quorum needs only some of the replies. So the timeout decides. It names
+ * only the message, and is taken to be that of the sender's oldest such call. Pure.
+ */
+import {
+	bodyOf,
+	kindId,
+	offsetsOf,
+	readUs,
+	recordAtWord,
+	recordKindWord,
+	recordNodeWord,
+} from "../../events/event-record.ts";
+import { messageExpectations, spanStatuses } from "../../events/event-schema.ts";
+import { decodeOrNull } from "../../events/preview.ts";
+import type { Backlog, Traffic } from "../../events/traffic.ts";
+import type { Plan } from "../../plan/plan.ts";
+import { programMessageName } from "../../program/message.ts";
+import { FlowWindow, type Outcome } from "./flow-window.ts";
+import { type Call, keyAt, makeRoom, OpenCalls } from "./open-calls.ts";
+import type { ReplyVerdict, RequestRule } from "./request-rule.ts";
+
+const ids = {
+	sent: kindId("messageSent"),
+	delivered: kindId("messageDelivered"),
+	dropped: kindId("messageDropped"),
+	duplicated: kindId("messageDuplicated"),
+	timerFired: kindId("timerFired"),
+	spanFinished: kindId("spanFinished"),
+	crashed: kindId("nodeCrashed"),
+};
+const sent = offsetsOf("messageSent");
+const delivered = offsetsOf("messageDelivered");
+const dropped = offsetsOf("messageDropped");
+const duplicated = offsetsOf("messageDuplicated");
+const fired = offsetsOf("timerFired");
+const finished = offsetsOf("spanFinished");
+const expectsReply = messageExpectations.indexOf("reply");
+const statusError = spanStatuses.indexOf("error");
+const redirectsPerSpanMax = 64;
+
+/** A request or reply of which no copy has arrived yet. */
+interface Transit {
+	readonly callKey: number;
+	readonly content: "request" | ReplyVerdict;
+	readonly copyCount: number;
+}
+
+export interface TrafficOptions {
+	readonly rules: ReadonlyMap<string, RequestRule>;
+	/** In a recording without timers, a request times out when its span fails. */
+	readonly hasTimers: boolean;
+}
+
+export class TrafficFold {
+	readonly kindIds: ReadonlySet<number> = new Set(Object.values(ids));
+	readonly #plan: Plan;
+	readonly #options: TrafficOptions;
+	/** By index into the plan's names. */
+	readonly #rules: readonly (RequestRule | undefined)[];
+	readonly #programName: number;
+	#window = new FlowWindow();
+	#calls = new OpenCalls();
+	#inTransit = new Map<number, Transit>();
+	/** The requests that were delivered and not answered, oldest first. */
+	#unanswered = new Map<number, { readonly node: number; readonly sinceUs: number }>();
+	/** By scope. */
+	#redirected = new Map<number, readonly Call[]>();
+	#nowUs = 0;
+
+	constructor(plan: Plan, options: TrafficOptions) {
+		this.#plan = plan;
+		this.#options = options;
+		this.#rules = plan.names.map((name) => options.rules.get(name));
+		this.#programName = plan.names.indexOf(programMessageName);
+	}
+
+	clone(): TrafficFold {
+		const copy = new TrafficFold(this.#plan, this.#options);
+		copy.#window = this.#window.clone();
+		copy.#calls = this.#calls.clone();
+		copy.#inTransit = new Map(this.#inTransit);
+		copy.#unanswered = new Map(this.#unanswered);
+		copy.#redirected = new Map(this.#redirected);
+		return copy;
+	}
+
+	/** Ignores events of other kinds than `kindIds`. */
+	onEvent(words: Int32Array, start: number): void {
+		const node = words[start + recordNodeWord] as number;
+		this.#nowUs = readUs(words, start + recordAtWord);
+		switch (words[start + recordKindWord]) {
+			case ids.sent:
+				if (words[start + sent.inReplyTo] !== 0) this.#onReply(words, start, node);
+				else if (words[start + sent.expects] === expectsReply) this.#onCall(words, start, node);
+				return;
+			case ids.delivered:
+				this.#onDelivered(words, start, node);
+				return;
+			case ids.dropped:
+				this.#countCopies(keyAt(node, words[start + dropped.sequence] as number), -1);
+				return;
+			case ids.duplicated:
+				this.#countCopies(keyAt(node, words[start + duplicated.sequence] as number), 1);
+				return;
+			case ids.timerFired:
+				this.#end(this.#calls.oldest({ from: node, name: words[start + fired.name] as number }), "timeout");
+				return;
+			case ids.spanFinished: {
+				const span = keyAt(node, words[start + finished.spanSequence] as number);
+				this.#closeScope(keyAt(node, span), words[start + finished.status] === statusError);
+				return;
+			}
+			case ids.crashed:
+				this.#calls.deleteFrom(node);
+				for (const [key, request] of this.#unanswered) if (request.node === node) this.#unanswered.delete(key);
+		}
+	}
+
+	/** Lists only nodes with a backlog. @param atUs not before the last event */
+	at(atUs: number): Traffic {
+		const backlogs = new Map<number, { -readonly [Field in keyof Backlog]: number }>();
+		for (const [key, { node, sinceUs }] of this.#unanswered) {
+			const backlog = backlogs.get(node) ?? { node, length: 0, abandonedCount: 0, oldestWaitUs: atUs - sinceUs };
+			backlog.length++;
+			if (this.#calls.get(key) === undefined) backlog.abandonedCount++;
+			backlogs.set(node, backlog);
+		}
+		return { flows: this.#window.flowsAt(atUs), backlogs: [...backlogs.values()].sort((a, b) => a.node - b.node) };
+	}
+
+	#onCall(words: Int32Array, start: number, from: number): void {
+		const name = words[start + sent.name] as number;
+		const to = words[start + sent.to] as number;
+		if (name === this.#programName || this.#plan.nodes[to] === undefined) return;
+		const key = keyAt(from, words[start + sent.sequence] as number);
+		const scope = scopeOf(words, start);
+		const rule = this.#rules[name];
+		const needsOutcome = from !== to && (scope !== null || rule?.countsUntraced === true);
+		const call = { key, from, to, name, scope, needsOutcome };
+		// Other calls are kept too, so that their timeouts are not taken for those of a flow.
+		this.#calls.set(call);
+		if (needsOutcome) this.#window.add(call, "sent", this.#nowUs);
+		// A probe that has the form of a request takes a place in the same queue.
+		if (scope !== null || rule !== undefined) this.#launch(key, { callKey: key, content: "request", copyCount: 1 });
+	}
+
+	#onReply(words: Int32Array, start: number, node: number): void {
+		const callKey = keyAt(words[start + sent.to] as number, words[start + sent.inReplyTo] as number);
+		this.#unanswered.delete(callKey);
+		const scope = scopeOf(words, start);
+		if (scope !== null) this.#closeScope(scope, false);
+		const call = this.#calls.get(callKey);
+		if (call === undefined) return;
+		const content = this.#rules[call.name]?.judgeReply?.(decodeOrNull(bodyOf(words, start))) ?? "served";
+		this.#launch(keyAt(node, words[start + sent.sequence] as number), { callKey, content, copyCount: 1 });
+	}
+
+	#launch(key: number, transit: Transit): void {
+		makeRoom(this.#inTransit.set(key, transit));
+	}
+
+	#onDelivered(words: Int32Array, start: number, node: number): void {
+		const key = keyAt(words[start + delivered.from] as number, words[start + delivered.sequence] as number);
+		const transit = this.#inTransit.get(key);
+		if (transit === undefined) return;
+		this.#inTransit.delete(key);
+		const { content, callKey } = transit;
+		if (content === "request") makeRoom(this.#unanswered.set(key, { node, sinceUs: this.#nowUs }));
+		else if (content === "redirected") this.#onRedirected(this.#calls.get(callKey));
+		else this.#end(this.#calls.get(callKey), content);
+	}
+
+	#onRedirected(call: Call | undefined): void {
+		if (call === undefined) return;
+		this.#calls.delete(call.key);
+		if (call.scope === null) return;
+		const calls = [...(this.#redirected.get(call.scope) ?? []), call];
+		makeRoom(this.#redirected.set(call.scope, calls.slice(-redirectsPerSpanMax)));
+	}
+
+	#countCopies(key: number, change: 1 | -1): void {
+		const transit = this.#inTransit.get(key);
+		if (transit === undefined) return;
+		const copyCount = transit.copyCount + change;
+		if (copyCount > 0) {
+			this.#inTransit.set(key, { ...transit, copyCount });
+			return;
+		}
+		this.#inTransit.delete(key);
+		const call = this.#calls.get(transit.callKey);
+		if (!call?.needsOutcome) return;
+		this.#window.add(call, "lost", this.#nowUs);
+		// The sender does not know, and waits for its timeout.
+		this.#calls.set({ ...call, needsOutcome: false });
+	}
+
+	#closeScope(scope: number, hasFailed: boolean): void {
+		const endsAll = hasFailed && !this.#options.hasTimers;
+		for (const key of this.#calls.keysIn(scope)) {
+			const call = this.#calls.get(key) as Call;
+			if (endsAll || this.#rules[call.name]?.isCancellable) this.#end(call, "timeout");
+		}
+		if (hasFailed) for (const call of this.#redirected.get(scope) ?? []) this.#end(call, "error");
+		this.#redirected.delete(scope);
+	}
+
+	#end(call: Call | undefined, outcome: Outcome): void {
+		if (call === undefined) return;
+		this.#calls.delete(call.key);
+		if (call.needsOutcome) this.#window.add(call, outcome, this.#nowUs);
+	}
+}
+
+/** The `Call.scope` of a message that is sent. */
+function scopeOf(words: Int32Array, start: number): number | null {
+	const spanNode = words[start + sent.spanNode] as number;
+	if (spanNode < 0) return null;
+	return keyAt(words[start + recordNodeWord] as number, keyAt(spanNode, words[start + sent.spanSequence] as number));
+}
