@@ -25,6 +25,14 @@ function regionGroups({ regions, nodes }: Plan): readonly NodeGroup[] {
 	});
 }
 
+/** The lab's own groups take their nodes out of those of the services. */
+function withOwnGroups({ drawing }: Plan, ofServices: readonly NodeGroup[]): readonly NodeGroup[] {
+	const own = (drawing?.groups ?? []).map((group, index) => ({ ...group, id: `lab:${index}`, name: group.title }));
+	const taken = new Set(own.flatMap(({ nodes }) => nodes));
+	const rest = ofServices.map((group) => ({ ...group, nodes: group.nodes.filter((node) => !taken.has(node)) }));
+	return [...own, ...rest.filter(({ nodes }) => nodes.length > 0)];
+}
+
 /** A node with several services keeps its first gauges. */
 function limitPlaces(places: readonly GaugePlace[]): readonly GaugePlace[] {
 	const clash = (a: GaugePlace, b: GaugePlace): boolean => a.id === b.id || (a.kind === "queue" && b.kind === "queue");
@@ -36,8 +44,12 @@ function limitPlaces(places: readonly GaugePlace[]): readonly GaugePlace[] {
 function mergeOutlines(plan: Plan, sources: Sources): LabOutline {
 	const subjectFirst = new Set([...selectForPlan(plan, sources.values()), ...sources.values()]);
 	const parts = [...subjectFirst].flatMap((source) => source.outline?.(plan) ?? []);
-	const groups = parts.flatMap((part) => part.groups ?? []);
+	const groups = withOwnGroups(
+		plan,
+		parts.flatMap((part) => part.groups ?? []),
+	);
 	return {
+		...(plan.drawing?.tiers && { tiers: plan.drawing.tiers }),
 		groups: [...groups.toSorted((a, b) => Number(b.isFolded) - Number(a.isFolded)), ...regionGroups(plan)],
 		places: limitPlaces(parts.flatMap(({ places = [] }) => places)),
 		calls: parts.flatMap(({ calls = [] }) => calls),

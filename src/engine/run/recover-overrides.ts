@@ -41,6 +41,15 @@ export function withAddedCommands(services: ServiceTables, plan: Plan, labText: 
 	return addedCommands.length === 0 ? plan : { ...plan, addedCommands };
 }
 
+/** Restores `drawing` in a stored plan, unless the lab no longer compiles to the same nodes. */
+export function withDrawing(services: ServiceTables, plan: Plan, labText: string): Plan {
+	// Saves compiling a lab that cannot have the section.
+	if (!/drawing/i.test(labText)) return plan;
+	const lab = nullOnError(() => compileLabText(services, labText, recoverOverrides(services, plan, labText)));
+	const namesOf = ({ nodes }: Plan): string => nodes.map(({ name }) => name).join();
+	return lab?.drawing !== undefined && namesOf(lab) === namesOf(plan) ? { ...plan, drawing: lab.drawing } : plan;
+}
+
 /**
  * The overrides that turn the lab into `plan`, in the form a user would enter them.
  * @param labText the lab that the plan was compiled from

@@ -32,6 +32,7 @@ import { readNumberRows, substituteNumbers } from "../../application/lesson/numb
 import { formatWarnings, type ParsedLesson } from "../../application/lesson/parse-lesson.ts";
 import type { Finding } from "../../engine/lesson/lesson-walk.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { withoutDrawing } from "../../shared/lab/drawing-text.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { type ProgramLanguage, programLanguages } from "../../shared/program/language.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
@@ -173,7 +174,10 @@ export function embedLabs(lesson: Lesson): Lesson {
 	const embeddedLabs = new Map(Object.entries(lesson.labs ?? {}));
 	return {
 		...lesson,
-		labs: Object.fromEntries([...usedLabs(lesson)].map((lab) => [lab, embeddedLabs.get(lab) ?? readLab(lab).text])),
+		// Students with release 0.7.0 could not read the hints of a built-in lab.
+		labs: Object.fromEntries(
+			[...usedLabs(lesson)].map((lab) => [lab, embeddedLabs.get(lab) ?? withoutDrawing(readLab(lab).text)]),
+		),
 	};
 }
 

@@ -8,6 +8,7 @@ import { serviceProfiles } from "../../os/registry.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
 import type { LabDescription } from "../../shared/lab/describe.ts";
+import { isSameExceptDrawing } from "../../shared/lab/drawing-text.ts";
 import { isEntryPath } from "../../shared/program/source-path.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { normaliseText } from "../../shared/text/typed-text.ts";
@@ -226,9 +227,9 @@ export function describeLabs(folders?: CatalogFolders): Catalogue<LabDescription
 	return readCatalogue(({ text, fileName }, id) => ({ ...describeLab(text, fileName, serviceProfiles), id }), folders);
 }
 
-/** The guide of an installed lab, if its text equals `text`; otherwise empty. */
+/** The guide of an installed lab, if its text equals `text` apart from drawing hints; otherwise empty. */
 export function guideOfIdenticalLab(lab: string, text: string, folder = labsFolder()): string {
 	if (!labIds(folder).includes(lab)) return "";
 	const installed = readLab(lab, folder);
-	return installed.text === text ? installed.guide : "";
+	return isSameExceptDrawing(installed.text, text) ? installed.guide : "";
 }

@@ -21,6 +21,7 @@ import { GrammarError } from "../text/scanner.ts";
 import { contentLines } from "../text/typed-text.ts";
 import { formatDurationUs } from "../units.ts";
 import { describeSections, type LabDescription } from "./describe.ts";
+import { planDrawing } from "./drawing-section.ts";
 import { planFreePlay, selectFreePlayChecks } from "./free-play-section.ts";
 import { findInvariantProblem, invariantCheck } from "./invariant-names.ts";
 import { readLabSource } from "./lab-source.ts";
@@ -158,12 +159,14 @@ export function compileLab({
 	const addedLines = (overrides.story ?? []).flatMap(contentLines).map((line) => parseAddedLine(line, draft));
 	const addedCommands = splitScenario(addedLines).story;
 	const addedChecks = [...new Set(overrides.invariants)].map((name) => invariantCheck(name, draft, services));
+	const entryNames = sections.nodes.entries.map(({ value }) => value.name);
 	const plan = {
 		...draft,
 		...splitScenario([...(overrides.withoutScenario === true ? [] : scenario), ...addedLines]),
 		...(addedCommands.length > 0 && { addedCommands }),
 		checks: [...checks, ...addedChecks],
 		...(freePlay !== undefined && { freePlay }),
+		...(sections.drawing && { drawing: planDrawing(source, sections.drawing, { plan: draft, entryNames }) }),
 	};
 	const fileWarnings = source.warnings.list();
 	const description = buildDescription(source, sections, head);

@@ -2,6 +2,7 @@
 import { z } from "zod";
 import type { PlainValue } from "../codec.ts";
 import { type DetachedLab, detachFiles } from "../program/attached-files.ts";
+import { frameKeys } from "./drawing-section.ts";
 import { labSchema } from "./schema.ts";
 import { isConfigMap } from "./settings.ts";
 import { type FileSource, readSource } from "./source.ts";
@@ -18,12 +19,12 @@ function collectKeys(schema: z.core.$ZodType): readonly string[] {
 /** Every key of the lab format. No two differ only in case. */
 const labKeys: readonly string[] = [...new Set(collectKeys(labSchema))];
 
-/** The keys of a service's `config` and of a variant's `parameters` are not the format's. */
+/** The keys of a service's `config`, of a variant's `parameters` and of a drawing's frames are not the format's. */
 function withLabKeys(value: PlainValue): PlainValue {
 	if (Array.isArray(value)) return value.map(withLabKeys);
 	if (!isConfigMap(value)) return value;
 	const hasOwnKeys = (key: string, item: PlainValue): boolean =>
-		key === "config" || (key === "parameters" && isConfigMap(item));
+		key === "config" || (["parameters", ...frameKeys].includes(key) && isConfigMap(item));
 	return Object.fromEntries(
 		Object.entries(repairKeys(value, labKeys)).map(([key, item]) => [
 			key,

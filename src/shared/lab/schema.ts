@@ -8,6 +8,7 @@ import { describeFormatLimit } from "../newer-format.ts";
 import { freePlayLimits } from "../plan/free-play.ts";
 import { drivesMax, nodesMax } from "../plan/plan.ts";
 import { normaliseQuantity } from "../text/typed-text.ts";
+import { drawingSchema } from "./drawing-section.ts";
 import { incidentSchema } from "./incident-section.ts";
 import { searchSchema } from "./search-section.ts";
 import { labTopics } from "./topics.ts";
@@ -485,6 +486,7 @@ const sectionShape = {
 	freePlay: freePlaySchema.optional(),
 	design: designSchema.optional(),
 	incident: incidentSchema.optional(),
+	drawing: drawingSchema.optional(),
 };
 
 export const headKeys: readonly string[] = Object.keys(headShape);

@@ -7,6 +7,7 @@ import type { z } from "zod";
 import type { PlainValue } from "../codec.ts";
 import { asMap, isPlainMap, type PlainMap } from "../encoding/plain-value.ts";
 import { suggestionHint, unknownKeyHint } from "../text/nearest.ts";
+import { type DrawingFile, readDrawing } from "./drawing-section.ts";
 import { type IncidentFile, incidentSchema } from "./incident-section.ts";
 import { checkParameters } from "./parameters.ts";
 import type { Path } from "./problems.ts";
@@ -71,6 +72,7 @@ export interface LabSections {
 	readonly freePlay: FreePlayFile;
 	readonly design: DesignFile | undefined;
 	readonly incident: IncidentFile | undefined;
+	readonly drawing: DrawingFile | undefined;
 }
 
 /** Reads the parameters and raw variants, and reports invalid parameters. */
@@ -153,6 +155,7 @@ export function readSections(source: LabSource, data: PlainValue): LabSections {
 		design: fields.design === undefined ? undefined : readShape(source, designSchema, fields.design, ["design"]),
 		incident:
 			fields.incident === undefined ? undefined : readShape(source, incidentSchema, fields.incident, ["incident"]),
+		drawing: readDrawing(source, fields.drawing),
 	};
 	if (fields.nodes === undefined || (Array.isArray(fields.nodes) && fields.nodes.length === 0))
 		source.report(["nodes"], '"nodes" is missing; expected at least one node', { code: "no-nodes" });

@@ -137,6 +137,12 @@ export interface CheckPlan {
 	readonly shows: string;
 }
 
+/** A lab's hints for its drawing. No tier or group is empty, and a node is in at most one of each. */
+export interface DrawingPlan {
+	readonly tiers?: { readonly kind: "rows" | "columns"; readonly nodes: readonly (readonly number[])[] };
+	readonly groups: readonly { readonly title: string; readonly nodes: readonly number[]; readonly isFolded: boolean }[];
+}
+
 export interface Plan {
 	readonly labId: string;
 	readonly labVersion: number;
@@ -164,6 +170,8 @@ export interface Plan {
 	 * stored: a session's lab text tells them.
 	 */
 	readonly addedCommands?: readonly ScheduledCommand[];
+	/** Like `addedCommands`, only for display and not stored. */
+	readonly drawing?: DrawingPlan;
 	/** Absent if there are none. */
 	readonly hiddenFaults?: readonly HiddenFault[];
 	readonly checks: readonly CheckPlan[];
@@ -176,9 +184,9 @@ export interface Plan {
 	readonly programs?: readonly Program[];
 }
 
-export type StoredPlan = Omit<Plan, "addedCommands">;
+export type StoredPlan = Omit<Plan, "addedCommands" | "drawing">;
 
-export function toStoredPlan({ addedCommands: _derived, ...stored }: Plan): StoredPlan {
+export function toStoredPlan({ addedCommands: _added, drawing: _drawing, ...stored }: Plan): StoredPlan {
 	return stored;
 }
 

@@ -6,6 +6,7 @@ import { isGroupName, type LabGraph, matching, membersAt, toPoint, type Vertex }
 import type { Catalogue, LabEdit, Point } from "../model.ts";
 import { asList, asText, changeSets, mapsAt, stringsAt } from "../raw-data.ts";
 import type { Draft } from "./draft.ts";
+import { removeHint, removeTiers } from "./drawing-edits.ts";
 import { expandRegionEnds, pruneLinks } from "./link-edits.ts";
 import { assignRegion, memberEntry, removeMemberEntry, setMemberValue } from "./member-edits.ts";
 import { findReferences, type Reference, weightKeys } from "./references.ts";
@@ -32,6 +33,7 @@ function pruneReferences(draft: Draft, before: LabGraph, catalogue: Catalogue): 
 		if (!isGone(target)) continue;
 		if (place === "setting" && asList(draft.get(path.slice(0, -1))).length > 1) draft.remove(path);
 		else if (place === "override" && !target.startsWith("@")) draft.remove(path.slice(0, -1));
+		else if (place === "drawing") removeHint(draft, path);
 		else if (place === "command") leavePartitionGroup(draft, reference);
 	}
 	for (const { path, value } of weightKeys(draft.data, catalogue)) if (isGone(value)) draft.remove(path);
@@ -56,8 +58,10 @@ export function removeValue(draft: Draft, path: Path, catalogue: Catalogue): voi
 		const members = draft.graph.vertices.filter(({ kind, region }) => kind !== "region" && region === name);
 		assignRegion(draft, members, undefined);
 		// Members beyond a group's present count can name the region too.
-		for (const { path: use, place, target } of findReferences(draft.data, catalogue))
+		for (const { path: use, place, target } of findReferences(draft.data, catalogue).toReversed()) {
 			if (place === "region" && target === name) draft.remove(use);
+			if (place === "drawing" && target === `@${name}`) removeHint(draft, use);
+		}
 	}
 	const before = draft.graph;
 	draft.remove(path);
@@ -182,6 +186,7 @@ export function moveVertex(
 ): void {
 	const vertex = draft.graph.vertex(name) ?? refuseMissing();
 	if (!isAlone && vertex.position?.[0] === position[0] && vertex.position[1] === position[1]) return;
+	removeTiers(draft);
 	if (!isGroupName(vertex.template)) {
 		draft.set([...vertex.path, "position"], roundPoint(position));
 		draft.remove([...vertex.path, "positions"]);

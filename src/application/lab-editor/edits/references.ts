@@ -6,13 +6,13 @@ import { commandTargets } from "../../../shared/command/written-targets.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
 import { effectiveType } from "../../../shared/lab/settings.ts";
 import type { Catalogue, TextRange } from "../model.ts";
-import { asMap, changeSets, type Located, mapsAt, type RawMap, rawAt, stringsAt } from "../raw-data.ts";
+import { asMap, changeSets, type Located, mapsAt, type RawMap, rawAt, stringsAt, stringsWithin } from "../raw-data.ts";
 
 /** A name, pattern or `@region` within the string at `path`. */
 export interface Reference extends TextRange {
 	readonly path: Path;
 	readonly target: string;
-	readonly place: "link" | "region" | "setting" | "override" | "command" | "check";
+	readonly place: "link" | "region" | "setting" | "override" | "command" | "check" | "drawing";
 	/** Whether several targets may stand in its place. */
 	readonly allowsMany: boolean;
 }
@@ -94,5 +94,6 @@ export function findReferences(data: PlainValue, catalogue: Catalogue): readonly
 		...[...mapsAt(data, ["checks"]), ...mapsAt(data, ["freePlay", "checks"])].flatMap(({ path }) =>
 			within([...path, "expression"], "check", checkTargets),
 		),
+		...stringsWithin(rawAt(data, ["drawing"]), ["drawing"]).flatMap(({ path }) => whole(path, "drawing", true)),
 	];
 }

@@ -1,6 +1,7 @@
 /** Renames entries. Every reference selects the same things afterwards, or the edit is refused. Pure. */
 
 import type { PlainValue } from "../../../shared/codec.ts";
+import { tierKeys } from "../../../shared/lab/drawing-section.ts";
 import { groupNumbers } from "../../../shared/lab/group-numbers.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
 import { variantCheckKeys } from "../../../shared/lab/schema.ts";
@@ -44,9 +45,10 @@ function mapTarget(renaming: Renaming, { target, place }: Pick<Reference, "targe
 	const scope = ({ vertices }: LabGraph): readonly Vertex[] =>
 		place === "link" ? vertices : vertices.filter(({ kind }) => kind === "node");
 	const selected = matching(scope(before), before.resolve(target));
-	// The links of a node that becomes a group apply to all members.
+	// The links and the drawing's hints of a node that becomes a group apply to all members.
+	const isForAll = place === "link" || place === "drawing";
 	const becomesGroup = !isGroupName(from) && isGroupName(to) && selected.some((vertex) => isAt(vertex, path));
-	const isWidened = becomesGroup && ((place === "link" && !target.includes("${")) || target.includes("*"));
+	const isWidened = becomesGroup && ((isForAll && !target.includes("${")) || target.includes("*"));
 	if (!target.includes("*") && !isWidened)
 		return [selected.some((vertex) => !isAt(vertex, path)) ? target : mapName(renaming, target)];
 	const names = new Set(selected.map((vertex) => (isAt(vertex, path) ? mapName(renaming, vertex.name) : vertex.name)));
@@ -106,7 +108,8 @@ function spread(draft: Draft, { path, place }: Reference, targets: readonly stri
 		for (const nodes of targets.slice(1).toReversed())
 			draft.insert(parent.slice(0, -1), { ...override, nodes }, (parent.at(-1) as number) + 1);
 		draft.set(path, targets[0] as string);
-	} else if (typeof index !== "number" || parent.at(-1) === "between") draft.set(path, targets);
+	} else if (typeof index !== "number" || ["between", ...tierKeys].includes(String(parent.at(-1))))
+		draft.set(path, targets);
 	else draft.set(parent, asList(draft.get(parent)).toSpliced(index, 1, ...targets));
 }
 
@@ -125,7 +128,8 @@ function updateReferences(draft: Draft, renaming: Renaming, catalogue: Catalogue
 		const { path, target, from, to, place, allowsMany } = reference;
 		const targets = mapTarget(renaming, reference);
 		if (targets.length === 1 && targets[0] === target) continue;
-		if (target.includes("*") || targets.length > 1) requireFixedMembers(draft, targets);
+		// A hint may name members that other counts lack.
+		if (place !== "drawing" && (target.includes("*") || targets.length > 1)) requireFixedMembers(draft, targets);
 		// Rewriting `${kind}-*` would drop its parameter.
 		if ((targets.length > 1 && !allowsMany) || (target.includes("*") && target.includes("${"))) refusePattern(target);
 		const text = strings.get(path.join())?.value ?? asText(draft.get(path));

@@ -7,6 +7,7 @@ import type { BatchJobView } from "../../../application/contract/batch-calls.ts"
 import type { LabText } from "../../../engine/run/lab-text.ts";
 import { isHiddenFault } from "../../../shared/command/hidden-fault.ts";
 import { QuorateError } from "../../../shared/errors.ts";
+import { isSameExceptDrawing } from "../../../shared/lab/drawing-text.ts";
 import { contentLines } from "../../../shared/text/typed-text.ts";
 import { BatchPool } from "../../batch/batch-pool.ts";
 import { hashJson, identifyBatch } from "../../batch/identity.ts";
@@ -125,7 +126,9 @@ export class BatchList<Setup extends SetupBase, State> {
 	}
 
 	#batchesOf({ text }: LabText): readonly Batch<Setup, State>[] {
-		return [...this.#batches.values()].filter(({ labText, setup }) => labText === text || setup.lab.text === text);
+		return [...this.#batches.values()].filter(({ labText, setup }) =>
+			[labText, setup.lab.text].some((other) => isSameExceptDrawing(other, text)),
+		);
 	}
 
 	#retain(batch: Batch<Setup, State>): Batch<Setup, State> {

@@ -1,6 +1,7 @@
 /** Loads what both dialogs need before they can show their form. */
 import { useEffect, useState } from "react";
 import type { LabDescription } from "../../../shared/lab/describe.ts";
+import { isSameExceptDrawing } from "../../../shared/lab/drawing-text.ts";
 import type { AppController } from "../../app/app-controller.ts";
 import { useApp, useRun } from "../../parts/context.ts";
 import { reportUnless } from "../../state/ignore-rejection.ts";
@@ -32,7 +33,7 @@ async function loadLab({ client, state }: AppController, { id, plan }: RunContro
 		description: described.lab as LabDescription,
 		text: described.text,
 		setup: { ...setup, exploreRaces: plan.exploreRaces },
-		isInstalled: installed?.text === described.text,
+		isInstalled: installed !== undefined && isSameExceptDrawing(installed.text, described.text),
 	};
 }
 
