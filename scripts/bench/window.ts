@@ -152,7 +152,7 @@ async function measureOpenMs(page: Page): Promise<number> {
 	await page.locator(".session-open").first().waitFor();
 	const startedMs = performance.now();
 	await page.locator(".session-open").first().click();
-	await page.locator(".overview").waitFor();
+	await page.locator(".run-summary").waitFor();
 	await page.keyboard.press("1");
 	await page
 		.locator(".timeline-bar")

@@ -34,6 +34,7 @@ import "./features/teacher/teacher.css";
 import "./features/course/course.css";
 import "./features/explore/explore.css";
 import "./features/explore/frame/frame.css";
+import "./features/explore/frame/side-column.css";
 import "./features/explore/timeline/timeline.css";
 import "./features/explore/panels/panels.css";
 import "./views/views.css";

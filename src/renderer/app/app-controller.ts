@@ -159,7 +159,7 @@ export class AppController implements AppHost {
 			const isReturning = previous?.state.run.session !== run.session;
 			if (isReturning) this.#pauseIfEndless();
 			previous?.close();
-			if (isReturning && this.noteDrafts.hasUnsaved(run.session)) opened.panels.setSide("notes");
+			if (isReturning && this.noteDrafts.hasUnsaved(run.session)) opened.panels.openDetails("notes");
 			this.#positionKeeper?.close();
 			this.#positionKeeper = new PositionKeeper(opened);
 			this.store.set({ current: opened, isExploring: true, notices: noticesForRun(this.state.notices, run.id) });

@@ -77,7 +77,8 @@ export function focusStage(): void {
 }
 
 /** Regions whose buttons do not keep the focus after a click, unlike those in lists and dialogs. */
-const transientFocusRegions = ".lab-head, .stage, .side-bar, .lab-notices, .transport";
+const transientFocusRegions =
+	".lab-head, .stage, .status-line, .free-play, .side-bar, .side-foot, .lab-notices, .transport";
 
 /**
  * After a mouse click on a button, moves the focus to the stage, so that Space toggles playback. Does nothing for

@@ -155,7 +155,7 @@ test("a student follows the teacher's order, and keeps all work through a new ed
 
 	await page.locator(".home").click();
 	await course.getByRole("button", { name: /free/i }).click();
-	await driver.button("Play the scenario").waitFor();
+	await page.getByRole("region", { name: "Free play" }).waitFor();
 	await driver.home();
 	await driver.button("Start page").click();
 	await driver.button("Remove course").click();

@@ -39,7 +39,7 @@ test("a sweep is plotted, its points open their runs by pointer and keyboard, an
 	await plot.press("Home");
 	await page.mouse.click(point.x + point.width / 2, point.y + point.height / 2);
 	await page.locator(".check.bad", { hasText: "one-writer" }).waitFor();
-	expect(await page.locator(".seed").textContent()).toBe("1");
+	expect(await driver.seed()).toBe("1");
 
 	await fixture.lab.reload();
 	await driver.chooseMenuItem("Menu", "Sweep…");
@@ -50,7 +50,8 @@ test("a sweep is plotted, its points open their runs by pointer and keyboard, an
 	await dialog.getByRole("row", { name: /^ignored 3 3 \(100%\)/ }).waitFor();
 	await driver.button("Plot").click();
 	for (const key of ["ArrowRight", "Enter"]) await plot.press(key);
-	await expect.poll(() => page.locator(".seed").textContent(), eventually).toBe("2");
+	await page.locator(".notice", { hasText: "Seed 2." }).waitFor();
+	expect(await driver.seed()).toBe("2");
 
 	await driver.chooseMenuItem("Menu", "Sweep…");
 	await driver.button("More seeds").click();

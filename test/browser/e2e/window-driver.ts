@@ -17,11 +17,6 @@ export const eventually = { timeout: waitMsMax };
 /** Limit on Tab presses. A page with more tab stops is unusable by keyboard. */
 const tabsMax = 200;
 
-const menuSelectors: ReadonlyMap<string, string> = new Map([
-	["Branch", ".branch-menu"],
-	["Speed", ".speed button"],
-]);
-
 function isAnyFocused(elements: readonly unknown[]): boolean {
 	return elements.includes(
 		(globalThis as unknown as { readonly document: { readonly activeElement: unknown } }).document.activeElement,
@@ -100,11 +95,10 @@ export class WindowDriver {
 
 	/**
 	 * Chooses an item of a dropdown menu, and waits until the menu has closed.
-	 * @param menu the button's name: `Menu`, `Go to`, `Options`, `More panels`; or `Branch` or `Speed`, whose names vary
+	 * @param menu the button's name: `Menu`, `Go to`, `Options`, `More panels`; or `Speed`, whose name varies
 	 */
 	async chooseMenuItem(menu: string, item: string): Promise<void> {
-		const selector = menuSelectors.get(menu);
-		await (selector === undefined ? this.button(menu).first() : this.page.locator(selector)).click();
+		await (menu === "Speed" ? this.speed : this.button(menu).first()).click();
 		await this.menuItem(item).click();
 		await this.page.getByRole("menu").waitFor({ state: "detached" });
 		// The menu moves the focus after it has closed.
@@ -118,9 +112,27 @@ export class WindowDriver {
 		return find("menuitem").or(find("menuitemradio")).or(find("menuitemcheckbox"));
 	}
 
+	/** Shows the tabs of the side panel and of the drawer. A closed drawer stays closed. */
+	async showDetails(): Promise<void> {
+		await this.page.locator(".lab").waitFor();
+		if ((await this.page.locator(".lab.is-calm").count()) === 0) return;
+		await this.button("Timeline and details").click();
+		await this.button("Timeline").click();
+	}
+
+	/** The run's seed, as the main menu gives it. */
+	async seed(): Promise<string> {
+		await this.button("Menu").click();
+		const seed = await this.page.locator(".menu .seed").innerText();
+		await this.keyboard.press("Escape");
+		await this.page.getByRole("menu").waitFor({ state: "detached" });
+		return seed;
+	}
+
 	/** Shows a view in the drawer or, during a comparison, in both panes: `Timeline`, `Charts`, `Requests`, `Steps`. */
 	async showView(name: string): Promise<void> {
 		const tab = this.page.locator(".stage .line-tabs").getByRole("button", { name, exact: true });
+		await this.showDetails();
 		// A second click would close the drawer.
 		if ((await tab.getAttribute("aria-expanded")) === "false") await tab.click();
 	}
@@ -129,6 +141,7 @@ export class WindowDriver {
 	async showPanel(name: string): Promise<void> {
 		const tabs = this.page.locator(".side-bar");
 		const tab = tabs.getByRole("tab", { name, exact: true });
+		await this.showDetails();
 		await tabs.waitFor();
 		if ((await tab.count()) === 0) await this.chooseMenuItem("More panels", name);
 		else await tab.click();
@@ -254,10 +267,11 @@ export class WindowDriver {
 			.first();
 	}
 
-	/** Waits for the Nodes panel, and switches to it from the Overview, with which a run opens. */
+	/** Waits for the Nodes panel, and switches to it from the summary or the Overview. */
 	async showNodes(): Promise<void> {
-		await this.page.locator(".overview, .workspace").first().waitFor({ state: "attached" });
-		if (await this.page.locator(".overview").isVisible()) await this.showPanel("Nodes");
+		await this.page.locator(".run-summary, .overview, .workspace").first().waitFor({ state: "attached" });
+		if (await this.page.locator(".run-summary, .overview, .is-overlay .workspace").isVisible())
+			await this.showPanel("Nodes");
 	}
 
 	/** The row of a node or a link in the Nodes panel; see `showNodes`. */

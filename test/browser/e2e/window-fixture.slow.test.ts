@@ -34,7 +34,7 @@ test.each([1, 2])("case %i finds no run, branch, learner, file or storage of ano
 	await driver.keyboard.press("f");
 	await driver.page.locator(".branch-menu", { hasText: "branch 1" }).waitFor();
 	await openRun({ lab: "ping", seed: 9, commands: ["100ms crash server-1"], time: "200ms" });
-	await driver.page.locator(".lab .seed", { hasText: /^9$/ }).waitFor();
+	expect(await driver.seed()).toBe("9");
 	await driver.clock.filter({ hasText: "00:00.200" }).waitFor();
 	await driver.waitForRowState("server-1", "down");
 	await driver.page.evaluate("localStorage.trace = sessionStorage.trace = 'left'");

@@ -103,12 +103,13 @@ test("a frame that hides its limits has working forms, and no download is called
 	await button("Start paused").click();
 	await button("Export…").click();
 	await lab.saveFile(() => button("Export").click());
+	await button("Timeline and details").click();
 	await frame.getByRole("tab", { name: "What if?" }).click();
 	await frame.locator("#parameter-servers").fill("many");
 	await driver.keyboard.press("Enter");
 	await frame.locator(".what-if-foot").getByRole("alert").getByText("many").waitFor();
 
-	await frame.locator(".branch-menu").click();
+	await button("Menu").click();
 	await frame.getByRole("menuitem", { name: "Copy seed" }).click();
 	await frame.getByText("does not let Quorate use the clipboard").waitFor();
 	// Chromium logs the violation.

@@ -33,7 +33,7 @@ test("a command in a saved session starts a new branch and leaves the main branc
 	// Branch again, without a command.
 	await driver.page.getByRole("slider", { name: "Time in the run" }).fill("700000");
 	await driver.waitForRowState("web-2", "up");
-	await driver.chooseMenuItem("Branch", "New branch here");
+	await driver.chooseMenuItem("Menu", "New branch here");
 	await driver.page.locator(".lab-head").getByText("branch 2", { exact: true }).waitFor();
 	// The branch is live: the scenario's fault is still planned, and a click ahead runs past it without a new branch.
 	const slider = driver.page.getByRole("slider", { name: "Time in the run" });
@@ -58,7 +58,7 @@ test("two quick clicks on Undo take back two faults, and Redo brings one back", 
 test("What if refuses an invalid value, and names the fault that fewer servers leave out", async () => {
 	const { page } = driver;
 	await openRun({ lab: "front-door", parameters: { servers: "6" }, commands: ["100ms crash web-6"], time: "200ms" });
-	await page.getByRole("tab", { name: "What if?" }).click();
+	await driver.showPanel("What if?");
 	await page.locator("#parameter-servers").fill("many");
 	await driver.keyboard.press("Enter");
 	await page.locator(".what-if-foot").getByRole("alert").getByText("many").waitFor();

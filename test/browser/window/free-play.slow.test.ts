@@ -1,4 +1,4 @@
-/** A click on a lab opens free play, whose bar has the lab's actions and the way to the scenario. */
+/** A click on a lab opens free play, with the lab's actions beside the drawing. */
 import { expect, test } from "vitest";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
@@ -8,18 +8,18 @@ const { driver, openRun } = setUpWindow();
 test("an action works from the palette, is no fault, and is refused with a reason once its nodes are down", async () => {
 	const { page } = driver;
 	await driver.playFreely("leader-election");
-	await page.getByText(/^Try this: Crash the leader/).waitFor();
+	await page.getByText(/^Crash the leader/).waitFor();
 	await driver.speed.getByText("0.2×").waitFor();
 	await page.locator(".status-sentence", { hasText: /^Working:/ }).waitFor();
 	await driver.command("Write a value");
 	await page.getByText(/^The value .* was written to key-0\.$/).waitFor();
-	expect(await page.getByText(/^Try this: Crash the leader/).count()).toBe(1);
+	expect(await page.getByText(/^Crash the leader/).count()).toBe(1);
 	expect(await page.locator(".status-sentence").innerText()).not.toContain("fault");
 	expect(Number(await page.getByRole("slider", { name: "Time in the run" }).getAttribute("max"))).toBeLessThan(600e6);
 	await driver.command("crash clients-*");
 	await expect.poll(() => driver.button("Write a value").getAttribute("aria-disabled"), eventually).toBe("true");
-	expect(await page.getByText(/^Try this: Crash the leader/).count()).toBe(1);
-	await driver.button("Dismiss the suggestion").click();
+	expect(await page.getByText(/^Crash the leader/).count()).toBe(1);
+	await driver.chooseMenuItem("Menu", "Dismiss the suggestion");
 	await page.getByText(/^Pauses after 10.min/).waitFor();
 	await driver.button("Write a value").press("Enter");
 	await page.getByText("“Write a value” needs a node that is running.").waitFor();
@@ -36,8 +36,8 @@ test("the timeline of a paused run is previewed in the export dialog", async () 
 test("a tool at the end of the scenario offers free play, and switching leaves one paused run and one session", async () => {
 	const { page } = driver;
 	await driver.playFreely("ping");
-	await driver.button("Play the scenario").click();
-	await driver.button("Free play").waitFor();
+	await driver.chooseMenuItem("Menu", "Play the scenario");
+	await page.locator(".free-play").waitFor({ state: "detached" });
 	await driver.skipToEnd();
 	await driver.button("Crash").click();
 	await page.locator(".topology-graph").click();

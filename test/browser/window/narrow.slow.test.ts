@@ -56,7 +56,7 @@ test("a run, its menu and a dialog fit, and a tap on a node offers its faults", 
 	const driver = await openOnPhone();
 	const { page } = driver;
 	await driver.openSession();
-	await page.locator(".overview").waitFor();
+	await page.locator(".run-summary").waitFor();
 	await expectUnclipped(driver);
 	await expectStacked(driver, { drawing: ".stage", panel: ".side" });
 	await driver.button("Enlarge the drawing").tap();

@@ -11,10 +11,11 @@ const card = (text: RegExp): Locator =>
 	driver.page.locator(".fault-card", { has: driver.page.locator("h3", { hasText: text }) });
 const repairOf = (text: RegExp): Locator => card(text).getByRole("button", { name: /^Repair/ });
 
-test("a run opens with the Overview, which repairs faults in the present and in the past and leads to events", async () => {
+test("the Overview repairs faults in the present and in the past and leads to events", async () => {
 	const { page } = driver;
 	const entry = (text: RegExp): Locator => page.locator(".turning-point", { hasText: text });
 	await openRun({ lab: "ping" });
+	await driver.showDetails();
 	await status(/^Starting/).waitFor();
 	await driver.runUntil("100ms");
 	await page.getByText(/^No faults yet/).waitFor();
@@ -47,6 +48,7 @@ test("a run opens with the Overview, which repairs faults in the present and in 
 test("an outage of Raft names the faults that were needed, and runs without one of them", async () => {
 	const { page } = driver;
 	await openRun({ lab: "leader-election", parameters: { think: "200ms" }, time: "1s" });
+	await driver.showDetails();
 	await status(/^Working/).waitFor();
 	await driver.command("cut server-1 server-2");
 	await driver.command("partition {server-1 server-2} {server-3 server-4 server-5 clients-1 clients-2}");
@@ -111,6 +113,7 @@ test("a measurement goes to its time, and the measurements stay until the user g
 	const { page } = driver;
 	await driver.start("tickets", "Start paused");
 	await driver.runUntil("4900ms");
+	await driver.showDetails();
 	await driver.button("Measurements").first().click();
 	const symptom = page.locator(".fault-chain .fault-effect", { hasText: /\d ticket requests failed/ });
 
@@ -128,6 +131,7 @@ test("Show why goes to the story and steps through it, and its Repair acts on th
 	const { page } = driver;
 	const title = (name: RegExp): Locator => page.locator(".story").getByRole("heading", { name });
 	await openRun({ lab: "front-door", freePlay: true, commands: ["5s crash web-2 web-3 web-4"], time: "8s" });
+	await driver.showPanel("Overview");
 	await driver.button("Show why").dblclick();
 	await title(/^Why this visit failed/).waitFor();
 	await driver.clock.filter({ hasText: /00:0[56]\./ }).waitFor();

@@ -70,16 +70,17 @@ test("the seed is shown, can be copied, and can be changed for a new run", async
 	await driver.selectLab("front-door");
 	await driver.page.getByLabel("Seed", { exact: true }).fill("77");
 	await driver.button("Start paused").click();
-	await driver.page.locator(".lab .seed", { hasText: /^77$/ }).waitFor();
-	await driver.chooseMenuItem("Branch", "Copy seed");
+	expect(await driver.seed()).toBe("77");
+	await driver.chooseMenuItem("Menu", "Copy seed");
 	await driver.page.getByText("Seed copied").waitFor();
 	expect(await driver.page.evaluate("navigator.clipboard.readText()")).toBe("77");
-	await driver.chooseMenuItem("Branch", "Run with another seed…");
+	await driver.chooseMenuItem("Menu", "Run with another seed…");
 	const field = driver.page.getByRole("dialog").getByLabel("Seed", { exact: true });
 	expect(await field.inputValue()).toBe("78");
 	await field.fill("4711");
 	await driver.button("Start paused").click();
-	await driver.page.locator(".lab .seed", { hasText: /^4711$/ }).waitFor();
+	await field.waitFor({ state: "detached" });
+	expect(await driver.seed()).toBe("4711");
 });
 
 test("a note is pinned to the selected event and links back to it after a reload", async () => {

@@ -1,42 +1,50 @@
-/** The run screen: top bar, the topology with its status and its drawer, side panel and playback controls. */
+/** The run screen: top bar, status, the topology with its drawer, side column and playback controls. */
 import { type ReactElement, useEffect } from "react";
 import { RunContext, useApp } from "../../parts/context.ts";
 import { focusPanel, isFocusLost, refocusStageAfterClick } from "../../parts/focus.ts";
 import { NoteLine, NoticeRows } from "../../parts/Notices.tsx";
 import { useStore } from "../../state/store.ts";
 import { ComparisonStage } from "./frame/ComparisonStage.tsx";
-import { FreePlayBar } from "./frame/FreePlayBar.tsx";
 import { RunHeader } from "./frame/RunHeader.tsx";
 import { RunStage } from "./frame/RunStage.tsx";
+import { SideFoot } from "./frame/SideFoot.tsx";
 import { SidePanel } from "./frame/SidePanel.tsx";
+import { TryThis } from "./frame/TryThis.tsx";
 import { PlaybackControls } from "./PlaybackControls.tsx";
 import type { RunController } from "./state/run-controller.ts";
-import { shownUs } from "./state/run-state.ts";
+import { type RunState, shownUs, showsDetails } from "./state/run-state.ts";
+import { StatusLine } from "./status/StatusLine.tsx";
+
+function layoutClassOf(state: RunState): string {
+	if (!showsDetails(state)) return "lab is-calm";
+	return state.isSideWide ? "lab has-wide-side" : "lab";
+}
 
 export function ExploreScreen({ run }: { readonly run: RunController }): ReactElement {
 	const comparison = useStore(useApp().store, (state) => state.beside);
-	const isSideWide = useStore(run.store, (state) => state.isSideWide);
+	const singleRunClass = useStore(run.store, layoutClassOf);
 	// Focus the panel once the run has loaded, so that the keyboard works at once.
 	const hasSnapshot = useStore(run.store, (state) => state.shown !== null);
 	useEffect(() => {
 		if (hasSnapshot && isFocusLost()) focusPanel();
 	}, [hasSnapshot]);
-	const singleRunClass = isSideWide ? "lab has-wide-side" : "lab";
 	return (
 		<RunContext value={run}>
 			{/* biome-ignore lint/a11y: not a control; it only moves the focus after a mouse click on one */}
 			<div className={comparison === null ? singleRunClass : "lab has-beside"} onClick={refocusStageAfterClick}>
 				<RunHeader />
-				{run.plan.freePlay !== undefined && <FreePlayBar freePlay={run.plan.freePlay} />}
+				{comparison === null && <StatusLine />}
 				<main className="stage" tabIndex={-1}>
 					{comparison === null ? <RunStage /> : <ComparisonStage comparison={comparison} />}
 				</main>
+				{run.plan.freePlay !== undefined && <TryThis freePlay={run.plan.freePlay} />}
 				{comparison === null && <SidePanel />}
 				<div className="lab-notices">
 					<TurningPointCaption run={run} />
 					<NoticeRows />
 					{comparison === null && <NoteLine />}
 				</div>
+				{comparison === null && <SideFoot />}
 				<PlaybackControls />
 			</div>
 		</RunContext>

@@ -26,7 +26,9 @@ export function Experiment({ experiment }: { readonly experiment: NonNullable<Le
 		const [subject] = steps
 			.flatMap(({ blocks }) => blocks)
 			.flatMap((block) => (block.kind === "show" ? views.filter(({ name }) => name === block.view) : []));
-		if (subject !== undefined && subject !== views[0]) run.panels.showService(subject.title);
+		if (subject !== undefined) run.panels.setServiceView(subject.title);
+		// Experiments refer to the tabs.
+		run.panels.openDetails("service");
 	};
 	return (
 		<section className="summary-experiment">

@@ -90,7 +90,7 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 		await app.openSession(session, 0);
 		const { current } = app.state;
 		if (current === null) return;
-		current.panels.setSide("checks");
+		current.panels.openDetails("checks");
 		await seekFirstViolation(current);
 	};
 	const openRun = async (): Promise<void> => {

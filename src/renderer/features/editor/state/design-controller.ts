@@ -104,7 +104,7 @@ export class DesignController {
 		const run = host.state.current;
 		if (run === null) return;
 		this.#replaceLastRun(run.id);
-		run.panels.setSide("overview");
+		run.panels.openDetails("overview");
 		if (failure.eventIndex === null) seekViolationAtEnd(run, failure);
 		host.notify("warning", labels.paused, { runId: run.id });
 	}

@@ -18,6 +18,7 @@ import { strings } from "../../../strings.ts";
 import { viewsForPlan } from "../../../views/registry.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { nextTimeBase, type Point, type SidePanelTab, type StageView } from "../state/run-state.ts";
+import { selectTool } from "../state/tool.ts";
 import { availableActions } from "./ActionMenu.tsx";
 import { flattenActions, partitionCommand } from "./actions.ts";
 import { commandOrOffer } from "./free-play-actions.ts";
@@ -123,6 +124,8 @@ const runHandlers: { readonly [id in RunActionId]: RunHandler } = {
 	previousMessage: selectMessage(-1),
 	nextMessage: selectMessage(1),
 	clearSelection: (run) => {
+		// One press ends one thing, so the panel stays while there is a selection or a tool to drop.
+		if (run.state.selection === null && run.selection.tool === selectTool) run.panels.closePanel();
 		run.story.close();
 		run.selection.pick([]);
 		void run.selection.select(null);

@@ -1,4 +1,4 @@
-/** Names the displayed branch and its seed. Its menu opens, creates and compares branches. */
+/** Names the displayed branch. Its menu opens, creates and compares branches. */
 import { GitBranch } from "lucide-react";
 import { type ReactElement, useEffect } from "react";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
@@ -11,7 +11,6 @@ const labels = strings.run;
 
 export function BranchMenu(): ReactElement {
 	const branch = useRunState((state) => state.run.branch);
-	const seed = useRunState((state) => state.run.seed);
 	const title = useRunState((state) => state.branchSummaries.find((summary) => summary.branch === branch)?.title ?? "");
 	const markCount = useRunState((state) => state.marks.length);
 	const run = useRun();
@@ -28,8 +27,7 @@ export function BranchMenu(): ReactElement {
 					<GitBranch aria-hidden="true" />
 					<span title={title || undefined}>
 						<span>{labels.branch(branch)}</span>
-						{title !== "" && <span className="branch-title">, {title}</span>} · {labels.seed}{" "}
-						<span className="seed">{seed}</span>
+						{title !== "" && <span className="branch-title">, {title}</span>}
 					</span>
 				</>
 			}
@@ -46,6 +44,27 @@ function BranchItems(): ReactElement {
 	const branches = useRunState((state) => state.branches).map(({ branch }) => branch);
 	const summaries = useRunState((state) => state.branchSummaries);
 	useEffect(() => void run.panels.refreshBranches(), [run]);
+	return (
+		<>
+			<BranchActions />
+			<MenuLine />
+			{/* Last, because the list arrives after the menu has opened, and must move no item. */}
+			{(branches.length === 0 ? [shownBranch] : branches).map((branch) => (
+				<MenuItem
+					key={branch}
+					label={nameBranch(branch, summaries)}
+					isChosen={branch === shownBranch}
+					onSelect={() => branch !== shownBranch && void app.openSession(session, branch)}
+				/>
+			))}
+		</>
+	);
+}
+
+export function BranchActions(): ReactElement {
+	const app = useApp();
+	const run = useRun();
+	const { session, branch: shownBranch } = run.state.run;
 	const compare = async (): Promise<void> => {
 		await run.panels.refreshBranches();
 		const [other, ...furtherOthers] = run.state.branches.filter(({ branch }) => branch !== shownBranch);
@@ -61,45 +80,6 @@ function BranchItems(): ReactElement {
 			<WindowActionItem id="newBranch" />
 			<WindowActionItem id="showBranches" label={strings.explore.showBranches} />
 			<MenuItem label={strings.comparison.compareBranches} onSelect={() => void compare()} />
-			<MenuLine />
-			<SeedItems />
-			<MenuLine />
-			{/* Last, because the list arrives after the menu has opened, and must move no item. */}
-			{(branches.length === 0 ? [shownBranch] : branches).map((branch) => (
-				<MenuItem
-					key={branch}
-					label={nameBranch(branch, summaries)}
-					isChosen={branch === shownBranch}
-					onSelect={() => branch !== shownBranch && void app.openSession(session, branch)}
-				/>
-			))}
-		</>
-	);
-}
-
-function SeedItems(): ReactElement {
-	const app = useApp();
-	const run = useRun();
-	const { seed } = run.state.run;
-	const copySeed = (): void => void app.messages.copy(String(seed), { confirmation: labels.seedCopied });
-	/** Opens the new-run dialog with this run's settings and the next seed. */
-	const runAgain = async (): Promise<void> => {
-		const setup = await app.attempt(app.client.call("runs.setup", { runId: run.id }));
-		if (setup === undefined) return;
-		const { untilUs, ...others } = setup;
-		app.openDialog({
-			kind: "newRun",
-			lab: run.plan.labId,
-			sourceId: run.id,
-			seed: seed + 1,
-			...others,
-			...(untilUs === null ? {} : { untilUs }),
-		});
-	};
-	return (
-		<>
-			<MenuItem label={labels.copySeed} onSelect={copySeed} />
-			<MenuItem label={labels.changeSeed} onSelect={() => void runAgain()} />
 		</>
 	);
 }

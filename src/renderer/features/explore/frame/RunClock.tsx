@@ -23,8 +23,10 @@ export function RunClock(): ReactElement {
 
 function Time(): ReactElement {
 	const { main, fine } = formatStopwatch(useRunState((state) => Math.floor(shownUs(state))));
+	// The microseconds would only flicker.
+	const isMoving = useRunState(isPlaying);
 	return (
-		<span className="clock" role="timer" aria-live="off">
+		<span className={isMoving ? "clock is-moving" : "clock"} role="timer" aria-live="off">
 			{main}
 			<small>{fine}</small>
 		</span>

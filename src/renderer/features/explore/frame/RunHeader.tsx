@@ -5,17 +5,15 @@ import type { ReactElement } from "react";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
 import { FullScreenButton } from "../../../parts/FullScreenButton.tsx";
 import { IconButton } from "../../../parts/IconButton.tsx";
-import { Menu, MenuColumn, MenuHeading, MenuItem, MenuLine } from "../../../parts/Menu.tsx";
-import { TextSizeItems } from "../../../parts/TextSizeButton.tsx";
+import { Menu } from "../../../parts/Menu.tsx";
 import { useWindowTitle } from "../../../parts/window-title.ts";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { showsDesign } from "../../lessons/state/step-view.ts";
 import { variantName } from "../../library/state/contrasts.ts";
-import { canAdvance } from "../state/run-commands.ts";
+import { showsDetails } from "../state/run-state.ts";
 import { BranchMenu } from "./BranchMenu.tsx";
-import { FreePlayButton } from "./FreePlayBar.tsx";
-import { WindowActionItem } from "./WindowActionItem.tsx";
+import { MainMenuItems } from "./MainMenuItems.tsx";
 
 const labels = strings.explore;
 
@@ -24,6 +22,8 @@ export function RunHeader(): ReactElement {
 	const run = useRun();
 	const variant = useRunState((state) => state.run.variant);
 	const file = useStore(app.sessionFile.store, (state) => state.file);
+	const isComparing = useStore(app.store, ({ beside }) => beside !== null);
+	const namesBranch = useRunState((state) => state.run.branch > 0 || showsDetails(state)) || isComparing;
 	useWindowTitle(
 		file?.hasUnsavedChanges === true ? strings.sessionFile.unsavedTitle(file.name) : file?.name,
 		run.plan.title,
@@ -37,8 +37,9 @@ export function RunHeader(): ReactElement {
 					{variantName(run.plan)}
 				</span>
 			)}
-			<BranchMenu />
-			<FreePlayButton />
+			{namesBranch && <BranchMenu />}
+			<span className="lab-head-gap" />
+			<RedoButton />
 			<button
 				type="button"
 				className="button quiet"
@@ -47,7 +48,6 @@ export function RunHeader(): ReactElement {
 			>
 				<Undo2 aria-hidden="true" /> {strings.run.undo}
 			</button>
-			<RedoButton />
 			<button type="button" className="button quiet export-button" onClick={() => app.openDialog({ kind: "export" })}>
 				<Download aria-hidden="true" /> {strings.export.button}
 			</button>
@@ -66,15 +66,15 @@ export function RunHeader(): ReactElement {
 	);
 }
 
-/** Only an icon, because the bar has little room. It is always there, so that Undo does not move between two clicks. */
-function RedoButton(): ReactElement {
+/** It stands before Undo, so that Undo does not move between two clicks. */
+function RedoButton(): ReactElement | null {
 	const run = useRun();
 	const canRedo = useRunState((state) => state.undone.length > 0);
+	if (!canRedo) return null;
 	return (
 		<IconButton
 			icon={Redo2}
 			label={strings.run.redo}
-			aria-disabled={!canRedo}
 			title={`${strings.run.redoHint} (U)`}
 			onClick={() => void run.commands.redo()}
 		/>
@@ -98,35 +98,4 @@ function BackButton(): ReactElement {
 	if (page === "editor") return renderButton(strings.editor.toEditor, () => app.editors.show());
 	if (page === "marking") return renderButton(strings.marking.title, () => app.goHome("marking"));
 	return renderButton(labels.toLabs, () => app.goHome("labs"), "home", strings.app.home);
-}
-
-function MainMenuItems(): ReactElement {
-	const app = useApp();
-	const run = useRun();
-	const isLive = useRunState((state) => canAdvance(state.run));
-	// The editor would close a lesson or the marking.
-	const canEdit = useStore(app.store, ({ lesson, page }) => lesson === null && page !== "marking");
-	return (
-		<>
-			<MenuColumn>
-				{app.state.hasOpenDialog && <WindowActionItem id="save" label={strings.sessionFile.save} />}
-				<WindowActionItem id="export" label={labels.export} />
-				{canEdit && (
-					<MenuItem label={strings.editor.keepScenario} onSelect={() => void app.editors.keepScenario(run.state.run)} />
-				)}
-				{isLive && <WindowActionItem id="endRun" label={strings.run.end} />}
-				<MenuLine />
-				<WindowActionItem id="sweep" label={`${strings.sweep.title}…`} />
-				<WindowActionItem id="findFailure" label={`${strings.search.title}…`} />
-			</MenuColumn>
-			<MenuColumn>
-				<MenuHeading>{strings.textSize.button}</MenuHeading>
-				<TextSizeItems />
-				<MenuLine />
-				<WindowActionItem id="toggleTheme" />
-				<WindowActionItem id="help" />
-				<WindowActionItem id="shortcuts" label={labels.showKeys} />
-			</MenuColumn>
-		</>
-	);
 }

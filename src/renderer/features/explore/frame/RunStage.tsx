@@ -1,12 +1,11 @@
-/** The main area of a single run: its status, the topology, and the drawer below it. */
+/** The main area of a single run: the topology, and the drawer below it. */
 import { ChevronDown, ChevronUp } from "lucide-react";
 import { type CSSProperties, type ReactElement, useMemo, useState } from "react";
 import { useRun, useRunState } from "../../../parts/context.ts";
 import { Menu, MenuItem, Submenu } from "../../../parts/Menu.tsx";
 import { strings } from "../../../strings.ts";
 import type { RunController } from "../state/run-controller.ts";
-import { type DrawerView, drawerViewOf } from "../state/run-state.ts";
-import { StatusLine } from "../status/StatusLine.tsx";
+import { type DrawerView, drawerViewOf, showsDetails } from "../state/run-state.ts";
 import { Timeline } from "../timeline/Timeline.tsx";
 import { Topology } from "../topology/Topology.tsx";
 import { DrawerContent } from "./DrawerContent.tsx";
@@ -17,14 +16,12 @@ const viewNames = strings.stage.names;
 
 export function RunStage(): ReactElement {
 	const isFull = useRunState((state) => state.isDrawerFull);
+	const hasDrawer = useRunState(showsDetails);
 	return (
-		<>
-			<StatusLine />
-			<div className="stage-board">
-				{!isFull && <Topology />}
-				<Drawer />
-			</div>
-		</>
+		<div className="stage-board">
+			{!isFull && <Topology />}
+			{hasDrawer && <Drawer />}
+		</div>
 	);
 }
 

@@ -1,9 +1,13 @@
-/** The side panel: tabs for the Overview, the lab's subject, Inspect and What if, and a menu with the others. */
+/** The side panel: the summary, a story or one other panel; with the details, tabs and a menu for all panels. */
 import * as Tabs from "@radix-ui/react-tabs";
+import { X } from "lucide-react";
 import { type ComponentType, lazy, type ReactElement, Suspense, useMemo } from "react";
+import { required } from "../../../../shared/errors.ts";
 import { useRun, useRunState } from "../../../parts/context.ts";
-import { FoldButton } from "../../../parts/FoldButton.tsx";
+import { focusStage } from "../../../parts/focus.ts";
+import { IconButton } from "../../../parts/IconButton.tsx";
 import { Menu, MenuItem, MenuLine } from "../../../parts/Menu.tsx";
+import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { viewsForPlan } from "../../../views/registry.ts";
 import { Checks } from "../panels/Checks.tsx";
@@ -12,8 +16,9 @@ import { Inspector } from "../panels/inspect/Inspector.tsx";
 import { Notes } from "../panels/Notes.tsx";
 import { Overview } from "../panels/overview/Overview.tsx";
 import { ServiceViewHost } from "../panels/ServiceViewHost.tsx";
+import { Summary } from "../panels/summary/Summary.tsx";
 import { NodesPanel } from "../panels/workspace/NodesPanel.tsx";
-import type { SidePanelTab } from "../state/run-state.ts";
+import { type SidePanelTab, showsDetails } from "../state/run-state.ts";
 import { WhatIfPanel } from "./WhatIfPanel.tsx";
 import { WindowActionItem } from "./WindowActionItem.tsx";
 
@@ -32,58 +37,40 @@ const components: { readonly [tab in Exclude<SidePanelTab, "service">]: Componen
 	whatIf: WhatIfPanel,
 };
 
+/** The others need more than the narrow column, and lie over the edge of the drawing instead of resizing it. */
+const narrowPanels: readonly SidePanelTab[] = ["overview", "inspect", "guide", "checks"];
+
 export function SidePanel(): ReactElement {
-	const { plan, panels } = useRun();
+	const { plan, panels, story, causes } = useRun();
 	const services = useMemo(() => viewsForPlan(plan), [plan]);
 	const serviceTitle = useRunState((state) => state.serviceView);
-	const isWide = useRunState((state) => state.isSideWide);
+	const hasTabs = useRunState(showsDetails);
 	// The previous run may have left a service tab that this lab does not have.
 	const side = useRunState((state) => (state.side === "service" && services.length === 0 ? "overview" : state.side));
+	const hasStory = useStore(story.store, ({ open }) => open !== null);
+	const isInChain = useStore(causes.store, ({ held }) => held !== null);
+	if (!hasTabs && side === "overview")
+		return (
+			<div className="side">
+				<div className="panel" data-state="active">
+					{hasStory || isInChain ? <Overview isCausesOnly /> : <Summary />}
+				</div>
+			</div>
+		);
 	const service = services.find(({ title }) => title === serviceTitle) ?? services[0];
-	const isFromMenu = !["overview", "service", "inspect", "whatIf"].includes(side);
-	// The bar has room for three tabs, and Inspect has nothing to show without a selection.
-	const hasInspect = useRunState((state) => state.selection !== null || state.side === "inspect");
-	const isCrowded = hasInspect && service !== undefined && !isWide;
 	const Panel = side === "service" ? null : components[side];
 	return (
 		<Tabs.Root
-			className="side"
+			className={hasTabs || narrowPanels.includes(side) ? "side has-bar" : "side has-bar is-overlay"}
 			value={side}
 			onValueChange={(tab) => panels.setSide(tab as SidePanelTab)}
 			activationMode="manual"
 		>
-			<div className="side-bar">
-				<Tabs.List className="line-tabs" aria-label={names.label}>
-					<Tab value="overview" name={names.overview} />
-					{service !== undefined && <Tab value="service" name={service.title} />}
-					{hasInspect && <Tab value="inspect" name={names.inspect} />}
-					{isFromMenu && side !== "service" ? (
-						<Tab value={side} name={names[side]} />
-					) : (
-						<Tab value="whatIf" name={names.whatIf} />
-					)}
-				</Tabs.List>
-				<Menu button={!isCrowded && strings.explore.morePanels} label={strings.explore.morePanelsLabel}>
-					{services.length > 1 && (
-						<>
-							{services.map(({ title }) => (
-								<MenuItem key={title} label={title} onSelect={() => panels.showService(title)} />
-							))}
-							<MenuLine />
-						</>
-					)}
-					<WindowActionItem id="showInspector" label={names.inspect} />
-					<WindowActionItem id="showWhatIf" label={names.whatIf} />
-					<WindowActionItem id="showChecks" label={names.checks} />
-					<WindowActionItem id="showNodes" label={names.nodes} />
-					<WindowActionItem id="showEvents" label={names.events} />
-					<WindowActionItem id="showNotes" label={names.notes} />
-					<WindowActionItem id="showGuide" label={names.guide} />
-					<MenuLine />
-					<MenuItem label={strings.explore.widenPanel} isOn={isWide} onSelect={() => panels.setSideWide(!isWide)} />
-				</Menu>
-				<FoldButton key={side} />
-			</div>
+			{hasTabs ? (
+				<AllTabs side={side} serviceTitle={service?.title} serviceTitles={services.map(({ title }) => title)} />
+			) : (
+				<SingleTab value={side} name={side === "service" ? required(service, "a service view").title : names[side]} />
+			)}
 			{Panel !== null && (
 				<Tabs.Content key={side} value={side} className="panel" tabIndex={-1}>
 					<Suspense fallback={null}>
@@ -100,7 +87,76 @@ export function SidePanel(): ReactElement {
 	);
 }
 
-function Tab({ value, name }: { readonly value: SidePanelTab; readonly name: string }): ReactElement {
+function SingleTab(tab: TabProps): ReactElement {
+	const { panels } = useRun();
+	const close = (): void => {
+		focusStage();
+		panels.closePanel();
+	};
+	return (
+		<div className="side-bar">
+			<Tabs.List className="line-tabs" aria-label={names.label}>
+				<Tab {...tab} />
+			</Tabs.List>
+			<IconButton icon={X} label={strings.explore.closePanel} hasTooltip onClick={close} />
+		</div>
+	);
+}
+
+interface AllTabsProps {
+	readonly side: SidePanelTab;
+	readonly serviceTitle: string | undefined;
+	readonly serviceTitles: readonly string[];
+}
+
+function AllTabs({ side, serviceTitle, serviceTitles }: AllTabsProps): ReactElement {
+	const { panels } = useRun();
+	const isWide = useRunState((state) => state.isSideWide);
+	const isFromMenu = !["overview", "service", "inspect", "whatIf"].includes(side);
+	// The bar has room for three tabs, and Inspect has nothing to show without a selection.
+	const hasInspect = useRunState((state) => state.selection !== null || state.side === "inspect");
+	const isCrowded = hasInspect && serviceTitle !== undefined && !isWide;
+	return (
+		<div className="side-bar">
+			<Tabs.List className="line-tabs" aria-label={names.label}>
+				<Tab value="overview" name={names.overview} />
+				{serviceTitle !== undefined && <Tab value="service" name={serviceTitle} />}
+				{hasInspect && <Tab value="inspect" name={names.inspect} />}
+				{isFromMenu && side !== "service" ? (
+					<Tab value={side} name={names[side]} />
+				) : (
+					<Tab value="whatIf" name={names.whatIf} />
+				)}
+			</Tabs.List>
+			<Menu button={!isCrowded && strings.explore.morePanels} label={strings.explore.morePanelsLabel}>
+				{serviceTitles.length > 1 && (
+					<>
+						{serviceTitles.map((title) => (
+							<MenuItem key={title} label={title} onSelect={() => panels.showService(title)} />
+						))}
+						<MenuLine />
+					</>
+				)}
+				<WindowActionItem id="showInspector" label={names.inspect} />
+				<WindowActionItem id="showWhatIf" label={names.whatIf} />
+				<WindowActionItem id="showChecks" label={names.checks} />
+				<WindowActionItem id="showNodes" label={names.nodes} />
+				<WindowActionItem id="showEvents" label={names.events} />
+				<WindowActionItem id="showNotes" label={names.notes} />
+				<WindowActionItem id="showGuide" label={names.guide} />
+				<MenuLine />
+				<MenuItem label={strings.explore.widenPanel} isOn={isWide} onSelect={() => panels.setSideWide(!isWide)} />
+			</Menu>
+		</div>
+	);
+}
+
+interface TabProps {
+	readonly value: SidePanelTab;
+	readonly name: string;
+}
+
+function Tab({ value, name }: TabProps): ReactElement {
 	return (
 		<Tabs.Trigger value={value} className={value === "service" ? "tab is-service" : "tab"} title={name}>
 			<span>{name}</span>

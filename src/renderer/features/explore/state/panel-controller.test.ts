@@ -72,7 +72,7 @@ test("a new branch keeps the drawer, and another lab opens with the drawer close
 test("a new branch keeps the suggestion, or its dismissal, and another lab shows its own", () => {
 	const previous = setUp();
 	previous.panels.showLessonExperiment("Crash the server.");
-	previous.panels.dismissExperiment();
+	previous.panels.setExperimentDismissed(true);
 	const [branch, otherLab] = [setUp(), setUp("gossip")];
 	for (const { panels } of [branch, otherLab]) panels.adopt(previous.store.get());
 	expect(branch.store.get()).toMatchObject({ lessonExperiment: "Crash the server.", isExperimentDismissed: true });

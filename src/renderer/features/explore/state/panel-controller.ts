@@ -9,6 +9,7 @@ import {
 	type RunState,
 	type SidePanelTab,
 	type StageView,
+	showsDetails,
 	type TimeBase,
 } from "./run-state.ts";
 
@@ -77,11 +78,27 @@ export class PanelController {
 	/** Keeps the arrangement of the screen when another run replaces the displayed one. */
 	adopt(previous: RunState): void {
 		const { stage, below, isDrawerFull, drawerRatio, isSideWide, serviceView, timeBase, side } = previous;
-		const { lessonExperiment, isExperimentDismissed } = previous;
+		const { hasDetails, lessonExperiment, isExperimentDismissed } = previous;
 		if (previous.plan.labId === this.#store.get().plan.labId)
 			this.#store.set({ stage, below, isDrawerFull, lessonExperiment, isExperimentDismissed });
-		this.#store.set({ drawerRatio, isSideWide, serviceView, timeBase });
+		this.#store.set({ hasDetails, drawerRatio, isSideWide, serviceView, timeBase });
 		this.setSide(side === "inspect" ? "overview" : side);
+	}
+
+	/** Widens the side column, which refits the drawing. */
+	openDetails(side: SidePanelTab): void {
+		this.#store.set({ hasDetails: true });
+		this.setSide(side);
+	}
+
+	closeDetails(): void {
+		this.setStage("topology");
+		this.#store.set({ hasDetails: false, side: "overview" });
+	}
+
+	/** Returns to the summary from a panel that was opened without the details. */
+	closePanel(): void {
+		if (!showsDetails(this.#store.get())) this.setSide("overview");
 	}
 
 	/** Shows a service view in the side panel. @param title empty for the view of the lab's subject */
@@ -93,8 +110,8 @@ export class PanelController {
 		this.#store.set({ lessonExperiment: markdown, isExperimentDismissed: false });
 	}
 
-	dismissExperiment(): void {
-		this.#store.set({ isExperimentDismissed: true });
+	setExperimentDismissed(isExperimentDismissed: boolean): void {
+		this.#store.set({ isExperimentDismissed });
 	}
 
 	setSideWide(isSideWide: boolean): void {

@@ -4,7 +4,7 @@
  */
 import { Store } from "../../../state/store.ts";
 import { CausalityRefresh, type CausalityRefreshDependencies, type LoadedEvent } from "./causality-refresh.ts";
-import { isSameFlight, type Selection } from "./run-state.ts";
+import { isSameFlight, type Selection, showsDetails } from "./run-state.ts";
 import { partitionTool, selectTool, type Tool, type ToolState } from "./tool.ts";
 
 export class RunSelection {
@@ -27,6 +27,8 @@ export class RunSelection {
 		this.#loadAbort = new AbortController();
 		const { signal } = this.#loadAbort;
 		store.set({ selection, detail: null, causality: selection?.kind === "event" ? store.get().causality : null });
+		if (selection === null && store.get().side === "inspect" && !showsDetails(store.get()))
+			store.set({ side: "overview" });
 		if (selection?.kind !== "event") return;
 		this.#causalityRefresh.onSelected();
 		const loaded = await load(selection.index, signal).catch((error: unknown): LoadedEvent => {

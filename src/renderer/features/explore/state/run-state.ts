@@ -143,7 +143,9 @@ export interface RunState {
 	/** Markdown. A lesson's experiment, which replaces the lab's own in free play. */
 	readonly lessonExperiment: string | null;
 	readonly isExperimentDismissed: boolean;
-	/** The active tab of the side panel. */
+	/** The user has opened the details, which then stay when the drawer closes. See `showsDetails`. */
+	readonly hasDetails: boolean;
+	/** The active tab of the side panel. Without the details, the Overview is a short summary. */
 	readonly side: SidePanelTab;
 	readonly isSideWide: boolean;
 	readonly timeBase: TimeBase;
@@ -214,7 +216,8 @@ export function initialRunState(run: RunView, plan: Plan): RunState {
 		serviceView: "",
 		lessonExperiment: null,
 		isExperimentDismissed: false,
-		side: plan.freePlay === undefined ? "overview" : "service",
+		hasDetails: false,
+		side: "overview",
 		isSideWide: false,
 		timeBase: "true",
 		search: "",
@@ -252,6 +255,11 @@ export function isRunningAhead({ run, runAhead }: RunState): boolean {
 export function drawerViewOf({ stage }: Pick<RunState, "stage">): DrawerView | null {
 	if (stage === "topology" || stage === "services") return null;
 	return stage === "split" ? "timeline" : stage;
+}
+
+/** Whether the side column is wide and has all its tabs. It ignores `side`, so that no panel resizes the drawing. */
+export function showsDetails(state: Pick<RunState, "stage" | "hasDetails">): boolean {
+	return state.hasDetails || drawerViewOf(state) !== null;
 }
 
 /** Whether a new run is still loading its threads, so that no node has booted. */

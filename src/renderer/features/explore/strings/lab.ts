@@ -39,7 +39,7 @@ export const labStrings = {
 		redone: (line: string) => `Redone: “${line}”.`,
 		forked: "New branch created. The old branch is kept.",
 		forkedWith: (line: string) => `New branch created, old branch kept. Command: “${line}”.`,
-		seed: "seed",
+		seed: "Seed",
 		copySeed: "Copy seed",
 		seedCopied: "Seed copied",
 		changeSeed: "Run with another seed…",

@@ -42,6 +42,8 @@ export const overviewStrings = {
 			measurements: "Measurements",
 			backTo: (time: string) => `Back to ${time}`,
 			now: "now",
+			groupDown: (title: string) => `${title} is down`,
+			foldedGroupDown: (title: string) => `${title}: every node is down`,
 			repair: "Repair",
 			repairOf: (label: string, fault: string) => `${label}: ${fault}`,
 			runWithout: "Run without this fault",
@@ -90,6 +92,7 @@ export const overviewStrings = {
 		},
 		work: {
 			heading: "Work so far",
+			allKinds: "work",
 			series: { served: "served", failed: "failed", waiting: "waiting" },
 			description: (label: string, parts: readonly string[]) => `${label}: ${parts.join("; ")}`,
 			since: (from: string) => ` since ${from}`,
@@ -100,6 +103,13 @@ export const overviewStrings = {
 			waiting: (count: number, overdueCount: number) =>
 				`${formatThousands(count)} waiting${overdueCount === 0 ? "" : ` (${formatThousands(overdueCount)} overdue)`}`,
 			notCounted: (count: number) => `${formatThousands(count)} not counted`,
+		},
+		summary: {
+			label: "Summary",
+			work: (noun: string) => `${noun.charAt(0).toUpperCase()}${noun.slice(1)} so far`,
+			pastOutages: (count: number, period: string) =>
+				count === 1 ? `There was an outage${period}.` : `There were ${count} outages, the last${period}.`,
+			faultOver: (time: string, fault: string) => `At ${time}, ${fault}. No fault is active now.`,
 		},
 		planned: { byLab: "Planned by the lab", byAnyone: "Planned", skip: "Skip these faults" },
 		links: {

@@ -244,7 +244,7 @@ export class ScrubberPainter implements Drawing {
 		for (const [row, rowLabels] of labels) {
 			context.font = labelFont;
 			context.fillStyle = palette.soft;
-			if (this.#hasOwners) context.fillText(strings.overview.owners[row.owner], 0, row.textY);
+			if (this.#hasOwners && rowLabels.length > 0) context.fillText(strings.overview.owners[row.owner], 0, row.textY);
 			for (const { text, fromUs, isPlanned = false } of rowLabels) {
 				context.font = isPlanned ? plannedLabelFont : labelFont;
 				context.fillStyle = isPlanned ? palette.soft : palette.bad;

@@ -11,7 +11,7 @@ import type { Effect, FaultCard, FaultSection } from "./fault-sections.ts";
 import { goTo, goToStep } from "./go-to.ts";
 import { OwnerBadge } from "./OwnerBadge.tsx";
 import { Sentence } from "./Sentence.tsx";
-import { useOwnState } from "./use-fault-sections.ts";
+import { useOwnState, useWholeGroups } from "./use-fault-sections.ts";
 
 const labels = strings.overview.faults;
 /** Rows in one list. Repairs make room for the others. */
@@ -35,7 +35,8 @@ export function FaultCardView({ card, kind, isBrief, isOneOfSeveral }: FaultCard
 	const run = useRun();
 	const app = useApp();
 	const canOmit = useRunState(canOmitFaults) && run.plan.hiddenFaults === undefined;
-	const { title, atUs, index, owner, command, active, effects, verdict } = card;
+	const { title, atUs, index, owner, command, effects, verdict } = card;
+	const active = useWholeGroups(card.active);
 	const [only] = active.length === 1 ? active : [];
 	const isOneLine = isBrief && isOneOfSeveral;
 	const withoutLabel = isBrief ? labels.runWithoutIt : labels.runWithout;
@@ -182,7 +183,7 @@ function RepairButton({ fault: { repair, text, members } }: { readonly fault: Ac
 		if (detail > 1 || isSending.current) return;
 		const { x, bottom } = currentTarget.getBoundingClientRect();
 		// The button disappears with its fault.
-		currentTarget.closest<HTMLElement>(".overview")?.focus({ preventScroll: true });
+		currentTarget.closest<HTMLElement>(".overview, .run-summary")?.focus({ preventScroll: true });
 		isSending.current = true;
 		await run.command(repair.line, { x, y: bottom });
 		isSending.current = false;

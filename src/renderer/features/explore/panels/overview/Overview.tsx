@@ -16,7 +16,8 @@ import "./overview.css";
 const labels = strings.overview;
 const cardsBesideEventsMax = 2;
 
-export function Overview(): ReactElement {
+/** @param isCausesOnly for the narrow column, which has room only for a story and its faults */
+export function Overview({ isCausesOnly = false }: { readonly isCausesOnly?: boolean }): ReactElement {
 	const run = useRun();
 	const open = useStore(run.story.store, (state) => state.open);
 	const heldUs = useStore(run.causes.store, ({ held }) => held?.atUs);
@@ -29,7 +30,7 @@ export function Overview(): ReactElement {
 	const hasCauses = sections.some(({ kind, cards, chain }) => kind === "needed" && cards.length + chain.length > 0);
 	const foldsEvents =
 		open !== null || hasCauses || sections.flatMap(({ cards }) => cards).length > cardsBesideEventsMax;
-	const showsEvents = keepsEvents || !foldsEvents;
+	const showsEvents = !isCausesOnly && (keepsEvents || !foldsEvents);
 	const Chevron = showsEvents ? ChevronDown : ChevronRight;
 	return (
 		<div className={`overview ${showsEvents ? "has-events" : ""} ${open === null ? "" : "has-story"}`} tabIndex={-1}>
@@ -46,8 +47,8 @@ export function Overview(): ReactElement {
 			{heldUs === undefined ? <CauseSearch /> : <BackToFailure atUs={heldUs} />}
 			{showsEvents && <TurningPoints onVisit={() => setKeepsEvents(true)} />}
 			{showsEvents && <PlannedFaults />}
-			{open === null && <Work />}
-			<div className="overview-foot">
+			{open === null && !isCausesOnly && <Work />}
+			<div className="overview-foot" hidden={isCausesOnly}>
 				{foldsEvents ? (
 					<button type="button" aria-expanded={showsEvents} onClick={() => setKeepsEvents(!keepsEvents)}>
 						<List aria-hidden="true" /> <strong>{labels.account.earlier}</strong>

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { WorkRow } from "../../../../../shared/overview/health.ts";
-import { chartPaths, describeWork } from "./work-chart.ts";
+import { chartPaths, describeWork, stackedBars, totalWork } from "./work-chart.ts";
 
 const row: WorkRow = {
 	noun: { one: "request", many: "requests" },
@@ -55,4 +55,18 @@ test("the text of a chart has its counts and periods", () => {
 	expect(describeWork(slow, 500_000)).toBe(
 		"requests for cart-1: 1,500 served since 0.0 s (2 late); 0 failed; 3 waiting (1 overdue); 4 not counted",
 	);
+});
+
+test("the summary adds up the kinds of work, without counting a troubled key twice", () => {
+	const rows = [
+		{ key: null, label: "reads", served: [4, 2, 1], failed: [0, 0, 2], servedCount: 7, failedCount: 2 },
+		{ key: "a", label: "reads of a", served: [1, 0, 0], failed: [0, 0, 2], servedCount: 1, failedCount: 2 },
+		{ key: null, label: "writes", served: [1, 1, 1], failed: [0, 0, 2], servedCount: 3, failedCount: 2 },
+	] as unknown as Parameters<typeof totalWork>[0];
+	const total = totalWork(rows);
+	expect(total).toMatchObject({ label: "reads and writes", servedCount: 10, failedCount: 4 });
+	expect(total && stackedBars(total, 2)).toEqual([
+		{ step: 0, served: 1, failed: 0 },
+		{ step: 2, served: 0.25, failed: 0.5 },
+	]);
 });

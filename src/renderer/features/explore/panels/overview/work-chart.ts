@@ -2,7 +2,9 @@
  * The small chart of a row of work, as SVG paths and in words. Served work lies above the axis, and failed and waiting
  * work below it, so that no colour is needed to tell them apart. Pure.
  */
-import type { WorkRow } from "../../../../../shared/overview/health.ts";
+
+import { joinWithAnd } from "../../../../../shared/command/wording.ts";
+import type { WorkCounts, WorkRow } from "../../../../../shared/overview/health.ts";
 import { formatAccountTime } from "../../../../../shared/time-text.ts";
 import { strings } from "../../../../strings.ts";
 
@@ -13,10 +15,57 @@ export const chartReach = 10;
 /** One failure among thousands of successes must still show. */
 const barHeightMin = 2.5;
 const barWidth = 0.8;
+const namedKindsMax = 2;
 
 export type WorkSeries = "served" | "failed" | "waiting";
 
 export const workSeries: readonly WorkSeries[] = ["served", "failed", "waiting"];
+
+const byBar = (counts: readonly number[], stepsPerBar: number): readonly (readonly number[])[] => [
+	...Map.groupBy(counts, (_, step) => Math.floor(step / stepsPerBar)).values(),
+];
+const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
+
+export type ChartedWork = Pick<WorkRow, "label" | "served" | "failed" | Exclude<keyof WorkCounts, "abandonedCount">>;
+
+/** Adds up all kinds of work. @returns null if none has begun */
+export function totalWork(rows: readonly WorkRow[]): ChartedWork | null {
+	const kinds = rows.filter(({ key }) => key === null);
+	if (kinds.length === 0) return null;
+	const total = (count: keyof WorkCounts): number => sum(kinds.map((kind) => kind[count]));
+	const length = Math.max(...kinds.map(({ served }) => served.length));
+	const totals = (series: WorkSeries): readonly number[] =>
+		Array.from({ length }, (_, step) => sum(kinds.flatMap((kind) => kind[series][step] ?? [])));
+	return {
+		label: kinds.length > namedKindsMax ? labels.allKinds : joinWithAnd(kinds.map(({ label }) => label)),
+		served: totals("served"),
+		failed: totals("failed"),
+		servedCount: total("servedCount"),
+		lateCount: total("lateCount"),
+		failedCount: total("failedCount"),
+		waitingCount: total("waitingCount"),
+		overdueCount: total("overdueCount"),
+		voidCount: total("voidCount"),
+	};
+}
+
+/** For the summary, which stacks failed on served work. The heights are shares (0 to 1) of the highest bar. */
+export function stackedBars(
+	row: Pick<WorkRow, "served" | "failed">,
+	stepsPerBar: number,
+): readonly { readonly step: number; readonly served: number; readonly failed: number }[] {
+	const failedCounts = byBar(row.failed, stepsPerBar).map(sum);
+	const bars = byBar(row.served, stepsPerBar).map((counts, bar) => ({
+		served: sum(counts),
+		failed: failedCounts[bar] as number,
+	}));
+	const countMax = Math.max(1, ...bars.map(({ served, failed }) => served + failed));
+	return bars.map(({ served, failed }, bar) => ({
+		step: bar * stepsPerBar,
+		served: served / countMax,
+		failed: failed / countMax,
+	}));
+}
 
 /**
  * All three have one scale.
@@ -26,14 +75,10 @@ export function chartPaths(
 	row: Pick<WorkRow, WorkSeries>,
 	stepsPerBar: number,
 ): { readonly [series in WorkSeries]: string } {
-	const byBar = (counts: readonly number[]): readonly (readonly number[])[] => [
-		...Map.groupBy(counts, (_, step) => Math.floor(step / stepsPerBar)).values(),
-	];
-	const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
-	const served = byBar(row.served).map(sum);
-	const failed = byBar(row.failed).map(sum);
+	const served = byBar(row.served, stepsPerBar).map(sum);
+	const failed = byBar(row.failed, stepsPerBar).map(sum);
 	// A level rather than events, so it is not added up, and is drawn as one outline.
-	const waiting = byBar(row.waiting).map((counts) => counts.at(-1) as number);
+	const waiting = byBar(row.waiting, stepsPerBar).map((counts) => counts.at(-1) as number);
 	const countMax = Math.max(...served, ...failed, ...waiting);
 	const heightOf = (count: number): number =>
 		count === 0 ? 0 : Math.max(barHeightMin, Math.round((100 * chartReach * count) / countMax) / 100);
@@ -52,7 +97,7 @@ export function chartPaths(
 }
 
 /** The counts of a row, and when its work was served and failed. */
-export function describeWork(row: WorkRow, stepUs: number): string {
+export function describeWork(row: ChartedWork, stepUs: number): string {
 	const periodOf = (counts: readonly number[]): string => {
 		const first = counts.findIndex((count) => count > 0);
 		if (first < 0) return "";

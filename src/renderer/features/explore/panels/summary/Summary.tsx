@@ -1,0 +1,104 @@
+/** The short form of the Overview: the work so far, the active faults, what has gone wrong, and what is planned. */
+import { CircleX, History } from "lucide-react";
+import type { ReactElement } from "react";
+import { formatAccountTime } from "../../../../../shared/time-text.ts";
+import { useRun, useRunState } from "../../../../parts/context.ts";
+import { Scroll } from "../../../../parts/Scroll.tsx";
+import { useDerived, useStore } from "../../../../state/store.ts";
+import { strings } from "../../../../strings.ts";
+import { LabLinks } from "../../frame/LabLinks.tsx";
+import { commandDestination } from "../../state/run-commands.ts";
+import { listedUs } from "../../state/run-state.ts";
+import { accountFeedOf } from "../../state/turning-point-feed.ts";
+import { activeFaultsOf, groupFaults } from "../../status/fault-groups.ts";
+import { FaultRows, useCanRepair } from "../overview/FaultCardView.tsx";
+import { PlannedFaults } from "../overview/PlannedFaults.tsx";
+import { Sentence } from "../overview/Sentence.tsx";
+import { useWholeGroups } from "../overview/use-fault-sections.ts";
+import { useCheckSummary } from "../use-check-summary.ts";
+import { WorkSummary } from "./WorkSummary.tsx";
+import "./summary.css";
+
+const labels = strings.overview;
+
+export function Summary(): ReactElement {
+	const { plan } = useRun();
+	return (
+		<div className="run-summary" tabIndex={-1}>
+			<Scroll label={labels.summary.label}>
+				<div className="run-summary-part free-play-buttons">{plan.freePlay === undefined && <LabLinks />}</div>
+				<WorkSummary />
+				<div className="run-summary-part run-summary-faults">
+					<ActiveFaults />
+				</div>
+				<PlannedFaults />
+			</Scroll>
+			<div className="overview-foot">
+				<PastOutages />
+				<FailedChecks />
+			</div>
+		</div>
+	);
+}
+
+function ActiveFaults(): ReactElement | null {
+	const run = useRun();
+	const { plan } = run;
+	const hasSecrets = plan.hiddenFaults !== undefined;
+	const periods = useStore(accountFeedOf(run), ({ health }) => health.faults);
+	const listed = useDerived(
+		run.store,
+		(state) => state.listed?.view,
+		(view) => {
+			if (view === undefined) return [];
+			const all = activeFaultsOf(view, plan);
+			if (!hasSecrets) return all;
+			return groupFaults(all, periods, view.virtualUs).flatMap(({ period, active }) =>
+				period?.owner === "user" ? active : [],
+			);
+		},
+	);
+	const faults = useWholeGroups(listed);
+	const latest = useRunState((state) => periods.findLast(({ atUs }) => atUs <= listedUs(state)));
+	const startsBranch = useRunState((state) => commandDestination(state) === "branch");
+	const canRepair = useCanRepair() && faults.some(({ repair }) => repair !== null);
+	if (faults.length > 0)
+		return (
+			<>
+				<FaultRows faults={faults} />
+				{startsBranch && canRepair && <p className="soft">{labels.faults.startsBranch}</p>}
+			</>
+		);
+	if (latest?.endUs == null || hasSecrets) return null;
+	return <Sentence text={labels.summary.faultOver(formatAccountTime(latest.atUs), latest.text)} />;
+}
+
+/** The status is only about the displayed time. This leads back to a time at which it offers the story. */
+function PastOutages(): ReactElement | null {
+	const run = useRun();
+	const outages = useStore(accountFeedOf(run), ({ health }) => health.outages);
+	const count = useRunState(
+		(state) => outages.filter(({ endUs }) => endUs !== null && endUs <= listedUs(state)).length,
+	);
+	const last = outages[count - 1];
+	if (last?.endUs == null) return null;
+	const period = labels.work.between(formatAccountTime(last.fromUs), formatAccountTime(last.endUs));
+	const atUs = Math.min(last.lastBadUs, last.endUs - 1);
+	return (
+		<button type="button" title={labels.account.goTo} onClick={() => run.seek(atUs)}>
+			<History className="tone-warning" aria-hidden="true" />{" "}
+			<Sentence text={labels.summary.pastOutages(count, period)} />
+		</button>
+	);
+}
+
+function FailedChecks(): ReactElement | null {
+	const { panels } = useRun();
+	const summary = useCheckSummary();
+	if (summary?.status !== "failed") return null;
+	return (
+		<button type="button" onClick={() => panels.setSide("checks")}>
+			<CircleX className="tone-bad" aria-hidden="true" /> <strong className="tone-bad">{summary.text}</strong>
+		</button>
+	);
+}
