@@ -38,9 +38,7 @@ describe("at the limit of live runs", () => {
 		await client.call("runs.watch", { runId: runIds[0] as string });
 		await client.call("runs.watch", { runId: runIds[1] as string });
 		await client.call("runs.unwatch", { runId: runIds[1] as string });
-		const notice = nextPush(client, "notice");
 		await client.call("runs.start", startRequest("ping", { session: "one more", startPaused: true }));
-		expect((await notice).text).toMatch(/^The run of "run 2" was ended to make room.*It is saved\./);
 		const modes = await modesBySession();
 		expect([
 			modes.get("run 0"),

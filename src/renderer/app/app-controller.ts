@@ -309,9 +309,8 @@ export class AppController implements AppHost {
 	}
 
 	/** Ends a run, whether or not a window shows it. */
-	async endRun({ id: runId, session }: RunView): Promise<void> {
-		const ended = await this.attempt(this.client.call("runs.stop", { runId }));
-		if (ended !== undefined && this.state.current?.id !== runId) this.notify("note", strings.run.endedByUser(session));
+	async endRun({ id: runId }: RunView): Promise<void> {
+		await this.attempt(this.client.call("runs.stop", { runId }));
 	}
 
 	// --- host interface for runs and lessons

@@ -143,15 +143,14 @@ test("a notice replaced by a newer one stays available and can be dismissed sepa
 	await moreButton.waitFor({ state: "detached" });
 });
 
-test('the "Run ended" notice disappears when the run continues, and leaving the run screen clears all notices', async () => {
+test("ending a run needs no notice, and leaving the run screen clears all notices", async () => {
 	await openRun({ lab: "front-door" });
-	const endedNotice = driver.page.locator(".notice", { hasText: "Run ended." });
 	await driver.chooseMenuItem("Menu", "End run");
-	await endedNotice.waitFor();
+	await driver.button("Continue").waitFor();
+	expect(await driver.page.locator(".notice").count()).toBe(0);
 	await driver.button("Continue").click();
 	await driver.page.locator(".notice", { hasText: "Ready to continue from" }).waitFor();
 	await driver.page.getByText("Paused", { exact: true }).waitFor();
-	await endedNotice.waitFor({ state: "detached" });
 	await driver.home();
 	await driver.page.locator(".labs-page").waitFor();
 	await driver.page.locator(".notice").first().waitFor({ state: "detached" });

@@ -44,7 +44,6 @@ describe("on the run screen", () => {
 		await openRun({ lab: "front-door", commands: ["0s crash web-3"] });
 		await driver.waitForRowState("web-3", "down");
 		await driver.endRun();
-		await driver.page.getByText(/^Run ended\. It is saved in/).waitFor();
 		expect(await driver.axe()).toEqual([]);
 		await driver.button("Continue").click();
 		await driver.page.getByText("Ready to continue from").waitFor();

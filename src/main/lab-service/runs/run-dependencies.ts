@@ -18,8 +18,6 @@ export interface RunsListener {
 	onPaused(entry: RunEntry, paused: Parameters<LiveRunListener["onPaused"]>[1]): void;
 	onWatchdogHalt(entry: RunEntry, line: string): void;
 	onReplayProgress(progress: Push<"replayProgress">): void;
-	/** The run was stopped to make room for another. */
-	onEvicted(entry: RunEntry): void;
 	/** The run's session file was moved, deleted or replaced externally. */
 	onFileGone(entry: RunEntry): void;
 }

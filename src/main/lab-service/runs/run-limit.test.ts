@@ -11,7 +11,6 @@ function limitFor(entries: Map<string, RunEntry>): RunLimit {
 		isWatched: () => false,
 		end: async () => {},
 		forget: ({ id: runId }) => void entries.delete(runId),
-		onEvicted: () => {},
 	});
 }
 

@@ -17,8 +17,6 @@ export interface RunLimitDependencies {
 	end(entry: RunEntry): Promise<void>;
 	/** Removes a finished run from the registry. */
 	forget(entry: RunEntry): void;
-	/** A run was stopped to make room. */
-	onEvicted(entry: RunEntry): void;
 }
 
 export class RunLimit {
@@ -62,7 +60,6 @@ export class RunLimit {
 			);
 			if (entry === undefined) throw tooManyError("live runs", "End one of them. The start screen lists them.");
 			await this.#dependencies.end(entry);
-			this.#dependencies.onEvicted(entry);
 		}
 	}
 

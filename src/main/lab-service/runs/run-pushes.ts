@@ -31,8 +31,6 @@ export function pushRunChanges(connections: Connections): RunsListener {
 		onPaused: ({ id: runId }, { virtualUs, reason }) =>
 			connections.pushToWatchers(runId, "paused", { runId, virtualUs, reason }),
 		onReplayProgress: (progress) => connections.broadcast("replayProgress", progress),
-		onEvicted: ({ id: runId, session }) =>
-			connections.broadcast("notice", { runId, tone: "warning", text: evictionMessage(session), error: null }),
 		onFileGone: ({ id: runId, session }) => {
 			const error = fileGoneError(session);
 			connections.broadcast("notice", { runId, tone: "fault", text: error.message, error });
@@ -60,8 +58,4 @@ function fileGoneError(session: string): SerialisedError {
 		kept: "The run continues, but it is no longer saved in the session folder.",
 		advice: "Move the file back, or duplicate the session.",
 	};
-}
-
-function evictionMessage(session: string): string {
-	return `The run of "${session}" was ended to make room for another one, because it was paused and hidden. It is saved. To continue it, open the session.`;
 }

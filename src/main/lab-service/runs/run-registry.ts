@@ -14,8 +14,6 @@ export interface RunRegistryDependencies {
 	onRun(view: RunView): void;
 	/** A run was removed from the registry; it can be reopened from its file. */
 	onRemoved(runId: string): void;
-	/** A run was stopped to make room for another. */
-	onEvicted(entry: RunEntry): void;
 }
 
 export class RunRegistry {
@@ -35,7 +33,6 @@ export class RunRegistry {
 			isWatched: dependencies.isWatched,
 			end: async ({ live }) => live?.stop(),
 			forget: ({ id: runId }) => this.forget(runId),
-			onEvicted: dependencies.onEvicted,
 		});
 	}
 

@@ -47,7 +47,6 @@ export class Runs {
 				this.#context.launcher.fileWatches.delete(run);
 				listener.onClosed(run);
 			},
-			onEvicted: (entry) => listener.onEvicted(entry),
 		});
 		const launcher = new RunLauncher(dependencies, this.#registry);
 		this.#context = {

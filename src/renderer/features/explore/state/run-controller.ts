@@ -215,11 +215,11 @@ export class RunController {
 		this.selection.onRun();
 	}
 
-	/** Notifies the user when the run ends, unless it ends to make way for another branch. */
-	#notifyIfEnded({ mode, finished, session }: RunView): void {
+	/** Notifies the user when the run finishes, unless it ends to make way for another branch. */
+	#notifyIfEnded({ mode, finished }: RunView): void {
 		const { run, busy } = this.state;
 		if (run.mode === mode || mode !== "ended" || (busy !== null && busy !== "reading")) return;
-		this.#host.notify("note", finished ? strings.run.ended : strings.run.endedByUser(session), { runId: this.id });
+		if (finished) this.#host.notify("note", strings.run.ended, { runId: this.id });
 	}
 
 	/** Reports that the "run until" condition was met, which can happen too fast to see. */

@@ -10,8 +10,6 @@ import { formatAccountTime, formatShortDuration } from "../../../../shared/time-
 export const labStrings = {
 	run: {
 		ended: "Run finished. Step back, or create a branch.",
-		endedByUser: (session: string) =>
-			`Run ended. It is saved in “${session}”. Step back, create a branch, or continue the run.`,
 		rejected: (line: string, reason: string) => `“${line}” had no effect: ${reason}.`,
 		planned: (line: string, atUs: number) => `Planned for ${formatAccountTime(atUs)}: “${line}”.`,
 		withdrawn: (line: string) => `No longer planned: “${line}”.`,
