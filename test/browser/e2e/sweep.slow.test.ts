@@ -7,7 +7,6 @@ import { describeLab } from "../../../src/shared/lab/compile.ts";
 import { withNode } from "../../programs/program-run.ts";
 import { findClipped } from "../../support/clipping.ts";
 import { labText } from "../../support/lab-run.ts";
-import { eventually } from "./window-driver.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
 const fixture = setUpWindow();

@@ -256,7 +256,7 @@ export class WindowDriver {
 	/** Ends the run with its keyboard shortcut. */
 	async endRun(): Promise<void> {
 		await this.keyboard.press("Q");
-		await this.page.getByText("Ended early", { exact: true }).waitFor();
+		await this.page.locator(".run-mode").getByText(/^(Ended early|Stopped)$/).waitFor();
 	}
 
 	/** The latest live session in the session list. */
