@@ -70,9 +70,16 @@ export function MenuLine(): ReactElement {
 	return <Dropdown.Separator className="menu-line" />;
 }
 
-interface MenuItemProps {
+interface RowProps {
 	readonly label: string;
 	readonly icon?: ReactNode;
+	/** At the end of the row. */
+	readonly detail?: string | undefined;
+	/** The pointer focuses a row too. */
+	readonly onFocus?: () => void;
+}
+
+interface MenuItemProps extends RowProps {
 	/** The key that does the same. */
 	readonly shortcut?: string | undefined;
 	/** Makes the item one of several alternatives. */
@@ -85,12 +92,13 @@ interface MenuItemProps {
 }
 
 export function MenuItem(props: MenuItemProps): ReactElement {
-	const { label, icon, shortcut, isChosen, isOn, disabledReason, onSelect } = props;
+	const { label, icon, detail, onFocus, shortcut, isChosen, isOn, disabledReason, onSelect } = props;
 	const isChecked = isChosen ?? isOn;
 	const checkRole = isChosen === undefined ? "menuitemcheckbox" : "menuitemradio";
 	return (
 		<Dropdown.Item
 			className="menu-item"
+			onFocus={onFocus}
 			role={isChecked === undefined ? "menuitem" : checkRole}
 			aria-checked={isChecked}
 			aria-disabled={disabledReason !== undefined}
@@ -102,6 +110,7 @@ export function MenuItem(props: MenuItemProps): ReactElement {
 				{label}
 				{disabledReason !== undefined && <small className="menu-why">{disabledReason}</small>}
 			</span>
+			{detail !== undefined && <span className="menu-more">{detail}</span>}
 			{isChecked === true && <Check className="menu-more" aria-hidden="true" />}
 			{shortcut !== undefined && disabledReason === undefined && (
 				<span className="menu-more" aria-hidden="true">
@@ -112,18 +121,17 @@ export function MenuItem(props: MenuItemProps): ReactElement {
 	);
 }
 
-interface SubmenuProps {
-	readonly label: string;
-	readonly icon?: ReactNode;
+interface SubmenuProps extends RowProps {
 	readonly children: ReactNode;
 }
 
-export function Submenu({ label, icon, children }: SubmenuProps): ReactElement {
+export function Submenu({ label, icon, detail, onFocus, children }: SubmenuProps): ReactElement {
 	return (
 		<Dropdown.Sub>
-			<Dropdown.SubTrigger className="menu-item">
+			<Dropdown.SubTrigger className="menu-item" onFocus={onFocus}>
 				{icon}
 				{label}
+				{detail !== undefined && <span className="menu-more">{detail}</span>}
 				<ChevronRight className="menu-more" aria-hidden="true" />
 			</Dropdown.SubTrigger>
 			<Dropdown.Portal>

@@ -156,7 +156,10 @@ test("Show why goes to the story and steps through it, and its Repair acts on th
 		.getByRole("button", { name: /^Repair/ })
 		.first()
 		.click();
-	await page.locator(".notice", { hasText: /restart/i }).waitFor();
+	await page
+		.getByRole("log")
+		.filter({ hasText: /restart/i })
+		.waitFor();
 	await driver.clock.filter({ hasText: "00:08.000" }).waitFor();
 	await page.locator(".branch-menu", { hasText: "main branch" }).waitFor();
 });

@@ -4,54 +4,39 @@
  */
 
 import * as Menu from "@radix-ui/react-dropdown-menu";
-import { Fragment, type ReactElement } from "react";
+import { Fragment, type ReactElement, useRef } from "react";
 import { createPortal } from "react-dom";
 import type { AppController } from "../../../app/app-controller.ts";
 import { returnFocus } from "../../../parts/focus.ts";
 import { MenuItem, MenuLine, Submenu } from "../../../parts/Menu.tsx";
 import { useStore } from "../../../state/store.ts";
 import { sentence } from "../../../strings/words.ts";
-import { strings } from "../../../strings.ts";
 import type { RunController } from "../state/run-controller.ts";
 import type { Point } from "../state/run-state.ts";
+import { type DrawnTarget, isSelectable } from "../state/tool.ts";
 import { ActionGlyph } from "./ActionGlyph.tsx";
-import type { Action } from "./actions.ts";
+import { type Action, clusterStateOf } from "./actions.ts";
 import { commandOrOffer } from "./free-play-actions.ts";
-import { groupActions, linkActions, messageActions, nodeActions, wallActions } from "./menus.ts";
-import { type ActionTarget, type GroupTarget, targetName } from "./targets.ts";
+import { menuOf } from "./target-menus.ts";
+import { targetName } from "./targets.ts";
 
 /** The target of an open menu and the menu's screen position. */
 export interface MenuAnchor {
-	readonly target: ActionTarget;
+	readonly target: DrawnTarget;
 	readonly x: number;
 	readonly y: number;
 	/** Replaces the target's own menu. */
 	readonly actions?: readonly Action[];
+	/** Replaces `performAction`. */
+	onChoose?(action: Action): void;
 }
 
-export function regionTarget({ plan }: RunController, region: number): GroupTarget {
-	const nodes = plan.nodes.flatMap((node, index) => (node.region === region ? [index] : []));
-	return { kind: "group", name: strings.groups.region(plan.regions[region] ?? ""), nodes };
-}
-
-export function availableActions(run: RunController, target: ActionTarget): readonly Action[] {
-	const { shown, picked } = run.state;
-	switch (target.kind) {
-		case "node":
-			return nodeActions(run.plan, target.node, shown?.view.nodes[target.node], picked.has(target.node));
-		case "link":
-			return linkActions(run.plan, target.link, shown?.view.links[target.link]);
-		case "message":
-			return messageActions(run.plan, target.flight);
-		case "group":
-			return groupActions(run.plan, target.nodes, shown?.view.nodes ?? {});
-		case "wall":
-			return wallActions(run.plan);
-	}
+export function availableActions(run: RunController, target: DrawnTarget): readonly Action[] {
+	return menuOf(target, clusterStateOf(run.state));
 }
 
 /** Search query for the target's events. */
-function searchQueryFor(run: RunController, target: ActionTarget): string {
+function searchQueryFor(run: RunController, target: DrawnTarget): string {
 	if (target.kind !== "message") return `node=${targetName(run, target)} `;
 	const message = `${run.plan.nodes[target.flight.from]?.name}#${target.flight.sequence}`;
 	return `${message} text~/${message}\\b/`;
@@ -61,7 +46,7 @@ function searchQueryFor(run: RunController, target: ActionTarget): string {
 export async function performAction(
 	app: AppController,
 	run: RunController,
-	target: ActionTarget,
+	target: DrawnTarget,
 	action: Action,
 	at?: Point,
 ): Promise<void> {
@@ -69,13 +54,15 @@ export async function performAction(
 		app.showRejection(sentence(action.disabledReason), at);
 		return;
 	}
-	if (action.line !== undefined) {
-		await commandOrOffer(app, run, action.line, at);
+	const lines = action.lines ?? action.line;
+	if (lines !== undefined) {
+		await commandOrOffer(app, run, lines, at);
 		return;
 	}
 	switch (action.id) {
 		case "inspect":
-			if (target.kind !== "group" && target.kind !== "wall") run.selection.inspect(target);
+			if (action.link !== undefined) run.selection.inspect({ kind: "link", link: action.link });
+			else if (isSelectable(target)) run.selection.inspect(target);
 			return;
 		case "trace":
 			run.panels.setSearch(searchQueryFor(run, target));
@@ -85,7 +72,7 @@ export async function performAction(
 			if (target.kind === "node") run.selection.togglePicked(target.node);
 			return;
 		case "pickAll":
-			if (target.kind === "group") run.selection.pick(target.nodes);
+			if (target.kind === "group") run.selection.pick(target.group.nodes);
 			return;
 		default:
 			app.openDialog({ kind: "palette", line: action.commandPrefix ?? "" });
@@ -103,8 +90,15 @@ interface ActionMenuProps {
 export function ActionMenu({ app, run, menu, onClose }: ActionMenuProps): ReactElement {
 	// Re-render while open: a state change can enable or disable actions.
 	useStore(run.store, (state) => (menu === null ? null : state.listed));
+	const hasAimed = useRef(false);
+	const aimAtLink = (link: number | undefined): void => {
+		if (link === undefined && !hasAimed.current) return;
+		hasAimed.current = link !== undefined;
+		run.selection.tools.set({ aim: link === undefined ? null : { kind: "link", link } });
+	};
 	const restoreFocus = (event: Event): void => {
 		event.preventDefault();
+		aimAtLink(undefined);
 		// If the action opened a dialog, the dialog keeps the focus.
 		if (app.state.dialog === null) returnFocus();
 	};
@@ -132,7 +126,8 @@ export function ActionMenu({ app, run, menu, onClose }: ActionMenuProps): ReactE
 						<Menu.Label className="menu-label label">{targetName(run, menu.target)}</Menu.Label>
 						<ActionItems
 							actions={menu.actions ?? availableActions(run, menu.target)}
-							onChoose={(action) => void performAction(app, run, menu.target, action, menu)}
+							onChoose={menu.onChoose ?? ((action) => void performAction(app, run, menu.target, action, menu))}
+							onPoint={aimAtLink}
 						/>
 					</Menu.Content>
 				</Menu.Portal>
@@ -144,25 +139,38 @@ export function ActionMenu({ app, run, menu, onClose }: ActionMenuProps): ReactE
 interface ActionItemsProps {
 	readonly actions: readonly Action[];
 	readonly onChoose: (action: Action) => void;
+	/** An item has the pointer or the focus. */
+	readonly onPoint: (link: number | undefined) => void;
 }
 
-function ActionItems({ actions, onChoose }: ActionItemsProps): ReactElement {
+function ActionItems({ actions, onChoose, onPoint }: ActionItemsProps): ReactElement {
 	return (
 		<>
 			{actions.map((action, index) => (
-				<Fragment key={action.id}>
+				<Fragment key={action.link ?? action.id}>
 					{action.hasSeparator && index > 0 && <MenuLine />}
 					{action.items === undefined ? (
 						<MenuItem
 							label={action.label}
 							icon={<ActionGlyph icon={action.icon} />}
 							shortcut={action.key}
+							detail={action.detail}
+							onFocus={() => onPoint(action.link)}
 							disabledReason={action.disabledReason}
 							onSelect={() => onChoose(action)}
 						/>
 					) : (
-						<Submenu label={action.label} icon={<ActionGlyph icon={action.icon} />}>
-							<ActionItems actions={action.items} onChoose={onChoose} />
+						<Submenu
+							label={action.label}
+							detail={action.detail}
+							onFocus={() => onPoint(action.link)}
+							icon={<ActionGlyph icon={action.icon} />}
+						>
+							<ActionItems
+								actions={action.items}
+								onChoose={onChoose}
+								onPoint={(link) => onPoint(link ?? action.link)}
+							/>
 						</Submenu>
 					)}
 				</Fragment>

@@ -5,7 +5,7 @@ import { commandVerbs, parseCommand } from "../../../../shared/command/command-g
 import { linkProperties } from "../../../../shared/command/link-properties.ts";
 import { noNodeFaults } from "../../../../shared/events/node-faults.ts";
 import type { LinkView, NodeView } from "../../../../shared/events/snapshot.ts";
-import { type Action, flattenActions, partitionCommand } from "./actions.ts";
+import { type Action, cutOffCommand, flattenActions, unknownView } from "./actions.ts";
 import { groupActions, linkActions, messageActions, nodeActions } from "./menus.ts";
 
 const emptyNode = { services: [] };
@@ -141,10 +141,10 @@ test("a lost message offers no commands", () => {
 	).toEqual([]);
 });
 
-test("a partition separates the selected nodes, unless all or none are selected", () => {
-	expect(partitionCommand(plan, new Set([2, 0]))).toBe("partition {a c} {b}");
-	expect(partitionCommand(plan, new Set())).toBeUndefined();
-	expect(partitionCommand(plan, new Set([0, 1, 2]))).toBeUndefined();
+test("a partition separates the selected nodes, unless all are selected", () => {
+	const state = { plan, view: unknownView, picked: new Set<number>() };
+	expect(cutOffCommand([2, 0], state)).toEqual({ line: "partition {a c} {b}" });
+	expect(cutOffCommand([0, 1, 2], state)).toEqual({ disabledReason: "Leave at least one node on the other side" });
 	expect(groupActions(plan, [0, 1, 2], {}).map(({ id }) => id)).not.toContain("partition");
 });
 

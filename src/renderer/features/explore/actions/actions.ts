@@ -4,9 +4,12 @@
  */
 import type { CommandKind } from "../../../../shared/command/command.ts";
 import { formatCommand } from "../../../../shared/command/command-grammar.ts";
-import { separateFromRest } from "../../../../shared/command/descriptors/partition.ts";
+import type { FaultState } from "../../../../shared/overview/active-faults.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
+import { strings } from "../../../strings.ts";
+import type { RunState } from "../state/run-state.ts";
 import type { ActionIcon } from "../state/tool.ts";
+import { cutOff } from "./partition-sides.ts";
 
 export interface Action {
 	readonly id: string;
@@ -16,6 +19,12 @@ export interface Action {
 	readonly key?: string;
 	/** The command line to send; unset for the other kinds of action. */
 	readonly line?: string;
+	/** Instead of `line`: commands that one Undo takes back. */
+	readonly lines?: readonly string[];
+	/** In a list of links: the one that this item acts on, and highlights in the drawing. */
+	readonly link?: number;
+	/** At the end of the row, such as a latency. */
+	readonly detail?: string;
 	/** The kind of command that the action sends or begins; unset for the window's own actions and submenus. */
 	readonly commandKind?: CommandKind;
 	/** Why the action is not possible in the current state; unset if it is. */
@@ -33,8 +42,31 @@ export function flattenActions(actions: readonly Action[]): readonly Action[] {
 	return actions.flatMap((action) => (action.items === undefined ? [action] : action.items));
 }
 
-/** The command that partitions the selected nodes from the rest; undefined if either side is empty. */
-export function partitionCommand(plan: Plan, selectedNodes: ReadonlySet<number>): string | undefined {
-	const groups = separateFromRest(plan, selectedNodes);
-	return groups === null ? undefined : formatCommand({ kind: "partition", ...groups }, plan);
+/** Draws a separator before the first action. */
+export function separated(...actions: readonly Action[]): readonly Action[] {
+	return actions.map((action, index) => (index === 0 ? { ...action, hasSeparator: true } : action));
+}
+
+/** The cluster at the displayed time. */
+export interface ClusterState {
+	readonly plan: Plan;
+	readonly view: FaultState;
+	readonly picked: ReadonlySet<number>;
+}
+
+/** Until the first snapshot arrives. */
+export const unknownView: FaultState = { nodes: [], links: [], partition: null };
+
+export function clusterStateOf({ plan, shown, picked }: RunState): ClusterState {
+	return { plan, view: shown?.view ?? unknownView, picked };
+}
+
+/** The partition that separates these nodes from the rest, and keeps apart what is apart now. @param nodes not empty */
+export function cutOffCommand(
+	nodes: readonly number[],
+	{ plan, view }: ClusterState,
+): { readonly line: string } | { readonly disabledReason: string } {
+	const groups = cutOff(nodes, view.partition ?? [], plan.nodes.length);
+	if (typeof groups === "string") return { disabledReason: strings.faultTools.refusals.cutOff[groups] };
+	return { line: formatCommand({ kind: "partition", groups }, plan) };
 }

@@ -39,9 +39,14 @@ export function rejectAtEnd(app: AppController, run: RunController, at: Point): 
 }
 
 /** Sends the command of a menu or a key. At the end of a scenario it goes into a branch, where little may happen. */
-export async function commandOrOffer(app: AppController, run: RunController, line: string, at?: Point): Promise<void> {
+export async function commandOrOffer(
+	app: AppController,
+	run: RunController,
+	lines: string | readonly string[],
+	at?: Point,
+): Promise<void> {
 	const isBeyondEnd = isAtEnd(run.state) && canPlayFreely(run) && run.plan.freePlay === undefined;
-	if (!(await run.command(line, at)) || !isBeyondEnd) return;
+	if (!(await run.command(lines, at)) || !isBeyondEnd) return;
 	const details = { advice: labels.beyondEndAdvice, action: freePlayButton(app), runId: app.state.current?.id };
 	app.notify("note", labels.beyondEnd, details);
 }

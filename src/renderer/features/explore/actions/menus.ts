@@ -17,11 +17,11 @@ import type { Plan } from "../../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
 import type { FlightView } from "../../../state/contract-types.ts";
 import { strings } from "../../../strings.ts";
-import type { Action } from "./actions.ts";
+import { type Action, separated } from "./actions.ts";
 import { type NodeStates, statusDisabledReason } from "./disabled-reason.ts";
 
 const labels = strings.actions;
-const inspectAction: Action = { id: "inspect", label: labels.inspect, icon: "inspect", key: "Enter" };
+export const inspectAction: Action = { id: "inspect", label: labels.inspect, icon: "inspect", key: "Enter" };
 const moreAction: Action = { id: "more", label: labels.more, icon: "command", key: "/" };
 
 function toAction(kind: CommandKind, item: MenuItem<object>, plan: Plan): Action {
@@ -51,11 +51,6 @@ function sectionsOf<Place extends keyof MenuContexts>(
 		sections
 			.flatMap((name) => commandKinds.filter((kind) => descriptors[kind].menu?.section === name))
 			.flatMap(actionsOf);
-}
-
-/** Draws a separator before the first action. */
-function separated(...actions: readonly Action[]): readonly Action[] {
-	return actions.map((action, index) => (index === 0 ? { ...action, hasSeparator: true } : action));
 }
 
 const clockMenu = (items: readonly Action[]): Action => ({

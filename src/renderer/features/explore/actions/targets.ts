@@ -1,20 +1,27 @@
 /** The things that have actions, and their names. Pure. */
+
+import { outlineLab } from "../../../../application/drawing/lab-outline.ts";
+import { captionsByName } from "../../../../os/profiles.ts";
 import { messageLabel } from "../../../../shared/events/program-messages.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
+import type { NodeGroup } from "../../../../shared/view/outline.ts";
 import { strings } from "../../../strings.ts";
 import { isSameFlight } from "../state/run-state.ts";
 import type { DrawnTarget } from "../state/tool.ts";
 
-export interface GroupTarget {
-	readonly kind: "group";
-	readonly name: string;
-	readonly nodes: readonly number[];
+export type NodesTarget = Extract<DrawnTarget, { readonly kind: "node" | "group" }>;
+
+export const groupsOf = (plan: Plan): readonly NodeGroup[] => outlineLab(plan, captionsByName).groups;
+
+export const nodesOf = (target: NodesTarget): readonly number[] =>
+	target.kind === "node" ? [target.node] : target.group.nodes;
+
+export function nameInSentence(run: { readonly plan: Plan }, target: DrawnTarget): string {
+	return target.kind === "group" ? target.group.name : targetName(run, target);
 }
 
-export type ActionTarget = DrawnTarget | GroupTarget;
-
-export function targetName({ plan }: { readonly plan: Plan }, target: ActionTarget): string {
+export function targetName({ plan }: { readonly plan: Plan }, target: DrawnTarget): string {
 	switch (target.kind) {
 		case "node":
 			return plan.nodes[target.node]?.name ?? "";
@@ -33,6 +40,8 @@ export function targetName({ plan }: { readonly plan: Plan }, target: ActionTarg
 			);
 		}
 		case "group":
+			return target.group.title;
+		case "links":
 			return target.name;
 		case "wall":
 			return strings.topology.partition;
@@ -47,6 +56,10 @@ export function isSameTarget(a: DrawnTarget, b: DrawnTarget | null): boolean {
 			return b?.kind === "link" && a.link === b.link;
 		case "message":
 			return b?.kind === "message" && isSameFlight(a.flight, b.flight);
+		case "group":
+			return b?.kind === "group" && a.group.id === b.group.id;
+		case "links":
+			return b?.kind === "links" && a.name === b.name && a.links.join() === b.links.join();
 		case "wall":
 			return b?.kind === "wall";
 	}

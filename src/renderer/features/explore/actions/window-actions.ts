@@ -20,7 +20,7 @@ import type { RunController } from "../state/run-controller.ts";
 import { nextTimeBase, type Point, type SidePanelTab, type StageView } from "../state/run-state.ts";
 import { selectTool } from "../state/tool.ts";
 import { availableActions } from "./ActionMenu.tsx";
-import { flattenActions, partitionCommand } from "./actions.ts";
+import { clusterStateOf, cutOffCommand, flattenActions } from "./actions.ts";
 import { commandOrOffer } from "./free-play-actions.ts";
 
 type RunHandler = (run: RunController, app: AppController) => void;
@@ -89,11 +89,13 @@ const selectMessage =
 			document.querySelector<HTMLElement>(".topology-graph")?.focus({ preventScroll: true });
 	};
 
-function partitionSelectedNodes(run: RunController): void {
-	const line = partitionCommand(run.plan, run.state.picked);
-	if (line === undefined) return;
-	void run.command(line);
-	run.selection.pick([]);
+function partitionSelectedNodes(run: RunController, app: AppController): void {
+	if (run.state.picked.size === 0) return;
+	const command = cutOffCommand([...run.state.picked], clusterStateOf(run.state));
+	if ("line" in command) {
+		void run.command(command.line);
+		run.selection.pick([]);
+	} else app.showRejection(sentence(command.disabledReason));
 }
 
 type RunActionId = Extract<(typeof windowActions)[number], { readonly needsRun: true }>["id"];

@@ -10,10 +10,11 @@ import { QuorateError } from "../../../../shared/errors.ts";
 import type { ScheduledCommand } from "../../../../shared/plan/plan.ts";
 import { runsProcess } from "../../../../shared/projection/program-nodes.ts";
 import type { RunView } from "../../../state/contract-types.ts";
-import type { Store } from "../../../state/store.ts";
+import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import type { BusyIndicator } from "./busy-indicator.ts";
-import { DeferredCommands } from "./deferred-commands.ts";
+import { clickGroups } from "./click-groups.ts";
+import { DeferredCommands, type Lines } from "./deferred-commands.ts";
 import { attemptToContinue } from "./outdated-session.ts";
 import type { RunHost } from "./run-host.ts";
 import { type Point, type RunOperation, type RunState, shownUs, type UndoneStep } from "./run-state.ts";
@@ -23,6 +24,8 @@ export interface CommandResult {
 	readonly isAccepted: boolean;
 	/** Why an accepted command had no effect; empty if it had one. */
 	readonly rejection: string;
+	/** What took effect, unless a notice about a branch or a plan has said so. */
+	readonly confirmation?: string;
 }
 
 export interface RunCommandsDependencies {
@@ -60,13 +63,15 @@ export type SentCommand = Promise<CallReply<"runs.command"> | undefined>;
 export class RunCommands {
 	/** Set while a second run gets the same commands. Resolves when that has this one too. */
 	onSend: ((sent: SentCommand, isPlanned: boolean) => Promise<void>) | null = null;
+	/** What the latest click did, for screen readers. Other users see it in the drawing. */
+	readonly announcement = new Store({ text: "", count: 0 });
 	readonly #dependencies: RunCommandsDependencies;
 	readonly #deferred: DeferredCommands;
 	#isClosed = false;
 
 	constructor(dependencies: RunCommandsDependencies) {
 		this.#dependencies = dependencies;
-		this.#deferred = new DeferredCommands(dependencies.store, (line, atUs) => void this.#sendDeferred(line, atUs));
+		this.#deferred = new DeferredCommands(dependencies.store, (lines, atUs) => void this.#sendDeferred(lines, atUs));
 	}
 
 	/** The run goes on without the window, so it gets the commands that still wait for their time. */
@@ -83,81 +88,114 @@ export class RunCommands {
 		return this.#state.run.id;
 	}
 
-	#worded(line: string): string {
-		return abridgedCommand(line, this.#state.plan);
+	#worded([first = "", ...others]: Lines): string {
+		const worded = abridgedCommand(first, this.#state.plan);
+		return others.length === 0 ? worded : strings.faultTools.andMore(worded, others.length);
+	}
+
+	/** Applies a typed command, and confirms in a notice how it was understood. */
+	async submit(line: string): Promise<CommandResult> {
+		const result = await this.#enqueue([line]);
+		const { host, shown } = this.#dependencies;
+		if (result.confirmation) host.notify("note", result.confirmation, { runId: (shown() ?? this).#id });
+		return result;
 	}
 
 	/**
-	 * Applies a command at the displayed time, or at the time that the run is on its way to; see `commandDestination`.
+	 * Applies the commands of one click, which one Undo takes back. Shows a rejection to the user.
+	 * @param at screen position for the rejection
 	 */
-	async submit(line: string): Promise<CommandResult> {
-		const { host, inTurn, closeStory } = this.#dependencies;
-		closeStory();
-		if (host.repeatWith !== undefined)
-			return { isAccepted: true, rejection: await host.repeatWith({ atUs: Math.round(shownUs(this.#state)), line }) };
-		// While the run is being replaced, the user cannot see that the first click has worked.
-		const doubleClickKey = commandDestination(this.#state) === "present" ? undefined : line;
-		return (await inTurn((commands) => commands.#submit(line), doubleClickKey)) ?? notAccepted;
+	async command(lines: string | Lines, at?: Point): Promise<boolean> {
+		const { isAccepted, rejection, confirmation } = await this.#enqueue([lines].flat());
+		const { host, shown } = this.#dependencies;
+		if (rejection !== "") host.showRejection(rejection, at);
+		const { announcement } = shown() ?? this;
+		if (confirmation) announcement.set({ text: confirmation, count: announcement.get().count + 1 });
+		return isAccepted && rejection === "";
 	}
 
-	async #submit(line: string): Promise<CommandResult> {
+	/** The lab's faults from the displayed time on do not happen. The drawing cannot show that, so a notice does. */
+	async skipPlanned(): Promise<boolean> {
+		const { isAccepted, rejection } = await this.submit(skipFaultsLine);
+		if (rejection !== "") this.#dependencies.host.showRejection(rejection);
+		return isAccepted && rejection === "";
+	}
+
+	/** Applies commands at the displayed time, or at the time that the run is on its way to; see `commandDestination`. */
+	async #enqueue(lines: Lines): Promise<CommandResult> {
+		const { host, inTurn, closeStory } = this.#dependencies;
+		closeStory();
+		if (host.repeatWith !== undefined) {
+			const atUs = Math.round(shownUs(this.#state));
+			return { isAccepted: true, rejection: await host.repeatWith(lines.map((line) => ({ atUs, line }))) };
+		}
+		// While the run is being replaced, the user cannot see that the first click has worked.
+		const doubleClickKey = commandDestination(this.#state) === "present" ? undefined : lines.join("\n");
+		return (await inTurn((commands) => commands.#submit(lines), doubleClickKey)) ?? notAccepted;
+	}
+
+	async #submit(lines: Lines): Promise<CommandResult> {
 		const destination = commandDestination(this.#state);
-		if (destination === "present") return this.#defer(line) ?? this.#send(line);
+		if (destination === "present") return this.#defer(lines) ?? this.#sendNow(lines);
 		const handover = await this.#handOver(destination === "branch" ? "forking" : "repeating", () =>
-			destination === "branch" ? this.#branchWith(line) : this.#continueOrBranch(line),
+			destination === "branch" ? this.#branchWith(lines) : this.#continueOrBranch(lines),
 		);
 		if (handover === undefined) return notAccepted;
 		const { commands, rejection = "" } = handover;
 		const isContinued = commands.#state.run.branch === this.#state.run.branch;
-		return isContinued ? commands.#send(line) : { isAccepted: true, rejection };
+		return isContinued ? commands.#sendNow(lines) : { isAccepted: true, rejection };
 	}
 
-	#defer(line: string): CommandResult | null {
-		const atUs = this.#deferred.defer(line);
+	#defer(lines: Lines): CommandResult | null {
+		const atUs = this.#deferred.defer(lines);
 		if (atUs === null) return null;
-		this.#dependencies.host.notify("note", labels.planned(this.#worded(line), atUs), { runId: this.#id });
+		this.#dependencies.host.notify("note", labels.planned(this.#worded(lines), atUs), { runId: this.#id });
 		return { isAccepted: true, rejection: "" };
 	}
 
-	async #sendDeferred(line: string, atUs: number | null): Promise<void> {
-		const { rejection } = await this.#send(line, atUs);
+	/** Sends all lines at once, so that those of the next deferred click cannot come between them. */
+	async #sendDeferred(lines: Lines, atUs: number | null): Promise<void> {
+		const { rejection } = await this.#conclude(await Promise.all(lines.map((line) => this.#send(line, atUs))));
 		if (rejection !== "") this.#dependencies.host.showRejection(rejection);
 	}
 
+	/** One after another, because a playing run gives each its own time, which a second run must not pass. */
+	async #sendNow(lines: Lines): Promise<CommandResult> {
+		const replies: Awaited<SentCommand>[] = [];
+		for (const line of lines) replies.push(await this.#send(line, null));
+		return this.#conclude(replies);
+	}
+
 	/** @param atUs a time ahead; null for the present */
-	async #send(line: string, atUs: number | null = null): Promise<CommandResult> {
-		const { host, store } = this.#dependencies;
-		const runId = this.#id;
-		const sent = host.attempt(host.client.call("runs.command", { runId, line, atUs }));
+	async #send(line: string, atUs: number | null): SentCommand {
+		const { host } = this.#dependencies;
+		const sent = host.attempt(host.client.call("runs.command", { runId: this.#id, line, atUs }));
 		const [reply] = await Promise.all([sent, this.onSend?.(sent, atUs !== null)]);
-		if (reply === undefined) return notAccepted;
-		if (reply.refusal !== "")
-			return { isAccepted: true, rejection: labels.rejected(this.#worded(reply.line), reply.refusal) };
-		store.set({ undone: [] });
-		// A planned command has been announced.
-		if (atUs === null) host.notify("note", commandNotice(reply.line, this.#state.plan), { runId });
-		return { isAccepted: true, rejection: "" };
+		return reply;
 	}
 
-	/** Like `submit`, but shows a rejection to the user. @param at screen position for the rejection */
-	async command(line: string, at?: Point): Promise<boolean> {
-		const { isAccepted, rejection } = await this.submit(line);
-		if (rejection !== "") this.#dependencies.host.showRejection(rejection, at);
-		return isAccepted && rejection === "";
-	}
-
-	/** The lab's faults from the displayed time on do not happen. */
-	skipPlanned(): Promise<boolean> {
-		return this.command(skipFaultsLine);
+	async #conclude(replies: readonly Awaited<SentCommand>[]): Promise<CommandResult> {
+		const { host, store } = this.#dependencies;
+		const accepted = replies.filter((reply) => reply !== undefined);
+		const click = accepted.filter(({ refusal }) => refusal === "");
+		const refused = accepted.find(({ refusal }) => refusal !== "");
+		if (click.length > 0) store.set({ undone: [] });
+		const logged = click.length > 1 ? await host.attempt(this.#readUserCommands()) : undefined;
+		if (logged !== undefined) clickGroups.add(this.#state.run, { click, logged });
+		return {
+			isAccepted: accepted.length === replies.length,
+			rejection: refused === undefined ? "" : labels.rejected(this.#worded([refused.line]), refused.refusal),
+			confirmation: click.map(({ line }) => commandNotice(line, this.#state.plan)).join("; "),
+		};
 	}
 
 	/** Starts a new branch, by default at the displayed time. The current branch is kept. */
 	async fork(atUs?: number): Promise<void> {
-		const start = (commands: RunCommands): Promise<Successor> => commands.#branchWith(null, atUs);
+		const start = (commands: RunCommands): Promise<Successor> => commands.#branchWith([], atUs);
 		await this.#dependencies.inTurn((commands) => commands.#handOver("forking", () => start(commands)), "fork");
 	}
 
-	/** Undoes the last user command by branching before it and repeating the other commands of the same time. */
+	/** Undoes the last click or typed command by branching before it and repeating the other commands of the same time. */
 	async undo(): Promise<void> {
 		await this.#dependencies.inTurn((commands) => commands.#undo());
 	}
@@ -201,31 +239,41 @@ export class RunCommands {
 	}
 
 	/** A branch begins before the commands of its time. The user sees their effects, so it repeats them. */
-	async #branchWith(line: string | null, chosenUs = this.#state.cursorUs): Promise<Successor> {
+	async #branchWith(added: Lines, chosenUs = this.#state.cursorUs): Promise<Successor> {
 		const logged = await this.#readUserCommands();
 		// The latest status of a playing run can be older than its latest command.
 		const presentUs = Math.max(this.#state.run.virtualUs, logged.at(-1)?.atUs ?? 0);
 		const atUs = Math.min(Math.round(chosenUs ?? presentUs), presentUs);
-		const lines = linesAt(logged, atUs);
-		if (line === null) return this.#branch(atUs, lines, labels.forked);
-		return this.#branch(atUs, [...lines, line], labels.forkedWith(this.#worded(line)));
+		const kept = logged.filter((command) => command.atUs <= atUs);
+		const message = added.length === 0 ? labels.forked : labels.forkedWith(this.#worded(added));
+		return { ...(await this.#branch(atUs, kept, added)), message };
 	}
 
-	async #branch(atUs: number, commands: readonly string[], message: string): Promise<Successor> {
-		const { speed } = this.#state;
+	/** @param kept the user's commands that the new branch has too */
+	async #branch(
+		atUs: number,
+		kept: readonly ScheduledCommand[],
+		added: Lines = [],
+	): Promise<Omit<Successor, "message">> {
+		const { host } = this.#dependencies;
+		const { speed, run: parent } = this.#state;
+		const commands = [...linesAt(kept, atUs), ...added];
 		const request = { runId: this.#id, atUs, commands, untilUs: null, separate: false, speed, startPaused: true };
-		const { run, refusals } = await this.#dependencies.host.client.call("runs.fork", request);
+		const { run, refusals } = await host.client.call("runs.fork", request);
+		clickGroups.inherit({ parent, child: run }, kept);
+		const logged = added.length > 1 ? await host.attempt(this.#readUserCommands(run.id)) : undefined;
+		if (logged !== undefined) clickGroups.add(run, { click: logged.slice(kept.length), logged });
 		const refusal = refusals.at(-1);
-		const rejection = refusal === undefined ? "" : labels.rejected(this.#worded(commands.at(-1) ?? ""), refusal);
-		return { run, message, rejection };
+		const refused = added.length > 0 ? added : commands.slice(-1);
+		return { run, rejection: refusal === undefined ? "" : labels.rejected(this.#worded(refused), refusal) };
 	}
 
-	async #continueOrBranch(line: string): Promise<Successor> {
+	async #continueOrBranch(lines: Lines): Promise<Successor> {
 		try {
 			return await this.#continue(this.#state.run);
 		} catch (error) {
 			// Another branch is being recorded. Only branching takes the file over from it.
-			if (error instanceof QuorateError && error.code === "session-locked") return this.#branchWith(line);
+			if (error instanceof QuorateError && error.code === "session-locked") return this.#branchWith(lines);
 			throw error;
 		}
 	}
@@ -241,8 +289,8 @@ export class RunCommands {
 	}
 
 	/** The commands of users that took effect, oldest first. */
-	async #readUserCommands(): Promise<readonly ScheduledCommand[]> {
-		return (await this.#dependencies.host.client.call("log.commands", { runId: this.#id })).commands;
+	async #readUserCommands(runId = this.#id): Promise<readonly ScheduledCommand[]> {
+		return (await this.#dependencies.host.client.call("log.commands", { runId })).commands;
 	}
 
 	async #undo(): Promise<void> {
@@ -256,15 +304,18 @@ export class RunCommands {
 		if (logged === undefined) return;
 		const { run, undone } = this.#state;
 		const cursorUs = this.#state.cursorUs === null ? null : Math.floor(this.#state.cursorUs);
-		const last = logged.findLast(({ atUs }) => cursorUs === null || atUs <= cursorUs);
-		if (last === undefined) {
+		const past = logged.filter(({ atUs }) => cursorUs === null || atUs <= cursorUs);
+		const start = clickGroups.lastClickStart(run, past);
+		const first = past[start];
+		if (first === undefined) {
 			host.notify("warning", labels.nothingToUndo);
 			return;
 		}
-		const { atUs, line } = last;
-		const step = { branch: run.branch, cursorUs, wasLive: canAdvance(run), line };
+		const lines = past.slice(start).map(({ line }) => line);
+		const step = { branch: run.branch, cursorUs, wasLive: canAdvance(run), lines };
 		await this.#handOver("undoing", async () => ({
-			...(await this.#branch(atUs, linesAt(logged, atUs).slice(0, -1), labels.undone(this.#worded(line)))),
+			...(await this.#branch(first.atUs, past.slice(0, start))),
+			message: labels.undone(this.#worded(lines)),
 			undone: [...undone, step],
 		}));
 	}
@@ -283,7 +334,7 @@ export class RunCommands {
 			const saved = await host.client.call("runs.open", { session: run.session, branch: step.branch, salvage: true });
 			const { run: successor } = step.wasLive && canBeResumed(saved.run) ? await this.#continue(saved.run) : saved;
 			const atUs = step.cursorUs ?? (canAdvance(successor) ? null : successor.virtualUs);
-			return { run: successor, message: labels.redone(this.#worded(step.line)), undone: undone.slice(0, -1), atUs };
+			return { run: successor, message: labels.redone(this.#worded(step.lines)), undone: undone.slice(0, -1), atUs };
 		});
 	}
 }

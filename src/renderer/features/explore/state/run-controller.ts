@@ -327,8 +327,8 @@ export class RunController {
 	}
 
 	/** See `RunCommands.command`. */
-	command(line: string, position?: Point): Promise<boolean> {
-		return this.commands.command(line, position);
+	command(lines: string | readonly string[], position?: Point): Promise<boolean> {
+		return this.commands.command(lines, position);
 	}
 
 	/** See `RunCommands.fork`. */

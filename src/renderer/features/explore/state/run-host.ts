@@ -1,5 +1,7 @@
 /** The part of the window that a `RunController` depends on. Types only. */
+
 import type { LabClient } from "../../../../application/contract/client.ts";
+import type { ScheduledCommand } from "../../../../shared/plan/plan.ts";
 import type { RunView } from "../../../state/contract-types.ts";
 import type { Notice } from "../../../state/notices.ts";
 import type { Point } from "./run-state.ts";
@@ -18,10 +20,10 @@ export interface RunHost {
 	showRejection(text: string, at?: Point): void;
 	fail(error: unknown): void;
 	/**
-	 * Takes over the user's commands, for a host that repeats its run with the command instead of branching.
-	 * @returns why the command was rejected; otherwise empty
+	 * Takes over the user's commands, for a host that repeats its run with them instead of branching.
+	 * @returns why they were rejected; otherwise empty
 	 */
-	repeatWith?(command: { readonly atUs: number; readonly line: string }): Promise<string>;
+	repeatWith?(commands: readonly ScheduledCommand[]): Promise<string>;
 	/** The title of an assignment that turns off the search for causes in this lab; null if there is none. */
 	findSolverLock?(labId: string): Promise<string | null>;
 	/** Awaits `reply`. On failure, reports the error and returns undefined. */

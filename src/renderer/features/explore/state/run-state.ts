@@ -97,8 +97,8 @@ export type RunOperation = "forking" | "undoing" | "redoing" | "repeating";
 export interface UndoneStep extends Pick<RunState, "cursorUs"> {
 	readonly branch: number;
 	readonly wasLive: boolean;
-	/** The command that was undone. */
-	readonly line: string;
+	/** The commands that were undone. */
+	readonly lines: readonly string[];
 }
 
 export interface RunState {

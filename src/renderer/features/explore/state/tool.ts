@@ -1,11 +1,20 @@
 /** The tools of the topology: the five on the tool bar, and the type of those under "More". Pure. */
 
 import type { MenuIcon } from "../../../../shared/command/descriptor.ts";
+import type { NodeGroup } from "../../../../shared/view/outline.ts";
 import { strings } from "../../../strings.ts";
 import type { Target } from "./run-state.ts";
 
 /** One thing on the topology. The wall stands for the current partition. */
-export type DrawnTarget = Target | { readonly kind: "wall" };
+export type DrawnTarget =
+	| Target
+	| { readonly kind: "wall" }
+	| { readonly kind: "group"; readonly group: NodeGroup }
+	/** A flow or line that stands for several links, or runs through hidden switches. */
+	| { readonly kind: "links"; readonly links: readonly number[]; readonly name: string };
+
+export const isSelectable = (target: DrawnTarget): target is Target =>
+	target.kind === "node" || target.kind === "link" || target.kind === "message";
 
 /** Tools and the actions of menus share their icons. */
 export type ActionIcon = MenuIcon | "inspect" | "events" | "pick" | "select" | "partition" | "repair";
@@ -51,15 +60,22 @@ export const repairTool: FaultTool = { kind: "repair", label: labels.repair, ico
 
 export const barTools: readonly Tool[] = [selectTool, crashTool, cutTool, partitionTool, repairTool];
 
+/** A tool for links lists those of the other targets in a menu. */
+const acceptedKinds: { readonly [kind in Target["kind"]]: readonly DrawnTarget["kind"][] } = {
+	node: ["node", "group"],
+	link: ["link", "links", "node", "group"],
+	message: ["message"],
+};
+
 export function acceptsTarget(tool: Tool, { kind }: DrawnTarget): boolean {
 	switch (tool.kind) {
 		case "select":
 			return true;
 		case "partition":
-			return kind === "node";
+			return kind === "node" || kind === "group";
 		case "repair":
 			return kind !== "message";
 		case "action":
-			return kind === tool.target;
+			return acceptedKinds[tool.target].includes(kind);
 	}
 }

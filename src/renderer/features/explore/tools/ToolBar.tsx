@@ -1,8 +1,10 @@
 /** The buttons that arm a tool, and the menu of all other faults. */
+
 import { Ellipsis } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
 import { useApp, useRun } from "../../../parts/context.ts";
 import { Menu, MenuColumn, MenuHeading, MenuItem } from "../../../parts/Menu.tsx";
+import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { ActionGlyph } from "../actions/ActionGlyph.tsx";
 import { networkActions } from "../actions/menus.ts";
@@ -46,7 +48,18 @@ export function ToolBar(): ReactElement {
 			>
 				<MoreItems />
 			</Menu>
+			<Announcement />
 		</fieldset>
+	);
+}
+
+/** The key makes a screen reader repeat the same text after another click. */
+function Announcement(): ReactElement {
+	const { text, count } = useStore(useRun().commands.announcement, (state) => state);
+	return (
+		<div className="hidden-visually" role="log">
+			<span key={count}>{text}</span>
+		</div>
 	);
 }
 

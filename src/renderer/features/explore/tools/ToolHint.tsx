@@ -8,7 +8,7 @@ import { IconButton } from "../../../parts/IconButton.tsx";
 import { useStore } from "../../../state/store.ts";
 import { sentence } from "../../../strings/words.ts";
 import { strings } from "../../../strings.ts";
-import { partitionCommand } from "../actions/actions.ts";
+import { clusterStateOf, cutOffCommand } from "../actions/actions.ts";
 import { rejectAtEnd } from "../actions/free-play-actions.ts";
 import { isAtEnd } from "../state/run-state.ts";
 import { crashTool, cutTool, type Tool } from "../state/tool.ts";
@@ -64,11 +64,11 @@ export function PartitionPrompt({ onDone }: { readonly onDone: () => void }): Re
 	};
 	const confirm = ({ currentTarget }: MouseEvent): void => {
 		const { x, y } = currentTarget.getBoundingClientRect();
-		const line = partitionCommand(run.plan, picked);
+		const command = cutOffCommand([...picked], clusterStateOf(run.state));
 		if (isAtEnd(run.state)) rejectAtEnd(app, run, { x, y });
-		else if (line === undefined) app.showRejection(sentence(labels.refusals.allPicked), { x, y });
+		else if ("disabledReason" in command) app.showRejection(sentence(command.disabledReason), { x, y });
 		else {
-			void run.command(line, { x, y });
+			void run.command(command.line, { x, y });
 			close();
 		}
 	};

@@ -1,8 +1,12 @@
 /** Carries out what the armed tool does to a target. */
+
 import type { AppController } from "../../../app/app-controller.ts";
 import { sentence } from "../../../strings/words.ts";
+import { strings } from "../../../strings.ts";
 import { type MenuAnchor, performAction } from "../actions/ActionMenu.tsx";
+import type { Action } from "../actions/actions.ts";
 import { rejectAtEnd } from "../actions/free-play-actions.ts";
+import { targetName } from "../actions/targets.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isAtEnd, type Point } from "../state/run-state.ts";
 import type { DrawnTarget } from "../state/tool.ts";
@@ -29,17 +33,34 @@ export async function applyTool({ app, run, openMenu }: ToolHost, { target, at, 
 	if (tool.kind === "select") return;
 	if (isAtEnd(run.state)) return rejectAtEnd(app, run, at);
 	const effect = effectOf(tool, target, toolContextOf(run.state));
-	if (effect.kind === "refusal") return app.showRejection(sentence(effect.text), at);
 	app.messages.clearRejection();
-	if (effect.kind === "pick") return run.selection.togglePicked(effect.node);
-	if (!keepsTool) run.selection.arm(selectTool);
-	if (effect.kind === "repair") {
-		// Sent together, so that in the past they start only one branch.
-		await Promise.all(effect.lines.map((line) => run.command(line, at)));
-	} else if (effect.action.items !== undefined)
-		openMenu({ target: effect.target, ...at, actions: effect.action.items });
-	else await performAction(app, run, effect.target, effect.action, at);
-	// The command may have replaced the run: by a branch, or in the workbench by a repetition.
-	const shownRun = app.state.current ?? app.state.workbenchRun;
-	if (keepsTool && shownRun !== run) shownRun?.selection.arm(tool);
+	const use = async (perform: () => unknown): Promise<void> => {
+		if (!keepsTool) run.selection.arm(selectTool);
+		await perform();
+		// The command may have replaced the run: by a branch, or in the workbench by a repetition.
+		const shownRun = app.state.current ?? app.state.workbenchRun;
+		if (keepsTool && shownRun !== run) shownRun?.selection.arm(tool);
+	};
+	switch (effect.kind) {
+		case "refusal":
+			return app.showRejection(sentence(effect.text), at);
+		case "pick":
+			for (const node of effect.toggled) run.selection.togglePicked(node);
+			return;
+		case "repair":
+			return use(() => run.command(effect.lines, at));
+		case "linkMenu": {
+			const actions = effect.listActions();
+			if (actions.length === 0)
+				return app.showRejection(sentence(strings.faultTools.refusals.hasNoLinks(targetName(run, effect.target))), at);
+			// The tool stays armed while the menu is open, so that the drawing shows what each item would do.
+			const onChoose = (action: Action): void => void use(() => performAction(app, run, effect.target, action, at));
+			return openMenu({ target: effect.target, ...at, actions, onChoose });
+		}
+		case "action": {
+			const { items: actions } = effect.action;
+			if (actions !== undefined) return use(() => openMenu({ target: effect.target, ...at, actions }));
+			return use(() => performAction(app, run, effect.target, effect.action, at));
+		}
+	}
 }

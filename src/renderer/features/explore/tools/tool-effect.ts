@@ -3,88 +3,81 @@
  * list of active faults. Pure.
  */
 import { isLost } from "../../../../application/drawing/flights.ts";
-import { type ActiveFault, type FaultState, listActiveFaults } from "../../../../shared/overview/active-faults.ts";
-import type { Plan } from "../../../../shared/plan/plan.ts";
+import type { ActiveFault, FaultState } from "../../../../shared/overview/active-faults.ts";
 import { strings } from "../../../strings.ts";
-import type { Action } from "../actions/actions.ts";
+import {
+	type Action,
+	type ClusterState,
+	clusterStateOf,
+	cutOffCommand,
+	separated,
+	unknownView,
+} from "../actions/actions.ts";
 import { statusDisabledReason } from "../actions/disabled-reason.ts";
-import { linkActions, messageActions, nodeActions } from "../actions/menus.ts";
-import { isSameTarget, targetName } from "../actions/targets.ts";
-import { isAtEnd, type RunState, type Target } from "../state/run-state.ts";
-import type { DrawnTarget } from "../state/tool.ts";
-import { type ActionTool, crashTool, cutTool, type FaultTool } from "../state/tool.ts";
+import { type LinkOwner, listLinks } from "../actions/link-lists.ts";
+import { faultsAt, repairLines, repairsAt, singleFaults } from "../actions/repairs.ts";
+import { commandsFor, menuOf } from "../actions/target-menus.ts";
+import { nameInSentence, nodesOf, targetName } from "../actions/targets.ts";
+import { isAtEnd, type RunState } from "../state/run-state.ts";
+import { type ActionTool, acceptsTarget, crashTool, cutTool, type DrawnTarget, type FaultTool } from "../state/tool.ts";
 import { diskMenuId } from "./more-tools.ts";
 
-/** The cluster at the displayed time. */
-export interface ToolContext {
-	readonly plan: Plan;
-	readonly view: FaultState;
-	readonly picked: ReadonlySet<number>;
+export interface ToolContext extends ClusterState {
 	readonly hasEnded: boolean;
 }
 
 /** `text` is the reason of a refusal, and otherwise names the effect: "Crash web-3". */
 export type ToolEffect = { readonly text: string } & (
 	| { readonly kind: "refusal" }
-	| { readonly kind: "pick"; readonly node: number }
+	| { readonly kind: "pick"; readonly toggled: readonly number[] }
+	/** The list can be long, and is not needed for aiming. */
+	| { readonly kind: "linkMenu"; readonly target: LinkOwner; listActions(): readonly Action[] }
 	| { readonly kind: "repair"; readonly lines: readonly string[] }
-	| { readonly kind: "action"; readonly action: Action; readonly target: Target }
+	| { readonly kind: "action"; readonly action: Action; readonly target: DrawnTarget }
 );
 
 const { preview, refusals } = strings.faultTools;
 const refusal = (text: string): ToolEffect => ({ kind: "refusal", text });
-/** Until the first snapshot arrives. */
-const unknownView: FaultState = { nodes: [], links: [], partition: null };
 
 export function toolContextOf(state: RunState): ToolContext {
-	const { plan, shown, picked } = state;
-	return { plan, view: shown?.view ?? unknownView, picked, hasEnded: isAtEnd(state) };
+	return { ...clusterStateOf(state), hasEnded: isAtEnd(state) };
 }
 
-export function singleFaults({ view, plan }: ToolContext): readonly ActiveFault[] {
-	return listActiveFaults(view, plan).flatMap((fault) => (fault.members.length > 0 ? fault.members : [fault]));
-}
-
-export function targetOfFault({ node, link }: ActiveFault): DrawnTarget {
-	if (node !== null) return { kind: "node", node };
-	return link === null ? { kind: "wall" } : { kind: "link", link: link.link };
-}
-
-function faultsAt(target: DrawnTarget, context: ToolContext): readonly ActiveFault[] {
-	return singleFaults(context).filter((fault) => isSameTarget(targetOfFault(fault), target));
+/** Healing a partition with more than two sides would reconnect more than the ends of this line. */
+function standsForWall(target: DrawnTarget, { view }: ToolContext): boolean {
+	const links = target.kind === "links" ? target.links : target.kind === "link" ? [target.link] : [];
+	return view.partition?.length === 2 && links.some((link) => view.links[link]?.underPartition !== undefined);
 }
 
 function repairEffect(target: DrawnTarget, context: ToolContext): ToolEffect {
-	const faults = faultsAt(target, context);
-	const repairs = faults.flatMap(({ repair }) => repair ?? []);
+	const repairs = repairsAt(target, context);
 	const name = targetName(context, target);
 	if (repairs.length > 0) {
+		const lines = repairLines(repairs, context.plan);
+		if (target.kind === "group") return { kind: "repair", text: preview.repair(target.group.name), lines };
 		const labels = [...new Set(repairs.map(({ label }) => label))].join(", ");
 		const text = target.kind === "wall" ? strings.actions.healPartition : preview.other(labels, name);
-		return { kind: "repair", text, lines: [...new Set(repairs.map(({ line }) => line))] };
+		return { kind: "repair", text, lines };
 	}
-	if (target.kind === "link" && context.view.links[target.link]?.underPartition !== undefined)
-		return repairEffect({ kind: "wall" }, context);
+	if (standsForWall(target, context)) return repairEffect({ kind: "wall" }, context);
+	const faults = faultsAt(target, context);
 	// The text of a fault without a repair says why it has none.
 	if (faults[0] !== undefined) return refusal(faults[0].text);
 	return refusal(context.view.partition === null ? refusals.notBroken(name) : refusals.onlyPartitioned(name));
 }
 
-function menuOf(target: Target, plan: Plan, view: FaultState): readonly Action[] {
-	switch (target.kind) {
-		case "node":
-			return nodeActions(plan, target.node, view.nodes[target.node], false).flatMap((action) =>
-				action.id === diskMenuId ? (action.items ?? []) : [action],
-			);
-		case "link":
-			return linkActions(plan, target.link, view.links[target.link]);
-		case "message":
-			return messageActions(plan, target.flight);
-	}
+function findAction({ actionId }: ActionTool, target: DrawnTarget, state: ClusterState): Action | undefined {
+	const actions =
+		target.kind === "node" || target.kind === "group" ? commandsFor(target, state) : menuOf(target, state);
+	// A group's menu has another name for isolating it.
+	const wantedId = target.kind === "group" && actionId === "isolate" ? "partition" : actionId;
+	return actions
+		.flatMap((action) => (action.id === diskMenuId ? (action.items ?? []) : [action]))
+		.find(({ id }) => id === wantedId);
 }
 
 /** Why an action that the target's menu has replaced by a repair would change nothing; undefined if it would. */
-function redundancyReason(action: Action, target: Target, context: ToolContext): string | undefined {
+function redundancyReason(action: Action, target: DrawnTarget, context: ToolContext): string | undefined {
 	const { commandKind, line } = action;
 	if (commandKind === undefined || line === undefined) return undefined;
 	const nodes = target.kind === "node" ? [target.node] : [];
@@ -95,11 +88,10 @@ function redundancyReason(action: Action, target: Target, context: ToolContext):
 	return reason ?? (fault && refusals.already(fault.text));
 }
 
-function actionEffect(tool: ActionTool, target: Target, context: ToolContext): ToolEffect {
+function actionEffect(tool: ActionTool, target: DrawnTarget, context: ToolContext): ToolEffect {
 	if (target.kind === "message" && isLost(target.flight)) return refusal(refusals.messageLost);
-	const name = targetName(context, target);
-	const find = (view: FaultState): Action | undefined =>
-		menuOf(target, context.plan, view).find(({ id }) => id === tool.actionId);
+	const name = nameInSentence(context, target);
+	const find = (view: FaultState): Action | undefined => findAction(tool, target, { ...context, view });
 	const offered = find(context.view);
 	// The menu of a link that holds messages offers only to heal it, but the link can still be cut.
 	const action = offered ?? find(unknownView);
@@ -111,23 +103,38 @@ function actionEffect(tool: ActionTool, target: Target, context: ToolContext): T
 	return { kind: "action", text, action, target };
 }
 
+function linkMenu(tool: ActionTool, target: LinkOwner, context: ToolContext): readonly Action[] {
+	const links = listLinks(target, context, (link) => {
+		const effect = actionEffect(tool, { kind: "link", link }, context);
+		if (effect.kind === "action") return effect.action;
+		return { id: tool.actionId, label: tool.label, icon: tool.icon, disabledReason: effect.text };
+	});
+	if (tool !== cutTool || target.kind === "links") return links;
+	const label = strings.faultTools.cutOff(nameInSentence(context, target));
+	return [{ id: "cutOff", label, icon: "isolate", ...cutOffCommand(nodesOf(target), context) }, ...separated(...links)];
+}
+
 /** @param target null for a click on nothing */
 export function effectOf(tool: FaultTool, target: DrawnTarget | null, context: ToolContext): ToolEffect {
 	if (context.hasEnded) return refusal(refusals.ended);
 	switch (tool.kind) {
 		case "partition": {
-			if (target?.kind !== "node") return refusal(refusals.needsTarget(tool.label, "node"));
-			const describe = context.picked.has(target.node) ? preview.unpick : preview.pick;
-			return { kind: "pick", node: target.node, text: describe(targetName(context, target)) };
+			if (target?.kind !== "node" && target?.kind !== "group") return refusal(refusals.needsTarget(tool.label, "node"));
+			const unpicked = nodesOf(target).filter((node) => !context.picked.has(node));
+			const name = nameInSentence(context, target);
+			if (unpicked.length > 0) return { kind: "pick", toggled: unpicked, text: preview.pick(name) };
+			return { kind: "pick", toggled: nodesOf(target), text: preview.unpick(name) };
 		}
 		case "repair":
 			if (target !== null && target.kind !== "message") return repairEffect(target, context);
 			return refusal(singleFaults(context).length === 0 ? refusals.nothingBroken : refusals.needsFault);
 		case "action":
-			if (tool.target === "link" && target?.kind === "node")
-				return refusal(refusals.needsOneLink(targetName(context, target)));
-			if (target === null || target.kind === "wall" || target.kind !== tool.target)
+			if (target === null || !acceptsTarget(tool, target))
 				return refusal(refusals.needsTarget(tool.label, tool.target));
+			if (tool.target === "link" && (target.kind === "links" || target.kind === "node" || target.kind === "group")) {
+				const text = preview.links(targetName(context, target));
+				return { kind: "linkMenu", text, target, listActions: () => linkMenu(tool, target, context) };
+			}
 			return actionEffect(tool, target, context);
 	}
 }

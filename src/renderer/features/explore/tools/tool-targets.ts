@@ -2,9 +2,10 @@
 import { isLost } from "../../../../application/drawing/flights.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { FlightView } from "../../../state/contract-types.ts";
-import { isSameTarget } from "../actions/targets.ts";
+import { repairsAt, singleFaults, targetOfFault } from "../actions/repairs.ts";
+import { groupsOf, isSameTarget } from "../actions/targets.ts";
 import type { DrawnTarget, Tool } from "../state/tool.ts";
-import { singleFaults, type ToolContext, targetOfFault } from "./tool-effect.ts";
+import type { ToolContext } from "./tool-effect.ts";
 
 /** The links of one node follow each other, as far as possible. */
 function linksInOrder({ links }: Plan): readonly DrawnTarget[] {
@@ -15,13 +16,15 @@ function linksInOrder({ links }: Plan): readonly DrawnTarget[] {
 }
 
 export function targetsOf(tool: Tool, context: ToolContext, flights: readonly FlightView[]): readonly DrawnTarget[] {
+	const groups = groupsOf(context.plan).map((group): DrawnTarget => ({ kind: "group", group }));
 	if (tool.kind === "repair") {
 		const targets = singleFaults(context).map(targetOfFault);
-		return [...new Map(targets.map((target) => [JSON.stringify(target), target])).values()];
+		const broken = groups.filter((group) => repairsAt(group, context).length > 0);
+		return [...new Map(targets.map((target) => [JSON.stringify(target), target])).values(), ...broken];
 	}
 	if (tool.kind !== "action" || tool.target === "node")
-		return context.plan.nodes.map((_, node) => ({ kind: "node", node }));
-	if (tool.target === "link") return linksInOrder(context.plan);
+		return [...context.plan.nodes.map((_, node): DrawnTarget => ({ kind: "node", node })), ...groups];
+	if (tool.target === "link") return [...linksInOrder(context.plan), ...groups];
 	return flights.filter((flight) => !isLost(flight)).map((flight) => ({ kind: "message", flight }));
 }
 

@@ -5,11 +5,12 @@ import { commandKinds, descriptors, repairKindOf } from "../../../../shared/comm
 import { Projection } from "../../../../shared/projection/projection.ts";
 import type { FlightView } from "../../../state/contract-types.ts";
 import { flattenActions } from "../actions/actions.ts";
+import { singleFaults } from "../actions/repairs.ts";
 import { targetName } from "../actions/targets.ts";
 import type { DrawnTarget } from "../state/tool.ts";
 import { type ActionTool, crashTool, cutTool, partitionTool, repairTool } from "../state/tool.ts";
 import { moreTools } from "./more-tools.ts";
-import { effectOf, singleFaults, type ToolContext, type ToolEffect } from "./tool-effect.ts";
+import { effectOf, type ToolContext, type ToolEffect } from "./tool-effect.ts";
 import { stepTarget, targetsOf } from "./tool-targets.ts";
 
 /** The state of a real kernel after these commands. */
@@ -63,7 +64,6 @@ describe("a fault tool", () => {
 		[other("Fill disk"), node("a"), ["fill disk a"], "a has a full disk already"],
 		[crashTool, link("a", "b"), [], "“Crash” needs a node"],
 		[crashTool, wall, [], "“Crash” needs a node"],
-		[cutTool, node("a"), [], "Select one of the links of a"],
 		[cutTool, null, [], "“Cut” needs a link"],
 		[partitionTool, null, [], "“Partition” needs a node"],
 		[other("Drop message"), { kind: "message", flight: { ...flight, lostUs: 1 } }, [], "This message is already lost"],
@@ -110,7 +110,7 @@ describe("the repair tool", () => {
 
 	test.each([
 		[node("a"), ["crash b"], /^a is not broken$/],
-		[node("a"), ["partition {a} {b}"], /select its wall$/],
+		[node("a"), ["partition {a c} {b}"], /select its wall$/],
 		[node("a"), ["fail drive a 0"], /^a has had 1 permanent drive failure/],
 		[null, [], /^Nothing is broken$/],
 		[null, ["crash b"], /^Select a broken node/],

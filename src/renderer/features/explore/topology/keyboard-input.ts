@@ -5,7 +5,7 @@ import { sentence } from "../../../strings/words.ts";
 import { strings } from "../../../strings.ts";
 import type { Target } from "../state/run-state.ts";
 import type { DrawnTarget } from "../state/tool.ts";
-import { acceptsTarget } from "../state/tool.ts";
+import { acceptsTarget, isSelectable } from "../state/tool.ts";
 import { applyTool } from "../tools/apply-tool.ts";
 import { toolContextOf } from "../tools/tool-effect.ts";
 import { stepTarget, type TargetStep, targetsOf } from "../tools/tool-targets.ts";
@@ -41,7 +41,7 @@ function currentAim({ run }: TopologyView): DrawnTarget | null {
 /** Also selects the target, so that the keys for the selection act on what is highlighted. */
 function moveTo(view: TopologyView, target: DrawnTarget): void {
 	const { core } = view.graph;
-	void view.run.selection.select(target.kind === "wall" ? null : target);
+	void view.run.selection.select(isSelectable(target) ? target : null);
 	pointAt(view, target);
 	const at = stagePositionOf(view, target);
 	if (at !== undefined && (at.x < 0 || at.y < 0 || at.x > core.width() || at.y > core.height()))

@@ -1,9 +1,8 @@
 /** Turns Cytoscape's pointer events into selections, uses of the armed tool, menus and expanded groups. */
 import type { EventObject } from "cytoscape";
 import { strings } from "../../../strings.ts";
-import { regionTarget } from "../actions/ActionMenu.tsx";
-import { isPlaying } from "../state/run-state.ts";
-import type { DrawnTarget } from "../state/tool.ts";
+import { groupsOf } from "../actions/targets.ts";
+import { isPlaying, type Target } from "../state/run-state.ts";
 import { acceptsTarget } from "../state/tool.ts";
 import { applyTool } from "../tools/apply-tool.ts";
 import { type Hit, hitTest } from "./hit-testing.ts";
@@ -12,7 +11,7 @@ import { aimAt, pointAt, type TopologyView, toggleGroupOf, toScreen } from "./to
 /** How far from a link's line a click still hits it. */
 const linkHitPx = { mouse: 14, touch: 22 };
 
-function hitOf(view: TopologyView, event: EventObject): Hit | DrawnTarget | undefined {
+function hitOf(view: TopologyView, event: EventObject): Hit | Target | undefined {
 	const { run, graph, scene } = view;
 	const { tool } = run.selection;
 	const wanted = tool.kind === "action" ? tool.target : undefined;
@@ -30,7 +29,7 @@ function hitOf(view: TopologyView, event: EventObject): Hit | DrawnTarget | unde
 	return message === undefined ? hit : { kind: "message", flight: message.flight };
 }
 
-const targetOf = (hit: Hit | DrawnTarget | undefined): DrawnTarget | null =>
+const targetOf = (hit: Hit | Target | undefined): Target | { readonly kind: "wall" } | null =>
 	hit === undefined || hit.kind === "region" || hit.kind === "group" ? null : hit;
 
 function onTap(view: TopologyView, event: EventObject): void {
@@ -55,7 +54,8 @@ function onContextTap(view: TopologyView, event: EventObject): void {
 	const at = toScreen(view, event.renderedPosition);
 	const region =
 		hit?.kind === "region" ? hit.region : hit?.kind === "group" ? (run.plan.nodes[hit.first]?.region ?? -1) : -1;
-	if (region >= 0) view.openMenu({ target: regionTarget(run, region), ...at });
+	const group = groupsOf(run.plan).find((candidate) => candidate.region === region);
+	if (group !== undefined) view.openMenu({ target: { kind: "group", group }, ...at });
 	const target = targetOf(hit);
 	if (target === null) return;
 	if (target.kind !== "wall") void run.selection.select(target);

@@ -29,6 +29,9 @@ export function stagePositionOf({ graph, scene }: TopologyView, target: DrawnTar
 			const route = layout.routeOf(target.link);
 			return route.length === 0 ? undefined : graph.toStage(pointAlong(route, 0.5));
 		}
+		case "group":
+		case "links":
+			return undefined;
 		case "wall":
 			return layout.boundary && graph.toStage(centreOf(layout.boundary.label));
 	}

@@ -6,6 +6,7 @@
 import type { ProgramApi } from "../../../../application/program-check/program-api.ts";
 import { scenarioLine } from "../../../../shared/command/command-grammar.ts";
 import { parseLoggedRule } from "../../../../shared/command/logged-command.ts";
+import type { ScheduledCommand } from "../../../../shared/plan/plan.ts";
 import { attachFiles, detachFiles, isSameFiles, type SourceFiles } from "../../../../shared/program/attached-files.ts";
 import { isPythonPath } from "../../../../shared/program/source-path.ts";
 import { serviceNamesOf } from "../../../../shared/projection/program-nodes.ts";
@@ -246,18 +247,18 @@ export class WorkbenchController {
 			showRejection: (text, at) => host.showRejection(text, at),
 			fail: (error) => host.fail(error),
 			attempt: (reply) => host.attempt(reply),
-			repeatWith: (command) => this.#addFault(command),
+			repeatWith: (commands) => this.#addFaults(commands),
 		};
 	}
 
-	async #addFault(command: { readonly atUs: number; readonly line: string }): Promise<string> {
+	async #addFaults(commands: readonly ScheduledCommand[]): Promise<string> {
 		const { run } = this.runs.state;
 		if (run === null) return "";
 		const { plan } = run.controller;
-		const hasOwnTime = (parseLoggedRule(command.line, plan)?.startUs ?? null) !== null;
-		if (command.atUs >= plan.untilUs && !hasOwnTime) return labels.faultAtEnd;
+		const hasOwnTime = (line: string): boolean => (parseLoggedRule(line, plan)?.startUs ?? null) !== null;
+		if (commands.some(({ atUs, line }) => atUs >= plan.untilUs && !hasOwnTime(line))) return labels.faultAtEnd;
 		const before = this.#scenario;
-		this.#scenario = { ...before, faults: [...before.faults, scenarioLine(command)] };
+		this.#scenario = { ...before, faults: [...before.faults, ...commands.map((command) => scenarioLine(command))] };
 		const rejection = (await this.#run("same", run.inputs)) === null ? this.runs.state.startError : "";
 		if (rejection !== "") {
 			this.#scenario = before;

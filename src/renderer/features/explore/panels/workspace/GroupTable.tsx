@@ -1,9 +1,9 @@
 /** Table of node groups with their state and mean load: the whole cluster, each region and the selected nodes. */
 import type { ReactElement } from "react";
+import type { NodeGroup } from "../../../../../shared/view/outline.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";
-import { regionTarget } from "../../actions/ActionMenu.tsx";
-import type { GroupTarget } from "../../actions/targets.ts";
+import { groupsOf } from "../../actions/targets.ts";
 import { isLoadKnown } from "../../state/run-state.ts";
 import { summariseGroup } from "../cluster-texts.ts";
 import { LoadBar } from "./LoadBar.tsx";
@@ -17,10 +17,14 @@ export function GroupTable({ filter, onMenu }: TableProps): ReactElement | null 
 	const run = useRun();
 	const picked = useRunState((state) => state.picked);
 	const { nodes, regions } = run.plan;
-	const groups: readonly GroupTarget[] = [
-		{ kind: "group" as const, name: labels.all, nodes: nodes.map((_, node) => node) },
-		...(regions.length > 1 ? regions.map((_, region) => regionTarget(run, region)) : []),
-		{ kind: "group" as const, name: labels.picked, nodes: [...picked].sort((a, b) => a - b) },
+	const named = (name: string): Omit<NodeGroup, "nodes"> => ({ id: name, title: name, name, isFolded: false });
+	const regionGroups = groupsOf(run.plan).flatMap((group) =>
+		group.region === undefined ? [] : [{ ...group, ...named(labels.region(regions[group.region] ?? "")) }],
+	);
+	const groups: readonly NodeGroup[] = [
+		{ ...named(labels.all), nodes: nodes.map((_, node) => node) },
+		...(regions.length > 1 ? regionGroups : []),
+		{ ...named(labels.picked), nodes: [...picked].sort((a, b) => a - b) },
 	].filter((group) => group.nodes.length > 0 && group.name.includes(filter));
 	if (groups.length === 0) return null;
 	return (
@@ -36,13 +40,13 @@ export function GroupTable({ filter, onMenu }: TableProps): ReactElement | null 
 	);
 }
 
-function Row({ group, onMenu }: { readonly group: GroupTarget } & Pick<TableProps, "onMenu">): ReactElement | null {
+function Row({ group, onMenu }: { readonly group: NodeGroup } & Pick<TableProps, "onMenu">): ReactElement | null {
 	const run = useRun();
 	const view = useRunState((state) => state.listed?.view);
 	const hasLoad = useRunState(isLoadKnown);
 	if (view === undefined) return null;
 	const { upCount, loadRatio, partition } = summariseGroup(view, group.nodes);
-	const menu = rowMenu(group, group.name, onMenu);
+	const menu = rowMenu({ kind: "group", group }, group.name, onMenu);
 	return (
 		<tr onContextMenu={menu.onContextMenu}>
 			<td className="name-cell">

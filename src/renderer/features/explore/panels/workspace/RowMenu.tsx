@@ -3,10 +3,10 @@ import { MoreHorizontal } from "lucide-react";
 import type { KeyboardEvent, MouseEvent, ReactElement } from "react";
 import { IconButton } from "../../../../parts/IconButton.tsx";
 import { strings } from "../../../../strings.ts";
-import type { ActionTarget } from "../../actions/targets.ts";
 import type { Point } from "../../state/run-state.ts";
+import type { DrawnTarget } from "../../state/tool.ts";
 
-export type OpenMenu = (target: ActionTarget, at: Point) => void;
+export type OpenMenu = (target: DrawnTarget, at: Point) => void;
 
 interface RowMenu {
 	onContextMenu(event: MouseEvent): void;
@@ -15,7 +15,7 @@ interface RowMenu {
 }
 
 /** @param name the target's name, for the button's accessible label */
-export function rowMenu(target: ActionTarget, name: string, onMenu: OpenMenu): RowMenu {
+export function rowMenu(target: DrawnTarget, name: string, onMenu: OpenMenu): RowMenu {
 	const openUnder = ({ currentTarget }: { readonly currentTarget: Element }): void => {
 		const { x, bottom } = currentTarget.getBoundingClientRect();
 		onMenu(target, { x, y: bottom });
