@@ -82,6 +82,7 @@ export const accountReply = z.strictObject({
 		eventCount: count,
 		outages: list(outage, periodsMax),
 		reasons: list(reason, periodsMax),
+		lostQuorums: list(period.extend({ text: sentence, isTotal: z.boolean() }), periodsMax),
 		start: z.strictObject({ text: sentence, endUs: timeUs.nullable() }).nullable(),
 		lulls: list(period.extend({ lastSuccessUs: timeUs, noun: sentence }), periodsMax),
 		faults: list(faultPeriod, periodsMax),

@@ -48,6 +48,7 @@ function boundedHealth(health: Health, atUs: number): Health {
 		start: health.start && { ...health.start, text: shorten(health.start.text) },
 		lulls: nearest(health.lulls, atUs, ({ fromUs }) => fromUs),
 		reasons: nearest(health.reasons, atUs, ({ fromUs }) => fromUs),
+		lostQuorums: nearest(health.lostQuorums, atUs, ({ fromUs }) => fromUs),
 		faults: faults.map((fault) => ({
 			...fault,
 			line: shorten(fault.line),

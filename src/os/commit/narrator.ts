@@ -7,6 +7,9 @@ import { who } from "../../shared/overview/turning-point.ts";
 import { formatAccountDuration } from "../../shared/time-text.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { PendingWork } from "../common/period-narration.ts";
+import { isQuorumLost, quorumText } from "../common/quorum-narration.ts";
+import { configOf } from "../common/work.ts";
+import { participantsFor, readCommitConfig } from "./config.ts";
 import { stateMessage } from "./coordinator.ts";
 import { transactionBegun, transactionDecided, transactionVoted } from "./fact-names.ts";
 
@@ -171,6 +174,18 @@ function outcomeTelling(id: number, outcome: Decision["outcome"], transaction: T
 	};
 }
 
+function watchAcceptors(run: Narration): void {
+	const service = "commit";
+	const askers = run.nodesOf(service);
+	const [coordinator, ...participants] = askers;
+	if (coordinator === undefined) return;
+	const { protocol, faults } = configOf(run, { node: coordinator, service }, readCommitConfig);
+	if (protocol !== "paxos") return;
+	const vote = { askers, voters: participants.slice(0, participantsFor(faults)), neededCount: faults + 1 };
+	const need = { text: `a decision needs ${quorumText(vote, "acceptor")}`, isTotal: true };
+	run.watchQuorum(() => (isQuorumLost(run, vote) ? need : null));
+}
+
 export const commitNarrator: Narrator = {
 	start(run) {
 		const narration = new CommitNarration(run);
@@ -179,5 +194,6 @@ export const commitNarrator: Narrator = {
 		run.onFact(transactionDecided, (decision, source) => narration.onDecided(decision, source));
 		run.onSent(stateMessage, ({ to, body }, source) => narration.onAsked(Number(body()), to, source));
 		run.onEvent("nodeCrashed", (_event, source) => narration.onCrash(source));
+		watchAcceptors(run);
 	},
 };

@@ -5,12 +5,28 @@ import type { Narration, Narrator, Source } from "../../shared/overview/narratio
 import { who } from "../../shared/overview/turning-point.ts";
 import { listText } from "../../shared/overview/turning-point-text.ts";
 import { tellProblemAtEnd } from "../common/period-narration.ts";
+import { isQuorumLost, quorumText } from "../common/quorum-narration.ts";
+import { configOf } from "../common/work.ts";
+import { readPairConfig } from "./config.ts";
 import { pairService, witnessService } from "./contract.ts";
 import { recordWritten, roleChanged, writeRefused } from "./fact-names.ts";
 import { takeOverSpan } from "./server.ts";
 import { isUnlinked, narrateMissingParts } from "./wiring-narration.ts";
 
 const repairKinds = ["linkHealed", "partitionHealed", "networkHealed", "nodeBooted", "nodeResumed"] as const;
+
+/** An active server that has lost its majority serves until its timeout. */
+function watchVotes(run: Narration, countActive: () => number): void {
+	const askers = run.nodesOf(pairService);
+	const [node] = askers;
+	if (node === undefined) return;
+	const { guard, votes } = configOf(run, { node, service: pairService }, readPairConfig);
+	if (guard !== "quorum") return;
+	const voters = [...askers, ...run.nodesOf(witnessService).slice(0, 1)];
+	const vote = { askers, voters, neededCount: votes > 0 ? votes : Math.floor(voters.length / 2) + 1 };
+	const text = `a server needs ${quorumText(vote, "vote")}`;
+	run.watchQuorum(() => (isQuorumLost(run, vote) ? { text, isTotal: countActive() === 0 } : null));
+}
 
 class PairNarration {
 	readonly #run: Narration;
@@ -29,6 +45,7 @@ class PairNarration {
 		run.watchReason(() =>
 			countActive() === 0 ? { text: "no server is active", pastText: "no server was active" } : null,
 		);
+		watchVotes(run, countActive);
 		tellProblemAtEnd(run, () => {
 			const length = countActive();
 			if (length === 0) return { text: "no running server was active", label: "no active server" };

@@ -1,8 +1,9 @@
 /** Narrates when a value is chosen, when a proposer adopts another's value, and when ballots fail. Pure. */
 import type { Narration, Narrator } from "../../shared/overview/narration.ts";
 import { who } from "../../shared/overview/turning-point.ts";
+import { isQuorumLost, quorumText } from "../common/quorum-narration.ts";
 import { Choices } from "./choices.ts";
-import { acceptorService, proposalAccepted, proposerState } from "./fact-names.ts";
+import { acceptorService, majorityOf, proposalAccepted, proposerService, proposerState } from "./fact-names.ts";
 
 function tellChoices(run: Narration): void {
 	const choices = new Choices(run.nodesOf(acceptorService).length);
@@ -36,9 +37,17 @@ function tellBallots(run: Narration): void {
 	});
 }
 
+function watchMajority(run: Narration): void {
+	const voters = run.nodesOf(acceptorService);
+	const vote = { askers: run.nodesOf(proposerService), voters, neededCount: majorityOf(voters.length) };
+	const need = { text: `a proposal needs ${quorumText(vote, "acceptor")}`, isTotal: true };
+	run.watchQuorum(() => (isQuorumLost(run, vote) ? need : null));
+}
+
 export const paxosNarrator: Narrator = {
 	start(run) {
 		tellChoices(run);
 		tellBallots(run);
+		watchMajority(run);
 	},
 };

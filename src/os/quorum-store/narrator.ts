@@ -3,6 +3,9 @@ import type { Narration, Narrator } from "../../shared/overview/narration.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { who } from "../../shared/overview/turning-point.ts";
 import { pluralise } from "../../shared/plural.ts";
+import { configOf, isRunning } from "../common/work.ts";
+import { readQuorumConfig } from "./config.ts";
+import { quorumStoreService } from "./contract.ts";
 import { hintStored, itemsDropped, keysLoaded, versionsStored } from "./fact-names.ts";
 
 function narrateVersions(run: Narration): void {
@@ -106,11 +109,28 @@ function narrateHints(run: Narration): void {
 	});
 }
 
+/** Each key has its own replicas, so some keys can keep their quorum while most servers are stopped. */
+function watchReplicas(run: Narration): void {
+	const servers = run.nodesOf(quorumStoreService);
+	const [node] = servers;
+	if (node === undefined) return;
+	const { replicas, read, write, sloppy } = configOf(run, { node, service: quorumStoreService }, readQuorumConfig);
+	const neededCount = Math.max(read, write);
+	const text = `a ${read > write ? "read" : "write"} needs ${neededCount} of ${pluralise(replicas, "replica")}`;
+	run.watchQuorum(() => {
+		const runningCount = servers.filter((server) => isRunning(run, server)).length;
+		// A key has this share of its replicas on average. In a sloppy quorum, any server can stand in.
+		const availableCount = sloppy === "on" ? runningCount : (replicas * runningCount) / servers.length;
+		return availableCount < neededCount ? { text, isTotal: runningCount < Math.min(read, write) } : null;
+	});
+}
+
 export const quorumStoreNarrator: Narrator = {
 	start(run) {
 		narrateVersions(run);
 		narrateLostKeys(run);
 		narrateDroppedItems(run);
 		narrateHints(run);
+		watchReplicas(run);
 	},
 };

@@ -49,6 +49,10 @@ class RaftNarration {
 				: { text: `there is ${lack}`, pastText: `there was ${lack}` };
 		});
 		run.watchReason(() => this.#describeShortage(isDatabase));
+		run.watchQuorum(() => {
+			const shortage = this.#describeShortage(isDatabase);
+			return shortage && { text: shortage.text, isTotal: true };
+		});
 	}
 
 	/** Null while some server has enough voters in reach to win an election. */

@@ -1,6 +1,7 @@
 /** Collects the work, the faults and the reasons of a run, and reads its health (health.ts) from them. Pure. */
 import { FaultPeriods } from "./fault-periods.ts";
 import { type Health, isActiveAt, type Outage, type Reason, type WorkTotal } from "./health.ts";
+import { LostQuorumList } from "./lost-quorum-list.ts";
 import type { Source } from "./narration.ts";
 import { describeCounts, describeReasons, type RecordedOutage, withUnits } from "./outage-list.ts";
 import { ReasonList } from "./reason-list.ts";
@@ -21,6 +22,7 @@ interface Judgement {
 export class HealthFold {
 	readonly faults = new FaultPeriods();
 	readonly reasons = new ReasonList();
+	readonly lostQuorums = new LostQuorumList();
 	readonly work: WorkLedger;
 	/** The first message that its node had no handler for. */
 	unhandled: { readonly atUs: number; readonly text: string } | undefined;
@@ -75,6 +77,7 @@ export class HealthFold {
 		return {
 			outages: outages.map((outage) => this.describe(outage, reasons, atUs)),
 			reasons,
+			lostQuorums: this.lostQuorums.items,
 			start: this.reasons.start,
 			lulls: this.work.lulls.until(reachedUs),
 			faults: this.faults.items,

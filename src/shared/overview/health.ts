@@ -44,6 +44,17 @@ export interface Reason extends Period {
 	readonly isShortage?: boolean | undefined;
 }
 
+/**
+ * A period in which a service has too few nodes in reach to decide anything. It follows from the faults, so it is known
+ * before any work is late. Unlike a reason, it is not explained by `quorate why`, and not listed in reports.
+ */
+export interface LostQuorum extends Period {
+	/** A clause: "a leader needs 3 of the 5 servers". */
+	readonly text: string;
+	/** False if the service may still serve some keys, or serve for a short time. */
+	readonly isTotal: boolean;
+}
+
 /** A period in which the latest success is too old to show that the cluster works. */
 export interface Lull extends Period {
 	readonly lastSuccessUs: number;
@@ -127,6 +138,7 @@ export interface Health {
 	readonly outages: readonly Outage[];
 	/** These can overlap. */
 	readonly reasons: readonly Reason[];
+	readonly lostQuorums: readonly LostQuorum[];
 	/** The time before the services first served, with a clause about what they lacked; null if they served at once. */
 	readonly start: { readonly text: string; readonly endUs: number | null } | null;
 	readonly lulls: readonly Lull[];
@@ -144,6 +156,7 @@ export const unknownHealth: Health = {
 	eventCount: 0,
 	outages: [],
 	reasons: [],
+	lostQuorums: [],
 	start: null,
 	lulls: [],
 	faults: [],

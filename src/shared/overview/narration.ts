@@ -10,6 +10,7 @@ import type { EventKind } from "../events/event-schema.ts";
 import type { LogEntry } from "../events/recorded-texts.ts";
 import type { ValidatedFactName } from "../fact.ts";
 import type { Plan } from "../plan/plan.ts";
+import type { QuorumNeed } from "./lost-quorum-list.ts";
 import type { Reachability } from "./reachability.ts";
 import type { Clause } from "./reason-list.ts";
 import type { Importance, TurningPointTone } from "./turning-point.ts";
@@ -110,7 +111,9 @@ export interface Narration extends RunEvents {
 	 * after each fault and repair, and by `checkReasons`. Only the work decides whether there is an outage.
 	 */
 	watchReason(describe: () => Clause | null): void;
-	/** Call it when a state that `watchReason` reads has changed. */
+	/** Like `watchReason`, for a quorum that is out of reach. Only the status sentence shows it. */
+	watchQuorum(describe: () => QuorumNeed | null): void;
+	/** Call it when a state that `watchReason` or `watchQuorum` reads has changed. */
 	checkReasons(): void;
 	/** Says what the fault that is being handled did by itself, as a clause. */
 	addFaultEffect(text: string): void;

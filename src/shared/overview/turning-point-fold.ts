@@ -241,7 +241,11 @@ export class TurningPointFold {
 					this.#subscriptionOf(kind as EventKind).all.push((_words, _start, source) => handle(source));
 			},
 			watchReason: (describe) => this.health.reasons.watch(describe),
-			checkReasons: () => this.health.reasons.check(this.#source.atUs),
+			watchQuorum: (describe) => this.health.lostQuorums.watch(describe),
+			checkReasons: () => {
+				this.health.reasons.check(this.#source.atUs);
+				this.health.lostQuorums.check(this.#source.atUs);
+			},
 			addFaultEffect: (text) => this.health.faults.addEffect(text, this.#source),
 			tellAfterInstant: (tellings) => this.#list.defer(tellings, this.#source),
 			tellAtEnd: (tellings) => void this.#endTellings.push(tellings),

@@ -1,0 +1,40 @@
+/** Finds the periods in which a service had too few nodes in reach to decide anything. Pure. */
+import type { LostQuorum, Period } from "./health.ts";
+
+/** A lost quorum as a narrator gives it. */
+export type QuorumNeed = Omit<LostQuorum, keyof Period>;
+
+/** Bounds the memory, because a session file can claim any number. */
+const periodsMax = 100_000;
+
+interface OpenPeriod extends LostQuorum {
+	endUs: number | null;
+}
+
+interface Watch {
+	describe(): QuorumNeed | null;
+	open: OpenPeriod | null;
+}
+
+export class LostQuorumList {
+	readonly #watches: Watch[] = [];
+	readonly #periods: OpenPeriod[] = [];
+
+	get items(): readonly LostQuorum[] {
+		return this.#periods.map((period) => ({ ...period }));
+	}
+
+	watch(describe: Watch["describe"]): void {
+		this.#watches.push({ describe, open: null });
+	}
+
+	check(atUs: number): void {
+		for (const watch of this.#watches) {
+			const need = watch.describe();
+			if (need?.text === watch.open?.text && need?.isTotal === watch.open?.isTotal) continue;
+			if (watch.open !== null) watch.open.endUs = atUs;
+			watch.open = need && { ...need, fromUs: atUs, endUs: null };
+			if (watch.open !== null && this.#periods.length < periodsMax) this.#periods.push(watch.open);
+		}
+	}
+}
